@@ -2636,8 +2636,8 @@ Szenario: %3
         <translation>Zwanzig Befehle kommen in der Sekunde an. **Ziel:** Halte so wenige Server an, wie nötig sind, damit zwei Sekunden lang nichts committet wird: `{&quot;goal&quot;:&quot;sinceCommit&gt;=2000 and sinceAction&gt;=2000&quot;}` Es braucht drei von fünf, denn die übrigen zwei sind keine Mehrheit: Fünf Server überstehen zwei Ausfälle, aber nicht drei.</translation>
     </message>
     <message>
-        <source>An entry is committed once a majority of the five holds it. How many servers does that take?</source>
-        <translation>Ein Eintrag ist committet, sobald eine Mehrheit der fünf ihn hat. Wie viele Server braucht es dafür?</translation>
+        <source>A leader needs a majority of the five to commit an entry. How many servers is that?</source>
+        <translation>Ein Leader braucht eine Mehrheit der fünf, um einen Eintrag zu committen. Wie viele Server sind das?</translation>
     </message>
     <message>
         <source>No commands arrive, so there is nothing to commit. Switch the load on again.</source>

@@ -32,6 +32,9 @@ HABITS = [(re.compile(pattern), better) for pattern, better in (
     (r"\bone after the other\b", "one after another"),
     (r"\b[Ww]hoever\b", "a server that …, or anyone who …"),
     (r"\b(comes?|came) (of|out of) it\b", "what follows, or the result"),
+    # Figure 8 refutes this for entries of older terms.
+    (r"(?<!own term is )\b[Cc]ommitted:? (once|when|as soon as|if) a majority\b|\b[Aa] majority (holds|held) it, so\b",
+     "a leader commits an entry of its own term once …"),
 )]
 
 LITERAL = re.compile(r'//[^\n]*|/\*.*?\*/|R"(\w*)\(.*?\)\1"|(?<!\w)\'(?:\\.|[^\'\\\n])+\'|("(?:\\.|[^"\\\n])*"(?:\s*"(?:\\.|[^"\\\n])*")*)',

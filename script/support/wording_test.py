@@ -26,6 +26,12 @@ class WordingTest(unittest.TestCase):
                      "what breaks by chance", "S1 waits for ever", "one after the other", "Whoever sees a higher term steps down"):
             self.assertEqual(len(self.breaches("widgets/A.cpp", f'say("{text}");')), 1, text)
 
+    def test_a_majority_alone_commits_nothing(self):
+        for text in ("Committed: once a majority holds it", "An entry is committed once a majority of the five holds it",
+                     "A majority held it, so the new leader does"):
+            self.assertEqual(len(self.breaches("resources/lessons/01-a.md", text)), 1, text)
+        self.assertEqual(self.breaches("resources/lessons/01-a.md", "An entry of its own term is committed once a majority holds it"), [])
+
     def test_plain_english_passes(self):
         for text in ("S4 is not a voter", "S1 no longer leads", "there is no leader", "S3 takes no more commands", "S3 is behind",
                      "the log is no longer than that", "5 ms of randomness is no more than a message takes", "S1 steps down",
