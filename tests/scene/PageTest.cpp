@@ -225,11 +225,11 @@ TEST_F(PageTest, whatTheRunOfAShippedLessonSaysIsTranslated) {
     raft::Lesson lesson = raft::readLessons(*raft::loadFile(folder + "lessons/13-reading-without-lying.md"))->front();
     lesson.parts.resize(1);
     lesson.parts[0].run = *raft::loadFile(folder + "scenarios/" + lesson.parts[0].scenario + ".raft");
-    const auto captionWith = [&](const nlohmann::json& words) {
+    const auto captionWith = [&](const nlohmann::json& translations) {
         Requests requests(measure);
-        requests.answer(
-            nlohmann::json{{"do", "open"}, {"run", raft::writeLesson(lesson)}, {"shipped", true}, {"words", words}}
-                .dump());
+        requests.answer(nlohmann::json{
+            {"do", "open"}, {"run", raft::writeLesson(lesson)}, {"shipped", true}, {"words", translations}}
+                            .dump());
         return requests.page()->timeline().captions().front()->caption;
     };
     const std::string caption = captionWith(nlohmann::json::object());
