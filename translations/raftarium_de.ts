@@ -3444,8 +3444,8 @@ Szenario: %3
         <translation>S2 hat k0 = new committet. Auf S1 gilt noch k0 = old.</translation>
     </message>
     <message>
-        <source>Client C1 asks S1 for k0. S1 has k0 = old, and S2 has k0 = new. S1 still believes that it leads.</source>
-        <translation>Client C1 fragt S1 nach k0. Auf S1 gilt k0 = old, auf S2 gilt k0 = new. S1 hält sich immer noch für den Leader.</translation>
+        <source>Before a leader answers a read, a majority must confirm that it still leads. S1 is cut off. S1 has k0 = old, and S2 has k0 = new. Client C1 asks S1 for k0.</source>
+        <translation>Bevor ein Leader eine Leseanfrage beantwortet, muss ihm eine Mehrheit bestätigen, dass er noch Leader ist. S1 ist abgeschnitten. Auf S1 gilt k0 = old, auf S2 gilt k0 = new. Client C1 fragt S1 nach k0.</translation>
     </message>
     <message>
         <source>k0 = old</source>

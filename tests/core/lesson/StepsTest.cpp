@@ -6,6 +6,7 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <bit>
 
 // The steps of the course: how much happens from one to the next, and what is said before a question.
@@ -87,6 +88,21 @@ TEST(Steps, SayThatServersHaveABugBeforeAskingWhatTheyWillDoWrong) {
         }
     }
     EXPECT_GE(asked, 3U);
+}
+
+TEST(Steps, StateTheRuleOfReadsWhileTheRequestIsInSight) {
+    const PlayedLesson played = playedCourse().at(12);
+    const std::vector<LessonStep>& steps = played.lesson.parts[0].steps;
+    const auto asking =
+        std::find_if(steps.begin(), steps.end(), [](const LessonStep& step) { return !step.questions.empty(); });
+    ASSERT_NE(asking, steps.end());
+
+    EXPECT_NE(asking->text.find("a majority must confirm"), std::string::npos) << asking->text;
+    const EventIndex at = played.parts[0].steps[static_cast<std::size_t>(asking - steps.begin())].at;
+    const Cluster cluster = runOf(played.parts[0]).stateAfter(at);
+    EXPECT_TRUE(std::any_of(cluster.inFlight().begin(), cluster.inFlight().end(), [](const InFlight& flight) {
+        return std::holds_alternative<ClientRequest>(flight.message->body);
+    }));
 }
 
 } // namespace raft
