@@ -146,6 +146,22 @@ TEST_F(ClientsOnStage, requestsAndRepliesTravelBetweenClientAndServerPastTheOthe
     }
 }
 
+TEST_F(ClientsOnStage, requestsDoNotStartUnderTheNamesOfSides) {
+    beginWith(3, 1);
+    act(raft::action::Partition{{{1}, {2, 3}}});
+    for (const Size size : {Size{1008, 700}, Size{968, 480}, Size{700, 500}}) {
+        const StageLayout layout = stageLayout(frame, size);
+        const Picture picture = draw(size);
+        const Point start = layout.route(raft::clientParty(1), 1, false, layout.sizes.glyph / 2).at(0);
+        for (std::uint64_t side = 0; side < 2; ++side) {
+            const std::vector<Primitive> words = shown(picture, LayerKind::words, {Subject::side, 0, 0, side});
+            ASSERT_FALSE(words.empty()) << size.width;
+            for (const Primitive& each : words)
+                EXPECT_GE(distance(bounds(each).nearest(start), start), layout.sizes.glyph / 2) << size.width;
+        }
+    }
+}
+
 TEST_F(ClientsOnStage, messagesOfClientsCanBeHitAndDescribed) {
     beginWith(3, 1);
     ASSERT_TRUE(stepUntil(raft::MessageKind::clientReply));

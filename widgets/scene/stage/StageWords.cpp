@@ -51,6 +51,12 @@ public:
             ServerGlyph{facts_.servers[i], layout_.seats[i], layout_, canvas_.words}.drawBadges(sketch_);
         if (const auto rings = majorityRingsPlace(facts_, layout_, canvas_.measure, canvas_.words))
             taken_.push_back(rings->whole);
+        // A lesson can stand still while a request is just leaving its client.
+        for (const ClientSeat& client : layout_.clients) {
+            const double reach = layout_.sizes.glyph * 0.75;
+            const Point start{client.place.right() + reach, client.place.center().y};
+            taken_.push_back(Rect{start.x, start.y, 0, 0}.grown(reach + layout_.sizes.track / 2));
+        }
         double y = kFromEdge;
         if (const double height = frame_.options.committedRow ? drawCommitted() : 0; height > 0)
             y = kCorner + height + 7;
@@ -449,7 +455,7 @@ private:
     /// Whether committed entries show only their terms.
     bool isBrief_ = false;
     Sketch sketch_;
-    /// Places that the hint and the names of sides already take.
+    /// Places that the names of sides have to leave free.
     std::vector<Rect> taken_;
 };
 
