@@ -145,7 +145,7 @@ function button(text, act, kind = "") {
 const isUnseen = () => moment.lesson && !moment.picked && !isIntroduced() && performance.now() < arrived + 600;
 const isIntroduced = () => find("player").classList.contains("introduced");
 /** One that does something in the lesson. */
-const way = (text, kind, verb) => button(text, () => { if (verb !== "next" || !isUnseen()) ask("lesson", { verb }); }, kind);
+const way = (text, kind, verb) => button(text, () => { if (verb !== "next" || !(isUnseen() || readOn())) ask("lesson", { verb }); }, kind);
 
 /** Gives the reader a file. */
 function give(name, content) {
@@ -205,24 +205,39 @@ function outcomeOf(outcome) {
   return box;
 }
 
+const boxOf = each => each.getBoundingClientRect();
+
+/** What scrolls the lesson, and between which heights its text is in sight once it has scrolled. */
+function sightOf(section) {
+  // On a phone the whole page scrolls: the bar leaves, and the cluster stays at the top.
+  const isPage = getComputedStyle(section).overflowY === "visible";
+  const margin = 10;
+  // The buttons can stay at the lower edge.
+  return { scroller: isPage ? document.scrollingElement : section, top: (isPage ? boxOf(canvas).height : boxOf(section).top) + margin,
+           low: Math.min(innerHeight, boxOf(section.lastElementChild).top) - margin };
+}
+
 /** Scrolls as little as shows the question or the request, with the text that it is about, or what is said to an answer; and
  * the beginning of that in any case. */
 function scrollToWhatMatters(section) {
-  // On a phone the whole page scrolls, under the cluster.
-  const isPage = getComputedStyle(section).overflowY === "visible";
-  const scroller = isPage ? document.scrollingElement : section;
-  scroller.scrollTop = 0;
   const replies = [...section.querySelectorAll(".outcome, .reply, .heading, .heading ~ .text, .waits")];
   const parts = replies.length ? replies : [...section.querySelectorAll("p.text, .request, .request ~ p, .question")];
+  if (!section.lastElementChild) return;
+  sightOf(section).scroller.scrollTop = 0;
   if (!parts.length) return;
-  const margin = 10, place = each => each.getBoundingClientRect();
-  const top = (isPage ? place(canvas).bottom : place(section).top) + margin;
-  // The buttons can stay at the lower edge.
-  const low = Math.min(innerHeight, place(section.lastElementChild).top);
-  const wanted = Math.min(place(parts[0]).top - top, place(parts.at(-1)).bottom + margin - low);
+  const { scroller, top, low } = sightOf(section);
+  const wanted = Math.min(boxOf(parts[0]).top - top, boxOf(parts.at(-1)).bottom - low);
   // What is asked is seen in any case.
-  const asked = section.querySelector(".question p");
-  scroller.scrollTop = Math.max(0, wanted, asked ? place(asked).bottom + margin - low : 0);
+  const asked = section.querySelector(".question p") ?? (replies.length ? null : section.querySelector(".request"));
+  scroller.scrollTop = Math.max(0, wanted, asked ? boxOf(asked).bottom - low : 0);
+}
+
+/** Brings an explanation into sight that ends below the edge, since its rule comes last. False if all are read. */
+function readOn() {
+  const section = find("lesson"), { scroller, top, low } = sightOf(section), before = scroller.scrollTop;
+  const hidden = [...section.querySelectorAll(".outcome")].find(each => boxOf(each.lastElementChild).bottom > low + 10);
+  if (hidden) scroller.scrollTop += Math.min(boxOf(hidden).bottom - low, low - top);
+  return scroller.scrollTop > before;
 }
 
 /** Shows the lesson's card anew when it says something else. */
@@ -708,6 +723,8 @@ function openRun(run, more) {
   if (!isLesson) find("player").classList.remove("introduced");
   find("lesson").hidden = !isLesson;
   if (!answer.error) look();
+  // The first card was made while the lesson had no place yet.
+  if (isLesson && !isIntroduced()) scrollToWhatMatters(find("lesson"));
   return answer;
 }
 

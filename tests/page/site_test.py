@@ -36,6 +36,26 @@ CUT_BUTTONS = """[...document.querySelectorAll("button")].filter(button => {
 }).map(button => button.textContent)
 """
 
+# Goes through a lesson by its buttons without scrolling, and returns the questions, tasks and rules that never came into sight.
+UNSEEN = """
+async () => {
+  const lesson = document.getElementById("lesson"), unseen = new Set(), seen = new Set();
+  for (let press = 0; press < 200; ++press) {
+    await new Promise(resolve => requestAnimationFrame(resolve));
+    const top = document.getElementById("canvas").getBoundingClientRect().bottom;
+    const low = Math.min(innerHeight, lesson.lastElementChild.getBoundingClientRect().top);
+    for (const each of lesson.querySelectorAll(".request, .question > p:first-child, .outcome > p:last-child")) {
+      const box = each.getBoundingClientRect();
+      (box.top >= top - 1 && box.bottom <= low + 1 ? seen : unseen).add(each.textContent.replace("✓ ", ""));
+    }
+    const forward = lesson.querySelector(".last");
+    if (forward.textContent === "Start again") return [...unseen].filter(each => !seen.has(each));
+    forward.click();
+  }
+  return ["it does not end"];
+}
+"""
+
 
 class SiteTest(BrowserTest):
     @classmethod
@@ -207,6 +227,16 @@ class SiteTest(BrowserTest):
         self.open(size=LAPTOP)
         self.assertTrue(all(each.startswith("✓") for each in self.js(
             "[...document.querySelectorAll('#entries button')].map(each => each.textContent)")))
+
+    def test_a_phone_shows_every_task_question_and_rule_to_someone_who_never_scrolls(self):
+        self.stand_still()
+        for number in questions():
+            self.open(size=PHONE)
+            self.browser.execute_script("localStorage.clear()")
+            self.open(f"#lesson={number}", size=PHONE)
+            unseen = self.browser.execute_async_script(f"const done = arguments[0]; ({UNSEEN})().then(done, error => done(error.message))")
+            with self.subTest(lesson=number):
+                self.assertEqual(unseen, [])
 
     def test_a_finished_lesson_keeps_its_tick_when_it_starts_again(self):
         self.stand_still()
