@@ -12718,32 +12718,32 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 erhält die Stimme von %2 und hat %3 von %4 nötigen Stimmen der neuen Wähler und %5 von %6 der alten.</translation>
     </message>
     <message>
-        <source>receives %2&apos;s vote, %3 of %4 and %5 of %6</source>
-        <translation>erhält von %2 die Stimme: %3 von %4 und %5 von %6</translation>
+        <source>receives %2&apos;s vote, %3 of %4 and %5 of %6 needed</source>
+        <translation>erhält von %2 die Stimme: %3 von %4 und %5 von %6 nötigen</translation>
     </message>
     <message>
         <source>%1 receives %2&apos;s vote and has %3 of the %4 that it needs.</source>
         <translation>%1 erhält die Stimme von %2 und hat %3 von %4 nötigen Stimmen.</translation>
     </message>
     <message>
-        <source>receives %2&apos;s vote, %3 of %4</source>
-        <translation>erhält von %2 die Stimme: %3 von %4</translation>
+        <source>receives %2&apos;s vote, %3 of %4 needed</source>
+        <translation>erhält von %2 die Stimme: %3 von %4 nötigen</translation>
     </message>
     <message>
         <source>%1 is denied %2&apos;s vote and has %3 of the %4 that it needs from the new voters, and %5 of the %6 from the old ones.</source>
         <translation>%1 erhält die Stimme von %2 nicht und hat %3 von %4 nötigen Stimmen der neuen Wähler und %5 von %6 der alten.</translation>
     </message>
     <message>
-        <source>is denied %2&apos;s vote, %3 of %4 and %5 of %6</source>
-        <translation>erhält von %2 keine Stimme: %3 von %4 und %5 von %6</translation>
+        <source>is denied %2&apos;s vote, %3 of %4 and %5 of %6 needed</source>
+        <translation>erhält von %2 keine Stimme: %3 von %4 und %5 von %6 nötigen</translation>
     </message>
     <message>
         <source>%1 is denied %2&apos;s vote and has %3 of the %4 that it needs.</source>
         <translation>%1 erhält die Stimme von %2 nicht und hat %3 von %4 nötigen Stimmen.</translation>
     </message>
     <message>
-        <source>is denied %2&apos;s vote, %3 of %4</source>
-        <translation>erhält von %2 keine Stimme: %3 von %4</translation>
+        <source>is denied %2&apos;s vote, %3 of %4 needed</source>
+        <translation>erhält von %2 keine Stimme: %3 von %4 nötigen</translation>
     </message>
     <message>
         <source>%1 ignores %2&apos;s answer: it is no longer a candidate.</source>
@@ -13494,32 +13494,32 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 erfährt, dass %2 für ihn stimmen würde, und hat %3 von %4 nötigen Zusagen der neuen Wähler und %5 von %6 der alten.</translation>
     </message>
     <message>
-        <source>gets %2&apos;s pre-vote, %3 of %4 and %5 of %6</source>
-        <translation>bekommt von %2 eine Zusage: %3 von %4 und %5 von %6</translation>
+        <source>gets %2&apos;s pre-vote, %3 of %4 and %5 of %6 needed</source>
+        <translation>bekommt von %2 eine Zusage: %3 von %4 und %5 von %6 nötigen</translation>
     </message>
     <message>
         <source>%1 learns that %2 would vote for it and has %3 of the %4 pre-votes that it needs.</source>
         <translation>%1 erfährt, dass %2 für ihn stimmen würde, und hat %3 von %4 nötigen Zusagen.</translation>
     </message>
     <message>
-        <source>gets %2&apos;s pre-vote, %3 of %4</source>
-        <translation>bekommt von %2 eine Zusage: %3 von %4</translation>
+        <source>gets %2&apos;s pre-vote, %3 of %4 needed</source>
+        <translation>bekommt von %2 eine Zusage: %3 von %4 nötigen</translation>
     </message>
     <message>
         <source>%1 learns that %2 would not vote for it and has %3 of the %4 pre-votes that it needs from the new voters, and %5 of the %6 from the old ones.</source>
         <translation>%1 erfährt, dass %2 nicht für ihn stimmen würde, und hat %3 von %4 nötigen Zusagen der neuen Wähler und %5 von %6 der alten.</translation>
     </message>
     <message>
-        <source>is denied %2&apos;s pre-vote, %3 of %4 and %5 of %6</source>
-        <translation>bekommt von %2 keine Zusage: %3 von %4 und %5 von %6</translation>
+        <source>is denied %2&apos;s pre-vote, %3 of %4 and %5 of %6 needed</source>
+        <translation>bekommt von %2 keine Zusage: %3 von %4 und %5 von %6 nötigen</translation>
     </message>
     <message>
         <source>%1 learns that %2 would not vote for it and has %3 of the %4 pre-votes that it needs.</source>
         <translation>%1 erfährt, dass %2 nicht für ihn stimmen würde, und hat %3 von %4 nötigen Zusagen.</translation>
     </message>
     <message>
-        <source>is denied %2&apos;s pre-vote, %3 of %4</source>
-        <translation>bekommt von %2 keine Zusage: %3 von %4</translation>
+        <source>is denied %2&apos;s pre-vote, %3 of %4 needed</source>
+        <translation>bekommt von %2 keine Zusage: %3 von %4 nötigen</translation>
     </message>
     <message>
         <source>%1 starts an election in term %3 and votes for itself: a majority said that it would vote for it; votes needed: %4.</source>
