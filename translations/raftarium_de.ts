@@ -1064,8 +1064,8 @@ Szenario: %3
         <translation>Würde S1 auf alle warten, könnte ein einziger toter Server den Dienst lahmlegen.</translation>
     </message>
     <message>
-        <source>Two more commands follow: `set x 2`, then `set y 3`.</source>
-        <translation>Es folgen zwei weitere Befehle: `set x 2`, dann `set y 3`.</translation>
+        <source>The boxes beside a server are its log: one entry per command. The 1 in each is the term in which it was written. Two more commands follow: `set x 2`, then `set y 3`.</source>
+        <translation>Die Kästchen neben einem Server sind sein Log: ein Eintrag pro Befehl. Die 1 darin ist der Term, in dem er geschrieben wurde. Es folgen zwei weitere Befehle: `set x 2`, dann `set y 3`.</translation>
     </message>
     <message>
         <source>What is x on S2 once S2 has executed all three?</source>
@@ -2140,8 +2140,8 @@ Szenario: %3
         <translation>S2 wird von zweien der drei gewählt, und S1, abgeschnitten, führt weiter.</translation>
     </message>
     <message>
-        <source>Two leaders, two terms. **You:** repair the network: `{&quot;do&quot;:&quot;healAll&quot;}` S1 will speak first: its heartbeat tells S2 and S3 that it leads term 1.</source>
-        <translation>Zwei Leader, zwei Terme. **Du:** Repariere das Netz: `{&quot;do&quot;:&quot;healAll&quot;}` S1 wird zuerst sprechen: Sein Heartbeat sagt S2 und S3, dass er Term 1 führt.</translation>
+        <source>Two leaders, two terms. The old one does no harm: without a majority, it commits nothing. **You:** repair the network: `{&quot;do&quot;:&quot;healAll&quot;}` S1 will speak first: its regular message, the heartbeat, tells S2 and S3 that it leads term 1.</source>
+        <translation>Zwei Leader, zwei Terme. Der alte schadet nicht: Ohne Mehrheit committet er nichts. **Du:** Repariere das Netz: `{&quot;do&quot;:&quot;healAll&quot;}` S1 wird zuerst sprechen: Seine regelmäßige Nachricht, der Heartbeat, sagt S2 und S3, dass er Term 1 führt.</translation>
     </message>
     <message>
         <source>Then S1 would stay leader until it hears from S2.</source>
@@ -2384,8 +2384,8 @@ Szenario: %3
         <translation>Dieser Computer merkt sich einen Wert für uns: x ist 1.</translation>
     </message>
     <message>
-        <source>What if it breaks? **Stop it.** `{&quot;do&quot;:&quot;stop&quot;,&quot;server&quot;:1}` Nobody can get at the value any more.</source>
-        <translation>Und wenn er kaputtgeht? **Halte ihn an.** `{&quot;do&quot;:&quot;stop&quot;,&quot;server&quot;:1}` Niemand kommt mehr an den Wert.</translation>
+        <source>What if it breaks? **Press the circle to stop it.** `{&quot;do&quot;:&quot;stop&quot;,&quot;server&quot;:1}` Nobody can get at the value any more.</source>
+        <translation>Und wenn er kaputtgeht? **Drück auf den Kreis, um ihn anzuhalten.** `{&quot;do&quot;:&quot;stop&quot;,&quot;server&quot;:1}` Niemand kommt mehr an den Wert.</translation>
     </message>
     <message>
         <source>So we keep copies, on three computers.</source>
@@ -2456,8 +2456,8 @@ Szenario: %3
         <translation>Die Zeit ist in Terme eingeteilt. Jeder beginnt mit einer Wahl und hat höchstens einen Leader. Farbe und Nummer eines Servers zeigen seinen Term. S1 wurde gerade gewählt: Er ist Leader in Term 1.</translation>
     </message>
     <message>
-        <source>Beside each server stands its log. S1 has begun its term with an empty entry, one without a command, and has sent it to the others. Lesson 7 shows why leaders do that. **You:** cut S1 off: `{&quot;do&quot;:&quot;partition&quot;,&quot;groups&quot;:[[1],[2,3]]}`</source>
-        <translation>Neben jedem Server steht sein Log. S1 hat seinen Term mit einem leeren Eintrag begonnen, also einem ohne Befehl, und ihn den anderen geschickt. Lektion 7 zeigt, warum Leader das tun. **Du:** Schneide S1 ab: `{&quot;do&quot;:&quot;partition&quot;,&quot;groups&quot;:[[1],[2,3]]}`</translation>
+        <source>Beside each server stands its log. S1 has begun its term with an empty entry, one without a command, and has sent it to the others. Lesson 7 shows why many leaders do that. **You:** cut S1 off: `{&quot;do&quot;:&quot;partition&quot;,&quot;groups&quot;:[[1],[2,3]]}`</source>
+        <translation>Neben jedem Server steht sein Log. S1 hat seinen Term mit einem leeren Eintrag begonnen, also einem ohne Befehl, und ihn den anderen geschickt. Lektion 7 zeigt, warum viele Leader das tun. **Du:** Schneide S1 ab: `{&quot;do&quot;:&quot;partition&quot;,&quot;groups&quot;:[[1],[2,3]]}`</translation>
     </message>
     <message>
         <source>S2 no longer hears from a leader. When its election timer runs out, S2 becomes a candidate: it campaigns, and asks the others for their votes.</source>
@@ -2552,12 +2552,12 @@ Szenario: %3
         <translation>Fünf Kandidaten, jeder mit einer Stimme: Niemand gewinnt. Mit gleichen, festen Timeouts würde das immer wieder passieren.</translation>
     </message>
     <message>
-        <source>S1 leads, and all five logs are empty. For now only S2 hears from it: what S1 sends to S3, S4 and S5 is lost. **You:** send S1 the command `set x 1`: `{&quot;do&quot;:&quot;submit&quot;,&quot;server&quot;:1,&quot;command&quot;:&quot;set x 1&quot;}`</source>
-        <translation>S1 ist Leader, und alle fünf Logs sind leer. Vorerst hört ihn nur S2: Was S1 an S3, S4 und S5 schickt, geht verloren. **Du:** Schick S1 den Befehl `set x 1`: `{&quot;do&quot;:&quot;submit&quot;,&quot;server&quot;:1,&quot;command&quot;:&quot;set x 1&quot;}`</translation>
+        <source>S1 leads, and all five logs are empty: these leaders write no empty entry. For now only S2 hears from it: what S1 sends to S3, S4 and S5 is lost. **You:** send S1 the command `set x 1`: `{&quot;do&quot;:&quot;submit&quot;,&quot;server&quot;:1,&quot;command&quot;:&quot;set x 1&quot;}`</source>
+        <translation>S1 ist Leader, und alle fünf Logs sind leer: Diese Leader schreiben keinen leeren Eintrag. Vorerst hört ihn nur S2: Was S1 an S3, S4 und S5 schickt, geht verloren. **Du:** Schick S1 den Befehl `set x 1`: `{&quot;do&quot;:&quot;submit&quot;,&quot;server&quot;:1,&quot;command&quot;:&quot;set x 1&quot;}`</translation>
     </message>
     <message>
-        <source>S1 has written the command at index 1 of its log, with its term, 1. It does not execute the command yet: first the entry must be committed, which means that it can no longer be lost.</source>
-        <translation>S1 hat den Befehl an Index 1 in sein Log geschrieben, mit seinem Term, 1. Er führt ihn noch nicht aus: Zuerst muss der Eintrag committet sein. Das heißt, dass er nicht mehr verloren gehen kann.</translation>
+        <source>S1 has written the command at index 1 of its log, with its term, 1. It does not execute the command yet: first the entry must be committed, which means that it can no longer be lost. Until then, its box is dashed.</source>
+        <translation>S1 hat den Befehl an Index 1 in sein Log geschrieben, mit seinem Term, 1. Er führt ihn noch nicht aus: Zuerst muss der Eintrag committet sein. Das heißt, dass er nicht mehr verloren gehen kann. Bis dahin ist sein Kästchen gestrichelt.</translation>
     </message>
     <message>
         <source>A leader commits an entry of its own term once a majority holds it. A server&apos;s commitIndex is the last index that it knows to be committed. So far, it is 0 everywhere.</source>
@@ -2576,8 +2576,8 @@ Szenario: %3
         <translation>S2 hat den Eintrag, kann aber nicht wissen, wer ihn noch hat. Was committet ist, erfährt ein Follower mit der nächsten Nachricht des Leaders.</translation>
     </message>
     <message>
-        <source>S1 has committed index 1 and executed the command. **You:** send it `set x 2`: `{&quot;do&quot;:&quot;submit&quot;,&quot;server&quot;:1,&quot;command&quot;:&quot;set x 2&quot;}`</source>
-        <translation>S1 hat Index 1 committet und den Befehl ausgeführt. **Du:** Schick ihm `set x 2`: `{&quot;do&quot;:&quot;submit&quot;,&quot;server&quot;:1,&quot;command&quot;:&quot;set x 2&quot;}`</translation>
+        <source>S1 has committed index 1 and executed the command: its box is filled and underlined. A pale box is committed, but its server does not know that yet. **You:** send S1 `set x 2`: `{&quot;do&quot;:&quot;submit&quot;,&quot;server&quot;:1,&quot;command&quot;:&quot;set x 2&quot;}`</source>
+        <translation>S1 hat Index 1 committet und den Befehl ausgeführt: Sein Kästchen ist gefüllt und unterstrichen. Ein blasses Kästchen ist committet, aber sein Server weiß das noch nicht. **Du:** Schick S1 `set x 2`: `{&quot;do&quot;:&quot;submit&quot;,&quot;server&quot;:1,&quot;command&quot;:&quot;set x 2&quot;}`</translation>
     </message>
     <message>
         <source>S1 has committed index 2 as well. S2 and S3 hold both entries, S4 and S5 none. **You:** stop S1: `{&quot;do&quot;:&quot;stop&quot;,&quot;server&quot;:1}`</source>
@@ -2600,12 +2600,12 @@ Szenario: %3
         <translation>Das ist nextIndex: eine Annahme, und für S4 und S5 eine falsche.</translation>
     </message>
     <message>
-        <source>S2&apos;s first message is a heartbeat: no entries, only &quot;the entry before this is index 2, term 1&quot;. S5&apos;s log is empty.</source>
-        <translation>Die erste Nachricht von S2 ist ein Heartbeat: keine Einträge, nur „davor steht Index 2 aus Term 1“. Das Log von S5 ist leer.</translation>
+        <source>A follower refuses entries that would leave a gap in its log. S2&apos;s first message is a heartbeat: no entries, only &quot;the entry before this is index 2, term 1&quot;. S5&apos;s log is empty.</source>
+        <translation>Ein Follower lehnt Einträge ab, die in seinem Log eine Lücke lassen würden. Die erste Nachricht von S2 ist ein Heartbeat: keine Einträge, nur „davor steht Index 2 aus Term 1“. Das Log von S5 ist leer.</translation>
     </message>
     <message>
-        <source>This is the consistency check: a follower accepts a message only if it holds the entry before it. The refusal tells S2 that S5 lacks something.</source>
-        <translation>Das ist die Konsistenzprüfung: Ein Follower nimmt eine Nachricht nur an, wenn er den Eintrag davor hat. An der Ablehnung merkt S2, dass S5 etwas fehlt.</translation>
+        <source>The refusal tells S2 that S5 lacks something. This is the consistency check: a follower accepts a message only if it holds the entry before it, with the same term.</source>
+        <translation>An der Ablehnung merkt S2, dass S5 etwas fehlt. Das ist die Konsistenzprüfung: Ein Follower nimmt eine Nachricht nur an, wenn er den Eintrag davor hat, mit demselben Term.</translation>
     </message>
     <message>
         <source>S5 has refused, so S2 lowers its nextIndex for S5 from 3 to 2, and tries again: &quot;the entry before this is index 1, term 1&quot;.</source>
@@ -2620,8 +2620,8 @@ Szenario: %3
         <translation>Das Log von S5 war leer, also fehlte ihm auch Index 1.</translation>
     </message>
     <message>
-        <source>Four logs are the same, and S2 knows it: its matchIndex is 2 for S3, S4 and S5. Its commitIndex is still 1, though. Lesson 7 shows why.</source>
-        <translation>Vier Logs sind gleich, und S2 weiß es: Sein matchIndex für S3, S4 und S5 ist 2. Sein commitIndex ist trotzdem noch 1. Lektion 7 zeigt, warum.</translation>
+        <source>Four logs are the same, and S2 knows it: its matchIndex is 2 for S3, S4 and S5. Its nextIndex is 3 for S3, S4 and S5. Its commitIndex is still 1, though. Lesson 7 shows why.</source>
+        <translation>Vier Logs sind gleich, und S2 weiß es: Sein matchIndex für S3, S4 und S5 ist 2. Sein nextIndex für sie ist 3. Sein commitIndex ist trotzdem noch 1. Lektion 7 zeigt, warum.</translation>
     </message>
     <message>
         <source>Another cluster. S2 holds entries 1 and 2. A message to it is late, and still in flight. It carries entry 1 only.</source>
@@ -2652,8 +2652,8 @@ Szenario: %3
         <translation>Dass nichts committet wird, liegt hier nicht an den angehaltenen Servern. Heile die Verbindungen, und nimm zurück, was du sonst geändert hast.</translation>
     </message>
     <message>
-        <source>These are the logs of the paper&apos;s Figure 7. The followers a to f lack entries, have extra ones, or both. S1 needs four of seven votes. **You:** let S1 campaign: `{&quot;do&quot;:&quot;timeout&quot;,&quot;server&quot;:1}`</source>
-        <translation>Das sind die Logs aus Abbildung 7 des Papers. Den Followern a bis f fehlen Einträge, oder sie haben überzählige, oder beides. S1 braucht vier von sieben Stimmen. **Du:** Lass S1 kandidieren: `{&quot;do&quot;:&quot;timeout&quot;,&quot;server&quot;:1}`</translation>
+        <source>These are the logs of Figure 7 in the Raft paper. The followers a to f lack entries, have extra ones, or both. S1 needs four of seven votes. **You:** let S1 campaign: `{&quot;do&quot;:&quot;timeout&quot;,&quot;server&quot;:1}`</source>
+        <translation>Das sind die Logs aus Abbildung 7 des Raft-Papers. Den Followern a bis f fehlen Einträge, oder sie haben überzählige, oder beides. S1 braucht vier von sieben Stimmen. **Du:** Lass S1 kandidieren: `{&quot;do&quot;:&quot;timeout&quot;,&quot;server&quot;:1}`</translation>
     </message>
     <message>
         <source>c had S1&apos;s last term and a longer log, d had a later last term. A server refuses a candidate whose log is less up to date than its own.</source>
@@ -2672,8 +2672,8 @@ Szenario: %3
         <translation>Die erste Nachricht von S1 setzte Index 10 voraus, und den hatte a nicht.</translation>
     </message>
     <message>
-        <source>Now b hears from S1, too. Its log ends at index 4. S1 does not know that, and begins with the same message as for a.</source>
-        <translation>Jetzt hört auch b von S1. Das Log von b endet an Index 4. S1 weiß das nicht und beginnt mit derselben Nachricht wie bei a.</translation>
+        <source>Now b hears from S1, too. Its log ends at index 4. S1 does not know that, and begins with the same message as for a. In the table of logs, the triangle below a log marks its nextIndex, and the bracket its matchIndex.</source>
+        <translation>Jetzt hört auch b von S1. Das Log von b endet an Index 4. S1 weiß das nicht und beginnt mit derselben Nachricht wie bei a. In der Tabelle der Logs zeigt das Dreieck unter einem Log seinen nextIndex und die Klammer seinen matchIndex.</translation>
     </message>
     <message>
         <source>How often will b refuse?</source>
@@ -2700,8 +2700,8 @@ Szenario: %3
         <translation>Bis Index 10 stimmte c mit S1 überein. Ein Follower löscht seine Einträge vom ersten Konflikt an und behält, was davor steht.</translation>
     </message>
     <message>
-        <source>Four of seven servers now hold index 11, an entry of S1&apos;s own term, so S1 has committed it. Next is d, whose log is longer than S1&apos;s.</source>
-        <translation>Vier von sieben Servern haben jetzt Index 11, einen Eintrag aus dem eigenen Term von S1. Deshalb hat S1 ihn committet. Als Nächstes kommt d, dessen Log länger ist als das von S1.</translation>
+        <source>Four of seven servers now hold index 11, an entry of S1&apos;s own term, so S1 has committed it, and all entries before it. Next is d, whose log is longer than S1&apos;s.</source>
+        <translation>Vier von sieben Servern haben jetzt Index 11, einen Eintrag aus dem eigenen Term von S1. Deshalb hat S1 ihn committet, und alle Einträge davor. Als Nächstes kommt d, dessen Log länger ist als das von S1.</translation>
     </message>
     <message>
         <source>Both entries of term 7. A conflict removes everything after it, too, however new it looks.</source>
@@ -2780,8 +2780,8 @@ Szenario: %3
         <translation>Nur committete Einträge sind vor einem neuen Leader sicher. Der von S4 war es nicht, und keinem Client wurde gesagt, er sei erledigt. Also wird kein Versprechen gebrochen.</translation>
     </message>
     <message>
-        <source>S1 leads term 2. It has written a command at index 2, which only S2 has received so far: (a) of Figure 8. **You:** stop S1: `{&quot;do&quot;:&quot;stop&quot;,&quot;server&quot;:1}`</source>
-        <translation>S1 ist Leader in Term 2. Er hat an Index 2 einen Befehl geschrieben, den bisher nur S2 bekommen hat: (a) in Abbildung 8. **Du:** Halte S1 an: `{&quot;do&quot;:&quot;stop&quot;,&quot;server&quot;:1}`</translation>
+        <source>S1 leads term 2. It has written a command at index 2, which only S2 has received so far: (a) of Figure 8 in the Raft paper. **You:** stop S1: `{&quot;do&quot;:&quot;stop&quot;,&quot;server&quot;:1}`</source>
+        <translation>S1 ist Leader in Term 2. Er hat an Index 2 einen Befehl geschrieben, den bisher nur S2 bekommen hat: (a) in Abbildung 8 des Raft-Papers. **Du:** Halte S1 an: `{&quot;do&quot;:&quot;stop&quot;,&quot;server&quot;:1}`</translation>
     </message>
     <message>
         <source>Now S5, which does not have index 2, campaigns in term 3.</source>
@@ -2800,8 +2800,8 @@ Szenario: %3
         <translation>Der Eintrag von S1 aus Term 2 steht noch auf seiner Platte. **Du:** Starte S1 neu: `{&quot;do&quot;:&quot;restart&quot;,&quot;server&quot;:1}`</translation>
     </message>
     <message>
-        <source>S1 leads again. It lost term 3, where S3 and S4 had already voted, and won term 4. Now it copies its old entry, of term 2, to S3.</source>
-        <translation>S1 ist wieder Leader. Term 3 hat er verloren, denn S3 und S4 hatten schon abgestimmt, und Term 4 hat er gewonnen. Jetzt kopiert er seinen alten Eintrag aus Term 2 auf S3.</translation>
+        <source>S1 leads again. It lost term 3, where S3 and S4 had already voted, and won term 4. Its commitIndex is 0, as after every restart. Now it copies its old entry, of term 2, to S3.</source>
+        <translation>S1 ist wieder Leader. Term 3 hat er verloren, denn S3 und S4 hatten schon abgestimmt, und Term 4 hat er gewonnen. Sein commitIndex ist 0, wie nach jedem Neustart. Jetzt kopiert er seinen alten Eintrag aus Term 2 auf S3.</translation>
     </message>
     <message>
         <source>Index 2 is on three servers, and not committed: (c) of Figure 8. S1 has just written index 3, of its own term 4, on itself only. **You:** stop S1: `{&quot;do&quot;:&quot;stop&quot;,&quot;server&quot;:1}`</source>
