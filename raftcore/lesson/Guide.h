@@ -148,6 +148,8 @@ public:
     /// Looks at what the learner has done to the run; the present moment is on the learner's own branch. True if that
     /// was what the step asks for, in whatever way; or reached its goal, not by a detour.
     bool observe(const Timeline& timeline);
+    /// The learner is back on the lesson's own run, where nothing was tried.
+    void forgetDetour() { detour_.reset(); }
 
 private:
     [[nodiscard]] const PlayedQuestion& played(std::size_t position) const;

@@ -47,6 +47,7 @@ void GuidedRun::follow(Way way) {
     isComing_ = false;
     openRun();
     shown_.deselect();
+    guide_.forgetDetour();
     const EventIndex place = guide_.place();
     const bool isAhead = shown_.timeline().branch() == kMainBranch && shown_.timeline().moment().events < place;
     const bool isAnswer = guide_.phase() == Guide::Phase::shows;
@@ -226,6 +227,8 @@ bool GuidedRun::watch() {
     if (!isMoving_ && !shown_.isPlaying() && isAtPlace())
         arrive();
     const bool isOwn = shown_.timeline().branch() != kMainBranch;
+    if (!isOwn)
+        guide_.forgetDetour();
     if (isMoving_ || !isOwn)
         return false;
     if (!guide_.observe(shown_.timeline())) {

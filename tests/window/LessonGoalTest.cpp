@@ -110,6 +110,20 @@ TEST_F(LessonGoal, WhoeverStopsTooManyServersIsToldSoAndCanRestartOne) {
     expectReached();
 }
 
+TEST_F(LessonGoal, StartingAgainTakesBackWhyItDidNotCount) {
+    openGoal(4);
+    for (const raft::ServerId server : {1U, 2U, 3U, 4U})
+        act(raft::action::Stop{server});
+    pass(2'100'000);
+    ASSERT_NE(guide().detour(), nullptr);
+    const QString why = QString::fromStdString(guide().detour()->text);
+
+    lessons().comeBack();
+
+    EXPECT_EQ(guide().detour(), nullptr);
+    EXPECT_FALSE(isTold(why));
+}
+
 TEST_F(LessonGoal, WhoeverLetsTheRunPlaySeesNoSolution) {
     openGoal(17);
     window().player().play();
