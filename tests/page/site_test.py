@@ -270,6 +270,9 @@ class SiteTest(BrowserTest):
         self.browser.execute_async_script(f"const done = arguments[0]; ({WALK})().then(done, error => done(error.message))")
         self.button("Next lesson: Who may lead").click()
         self.assertIn("Who may lead", self.js("document.querySelector('#lesson h1').textContent"))
+        self.go("#lesson=16")
+        self.browser.execute_async_script(f"const done = arguments[0]; ({WALK})().then(done, error => done(error.message))")
+        self.assertIn("Next lesson: Your own Raft", self.js("document.querySelector('#lesson').textContent"))
 
     def test_a_challenge_is_ticked_when_it_was_met_and_not_when_it_was_skipped(self):
         self.stand_still()

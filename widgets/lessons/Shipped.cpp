@@ -85,6 +85,10 @@ std::vector<std::string> shippedLessonTexts() {
     // Lesson 5 needs the rule that lesson 6 teaches. Both keep their numbers, since addresses and notes of teachers
     // name them.
     std::swap(texts.at(4), texts.at(5));
+    // The last lesson has its number after those of the challenges, but comes before them.
+    constexpr std::ptrdiff_t kBeforeChallenges = 16;
+    constexpr std::ptrdiff_t kYourOwnRaft = 29;
+    std::rotate(texts.begin() + kBeforeChallenges, texts.begin() + kYourOwnRaft - 1, texts.begin() + kYourOwnRaft);
     return texts;
 }
 
