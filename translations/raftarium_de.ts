@@ -2936,8 +2936,8 @@ Szenario: %3
         <translation>Der neuere Wert ist verloren. Ohne Nummer kann ein Server eine Wiederholung nicht von einem neuen Befehl unterscheiden und führt sie noch einmal aus.</translation>
     </message>
     <message>
-        <source>S1 has already executed number 1 of this session. It executes each number once, and answers a retry with the stored answer.</source>
-        <translation>S1 hat Nummer 1 dieser Sitzung schon ausgeführt. Er führt jede Nummer einmal aus und beantwortet eine Wiederholung mit der gespeicherten Antwort.</translation>
+        <source>The last entry changes nothing: S1 has already executed number 1 of this session. It executes each number once, and answers a retry with the stored answer.</source>
+        <translation>Der letzte Eintrag ändert nichts: S1 hat Nummer 1 dieser Sitzung schon ausgeführt. Er führt jede Nummer einmal aus und beantwortet eine Wiederholung mit der gespeicherten Antwort.</translation>
     </message>
     <message>
         <source>S2 leads term 2 now. S1 does not know that, and still leads term 1.</source>
@@ -3288,8 +3288,8 @@ Szenario: %3
         <translation>S4 und S5 sind als Learner dazugekommen: Sie bekommen das Log, haben aber noch keine Stimme. Der Eintrag mit dem Zeichen ○ ist eine Konfiguration: Darin steht, welche Server es gibt und wer abstimmen darf.</translation>
     </message>
     <message>
-        <source>S3, S4 and S5 have the joint configuration at index 3. While it is used, every decision needs two majorities: two of the old three servers, and three of the new five.</source>
-        <translation>S3, S4 und S5 haben an Index 3 die gemeinsame Konfiguration. Solange sie gilt, braucht jede Entscheidung zwei Mehrheiten: zwei der alten drei Server und drei der neuen fünf.</translation>
+        <source>S3, S4 and S5 have the joint configuration at index 3. While it is used, every decision needs two majorities: two of the old three servers, and three of the new five. The two rings count who has confirmed the entry.</source>
+        <translation>S3, S4 und S5 haben an Index 3 die gemeinsame Konfiguration. Solange sie gilt, braucht jede Entscheidung zwei Mehrheiten: zwei der alten drei Server und drei der neuen fünf. Die beiden Ringe zählen, wer den Eintrag bestätigt hat.</translation>
     </message>
     <message>
         <source>With the new configuration alone, three of five would be enough.</source>
@@ -3344,8 +3344,8 @@ Szenario: %3
         <translation>Index 4 war schon committet, und S1 war noch Leader: Die anderen hatten die neue Konfiguration noch nicht.</translation>
     </message>
     <message>
-        <source>Another cluster. S1 has removed S3 from it. S3 was cut off at that moment, so it does not know that it was removed.</source>
-        <translation>Ein anderer Cluster. S1 hat S3 daraus entfernt. S3 war in diesem Augenblick abgeschnitten und weiß deshalb nicht, dass er entfernt wurde.</translation>
+        <source>Another cluster. S1 has removed S3 from it. For a single server, one entry is enough, as lesson 15 shows. S3 was cut off at that moment, so it does not know that it was removed.</source>
+        <translation>Ein anderer Cluster. S1 hat S3 daraus entfernt. Für einen einzelnen Server genügt ein Eintrag, wie Lektion 15 zeigt. S3 war in diesem Augenblick abgeschnitten und weiß deshalb nicht, dass er entfernt wurde.</translation>
     </message>
     <message>
         <source>The network works again. S3 does not know that it was removed, and campaigns in term 2.</source>
@@ -3600,8 +3600,8 @@ Szenario: %3
         <translation>Mit einem Eintrag würde S3 verlieren, und der Cluster hätte bis zur nächsten Wahl keinen Leader.</translation>
     </message>
     <message>
-        <source>When one server at a time joins or leaves, any old and any new majority share a server. So no joint configuration is needed. S5 is still a learner.</source>
-        <translation>Wenn immer nur ein Server dazukommt oder geht, haben jede alte und jede neue Mehrheit einen Server gemeinsam. Deshalb braucht es keine gemeinsame Konfiguration. S5 ist noch Learner.</translation>
+        <source>Another cluster, with a bug that Raft had until 2015. When one server at a time joins or leaves, any old and any new majority share a server. So no joint configuration is needed. S5 is still a learner.</source>
+        <translation>Ein anderer Cluster, mit einem Fehler, den Raft bis 2015 hatte. Wenn immer nur ein Server dazukommt oder geht, haben jede alte und jede neue Mehrheit einen Server gemeinsam. Deshalb braucht es keine gemeinsame Konfiguration. S5 ist noch Learner.</translation>
     </message>
     <message>
         <source>S1&apos;s entry at index 3 makes S5 a voter. Only S5 has received it: the messages to the others were lost.</source>
@@ -3776,12 +3776,16 @@ Szenario: %3
         <translation>Hier committet ein Leader Einträge aus jedem Term, sobald eine Mehrheit sie hat. **Ziel:** Lass einen Leader wählen, dem ein committeter Eintrag fehlt: `{&quot;goal&quot;:&quot;broken==\&quot;leader-completeness\&quot;&quot;}` Ein Leader zählt Kopien nur für Einträge aus dem eigenen Term, und wenn ein solcher Eintrag committet ist, sind es auch alle Einträge davor.</translation>
     </message>
     <message>
-        <source>S2 no longer knows that it has voted, and votes twice. Raft allows one vote per term: this is the first wrong step.</source>
-        <translation>S2 weiß nicht mehr, dass er schon gestimmt hat, und stimmt zweimal. Raft erlaubt eine Stimme pro Term: Das ist der erste falsche Schritt.</translation>
+        <source>S2 no longer knows that it has voted, and votes twice. This is the first step that breaks a rule: Raft allows one vote per term.</source>
+        <translation>S2 weiß nicht mehr, dass er schon gestimmt hat, und stimmt zweimal. Das ist der erste Schritt, der eine Regel bricht: Raft erlaubt eine Stimme pro Term.</translation>
     </message>
     <message>
         <source>S2 has voted again, and term 1 has two leaders here, too. Let each server of your own Raft print a line like this after each step: `{ &quot;server&quot;: 1, &quot;role&quot;: &quot;leader&quot;, &quot;currentTerm&quot;: 1, &quot;votedFor&quot;: 1, &quot;log&quot;: [], &quot;commitIndex&quot;: 0 }` Then open this log in Raftarium. It shows the first wrong step.</source>
         <translation>S2 hat noch einmal gestimmt, und auch hier hat Term 1 zwei Leader. Lass jeden Server deines eigenen Raft nach jedem Schritt eine Zeile wie diese ausgeben: `{ &quot;server&quot;: 1, &quot;role&quot;: &quot;leader&quot;, &quot;currentTerm&quot;: 1, &quot;votedFor&quot;: 1, &quot;log&quot;: [], &quot;commitIndex&quot;: 0 }` Öffne dann dieses Log in Raftarium. Es zeigt den ersten falschen Schritt.</translation>
+    </message>
+    <message>
+        <source>S3 has campaigned at once, and leads term 2. S1 is a follower. With a transfer, nobody has to wait for an election timeout.</source>
+        <translation>S3 hat sofort kandidiert und führt Term 2. S1 ist Follower. Bei einer Übergabe muss niemand warten, bis ein Wahltimer abläuft.</translation>
     </message>
 </context>
 <context>
@@ -12642,12 +12646,12 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>startet eine neue Wahl, Term %3</translation>
     </message>
     <message>
-        <source>%1 starts a new election in term %3 and votes for itself: its election timeout was triggered before it won term %7; votes needed: %4.</source>
-        <translation>%1 startet eine neue Wahl in Term %3 und stimmt für sich selbst: Sein Wahltimer wurde von Hand ausgelöst, bevor er die Wahl in Term %7 gewonnen hatte; nötige Stimmen: %4.</translation>
+        <source>%1 starts a new election in term %3 and votes for itself: its election timeout was triggered before it could win term %7; votes needed: %4.</source>
+        <translation>%1 startet eine neue Wahl in Term %3 und stimmt für sich selbst: Sein Wahltimer wurde von Hand ausgelöst, bevor er die Wahl in Term %7 gewinnen konnte; nötige Stimmen: %4.</translation>
     </message>
     <message>
-        <source>%1 starts a new election in term %3 and votes for itself: its election timer ran out before it won term %7; votes needed: %4.</source>
-        <translation>%1 startet eine neue Wahl in Term %3 und stimmt für sich selbst: Sein Wahltimer ist abgelaufen, bevor er die Wahl in Term %7 gewonnen hatte; nötige Stimmen: %4.</translation>
+        <source>%1 starts a new election in term %3 and votes for itself: its election timer ran out before it could win term %7; votes needed: %4.</source>
+        <translation>%1 startet eine neue Wahl in Term %3 und stimmt für sich selbst: Sein Wahltimer ist abgelaufen, bevor er die Wahl in Term %7 gewinnen konnte; nötige Stimmen: %4.</translation>
     </message>
     <message>
         <source>%1 is the only voter and asks nobody.</source>
@@ -14102,12 +14106,12 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 startet eine Wahl in Term %3 und stimmt für sich selbst: Sein Wahltimer ist abgelaufen, ohne dass er von einem Leader gehört hat; nötige Stimmen: %4 von den neuen Wählern und %5 von den alten.</translation>
     </message>
     <message>
-        <source>%1 starts a new election in term %3 and votes for itself: its election timeout was triggered before it won term %7; votes needed: %4 of the new voters and %5 of the old ones.</source>
-        <translation>%1 startet eine neue Wahl in Term %3 und stimmt für sich selbst: Sein Wahltimer wurde von Hand ausgelöst, bevor er die Wahl in Term %7 gewonnen hatte; nötige Stimmen: %4 von den neuen Wählern und %5 von den alten.</translation>
+        <source>%1 starts a new election in term %3 and votes for itself: its election timeout was triggered before it could win term %7; votes needed: %4 of the new voters and %5 of the old ones.</source>
+        <translation>%1 startet eine neue Wahl in Term %3 und stimmt für sich selbst: Sein Wahltimer wurde von Hand ausgelöst, bevor er die Wahl in Term %7 gewinnen konnte; nötige Stimmen: %4 von den neuen Wählern und %5 von den alten.</translation>
     </message>
     <message>
-        <source>%1 starts a new election in term %3 and votes for itself: its election timer ran out before it won term %7; votes needed: %4 of the new voters and %5 of the old ones.</source>
-        <translation>%1 startet eine neue Wahl in Term %3 und stimmt für sich selbst: Sein Wahltimer ist abgelaufen, bevor er die Wahl in Term %7 gewonnen hatte; nötige Stimmen: %4 von den neuen Wählern und %5 von den alten.</translation>
+        <source>%1 starts a new election in term %3 and votes for itself: its election timer ran out before it could win term %7; votes needed: %4 of the new voters and %5 of the old ones.</source>
+        <translation>%1 startet eine neue Wahl in Term %3 und stimmt für sich selbst: Sein Wahltimer ist abgelaufen, bevor er die Wahl in Term %7 gewinnen konnte; nötige Stimmen: %4 von den neuen Wählern und %5 von den alten.</translation>
     </message>
     <message>
         <source>%1 says yes to %2 again: the same request arrived twice, and %1 has already voted for %2 in term %3.</source>

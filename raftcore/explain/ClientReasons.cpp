@@ -13,8 +13,7 @@ static Rules withSession(Rule rule, const Values& values) {
 static Rules rulesOfAsking(const Values& values) {
     switch (static_cast<ReadMode>(values[1])) {
     case ReadMode::readIndex:
-        // Any server can take such reads, which spreads them.
-        return Rule::followerReads;
+        return Rule::readIndex;
     case ReadMode::local:
         return Rule::localReads;
     case ReadMode::log:

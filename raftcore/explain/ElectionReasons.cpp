@@ -131,15 +131,16 @@ static constexpr ReasonRow kElectionRows[]{
     {{Reason::electionRestarted, 90, {Rule::candidates4, Rule::randomizedTimeouts}},
      byStart,
      {{QT_TRANSLATE_NOOP("text", "%1 starts a new election in term %3 and votes for itself: its election timer ran out "
-                                 "before it won term %7; votes needed: %4."),
+                                 "before it could win term %7; votes needed: %4."),
        QT_TRANSLATE_NOOP("text", "starts a new election, term %3")},
       {QT_TRANSLATE_NOOP("text", "%1 starts a new election in term %3 and votes for itself: its election timeout was "
-                                 "triggered before it won term %7; votes needed: %4.")},
-      {QT_TRANSLATE_NOOP("text", "%1 starts a new election in term %3 and votes for itself: its election timer ran out "
-                                 "before it won term %7; votes needed: %4 of the new voters and %5 of the old ones.")},
+                                 "triggered before it could win term %7; votes needed: %4.")},
+      {QT_TRANSLATE_NOOP("text",
+                         "%1 starts a new election in term %3 and votes for itself: its election timer ran out "
+                         "before it could win term %7; votes needed: %4 of the new voters and %5 of the old ones.")},
       {QT_TRANSLATE_NOOP("text",
                          "%1 starts a new election in term %3 and votes for itself: its election timeout was triggered "
-                         "before it won term %7; votes needed: %4 of the new voters and %5 of the old ones.")}},
+                         "before it could win term %7; votes needed: %4 of the new voters and %5 of the old ones.")}},
      [](const Explainer&, const Values& values) { return number(values[0] - 1); }},
     {{Reason::votesRequested, 10, Rule::candidates1},
      [](const Explainer& explainer, const Values& values) -> Words {
