@@ -154,9 +154,9 @@ TEST_F(ClientsOnStage, requestsDoNotStartUnderTheNamesOfSides) {
         const Picture picture = draw(size);
         const Point start = layout.route(raft::clientParty(1), 1, false, layout.sizes.glyph / 2).at(0);
         for (std::uint64_t side = 0; side < 2; ++side) {
-            const std::vector<Primitive> words = shown(picture, LayerKind::words, {Subject::side, 0, 0, side});
-            ASSERT_FALSE(words.empty()) << size.width;
-            for (const Primitive& each : words)
+            const std::vector<Primitive> name = shown(picture, LayerKind::words, {Subject::side, 0, 0, side});
+            ASSERT_FALSE(name.empty()) << size.width;
+            for (const Primitive& each : name)
                 EXPECT_GE(distance(bounds(each).nearest(start), start), layout.sizes.glyph / 2) << size.width;
         }
     }
