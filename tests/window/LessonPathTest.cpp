@@ -316,16 +316,18 @@ TEST_F(LessonPath, ARestartLeavesQuestionAndHalfTypedAnswer) {
 }
 
 TEST_F(LessonPath, EnterAtTheEndOpensTheNextLesson) {
-    choose(1);
-    while (!guide().isOver())
-        strike(Qt::Key_PageDown);
-    strike(Qt::Key_Return);
-    EXPECT_EQ(lessons().source().number, 2U);
+    const auto finish = [this](std::uint32_t lesson) {
+        choose(lesson);
+        while (!guide().isOver())
+            strike(Qt::Key_PageDown);
+        strike(Qt::Key_Return);
+        return lessons().source().number;
+    };
+    EXPECT_EQ(finish(1), 2U);
+    EXPECT_EQ(finish(16), 29U);
+    EXPECT_EQ(finish(29), 17U);
 
-    choose(29);
-    while (!guide().isOver())
-        strike(Qt::Key_PageDown);
-    strike(Qt::Key_Return);
+    EXPECT_EQ(finish(28), 28U);
     EXPECT_TRUE(guide().isOver());
     EXPECT_TRUE(status().startsWith("This is the end")) << status().toStdString();
 }
