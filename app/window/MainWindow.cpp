@@ -12,6 +12,7 @@
 #include "widgets/inspector/Inspector.h"
 #include "widgets/lessons/IntroductionPage.h"
 #include "widgets/lessons/LessonPanel.h"
+#include "widgets/lessons/LongLogs.h"
 #include "widgets/settings/TimingPanel.h"
 #include "widgets/text/Catalogue.h"
 #include "widgets/text/DeedWords.h"
@@ -233,6 +234,13 @@ void MainWindow::makeLessonPanel() {
         panels_->setFirstAbove(guide == nullptr || raft::looksAtLogs(guide->lesson().parts[guide->stop().part]));
         // The full sentence gives the reason, which can be the answer.
         sentence_->setBrief(guide != nullptr && guide->question() != nullptr);
+    });
+    // A small window has no room for logs beside the lesson, so long ones borrow the main area.
+    connect(&lessons_, &LessonPlayer::changed, this, [this, isLent = false]() mutable {
+        const bool isWanted = panels_->room() == Room::small && needsTableOfLogs(lessons_.guide());
+        Panel* logs = panels_->panel(QStringLiteral("logsPanel"));
+        if (std::exchange(isLent, isWanted) != isWanted && (panels_->big() == logs) != isWanted)
+            panels_->toggleBig(logs);
     });
     connect(lesson, &LessonPanel::followingWanted, &learning_, &LessonCommands::openFollowing);
     connect(lesson, &LessonPanel::resultWanted, &learning_, &LessonCommands::saveResult);

@@ -145,6 +145,17 @@ TEST_P(EveryLesson, HasRoomInASmallWindowWithLargeText) {
     goThrough(static_cast<std::uint32_t>(GetParam()), 0);
 }
 
+TEST_F(LessonTest, ASmallWindowShowsTheLogsOfFigure7) {
+    window().resize(1024, 640);
+    const auto* logs = window().findChild<QWidget*>("logsPanel");
+    openLesson(5);
+    EXPECT_TRUE(logs->isVisible());
+    EXPECT_TRUE(panel().isVisible());
+
+    openLesson(2);
+    EXPECT_FALSE(logs->isVisible());
+}
+
 TEST_F(LessonTest, NoTextOfAButtonIsCutOff) {
     for (const QString& language : languages()) {
         speak(language);
