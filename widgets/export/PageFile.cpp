@@ -227,6 +227,7 @@ struct PageContent {
     std::string settings;
     /// What the whole program offers, packed; empty for a page with one run.
     QByteArray library{};
+    bool isLesson = false;
 };
 
 /// The script without comments and indentation, because pages are downloaded, and people read the source elsewhere. No
@@ -249,6 +250,7 @@ static QByteArray assembled(const PageContent& content, const std::optional<scen
     const QByteArray script = asStrings(withoutComments(resource("page.js") + resource("introduction.js") +
                                                         (isSite ? resource("site.js") + resource("explain.js") : "")));
     const QByteArray style = filled(resource("page.css"), {{"fonts", QByteArray::fromStdString(embeddedFonts())}}) +
+                             (isSite || content.isLesson ? resource("lesson.css") : QByteArray()) +
                              (isSite ? resource("site.css") : QByteArray());
     const bool isDark = theme == scene::ThemeKind::dark || theme == scene::ThemeKind::highContrastDark;
     std::string told = content.settings;
@@ -358,7 +360,7 @@ raft::Expected<QByteArray> lessonPageFile(const raft::PlayedLesson& played, cons
     if (!board)
         return tl::unexpected(board.error());
     const std::string text = raft::jsonText(raft::writeLesson(wholeLesson(played)));
-    return assembled({played.lesson.title, played.lesson.aim, *board, asData(text), "{\"lesson\":true}"},
+    return assembled({played.lesson.title, played.lesson.aim, *board, asData(text), "{\"lesson\":true}", {}, true},
                      settings.theme);
 }
 
