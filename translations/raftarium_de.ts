@@ -2140,8 +2140,8 @@ Szenario: %3
         <translation>S2 wird von zweien der drei gewählt, und S1, abgeschnitten, führt weiter.</translation>
     </message>
     <message>
-        <source>Two leaders, two terms. The old one does no harm: without a majority, it commits nothing. **You:** repair the network: `{&quot;do&quot;:&quot;healAll&quot;}` S1 will speak first: its regular message, the heartbeat, tells S2 and S3 that it leads term 1.</source>
-        <translation>Zwei Leader, zwei Terme. Der alte schadet nicht: Ohne Mehrheit committet er nichts. **Du:** Repariere das Netz: `{&quot;do&quot;:&quot;healAll&quot;}` S1 wird zuerst sprechen: Seine regelmäßige Nachricht, der Heartbeat, sagt S2 und S3, dass er Term 1 führt.</translation>
+        <source>Two leaders, two terms. The old one has no majority, so it commits nothing. **You:** repair the network: `{&quot;do&quot;:&quot;healAll&quot;}` S1 will speak first: its regular message, the heartbeat, tells S2 and S3 that it leads term 1.</source>
+        <translation>Zwei Leader, zwei Terme. Der alte hat keine Mehrheit, also committet er nichts. **Du:** Repariere das Netz: `{&quot;do&quot;:&quot;healAll&quot;}` S1 wird zuerst sprechen: Seine regelmäßige Nachricht, der Heartbeat, sagt S2 und S3, dass er Term 1 führt.</translation>
     </message>
     <message>
         <source>Then S1 would stay leader until it hears from S2.</source>
@@ -2800,8 +2800,8 @@ Szenario: %3
         <translation>Der Eintrag von S1 aus Term 2 steht noch auf seiner Platte. **Du:** Starte S1 neu: `{&quot;do&quot;:&quot;restart&quot;,&quot;server&quot;:1}`</translation>
     </message>
     <message>
-        <source>S1 leads again. It lost term 3, where S3 and S4 had already voted, and won term 4. Its commitIndex is 0, as after every restart. Now it copies its old entry, of term 2, to S3.</source>
-        <translation>S1 ist wieder Leader. Term 3 hat er verloren, denn S3 und S4 hatten schon abgestimmt, und Term 4 hat er gewonnen. Sein commitIndex ist 0, wie nach jedem Neustart. Jetzt kopiert er seinen alten Eintrag aus Term 2 auf S3.</translation>
+        <source>S1 leads again. It lost term 3, where S3 and S4 had already voted, and won term 4. Its commitIndex is 0: the crash has erased it. Now it copies its old entry, of term 2, to S3.</source>
+        <translation>S1 ist wieder Leader. Term 3 hat er verloren, denn S3 und S4 hatten schon abgestimmt, und Term 4 hat er gewonnen. Sein commitIndex ist 0: Der Absturz hat ihn gelöscht. Jetzt kopiert er seinen alten Eintrag aus Term 2 auf S3.</translation>
     </message>
     <message>
         <source>Index 2 is on three servers, and not committed: (c) of Figure 8. S1 has just written index 3, of its own term 4, on itself only. **You:** stop S1: `{&quot;do&quot;:&quot;stop&quot;,&quot;server&quot;:1}`</source>
