@@ -80,12 +80,16 @@ func (p raftariumPipe) Write(data []byte) (int, error) {
 	return len(data), nil
 }
 
+// Kept, because the garbage collector would close our descriptor along with it.
+var raftariumStdout raftariumOS.File
+
 func init() {
 	raftariumRuntime.GOMAXPROCS(1)
 	raftariumDebug.SetGCPercent(-1) // the main program collects, when everybody is at rest
 
 	// fmt.Print stays on descriptor 2, where Go's virtual clock puts a header before each write. On any other descriptor
 	// it would be a usual system call, and runs would not repeat.
+	raftariumStdout = *raftariumOS.Stdout
 	*raftariumOS.Stdout = *raftariumOS.Stderr
 	raftariumLog.SetOutput(raftariumPipe(2))
 	for descriptor := 0; descriptor <= 2; descriptor++ {

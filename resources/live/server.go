@@ -11,6 +11,7 @@ package main
 import (
 	"bufio"
 	"bytes"
+	"container/list"
 	"encoding/base64"
 	"encoding/gob"
 	"encoding/json"
@@ -509,6 +510,7 @@ var (
 	rwMutexType  = reflect.TypeOf((*sync.RWMutex)(nil)).Elem()
 	lockerType   = reflect.TypeOf((*sync.Locker)(nil)).Elem()
 	stringerType = reflect.TypeOf((*fmt.Stringer)(nil)).Elem()
+	listType     = reflect.TypeOf(list.List{})
 	timeType     = reflect.TypeOf(time.Time{})
 	durationType = reflect.TypeOf(time.Duration(0))
 	labRoot      = path.Dir(reflect.TypeOf((*labrpc.ClientEnd)(nil)).Elem().PkgPath())
@@ -776,6 +778,13 @@ func (d *describer) record(v reflect.Value, s *shape) {
 	switch {
 	case s.atomic:
 		d.value(v.Addr().MethodByName("Load").Call(nil)[0])
+	case v.Type() == listType: // its links lead everywhere in two directions
+		d.put("[")
+		for e := v.Addr().Interface().(*list.List).Front(); e != nil; e = e.Next() {
+			d.next()
+			d.value(reflect.ValueOf(e.Value))
+		}
+		d.put("]")
 	case v.Type() != timeType:
 		d.put("{")
 		d.fields(v, s)
