@@ -231,13 +231,11 @@ func (s *server) runUntil(end time.Duration) {
 		time.AfterFunc(stop-now, s.nudge)
 		for time.Since(origin) < stop {
 			<-s.wake
+			giveWay()
 			if s.hasOutputs() {
 				s.settle()
 			}
 		}
-		// The runtime interrupts whoever runs when it has seen no such turn for 10 ms of the virtual clock, and when it
-		// looks depends on the real one.
-		runtime.Gosched()
 		s.report()
 		if s.hasOutputs() {
 			s.settle()
@@ -248,7 +246,19 @@ func (s *server) runUntil(end time.Duration) {
 func (s *server) settle() {
 	for more := true; more; more = s.hasOutputs() {
 		time.Sleep(time.Nanosecond)
+		giveWay()
 		s.report()
+	}
+}
+
+// Lets everybody go first who woke in the same nanosecond, so that it does not matter whose timer rang first. Once is not
+// enough: now and then the scheduler lets one who has given way jump the queue.
+//
+// It also keeps the runtime from interrupting the lab, which it does when it has seen no such turn for 10 ms of the
+// virtual clock; and when it looks depends on the real one.
+func giveWay() {
+	for turn := 0; turn < 4; turn++ {
+		runtime.Gosched()
 	}
 }
 
