@@ -176,6 +176,10 @@ Telling tell(const Explainer& explainer) {
         else
             telling.sentence.next.push_back(std::move(text));
     };
+    if (!event.remark.empty()) {
+        say({"%1", {event.remark}}, 0);
+        return telling;
+    }
     const auto acted = actionPhrase(explainer);
     if (acted) {
         say(acted->sentence, mattersOfAction(*event.action));

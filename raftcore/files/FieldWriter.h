@@ -102,6 +102,7 @@ public:
     void clientWord(const Boxed<ClientWord>& word) const;
     void action(const char* name, const Boxed<Action>& action) const;
     void sent(const char* name, const std::vector<Sending>& sent) const;
+    void live(const char* name, const Boxed<LiveDetails>& details) const;
     void parts(const char* name, std::uint8_t parts) const;
     void words(const char* name, const CompactString& words) const;
 

@@ -80,6 +80,30 @@ void FieldReader::sent(const char* name, std::vector<Sending>& into) const {
     }
 }
 
+void FieldReader::live(const char* name, Boxed<LiveDetails>& into) const {
+    const auto value = object_.find(name);
+    if (!value)
+        return;
+    JsonObject object(*value);
+    const FieldReader reader(object, {});
+    into = LiveDetails();
+    if (const auto list = object.find("variables")) {
+        for (const JsonValue& each : list->items(kMaximumStartEntries)) {
+            JsonObject fields(each);
+            const FieldReader variable(fields, {});
+            OwnVariable& own = into->variables.emplace_back();
+            variable.words("name", own.name);
+            variable.words("value", own.value);
+            variable.words("meaning", own.meaning);
+            fields.finish();
+        }
+    }
+    reader.count("index", into->index);
+    reader.words("remark", into->remark);
+    reader.words("breaks", into->breaks);
+    object.finish();
+}
+
 /// The parts' names, in the order of their bits.
 static const std::vector<const char*>& partNames() {
     static const std::vector<const char*> names{"role", "currentTerm", "votedFor", "log", "commitIndex", "lastApplied"};
@@ -153,6 +177,24 @@ void FieldWriter::sent(const char* name, const std::vector<Sending>& sent) const
             json["due"] = each.due;
         list.push_back(std::move(json));
     }
+}
+
+void FieldWriter::live(const char* name, const Boxed<LiveDetails>& details) const {
+    if (!details)
+        return;
+    Json& json = json_[name] = Json::object();
+    for (const OwnVariable& each : details->variables) {
+        Json fields = Json::object();
+        const FieldWriter variable(fields);
+        variable.words("name", each.name);
+        variable.words("value", each.value);
+        variable.words("meaning", each.meaning);
+        json["variables"].push_back(std::move(fields));
+    }
+    const FieldWriter writer(json);
+    writer.count("index", details->index);
+    writer.words("remark", details->remark);
+    writer.words("breaks", details->breaks);
 }
 
 void FieldWriter::parts(const char* name, std::uint8_t parts) const {

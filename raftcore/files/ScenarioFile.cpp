@@ -75,6 +75,8 @@ public:
             return std::move(scenario_);
         readWords();
         readCluster();
+        if (const auto program = object_.find("program"))
+            readProgram(*program);
         readBranches();
         if (const auto bookmarks = object_.find("bookmarks"))
             readBookmarks(*bookmarks);
@@ -142,6 +144,17 @@ private:
             return;
         for (const StartingServer& server : scenario_.cluster.servers)
             servers_.insert(server.id);
+    }
+
+    void readProgram(const JsonValue& value) {
+        constexpr std::size_t kMostWords = 1'000;
+        JsonObject object(value);
+        FieldReader(object, {}).words("folder", scenario_.program.folder);
+        if (const auto command = object.find("command")) {
+            for (const JsonValue& word : command->items(kMostWords))
+                scenario_.program.command.push_back(word.text().value_or(""));
+        }
+        object.finish();
     }
 
     void readBranches() {

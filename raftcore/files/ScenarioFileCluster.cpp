@@ -41,6 +41,7 @@ public:
             if (const auto number = behaviour->integer(1, static_cast<std::uint64_t>(kPresentBehaviour)))
                 configuration_.behaviour = static_cast<Behaviour>(*number);
         }
+        FieldReader(object_, {}).boolean("live", configuration_.isLive);
         object_.finish();
         return std::move(configuration_);
     }

@@ -118,6 +118,13 @@ Json fileJson(const Scenario& scenario) {
     json["cluster"] = clusterJson(scenario.cluster, scenario.unknownFields);
     if (scenario.cluster.behaviour != scenario.unnamedBehaviour())
         json["cluster"]["behaviour"] = static_cast<std::uint32_t>(scenario.cluster.behaviour);
+    if (scenario.cluster.isLive)
+        json["cluster"]["live"] = true;
+    if (!scenario.program.empty()) {
+        json["program"]["folder"] = scenario.program.folder;
+        for (const std::string& word : scenario.program.command)
+            json["program"]["command"].push_back(word);
+    }
     if (scenario.isOneBranch())
         json["actions"] = stepsJson(scenario.branches.front().steps);
     else

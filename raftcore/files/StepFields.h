@@ -226,6 +226,7 @@ void fields(auto& io, Observation& it) {
     io.sent("sent", it.sent);
     io.words("text", it.text);
     io.optionalNumber("line", it.line);
+    io.live("live", it.live);
 }
 
 void fields(auto& io, action::Observe& it) {

@@ -124,7 +124,7 @@ NextStep nextFault(const Cluster& cluster, std::uint64_t seed) {
             return {};
         auto action = MomentDraw(cluster, seed, moment).draw();
         // Skips what is impossible now, such as cutting a link that is already cut.
-        if (action && cluster.check(*action))
+        if (action && (cluster.isLive() ? cluster.checkAsOwn(*action) : cluster.check(*action)))
             return {TimedAction{time, std::move(*action)}};
     }
     return {};

@@ -119,6 +119,17 @@ inline constexpr std::uint32_t kHashesSince = 1;
 /// what they had written, and starting states with a snapshot.
 inline constexpr std::uint32_t kPresentMinor = 2;
 
+/// Somebody's own Raft.
+struct ProgramSource {
+    /// A lab's folder, or where the command runs.
+    std::string folder{};
+    /// The program and its arguments; none for a lab.
+    std::vector<std::string> command{};
+    bool operator==(const ProgramSource&) const = default;
+
+    [[nodiscard]] bool empty() const { return folder.empty() && command.empty(); }
+};
+
 /// A scenario, or a recording, in which every action is placed at an event.
 struct Scenario {
     /// The minor version of the format in which its file is written.
@@ -141,6 +152,8 @@ struct Scenario {
     std::string view;
     /// Unknown fields from a newer version outside of steps, branches and bookmarks, in the file's order.
     std::vector<UnknownField> unknownFields = {};
+    /// What ran as the servers of a live run. Reading a file never starts it.
+    ProgramSource program = {};
     bool operator==(const Scenario&) const = default;
 
     /// True for a recording that the program has saved.

@@ -73,10 +73,10 @@ void Timeline::move(Visit& visit, BranchId id, EventIndex events, Time time) con
     }
     visit.course = wanted;
     const PlacedAction* placed = raft::actionAt(strand.actions, events);
-    const Time latest =
-        events == strand.known() ? nextDue(strand) : std::min(cluster.nextEventTime(), placed ? placed->time : kNever);
-    if (time > cluster.now())
-        cluster.advanceTo(std::min(time, latest));
+    if (time <= cluster.now())
+        return;
+    const Time next = events == strand.known() ? nextDue(strand) : placed ? placed->time : kNever;
+    cluster.advanceTo(std::min({time, next, cluster.nextEventTime()}));
 }
 
 bool Timeline::extendTo(BranchId id, Time time, std::size_t maximumNew) {
@@ -126,6 +126,11 @@ std::optional<EventIndex> Timeline::next(EventIndex from, const Wanted& isWanted
     return computeNext(strand, from, isWanted, maximumNew);
 }
 
+/// A live server gets a message only when its time has come, since that cannot be taken back.
+static bool needsServer(const Cluster& cluster, const NextStep& next) {
+    return !next.action && !next.isAwaited && cluster.isLive() && cluster.nextDelivery() != nullptr;
+}
+
 /// The first matching event from `from` on, among the next `most` at the end of a strand. They are first computed on a
 /// copy, so that an unsuccessful search leaves nothing behind.
 std::optional<EventIndex> Timeline::computeNext(Strand& strand, EventIndex from, const Wanted& isWanted,
@@ -133,7 +138,11 @@ std::optional<EventIndex> Timeline::computeNext(Strand& strand, EventIndex from,
     Cluster ahead = strand.end;
     Event event;
     for (std::size_t i = 0; i < most; ++i) {
-        const NextStep next = nextStep(ahead);
+        NextStep next = nextStep(ahead);
+        if (needsServer(ahead, next)) {
+            ahead.advanceTo(ahead.nextEventTime());
+            next = nextStep(ahead);
+        }
         if (timeOfNext(ahead, next) == kNever)
             return std::nullopt;
         doNext(ahead, next, &event, Extent::withoutChanges);
@@ -263,10 +272,16 @@ EventRecord Timeline::stepOnce(Cluster& cluster, const Strand& strand, Event* de
 
 /// Computes one more event at the end of a strand; false when nothing is due up to `latest`.
 bool Timeline::extend(Strand& strand, Time latest) {
-    const NextStep next = nextStep(strand.end);
+    NextStep next = nextStep(strand.end);
     const Time due = timeOfNext(strand.end, next);
     if (due == kNever || due > latest)
         return false;
+    if (needsServer(strand.end, next)) {
+        strand.end.advanceTo(due);
+        next = nextStep(strand.end);
+        if (next.isAwaited)
+            return false;
+    }
     if (next.action)
         strand.actions.push_back({strand.known(), next.action->time, next.action->action});
     if (!listener_) {
@@ -283,7 +298,13 @@ bool Timeline::extend(Strand& strand, Time latest) {
 NextStep Timeline::nextStep(const Cluster& cluster) const {
     if (isSheltered_)
         return {};
-    return nextAction_ ? nextAction_(cluster) : nextFault(cluster, configuration_.seed);
+    if (nextAction_)
+        return nextAction_(cluster);
+    if (!cluster.isLive())
+        return nextFault(cluster, configuration_.seed);
+    // The recording of live servers ends where one of them would have to say something.
+    const InFlight* next = cluster.nextDelivery();
+    return {std::nullopt, next && !isClientParty(next->message->to)};
 }
 
 /// When the event after the last known one of a strand happens.

@@ -565,8 +565,10 @@ Expected<void> Cluster::check(const Action& action) const {
         return failure({}, QT_TRANSLATE_NOOP("text", "these servers run elsewhere"),
                        QT_TRANSLATE_NOOP("text", "allowed once they are taken over"));
     }
-    return visit(ActionCheck(*this), action);
+    return checkAsOwn(action);
 }
+
+Expected<void> Cluster::checkAsOwn(const Action& action) const { return visit(ActionCheck(*this), action); }
 
 const InFlight* Cluster::findMessage(std::uint64_t id) const {
     const auto found =

@@ -331,16 +331,26 @@ public:
         Host* host = observe.server == 0 ? nullptr : &cluster_.host(observe.server);
         ++cluster_.observations_;
         context_.isObserved = true;
-        if (seen.action)
+        const bool isRunning = host && !host->stopped;
+        if (seen.action && !(seen.live && isRunning && isInput(*seen.action))) {
             visit(*this, *seen.action);
-        else if (seen.kind == EventKind::lose)
+            if (seen.live && host && !isRunning && !host->stopped)
+                cluster_.believe(*host, seen, context_);
+        } else if (seen.kind == EventKind::lose) {
             lose(seen.message);
-        else if (seen.client)
+        } else if (seen.client) {
             cluster_.hear(seen, context_);
-        else if (seen.command && (!host || host->paused))
+        } else if (seen.command && (!host || host->paused)) {
             cluster_.submit(nullptr, Shared<Command>(*seen.command), context_);
-        else if (host)
+        } else if (host) {
             cluster_.observe(*host, seen, context_);
+        }
+        if (seen.live) {
+            cluster_.token_ = seen.live->token;
+            context_.routine = context_.routine && seen.live->remark.empty();
+            if (context_.detail)
+                context_.detail->remark = seen.live->remark;
+        }
         context_.isObserved = false;
         cluster_.launchSaid(seen.sent, context_);
     }
@@ -373,6 +383,11 @@ public:
     }
 
 private:
+    /// True for an action of which a live server itself says what follows.
+    static bool isInput(const Action& action) {
+        return action.is<action::Timeout, action::Heartbeat, action::Submit, action::Read, action::Deliver>();
+    }
+
     /// Gives a server an input with these values, and carries out what it wants done.
     void give(ServerId server, const auto& input, const auto&... values) {
         Host& host = cluster_.host(server);

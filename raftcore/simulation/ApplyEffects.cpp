@@ -205,8 +205,8 @@ void Cluster::startHeartbeatTimer(Host& host, EventIndex cause) {
                               : dueIn(host.clock.lasting(timing_.heartbeat), cause);
 }
 
-void Cluster::send(Message&& message, EventIndex cause, EventContext& context) {
-    if (context.isObserved)
+void Cluster::send(Message&& message, EventIndex cause, EventContext& context, std::uint32_t token) {
+    if (context.isObserved && !message.isClients())
         return;
     context.sentNews = context.sentNews || message.isNews();
     const LinkTiming& link = linkTiming(message.from, message.to);
@@ -214,6 +214,7 @@ void Cluster::send(Message&& message, EventIndex cause, EventContext& context) {
     flight.id = ++messageIds_;
     flight.sent = flight.since = now_;
     flight.cause = cause;
+    flight.token = token;
     flight.due = now_ + generator_.between(link.latency.low, link.latency.high);
     flight.sequence = ++sequence_;
     flight.fate = lossOnLink(message);

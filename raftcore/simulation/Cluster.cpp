@@ -293,7 +293,6 @@ void Cluster::startLoad(EventIndex cause) {
     nextCommand_ = dueIn(due - now_, cause);
 }
 
-/// Why a message that is due now is lost, or `none`.
 LossReason Cluster::lossOf(const InFlight& message) const {
     const Message& content = *message.message;
     LossReason loss = message.fate;
@@ -304,7 +303,7 @@ LossReason Cluster::lossOf(const InFlight& message) const {
     return loss;
 }
 
-const InFlight* Cluster::nextDelivery() const {
+const InFlight* Cluster::nextMessage() const {
     if (inFlight_.empty())
         return nullptr;
     const InFlight& front = inFlight_.front();
@@ -314,11 +313,14 @@ const InFlight* Cluster::nextDelivery() const {
     const bool earlier =
         nextCommand_.before(due) || isClients ||
         std::any_of(hostsDue_.begin(), hostsDue_.end(), [&due](const Due& each) { return each.before(due); });
-    if (earlier || lossOf(front) != LossReason::none)
+    return earlier ? nullptr : &front;
+}
+
+const InFlight* Cluster::nextDelivery() const {
+    const InFlight* next = nextMessage();
+    if (!next || lossOf(*next) != LossReason::none)
         return nullptr;
-    if (!isClientParty(front.message->to) && findHost(front.message->to)->paused)
-        return nullptr;
-    return &front;
+    return !isClientParty(next->message->to) && findHost(next->message->to)->paused ? nullptr : next;
 }
 
 void Cluster::stepLoad(EventContext& context) {

@@ -52,6 +52,8 @@ public:
     Expected<EventRecord> act(const Action& action, Event* detail = nullptr, Extent extent = Extent::full);
     /// An error that says why the action is impossible now, or nothing.
     [[nodiscard]] Expected<void> check(const Action& action) const;
+    /// The same as if no server were a guest.
+    [[nodiscard]] Expected<void> checkAsOwn(const Action& action) const;
 
     /// The hosts, sorted by server number.
     [[nodiscard]] const std::vector<Host>& hosts() const { return hosts_; }
@@ -73,12 +75,20 @@ public:
     [[nodiscard]] std::uint64_t observations() const { return observations_; }
     /// True if somebody else computes a server.
     [[nodiscard]] bool hasGuests() const;
+    /// True while its guests get inputs, or got them when the run was recorded.
+    [[nodiscard]] bool isLive() const { return configuration_->isLive && hasGuests(); }
+    /// That of the last observation; see `LiveDetails`.
+    [[nodiscard]] std::uint32_t token() const { return token_; }
     /// All servers that exist.
     [[nodiscard]] ServerSet servers() const;
     /// Messages in flight, in no particular order, without those waiting at paused servers.
     [[nodiscard]] const std::vector<InFlight>& inFlight() const { return inFlight_; }
     /// The message in flight with this number, or null.
     [[nodiscard]] const InFlight* findMessage(std::uint64_t id) const;
+    /// The message that arrives, is lost or begins to wait in the next event; null when another event comes first.
+    [[nodiscard]] const InFlight* nextMessage() const;
+    /// Why a message would be lost if it were due now, or `none`.
+    [[nodiscard]] LossReason lossOf(const InFlight& message) const;
     /// The message that will be delivered next; null when another event comes first.
     [[nodiscard]] const InFlight* nextDelivery() const;
     /// The message that a choice selects, or an error that says why there is none.
@@ -146,7 +156,6 @@ private:
     InFlight takeMessage(std::size_t position);
     void restoreHeap();
     void startLoad(EventIndex cause);
-    [[nodiscard]] LossReason lossOf(const InFlight& message) const;
     void stepLoad(EventContext& context);
 
     // ApplyEffects.cpp: carrying out the effects of an input.
@@ -161,7 +170,7 @@ private:
     void orderLimit(const Host& host, Due& limit, const LimitOrder& order, EventIndex cause);
     void startElectionTimer(Host& host, EventIndex cause);
     void startHeartbeatTimer(Host& host, EventIndex cause);
-    void send(Message&& message, EventIndex cause, EventContext& context);
+    void send(Message&& message, EventIndex cause, EventContext& context, std::uint32_t token = 0);
     [[nodiscard]] LossReason lossOnLink(const Message& message) const;
     void lose(const InFlight& message, LossReason reason, EventContext& context);
     void deliver(Host& host, const InFlight& message, EventContext& context);
@@ -175,6 +184,7 @@ private:
     // Guests.cpp: servers that somebody else computes.
     void observe(Host& host, const Observation& seen, EventContext& context);
     void believe(Host& host, const Observation& seen, EventContext& context);
+    void takeCommand(Host& host, const Observation& seen, const Message* message, EventContext& context);
     void hear(const Observation& seen, EventContext& context);
     void launchSaid(const std::vector<Sending>& sent, EventContext& context);
     void takeOver(Host& host, EventContext& context);
@@ -246,6 +256,7 @@ private:
     std::vector<std::uint64_t> justEnded_;
     std::pair<Index, Index> justDeleted_;
     std::uint64_t observations_ = 0;
+    std::uint32_t token_ = 0;
     /// Updated with every change of `requests_`, so that hashing does not have to visit them all.
     std::uint64_t requestsHash_ = 0;
     Load load_;

@@ -98,6 +98,8 @@ struct ClusterConfiguration {
     Weather weather;
     /// What happens by itself where no option says it. It stays the same for the whole run.
     Behaviour behaviour = kPresentBehaviour;
+    /// True if its guests get inputs: the network and the clients are the cluster's, and only the servers are not.
+    bool isLive = false;
     bool operator==(const ClusterConfiguration&) const = default;
 
     /// `servers` servers (1 to kMaximumServers), numbered from 1, with empty logs and the preset `paper-basic`.

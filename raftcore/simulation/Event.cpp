@@ -33,6 +33,10 @@ std::uint32_t InFlight::partAt(Time time) const {
     return part + static_cast<std::uint32_t>(gone);
 }
 
-std::uint64_t InFlight::hash() const { return Hasher().addFields(*this).value(); }
+std::uint64_t InFlight::hash() const {
+    InFlight plain = *this;
+    plain.token = 0;
+    return Hasher().addFields(plain).value();
+}
 
 } // namespace raft

@@ -83,6 +83,10 @@ struct InFlight {
     LossReason fate = LossReason::none;
     /// True when it has reached its receiver, which was paused: a link can no longer lose it.
     bool arrived = false;
+    /// By this, whoever runs live servers finds the message as it was sent. It is no part of the hash.
+    std::uint32_t token = 0;
+    /// See Hasher::addFields.
+    static constexpr std::size_t kEarlyFields = 11;
     bool operator==(const InFlight&) const = default;
 
     /// How far it has come at `time`, in millionths of its way.
@@ -215,6 +219,8 @@ struct Event {
     std::vector<LostEntry> lost;
     /// Requests that were submitted or ended, or whose outcome became unknown.
     std::vector<Request> requests;
+    /// As in `LiveDetails`.
+    CompactString remark;
 };
 
 } // namespace raft

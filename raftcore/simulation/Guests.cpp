@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/protocol/Invariants.h"
 #include "raftcore/simulation/EventContext.h"
+#include "raftcore/simulation/ServerActions.h"
 
 #include <algorithm>
 #include <functional>
@@ -23,10 +24,21 @@ Shared<Command> proposed(const Command& command) {
     return command.kind == CommandKind::noOp ? Shared<Command>() : Shared<Command>(command);
 }
 
+/// What an event is to its server: an action on a live one stands for a timer, a message or a command.
+EventKind kindOf(const Observation& seen, const Message* message) {
+    if (seen.live && seen.command)
+        return EventKind::client;
+    if (!seen.action)
+        return seen.kind;
+    if (message)
+        return EventKind::deliver;
+    return seen.action->is<action::Timeout>() ? EventKind::timeout : EventKind::heartbeat;
+}
+
 /// What can have led to this event on a server that was in this state; `message` is what arrived, or null.
 std::vector<Input> inputsOf(const Observation& seen, const Message* message, const ServerState& state) {
     std::vector<Input> inputs;
-    switch (seen.kind) {
+    switch (kindOf(seen, message)) {
     case EventKind::timeout:
         return {&Server::electionTimeout};
     case EventKind::heartbeat:
@@ -76,6 +88,14 @@ bool isExplainedBy(const Input& input, Server server, const Observation& seen) {
     input(server, effects);
     while (!server.state().pendingWrites.empty())
         server.persisted(server.state().writesIssued, effects);
+    // A live server tells all that it sends, so its answer has to be ours, too.
+    const auto isSent = [&seen](const Message& own) {
+        return !own.isReply() || std::any_of(seen.sent.begin(), seen.sent.end(), [&own](const Sending& each) {
+            return each.message.kind() == own.kind() && each.message.isDenial() == own.isDenial();
+        });
+    };
+    if (seen.live && !std::all_of(effects.messages.begin(), effects.messages.end(), isSent))
+        return false;
     return seen.state.agreesWith(server.state()) && (!seen.log || seen.log->agreesWith(server.state().persistent.log));
 }
 
@@ -101,7 +121,8 @@ void Cluster::observe(Host& host, const Observation& seen, EventContext& context
             context.detail->message = taken;
     }
     const Message* message = taken ? taken->message.get() : nullptr;
-    context.routine = seen.kind == EventKind::heartbeat || (message && message->isRoutine());
+    context.routine = seen.kind == EventKind::heartbeat || (message && message->isRoutine()) ||
+                      (seen.live && seen.kind == EventKind::report);
     if (seen.kind == EventKind::wait && taken) {
         taken->arrived = true;
         host.inbox.push_back(std::move(*taken));
@@ -112,7 +133,9 @@ void Cluster::observe(Host& host, const Observation& seen, EventContext& context
         for (const Input& input : inputsOf(seen, message, host.server.state())) {
             if (!isExplainedBy(input, host.server, seen))
                 continue;
-            if (seen.kind == EventKind::client)
+            if (seen.live && seen.command && message && message->kind() == MessageKind::clientRequest)
+                return takeRequest(host, *message, context);
+            if (kindOf(seen, message) == EventKind::client)
                 return submit(&host, Shared<Command>(*seen.command), context);
             if (seen.kind == EventKind::apply)
                 applyCommitted(host, context);
@@ -122,6 +145,32 @@ void Cluster::observe(Host& host, const Observation& seen, EventContext& context
         }
     }
     believe(host, seen, context);
+    if (seen.live && seen.command)
+        takeCommand(host, seen, message, context);
+}
+
+/// A live server has taken a client's command, or refused it, where ours would not have done the same.
+void Cluster::takeCommand(Host& host, const Observation& seen, const Message* message, EventContext& context) {
+    const auto* sent = message ? std::get_if<ClientRequest>(&message->body) : nullptr;
+    Request request;
+    if (!sent) {
+        context.record.marks |= mark::kClient;
+        request.command = Shared<Command>(*seen.command);
+        request.server = host.id();
+        keepRequest(request, request.server, context);
+    }
+    const Attempt attempt = sent ? Attempt{sent->request, sent->attempt} : Attempt{request.id, 0};
+    if (seen.live->index != 0) {
+        host.waiting.set(seen.live->index,
+                         {host.server.state().persistent.currentTerm, attempt.request, attempt.number});
+        if (!sent && context.detail)
+            context.detail->requests.push_back(std::move(request));
+    } else if (sent) {
+        refuseClient(host, attempt, false, context);
+    } else {
+        request.status = RequestStatus::refused;
+        endRequest(std::move(request), context);
+    }
 }
 
 /// Takes what was said of a guest for its state.
@@ -131,8 +180,10 @@ void Cluster::believe(Host& host, const Observation& seen, EventContext& context
     const ServerState& state = host.server.state();
     for (Index index = applied + 1; index <= state.appliedEnd(); ++index) {
         const Log& log = state.persistent.log;
-        if (const Command* command = log.has(index) ? log.at(index).command() : nullptr)
-            host.store.apply(*command, index);
+        const Command* command = log.has(index) ? log.at(index).command() : nullptr;
+        const Result result = command ? host.store.apply(*command, index) : Result();
+        if (seen.live && log.has(index))
+            answerApplied(host, index, result, context);
     }
     Knowledge& known = *host.knowledge;
     // A part that follows and has no value is no longer known.
@@ -140,7 +191,8 @@ void Cluster::believe(Host& host, const Observation& seen, EventContext& context
     known.follows = static_cast<std::uint8_t>((known.follows & ~seen.parts()) | seen.follows);
     noteUnknown(state.persistent.log, known.firstUnknown);
     // From a state that no server can be in, nobody can tell what comes next.
-    known.isComplete = known.isComplete && brokenInvariants(state).empty();
+    const bool isToldAll = seen.live && known.parts == part::kAll && known.firstUnknown == 0;
+    known.isComplete = (known.isComplete || isToldAll) && brokenInvariants(state).empty();
     settle(host, context);
 }
 
@@ -174,9 +226,13 @@ void Cluster::hear(const Observation& seen, EventContext& context) {
     endRequest(std::move(request), context);
 }
 
-/// Puts in flight what somebody says was sent.
+/// Puts in flight what somebody says was sent. What becomes of a live server's message is up to the network.
 void Cluster::launchSaid(const std::vector<Sending>& sent, EventContext& context) {
     for (const Sending& each : sent) {
+        if (configuration_->isLive) {
+            send(Message(each.message), context.record.index, context, each.token);
+            continue;
+        }
         InFlight flight;
         flight.id = each.id == 0 ? messageIds_ + 1 : each.id;
         messageIds_ = std::max(messageIds_, flight.id);

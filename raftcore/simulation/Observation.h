@@ -21,6 +21,8 @@ struct Sending {
     Message message;
     /// When it arrives or is lost; kNever if nobody says.
     Time due = 0;
+    /// As in `InFlight`.
+    std::uint32_t token = 0;
     bool operator==(const Sending&) const = default;
 };
 
@@ -56,6 +58,31 @@ struct ClientWord {
     bool operator==(const ClientWord&) const = default;
 };
 
+/// A variable of a live server.
+struct OwnVariable {
+    /// The name that its author gave it.
+    std::string name;
+    std::string value;
+    /// Its name in Figure 2; empty if it has none.
+    std::string meaning{};
+    bool operator==(const OwnVariable&) const = default;
+};
+
+/// What only a live server tells: a guest that also gets inputs.
+struct LiveDetails {
+    /// The variables that have changed.
+    std::vector<OwnVariable> variables{};
+    /// The index at which it took a client's command; 0 if it took none.
+    Index index = 0;
+    /// Why no correct Raft could take this step, or why its process has ended; usually empty.
+    CompactString remark{};
+    /// The `id` of the rule that the step breaks.
+    CompactString breaks{};
+    /// By this, whoever runs the servers finds them as they are after the event. Files do not hold it.
+    std::uint32_t token = 0;
+    bool operator==(const LiveDetails&) const = default;
+};
+
 /// One thing that happened on a guest. A long log holds millions of them, so what is rare is kept elsewhere.
 struct Observation {
     /// What happened; `report` if only a state was printed.
@@ -82,6 +109,7 @@ struct Observation {
     CompactString text;
     /// The line of its log that says so, from 1; 0 for none.
     std::uint64_t line = 0;
+    Boxed<LiveDetails> live;
     bool operator==(const Observation&) const = default;
 
     /// The parts of the state that it tells: bits of `part`.

@@ -8,7 +8,7 @@
 namespace raft {
 
 /// True when the load's commands are sent as clients' messages.
-bool Cluster::hasClients() const { return options_.sessions || load_.clients > 0; }
+bool Cluster::hasClients() const { return options_.sessions || load_.clients > 0 || configuration_->isLive; }
 
 void Cluster::ensureClients(std::size_t count) {
     while (clients_.size() < count) {

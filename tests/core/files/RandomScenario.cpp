@@ -148,6 +148,10 @@ public:
     static void event(const char* /*name*/, EventIndex& into) { into = coin() ? kNoEvent : within<EventIndex>(0, 9); }
     static void ending(Boxed<LogEnding>& into) { into = LogEnding{within<Index>(0, 9), {{within<Term>(0, 9), {}}}}; }
     static void optionalCommand(const char* /*name*/, Boxed<Command>& into) { into = someCommand(); }
+    static void live(const char* /*name*/, Boxed<LiveDetails>& into) {
+        if (*rc::gen::arbitrary<bool>())
+            into = LiveDetails{{{"voteFor", "-1", "votedFor"}, {"me", "", ""}}, 3, "S0 votes twice.", "leaders.4"};
+    }
     static void clientWord(Boxed<ClientWord>& into) {
         into = ClientWord{within<std::uint64_t>(1, 9), static_cast<Heard>(within<int>(0, 5)), someWords()};
     }
