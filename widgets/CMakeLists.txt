@@ -1,25 +1,31 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The widgets: painters, views, playback; everything with Qt that is not the program itself.
 
-raftarium_sources(widgets_sources widgets widgets/scene/ widgets/page/)
+raftarium_sources(widgets_sources widgets widgets/scene/ widgets/page/ widgets/live/)
 raftarium_storey(widgets SOURCES ${widgets_sources}
-  LINKS page scene raftcore raftcore_files Qt6::Widgets Qt6::Charts Qt6::Svg Qt6::DBus)
+  LINKS page scene raftcore raftcore_files raftcore_live Qt6::Widgets Qt6::Charts Qt6::Svg Qt6::DBus)
 
-set_target_properties(widgets PROPERTIES AUTOMOC ON)
+# The only part that starts other people's programs.
+raftarium_sources(live_sources widgets/live)
+raftarium_storey(widgets_live SOURCES ${live_sources} LINKS widgets)
+
+set_target_properties(widgets widgets_live PROPERTIES AUTOMOC ON)
 
 # resources/fonts/Inter-Regular.otf is ":/fonts/Inter-Regular.otf" in the program.
 file(GLOB_RECURSE resource_files CONFIGURE_DEPENDS
   ${PROJECT_SOURCE_DIR}/resources/fonts/*.otf ${PROJECT_SOURCE_DIR}/resources/fonts/*.txt
   ${PROJECT_SOURCE_DIR}/resources/icons/*.svg
   ${PROJECT_SOURCE_DIR}/resources/themes/* ${PROJECT_SOURCE_DIR}/resources/scenarios/*
-  ${PROJECT_SOURCE_DIR}/resources/lessons/* ${PROJECT_SOURCE_DIR}/resources/page/*)
+  ${PROJECT_SOURCE_DIR}/resources/lessons/* ${PROJECT_SOURCE_DIR}/resources/page/*
+  ${PROJECT_SOURCE_DIR}/resources/live/*.go)
 qt_add_resources(widgets shipped PREFIX / BASE ${PROJECT_SOURCE_DIR}/resources FILES ${resource_files})
 
 # The programs that pages carry, packed: `program` for a page with one run, and `site`, which can also open logs, for the
 # one with everything.
-raftarium_sources(web_core raftcore raftcore/files/)
+raftarium_sources(web_core raftcore raftcore/files/ raftcore/live/)
 raftarium_sources(web_files raftcore/files raftcore/files/FolderHold raftcore/files/OpenFile raftcore/files/RunText
-  raftcore/files/Saving raftcore/files/Unpacking raftcore/files/LogFiles raftcore/files/logs/TextPattern)
+  raftcore/files/Saving raftcore/files/Unpacking raftcore/files/LogFiles raftcore/files/logs/TextPattern
+  raftcore/files/live/)
 raftarium_sources(web_scene widgets/scene)
 raftarium_sources(web_page widgets/page widgets/page/web/logs/)
 raftarium_web_objects(core_objects core ${web_core})

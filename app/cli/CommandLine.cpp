@@ -4,8 +4,11 @@
 #include "app/cli/Manual.h"
 #include "app/cli/OptionTable.h"
 #include "raftcore/files/OptionText.h"
+#include "widgets/live/OwnRaft.h"
+#include "widgets/text/FileNames.h"
 
 #include <QCommandLineParser>
+#include <QDir>
 #include <QFileInfo>
 
 // Parses the command line with the tables of commands and options.
@@ -70,6 +73,8 @@ public:
         if (mode_ == Mode::window && has("completion"))
             return ShowText{bashCompletion()};
         const QStringList files = parser_.positionalArguments();
+        if (const raft::ProgramSource program = programIn(arguments); mode_ == Mode::test || !program.empty())
+            return live(program);
         if (mode_ == Mode::check && files.empty())
             return refuse("check", "no file is given", "check FILE...");
         if (mode_ == Mode::check)
@@ -89,7 +94,7 @@ public:
         for (const QString& file : files) {
             if (!QFileInfo::exists(file))
                 return refuse(quoted(file), "there is no such file",
-                              "simulate, check, lesson, export, site, or a file");
+                              "simulate, check, lesson, export, site, test, or a file");
         }
         if (mode_ == Mode::lesson)
             return LessonArguments{files.front(), given_.run.output == Output::json};
@@ -106,6 +111,38 @@ public:
     }
 
 private:
+    /// The lab or the command that is named, if any. Behind "--" can also stand files whose names begin with a dash.
+    [[nodiscard]] raft::ProgramSource programIn(const QStringList& arguments) const {
+        const QStringList words = parser_.positionalArguments();
+        if (words.isEmpty() || (mode_ != Mode::window && mode_ != Mode::test))
+            return {};
+        const QFileInfo first(words.front());
+        const qsizetype dashes = arguments.indexOf(QStringLiteral("--"));
+        const bool isData = first.isDir() || (mode_ == Mode::window && first.isFile() &&
+                                              (!first.isExecutable() || first.suffix() == QLatin1String("raft")));
+        if (dashes >= 0 && arguments.mid(dashes + 1) == words && !isData)
+            return {systemName(QDir::currentPath()), systemNames(words)};
+        const bool isLab = words.size() == 1 && (mode_ == Mode::test || !raftFileIn(words.front()).isEmpty());
+        return isLab ? raft::ProgramSource{systemName(first.absoluteFilePath())} : raft::ProgramSource();
+    }
+
+    Expected<Command> live(const raft::ProgramSource& program) {
+        if (program.empty())
+            return refuse("test", "neither one folder nor a command is given", "test FOLDER, test -- COMMAND...");
+        for (const char* name : {"preset", "option", "defect"}) {
+            if (mode_ == Mode::window && has(name))
+                return refuse(dashed(name), "with your own Raft, this is up to your code",
+                              "-n, --seed, --weather, a load");
+        }
+        if (auto taken = takeOptions(false); !taken)
+            return tl::unexpected(taken.error());
+        if (mode_ == Mode::test)
+            return TestArguments{program, given_.run.output == Output::json, given_.check.junit, given_.minutes};
+        return clusterOf(given_).map([&program](const raft::ClusterConfiguration& cluster) -> Command {
+            return WindowArguments{cluster, {}, false, program};
+        });
+    }
+
     Expected<Command> checked(const QStringList& files) {
         if (auto taken = takeOptions(true); !taken)
             return tl::unexpected(taken.error());
@@ -224,6 +261,8 @@ int runCommandLine(int& argc, char** argv) {
         return showLesson(*lesson, stdout, stderr);
     if (const auto* exported = std::get_if<ExportArguments>(&*command))
         return exportFile(*exported, argc, argv);
+    if (const auto* test = std::get_if<TestArguments>(&*command))
+        return testOwnRaft(*test, stdout, stderr);
     if (const auto* site = std::get_if<SiteArguments>(&*command))
         return exportSite(site->folder, argc, argv);
     return openWindow(std::get<WindowArguments>(*command), argc, argv);

@@ -5,6 +5,7 @@
 #include "app/cli/LessonCommand.h"
 #include "app/cli/ScenarioInput.h"
 #include "app/cli/Simulate.h"
+#include "app/cli/TestCommand.h"
 #include "app/cli/TraceCommand.h"
 #include "app/window/Window.h"
 
@@ -26,7 +27,7 @@ struct SiteArguments {
 
 /// What the command line asks for: one alternative for each thing the program can do.
 using Command = std::variant<ShowText, WindowArguments, SimulateArguments, CheckArguments, LessonArguments,
-                             ExportArguments, SiteArguments>;
+                             ExportArguments, SiteArguments, TestArguments>;
 
 /// Parses the arguments, without the program's name. An error names the argument and what is allowed.
 raft::Expected<Command> parseCommandLine(const QStringList& arguments);

@@ -12,9 +12,11 @@
 
 namespace raftarium {
 
-static constexpr std::array<CommandForm, 6> kCommands{{
-    {Mode::window, "", "[FILE | OPTION...]",
-     "opens the window on the scenario or recording in a file, or on a new cluster.",
+static constexpr std::array<CommandForm, 7> kCommands{{
+    {Mode::window, "", "[FILE | OPTION...] [FOLDER | -- COMMAND...]",
+     "opens the window on the scenario or recording in a file, or on a new cluster; with the folder of a lab, or with "
+     "a "
+     "command, your own Raft runs as its servers.",
      "'*.raft' '*.md' '*.html' '*.pdf'"},
     {Mode::simulate, "simulate", "[FILE] [OPTION...]",
      "runs the scenario or recording in a file, or a new cluster, without a window or a screen and prints its events, "
@@ -36,6 +38,10 @@ static constexpr std::array<CommandForm, 6> kCommands{{
      "writes the whole program as a web page for every device, raftarium.html, and the folder raftarium-site for a web "
      "server.",
      ""},
+    {Mode::test, "test", "[--json] [--junit OUT] [--minutes N] FOLDER | -- COMMAND...",
+     "plays the situations of the paper with your own Raft, and names the rules that it breaks; exit status 1 if there "
+     "is one, 2 if it cannot be built or started.",
+     ""},
 }};
 
 std::span<const CommandForm> commandForms() { return kCommands; }
@@ -47,6 +53,7 @@ static constexpr const char* kHeadings[] = {
     "How far simulate runs, one of:",
     "What simulate prints instead of events and a summary, one of:",
     "Only for check:",
+    "Only for test:",
     "Only for export:",
     "Always:",
     "For the shell and for packages, to stdout:",
@@ -60,10 +67,12 @@ bool accepts(Mode mode, const Option& option) {
     case kLoad:
         return mode == Mode::window || mode == Mode::simulate;
     case kOutput:
-        return mode == Mode::simulate ||
-               ((mode == Mode::lesson || mode == Mode::check) && std::string_view(option.name) == "json");
+        return mode == Mode::simulate || ((mode == Mode::lesson || mode == Mode::check || mode == Mode::test) &&
+                                          std::string_view(option.name) == "json");
     case kCheck:
-        return mode == Mode::check;
+        return mode == Mode::check || (mode == Mode::test && std::string_view(option.name) == "junit");
+    case kTest:
+        return mode == Mode::test;
     case kRun:
     case kLimit:
         return mode == Mode::simulate;
@@ -157,8 +166,14 @@ static std::vector<Option> runOptions(Given& to) {
     };
 }
 
-/// The options of `check`.
+/// The options of `check` and `test`.
 static std::vector<Option> checkOptions(Given& to) {
+    const auto takeMinutes = [&to](const std::string& text) {
+        constexpr double kMost = 100'000;
+        bool isNumber = false;
+        to.minutes = QString::fromStdString(text).toDouble(&isNumber);
+        return isNumber && to.minutes >= 0 && to.minutes <= kMost;
+    };
     return {
         {kCheck, "trace", "",
          "the files are the log of another Raft, one per server or all in one; exit status 1 if a step is wrong",
@@ -167,8 +182,13 @@ static std::vector<Option> checkOptions(Given& to) {
          someText(to.check.mapping, "the name of a file")},
         {kCheck, "group", "NAME", "which cluster, if the log has several; otherwise the one with the most lines",
          someText(to.check.group, "a name that the log has for a cluster")},
-        {kCheck, "junit", "OUT", "writes the result as JUnit's XML, too",
+        {kCheck, "junit", "OUT", "writes the result as JUnit's XML, too; also for test",
          someText(to.check.junit, "the name of a file")},
+        {kTest,
+         "minutes",
+         "N",
+         "goes on with random weather for so long, or until a seed has failed and is shortened",
+         {"0 to 100000", takeMinutes, "0", "", "a number from "}},
     };
 }
 

@@ -13,7 +13,7 @@
 namespace raftarium {
 
 /// What the program does.
-enum class Mode : std::uint8_t { window, simulate, check, lesson, exporting, site };
+enum class Mode : std::uint8_t { window, simulate, check, lesson, exporting, site, test };
 
 /// One way to call the program.
 struct CommandForm {
@@ -44,6 +44,7 @@ struct Given {
     SimulateArguments run;
     ExportArguments exported;
     CheckArguments check;
+    double minutes = 0;
 };
 
 /// All options, group by group. They store their values in `to`, which must outlive them.

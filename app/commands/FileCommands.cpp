@@ -13,6 +13,7 @@
 #include "widgets/controls/UnsavedQuestion.h"
 #include "widgets/export/ExportDialog.h"
 #include "widgets/export/SiteFile.h"
+#include "widgets/live/OwnRaft.h"
 #include "widgets/mapping/MappingDialog.h"
 #include "widgets/settings/NewRunDialog.h"
 #include "widgets/text/Catalogue.h"
@@ -154,6 +155,11 @@ std::optional<raft::Expected<raft::OpenedFile>> FileCommands::readWithProgress(c
 
 void FileCommands::openFiles(const QStringList& paths, const std::optional<raft::LogMapping>& mapping,
                              bool isExplained) {
+    if (paths.size() == 1 && !raftFileIn(paths.constFirst()).isEmpty()) {
+        remember(paths.constFirst());
+        emit labWanted(paths.constFirst());
+        return;
+    }
     const auto read = readWithProgress([&](const raft::GoOn& keepReading) {
         return raft::openFiles(systemNames(paths), logWording(), keepReading, mapping);
     });
@@ -298,8 +304,13 @@ void FileCommands::saveAs(const std::function<void()>& then, const QString& prop
 ExportDialog* FileCommands::openExport() {
     // Pause, so that the preview still shows the present moment when it is exported.
     player_.pause();
-    auto* dialog = new ExportDialog(
-        session_, view_, [this] { return document_.recording(); }, document_.title(), document_.path(), window_);
+    // What is handed to others names no folder and no command of this computer.
+    const auto recording = [this] {
+        raft::Scenario run = document_.recording();
+        run.program = {};
+        return run;
+    };
+    auto* dialog = new ExportDialog(session_, view_, recording, document_.title(), document_.path(), window_);
     connect(dialog, &ExportDialog::exported, this, [this, dialog](const QStringList& files) {
         QVariantMap chosen = dialog->chosen();
         chosen[kSource] = document_.path();

@@ -65,6 +65,9 @@ signals:
     /// The opened file holds lessons, not a run; `text` is its content.
     void lessonOpened(const QString& path, const std::string& text);
 
+    /// The folder that is to be opened is a lab, whose Raft has to be built and run.
+    void labWanted(const QString& folder);
+
     /// The user wants to see the welcome page.
     void welcomeWanted();
 

@@ -76,6 +76,30 @@ void Document::begin(const raft::ClusterConfiguration& configuration) {
     setState({}, false);
 }
 
+void Document::beginLive(raft::Timeline timeline, std::shared_ptr<raft::LiveRun> live,
+                         const raft::ProgramSource& program, const QString& title) {
+    const QScopedValueRollback<bool> loading(loading_, true);
+    isLesson_ = false;
+    *metadata_ = {};
+    metadata_->title = title.toStdString();
+    metadata_->program = program;
+    shipped_.clear();
+    differences_.clear();
+    session_.replace(std::move(timeline), std::move(live));
+    setState({}, false);
+}
+
+void Document::goOnLive(raft::Timeline timeline, std::shared_ptr<raft::LiveRun> live) {
+    const QScopedValueRollback<bool> loading(loading_, true);
+    session_.replace(std::move(timeline), std::move(live));
+    // Neither what was saved nor what was not can be reached by undo any more.
+    if (changed_)
+        saved_.reset();
+    setState(path_, changed_);
+}
+
+const raft::ProgramSource& Document::program() const { return metadata_->program; }
+
 QStringList Document::open(const QString& path) { return open(path, raft::openFile(systemName(path), logWording())); }
 
 QStringList Document::open(const QString& path, const raft::Expected<raft::OpenedFile>& file) {

@@ -62,6 +62,13 @@ public:
 
     /// Starts a run without a file. The configuration must be valid.
     void begin(const raft::ClusterConfiguration& configuration);
+    /// Starts a run of somebody's own servers, which `live` runs, without a file.
+    void beginLive(raft::Timeline timeline, std::shared_ptr<raft::LiveRun> live, const raft::ProgramSource& program,
+                   const QString& title);
+    /// Puts such a run in the place of the present one, which keeps its file and its texts.
+    void goOnLive(raft::Timeline timeline, std::shared_ptr<raft::LiveRun> live);
+    /// What runs as the servers, or ran when the run was recorded; empty for our own.
+    [[nodiscard]] const raft::ProgramSource& program() const;
     /// Opens a file and shows its beginning. Returns the problems, one per line; empty on success. On failure, the
     /// current run stays.
     QStringList open(const QString& path);

@@ -76,6 +76,8 @@ public:
     /// What the last export chose, with the file of its run.
     Setting<QVariantMap> lastExport{store_, "export/last"};
 
+    /// The folders of the labs that the user has allowed to run.
+    Setting<QStringList> allowedLabs{store_, "live/allowed"};
     /// Files that were opened or saved, latest first.
     Setting<QStringList> recentFiles{store_, "files/recent"};
 };

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/commands/LiveCommands.h"
 #include "app/storage/Settings.h"
 #include "app/theme/Translations.h"
 #include "app/window/AboutDialog.h"
@@ -95,6 +96,8 @@ void MainWindow::makeFileMenu() {
     QMenu* menu = menuBar()->addMenu(tr("&File"));
     const QString group = tr("Window");
     files_.fill(*menu);
+    menu->addSeparator();
+    live_->fill(*menu);
     menu->addSeparator();
     learning_.fillWriting(*menu);
     menu->addSeparator();

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/window/MainWindow.h"
 
+#include "app/commands/LiveCommands.h"
 #include "app/storage/FileView.h"
 #include "app/storage/Settings.h"
-#include "raftcore/simulation/GuestActions.h"
 #include "raftcore/simulation/NetworkActions.h"
 #include "raftcore/trace/Trace.h"
 #include "widgets/actions/CommandField.h"
@@ -83,6 +83,7 @@ MainWindow::MainWindow(std::shared_ptr<Workspace> workspace)
     showRun();
     showSafety();
     showTools();
+    showLivePanels();
     stage_->setFocus();
 }
 
@@ -139,6 +140,7 @@ void MainWindow::makePanels() {
     panels_->addPanel({QStringLiteral("safetyPanel"), tr("Safety"), PanelHome::column, 5}, safety);
     makeLessonPanel();
     makeLinesPanel();
+    makeLivePanels();
     panels_->addPanel({QStringLiteral("spaceTimePanel"), tr("Space-time"), PanelHome::aboveStrip, 7},
                       new SpaceTimePanel(session_, player_, view_, book_));
     panels_->addPanel({QStringLiteral("clientsPanel"), tr("Clients"), PanelHome::aboveStrip, 8},
@@ -154,52 +156,6 @@ void MainWindow::makePanels() {
     connect(foot_->findChild<TimelineView*>(), &TimelineView::branchMenuWanted, branches_, &BranchCommands::popup);
     foot_->names().follow(*panels_);
     connect(panels_, &PanelArea::changed, this, &MainWindow::fitRoom);
-}
-
-/// The panel is open only while the run is one of a log.
-void MainWindow::makeLinesPanel() {
-    auto* lines = new LinesPanel(session_, player_, book_, view_);
-    panels_->addPanel({QStringLiteral("linesPanel"), tr("Your log"), PanelHome::column, 0, true}, lines)
-        ->setEnabled(false);
-    connect(&lines->list(), &EventsView::eventWanted, this, &MainWindow::goTo);
-    connect(lines, &LinesPanel::nextWanted, this, [this] { toWrongStep(false); });
-    connect(lines, &LinesPanel::goOnWanted, this, [this] {
-        if (session_.act(raft::action::TakeOver()))
-            player_.play();
-    });
-    connect(&document_, &Document::stateChanged, lines, [this, lines] {
-        lines->setSummary(document_.description());
-        findChild<SafetyPanel*>()->setSummary(document_.description());
-    });
-    connect(&session_, &Session::runReplaced, this, &MainWindow::showLines);
-}
-
-void MainWindow::showLines() {
-    Panel* panel = panels_->panel(QStringLiteral("linesPanel"));
-    const bool isLog = raft::isLogged(session_.timeline());
-    if (panels_->isOpen(panel) == isLog && panel->isEnabled() == isLog)
-        return;
-    panel->setEnabled(isLog);
-    panels_->setOpen(panel, isLog);
-    if (isLog)
-        panels_->bringUp(panel->info().name);
-}
-
-/// Nobody steers the servers of a log: what does that gives its place to what explains the lines.
-void MainWindow::showTools() {
-    const bool isLog = raft::isJudgedByLines(session_.timeline());
-    if (std::exchange(showsLogTools_, isLog) == isLog)
-        return;
-    top_->setTools(isLog ? logTools_ : tools_, !isLog);
-    evenTime_->setVisible(isLog);
-}
-
-/// False if the run is none of a log, or there is no more.
-bool MainWindow::toWrongStep(bool isBack) {
-    if (!raft::isLogged(session_.timeline()) || lessons_.guide() != nullptr)
-        return false;
-    player_.pause();
-    return isBack ? session_.seekPreviousBookmark() : session_.seekNextBookmark();
 }
 
 /// The panel is open only during a lesson.
@@ -324,6 +280,8 @@ void MainWindow::makeTopBar() {
     safe_ = new QAction(this);
     safe_->setObjectName(QStringLiteral("safe"));
     connect(safe_, &QAction::triggered, this, [this] {
+        if (const auto& wrong = live_->notes().wrongSteps(); !wrong.empty() && session_.violations().empty())
+            return goTo(wrong.back());
         panels_->bringUp(QStringLiteral("safetyPanel"));
         findChild<SafetyPanel*>()->showVerdict();
     });
@@ -338,7 +296,9 @@ void MainWindow::showSafety() {
     // A log tells only what its lines say.
     const bool isLog = raft::isJudgedByLines(session_.timeline());
     const bool isUnknown = isLog || session_.timeline().safety().isUnknown();
-    const auto wrong = isLog ? static_cast<int>(raft::wrongSteps(session_.timeline()).size()) : 0;
+    const auto wrong = static_cast<int>(isLog            ? raft::wrongSteps(session_.timeline()).size()
+                                        : broken.empty() ? live_->notes().wrongSteps().size()
+                                                         : 0);
     const QString title =
         broken.empty() ? QString() : translatedTemplate(raft::propertyText(broken.front().property).title);
     const QString text = wrong > 0         ? tr("× %n wrong steps", nullptr, wrong)
@@ -651,6 +611,7 @@ void MainWindow::restore() {
     panels_->setOpen(panels_->panel(QStringLiteral("lessonPanel")),
                      lessons_.guide() != nullptr && !lessons_.isIntroduction());
     showLines();
+    showLivePanels();
     chooseTheme(settings.theme());
     view_.setTextScale(settings.textScale());
     view_.setHideHeartbeats(settings.hideHeartbeats());

@@ -31,6 +31,7 @@ class CommandField;
 class EventsPanel;
 class ChartsView;
 class IntroductionPage;
+class LiveCommands;
 class LogsView;
 class WhyPanel;
 
@@ -58,6 +59,7 @@ public:
     [[nodiscard]] const Commands& commands() const { return commands_; }
     [[nodiscard]] Document& document() { return document_; }
     [[nodiscard]] FileCommands& files() { return files_; }
+    [[nodiscard]] LiveCommands& live() { return *live_; }
     [[nodiscard]] PresentationCommands& presenting() { return presenting_; }
     [[nodiscard]] LessonPlayer& lessons() { return lessons_; }
     [[nodiscard]] LessonCommands& learning() { return learning_; }
@@ -81,6 +83,8 @@ private:
     void makePanels();
     void makeLessonPanel();
     void makeLinesPanel();
+    void makeLivePanels();
+    void showLivePanels();
     void showLines();
     void showTools();
     bool toWrongStep(bool isBack);
@@ -152,6 +156,7 @@ private:
     TopBar* top_ = nullptr;
     QPointer<ComparisonView> comparison_;
     BranchCommands* branches_ = nullptr;
+    LiveCommands* live_ = nullptr;
     LogsView* logs_ = nullptr;
     ChartsView* charts_ = nullptr;
     EventsPanel* events_ = nullptr;

@@ -12,6 +12,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 // One row; the menu bar is in it, not above it.
 
@@ -63,6 +64,20 @@ void TopBar::setTools(const QList<QAction*>& tools, bool withCommand) {
     fit();
 }
 
+void TopBar::setOwnTools(const QList<QAction*>& tools) {
+    for (QToolButton* button : std::exchange(ownTools_, {})) {
+        // One of them may have been pressed just now.
+        row_->removeWidget(button);
+        button->hide();
+        button->deleteLater();
+    }
+    for (QAction* action : tools) {
+        ownTools_.append(addButton(action, !action->isEnabled()));
+        row_->insertWidget(row_->indexOf(command_) + static_cast<int>(ownTools_.size()), ownTools_.constLast());
+    }
+    fit();
+}
+
 QToolButton* TopBar::addButton(QAction* action, bool isQuiet) {
     auto* button = new QToolButton;
     button->setDefaultAction(action);
@@ -106,6 +121,8 @@ int TopBar::wantedWidth(bool withMenus, qsizetype tools, const QStringList& righ
     width += gap + (withMenus ? menus_->sizeHint().width() : menuButton_->sizeHint().width());
     for (qsizetype i = 0; i < tools; ++i)
         width += gap + tools_[i]->sizeHint().width();
+    for (const QToolButton* button : ownTools_)
+        width += button->isHidden() ? 0 : gap + button->sizeHint().width();
     for (qsizetype i = 0; i < rightButtons_.size(); ++i)
         width += rightButtons_[i]->isVisibleTo(this) ? gap + widthWith(rightButtons_[i], rightTexts[i]) : 0;
     return width;
@@ -126,6 +143,11 @@ void TopBar::fit() {
     else if (room_ >= Room::usual && !usualTexts_.isEmpty())
         usualTexts = usualTexts_;
     qsizetype tools = room_ > Room::tight ? tools_.size() : std::min(kLeastTools, tools_.size());
+    // What only names the program is the first to go.
+    for (QToolButton* button : ownTools_)
+        button->show();
+    for (QToolButton* button : ownTools_)
+        button->setVisible(button->isEnabled() || wantedWidth(true, tools, usualTexts) <= width());
     const bool withMenus = room_ >= Room::usual && wantedWidth(true, tools, usualTexts) <= width();
     while (tools > 0 && wantedWidth(withMenus, tools, usualTexts) > width())
         --tools;

@@ -28,6 +28,8 @@ public:
 
     /// Shows other buttons before the command field, which can be hidden.
     void setTools(const QList<QAction*>& tools, bool withCommand);
+    /// Shows buttons after the command field, for somebody's own Raft.
+    void setOwnTools(const QList<QAction*>& tools);
     /// Shows as much as there is room for, with text of this size.
     void setRoom(Room room, double textScale);
     /// Marks the button of one of the right actions as a warning, or removes the mark.
@@ -48,6 +50,7 @@ private:
     QToolButton* menuButton_;
     QHBoxLayout* row_;
     QList<QToolButton*> tools_;
+    QList<QToolButton*> ownTools_;
     QList<QToolButton*> rightButtons_;
     /// The texts of the right buttons when there was no warning; they decide whether the menus fit.
     QStringList usualTexts_;

@@ -2,6 +2,7 @@
 #include "app/window/Window.h"
 
 #include "app/cli/ScenarioInput.h"
+#include "app/commands/LiveCommands.h"
 #include "app/storage/LastWords.h"
 #include "app/storage/Settings.h"
 #include "app/theme/Translations.h"
@@ -38,7 +39,9 @@ static void tellThereIsNoDisplay(QtMsgType type, const QMessageLogContext&, cons
 }
 
 void startWith(MainWindow& window, const WindowArguments& arguments) {
-    if (!arguments.files.isEmpty())
+    if (!arguments.program.empty())
+        window.live().start(arguments.program, arguments.configuration);
+    else if (!arguments.files.isEmpty())
         window.files().openAll(arguments.files);
     else if (!arguments.welcomes)
         window.player().play();

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "raftcore/simulation/ClusterConfiguration.h"
+#include "raftcore/history/Scenario.h"
 
 #include <QStringList>
 
@@ -16,6 +16,8 @@ struct WindowArguments {
     QStringList files;
     /// True if the command line asks for nothing: the window then starts with the last lesson or the welcome page.
     bool welcomes = false;
+    /// Somebody's own Raft, to be run as the servers of the new cluster; usually empty.
+    raft::ProgramSource program = {};
 };
 
 class MainWindow;

@@ -17,7 +17,7 @@ Breaches = collections.abc.Iterator[tuple[int, str]]
 MAX_LINES = {".cpp": 700, ".h": 350}
 SOURCE_FOLDERS = ("raftcore/", "widgets/", "app/", "tests/")
 TEST_FOLDERS = ("core", "scene", "widgets", "window", "app", "web", "page", "bench", "fuzz", "soak", "victim", "screenshot", "reader",
-                "monkey", "printing")
+                "monkey", "printing", "live")
 # What tests of all folders include.
 TEST_HEADERS = ("Places.h", "Slow.h")
 SPDX = "SPDX-License-Identifier: GPL-3.0-or-later"
@@ -33,6 +33,8 @@ ALLOWED = {
                                          "dirent.h", "fcntl.h", "sys/file.h", "sys/stat.h", "unistd.h")),
     "widgets/scene/": (("raftcore/", "widgets/scene/"), ("tl/expected.hpp",)),
     "widgets/page/": (("raftcore/", "widgets/scene/", "widgets/page/"), ("tl/expected.hpp", "nlohmann/json.hpp")),
+    # Other people's programs need more control than QProcess gives.
+    "widgets/live/": (("raftcore/", "widgets/"), ("tl/expected.hpp", "fcntl.h", "poll.h", "spawn.h", "sys/wait.h", "unistd.h")),
     "widgets/": (("raftcore/", "widgets/"), ("tl/expected.hpp",)),
     # When the program ends by a mistake, only the system's own calls can be relied on.
     "app/": (("raftcore/", "widgets/", "app/"), ("tl/expected.hpp", "poll.h", "unistd.h")),
@@ -141,7 +143,8 @@ def place(name: str, lines: list[str]) -> Breaches:
 def breaches(root: pathlib.Path) -> collections.abc.Iterator[tuple[str, int, str]]:
     """Every breach as (file, line, what)."""
     for name in files(root):
-        is_source = name.endswith((".cpp", ".h"))
+        # The manual's examples are programs of their own.
+        is_source = name.endswith((".cpp", ".h")) and not name.startswith("docs/")
         if not (is_source or SPDX_NAMES.search(name) or re.match(r"(script|\.ci)/", name)):
             continue
         try:

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/playback/Player.h"
 
+#include "raftcore/live/LiveRun.h"
 #include "widgets/text/Catalogue.h"
 
 #include <QGuiApplication>
@@ -38,7 +39,14 @@ Player::Player(Session& session, QObject* parent) : QObject(parent), session_(se
     });
 }
 
-static QString nothingIsDue() {
+/// True if nothing is known to come only because a live server has not answered yet.
+static bool awaitsServer(const Session& session) { return session.live() && session.live()->lives().isBusy(); }
+
+static QString nothingIsDue(const Session& session) {
+    if (awaitsServer(session))
+        return Player::tr("One of your servers has not answered yet.");
+    if (!session.live() && session.cluster().isLive())
+        return Player::tr("The recording ends here; “Go on live” starts your servers again.");
     return Player::tr("Nothing is scheduled: trigger an election timeout, or submit a command.");
 }
 
@@ -50,7 +58,7 @@ void Player::advance(double seconds) {
     const scene::Progress progress = session_.advance(seconds, kTickBudget);
     switch (progress.halt) {
     case scene::Halt::rest:
-        return rest();
+        return awaitsServer(session_) ? void() : rest();
     case scene::Halt::arrived:
         pause();
         emit arrived();
@@ -108,7 +116,7 @@ void Player::runClock() {
 }
 
 void Player::play() {
-    if (!session_.playback().hasGoal() && session_.timeline().nextTime() == raft::kNever)
+    if (!session_.playback().hasGoal() && session_.timeline().nextTime() == raft::kNever && !awaitsServer(session_))
         return rest();
     waitsAt_.reset();
     playing_ = true;
@@ -119,7 +127,7 @@ void Player::play() {
 void Player::rest() {
     pause();
     waitsAt_ = session_.cluster().now();
-    emit stuck(nothingIsDue());
+    emit stuck(nothingIsDue(session_));
 }
 
 void Player::pause() {
@@ -167,7 +175,7 @@ bool Player::stepForward() {
     pause();
     const bool moved = session_.seek(session_.events() + 1);
     if (!moved)
-        emit stuck(nothingIsDue());
+        emit stuck(nothingIsDue(session_));
     return moved;
 }
 

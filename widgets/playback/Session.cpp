@@ -4,6 +4,7 @@
 #include "raftcore/explain/Explain.h"
 #include "raftcore/history/ConditionWait.h"
 #include "raftcore/history/Repair.h"
+#include "raftcore/live/LiveRun.h"
 #include "widgets/scene/frame/Differences.h"
 #include "widgets/text/Catalogue.h"
 #include "widgets/text/DeedWords.h"
@@ -25,7 +26,9 @@ Session::Session(raft::ClusterConfiguration configuration, QObject* parent)
     , playback_(raft::Timeline(std::move(configuration))) {}
 
 QString Session::whyNot(const raft::Action& action) const {
-    const auto possible = cluster().check(action);
+    if (live_ && live_->traits().isRealTime && events() < timeline_.known())
+        return tr("These servers keep their own time; go to the end of the run to act.");
+    const auto possible = live_ ? live_->check(cluster(), action) : cluster().check(action);
     return possible ? QString() : errorText(possible.error(), cluster());
 }
 
@@ -33,8 +36,9 @@ QString Session::tryToAct(const raft::Action& action) {
     const raft::BranchId before = timeline_.branch();
     const auto atEnd =
         keepsMain_ && before == raft::kMainBranch ? raft::Timeline::AtEnd::branches : raft::Timeline::AtEnd::continues;
-    if (const auto done = timeline_.act(action, atEnd); !done)
-        return errorText(done.error(), cluster());
+    if (QString why = whyNot(action); !why.isEmpty())
+        return why;
+    timeline_.act(live_ ? *live_->interpret(cluster(), action) : action, atEnd);
     if (timeline_.branch() != before && !keepsMain_) {
         const QString now = branchWords(timeline_, timeline_.branch());
         emit statusMessage(
@@ -102,12 +106,21 @@ void Session::startAgain() {
 
 void Session::replace(raft::ClusterConfiguration configuration) { replace(raft::Timeline(std::move(configuration))); }
 
-void Session::replace(raft::Timeline timeline) {
+void Session::replace(raft::Timeline timeline, std::shared_ptr<raft::LiveRun> live) {
+    live_ = std::move(live);
     timeline_ = std::move(timeline);
     timeline_.conclude();
     compared_.reset();
     emit runReplaced();
     changeStructure();
+}
+
+void Session::followLive() {
+    const raft::EventIndex known = timeline_.known();
+    const bool wasAtEnd = events() == known;
+    timeline_.extendTo(timeline_.branch(), raft::kNever - 1, kChunk);
+    if (wasAtEnd && timeline_.known() > known)
+        seek(timeline_.known());
 }
 
 bool Session::seek(raft::EventIndex events) {

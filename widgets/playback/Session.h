@@ -14,11 +14,13 @@
 
 #include <algorithm>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <string>
 
 namespace raft {
 class ConditionWait;
+class LiveRun;
 } // namespace raft
 
 /// The run that a window shows, and the only three things that the interface does to it.
@@ -69,8 +71,14 @@ public:
     void startAgain();
     /// Replaces this run with a new one. The configuration must be valid.
     void replace(raft::ClusterConfiguration configuration);
-    /// Replaces this run with another, including its branches and bookmarks.
-    void replace(raft::Timeline timeline);
+    /// Replaces this run with another, including its branches and bookmarks. `live` runs its servers, if they are live.
+    void replace(raft::Timeline timeline, std::shared_ptr<raft::LiveRun> live = nullptr);
+
+    // ---- Somebody's own servers.
+    /// What runs them; null unless they are live.
+    [[nodiscard]] const std::shared_ptr<raft::LiveRun>& live() const { return live_; }
+    /// Computes what they have done meanwhile, if they keep their own time. Who was at the end stays there.
+    void followLive();
 
     // ---- Safety and origins.
     /// The properties that are broken at the present moment, each with the violation that broke it first.
@@ -221,6 +229,7 @@ private:
     mutable std::optional<raft::Timeline::Visit> visit_;
     mutable scene::Captions captions_;
     bool isPassing_ = false;
+    std::shared_ptr<raft::LiveRun> live_;
 };
 
 } // namespace raftarium

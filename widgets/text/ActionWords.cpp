@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/text/ActionWords.h"
 
+#include "raftcore/live/LiveRun.h"
 #include "widgets/scene/words/OrderWords.h"
 #include "widgets/text/Catalogue.h"
 
@@ -22,7 +23,9 @@ class FieldWords {
 } // namespace
 
 QString actionWords(const raft::Action& action, const raft::Cluster& cluster) {
-    return QString::fromStdString(scene::actionWords(action, cluster, pictureWords()));
+    const raft::Observation* seen = raft::liveObservation(action);
+    const raft::Action& taken = seen && seen->action ? *seen->action : action;
+    return QString::fromStdString(scene::actionWords(taken, cluster, pictureWords()));
 }
 
 QString roleWords(raft::Role role) {

@@ -1,0 +1,314 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/commands/LiveCommands.h"
+
+#include "app/storage/Settings.h"
+#include "raftcore/files/Saving.h"
+#include "raftcore/history/Recording.h"
+#include "widgets/controls/SaveDialog.h"
+#include "widgets/live/FailureView.h"
+#include "widgets/live/OwnRaft.h"
+#include "widgets/live/TestPanel.h"
+#include "widgets/text/Catalogue.h"
+#include "widgets/text/FileNames.h"
+
+#include <QFileDialog>
+#include <QMenu>
+#include <QMessageBox>
+#include <QProgressDialog>
+#include <QPushButton>
+#include <QThread>
+
+// The questions, the builds, and what the window is told while live servers run.
+
+namespace raftarium {
+
+LiveCommands::LiveCommands(Session& session, Document& document, Player& player, FileCommands& files,
+                           Commands& commands, TestPanel& test, QWidget* window)
+    : QObject(window)
+    , session_(session)
+    , document_(document)
+    , player_(player)
+    , files_(files)
+    , commands_(commands)
+    , test_(test)
+    , window_(window)
+    , name_(new QAction(this))
+    , buildAgain_(commands.command(tr("Your Raft"), tr("Build again"), {Qt::Key_F7}, [this] { buildAgain(); }))
+    , testIt_(commands.command(tr("Your Raft"), tr("Test it"), {Qt::Key_F8}, [this] { this->test(); }))
+    , goOn_(commands.command({}, tr("Go on live"), {},
+                             [this] { askToRun(document_.program(), [this] { buildAgain(); }); })) {
+    name_->setObjectName(QStringLiteral("ownRaft"));
+    name_->setEnabled(false);
+    buildAgain_->setObjectName(QStringLiteral("buildAgain"));
+    testIt_->setObjectName(QStringLiteral("testIt"));
+    goOn_->setObjectName(QStringLiteral("goOnLive"));
+    connect(&files, &FileCommands::labWanted, this, &LiveCommands::openLab);
+    connect(&test, &TestPanel::showWanted, this, &LiveCommands::showFailure);
+    connect(&test, &TestPanel::reportWanted, this, &LiveCommands::saveReport);
+    connect(&session, &Session::runReplaced, this, &LiveCommands::showRun);
+    connect(&session, &Session::momentChanged, this, &LiveCommands::followMoment);
+    realTime_.setTimerType(Qt::PreciseTimer);
+    realTime_.setInterval(3);
+    connect(&realTime_, &QTimer::timeout, this, &LiveCommands::followRealTime);
+    showRun();
+}
+
+LiveCommands::~LiveCommands() {
+    if (isCancelled_)
+        *isCancelled_ = true;
+    for (QThread* each : findChildren<QThread*>())
+        each->wait();
+}
+
+void LiveCommands::fill(QMenu& menu) {
+    menu.addActions({commands_.command(tr("Files"), tr("Open your Raft…"), {}, [this] { askForLab(); }), buildAgain_,
+                     testIt_, goOn_});
+}
+
+QList<QAction*> LiveCommands::tools() const {
+    if (session_.live())
+        return {name_, buildAgain_, testIt_};
+    return goOn_->isEnabled() ? QList<QAction*>{goOn_} : QList<QAction*>();
+}
+
+LiveNotes& LiveCommands::notes() {
+    notes_.follow(session_.timeline());
+    return notes_;
+}
+
+void LiveCommands::showRun() {
+    const std::shared_ptr<raft::LiveRun>& live = session_.live();
+    const bool isRecording = !live && session_.timeline().configuration().isLive && !document_.program().empty();
+    for (const auto& [action, isThere] : {std::pair(buildAgain_, live != nullptr), std::pair(testIt_, live != nullptr),
+                                          std::pair(goOn_, isRecording)}) {
+        action->setEnabled(isThere);
+        action->setVisible(isThere);
+    }
+    if (live) {
+        const QString name = nameOf(document_.program()).replace(QLatin1Char('&'), QStringLiteral("&&"));
+        const bool isBuilt = document_.program().command.empty() && built_.lock() == live->program();
+        name_->setText(isBuilt ? tr("%1 · built %2").arg(name, builtAt_.toString(QStringLiteral("HH:mm"))) : name);
+    }
+    if (!live || live->program() != tested_.lock())
+        test_.clear();
+    live && live->traits().isRealTime ? realTime_.start() : realTime_.stop();
+    difference_ = {};
+    shown_ = session_.events();
+    emit toolsChanged();
+}
+
+/// Playback stops at a wrong step and where a process ends, as it does at a broken promise.
+void LiveCommands::followMoment() {
+    const std::shared_ptr<raft::LiveRun>& live = session_.live();
+    const raft::EventIndex before = std::exchange(shown_, session_.events());
+    if (!live)
+        return;
+    if (const raft::Text& difference = live->lives().difference(); difference != difference_ && !difference.empty()) {
+        difference_ = difference;
+        commands_.say(sayText(difference));
+    }
+    const raft::EventIndex remark = notes().lastRemark();
+    if (remark == raft::kNoEvent || remark < before || !player_.isPlaying() || live->traits().isRealTime)
+        return;
+    player_.pause();
+    session_.seek(remark + 1);
+}
+
+/// The servers go on while the view stands still.
+void LiveCommands::followRealTime() {
+    const raft::Moment before = session_.timeline().moment();
+    session_.followLive();
+    if (!player_.isPlaying() && session_.events() != before.events)
+        session_.go(before);
+}
+
+void LiveCommands::askForLab() {
+    const QString beside = QFile::decodeName(document_.program().folder.c_str());
+    auto* dialog = new QFileDialog(window_, tr("The folder of your lab"), beside);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setFileMode(QFileDialog::Directory);
+    connect(dialog, &QFileDialog::fileSelected, this,
+            [this](const QString& folder) { files_.whenSettled([this, folder] { openLab(folder); }); });
+    dialog->open();
+}
+
+void LiveCommands::openLab(const QString& folder) {
+    const raft::ProgramSource source{systemName(QFileInfo(folder).absoluteFilePath())};
+    constexpr std::size_t kUsual = 3;
+    constexpr std::size_t kMost = 9;
+    const std::size_t now = session_.timeline().configuration().servers.size();
+    const auto begin = [this, source, servers = now < kUsual || now > kMost ? kUsual : now] {
+        start(source, raft::ClusterConfiguration::ofSize(servers, 0));
+    };
+    // Of a folder that is no lab, nothing is run: `start` says what it lacks.
+    if (raftFileIn(folder).isEmpty() || Settings().allowedLabs().contains(QFileInfo(folder).canonicalFilePath()))
+        begin();
+    else
+        askToRun(source, begin);
+}
+
+void LiveCommands::askToRun(const raft::ProgramSource& source, const std::function<void()>& then) {
+    const QString folder = QString::fromStdString(raft::printable(source.folder));
+    const QString command = QString::fromStdString(raft::printable(argumentsFor(source).mid(3).toStdString()));
+    auto* question = new QMessageBox(QMessageBox::Question, tr("Run this program?"),
+                                     source.command.empty()
+                                         ? tr("Build the lab in %1 with “go build”, and run it?").arg(folder)
+                                         : tr("Run this command in %1?").arg(folder) + QStringLiteral("\n\n") + command,
+                                     QMessageBox::NoButton, window_);
+    question->setObjectName(QStringLiteral("runQuestion"));
+    question->setAttribute(Qt::WA_DeleteOnClose);
+    question->setTextFormat(Qt::PlainText);
+    question->setInformativeText(tr("It can do all that you can do on this computer. Run only what you trust."));
+    const QPushButton* yes = question->addButton(tr("Run it"), QMessageBox::AcceptRole);
+    question->setDefaultButton(question->addButton(QMessageBox::Cancel));
+    connect(question, &QMessageBox::buttonClicked, this, [yes, then](const QAbstractButton* pressed) {
+        if (pressed == yes)
+            then();
+    });
+    question->open();
+}
+
+void LiveCommands::inBackground(const QString& label, const Work& work) {
+    if (isCancelled_)
+        *isCancelled_ = true;
+    const auto isCancelled = isCancelled_ = std::make_shared<std::atomic<bool>>(false);
+    const auto then = std::make_shared<std::function<void()>>();
+    QThread* thread = QThread::create([=] { *then = work([isCancelled] { return !*isCancelled; }); });
+    thread->setParent(this);
+    worker_ = thread;
+    // The run must stay as it is until its successor is there.
+    auto* progress = new QProgressDialog(label, tr("Cancel"), 0, 0, window_);
+    progress->setObjectName(QStringLiteral("building"));
+    progress->setWindowTitle(tr("Your Raft"));
+    progress->setWindowModality(Qt::WindowModal);
+    progress->show();
+    connect(progress, &QProgressDialog::canceled, this, [isCancelled] { *isCancelled = true; });
+    connect(thread, &QThread::finished, this, [=, this] {
+        progress->disconnect(this);
+        delete progress;
+        thread->deleteLater();
+        if (worker_ == thread)
+            worker_ = nullptr;
+        if (!*isCancelled)
+            (*then)();
+    });
+    thread->start();
+}
+
+void LiveCommands::whenBuilt(const raft::ProgramSource& source,
+                             const std::function<std::function<void()>(const Program&, const KeepRunning&)>& then) {
+    player_.pause();
+    test_.stop();
+    const QString folder = QFile::decodeName(source.folder.c_str());
+    if (source.command.empty() && !raftFileIn(folder).isEmpty()) {
+        Settings settings;
+        QStringList allowed = settings.allowedLabs() << QFileInfo(folder).canonicalFilePath();
+        allowed.removeDuplicates();
+        settings.allowedLabs.set(allowed);
+    }
+    const QString label = source.command.empty() ? tr("Building your Raft…") : tr("Starting your Raft…");
+    inBackground(label, [this, source, then](const KeepRunning& keepRunning) -> std::function<void()> {
+        const auto program = startOwnRaft(source, keepRunning);
+        if (!program)
+            return [this, problems = program.error()] { files_.complain(problems.constFirst(), problems.mid(1)); };
+        return [this, program = *program, show = then(*program, keepRunning)] {
+            built_ = program;
+            builtAt_ = QTime::currentTime();
+            show();
+        };
+    });
+}
+
+void LiveCommands::start(const raft::ProgramSource& source, const raft::ClusterConfiguration& cluster) {
+    whenBuilt(source, [this, source, cluster](const Program& program, const KeepRunning&) {
+        return [this, source, cluster, program] {
+            const auto live = std::make_shared<raft::LiveRun>(program, logWording());
+            document_.beginLive(raft::LiveRun::timelineOf(live, raft::liveCluster(cluster, live->traits())), live,
+                                source, nameOf(source));
+            if (live->traits().isRealTime)
+                commands_.say(tr("These servers keep their own time: they go on while you look back."));
+            player_.play();
+        };
+    });
+}
+
+/// The same goes on from a recording, whose program may have changed since.
+void LiveCommands::buildAgain() {
+    const auto script = std::make_shared<const raft::Script>(raft::scriptOf(session_.timeline()));
+    const raft::ProgramSource source = document_.program();
+    whenBuilt(source,
+              [this, script, source](const Program& program, const KeepRunning& keepRunning) -> std::function<void()> {
+                  const auto live = std::make_shared<raft::LiveRun>(program, logWording());
+                  if (live->traits().isRealTime) {
+                      return [this, script, source, live] {
+                          files_.whenSettled([this, script, source, live] {
+                              document_.beginLive(raft::LiveRun::timelineOf(live, script->cluster), live, source,
+                                                  nameOf(source));
+                              player_.play();
+                          });
+                      };
+                  }
+                  const auto again = std::make_shared<raft::Repetition>(
+                      raft::repeat(*script, live, [&keepRunning](raft::EventIndex) { return keepRunning(); }));
+                  return [this, live, again] {
+                      document_.goOnLive(std::move(again->timeline), live);
+                      QString news =
+                          again->difference == raft::kNoEvent
+                              ? tr("The same actions were taken again, and the run is the same.")
+                              : tr("The same actions were taken again. From event %L1 on, the run is another one.")
+                                    .arg(again->difference);
+                      if (again->leftOut > 0)
+                          news += QLatin1Char(' ') +
+                                  tr("%n actions were not possible.", nullptr, static_cast<int>(again->leftOut));
+                      commands_.say(news);
+                  };
+              });
+}
+
+void LiveCommands::test() {
+    player_.pause();
+    tested_ = session_.live()->program();
+    test_.start(session_.live()->program(),
+                QStringLiteral("raftarium test --junit out.xml ") + argumentsFor(document_.program()));
+    emit testBegun();
+}
+
+void LiveCommands::showFailure(const raft::Trial& trial, bool isCompared) {
+    test_.stop();
+    files_.whenSettled([this, trial, isCompared] {
+        // The trial's servers remember their answers, so this is the same run, also of a program that never repeats.
+        std::shared_ptr<raft::LiveRun> live = trial.live;
+        raft::Timeline timeline = raft::LiveRun::timelineOf(live, trial.timeline->configuration());
+        raft::run(raft::presentBranchOf(*trial.timeline), timeline);
+        std::optional<raft::BranchId> other;
+        if (const auto branch = isCompared ? raft::addCorrectBranch(timeline, *live, tr("a correct Raft").toStdString())
+                                           : raft::failure({}, {}))
+            other = *branch;
+        const raft::Failure& failure = *trial.failure;
+        {
+            const raft::Timeline::Unnoted unnoted(timeline);
+            timeline.setBookmark({raft::kMainBranch, failure.event + 1, failure.text});
+        }
+        timeline.go({raft::kMainBranch, failure.event + 1, 0});
+        if (live->traits().isRealTime) {
+            timeline.setNextAction({});
+            live = nullptr;
+        }
+        const raft::ProgramSource source = document_.program();
+        document_.beginLive(std::move(timeline), live, source, titleOf(trial));
+        emit failureShown(other);
+    });
+}
+
+void LiveCommands::saveReport() {
+    auto* dialog = makeSaveDialog(window_, tr("Save the report"), QStringLiteral("report.xml"),
+                                  tr("JUnit reports (*.xml)"), QStringLiteral("xml"));
+    connect(dialog, &QFileDialog::fileSelected, this, [this](const QString& path) {
+        const auto saved = raft::saveFile(systemName(path), test_.results().junit().toStdString());
+        saved ? commands_.say(tr("Saved: %1").arg(path))
+              : files_.complain(tr("%1 could not be saved.").arg(path), {errorText(saved.error())});
+    });
+    dialog->open();
+}
+
+} // namespace raftarium

@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "raftcore/live/LiveProgram.h"
+
+#include <map>
+
+// How one program writes what all Rafts have in common.
+
+namespace raft {
+
+/// What is learned of a program in its first run, which begins with empty logs. After that it is only read.
+struct Dialect {
+    LiveTraits traits{.parts = 0};
+    bool isLearning = true;
+    /// How many entries its log has before the first real one.
+    std::optional<std::size_t> dummies{};
+    /// What to add to its commitIndex, and to the indexes in its messages, to get the paper's.
+    std::int64_t stateShift = 0;
+    std::optional<std::int64_t> messageShift{};
+    /// The first request of each kind, and an entry with a command, as it wrote them.
+    std::map<MessageKind, std::string> requests{};
+    std::string entry{};
+};
+
+/// A request in the manner of the program's own; nothing if it has sent none of that kind.
+std::optional<LiveMessage> madeUpIn(const Dialect& dialect, const Message& message);
+
+} // namespace raft

@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "raftcore/files/JsonParts.h"
+#include "raftcore/files/live/Dialect.h"
+
+// Finds the paper's variables and fields under the names that people give them. Internal to raftcore/files/live.
+
+namespace raft::own {
+
+/// A name without case and without anything but letters.
+std::string plain(std::string_view name);
+
+/// How good a name is for what the paper calls `meaning`: 0 is the best; nothing if it is none for that.
+std::optional<std::size_t> rankOf(std::string_view name, std::string_view meaning);
+
+/// The field of an object with the best name for `meaning`; null if there is none.
+const Json* fieldOf(const Json& object, std::string_view meaning);
+
+/// A whole number within the range that files hold; nothing for any other value, and for null.
+std::optional<std::int64_t> wholeOf(const Json* value);
+
+/// An entry as a program tells it.
+struct OwnEntry {
+    std::int64_t term = 0;
+    std::optional<std::string> command{};
+    bool operator==(const OwnEntry&) const = default;
+
+    [[nodiscard]] Entry entry() const;
+};
+
+/// The command in an entry, or in what a program says that it has applied.
+std::optional<std::string> commandOf(const Json& object);
+
+/// The entries in a value, however deep it has them; nothing if it holds none.
+std::optional<std::vector<OwnEntry>> entriesOf(const Json& value);
+
+/// Reads a message of server `from`, and learns from it. An error names the field and what is allowed.
+Expected<LiveMessage> messageOf(const Json& json, ServerId from, std::uint32_t servers, Dialect& dialect);
+
+/// What a value is, for an error.
+std::string shown(const Json& value);
+
+} // namespace raft::own

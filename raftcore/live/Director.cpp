@@ -1,0 +1,191 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "raftcore/live/Director.h"
+
+#include "raftcore/simulation/Actions.h"
+
+#include <algorithm>
+
+// Waits, acts, and notes the first thing that goes wrong.
+
+namespace raft {
+
+/// How long a repaired cluster has to commit a command: as long as MIT's tester waits.
+static constexpr Time kRecovery = 10'000'000;
+/// How long one command has before another is tried, since a leader can be deposed.
+static constexpr Time kAttempt = 2'000'000;
+/// Servers that send without end are not followed further in one wait.
+static constexpr EventIndex kMostEvents = 20'000;
+
+Director::Director(const TrialSetting& setting, const ClusterConfiguration& cluster)
+    : setting_(setting)
+    , live_(std::make_shared<LiveRun>(setting.program, setting.say))
+    , timeline_(std::make_shared<Timeline>(LiveRun::timelineOf(live_, liveCluster(cluster, live_->traits())))) {
+    wait([] { return true; }, 0);
+}
+
+/// After a wrong step the run goes on, to see which promise that costs.
+bool Director::goesOn() const {
+    const bool isOver = failure_ && (failure_->property || !failure_->rule || failure_->isStall);
+    return !isOver && (!setting_.keepRunning || setting_.keepRunning());
+}
+
+bool Director::wait(const std::function<bool()>& isThere, Time longest) {
+    const Time deadline = now().now() + longest;
+    live_->setHorizon(deadline);
+    for (EventIndex events = 0; events < kMostEvents && goesOn(); ++events) {
+        if (!live_->owes(now()) && isThere())
+            return true;
+        if (timeline_->nextTime() > deadline || !timeline_->seek(now().eventCount() + 1))
+            break;
+        look();
+    }
+    return false;
+}
+
+void Director::waitUntil(Time time) {
+    if (time <= now().now())
+        return;
+    wait([] { return false; }, time - 1 - now().now());
+    if (goesOn())
+        timeline_->advanceTo(std::min(time, now().nextEventTime()));
+}
+
+bool Director::act(const Action& action) {
+    const Timeline::Unnoted unnoted(*timeline_);
+    if (!goesOn() || !take(*timeline_, *live_, action))
+        return false;
+    look();
+    wait([] { return true; }, 0);
+    return true;
+}
+
+void Director::look() {
+    for (; looked_ < timeline_->actions().size(); ++looked_) {
+        const PlacedAction& placed = timeline_->actions()[looked_];
+        const LiveDetails& details = *liveObservation(placed.action)->live;
+        if (failure_ || details.remark.empty())
+            continue;
+        const auto rule = ruleNamed(details.breaks.text());
+        failure_ = Failure{rule ? std::optional(*rule) : std::nullopt, {}, details.remark, placed.event};
+    }
+    const Safety& safety = timeline_->safety();
+    if (safety.holds() || (failure_ && failure_->property))
+        return;
+    const Violation& violation = safety.violations()[0];
+    const std::string text = Text(QT_TRANSLATE_NOOP("text", "%1."), {violation.text.in(setting_.say)}).in(setting_.say);
+    if (failure_)
+        failure_->text += " " + text;
+    else
+        failure_ = Failure{{}, {}, text, violation.event};
+    failure_->property = violation.property;
+    failure_->broken = violation.event;
+}
+
+/// Where a log holds a command; 0 if it does not.
+static Index indexOf(const Command& command, const Log& log) {
+    Index index = log.lastIndex();
+    while (index > 0 && !(log.at(index).command() && *log.at(index).command() == command))
+        --index;
+    return index;
+}
+
+/// Of servers that tell neither their log nor what they commit, a leader is all that can be asked.
+bool Director::isAppliedEverywhere(const Command& command) const {
+    constexpr std::uint8_t kNeeded = part::kLog | part::kCommitIndex;
+    return (traits().parts & kNeeded) != kNeeded ||
+           std::all_of(now().hosts().begin(), now().hosts().end(), [&command](const Host& host) {
+               const Index index = indexOf(command, host.server.state().persistent.log);
+               return index != 0 && host.server.state().lastApplied >= index;
+           });
+}
+
+void Director::recover() {
+    if (failure_ || !setting_.mustRecover)
+        return;
+    action::SetTiming calm = action::SetTiming::differing(Timing(), now().timing());
+    calm.electionTimeout.reset();
+    calm.heartbeat.reset();
+    if (!(calm == action::SetTiming()))
+        act(calm);
+    act(action::HealAll());
+    act(action::Unblock());
+    for (const ServerId id : now().servers()) {
+        act(action::Restart{id});
+        act(action::Resume{id});
+    }
+    // A leader may step back one entry a heartbeat.
+    constexpr Time kAnEntry = 200'000;
+    Index longest = 0;
+    for (const Host& host : now().hosts())
+        longest = std::max(longest, host.server.state().persistent.log.lastIndex());
+    const Time deadline = now().now() + kRecovery + kAnEntry * static_cast<Time>(longest);
+    std::optional<Command> first;
+    while (goesOn() && !failure_ && now().now() < deadline) {
+        if (!wait([this] { return now().leader() != 0; }, deadline - now().now()))
+            break;
+        const Command command{CommandKind::set, "z", number(++commands_), {}};
+        const Time until = now().now() + kAttempt;
+        const ServerId leader = now().leader();
+        act(action::Submit{command, leader});
+        wait([&] { return isAppliedEverywhere(command) || now().leader() != leader; }, kAttempt);
+        if (isAppliedEverywhere(command))
+            return;
+        first = command;
+        if (now().leader() == leader)
+            waitUntil(until);
+    }
+    if (failure_ || !goesOn())
+        return;
+    const Foul foul = whyStalled(first);
+    failure_ = Failure{foul.rule, {}, foul.text.in(setting_.say), now().eventCount() - 1, kNoEvent, true};
+}
+
+/// The first thing that is missing on the way of the last command.
+Foul Director::whyStalled(const std::optional<Command>& command) const {
+    const std::string seconds = number(kRecovery / 1'000'000);
+    const ServerId leader = now().leader();
+    const auto foul = [&](Rule rule, const char* what, ServerId server = 0) {
+        Text text{QT_TRANSLATE_NOOP("text", "All servers and links have worked for %1 s."), {seconds}};
+        text.next.push_back({what, {server == 0 ? std::string() : now().nameOf(server), now().nameOf(leader)}});
+        return Foul{rule, std::move(text)};
+    };
+    const auto lacks = [this](const auto& has) {
+        const auto found = std::find_if(now().hosts().begin(), now().hosts().end(),
+                                        [&has](const Host& host) { return !has(host.server.state()); });
+        return found == now().hosts().end() ? 0 : found->id();
+    };
+    if (lacks([](const ServerState& each) { return each.persistent.currentTerm == 0; }) == 0)
+        return foul(Rule::followers2, QT_TRANSLATE_NOOP("text", "No server has started an election."));
+    if (leader == 0 || !command)
+        return foul(Rule::candidates2, QT_TRANSLATE_NOOP("text", "No server leads."));
+    const Index index = indexOf(*command, now().server(leader).persistent.log);
+    if (index == 0)
+        return foul(Rule::leaders2, QT_TRANSLATE_NOOP("text", "The leader %1 does not have the command in its log."),
+                    leader);
+    if (const ServerId id = lacks([&](const ServerState& each) { return indexOf(*command, each.persistent.log); }))
+        return foul(Rule::leaders3, QT_TRANSLATE_NOOP("text", "%1 has not got the entries of its leader %2."), id);
+    if (now().server(leader).commitIndex < index)
+        return foul(Rule::leaders4, QT_TRANSLATE_NOOP("text", "%1 leads, and has not committed what all servers hold."),
+                    leader);
+    if (const ServerId id = lacks([index](const ServerState& each) { return each.commitIndex >= index; }))
+        return foul(Rule::appendEntriesReceiver5,
+                    QT_TRANSLATE_NOOP("text", "%1 has not learned what its leader %2 has committed."), id);
+    return foul(Rule::allServers1, QT_TRANSLATE_NOOP("text", "%1 has not applied what it knows to be committed."),
+                lacks([index](const ServerState& each) { return each.lastApplied >= index; }));
+}
+
+Trial Director::finish(std::string name, std::string title) {
+    timeline_->conclude();
+    look();
+    live_->setHorizon(kNever);
+    live_->lives().endAll();
+    const bool isStopped = setting_.keepRunning && !setting_.keepRunning();
+    Trial trial{std::move(name), std::move(title), failure_ || !isStopped, failure_};
+    if (failure_) {
+        trial.timeline = timeline_;
+        trial.live = live_;
+    }
+    return trial;
+}
+
+} // namespace raft

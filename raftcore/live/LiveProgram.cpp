@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "raftcore/live/LiveProgram.h"
+
+#include <algorithm>
+
+// Compares and joins what live servers say.
+
+namespace raft {
+
+static bool hasSameState(const LiveOutput& one, const LiveOutput& other) {
+    const auto hash = [](const std::optional<Log>& log) { return log ? log->hash() : 0; };
+    return one.state == other.state && hash(one.log) == hash(other.log);
+}
+
+bool LiveOutput::isNews(const LiveOutput& before) const {
+    return !sent.empty() || !applied.empty() || !trouble.empty() || !(disk == before.disk) ||
+           !hasSameState(*this, before);
+}
+
+bool LiveOutput::isLike(const LiveOutput& other) const {
+    const auto isSame = [](const LiveMessage& a, const LiveMessage& b) {
+        return a.message == b.message && a.call == b.call;
+    };
+    return hasSameState(*this, other) && trouble.empty() == other.trouble.empty() &&
+           applied.size() == other.applied.size() &&
+           std::equal(sent.begin(), sent.end(), other.sent.begin(), other.sent.end(), isSame);
+}
+
+void LiveOutput::add(const LiveOutput& later) {
+    state = later.state;
+    log = later.log;
+    variables = later.variables;
+    disk = later.disk;
+    sent.insert(sent.end(), later.sent.begin(), later.sent.end());
+    applied.insert(applied.end(), later.applied.begin(), later.applied.end());
+    index = std::max(index, later.index);
+    addPrinted(printed, later.printed);
+    if (trouble.empty())
+        trouble = later.trouble;
+}
+
+void addPrinted(std::string& printed, std::string_view more) {
+    constexpr std::size_t kMost = 4'000;
+    printed += more;
+    if (printed.size() <= kMost)
+        return;
+    const std::size_t cut = printed.size() - kMost;
+    const std::size_t line = printed.find('\n', cut);
+    printed.erase(0, line < printed.size() - 1 ? line + 1 : cut);
+}
+
+} // namespace raft

@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "raftcore/live/LiveRun.h"
+
+#include "raftcore/history/Faults.h"
+#include "raftcore/live/Turn.h"
+#include "raftcore/simulation/Actions.h"
+
+#include <algorithm>
+
+// What can be done to live servers, and where a timeline gets their events.
+
+namespace raft {
+
+ClusterConfiguration liveCluster(ClusterConfiguration wanted, const LiveTraits& traits) {
+    wanted.isLive = true;
+    wanted.defects = {};
+    // Where ours would do the same, its reasons explain what a server did.
+    wanted.options = {};
+    wanted.options.entriesPerMessage = kMaximumEntriesPerMessage;
+    wanted.timing.diskWrite = {};
+    wanted.behaviour = kPresentBehaviour;
+    if (traits.isRealTime)
+        wanted.weather.pauses = 0;
+    for (StartingServer& server : wanted.servers) {
+        server.guest = true;
+        server.known = traits.parts == part::kAll;
+        server.name = "S" + number(server.id - 1 + traits.first);
+    }
+    return wanted;
+}
+
+const Observation* liveObservation(const Action& action) {
+    const auto* observe = action.as<action::Observe>();
+    return observe && observe->what->live ? observe->what.get() : nullptr;
+}
+
+LiveRun::LiveRun(std::shared_ptr<const LiveProgram> program, Text::Wording say)
+    : program_(std::move(program))
+    , traits_(program_->traits())
+    , say_(std::move(say))
+    , lives_(*program_) {}
+
+Timeline LiveRun::timelineOf(const std::shared_ptr<LiveRun>& live, const ClusterConfiguration& configuration) {
+    Timeline timeline(configuration);
+    timeline.setNextAction([live](const Cluster& cluster) { return live->next(cluster); });
+    return timeline;
+}
+
+/// True for what needs a say in a server's time.
+static bool needsClock(const Action& action) {
+    const auto* timing = action.as<action::SetTiming>();
+    const auto* weather = action.as<action::SetWeather>();
+    return action.is<action::Pause, action::Timeout, action::Heartbeat, action::Clock>() ||
+           (timing && (timing->electionTimers == TimerMode::manual || timing->heartbeats == TimerMode::manual)) ||
+           (weather && weather->weather.pauses > 0);
+}
+
+/// False for what only our own servers can do.
+static bool isFromOutside(const Action& action, const Timing& timing) {
+    using namespace action;
+    if (const auto* stop = action.as<Stop>())
+        return stop->lostEntries == 0 && !stop->lostVote;
+    if (const auto* set = action.as<SetTiming>()) {
+        const Timing wanted = set->appliedTo(timing);
+        return wanted.electionTimeout == timing.electionTimeout && wanted.heartbeat == timing.heartbeat &&
+               wanted.diskWrite == timing.diskWrite;
+    }
+    if (const auto* disk = action.as<Disk>())
+        return disk->state == DiskState::lost;
+    if (const auto* clock = action.as<Clock>())
+        return clock->jump >= 0;
+    if (const auto* read = action.as<Read>())
+        return read->mode == ReadMode::log;
+    if (const auto* over = action.as<TakeOver>())
+        return over->server == 0;
+    return action.is<Restart, Pause, Resume, Timeout, Heartbeat, Submit, Cut, Heal, Partition, HealAll, Block, Unblock,
+                     Drop, Delay, Duplicate, Deliver, SetWeather, SetLoad, Send>();
+}
+
+Expected<void> LiveRun::check(const Cluster& cluster, const Action& action) const {
+    if (!cluster.isLive())
+        return cluster.check(action);
+    if (!isFromOutside(action, cluster.timing()))
+        return failure({}, QT_TRANSLATE_NOOP("text", "with your own servers, this is up to your code"));
+    if (traits_.isRealTime && needsClock(action))
+        return failure({}, QT_TRANSLATE_NOOP("text", "these servers keep their own time"));
+    if (const auto* send = action.as<action::Send>(); send && !program_->madeUp(send->message))
+        return failure({}, QT_TRANSLATE_NOOP("text", "it is not known how your servers write such a message"));
+    return cluster.checkAsOwn(action);
+}
+
+Expected<Action> LiveRun::interpret(const Cluster& cluster, const Action& action) {
+    if (auto possible = check(cluster, action); !possible)
+        return tl::unexpected(possible.error());
+    if (!cluster.isLive() || action.is<action::TakeOver>())
+        return action;
+    return *Turn(*this, cluster, true).act(action, cluster.now());
+}
+
+LiveRun::Guests LiveRun::guestsOf(const Cluster& cluster) const {
+    return cluster.token() == 0 ? Guests(cluster.hosts().size(), Shared<Guest>(Guest())) : states_[cluster.token() - 1];
+}
+
+bool LiveRun::owes(const Cluster& cluster) const {
+    const Guests guests = guestsOf(cluster);
+    return cluster.isLive() && std::any_of(cluster.hosts().begin(), cluster.hosts().end(), [&](const Host& host) {
+               const Guest& guest = *guests[host.id() - 1];
+               return host.isActive() &&
+                      (guest.point == Lives::kUnborn || !lives_.outputAt(guest.point).trouble.empty() ||
+                       guest.applied > host.server.state().lastApplied);
+           });
+}
+
+NextStep LiveRun::next(const Cluster& cluster) {
+    if (!cluster.isLive())
+        return nextFault(cluster, cluster.configuration().seed);
+    const std::tuple key(cluster.token(), cluster.eventCount(), cluster.now());
+    if (const auto found = known_.find(key); found != known_.end())
+        return found->second;
+    std::optional<NextStep> step = Turn(*this, cluster, horizon_ != kNever).next();
+    if (!step)
+        return {std::nullopt, true};
+    return known_[key] = std::move(*step);
+}
+
+} // namespace raft

@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "raftcore/history/Timeline.h"
+#include "raftcore/live/Lives.h"
+#include "raftcore/live/Referee.h"
+
+#include <map>
+#include <tuple>
+
+// Runs somebody's own servers in a cluster of guests.
+//
+// The network, the clients and the weather stay the cluster's. Whatever concerns a server becomes an observation of
+// what it really did, so the run is a recording from its first event on, and only new events need the program.
+
+namespace raft {
+
+/// A cluster for a program, with the servers, seed, links, load and weather of `wanted`.
+ClusterConfiguration liveCluster(ClusterConfiguration wanted, const LiveTraits& traits);
+
+/// What a live server said of an event; null if the action is none of a live run.
+const Observation* liveObservation(const Action& action);
+
+/// Computes the events of one timeline, on all of its branches.
+class LiveRun {
+public:
+    /// `say` puts the remarks on events into words.
+    LiveRun(std::shared_ptr<const LiveProgram> program, Text::Wording say);
+
+    /// A run at its beginning, whose events come from `live`. The configuration is one that `liveCluster` made.
+    static Timeline timelineOf(const std::shared_ptr<LiveRun>& live, const ClusterConfiguration& configuration);
+
+    [[nodiscard]] const std::shared_ptr<const LiveProgram>& program() const { return program_; }
+    [[nodiscard]] const LiveTraits& traits() const { return traits_; }
+    [[nodiscard]] Lives& lives() { return lives_; }
+
+    /// An error that says why a person's action is impossible now, or nothing.
+    [[nodiscard]] Expected<void> check(const Cluster& cluster, const Action& action) const;
+    /// Lets the servers react to a person's action; the result is what the timeline has to take instead.
+    Expected<Action> interpret(const Cluster& cluster, const Action& action);
+    /// True if a server has yet to tell of something that has happened already.
+    [[nodiscard]] bool owes(const Cluster& cluster) const;
+
+    /// Computes nothing beyond this time, and waits for every answer: somebody is going to act there. With kNever, it
+    /// looks as far as the next event, and leaves a slow server to be asked again.
+    void setHorizon(Time horizon) { horizon_ = horizon; }
+
+private:
+    using Point = Lives::Point;
+
+    /// What the cluster does not know of a server.
+    struct Guest {
+        Point point = Lives::kUnborn;
+        /// How often it has been started.
+        std::uint32_t lives = 0;
+        /// What its own clock showed when that of its host showed `since`.
+        Time shown = 0;
+        Time since = 0;
+        CompactString disk{};
+        Shared<std::vector<OwnVariable>> variables{};
+        /// The calls to which no answer will come, and when it is to hear of that.
+        std::vector<std::pair<Time, const Letter*>> lost{};
+        /// The calls that it has yet to answer.
+        std::vector<const Letter*> open{};
+        Promises promises{};
+        /// What it has applied, which can be more than the cluster has heard.
+        Index applied = 0;
+    };
+    /// By server; copies share all that stays as it is.
+    using Guests = std::vector<Shared<Guest>>;
+    class Turn;
+
+    NextStep next(const Cluster& cluster);
+    [[nodiscard]] Guests guestsOf(const Cluster& cluster) const;
+
+    std::shared_ptr<const LiveProgram> program_;
+    LiveTraits traits_;
+    Text::Wording say_;
+    Lives lives_;
+    /// By the tokens of observations and of messages, from 1.
+    std::deque<Guests> states_;
+    std::deque<Letter> letters_;
+    /// What comes after a token, a number of events and a time. It is asked for at every frame, and has to stay the
+    /// same.
+    std::map<std::tuple<std::uint32_t, EventIndex, Time>, NextStep> known_;
+    Time horizon_ = kNever;
+};
+
+} // namespace raft

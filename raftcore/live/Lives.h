@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "raftcore/live/LiveProgram.h"
+
+#include <deque>
+#include <list>
+
+// Everything that live servers were given and have said, as a tree, so that a run can go on from any moment.
+//
+// A process cannot be copied. To go on from an earlier point, a new one gets the inputs that led there, and has to say
+// what the first one said.
+
+namespace raft {
+
+/// The lives of a program's servers. A life begins with a process's start, and forks where it was given different
+/// inputs.
+class Lives {
+public:
+    /// A place in a life: just after an input.
+    using Point = std::uint32_t;
+    /// Where every life begins, before its start.
+    static constexpr Point kUnborn = 0;
+
+    /// The program must outlive this object.
+    explicit Lives(const LiveProgram& program);
+
+    /// The point after an input; nothing if the server is slow to answer, unless the caller `isPatient`.
+    std::optional<Point> give(Point from, LiveInput input, bool isPatient);
+    /// The point at which a server that is left alone does something; `from` if it does nothing up to the time
+    /// `needed`. Its clock is not run beyond `allowed`, since an earlier input would then need a new process.
+    std::optional<Point> wait(Point from, Time needed, Time allowed, bool isPatient);
+
+    /// What the server said to the input that led to a point.
+    [[nodiscard]] const LiveOutput& outputAt(Point point) const { return nodes_[point].output; }
+    /// The time of that input on the server's clock.
+    [[nodiscard]] Time timeAt(Point point) const { return nodes_[point].input.time; }
+    /// Notes the event in which a point is reached, to tell where a life cannot be repeated.
+    void setEvent(Point point, EventIndex event);
+    /// Ends the processes of a server.
+    void end(ServerId server);
+    /// Ends all processes. They are started again when they are needed.
+    void endAll();
+
+    /// True while an answer is awaited.
+    [[nodiscard]] bool isBusy() const { return asked_.has_value(); }
+    /// Where a life last went otherwise when it was repeated, and why that may be; empty if none did.
+    [[nodiscard]] const Text& difference() const { return difference_; }
+
+private:
+    struct Node {
+        /// The point at which the process got the input.
+        Point parent = kUnborn;
+        LiveInput input{};
+        LiveOutput output{};
+        ServerId server = 0;
+        std::uint32_t depth = 0;
+        EventIndex event = kNoEvent;
+        /// Left alone, the server does nothing up to this time, and then what leads to `waking`, if that is known.
+        Time silentUntil = 0;
+        Point waking = kUnborn;
+        /// The inputs that were wanted here, and where each has led.
+        std::vector<std::pair<LiveInput, Point>> children{};
+    };
+    struct Process {
+        std::unique_ptr<LiveServer> server;
+        Point point = kUnborn;
+        Time time = 0;
+        /// What it has printed since that point.
+        std::string printed{};
+    };
+    /// An input whose output is awaited.
+    struct Asked {
+        Process* process = nullptr;
+        Point from = kUnborn;
+        LiveInput wanted{};
+        LiveInput given{};
+    };
+
+    bool finish(bool isPatient);
+    Point add(Point parent, const LiveInput& input, LiveOutput output);
+    void ask(Point from, const LiveInput& wanted);
+    Point join(Point from, Point reached);
+    [[nodiscard]] Process* processAhead(Point from);
+    Process* processFor(Point from, Time time);
+    Process* repeat(Point point);
+    Process& keep(Process process, ServerId server);
+
+    const LiveProgram& program_;
+    LiveTraits traits_;
+    std::deque<Node> nodes_;
+    /// The one that was used last comes first.
+    std::list<Process> processes_;
+    std::optional<Asked> asked_;
+    Text difference_;
+};
+
+} // namespace raft

@@ -1,0 +1,164 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "raftcore/live/Turn.h"
+#include "raftcore/simulation/GuestActions.h"
+
+#include <algorithm>
+
+// Makes what a live server said into the observation that the cluster takes.
+
+namespace raft {
+
+/// The log with what its snapshot stands for, which is what the cluster has committed.
+static Log withBeginning(const Log& log, const Log& committed) {
+    Log whole;
+    for (Index index = 1; index <= log.lastIndex(); ++index)
+        whole.append(log.has(index) ? log.at(index) : committed.has(index) ? committed.at(index) : Entry());
+    return whole;
+}
+
+const Letter* LiveRun::Turn::letterOf(const InFlight& flight) const {
+    return flight.token == 0 ? nullptr : &run_.letters_[flight.token - 1];
+}
+
+EventKind LiveRun::Turn::kindOfWaking() const {
+    const ServerState& before = cluster_.server(server_);
+    const KnownState& after = output_->state;
+    if (after.currentTerm > before.persistent.currentTerm || hasSent(MessageKind::preVote))
+        return EventKind::timeout;
+    if (before.role == Role::leader && hasSent(MessageKind::appendEntries))
+        return EventKind::heartbeat;
+    KnownState besides = after;
+    besides.lastApplied = before.lastApplied;
+    const bool applies =
+        !output_->applied.empty() || (!run_.traits_.tellsApplied && after.lastApplied.value_or(0) > before.lastApplied);
+    return applies && besides.agreesWith(before) ? EventKind::apply : EventKind::report;
+}
+
+Action LiveRun::Turn::observed(EventKind kind) {
+    seen_.kind = kind;
+    if (!seen_.live)
+        seen_.live = LiveDetails();
+    if (output_)
+        tellState(*seen_.live);
+    // The event can start or stop any clock.
+    for (const Host& host : cluster_.hosts()) {
+        const ServerId id = host.id();
+        if (id != server_ && kind != EventKind::action)
+            continue;
+        guest(id).shown = ownTime(id, time_);
+        guest(id).since = host.clock.at(time_);
+    }
+    run_.states_.push_back(guests_);
+    seen_.live->token = static_cast<std::uint32_t>(run_.states_.size());
+    return action::Observe{server_, Shared<Observation>(std::move(seen_))};
+}
+
+void LiveRun::Turn::tellState(LiveDetails& details) {
+    LiveOutput& output = *output_;
+    Guest& own = guest(server_);
+    run_.lives_.setEvent(own.point, cluster_.eventCount());
+    own.disk = output.disk;
+    seen_.text = output.printed;
+    // What is left of a process that has ended is half done.
+    if (!output.trouble.empty()) {
+        const ServerState& before = cluster_.server(server_);
+        seen_.state.role = isStart_ ? Role::follower : before.role;
+        seen_.state.commitIndex = before.commitIndex;
+        seen_.log = LogEnding{before.persistent.log.lastIndex(), {}};
+        return;
+    }
+    const Index covered = output.log ? output.log->baseIndex() : 0;
+    if (covered > 0)
+        output.log = withBeginning(*output.log, cluster_.committed());
+    const LiveStep step{cluster_, server_, output, arrived_, post(), isStart_, covered, run_.traits_};
+    if (const std::optional<Foul> foul = refereed(step, own.promises)) {
+        details.remark = foul->text.in(run_.say_);
+        details.breaks = ruleText(foul->rule).id;
+    }
+    seen_.state = output.state;
+    own.applied = run_.traits_.tellsApplied ? own.promises.applied
+                                            : output.state.lastApplied.value_or(output.state.commitIndex.value_or(0));
+    if (output.log)
+        own.applied = std::min(own.applied, output.log->lastIndex());
+    // Applying is an event of its own, as with our servers.
+    const Index applied = cluster_.server(server_).lastApplied;
+    seen_.state.lastApplied = seen_.kind == EventKind::apply ? own.applied : std::min(applied, own.applied);
+    tellLog();
+    tellVariables(details);
+    if (!seen_.command)
+        return;
+    details.index = output.index;
+    for (Index index = cluster_.server(server_).persistent.log.lastIndex() + 1; output.log && output.log->has(index);
+         ++index) {
+        const Command* command = output.log->at(index).command();
+        if (command && *command == *seen_.command)
+            details.index = index;
+    }
+}
+
+/// Tells the log from where it differs, or from where our server would change it.
+void LiveRun::Turn::tellLog() {
+    if (!output_->log)
+        return;
+    const Log& log = *output_->log;
+    const Log& known = cluster_.server(server_).persistent.log;
+    Index same = isStart_ ? 0 : std::min(log.lastIndex(), known.lastIndex());
+    for (Index index = 1; log.hash() != known.hash() && index <= same; ++index) {
+        if (!(log.at(index) == known.at(index)))
+            same = index - 1;
+    }
+    const auto* append = arrived_ ? std::get_if<AppendEntries>(&arrived_->sent.message.body) : nullptr;
+    if (append && !append->entries.empty())
+        same = std::min(same, append->prevLogIndex);
+    seen_.log = LogEnding{same, entriesFrom(log, same + 1)};
+}
+
+void LiveRun::Turn::tellVariables(LiveDetails& details) {
+    const auto before = std::exchange(guest(server_).variables, output_->variables);
+    if (!output_->variables)
+        return;
+    for (const OwnVariable& each : *output_->variables) {
+        if (!before || std::find(before->begin(), before->end(), each) == before->end())
+            details.variables.push_back(each);
+    }
+}
+
+/// Keeps what was sent, and hands it to the network.
+std::vector<const Letter*> LiveRun::Turn::post() {
+    std::vector<const Letter*> sent;
+    for (const LiveMessage& each : output_->sent) {
+        Letter& letter = run_.letters_.emplace_back(Letter{each, output_->log, requestOf(each)});
+        // Some say yes without a term.
+        if (letter.request && each.message.term == 0 && !each.message.isDenial())
+            letter.sent.message.term = letter.request->sent.message.term;
+        // Most answers leave it to the leader to remember what it asked.
+        auto* answer = std::get_if<AppendEntriesReply>(&letter.sent.message.body);
+        const auto* append = letter.request ? std::get_if<AppendEntries>(&letter.request->sent.message.body) : nullptr;
+        if (answer && append && letter.request->sent.isExact) {
+            answer->prevLogIndex = append->prevLogIndex;
+            answer->matchIndex = answer->success ? append->prevLogIndex + append->entries.size() : 0;
+        }
+        seen_.sent.push_back({0, letter.sent.message, kNever, static_cast<std::uint32_t>(run_.letters_.size())});
+        sent.push_back(&letter);
+    }
+    return sent;
+}
+
+const Letter* LiveRun::Turn::requestOf(const LiveMessage& reply) {
+    const auto isAnswered = [&reply](const Letter* each) {
+        const Message& request = each->sent.message;
+        return request.from == reply.message.to && each->sent.call == reply.call && !request.isReply() &&
+               request.body.index() + 1 == reply.message.body.index();
+    };
+    if (!reply.message.isReply())
+        return nullptr;
+    std::vector<const Letter*>& open = guest(server_).open;
+    const auto found = std::find_if(open.begin(), open.end(), isAnswered);
+    if (found == open.end())
+        return arrived_ && isAnswered(arrived_) && !run_.traits_.isRealTime ? arrived_ : nullptr;
+    const Letter* request = *found;
+    open.erase(found);
+    return request;
+}
+
+} // namespace raft

@@ -1,0 +1,320 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "raftcore/live/Referee.h"
+
+#include <algorithm>
+
+// Compares a step with the server's state before it, with the request that it answers, and with its promises.
+
+namespace raft {
+
+namespace {
+
+bool holds(const Log& log, const LogEnd& entry) {
+    return entry.index == 0 || (log.has(entry.index) && log.termAt(entry.index) == entry.term);
+}
+
+/// True for a command that can come from one of our clients.
+bool isOurs(const Command* command) { return command && command->kind != CommandKind::unnamed; }
+
+/// The entries of a request, if its numbers mean what the paper's do: then they are those of its sender's log.
+const AppendEntries* appendOf(const Letter* letter) {
+    const auto* append = letter ? std::get_if<AppendEntries>(&letter->sent.message.body) : nullptr;
+    if (!append || !letter->sent.isExact || !letter->log ||
+        !holds(*letter->log, {append->prevLogIndex, append->prevLogTerm}))
+        return nullptr;
+    Index index = append->prevLogIndex;
+    const auto isHeld = [&](const Entry& entry) { return holds(*letter->log, {++index, entry.term}); };
+    return std::all_of(append->entries.begin(), append->entries.end(), isHeld) ? append : nullptr;
+}
+
+class Referee {
+public:
+    Referee(const LiveStep& step, Promises& promises)
+        : step_(step)
+        , promises_(promises)
+        , before_(step.cluster.server(step.server))
+        , after_(step.output.state)
+        , log_(step.output.log ? &*step.output.log : nullptr)
+        , self_(step.cluster.nameOf(step.server)) {}
+
+    std::optional<Foul> judge() && {
+        if (step_.isStart)
+            lookAtStart();
+        else if (after_.currentTerm && *after_.currentTerm < term())
+            foul(Rule::allServers2, QT_TRANSLATE_NOOP("text", "%1 goes back from term %2 to term %3."),
+                 {number(term()), number(*after_.currentTerm)});
+        countVote();
+        for (const Letter* each : step_.sent)
+            lookAtSent(*each);
+        if (!step_.isStart) {
+            lookAtRole();
+            lookAtDeleted();
+            lookAtCommit();
+        }
+        lookAtApplied();
+        if (log_ && !holds(*log_, promises_.acknowledged))
+            promises_.acknowledged = {};
+        return std::move(foul_);
+    }
+
+private:
+    [[nodiscard]] Term term() const { return before_.persistent.currentTerm; }
+    [[nodiscard]] std::string nameOf(ServerId id) const { return step_.cluster.nameOf(id); }
+
+    /// False if the state can be told later than the messages.
+    [[nodiscard]] bool isInStep() const { return !step_.traits.isRealTime; }
+
+    /// The server is the text's first argument.
+    void foul(Rule rule, const char* text, std::vector<std::string> more) {
+        if (foul_ || promises_.broken[static_cast<std::size_t>(rule)])
+            return;
+        promises_.broken[static_cast<std::size_t>(rule)] = true;
+        more.insert(more.begin(), self_);
+        foul_ = Foul{rule, {text, std::move(more)}};
+    }
+
+    void lookAtStart() {
+        const Promises& told = promises_;
+        if (after_.currentTerm && *after_.currentTerm < told.term)
+            foul(Rule::statePersistent,
+                 QT_TRANSLATE_NOOP("text", "%1 comes back in term %2, after it has sent messages in term %3."),
+                 {number(*after_.currentTerm), number(told.term)});
+        const bool hadVote = told.vote != 0 && before_.persistent.votedFor == told.vote;
+        if (hadVote && after_.currentTerm == told.voteTerm && after_.votedFor.value_or(told.vote) != told.vote)
+            foul(Rule::statePersistent, QT_TRANSLATE_NOOP("text", "%1 comes back without its vote for %2 in term %3."),
+                 {nameOf(told.vote), number(told.voteTerm)});
+        if (log_ && !holds(*log_, told.acknowledged))
+            foul(Rule::statePersistent,
+                 QT_TRANSLATE_NOOP("text", "%1 comes back without entry %2, which it has acknowledged."),
+                 {number(told.acknowledged.index)});
+        // A state machine can be on the disk, too.
+        promises_.applied = step_.output.applied.empty() ? after_.lastApplied.value_or(0) : 0;
+    }
+
+    void countVote() {
+        const Letter* reply = step_.arrived;
+        if (!reply || reply->sent.message.kind() != MessageKind::requestVoteReply || reply->sent.message.isDenial())
+            return;
+        const Term asked = (reply->request ? reply->request : reply)->sent.message.term;
+        if (asked > promises_.electionTerm)
+            promises_.voters = {};
+        promises_.electionTerm = std::max(promises_.electionTerm, asked);
+        if (asked == promises_.electionTerm)
+            promises_.voters.insert(reply->sent.message.from);
+    }
+
+    void lookAtSent(const Letter& letter) {
+        const Message& message = letter.sent.message;
+        if (message.provesTerm())
+            promises_.term = std::max(promises_.term, std::min(message.term, after_.currentTerm.value_or(0)));
+        if (message.kind() == MessageKind::requestVote && message.term == after_.currentTerm)
+            noteVote(message.term, step_.server);
+        if (!letter.request || !letter.sent.isExact)
+            return;
+        const bool isAtOnce = letter.request == step_.arrived && isInStep();
+        if (message.kind() == MessageKind::requestVoteReply && !message.isDenial())
+            lookAtVote(*letter.request, isAtOnce);
+        if (message.kind() == MessageKind::appendEntriesReply && isAtOnce)
+            lookAtAnswer(*letter.request, !message.isDenial());
+    }
+
+    void noteVote(Term voteTerm, ServerId candidate) {
+        if (voteTerm == promises_.voteTerm && promises_.vote != 0 && promises_.vote != candidate)
+            foul(Rule::requestVoteReceiver2,
+                 QT_TRANSLATE_NOOP("text", "%1 votes for %2 in term %3, in which it has voted for %4."),
+                 {nameOf(candidate), number(voteTerm), nameOf(promises_.vote)});
+        if (voteTerm >= promises_.voteTerm) {
+            promises_.voteTerm = voteTerm;
+            promises_.vote = candidate;
+        }
+    }
+
+    void lookAtVote(const Letter& letter, bool isAtOnce) {
+        const Message& request = letter.sent.message;
+        if (request.kind() != MessageKind::requestVote || !letter.sent.isExact)
+            return;
+        if (isAtOnce && request.term < term())
+            foul(Rule::requestVoteReceiver1,
+                 QT_TRANSLATE_NOOP("text", "%1 votes for %2 in term %3, although it is in term %4."),
+                 {nameOf(request.from), number(request.term), number(term())});
+        noteVote(request.term, request.from);
+        if (!isAtOnce)
+            return;
+        lookAtTerm(request);
+        const Log& own = before_.persistent.log;
+        if (log_ && letter.log &&
+            std::pair(letter.log->lastTerm(), letter.log->lastIndex()) < std::pair(own.lastTerm(), own.lastIndex()))
+            foul(Rule::electionRestriction,
+                 QT_TRANSLATE_NOOP("text", "%1 votes for %2, whose log ends at index %3 of term %4. Its own ends at "
+                                           "index %5 of term %6."),
+                 {nameOf(request.from), number(letter.log->lastIndex()), number(letter.log->lastTerm()),
+                  number(own.lastIndex()), number(own.lastTerm())});
+    }
+
+    void lookAtTerm(const Message& request) {
+        if (after_.currentTerm && *after_.currentTerm < request.term)
+            foul(Rule::allServers2,
+                 QT_TRANSLATE_NOOP("text", "%1 says yes to %2, which is in term %3, and stays in term %4."),
+                 {nameOf(request.from), number(request.term), number(*after_.currentTerm)});
+    }
+
+    void lookAtAnswer(const Letter& letter, bool isYes) {
+        const Message& request = letter.sent.message;
+        if (!isYes || request.kind() != MessageKind::appendEntries)
+            return;
+        if (request.term < term())
+            return foul(Rule::appendEntriesReceiver1,
+                        QT_TRANSLATE_NOOP("text", "%1 obeys %2 as leader of term %3, although it is in term %4."),
+                        {nameOf(request.from), number(request.term), number(term())});
+        lookAtTerm(request);
+        const AppendEntries* append = appendOf(&letter);
+        // Some answer heartbeats without a look at the log, and their leaders conclude nothing from that.
+        if (!append || !log_ || append->entries.empty())
+            return;
+        if (!holds(before_.persistent.log, {append->prevLogIndex, append->prevLogTerm}))
+            return foul(Rule::appendEntriesReceiver2,
+                        QT_TRANSLATE_NOOP("text", "%1 accepts entries after index %2, although it has no entry of "
+                                                  "term %3 there."),
+                        {number(append->prevLogIndex), number(append->prevLogTerm)});
+        LogEnd end{append->prevLogIndex, 0};
+        for (const Entry& entry : append->entries) {
+            end = {end.index + 1, entry.term};
+            if (holds(*log_, end))
+                continue;
+            if (log_->has(end.index))
+                return foul(Rule::appendEntriesReceiver3,
+                            QT_TRANSLATE_NOOP("text", "%1 acknowledges entry %2 of term %3, and holds one of term %4 "
+                                                      "there."),
+                            {number(end.index), number(end.term), number(log_->termAt(end.index))});
+            return foul(Rule::appendEntriesReceiver4,
+                        QT_TRANSLATE_NOOP("text", "%1 acknowledges entry %2, which is not in its log."),
+                        {number(end.index)});
+        }
+        if (end.index >= promises_.acknowledged.index || !holds(*log_, promises_.acknowledged))
+            promises_.acknowledged = end;
+    }
+
+    void lookAtRole() {
+        const Term now = after_.currentTerm.value_or(0);
+        if (after_.role != Role::leader || (before_.role == Role::leader && now == term()))
+            return;
+        const std::size_t all = step_.cluster.hosts().size();
+        const std::size_t votes = 1 + (promises_.electionTerm == now ? promises_.voters.size() : 0);
+        if (2 * votes > all || !step_.traits.tellsVotes)
+            return;
+        if (before_.role == Role::leader)
+            foul(Rule::allServers2, QT_TRANSLATE_NOOP("text", "%1 enters term %2 and stays leader."), {number(now)});
+        else
+            foul(Rule::candidates2, QT_TRANSLATE_NOOP("text", "%1 leads term %2 with the votes of %3 of %4 servers."),
+                 {number(now), number(votes), number(all)});
+    }
+
+    /// An entry may go if the leader has another one there, or none.
+    void lookAtDeleted() {
+        const Log& old = before_.persistent.log;
+        const Message* request = step_.arrived ? &step_.arrived->sent.message : nullptr;
+        if (!log_ || !request || request->kind() != MessageKind::appendEntries || !isInStep())
+            return;
+        Index gone = old.lastIndex() + 1;
+        while (gone > 1 && !holds(*log_, {gone - 1, old.termAt(gone - 1)}))
+            --gone;
+        if (gone > old.lastIndex())
+            return;
+        const ServerState& leader = step_.cluster.server(request->from);
+        if (request->term < term())
+            foul(Rule::appendEntriesReceiver1,
+                 QT_TRANSLATE_NOOP("text", "%1 obeys %2 as leader of term %3, although it is in term %4."),
+                 {nameOf(request->from), number(request->term), number(term())});
+        else if (leader.persistent.currentTerm == request->term && gone <= promises_.acknowledged.index &&
+                 holds(leader.persistent.log, {gone, old.termAt(gone)}))
+            foul(Rule::appendEntriesReceiver3,
+                 QT_TRANSLATE_NOOP("text", "%1 deletes entry %2, which it has acknowledged and which its leader %3 "
+                                           "holds, too."),
+                 {number(gone), nameOf(request->from)});
+    }
+
+    /// What some leader has committed before is known to be so; only a leader can add to it.
+    void lookAtCommit() {
+        if (!log_ || !isInStep() || after_.commitIndex.value_or(0) <= before_.commitIndex)
+            return;
+        const Index commit = *after_.commitIndex;
+        const bool leads = after_.role == Role::leader || before_.role == Role::leader;
+        // Whoever learns more than it holds yet has committed what it holds.
+        const Index last = leads ? commit : std::min(commit, log_->lastIndex());
+        if (last == 0 || (log_->has(last) && holds(step_.cluster.committed(), {last, log_->termAt(last)})))
+            return;
+        const Letter* request = step_.arrived;
+        if (request && request->sent.message.kind() == MessageKind::appendEntries) {
+            // A leader that commits wrongly is to blame, and not who believes it.
+            if (request->log && log_->has(last) && !holds(*request->log, {last, log_->termAt(last)}))
+                foul(
+                    Rule::appendEntriesReceiver5,
+                    QT_TRANSLATE_NOOP("text", "%1 commits its entry %2 of term %3, which its leader %4 does not hold."),
+                    {number(last), number(log_->termAt(last)), nameOf(request->sent.message.from)});
+        } else if (leads) {
+            lookAtMajority(last);
+        }
+    }
+
+    void lookAtMajority(Index commit) {
+        const Term entry = log_->has(commit) ? log_->termAt(commit) : 0;
+        const std::vector<Host>& hosts = step_.cluster.hosts();
+        const auto holders = static_cast<std::size_t>(std::count_if(hosts.begin(), hosts.end(), [&](const Host& each) {
+            return holds(each.id() == step_.server ? *log_ : each.server.state().persistent.log, {commit, entry});
+        }));
+        const Term led = after_.role == Role::leader ? after_.currentTerm.value_or(0) : term();
+        if (2 * holders <= hosts.size())
+            foul(Rule::leaders4, QT_TRANSLATE_NOOP("text", "%1 commits entry %2, which %3 of %4 servers hold."),
+                 {number(commit), number(holders), number(hosts.size())});
+        // §5.4.2: what every server holds can never be replaced.
+        else if (entry < led && holders < hosts.size())
+            foul(
+                Rule::ownTermCommit,
+                QT_TRANSLATE_NOOP("text", "%1 leads term %2 and commits entry %3, of term %4, by counting its copies."),
+                {number(led), number(commit), number(entry)});
+    }
+
+    /// Goes by commands, since some programs do not count the entries that no client asked for.
+    void lookAtApplied() {
+        for (const AppliedEntry& each : step_.output.applied) {
+            if (!log_) {
+                promises_.applied = std::max(promises_.applied, each.index);
+                continue;
+            }
+            const auto isIt = [&](Index index) {
+                const Command* held = log_->at(index).command();
+                return held && each.command ? *held == *each.command : !held && !each.command;
+            };
+            Index next = promises_.applied + 1;
+            while (log_->has(next) && !isIt(next) && (!isOurs(log_->at(next).command()) || next <= step_.covered))
+                ++next;
+            if (log_->has(next) && isIt(next))
+                lookAtAppliedEntry(promises_.applied = next);
+            else if (isOurs(each.command.get()) && isInStep())
+                foul(Rule::allServers1,
+                     QT_TRANSLATE_NOOP("text", "%1 applies “%2”, which does not follow entry %3 in its log."),
+                     {each.command->text(), number(promises_.applied)});
+        }
+    }
+
+    void lookAtAppliedEntry(Index index) {
+        if (after_.commitIndex && index > std::max(*after_.commitIndex, step_.cluster.committed().lastIndex()) &&
+            isInStep())
+            foul(Rule::allServers1, QT_TRANSLATE_NOOP("text", "%1 applies entry %2, which is not committed."),
+                 {number(index)});
+    }
+
+    const LiveStep& step_;
+    Promises& promises_;
+    const ServerState& before_;
+    const KnownState& after_;
+    const Log* log_;
+    std::string self_;
+    std::optional<Foul> foul_;
+};
+
+} // namespace
+
+std::optional<Foul> refereed(const LiveStep& step, Promises& promises) { return Referee(step, promises).judge(); }
+
+} // namespace raft

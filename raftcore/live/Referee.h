@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "raftcore/live/LiveProgram.h"
+#include "raftcore/protocol/Rule.h"
+#include "raftcore/simulation/Cluster.h"
+
+#include <bitset>
+
+// Finds the steps of a live server that no correct Raft could take.
+//
+// A server is held to what it has told others, and never to our way of doing things: it may ignore any message, wait as
+// long as it likes, and keep in memory alone what nobody has heard of.
+
+namespace raft {
+
+/// A message, and what was so when it was sent.
+struct Letter {
+    LiveMessage sent;
+    /// Its sender's log, if that is known.
+    std::optional<Log> log{};
+    /// The request that it answers; null if it is none, or nobody knows.
+    const Letter* request = nullptr;
+};
+
+/// What a server has told others or heard from them, in all of its lives.
+struct Promises {
+    /// The highest term of its messages.
+    Term term = 0;
+    /// Its latest vote.
+    Term voteTerm = 0;
+    ServerId vote = 0;
+    /// The votes that have reached it in its latest election.
+    Term electionTerm = 0;
+    ServerSet voters{};
+    /// The last entry that it has acknowledged and still holds.
+    LogEnd acknowledged{};
+    /// The last entry that it has applied in this life.
+    Index applied = 0;
+    /// The rules that it has broken. Each is told once.
+    std::bitset<kRules> broken{};
+};
+
+/// One input of a server, and what followed.
+struct LiveStep {
+    /// The cluster before.
+    const Cluster& cluster;
+    ServerId server = 0;
+    /// With the whole log, also where a snapshot has replaced its beginning.
+    const LiveOutput& output;
+    /// What arrived; null if nothing did.
+    const Letter* arrived = nullptr;
+    std::vector<const Letter*> sent{};
+    /// The process has just started.
+    bool isStart = false;
+    /// The last entry that its own snapshot covers.
+    Index covered = 0;
+    LiveTraits traits{};
+};
+
+/// A rule that a step breaks, and how.
+struct Foul {
+    Rule rule{};
+    Text text{};
+};
+
+/// Judges a step, and notes what the server has promised in it.
+std::optional<Foul> refereed(const LiveStep& step, Promises& promises);
+
+} // namespace raft

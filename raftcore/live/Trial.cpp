@@ -1,0 +1,160 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "raftcore/live/Trial.h"
+
+#include "raftcore/history/Conditions.h"
+#include "raftcore/live/Director.h"
+#include "raftcore/simulation/Actions.h"
+
+#include <algorithm>
+
+// Plays our scenarios with servers that are not ours.
+
+namespace raft {
+
+namespace {
+
+/// How long a scenario's condition is waited for.
+constexpr Time kPatience = 3'000'000;
+
+/// True if the scenario turns on no more than ways to send entries sooner, which are up to each program.
+bool needsOnlyFigure2(const ClusterConfiguration& cluster) {
+    Options options = cluster.options;
+    options.noOp = options.acceleratedBackoff = false;
+    options.entriesPerMessage = Options().entriesPerMessage;
+    options.pipelining = options.batching = 0;
+    const auto isPlain = [position = ServerId{0}](const StartingServer& each) mutable {
+        return each.id == ++position && each.voting && !each.guest && !each.snapshot && each.votedFor == 0 &&
+               each.commitIndex == 0;
+    };
+    return options == Options() && !cluster.load.isOn() && cluster.weather.isCalm() &&
+           std::all_of(cluster.servers.begin(), cluster.servers.end(), isPlain);
+}
+
+/// The cluster with a command in every entry, and all servers running, so that they can be given their logs.
+ClusterConfiguration arranged(ClusterConfiguration cluster) {
+    for (StartingServer& server : cluster.servers) {
+        server.stopped = false;
+        server.defects.reset();
+        Index index = 0;
+        for (Entry& entry : server.log) {
+            const std::string name = "e" + number(++index);
+            if (!entry.command() || entry.command()->kind == CommandKind::unnamed)
+                entry.content = Shared<Command>(Command{CommandKind::set, name, number(entry.term), {}});
+        }
+    }
+    return cluster;
+}
+
+class Play {
+public:
+    Play(const TrialSetting& setting, const Scenario& scenario)
+        : scenario_(scenario)
+        , cluster_(arranged(scenario.cluster))
+        , director_(setting, cluster_) {}
+
+    Trial play(const std::string& name) {
+        if (!hasBegunRight())
+            return {name, scenario_.title};
+        for (const StartingServer& server : scenario_.cluster.servers) {
+            if (server.stopped)
+                director_.act(action::Stop{server.id});
+        }
+        for (const ScenarioStep& step : scenario_.branches.front().steps) {
+            std::visit([this](const auto& placement) { reach(placement); }, step.placement);
+            if (const auto* action = std::get_if<Action>(&step.what)) {
+                director_.act(*action);
+                since_ = {kMainBranch, now().eventCount(), now().now()};
+            }
+        }
+        reach(placement::When{condition::Quiet(), {}});
+        director_.recover();
+        return director_.finish(name, scenario_.title);
+    }
+
+private:
+    [[nodiscard]] const Cluster& now() const { return director_.now(); }
+
+    [[nodiscard]] bool hasBegunRight() const {
+        const Cluster wanted(cluster_);
+        return std::all_of(wanted.hosts().begin(), wanted.hosts().end(), [this](const Host& host) {
+            const PersistentState& own = now().server(host.id()).persistent;
+            const PersistentState& disk = host.durable();
+            return disk.currentTerm == 0 || (director_.traits().parts == part::kAll && director_.goesOn() &&
+                                             own.currentTerm == disk.currentTerm && own.log.hash() == disk.log.hash());
+        });
+    }
+
+    void reach(const placement::Next&) {}
+    void reach(const placement::AtEvent& at) { director_.waitUntil(at.time.value_or(0)); }
+    void reach(const placement::AtTime& at) { director_.waitUntil(at.time); }
+    void reach(const placement::When& when) {
+        if (const auto* elapsed = when.condition.as<condition::Elapsed>())
+            return director_.waitUntil(since_.time + elapsed->time);
+        const auto isThere = [&] { return holds(when.condition, now(), since_); };
+        const Time deadline = now().now() + kPatience;
+        while (director_.wait([&] { return lacksNoOp() || isThere(); }, deadline - now().now()) && lacksNoOp()) {
+            greeted_ = now().server(now().leader()).persistent.currentTerm;
+            director_.act(action::Submit{{CommandKind::set, "term", number(greeted_), {}}, 0});
+        }
+    }
+
+    /// A scenario with no-op entries counts on an entry of each leader's term.
+    [[nodiscard]] bool lacksNoOp() const {
+        if (!scenario_.cluster.options.noOp || now().leader() == 0)
+            return false;
+        const PersistentState& leader = now().server(now().leader()).persistent;
+        return leader.currentTerm > greeted_ && leader.log.lastTerm() < leader.currentTerm;
+    }
+
+    const Scenario& scenario_;
+    ClusterConfiguration cluster_;
+    Director director_;
+    Moment since_;
+    Term greeted_ = 0;
+};
+
+bool canPlay(const Scenario& scenario, const LiveProgram& program) {
+    const auto isPossible = [&](const ScenarioStep& step) {
+        using namespace action;
+        const auto* action = std::get_if<Action>(&step.what);
+        if (!action)
+            return true;
+        if (const auto* send = action->as<Send>())
+            return program.madeUp(send->message).has_value();
+        if (const auto* read = action->as<Read>())
+            return read->mode == ReadMode::log;
+        return action->is<Stop, Restart, Pause, Resume, Timeout, Heartbeat, Submit, Cut, Heal, Partition, HealAll,
+                          Block, Unblock, Drop, Delay, Duplicate, Deliver, Clock>();
+    };
+    const std::vector<ScenarioStep>& steps = scenario.branches.front().steps;
+    return !program.traits().isRealTime && needsOnlyFigure2(scenario.cluster) &&
+           std::all_of(steps.begin(), steps.end(), isPossible);
+}
+
+} // namespace
+
+void tryOneCommand(const std::shared_ptr<const LiveProgram>& program) {
+    const TrialSetting setting{program, [](const std::string& words) { return words; }};
+    Director director(setting, ClusterConfiguration::ofSize(3, 0));
+    director.wait([&] { return director.now().leader() != 0; }, 2 * kPatience);
+    if (!director.act(action::Submit{{CommandKind::set, "x", "1", {}}, 0}))
+        return;
+    director.wait([&] { return program->traits().tellsApplied; }, kPatience / 5);
+}
+
+Trial tryBasics(const TrialSetting& setting) {
+    TrialSetting strict = setting;
+    strict.mustRecover = true;
+    Director director(strict, ClusterConfiguration::ofSize(3, 0));
+    director.recover();
+    for (const ServerId id : director.now().servers())
+        director.act(action::Stop{id});
+    director.recover();
+    return director.finish("basics", setting.say(QT_TRANSLATE_NOOP("text", "A command, and a crash of all servers")));
+}
+
+Trial tryScenario(const TrialSetting& setting, const std::string& name, const Scenario& scenario) {
+    return canPlay(scenario, *setting.program) ? Play(setting, scenario).play(name) : Trial{name, scenario.title};
+}
+
+} // namespace raft

@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "raftcore/live/Script.h"
+
+// Puts somebody's own servers into a situation, and says whether all went as in Raft.
+//
+// A scenario's expectations are about our servers, and are not looked at. Its actions only provoke: where one is
+// impossible because these servers took another course, the play goes on without it.
+
+namespace raft {
+
+/// Why a trial has failed.
+struct Failure {
+    /// The rule of the first wrong step, and the first promise that broke. Neither if a process has ended.
+    std::optional<Rule> rule{};
+    std::optional<Property> property{};
+    /// What happened, in words.
+    std::string text{};
+    /// The event that shows it, and that in which the promise broke.
+    EventIndex event = 0;
+    EventIndex broken = kNoEvent;
+    /// Nothing wrong was done, but a calm cluster got nowhere.
+    bool isStall = false;
+};
+
+/// One run of a test.
+struct Trial {
+    /// The name of its scenario, or "weather-" and the seed.
+    std::string name{};
+    std::string title{};
+    /// False if these servers cannot be put into the situation.
+    bool isPlayed = false;
+    std::optional<Failure> failure{};
+    /// The run, up to its failure, and what computes more of it. Only a trial that has failed keeps them.
+    std::shared_ptr<Timeline> timeline{};
+    std::shared_ptr<LiveRun> live{};
+    bool isWeather = false;
+};
+
+/// What all trials of a program have in common.
+struct TrialSetting {
+    std::shared_ptr<const LiveProgram> program;
+    /// Puts the text of a failure into words.
+    Text::Wording say;
+    /// Whether the cluster has to commit a command in the end, when everything is repaired.
+    bool mustRecover = true;
+    /// Once it says no, a trial ends as not played. Can be empty.
+    std::function<bool()> keepRunning{};
+};
+
+/// Lets a program elect a leader and commit a command, as far as it can, so that it shows how it writes them.
+void tryOneCommand(const std::shared_ptr<const LiveProgram>& program);
+
+/// Elects a leader and commits a command; then all servers crash and come back.
+Trial tryBasics(const TrialSetting& setting);
+
+/// Plays the main branch of a scenario, if it needs no more than Figure 2.
+Trial tryScenario(const TrialSetting& setting, const std::string& name, const Scenario& scenario);
+
+/// Takes random actions. If that fails, they are shortened until each one is needed.
+Trial tryWeather(const TrialSetting& setting, std::uint64_t seed);
+
+} // namespace raft

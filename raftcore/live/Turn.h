@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "raftcore/live/LiveRun.h"
+
+// One event of a live run in the making. Part of the implementation of LiveRun.
+
+namespace raft {
+
+/// Works on its own copy of the guests, which becomes that of the observation that it makes.
+class LiveRun::Turn {
+public:
+    Turn(LiveRun& run, const Cluster& cluster, bool isPatient);
+
+    /// What comes next; nothing if a server has not answered yet, or the horizon comes first.
+    std::optional<NextStep> next();
+    /// The observation of an action, which is possible, at a time before the next event.
+    std::optional<Action> act(const Action& action, Time time);
+
+private:
+    /// What a server says by itself, and when.
+    struct Waking {
+        Time time = kNever;
+        ServerId server = 0;
+        Point point = Lives::kUnborn;
+        /// It comes from the first of its lost calls.
+        bool isLoss = false;
+    };
+
+    // Turn.cpp: which input comes next.
+    Guest& guest(ServerId id) { return guests_[id - 1].own(); }
+    [[nodiscard]] const Guest& guestAt(ServerId id) const { return *guests_[id - 1]; }
+    [[nodiscard]] bool clockRuns(ServerId id) const;
+    [[nodiscard]] Time ownTime(ServerId id, Time time) const;
+    [[nodiscard]] Time clusterTime(ServerId id, Time own) const;
+    [[nodiscard]] Time stride() const;
+    std::optional<Action> owed();
+    std::optional<Waking> firstWaking(Time end);
+    std::optional<Waking> wakingOf(ServerId id, Time needed, Time allowed);
+    std::optional<NextStep> carry(const InFlight& flight);
+    void noteLoss(const InFlight& flight);
+    bool give(LiveInput input);
+    bool start(ServerId id);
+    bool deliver(const InFlight& flight);
+    bool submit(const Command& command);
+    bool force(bool isElection);
+    bool runOn(Time longest, const std::function<bool()>& isDone);
+    bool catchUp();
+    [[nodiscard]] bool hasToSend() const;
+    [[nodiscard]] bool hasSent(MessageKind kind) const;
+    void reach(Point point);
+
+    // Observing.cpp: what the output becomes.
+    Action observed(EventKind kind);
+    void tellState(LiveDetails& details);
+    void tellLog();
+    void tellVariables(LiveDetails& details);
+    std::vector<const Letter*> post();
+    [[nodiscard]] const Letter* requestOf(const LiveMessage& reply);
+    [[nodiscard]] EventKind kindOfWaking() const;
+    [[nodiscard]] const Letter* letterOf(const InFlight& flight) const;
+
+    LiveRun& run_;
+    const Cluster& cluster_;
+    bool isPatient_;
+    Guests guests_;
+    Time time_;
+    /// The server that the event is about, and all that it has said in it.
+    ServerId server_ = 0;
+    std::optional<LiveOutput> output_;
+    const Letter* arrived_ = nullptr;
+    bool isStart_ = false;
+    Observation seen_;
+};
+
+} // namespace raft

@@ -1,0 +1,142 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "widgets/live/FailureView.h"
+
+#include "raftcore/check/Mistakes.h"
+#include "widgets/controls/FlowLayout.h"
+#include "widgets/controls/Setup.h"
+#include "widgets/paint/PicturePainter.h"
+#include "widgets/scene/frame/FrameMaker.h"
+#include "widgets/scene/stage/Stage.h"
+#include "widgets/text/Catalogue.h"
+
+#include <QVBoxLayout>
+
+#include <algorithm>
+
+// Small stages, each with a few words.
+
+namespace raftarium {
+
+QString titleOf(const raft::Trial& trial) {
+    // "Rule off: …" is about our own servers.
+    QString title = QString::fromStdString(trial.title);
+    for (std::size_t i = 0; i < raft::kDefects && !title.isEmpty(); ++i) {
+        const raft::Mistake& mistake = raft::mistakeAt(i);
+        if (trial.name == mistake.scenario && title.contains(QStringLiteral(": "))) {
+            title = title.section(QStringLiteral(": "), 1);
+            title[0] = title[0].toUpper();
+            break;
+        }
+    }
+    return title;
+}
+
+QString breachOf(const raft::Failure& failure) {
+    const auto words = [](const auto& text) {
+        return translatedTemplate(text.title) + QStringLiteral(" · ") + sectionWords(text.section);
+    };
+    if (failure.rule)
+        return words(raft::ruleText(*failure.rule));
+    return failure.property ? words(raft::propertyText(*failure.property)) : QString();
+}
+
+std::vector<raft::EventIndex> storyboardOf(const raft::Trial& trial) {
+    constexpr std::size_t kFrames = 6;
+    const raft::Timeline& timeline = *trial.timeline;
+    const raft::Failure& failure = *trial.failure;
+    const raft::ServerId culprit = timeline.record(failure.event).server;
+    std::vector<raft::EventIndex> events{failure.event};
+    if (failure.broken != raft::kNoEvent && failure.broken > failure.event)
+        events.push_back(failure.broken);
+    const auto tells = [&](raft::EventIndex index) {
+        const raft::EventRecord record = timeline.record(index);
+        constexpr std::uint16_t kTurns =
+            raft::mark::kLeader | raft::mark::kElection | raft::mark::kStop | raft::mark::kStart | raft::mark::kClient;
+        if ((record.marks & kTurns) != 0)
+            return true;
+        if (record.server != culprit || (record.marks & raft::mark::kInteresting) == 0)
+            return false;
+        const std::vector<raft::Change> changes = timeline.event(index).changes;
+        return std::any_of(changes.begin(), changes.end(), [](const raft::Change& each) {
+            return each.field == raft::Field::votedFor || each.field == raft::Field::log;
+        });
+    };
+    for (raft::EventIndex index = failure.event; index-- > 0 && events.size() < kFrames;) {
+        if (tells(index))
+            events.insert(events.begin(), index);
+    }
+    return events;
+}
+
+static QLabel* paragraph(const char* name, const QString& text, const char* style = nullptr) {
+    auto* label = named(name, new QLabel(text));
+    label->setTextFormat(Qt::PlainText);
+    label->setWordWrap(true);
+    label->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    if (style)
+        label->setProperty(style, true);
+    return label;
+}
+
+FailureView::FailureView(const raft::Trial& trial, const ViewState& view, QWidget* parent) : QWidget(parent) {
+    const raft::Failure& failure = *trial.failure;
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(4, 0, 4, 4);
+    column->addWidget(paragraph("failureTitle", titleOf(trial), "heading"));
+    column->addWidget(paragraph("failureText", QString::fromStdString(failure.text), "trouble"));
+    if (failure.rule) {
+        const QString sentence = translatedTemplate(raft::ruleText(*failure.rule).sentence);
+        column->addWidget(paragraph("failureRule", QStringLiteral("%1: %2").arg(breachOf(failure), sentence)));
+    }
+    if (failure.property) {
+        const raft::PropertyText& promise = raft::propertyText(*failure.property);
+        column->addWidget(paragraph(
+            "failureProperty",
+            tr("That breaks %1: %2").arg(translatedTemplate(promise.title), translatedTemplate(promise.sentence))));
+    }
+    auto* frames = new FlowLayout(8);
+    column->addLayout(frames);
+    int number = 0;
+    for (const raft::EventIndex event : storyboardOf(trial))
+        frames->addWidget(makeFrame(trial, event, ++number, view));
+    column->addStretch(1);
+}
+
+QWidget* FailureView::makeFrame(const raft::Trial& trial, raft::EventIndex event, int number, const ViewState& view) {
+    const raft::Timeline& timeline = *trial.timeline;
+    raft::Cluster after = timeline.present();
+    const raft::Event told = timeline.event(event, &after);
+    // A moment later, what was just sent can be seen.
+    constexpr raft::Time kGlimpse = 3'000;
+    scene::Frame frame{after, std::min(after.now() + kGlimpse, after.nextEventTime())};
+    frame.options.committedRow = false;
+    frame.options.inWindow = false;
+    const double scale = view.options().textScale;
+    const scene::Size size{222 * scale, 180 * scale};
+    constexpr double kShrunk = 0.7;
+    QPixmap pixels = QPixmap::fromImage(toImage(
+        scene::stage(frame,
+                     {{size.width / kShrunk, size.height / kShrunk}, view.theme(), pictureMeasure(), pictureWords()}),
+        devicePixelRatioF() * kShrunk));
+    pixels.setDevicePixelRatio(devicePixelRatioF());
+    const QString words = headlineWords(raft::headline(told, after));
+    auto* picture = new QLabel;
+    picture->setPixmap(pixels);
+    picture->setAccessibleName(sayText(raft::explainBriefly(told, after)));
+    picture->setToolTip(Qt::convertFromPlainText(picture->accessibleName()));
+    const bool isWrong = event == trial.failure->event || event == trial.failure->broken;
+    QLabel* caption =
+        paragraph("frameWords", QStringLiteral("%1  %2").arg(number).arg(words), isWrong ? "trouble" : nullptr);
+    caption->setAlignment(Qt::AlignTop);
+    caption->setFixedHeight(2 * fontMetrics().lineSpacing() + 4);
+    auto* card = named("storyFrame", new QWidget);
+    card->setFixedWidth(static_cast<int>(size.width));
+    auto* column = new QVBoxLayout(card);
+    column->setContentsMargins(0, 0, 0, 0);
+    column->setSpacing(3);
+    column->addWidget(picture);
+    column->addWidget(caption);
+    return card;
+}
+
+} // namespace raftarium

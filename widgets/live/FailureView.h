@@ -1,0 +1,34 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "raftcore/live/Trial.h"
+#include "widgets/playback/ViewState.h"
+
+#include <QWidget>
+
+/// One failure of "Test it".
+namespace raftarium {
+
+/// What a trial is called in lists: "A heartbeat clears the vote".
+QString titleOf(const raft::Trial& trial);
+
+/// The rule that a failure breaks, or else the promise, with its place in the paper; empty if a process has ended.
+QString breachOf(const raft::Failure& failure);
+
+/// The events that tell how a trial came to fail, in order: what was done, who came to lead, and what the server that
+/// is to blame did before.
+std::vector<raft::EventIndex> storyboardOf(const raft::Trial& trial);
+
+/// What went wrong, the run as a storyboard, and what a correct Raft does.
+class FailureView : public QWidget {
+    Q_OBJECT
+
+public:
+    /// The trial has failed.
+    FailureView(const raft::Trial& trial, const ViewState& view, QWidget* parent = nullptr);
+
+private:
+    QWidget* makeFrame(const raft::Trial& trial, raft::EventIndex event, int number, const ViewState& view);
+};
+
+} // namespace raftarium

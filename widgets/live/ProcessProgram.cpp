@@ -1,0 +1,248 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "widgets/live/ProcessProgram.h"
+
+#include "raftcore/files/live/ServerLines.h"
+#include "raftcore/live/Trial.h"
+
+#include <deque>
+
+// Carries lines to and from processes, and gives up on those that misbehave.
+
+namespace raftarium {
+
+namespace {
+
+using Clock = ChildProcess::Clock;
+using namespace std::chrono_literals;
+
+/// How long the window waits for an answer before it goes on with other things.
+constexpr auto kPatience = 100ms;
+/// How long a server that keeps its own time has to react within the event that concerns it.
+constexpr auto kReaction = 2ms;
+
+/// On its virtual clock, Go writes a header of 16 bytes before all that goes to stderr.
+std::string withoutHeaders(std::string text) {
+    constexpr std::string_view kMark("\0\0PB", 4);
+    constexpr std::size_t kHeader = 16;
+    std::string plain;
+    std::size_t begin = 0;
+    for (std::size_t at = text.find(kMark); at != std::string::npos; at = text.find(kMark, begin)) {
+        plain.append(text, begin, at - begin);
+        begin = std::min(at + kHeader, text.size());
+    }
+    return begin == 0 ? std::move(text) : plain.append(text, begin);
+}
+
+/// The line of stderr that says most about an end: that of a panic, or else the last one.
+std::string lastWords(const std::string& printed) {
+    std::size_t begin = printed.rfind("panic: ");
+    for (const char* mark : {"fatal error: ", "panicked at ", "Exception in thread "})
+        begin = begin == std::string::npos ? printed.rfind(mark) : begin;
+    if (begin == std::string::npos)
+        begin = printed.rfind('\n', printed.find_last_not_of("\r\n")) + 1;
+    constexpr std::size_t kLongest = 200;
+    return raft::printable(raft::shortened(printed.substr(begin, printed.find('\n', begin) - begin), kLongest));
+}
+
+/// What all servers of a program share.
+struct Ways {
+    Launch launch;
+    AnswerLimits limits;
+    std::shared_ptr<void> kept;
+    raft::Dialect dialect{};
+};
+
+class ProcessServer final : public raft::LiveServer {
+public:
+    explicit ProcessServer(std::shared_ptr<Ways> ways)
+        : ways_(std::move(ways))
+        , process_(ways_->launch)
+        , lines_(ways_->dialect) {}
+
+    void give(const raft::LiveInput& input) override {
+        if (given_.empty())
+            beginWaiting();
+        given_.push_back({input.kind, input.time, lines_.lineOf(input)});
+        if (!isRealTime() || input.kind != raft::LiveInput::Kind::until)
+            process_.write(given_.back().line);
+    }
+
+    std::optional<raft::LiveOutput> take(bool isPatient) override {
+        if (trouble_.empty() && !(isRealTime() ? listen(isPatient) : awaitDone(isPatient)))
+            return std::nullopt;
+        raft::LiveOutput output = lines_.finish(given_.front().time);
+        printed_ += withoutHeaders(process_.takeErrors());
+        raft::addPrinted(output.printed, std::exchange(printed_, {}));
+        output.trouble = trouble_;
+        given_.pop_front();
+        beginWaiting();
+        return output;
+    }
+
+    /// True if it has said something, and still runs or ran until we gave up.
+    [[nodiscard]] bool lacksOnlyDone() const { return lacksOnlyDone_; }
+
+private:
+    struct Given {
+        raft::LiveInput::Kind kind;
+        raft::Time time;
+        std::string line;
+    };
+
+    [[nodiscard]] bool isRealTime() const { return ways_->dialect.traits.isRealTime; }
+    [[nodiscard]] bool isStart() const { return given_.front().kind == raft::LiveInput::Kind::start; }
+
+    void beginWaiting() {
+        since_ = Clock::now();
+        queued_.reset();
+        spoke_.reset();
+    }
+
+    /// Takes a line; true if it ends the input, or the server.
+    bool hear(const std::string& line) {
+        const raft::Expected<bool> isDone = lines_.read(line);
+        if (!isDone) {
+            const raft::Error& error = isDone.error();
+            raft::Text why{QT_TRANSLATE_NOOP("text", "It wrote a line that cannot be read:")};
+            why.next = {error.where.empty() ? error.problem
+                                            : raft::Text("%1: %2", {error.where, error.problem.english()}),
+                        {QT_TRANSLATE_NOOP("text", "(%1)."), {raft::asWords(error.allowed.source.c_str())}}};
+            if (!error.allowed.arguments.empty())
+                why.next.back().arguments = {error.allowed.english()};
+            giveUp(std::move(why));
+        }
+        return isDone.value_or(true);
+    }
+
+    /// False if the answer is slow, and the caller does not want to wait for it.
+    bool awaitDone(bool isPatient) {
+        const Clock::time_point leave = Clock::now() + (queued_ ? 0ms : kPatience);
+        for (std::size_t lines = 0;; ++lines) {
+            const std::optional<std::string> line = process_.readLine(isPatient ? Clock::now() + kPatience : leave);
+            if (line && hear(*line))
+                return true;
+            if (line && !spoke_)
+                spoke_ = Clock::now();
+            if (!line && process_.hasEnded())
+                return giveUp({});
+            // The answer can have been there for long, if nobody asked.
+            constexpr std::size_t kFlood = 1'000;
+            if (line && lines < kFlood)
+                continue;
+            if (Clock::now() - since_ >= kPatience && isOverdue())
+                return true;
+            if (!isPatient && Clock::now() >= leave)
+                return false;
+        }
+    }
+
+    /// Gives up if the limit has passed.
+    bool isOverdue() {
+        if (!queued_)
+            queued_ = process_.timeQueued();
+        const Clock::time_point now = Clock::now() - (process_.timeQueued() - *queued_);
+        const AnswerLimits& limits = ways_->limits;
+        lacksOnlyDone_ = ways_->dialect.isLearning && isStart() && spoke_ && now - *spoke_ > limits.done;
+        const auto limit = isStart() ? limits.start : limits.input;
+        if (!lacksOnlyDone_ && now - since_ <= limit)
+            return false;
+        return giveUp({QT_TRANSLATE_NOOP("text", "It did not finish its answer within %1 ms, and was ended. A loop "
+                                                 "that never sleeps does that, or output that is not flushed."),
+                       {raft::number(limit.count())}});
+    }
+
+    /// Of a server that keeps its own time, an input is done when its time has come.
+    bool listen(bool isPatient) {
+        const bool isWaiting = given_.front().kind == raft::LiveInput::Kind::until;
+        const Clock::time_point end = isWaiting ? born_ + std::chrono::microseconds(given_.front().time)
+                                                : since_ + (isStart() ? ways_->limits.done : kReaction);
+        Clock::time_point deadline = isWaiting && !isPatient ? std::min(end, Clock::now()) : end;
+        const Clock::time_point latest = std::max(end, Clock::now()) + kPatience;
+        while (const std::optional<std::string> line = process_.readLine(deadline)) {
+            if ((hear(*line) && !trouble_.empty()) || Clock::now() > latest)
+                return true;
+            if (!isWaiting)
+                deadline = std::min(deadline, Clock::now() + kReaction / 10);
+        }
+        if (isStart())
+            born_ = Clock::now();
+        return process_.hasEnded() ? giveUp({}) : !isWaiting || Clock::now() >= end;
+    }
+
+    /// Ends the process. Without a reason, it has ended by itself.
+    bool giveUp(raft::Text why) {
+        const raft::Text end = process_.end();
+        trouble_ = why.empty() ? end : std::move(why);
+        if (!process_.hasBegun())
+            return true;
+        constexpr std::size_t kLongest = 160;
+        trouble_.next.push_back({QT_TRANSLATE_NOOP("text", "Its last input: %1"),
+                                 {raft::printable(raft::shortened(given_.front().line, kLongest))}});
+        printed_ += withoutHeaders(process_.takeErrors());
+        if (printed_.find_first_not_of("\r\n") != std::string::npos)
+            trouble_.next.push_back({QT_TRANSLATE_NOOP("text", "It printed: %1"), {lastWords(printed_)}});
+        return true;
+    }
+
+    std::shared_ptr<Ways> ways_;
+    ChildProcess process_;
+    raft::ServerLines lines_;
+    /// The inputs without an output, oldest first.
+    std::deque<Given> given_;
+    Clock::time_point born_ = Clock::now();
+    /// Since when the oldest is awaited, and when its first line came.
+    Clock::time_point since_;
+    std::optional<Clock::time_point> spoke_;
+    /// How long the process had waited for a processor when the answer began to be slow.
+    std::optional<Clock::duration> queued_;
+    std::string printed_;
+    raft::Text trouble_;
+    bool lacksOnlyDone_ = false;
+};
+
+class ProcessProgram final : public raft::LiveProgram {
+public:
+    explicit ProcessProgram(std::shared_ptr<Ways> ways) : ways_(std::move(ways)) {}
+
+    [[nodiscard]] raft::LiveTraits traits() const override { return ways_->dialect.traits; }
+    [[nodiscard]] std::unique_ptr<raft::LiveServer> start() const override {
+        return std::make_unique<ProcessServer>(ways_);
+    }
+    [[nodiscard]] std::optional<raft::LiveMessage> madeUp(const raft::Message& message) const override {
+        return raft::madeUpIn(ways_->dialect, message);
+    }
+
+private:
+    std::shared_ptr<Ways> ways_;
+};
+
+/// Starts the first of three servers; says why that failed, or nothing.
+raft::Text tryToStart(const std::shared_ptr<Ways>& ways) {
+    const Clock::time_point begin = Clock::now();
+    ProcessServer server(ways);
+    server.give({raft::LiveInput::Kind::start, 0, {}, 1, 3, 1});
+    raft::Text trouble = server.take(true)->trouble;
+    raft::LiveTraits& traits = ways->dialect.traits;
+    traits.startsSlowly = Clock::now() - begin > 250ms;
+    return server.lacksOnlyDone() && !std::exchange(traits.isRealTime, true) ? tryToStart(ways) : trouble;
+}
+
+} // namespace
+
+raft::Expected<std::shared_ptr<const raft::LiveProgram>> startProgram(const Launch& launch, const AnswerLimits& limits,
+                                                                      std::shared_ptr<void> kept) {
+    const auto ways = std::make_shared<Ways>(Ways{launch, limits, std::move(kept)});
+    const Clock::time_point begin = Clock::now();
+    if (raft::Text trouble = tryToStart(ways); !trouble.empty()) {
+        // To some, such as etcd, 0 means nobody.
+        ways->dialect.traits.first = 1;
+        if (Clock::now() - begin > limits.start || !tryToStart(ways).empty())
+            return raft::failure({}, std::move(trouble));
+    }
+    const auto program = std::make_shared<const ProcessProgram>(ways);
+    raft::tryOneCommand(program);
+    ways->dialect.isLearning = false;
+    return program;
+}
+
+} // namespace raftarium

@@ -1,0 +1,229 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "widgets/live/TestPanel.h"
+
+#include "widgets/controls/ElidedLabel.h"
+#include "widgets/controls/FlowLayout.h"
+#include "widgets/controls/Setup.h"
+#include "widgets/live/FailureView.h"
+#include "widgets/paint/PicturePainter.h"
+
+#include <QClipboard>
+#include <QGuiApplication>
+#include <QListWidget>
+#include <QPushButton>
+#include <QToolButton>
+#include <QVBoxLayout>
+
+// Asks the job for its results a few times a second.
+
+namespace raftarium {
+
+static QToolButton* quietButton(const char* name, const QString& text) {
+    auto* button = named(name, new QToolButton);
+    button->setText(text);
+    button->setProperty("quietButton", true);
+    button->setFocusPolicy(Qt::TabFocus);
+    return button;
+}
+
+static QLabel* wrapping(const char* name, const char* style) {
+    auto* label = named(name, new QLabel);
+    label->setWordWrap(true);
+    label->setProperty(style, true);
+    return label;
+}
+
+TestPanel::TestPanel(const ViewState& view, QWidget* parent)
+    : QWidget(parent)
+    , view_(view)
+    , heading_(wrapping("testHeading", "heading"))
+    , weather_(wrapping("testWeather", "quiet"))
+    , stop_(quietButton("stopTest", tr("Stop")))
+    , list_(named("situations", new QListWidget))
+    , left_(wrapping("situationsLeft", "quiet"))
+    , details_(new QScrollArea)
+    , show_(named("showMe", new QPushButton(tr("Show me on my servers") + QStringLiteral(" ⏎"))))
+    , compare_(named("compareWithCorrect", new QPushButton(tr("Compare with a correct Raft"))))
+    , command_(named("testCommand", new ElidedLabel)) {
+    list_->setWordWrap(true);
+    list_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    list_->setTextElideMode(Qt::ElideNone);
+    list_->setResizeMode(QListView::Adjust);
+    list_->setAccessibleName(tr("Situations"));
+    show_->setProperty("primary", true);
+    auto* head = new QHBoxLayout;
+    head->addWidget(heading_, 1);
+    head->addWidget(weather_, 1);
+    head->addWidget(stop_);
+    auto* situations = new QVBoxLayout;
+    situations->addWidget(list_, 1);
+    situations->addWidget(left_);
+    auto* buttons = new FlowLayout(6);
+    buttons->addWidget(show_);
+    buttons->addWidget(compare_);
+    auto* failure = new QVBoxLayout;
+    failure->addWidget(details_, 1);
+    failure->addLayout(buttons);
+    auto* middle = new QHBoxLayout;
+    middle->setSpacing(12);
+    middle->addLayout(situations, 2);
+    middle->addLayout(failure, 5);
+    auto* column = new QVBoxLayout(this);
+    column->setContentsMargins(14, 8, 14, 6);
+    column->addLayout(head);
+    column->addLayout(middle, 1);
+    column->addLayout(makeFoot());
+
+    const auto show = [this](bool isCompared) {
+        if (const raft::Trial* trial = chosen())
+            emit showWanted(*trial, isCompared);
+    };
+    connect(show_, &QPushButton::clicked, this, [show] { show(false); });
+    connect(compare_, &QPushButton::clicked, this, [show] { show(true); });
+    connect(list_, &QListWidget::itemActivated, this, [show] { show(false); });
+    connect(list_, &QListWidget::currentRowChanged, this, &TestPanel::showChosen);
+    connect(stop_, &QToolButton::clicked, this, &TestPanel::stop);
+    connect(&view, &ViewState::themeChanged, this, &TestPanel::fillList);
+    connect(&view, &ViewState::themeChanged, this, &TestPanel::showChosen);
+    timer_.setInterval(200);
+    connect(&timer_, &QTimer::timeout, this, &TestPanel::poll);
+    setFocusProxy(list_);
+    clear();
+}
+
+QLayout* TestPanel::makeFoot() {
+    auto* where = new ElidedLabel(tr("In continuous integration"));
+    where->setProperty("quiet", true);
+    where->setWhole(true);
+    command_->setTextFormat(Qt::PlainText);
+    QToolButton* copy = quietButton("copyTestCommand", tr("Copy"));
+    connect(copy, &QToolButton::clicked, this, [this] { QGuiApplication::clipboard()->setText(command_->text()); });
+    QToolButton* save = quietButton("saveReport", tr("Save the report…"));
+    connect(save, &QToolButton::clicked, this, &TestPanel::reportWanted);
+    auto* foot = new QHBoxLayout;
+    foot->addWidget(where);
+    foot->addWidget(command_);
+    foot->addWidget(copy);
+    foot->addStretch(1);
+    foot->addWidget(save);
+    return foot;
+}
+
+void TestPanel::start(std::shared_ptr<const raft::LiveProgram> program, const QString& command) {
+    clear();
+    command_->setText(command);
+    constexpr std::chrono::hours kUntilStopped(24 * 365);
+    job_ = std::make_unique<TestJob>(std::move(program), kUntilStopped);
+    timer_.start();
+    showHeading();
+}
+
+void TestPanel::stop() {
+    if (job_)
+        job_->stop();
+}
+
+void TestPanel::clear() {
+    timer_.stop();
+    job_.reset();
+    results_ = {};
+    fillList();
+    showChosen();
+    showHeading();
+}
+
+void TestPanel::poll() {
+    const std::size_t before = results_.trials.size();
+    results_ = job_->results();
+    if (results_.isOver) {
+        timer_.stop();
+        job_.reset();
+    }
+    showHeading();
+    if (results_.trials.size() != before)
+        fillList();
+}
+
+void TestPanel::showHeading() {
+    const auto played = static_cast<int>(results_.played());
+    const auto failed =
+        static_cast<int>(std::count_if(results_.trials.begin(), results_.trials.end(),
+                                       [](const raft::Trial& each) { return each.failure.has_value(); }));
+    const bool hasWeatherFailed = !results_.trials.empty() && results_.trials.back().isWeather;
+    const int wrong = failed - (hasWeatherFailed ? 1 : 0);
+    const auto seeds = static_cast<int>(results_.seeds);
+    if (!results_.seconds)
+        heading_->setText(job_ ? tr("Testing: %n situations played so far", nullptr, played) : QString());
+    else if (wrong == 0)
+        heading_->setText(tr("All %n situations went as in Raft", nullptr, played));
+    else
+        heading_->setText(
+            tr("%1 of %2 situations went as in Raft, %3 did not").arg(played - wrong).arg(played).arg(wrong));
+    weather_->setText(!results_.seconds  ? QString()
+                      : hasWeatherFailed ? tr("Random weather has found a failure.")
+                      : job_             ? tr("Random weather goes on: %n runs so far.", nullptr, seeds)
+                                         : tr("Random weather: %n runs.", nullptr, seeds));
+    stop_->setVisible(job_ != nullptr);
+    left_->setText(results_.seconds ? tr("%n more were not played; most need membership changes, snapshots, reads or "
+                                         "pre-votes.",
+                                         nullptr, static_cast<int>(results_.situations) - played)
+                                    : QString());
+}
+
+void TestPanel::fillList() {
+    const QListWidgetItem* current = list_->currentItem();
+    // Until somebody chooses another one, the failure that shows most is chosen.
+    const QVariant kept = current && list_->currentRow() > 0 ? current->data(Qt::UserRole) : QVariant();
+    const QVariant shown = current ? current->data(Qt::UserRole) : QVariant();
+    {
+        const QSignalBlocker quiet(list_);
+        list_->clear();
+        for (const raft::Trial* trial : results_.failed()) {
+            const QString breach = breachOf(*trial->failure);
+            auto* item = new QListWidgetItem(
+                QStringLiteral("× %1\n%2")
+                    .arg(titleOf(*trial), breach.isEmpty() ? tr("A server's process has ended") : breach),
+                list_);
+            item->setData(Qt::UserRole, QString::fromStdString(trial->name));
+            item->setForeground(toQColor(view_.theme().danger));
+            if (list_->count() == 1 || item->data(Qt::UserRole) == kept)
+                list_->setCurrentItem(item);
+        }
+        for (const raft::Trial& trial : results_.trials) {
+            if (trial.isPlayed && !trial.failure)
+                (new QListWidgetItem(QStringLiteral("✓ ") + titleOf(trial), list_))->setFlags(Qt::ItemIsEnabled);
+        }
+    }
+    if (list_->currentItem() && list_->currentItem()->data(Qt::UserRole) != shown)
+        showChosen();
+}
+
+const raft::Trial* TestPanel::chosen() const {
+    const QListWidgetItem* item = list_->currentItem();
+    const std::string name = item ? item->data(Qt::UserRole).toString().toStdString() : std::string();
+    const auto found = std::find_if(results_.trials.begin(), results_.trials.end(),
+                                    [&name](const raft::Trial& each) { return each.name == name; });
+    return found == results_.trials.end() ? nullptr : &*found;
+}
+
+void TestPanel::showChosen() {
+    const raft::Trial* trial = chosen();
+    QWidget* content = nullptr;
+    if (trial) {
+        content = new FailureView(*trial, view_);
+    } else {
+        QLabel* about = wrapping("aboutTest", "quiet");
+        about->setText(
+            tr("Your servers are put into the situations of the paper. A situation fails only at a step that "
+               "no correct Raft could take, a broken promise, or a cluster that gets nowhere although all of "
+               "it works."));
+        about->setAlignment(Qt::AlignTop);
+        content = about;
+    }
+    putInto(*details_, content);
+    const bool canGoBack = trial && !trial->live->traits().isRealTime;
+    show_->setVisible(trial != nullptr);
+    compare_->setVisible(canGoBack && trial->live->traits().parts == raft::part::kAll);
+}
+
+} // namespace raftarium
