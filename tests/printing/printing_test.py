@@ -34,8 +34,8 @@ class PrintingTest(unittest.TestCase):
     def test_the_line_that_each_function_prints_shows_the_second_vote(self):
         for language, (name, commands) in LANGUAGES.items():
             # A compiler can be there and have nothing to compile with.
-            if not shutil.which(commands[0][0]) or subprocess.run([commands[0][0], "--version"], capture_output=True,
-                                                                  check=False).returncode != 0:
+            probe = [commands[0][0], "version" if commands[0][0] == "go" else "--version"]
+            if not shutil.which(probe[0]) or subprocess.run(probe, capture_output=True, check=False).returncode != 0:
                 continue
             with self.subTest(language), tempfile.TemporaryDirectory() as folder:
                 around = (pathlib.Path(__file__).parent / name).read_text(encoding="utf-8")
