@@ -66,8 +66,13 @@ if(RAFTARIUM_GUI)
     LINKS raftarium_app Qt6::Test)
   raftarium_test_program(window_tests window SHARDS 4 TIMEOUT ${timeout}
     LINKS raftarium_app Qt6::Test)
+  # Somebody's own Raft, from the core to the window. Each shard has a home, in which Go first compiles its own library.
+  raftarium_test_program(live_tests live SHARDS 2 TIMEOUT ${timeout}
+    LINKS raftarium_app Qt6::Test)
+  add_dependencies(live_tests raftarium)
   # One application without a screen, in which a warning fails the test, as in the tests of the widgets.
   target_sources(window_tests PRIVATE widgets/main.cpp)
+  target_sources(live_tests PRIVATE widgets/main.cpp)
   # The made-up stages of the scene's tests are painted too, and pictures in files follow the same rules.
   target_sources(widget_tests PRIVATE scene/StageSamples.cpp scene/PictureChecks.cpp)
   set_target_properties(widget_tests app_tests window_tests PROPERTIES AUTOMOC ON)
@@ -110,6 +115,14 @@ XDG_DATA_HOME=${home}/data;XDG_RUNTIME_DIR=${home};ASAN_OPTIONS=detect_leaks=0")
   set_tests_properties(printing PROPERTIES TIMEOUT ${timeout} ENVIRONMENT
     "LC_ALL=C.UTF-8;HOME=${PROJECT_BINARY_DIR}/test-homes/printing;ASAN_OPTIONS=detect_leaks=0")
   file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/test-homes/printing)
+  # The manual's servers in other languages. Sanitizers see the same with those of live_tests.
+  if(NOT RAFTARIUM_SANITIZE)
+    add_test(NAME examples COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/live/examples_test.py $<TARGET_FILE:raftarium>
+      ${PROJECT_SOURCE_DIR}/docs/live)
+    set_tests_properties(examples PROPERTIES COST 100 TIMEOUT 1800 ENVIRONMENT
+      "LC_ALL=C.UTF-8;HOME=${PROJECT_BINARY_DIR}/test-homes/examples")
+    file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/test-homes/examples)
+  endif()
   # The golden run in WebAssembly: it has the same hashes as in every other build.
   get_property(core_objects GLOBAL PROPERTY raftarium_web_core)
   raftarium_web_objects(golden_objects golden ${CMAKE_CURRENT_SOURCE_DIR}/web/Determinism.cpp)

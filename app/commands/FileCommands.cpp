@@ -304,13 +304,8 @@ void FileCommands::saveAs(const std::function<void()>& then, const QString& prop
 ExportDialog* FileCommands::openExport() {
     // Pause, so that the preview still shows the present moment when it is exported.
     player_.pause();
-    // What is handed to others names no folder and no command of this computer.
-    const auto recording = [this] {
-        raft::Scenario run = document_.recording();
-        run.program = {};
-        return run;
-    };
-    auto* dialog = new ExportDialog(session_, view_, recording, document_.title(), document_.path(), window_);
+    auto* dialog = new ExportDialog(
+        session_, view_, [this] { return document_.recording(); }, document_.title(), document_.path(), window_);
     connect(dialog, &ExportDialog::exported, this, [this, dialog](const QStringList& files) {
         QVariantMap chosen = dialog->chosen();
         chosen[kSource] = document_.path();

@@ -278,8 +278,7 @@ final class Stage {
         for (JsonElement server : start.getAsJsonArray("servers")) {
             servers.add(server.getAsInt());
         }
-        // A scenario can give a server without a disk a state to begin with.
-        JsonElement disk = start.get("disk") instanceof JsonObject ? start.get("disk") : start.get("state");
+        JsonElement disk = start.get("disk");
         raft = new Raft(start.get("server").getAsInt(), servers, disk instanceof JsonObject found ? found : null,
                 start.get("seed").getAsLong(), start.has("time") ? start.get("time").getAsLong() : 0);
         report();

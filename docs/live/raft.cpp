@@ -292,9 +292,7 @@ int main() {
     if (!std::getline(std::cin, text))
         return 0;
     Json start = Json::parse(text);
-    // A scenario can give a server without a disk a state to begin with.
-    const Json disk = start["disk"].is_null() ? start["state"] : start["disk"];
-    Raft raft(start["server"], start["servers"], disk, start["seed"], start.value("time", Time(0)));
+    Raft raft(start["server"], start["servers"], start["disk"], start["seed"], start.value("time", Time(0)));
     report(raft);
     done();
     while (std::getline(std::cin, text)) {

@@ -32,7 +32,7 @@ class Raft:
         self.now = now
 
         self.current_term: int = disk["currentTerm"] if disk else 0
-        self.voted_for: int | None = disk["votedFor"] if disk and disk.get("votedFor") in servers else None
+        self.voted_for: int | None = disk["votedFor"] if disk else None
         self.log: list[Json] = disk["log"] if disk else []  # the paper's entry 1 is log[0]
 
         self.role = "follower"
@@ -175,9 +175,7 @@ class Stage:
 
     def __init__(self, start: Json, virtual: bool) -> None:
         self.virtual = virtual
-        # A scenario can give a server without a disk a state to begin with.
-        disk = start.get("disk") or start.get("state")
-        self.raft = Raft(start["server"], start["servers"], disk, start["seed"], start.get("time", 0) if virtual else 0)
+        self.raft = Raft(start["server"], start["servers"], start["disk"], start["seed"], start.get("time", 0) if virtual else 0)
         self.report()
 
     def say(self, **line: Any) -> None:

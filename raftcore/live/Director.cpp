@@ -13,7 +13,7 @@ namespace raft {
 static constexpr Time kRecovery = 10'000'000;
 /// How long one command has before another is tried, since a leader can be deposed.
 static constexpr Time kAttempt = 2'000'000;
-/// Servers that send without end are not followed further in one wait.
+/// Servers that send without end are not followed further.
 static constexpr EventIndex kMostEvents = 20'000;
 
 Director::Director(const TrialSetting& setting, const ClusterConfiguration& cluster)
@@ -26,13 +26,13 @@ Director::Director(const TrialSetting& setting, const ClusterConfiguration& clus
 /// After a wrong step the run goes on, to see which promise that costs.
 bool Director::goesOn() const {
     const bool isOver = failure_ && (failure_->property || !failure_->rule || failure_->isStall);
-    return !isOver && (!setting_.keepRunning || setting_.keepRunning());
+    return !isOver && now().eventCount() < kMostEvents && (!setting_.keepRunning || setting_.keepRunning());
 }
 
 bool Director::wait(const std::function<bool()>& isThere, Time longest) {
     const Time deadline = now().now() + longest;
     live_->setHorizon(deadline);
-    for (EventIndex events = 0; events < kMostEvents && goesOn(); ++events) {
+    while (goesOn()) {
         if (!live_->owes(now()) && isThere())
             return true;
         if (timeline_->nextTime() > deadline || !timeline_->seek(now().eventCount() + 1))
@@ -112,6 +112,8 @@ void Director::recover() {
     for (const ServerId id : now().servers()) {
         act(action::Restart{id});
         act(action::Resume{id});
+        if (now().findHost(id)->clock.speed() != kTrueSpeed)
+            act(action::Clock{id, kTrueSpeed});
     }
     // A leader may step back one entry a heartbeat.
     constexpr Time kAnEntry = 200'000;

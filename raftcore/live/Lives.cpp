@@ -13,7 +13,7 @@ static constexpr std::size_t kProcessesAServer = 2;
 /// A longer life is not repeated merely because its clock has run ahead: that would take more than a tenth of a second.
 static constexpr std::uint32_t kShortLife = 1'500;
 /// A life that goes otherwise once often goes as before the next time.
-static constexpr int kAttempts = 3;
+static constexpr int kAttempts = 4;
 
 Lives::Lives(const LiveProgram& program) : program_(program), traits_(program.traits()), nodes_(1) {}
 
@@ -43,6 +43,14 @@ std::optional<Lives::Point> Lives::wait(Point from, Time needed, Time allowed, b
         if (!finish(isPatient))
             return std::nullopt;
     }
+}
+
+/// How far a clock was run to find a waking depends on who asked, and must not change the run. A time that a server
+/// tells can be rounded down.
+Time Lives::timeAt(Point point) const {
+    const Node& node = nodes_[point];
+    const bool isWaking = node.input.kind == LiveInput::Kind::until;
+    return isWaking ? std::min(node.input.time, node.output.time + 1) : node.input.time;
 }
 
 void Lives::setEvent(Point point, EventIndex event) {
@@ -161,12 +169,12 @@ Lives::Process* Lives::processFor(Point from, Time time) {
         difference_ = QT_TRANSLATE_NOOP("text", "It keeps its own time, so it cannot go back.");
         return nullptr;
     }
-    Process* repeated = repeat(from);
+    Process* repeated = repeat(from, time);
     return repeated ? repeated : processAhead(from);
 }
 
-/// A new process at a point; null if it does not get there.
-Lives::Process* Lives::repeat(Point point) {
+/// A new process at a point, whose clock is not beyond `time` if that can be had; null if it does not get there.
+Lives::Process* Lives::repeat(Point point, Time time) {
     std::vector<Point> way;
     for (Point each = point; each != kUnborn; each = nodes_[each].parent) {
         // A point that only joins two outputs was no input.
@@ -177,9 +185,14 @@ Lives::Process* Lives::repeat(Point point) {
     std::reverse(way.begin(), way.end());
     EventIndex other = 0;
     for (int attempt = 0; attempt < kAttempts; ++attempt) {
-        Process process{program_.start(), point, timeAt(point)};
-        for (const Point each : way)
-            process.server->give(nodes_[each].input);
+        Process process{program_.start(), point};
+        for (std::size_t i = 0; i < way.size(); ++i) {
+            LiveInput input = nodes_[way[i]].input;
+            if (i + 1 < way.size() || attempt == 0)
+                input.time = std::min(input.time, i + 1 < way.size() ? nodes_[way[i + 1]].input.time : time);
+            process.time = input.time;
+            process.server->give(input);
+        }
         const auto differs = std::find_if(
             way.begin(), way.end(), [&](Point each) { return !process.server->take(true)->isLike(outputAt(each)); });
         if (differs == way.end())

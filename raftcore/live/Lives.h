@@ -33,8 +33,8 @@ public:
 
     /// What the server said to the input that led to a point.
     [[nodiscard]] const LiveOutput& outputAt(Point point) const { return nodes_[point].output; }
-    /// The time of that input on the server's clock.
-    [[nodiscard]] Time timeAt(Point point) const { return nodes_[point].input.time; }
+    /// The earliest time on the server's clock at which it can get the next input.
+    [[nodiscard]] Time timeAt(Point point) const;
     /// Notes the event in which a point is reached, to tell where a life cannot be repeated.
     void setEvent(Point point, EventIndex event);
     /// Ends the processes of a server.
@@ -83,7 +83,7 @@ private:
     Point join(Point from, Point reached);
     [[nodiscard]] Process* processAhead(Point from);
     Process* processFor(Point from, Time time);
-    Process* repeat(Point point);
+    Process* repeat(Point point, Time time);
     Process& keep(Process process, ServerId server);
 
     const LiveProgram& program_;

@@ -44,11 +44,11 @@ public:
             foul(Rule::allServers2, QT_TRANSLATE_NOOP("text", "%1 goes back from term %2 to term %3."),
                  {number(term()), number(*after_.currentTerm)});
         countVote();
+        lookAtDeleted();
         for (const Letter* each : step_.sent)
             lookAtSent(*each);
         if (!step_.isStart) {
             lookAtRole();
-            lookAtDeleted();
             lookAtCommit();
         }
         lookAtApplied();
@@ -111,7 +111,10 @@ private:
             noteVote(message.term, step_.server);
         if (!letter.request || !letter.sent.isExact)
             return;
-        const bool isAtOnce = letter.request == step_.arrived && isInStep();
+        // Where other requests had waited, the state is the one after all of them.
+        const auto isAnswer = [](const Letter* each) { return each->sent.message.isReply(); };
+        const bool isAtOnce = letter.request == step_.arrived && isInStep() &&
+                              std::count_if(step_.sent.begin(), step_.sent.end(), isAnswer) == 1;
         if (message.kind() == MessageKind::requestVoteReply && !message.isDenial())
             lookAtVote(*letter.request, isAtOnce);
         if (message.kind() == MessageKind::appendEntriesReply && isAtOnce)
@@ -190,6 +193,11 @@ private:
                         QT_TRANSLATE_NOOP("text", "%1 acknowledges entry %2, which is not in its log."),
                         {number(end.index)});
         }
+        const Log& old = before_.persistent.log;
+        if (old.has(end.index) && !holds(old, end) && log_->lastIndex() > end.index)
+            foul(Rule::appendEntriesReceiver3,
+                 QT_TRANSLATE_NOOP("text", "%1 replaces entry %2, and keeps those that follow it."),
+                 {number(end.index)});
         if (end.index >= promises_.acknowledged.index || !holds(*log_, promises_.acknowledged))
             promises_.acknowledged = end;
     }
@@ -256,12 +264,17 @@ private:
         }
     }
 
+    [[nodiscard]] std::size_t holdersOf(const LogEnd& entry) const {
+        const std::vector<Host>& hosts = step_.cluster.hosts();
+        return static_cast<std::size_t>(std::count_if(hosts.begin(), hosts.end(), [&](const Host& each) {
+            return holds(each.id() == step_.server ? *log_ : each.server.state().persistent.log, entry);
+        }));
+    }
+
     void lookAtMajority(Index commit) {
         const Term entry = log_->has(commit) ? log_->termAt(commit) : 0;
         const std::vector<Host>& hosts = step_.cluster.hosts();
-        const auto holders = static_cast<std::size_t>(std::count_if(hosts.begin(), hosts.end(), [&](const Host& each) {
-            return holds(each.id() == step_.server ? *log_ : each.server.state().persistent.log, {commit, entry});
-        }));
+        const std::size_t holders = holdersOf({commit, entry});
         const Term led = after_.role == Role::leader ? after_.currentTerm.value_or(0) : term();
         if (2 * holders <= hosts.size())
             foul(Rule::leaders4, QT_TRANSLATE_NOOP("text", "%1 commits entry %2, which %3 of %4 servers hold."),
@@ -290,6 +303,9 @@ private:
                 ++next;
             if (log_->has(next) && isIt(next))
                 lookAtAppliedEntry(promises_.applied = next);
+            else if (each.index <= promises_.applied && log_->has(each.index) && isIt(each.index))
+                foul(Rule::allServers1, QT_TRANSLATE_NOOP("text", "%1 applies entry %2 a second time."),
+                     {number(each.index)});
             else if (isOurs(each.command.get()) && isInStep())
                 foul(Rule::allServers1,
                      QT_TRANSLATE_NOOP("text", "%1 applies “%2”, which does not follow entry %3 in its log."),
@@ -297,7 +313,10 @@ private:
         }
     }
 
+    /// A commitIndex can have been higher for a moment, so only an entry that no majority holds is proof.
     void lookAtAppliedEntry(Index index) {
+        if (2 * holdersOf({index, log_->termAt(index)}) > step_.cluster.hosts().size())
+            return;
         if (after_.commitIndex && index > std::max(*after_.commitIndex, step_.cluster.committed().lastIndex()) &&
             isInStep())
             foul(Rule::allServers1, QT_TRANSLATE_NOOP("text", "%1 applies entry %2, which is not committed."),

@@ -113,14 +113,13 @@ private:
     Term greeted_ = 0;
 };
 
+/// A message that is made up can be one that these servers would never send, and so need not bear.
 bool canPlay(const Scenario& scenario, const LiveProgram& program) {
-    const auto isPossible = [&](const ScenarioStep& step) {
+    const auto isPossible = [](const ScenarioStep& step) {
         using namespace action;
         const auto* action = std::get_if<Action>(&step.what);
         if (!action)
             return true;
-        if (const auto* send = action->as<Send>())
-            return program.madeUp(send->message).has_value();
         if (const auto* read = action->as<Read>())
             return read->mode == ReadMode::log;
         return action->is<Stop, Restart, Pause, Resume, Timeout, Heartbeat, Submit, Cut, Heal, Partition, HealAll,

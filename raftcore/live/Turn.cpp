@@ -257,7 +257,8 @@ bool LiveRun::Turn::start(ServerId id) {
     if (!give({LiveInput::Kind::start, 0, each.disk, id, servers, seed}))
         return false;
     const PersistentState& wanted = cluster_.server(id).persistent;
-    if (before.lives > 0 || wanted.currentTerm == 0 || servers == 1)
+    // One that begins in a later term never has entries of the first ones.
+    if (before.lives > 0 || wanted.currentTerm == 0 || servers == 1 || output_->state.currentTerm != 0U)
         return true;
     const auto message = run_.program_->madeUp(
         {id % servers + 1, id, wanted.currentTerm, AppendEntries{0, 0, entriesFrom(wanted.log, 1)}});
@@ -316,13 +317,12 @@ bool LiveRun::Turn::hasSent(MessageKind kind) const {
 bool LiveRun::Turn::runOn(Time longest, const std::function<bool()>& isDone) {
     const Time begin = std::max(ownTime(server_, time_), run_.lives_.timeAt(guestAt(server_).point));
     for (Time own = begin; !isDone() && output_->trouble.empty() && own < begin + longest;) {
-        own += kLongestStride;
+        own = (own / kLongestStride + 1) * kLongestStride;
         const auto woken = run_.lives_.wait(guestAt(server_).point, own, own, isPatient_);
         if (!woken)
             return false;
         if (*woken != guestAt(server_).point) {
             reach(*woken);
-            own = run_.lives_.timeAt(*woken);
         }
         guest(server_).shown += own - ownTime(server_, time_);
     }

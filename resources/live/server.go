@@ -84,7 +84,6 @@ type labPersister interface {
 
 // A question is one call of GetState, which may never return.
 type question struct {
-	about    []byte // the fingerprint of the state when it was asked
 	answered bool
 	term     int
 	leads    bool
@@ -333,21 +332,20 @@ func (s *server) collectGarbage() {
 	}
 }
 
-// The fields of a state line; nil if nothing changed, or if the state may be half changed. GetState is asked as seldom as
-// can be, since it is the lab's code and may print or restart a timer.
+// The fields of a state line; nil if nothing changed. GetState is asked as seldom as can be, since it is the lab's code and
+// may print or restart a timer. Some labs hold their lock while they wait for an answer: then the variables are said
+// without it, since what was sent must never be ahead of them.
 func (s *server) newState(active bool) []byte {
-	if s.rf == nil || s.question != nil && !s.question.answered {
+	if s.rf == nil {
 		return nil
 	}
 	rf := reflect.ValueOf(s.rf)
-	if isLocked(rf) {
-		return nil
-	}
 	s.scratch = describe(s.scratch[:0], rf, fingerprint)
-	if s.question == nil && !active && bytes.Equal(s.scratch, s.fingerprint) {
+	if !active && bytes.Equal(s.scratch, s.fingerprint) {
 		return nil
 	}
-	if s.question == nil || !bytes.Equal(s.scratch, s.question.about) {
+	answer := ""
+	if !isLocked(rf) && (s.question == nil || s.question.answered) {
 		q := &question{}
 		s.question = q
 		go func() {
@@ -357,17 +355,14 @@ func (s *server) newState(active bool) []byte {
 		for turn := 0; turn < 16 && !q.answered; turn++ {
 			runtime.Gosched()
 		}
-		if !q.answered || isLocked(rf) {
-			q.about = append(q.about, s.scratch...)
-			return nil
+		if q.answered {
+			answer = fmt.Sprintf(`,"leads":%t,"term":%d`, q.leads, q.term)
 		}
 		s.scratch = describe(s.scratch[:0], rf, fingerprint)
 	}
-	q := s.question
-	s.question = nil
 	s.scratch, s.fingerprint = s.fingerprint, s.scratch
 	text := append(make([]byte, 0, len(s.stateSaid)+256), `"state":`...)
-	text = append(describe(text, rf, everything), fmt.Sprintf(`,"leads":%t,"term":%d`, q.leads, q.term)...)
+	text = append(describe(text, rf, everything), answer...)
 	if bytes.Equal(text, s.stateSaid) {
 		return nil
 	}

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/commands/LiveCommands.h"
 #include "app/theme/Translations.h"
 #include "app/window/ProgramWindow.h"
 #include "tests/Places.h"
+#include "widgets/live/OwnRaft.h"
 #include "widgets/paint/PictureFont.h"
 #include "widgets/views/stage/AccessibleItems.h"
 
@@ -44,8 +46,13 @@ static int takePicture(const QCommandLineParser& parser) {
     window.show();
     window.activateWindow();
     settle();
-    if (names.size() > 1)
+    if (names.size() > 1 && !raftFileIn(names[1]).isEmpty())
+        window.live().start({names[1].toStdString()}, window.session().timeline().configuration());
+    else if (names.size() > 1)
         window.files().open(names[1]);
+    while (window.live().isWorking())
+        settle();
+    window.activateWindow();
     window.player().pause();
     if (parser.isSet("event"))
         window.session().seek(parser.value("event").toULongLong());
@@ -83,7 +90,7 @@ int main(int argc, char** argv) {
     QCommandLineParser parser;
     parser.addHelpOption();
     parser.addPositionalArgument("picture", "The picture to write, a .png");
-    parser.addPositionalArgument("file", "A scenario to open", "[file]");
+    parser.addPositionalArgument("file", "A scenario or a lab to open", "[file]");
     parser.addOptions(
         {{"event", "How many events have happened", "count"},
          {"size", "The window's size", "WxH", "1440x900"},

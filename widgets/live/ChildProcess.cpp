@@ -70,16 +70,19 @@ int spawn(int& id, const Launch& launch, const std::array<int, 3>& standard) {
     return problem;
 }
 
-/// Tells a shell which processes there are. When its input closes, which the system does however we end, it kills them.
-void tellKeeper(char sign, int id) {
+/// Tells a shell which processes have begun (+) and ended (-), and which folders are ours (/). When its input closes,
+/// which the system does however we end, it kills the former and removes the latter.
+void tellKeeper(char sign, const std::string& what) {
     static constexpr const char* kKeeper = R"(all=' '
 while read -r sign id; do
     case $sign$all in
     +*) all="$all$id " ;;
-    *" $id "*) all="${all%% $id *} ${all#* $id }" ;;
+    /*) set -- "$@" "$id" ;;
+    -*" $id "*) all="${all%% $id *} ${all#* $id }" ;;
     esac
 done
-for id in $all; do kill -s KILL -- "-$id"; done)";
+for id in $all; do kill -s KILL -- "-$id"; done
+rm -rf -- "$@")";
     static const int keeper = [] {
         std::array<int, 2> ends{-1, -1};
         int ignored = 0;
@@ -89,7 +92,7 @@ for id in $all; do kill -s KILL -- "-$id"; done)";
         fcntl(ends[1], F_SETFL, O_NONBLOCK);
         return ends[1];
     }();
-    const std::string line = sign + (" " + std::to_string(id)) + "\n";
+    const std::string line = sign + (" " + what) + "\n";
     [[maybe_unused]] const auto written = write(keeper, line.data(), line.size());
 }
 
@@ -105,7 +108,15 @@ void readFrom(int& descriptor, std::string& into) {
 
 } // namespace
 
+void removeAtEnd(const std::string& folder) {
+    // The keeper reads lines, and drops the spaces around them.
+    if (folder.starts_with('/') && folder.find('\n') == std::string::npos && !folder.ends_with(' '))
+        tellKeeper('/', folder);
+}
+
 ChildProcess::ChildProcess(const Launch& launch) {
+    // The keeper is there before the first process is.
+    tellKeeper('.', {});
     std::array<std::array<int, 2>, 3> pipes{{{-1, -1}, {-1, -1}, {-1, -1}}};
     int problem = 0;
     for (std::array<int, 2>& ends : pipes)
@@ -121,7 +132,7 @@ ChildProcess::ChildProcess(const Launch& launch) {
     for (const int ours : {input_, output_, errors_})
         fcntl(ours, F_SETFL, O_NONBLOCK);
     if (problem == 0) {
-        tellKeeper('+', id_);
+        tellKeeper('+', std::to_string(id_));
         return;
     }
     id_ = -1;
@@ -214,7 +225,7 @@ raft::Text ChildProcess::end() {
                 std::this_thread::sleep_for(std::chrono::milliseconds(1));
         }
         kill(-id_, SIGKILL);
-        tellKeeper('-', id_);
+        tellKeeper('-', std::to_string(id_));
         int status = 0;
         while (waitpid(id_, &status, 0) < 0 && errno == EINTR) {
         }

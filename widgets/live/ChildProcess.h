@@ -20,6 +20,9 @@ struct Launch {
     std::vector<std::string> environment{};
 };
 
+/// Removes a temporary folder when our program has ended, also by Ctrl+C.
+void removeAtEnd(const std::string& folder);
+
 /// A process with pipes. It ends with this object, or with our program however that ends, and so does everything that
 /// it has started. Unlike a QProcess it belongs to no thread and needs no event loop.
 class ChildProcess {

@@ -38,6 +38,8 @@ public:
         , source_(QFileInfo(QFileInfo(raftFile).path()).absolutePath())
         , place_(std::make_shared<QTemporaryDir>()) {
         source_.setPath(source_.canonicalPath());
+        if (place_->isValid())
+            removeAtEnd(systemName(place_->path()));
     }
 
     static QString missingLab(const QString& folder) {
@@ -149,11 +151,9 @@ private:
         // An old Go adds its note to every error, also to a slip of the pen.
         if (errors.contains(kTooOld) && !errors.contains(kCompilers))
             return QStringList(tr("This lab needs Go %1 or later, and your “go” is older.").arg(wanted)) + lines;
-        const QString module =
-            captured(R"((?:no required module provides package|missing go\.sum entry for module )"
-                     R"((?:providing package )?|cannot find module providing package|go: downloading )"
-                     R"((?=[\s\S]*\.go:\d+:\d+: \S+@))\s*([^\s;:]+))",
-                     errors);
+        QString module = captured(R"((?:module provides package|module providing package) ([^\s;:]+))", errors);
+        if (module.isEmpty())
+            module = captured(R"((\S+@v[^\s:]+): (?:Get "|module lookup|missing go\.sum|reading ))", errors);
         if (!module.isEmpty())
             return {
                 tr("The lab needs %1, which Go does not have: run “go mod tidy” in %2.").arg(module, source_.path())};

@@ -22,6 +22,8 @@ using Clock = std::chrono::steady_clock;
 
 /// Waiting for what never comes takes long, and after a few times it tells nothing new.
 static constexpr std::size_t kMostWaits = 3;
+/// A situation that takes longer counts as not played.
+static constexpr std::chrono::seconds kLongestTrial(30);
 
 std::size_t TestResults::played() const {
     return static_cast<std::size_t>(std::count_if(
@@ -179,7 +181,9 @@ void TestJob::playSituations(const QStringList& names) {
     inParallel(threadCount(), [&] {
         for (qsizetype i = next++; i < names.size() && !isStopped_ && hung < kMostWaits; i = next++) {
             const Clock::time_point begin = Clock::now();
-            raft::Trial trial = raft::tryScenario(setting(), names[i].toStdString(), *shippedScenario(names[i]));
+            raft::TrialSetting own = setting();
+            own.keepRunning = [&] { return !isStopped_ && Clock::now() - begin < kLongestTrial; };
+            raft::Trial trial = raft::tryScenario(own, names[i].toStdString(), *shippedScenario(names[i]));
             const bool hasEnded = trial.failure && !trial.failure->rule && !trial.failure->property;
             hung += hasEnded && Clock::now() - begin > std::chrono::seconds(2) ? 1 : 0;
             add(std::move(trial));

@@ -249,7 +249,7 @@ type input struct {
 	Server        int64
 	Servers       []int64
 	Seed          uint64
-	Disk, State   disk
+	Disk          disk
 	Message       struct{ Raw []byte }
 	Call, Command json.RawMessage
 }
@@ -278,10 +278,6 @@ func (s *server) report() {
 }
 
 func start(line input) *server {
-	// A scenario can give a server without a disk a state to begin with.
-	if line.Disk.Log == nil {
-		line.Disk = line.State
-	}
 	s := newServer(line.Server, line.Servers, line.Disk, int64(line.Seed), line.Time)
 	s.report()
 	return s

@@ -15,6 +15,8 @@ struct Dialect {
     bool isLearning = true;
     /// How many entries its log has before the first real one.
     std::optional<std::size_t> dummies{};
+    /// Whether a variable always tells where the log ends. Some keep deleted entries behind that.
+    std::optional<bool> tellsEnd{};
     /// What to add to its commitIndex, and to the indexes in its messages, to get the paper's.
     std::int64_t stateShift = 0;
     std::optional<std::int64_t> messageShift{};

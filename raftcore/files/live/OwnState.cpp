@@ -90,7 +90,7 @@ Expected<void> StateReader::read(const Json& line, std::uint32_t servers) {
         return value ? std::optional(static_cast<std::uint64_t>(std::max<std::int64_t>(*value + shift, 0)))
                      : std::nullopt;
     };
-    const Json toldTerm = line.value("term", Json());
+    const Json toldTerm = line.value("term", Json(said_.currentTerm ? Json(*said_.currentTerm) : Json()));
     const auto term = found.whole("currentTerm");
     const auto commit = found.whole("commitIndex");
     if (dialect_.isLearning && !dialect_.dummies && commit == -1)
@@ -107,8 +107,8 @@ Expected<void> StateReader::read(const Json& line, std::uint32_t servers) {
     const Json* role = found.take("role", [](const Json& it) { return it.is_string() || it.is_number(); });
     roleValue_ = role ? onOneLine(*role) : std::string();
     said_.role = roleNamed(roleValue_);
-    if (const auto leads = line.find("leads"); leads != line.end() && leads->is_boolean())
-        leads_ = leads->get<bool>();
+    const Json leads = line.value("leads", Json());
+    leads_ = leads.is_boolean() ? std::optional(leads.get<bool>()) : std::nullopt;
     const std::int64_t base = found.whole("lastIncludedIndex").value_or(0);
     if (base > static_cast<std::int64_t>(kMaximumStartIndex))
         return failure("state/lastIncludedIndex", {"%1", {number(base)}},
@@ -122,6 +122,8 @@ Expected<void> StateReader::read(const Json& line, std::uint32_t servers) {
             return read && (entries = std::move(read));
         });
     }
+    if (entries && base <= 0)
+        cutBehind(found.whole("lastLogIndex"), *entries);
     if (entries)
         readLog(*entries, base, found.whole("lastIncludedTerm").value_or(0));
     else if (dialect_.isLearning)
@@ -138,6 +140,15 @@ Expected<void> StateReader::read(const Json& line, std::uint32_t servers) {
     }
     variables_ = Shared<std::vector<OwnVariable>>(std::move(variables));
     return {};
+}
+
+void StateReader::cutBehind(std::optional<std::int64_t> last, std::vector<OwnEntry>& entries) {
+    const std::size_t dummies = dialect_.dummies.value_or(entries.size());
+    const auto end = static_cast<std::size_t>(std::max<std::int64_t>(last.value_or(0), 0)) + dummies;
+    if (dialect_.isLearning && entries.size() > dummies)
+        dialect_.tellsEnd = dialect_.tellsEnd.value_or(true) && end == entries.size();
+    else if (last && dialect_.tellsEnd.value_or(false) && end < entries.size())
+        entries.resize(end);
 }
 
 /// Keeps what is the same, so that the logs of all moments share their entries.
@@ -204,6 +215,11 @@ void StateReader::tell(LiveOutput& output) {
         state.role = state.currentTerm == shownTerm_ && roleValue_ == shownValue_ ? shown_ : Role::follower;
     if (leads_ && *leads_ != (state.role == Role::leader))
         state.role = *leads_ ? Role::leader : Role::follower;
+    if (leads_ && (*leads_ || shown_ == Role::leader)) {
+        shown_ = *state.role;
+        shownTerm_ = *state.currentTerm;
+        shownValue_ = roleValue_;
+    }
     if (!dialect_.isLearning)
         return;
     const auto bit = [](bool isSaid, std::uint8_t each) { return isSaid ? each : 0; };

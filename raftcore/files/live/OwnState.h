@@ -21,6 +21,7 @@ public:
 private:
     struct Found;
 
+    void cutBehind(std::optional<std::int64_t> last, std::vector<OwnEntry>& entries);
     void readLog(const std::vector<OwnEntry>& entries, std::int64_t base, std::int64_t baseTerm);
     [[nodiscard]] std::string logText() const;
     void infer(const Message& message);

@@ -275,11 +275,7 @@ fn report(raft: &mut Raft) {
 
 fn start(line: &Value) -> Raft {
     let servers: Vec<u64> = list(&line["servers"]).iter().map(number).collect();
-    // A scenario can give a server without a disk a state to begin with.
-    let disk = match &line["disk"] {
-        Value::Null => &line["state"],
-        disk => disk,
-    };
+    let disk = &line["disk"];
     let (me, seed) = (number(&line["server"]), number(&line["seed"]));
     let mut raft = Raft::new(me, &servers, disk, seed, line["time"].as_u64().unwrap_or(0));
     report(&mut raft);
