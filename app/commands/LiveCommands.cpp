@@ -78,7 +78,10 @@ LiveNotes& LiveCommands::notes() {
 
 void LiveCommands::showRun() {
     const std::shared_ptr<raft::LiveRun>& live = session_.live();
-    const bool isRecording = !live && session_.timeline().configuration().isLive && !document_.program().empty();
+    // A program is told how many servers there are, so their numbers can have no gaps.
+    const std::vector<raft::Host>& hosts = session_.cluster().hosts();
+    const bool isRecording = !live && session_.timeline().configuration().isLive && !document_.program().empty() &&
+                             hosts.back().id() == hosts.size();
     for (const auto& [action, isThere] : {std::pair(buildAgain_, live != nullptr), std::pair(testIt_, live != nullptr),
                                           std::pair(goOn_, isRecording)}) {
         action->setEnabled(isThere);

@@ -82,9 +82,16 @@ void MainWindow::makeLivePanels() {
     connect(live_, &LiveCommands::failureShown, this, [this, panel](std::optional<raft::BranchId> other) {
         if (panels_->big() == panel)
             panels_->toggleBig(panel);
-        panels_->bringUp(QStringLiteral("serverPanel"));
         if (other)
             compareWith(other);
+    });
+    // The test has no room in the column: it is in the big place, or behind the server.
+    connect(panels_, &PanelArea::changed, this, [this, panel, wasBig = false]() mutable {
+        const bool isBig = panels_->big() == panel;
+        if (std::exchange(wasBig, isBig) && !isBig && session_.timeline().configuration().isLive)
+            panels_->bringUp(QStringLiteral("serverPanel"));
+        else if (!isBig && panel->isVisible())
+            panels_->toggleBig(panel);
     });
 }
 

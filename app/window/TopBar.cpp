@@ -143,12 +143,16 @@ void TopBar::fit() {
     else if (room_ >= Room::usual && !usualTexts_.isEmpty())
         usualTexts = usualTexts_;
     qsizetype tools = room_ > Room::tight ? tools_.size() : std::min(kLeastTools, tools_.size());
-    // What only names the program is the first to go.
+    // For the buttons of somebody's own Raft, the last buttons give up their words, and its name can go.
     for (QToolButton* button : ownTools_)
-        button->show();
-    for (QToolButton* button : ownTools_)
-        button->setVisible(button->isEnabled() || wantedWidth(true, tools, usualTexts) <= width());
+        button->setVisible(button->isEnabled());
+    for (qsizetype i = 1; i < texts.size() && !ownTools_.isEmpty(); ++i)
+        usualTexts[i] = texts[i] = rightButtons_[i]->defaultAction()->iconText();
     const bool withMenus = room_ >= Room::usual && wantedWidth(true, tools, usualTexts) <= width();
+    for (QToolButton* button : ownTools_) {
+        const int more = layout()->spacing() + button->sizeHint().width();
+        button->setVisible(button->isEnabled() || wantedWidth(withMenus, tools, texts) + more <= width());
+    }
     while (tools > 0 && wantedWidth(withMenus, tools, usualTexts) > width())
         --tools;
     const auto lacking = [&] { return wantedWidth(withMenus, tools, texts) - width(); };

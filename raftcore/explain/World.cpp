@@ -89,6 +89,16 @@ Phrase unservedPhrase(const Explainer& explainer) {
 } // namespace
 
 Phrase eventPhrase(const Explainer& explainer) {
+    // A live server can send where ours would not.
+    if (const Event& event = explainer.event; explainer.after.isLive() && !event.sent.empty()) {
+        const Message& first = *event.sent.front().message;
+        const std::vector<std::string> words{explainer.self, explainer.names(explainer.receivers()),
+                                             messageKindName(first.kind())};
+        return first.isDenial() ? phrase(QT_TRANSLATE_NOOP("text", "%1 refuses, with %3 to %2."),
+                                         QT_TRANSLATE_NOOP("text", "refuses %2"), words)
+                                : phrase(QT_TRANSLATE_NOOP("text", "%1 sends %3 to %2."),
+                                         QT_TRANSLATE_NOOP("text", "sends %3 to %2"), words);
+    }
     switch (explainer.event.record.kind) {
     case EventKind::lose:
         return lossPhrase(explainer);
@@ -119,6 +129,9 @@ Phrase eventPhrase(const Explainer& explainer) {
         if (explainer.event.record.server == 0)
             return phrase(QT_TRANSLATE_NOOP("text", "This line is about no server."),
                           QT_TRANSLATE_NOOP("text", "is about no server"), {});
+        if (explainer.after.isLive() && explainer.event.record.time == 0)
+            return phrase(QT_TRANSLATE_NOOP("text", "%1 has started."), QT_TRANSLATE_NOOP("text", "has started"),
+                          {explainer.self});
         return phrase(QT_TRANSLATE_NOOP("text", "Nothing new about %1."),
                       QT_TRANSLATE_NOOP("text", "reports nothing new"), {explainer.self});
     case EventKind::action:

@@ -152,24 +152,21 @@ Repetition repeat(const Script& script, const std::shared_ptr<LiveRun>& live, co
         cluster.servers[i].name = script.cluster.servers[i].name;
     Repetition result{LiveRun::timelineOf(live, cluster)};
     Timeline& timeline = result.timeline;
-    {
-        const Timeline::Unnoted unnoted(timeline);
-        std::vector<BranchId> ids;
-        for (const ScriptBranch& branch : script.branches) {
-            if (ids.empty()) {
-                timeline.rename(kMainBranch, branch.name);
-            } else {
-                timeline.go({ids[branch.parent], 0, 0});
-                reach(timeline, *live, branch.fork);
-                timeline.startBranch(branch.name);
-            }
-            ids.push_back(timeline.branch());
-            repeatBranch(branch, result, *live, keepRunning);
+    std::vector<BranchId> ids;
+    for (const ScriptBranch& branch : script.branches) {
+        if (ids.empty()) {
+            timeline.rename(kMainBranch, branch.name);
+        } else {
+            timeline.go({ids[branch.parent], 0, 0});
+            reach(timeline, *live, branch.fork);
+            timeline.startBranch(branch.name);
         }
-        timeline.go({ids[script.branch], 0, 0});
-        if (approach(timeline, *live, script.present.time, keepRunning))
-            reach(timeline, *live, script.present);
+        ids.push_back(timeline.branch());
+        repeatBranch(branch, result, *live, keepRunning);
     }
+    timeline.go({ids[script.branch], 0, 0});
+    if (approach(timeline, *live, script.present.time, keepRunning))
+        reach(timeline, *live, script.present);
     live->setHorizon(kNever);
     return result;
 }

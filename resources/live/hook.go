@@ -92,6 +92,7 @@ func init() {
 	raftariumStdout = *raftariumOS.Stdout
 	*raftariumOS.Stdout = *raftariumOS.Stderr
 	raftariumLog.SetOutput(raftariumPipe(2))
+	raftariumLog.SetFlags(0) // the virtual date says nothing, and the host shows its own time
 	for descriptor := 0; descriptor <= 2; descriptor++ {
 		_ = raftariumSyscall.SetNonblock(descriptor, false)
 	}

@@ -112,12 +112,14 @@ QWidget* FailureView::makeFrame(const raft::Trial& trial, raft::EventIndex event
     frame.options.committedRow = false;
     frame.options.inWindow = false;
     const double scale = view.options().textScale;
-    const scene::Size size{222 * scale, 180 * scale};
-    constexpr double kShrunk = 0.7;
-    QPixmap pixels = QPixmap::fromImage(toImage(
-        scene::stage(frame,
-                     {{size.width / kShrunk, size.height / kShrunk}, view.theme(), pictureMeasure(), pictureWords()}),
-        devicePixelRatioF() * kShrunk));
+    const scene::Size size{204 * scale, 156 * scale};
+    // A stage this small would leave out the roles and the votes.
+    constexpr double kShrunk = 0.55;
+    const scene::Canvas canvas{
+        {size.width / kShrunk, size.height / kShrunk}, view.theme(), pictureMeasure(), pictureWords()};
+    QPixmap pixels =
+        QPixmap::fromImage(toImage(scene::stage(frame, canvas), devicePixelRatioF())
+                               .scaledToWidth(qRound(size.width * devicePixelRatioF()), Qt::SmoothTransformation));
     pixels.setDevicePixelRatio(devicePixelRatioF());
     const QString words = headlineWords(raft::headline(told, after));
     auto* picture = new QLabel;

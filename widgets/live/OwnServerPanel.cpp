@@ -100,12 +100,12 @@ void OwnServerPanel::refresh() {
                                                                                : name);
     end_->setText(QString::fromStdString(server.end.text()));
     end_->setVisible(!server.end.empty());
-    showVariables(server);
+    showVariables(server, session_.cluster().server(id).role);
     printsTitle_->setText(allServers_->isChecked() ? tr("What all printed") : tr("What %1 printed").arg(name));
     showPrints(allServers_->isChecked() ? 0 : id);
 }
 
-void OwnServerPanel::showVariables(const LiveNotes::Server& server) {
+void OwnServerPanel::showVariables(const LiveNotes::Server& server, raft::Role role) {
     const auto rows = static_cast<int>(server.variables.size());
     while (variables_->topLevelItemCount() > rows)
         delete variables_->topLevelItem(rows);
@@ -121,7 +121,9 @@ void OwnServerPanel::showVariables(const LiveNotes::Server& server) {
         item->setText(0, QString::fromStdString(now.name));
         item->setText(1, value);
         item->setToolTip(1, Qt::convertFromPlainText(value));
-        item->setText(2, QString::fromStdString(now.meaning == now.name ? std::string() : now.meaning));
+        item->setText(2, now.meaning == "role"
+                             ? tr("role: %1").arg(roleWords(role))
+                             : QString::fromStdString(now.meaning == now.name ? std::string() : now.meaning));
         item->setTextAlignment(2, Qt::AlignRight | Qt::AlignVCenter);
         item->setForeground(2, toQColor(view_.theme().soft));
         for (int column = 0; column < variables_->columnCount(); ++column)

@@ -12,7 +12,6 @@ namespace raftarium {
 
 namespace {
 
-using Clock = ChildProcess::Clock;
 using namespace std::chrono_literals;
 
 /// How long the window waits for an answer before it goes on with other things.
@@ -54,6 +53,8 @@ struct Ways {
 
 class ProcessServer final : public raft::LiveServer {
 public:
+    using Clock = ChildProcess::Clock;
+
     explicit ProcessServer(std::shared_ptr<Ways> ways)
         : ways_(std::move(ways))
         , process_(ways_->launch)
@@ -218,12 +219,12 @@ private:
 
 /// Starts the first of three servers; says why that failed, or nothing.
 raft::Text tryToStart(const std::shared_ptr<Ways>& ways) {
-    const Clock::time_point begin = Clock::now();
+    const auto begin = ChildProcess::Clock::now();
     ProcessServer server(ways);
     server.give({raft::LiveInput::Kind::start, 0, {}, 1, 3, 1});
     raft::Text trouble = server.take(true)->trouble;
     raft::LiveTraits& traits = ways->dialect.traits;
-    traits.startsSlowly = Clock::now() - begin > 250ms;
+    traits.startsSlowly = ChildProcess::Clock::now() - begin > 250ms;
     return server.lacksOnlyDone() && !std::exchange(traits.isRealTime, true) ? tryToStart(ways) : trouble;
 }
 
@@ -232,11 +233,11 @@ raft::Text tryToStart(const std::shared_ptr<Ways>& ways) {
 raft::Expected<std::shared_ptr<const raft::LiveProgram>> startProgram(const Launch& launch, const AnswerLimits& limits,
                                                                       std::shared_ptr<void> kept) {
     const auto ways = std::make_shared<Ways>(Ways{launch, limits, std::move(kept)});
-    const Clock::time_point begin = Clock::now();
+    const auto begin = ChildProcess::Clock::now();
     if (raft::Text trouble = tryToStart(ways); !trouble.empty()) {
         // To some, such as etcd, 0 means nobody.
         ways->dialect.traits.first = 1;
-        if (Clock::now() - begin > limits.start || !tryToStart(ways).empty())
+        if (ChildProcess::Clock::now() - begin > limits.start || !tryToStart(ways).empty())
             return raft::failure({}, std::move(trouble));
     }
     const auto program = std::make_shared<const ProcessProgram>(ways);

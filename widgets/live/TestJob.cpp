@@ -18,8 +18,6 @@
 
 namespace raftarium {
 
-using Clock = std::chrono::steady_clock;
-
 /// Waiting for what never comes takes long, and after a few times it tells nothing new.
 static constexpr std::size_t kMostWaits = 3;
 /// A situation that takes longer counts as not played.
@@ -158,7 +156,7 @@ static void inParallel(int threads, const std::function<void()>& work) {
 static int threadCount() { return std::clamp(QThread::idealThreadCount(), 1, 8); }
 
 void TestJob::run() {
-    const Clock::time_point begin = Clock::now();
+    const auto begin = Clock::now();
     const QStringList names = shippedScenarios();
     {
         const std::scoped_lock lock(mutex_);
@@ -180,7 +178,7 @@ void TestJob::playSituations(const QStringList& names) {
     std::atomic<std::size_t> hung = 0;
     inParallel(threadCount(), [&] {
         for (qsizetype i = next++; i < names.size() && !isStopped_ && hung < kMostWaits; i = next++) {
-            const Clock::time_point begin = Clock::now();
+            const auto begin = Clock::now();
             raft::TrialSetting own = setting();
             own.keepRunning = [&] { return !isStopped_ && Clock::now() - begin < kLongestTrial; };
             raft::Trial trial = raft::tryScenario(own, names[i].toStdString(), *shippedScenario(names[i]));
@@ -192,7 +190,7 @@ void TestJob::playSituations(const QStringList& names) {
 }
 
 void TestJob::playWeather() {
-    const Clock::time_point begin = Clock::now();
+    const auto begin = Clock::now();
     std::atomic<std::uint64_t> next = 1;
     // Shortening a failure may take a minute more.
     const auto isWithin = [&](Duration more) { return !isStopped_ && Clock::now() - begin < weather_ + more; };

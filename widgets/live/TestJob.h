@@ -51,6 +51,8 @@ public:
     void wait();
 
 private:
+    using Clock = std::chrono::steady_clock;
+
     void run();
     void playSituations(const QStringList& names);
     void playWeather();

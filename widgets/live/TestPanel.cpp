@@ -45,9 +45,7 @@ TestPanel::TestPanel(const ViewState& view, QWidget* parent)
     , show_(named("showMe", new QPushButton(tr("Show me on my servers") + QStringLiteral(" ⏎"))))
     , compare_(named("compareWithCorrect", new QPushButton(tr("Compare with a correct Raft"))))
     , command_(named("testCommand", new ElidedLabel)) {
-    list_->setWordWrap(true);
     list_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    list_->setTextElideMode(Qt::ElideNone);
     list_->setResizeMode(QListView::Adjust);
     list_->setAccessibleName(tr("Situations"));
     show_->setProperty("primary", true);
@@ -194,6 +192,8 @@ void TestPanel::fillList() {
                 (new QListWidgetItem(QStringLiteral("✓ ") + titleOf(trial), list_))->setFlags(Qt::ItemIsEnabled);
         }
     }
+    for (int row = 0; row < list_->count(); ++row)
+        list_->item(row)->setToolTip(list_->item(row)->text().mid(2));
     if (list_->currentItem() && list_->currentItem()->data(Qt::UserRole) != shown)
         showChosen();
 }

@@ -21,6 +21,9 @@ namespace raftarium {
 /// How many events to compute between two looks at the clock: less than half a millisecond's worth.
 static constexpr std::size_t kChunk = 500;
 
+/// As far as a search goes: live servers take a second for some thousand events.
+static std::size_t lookAhead(const Session& session) { return session.live() ? 1'000 : Session::kLookAhead; }
+
 Session::Session(raft::ClusterConfiguration configuration, QObject* parent)
     : QObject(parent)
     , playback_(raft::Timeline(std::move(configuration))) {}
@@ -194,7 +197,7 @@ bool Session::seekNextDifference() {
     const raft::Moment start = timeline_.moment();
     const auto differences = [this] { return scene::differencesOf(cluster(), clusterOf(*compared_), scene::Words()); };
     const auto before = differences();
-    for (std::size_t step = 0; step < kLookAhead; ++step) {
+    for (std::size_t step = 0; step < lookAhead(*this); ++step) {
         const raft::Time now = cluster().now();
         const raft::Time next =
             std::min(timeline_.nextTimeOf(timeline_.branch(), now), timeline_.nextTimeOf(*compared_, now));
@@ -242,7 +245,7 @@ bool Session::seekPreviousInteresting() {
 }
 
 bool Session::seekNext(raft::EventFilter filter) {
-    const auto next = playback_.next(filter, kLookAhead);
+    const auto next = playback_.next(filter, lookAhead(*this));
     return next && seek(*next);
 }
 
@@ -307,14 +310,14 @@ bool Session::seekNextRule(raft::Rule rule) {
         const std::vector<raft::Rule> rules = raft::rulesOf(event);
         return std::find(rules.begin(), rules.end(), rule) != rules.end();
     };
-    const auto next = timeline_.next(events(), raft::Timeline::Wanted(acts), kLookAhead);
+    const auto next = timeline_.next(events(), raft::Timeline::Wanted(acts), lookAhead(*this));
     if (!next)
-        emit statusMessage(tr("This rule is not used within the next %L1 events.").arg(kLookAhead));
+        emit statusMessage(tr("This rule is not used within the next %L1 events.").arg(lookAhead(*this)));
     return next && seek(*next + 1);
 }
 
 bool Session::seekNextLeader() {
-    const raft::EventIndex last = events() + kLookAhead;
+    const raft::EventIndex last = events() + lookAhead(*this);
     raft::Timeline::Visit visit = timeline_.visit();
     for (raft::EventIndex from = events(); from < last;) {
         const auto next = timeline_.next(from, kLeadership, static_cast<std::size_t>(last - from));
@@ -345,7 +348,7 @@ raft::WaitState Session::waitFor(const raft::ConditionWait& waiting, int millise
     const scene::Playback::HasTime hasTime = within(milliseconds);
     auto state = raft::WaitState::goesOn;
     while (state == raft::WaitState::goesOn && hasTime())
-        state = waiting.keepRunning(timeline_, kChunk);
+        state = waiting.keepRunning(timeline_, live_ ? 1 : kChunk);
     move();
     return state;
 }

@@ -13,9 +13,11 @@ namespace scene {
 static constexpr std::size_t kChunk = 500;
 
 bool Playback::seekTime(raft::Time time, const HasTime& hasTime) {
-    bool reached = timeline_.seekTime(time, kChunk);
+    // An event of live servers takes a thousand times as long.
+    const std::size_t chunk = timeline_.configuration().isLive ? 1 : kChunk;
+    bool reached = timeline_.seekTime(time, chunk);
     while (!reached && hasTime())
-        reached = timeline_.seekTime(time, kChunk);
+        reached = timeline_.seekTime(time, chunk);
     return reached;
 }
 
