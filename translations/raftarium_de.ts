@@ -5277,6 +5277,13 @@ Szenario: %3
     </message>
 </context>
 <context>
+    <name>raftarium::FailureView</name>
+    <message>
+        <source>That breaks %1: %2</source>
+        <translation>Das bricht %1: %2</translation>
+    </message>
+</context>
+<context>
     <name>raftarium::FieldsModel</name>
     <message>
         <source>%1
@@ -5718,6 +5725,49 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
 </context>
 <context>
+    <name>raftarium::LabBuild</name>
+    <message>
+        <source>%1 is not a lab: it has neither raft/raft.go nor raft1/raft.go, also not below src.</source>
+        <translation>%1 ist kein Lab: Es hat weder raft/raft.go noch raft1/raft.go, auch nicht unter src.</translation>
+    </message>
+    <message>
+        <source>No server can be started.</source>
+        <translation>Kein Server lässt sich starten.</translation>
+    </message>
+    <message>
+        <source>%1 is missing: a lab needs its labrpc beside its Raft.</source>
+        <translation>%1 fehlt: Ein Lab braucht sein labrpc neben seinem Raft.</translation>
+    </message>
+    <message>
+        <source>Nothing can be written to %1.</source>
+        <translation>In %1 lässt sich nichts schreiben.</translation>
+    </message>
+    <message>
+        <source>Go is not installed, or “go” is not on the PATH; the lab needs it.</source>
+        <translation>Go ist nicht installiert, oder „go“ steht nicht im PATH; das Lab braucht es.</translation>
+    </message>
+    <message>
+        <source>The build was stopped.</source>
+        <translation>Das Bauen wurde abgebrochen.</translation>
+    </message>
+    <message>
+        <source>Raftarium needs Go 1.16 or later to build a lab, and your “go” is older.</source>
+        <translation>Raftarium braucht mindestens Go 1.16, um ein Lab zu bauen, und dein „go“ ist älter.</translation>
+    </message>
+    <message>
+        <source>This lab needs Go %1 or later, and your “go” is older.</source>
+        <translation>Dieses Lab braucht mindestens Go %1, und dein „go“ ist älter.</translation>
+    </message>
+    <message>
+        <source>The lab needs %1, which Go does not have: run “go mod tidy” in %2.</source>
+        <translation>Das Lab braucht %1, das Go nicht hat: Führe „go mod tidy“ in %2 aus.</translation>
+    </message>
+    <message>
+        <source>The lab does not compile.</source>
+        <translation>Das Lab lässt sich nicht übersetzen.</translation>
+    </message>
+</context>
+<context>
     <name>raftarium::LegendView</name>
     <message>
         <source>Legend</source>
@@ -6028,6 +6078,112 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>The current line</source>
         <translation>Die gegenwärtige Zeile</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::LiveCommands</name>
+    <message>
+        <source>Your Raft</source>
+        <translation>Dein Raft</translation>
+    </message>
+    <message>
+        <source>Build again</source>
+        <translation>Neu bauen</translation>
+    </message>
+    <message>
+        <source>Test it</source>
+        <translation>Testen</translation>
+    </message>
+    <message>
+        <source>Go on live</source>
+        <translation>Live fortsetzen</translation>
+    </message>
+    <message>
+        <source>Files</source>
+        <translation>Dateien</translation>
+    </message>
+    <message>
+        <source>Open your Raft…</source>
+        <translation>Dein Raft öffnen…</translation>
+    </message>
+    <message>
+        <source>%1 · built %2</source>
+        <translation>%1 · gebaut um %2</translation>
+    </message>
+    <message>
+        <source>The folder of your lab</source>
+        <translation>Der Ordner deines Labs</translation>
+    </message>
+    <message>
+        <source>Run this program?</source>
+        <translation>Dieses Programm ausführen?</translation>
+    </message>
+    <message>
+        <source>Build the lab in %1 with “go build”, and run it?</source>
+        <translation>Das Lab in %1 mit „go build“ bauen und ausführen?</translation>
+    </message>
+    <message>
+        <source>Run this command in %1?</source>
+        <translation>Diesen Befehl in %1 ausführen?</translation>
+    </message>
+    <message>
+        <source>It can do all that you can do on this computer. Run only what you trust.</source>
+        <translation>Es kann auf diesem Computer alles, was du kannst. Führe nur aus, wem du vertraust.</translation>
+    </message>
+    <message>
+        <source>Run it</source>
+        <translation>Ausführen</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Building your Raft…</source>
+        <translation>Dein Raft wird gebaut…</translation>
+    </message>
+    <message>
+        <source>Starting your Raft…</source>
+        <translation>Dein Raft wird gestartet…</translation>
+    </message>
+    <message>
+        <source>These servers keep their own time: they go on while you look back.</source>
+        <translation>Diese Server haben ihre eigene Zeit: Sie laufen weiter, während du zurückschaust.</translation>
+    </message>
+    <message>
+        <source>The same actions were taken again, and the run is the same.</source>
+        <translation>Dieselben Aktionen wurden wiederholt, und der Lauf ist derselbe.</translation>
+    </message>
+    <message>
+        <source>The same actions were taken again. From event %L1 on, the run is another one.</source>
+        <translation>Dieselben Aktionen wurden wiederholt. Ab Ereignis %L1 ist der Lauf ein anderer.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n actions were not possible.</source>
+        <translation>
+            <numerusform>%n Aktion war nicht möglich.</numerusform>
+            <numerusform>%n Aktionen waren nicht möglich.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>a correct Raft</source>
+        <translation>ein korrektes Raft</translation>
+    </message>
+    <message>
+        <source>Save the report</source>
+        <translation>Bericht speichern</translation>
+    </message>
+    <message>
+        <source>JUnit reports (*.xml)</source>
+        <translation>JUnit-Berichte (*.xml)</translation>
+    </message>
+    <message>
+        <source>Saved: %1</source>
+        <translation>Gespeichert: %1</translation>
+    </message>
+    <message>
+        <source>%1 could not be saved.</source>
+        <translation>%1 ließ sich nicht speichern.</translation>
     </message>
 </context>
 <context>
@@ -6608,6 +6764,14 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>The main window shows two futures; Esc goes there.</source>
         <translation>Das Hauptfenster zeigt zwei Zukünfte; Esc führt dorthin.</translation>
     </message>
+    <message>
+        <source>Your server</source>
+        <translation>Dein Server</translation>
+    </message>
+    <message>
+        <source>Test it</source>
+        <translation>Testen</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::MappingDialog</name>
@@ -6761,6 +6925,45 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
 </context>
 <context>
+    <name>raftarium::OwnServerPanel</name>
+    <message>
+        <source>Variables</source>
+        <translation>Variablen</translation>
+    </message>
+    <message>
+        <source>All servers</source>
+        <translation>Alle Server</translation>
+    </message>
+    <message>
+        <source>What was printed</source>
+        <translation>Was ausgegeben wurde</translation>
+    </message>
+    <message>
+        <source>in Figure 2</source>
+        <translation>in Abbildung 2</translation>
+    </message>
+    <message>
+        <source>%1 tells no state</source>
+        <translation>%1 nennt keinen Zustand</translation>
+    </message>
+    <message>
+        <source>What all printed</source>
+        <translation>Was alle ausgegeben haben</translation>
+    </message>
+    <message>
+        <source>What %1 printed</source>
+        <translation>Was %1 ausgegeben hat</translation>
+    </message>
+    <message>
+        <source>role: %1</source>
+        <translation>Rolle: %1</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 s</translation>
+    </message>
+</context>
+<context>
     <name>raftarium::PanelNames</name>
     <message>
         <source>Panels</source>
@@ -6799,6 +7002,14 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>No interesting event ahead: only heartbeats, or nothing at all.</source>
         <translation>Es kommt kein interessantes Ereignis mehr: nur Heartbeats oder gar nichts.</translation>
+    </message>
+    <message>
+        <source>One of your servers has not answered yet.</source>
+        <translation>Einer deiner Server hat noch nicht geantwortet.</translation>
+    </message>
+    <message>
+        <source>The recording ends here; “Go on live” starts your servers again.</source>
+        <translation>Hier endet die Aufzeichnung; „Live fortsetzen“ startet deine Server wieder.</translation>
     </message>
 </context>
 <context>
@@ -7188,6 +7399,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>This is the main branch now; the previous one is kept in “%1”.</source>
         <translation>Das ist jetzt der Hauptzweig; der vorige steht in „%1“.</translation>
     </message>
+    <message>
+        <source>These servers keep their own time; go to the end of the run to act.</source>
+        <translation>Diese Server haben ihre eigene Zeit; geh ans Ende des Laufs, um einzugreifen.</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::SpaceTimePanel</name>
@@ -7237,6 +7452,88 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>That line separates nothing: all servers are on the same side of it.</source>
         <translation>Diese Linie trennt niemanden: Alle Server liegen auf derselben Seite.</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::TestPanel</name>
+    <message>
+        <source>Stop</source>
+        <translation>Anhalten</translation>
+    </message>
+    <message>
+        <source>Show me on my servers</source>
+        <translation>Auf meinen Servern zeigen</translation>
+    </message>
+    <message>
+        <source>Compare with a correct Raft</source>
+        <translation>Mit einem korrekten Raft vergleichen</translation>
+    </message>
+    <message>
+        <source>Situations</source>
+        <translation>Situationen</translation>
+    </message>
+    <message>
+        <source>In continuous integration</source>
+        <translation>In der Continuous Integration</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>Kopieren</translation>
+    </message>
+    <message>
+        <source>Save the report…</source>
+        <translation>Bericht speichern…</translation>
+    </message>
+    <message numerus="yes">
+        <source>Testing: %n situations played so far</source>
+        <translation>
+            <numerusform>Der Test läuft: bisher %n Situation gespielt</numerusform>
+            <numerusform>Der Test läuft: bisher %n Situationen gespielt</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>All %n situations went as in Raft</source>
+        <translation>
+            <numerusform>%n Situation verlief wie in Raft</numerusform>
+            <numerusform>Alle %n Situationen verliefen wie in Raft</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 of %2 situations went as in Raft, %3 did not</source>
+        <translation>%1 von %2 Situationen verliefen wie in Raft, %3 nicht</translation>
+    </message>
+    <message>
+        <source>Random faults have found a failure.</source>
+        <translation>Zufällige Störungen haben einen Fehler gezeigt.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Random faults go on: %n runs so far.</source>
+        <translation>
+            <numerusform>Weiter mit zufälligen Störungen: bisher %n Lauf.</numerusform>
+            <numerusform>Weiter mit zufälligen Störungen: bisher %n Läufe.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Random faults: %n runs.</source>
+        <translation>
+            <numerusform>Zufällige Störungen: %n Lauf.</numerusform>
+            <numerusform>Zufällige Störungen: %n Läufe.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more were not played; most need membership changes, snapshots, reads or pre-votes.</source>
+        <translation>
+            <numerusform>%n weitere wurde nicht gespielt; die meisten brauchen Konfigurationswechsel, Snapshots, Lesezugriffe oder PreVote.</numerusform>
+            <numerusform>%n weitere wurden nicht gespielt; die meisten brauchen Konfigurationswechsel, Snapshots, Lesezugriffe oder PreVote.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>A server&apos;s process has ended</source>
+        <translation>Der Prozess eines Servers ist beendet</translation>
+    </message>
+    <message>
+        <source>Your servers are put into the situations of the paper. A situation fails only at a step that no correct Raft could take, a broken promise, or a cluster that gets nowhere although all of it works.</source>
+        <translation>Deine Server werden in die Situationen des Papers gebracht. Eine Situation scheitert nur an einem Schritt, den kein korrektes Raft tun könnte, an einem gebrochenen Versprechen oder an einem Cluster, der nicht vorankommt, obwohl alles funktioniert.</translation>
     </message>
 </context>
 <context>
@@ -19117,6 +19414,254 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>is about no server</source>
         <translation>betrifft keinen Server</translation>
+    </message>
+    <message>
+        <source>%1 refuses, with %3 to %2.</source>
+        <translation>%1 lehnt ab, mit %3 an %2.</translation>
+    </message>
+    <message>
+        <source>refuses %2</source>
+        <translation>lehnt %2 ab</translation>
+    </message>
+    <message>
+        <source>%1 sends %3 to %2.</source>
+        <translation>%1 sendet %3 an %2.</translation>
+    </message>
+    <message>
+        <source>sends %3 to %2</source>
+        <translation>sendet %3 an %2</translation>
+    </message>
+    <message>
+        <source>%1 has started.</source>
+        <translation>%1 ist gestartet.</translation>
+    </message>
+    <message>
+        <source>has started</source>
+        <translation>ist gestartet</translation>
+    </message>
+    <message>
+        <source>allowed: a message as an object, or a list of them</source>
+        <translation>erlaubt: eine Nachricht als Objekt oder eine Liste davon</translation>
+    </message>
+    <message>
+        <source>allowed: another server, from %1 to %2</source>
+        <translation>erlaubt: ein anderer Server, von %1 bis %2</translation>
+    </message>
+    <message>
+        <source>allowed: a name such as &quot;RequestVote&quot;</source>
+        <translation>erlaubt: ein Name wie &quot;RequestVote&quot;</translation>
+    </message>
+    <message>
+        <source>allowed: a whole number</source>
+        <translation>erlaubt: eine ganze Zahl</translation>
+    </message>
+    <message>
+        <source>allowed: a list of entries</source>
+        <translation>erlaubt: eine Liste von Einträgen</translation>
+    </message>
+    <message>
+        <source>allowed: a number of microseconds</source>
+        <translation>erlaubt: eine Zahl von Mikrosekunden</translation>
+    </message>
+    <message>
+        <source>allowed: true or false</source>
+        <translation>erlaubt: true oder false</translation>
+    </message>
+    <message>
+        <source>“%1” is not a JSON object</source>
+        <translation>„%1“ ist kein JSON-Objekt</translation>
+    </message>
+    <message>
+        <source>print everything else to stderr</source>
+        <translation>gib alles andere auf stderr aus</translation>
+    </message>
+    <message>
+        <source>%1.</source>
+        <translation>%1.</translation>
+    </message>
+    <message>
+        <source>All servers and links have worked for %1 s.</source>
+        <translation>Alle Server und Verbindungen funktionieren seit %1 s.</translation>
+    </message>
+    <message>
+        <source>No server has started an election.</source>
+        <translation>Kein Server hat eine Wahl begonnen.</translation>
+    </message>
+    <message>
+        <source>No server leads.</source>
+        <translation>Kein Server führt.</translation>
+    </message>
+    <message>
+        <source>The leader %1 does not have the command in its log.</source>
+        <translation>Der Leader %1 hat den Befehl nicht in seinem Log.</translation>
+    </message>
+    <message>
+        <source>%1 has not got the entries of its leader %2.</source>
+        <translation>%1 hat die Einträge seines Leaders %2 nicht bekommen.</translation>
+    </message>
+    <message>
+        <source>%1 leads, and has not committed what all servers hold.</source>
+        <translation>%1 führt und hat nicht committet, was alle Server haben.</translation>
+    </message>
+    <message>
+        <source>%1 has not learned what its leader %2 has committed.</source>
+        <translation>%1 hat nicht erfahren, was sein Leader %2 committet hat.</translation>
+    </message>
+    <message>
+        <source>%1 has not applied what it knows to be committed.</source>
+        <translation>%1 hat nicht angewendet, was er als committet kennt.</translation>
+    </message>
+    <message>
+        <source>with your own servers, this is up to your code</source>
+        <translation>bei deinen eigenen Servern entscheidet das dein Code</translation>
+    </message>
+    <message>
+        <source>these servers keep their own time</source>
+        <translation>diese Server haben ihre eigene Zeit</translation>
+    </message>
+    <message>
+        <source>it is not known how your servers write such a message</source>
+        <translation>es ist nicht bekannt, wie deine Server eine solche Nachricht schreiben</translation>
+    </message>
+    <message>
+        <source>It keeps its own time, so it cannot go back.</source>
+        <translation>Er hat seine eigene Zeit und kann deshalb nicht zurück.</translation>
+    </message>
+    <message>
+        <source>From event %1 on, the run cannot be repeated: given the same inputs, a new process did something else. It may draw chance without the seed, read the real clock, or depend on the order of a map or of threads.</source>
+        <translation>Ab Ereignis %1 lässt sich der Lauf nicht wiederholen: Mit denselben Eingaben hat ein neuer Prozess etwas anderes getan. Vielleicht zieht er Zufall ohne den Seed, liest die echte Uhr oder hängt von der Reihenfolge einer Map oder von Threads ab.</translation>
+    </message>
+    <message>
+        <source>%1 goes back from term %2 to term %3.</source>
+        <translation>%1 geht von Term %2 zurück in Term %3.</translation>
+    </message>
+    <message>
+        <source>%1 comes back in term %2, after it has sent messages in term %3.</source>
+        <translation>%1 kommt in Term %2 zurück, nachdem er Nachrichten in Term %3 gesendet hat.</translation>
+    </message>
+    <message>
+        <source>%1 comes back without its vote for %2 in term %3.</source>
+        <translation>%1 kommt ohne seine Stimme für %2 in Term %3 zurück.</translation>
+    </message>
+    <message>
+        <source>%1 comes back without entry %2, which it has acknowledged.</source>
+        <translation>%1 kommt ohne Eintrag %2 zurück, den er bestätigt hat.</translation>
+    </message>
+    <message>
+        <source>%1 votes for %2 in term %3, in which it has voted for %4.</source>
+        <translation>%1 stimmt für %2 in Term %3, in dem er für %4 gestimmt hat.</translation>
+    </message>
+    <message>
+        <source>%1 votes for %2 in term %3, although it is in term %4.</source>
+        <translation>%1 stimmt in Term %3 für %2, obwohl er in Term %4 ist.</translation>
+    </message>
+    <message>
+        <source>%1 votes for %2, whose log ends at index %3 of term %4. Its own ends at index %5 of term %6.</source>
+        <translation>%1 stimmt für %2, dessen Log mit Index %3 aus Term %4 endet. Sein eigenes endet mit Index %5 aus Term %6.</translation>
+    </message>
+    <message>
+        <source>%1 says yes to %2, which is in term %3, and stays in term %4.</source>
+        <translation>%1 sagt Ja zu %2, der in Term %3 ist, und bleibt in Term %4.</translation>
+    </message>
+    <message>
+        <source>%1 obeys %2 as leader of term %3, although it is in term %4.</source>
+        <translation>%1 folgt %2 als Leader von Term %3, obwohl er in Term %4 ist.</translation>
+    </message>
+    <message>
+        <source>%1 accepts entries after index %2, although it has no entry of term %3 there.</source>
+        <translation>%1 nimmt Einträge nach Index %2 an, obwohl er dort keinen Eintrag aus Term %3 hat.</translation>
+    </message>
+    <message>
+        <source>%1 acknowledges entry %2 of term %3, and holds one of term %4 there.</source>
+        <translation>%1 bestätigt Eintrag %2 aus Term %3 und hat dort einen aus Term %4.</translation>
+    </message>
+    <message>
+        <source>%1 acknowledges entry %2, which is not in its log.</source>
+        <translation>%1 bestätigt Eintrag %2, der nicht in seinem Log steht.</translation>
+    </message>
+    <message>
+        <source>%1 replaces entry %2, and keeps those that follow it.</source>
+        <translation>%1 ersetzt Eintrag %2 und behält die folgenden.</translation>
+    </message>
+    <message>
+        <source>%1 enters term %2 and stays leader.</source>
+        <translation>%1 wechselt in Term %2 und bleibt Leader.</translation>
+    </message>
+    <message>
+        <source>%1 leads term %2 with the votes of %3 of %4 servers.</source>
+        <translation>%1 führt Term %2 mit den Stimmen von %3 der %4 Server.</translation>
+    </message>
+    <message>
+        <source>%1 deletes entry %2, which it has acknowledged and which its leader %3 holds, too.</source>
+        <translation>%1 löscht Eintrag %2, den er bestätigt hat und den auch sein Leader %3 hat.</translation>
+    </message>
+    <message>
+        <source>%1 commits its entry %2 of term %3, which its leader %4 does not hold.</source>
+        <translation>%1 committet seinen Eintrag %2 aus Term %3, den sein Leader %4 nicht hat.</translation>
+    </message>
+    <message>
+        <source>%1 commits entry %2, which %3 of %4 servers hold.</source>
+        <translation>%1 committet Eintrag %2, der auf %3 der %4 Server steht.</translation>
+    </message>
+    <message>
+        <source>%1 leads term %2 and commits entry %3, of term %4, by counting its copies.</source>
+        <translation>%1 führt Term %2 und committet Eintrag %3 aus Term %4, indem er die Kopien zählt.</translation>
+    </message>
+    <message>
+        <source>%1 applies entry %2 a second time.</source>
+        <translation>%1 wendet Eintrag %2 ein zweites Mal an.</translation>
+    </message>
+    <message>
+        <source>%1 applies “%2”, which does not follow entry %3 in its log.</source>
+        <translation>%1 wendet „%2“ an, was in seinem Log nicht auf Eintrag %3 folgt.</translation>
+    </message>
+    <message>
+        <source>%1 applies entry %2, which is not committed.</source>
+        <translation>%1 wendet Eintrag %2 an, der nicht committet ist.</translation>
+    </message>
+    <message>
+        <source>A command, and a crash of all servers</source>
+        <translation>Ein Befehl und ein Absturz aller Server</translation>
+    </message>
+    <message>
+        <source>%1 has stopped.</source>
+        <translation>%1 hat angehalten.</translation>
+    </message>
+    <message>
+        <source>Random faults, seed %1</source>
+        <translation>Zufällige Störungen, Seed %1</translation>
+    </message>
+    <message>
+        <source>“%1” cannot be started: %2.</source>
+        <translation>„%1“ lässt sich nicht starten: %2.</translation>
+    </message>
+    <message>
+        <source>Its process was ended by signal %1.</source>
+        <translation>Sein Prozess wurde durch Signal %1 beendet.</translation>
+    </message>
+    <message>
+        <source>Its process ended with exit status %1.</source>
+        <translation>Sein Prozess endete mit Exit-Status %1.</translation>
+    </message>
+    <message>
+        <source>It wrote a line that cannot be read:</source>
+        <translation>Er hat eine Zeile geschrieben, die sich nicht lesen lässt:</translation>
+    </message>
+    <message>
+        <source>(%1).</source>
+        <translation>(%1).</translation>
+    </message>
+    <message>
+        <source>It did not finish its answer within %1 ms, and was ended. A loop that never sleeps does that, or output that is not flushed.</source>
+        <translation>Er hat seine Antwort nicht binnen %1 ms abgeschlossen und wurde beendet. Das geschieht bei einer Schleife, die nie schläft, oder bei einer Ausgabe ohne Flush.</translation>
+    </message>
+    <message>
+        <source>Its last input: %1</source>
+        <translation>Seine letzte Eingabe: %1</translation>
+    </message>
+    <message>
+        <source>It printed: %1</source>
+        <translation>Er gab aus: %1</translation>
     </message>
 </context>
 </TS>

@@ -97,6 +97,16 @@
     </message>
 </context>
 <context>
+    <name>raftarium::LiveCommands</name>
+    <message numerus="yes">
+        <source>%n actions were not possible.</source>
+        <translation>
+            <numerusform>%n action was not possible.</numerusform>
+            <numerusform>%n actions were not possible.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>raftarium::MainWindow</name>
     <message numerus="yes">
         <source>%n servers</source>
@@ -148,6 +158,44 @@
         <translation>
             <numerusform>%n wrong step</numerusform>
             <numerusform>%n wrong steps</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::TestPanel</name>
+    <message numerus="yes">
+        <source>Testing: %n situations played so far</source>
+        <translation>
+            <numerusform>Testing: %n situation played so far</numerusform>
+            <numerusform>Testing: %n situations played so far</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>All %n situations went as in Raft</source>
+        <translation>
+            <numerusform>%n situation went as in Raft</numerusform>
+            <numerusform>All %n situations went as in Raft</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Random faults go on: %n runs so far.</source>
+        <translation>
+            <numerusform>Random faults go on: %n run so far.</numerusform>
+            <numerusform>Random faults go on: %n runs so far.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Random faults: %n runs.</source>
+        <translation>
+            <numerusform>Random faults: %n run.</numerusform>
+            <numerusform>Random faults: %n runs.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more were not played; most need membership changes, snapshots, reads or pre-votes.</source>
+        <translation>
+            <numerusform>%n more was not played; most need membership changes, snapshots, reads or pre-votes.</numerusform>
+            <numerusform>%n more were not played; most need membership changes, snapshots, reads or pre-votes.</numerusform>
         </translation>
     </message>
 </context>

@@ -187,7 +187,7 @@ static std::vector<Option> checkOptions(Given& to) {
         {kTest,
          "minutes",
          "N",
-         "goes on with random weather for so long, or until a seed has failed and is shortened",
+         "goes on with random faults for so long, or until a seed has failed and is shortened",
          {"0 to 100000", takeMinutes, "0", "", "a number from "}},
     };
 }

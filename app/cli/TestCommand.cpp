@@ -40,7 +40,7 @@ static void printInWords(const TestResults& all, std::FILE* results) {
     std::fprintf(results, "%zu of %zu situations went as in Raft, in %.1f s; %zu more were not played.\n",
                  all.played() - wrong, all.played(), all.seconds.value_or(0), all.situations - all.played());
     if (all.seeds > 0)
-        std::fprintf(results, "Runs in random weather: %s.\n", raft::number(all.seeds).c_str());
+        std::fprintf(results, "Runs with random faults: %s.\n", raft::number(all.seeds).c_str());
 }
 
 int testOwnRaft(const TestArguments& arguments, std::FILE* results, std::FILE* errors) {

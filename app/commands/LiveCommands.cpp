@@ -175,7 +175,7 @@ void LiveCommands::inBackground(const QString& label, const Work& work) {
     if (isCancelled_)
         *isCancelled_ = true;
     const auto isCancelled = isCancelled_ = std::make_shared<std::atomic<bool>>(false);
-    const auto then = std::make_shared<std::function<void()>>();
+    const auto then = std::make_shared<Then>();
     QThread* thread = QThread::create([=] { *then = work([isCancelled] { return !*isCancelled; }); });
     thread->setParent(this);
     worker_ = thread;
@@ -199,7 +199,7 @@ void LiveCommands::inBackground(const QString& label, const Work& work) {
 }
 
 void LiveCommands::whenBuilt(const raft::ProgramSource& source,
-                             const std::function<std::function<void()>(const Program&, const KeepRunning&)>& then) {
+                             const std::function<Then(const Program&, const KeepRunning&)>& then) {
     player_.pause();
     test_.stop();
     const QString folder = QFile::decodeName(source.folder.c_str());
@@ -210,7 +210,7 @@ void LiveCommands::whenBuilt(const raft::ProgramSource& source,
         settings.allowedLabs.set(allowed);
     }
     const QString label = source.command.empty() ? tr("Building your Raft…") : tr("Starting your Raft…");
-    inBackground(label, [this, source, then](const KeepRunning& keepRunning) -> std::function<void()> {
+    inBackground(label, [this, source, then](const KeepRunning& keepRunning) -> Then {
         const auto program = startOwnRaft(source, keepRunning);
         if (!program)
             return [this, problems = program.error()] { files_.complain(problems.constFirst(), problems.mid(1)); };
@@ -224,48 +224,43 @@ void LiveCommands::whenBuilt(const raft::ProgramSource& source,
 
 void LiveCommands::start(const raft::ProgramSource& source, const raft::ClusterConfiguration& cluster) {
     whenBuilt(source, [this, source, cluster](const Program& program, const KeepRunning&) {
-        return [this, source, cluster, program] {
-            const auto live = std::make_shared<raft::LiveRun>(program, logWording());
-            document_.beginLive(raft::LiveRun::timelineOf(live, raft::liveCluster(cluster, live->traits())), live,
-                                source, nameOf(source));
-            if (live->traits().isRealTime)
-                commands_.say(tr("These servers keep their own time: they go on while you look back."));
-            player_.play();
-        };
+        return [=, this] { begin(program, source, cluster); };
     });
+}
+
+void LiveCommands::begin(const Program& program, const raft::ProgramSource& source,
+                         const raft::ClusterConfiguration& cluster) {
+    const auto live = std::make_shared<raft::LiveRun>(program, logWording());
+    document_.beginLive(raft::LiveRun::timelineOf(live, raft::liveCluster(cluster, live->traits())), live, source,
+                        nameOf(source));
+    if (live->traits().isRealTime)
+        commands_.say(tr("These servers keep their own time: they go on while you look back."));
+    player_.play();
 }
 
 /// The same goes on from a recording, whose program may have changed since.
 void LiveCommands::buildAgain() {
     const auto script = std::make_shared<const raft::Script>(raft::scriptOf(session_.timeline()));
     const raft::ProgramSource source = document_.program();
-    whenBuilt(source,
-              [this, script, source](const Program& program, const KeepRunning& keepRunning) -> std::function<void()> {
-                  const auto live = std::make_shared<raft::LiveRun>(program, logWording());
-                  if (live->traits().isRealTime) {
-                      return [this, script, source, live] {
-                          files_.whenSettled([this, script, source, live] {
-                              document_.beginLive(raft::LiveRun::timelineOf(live, script->cluster), live, source,
-                                                  nameOf(source));
-                              player_.play();
-                          });
-                      };
-                  }
-                  const auto again = std::make_shared<raft::Repetition>(
-                      raft::repeat(*script, live, [&keepRunning](raft::EventIndex) { return keepRunning(); }));
-                  return [this, live, again] {
-                      document_.goOnLive(std::move(again->timeline), live);
-                      QString news =
-                          again->difference == raft::kNoEvent
-                              ? tr("The same actions were taken again, and the run is the same.")
-                              : tr("The same actions were taken again. From event %L1 on, the run is another one.")
-                                    .arg(again->difference);
-                      if (again->leftOut > 0)
-                          news += QLatin1Char(' ') +
-                                  tr("%n actions were not possible.", nullptr, static_cast<int>(again->leftOut));
-                      commands_.say(news);
-                  };
-              });
+    whenBuilt(source, [this, script, source](const Program& program, const KeepRunning& keepRunning) -> Then {
+        if (program->traits().isRealTime)
+            return [=, this] { files_.whenSettled([=, this] { begin(program, source, script->cluster); }); };
+        const auto live = std::make_shared<raft::LiveRun>(program, logWording());
+        const auto again = std::make_shared<raft::Repetition>(
+            raft::repeat(*script, live, [&keepRunning](raft::EventIndex) { return keepRunning(); }));
+        return [this, live, again] { showRepetition(*again, live); };
+    });
+}
+
+void LiveCommands::showRepetition(raft::Repetition& again, const std::shared_ptr<raft::LiveRun>& live) {
+    document_.goOnLive(std::move(again.timeline), live);
+    QString news =
+        again.difference == raft::kNoEvent
+            ? tr("The same actions were taken again, and the run is the same.")
+            : tr("The same actions were taken again. From event %L1 on, the run is another one.").arg(again.difference);
+    if (again.leftOut > 0)
+        news += QLatin1Char(' ') + tr("%n actions were not possible.", nullptr, static_cast<int>(again.leftOut));
+    commands_.say(news);
 }
 
 void LiveCommands::test() {

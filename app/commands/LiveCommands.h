@@ -14,6 +14,7 @@ class QThread;
 
 namespace raft {
 class LiveProgram;
+struct Repetition;
 struct Trial;
 } // namespace raft
 
@@ -58,15 +59,18 @@ signals:
 private:
     using Program = std::shared_ptr<const raft::LiveProgram>;
     using KeepRunning = std::function<bool()>;
+    using Then = std::function<void()>;
     /// Runs on another thread, and returns what is then done on the window's.
-    using Work = std::function<std::function<void()>(const KeepRunning& keepRunning)>;
+    using Work = std::function<Then(const KeepRunning& keepRunning)>;
 
     void askForLab();
     void askToRun(const raft::ProgramSource& source, const std::function<void()>& then);
     void whenBuilt(const raft::ProgramSource& source,
-                   const std::function<std::function<void()>(const Program&, const KeepRunning&)>& then);
+                   const std::function<Then(const Program&, const KeepRunning&)>& then);
     void inBackground(const QString& label, const Work& work);
+    void begin(const Program& program, const raft::ProgramSource& source, const raft::ClusterConfiguration& cluster);
     void buildAgain();
+    void showRepetition(raft::Repetition& again, const std::shared_ptr<raft::LiveRun>& live);
     void test();
     void showFailure(const raft::Trial& trial, bool isCompared);
     void saveReport();

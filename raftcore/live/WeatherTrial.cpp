@@ -68,7 +68,7 @@ private:
 
     Trial finish(Director& director) const {
         director.recover();
-        const Text title{QT_TRANSLATE_NOOP("text", "Random weather, seed %1"), {number(cluster_.seed)}};
+        const Text title{QT_TRANSLATE_NOOP("text", "Random faults, seed %1"), {number(cluster_.seed)}};
         Trial trial = director.finish("weather-" + number(cluster_.seed), title.in(setting_.say));
         trial.isWeather = true;
         return trial;

@@ -28,7 +28,7 @@ TEST(Processes, OneThatMisbehavesStopsAloneAndSaysWhy) {
              {"kill -s ABRT $$", "Its process was ended by signal 6."},
              {"sleep 100", "It did not finish its answer within 400 ms"},
              {"while :; do echo '{}'; done", "It did not finish its answer within 400 ms"},
-             {"echo hello", "“hello” is no JSON object"},
+             {"echo hello", "“hello” is not a JSON object"},
              {"echo '{\"send\": 3}'", "send: 3 (allowed: a message as an object"}}) {
         raft::LiveBench bench(idleUntilAsked(misdeed), raft::ClusterConfiguration::ofSize(3, 1));
         bench.timeline.seek(3);

@@ -65,7 +65,7 @@ TEST_F(OwnLines, WithoutAStateTheRoleFollowsFromMessages) {
 
 TEST_F(OwnLines, AWrongValueIsNamedWithWhatIsAllowed) {
     for (const auto& [line, error] : std::vector<std::pair<std::string, std::string>>{
-             {"hello", "“hello” is no JSON object; print everything else to stderr"},
+             {"hello", "“hello” is not a JSON object; print everything else to stderr"},
              {R"({"send": 3})", "send: 3; allowed: a message as an object, or a list of them"},
              {R"({"send": {"to": 1, "type": "x"}})", "send/to: 1; allowed: another server, from 0 to 2"},
              {R"({"send": {"to": "2", "type": "x"}})", "send/to: \"2\"; allowed: another server, from 0 to 2"},

@@ -57,7 +57,7 @@ TEST(TestCommand, WhatCannotBeBuiltOrStartedEndsWith2) {
     const LabCopy needy("2021");
     writeFile(needy.path("src/raft/more.go"), "package raft\n\nimport _ \"example.invalid/logger\"\n");
     expectRefusal({needy.folder()}, "The lab needs example.invalid/logger, which Go does not have");
-    expectRefusal({needy.path("src/labrpc")}, "is no lab");
+    expectRefusal({needy.path("src/labrpc")}, "is not a lab");
     expectRefusal({"--", "no-such-program"}, "“no-such-program” cannot be started");
     expectRefusal({"--", "/bin/sh", "-c", "echo broken >&2; exit 7"}, "exit status 7");
     expectRefusal({}, "test FOLDER, test -- COMMAND");

@@ -43,7 +43,7 @@ public:
     }
 
     static QString missingLab(const QString& folder) {
-        return tr("%1 is no lab: it has neither raft/raft.go nor raft1/raft.go, also not below src.").arg(folder);
+        return tr("%1 is not a lab: it has neither raft/raft.go nor raft1/raft.go, also not below src.").arg(folder);
     }
 
     tl::expected<std::shared_ptr<const raft::LiveProgram>, Problems> start(const std::function<bool()>& keepRunning) {

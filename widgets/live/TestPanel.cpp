@@ -158,9 +158,9 @@ void TestPanel::showHeading() {
         heading_->setText(
             tr("%1 of %2 situations went as in Raft, %3 did not").arg(played - wrong).arg(played).arg(wrong));
     weather_->setText(!results_.seconds  ? QString()
-                      : hasWeatherFailed ? tr("Random weather has found a failure.")
-                      : job_             ? tr("Random weather goes on: %n runs so far.", nullptr, seeds)
-                                         : tr("Random weather: %n runs.", nullptr, seeds));
+                      : hasWeatherFailed ? tr("Random faults have found a failure.")
+                      : job_             ? tr("Random faults go on: %n runs so far.", nullptr, seeds)
+                                         : tr("Random faults: %n runs.", nullptr, seeds));
     stop_->setVisible(job_ != nullptr);
     left_->setText(results_.seconds ? tr("%n more were not played; most need membership changes, snapshots, reads or "
                                          "pre-votes.",

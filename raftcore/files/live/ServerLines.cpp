@@ -89,7 +89,7 @@ Expected<bool> ServerLines::read(std::string_view text) {
     if (!line || !line->is_object()) {
         constexpr std::size_t kLongest = 80;
         return failure({},
-                       {QT_TRANSLATE_NOOP("text", "“%1” is no JSON object"), {printable(shortened(text, kLongest))}},
+                       {QT_TRANSLATE_NOOP("text", "“%1” is not a JSON object"), {printable(shortened(text, kLongest))}},
                        QT_TRANSLATE_NOOP("text", "print everything else to stderr"));
     }
     if (auto sound = checkShape(*line); !sound)
