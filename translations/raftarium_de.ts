@@ -7535,6 +7535,14 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>Your servers are put into the situations of the paper. A situation fails only at a step that no correct Raft could take, a broken promise, or a cluster that gets nowhere although all of it works.</source>
         <translation>Deine Server werden in die Situationen des Papers gebracht. Eine Situation scheitert nur an einem Schritt, den kein korrektes Raft tun könnte, an einem gebrochenen Versprechen oder an einem Cluster, der nicht vorankommt, obwohl alles funktioniert.</translation>
     </message>
+    <message>
+        <source>Also in “%1”</source>
+        <translation>Auch in „%1“</translation>
+    </message>
+    <message>
+        <source>Avoided: %1</source>
+        <translation>Vermieden: %1</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::TimeBox</name>

@@ -34,6 +34,12 @@ const Observation* liveObservation(const Action& action) {
     return observe && observe->what->live ? observe->what.get() : nullptr;
 }
 
+bool isServersOwn(const Action& action) {
+    const Observation* seen = liveObservation(action);
+    // The end of a process is a stop with a remark that names no rule.
+    return seen && (!seen->action || (!seen->live->remark.empty() && seen->live->breaks.empty()));
+}
+
 LiveRun::LiveRun(std::shared_ptr<const LiveProgram> program, Text::Wording say)
     : program_(std::move(program))
     , traits_(program_->traits())

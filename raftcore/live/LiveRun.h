@@ -21,6 +21,9 @@ ClusterConfiguration liveCluster(ClusterConfiguration wanted, const LiveTraits& 
 /// What a live server said of an event; null if the action is none of a live run.
 const Observation* liveObservation(const Action& action);
 
+/// True for an event of a live run that is recorded as an action, although nobody has acted.
+bool isServersOwn(const Action& action);
+
 /// Computes the events of one timeline, on all of its branches.
 class LiveRun {
 public:

@@ -21,10 +21,9 @@ static ScriptPlace placeAt(const Timeline& timeline, BranchId branch, EventIndex
 /// The action of a person; nothing for what a server or the weather did.
 static std::optional<Action> personsAction(const PlacedAction& placed, const Timeline& timeline, BranchId branch,
                                            Timeline::Visit& visit) {
-    const Observation* seen = liveObservation(placed.action);
-    const bool hasEnded = seen && !seen->live->remark.empty() && seen->live->breaks.empty();
-    if (seen && (!seen->action || hasEnded))
+    if (isServersOwn(placed.action))
         return std::nullopt;
+    const Observation* seen = liveObservation(placed.action);
     Action action = seen ? *seen->action : placed.action;
     timeline.move(visit, branch, placed.event);
     const Cluster& before = visit.cluster;

@@ -17,17 +17,19 @@
 
 namespace raftarium {
 
-QString titleOf(const raft::Trial& trial) {
-    // "Rule off: …" is about our own servers.
-    QString title = QString::fromStdString(trial.title);
-    for (std::size_t i = 0; i < raft::kDefects && !title.isEmpty(); ++i) {
-        const raft::Mistake& mistake = raft::mistakeAt(i);
-        if (trial.name == mistake.scenario && title.contains(QStringLiteral(": "))) {
-            title = title.section(QStringLiteral(": "), 1);
-            title[0] = title[0].toUpper();
-            break;
-        }
+bool isAboutMistake(const raft::Trial& trial) {
+    for (std::size_t i = 0; i < raft::kDefects; ++i) {
+        if (trial.name == raft::mistakeAt(i).scenario)
+            return true;
     }
+    return false;
+}
+
+QString titleOf(const raft::Trial& trial) {
+    QString title = QString::fromStdString(trial.title);
+    // "Rule off: …" is about our own servers.
+    if (const QString rest = title.section(QStringLiteral(": "), 1); isAboutMistake(trial) && !rest.isEmpty())
+        title = rest.front().toUpper() + rest.mid(1);
     return title;
 }
 

@@ -9,6 +9,9 @@
 /// One failure of "Test it".
 namespace raftarium {
 
+/// True for a trial whose scenario shows one of the classic mistakes.
+bool isAboutMistake(const raft::Trial& trial);
+
 /// What a trial is called in lists: "A heartbeat clears the vote".
 QString titleOf(const raft::Trial& trial);
 

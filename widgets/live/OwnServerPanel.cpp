@@ -43,7 +43,7 @@ OwnServerPanel::OwnServerPanel(const Session& session, const ViewState& view, Li
     variables_->setRootIsDecorated(false);
     variables_->setUniformRowHeights(true);
     variables_->setFrameShape(QFrame::NoFrame);
-    variables_->setTextElideMode(Qt::ElideMiddle);
+    variables_->setTextElideMode(Qt::ElideLeft);
     variables_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     variables_->setStyleSheet(QStringLiteral("QTreeView::item { padding: 1px 2px; }"));
     variables_->header()->setStretchLastSection(false);

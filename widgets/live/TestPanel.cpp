@@ -176,11 +176,14 @@ void TestPanel::fillList() {
     {
         const QSignalBlocker quiet(list_);
         list_->clear();
+        QStringList told;
         for (const raft::Trial* trial : results_.failed()) {
             const QString breach = breachOf(*trial->failure);
+            // One mistake shows in many situations, also in those that are named after another one.
+            const QString title = told.contains(breach) ? tr("Also in “%1”").arg(titleOf(*trial)) : titleOf(*trial);
+            told += breach;
             auto* item = new QListWidgetItem(
-                QStringLiteral("× %1\n%2")
-                    .arg(titleOf(*trial), breach.isEmpty() ? tr("A server's process has ended") : breach),
+                QStringLiteral("× %1\n%2").arg(title, breach.isEmpty() ? tr("A server's process has ended") : breach),
                 list_);
             item->setData(Qt::UserRole, QString::fromStdString(trial->name));
             item->setForeground(toQColor(view_.theme().danger));
@@ -189,7 +192,11 @@ void TestPanel::fillList() {
         }
         for (const raft::Trial& trial : results_.trials) {
             if (trial.isPlayed && !trial.failure)
-                (new QListWidgetItem(QStringLiteral("✓ ") + titleOf(trial), list_))->setFlags(Qt::ItemIsEnabled);
+                (new QListWidgetItem(QStringLiteral("✓ ") + (isAboutMistake(trial)
+                                                                 ? tr("Avoided: %1").arg(titleOf(trial))
+                                                                 : titleOf(trial)),
+                                     list_))
+                    ->setFlags(Qt::ItemIsEnabled);
         }
     }
     for (int row = 0; row < list_->count(); ++row)

@@ -212,6 +212,8 @@ void ServerGlyph::drawPips(Sketch& sketch) const {
         return;
     const Theme& theme = sketch.theme();
     const double reach = layout.sizes.pipRadius;
+    // Other people's servers often count from 0.
+    const raft::ServerId shift = fact.name == "S" + std::to_string(fact.id - 1) ? 1 : 0;
     for (std::size_t i = 0; i < fact.votes.size(); ++i) {
         const VoteFact& vote = fact.votes[i];
         const Point center = layout.pip(seat, i, fact.votes.size());
@@ -227,7 +229,8 @@ void ServerGlyph::drawPips(Sketch& sketch) const {
         else if (vote.answer == Answer::denied)
             sketch.cross(center, reach * 0.37, sign);
         else
-            sketch.centeredText(center, std::to_string(vote.voter), {layout.sizes.texts.least, Weight::medium}, color);
+            sketch.centeredText(center, std::to_string(vote.voter - shift), {layout.sizes.texts.least, Weight::medium},
+                                color);
     }
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/views/time/BranchesPanel.h"
 
+#include "raftcore/live/LiveRun.h"
 #include "widgets/actions/Entry.h"
 #include "widgets/controls/FlowLayout.h"
 #include "widgets/controls/Setup.h"
@@ -26,6 +27,15 @@
 // A tree of branches, rebuilt whenever the structure of the run changes.
 
 namespace raftarium {
+
+static int ownActions(const raft::Timeline& timeline, const raft::BranchInfo& info) {
+    if (!timeline.configuration().isLive)
+        return static_cast<int>(info.ownActions);
+    const auto& all = timeline.actionsOf(info.id);
+    return static_cast<int>(
+        std::count_if(raft::firstActionFrom(all, info.fork), all.end(),
+                      [](const raft::PlacedAction& each) { return !raft::isServersOwn(each.action); }));
+}
 
 static constexpr int kBranchRole = Qt::UserRole;
 
@@ -152,7 +162,8 @@ void BranchesPanel::fill() {
         item->setText(0, branchWords(session_.timeline(), info.id));
         const raft::Time begin = session_.timeline().timeAfter(info.fork, info.id);
         item->setText(1, timeWords(begin));
-        item->setText(2, session_.hidesFuture() ? QString() : QLocale().toString(static_cast<int>(info.ownActions)));
+        item->setText(2,
+                      session_.hidesFuture() ? QString() : QLocale().toString(ownActions(session_.timeline(), info)));
         item->setTextAlignment(1, Qt::AlignRight | Qt::AlignVCenter);
         item->setTextAlignment(2, Qt::AlignRight | Qt::AlignVCenter);
         item->setData(0, kBranchRole, info.id);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/views/time/ComparisonView.h"
 
+#include "raftcore/live/LiveRun.h"
 #include "widgets/controls/ElidedLabel.h"
 #include "widgets/controls/Setup.h"
 #include "widgets/text/ActionWords.h"
@@ -126,7 +127,7 @@ QString ComparisonView::firstOwnAction(raft::BranchId branch) const {
     const raft::Timeline& timeline = session_.timeline();
     const auto split = timeline.firstDifference(branchOf(sides_[0]), branchOf(sides_[1]));
     for (const raft::PlacedAction& placed : timeline.actionsOf(branch)) {
-        if (split && placed.event >= *split)
+        if (split && placed.event >= *split && !raft::isServersOwn(placed.action))
             return tr("%1 at %2").arg(actionWords(placed.action, session_.cluster()), timeWords(placed.time));
     }
     return tr("continues by itself");
