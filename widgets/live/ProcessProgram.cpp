@@ -171,9 +171,9 @@ private:
     }
 
     /// Ends the process. Without a reason, it has ended by itself.
-    bool giveUp(raft::Text why) {
+    bool giveUp(const raft::Text& why) {
         const raft::Text end = process_.end();
-        trouble_ = why.empty() ? end : std::move(why);
+        trouble_ = why.empty() ? end : why;
         if (!process_.hasBegun())
             return true;
         constexpr std::size_t kLongest = 160;

@@ -111,9 +111,10 @@ std::optional<std::string> commandOf(const Json& object) {
         command = fieldOf(*each, "command");
     if (const Json* inner = command ? fieldOf(*command, "command") : nullptr)
         command = inner;
-    if (!command || command->is_null() || *command == "")
+    if (!command || command->is_null())
         return std::nullopt;
-    return command->is_string() ? command->get<std::string>() : onOneLine(*command);
+    const std::string text = command->is_string() ? command->get<std::string>() : onOneLine(*command);
+    return text.empty() ? std::nullopt : std::optional(text);
 }
 
 static std::optional<OwnEntry> entryOf(const Json& value) {
