@@ -146,12 +146,12 @@ TEST(CommandLine, RefusesBadArgumentsOnOneLineThatNamesThemAndWhatIsAllowed) {
          "raftarium: --colour: there is no such option; allowed: -n, --seed, --preset, --weather, "
          "--option, --defect, --load, --clients, --think-time, --reads, --compares, --read-mode, --keys, --help, "
          "--version\n"},
-        {"a.raft b.raft",
-         "raftarium: \"a.raft\": there is no such file; allowed: simulate, check, lesson, export, site, or a file\n"},
+        {"a.raft b.raft", "raftarium: \"a.raft\": there is no such file; allowed: simulate, check, lesson, export, "
+                          "site, test, or a file\n"},
         {"a.raft --load 5",
          "raftarium: --load: the file already sets this; allowed: a file, or a new cluster with this option\n"},
-        {"simulat",
-         "raftarium: \"simulat\": there is no such file; allowed: simulate, check, lesson, export, site, or a file\n"},
+        {"simulat", "raftarium: \"simulat\": there is no such file; allowed: simulate, check, lesson, export, site, "
+                    "test, or a file\n"},
         {"a.raft --seed 3", "raftarium: --seed: the file already sets this; allowed: a file, or -n, --seed, --preset, "
                             "--weather, --option, --defect\n"},
         {"a.raft --option preVote", "raftarium: --option: the file already sets this; allowed: a file, or -n, --seed, "

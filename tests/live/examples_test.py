@@ -37,10 +37,10 @@ class ExamplesTest(unittest.TestCase):
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
         return done.stdout
 
-    def assert_passes(self, *server: str | pathlib.Path) -> None:
+    def assert_passes(self, *server: str | pathlib.Path, played: int = 60) -> None:
         result = json.loads(self.succeed(PROGRAM, "test", "--json", "--", *server))
         self.assertEqual(result["failed"], [])
-        self.assertGreaterEqual(result["played"], 50)
+        self.assertGreaterEqual(result["played"], played)
 
     def test_python(self) -> None:
         self.assert_passes(sys.executable, self.folder / "raft.py")
@@ -71,7 +71,8 @@ class ExamplesTest(unittest.TestCase):
         if not ((GOPATH / "src/go.etcd.io/etcd/raft").is_dir() and works("go", "version")):
             self.skipTest("it needs Go and the sources of etcd")
         self.succeed("go", "build", "-o", "etcd-raft", "etcd/main.go", GO111MODULE="off", GOPATH=str(GOPATH))
-        self.assert_passes(self.folder / "etcd-raft")
+        # It reads only etcd's own bytes in a message, so no scenario can give it a log to begin with.
+        self.assert_passes(self.folder / "etcd-raft", played=45)
 
 
 if __name__ == "__main__":

@@ -254,7 +254,8 @@ protected:
     }
     static void checkDefault(const QDialog& dialog) {
         ASSERT_NE(defaultOf(dialog), nullptr) << "Enter does nothing";
-        EXPECT_NE(defaultOf(dialog)->text().remove('&'), "Cancel");
+        // A stray Enter must not start somebody's program.
+        EXPECT_EQ(defaultOf(dialog)->text().remove('&') == "Cancel", dialog.objectName() == "runQuestion");
     }
     /// Presses Enter, and looks at what that opens.
     void checkEnter(const QDialog& dialog, const QString& way) {
@@ -342,6 +343,9 @@ TEST_F(AllDialogsTest, HaveTheFocusInTheirFirstFieldConfirmByEnterAndKeepTheirSi
     window().files().offerRecovery();
     lookAround("the next start");
     QFile::remove(copies.filePath("left.raft"));
+    window().document().giveUp();
+    window().files().open(QString(tests::sourceFolder()) + "/tests/data/labs/2021");
+    lookAround("opening a lab");
 
     QStringList seen;
     for (const QString& each : seen_)
