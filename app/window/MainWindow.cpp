@@ -13,6 +13,7 @@
 #include "widgets/lessons/IntroductionPage.h"
 #include "widgets/lessons/LessonPanel.h"
 #include "widgets/lessons/LongLogs.h"
+#include "widgets/playback/LookAhead.h"
 #include "widgets/settings/TimingPanel.h"
 #include "widgets/text/Catalogue.h"
 #include "widgets/text/DeedWords.h"
@@ -516,7 +517,7 @@ void MainWindow::toNextDifference() {
     if (!comparison_)
         toggleComparison();
     if (comparison_ && !session_.seekNextDifference())
-        player_.explain(tr("Nothing else differs within the next %L1 events.").arg(Session::kLookAhead));
+        player_.explain(tr("Nothing else differs within the next %L1 events.").arg(lookAhead(session_)));
 }
 
 void MainWindow::goTo(raft::EventIndex event) {

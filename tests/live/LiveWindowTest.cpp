@@ -151,7 +151,8 @@ TEST_F(LiveWindow, ASavedRunOpensAsARecordingAndGoesOnLiveOnlyAfterAYes) {
     EXPECT_TRUE(window().document().differences().isEmpty());
     EXPECT_FALSE(session().live());
     EXPECT_NE(variable("currentTerm"), "");
-    EXPECT_EQ(tests::run({"export", place.filePath("run.raft"), "-o", place.filePath("run.html")}).status, 0);
+    for (const char* name : {"run.html", "run.svg", "run.pdf", "run.csv"})
+        EXPECT_EQ(tests::run({"export", place.filePath("run.raft"), "-o", place.filePath(name)}).status, 0) << name;
     pressTool("goOnLive");
     EXPECT_TRUE(find<QMessageBox>("runQuestion")->text().contains("raft.py"));
     EXPECT_FALSE(QFile::exists(mark));

@@ -5,6 +5,7 @@
 #include "raftcore/history/ConditionWait.h"
 #include "raftcore/history/Repair.h"
 #include "raftcore/live/LiveRun.h"
+#include "widgets/playback/LookAhead.h"
 #include "widgets/scene/frame/Differences.h"
 #include "widgets/text/Catalogue.h"
 #include "widgets/text/DeedWords.h"
@@ -20,9 +21,6 @@ namespace raftarium {
 
 /// How many events to compute between two looks at the clock: less than half a millisecond's worth.
 static constexpr std::size_t kChunk = 500;
-
-/// As far as a search goes: live servers take a second for some thousand events.
-static std::size_t lookAhead(const Session& session) { return session.live() ? 1'000 : Session::kLookAhead; }
 
 Session::Session(raft::ClusterConfiguration configuration, QObject* parent)
     : QObject(parent)
