@@ -11,6 +11,7 @@ if(RAFTARIUM_WEB_SYSROOT)
   list(APPEND raftarium_web_target --sysroot=${RAFTARIUM_WEB_SYSROOT})
 endif()
 find_program(RAFTARIUM_ZOPFLI zopfli REQUIRED)
+find_program(RAFTARIUM_WASM_OPT wasm-opt)
 file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/web/page)
 
 # What is taken from the system's include folder, the whole of which belongs to another machine.
@@ -58,9 +59,16 @@ endfunction()
 function(raftarium_web_program file)
   set(objects ${ARGN})
   list(FILTER objects INCLUDE REGEX "\\.o$")
+  # The linker leaves the first KB of memory empty, which Clang doesn't tell Binaryen. Knowing it saves another 1 %.
+  set(shrink "")
+  if(RAFTARIUM_WASM_OPT)
+    set(shrink COMMAND ${PROJECT_SOURCE_DIR}/cmake/once.sh ${file} ${file} --
+      ${RAFTARIUM_WASM_OPT} -Oz --low-memory-unused ${file} -o ${file})
+  endif()
   add_custom_command(OUTPUT ${file} DEPENDS ${objects} WORKING_DIRECTORY ${PROJECT_BINARY_DIR}
     COMMAND ${PROJECT_SOURCE_DIR}/cmake/once.sh ${file} ${objects} --
       ${RAFTARIUM_WEB_CLANG} ${raftarium_web_target} -Oz -flto -fno-exceptions ${ARGN} -Wl,--gc-sections
       -Wl,--strip-debug -Wl,-z,stack-size=1048576 -o ${file}
+    ${shrink}
     COMMENT "Linking WebAssembly program ${file}" VERBATIM)
 endfunction()
