@@ -110,7 +110,7 @@ private:
                         {QT_TRANSLATE_NOOP("text", "(%1)."), {raft::asWords(error.allowed.source.c_str())}}};
             if (!error.allowed.arguments.empty())
                 why.next.back().arguments = {error.allowed.english()};
-            giveUp(std::move(why));
+            giveUp(why);
         }
         return isDone.value_or(true);
     }
