@@ -21,8 +21,8 @@ void Server::handle(const Message& message, const AppendEntries& request, Effect
     if (request.entries.empty())
         repeatReadsAtOnce(effects);
     if (!matchesAtPrev(request, effects)) {
-        if (errs(Defect::refusalRestartsNoTimer, effects))
-            effects.electionTimer = TimerOrder::keep;
+        if (hasDefects())
+            keepTimerRunning(effects);
         return refuseEntries(message, request, effects);
     }
 
@@ -57,7 +57,7 @@ void Server::handle(const Message& message, const AppendEntries& request, Effect
 /// True if this server must follow the sender. AppendEntries and InstallSnapshot, receiver 1: a deposed leader learns
 /// of it from the reply's term; nothing changes here.
 bool Server::comesFromLeader(const Message& message, Reason oldTerm, Effects& effects) const {
-    if (message.term < state_.persistent.currentTerm && !errs(Defect::obeyOldLeader, effects)) {
+    if (message.term < state_.persistent.currentTerm && follows(Rule::appendEntriesReceiver1, effects)) {
         effects.reasons.add(oldTerm, {message.term, state_.persistent.currentTerm});
         return false;
     }
@@ -66,7 +66,7 @@ bool Server::comesFromLeader(const Message& message, Reason oldTerm, Effects& ef
         effects.reasons.add(Reason::secondLeader, {message.from, message.term});
         return false;
     }
-    return state_.role != Role::candidate || !errs(Defect::ignoreLeaderOfTerm, effects);
+    return state_.role != Role::candidate || follows(Rule::candidates3, effects);
 }
 
 /// Candidates 3 and §5.2: the sender leads this term, so its message restarts the election timer.
@@ -81,10 +81,8 @@ void Server::recognizeLeader(const Message& message, Effects& effects) {
         state_.leader = message.from;
         effects.changed |= change::kLeader;
     }
-    if (state_.persistent.votedFor != 0 && errs(Defect::clearVoteInTerm, effects)) {
-        state_.persistent.votedFor = 0;
-        mustWrite(change::kVotedFor, effects);
-    }
+    if (hasDefects())
+        clearVote(effects);
     state_.leaderHeardAt = now_;
     state_.helpsOut = false;
     state_.targetPriority.reset();
@@ -103,10 +101,11 @@ bool Server::matchesAtPrev(const AppendEntries& request, Effects& effects) const
         return false;
     }
     const Term ownTerm = log.termAt(request.prevLogIndex);
-    if (ownTerm == request.prevLogTerm || errs(Defect::ignorePrevLogTerm, effects))
-        return true;
-    effects.reasons.add(Reason::appendRefusedTerm, {request.prevLogIndex, request.prevLogTerm, ownTerm});
-    return false;
+    if (ownTerm != request.prevLogTerm && follows(Rule::appendEntriesReceiver2, effects)) {
+        effects.reasons.add(Reason::appendRefusedTerm, {request.prevLogIndex, request.prevLogTerm, ownTerm});
+        return false;
+    }
+    return true;
 }
 
 /// Refuses; with accelerated back-off (§5.3) the reply names the last index where the logs may agree.
@@ -141,32 +140,33 @@ std::size_t Server::knownEntries(const AppendEntries& request) const {
 
 /// Keeps the first `known` entries and stores those that follow.
 void Server::storeEntries(const AppendEntries& request, std::size_t known, Effects& effects) {
-    Log& log = state_.persistent.log;
     const Index first = request.prevLogIndex + 1;
     if (known > 0)
         effects.reasons.add(Reason::entriesKnown, {first, first + known - 1, state_.persistent.snapshotIndex()});
     const Index next = first + known;
-    const bool isWhole = known == request.entries.size();
-    const bool hasMore = log.has(next) && next > state_.persistent.snapshotIndex();
-    if (isWhole && !(hasMore && errs(Defect::truncateAlways, effects)))
+    const auto entries = std::span(request.entries).subspan(known);
+    if (hasDefects() && storeWrongly(next, entries, effects))
         return;
-
     // AppendEntries, receiver 3: delete only from the first conflict on. A late duplicate with fewer entries than the
     // log holds must not delete those acknowledged since: the leader may have counted them.
-    std::vector<Entry> rest;
-    if (log.has(next) && !errs(Defect::appendAtEndOnly, effects)) {
-        const Index behind = first + request.entries.size();
-        if (log.has(behind) && !isWhole && errs(Defect::keepSuffix, effects))
-            rest = entriesFrom(log, behind);
-        effects.reasons.add(Reason::entriesDeleted, {next, log.lastIndex(), log.termAt(next),
-                                                     isWhole ? log.termAt(next) : request.entries[known].term});
-        deleteFrom(next, effects);
-    }
-    // AppendEntries, receiver 4.
-    append(std::span(request.entries).subspan(known), effects);
-    append(rest, effects);
-    if (!isWhole)
-        effects.reasons.add(Reason::entriesAppended, {next, log.lastIndex()});
+    if (entries.empty())
+        return;
+    if (state_.persistent.log.has(next))
+        deleteConflict(next, entries.front().term, effects);
+    appendNewEntries(next, entries, effects);
+}
+
+/// AppendEntries, receiver 3: the leader's entry at `next` has `leadersTerm`, so the one here and all after it go.
+void Server::deleteConflict(Index next, Term leadersTerm, Effects& effects) {
+    const Log& log = state_.persistent.log;
+    effects.reasons.add(Reason::entriesDeleted, {next, log.lastIndex(), log.termAt(next), leadersTerm});
+    deleteFrom(next, effects);
+}
+
+/// AppendEntries, receiver 4: appends the entries that are not in the log yet; the first belongs at `next`.
+void Server::appendNewEntries(Index next, std::span<const Entry> entries, Effects& effects) {
+    append(entries, effects);
+    effects.reasons.add(Reason::entriesAppended, {next, state_.persistent.log.lastIndex()});
     mustWrite(change::kLog, effects);
 }
 
@@ -190,9 +190,9 @@ void Server::deleteFrom(Index next, Effects& effects) {
 /// AppendEntries, receiver 5: never commit beyond the last entry that this message vouches for; later entries in the
 /// log may be left over from another leader.
 void Server::followCommit(const AppendEntries& request, Index vouched, Effects& effects) {
-    const Index last = state_.persistent.log.lastIndex();
-    const bool takesAll = std::min(request.leaderCommit, last) > vouched && errs(Defect::commitOwnLast, effects);
-    const Index commit = std::min(request.leaderCommit, takesAll ? last : vouched);
+    if (hasDefects())
+        vouched = wrongLastNewIndex(request, vouched, effects);
+    const Index commit = std::min(request.leaderCommit, vouched);
     if (commit <= state_.commitIndex)
         return;
     effects.reasons.add(Reason::commitFollowed, {state_.commitIndex, commit, request.leaderCommit});

@@ -8,9 +8,8 @@
 
 namespace raft {
 
-/// A classic mistake: a rule of the paper that a server leaves out. Each is tested in exactly one place of the
-/// protocol, the last two of Linearizability and State Machine Safety in the simulation, which answers and applies.
-/// raftcore/check/Mistakes.h puts them into words.
+/// A classic mistake: a rule of the paper that a server leaves out. Defects.cpp says what the server does instead,
+/// and raftcore/check/Mistakes.h puts each into words.
 enum class Defect : std::uint8_t {
     ignorePrevLogTerm,       ///< AppendEntries, receiver 2: prevLogTerm is not compared
     forgetVote,              ///< votedFor does not survive a restart

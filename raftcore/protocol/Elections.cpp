@@ -76,8 +76,7 @@ void Server::campaign(Reason why, Effects& effects) {
 /// Candidates 1: RequestVote to all other voters.
 void Server::requestVotes(bool isTransfer, Effects& effects) {
     const Log& log = state_.persistent.log;
-    const bool namesLess = state_.commitIndex < log.lastIndex() && errs(Defect::voteByCommitIndex, effects);
-    const Index last = namesLess ? state_.commitIndex : log.lastIndex();
+    const Index last = hasDefects() ? wrongLastLogIndex(effects) : log.lastIndex();
     for (const ServerId peer : state_.configuration.voters.united(state_.configuration.outgoing)) {
         if (peer == state_.id)
             continue;
@@ -92,18 +91,12 @@ void Server::handle(const Message& message, const RequestVote& request, Effects&
     const Log& log = own.log;
     // RequestVote, receiver 1: a candidate of an older term learns that its term is over.
     if (message.term < own.currentTerm) {
-        if (errs(Defect::voteForOldTerm, effects)) {
-            effects.messages.emplace_back(state_.id, message.from, message.term, RequestVoteReply{true});
-            return;
-        }
         effects.reasons.add(Reason::voteRefusedOldTerm, {message.term, own.currentTerm});
         return reply(message, RequestVoteReply{false}, effects);
     }
     // RequestVote, receiver 2: one vote per term. The same candidate may ask again, because the first answer may be
     // lost.
-    const bool isGiven = own.votedFor != 0 && own.votedFor != message.from;
-    if ((isGiven && !errs(Defect::voteAgain, effects)) ||
-        (own.votedFor == message.from && errs(Defect::denyRepeatedRequest, effects))) {
+    if (own.votedFor != 0 && own.votedFor != message.from && follows(Rule::firstComeFirstServed, effects)) {
         effects.reasons.add(Reason::voteRefusedGiven, {own.votedFor, own.currentTerm});
         return reply(message, RequestVoteReply{false}, effects);
     }
@@ -172,17 +165,10 @@ void Server::noteHeldOff(const Message& message, Reason byLeader, Effects& effec
 /// §5.4.1: the candidate's log is at least as up to date as this server's.
 bool Server::isUpToDate(Index lastLogIndex, Term lastLogTerm, Effects& effects) const {
     const Log& log = state_.persistent.log;
-    const bool isAsLong = lastLogIndex >= log.lastIndex();
-    const bool isAsNew = lastLogTerm >= log.lastTerm();
-    const bool isRight = lastLogTerm != log.lastTerm() ? isAsNew : isAsLong;
-    if (defects_.empty())
-        return isRight;
-    const auto isMisjudged = [&](Defect defect, bool verdict) { return verdict != isRight && errs(defect, effects); };
-    const bool isWrong = isMisjudged(Defect::ignoreLogComparison, true) ||
-                         isMisjudged(Defect::compareLengthOnly, isAsLong) ||
-                         isMisjudged(Defect::compareTermOnly, isAsNew) ||
-                         isMisjudged(Defect::compareLengthFirst, lastLogIndex != log.lastIndex() ? isAsLong : isAsNew);
-    return isRight != isWrong;
+    const bool verdict = lastLogTerm != log.lastTerm() ? lastLogTerm > log.lastTerm() : lastLogIndex >= log.lastIndex();
+    if (hasDefects() && misjudgesLog(lastLogIndex, lastLogTerm, verdict, effects))
+        return !verdict;
+    return verdict;
 }
 
 void Server::handle(const Message& message, const RequestVoteReply& answer, Effects& effects) {
@@ -193,9 +179,7 @@ void Server::handle(const Message& message, const RequestVoteReply& answer, Effe
     }
     // A duplicated answer is counted once: votes are a set.
     const bool isNew = (answer.voteGranted ? state_.votesGranted : state_.votesDenied).insert(message.from);
-    if (!isNew && answer.voteGranted && errs(Defect::countReplies, effects)) {
-        ++state_.repeatedVotes;
-    } else if (!isNew) {
+    if (!isNew) {
         effects.reasons.add(Reason::answerKnown, {answer.voteGranted});
         return;
     }
@@ -212,36 +196,14 @@ void Server::noteVotes(Reason reason, Effects& effects) const {
                                  state_.votesGranted.intersection(now.outgoing).size(), now.outgoingVotesNeeded()});
 }
 
-/// How many votes are enough for this server, which may be careless.
-std::uint64_t Server::votesWanted() const {
-    const std::uint64_t needed = state_.configuration.votesNeeded();
-    return defects_.has(Defect::halfIsEnough) ? std::max<std::uint64_t>(1, needed - 1) : needed;
-}
-
 /// Candidates 2: a majority of distinct voters elects a leader. Its own vote counts once it is on disk.
 void Server::countVotes(Effects& effects) {
     if (state_.pendingWrites.empty() && state_.votesGranted.insert(state_.id))
         effects.changed |= change::kVotes;
-    if (state_.configuration.isMajority(state_.votesGranted) || isTakenForMajority(effects))
+    if (state_.configuration.isMajority(state_.votesGranted))
         becomeLeader(effects);
-}
-
-/// Whether a careless candidate takes what it has for a majority.
-bool Server::isTakenForMajority(Effects& effects) const {
-    if (defects_.empty())
-        return false;
-    const std::uint64_t votes = state_.votesGranted.intersection(state_.configuration.voters).size();
-    const std::uint64_t needed = state_.configuration.votesNeeded();
-    return (state_.repeatedVotes > 0 && votes + state_.repeatedVotes >= needed) ||
-           (votes > 0 && votes + 1 >= needed && errs(Defect::halfIsEnough, effects));
-}
-
-/// Whether a careless server counts an answer of an older term.
-bool Server::countsOldAnswer(MessageKind kind, Effects& effects) const {
-    if (kind == MessageKind::requestVoteReply)
-        return state_.role == Role::candidate && errs(Defect::countOldVotes, effects);
-    return kind == MessageKind::appendEntriesReply && state_.role == Role::leader &&
-           errs(Defect::countOldReplies, effects);
+    else if (hasDefects())
+        winWithoutMajority(effects);
 }
 
 } // namespace raft

@@ -30,7 +30,7 @@ ChangeRefusal Server::refusalOf(const Configuration& target, bool joint) const {
     // Dissertation, section 4.1: two changes at once could have majorities that do not overlap.
     if ((state_.pendingChange || state_.nextConfiguration || state_.configurationIndex > decidedIndex() ||
          !now.outgoing.empty()) &&
-        !defects_.has(Defect::changeTwice))
+        follows(Rule::oneChangeAtATime))
         return ChangeRefusal::pending;
     if (now.voters == target.voters && now.learners == target.learners)
         return ChangeRefusal::unchanged;
@@ -38,7 +38,7 @@ ChangeRefusal Server::refusalOf(const Configuration& target, bool joint) const {
         return ChangeRefusal::tooMany;
     // The correction of 2015: a leader that has not committed an entry yet may not know of a change that an earlier
     // leader started, and majorities that do not overlap could decide both.
-    if (!joint && !hasCommittedInOwnTerm() && !defects_.has(Defect::changeTooEarly))
+    if (!joint && !hasCommittedInOwnTerm() && follows(Rule::singleServerChange))
         return ChangeRefusal::tooEarly;
     return ChangeRefusal::none;
 }
@@ -158,7 +158,7 @@ void Server::dismissJoining(Effects& effects) {
 void Server::enterChange(const Configuration& target, bool joint, Effects& effects) {
     Configuration next = target;
     const bool sameVoters = next.voters == state_.configuration.voters;
-    if (joint && !sameVoters && !errs(Defect::skipJoint, effects))
+    if (joint && !sameVoters && follows(Rule::jointConsensus, effects))
         next.outgoing = state_.configuration.voters;
     next.leavesOnRequest = target.leavesOnRequest && !next.outgoing.empty();
     appendConfiguration(next,
@@ -166,11 +166,8 @@ void Server::enterChange(const Configuration& target, bool joint, Effects& effec
                         : joint    ? ChangeStep::joint
                                    : ChangeStep::single,
                         effects);
-    if (!next.outgoing.empty() && errs(Defect::leaveJointEarly, effects)) {
-        next.outgoing = {};
-        next.leavesOnRequest = false;
-        appendConfiguration(next, ChangeStep::joint, effects);
-    }
+    if (hasDefects())
+        leaveJointEarly(next, effects);
 }
 
 void Server::appendConfiguration(const Configuration& configuration, ChangeStep step, Effects& effects) {
@@ -284,7 +281,7 @@ bool Server::mayAppendConfiguration() const {
 
 /// §6: once a joint configuration is decided, append the new one: at once, unless it is to be left on request.
 void Server::leaveJoint(Effects& effects) {
-    if (mayAppendConfiguration() && !state_.configuration.leavesOnRequest && !errs(Defect::stayJoint, effects))
+    if (mayAppendConfiguration() && !state_.configuration.leavesOnRequest && !(hasDefects() && staysJoint(effects)))
         appendNew(effects);
 }
 

@@ -72,7 +72,7 @@ void Server::leavePipeline(Progress& peer, Effects& effects) {
 
 bool Server::sendsAhead(const Message& message) const {
     // Only a careless server answers before its disk has what it says.
-    if (message.kind() == MessageKind::appendEntriesReply && defects_.has(Defect::answerBeforeWriting))
+    if (message.kind() == MessageKind::appendEntriesReply && !follows(Rule::statePersistent))
         return true;
     const bool isLeaders =
         message.kind() == MessageKind::appendEntries || message.kind() == MessageKind::installSnapshot;

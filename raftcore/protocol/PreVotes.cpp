@@ -28,9 +28,9 @@ void Server::handle(const Message& message, const PreVote& request, Effects& eff
     if (!yes && !isUpToDate(request.lastLogIndex, request.lastLogTerm, effects))
         helpOut(message.from, effects);
     // A refusal carries the own term, so that a server that is behind learns it.
-    const Term own = state_.persistent.currentTerm;
-    const bool isBehind = yes && own + 1 < message.term && errs(Defect::ignoreLowerPreVotes, effects);
-    const Term shown = yes && !isBehind ? message.term : own;
+    Term shown = yes ? message.term : state_.persistent.currentTerm;
+    if (hasDefects() && yes)
+        shown = wrongPreVoteTerm(shown, effects);
     effects.messages.push_back({state_.id, message.from, shown, PreVoteReply{yes}});
 }
 

@@ -98,12 +98,12 @@ bool Server::hasLease() const {
 /// ReadIndex: before the answer, everything committed now must be applied, and a new round must confirm that this
 /// server still leads. One round serves all waiting reads.
 void Server::admitRead(PendingRead& read, Effects& effects) {
-    if (!hasCommittedInOwnTerm() && !errs(Defect::readTooEarly, effects)) {
+    if (!hasCommittedInOwnTerm() && follows(Rule::noOpEntry, effects)) {
         effects.reasons.add(Reason::readAwaitsCommit, {state_.persistent.currentTerm});
         return;
     }
     read.index = state_.commitIndex;
-    if (errs(Defect::readWithoutMajority, effects))
+    if (!follows(Rule::readIndex, effects))
         return;
     Leadership& leadership = state_.leadership;
     // A round in progress started before the read, so it proves nothing about the time since.
@@ -232,11 +232,8 @@ void Server::repeatReadsAtOnce(Effects& effects) {
 }
 
 void Server::restarted() {
-    // Without the term on disk, all that is left of it is the last entry's.
-    if (defects_.has(Defect::forgetTerm) && state_.persistent.currentTerm > state_.persistent.log.lastTerm()) {
-        state_.persistent.currentTerm = state_.persistent.log.lastTerm();
-        state_.persistent.votedFor = 0;
-    }
+    if (hasDefects())
+        forgetTerm();
     if (options_.leaseReads)
         state_.votesFrom = now_ + shortestTimeout_;
 }

@@ -2,8 +2,6 @@
 #include "raftcore/protocol/Server.h"
 
 #include <algorithm>
-#include <functional>
-#include <optional>
 
 // Leaders (Figure 2, "Leaders"): commands, replication and commitment.
 
@@ -92,8 +90,9 @@ void Server::heartbeatTimeout(Effects& effects) {
         ++state_.leadership.round;
         state_.leadership.roundBegan = now_;
     }
+    if (hasDefects())
+        dropUncommitted(effects);
     // Leaders 1, and §5.5: lost messages are sent again here, indefinitely.
-    dropUncommitted(effects);
     effects.reasons.add(Reason::heartbeatsSent, {state_.persistent.currentTerm});
     bool repeated = false;
     for (Progress& peer : state_.peers) {
@@ -106,26 +105,6 @@ void Server::heartbeatTimeout(Effects& effects) {
     // A sole voter waits for no answer.
     confirmRounds(effects);
     answerReads(effects);
-}
-
-/// What no leader does: deletes entries of its own log.
-void Server::dropUncommitted(Effects& effects) {
-    const Log& log = state_.persistent.log;
-    const Index next = std::max(state_.commitIndex, state_.persistent.snapshotIndex()) + 1;
-    if (!log.has(next) || !errs(Defect::dropUncommitted, effects))
-        return;
-    effects.reasons.add(Reason::ownEntriesDropped, {next, log.lastIndex()});
-    deleteFrom(next, effects);
-    refreshPeers(effects);
-    for (Progress& peer : state_.peers) {
-        peer.isPipelined = false;
-        peer.underWay.clear();
-        peer.awaitedIndex = 0;
-        peer.matchIndex = std::min(peer.matchIndex, next - 1);
-        peer.nextIndex = std::clamp(peer.nextIndex, peer.matchIndex + 1, next);
-    }
-    mustWrite(change::kLog, effects);
-    issueWrite(effects);
 }
 
 /// Leaders 3: send one AppendEntries from the peer's nextIndex, with as many entries as a message may carry.
@@ -219,10 +198,9 @@ Progress* Server::heardFrom(const Message& message, std::uint64_t round, Index m
 /// Leaders 3, success: advances nextIndex and matchIndex, sends what remains, and commits if a majority agrees.
 void Server::accepted(Progress& peer, Index matchIndex, Effects& effects) {
     // No correct server acknowledges more than it was sent, but a message can be made up.
-    const Index last = state_.persistent.log.lastIndex();
-    matchIndex = std::min(matchIndex, last);
-    if (matchIndex < last && errs(Defect::replyMeansAll, effects))
-        matchIndex = last;
+    matchIndex = std::min(matchIndex, state_.persistent.log.lastIndex());
+    if (hasDefects())
+        matchIndex = wrongMatchIndex(matchIndex, effects);
     // matchIndex only rises: answers overtake each other, and an older one knows less.
     if (matchIndex > peer.matchIndex)
         raiseMatch(peer, matchIndex, effects);
@@ -266,7 +244,7 @@ void Server::refused(Progress& peer, const AppendEntriesReply& answer, Effects& 
         ignoreRefusal(peer, answer.prevLogIndex, effects);
         return;
     }
-    if (errs(Defect::neverStepBack, effects))
+    if (!follows(Rule::leaders3Failure, effects))
         return;
     const Index before = peer.nextIndex;
     if (options_.acceleratedBackoff) {
@@ -323,47 +301,23 @@ Index Server::heldBy(ServerId id) const {
     return peer ? std::min(peer->matchIndex, state_.persistent.log.lastIndex()) : Index{0};
 }
 
-/// The highest index that a majority holds, or what a careless leader takes for one.
-Index Server::replicatedIndex(Effects& effects) const {
-    const Configuration& now = state_.configuration;
-    const auto held = [this](ServerId id) { return heldBy(id); };
-    const Index right = now.majorityIndex(held);
-    if (defects_.empty())
-        return right;
-    std::optional<Defect> mistake;
-    const auto makes = [&](Defect defect) {
-        if (defects_.has(defect))
-            mistake = defect;
-        return defects_.has(defect);
-    };
-    ServerSet counted = now.voters;
-    if (!now.learners.empty() && makes(Defect::countLearners))
-        counted = counted.united(now.learners);
-    if (!now.isVoter(state_.id) && makes(Defect::countRemovedLeader))
-        counted.insert(state_.id);
-    std::vector<Index> copies;
-    for (const ServerId id : counted)
-        copies.push_back(heldBy(id));
-    std::sort(copies.begin(), copies.end(), std::greater<>());
-    Index careless = copies.empty() ? 0 : copies[now.voters.size() / 2];
-    if (!now.outgoing.empty() && !makes(Defect::countOneMajority))
-        careless = std::min(careless, Configuration{now.outgoing, {}, {}, false}.majorityIndex(held));
-    if (careless <= right || careless <= state_.commitIndex)
-        return right;
-    effects.reasons.add(Reason::ruleLeftOut, {static_cast<std::uint64_t>(mistake.value_or(Defect{}))});
-    return careless;
+/// The highest index that a majority of `configuration` holds.
+Index Server::replicatedIndex(const Configuration& configuration) const {
+    return configuration.majorityIndex([this](ServerId id) { return heldBy(id); });
 }
 
 /// Leaders 4 and §5.4.2: commits the highest index that a majority holds, if its entry is of this term.
 void Server::advanceCommit(Effects& effects) {
     if (state_.commitIndex == state_.persistent.log.lastIndex())
         return; // nobody can hold more
-    const Index index = replicatedIndex(effects);
+    Index index = replicatedIndex(state_.configuration);
+    if (hasDefects())
+        index = wrongReplicatedIndex(index, effects);
     if (index <= state_.commitIndex)
         return;
     const Term term = state_.persistent.log.termAt(index);
     // §5.4.2, Figure 8: a leader that never saw an old-term entry can still overwrite it on a majority.
-    if (term != state_.persistent.currentTerm && !errs(Defect::commitOldTerms, effects)) {
+    if (term != state_.persistent.currentTerm && follows(Rule::ownTermCommit, effects)) {
         effects.reasons.add(Reason::commitHeldBack, {index, term, state_.persistent.currentTerm});
         return;
     }

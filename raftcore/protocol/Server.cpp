@@ -60,9 +60,8 @@ Server::Server(ServerId id, PersistentState disk, Configuration configuration, O
     RAFT_ASSERT(id >= 1 && id <= kMaximumServerId);
     state_.id = id;
     state_.persistent = std::move(disk);
-    // Without the vote on disk a restarted server could vote twice in one term (persistent state, Figure 2).
-    if (defects_.has(Defect::forgetVote))
-        state_.persistent.votedFor = 0;
+    if (hasDefects())
+        forgetVote();
     const PersistentState& own = state_.persistent;
     RAFT_ASSERT(own.log.baseIndex() <= own.snapshotIndex() && own.snapshotIndex() <= own.log.lastIndex());
     state_.configuration = own.snapshot ? own.snapshot->configuration : configuration;
@@ -97,14 +96,7 @@ void Server::findInLog(Index index, const Configuration& configuration) {
 void Server::receive(const Message& message, Effects& effects) {
     RAFT_ASSERT(message.to == state_.id);
     RAFT_ASSERT(!message.isClients());
-    const bool isFromLeader =
-        message.kind() == MessageKind::appendEntries || message.kind() == MessageKind::installSnapshot;
-    const bool isOld = message.term < state_.persistent.currentTerm;
-    if (!message.isReply() && (!isFromLeader || isOld) && state_.role != Role::leader &&
-        errs(Defect::anyRequestRestartsTimer, effects))
-        effects.electionTimer = TimerOrder::restart;
-    const bool asksForVote = message.kind() == MessageKind::requestVote || message.kind() == MessageKind::preVote;
-    if (asksForVote && !state_.configuration.isVoter(state_.id) && errs(Defect::learnersNeverVote, effects))
+    if (hasDefects() && receiveWrongly(message, effects))
         return;
     // §6: check this before the term, or the candidate would depose the leader anyway.
     if (options_.leaderStickiness && isHeldOff(message)) {
@@ -113,12 +105,10 @@ void Server::receive(const Message& message, Effects& effects) {
     }
     // All servers 2: adopt any higher term, in a request or a reply, before anything else.
     const Term before = state_.persistent.currentTerm;
-    if (message.term > state_.persistent.currentTerm &&
-        (message.provesTerm() || (message.kind() == MessageKind::preVote && errs(Defect::preVoteRaisesTerm, effects))))
+    if (message.term > state_.persistent.currentTerm && message.provesTerm())
         adoptTerm(message.term, effects);
     // Replies of older terms are obsolete, except that a voter that is behind can refuse a PreVote.
-    const bool lagging =
-        message.isReply() && message.term < state_.persistent.currentTerm && !countsOldAnswer(message.kind(), effects);
+    const bool lagging = message.isReply() && message.term < state_.persistent.currentTerm;
     if (lagging && message.kind() != MessageKind::preVoteReply) {
         effects.reasons.add(Reason::replyLate, {message.term, state_.persistent.currentTerm});
     } else if (state_.persistent.currentTerm == before || !endsWithTerm(message.kind())) {
@@ -136,7 +126,7 @@ void Server::receive(const Message& message, Effects& effects) {
 void Server::adoptTerm(Term term, Effects& effects) {
     RAFT_ASSERT(term > state_.persistent.currentTerm);
     effects.reasons.add(Reason::termAdopted, {state_.persistent.currentTerm, term});
-    const bool leadsOn = state_.role == Role::leader && errs(Defect::leadOn, effects);
+    const bool leadsOn = state_.role == Role::leader && !follows(Rule::allServers2, effects);
     if (state_.role == Role::leader && !leadsOn)
         effects.reasons.add(Reason::leaderSteppedDown, {term});
     if (state_.role == Role::candidate || state_.role == Role::preCandidate)
@@ -159,7 +149,7 @@ void Server::adoptTerm(Term term, Effects& effects) {
 void Server::becomeFollower(Effects& effects) {
     RAFT_ASSERT(state_.role != Role::follower);
     // A leader must start its election timer. A candidate's keeps running: adopting a term does not restart it.
-    if (state_.role == Role::leader && !errs(Defect::steppingDownStartsNoTimer, effects))
+    if (state_.role == Role::leader && follows(Rule::followers2, effects))
         effects.electionTimer = TimerOrder::restart;
     effects.heartbeatTimer = TimerOrder::stop;
     effects.quorumLimit = effects.transferLimit = effects.catchUpLimit = {TimerOrder::stop, 0};
@@ -170,10 +160,8 @@ void Server::becomeFollower(Effects& effects) {
     state_.votesGranted = {};
     state_.votesDenied = {};
     state_.repeatedVotes = 0;
-    if (!defects_.has(Defect::keepMatchIndex))
+    if (!hasDefects() || !keepMatchIndex())
         state_.peers.clear();
-    for (Progress& peer : state_.peers)
-        peer = Progress{.peer = peer.peer, .matchIndex = peer.matchIndex};
     state_.pendingChange.reset();
     failReads(effects);
     effects.changed |= change::kRole;
@@ -194,7 +182,7 @@ void Server::becomePreCandidate(Effects& effects) {
 void Server::becomeCandidate(Effects& effects) {
     RAFT_ASSERT(state_.role != Role::leader);
     ++state_.persistent.currentTerm;
-    state_.persistent.votedFor = errs(Defect::forgetOwnVote, effects) ? 0 : state_.id;
+    state_.persistent.votedFor = follows(Rule::candidates1, effects) ? state_.id : 0;
     state_.role = Role::candidate;
     failReads(effects);
     state_.leader = 0;
@@ -230,13 +218,8 @@ void Server::becomeLeader(Effects& effects) {
         if (peer != state_.id)
             state_.peers.push_back(Progress{.peer = peer, .nextIndex = next, .heardAt = now_});
     }
-    for (const Progress& each : former) {
-        Progress* peer = progressOf(each.peer);
-        if (!peer || each.matchIndex == 0)
-            continue;
-        effects.reasons.add(Reason::ruleLeftOut, {static_cast<std::uint64_t>(Defect::keepMatchIndex)});
-        peer->matchIndex = each.matchIndex;
-    }
+    if (!former.empty())
+        trustOldMatchIndex(former, effects);
     watchQuorum(effects);
     if (options_.noOp && !state_.diskFull)
         appendNoOp(effects);
@@ -267,8 +250,8 @@ void Server::applied(Effects& effects) {
     const Index last = endToApply();
     if (last <= state_.lastApplied)
         return;
-    if (last > state_.committedEnd())
-        effects.reasons.add(Reason::ruleLeftOut, {static_cast<std::uint64_t>(Defect::applyAtOnce)});
+    if (hasDefects())
+        noteEarlyApply(last, effects);
     if (isSnapshotPending()) {
         state_.lastApplied = state_.persistent.snapshotIndex();
         effects.reasons.add(Reason::snapshotApplied, {state_.lastApplied});

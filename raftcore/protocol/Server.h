@@ -7,6 +7,7 @@
 #include "raftcore/protocol/KnownState.h"
 #include "raftcore/protocol/Options.h"
 #include "raftcore/protocol/Priorities.h"
+#include "raftcore/protocol/Rule.h"
 #include "raftcore/protocol/ServerState.h"
 
 #include <optional>
@@ -113,10 +114,10 @@ public:
     void applied(Effects& effects);
     /// The last entry that the host may apply: the last committed one, unless a careless server does not wait for that.
     [[nodiscard]] Index endToApply() const {
-        return defects_.has(Defect::applyAtOnce) ? state_.persistent.log.lastIndex() : state_.committedEnd();
+        return follows(Rule::allServers1) ? state_.committedEnd() : state_.persistent.log.lastIndex();
     }
     /// True if a client's command is to be answered as soon as it is in the log.
-    [[nodiscard]] bool answersAtOnce() const { return defects_.has(Defect::answerBeforeCommit); }
+    [[nodiscard]] bool answersAtOnce() const { return !follows(Rule::answerAfterApply); }
     /// True if this server wants a snapshot of its state machine (option snapshots).
     [[nodiscard]] bool wantsSnapshot() const;
     /// The host took a snapshot of the state machine, which has applied the entries up to lastApplied. It replaces
@@ -134,13 +135,12 @@ public:
     [[nodiscard]] std::uint64_t hash() const { return state_.hash(); }
 
 private:
-    /// True if this server makes that mistake, which then is a reason. Ask only where it matters.
-    [[nodiscard]] bool errs(Defect defect, Effects& effects) const {
-        if (!defects_.has(defect))
-            return false;
-        effects.reasons.add(Reason::ruleLeftOut, {static_cast<std::uint64_t>(defect)});
-        return true;
-    }
+    /// False for a correct server: to read Raft, skip whatever depends on this.
+    [[nodiscard]] bool hasDefects() const { return !defects_.empty(); }
+    /// True unless a defect switches this rule off; see kSwitches in Defects.cpp.
+    [[nodiscard]] bool follows(Rule rule) const { return !hasDefects() || !leavesOut(rule); }
+    /// The same, and records the defect as a reason. Ask only where the rule makes a difference.
+    [[nodiscard]] bool follows(Rule rule, Effects& effects) const { return !hasDefects() || !leavesOut(rule, effects); }
 
     // Terms and roles (Server.cpp).
     void adoptTerm(Term term, Effects& effects);
@@ -180,10 +180,7 @@ private:
     void campaign(Reason why, Effects& effects);
     void requestVotes(bool isTransfer, Effects& effects);
     void noteVotes(Reason reason, Effects& effects) const;
-    [[nodiscard]] std::uint64_t votesWanted() const;
     void countVotes(Effects& effects);
-    [[nodiscard]] bool isTakenForMajority(Effects& effects) const;
-    [[nodiscard]] bool countsOldAnswer(MessageKind kind, Effects& effects) const;
 
     // PreVote (PreVotes.cpp).
     void handle(const Message& message, const PreVote& request, Effects& effects);
@@ -200,6 +197,8 @@ private:
     void refuseEntries(const Message& message, const AppendEntries& request, Effects& effects) const;
     [[nodiscard]] std::size_t knownEntries(const AppendEntries& request) const;
     void storeEntries(const AppendEntries& request, std::size_t known, Effects& effects);
+    void deleteConflict(Index next, Term leadersTerm, Effects& effects);
+    void appendNewEntries(Index next, std::span<const Entry> entries, Effects& effects);
     void append(std::span<const Entry> entries, Effects& effects);
     void deleteFrom(Index next, Effects& effects);
     void followCommit(const AppendEntries& request, Index vouched, Effects& effects);
@@ -219,8 +218,7 @@ private:
     void sendMore(Progress& peer, Effects& effects);
     void advanceCommit(Effects& effects);
     [[nodiscard]] Index heldBy(ServerId id) const;
-    [[nodiscard]] Index replicatedIndex(Effects& effects) const;
-    void dropUncommitted(Effects& effects);
+    [[nodiscard]] Index replicatedIndex(const Configuration& configuration) const;
     void roomChanged(bool full, Effects& effects);
     void doPutOff(Effects& effects);
 
@@ -298,6 +296,36 @@ private:
     // Leaders that lose contact with a majority (Quorum.cpp).
     [[nodiscard]] Time majorityHeardAt(const Configuration& configuration) const;
     void watchQuorum(Effects& effects) const;
+
+    // Deliberate mistakes (Defects.cpp).
+    [[nodiscard]] bool errs(Defect defect, Effects& effects) const;
+    [[nodiscard]] bool leavesOut(Rule rule) const;
+    [[nodiscard]] bool leavesOut(Rule rule, Effects& effects) const;
+    void noteEarlyApply(Index last, Effects& effects) const;
+    void forgetVote();
+    void forgetTerm();
+    [[nodiscard]] bool receiveWrongly(const Message& message, Effects& effects);
+    [[nodiscard]] bool voteWrongly(const Message& message, Effects& effects) const;
+    [[nodiscard]] bool countWrongly(const Message& message, Effects& effects);
+    [[nodiscard]] Index wrongLastLogIndex(Effects& effects) const;
+    [[nodiscard]] bool misjudgesLog(Index lastLogIndex, Term lastLogTerm, bool isRight, Effects& effects) const;
+    [[nodiscard]] std::uint64_t votesWanted() const;
+    void winWithoutMajority(Effects& effects);
+    [[nodiscard]] Term wrongPreVoteTerm(Term asked, Effects& effects) const;
+    void clearVote(Effects& effects);
+    void keepTimerRunning(Effects& effects) const;
+    [[nodiscard]] bool storeWrongly(Index next, std::span<const Entry> entries, Effects& effects);
+    [[nodiscard]] Index wrongLastNewIndex(const AppendEntries& request, Index vouched, Effects& effects) const;
+    [[nodiscard]] std::vector<Entry> wronglyKeptEntries(Index lastIncludedIndex, Effects& effects) const;
+    [[nodiscard]] bool keepMatchIndex();
+    void trustOldMatchIndex(const std::vector<Progress>& former, Effects& effects);
+    void dropUncommitted(Effects& effects);
+    [[nodiscard]] Index wrongMatchIndex(Index matchIndex, Effects& effects) const;
+    [[nodiscard]] Index wrongReplicatedIndex(Index right, Effects& effects) const;
+    void leaveJointEarly(const Configuration& appended, Effects& effects);
+    [[nodiscard]] bool staysJoint(Effects& effects) const;
+    [[nodiscard]] bool waitsForTransfer(Effects& effects) const;
+    [[nodiscard]] bool askBeforeSucceeding(Effects& effects);
 
     ServerState state_;
     Options options_;

@@ -94,7 +94,7 @@ void Server::installSnapshot(const InstallSnapshot& request, Effects& effects) {
     effects.reasons.add(Reason::snapshotInstalled,
                         {last, request.lastIncludedTerm, state_.receiving->data.size(), state_.commitIndex});
     if (log.has(last) && log.termAt(last) == request.lastIncludedTerm &&
-        !(lastBefore > last && errs(Defect::snapshotDropsRest, effects))) {
+        (lastBefore == last || follows(Rule::installSnapshotReceiver6, effects))) {
         // Receiver 6: keep what follows an entry of equal index and term; it may be acknowledged and counted.
         log.discardUpTo(last);
         auto& earlier = state_.earlierConfigurations;
@@ -105,8 +105,8 @@ void Server::installSnapshot(const InstallSnapshot& request, Effects& effects) {
             state_.nextConfiguration.reset();
         effects.reasons.add(Reason::suffixKept, {last, lastBefore});
     } else {
-        if (log.has(last) && lastBefore > last && errs(Defect::snapshotKeepsRest, effects))
-            rest = entriesFrom(log, last + 1);
+        if (hasDefects())
+            rest = wronglyKeptEntries(last, effects);
         // Receiver 7. Of the entries on disk, only the committed ones are known to agree with the snapshot.
         state_.durableIndex = std::min(state_.durableIndex, state_.commitIndex);
         for (PendingWrite& write : state_.pendingWrites)

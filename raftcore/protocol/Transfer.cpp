@@ -17,7 +17,7 @@ void Server::transferLeadership(ServerId target, Effects& effects) {
     effects.transferLimit = {TimerOrder::restart, now_ + shortestTimeout_};
     effects.reasons.add(Reason::transferStarted, {target, peer.matchIndex, last});
     // The leader accepts no commands from now on, so the log stops growing and the target can reach its end.
-    if (peer.matchIndex == last || errs(Defect::transferWithoutCatchUp, effects)) {
+    if (peer.matchIndex == last || !follows(Rule::leadershipTransfer, effects)) {
         sendTimeoutNow(peer, effects);
     } else {
         sendEntries(peer, effects);
@@ -36,7 +36,7 @@ void Server::sendTimeoutNow(const Progress& target, Effects& effects) {
 
 void Server::transferTimeout(Effects& effects) {
     RAFT_ASSERT(state_.role == Role::leader);
-    if (errs(Defect::waitForTransfer, effects))
+    if (hasDefects() && waitsForTransfer(effects))
         return;
     endTransfer(effects);
     doPutOff(effects);
@@ -60,8 +60,8 @@ void Server::handle(const Message& message, const TimeoutNow&, Effects& effects)
         effects.reasons.add(Reason::timeoutNowIgnored, {*obstacle});
         return;
     }
-    if (errs(Defect::successorAsksFirst, effects))
-        return requestPreVotes(effects);
+    if (hasDefects() && askBeforeSucceeding(effects))
+        return;
     // Campaign at once and without PreVote: the leader is alive, but asked for this.
     campaign(Reason::electionTransferred, effects);
 }
