@@ -26,8 +26,10 @@ struct Configuration {
 
     bool operator==(const Configuration&) const = default;
 
+    /// Every server that counts in a majority.
+    [[nodiscard]] ServerSet allVoters() const { return voters.united(outgoing); }
     /// Every server that receives entries.
-    [[nodiscard]] ServerSet members() const { return voters.united(outgoing).united(learners); }
+    [[nodiscard]] ServerSet members() const { return allVoters().united(learners); }
     /// True if the server counts in a majority.
     [[nodiscard]] bool isVoter(ServerId id) const { return voters.contains(id) || outgoing.contains(id); }
     /// True if `agreeing` holds more than half of the voters and, in a joint configuration, of the outgoing voters too.

@@ -47,7 +47,7 @@ std::optional<std::uint64_t> Server::obstacleToElection() const {
 /// server campaigns in the end, whichever are up.
 bool Server::letsOthersGoFirst(Effects& effects) {
     const std::uint32_t own = priority();
-    const ServerSet voters = state_.configuration.voters.united(state_.configuration.outgoing);
+    const ServerSet voters = state_.configuration.allVoters();
     std::uint32_t target = own;
     std::uint32_t next = own;
     for (const ServerId id : voters)
@@ -77,7 +77,7 @@ void Server::campaign(Reason why, Effects& effects) {
 void Server::requestVotes(bool isTransfer, Effects& effects) {
     const Log& log = state_.persistent.log;
     const Index last = hasDefects() ? wrongLastLogIndex(effects) : log.lastIndex();
-    for (const ServerId peer : state_.configuration.voters.united(state_.configuration.outgoing)) {
+    for (const ServerId peer : state_.configuration.allVoters()) {
         if (peer == state_.id)
             continue;
         send(peer, RequestVote{.lastLogIndex = last, .lastLogTerm = log.lastTerm(), .leadershipTransfer = isTransfer},

@@ -13,7 +13,7 @@ void Server::requestPreVotes(Effects& effects) {
     const Term asked = state_.persistent.currentTerm + 1;
     effects.reasons.add(Reason::preVoteStarted,
                         {asked, state_.configuration.votesNeeded(), state_.configuration.outgoingVotesNeeded()});
-    for (const ServerId peer : state_.configuration.voters.united(state_.configuration.outgoing)) {
+    for (const ServerId peer : state_.configuration.allVoters()) {
         if (peer != state_.id)
             effects.messages.push_back({state_.id, peer, asked, PreVote{log.lastIndex(), log.lastTerm()}});
     }
