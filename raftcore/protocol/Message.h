@@ -11,6 +11,8 @@
 
 // The RPCs of Figure 2 and of the dissertation as messages, with the paper's arguments and results; and the messages
 // between clients and servers.
+//
+// A new field comes last in its struct, which then needs `kEarlyFields` (Hash.h), and gets a line in MessageFields.h.
 
 namespace raft {
 
