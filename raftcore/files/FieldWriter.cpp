@@ -35,7 +35,7 @@ void FieldWriter::times(const action::SetTiming& set) const {
         if (!change)
             return;
         if constexpr (std::is_same_v<decltype(change), const std::optional<TimeRange>&>)
-            json_[name] = {millisecondsJson(change->low), millisecondsJson(change->high)};
+            optionalRange(name, change);
         else if constexpr (std::is_same_v<decltype(change), const std::optional<Time>&>)
             time(name, *change);
         else if constexpr (std::is_same_v<decltype(change), const std::optional<TimerMode>&>)
