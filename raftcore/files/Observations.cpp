@@ -104,18 +104,12 @@ void FieldReader::live(const char* name, Boxed<LiveDetails>& into) const {
     object.finish();
 }
 
-/// The parts' names, in the order of their bits.
-static const std::vector<const char*>& partNames() {
-    static const std::vector<const char*> names{"role", "currentTerm", "votedFor", "log", "commitIndex", "lastApplied"};
-    return names;
-}
-
 void FieldReader::parts(const char* name, std::uint8_t& into) const {
     const auto list = object_.find(name);
     if (!list)
         return;
-    for (const JsonValue& each : list->items(partNames().size())) {
-        if (const auto position = each.name(partNames()))
+    for (const JsonValue& each : list->items(statePartNames().size())) {
+        if (const auto position = each.name(statePartNames()))
             into = static_cast<std::uint8_t>(into | (1U << *position));
     }
 }
@@ -198,9 +192,9 @@ void FieldWriter::live(const char* name, const Boxed<LiveDetails>& details) cons
 }
 
 void FieldWriter::parts(const char* name, std::uint8_t parts) const {
-    for (std::size_t i = 0; i < partNames().size(); ++i) {
+    for (std::size_t i = 0; i < statePartNames().size(); ++i) {
         if ((parts >> i & 1U) != 0)
-            json_[name].push_back(partNames()[i]);
+            json_[name].push_back(statePartNames()[i]);
     }
 }
 

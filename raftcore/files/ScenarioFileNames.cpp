@@ -37,6 +37,11 @@ const std::vector<const char*>& heardNames() {
     return names;
 }
 
+const std::vector<const char*>& statePartNames() {
+    static const std::vector<const char*> names{"role", "currentTerm", "votedFor", "log", "commitIndex", "lastApplied"};
+    return names;
+}
+
 const std::vector<const char*>& promiseNames() {
     static const auto names = [] {
         auto all = namesBy<Rule>([](Rule rule) { return ruleText(rule).id; }, kRules);

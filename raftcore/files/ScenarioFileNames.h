@@ -17,6 +17,8 @@ const std::vector<const char*>& messageNames();
 const std::vector<const char*>& eventKindNames();
 /// The names of `Heard`, in its order.
 const std::vector<const char*>& heardNames();
+/// The names of the parts of a server's state, in the order of their bits.
+const std::vector<const char*>& statePartNames();
 /// The `id` of each rule, and then of each property.
 const std::vector<const char*>& promiseNames();
 /// The names of defects.

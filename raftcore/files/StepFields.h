@@ -10,7 +10,8 @@
 #include <type_traits>
 
 // The fields of each action and condition, with their names in files. They are defined only once: `io` either reads a
-// field into its argument, from a file (FieldReader) or a form, or writes it (FieldWriter).
+// field into its argument, from a file (FieldReader) or a form, writes it (FieldWriter), or describes it for the JSON
+// Schema (FieldSchema, in the tests).
 
 namespace raft {
 

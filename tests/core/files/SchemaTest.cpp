@@ -4,17 +4,21 @@
 #include "raftcore/files/ScenarioFile.h"
 #include "raftcore/history/Recording.h"
 #include "tests/core/files/RandomScenario.h"
+#include "tests/core/files/ScenarioFiles.h"
+#include "tests/core/files/SchemaFrame.h"
 
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
 #include <rapidcheck/gtest.h>
 
 #include <algorithm>
+#include <cstdlib>
 #include <filesystem>
 #include <fstream>
 #include <regex>
 
-// The schema that is shipped allows what is shipped, and refuses what the reader refuses.
+// The schema that is shipped allows what is shipped, and refuses what the reader refuses. It is generated:
+// RAFTARIUM_REWRITE=1 writes it again.
 
 namespace {
 
@@ -124,8 +128,21 @@ private:
     json schema_;
 };
 
-Validator shippedSchema() {
-    return Validator(jsonIn(std::string(tests::resourcesFolder()) + "/schema/raftarium-1.0.schema.json"));
+std::string schemaFile() { return std::string(tests::resourcesFolder()) + "/schema/raftarium-1.0.schema.json"; }
+
+Validator shippedSchema() { return Validator(jsonIn(schemaFile())); }
+
+TEST(Schema, IsGeneratedFromTheTablesOfTheReader) {
+    const raft::SchemaFrame frame(raft::contentOf(std::string(tests::dataFolder()) + "/schema-frame.jsonc"));
+    const std::string generated = frame.schema();
+
+    if (std::getenv("RAFTARIUM_REWRITE"))
+        std::ofstream(schemaFile(), std::ios::binary) << generated;
+
+    // Not EXPECT_EQ, which would print both files.
+    EXPECT_TRUE(generated == raft::contentOf(schemaFile()))
+        << "run this test with RAFTARIUM_REWRITE=1, and review the changes:\n"
+        << json::diff(jsonIn(schemaFile()), json::parse(generated));
 }
 
 TEST(Schema, AllowsEveryScenarioThatIsShipped) {
@@ -170,8 +187,7 @@ TEST(Schema, RefusesWhatTheReaderRefuses) {
 } // namespace
 
 TEST(Manual, NamesEveryActionOptionAndCondition) {
-    const json definitions =
-        jsonIn(std::string(tests::resourcesFolder()) + "/schema/raftarium-1.0.schema.json")["$defs"];
+    const json definitions = jsonIn(schemaFile())["$defs"];
     std::vector<std::string> names;
     for (const json& step : definitions["step"]["oneOf"]) {
         const json& action = step["properties"]["do"];
@@ -184,8 +200,7 @@ TEST(Manual, NamesEveryActionOptionAndCondition) {
     for (const json& condition : definitions["condition"]["oneOf"])
         names.push_back(condition["required"][0]);
     ASSERT_GT(names.size(), 60U);
-    std::ifstream file(std::string(tests::sourceFolder()) + "/docs/files.md");
-    const std::string page{std::istreambuf_iterator<char>(file), {}};
+    const std::string page = raft::contentOf(std::string(tests::sourceFolder()) + "/docs/files.md");
 
     for (const std::string& name : names) {
         const bool isNamed =

@@ -1,17 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/files/StateJson.h"
+#include "raftcore/files/JsonParts.h"
 #include "raftcore/simulation/ClientActions.h"
 #include "raftcore/simulation/NetworkActions.h"
 #include "raftcore/simulation/ServerActions.h"
 #include "tests/core/simulation/ClusterFixture.h"
 
 #include <gtest/gtest.h>
-#include <nlohmann/json.hpp>
 
 // States as JSON: the contract that scripts stand on.
 
 using namespace raft;
-using Json = nlohmann::ordered_json;
 
 namespace {
 
