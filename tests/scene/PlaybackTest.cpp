@@ -20,10 +20,10 @@ struct Watched {
     double late = 0;
 };
 
-Watched watch(Playback& playback, raft::Time from) {
+Watched watch(Playback& playback, const raft::Timeline& timeline, raft::Time from) {
     Watched time;
     while (playback.hasGoal() && time.all < 60) {
-        time.late += playback.timeline().moment().time >= from ? kFrame : 0;
+        time.late += timeline.moment().time >= from ? kFrame : 0;
         time.all += kFrame;
         playback.advance(kFrame, [] { return true; });
     }
@@ -40,13 +40,13 @@ TEST(PlaybackTest, rushesThroughHeartbeatsAndNotThroughWhatHappens) {
     const raft::Time command = timeline.moment().time;
     ASSERT_TRUE(timeline.act(raft::action::Submit{*raft::Command::parse("set x 1"), 0}));
     const raft::EventIndex end = *timeline.next(timeline.moment().events, raft::EventFilter{raft::mark::kCommit}) + 1;
-    Playback playback(std::move(timeline));
-    playback.timeline().seek(begin);
+    Playback playback(timeline);
+    timeline.seek(begin);
 
     playback.playTo(end, 6, 1);
-    const Watched time = watch(playback, command);
+    const Watched time = watch(playback, timeline, command);
 
-    EXPECT_EQ(playback.timeline().moment().events, end);
+    EXPECT_EQ(timeline.moment().events, end);
     EXPECT_LE(time.all, 6.5);
     EXPECT_GT(time.late, 0.5) << "two messages, at a fiftieth of the real speed, take longer than half a second";
 }
@@ -55,12 +55,12 @@ TEST(PlaybackTest, showsWhatIsOverAtOnceSlowly) {
     raft::Timeline timeline(raft::ClusterConfiguration::ofSize(3, 1));
     const raft::EventIndex candidate = *timeline.next(0, raft::EventFilter{raft::mark::kElection}) + 1;
     timeline.seek(candidate + 1);
-    Playback playback(std::move(timeline));
-    playback.timeline().seek(candidate);
+    Playback playback(timeline);
+    timeline.seek(candidate);
 
     playback.playTo(candidate + 1, 6, 1);
 
-    EXPECT_GT(watch(playback, 0).all, 1);
+    EXPECT_GT(watch(playback, timeline, 0).all, 1);
 }
 
 } // namespace scene

@@ -3,6 +3,7 @@
 
 #include "widgets/page/RunView.h"
 #include "widgets/paint/PictureFont.h"
+#include "widgets/scene/frame/Controller.h"
 #include "widgets/scene/frame/Highlights.h"
 #include "widgets/text/Catalogue.h"
 
@@ -92,7 +93,7 @@ raft::Expected<raft::EventIndex> ExportSource::find(const char* option, const st
                                                     raft::EventIndex otherwise, const ExportProgress& progress) {
     if (!place)
         return otherwise;
-    constexpr std::size_t kLookAhead = 20'000;
+    constexpr std::size_t kAtOnce = scene::Controller::kLookAhead;
     const raft::EventIndex most = timeline_.known() + raft::maximumEvents(scenario_.cluster);
     bool isThere = false;
     for (raft::EventIndex before = raft::kNoEvent;
@@ -100,8 +101,7 @@ raft::Expected<raft::EventIndex> ExportSource::find(const char* option, const st
         before = timeline_.known();
         if (!progress(0))
             return cancelled();
-        isThere =
-            place->events ? timeline_.seek(*place->events, kLookAhead) : timeline_.seekTime(place->time, kLookAhead);
+        isThere = place->events ? timeline_.seek(*place->events, kAtOnce) : timeline_.seekTime(place->time, kAtOnce);
     }
     if (isThere) {
         const raft::Moment reached = timeline_.moment();

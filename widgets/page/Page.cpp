@@ -15,32 +15,28 @@
 
 namespace scene {
 
-/// How many new events one tick or one search can compute, so that the browser stays responsive.
+/// How many new events one tick can compute, so that the browser stays responsive.
 static constexpr std::size_t kAtOnce = 5'000;
-static constexpr std::size_t kChunk = 500;
-static constexpr std::size_t kLookAhead = 20'000;
 /// How long an answer stands there while the run plays on, in seconds.
 static constexpr double kNewsLast = 5;
 
 Page::Page(const raft::Scenario& scenario, PageSettings settings, const TextMeasure& measure, const Words& words)
-    : settings_(std::move(settings))
+    : Controller(scenario.cluster)
+    , settings_(std::move(settings))
     , words_(words)
-    , playback_(raft::Timeline(scenario.cluster))
     , maker_(timeline_, playback_.pace(), measure, words_) {
     raft::run(scenario, timeline_, raft::WhenRefuted::keepRunning);
-    for (const raft::BranchInfo& info : timeline_.branches()) {
-        if (info.name == settings_.branch)
-            told_ = info.id;
-    }
+    told_ = branchNamed(timeline_, settings_.branch).value_or(raft::kMainBranch);
     // A recording ends with its last action; its author may have seen more.
     timeline_.go({told_, timeline_.knownOf(told_), 0});
     end_ = settings_.to.value_or(timeline_.known());
     timeline_.seek(end_, static_cast<std::size_t>(raft::maximumEvents(scenario.cluster)));
     end_ = std::min(end_, timeline_.known());
     goesOn_ = settings_.isOwn;
+    lookAhead_ = settings_.watchOnly ? 0 : kLookAhead;
     for (const raft::BranchInfo& info : timeline_.branches()) {
         if (!settings_.isOwn)
-            authored_[info.id] = info.known;
+            kept_.push_back(info.id);
     }
     timeline_.go({told_, std::min(settings_.from.value_or(0), end_), 0});
     maker_.keepRoom(timeline_.moment().events, end_);
@@ -117,7 +113,7 @@ std::optional<Stretch> Page::span() const {
     Stretch span{timeline_.timeAfter(std::min(settings_.from.value_or(0), end_), told_),
                  timeline_.timeAfter(end_, told_)};
     for (const raft::BranchInfo& info : timeline_.branches()) {
-        if (goesOn_ || authored_.count(info.id) == 0)
+        if (goesOn_ || !isKept(info.id))
             span.to = std::max(span.to, info.knownTime);
     }
     span.to = std::max(span.to + (span.to - span.from) / 50, span.from + 1);
@@ -181,7 +177,7 @@ static bool waitsForTimeout(const raft::Cluster& cluster) {
 
 /// Lets a page compute so much at once that the browser stays responsive.
 static Playback::HasTime someEvents() {
-    return [left = kAtOnce / kChunk]() mutable { return left-- > 0; };
+    return [left = kAtOnce / Playback::kChunk]() mutable { return left-- > 0; };
 }
 
 bool Page::tick(double seconds) {
@@ -250,8 +246,7 @@ bool Page::seek(raft::EventIndex events) {
     news_.clear();
     const bool isAllowed = events <= limit();
     const raft::EventIndex wanted = std::min(events, limit());
-    const std::size_t most = settings_.watchOnly ? 0 : kLookAhead;
-    return timeline_.seek(wanted, most) && isAllowed;
+    return timeline_.seek(wanted, lookAhead_) && isAllowed;
 }
 
 bool Page::step(int events) {
@@ -263,38 +258,29 @@ bool Page::step(int events) {
     return seek(now + static_cast<raft::EventIndex>(events));
 }
 
-bool Page::stepInteresting(bool forward) {
-    if (forward)
-        return seekNext(raft::mark::kInteresting);
-    return timeline_.moment().events > 0 && seek(playback_.previous({raft::mark::kInteresting}).value_or(0));
-}
-
-bool Page::stepCaption(bool forward) {
-    const raft::Bookmark* found = forward ? playback_.nextCaption() : playback_.previousCaption();
-    return found != nullptr && seek(found->events);
+bool Page::seekFound(raft::EventIndex events) {
+    if (events > limit() && !settings_.watchOnly)
+        goesOn_ = true;
+    return seek(events);
 }
 
 void Page::toStart() { seek(timeline_.branch() == told_ ? std::min(settings_.from.value_or(0), end_) : 0); }
 
 void Page::toEnd() { seek(std::min(limit(), timeline_.known())); }
 
-bool Page::switchTo(const std::string& branch) {
-    for (const raft::BranchInfo& info : timeline_.branches()) {
-        if (info.name != branch)
-            continue;
-        pause();
-        timeline_.switchTo(info.id);
-        if (timeline_.moment().events > limit())
-            timeline_.seek(limit());
-        changeStructure();
-        return true;
-    }
-    return false;
+void Page::switchTo(raft::BranchId branch) {
+    pause();
+    timeline_.switchTo(branch);
+    if (timeline_.moment().events > limit())
+        timeline_.seek(limit());
+    changeStructure();
 }
 
-bool Page::switchBy(int places) {
-    const auto wanted = playback_.branchAfter(timeline_.branches(), places);
-    return wanted && switchTo(timeline_.nameOf(*wanted));
+bool Page::switchTo(const std::string& branch) {
+    const auto found = branchNamed(timeline_, branch);
+    if (found)
+        switchTo(*found);
+    return found.has_value();
 }
 
 std::string Page::act(const raft::Action& action) {
@@ -302,9 +288,7 @@ std::string Page::act(const raft::Action& action) {
         return words_.say(QT_TRANSLATE_NOOP("text", "This page can only be watched."));
     const raft::BranchId before = timeline_.branch();
     const std::string left = branchName(timeline_.nameOf(before), words_);
-    const auto atEnd =
-        authored_.count(before) != 0 ? raft::Timeline::AtEnd::branches : raft::Timeline::AtEnd::continues;
-    if (const auto done = timeline_.act(action, atEnd); !done) {
+    if (const auto done = append(action); !done) {
         tell(capitalized(words_.refusal(done.error(), timeline_.present())));
         return news_;
     }
@@ -371,13 +355,6 @@ std::string Page::partition(std::vector<Point> line) {
     return act(raft::partedFurther(timeline_.present(), raft::action::Partition{{sides[0], sides[1]}}));
 }
 
-bool Page::seekNext(std::uint16_t marks) {
-    const auto found = playback_.next({marks}, settings_.watchOnly ? 0 : kLookAhead);
-    if (found && *found > limit() && !settings_.watchOnly)
-        goesOn_ = true;
-    return found && seek(*found);
-}
-
 std::optional<Id> Page::press(const Sheet::Hit& hit, Point place) {
     const bool isPicture = hit.part == Part::stage || hit.part == Part::logs || hit.part == Part::sentence;
     if (isPreview_ && isPicture) {
@@ -402,7 +379,7 @@ std::optional<Id> Page::press(const Sheet::Hit& hit, Point place) {
         if (const raft::Bookmark* bookmark = maker_.strip().bookmarkAt(hit.id)) {
             const raft::EventIndex events = bookmark->events;
             if (bookmark->branch != timeline_.branch())
-                switchTo(timeline_.nameOf(bookmark->branch));
+                switchTo(bookmark->branch);
             seek(events);
             return std::nullopt;
         }
@@ -410,7 +387,7 @@ std::optional<Id> Page::press(const Sheet::Hit& hit, Point place) {
         const auto wanted = maker_.branchAt(inside.y);
         const bool isTime = maker_.isTime(inside.x);
         if (wanted && *wanted != timeline_.branch())
-            switchTo(timeline_.nameOf(*wanted));
+            switchTo(*wanted);
         if (isTime)
             scrub(place.x);
     } else {

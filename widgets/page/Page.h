@@ -3,7 +3,7 @@
 
 #include "raftcore/history/Scenario.h"
 #include "widgets/page/Offers.h"
-#include "widgets/scene/frame/Playback.h"
+#include "widgets/scene/frame/Controller.h"
 #include "widgets/scene/sheet/SheetMaker.h"
 
 #include <optional>
@@ -58,13 +58,12 @@ struct SpokenItem {
 };
 
 /// Plays a run, and begins futures of the reader's own.
-class Page {
+class Page final : public Controller {
 public:
     /// Opens a run, which must come from a sound file, and goes to where the page begins. The measure and the words
     /// must outlive it.
     Page(const raft::Scenario& scenario, PageSettings settings, const TextMeasure& measure, const Words& words);
 
-    [[nodiscard]] const raft::Timeline& timeline() const { return timeline_; }
     [[nodiscard]] const PageSettings& settings() const { return settings_; }
     [[nodiscard]] bool isPlaying() const { return isPlaying_; }
     /// How many events can be seen now.
@@ -100,13 +99,9 @@ public:
     void setSpeed(double speed) { playback_.pace().setSpeed(speed); }
     /// Goes to just after the first `events` events, computing new ones only for a reader who can act; false if it did
     /// not get there.
-    bool seek(raft::EventIndex events);
+    bool seek(raft::EventIndex events) override;
     /// Goes this many events on, or back if it is negative.
     bool step(int events);
-    /// Goes to the next interesting event, or to the one before.
-    bool stepInteresting(bool forward);
-    /// Goes to the next caption, or to the one before.
-    bool stepCaption(bool forward);
     void toStart();
     void toEnd();
     /// Goes to a moment of the main branch.
@@ -116,9 +111,9 @@ public:
     void playTo(raft::EventIndex events, double longest, double slower);
     /// True, once, after it has arrived there.
     bool takeArrival() { return std::exchange(hasArrived_, false); }
+    void switchTo(raft::BranchId branch) override;
     /// Switches to the branch of this name; false if there is none.
     bool switchTo(const std::string& branch);
-    bool switchBy(int places);
 
     // ---- Acting.
     /// Takes an action now. Returns why that is impossible; empty on success.
@@ -127,8 +122,6 @@ public:
     void goOn() { goesOn_ = true; }
     /// Parts the servers along a line on the stage. Returns why that is impossible; empty on success.
     std::string partition(std::vector<Point> line);
-    /// Goes to just after the next event with one of these marks; false if none comes.
-    bool seekNext(std::uint16_t marks);
     /// Takes back this branch's last action; false if there is none, or if it is the author's.
     bool undo();
     /// What can be done with a thing now; nothing for a reader who can only watch.
@@ -150,6 +143,7 @@ public:
     [[nodiscard]] std::vector<SpokenItem> spoken();
 
 private:
+    bool seekFound(raft::EventIndex events) override;
     void changeStructure();
     void touch();
     void tell(std::string news);
@@ -160,8 +154,6 @@ private:
 
     PageSettings settings_;
     const Words& words_;
-    Playback playback_;
-    raft::Timeline& timeline_ = playback_.timeline();
     SheetMaker maker_;
     SheetLook look_;
     SheetWords said_;
@@ -176,8 +168,6 @@ private:
     bool onlyWishes_ = false;
     bool isPlayWished_ = false;
     bool hasArrived_ = false;
-    /// The branches of the author, and how much of each was known when the page was opened.
-    std::map<raft::BranchId, raft::EventIndex> authored_;
     /// Whether the preview is still shown.
     bool isPreview_ = false;
     /// Whether the logs are shown instead of the stage, where there is no room for both.

@@ -300,8 +300,8 @@ struct Answering {
             refuse("event: there is no such event; allowed: 0 to " + raft::number(page().events()));
     }
     void step() const { moved(page().step(by())); }
-    void interesting() const { moved(page().stepInteresting(by() > 0)); }
-    void caption() const { moved(page().stepCaption(by() > 0)); }
+    void interesting() const { moved(by() > 0 ? page().seekNextInteresting() : page().seekPreviousInteresting()); }
+    void caption() const { moved(by() > 0 ? page().seekNextBookmark() : page().seekPreviousBookmark()); }
     void start() const { page().toStart(); }
     void end() const { page().toEnd(); }
     void faster() const { page().setSpeed(speedAt(std::clamp(stepOf(page().speed()) + by(), 0, speedSteps() - 1))); }
@@ -343,7 +343,7 @@ struct Answering {
         const std::string kind = text(said, "kind");
         for (const auto& [name, marks] : kinds) {
             if (name == kind)
-                return moved(page().seekNext(marks));
+                return moved(page().seekNext({marks}));
         }
         refuse("kind: there is no such kind of event");
     }

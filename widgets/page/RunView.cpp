@@ -2,6 +2,7 @@
 #include "widgets/page/RunView.h"
 
 #include "widgets/page/RequestFields.h"
+#include "widgets/scene/frame/Controller.h"
 
 #include <cmath>
 
@@ -32,17 +33,15 @@ static constexpr double kMillisecond = 1000;
 std::optional<raft::Moment> readMoment(const std::string& json, const raft::Timeline& timeline) {
     const nlohmann::ordered_json said = nlohmann::ordered_json::parse(json, nullptr, false);
     const auto moment = said.find(kMoment);
-    const auto event = moment == said.end() ? std::nullopt : count(*moment, "event");
-    if (!event)
+    if (moment == said.end())
         return std::nullopt;
-    for (const raft::BranchInfo& info : timeline.branches()) {
-        if (info.name != text(*moment, "branch"))
-            continue;
-        const double time = number(*moment, "time");
-        const bool isTime = time >= 0 && time < static_cast<double>(raft::kNever) / kMillisecond;
-        return raft::Moment{info.id, *event, isTime ? std::llround(time * kMillisecond) : 0};
-    }
-    return std::nullopt;
+    const auto event = count(*moment, "event");
+    const auto branch = branchNamed(timeline, text(*moment, "branch"));
+    if (!event || !branch)
+        return std::nullopt;
+    const double time = number(*moment, "time");
+    const bool isTime = time >= 0 && time < static_cast<double>(raft::kNever) / kMillisecond;
+    return raft::Moment{*branch, *event, isTime ? std::llround(time * kMillisecond) : 0};
 }
 
 std::string withMoment(const std::string& json, const raft::Timeline& timeline) {

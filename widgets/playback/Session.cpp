@@ -5,7 +5,6 @@
 #include "raftcore/history/ConditionWait.h"
 #include "raftcore/history/Repair.h"
 #include "raftcore/live/LiveRun.h"
-#include "widgets/playback/LookAhead.h"
 #include "widgets/scene/frame/Differences.h"
 #include "widgets/text/Catalogue.h"
 #include "widgets/text/DeedWords.h"
@@ -19,12 +18,12 @@
 
 namespace raftarium {
 
-/// How many events to compute between two looks at the clock: less than half a millisecond's worth.
-static constexpr std::size_t kChunk = 500;
+/// How many new events a search computes on live servers, which take a second for some thousand.
+static constexpr std::size_t kLiveLookAhead = 1'000;
 
 Session::Session(raft::ClusterConfiguration configuration, QObject* parent)
     : QObject(parent)
-    , playback_(raft::Timeline(std::move(configuration))) {}
+    , Controller(std::move(configuration)) {}
 
 QString Session::whyNot(const raft::Action& action) const {
     if (live_ && live_->traits().isRealTime && events() < timeline_.known())
@@ -35,12 +34,10 @@ QString Session::whyNot(const raft::Action& action) const {
 
 QString Session::tryToAct(const raft::Action& action) {
     const raft::BranchId before = timeline_.branch();
-    const auto atEnd =
-        keepsMain_ && before == raft::kMainBranch ? raft::Timeline::AtEnd::branches : raft::Timeline::AtEnd::continues;
     if (QString why = whyNot(action); !why.isEmpty())
         return why;
-    timeline_.act(live_ ? *live_->interpret(cluster(), action) : action, atEnd);
-    if (timeline_.branch() != before && !keepsMain_) {
+    append(live_ ? *live_->interpret(cluster(), action) : action);
+    if (timeline_.branch() != before && !isKept(raft::kMainBranch)) {
         const QString now = branchWords(timeline_, timeline_.branch());
         emit statusMessage(
             before == raft::kMainBranch
@@ -109,6 +106,7 @@ void Session::replace(raft::ClusterConfiguration configuration) { replace(raft::
 
 void Session::replace(raft::Timeline timeline, std::shared_ptr<raft::LiveRun> live) {
     live_ = std::move(live);
+    lookAhead_ = live_ ? kLiveLookAhead : kLookAhead;
     timeline_ = std::move(timeline);
     timeline_.conclude();
     compared_.reset();
@@ -119,7 +117,7 @@ void Session::replace(raft::Timeline timeline, std::shared_ptr<raft::LiveRun> li
 void Session::followLive() {
     const raft::EventIndex known = timeline_.known();
     const bool wasAtEnd = events() == known;
-    timeline_.extendTo(timeline_.branch(), raft::kNever - 1, kChunk);
+    timeline_.extendTo(timeline_.branch(), raft::kNever - 1, scene::Playback::kChunk);
     if (wasAtEnd && timeline_.known() > known)
         seek(timeline_.known());
 }
@@ -195,14 +193,14 @@ bool Session::seekNextDifference() {
     const raft::Moment start = timeline_.moment();
     const auto differences = [this] { return scene::differencesOf(cluster(), clusterOf(*compared_), scene::Words()); };
     const auto before = differences();
-    for (std::size_t step = 0; step < lookAhead(*this); ++step) {
+    for (std::size_t step = 0; step < lookAhead_; ++step) {
         const raft::Time now = cluster().now();
         const raft::Time next =
             std::min(timeline_.nextTimeOf(timeline_.branch(), now), timeline_.nextTimeOf(*compared_, now));
         if (next == raft::kNever)
             break;
-        timeline_.seekTime(next, kChunk);
-        timeline_.extendTo(*compared_, next, kChunk);
+        timeline_.seekTime(next, scene::Playback::kChunk);
+        timeline_.extendTo(*compared_, next, scene::Playback::kChunk);
         const auto found = differences();
         if (!found.empty() && found != before) {
             move();
@@ -232,24 +230,6 @@ scene::Progress Session::advance(double seconds, int milliseconds) {
     if (progress.halt != scene::Halt::rest)
         move();
     return progress;
-}
-
-bool Session::seekNextInteresting() { return seekNext({raft::mark::kInteresting}); }
-
-bool Session::seekPreviousInteresting() {
-    if (events() == 0)
-        return false;
-    return seekPrevious({raft::mark::kInteresting}) || seek(0);
-}
-
-bool Session::seekNext(raft::EventFilter filter) {
-    const auto next = playback_.next(filter, lookAhead(*this));
-    return next && seek(*next);
-}
-
-bool Session::seekPrevious(raft::EventFilter filter) {
-    const auto previous = playback_.previous(filter);
-    return previous && seek(*previous);
 }
 
 /// Events that can change the leader.
@@ -282,12 +262,8 @@ void Session::conclude() {
 
 void Session::followRules(raft::EventIndex event) {
     const raft::BranchId before = timeline_.branch();
-    const std::vector<raft::BranchInfo> all = timeline_.branches();
-    const auto isTaken = [&all](const std::string& name) {
-        return std::any_of(all.begin(), all.end(), [&](const raft::BranchInfo& each) { return each.name == name; });
-    };
     std::string name = tr("with the rule").toStdString();
-    for (int number = 2; isTaken(name); ++number)
+    for (int number = 2; scene::branchNamed(timeline_, name); ++number)
         name = tr("with the rule %1").arg(number).toStdString();
     if (!raft::followRules(timeline_, event, name))
         return;
@@ -308,14 +284,14 @@ bool Session::seekNextRule(raft::Rule rule) {
         const std::vector<raft::Rule> rules = raft::rulesOf(event);
         return std::find(rules.begin(), rules.end(), rule) != rules.end();
     };
-    const auto next = timeline_.next(events(), raft::Timeline::Wanted(acts), lookAhead(*this));
+    const auto next = timeline_.next(events(), raft::Timeline::Wanted(acts), lookAhead_);
     if (!next)
-        emit statusMessage(tr("This rule is not used within the next %L1 events.").arg(lookAhead(*this)));
+        emit statusMessage(tr("This rule is not used within the next %L1 events.").arg(lookAhead_));
     return next && seek(*next + 1);
 }
 
 bool Session::seekNextLeader() {
-    const raft::EventIndex last = events() + lookAhead(*this);
+    const raft::EventIndex last = events() + lookAhead_;
     raft::Timeline::Visit visit = timeline_.visit();
     for (raft::EventIndex from = events(); from < last;) {
         const auto next = timeline_.next(from, kLeadership, static_cast<std::size_t>(last - from));
@@ -346,7 +322,7 @@ raft::WaitState Session::waitFor(const raft::ConditionWait& waiting, int millise
     const scene::Playback::HasTime hasTime = within(milliseconds);
     auto state = raft::WaitState::goesOn;
     while (state == raft::WaitState::goesOn && hasTime())
-        state = waiting.keepRunning(timeline_, live_ ? 1 : kChunk);
+        state = waiting.keepRunning(timeline_, live_ ? 1 : scene::Playback::kChunk);
     move();
     return state;
 }
@@ -373,13 +349,6 @@ void Session::switchTo(raft::BranchId branch) {
     timeline_.switchTo(branch);
     emit statusMessage(tr("You are on “%1” now.").arg(branchWords(timeline_, branch)));
     changeStructure();
-}
-
-bool Session::switchBy(int places) {
-    const auto wanted = playback_.branchAfter(branches(), places);
-    if (wanted)
-        switchTo(*wanted);
-    return wanted.has_value();
 }
 
 QString Session::rename(raft::BranchId branch, const QString& name) {
@@ -435,7 +404,7 @@ bool Session::returnToStory() {
 
 void Session::makeStory(raft::BranchId branch) {
     // A lesson needs its own run as it is.
-    if (!timeline_.has(branch) || branch == raft::kMainBranch || keepsMain_)
+    if (!timeline_.has(branch) || branch == raft::kMainBranch || isKept(raft::kMainBranch))
         return;
     timeline_.makeStory(branch);
     emit statusMessage(
@@ -472,27 +441,13 @@ QString Session::caption() const {
     return shown ? QString::fromStdString(shown->caption) : QString();
 }
 
-bool Session::seekNextBookmark() {
-    const raft::Bookmark* next = nextBookmark();
-    return next && seek(next->events);
-}
-
-bool Session::seekPreviousBookmark() {
-    const raft::Bookmark* before = playback_.previousCaption();
-    return before && seek(before->events);
-}
-
 void Session::changeStructure() {
     captions_.clear();
     if (compared_) {
         // The other future is the one that was left, unless it is gone.
-        const std::vector<raft::BranchInfo> all = timeline_.branches();
-        const auto isThere = [&](raft::BranchId id) {
-            return std::any_of(all.begin(), all.end(), [id](const auto& info) { return info.id == id; });
-        };
         if (*compared_ == timeline_.branch())
             compared_ = wasOn_;
-        if (!isThere(*compared_) || *compared_ == timeline_.branch())
+        if (!timeline_.has(*compared_) || *compared_ == timeline_.branch())
             compared_ = otherFuture();
     }
     wasOn_ = timeline_.branch();

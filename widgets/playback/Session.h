@@ -6,7 +6,7 @@
 #include "raftcore/history/WaitState.h"
 #include "raftcore/protocol/Rule.h"
 #include "raftcore/trace/Trace.h"
-#include "widgets/scene/frame/Playback.h"
+#include "widgets/scene/frame/Controller.h"
 #include "widgets/scene/frame/Telling.h"
 
 #include <QObject>
@@ -28,14 +28,13 @@ namespace raftarium {
 
 /// A run and its present moment. The interface appends an action, seeks, or switches the branch, and every view gets
 /// `momentChanged`.
-class Session : public QObject {
+class Session : public QObject, public scene::Controller {
     Q_OBJECT
 
 public:
     /// Starts a run at its beginning. The configuration must be valid (`raft::problemsOf` finds nothing).
     explicit Session(raft::ClusterConfiguration configuration, QObject* parent = nullptr);
 
-    [[nodiscard]] const raft::Timeline& timeline() const { return timeline_; }
     /// The cluster at the present moment.
     [[nodiscard]] const raft::Cluster& cluster() const { return timeline_.present(); }
     /// The cluster of another branch, which must exist, at the present time, as far as it is known.
@@ -106,12 +105,6 @@ public:
     /// The caption to show now: that of the last bookmark reached on this branch, until the leader changes, a server
     /// stops or starts, or links are cut or healed. Can be empty.
     [[nodiscard]] QString caption() const;
-    /// The next bookmark after the present moment; null if there is none.
-    [[nodiscard]] const raft::Bookmark* nextBookmark() const { return playback_.nextCaption(); }
-    /// Goes to the next bookmark of this branch; false if there is none.
-    bool seekNextBookmark();
-    /// Goes to the last bookmark before the present moment; false if there is none.
-    bool seekPreviousBookmark();
 
     // ---- The story, which is the main branch.
     /// Whether the present branch is an excursion: something else than the story, in which nobody has told anything.
@@ -122,30 +115,17 @@ public:
     void makeStory(raft::BranchId branch);
 
     // ---- Playing. Only a Player lets time pass.
-    [[nodiscard]] const scene::Playback& playback() const { return playback_; }
-    [[nodiscard]] scene::Pace& pace() { return playback_.pace(); }
     /// Lets `seconds` of wall time pass, computing for at most `milliseconds`.
     scene::Progress advance(double seconds, int milliseconds);
     /// Leads playback to a place; see scene::Playback.
     void playTo(raft::EventIndex events, double longest, double slower) { playback_.playTo(events, longest, slower); }
 
     // ---- Seeking.
-    /// How many new events a search computes before it gives up: in a cluster where only heartbeats will ever happen,
-    /// there is no next interesting event.
-    static constexpr std::size_t kLookAhead = 20'000;
     /// Goes to just after the first `events` events, computing new ones if needed; false if it did not get there
     /// because nothing was due.
-    bool seek(raft::EventIndex events);
+    bool seek(raft::EventIndex events) override;
     /// Goes to a logical time, computing for at most `milliseconds` of wall time; false if it did not get there.
     bool seekTime(raft::Time time, int milliseconds);
-    /// Goes to just after the next interesting event; false if none comes.
-    bool seekNextInteresting();
-    /// Goes to just after the previous interesting event, or to the beginning; false if already there.
-    bool seekPreviousInteresting();
-    /// Goes to just after the next event that matches; false if none comes.
-    bool seekNext(raft::EventFilter filter);
-    /// Goes to just after the previous event that matches; false if there is none.
-    bool seekPrevious(raft::EventFilter filter);
     /// Goes to just after the next event that changes the leader or leaves none; false if none comes.
     bool seekNextLeader();
     /// Goes to just after the previous such event; false if there is none.
@@ -158,7 +138,7 @@ public:
     /// Whether to hide everything after the present moment.
     void setHidesFuture(bool hides);
     /// Whether the main branch stays as it is, whatever is done at its end: a lesson goes on there.
-    void setKeepsMain(bool keeps) { keepsMain_ = keeps; }
+    void setKeepsMain(bool keeps) { kept_ = keeps ? std::vector{raft::kMainBranch} : std::vector<raft::BranchId>(); }
 
     // ---- Two futures.
     /// The branch that the present one is compared with; none if nothing is compared. It is computed as far as the
@@ -180,11 +160,9 @@ public:
 
     // ---- Switching. A menu can outlive a branch: one that is gone is left alone.
     /// The branches to show: all or, while the future is hidden, those that led to the present moment.
-    [[nodiscard]] std::vector<raft::BranchInfo> branches() const;
+    [[nodiscard]] std::vector<raft::BranchInfo> branches() const override;
     /// Switches to another branch.
-    void switchTo(raft::BranchId branch);
-    /// Switches to the branch this many places further down the list; false if there is none.
-    bool switchBy(int places);
+    void switchTo(raft::BranchId branch) override;
     /// Renames a branch. Returns why the name is impossible, in words; empty on success.
     QString rename(raft::BranchId branch, const QString& name);
     /// Names a server, here and in everything that is exported; an empty name gives it its number back.
@@ -219,10 +197,7 @@ private:
     std::optional<raft::EventIndex> leaderChange(raft::Timeline::Visit& visit, raft::EventIndex from,
                                                  raft::EventIndex to, bool first) const;
 
-    scene::Playback playback_;
-    raft::Timeline& timeline_ = playback_.timeline();
     bool hidesFuture_ = false;
-    bool keepsMain_ = false;
     std::optional<raft::BranchId> compared_;
     /// The branch that was shown before the last change.
     raft::BranchId wasOn_ = raft::kMainBranch;

@@ -9,9 +9,6 @@
 
 namespace scene {
 
-/// How many events to compute between two looks at the clock: less than half a millisecond's worth.
-static constexpr std::size_t kChunk = 500;
-
 bool Playback::seekTime(raft::Time time, const HasTime& hasTime) {
     // An event of live servers takes a thousand times as long.
     const std::size_t chunk = timeline_.configuration().isLive ? 1 : kChunk;
@@ -113,40 +110,6 @@ std::optional<Progress> Playback::approachGoal(double seconds, const HasTime& ha
     timeline_.seek(goal_->events);
     endGoal();
     return Progress{Halt::arrived, {}, target - start};
-}
-
-std::optional<raft::EventIndex> Playback::next(raft::EventFilter filter, std::size_t most) {
-    const auto found = timeline_.next(timeline_.moment().events, filter, most);
-    return found ? std::optional(*found + 1) : std::nullopt;
-}
-
-std::optional<raft::EventIndex> Playback::previous(raft::EventFilter filter) const {
-    const raft::EventIndex now = timeline_.moment().events;
-    const auto found = now == 0 ? std::nullopt : timeline_.previous(now - 1, filter);
-    return found ? std::optional(*found + 1) : std::nullopt;
-}
-
-const raft::Bookmark* Playback::nextCaption() const {
-    const raft::EventIndex now = timeline_.moment().events;
-    const auto all = timeline_.captions();
-    const auto found = std::find_if(all.begin(), all.end(), [now](const auto* each) { return each->events > now; });
-    return found == all.end() ? nullptr : *found;
-}
-
-const raft::Bookmark* Playback::previousCaption() const {
-    const raft::EventIndex now = timeline_.moment().events;
-    const auto all = timeline_.captions();
-    const auto found = std::find_if(all.rbegin(), all.rend(), [now](const auto* each) { return each->events < now; });
-    return found == all.rend() ? nullptr : *found;
-}
-
-std::optional<raft::BranchId> Playback::branchAfter(const std::vector<raft::BranchInfo>& branches, int places) const {
-    const auto here = std::find_if(branches.begin(), branches.end(),
-                                   [this](const raft::BranchInfo& info) { return info.id == timeline_.branch(); });
-    const std::ptrdiff_t wanted = (here - branches.begin()) + places;
-    if (wanted < 0 || wanted >= static_cast<std::ptrdiff_t>(branches.size()))
-        return std::nullopt;
-    return branches[static_cast<std::size_t>(wanted)].id;
 }
 
 } // namespace scene

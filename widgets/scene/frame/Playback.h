@@ -27,13 +27,15 @@ struct Progress {
     raft::Time wanted = 0;
 };
 
-/// A run, its pace, and where it is to stop. It knows no clock and no screen: somebody says how much time has passed.
+/// The pace of a run, and where it is to stop. It knows no clock and no screen: somebody says how much time has passed.
 class Playback {
 public:
-    explicit Playback(raft::Timeline timeline) : timeline_(std::move(timeline)) {}
+    /// How many events to compute between two looks at the clock: less than half a millisecond's worth.
+    static constexpr std::size_t kChunk = 500;
 
-    [[nodiscard]] raft::Timeline& timeline() { return timeline_; }
-    [[nodiscard]] const raft::Timeline& timeline() const { return timeline_; }
+    /// The timeline must outlive it.
+    explicit Playback(raft::Timeline& timeline) : timeline_(timeline) {}
+
     [[nodiscard]] Pace& pace() { return pace_; }
     [[nodiscard]] const Pace& pace() const { return pace_; }
 
@@ -50,19 +52,6 @@ public:
     void playTo(raft::EventIndex events, double longest, double slower);
     /// True while playback leads somewhere.
     [[nodiscard]] bool hasGoal() const { return goal_.has_value(); }
-
-    // ---- Places to go to, as the number of events before them; none if there is no such place.
-    /// Just after the next event that matches, among at most `most` new ones.
-    std::optional<raft::EventIndex> next(raft::EventFilter filter, std::size_t most);
-    /// Just after the previous event that matches.
-    [[nodiscard]] std::optional<raft::EventIndex> previous(raft::EventFilter filter) const;
-    /// The next caption; null if there is none.
-    [[nodiscard]] const raft::Bookmark* nextCaption() const;
-    /// The caption before the present moment; null if there is none.
-    [[nodiscard]] const raft::Bookmark* previousCaption() const;
-    /// The branch so many places further down the list of `branches`.
-    [[nodiscard]] std::optional<raft::BranchId> branchAfter(const std::vector<raft::BranchInfo>& branches,
-                                                            int places) const;
 
 private:
     struct Goal {
@@ -81,7 +70,7 @@ private:
     std::optional<Progress> approachGoal(double seconds, const HasTime& hasTime);
     void endGoal();
 
-    raft::Timeline timeline_;
+    raft::Timeline& timeline_;
     Pace pace_;
     std::optional<Goal> goal_;
 };
