@@ -127,28 +127,8 @@ void LessonPanel::keyPressEvent(QKeyEvent* event) {
         QWidget::keyPressEvent(event);
 }
 
-/// Everything that decides what is shown, except for the answer that is picked.
-QString LessonPanel::stateKey() const {
-    const raft::Guide* guide = lessons_.guide();
-    if (guide == nullptr)
-        return QStringLiteral("none");
-    return QStringLiteral("%1 %2 %3 %4 %5 %6 %7 %8 ")
-               .arg(static_cast<int>(guide->phase()))
-               .arg(guide->at())
-               .arg(guide->questionNumber())
-               .arg(guide->place())
-               .arg(guide->isDone())
-               .arg(guide->isOver())
-               .arg(lessons_.isThere())
-               .arg(lessons_.isComing()) +
-           QStringLiteral("%1 %2 ")
-               .arg(guide->isHintShown())
-               .arg(guide->detour() == nullptr ? 0 : guide->detour()->line) +
-           QString::fromStdString(guide->lesson().title);
-}
-
 void LessonPanel::refresh() {
-    if (const QString state = stateKey(); state != shownState_) {
+    if (const QString state = lessons_.cardKey(); state != shownState_) {
         shownState_ = state;
         const auto card = lessons_.card();
         fill(card ? &*card : nullptr);

@@ -71,7 +71,6 @@ private:
     void showPicked();
     void showEnter();
     QPushButton* makeButton(const std::string& text, const char* name, void (LessonPlayer::*verb)());
-    [[nodiscard]] QString stateKey() const;
 
     LessonPlayer& lessons_;
     const ViewState& view_;

@@ -55,6 +55,10 @@ std::optional<scene::LessonCard> LessonPlayer::card() const {
     return scene::lessonCard(*lesson_, session_.cluster(), pictureWords(), scene::Medium::window);
 }
 
+QString LessonPlayer::cardKey() const {
+    return QString::fromStdString(lesson_ ? scene::cardKey(*lesson_) + " " + guide()->lesson().title : "none");
+}
+
 template <typename Verb>
 void LessonPlayer::callLesson(Verb verb) {
     if (!lesson_)

@@ -39,6 +39,8 @@ public:
     [[nodiscard]] bool isIntroduction() const { return lesson_ && raft::isIntroduction(lesson_->guide().lesson()); }
     /// What the lesson shows now; nothing while there is no lesson.
     [[nodiscard]] std::optional<scene::LessonCard> card() const;
+    /// Changes whenever the card does, apart from the answer that is picked; never empty.
+    [[nodiscard]] QString cardKey() const;
 
     /// The source of the open lesson; it has no stops while there is no lesson.
     [[nodiscard]] const LessonSource& source() const { return source_; }

@@ -450,15 +450,10 @@ struct Answering {
     /// What makes the reader see another card, and the answer that is picked.
     void guide() const {
         const raft::GuidedRun& run = link.lesson_->run();
-        const raft::Guide& guide = run.guide();
-        answer["lesson"] = raft::listOf(
-            std::vector<std::uint64_t>{static_cast<std::uint64_t>(guide.phase()), guide.at(), guide.questionNumber(),
-                                       guide.place(), guide.isDone(), guide.isOver(), run.isThere(), run.isComing(),
-                                       guide.isHintShown(), guide.detour() == nullptr ? 0 : guide.detour()->line},
-            "-");
+        answer["lesson"] = cardKey(run);
         answer["picked"] = run.picked();
         // What the learner is to click, and where it is on the sheet.
-        const bool isStill = raft::isIntroduction(guide.lesson()) && !page().isPlaying();
+        const bool isStill = raft::isIntroduction(run.guide().lesson()) && !page().isPlaying();
         if (const auto target = isStill ? link.lesson_->card().target : std::nullopt)
             answer["target"] = {{"isLine", *target == wantedLineId()}, {"place", placeOf(*target)}};
     }
