@@ -88,11 +88,6 @@ QByteArray pictureFile(const scene::Sheet& sheet, const PictureForm& form, const
     return png(toImage(sheet, form.pixels), form.paper);
 }
 
-QByteArray pictureFile(const scene::Sheet& sheet, const QString& ending, const QSize& pixels,
-                       const std::string& title) {
-    return pictureFile(sheet, PictureForm{ending, pixels}, title);
-}
-
 void paintCharts(QPainter& painter, Session& session, const scene::Theme& theme,
                  const std::optional<scene::Stretch>& stretch, const QSize& size, TextForm text) {
     Player player(session);

@@ -28,8 +28,6 @@ struct PictureForm {
 /// The sheet as a file. In an SVG, things have the names that its maker knows.
 QByteArray pictureFile(const scene::Sheet& sheet, const PictureForm& form, const std::string& title,
                        scene::SheetMaker* maker = nullptr);
-/// The same with a size in pixels, and with text as outlines for other programs.
-QByteArray pictureFile(const scene::Sheet& sheet, const QString& ending, const QSize& pixels, const std::string& title);
 
 /// Draws the charts of a run up to its present moment, or of a stretch of it, in an area of this size. Call it only on
 /// the GUI thread.
