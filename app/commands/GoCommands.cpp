@@ -2,7 +2,6 @@
 #include "app/commands/GoCommands.h"
 
 #include "raftcore/explain/Questions.h"
-#include "widgets/playback/LookAhead.h"
 #include "widgets/text/Catalogue.h"
 #include "widgets/views/time/UntilDialog.h"
 
@@ -52,7 +51,7 @@ void GoCommands::fill(QMenu& menu) {
     const auto noneLater = [this] {
         return session_.timeline().nextTime() == raft::kNever
                    ? tr("No such event ahead: nothing more happens unless you act.")
-                   : tr("No such event within the next %L1 events.").arg(lookAhead(session_));
+                   : tr("No such event within the next %L1 events.").arg(session_.lookAhead());
     };
     const auto noneEarlier = [] { return tr("There is no earlier event of this kind."); };
     const auto noLeader = [this, noneLater] {

@@ -139,7 +139,7 @@ void MainWindow::copyPicture() {
     const QSize size(static_cast<int>(picture.size.width), static_cast<int>(picture.size.height));
     auto* content = new QMimeData;
     content->setImageData(toImage(sheet, size * 2));
-    content->setData(QStringLiteral("image/svg+xml"), pictureFile(sheet, QStringLiteral("svg"), size, {}));
+    content->setData(QStringLiteral("image/svg+xml"), pictureFile(sheet, {QStringLiteral("svg"), size}, {}));
     QGuiApplication::clipboard()->setMimeData(content);
     showMessage(tr("The picture of the stage is on the clipboard."));
 }

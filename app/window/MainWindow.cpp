@@ -13,7 +13,6 @@
 #include "widgets/lessons/IntroductionPage.h"
 #include "widgets/lessons/LessonPanel.h"
 #include "widgets/lessons/LongLogs.h"
-#include "widgets/playback/LookAhead.h"
 #include "widgets/settings/TimingPanel.h"
 #include "widgets/text/Catalogue.h"
 #include "widgets/text/DeedWords.h"
@@ -517,7 +516,7 @@ void MainWindow::toNextDifference() {
     if (!comparison_)
         toggleComparison();
     if (comparison_ && !session_.seekNextDifference())
-        player_.explain(tr("Nothing else differs within the next %L1 events.").arg(lookAhead(session_)));
+        player_.explain(tr("Nothing else differs within the next %L1 events.").arg(session_.lookAhead()));
 }
 
 void MainWindow::goTo(raft::EventIndex event) {

@@ -93,7 +93,6 @@ raft::Expected<raft::EventIndex> ExportSource::find(const char* option, const st
                                                     raft::EventIndex otherwise, const ExportProgress& progress) {
     if (!place)
         return otherwise;
-    constexpr std::size_t kAtOnce = scene::Controller::kLookAhead;
     const raft::EventIndex most = timeline_.known() + raft::maximumEvents(scenario_.cluster);
     bool isThere = false;
     for (raft::EventIndex before = raft::kNoEvent;
@@ -101,7 +100,8 @@ raft::Expected<raft::EventIndex> ExportSource::find(const char* option, const st
         before = timeline_.known();
         if (!progress(0))
             return cancelled();
-        isThere = place->events ? timeline_.seek(*place->events, kAtOnce) : timeline_.seekTime(place->time, kAtOnce);
+        isThere = place->events ? timeline_.seek(*place->events, scene::Controller::kLookAhead)
+                                : timeline_.seekTime(place->time, scene::Controller::kLookAhead);
     }
     if (isThere) {
         const raft::Moment reached = timeline_.moment();

@@ -317,4 +317,13 @@ LessonCard lessonCard(const raft::GuidedRun& run, const raft::Cluster& cluster, 
     return CardMaker(run, cluster, words, medium).make();
 }
 
+std::string cardKey(const raft::GuidedRun& run) {
+    const raft::Guide& guide = run.guide();
+    return raft::listOf(std::vector<std::uint64_t>{static_cast<std::uint64_t>(guide.phase()), guide.at(),
+                                                   guide.questionNumber(), guide.place(), guide.isDone(),
+                                                   guide.isOver(), run.isThere(), run.isComing(), guide.isHintShown(),
+                                                   guide.detour() == nullptr ? 0 : guide.detour()->line},
+                        "-");
+}
+
 } // namespace scene

@@ -109,5 +109,7 @@ std::string learnedFrom(const raft::LessonStep& step);
 enum class Medium : std::uint8_t { window, page };
 
 LessonCard lessonCard(const raft::GuidedRun& run, const raft::Cluster& cluster, const Words& words, Medium medium);
+/// Changes whenever the card of this lesson does, apart from the answer that is picked.
+std::string cardKey(const raft::GuidedRun& run);
 
 } // namespace scene
