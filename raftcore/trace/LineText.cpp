@@ -13,10 +13,6 @@ namespace raft {
 
 namespace {
 
-void skip(std::string_view& text, std::string_view characters) {
-    text.remove_prefix(std::min(text.find_first_not_of(characters), text.size()));
-}
-
 /// Takes what fits the pattern from the beginning of a text, if it does: 0 stands for any digit.
 bool take(std::string_view& text, std::string_view pattern) {
     const auto fits = [](char wanted, char c) { return wanted == '0' ? isDigit(c) : wanted == c; };
@@ -34,10 +30,10 @@ bool takeOne(std::string_view& text, std::initializer_list<std::string_view> pat
 /// What follows the date and the time, "2026-12-20T17:21:07.665Z [INFO] "; the whole line if there is no time.
 std::string_view withoutTime(std::string_view line) {
     std::string_view rest = line;
-    skip(rest, " ");
+    skipLeading(rest, " ");
     // The number of the process can come first.
     if (std::string_view process = rest; take(process, "[0")) {
-        skip(process, "0123456789");
+        skipLeading(process, "0123456789");
         if (take(process, "] "))
             rest = process;
     }
@@ -45,16 +41,16 @@ std::string_view withoutTime(std::string_view line) {
     takeOne(rest, {"0000-00-00 ", "0000-00-00T", "0000/00/00 ", "0000/00/00T"});
     if (!take(rest, "00:00:00"))
         return line;
-    skip(rest, ".,0123456789");
+    skipLeading(rest, ".,0123456789");
     takeOne(rest, {"Z", "+00:00", "-00:00", "+0000", "-0000"});
     take(rest, "]");
-    skip(rest, " \t");
+    skipLeading(rest, " \t");
     std::string_view level = rest;
     take(level, "[");
     const bool isLevel =
         takeOne(level, {"TRACE", "TRC", "DEBUG", "DBG", "INFO", "INF", "WARNING", "WARN", "ERROR", "ERR"}) &&
         takeOne(level, {"] ", " "});
-    skip(level, " ");
+    skipLeading(level, " ");
     return isLevel ? level : rest;
 }
 
@@ -64,7 +60,7 @@ std::string_view messageInJson(std::string_view line) {
     const auto goBehind = [&rest](std::string_view key) {
         const std::size_t at = rest.find(key);
         rest.remove_prefix(at == std::string_view::npos ? rest.size() : at + key.size());
-        skip(rest, " ");
+        skipLeading(rest, " ");
     };
     goBehind(line.find("\"msg\":") < line.find("\"message\":") ? "\"msg\":" : "\"message\":");
     // Traces of CCF and etcd have an event instead, which begins with its name.
@@ -80,8 +76,7 @@ std::string_view messageInJson(std::string_view line) {
 bool callsTerm(std::string_view line, std::size_t at) {
     const std::string_view before = line.substr(0, at);
     const std::string_view word = before.substr(0, before.find_last_not_of(" \t:=\"'([{") + 1);
-    const auto isLetter = [](char c) { return c >= 'a' && c <= 'z'; };
-    return word.ends_with("term") || (before.ends_with('t') && (at == 1 || !isLetter(before[at - 2])));
+    return word.ends_with("term") || (before.ends_with('t') && (at == 1 || !isAsciiLetter(before[at - 2])));
 }
 
 } // namespace

@@ -34,6 +34,10 @@ LogProperties::LogProperties(const LogRun& run, const std::vector<std::string>& 
     , servers_(servers)
     , compared_(servers.size(), Compared{std::vector<Pair>(servers.size())}) {}
 
+void LogProperties::broke(Property property, Text text, std::optional<std::size_t> witness) {
+    broken_.push_back({step_, std::nullopt, property, std::move(text), witness});
+}
+
 bool LogProperties::holds(Property property) const {
     return std::none_of(broken_.begin(), broken_.end(),
                         [property](const WrongStep& each) { return each.property == property; });
@@ -71,13 +75,11 @@ void LogProperties::look(ServerId id, std::size_t step, Index dropped) {
     id_ = id;
     step_ = step;
     if (dropped != 0 && !run_.leavesOut && holds(Property::leaderAppendOnly))
-        broken_.push_back({step,
-                           std::nullopt,
-                           Property::leaderAppendOnly,
-                           {dropped <= server.log.size()
-                                ? QT_TRANSLATE_NOOP("text", "%1 replaced index %2 of its log while it led term %3")
-                                : QT_TRANSLATE_NOOP("text", "%1 deleted index %2 of its log while it led term %3"),
-                            {names_[id], number(dropped), number(server.led())}}});
+        broke(Property::leaderAppendOnly,
+              {dropped <= server.log.size()
+                   ? QT_TRANSLATE_NOOP("text", "%1 replaced index %2 of its log while it led term %3")
+                   : QT_TRANSLATE_NOOP("text", "%1 deleted index %2 of its log while it led term %3"),
+               {names_[id], number(dropped), number(server.led())}});
     if (std::exchange(compared_[id].isChanged, false)) {
         for (ServerId other = 1; other < servers_.size() && holds(Property::logMatching); ++other)
             checkMatching(other);
@@ -96,14 +98,12 @@ void LogProperties::checkMatching(ServerId other) {
         return;
     const auto [index, agreeing] = *mismatch;
     const SaidLog& own = servers_[id_].log;
-    broken_.push_back({step_,
-                       std::nullopt,
-                       Property::logMatching,
-                       {QT_TRANSLATE_NOOP("text", "%1 and %2 both hold an entry of term %3 at index %4, but differ at "
-                                                  "index %5: term %6 and term %7."),
-                        {names_[id_], names_[other], number(own.at(agreeing).term), number(agreeing), number(index),
-                         termAndCommand(own.at(index)), termAndCommand(servers_[other].log.at(index))}},
-                       servers_[other].logStep});
+    broke(Property::logMatching,
+          {QT_TRANSLATE_NOOP("text", "%1 and %2 both hold an entry of term %3 at index %4, but differ at "
+                                     "index %5: term %6 and term %7."),
+           {names_[id_], names_[other], number(own.at(agreeing).term), number(agreeing), number(index),
+            termAndCommand(own.at(index)), termAndCommand(servers_[other].log.at(index))}},
+          servers_[other].logStep);
 }
 
 /// A leader holds all that was committed in earlier terms; what is before `from` was looked at.
@@ -119,13 +119,10 @@ void LogProperties::checkCompleteness(ServerId leader, Index from) {
     if (index > last->last)
         return;
     const Claim& claim = byLeaders_.claimOf(index);
-    broken_.push_back(
-        {step_,
-         std::nullopt,
-         Property::leaderCompleteness,
-         {QT_TRANSLATE_NOOP("text", "%1 leads term %2 without entry %3, which %4 committed at line %5."),
-          {names_[leader], number(server.led()), number(index), names_[claim.server], lineOf(claim.step)}},
-         claim.step});
+    broke(Property::leaderCompleteness,
+          {QT_TRANSLATE_NOOP("text", "%1 leads term %2 without entry %3, which %4 committed at line %5."),
+           {names_[leader], number(server.led()), number(index), names_[claim.server], lineOf(claim.step)}},
+          claim.step);
 }
 
 /// What a server takes for committed it applies, so nobody has to say that it did.
@@ -153,16 +150,13 @@ void LogProperties::checkCommitted() {
     if (index == 0 || index > last)
         return byAnybody_.add(server.log, {last, id_, server.led(), step_});
     const Claim& claim = byAnybody_.claimOf(index);
-    broken_.push_back(
-        {step_,
-         std::nullopt,
-         Property::stateMachineSafety,
-         {index <= committed
-              ? QT_TRANSLATE_NOOP("text", "%1 commits entry %2 of term %3: for %4 it was one of term %5 at line %6.")
-              : QT_TRANSLATE_NOOP("text", "%1 applies entry %2 of term %3: for %4 it was one of term %5 at line %6."),
-          {names_[id_], number(index), termAndCommand(server.log.at(index)), names_[claim.server],
-           termAndCommand(byAnybody_.log.at(index)), lineOf(claim.step)}},
-         claim.step});
+    broke(Property::stateMachineSafety,
+          {index <= committed
+               ? QT_TRANSLATE_NOOP("text", "%1 commits entry %2 of term %3: for %4 it was one of term %5 at line %6.")
+               : QT_TRANSLATE_NOOP("text", "%1 applies entry %2 of term %3: for %4 it was one of term %5 at line %6."),
+           {names_[id_], number(index), termAndCommand(server.log.at(index)), names_[claim.server],
+            termAndCommand(byAnybody_.log.at(index)), lineOf(claim.step)}},
+          claim.step);
 }
 
 } // namespace raft

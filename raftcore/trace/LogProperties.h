@@ -69,6 +69,7 @@ private:
     void checkMatching(ServerId other);
     void checkCompleteness(ServerId leader, Index from);
     void checkCommitted();
+    void broke(Property property, Text text, std::optional<std::size_t> witness = std::nullopt);
     [[nodiscard]] bool holds(Property property) const;
     [[nodiscard]] std::string lineOf(std::size_t step) const { return lineText(run_.places[step], files_); }
 

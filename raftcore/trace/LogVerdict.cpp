@@ -4,6 +4,7 @@
 #include "raftcore/simulation/GuestActions.h"
 #include "raftcore/simulation/ServerActions.h"
 #include "raftcore/trace/LogProperties.h"
+#include "raftcore/trace/TesterLines.h"
 
 #include <algorithm>
 #include <array>
@@ -154,6 +155,10 @@ private:
             verdict_.wrong.push_back({step_, rule, std::nullopt, std::move(text), witness});
     }
 
+    void broke(Property property, Text text, std::size_t witness) {
+        verdict_.wrong.push_back({step_, std::nullopt, property, std::move(text), witness});
+    }
+
     [[nodiscard]] std::string lineOf(std::size_t step) const { return lineText(run_.places[step], files_); }
 
     /// Whether two steps are of one moment.
@@ -241,14 +246,11 @@ private:
     void lookAtCut(const SaidServer& server) {
         const auto cut = run_.cuts.find(step_);
         if (cut != run_.cuts.end() && server.commitIndex > cut->second + 1)
-            verdict_.wrong.push_back(
-                {step_,
-                 std::nullopt,
-                 Property::stateMachineSafety,
-                 {QT_TRANSLATE_NOOP(
-                      "text", "%1 deletes its entries from index %2 on: it had committed up to index %3 at line %4."),
-                  {names_[id_], number(cut->second), number(*server.commitIndex), lineOf(server.commitStep)}},
-                 server.commitStep});
+            broke(Property::stateMachineSafety,
+                  {QT_TRANSLATE_NOOP(
+                       "text", "%1 deletes its entries from index %2 on: it had committed up to index %3 at line %4."),
+                   {names_[id_], number(cut->second), number(*server.commitIndex), lineOf(server.commitStep)}},
+                  server.commitStep);
     }
 
     void lookAtAction(const Observation& seen, SaidServer& server) const {
@@ -438,13 +440,10 @@ private:
         countVotes(*server.term);
         const auto [first, isFirst] = firstLeaders_.try_emplace(*server.term, Leadership{id_, step_});
         if (!isFirst && !std::exchange(hasTwoLeaders_, true))
-            verdict_.wrong.push_back(
-                {step_,
-                 std::nullopt,
-                 Property::electionSafety,
-                 {QT_TRANSLATE_NOOP("text", "%1 leads term %2: %3 has led it since line %4."),
-                  {names_[id_], number(*server.term), names_[first->second.server], lineOf(first->second.step)}},
-                 first->second.step});
+            broke(Property::electionSafety,
+                  {QT_TRANSLATE_NOOP("text", "%1 leads term %2: %3 has led it since line %4."),
+                   {names_[id_], number(*server.term), names_[first->second.server], lineOf(first->second.step)}},
+                  first->second.step);
     }
 
     void countVotes(Term term) {
@@ -529,13 +528,8 @@ private:
     /// A test program saw what no line of a server tells.
     void hearTests() {
         for (const TestVerdict& test : run_.verdicts) {
-            const auto has = [&test](const char* words) { return test.text.find(words) != std::string::npos; };
-            std::optional<Property> property;
-            if (has("(>1) leaders"))
-                property = Property::electionSafety;
-            else if (has("apply error: commit index=") || has("committed values do not match"))
-                property = Property::stateMachineSafety;
-            const auto rule = has("apply out of order") ? std::optional(Rule::allServers1) : std::nullopt;
+            const auto property = propertyInVerdict(test.text);
+            const auto rule = ruleInVerdict(test.text);
             if (property || rule)
                 verdict_.wrong.push_back(
                     {test.step, rule, property, {QT_TRANSLATE_NOOP("text", "The test program says: %1"), {test.text}}});

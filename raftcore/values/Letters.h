@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <charconv>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -21,6 +22,8 @@ inline std::string lowerCase(std::string text) {
 }
 
 constexpr bool isDigit(char c) { return c >= '0' && c <= '9'; }
+constexpr bool isAsciiLetter(char c) { return lowerCase(c) >= 'a' && lowerCase(c) <= 'z'; }
+constexpr bool isBeyondAscii(char byte) { return static_cast<unsigned char>(byte) >= 0x80; }
 
 /// False for the bytes of a character after its first one.
 constexpr bool beginsCharacter(char byte) { return (static_cast<unsigned char>(byte) & 0xc0U) != 0x80U; }
@@ -36,6 +39,27 @@ inline std::uint32_t leadingNumber(std::string_view text) {
     std::uint32_t value = 0;
     std::from_chars(text.data(), text.data() + text.size(), value);
     return value;
+}
+
+/// The whole number that a text is; nothing if it is more or less than that.
+template <typename Whole = std::uint64_t>
+std::optional<Whole> numberIn(std::string_view digits) {
+    Whole value = 0;
+    const char* end = digits.data() + digits.size();
+    const auto read = std::from_chars(digits.data(), end, value);
+    return read.ec == std::errc() && read.ptr == end ? std::optional(value) : std::nullopt;
+}
+
+/// Removes any of `characters` from the beginning of a text.
+inline void skipLeading(std::string_view& text, std::string_view characters) {
+    text.remove_prefix(std::min(text.find_first_not_of(characters), text.size()));
+}
+
+/// Returns a text up to its first `separator`, or all of it, and removes both from the text.
+inline std::string_view takeUntil(std::string_view& text, char separator) {
+    const std::string_view taken = text.substr(0, text.find(separator));
+    text.remove_prefix(std::min(taken.size() + 1, text.size()));
+    return taken;
 }
 
 } // namespace raft

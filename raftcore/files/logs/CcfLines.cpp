@@ -10,38 +10,36 @@ namespace raft {
 
 namespace {
 
-/// True for a kind of message that Raft knows, too. `type` has no "raft_" in front.
-bool isCcfMessage(const std::string& type) {
-    return type == "request_vote" || type == "request_vote_response" || type == "append_entries" ||
-           type == "append_entries_response" || type == "propose_request_vote" || type == "request_pre_vote" ||
-           type == "request_pre_vote_response";
-}
-
-Message ccfMessage(const Json& packet, const std::string& type) {
+/// Nothing for a kind of message that Raft does not know.
+std::optional<Message> ccfMessage(const Json& packet) {
+    std::string type = textIn(packet, "msg");
+    type.erase(0, type.starts_with("raft_") ? 5 : 0);
     const Term term = countIn(packet, "term");
     const Index last = countIn(packet, "last_committable_idx");
     const Term lastTerm = countIn(packet, "term_of_last_committable_idx");
     if (type == "request_vote")
-        return {0, 0, term, RequestVote{last, lastTerm}};
+        return Message{0, 0, term, RequestVote{last, lastTerm}};
     if (type == "request_vote_response")
-        return {0, 0, term, RequestVoteReply{isTrueIn(packet, "vote_granted")}};
+        return Message{0, 0, term, RequestVoteReply{isTrueIn(packet, "vote_granted")}};
     if (type == "request_pre_vote")
-        return {0, 0, term, PreVote{last, lastTerm}};
+        return Message{0, 0, term, PreVote{last, lastTerm}};
     if (type == "request_pre_vote_response")
-        return {0, 0, term, PreVoteReply{isTrueIn(packet, "vote_granted")}};
+        return Message{0, 0, term, PreVoteReply{isTrueIn(packet, "vote_granted")}};
     if (type == "propose_request_vote")
-        return {0, 0, term, TimeoutNow{}};
+        return Message{0, 0, term, TimeoutNow{}};
     if (type == "append_entries_response") {
         const bool accepts = isTrueIn(packet, "success");
-        return {0, 0, term, AppendEntriesReply{accepts, 0, accepts ? countIn(packet, "last_log_idx") : 0}};
+        return Message{0, 0, term, AppendEntriesReply{accepts, 0, accepts ? countIn(packet, "last_log_idx") : 0}};
     }
+    if (type != "append_entries")
+        return std::nullopt;
     AppendEntries append{
         countIn(packet, "prev_idx"), countIn(packet, "prev_term"), {}, countIn(packet, "leader_commit_idx")};
     if (const Index end = countIn(packet, "idx"); end > append.prevLogIndex) {
         append.entries.resize(static_cast<std::size_t>(std::min(end - append.prevLogIndex, kMostEntries)));
         append.entries.back().term = countIn(packet, "term_of_idx");
     }
-    return {0, 0, term, std::move(append)};
+    return Message{0, 0, term, std::move(append)};
 }
 
 class CcfLines final : public LineReader {
@@ -65,14 +63,12 @@ public:
         // Older files spell it so.
         if (!packet)
             packet = fieldIn(*event, "paket");
-        std::string type = packet ? textIn(*packet, "msg") : std::string();
-        type.erase(0, type.starts_with("raft_") ? 5 : 0);
-        if (isCcfMessage(type)) {
+        if (auto message = packet ? ccfMessage(*packet) : std::nullopt) {
             const bool arrives = function.starts_with("recv_");
             const std::string other = textIn(*event, arrives ? "from_node_id" : "to_node_id");
             line.kind = arrives ? LineKind::deliver : LineKind::send;
-            line.message = SaidMessage{
-                {}, arrives ? other : line.server, arrives ? line.server : other, ccfMessage(*packet, type)};
+            line.message =
+                SaidMessage{{}, arrives ? other : line.server, arrives ? line.server : other, std::move(*message)};
         }
         if (!line.server.empty())
             book.add(std::move(line));

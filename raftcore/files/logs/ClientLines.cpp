@@ -25,13 +25,10 @@ constexpr std::array<std::pair<const char*, Kind>, 8> kVerbs{{{"get", Kind::read
                                                               {"cas", Kind::compareAndSet},
                                                               {"compareandset", Kind::compareAndSet}}};
 
-/// Takes the next word off a text. The last one can have spaces.
+/// Takes the next word off a text. The last one is all that is left, and can have spaces.
 std::string wordOf(std::string_view& rest, bool isLast) {
-    rest.remove_prefix(std::min(rest.find_first_not_of(' '), rest.size()));
-    const std::size_t end = isLast ? rest.size() : std::min(rest.find(' '), rest.size());
-    std::string word(rest.substr(0, end));
-    rest.remove_prefix(end);
-    return word;
+    skipLeading(rest, " ");
+    return std::string(isLast ? rest : takeUntil(rest, ' '));
 }
 
 Heard heardOf(const ClientLine& line, const ClientCall& call) {

@@ -161,17 +161,22 @@ void takeNews(LogLine& line, const SaidLog& log) {
 
 } // namespace
 
+void resolveTerm(LogLine& line, Term own, Term other) {
+    if (!line.state.currentTerm && other != 0 && other >= own)
+        line.state.currentTerm = other;
+    if (std::exchange(line.isNextTerm, false) && !line.state.currentTerm)
+        line.state.currentTerm = own + 1;
+    line.termOf = {};
+}
+
 void conclude(LogLine& line, Speaker& known, const Speakers& all, bool countsFromZero) {
     KnownState& state = line.state;
     if (line.kind == LineKind::start) {
         known.request.reset();
         known.commitIndex = 0;
     }
-    if (const auto other = line.termOf.empty() || state.currentTerm ? all.end() : all.find(line.termOf);
-        other != all.end() && other->second.term >= known.term && other->second.term != 0)
-        state.currentTerm = other->second.term;
-    if (line.isNextTerm && !state.currentTerm)
-        state.currentTerm = known.term + 1;
+    const auto other = line.termOf.empty() ? all.end() : all.find(line.termOf);
+    resolveTerm(line, known.term, other == all.end() ? 0 : other->second.term);
     if (line.isNextCommit && !state.commitIndex)
         state.commitIndex = known.commitIndex + 1;
     const bool leadsOn = known.leads && state.role == Role::leader && state.currentTerm == known.term;

@@ -36,6 +36,10 @@ struct Speaker {
 /// The servers of a run, by their names in the log. Lines of no server have the empty name.
 using Speakers = std::map<std::string, Speaker>;
 
+/// Replaces a line's `termOf` and `isNextTerm` by a term. `own` is the term of its server so far, and `other` that of
+/// the server that `termOf` names, or 0.
+void resolveTerm(LogLine& line, Term own, Term other);
+
 /// Adds to a line what follows from it and from the lines before, which went through here in their order: who asks for
 /// votes is a candidate, who sends AppendEntries leads, who grants a vote has given it, and who accepts entries holds
 /// them. A whole log becomes what is new in it. `known` is the line's own server among `all`; `countsFromZero` says

@@ -25,7 +25,7 @@ struct HistoryEvent {
 
 /// Takes the next value off a text: a word, a text without its quotes, or a list with its brackets.
 std::string takeValue(std::string_view& rest) {
-    rest.remove_prefix(std::min(rest.find_first_not_of(" ,"), rest.size()));
+    skipLeading(rest, " ,");
     std::size_t end = 0;
     bool isQuoted = false;
     for (int depth = 0; end < rest.size(); ++end) {
@@ -59,11 +59,8 @@ std::optional<HistoryEvent> eventIn(std::string_view line) {
                             valueOf(line, ":key "),     valueOf(line, ":value "), valueOf(line, ":time ")};
     // "INFO  jepsen.util - 1	:invoke	:read	nil"
     std::vector<std::string> words;
-    for (std::string_view rest = line; !rest.empty();) {
-        const std::size_t end = std::min(rest.find('\t'), rest.size());
-        words.emplace_back(rest.substr(0, end));
-        rest.remove_prefix(std::min(end + 1, rest.size()));
-    }
+    while (!line.empty())
+        words.emplace_back(takeUntil(line, '\t'));
     if (words.size() < 4 || !words[1].starts_with(':') || !words[2].starts_with(':'))
         return std::nullopt;
     const std::string process = words[0].substr(words[0].find_last_of(' ') + 1);

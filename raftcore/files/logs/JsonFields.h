@@ -3,6 +3,7 @@
 
 #include "raftcore/files/JsonParts.h"
 #include "raftcore/protocol/Ids.h"
+#include "raftcore/values/Letters.h"
 
 #include <string>
 
@@ -30,14 +31,7 @@ inline std::string textIn(const Json& object, const char* name) {
 
 /// The whole number in a field, which can be written as a text.
 inline std::uint64_t countIn(const Json& object, const char* name) {
-    const std::string digits = textIn(object, name);
-    std::uint64_t value = 0;
-    for (const char c : digits.substr(0, 18)) {
-        if (c < '0' || c > '9')
-            return 0;
-        value = value * 10 + static_cast<std::uint64_t>(c - '0');
-    }
-    return value;
+    return numberIn(textIn(object, name).substr(0, 18)).value_or(0);
 }
 
 /// True if a field says yes.

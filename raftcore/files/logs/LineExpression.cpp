@@ -16,9 +16,7 @@ namespace {
 /// How much of a line has words that can be marked, in bytes.
 constexpr std::size_t kMostMarkable = 800;
 
-bool isBeyondAscii(char c) { return static_cast<unsigned char>(c) >= 0x80; }
-
-bool isOfExpressionWord(char c) { return isDigit(c) || (lowerCase(c) >= 'a' && lowerCase(c) <= 'z') || c == '_'; }
+bool isOfExpressionWord(char c) { return isDigit(c) || isAsciiLetter(c) || c == '_'; }
 
 bool holdsDigit(std::string_view text) { return std::any_of(text.begin(), text.end(), isDigit); }
 

@@ -12,11 +12,6 @@
 
 namespace raft {
 
-/// What a word says: its letters in the example.
-inline std::string_view wordText(const LineTemplate& kind, const TemplateWord& word) {
-    return kind.example.substr(word.begin, word.end - word.begin);
-}
-
 /// A template with all the words that a person can mark: also those before its message, but none far into a long line.
 LineTemplate withAllWords(LineTemplate kind);
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "raftcore/files/logs/LogBook.h"
+#include "raftcore/values/Letters.h"
 
 #include <algorithm>
 #include <functional>
@@ -56,21 +57,16 @@ const LogForm* formNamed(std::string_view id);
 void forEachLine(std::string_view text, const auto& take) {
     const char lineEnd = text.find('\n') == std::string_view::npos ? '\r' : '\n';
     for (std::size_t line = 1; !text.empty(); ++line) {
-        const std::size_t end = std::min(text.find(lineEnd), text.size());
-        std::string_view content = text.substr(0, end);
+        std::string_view content = takeUntil(text, lineEnd);
         if (content.ends_with('\r'))
             content.remove_suffix(1);
         if (!take(line, content))
             return;
-        text.remove_prefix(std::min(end + 1, text.size()));
     }
 }
 
 /// The object in a line, behind whatever a logger puts there; nothing if there is none.
 std::optional<Json> objectIn(std::string_view line);
-
-/// The whole number that a text is; nothing if it is more or less than that.
-std::optional<std::uint64_t> numberIn(std::string_view digits);
 
 /// A text in lower case, without "_" and "-": "CurrentTerm" and "current_term" are the same name.
 std::string plainName(std::string_view name);

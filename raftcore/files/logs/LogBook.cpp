@@ -2,7 +2,7 @@
 #include "raftcore/files/logs/LogBook.h"
 
 #include "raftcore/files/logs/text/LineShape.h"
-#include "raftcore/values/Letters.h"
+#include "raftcore/trace/TesterLines.h"
 
 #include <algorithm>
 #include <utility>
@@ -44,25 +44,6 @@ void LogBook::add(LogLine line) {
     }
     lines.push_back(std::move(line));
 }
-
-/// What a line of Go's test program, or of the tester of MIT's labs, tells.
-enum class TestLine : std::uint8_t { none, title, end, verdict };
-
-static TestLine testLineOf(std::string_view line) {
-    const auto has = [line](std::string_view words) { return line.find(words) != std::string_view::npos; };
-    const auto begins = [line](std::string_view words) { return line.starts_with(words); };
-    if (has("Test (") || (begins("Test: ") && trimmed(line).ends_with("...")))
-        return TestLine::title;
-    if (has("... Passed") || begins("ok ") || begins("FAIL") || begins("--- FAIL") || begins("--- PASS") ||
-        begins("=== RUN") || trimmed(line) == "PASS")
-        return TestLine::end;
-    const bool isVerdict = has("apply error") || has("(>1) leaders") || has("committed values do not match") ||
-                           has("failed to reach agreement") || has("expected one leader, got none") ||
-                           has("expected no leader") || begins("panic: ") || begins("fatal error: ");
-    return isVerdict ? TestLine::verdict : TestLine::none;
-}
-
-bool LogBook::mayBeTestLine(std::string_view line) { return testLineOf(line) != TestLine::none; }
 
 bool LogBook::takeTestLine() {
     const TestLine kind = testLineOf(content);

@@ -54,8 +54,6 @@ struct LogBook {
     void add(LogLine line);
     /// Takes a line of a test program: the name of a test, its end, or its verdict. False if it is none.
     bool takeTestLine();
-    /// False if no line with these words is one of a test program, whatever its numbers are.
-    static bool mayBeTestLine(std::string_view line);
     /// True if a test has said its name in the same file before this place.
     [[nodiscard]] bool hasTitleBefore(const LogPlace& later) const;
     /// Notes the name of a test.

@@ -7,7 +7,6 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <utility>
 
 // Reads our own form: an object a line, with the state of a server or what happened to it.
@@ -287,13 +286,6 @@ private:
 };
 
 } // namespace
-
-std::optional<std::uint64_t> numberIn(std::string_view digits) {
-    std::uint64_t value = 0;
-    const char* end = digits.data() + digits.size();
-    const auto read = std::from_chars(digits.data(), end, value);
-    return read.ec == std::errc() && read.ptr == end ? std::optional(value) : std::nullopt;
-}
 
 std::string plainName(std::string_view name) {
     std::string plain;

@@ -5,6 +5,7 @@
 #include "raftcore/files/JsonValue.h"
 #include "raftcore/files/logs/JsonFields.h"
 #include "raftcore/files/logs/LineReader.h"
+#include "raftcore/trace/TesterLines.h"
 #include "raftcore/values/Letters.h"
 
 #include <algorithm>
@@ -52,10 +53,8 @@ PageEntry faultsIn(std::string_view text) {
     PageEntry entry{.kind = PageKind::faults, .text = std::string(text)};
     const std::size_t crash = std::min(text.find("crash"), text.size());
     entry.servers = numbersIn(text.substr(crash));
-    for (std::string_view rest = text.substr(0, crash); rest.find(']') != std::string_view::npos;) {
-        entry.groups.push_back(numbersIn(rest.substr(0, rest.find(']'))));
-        rest.remove_prefix(rest.find(']') + 1);
-    }
+    for (std::string_view rest = text.substr(0, crash); rest.find(']') != std::string_view::npos;)
+        entry.groups.push_back(numbersIn(takeUntil(rest, ']')));
     return entry;
 }
 
@@ -215,8 +214,7 @@ private:
             entry.servers.assign(numbers.begin() + 1, numbers.end());
             // In the words that the tester prints, which the verdict knows.
             if (entry.servers.size() > 1)
-                entry.text = "term " + number(entry.term) + " has " + number(entry.servers.size()) +
-                             " (>1) leaders: " + listOf(entry.servers);
+                entry.text = twoLeadersVerdict(entry.term, entry.servers.size()) + ": " + listOf(entry.servers);
         } else if (numbers.size() == 1 && result.starts_with("term = ")) {
             entry.kind = PageKind::term;
             entry.term = numbers.front();
@@ -264,7 +262,7 @@ Expected<TesterPage> readTesterPage(std::string_view text) {
     constexpr std::string_view kData = "const data = ";
     std::string_view data;
     forEachLine(text, [&data, kData](std::size_t, std::string_view line) {
-        line.remove_prefix(std::min(line.find_first_not_of(" \t"), line.size()));
+        skipLeading(line, " \t");
         if (line.starts_with(kData))
             data = line.substr(kData.size(), line.find_last_not_of("; ") + 1 - kData.size());
         return true;

@@ -45,7 +45,7 @@ public:
     }
 
 private:
-    void skipSpace() { rest_.remove_prefix(std::min(rest_.find_first_not_of(" \t\r\n"), rest_.size())); }
+    void skipSpace() { skipLeading(rest_, " \t\r\n"); }
 
     bool take(std::string_view sign) {
         skipSpace();
@@ -59,10 +59,7 @@ private:
         skipSpace();
         if (rest_.starts_with('"')) {
             rest_.remove_prefix(1);
-            const std::size_t end = std::min(rest_.find('"'), rest_.size());
-            std::string text(rest_.substr(0, end));
-            rest_.remove_prefix(std::min(end + 1, rest_.size()));
-            return text;
+            return std::string(takeUntil(rest_, '"'));
         }
         const std::size_t end = std::min(
             rest_.find_first_not_of("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-"), rest_.size());

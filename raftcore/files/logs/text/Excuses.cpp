@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "raftcore/files/logs/LineReader.h"
 #include "raftcore/files/logs/text/Inference.h"
 #include "raftcore/simulation/Observation.h"
+#include "raftcore/trace/TesterLines.h"
 
 #include <algorithm>
 #include <map>
@@ -49,12 +49,6 @@ std::vector<LogLine*> outOfOrder(const std::vector<LogLine*>& lines) {
         others[i] = nullptr;
     std::erase(others, nullptr);
     return others;
-}
-
-/// The term of "term 3 has 2 (>1) leaders", as MIT's tester says it.
-std::optional<Term> termWithTwoLeaders(std::string_view verdict) {
-    const std::string_view before = verdict.substr(0, verdict.find(" has "));
-    return verdict.ends_with("(>1) leaders") ? numberIn(before.substr(before.rfind(' ') + 1)) : std::nullopt;
 }
 
 class Excuser {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/files/logs/text/Inference.h"
 
+#include "raftcore/files/logs/Conclusions.h"
 #include "raftcore/simulation/Observation.h"
 
 #include <algorithm>
@@ -154,6 +155,7 @@ void dropContradictors(LogLines& lines) {
     }
 }
 
+/// Gives campaigns, victories and votes the terms that other lines tell, and adds the leaders that others have heard.
 class TermFinder {
 public:
     explicit TermFinder(LogLines& lines) : lines_(lines) {}
@@ -233,13 +235,8 @@ private:
 
     /// What mappings say in place of a term.
     void resolve(LogLine& line) {
-        const Term own = servers_[line.server].term;
-        if (std::exchange(line.isNextTerm, false) && !line.state.currentTerm)
-            line.state.currentTerm = own + 1;
-        if (const std::string other = std::exchange(line.termOf, {}); !other.empty() && !line.state.currentTerm) {
-            if (const Term term = servers_[other].term; term >= own && term != 0)
-                line.state.currentTerm = term;
-        }
+        const Term other = line.isNextTerm || line.termOf.empty() ? 0 : servers_[line.termOf].term;
+        resolveTerm(line, servers_[line.server].term, other);
     }
 
     void look(LogLine& line) {
@@ -369,19 +366,14 @@ private:
 
 } // namespace
 
-void weighTemplates(LogLines& lines) {
-    findPreVotes(lines);
-    raiseCampaigns(lines);
-    dropMisreadings(lines);
-    dropContradictors(lines);
-}
-
-void inferTerms(LogLines& lines) { TermFinder(lines).infer(); }
-
 void inferFromClues(LogBook& book) {
-    weighTemplates(book.lines);
+    // Lines are corrected by how all lines of their template behave: "becomes candidate in term 3" can mean term 4.
+    findPreVotes(book.lines);
+    raiseCampaigns(book.lines);
+    dropMisreadings(book.lines);
+    dropContradictors(book.lines);
     for (RunOfText& run : splitIntoRuns(std::exchange(book.lines, {}), book)) {
-        inferTerms(run.lines);
+        TermFinder(run.lines).infer();
         excuseConflicts(run);
         for (bool isFirst = true; !run.lines.empty(); run.lines.pop_front()) {
             run.lines.front().beginsRun = std::exchange(isFirst, false);

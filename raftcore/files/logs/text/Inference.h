@@ -31,10 +31,6 @@ void inferFromClues(LogBook& book);
 
 /// The steps of that. This one parts lines into runs.
 std::vector<RunOfText> splitIntoRuns(LogLines lines, const LogBook& book);
-/// Corrects lines by how all lines of their template behave: "becomes candidate in term 3" can mean term 4.
-void weighTemplates(LogLines& lines);
-/// Gives campaigns, victories and votes the terms that other lines tell, and adds the leaders that others have heard.
-void inferTerms(LogLines& lines);
 /// Takes out terms that are printed late, and conflicts that something can excuse.
 void excuseConflicts(RunOfText& run);
 

@@ -4,7 +4,6 @@
 #include "raftcore/values/Letters.h"
 
 #include <algorithm>
-#include <charconv>
 #include <utility>
 
 // Looks at each byte once.
@@ -179,13 +178,9 @@ std::optional<std::int64_t> LineShape::numberOf(std::size_t slot) const {
     std::string_view digits = textOf(slot);
     // Spreadsheets write whole numbers so.
     digits.remove_suffix(digits.ends_with(".0") ? 2 : 0);
-    std::int64_t value = 0;
-    const auto read = std::from_chars(digits.data(), digits.data() + digits.size(), value);
     // So that sums and differences fit.
     constexpr std::size_t kMostDigits = 18;
-    return digits.size() <= kMostDigits && read.ec == std::errc() && read.ptr == digits.data() + digits.size()
-               ? std::optional(value)
-               : std::nullopt;
+    return digits.size() <= kMostDigits ? numberIn<std::int64_t>(digits) : std::nullopt;
 }
 
 } // namespace raft

@@ -13,9 +13,7 @@ namespace raft {
 
 namespace {
 
-bool isLetterByte(char c) {
-    return (lowerCase(c) >= 'a' && lowerCase(c) <= 'z') || static_cast<unsigned char>(c) >= 0x80;
-}
+bool isLetterByte(char c) { return isAsciiLetter(c) || isBeyondAscii(c); }
 
 class Describer {
 public:
@@ -79,9 +77,8 @@ private:
 
     void mark(const Spot& spot, const char* field) {
         for (TemplateWord& word : row_.words) {
-            const bool isThere = spot.slot < shape_.size()
-                                     ? word.begin == placeOf(shape_.textOf(spot.slot))
-                                     : row_.example.substr(word.begin, word.end - word.begin) == spot.word;
+            const bool isThere = spot.slot < shape_.size() ? word.begin == placeOf(shape_.textOf(spot.slot))
+                                                           : wordText(row_, word) == spot.word;
             if (isThere) {
                 word.field = field;
                 word.varies = true;
@@ -96,10 +93,6 @@ private:
     std::vector<UsedToken> tokens_;
 };
 
-std::string_view textOf(const LineTemplate& row, const TemplateWord& word) {
-    return row.example.substr(word.begin, word.end - word.begin);
-}
-
 /// What is the same for rows that differ at most in the word at `left`.
 std::string keyWithout(const LineTemplate& row, std::size_t left) {
     std::string key;
@@ -107,7 +100,7 @@ std::string keyWithout(const LineTemplate& row, std::size_t left) {
         key += value + '\n';
     for (std::size_t i = 0; i < row.words.size(); ++i) {
         const TemplateWord& word = row.words[i];
-        key += word.field + (word.varies || i == left ? std::string("*") : std::string(textOf(row, word)));
+        key += word.field + (word.varies || i == left ? std::string("*") : std::string(wordText(row, word)));
         if (i + 1 < row.words.size())
             key += trimmed(row.example.substr(word.end, row.words[i + 1].begin - word.end));
         key += ' ';
@@ -124,7 +117,7 @@ void joinAlike(std::vector<LineTemplate>& rows) {
         const std::size_t words = rows[row].words.size();
         alike[keyWithout(rows[row], words)].emplace_back(row, words);
         for (std::size_t word = 0; word < std::min(words, kFirstWords) && words > kMany; ++word) {
-            if (!rows[row].words[word].varies && !roleNamedIn(textOf(rows[row], rows[row].words[word])))
+            if (!rows[row].words[word].varies && !roleNamedIn(wordText(rows[row], rows[row].words[word])))
                 alike[keyWithout(rows[row], word)].emplace_back(row, word);
         }
     }

@@ -40,6 +40,11 @@ struct LineTemplate {
     std::map<std::string, std::string> roles{};
 };
 
+/// What a word says: its letters in the example.
+inline std::string_view wordText(const LineTemplate& kind, const TemplateWord& word) {
+    return kind.example.substr(word.begin, word.end - word.begin);
+}
+
 /// The templates of a log, the most frequent first.
 std::vector<LineTemplate> templatesIn(const std::vector<LogFile>& files);
 

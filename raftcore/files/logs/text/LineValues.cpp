@@ -387,9 +387,8 @@ void learnHeadings(std::string_view line, LogHabits& habits) {
         const auto has = [&columns](Use use) {
             return std::find(columns.begin(), columns.end(), use) != columns.end();
         };
-        for (std::size_t at = 0, end = 0; at < line.size(); at = end + 1) {
-            end = std::min(line.find(separator, at), line.size());
-            const Use use = useOfHeading(line.substr(at, end - at));
+        for (std::string_view rest = line; !rest.empty();) {
+            const Use use = useOfHeading(takeUntil(rest, separator));
             columns.push_back(has(use) ? Use::word : use);
         }
         if (has(Use::server) && (has(Use::ownTerm) || has(Use::role))) {

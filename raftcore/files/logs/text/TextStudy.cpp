@@ -2,6 +2,7 @@
 #include "raftcore/files/logs/text/TextStudy.h"
 
 #include "raftcore/files/logs/text/RoleNumbers.h"
+#include "raftcore/trace/TesterLines.h"
 #include "raftcore/values/Letters.h"
 
 #include <algorithm>
@@ -164,7 +165,7 @@ const KnownTemplate& TextStudy::templateOf(std::string_view line, LineShape& sha
     if (known.kind == 0) {
         known.kind = ++kinds_;
         known.meaning = phrases_.meaningOf(usesOf(shape, known), habits_);
-        known.mayBeTest = LogBook::mayBeTestLine(line);
+        known.mayBeTest = testLineOf(line) != TestLine::none;
         const std::string lower = lowerCase(std::string(shape.text()));
         known.tellsOfShards = lower.find("shard") != std::string::npos || lower.find("gid") != std::string::npos;
         known.tellsOfSnapshots = lower.find("snap") != std::string::npos || lower.find("included") != std::string::npos;
@@ -315,17 +316,17 @@ const LogSource& TextStudy::sourceOf(std::size_t file, const LineShape& shape) {
 }
 
 void TextStudy::learnOwners() {
-    struct Speakers {
+    struct SpeakerCounts {
         /// How many lines that say something each server begins, how many lines of any kind, and how many have none.
         std::map<std::string, std::size_t> telling;
         std::map<std::string, std::size_t> all;
         std::size_t nameless = 0;
     };
-    std::map<const LogSource*, Speakers> speakers;
+    std::map<const LogSource*, SpeakerCounts> speakers;
     std::set<std::string> mentioned;
     std::map<std::string, std::uint64_t> kinds;
     forEachSample([&](const Sample& sample, const LineShape& shape, const LineMeaning& meaning) {
-        Speakers& own = speakers[&sourceOf(sample.file, shape)];
+        SpeakerCounts& own = speakers[&sourceOf(sample.file, shape)];
         const bool isTelling = meaning.role || meaning.vote || !meaning.terms.empty();
         if (meaning.speaker && (meaning.isSpeakerFirst || meaning.role))
             ++(isTelling ? own.telling : own.all)[nameAt(meaning.speaker, shape)];
@@ -341,7 +342,7 @@ void TextStudy::learnOwners() {
     if (std::all_of(speakers.begin(), speakers.end(), [](const auto& each) { return each.second.telling.empty(); }))
         servers_.clear();
     for (auto& [key, source] : sources_) {
-        const Speakers& own = speakers[&source];
+        const SpeakerCounts& own = speakers[&source];
         const auto& counts = own.telling.empty() ? own.all : own.telling;
         const auto most = std::max_element(
             counts.begin(), counts.end(), [](const auto& one, const auto& other) { return one.second < other.second; });

@@ -148,11 +148,8 @@ const std::map<std::string_view, std::string_view, std::less<>>& sensesByWord() 
     static const auto senses = [] {
         std::map<std::string_view, std::string_view, std::less<>> all;
         for (auto [sense, words] : kSenses) {
-            while (!words.empty()) {
-                const std::size_t end = std::min(words.find(' '), words.size());
-                all.emplace(words.substr(0, end), sense);
-                words.remove_prefix(std::min(end + 1, words.size()));
-            }
+            while (!words.empty())
+                all.emplace(takeUntil(words, ' '), sense);
         }
         return all;
     }();
@@ -186,7 +183,6 @@ std::string corrected(std::string word) {
 }
 
 bool isCapital(char c) { return c >= 'A' && c <= 'Z'; }
-bool isLetter(char c) { return isCapital(c) || (c >= 'a' && c <= 'z'); }
 
 class Tokenizer {
 public:
@@ -218,25 +214,25 @@ private:
         if (at >= noise_ && !isInPath_)
             noise_ = behindPath(at);
         std::size_t end = at + 1;
-        if (isLetter(c)) {
-            while (end < text.size() && isLetter(text[end]) &&
+        if (isAsciiLetter(c)) {
+            while (end < text.size() && isAsciiLetter(text[end]) &&
                    !(isCapital(text[end]) && (!isCapital(text[end - 1]) ||
                                               (end + 2 < text.size() && text[end + 1] >= 'a' && text[end + 2] >= 'a'))))
                 ++end;
             at < noise_ ? push("noise", text.substr(at, end - at)) : takeWord(text.substr(at, end - at));
-        } else if (static_cast<unsigned char>(c) >= 0x80) {
+        } else if (isBeyondAscii(c)) {
             end = takeOtherScript(text, at);
         } else if (at >= noise_ && (at == 0 || text[at - 1] != c || text.substr(at, 2) == "=>")) {
             takeSign(text.substr(at, 1), end < text_.size() ? text_[end] : ' ');
         }
-        isInPath_ = isLetter(c) || std::string_view("_./-").find(c) != std::string_view::npos;
+        isInPath_ = isAsciiLetter(c) || std::string_view("_./-").find(c) != std::string_view::npos;
         return end;
     }
 
     /// Where the source file or the class ends that is named at `at`: "raft/vote.go:12", "io.raft.FollowerRole".
     [[nodiscard]] std::size_t behindPath(std::size_t at) const {
         std::size_t end = at;
-        while (end < text_.size() && (isLetter(text_[end]) || isDigit(text_[end]) ||
+        while (end < text_.size() && (isAsciiLetter(text_[end]) || isDigit(text_[end]) ||
                                       std::string_view("_./-@").find(text_[end]) != std::string_view::npos))
             ++end;
         // A module of Rust, or a namespace.
@@ -244,7 +240,8 @@ private:
             return std::min(text_.find_first_of(" \x1b]", end), text_.size());
         const std::string_view path = text_.substr(at, end - at);
         const std::size_t point = path.find_last_of('.');
-        if (point == std::string_view::npos || point == 0 || point + 1 == path.size() || !isLetter(path[point + 1]))
+        if (point == std::string_view::npos || point == 0 || point + 1 == path.size() ||
+            !isAsciiLetter(path[point + 1]))
             return at;
         const LogToken ending{path.substr(point + 1)};
         if (ending.isAmong(" go cc cpp cxx c h hpp rs py java scala ex erl js ts kt cs "))
@@ -317,7 +314,7 @@ private:
         // The fields behind a quoted message are no part of its sentence.
         if (sign == "\"" && isJoined_ && next == ' ')
             return push(",", sign);
-        if (isOneOf("_\"'`\\*#&@$") || (sign == "." && isJoined_ && isLetter(next)))
+        if (isOneOf("_\"'`\\*#&@$") || (sign == "." && isJoined_ && isAsciiLetter(next)))
             return;
         push(isOneOf("([{") ? "(" : isOneOf(")]}") ? ")" : isOneOf(",;.!|?") ? "," : sign == ":" ? "=" : sign, sign);
     }
