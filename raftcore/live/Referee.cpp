@@ -73,6 +73,12 @@ private:
         foul_ = Foul{rule, {text, std::move(more)}};
     }
 
+    void foulOldLeader(const Message& request) {
+        foul(Rule::appendEntriesReceiver1,
+             QT_TRANSLATE_NOOP("text", "%1 obeys %2 as leader of term %3, although it is in term %4."),
+             {nameOf(request.from), number(request.term), number(term())});
+    }
+
     void lookAtStart() {
         const Promises& told = promises_;
         if (after_.currentTerm && *after_.currentTerm < told.term)
@@ -166,9 +172,7 @@ private:
         if (!isYes || request.kind() != MessageKind::appendEntries)
             return;
         if (request.term < term())
-            return foul(Rule::appendEntriesReceiver1,
-                        QT_TRANSLATE_NOOP("text", "%1 obeys %2 as leader of term %3, although it is in term %4."),
-                        {nameOf(request.from), number(request.term), number(term())});
+            return foulOldLeader(request);
         lookAtTerm(request);
         const AppendEntries* append = appendOf(&letter);
         // Some answer heartbeats without a look at the log, and their leaders conclude nothing from that.
@@ -230,9 +234,7 @@ private:
             return;
         const ServerState& leader = step_.cluster.server(request->from);
         if (request->term < term())
-            foul(Rule::appendEntriesReceiver1,
-                 QT_TRANSLATE_NOOP("text", "%1 obeys %2 as leader of term %3, although it is in term %4."),
-                 {nameOf(request->from), number(request->term), number(term())});
+            foulOldLeader(*request);
         else if (leader.persistent.currentTerm == request->term && gone <= promises_.acknowledged.index &&
                  holds(leader.persistent.log, {gone, old.termAt(gone)}))
             foul(Rule::appendEntriesReceiver3,

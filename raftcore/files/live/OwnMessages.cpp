@@ -56,7 +56,7 @@ struct BodyReader {
     [[nodiscard]] std::uint64_t count(const char* meaning, std::int64_t shift = 0) const {
         const auto value = wholeOf(fieldOf(fields, meaning));
         isExact = isExact && value.has_value();
-        return static_cast<std::uint64_t>(std::max<std::int64_t>(value ? *value + shift : 0, 0));
+        return notNegative(value ? *value + shift : 0);
     }
     /// What is not understood is no refusal.
     [[nodiscard]] bool isYes(const char* meaning, const char* otherwise) const {
@@ -144,23 +144,21 @@ bool setAppend(Json& fields, const AppendEntries& append, const Dialect& dialect
 } // namespace
 
 Expected<LiveMessage> messageOf(const Json& json, ServerId from, std::uint32_t servers, Dialect& dialect) {
-    const auto wrong = [](const char* field, const Json& value, Text allowed) {
-        return failure(field, {"%1", {shown(value)}}, std::move(allowed));
-    };
     if (!json.is_object())
-        return wrong("send", json, QT_TRANSLATE_NOOP("text", "allowed: a message as an object, or a list of them"));
+        return wrongValue("send", json,
+                          QT_TRANSLATE_NOOP("text", "allowed: a message as an object, or a list of them"));
     const std::int64_t first = dialect.traits.first;
     const Json to = json.value("to", Json());
     const std::int64_t receiver = wholeOf(&to).value_or(-1) - first + 1;
     if (receiver < 1 || receiver > servers || receiver == from)
-        return wrong("send/to", to,
-                     {QT_TRANSLATE_NOOP("text", "allowed: another server, from %1 to %2"),
-                      {number(first), number(first + servers - 1)}});
+        return wrongValue("send/to", to,
+                          {QT_TRANSLATE_NOOP("text", "allowed: another server, from %1 to %2"),
+                           {number(first), number(first + servers - 1)}});
     if (const Json type = json.value("type", Json()); !type.is_string())
-        return wrong("send/type", type, QT_TRANSLATE_NOOP("text", "allowed: a name such as \"RequestVote\""));
+        return wrongValue("send/type", type, QT_TRANSLATE_NOOP("text", "allowed: a name such as \"RequestVote\""));
     const Json& fields = fieldsOf(json);
     if (const auto term = fields.find("term"); term != fields.end() && !wholeOf(&*term))
-        return wrong("send/term", *term, QT_TRANSLATE_NOOP("text", "allowed: a whole number"));
+        return wrongValue("send/term", *term, QT_TRANSLATE_NOOP("text", "allowed: a whole number"));
     LiveMessage sent{{from, static_cast<ServerId>(receiver), 0, emptyBody(kindOf(json))}};
     if (dialect.isLearning)
         learn(json, sent.message, dialect);

@@ -45,9 +45,8 @@ static constexpr const char* kNames[] = {
 std::string plain(std::string_view name) {
     std::string letters;
     for (const char each : name) {
-        const char small = each >= 'A' && each <= 'Z' ? static_cast<char>(each - 'A' + 'a') : each;
-        if (small >= 'a' && small <= 'z')
-            letters += small;
+        if (isAsciiLetter(each))
+            letters += lowerCase(each);
     }
     return letters;
 }
@@ -55,13 +54,10 @@ std::string plain(std::string_view name) {
 std::optional<std::size_t> rankOf(std::string_view name, std::string_view meaning) {
     static const auto table = [] {
         std::map<std::string, std::vector<std::string>, std::less<>> all;
-        for (const std::string_view row : kNames) {
+        for (std::string_view row : kNames) {
             std::vector<std::string>& names = all[std::string(row.substr(0, row.find(' ')))];
-            for (std::size_t begin = 0; begin < row.size();) {
-                const std::size_t end = std::min(row.find(' ', begin), row.size());
-                names.push_back(plain(row.substr(begin, end - begin)));
-                begin = end + 1;
-            }
+            while (!row.empty())
+                names.push_back(plain(takeUntil(row, ' ')));
         }
         return all;
     }();
@@ -92,13 +88,13 @@ std::optional<std::int64_t> wholeOf(const Json* value) {
     return static_cast<std::int64_t>(real);
 }
 
-std::string shown(const Json& value) {
+tl::unexpected<Error> wrongValue(std::string field, const Json& value, Text allowed) {
     constexpr std::size_t kLongest = 60;
-    return printable(shortened(onOneLine(value), kLongest));
+    return failure(std::move(field), {"%1", {printable(shortened(onOneLine(value), kLongest))}}, std::move(allowed));
 }
 
 Entry OwnEntry::entry() const {
-    Entry made{static_cast<Term>(std::max<std::int64_t>(term, 0))};
+    Entry made{notNegative(term)};
     if (Command named = command ? Command::named(*command) : Command(); named.kind != CommandKind::noOp)
         made.content = Shared<Command>(std::move(named));
     return made;

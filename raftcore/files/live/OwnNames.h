@@ -19,6 +19,8 @@ const Json* fieldOf(const Json& object, std::string_view meaning);
 
 /// A whole number within the range that files hold; nothing for any other value, and for null.
 std::optional<std::int64_t> wholeOf(const Json* value);
+/// A term or an index; programs write "none" as a negative number, which becomes 0.
+inline std::uint64_t notNegative(std::int64_t value) { return value < 0 ? 0 : static_cast<std::uint64_t>(value); }
 
 /// An entry as a program tells it.
 struct OwnEntry {
@@ -38,7 +40,7 @@ std::optional<std::vector<OwnEntry>> entriesOf(const Json& value);
 /// Reads a message of server `from`, and learns from it. An error names the field and what is allowed.
 Expected<LiveMessage> messageOf(const Json& json, ServerId from, std::uint32_t servers, Dialect& dialect);
 
-/// What a value is, for an error.
-std::string shown(const Json& value);
+/// An error that names a field, shows its value and says what is allowed.
+tl::unexpected<Error> wrongValue(std::string field, const Json& value, Text allowed);
 
 } // namespace raft::own

@@ -70,14 +70,14 @@ static std::optional<Role> roleNamed(const std::string& value) {
 /// Whoever uses the paper's own names has to give them the paper's values.
 static Expected<void> checkTypes(const Json& state) {
     if (!state.is_object())
-        return failure("state", {"%1", {shown(state)}}, QT_TRANSLATE_NOOP("text", "allowed: an object"));
+        return wrongValue("state", state, QT_TRANSLATE_NOOP("text", "allowed: an object"));
     for (const char* name : {"currentTerm", "commitIndex", "lastApplied"}) {
         if (const auto value = state.find(name); value != state.end() && !value->is_object() && !wholeOf(&*value))
-            return failure(std::string("state/") + name, {"%1", {shown(*value)}},
-                           QT_TRANSLATE_NOOP("text", "allowed: a whole number"));
+            return wrongValue(std::string("state/") + name, *value,
+                              QT_TRANSLATE_NOOP("text", "allowed: a whole number"));
     }
     if (const auto log = state.find("log"); log != state.end() && !log->is_structured() && !log->is_null())
-        return failure("state/log", {"%1", {shown(*log)}}, QT_TRANSLATE_NOOP("text", "allowed: a list of entries"));
+        return wrongValue("state/log", *log, QT_TRANSLATE_NOOP("text", "allowed: a list of entries"));
     return {};
 }
 
@@ -86,9 +86,17 @@ Expected<void> StateReader::read(const Json& line, std::uint32_t servers) {
     if (auto sound = checkTypes(state); !sound)
         return sound;
     Found found(state);
+    readCounts(found, line);
+    readVoteAndRole(found, line, servers);
+    if (auto read = findLog(found, state); !read)
+        return read;
+    listVariables(found);
+    return {};
+}
+
+void StateReader::readCounts(Found& found, const Json& line) {
     const auto atLeast0 = [](std::optional<std::int64_t> value, std::int64_t shift) {
-        return value ? std::optional(static_cast<std::uint64_t>(std::max<std::int64_t>(*value + shift, 0)))
-                     : std::nullopt;
+        return value ? std::optional(notNegative(*value + shift)) : std::nullopt;
     };
     const Json toldTerm = line.value("term", Json(said_.currentTerm ? Json(*said_.currentTerm) : Json()));
     const auto term = found.whole("currentTerm");
@@ -100,6 +108,9 @@ Expected<void> StateReader::read(const Json& line, std::uint32_t servers) {
              {},
              atLeast0(commit, dialect_.stateShift),
              atLeast0(found.whole("lastApplied"), dialect_.stateShift)};
+}
+
+void StateReader::readVoteAndRole(Found& found, const Json& line, std::uint32_t servers) {
     if (const Json* vote = found.take("votedFor", [](const Json& it) { return it.is_null() || it.is_number(); })) {
         const std::int64_t id = wholeOf(vote).value_or(-1) - dialect_.traits.first + 1;
         said_.votedFor = id >= 1 && id <= servers && said_.currentTerm != 0U ? static_cast<ServerId>(id) : 0;
@@ -109,10 +120,13 @@ Expected<void> StateReader::read(const Json& line, std::uint32_t servers) {
     said_.role = roleNamed(roleValue_);
     const Json leads = line.value("leads", Json());
     leads_ = leads.is_boolean() ? std::optional(leads.get<bool>()) : std::nullopt;
+}
+
+Expected<void> StateReader::findLog(Found& found, const Json& state) {
     const std::int64_t base = found.whole("lastIncludedIndex").value_or(0);
     if (base > static_cast<std::int64_t>(kMaximumStartIndex))
-        return failure("state/lastIncludedIndex", {"%1", {number(base)}},
-                       {QT_TRANSLATE_NOOP("text", "allowed: 0 to %1"), {number(kMaximumStartIndex)}});
+        return wrongValue("state/lastIncludedIndex", base,
+                          {QT_TRANSLATE_NOOP("text", "allowed: 0 to %1"), {number(kMaximumStartIndex)}});
     // A log that could not be read once it had entries is not read while it is empty either.
     const Json* terms = fieldOf(state, "logTerms");
     std::optional<std::vector<OwnEntry>> entries;
@@ -128,6 +142,10 @@ Expected<void> StateReader::read(const Json& line, std::uint32_t servers) {
         readLog(*entries, base, found.whole("lastIncludedTerm").value_or(0));
     else if (dialect_.isLearning)
         log_.reset();
+    return {};
+}
+
+void StateReader::listVariables(Found& found) {
     for (const char* meaning : {"nextIndex", "matchIndex"})
         found.take(meaning, [](const Json& it) { return it.is_structured() || it.is_null(); });
     std::vector<OwnVariable> variables;
@@ -139,7 +157,6 @@ Expected<void> StateReader::read(const Json& line, std::uint32_t servers) {
         variables.push_back({each.path, printable(shortened(value, kLongest)), each.meaning});
     }
     variables_ = Shared<std::vector<OwnVariable>>(std::move(variables));
-    return {};
 }
 
 void StateReader::cutBehind(std::optional<std::int64_t> last, std::vector<OwnEntry>& entries) {
@@ -160,12 +177,12 @@ void StateReader::readLog(const std::vector<OwnEntry>& entries, std::int64_t bas
     while (dummies < entries.size() && entries[dummies].term <= 0)
         ++dummies;
     const std::vector<OwnEntry> real(entries.begin() + static_cast<std::ptrdiff_t>(dummies), entries.end());
-    const auto first = static_cast<Index>(std::max<std::int64_t>(base, 0));
+    const auto first = notNegative(base);
     if (!log_ || log_->baseIndex() != first) {
         log_ = Log();
         entries_.clear();
         if (first > 0)
-            log_->startBehind(first, static_cast<Term>(std::max<std::int64_t>(baseTerm, 0)), first);
+            log_->startBehind(first, notNegative(baseTerm), first);
     }
     const auto same = static_cast<std::size_t>(
         std::mismatch(real.begin(), real.end(), entries_.begin(), entries_.end()).first - real.begin());

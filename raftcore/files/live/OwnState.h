@@ -21,6 +21,10 @@ public:
 private:
     struct Found;
 
+    void readCounts(Found& found, const Json& line);
+    void readVoteAndRole(Found& found, const Json& line, std::uint32_t servers);
+    Expected<void> findLog(Found& found, const Json& state);
+    void listVariables(Found& found);
     void cutBehind(std::optional<std::int64_t> last, std::vector<OwnEntry>& entries);
     void readLog(const std::vector<OwnEntry>& entries, std::int64_t base, std::int64_t baseTerm);
     [[nodiscard]] std::string logText() const;

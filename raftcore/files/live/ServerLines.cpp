@@ -26,13 +26,11 @@ std::vector<const Json*> itemsAt(const Json& line, const char* name) {
     return items;
 }
 
-Index indexIn(const Json& object) {
-    return static_cast<Index>(std::max<std::int64_t>(own::wholeOf(own::fieldOf(object, "index")).value_or(0), 0));
-}
+Index indexIn(const Json& object) { return own::notNegative(own::wholeOf(own::fieldOf(object, "index")).value_or(0)); }
 
 Expected<void> checkShape(const Json& line) {
     const auto wrong = [&line](const char* name, const char* allowed) {
-        return failure(name, {"%1", {own::shown(line[name])}}, allowed);
+        return own::wrongValue(name, line[name], allowed);
     };
     if (line.contains("time") && !line["time"].is_number())
         return wrong("time", QT_TRANSLATE_NOOP("text", "allowed: a number of microseconds"));
@@ -44,6 +42,35 @@ Expected<void> checkShape(const Json& line) {
             return wrong(name, QT_TRANSLATE_NOOP("text", "allowed: an object"));
     }
     return {};
+}
+
+/// Adds what a line says was applied, answered and printed.
+void readResults(const Json& line, Dialect& dialect, LiveOutput& output) {
+    for (const Json* each : itemsAt(line, "applied")) {
+        const Entry entry = own::OwnEntry{1, own::commandOf(*each)}.entry();
+        output.applied.push_back({indexIn(*each), entry.command() ? Shared(*entry.command()) : Shared<Command>()});
+        if (dialect.isLearning)
+            dialect.traits.tellsApplied = true;
+    }
+    for (const Json* each : itemsAt(line, "answer"))
+        output.index = each->value("leader", Json(true)) == false ? 0 : indexIn(*each);
+    if (const auto words = line.find("text"); words != line.end() && words->is_string())
+        addPrinted(output.printed, words->get<std::string>() + "\n");
+}
+
+/// The object in a line, if its fields have the right types.
+Expected<Json> parseLine(std::string_view text) {
+    std::vector<Error> duplicates;
+    Expected<Json> line = readJson(text, duplicates);
+    if (!line || !line->is_object()) {
+        constexpr std::size_t kLongest = 80;
+        return failure({},
+                       {QT_TRANSLATE_NOOP("text", "“%1” is not a JSON object"), {printable(shortened(text, kLongest))}},
+                       QT_TRANSLATE_NOOP("text", "print everything else to stderr"));
+    }
+    if (auto sound = checkShape(*line); !sound)
+        return tl::unexpected(sound.error());
+    return line;
 }
 
 } // namespace
@@ -84,16 +111,9 @@ std::string ServerLines::lineOf(const LiveInput& input) {
 Expected<bool> ServerLines::read(std::string_view text) {
     if (text.find_first_not_of(" \t\r") == std::string_view::npos)
         return false;
-    std::vector<Error> twice;
-    const Expected<Json> line = readJson(text, twice);
-    if (!line || !line->is_object()) {
-        constexpr std::size_t kLongest = 80;
-        return failure({},
-                       {QT_TRANSLATE_NOOP("text", "“%1” is not a JSON object"), {printable(shortened(text, kLongest))}},
-                       QT_TRANSLATE_NOOP("text", "print everything else to stderr"));
-    }
-    if (auto sound = checkShape(*line); !sound)
-        return tl::unexpected(sound.error());
+    const Expected<Json> line = parseLine(text);
+    if (!line)
+        return tl::unexpected(line.error());
     const std::size_t told = output_.sent.size() + output_.applied.size();
     if (line->contains("state")) {
         if (auto read = state_->read(*line, servers_); !read)
@@ -107,16 +127,7 @@ Expected<bool> ServerLines::read(std::string_view text) {
             return tl::unexpected(message.error());
         output_.sent.push_back(std::move(*message));
     }
-    for (const Json* each : itemsAt(*line, "applied")) {
-        const Entry entry = own::OwnEntry{1, own::commandOf(*each)}.entry();
-        output_.applied.push_back({indexIn(*each), entry.command() ? Shared(*entry.command()) : Shared<Command>()});
-        if (dialect_.isLearning)
-            dialect_.traits.tellsApplied = true;
-    }
-    for (const Json* each : itemsAt(*line, "answer"))
-        output_.index = each->value("leader", Json(true)) == false ? 0 : indexIn(*each);
-    if (const auto words = line->find("text"); words != line->end() && words->is_string())
-        addPrinted(output_.printed, words->get<std::string>() + "\n");
+    readResults(*line, dialect_, output_);
     const Json stamp = line->value("time", Json());
     const std::optional<Time> time = dialect_.traits.isRealTime ? std::nullopt : own::wholeOf(&stamp);
     if (!acted_ && output_.sent.size() + output_.applied.size() > told)
