@@ -3,6 +3,7 @@
 
 #include "app/cli/Manual.h"
 #include "app/cli/OptionTable.h"
+#include "app/cli/Printing.h"
 #include "raftcore/files/OptionText.h"
 #include "widgets/live/OwnRaft.h"
 #include "widgets/text/FileNames.h"
@@ -245,24 +246,22 @@ int runCommandLine(int& argc, char** argv) {
     for (int i = 1; i < argc; ++i)
         arguments << QString::fromLocal8Bit(argv[i]);
     const Expected<Command> command = parseCommandLine(arguments);
-    if (!command) {
-        std::fprintf(stderr, "raftarium: %s\n", raft::printable(command.error().message()).c_str());
-        return 2;
-    }
+    if (!command)
+        return failWith("raftarium: " + command.error().message());
     if (const auto* shown = std::get_if<ShowText>(&*command)) {
         std::fputs(shown->text.c_str(), stdout);
         return 0;
     }
     if (const auto* simulation = std::get_if<SimulateArguments>(&*command))
-        return simulate(*simulation, stdout, stderr);
+        return simulate(*simulation);
     if (const auto* check = std::get_if<CheckArguments>(&*command))
-        return check->isTrace ? checkTrace(*check, stdout, stderr) : checkFiles(check->files, stdout, stderr);
+        return check->isTrace ? checkTrace(*check) : checkFiles(check->files);
     if (const auto* lesson = std::get_if<LessonArguments>(&*command))
-        return showLesson(*lesson, stdout, stderr);
+        return showLesson(*lesson);
     if (const auto* exported = std::get_if<ExportArguments>(&*command))
         return exportFile(*exported, argc, argv);
     if (const auto* test = std::get_if<TestArguments>(&*command))
-        return testOwnRaft(*test, stdout, stderr);
+        return testOwnRaft(*test);
     if (const auto* site = std::get_if<SiteArguments>(&*command))
         return exportSite(site->folder, argc, argv);
     return openWindow(std::get<WindowArguments>(*command), argc, argv);

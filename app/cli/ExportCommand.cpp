@@ -3,6 +3,7 @@
 
 #include "app/cli/Duration.h"
 #include "app/cli/Option.h"
+#include "app/cli/Printing.h"
 #include "app/cli/ScenarioInput.h"
 #include "app/theme/Translations.h"
 #include "widgets/export/Export.h"
@@ -268,12 +269,10 @@ static std::unique_ptr<QApplication> applicationFor(const QString& language, int
 
 /// Prints the names of the files, or why there are none. Returns the exit status.
 static int report(const raft::Expected<QStringList>& written) {
-    if (!written) {
-        std::fprintf(stderr, "raftarium: %s\n", raft::printable(written.error().message()).c_str());
-        return 2;
-    }
+    if (!written)
+        return failWith("raftarium: " + written.error().message());
     for (const QString& path : *written)
-        std::fprintf(stdout, "%s\n", raft::printable(path.toStdString()).c_str());
+        printLine(path.toStdString());
     return 0;
 }
 
@@ -287,10 +286,8 @@ int exportFile(const ExportArguments& arguments, int& argc, char** argv) {
     const auto application = applicationFor(arguments.language, argc, argv);
     const QString& file = arguments.settings.source;
     auto content = loadContent(file);
-    if (!content) {
-        printErrors(file, content.error(), stderr);
-        return 2;
-    }
+    if (!content)
+        return printErrors(file, content.error());
     std::signal(SIGINT, [](int) { isInterrupted = 1; });
     std::signal(SIGTERM, [](int) { isInterrupted = 1; });
     const auto goesOn = [](double /*share*/) { return isInterrupted == 0; };
@@ -300,10 +297,8 @@ int exportFile(const ExportArguments& arguments, int& argc, char** argv) {
     const auto written = content->run
                              ? exportRun(*content->run, arguments.settings, arguments.path, goesOn)
                              : exportLesson(content->lessons.front(), arguments.settings, arguments.path, goesOn);
-    if (!written && written.error().where.find("/actions") != std::string::npos) {
-        printErrors(file, {written.error()}, stderr);
-        return 2;
-    }
+    if (!written && written.error().where.find("/actions") != std::string::npos)
+        return printErrors(file, {written.error()});
     return report(written);
 }
 

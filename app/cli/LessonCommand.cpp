@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/LessonCommand.h"
 
+#include "app/cli/Printing.h"
 #include "app/cli/ScenarioInput.h"
 #include "raftcore/files/LessonFile.h"
 #include "widgets/lessons/Shipped.h"
 
 #include <QFileInfo>
 #include <QJsonArray>
-#include <QJsonDocument>
-#include <QJsonObject>
 
 // Plays lessons for the command line.
 
@@ -30,16 +29,13 @@ LessonsInFile playLessons(const QString& file, const std::string& text) {
 namespace {
 
 void showQuestion(const raft::LessonPart& part, const raft::Question& question, const raft::PlayedQuestion& played,
-                  bool asJson, std::FILE* results) {
+                  bool asJson) {
     const std::string answer = raft::answerText(question, played);
     const bool isChoice = question.kind == raft::QuestionKind::answers;
     const std::string words = isChoice ? question.choices[played.right].label : answer;
-    if (!asJson) {
-        std::fprintf(results, "Q%u %s %s→%s: %s%s\n", question.number, raft::printable(part.scenario).c_str(),
-                     raft::number(played.asked).c_str(), raft::number(played.shown).c_str(), answer.c_str(),
-                     isChoice ? (" (" + raft::printable(words) + ")").c_str() : "");
-        return;
-    }
+    if (!asJson)
+        return printLine("Q" + raft::number(question.number) + " " + part.scenario + " " + raft::number(played.asked) +
+                         "→" + raft::number(played.shown) + ": " + answer + (isChoice ? " (" + words + ")" : ""));
     const QJsonObject line{{QStringLiteral("question"), static_cast<int>(question.number)},
                            {QStringLiteral("text"), QString::fromStdString(question.text)},
                            {QStringLiteral("kind"), QString::fromLatin1(raft::questionKindName(question.kind))},
@@ -48,7 +44,7 @@ void showQuestion(const raft::LessonPart& part, const raft::Question& question, 
                            {QStringLiteral("answered"), static_cast<qint64>(played.shown)},
                            {QStringLiteral("answer"), QString::fromStdString(answer)},
                            {QStringLiteral("words"), QString::fromStdString(words)}};
-    std::fprintf(results, "%s\n", QJsonDocument(line).toJson(QJsonDocument::Compact).constData());
+    printJson(line);
 }
 
 /// What a step asks the learner to reach, as its text has it.
@@ -57,13 +53,9 @@ std::string goalCode(const raft::LessonStep& step) {
     return step.text.substr(begin, step.text.find('`', begin) - begin);
 }
 
-void showGoal(const raft::LessonPart& part, const raft::LessonStep& step, raft::EventIndex at, bool asJson,
-              std::FILE* results) {
-    if (!asJson) {
-        std::fprintf(results, "Goal %s %s: %s\n", raft::printable(part.scenario).c_str(), raft::number(at).c_str(),
-                     raft::printable(goalCode(step)).c_str());
-        return;
-    }
+void showGoal(const raft::LessonPart& part, const raft::LessonStep& step, raft::EventIndex at, bool asJson) {
+    if (!asJson)
+        return printLine("Goal " + part.scenario + " " + raft::number(at) + ": " + goalCode(step));
     QJsonArray detours;
     for (const raft::Detour& each : step.detours)
         detours.append(QJsonObject{{QStringLiteral("if"), QString::fromStdString(each.condition)},
@@ -73,20 +65,18 @@ void showGoal(const raft::LessonPart& part, const raft::LessonStep& step, raft::
                            {QStringLiteral("asked"), static_cast<qint64>(at)},
                            {QStringLiteral("hint"), QString::fromStdString(step.hint)},
                            {QStringLiteral("not"), detours}};
-    std::fprintf(results, "%s\n", QJsonDocument(line).toJson(QJsonDocument::Compact).constData());
+    printJson(line);
 }
 
 } // namespace
 
-int showLesson(const LessonArguments& arguments, std::FILE* results, std::FILE* errors) {
+int showLesson(const LessonArguments& arguments) {
     const auto file = openInput(arguments.file);
-    if (!file) {
-        printErrors(arguments.file, file.error(), errors);
-        return 2;
-    }
+    if (!file)
+        return printErrors(arguments.file, file.error());
     const LessonsInFile found = playLessons(arguments.file, file->text);
     if (!found.problems.empty()) {
-        printErrors(arguments.file, found.problems, errors);
+        printErrors(arguments.file, found.problems);
         return found.isReadable ? 1 : 2;
     }
     for (const raft::PlayedLesson& played : found.lessons) {
@@ -95,10 +85,9 @@ int showLesson(const LessonArguments& arguments, std::FILE* results, std::FILE* 
             for (std::size_t step = 0; step < written.steps.size(); ++step) {
                 const raft::PlayedStep& answers = played.parts[part].steps[step];
                 for (std::size_t i = 0; i < written.steps[step].questions.size(); ++i)
-                    showQuestion(written, written.steps[step].questions[i], answers.questions[i], arguments.json,
-                                 results);
+                    showQuestion(written, written.steps[step].questions[i], answers.questions[i], arguments.json);
                 if (written.steps[step].goal)
-                    showGoal(written, written.steps[step], answers.at, arguments.json, results);
+                    showGoal(written, written.steps[step], answers.at, arguments.json);
             }
         }
     }

@@ -4,7 +4,6 @@
 #include "raftcore/lesson/PlayedLesson.h"
 
 #include <QString>
-#include <cstdio>
 
 /// The program: command line and main window.
 namespace raftarium {
@@ -29,6 +28,6 @@ LessonsInFile playLessons(const QString& file, const std::string& text);
 
 /// Plays the lessons of a file without a window, and prints for each question when it is asked, when it is answered,
 /// and the answer. Returns the program's exit status: 1 if a moment never comes or not exactly one answer is right.
-int showLesson(const LessonArguments& arguments, std::FILE* results, std::FILE* errors);
+int showLesson(const LessonArguments& arguments);
 
 } // namespace raftarium

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "raftcore/values/Letters.h"
 #include "raftcore/values/Text.h"
 
 #include <QString>
 
 #include <algorithm>
-#include <charconv>
 #include <functional>
 #include <string>
 #include <utility>
@@ -51,12 +51,10 @@ struct Option {
 template <typename Number>
 Value whole(Number& into, std::uint64_t least, std::uint64_t greatest) {
     const auto take = [=, &into](const std::string& text) {
-        std::uint64_t number = 0;
-        const char* end = text.data() + text.size();
-        const auto read = std::from_chars(text.data(), end, number);
-        const bool fits = read.ec == std::errc() && read.ptr == end && number >= least && number <= greatest;
+        const auto number = raft::numberIn(text);
+        const bool fits = number && *number >= least && *number <= greatest;
         if (fits)
-            into = static_cast<Number>(number);
+            into = static_cast<Number>(*number);
         return fits;
     };
     std::string usual;

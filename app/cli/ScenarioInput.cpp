@@ -2,6 +2,7 @@
 #include "app/cli/ScenarioInput.h"
 
 #include "app/cli/LessonCommand.h"
+#include "app/cli/Printing.h"
 #include "widgets/text/FileNames.h"
 
 // Reads scenario files and reports what is wrong with them.
@@ -31,23 +32,19 @@ tl::expected<FileContent, Problems> loadContent(const QString& file) {
     return tl::unexpected(std::move(read.problems));
 }
 
-/// The file name as the system spells it, made safe to print on one line.
-static std::string shownName(const QString& file) { return raft::printable(systemName(file)); }
-
-void printErrors(const QString& file, const Problems& problems, std::FILE* errors) {
+int printErrors(const QString& file, const Problems& problems) {
     for (const raft::Error& problem : problems)
-        std::fprintf(errors, "%s: %s\n", shownName(file).c_str(), raft::printable(problem.message()).c_str());
+        printLine(systemName(file) + ": " + problem.message(), stderr);
+    return 2;
 }
 
-int checkFiles(const QStringList& files, std::FILE* results, std::FILE* errors) {
+int checkFiles(const QStringList& files) {
     int status = 0;
     for (const QString& file : files) {
-        if (const auto content = loadContent(file)) {
-            std::fprintf(results, "%s: valid\n", shownName(file).c_str());
-        } else {
-            printErrors(file, content.error(), errors);
-            status = 2;
-        }
+        if (const auto content = loadContent(file))
+            printLine(systemName(file) + ": valid");
+        else
+            status = printErrors(file, content.error());
     }
     return status;
 }

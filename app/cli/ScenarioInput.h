@@ -5,7 +5,6 @@
 #include "raftcore/lesson/PlayedLesson.h"
 
 #include <QStringList>
-#include <cstdio>
 #include <optional>
 #include <tl/expected.hpp>
 #include <vector>
@@ -29,10 +28,10 @@ struct FileContent {
 };
 tl::expected<FileContent, Problems> loadContent(const QString& file);
 
-/// Prints each error on its own line, after the file name.
-void printErrors(const QString& file, const Problems& problems, std::FILE* errors);
+/// Prints each error on its own line, after the file name. Returns the exit status for a bad file.
+int printErrors(const QString& file, const Problems& problems);
 
-/// Prints whether each file is valid; problems go to `errors`, one per line. Returns the program's exit status.
-int checkFiles(const QStringList& files, std::FILE* results, std::FILE* errors);
+/// Prints whether each file is valid; problems go to stderr, one per line. Returns the program's exit status.
+int checkFiles(const QStringList& files);
 
 } // namespace raftarium

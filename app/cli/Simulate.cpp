@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/Simulate.h"
 
+#include "app/cli/Printing.h"
 #include "app/cli/ScenarioInput.h"
 #include "raftcore/check/Safety.h"
 #include "raftcore/explain/Explain.h"
@@ -70,12 +71,10 @@ struct Ending {
 /// One simulation from beginning to end.
 class Simulation {
 public:
-    Simulation(const SimulateArguments& arguments, const raft::ClusterConfiguration& configuration, Ending ending,
-               std::FILE* results)
+    Simulation(const SimulateArguments& arguments, const raft::ClusterConfiguration& configuration, Ending ending)
         : arguments_(arguments)
         , ending_(ending)
         , printsEvents_(arguments.output == Output::text || arguments.output == Output::json)
-        , results_(results)
         , cluster_(configuration)
         , seed_(configuration.seed) {
         if (arguments.check)
@@ -119,7 +118,7 @@ public:
         Event event;
         raft::NextStep next = raft::nextFault(cluster_, seed_);
         while (cluster_.eventCount() < ending_.events && raft::timeOfNext(cluster_, next) <= ending_.time &&
-               !std::ferror(results_)) {
+               !std::ferror(stdout)) {
             // Record the event in full only to print it: that takes most of the time.
             note(raft::doNext(cluster_, next, printsEvents_ ? &event : nullptr), cluster_, event);
             next = raft::nextFault(cluster_, seed_);
@@ -163,19 +162,15 @@ private:
             print(event, after);
     }
 
-    void print(const std::string& text) { std::fwrite(text.data(), 1, text.size(), results_); }
+    static void print(const std::string& text) { std::fwrite(text.data(), 1, text.size(), stdout); }
 
     void print(const Event& event, const Cluster& after) {
-        if (arguments_.output == Output::json) {
-            print(raft::eventJson(event, after) + "\n");
-            return;
-        }
+        if (arguments_.output == Output::json)
+            return print(raft::eventJson(event, after) + "\n");
         const raft::EventRecord& record = event.record;
         const std::string server = record.server == 0 ? "-" : after.nameOf(record.server);
-        print(raft::printable(rightAligned(raft::number(record.index), 6) + "  " +
-                              rightAligned(seconds(record.time), 12) + "  " + padded(server, nameWidth_) + "  " +
-                              raft::explainBriefly(event, after).english()) +
-              "\n");
+        printLine(rightAligned(raft::number(record.index), 6) + "  " + rightAligned(seconds(record.time), 12) + "  " +
+                  padded(server, nameWidth_) + "  " + raft::explainBriefly(event, after).english());
     }
 
     /// A line for each request: when it began and ended, who asked whom, and the outcome.
@@ -183,11 +178,9 @@ private:
         for (const raft::Request& request : cluster_.requests()) {
             const bool isOpen = request.status == raft::RequestStatus::waiting;
             const std::string client = request.client == 0 ? "-" : cluster_.nameOf(raft::clientParty(request.client));
-            print(raft::printable(
-                      rightAligned(raft::number(request.id), 6) + "  " + rightAligned(seconds(request.submitted), 12) +
+            printLine(rightAligned(raft::number(request.id), 6) + "  " + rightAligned(seconds(request.submitted), 12) +
                       "  " + rightAligned(isOpen ? "-" : seconds(request.ended), 12) + "  " + padded(client, 4) + "  " +
-                      padded(request.command->text(), 14) + "  " + raft::outcome(request, cluster_).english()) +
-                  "\n");
+                      padded(request.command->text(), 14) + "  " + raft::outcome(request, cluster_).english());
         }
         print("\n");
     }
@@ -215,7 +208,6 @@ private:
     const SimulateArguments& arguments_;
     Ending ending_;
     bool printsEvents_;
-    std::FILE* results_;
     Cluster cluster_;
     /// The seed of the weather.
     std::uint64_t seed_;
@@ -250,18 +242,19 @@ std::map<std::string, raft::EventIndex> sharedEvents(const raft::Scenario& scena
 }
 
 /// The scenario in the file, ready to run. If it is bad, prints why and returns nothing.
-std::optional<raft::Scenario> scenarioOf(const SimulateArguments& arguments, std::FILE* errors) {
+std::optional<raft::Scenario> scenarioOf(const SimulateArguments& arguments) {
     auto scenario = loadScenario(arguments.file);
     if (!scenario) {
-        printErrors(arguments.file, scenario.error(), errors);
+        printErrors(arguments.file, scenario.error());
         return {};
     }
     std::vector<std::string> names;
     for (const raft::ScenarioBranch& branch : scenario->branches)
         names.push_back(branch.name);
     if (!arguments.branch.empty() && std::find(names.begin(), names.end(), arguments.branch) == names.end()) {
-        std::fprintf(errors, "raftarium: --branch: \"%s\" is not a branch of the file; allowed: %s\n",
-                     raft::printable(arguments.branch).c_str(), raft::printable(raft::listOf(names)).c_str());
+        printLine("raftarium: --branch: \"" + arguments.branch +
+                      "\" is not a branch of the file; allowed: " + raft::listOf(names),
+                  stderr);
         return {};
     }
     if (arguments.configuration.load.isOn()) {
@@ -277,7 +270,7 @@ std::string eventText(raft::EventIndex event) {
     return event == raft::kNoEvent ? "at the beginning" : "event " + raft::number(event);
 }
 
-void printViolations(const std::vector<raft::Violation>& violations, const Cluster& cluster, std::FILE* errors) {
+void printViolations(const std::vector<raft::Violation>& violations, const Cluster& cluster) {
     for (const raft::Violation& violation : violations) {
         std::string witnesses;
         for (const raft::Witness* each : {&violation.other, &violation.witness}) {
@@ -285,33 +278,32 @@ void printViolations(const std::vector<raft::Violation>& violations, const Clust
                 witnesses +=
                     (witnesses.empty() ? " (" : ", ") + cluster.nameOf(each->server) + " in " + eventText(each->event);
         }
-        std::fprintf(errors, "raftarium: %s: %s: %s\n", eventText(violation.event).c_str(),
+        std::fprintf(stderr, "raftarium: %s: %s: %s\n", eventText(violation.event).c_str(),
                      raft::propertyText(violation.property).title,
                      raft::printable(violation.text.english() + witnesses + (witnesses.empty() ? "" : ")")).c_str());
     }
 }
 
 /// Prints the end of the output and all problems found. Returns the exit status.
-int finish(const SimulateArguments& arguments, Simulation& simulation, const raft::RunResult& scenario,
-           std::FILE* results, std::FILE* errors) {
+int finish(const SimulateArguments& arguments, Simulation& simulation, const raft::RunResult& scenario) {
     const bool isUnknown = simulation.conclude();
     simulation.printEnd();
-    if (std::fflush(results) != 0 || std::ferror(results)) {
-        std::fprintf(errors, "raftarium: stdout: cannot be written: %s\n", std::strerror(errno));
+    if (std::fflush(stdout) != 0 || std::ferror(stdout)) {
+        std::fprintf(stderr, "raftarium: stdout: cannot be written: %s\n", std::strerror(errno));
         return 2;
     }
-    printErrors(arguments.file, scenario.problems, errors);
+    printErrors(arguments.file, scenario.problems);
     const std::vector<raft::Violation> violations = simulation.violations();
-    printViolations(violations, simulation.cluster(), errors);
+    printViolations(violations, simulation.cluster());
     if (isUnknown)
-        std::fprintf(errors, "raftarium: Linearizability: unknown, there are too many possible orders to try\n");
+        std::fprintf(stderr, "raftarium: Linearizability: unknown, there are too many possible orders to try\n");
     if (scenario.status != raft::RunStatus::good)
         return static_cast<int>(scenario.status);
     if (!violations.empty())
         return 1;
     const raft::EventIndex events = simulation.cluster().eventCount();
     if (arguments.untilEvent && events < *arguments.untilEvent) {
-        std::fprintf(errors, "raftarium: --until-event: nothing more is scheduled after %s events\n",
+        std::fprintf(stderr, "raftarium: --until-event: nothing more is scheduled after %s events\n",
                      raft::number(events).c_str());
         return 3;
     }
@@ -319,14 +311,14 @@ int finish(const SimulateArguments& arguments, Simulation& simulation, const raf
 }
 
 /// Runs one branch of a file once, printing events as they are computed.
-int simulateFile(const SimulateArguments& arguments, std::FILE* results, std::FILE* errors) {
-    const auto scenario = scenarioOf(arguments, errors);
+int simulateFile(const SimulateArguments& arguments) {
+    const auto scenario = scenarioOf(arguments);
     if (!scenario)
         return 2;
     const std::string branch = arguments.branch.empty() ? scenario->branches.front().name : arguments.branch;
     raft::Timeline timeline(scenario->cluster);
     const Ending ending = endingOf(arguments, {});
-    Simulation simulation(arguments, scenario->cluster, ending, results);
+    Simulation simulation(arguments, scenario->cluster, ending);
     simulation.follow(timeline, sharedEvents(*scenario, branch));
     // Stop computing once past the limit.
     bool isOver = false;
@@ -341,18 +333,17 @@ int simulateFile(const SimulateArguments& arguments, std::FILE* results, std::FI
     if (isOver || end.events > ending.events || end.time > ending.time)
         result = {};
     simulation.continueFrom(timeline, !result.isWhole);
-    return finish(arguments, simulation, result, results, errors);
+    return finish(arguments, simulation, result);
 }
 
 } // namespace
 
-int simulate(const SimulateArguments& arguments, std::FILE* results, std::FILE* errors) {
+int simulate(const SimulateArguments& arguments) {
     if (!arguments.file.isEmpty())
-        return simulateFile(arguments, results, errors);
-    Simulation simulation(arguments, arguments.configuration, endingOf(arguments, {Ending::kEndless, kDefaultRun}),
-                          results);
+        return simulateFile(arguments);
+    Simulation simulation(arguments, arguments.configuration, endingOf(arguments, {Ending::kEndless, kDefaultRun}));
     simulation.run();
-    return finish(arguments, simulation, {}, results, errors);
+    return finish(arguments, simulation, {});
 }
 
 } // namespace raftarium

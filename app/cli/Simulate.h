@@ -5,7 +5,6 @@
 #include "raftcore/simulation/Event.h"
 
 #include <QString>
-#include <cstdio>
 #include <optional>
 #include <string>
 
@@ -43,6 +42,6 @@ inline constexpr raft::Time kDefaultRun = 10'000'000;
 
 /// Runs a cluster without a window and prints the requested output. A file's steps run up to the requested end. Returns
 /// the program's exit status.
-int simulate(const SimulateArguments& arguments, std::FILE* results, std::FILE* errors);
+int simulate(const SimulateArguments& arguments);
 
 } // namespace raftarium

@@ -4,7 +4,6 @@
 #include "raftcore/history/Scenario.h"
 
 #include <QString>
-#include <cstdio>
 
 /// `raftarium test`.
 namespace raftarium {
@@ -20,6 +19,6 @@ struct TestArguments {
 
 /// Tests somebody's own Raft. Returns the exit status: 0 if all went as in Raft, 1 if not, 2 if it could not be built
 /// or started.
-int testOwnRaft(const TestArguments& arguments, std::FILE* results, std::FILE* errors);
+int testOwnRaft(const TestArguments& arguments);
 
 } // namespace raftarium

@@ -1,17 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/TraceCommand.h"
 
+#include "app/cli/Printing.h"
 #include "app/cli/ScenarioInput.h"
 #include "raftcore/files/LogFiles.h"
 #include "raftcore/files/Saving.h"
 #include "raftcore/simulation/Observation.h"
 #include "raftcore/trace/LogVerdict.h"
+#include "widgets/live/Junit.h"
 #include "widgets/text/FileNames.h"
 
 #include <QJsonArray>
-#include <QJsonDocument>
-#include <QJsonObject>
-#include <QXmlStreamWriter>
 
 #include <algorithm>
 
@@ -42,34 +41,35 @@ std::string lineOf(const Judged& judged, const raft::WrongStep& wrong, const std
            idOf(wrong).toStdString() + ")";
 }
 
-void printInWords(const std::vector<Judged>& all, const std::vector<std::string>& files, std::FILE* results,
-                  std::FILE* errors) {
+void printInWords(const std::vector<Judged>& all, const std::vector<std::string>& files) {
     for (const Judged& judged : all) {
         for (const raft::WrongStep& wrong : judged.verdict.wrong)
-            std::fprintf(errors, "%s\n", lineOf(judged, wrong, files).c_str());
+            printLine(lineOf(judged, wrong, files), stderr);
         if (!judged.verdict.wrong.empty())
             continue;
         const std::string name = raft::printable(judged.run.title.empty() ? files.front() : judged.run.title);
         const bool isTermKnown = judged.verdict.term > 0 || (judged.verdict.said & raft::part::kCurrentTerm) != 0;
-        std::fprintf(results, "%s: no wrong step: %zu servers, %zu leaders, term %s\n", name.c_str(),
-                     judged.run.names.size(), judged.verdict.leaders.size(),
-                     isTermKnown ? raft::number(judged.verdict.term).c_str() : "unknown");
+        std::printf("%s: no wrong step: %zu servers, %zu leaders, term %s\n", name.c_str(), judged.run.names.size(),
+                    judged.verdict.leaders.size(), isTermKnown ? raft::number(judged.verdict.term).c_str() : "unknown");
         for (const raft::UnsureStep& each : judged.verdict.unsure)
-            std::fprintf(results, "%s%s\n", placeOf(judged, each.step, files).c_str(),
-                         raft::printable(each.text.english()).c_str());
-        if (judged.verdict.silence)
-            std::fprintf(results, "%s%s\n", placeOf(judged, judged.verdict.silence->step, files).c_str(),
-                         raft::printable(judged.verdict.silence->text.english()).c_str());
+            printLine(placeOf(judged, each.step, files) + each.text.english());
+        if (const auto& silence = judged.verdict.silence)
+            printLine(placeOf(judged, silence->step, files) + silence->text.english());
         for (const raft::TestVerdict& test : judged.verdict.tests)
-            std::fprintf(results, "%s: the test program says: %s\n", name.c_str(), raft::printable(test.text).c_str());
+            printLine(name + ": the test program says: " + test.text);
         for (std::size_t i = 0; i < raft::kProperties; ++i) {
             const auto property = static_cast<raft::Property>(i);
-            const std::uint8_t missing = raft::missingFor(property, judged.verdict);
-            if (missing != 0)
-                std::fprintf(results, "%s: cannot check %s: print %s on each line\n", name.c_str(),
-                             raft::propertyText(property).title, raft::namesOfParts(missing).c_str());
+            if (const std::uint8_t missing = raft::missingFor(property, judged.verdict); missing != 0)
+                printLine(name + ": cannot check " + raft::propertyText(property).title + ": print " +
+                          raft::namesOfParts(missing) + " on each line");
         }
     }
+}
+
+QJsonObject stepAsJson(const raft::LogPlace& place, const raft::Text& text, const std::vector<std::string>& files) {
+    return {{QStringLiteral("file"), QString::fromStdString(files[place.file])},
+            {QStringLiteral("line"), static_cast<qint64>(place.line)},
+            {QStringLiteral("text"), QString::fromStdString(text.english())}};
 }
 
 QJsonObject asJson(const std::vector<Judged>& all, const std::vector<std::string>& files,
@@ -89,19 +89,13 @@ QJsonObject asJson(const std::vector<Judged>& all, const std::vector<std::string
         for (const auto& [leader, led] : verdict.leaders)
             leaders.append(QJsonArray{QString::fromStdString(run.names[leader - 1]),
                                       led == raft::kUnknownTerm ? QJsonValue() : QJsonValue(static_cast<qint64>(led))});
-        for (const raft::UnsureStep& each : verdict.unsure) {
-            const raft::LogPlace& place = run.places[each.step];
-            unsure.append(QJsonObject{{QStringLiteral("file"), QString::fromStdString(files[place.file])},
-                                      {QStringLiteral("line"), static_cast<qint64>(place.line)},
-                                      {QStringLiteral("text"), QString::fromStdString(each.text.english())}});
-        }
+        for (const raft::UnsureStep& each : verdict.unsure)
+            unsure.append(stepAsJson(run.places[each.step], each.text, files));
         for (const raft::WrongStep& each : verdict.wrong) {
-            const raft::LogPlace& place = run.places[each.step];
-            wrong.append(QJsonObject{{QStringLiteral("file"), QString::fromStdString(files[place.file])},
-                                     {QStringLiteral("line"), static_cast<qint64>(place.line)},
-                                     {QStringLiteral("rule"), each.rule ? QJsonValue(idOf(each)) : QJsonValue()},
-                                     {QStringLiteral("property"), each.rule ? QJsonValue() : QJsonValue(idOf(each))},
-                                     {QStringLiteral("text"), QString::fromStdString(each.text.english())}});
+            QJsonObject step = stepAsJson(run.places[each.step], each.text, files);
+            step[QStringLiteral("rule")] = each.rule ? QJsonValue(idOf(each)) : QJsonValue();
+            step[QStringLiteral("property")] = each.rule ? QJsonValue() : QJsonValue(idOf(each));
+            wrong.append(step);
         }
     }
     QJsonArray names;
@@ -124,51 +118,30 @@ QJsonObject asJson(const std::vector<Judged>& all, const std::vector<std::string
 
 /// A test case for each run, as continuous integration shows it.
 QByteArray asJunit(const std::vector<Judged>& all, const std::vector<std::string>& files) {
-    QByteArray text;
-    QXmlStreamWriter xml(&text);
-    xml.setAutoFormatting(true);
-    xml.writeStartDocument();
-    const auto failures =
-        std::count_if(all.begin(), all.end(), [](const Judged& each) { return !each.verdict.wrong.empty(); });
-    xml.writeStartElement(QStringLiteral("testsuite"));
-    xml.writeAttribute(QStringLiteral("name"), QStringLiteral("raftarium"));
-    xml.writeAttribute(QStringLiteral("tests"), QString::number(all.size()));
-    xml.writeAttribute(QStringLiteral("failures"), QString::number(failures));
-    for (std::size_t i = 0; i < all.size(); ++i) {
-        const Judged& judged = all[i];
-        xml.writeStartElement(QStringLiteral("testcase"));
-        xml.writeAttribute(QStringLiteral("classname"), QString::fromStdString(raft::printable(files.front())));
-        xml.writeAttribute(QStringLiteral("name"), judged.run.title.empty() ? QStringLiteral("run %1").arg(i + 1)
-                                                                            : QString::fromStdString(judged.run.title));
-        if (!judged.verdict.wrong.empty()) {
-            QString lines;
-            for (const raft::WrongStep& wrong : judged.verdict.wrong)
-                lines += QString::fromStdString(lineOf(judged, wrong, files)) + QLatin1Char('\n');
-            xml.writeStartElement(QStringLiteral("failure"));
-            xml.writeAttribute(QStringLiteral("type"), idOf(judged.verdict.wrong.front()));
-            xml.writeAttribute(QStringLiteral("message"), lines.section(QLatin1Char('\n'), 0, 0));
-            xml.writeCharacters(lines);
-            xml.writeEndElement();
-        }
-        xml.writeEndElement();
+    std::vector<JunitCase> cases;
+    for (const Judged& judged : all) {
+        JunitCase& test = cases.emplace_back();
+        test.name = judged.run.title.empty() ? QStringLiteral("run %1").arg(cases.size())
+                                             : QString::fromStdString(judged.run.title);
+        if (!judged.verdict.wrong.empty())
+            test.failure = idOf(judged.verdict.wrong.front());
+        for (const raft::WrongStep& wrong : judged.verdict.wrong)
+            test.text += QString::fromStdString(lineOf(judged, wrong, files)) + QLatin1Char('\n');
     }
-    xml.writeEndDocument();
-    return text;
+    return junitReport(QString::fromStdString(raft::printable(files.front())), cases);
 }
 
 } // namespace
 
-int checkTrace(const CheckArguments& arguments, std::FILE* results, std::FILE* errors) {
+int checkTrace(const CheckArguments& arguments) {
     const std::vector<std::string> paths = systemNames(arguments.files);
     auto logs = raft::loadLogs(paths);
-    if (!logs) {
-        std::fprintf(errors, "%s\n", raft::printable(logs.error().message()).c_str());
-        return 2;
-    }
+    if (!logs)
+        return failWith(logs.error().message());
     auto how = raft::readingOf(paths.front(), systemName(arguments.mapping));
     if (!how) {
         for (const raft::Error& problem : how.error())
-            std::fprintf(errors, "%s\n", raft::printable(problem.message()).c_str());
+            printLine(problem.message(), stderr);
         return 2;
     }
     how->group = arguments.group.toStdString();
@@ -177,29 +150,23 @@ int checkTrace(const CheckArguments& arguments, std::FILE* results, std::FILE* e
     for (const raft::LogFile& log : *logs)
         names.push_back(log.name);
     const auto runs = raft::readLog(std::move(*logs), *how);
-    if (!runs) {
-        printErrors(arguments.files.front(), runs.error(), errors);
-        return 2;
-    }
+    if (!runs)
+        return printErrors(arguments.files.front(), runs.error());
     if (const auto damaged = raft::whatIsDamaged(*runs, names))
-        std::fprintf(errors, "%s: %s\n", raft::printable(names[runs->damaged.front().file]).c_str(),
-                     raft::printable(damaged->english()).c_str());
+        printLine(names[runs->damaged.front().file] + ": " + damaged->english(), stderr);
     for (const raft::Text& remark : runs->remarks)
-        std::fprintf(errors, "%s\n", remark.english().c_str());
+        printLine(remark.english(), stderr);
     std::vector<Judged> all;
     for (const raft::LogRun& run : runs->runs)
         all.push_back({run, judge(run, names)});
     if (arguments.asJson)
-        std::fprintf(results, "%s\n",
-                     QJsonDocument(asJson(all, names, runs->groups)).toJson(QJsonDocument::Compact).constData());
+        printJson(asJson(all, names, runs->groups));
     else
-        printInWords(all, names, results, errors);
+        printInWords(all, names);
     if (!arguments.junit.isEmpty()) {
         const auto saved = raft::saveFile(systemName(arguments.junit), asJunit(all, names).toStdString());
-        if (!saved) {
-            std::fprintf(errors, "%s\n", raft::printable(saved.error().message()).c_str());
-            return 2;
-        }
+        if (!saved)
+            return failWith(saved.error().message());
     }
     return std::any_of(all.begin(), all.end(), [](const Judged& each) { return !each.verdict.wrong.empty(); }) ? 1 : 0;
 }

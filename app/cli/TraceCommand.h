@@ -3,7 +3,6 @@
 
 #include <QString>
 #include <QStringList>
-#include <cstdio>
 
 namespace raftarium {
 
@@ -22,8 +21,8 @@ struct CheckArguments {
     QString group{};
 };
 
-/// Looks for steps in a log that no correct Raft could take. Wrong steps go to `errors`, one a line: "out.log:97: …".
+/// Looks for steps in a log that no correct Raft could take. Wrong steps go to stderr, one a line: "out.log:97: …".
 /// Returns the exit status: 0 if there is none, 1 if there is, 2 if the log cannot be read.
-int checkTrace(const CheckArguments& arguments, std::FILE* results, std::FILE* errors);
+int checkTrace(const CheckArguments& arguments);
 
 } // namespace raftarium

@@ -30,7 +30,7 @@ static void tellThereIsNoDisplay(QtMsgType type, const QMessageLogContext&, cons
     if (type != QtFatalMsg)
         return;
     if (const auto content = loadContent(awaitedFile); !awaitedFile.isEmpty() && !content)
-        printErrors(awaitedFile, content.error(), stderr);
+        printErrors(awaitedFile, content.error());
     else
         std::fputs("raftarium: there is no display to open a window on; start it on a desktop, or use "
                    "\"raftarium simulate\", which needs none\n",

@@ -115,7 +115,7 @@ Error whatWasStopped(std::size_t lines) {
 }
 
 bool isOneObject(std::string_view text) {
-    text.remove_prefix(std::min(text.find_first_not_of(" \t\r\n"), text.size()));
+    skipLeading(text, " \t\r\n");
     // Clojure's maps begin with a brace, too, and so do the lines of some loggers.
     const std::size_t second = text.find_first_not_of(" \t\r\n", 1);
     if (!text.starts_with('{') || (second < text.size() && text[second] != '"' && text[second] != '}'))

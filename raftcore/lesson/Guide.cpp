@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/lesson/Guide.h"
 
+#include "raftcore/values/Letters.h"
+
 #include <algorithm>
-#include <charconv>
 
 // Questions come first, then the learner's action, then the run shows what comes of it.
 
@@ -20,14 +21,6 @@ std::vector<Stop> stopsOf(const std::shared_ptr<const PlayedLesson>& lesson) {
         }
     }
     return stops;
-}
-
-/// A whole number without anything around it.
-static std::optional<std::uint64_t> numberIn(const std::string& text) {
-    std::uint64_t value = 0;
-    const char* end = text.data() + text.size();
-    const auto read = std::from_chars(text.data(), end, value);
-    return read.ec == std::errc() && read.ptr == end ? std::optional(value) : std::nullopt;
 }
 
 Guide::Guide(std::vector<Stop> stops, const Standing& from) : stops_(std::move(stops)) {

@@ -3,13 +3,13 @@
 
 #include "raftcore/check/Mistakes.h"
 #include "widgets/lessons/Shipped.h"
+#include "widgets/live/Junit.h"
 #include "widgets/text/Catalogue.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QThread>
-#include <QXmlStreamWriter>
 
 #include <algorithm>
 #include <set>
@@ -75,35 +75,18 @@ QByteArray TestResults::json() const {
 
 QByteArray TestResults::junit() const {
     const auto words = [](const std::string& text) { return QString::fromStdString(raft::printable(text)); };
-    QByteArray text;
-    QXmlStreamWriter xml(&text);
-    xml.setAutoFormatting(true);
-    xml.writeStartDocument();
-    xml.writeStartElement(QStringLiteral("testsuite"));
-    xml.writeAttribute(QStringLiteral("name"), QStringLiteral("raftarium"));
-    const auto isPlayed = [](const raft::Trial& each) { return each.isPlayed; };
-    xml.writeAttribute(QStringLiteral("tests"), QString::number(std::count_if(trials.begin(), trials.end(), isPlayed)));
-    xml.writeAttribute(QStringLiteral("failures"), QString::number(failed().size()));
+    std::vector<JunitCase> cases;
     for (const raft::Trial& each : trials) {
-        if (!each.isPlayed)
-            continue;
-        xml.writeStartElement(QStringLiteral("testcase"));
-        xml.writeAttribute(QStringLiteral("classname"), QStringLiteral("raftarium"));
-        xml.writeAttribute(QStringLiteral("name"), words(each.name));
         if (const auto& failure = each.failure) {
-            xml.writeStartElement(QStringLiteral("failure"));
-            xml.writeAttribute(QStringLiteral("type"),
-                               QLatin1String(failure->rule       ? raft::ruleText(*failure->rule).id
-                                             : failure->property ? raft::propertyText(*failure->property).id
-                                                                 : "process"));
-            xml.writeAttribute(QStringLiteral("message"), words(failure->text));
-            xml.writeCharacters(words(failure->text));
-            xml.writeEndElement();
+            const char* kind = failure->rule       ? raft::ruleText(*failure->rule).id
+                               : failure->property ? raft::propertyText(*failure->property).id
+                                                   : "process";
+            cases.push_back({words(each.name), QLatin1String(kind), words(failure->text)});
+        } else if (each.isPlayed) {
+            cases.push_back({words(each.name)});
         }
-        xml.writeEndElement();
     }
-    xml.writeEndDocument();
-    return text;
+    return junitReport(QStringLiteral("raftarium"), cases);
 }
 
 TestJob::TestJob(std::shared_ptr<const raft::LiveProgram> program, Duration weather)
