@@ -3,6 +3,7 @@
 
 #include "raftcore/files/JsonParts.h"
 #include "raftcore/history/Remark.h"
+#include "raftcore/simulation/ServerVariables.h"
 
 #include <algorithm>
 
@@ -32,6 +33,11 @@ Json underWayJson(const Progress& peer) {
     return json;
 }
 
+void addVariable(Json& json, const ServerVariable& variable, const ServerState& state) {
+    const std::uint64_t value = variable.read(state);
+    json[fieldName(variable.field)] = variable.isServer && value == 0 ? Json() : Json(value);
+}
+
 Json hostJson(const Cluster& cluster, const Host& host) {
     const ServerState& state = host.server.state();
     Json log = Json::array();
@@ -54,29 +60,30 @@ Json hostJson(const Cluster& cluster, const Host& host) {
                                 {"answers", std::move(answers)}};
     });
     const auto answer = lastAnswer(cluster, host.id());
-    return {{"id", host.id()},
-            {"role", roleName(state.role)},
-            {"stopped", host.stopped},
-            {"paused", host.paused},
-            {"priority", host.server.priority()},
-            {"targetPriority", state.targetPriority ? Json(*state.targetPriority) : Json()},
-            {"currentTerm", state.persistent.currentTerm},
-            {"votedFor", serverJson(state.persistent.votedFor)},
-            {"commitIndex", state.commitIndex},
-            {"lastApplied", state.lastApplied},
-            {"log", std::move(log)},
-            {"snapshot",
-             {{"lastIncludedIndex", state.persistent.snapshotIndex()},
-              {"lastIncludedTerm", state.persistent.snapshot ? state.persistent.snapshot->lastIncludedTerm : 0}}},
-            {"configuration", configurationJson(state.configuration)},
-            {"nextConfiguration",
-             state.nextConfiguration ? configurationJson(state.nextConfiguration->configuration) : Json()},
-            {"nextIndex", peersJson(state, [](const Progress& peer) { return peer.nextIndex; })},
-            {"matchIndex", peersJson(state, [](const Progress& peer) { return peer.matchIndex; })},
-            {"underWay", peersJson(state, underWayJson)},
-            {"keys", std::move(keys)},
-            {"sessions", std::move(sessions)},
-            {"lastAnswer", answer ? Json(*answer) : Json()}};
+    Json json{{"id", host.id()},
+              {"role", roleName(state.role)},
+              {"stopped", host.stopped},
+              {"paused", host.paused},
+              {"priority", host.server.priority()},
+              {"targetPriority", state.targetPriority ? Json(*state.targetPriority) : Json()}};
+    for (const ServerVariable& each : kPersistentVariables)
+        addVariable(json, each, state);
+    for (const ServerVariable& each : kVolatileVariables)
+        addVariable(json, each, state);
+    json["log"] = std::move(log);
+    json["snapshot"] = {
+        {"lastIncludedIndex", state.persistent.snapshotIndex()},
+        {"lastIncludedTerm", state.persistent.snapshot ? state.persistent.snapshot->lastIncludedTerm : 0}};
+    json["configuration"] = configurationJson(state.configuration);
+    json["nextConfiguration"] =
+        state.nextConfiguration ? configurationJson(state.nextConfiguration->configuration) : Json();
+    for (const LeaderVariable& each : kLeaderVariables)
+        json[fieldName(each.field)] = peersJson(state, [&each](const Progress& peer) { return peer.*each.member; });
+    json["underWay"] = peersJson(state, underWayJson);
+    json["keys"] = std::move(keys);
+    json["sessions"] = std::move(sessions);
+    json["lastAnswer"] = answer ? Json(*answer) : Json();
+    return json;
 }
 
 Json inFlightJson(const Cluster& cluster) {

@@ -6,13 +6,14 @@
 #include "raftcore/protocol/MessageFields.h"
 #include "raftcore/simulation/NetworkActions.h"
 #include "raftcore/simulation/ServerActions.h"
+#include "raftcore/simulation/ServerVariables.h"
 #include "raftcore/simulation/SettingActions.h"
 #include "raftcore/values/Letters.h"
 
 #include <algorithm>
 #include <map>
 
-// Two tables: the fields of a server, and the names of the run. A new name is one entry in one of them.
+// The fields of a server, and a table of the names of the run. A new name is one entry in one of them.
 
 namespace raft {
 
@@ -37,66 +38,72 @@ std::optional<std::uint64_t> countIn(const Values& values) {
     return number_ == nullptr || *number_ < 1 ? std::nullopt : std::optional(static_cast<std::uint64_t>(*number_));
 }
 
-/// A server, with the parts of it that most names ask for.
-struct SeenServer {
-    const Cluster& cluster;
-    const Host& host;
-    const ServerState& state = host.server.state();
-    const Log& log = state.persistent.log;
-};
-
-/// A field that has one value.
-using Field_ = LessonValue (*)(const SeenServer& it);
-
-const std::vector<std::pair<std::string, Field_>>& fields() {
-    static const std::vector<std::pair<std::string, Field_>> all{
-        {"term", [](const SeenServer& it) { return whole(it.state.persistent.currentTerm); }},
-        {"currentTerm", [](const SeenServer& it) { return whole(it.state.persistent.currentTerm); }},
-        {"votedFor", [](const SeenServer& it) { return wholeOrNull(it.state.persistent.votedFor); }},
-        {"role", [](const SeenServer& it) { return LessonValue(std::string(roleName(it.state.role))); }},
-        {"stopped", [](const SeenServer& it) { return LessonValue(it.host.stopped); }},
-        {"commitIndex", [](const SeenServer& it) { return whole(it.state.commitIndex); }},
-        {"lastApplied", [](const SeenServer& it) { return whole(it.state.lastApplied); }},
-        {"log", [](const SeenServer& it) { return listValue(heldTerms(it.log)); }},
-        {"last", [](const SeenServer& it) { return whole(it.log.lastIndex()); }},
-        {"entries", [](const SeenServer& it) { return whole(it.log.lastIndex() - it.log.baseIndex()); }},
-        {"voters", [](const SeenServer& it) { return listValue(it.state.configuration.voters); }},
-        {"lastAnswer",
-         [](const SeenServer& it) {
-             const auto answer = lastAnswer(it.cluster, it.host.id());
-             return answer ? LessonValue(*answer) : LessonValue();
-         }},
-    };
-    return all;
-}
-
 /// S1.log[2]: the term there, or null.
 LessonValue termAt(const Log& log, Index index) { return log.has(index) ? whole(log.termAt(index)) : LessonValue(); }
 
-Expected<LessonValue> fieldOf(const SeenServer& it, const std::vector<PathPart>& path, std::size_t at) {
-    const std::string name = at < path.size() ? path[at].name : std::string();
-    const bool isLast = at + 1 == path.size();
-    if (name == "keys" && at + 2 == path.size() && path[at + 1].kind == PathPart::Kind::name) {
-        const std::string* value = it.host.store.find(path[at + 1].name);
-        return value != nullptr ? LessonValue(*value) : LessonValue();
-    }
-    if (at + 2 == path.size() && path[at + 1].kind == PathPart::Kind::place) {
-        const auto place = countIn(path[at + 1].values);
-        if (place && name == "log")
-            return termAt(it.log, *place);
-        // Null where the server does not lead.
-        const Progress* peer = place ? it.state.progressOf(static_cast<ServerId>(*place)) : nullptr;
-        if (place && (name == "nextIndex" || name == "matchIndex"))
-            return peer == nullptr ? LessonValue() : whole(name == "nextIndex" ? peer->nextIndex : peer->matchIndex);
-    }
+/// A field that has one value.
+Expected<LessonValue> plainField(const Cluster& cluster, const Host& host, const std::string& name, bool isLast) {
+    const ServerState& state = host.server.state();
+    const Log& log = state.persistent.log;
+    // Collects the names on the way, for the error.
     std::string names;
-    for (const auto& [known, value] : fields()) {
-        if (known == name && isLast)
-            return value(it);
-        names += known + ", ";
+    const auto is = [&](const char* known) {
+        names += std::string(known) + ", ";
+        return isLast && name == known;
+    };
+    const auto valueOf = [&state](const ServerVariable& variable) {
+        return variable.isServer ? wholeOrNull(variable.read(state)) : whole(variable.read(state));
+    };
+    if (is("term"))
+        return whole(state.persistent.currentTerm);
+    for (const ServerVariable& each : kPersistentVariables) {
+        if (is(fieldName(each.field)))
+            return valueOf(each);
+    }
+    if (is("role"))
+        return LessonValue(std::string(roleName(state.role)));
+    if (is("stopped"))
+        return LessonValue(host.stopped);
+    for (const ServerVariable& each : kVolatileVariables) {
+        if (is(fieldName(each.field)))
+            return valueOf(each);
+    }
+    if (is("log"))
+        return listValue(heldTerms(log));
+    if (is("last"))
+        return whole(log.lastIndex());
+    if (is("entries"))
+        return whole(log.lastIndex() - log.baseIndex());
+    if (is("voters"))
+        return listValue(state.configuration.voters);
+    if (is("lastAnswer")) {
+        const auto answer = lastAnswer(cluster, host.id());
+        return answer ? LessonValue(*answer) : LessonValue();
     }
     return failure({}, {QT_TRANSLATE_NOOP("text", "a server has no “%1”"), {printable(name)}},
                    {QT_TRANSLATE_NOOP("text", "allowed: %1log[N], keys.NAME, nextIndex[N], matchIndex[N]"), {names}});
+}
+
+Expected<LessonValue> fieldOf(const Cluster& cluster, const Host& host, const std::vector<PathPart>& path,
+                              std::size_t at) {
+    const std::string name = at < path.size() ? path[at].name : std::string();
+    if (name == "keys" && at + 2 == path.size() && path[at + 1].kind == PathPart::Kind::name) {
+        const std::string* value = host.store.find(path[at + 1].name);
+        return value != nullptr ? LessonValue(*value) : LessonValue();
+    }
+    if (at + 2 == path.size() && path[at + 1].kind == PathPart::Kind::place) {
+        const ServerState& state = host.server.state();
+        const auto place = countIn(path[at + 1].values);
+        if (place && name == "log")
+            return termAt(state.persistent.log, *place);
+        // Null where the server does not lead.
+        const Progress* peer = place ? state.progressOf(static_cast<ServerId>(*place)) : nullptr;
+        for (const LeaderVariable& each : kLeaderVariables) {
+            if (place && name == fieldName(each.field))
+                return peer == nullptr ? LessonValue() : whole(peer->*each.member);
+        }
+    }
+    return plainField(cluster, host, name, at + 1 == path.size());
 }
 
 /// A field of a message as `--json` prints it; a list by its length.
@@ -433,7 +440,7 @@ Expected<LessonValue> RunFacts::valueOf(const std::vector<PathPart>& path) const
         const ServerId id = leadingNumber(std::string_view(name).substr(1));
         const Host* host = cluster.findHost(id);
         if (host != nullptr)
-            return fieldOf({cluster, *host}, path, at + 1);
+            return fieldOf(cluster, *host, path, at + 1);
         return failure({}, {QT_TRANSLATE_NOOP("text", "there is no server %1"), {printable(name)}},
                        {QT_TRANSLATE_NOOP("text", "allowed: %1"), {"S" + listOf(cluster.servers(), ", S")}});
     }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "raftcore/trace/Trace.h"
+#include "raftcore/simulation/ServerVariables.h"
 #include "widgets/inspector/FieldParts.h"
 #include "widgets/scene/frame/Membership.h"
 #include "widgets/text/ActionWords.h"
@@ -24,16 +24,21 @@ static QString ifKnown(const raft::Host& host, std::uint8_t part, const QString&
     return host.knows(part) ? value : QStringLiteral("?");
 }
 
+static void addVariable(FieldParts& parts, const raft::Host& host, const raft::ServerVariable& variable) {
+    const std::uint64_t value = variable.read(host.server.state());
+    const QString text = variable.isServer ? parts.name(static_cast<raft::ServerId>(value)) : QString::number(value);
+    parts.add(QLatin1String(fieldName(variable.field)), ifKnown(host, variable.part, text),
+              {host.id(), variable.field});
+}
+
 static void addPersistent(FieldParts& parts, const raft::Host& host) {
     const raft::ServerId id = host.id();
     const raft::PersistentState& state = host.server.state().persistent;
     // The last entries are enough: the logs view shows all of them.
     constexpr raft::Index kLastEntries = 12;
     parts.heading(FieldParts::tr("On all servers, persistent"));
-    parts.add(QStringLiteral("currentTerm"),
-              ifKnown(host, raft::part::kCurrentTerm, QString::number(state.currentTerm)), {id, Field::currentTerm});
-    parts.add(QStringLiteral("votedFor"), ifKnown(host, raft::part::kVotedFor, parts.name(state.votedFor)),
-              {id, Field::votedFor});
+    for (const raft::ServerVariable& each : raft::kPersistentVariables)
+        addVariable(parts, host, each);
     const raft::Log& log = state.log;
     if (state.snapshot)
         parts.add(FieldParts::tr("snapshot"), FieldParts::tr("up to index %1, term %2, %n bytes", nullptr,
@@ -81,12 +86,11 @@ static void addLeading(FieldParts& parts, const raft::ServerState& state) {
     if (state.peers.empty())
         return;
     parts.heading(FieldParts::tr("On leaders, volatile"));
-    for (const raft::Progress& peer : state.peers)
-        parts.add(QStringLiteral("nextIndex[%1]").arg(parts.name(peer.peer)), peer.nextIndex,
-                  {state.id, Field::nextIndex, peer.peer});
-    for (const raft::Progress& peer : state.peers)
-        parts.add(QStringLiteral("matchIndex[%1]").arg(parts.name(peer.peer)), peer.matchIndex,
-                  {state.id, Field::matchIndex, peer.peer});
+    for (const raft::LeaderVariable& each : raft::kLeaderVariables) {
+        for (const raft::Progress& peer : state.peers)
+            parts.add(QStringLiteral("%1[%2]").arg(QLatin1String(fieldName(each.field)), parts.name(peer.peer)),
+                      peer.*each.member, {state.id, each.field, peer.peer});
+    }
     for (const raft::Progress& peer : state.peers) {
         if (peer.isPipelined)
             parts.add(FieldParts::tr("in flight to %1").arg(parts.name(peer.peer)), underWayWords(peer));
@@ -205,10 +209,8 @@ void FieldParts::addServer(const raft::Host& host) {
                 : tr("round %1, to index %2").arg(state.pendingChange->round).arg(state.pendingChange->roundEnd));
     addPersistent(*this, host);
     heading(tr("On all servers, volatile"));
-    add(QStringLiteral("commitIndex"), ifKnown(host, raft::part::kCommitIndex, QString::number(state.commitIndex)),
-        {host.id(), Field::commitIndex});
-    add(QStringLiteral("lastApplied"), ifKnown(host, raft::part::kLastApplied, QString::number(state.lastApplied)),
-        {host.id(), Field::lastApplied});
+    for (const raft::ServerVariable& each : raft::kVolatileVariables)
+        addVariable(*this, host, each);
     if (state.receiving)
         add(tr("receives a snapshot"),
             tr("up to index %1, %n bytes so far", nullptr, static_cast<int>(state.receiving->data.size()))

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/scene/panels/RulePage.h"
 
+#include "raftcore/simulation/ServerVariables.h"
 #include "widgets/scene/panels/Columns.h"
 #include "widgets/scene/panels/Sentence.h"
 
@@ -217,8 +218,6 @@ std::vector<StateLine> stateLines(const raft::Cluster& cluster, raft::ServerId s
     using raft::Field;
     const raft::ServerState& state = cluster.server(server);
     const char* disk = QT_TRANSLATE_NOOP("text", "on disk");
-    const char* memory = QT_TRANSLATE_NOOP("text", "in memory");
-    const char* leading = QT_TRANSLATE_NOOP("text", "while it leads");
     std::vector<StateLine> lines;
     const auto add = [&](Field field, std::string value, const char* place, bool isOne = true) {
         const auto changed = std::find_if(changes.begin(), changes.end(), [&](const raft::Change& change) {
@@ -234,15 +233,21 @@ std::vector<StateLine> stateLines(const raft::Cluster& cluster, raft::ServerId s
         line.isLit = isLit;
         lines.push_back(std::move(line));
     };
-    add(Field::currentTerm, std::to_string(state.persistent.currentTerm), disk);
-    add(Field::votedFor, state.persistent.votedFor == 0 ? "—" : cluster.nameOf(state.persistent.votedFor), disk);
+    const auto textOf = [&](const raft::ServerVariable& variable) {
+        const std::uint64_t value = variable.read(state);
+        return !variable.isServer ? std::to_string(value)
+               : value == 0       ? "—"
+                                  : cluster.nameOf(static_cast<raft::ServerId>(value));
+    };
+    for (const raft::ServerVariable& each : raft::kPersistentVariables)
+        add(each.field, textOf(each), disk);
     add(Field::log, termsText(state.persistent.log), disk, false);
-    add(Field::commitIndex, std::to_string(state.commitIndex), memory);
-    add(Field::lastApplied, std::to_string(state.lastApplied), memory);
-    if (state.role == raft::Role::leader) {
-        add(Field::nextIndex, peersText(cluster, state, &raft::Progress::nextIndex), leading, false);
-        add(Field::matchIndex, peersText(cluster, state, &raft::Progress::matchIndex), leading, false);
-    }
+    for (const raft::ServerVariable& each : raft::kVolatileVariables)
+        add(each.field, textOf(each), QT_TRANSLATE_NOOP("text", "in memory"));
+    if (state.role != raft::Role::leader)
+        return lines;
+    for (const raft::LeaderVariable& each : raft::kLeaderVariables)
+        add(each.field, peersText(cluster, state, each.member), QT_TRANSLATE_NOOP("text", "while it leads"), false);
     return lines;
 }
 
