@@ -90,11 +90,9 @@ private:
             answer.text.next.push_back(
                 {QT_TRANSLATE_NOOP("text", "%1, the leader of term %2, knows this of only %3 of them."),
                  {name(leader.id), number(leader.persistent.currentTerm),
-                  number(std::uint64_t{counted.intersection(now.voters.united(now.outgoing)).size()})}});
+                  number(std::uint64_t{counted.intersection(explaining::votersOf(leader)).size()})}});
         }
-        ServerSet silent = now.voters.united(now.outgoing);
-        for (const ServerId id : counted)
-            silent.erase(id);
+        ServerSet silent = explaining::without(explaining::votersOf(leader), counted);
         silent.erase(leader.id);
         explaining::addObstacles(cluster_, leader.id, silent, MessageKind::appendEntries, answer.text);
         addLosses(leader, answer.text);
@@ -114,12 +112,7 @@ private:
 
     [[nodiscard]] static Text holdersText(const ServerState& leader, const ServerSet& holders) {
         const Configuration& now = leader.configuration;
-        const auto held = [&holders](const ServerSet& voters) {
-            return number(std::uint64_t{holders.intersection(voters).size()});
-        };
-        const std::vector<std::string> values{held(now.voters), number(std::uint64_t{now.voters.size()}),
-                                              number(now.votesNeeded()), held(now.outgoing),
-                                              number(std::uint64_t{now.outgoing.size()})};
+        const std::vector<std::string> values = explaining::majorityCounts(now, holders);
         const bool isEnough = now.isMajority(holders);
         if (!now.outgoing.empty()) {
             return {isEnough ? QT_TRANSLATE_NOOP("text", "It is held by %1 of the %2 new voters and %4 of the %5 old "
@@ -140,7 +133,7 @@ private:
 
     /// A leader does not send again what was acknowledged to it, so it never hears that a follower has lost it.
     void addLosses(const ServerState& leader, Text& text) const {
-        for (const ServerId id : leader.configuration.voters.united(leader.configuration.outgoing)) {
+        for (const ServerId id : explaining::votersOf(leader)) {
             const Progress* peer = leader.progressOf(id);
             const Host* host = cluster_.findHost(id);
             if (!peer || !host)

@@ -40,13 +40,7 @@ std::string Explainer::command() const {
 std::string Explainer::names(const ServerSet& servers) const { return namesOf(servers, after); }
 
 bool Explainer::isCommitted(Index index) const {
-    const Log& committed = after.committed();
-    const Log& log = state().persistent.log;
-    if (index <= committed.baseIndex())
-        return true;
-    // What a snapshot covers has no term left, except its last entry.
-    return committed.has(index) &&
-           (index < log.baseIndex() || (index <= log.lastIndex() && committed.termAt(index) == log.termAt(index)));
+    return holdsEntryOf(state().persistent.log, after.committed(), index);
 }
 
 std::string Explainer::members(const Configuration& configuration) const {

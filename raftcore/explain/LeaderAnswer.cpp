@@ -11,6 +11,9 @@ namespace raft {
 
 namespace {
 
+using explaining::votersOf;
+using explaining::without;
+
 bool campaigns(const Host& host) {
     const Role role = host.server.state().role;
     return host.isActive() && (role == Role::candidate || role == Role::preCandidate);
@@ -61,8 +64,6 @@ const Host& latestOf(const Cluster& cluster, const Host& first) {
     return *latest;
 }
 
-ServerSet votersOf(const ServerState& state) { return state.configuration.voters.united(state.configuration.outgoing); }
-
 /// Says so if several election timers run out before one of the servers can hear of the others, and if timeouts that
 /// hardly differ let this happen again and again (§5.2).
 bool addRivals(const Cluster& cluster, Text& text) {
@@ -105,16 +106,9 @@ bool addRivals(const Cluster& cluster, Text& text) {
 Text votesText(const Cluster& cluster, const ServerState& candidate) {
     const Configuration& now = candidate.configuration;
     const bool asksFirst = candidate.role == Role::preCandidate;
-    const auto counted = [&candidate](const ServerSet& voters) {
-        return number(std::uint64_t{candidate.votesGranted.intersection(voters).size()});
-    };
-    const std::vector<std::string> values{cluster.nameOf(candidate.id),
-                                          number(candidate.persistent.currentTerm + (asksFirst ? 1 : 0)),
-                                          counted(now.voters),
-                                          number(std::uint64_t{now.voters.size()}),
-                                          number(now.votesNeeded()),
-                                          counted(now.outgoing),
-                                          number(std::uint64_t{now.outgoing.size()})};
+    std::vector<std::string> values = explaining::majorityCounts(now, candidate.votesGranted);
+    values.insert(values.begin(),
+                  {cluster.nameOf(candidate.id), number(candidate.persistent.currentTerm + (asksFirst ? 1 : 0))});
     if (!now.outgoing.empty()) {
         return {asksFirst ? QT_TRANSLATE_NOOP(
                                 "text", "%1 asks whether it could win term %2, and has pre-votes from %3 of the %4 new "
@@ -137,18 +131,15 @@ Text votesText(const Cluster& cluster, const ServerState& candidate) {
 /// What a candidate has heard, and why it has heard no more.
 Diagnosis campaignAnswer(const Cluster& cluster, const ServerState& candidate) {
     Text text = votesText(cluster, candidate);
-    ServerSet silent = votersOf(candidate);
-    const ServerSet denials = candidate.votesDenied.intersection(silent);
+    const ServerSet denials = candidate.votesDenied.intersection(votersOf(candidate));
     if (!denials.empty())
         text.next.push_back({QT_TRANSLATE_NOOP("text", "%1 said no."), {explaining::namesOf(denials, cluster)}});
-    for (const ServerId id : candidate.votesGranted.united(denials))
-        silent.erase(id);
+    ServerSet silent = without(votersOf(candidate), candidate.votesGranted.united(denials));
     silent.erase(candidate.id);
     const bool asksFirst = candidate.role == Role::preCandidate;
     const ServerSet away = explaining::addObstacles(cluster, candidate.id, silent,
                                                     asksFirst ? MessageKind::preVote : MessageKind::requestVote, text);
-    for (const ServerId id : away)
-        silent.erase(id);
+    silent = without(silent, away);
     if (!silent.empty()) {
         text.next.push_back({silent.size() == 1 ? QT_TRANSLATE_NOOP("text", "%1's answer has not arrived.")
                                                 : QT_TRANSLATE_NOOP("text", "The answers of %1 have not arrived."),
@@ -171,20 +162,14 @@ void addStrangers(const Cluster& cluster, const ServerState& candidate, Text& te
 /// Says so if too few voters are left for a majority.
 void addMinority(const ServerState& state, const ServerSet& away, Text& text) {
     const Configuration& now = state.configuration;
-    ServerSet near = votersOf(state);
-    for (const ServerId id : away)
-        near.erase(id);
+    const ServerSet near = without(votersOf(state), away);
     if (now.isMajority(near))
         return;
-    const auto counted = [&near](const ServerSet& voters) {
-        return number(std::uint64_t{near.intersection(voters).size()});
-    };
     text.next.push_back({now.outgoing.empty()
                              ? QT_TRANSLATE_NOOP("text", "That leaves %1 of the %2 voters; a majority is %3.")
                              : QT_TRANSLATE_NOOP("text", "That leaves %1 of the %2 new voters and %4 of the %5 old "
                                                          "ones; a majority of both is needed."),
-                         {counted(now.voters), number(std::uint64_t{now.voters.size()}), number(now.votesNeeded()),
-                          counted(now.outgoing), number(std::uint64_t{now.outgoing.size()})}});
+                         explaining::majorityCounts(now, near)});
 }
 
 /// Nobody campaigns: whose timer runs out next, and whom that server reaches.
@@ -228,10 +213,7 @@ Text leadershipText(const Cluster& cluster, const ServerState& leader) {
     Text obstacles;
     const ServerSet away =
         explaining::addObstacles(cluster, leader.id, votersOf(leader), MessageKind::appendEntries, obstacles);
-    ServerSet near = votersOf(leader);
-    for (const ServerId id : away)
-        near.erase(id);
-    if (leader.configuration.isMajority(near))
+    if (leader.configuration.isMajority(without(votersOf(leader), away)))
         return text;
     text.next = std::move(obstacles.next);
     addMinority(leader, away, text);

@@ -84,6 +84,21 @@ std::string namesOf(const ServerSet& servers, const Cluster& cluster) {
     return count > kShown ? text + " (" + number(std::uint64_t{count}) + ")" : text;
 }
 
+ServerSet votersOf(const ServerState& state) { return state.configuration.voters.united(state.configuration.outgoing); }
+
+ServerSet without(ServerSet all, const ServerSet& others) {
+    for (const ServerId id : others)
+        all.erase(id);
+    return all;
+}
+
+std::vector<std::string> majorityCounts(const Configuration& configuration, const ServerSet& agreeing) {
+    const auto count = [](const ServerSet& servers) { return number(std::uint64_t{servers.size()}); };
+    return {count(agreeing.intersection(configuration.voters)), count(configuration.voters),
+            number(configuration.votesNeeded()), count(agreeing.intersection(configuration.outgoing)),
+            count(configuration.outgoing)};
+}
+
 bool followsEveryRule(const Cluster& cluster) {
     return std::all_of(cluster.hosts().begin(), cluster.hosts().end(),
                        [](const Host& host) { return host.server.defects().empty(); });
