@@ -10,58 +10,39 @@
 
 namespace raft {
 
-namespace {
-
 /// How much longer the other run goes on: its messages may take a little longer.
-constexpr Time kLonger = 200'000;
+static constexpr Time kLonger = 200'000;
 
-/// The cluster that keeps the rules, and what breaks in it.
-class RulesKept {
-public:
-    explicit RulesKept(const ClusterConfiguration& configuration)
-        : leftOut_(configuration.defects)
-        , cluster_(Cluster(configuration).withoutDefects())
-        , safety_(cluster_) {}
-
-    void playTo(Time time, EventIndex events) {
-        while (safety_.holds() && (cluster_.nextEventTime() < time ||
-                                   (cluster_.nextEventTime() == time && cluster_.eventCount() < events)))
-            safety_.observe(cluster_, cluster_.step());
-    }
-    /// What has become impossible is left out.
-    void repeat(Action action, Time time) {
-        if (auto* rules = action.as<action::SetDefects>()) {
-            for (std::size_t i = 0; i < kDefects; ++i) {
-                if (leftOut_.has(static_cast<Defect>(i)))
-                    rules->defects.erase(static_cast<Defect>(i));
-            }
+/// The same action, except that it switches on none of these defects.
+static Action withRulesKept(Action action, const Defects& leftOut) {
+    if (auto* rules = action.as<action::SetDefects>()) {
+        for (std::size_t i = 0; i < kDefects; ++i) {
+            if (leftOut.has(static_cast<Defect>(i)))
+                rules->defects.erase(static_cast<Defect>(i));
         }
-        cluster_.advanceTo(std::max(cluster_.now(), time));
-        if (const auto record = cluster_.act(action))
-            safety_.observe(cluster_, *record);
     }
-    [[nodiscard]] std::optional<Property> broken() const {
-        return safety_.holds() ? std::nullopt : std::optional(safety_.violations()[0].property);
-    }
-
-private:
-    Defects leftOut_;
-    Cluster cluster_;
-    Safety safety_;
-};
-
-} // namespace
+    return action;
+}
 
 std::optional<Property> brokenWithRulesKept(const Timeline& timeline, EventIndex events) {
-    RulesKept other(timeline.configuration());
+    Cluster cluster = Cluster(timeline.configuration()).withoutDefects();
+    Safety safety(cluster);
+    const auto playTo = [&](Time time, EventIndex end) {
+        while (safety.holds() &&
+               (cluster.nextEventTime() < time || (cluster.nextEventTime() == time && cluster.eventCount() < end)))
+            safety.observe(cluster, cluster.step());
+    };
     for (const PlacedAction& each : timeline.actions()) {
         if (each.event >= events)
             break;
-        other.playTo(each.time, each.event);
-        other.repeat(each.action, each.time);
+        playTo(each.time, each.event);
+        cluster.advanceTo(std::max(cluster.now(), each.time));
+        // An action that has become impossible is skipped.
+        if (const auto record = cluster.act(withRulesKept(each.action, timeline.configuration().defects)))
+            safety.observe(cluster, *record);
     }
-    other.playTo(timeline.timeAfter(events) + kLonger, events);
-    return other.broken();
+    playTo(timeline.timeAfter(events) + kLonger, events);
+    return safety.holds() ? std::nullopt : std::optional(safety.violations()[0].property);
 }
 
 } // namespace raft
