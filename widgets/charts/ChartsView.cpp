@@ -140,6 +140,8 @@ scene::Stretch ChartsPage::whole() const {
 
 scene::Stretch ChartsPage::stretch() const { return view_.zoom().value_or(whole()); }
 
+scene::TimeAxis ChartsPage::axis() const { return {left_, width() - kRight, stretch()}; }
+
 void ChartsPage::measureAgain() {
     measures_.reset();
     renewal_->ask();
@@ -294,7 +296,7 @@ void ChartsPage::drawLabels(QPainter& painter, std::size_t chart,
 void ChartsPage::drawTimes(QPainter& painter, double top) const {
     const double unit = view_.options().textScale;
     scene::Sketch sketch(view_.theme(), pictureMeasure());
-    scene::drawTimeAxis(sketch, pictureWords(), {left_, width() - kRight, stretch()}, 20 * unit, 20 * unit,
+    scene::drawTimeAxis(sketch, pictureWords(), axis(), 20 * unit, 20 * unit,
                         {scene::kSmallestText * unit, scene::Weight::regular});
     const scene::Layer layer = std::move(sketch).layer(scene::LayerKind::words, true);
     PicturePainter times(form_);
@@ -313,18 +315,6 @@ std::vector<AccessibleItem> ChartsPage::findItems() const {
         items.push_back({{scene::Subject::hint, 0, 0, i + 1}, words, place.toAlignedRect(), false});
     }
     return items;
-}
-
-double ChartsPage::timeToX(raft::Time time) const {
-    const scene::Stretch shown = stretch();
-    return left_ + static_cast<double>(time - shown.from) / static_cast<double>(shown.to - shown.from) *
-                       (width() - left_ - kRight);
-}
-
-raft::Time ChartsPage::timeAt(double x) const {
-    const scene::Stretch shown = stretch();
-    const double share = std::clamp((x - left_) / std::max(1.0, width() - left_ - kRight), 0.0, 1.0);
-    return shown.from + static_cast<raft::Time>(std::llround(share * static_cast<double>(shown.to - shown.from)));
 }
 
 void ChartsPage::paintEvent(QPaintEvent* event) {
@@ -351,7 +341,7 @@ void ChartsPage::mousePressEvent(QMouseEvent* event) {
     if (event->button() != Qt::LeftButton || event->position().x() < left_)
         return;
     player_.pause();
-    session_.seekTime(std::min(timeAt(event->position().x()), session_.shownTime()), 8);
+    session_.seekTime(std::min(axis().timeAt(event->position().x()), session_.shownTime()), 8);
 }
 
 void ChartsPage::wheelEvent(QWheelEvent* event) {
@@ -362,7 +352,7 @@ void ChartsPage::wheelEvent(QWheelEvent* event) {
     }
     const double factor = std::pow(1.25, -event->angleDelta().y() / 120.0);
     const scene::Stretch wanted =
-        scene::zoomed(stretch(), timeAt(event->position().x()), factor, {kClosest, whole().to});
+        scene::zoomed(stretch(), axis().timeAt(event->position().x()), factor, {kClosest, whole().to});
     wanted == whole() ? view_.setZoom({}) : view_.setZoom(wanted);
     event->accept();
 }

@@ -35,7 +35,7 @@ public:
     /// Draws all charts of the whole run in an area of this size, for a file that stores its text in this form.
     void paintAll(QPainter& painter, const QSize& size, TextForm text = TextForm::letters);
     /// The x of a moment.
-    [[nodiscard]] double timeToX(raft::Time time) const;
+    [[nodiscard]] double timeToX(raft::Time time) const { return axis().x({time, 0}); }
 
 public slots:
     /// Asks for a file, and saves the numbers there.
@@ -54,7 +54,7 @@ protected:
 private:
     [[nodiscard]] scene::Stretch whole() const;
     [[nodiscard]] scene::Stretch stretch() const;
-    [[nodiscard]] raft::Time timeAt(double x) const;
+    [[nodiscard]] scene::TimeAxis axis() const;
     [[nodiscard]] std::vector<AccessibleItem> findItems() const;
     void measureAgain();
     bool measure();
