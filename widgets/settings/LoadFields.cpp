@@ -31,7 +31,6 @@ LoadFields::LoadFields(QWidget* parent)
     addTexts();
     arrange();
     setLoad({});
-    updateEnabled();
     for (QSpinBox* box : {rate_, clients_, reads_, compares_, keys_}) {
         box->setMinimumWidth(80);
         connect(box, &QSpinBox::valueChanged, this, &LoadFields::noteEdit);

@@ -53,8 +53,7 @@ public:
         , unit_(textSizes(frame.options, canvas.size.height).unit)
         , font_{kSmallestText * unit_, Weight::regular}
         , top_(kTimeTop * unit_)
-        , rows_(rowsOf(frame.operations, clients_))
-        , bodies_(canvas.theme, canvas.measure) {
+        , rows_(rowsOf(frame.operations, clients_)) {
         const double room = canvas.size.height - top_ - 10;
         step_ = std::min(34 * unit_, room / static_cast<double>(std::max<std::size_t>(1, clients_.size())));
     }
@@ -145,7 +144,7 @@ private:
     /// The client of each row, and the row of each operation.
     std::vector<std::uint64_t> clients_;
     std::vector<std::size_t> rows_;
-    Sketch bodies_;
+    Sketch bodies_{canvas_.theme, canvas_.measure};
     std::vector<HitShape> hits_;
 };
 

@@ -23,12 +23,7 @@ public:
         , canvas_(canvas)
         , axis_(spaceTimeAxis(frame, canvas))
         , unit_(textSizes(frame.options, canvas.size.height).unit)
-        , font_{kSmallestText * unit_, Weight::regular}
-        , ground_(canvas.theme, canvas.measure)
-        , lines_(canvas.theme, canvas.measure)
-        , arrows_(canvas.theme, canvas.measure)
-        , marks_(canvas.theme, canvas.measure)
-        , now_(canvas.theme, canvas.measure) {
+        , font_{kSmallestText * unit_, Weight::regular} {
         const std::size_t rows = operationRows();
         top_ = (kTimeTop + kOperation * static_cast<double>(rows)) * unit_;
         const double room = canvas.size.height - top_ - 8 * unit_;
@@ -410,11 +405,11 @@ private:
     Font font_;
     double top_ = 0;
     double step_ = 0;
-    Sketch ground_;
-    Sketch lines_;
-    Sketch arrows_;
-    Sketch marks_;
-    Sketch now_;
+    Sketch ground_{canvas_.theme, canvas_.measure};
+    Sketch lines_{canvas_.theme, canvas_.measure};
+    Sketch arrows_{canvas_.theme, canvas_.measure};
+    Sketch marks_{canvas_.theme, canvas_.measure};
+    Sketch now_{canvas_.theme, canvas_.measure};
     std::vector<HitShape> hits_;
 };
 

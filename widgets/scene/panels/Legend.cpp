@@ -283,7 +283,6 @@ public:
     LegendPainter(double unit, const Canvas& canvas)
         : unit_(unit)
         , canvas_(canvas)
-        , sketch_(canvas.theme, canvas.measure)
         , samples_(sketch_, canvas.words, unit) {}
 
     Picture picture(const std::vector<KeyHint>& keys) {
@@ -397,7 +396,7 @@ private:
 
     double unit_;
     const Canvas& canvas_;
-    Sketch sketch_;
+    Sketch sketch_{canvas_.theme, canvas_.measure};
     Samples samples_;
 };
 

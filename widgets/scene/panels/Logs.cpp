@@ -107,10 +107,7 @@ public:
         , geometry_(geometry)
         , canvas_(canvas)
         , font_{geometry.texts.least, Weight::semiBold}
-        , leader_(shownLeader(frame))
-        , ground_(canvas.theme, canvas.measure)
-        , cells_(canvas.theme, canvas.measure)
-        , words_(canvas.theme, canvas.measure) {}
+        , leader_(shownLeader(frame)) {}
 
     Picture picture() {
         const bool anything = geometry_.columns > 1;
@@ -455,9 +452,9 @@ private:
     Font font_;
     raft::ServerId leader_;
     std::vector<LostFact> lost_ = lostFacts(frame_);
-    Sketch ground_;
-    Sketch cells_;
-    Sketch words_;
+    Sketch ground_{canvas_.theme, canvas_.measure};
+    Sketch cells_{canvas_.theme, canvas_.measure};
+    Sketch words_{canvas_.theme, canvas_.measure};
     std::vector<HitShape> hits_;
 };
 

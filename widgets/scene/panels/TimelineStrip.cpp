@@ -52,10 +52,7 @@ public:
         : frame_(frame)
         , geometry_(geometry)
         , canvas_(canvas)
-        , unit_(geometry.texts.unit)
-        , ground_(canvas.theme, canvas.measure)
-        , bands_(canvas.theme, canvas.measure)
-        , now_(canvas.theme, canvas.measure) {}
+        , unit_(geometry.texts.unit) {}
 
     Picture picture() {
         for (const std::size_t branch : geometry_.rows)
@@ -406,9 +403,9 @@ private:
     const TimelineGeometry& geometry_;
     const Canvas& canvas_;
     double unit_;
-    Sketch ground_;
-    Sketch bands_;
-    Sketch now_;
+    Sketch ground_{canvas_.theme, canvas_.measure};
+    Sketch bands_{canvas_.theme, canvas_.measure};
+    Sketch now_{canvas_.theme, canvas_.measure};
     std::vector<HitShape> hits_;
 };
 

@@ -249,23 +249,17 @@ Picture SheetMaker::stripPicture(const Canvas& canvas, const ViewOptions& option
 }
 
 Picture SheetMaker::spaceTimePicture(const Canvas& canvas, const ViewOptions& options) {
-    const raft::Time now = timeline_.moment().time;
-    SpaceTimeWish wish;
-    if (state_.range) {
-        wish.stretch = *state_.range;
-        wish.tellsRelations = false;
-        wish.options = options;
-        SpaceTimeFrame frame = spaceTime_.frame(wish, words_);
-        frame.hasPresent = false;
-        return spaceTime(frame, canvas);
-    }
     const double shown = kCloseUp * canvas.size.width;
-    wish.stretch.from = std::max<raft::Time>(0, now - static_cast<raft::Time>(kPastShare * shown));
-    wish.stretch.to = wish.stretch.from + static_cast<raft::Time>(shown);
+    const raft::Time from =
+        std::max<raft::Time>(0, timeline_.moment().time - static_cast<raft::Time>(kPastShare * shown));
+    SpaceTimeWish wish;
+    wish.stretch = state_.range.value_or(Stretch{from, from + static_cast<raft::Time>(shown)});
     // While the run plays, people watch the present moment move on, not what could have influenced it.
-    wish.tellsRelations = !state_.isPlaying;
+    wish.tellsRelations = !state_.range && !state_.isPlaying;
     wish.options = options;
-    return spaceTime(spaceTime_.frame(wish, words_), canvas);
+    SpaceTimeFrame frame = spaceTime_.frame(wish, words_);
+    frame.hasPresent = !state_.range;
+    return spaceTime(frame, canvas);
 }
 
 std::string SheetMaker::nameOf(const Sheet::Hit& hit) const {

@@ -36,11 +36,7 @@ namespace {
 
 class ListPainter {
 public:
-    ListPainter(double textScale, const Canvas& canvas)
-        : unit_(textScale)
-        , canvas_(canvas)
-        , boxes_(canvas.theme, canvas.measure)
-        , words_(canvas.theme, canvas.measure) {}
+    ListPainter(double textScale, const Canvas& canvas) : unit_(textScale), canvas_(canvas) {}
 
     Picture picture(const std::vector<TimelineBookmark>& captions, std::optional<std::size_t> present,
                     const std::string& hint) {
@@ -125,8 +121,8 @@ private:
 
     double unit_;
     const Canvas& canvas_;
-    Sketch boxes_;
-    Sketch words_;
+    Sketch boxes_{canvas_.theme, canvas_.measure};
+    Sketch words_{canvas_.theme, canvas_.measure};
     std::vector<HitShape> hits_;
 };
 

@@ -179,32 +179,22 @@ private:
 
     /// Maps each edge that the contour crosses to the next one. The area is always on the same side of the contour.
     std::map<int, int> steps() const {
-        // Indexed by the corners that are inside (1 upper left, 2 upper right, 4 lower right, 8 lower left): from, to,
-        // from, to.
-        static constexpr std::array<std::array<int, 4>, 16> kSteps{{{-1, -1, -1, -1},
-                                                                    {3, 0, -1, -1},
-                                                                    {0, 1, -1, -1},
-                                                                    {3, 1, -1, -1},
-                                                                    {1, 2, -1, -1},
-                                                                    {3, 0, 1, 2},
-                                                                    {0, 2, -1, -1},
-                                                                    {3, 2, -1, -1},
-                                                                    {2, 3, -1, -1},
-                                                                    {2, 0, -1, -1},
-                                                                    {0, 1, 2, 3},
-                                                                    {2, 1, -1, -1},
-                                                                    {1, 3, -1, -1},
-                                                                    {1, 0, -1, -1},
-                                                                    {0, 3, -1, -1},
-                                                                    {-1, -1, -1, -1}}};
         std::map<int, int> next;
         for (int row = -1; row <= rows_; ++row) {
             for (int column = -1; column <= columns_; ++column) {
-                const unsigned inside = (isIn(column, row) ? 1U : 0U) | (isIn(column + 1, row) ? 2U : 0U) |
-                                        (isIn(column + 1, row + 1) ? 4U : 0U) | (isIn(column, row + 1) ? 8U : 0U);
-                const std::array<int, 4>& step = kSteps[inside];
-                for (std::size_t i = 0; i < 4 && step[i] >= 0; i += 2)
-                    next[edge(column, row, step[i])] = edge(column, row, step[i + 1]);
+                // The corners, clockwise from the upper left; edge `side` runs from corner `side` to the next one.
+                const std::array inside{isIn(column, row), isIn(column + 1, row), isIn(column + 1, row + 1),
+                                        isIn(column, row + 1)};
+                const auto isInAt = [&inside](int i) { return inside[static_cast<std::size_t>(i % 4)]; };
+                // The contour enters at an edge that leads into the area, and leaves at the next that leads out of it.
+                for (int from = 0; from < 4; ++from) {
+                    if (isInAt(from) || !isInAt(from + 1))
+                        continue;
+                    int to = from + 1;
+                    while (isInAt(to + 1))
+                        ++to;
+                    next[edge(column, row, from)] = edge(column, row, to % 4);
+                }
             }
         }
         return next;

@@ -117,6 +117,9 @@ public:
 
 private:
     Sketch sketch() const { return {canvas_.theme, canvas_.measure}; }
+    ServerGlyph glyphAt(std::size_t i) const {
+        return {facts_.servers[i], layout_.seats[i], layout_, canvas_.words, &labels_};
+    }
 
     std::optional<DrawnMessage> drawnMessage(const MessageFact& message) const {
         if (!layout_.hasRoute(message.from, message.to))
@@ -134,7 +137,7 @@ private:
     std::vector<Rect> placesOfEntries() const {
         std::vector<Rect> places;
         for (std::size_t i = 0; i < facts_.servers.size(); ++i) {
-            const ServerGlyph glyph{facts_.servers[i], layout_.seats[i], layout_, canvas_.words, &labels_};
+            const ServerGlyph glyph = glyphAt(i);
             for (const auto& [cell, entry] : glyph.tail(canvas_.measure).cells)
                 places.push_back(cell);
             for (const auto& [cell, entry] : glyph.lostCells(facts_.lost, canvas_.measure))
@@ -225,7 +228,7 @@ private:
     Layer bodies() const {
         Sketch sketch = this->sketch();
         for (std::size_t i = 0; i < facts_.servers.size(); ++i) {
-            const ServerGlyph glyph{facts_.servers[i], layout_.seats[i], layout_, canvas_.words, &labels_};
+            const ServerGlyph glyph = glyphAt(i);
             glyph.drawBody(sketch);
             glyph.drawPips(sketch);
             glyph.drawCount(sketch);
@@ -250,8 +253,7 @@ private:
             };
             const auto& pointedAt = frame_.options.lesson.pointedAt;
             if (std::any_of(pointedAt.begin(), pointedAt.end(), isMeant) == isPointedAt)
-                ServerGlyph{facts_.servers[i], layout_.seats[i], layout_, canvas_.words, &labels_}.drawTail(
-                    sketch, facts_.lost);
+                glyphAt(i).drawTail(sketch, facts_.lost);
         }
         if (isPointedAt)
             markEntries(sketch);
@@ -276,11 +278,11 @@ private:
     Layer timers() const {
         Sketch sketch = this->sketch();
         for (std::size_t i = 0; i < facts_.servers.size(); ++i)
-            ServerGlyph{facts_.servers[i], layout_.seats[i], layout_, canvas_.words}.drawTimer(sketch);
+            glyphAt(i).drawTimer(sketch);
         drawFlashes(sketch);
         // Their marks come last: no ring may cross them.
         for (std::size_t i = 0; i < facts_.servers.size(); ++i)
-            ServerGlyph{facts_.servers[i], layout_.seats[i], layout_, canvas_.words}.drawDifference(sketch);
+            glyphAt(i).drawDifference(sketch);
         return std::move(sketch).layer(LayerKind::timers, false);
     }
 
@@ -458,7 +460,7 @@ private:
                 hits.push_back(
                     {Disc{layout_.pip(seat, v, fact.votes.size()), std::max(kSmallestHit / 2, layout_.sizes.pipRadius)},
                      kPartRank, voteId(fact.id, fact.votes[v].voter)});
-            const ServerGlyph glyph{fact, seat, layout_, canvas_.words, &labels_};
+            const ServerGlyph glyph = glyphAt(i);
             for (const auto& [cell, entry] : glyph.tail(canvas_.measure).cells)
                 hits.push_back({hitArea(cell), kPartRank, entryId(fact.id, entry.index)});
             for (const auto& [cell, lost] : glyph.lostCells(facts_.lost, canvas_.measure))

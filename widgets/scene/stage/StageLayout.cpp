@@ -271,7 +271,7 @@ bool areClear(const std::vector<Seat>& seats, const StageSizes& sizes, const Tas
     }
     // On a convex curve, only close neighbours can collide; tails reach further, but only small clusters have them.
     const std::size_t count = seats.size();
-    const std::size_t reach = std::min<std::size_t>(count - 1, count <= 25 ? count - 1 : 2);
+    const std::size_t reach = count <= 25 ? count - 1 : 2;
     const double apart = 2 * sizes.edge + leastGap(sizes, crowd, task.isTight);
     for (std::size_t i = 0; i < count; ++i) {
         if (!task.isTight && !isBesideLink(seats, i, sizes))

@@ -42,8 +42,7 @@ public:
         , frame_(frame)
         , layout_(layout)
         , division_(division)
-        , canvas_(canvas)
-        , sketch_(canvas.theme, canvas.measure) {}
+        , canvas_(canvas) {}
 
     Layer layer() {
         // Badges go above the messages, so that they stay readable while one passes.
@@ -454,7 +453,7 @@ private:
     const Canvas& canvas_;
     /// Whether committed entries show only their terms.
     bool isBrief_ = false;
-    Sketch sketch_;
+    Sketch sketch_{canvas_.theme, canvas_.measure};
     /// Places that the names of sides have to leave free.
     std::vector<Rect> taken_;
 };
