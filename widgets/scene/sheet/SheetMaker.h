@@ -8,7 +8,7 @@
 #include "widgets/scene/overtime/SpaceTimeReader.h"
 #include "widgets/scene/panels/TimelineStrip.h"
 #include "widgets/scene/sheet/Sheet.h"
-#include "widgets/scene/stage/StageSurroundings.h"
+#include "widgets/scene/stage/Stage.h"
 
 #include <optional>
 #include <set>

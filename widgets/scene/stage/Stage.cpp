@@ -8,7 +8,6 @@
 #include "widgets/scene/stage/MajorityRings.h"
 #include "widgets/scene/stage/MessageGlyph.h"
 #include "widgets/scene/stage/ServerGlyph.h"
-#include "widgets/scene/stage/StageSurroundings.h"
 #include "widgets/scene/stage/StageWords.h"
 
 #include <algorithm>
@@ -499,10 +498,6 @@ Picture stage(const Frame& frame, const Canvas& canvas, const StageSurroundings&
     plain.labels = commandLabels(frame.cluster);
     return StagePainter(factsOf(frame), frame, canvas, plain).picture();
 }
-
-Picture stage(const Frame& frame, const Canvas& canvas) { return stage(frame, canvas, {}); }
-
-StageLayout stageLayout(const Frame& frame, Size size) { return stageLayout(factsOf(frame), frame.options, size); }
 
 StageLayout stageLayout(const Frame& frame, Size size, const StageSurroundings& surroundings) {
     return stageLayout(factsOf(frame), frame.options, size, surroundings);

@@ -21,12 +21,12 @@ struct Canvas {
 };
 
 /// The picture of a frame. Pure: equal arguments give equal pictures.
-Picture stage(const Frame& frame, const Canvas& canvas);
+Picture stage(const Frame& frame, const Canvas& canvas, const StageSurroundings& surroundings = {});
 
 /// The same, from facts of any origin; `frame` supplies only the view, never the cluster.
 Picture stage(const StageFacts& facts, const Frame& frame, const Canvas& canvas);
 
 /// The positions of the servers in `stage(frame, …)` at this size.
-StageLayout stageLayout(const Frame& frame, Size size);
+StageLayout stageLayout(const Frame& frame, Size size, const StageSurroundings& surroundings = {});
 
 } // namespace scene

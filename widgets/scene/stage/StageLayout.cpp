@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/scene/stage/StageLayout.h"
 
-#include "widgets/scene/stage/StageSurroundings.h"
-
 #include <algorithm>
 #include <array>
 #include <cmath>
@@ -531,10 +529,6 @@ bool StageLayout::isClear(const Rect& place, double margin) const {
            std::none_of(seats.begin(), seats.end(), [&](const Seat& seat) {
                return distance(wide.nearest(seat.center), seat.center) < sizes.selection || seat.tail.intersects(wide);
            });
-}
-
-StageLayout stageLayout(const StageFacts& facts, const ViewOptions& options, Size size) {
-    return stageLayout(facts, options, size, {});
 }
 
 StageLayout stageLayout(const StageFacts& facts, const ViewOptions& options, Size size,

@@ -3,6 +3,7 @@
 
 #include "widgets/scene/frame/StageFacts.h"
 #include "widgets/scene/stage/StageSizes.h"
+#include "widgets/scene/stage/ToldCommands.h"
 
 #include <optional>
 #include <vector>
@@ -99,7 +100,18 @@ struct StageLayout {
 /// Places the clients in a column on the left of `area`, and removes that column from it.
 void placeClients(const StageFacts& facts, StageLayout& layout, Rect& area, const TextSizes& texts);
 
+/// What the rest of a sheet means for its stage.
+struct StageSurroundings {
+    /// Whether there is a table of logs. Then a narrow stage leaves out the ends of logs, which would take the room
+    /// between the servers.
+    bool hasLogs = false;
+    /// Whether the picture stands alone: then a message stands somewhere on its way where it covers nothing.
+    bool isStill = false;
+    EntryLabels labels{};
+};
+
 /// The layout for these servers and clients in a picture of this size.
-StageLayout stageLayout(const StageFacts& facts, const ViewOptions& options, Size size);
+StageLayout stageLayout(const StageFacts& facts, const ViewOptions& options, Size size,
+                        const StageSurroundings& surroundings = {});
 
 } // namespace scene
