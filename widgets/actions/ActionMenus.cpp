@@ -9,6 +9,7 @@
 #include "raftcore/simulation/ServerActions.h"
 #include "raftcore/simulation/SettingActions.h"
 #include "widgets/actions/Entry.h"
+#include "widgets/scene/content/Choices.h"
 #include "widgets/scene/words/Asking.h"
 #include "widgets/scene/words/OrderWords.h"
 #include "widgets/text/ActionWords.h"
@@ -179,12 +180,8 @@ void ActionMenus::fillSettings(QMenu& menu, raft::ServerId server) {
 
 /// Reads of the keys that the server's store has, in every available mode, and of any other key.
 void ActionMenus::addReads(QMenu& menu, const raft::Host& host) {
-    constexpr int kMostKeys = 12;
-    std::vector<std::string> keys;
-    host.store.keys().forEach([&keys](const std::string& key, const std::string&) {
-        if (keys.size() < kMostKeys)
-            keys.push_back(key);
-    });
+    constexpr std::size_t kMostKeys = 12;
+    std::vector<std::string> keys = scene::firstKeys(host, kMostKeys);
     if (keys.empty())
         keys.emplace_back("x");
     using raft::ReadMode;

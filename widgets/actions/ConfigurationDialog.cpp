@@ -4,6 +4,7 @@
 #include "widgets/actions/Entry.h"
 #include "widgets/controls/AnswerButtons.h"
 #include "widgets/controls/Setup.h"
+#include "widgets/scene/content/Choices.h"
 #include "widgets/text/ActionWords.h"
 #include "widgets/text/ConfigurationWords.h"
 
@@ -208,7 +209,7 @@ raft::action::ChangeConfiguration ConfigurationDialog::change() const {
         else if (row.choice->checkedId() == kLearner)
             target.learners.insert(row.server);
     }
-    raft::action::ChangeConfiguration wanted = changeTo(target, joint_->isChecked());
+    raft::action::ChangeConfiguration wanted = scene::changeTo(target, joint_->isChecked());
     wanted.leavesOnRequest = onRequest_->isEnabled() && onRequest_->isChecked();
     return wanted;
 }

@@ -2,6 +2,7 @@
 #include "raftcore/simulation/MembershipActions.h"
 #include "widgets/actions/ActionMenus.h"
 #include "widgets/actions/Entry.h"
+#include "widgets/scene/content/Choices.h"
 #include "widgets/text/ActionWords.h"
 #include "widgets/text/ConfigurationWords.h"
 
@@ -28,21 +29,13 @@ static raft::Configuration without(raft::Configuration configuration, raft::Serv
     return configuration;
 }
 
-/// The lowest number that no server uses.
-static raft::ServerId lowestFree(const raft::Cluster& cluster) {
-    raft::ServerId free = 1;
-    while (cluster.findHost(free))
-        ++free;
-    return free;
-}
-
 /// Changes one server at a time if allowed; otherwise, or if the user prefers it, uses joint consensus.
 void ActionMenus::addChange(QMenu& menu, const QString& text, const raft::Action& simple,
                             const raft::Configuration& target) {
     const raft::Options& options = session_.cluster().options();
     const bool joint = options.jointConsensus && (changesJointly_ || !options.singleServerChanges);
     const bool needsMethod = joint && options.singleServerChanges;
-    const auto change = changeTo(target, joint);
+    const auto change = scene::changeTo(target, joint);
     add(menu, text, needsMethod ? raft::Action(change) : simple, whyNoChange(change, session_.cluster()));
 }
 
@@ -70,8 +63,8 @@ void ActionMenus::fillMembership(QMenu& menu, const raft::Host& host) {
     const QString who = nameOf(cluster, server);
     if (now.voters.contains(server)) {
         const raft::Configuration demoted = withLearner(now, server);
-        addChange(menu, tr("Make %1 a learner").arg(who), changeTo(demoted, !cluster.options().singleServerChanges),
-                  demoted);
+        addChange(menu, tr("Make %1 a learner").arg(who),
+                  scene::changeTo(demoted, !cluster.options().singleServerChanges), demoted);
     } else if (now.learners.contains(server)) {
         addChange(menu, tr("Make %1 a voter").arg(who), raft::action::Promote{server}, withVoter(now, server));
     } else {
@@ -89,7 +82,7 @@ void ActionMenus::fillMembership(QMenu& menu, const raft::Host& host) {
 void ActionMenus::fillGrowth(QMenu& menu) {
     const raft::Cluster& cluster = session_.cluster();
     const raft::Configuration now = presentConfiguration(cluster);
-    const raft::ServerId added = lowestFree(cluster);
+    const raft::ServerId added = scene::lowestFreeId(cluster);
     addChange(menu, tr("Add server %1").arg(nameOf(cluster, added)), raft::action::AddServer{added, true},
               withVoter(now, added));
     addChange(menu, tr("Add server %1 as a learner").arg(nameOf(cluster, added)), raft::action::AddServer{added, false},

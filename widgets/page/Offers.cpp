@@ -8,6 +8,7 @@
 #include "raftcore/simulation/Parting.h"
 #include "raftcore/simulation/ServerActions.h"
 #include "raftcore/simulation/SettingActions.h"
+#include "widgets/scene/content/Choices.h"
 #include "widgets/scene/words/Asking.h"
 #include "widgets/scene/words/OrderWords.h"
 
@@ -71,11 +72,7 @@ private:
     }
 
     void addForLink(raft::ServerId from, raft::ServerId to) {
-        const raft::Network& network = cluster_.network();
-        if (network.isCut(from, to) || network.isCut(to, from))
-            add(Heal{from, to, false});
-        else
-            add(Cut{from, to, false});
+        add(toggledLink(cluster_.network(), from, to));
         if (!all_)
             return;
         add(Cut{from, to, true});
@@ -123,12 +120,7 @@ private:
     void addReads(const raft::Host& host) {
         constexpr std::size_t kMostKeys = 3;
         const auto mode = cluster_.options().readIndex ? raft::ReadMode::readIndex : raft::ReadMode::log;
-        std::vector<std::string> keys;
-        host.store.keys().forEach([&keys](const std::string& key, const std::string&) {
-            if (keys.size() < kMostKeys)
-                keys.push_back(key);
-        });
-        for (const std::string& key : keys)
+        for (const std::string& key : firstKeys(host, kMostKeys))
             add(Read{key, host.id(), mode});
     }
 
@@ -140,20 +132,16 @@ private:
         raft::ServerSet replaced = now.learners;
         replaced.insert(leader.id());
         for (const raft::ServerSet& voters : {now.voters.united(now.learners), replaced}) {
-            ChangeConfiguration change;
-            for (const raft::ServerId id : voters)
-                change.voters.push_back(id);
-            add(change);
+            raft::Configuration target;
+            target.voters = voters;
+            add(changeTo(target, /*joint=*/true));
         }
     }
 
     void addForCluster() {
         if (const raft::ServerId leader = cluster_.leader())
             add(Stop{leader});
-        raft::ServerId next = 1;
-        while (cluster_.findHost(next) != nullptr)
-            ++next;
-        add(AddServer{next, true});
+        add(AddServer{lowestFreeId(cluster_), true});
         isMore_ = true;
         for (const raft::Action& each : raft::plainActions()) {
             if (!each.is<HealAll>())

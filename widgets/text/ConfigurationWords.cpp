@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/text/ConfigurationWords.h"
 
+#include "widgets/scene/content/Choices.h"
 #include "widgets/text/ActionWords.h"
 #include "widgets/text/Catalogue.h"
 
@@ -149,16 +150,6 @@ raft::Configuration presentConfiguration(const raft::Cluster& cluster) {
     return now;
 }
 
-raft::action::ChangeConfiguration changeTo(const raft::Configuration& target, bool joint) {
-    raft::action::ChangeConfiguration change;
-    for (const raft::ServerId id : target.voters)
-        change.voters.push_back(id);
-    for (const raft::ServerId id : target.learners)
-        change.learners.push_back(id);
-    change.joint = joint;
-    return change;
-}
-
 bool hasNoWayToChange(const raft::Cluster& cluster) {
     return !cluster.options().jointConsensus && !cluster.options().singleServerChanges;
 }
@@ -170,7 +161,7 @@ QString whyNoChanges(const raft::Cluster& cluster) {
                                            "Membership cannot change: joint consensus and one at a time are both off; "
                                            "switch one on under Timing and options");
     }
-    const auto possible = cluster.check(changeTo(presentConfiguration(cluster), options.jointConsensus));
+    const auto possible = cluster.check(scene::changeTo(presentConfiguration(cluster), options.jointConsensus));
     return possible ? QString() : errorText(possible.error(), cluster);
 }
 

@@ -13,9 +13,6 @@ namespace raftarium {
 /// configuration that any server has.
 raft::Configuration presentConfiguration(const raft::Cluster& cluster);
 
-/// The change that leads to the configuration `target`.
-raft::action::ChangeConfiguration changeTo(const raft::Configuration& target, bool joint);
-
 /// Why no change at all can be requested now; empty if one can.
 QString whyNoChanges(const raft::Cluster& cluster);
 /// Whether that is only because both ways to change the configuration are switched off.

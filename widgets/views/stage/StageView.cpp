@@ -3,6 +3,7 @@
 
 #include "raftcore/simulation/NetworkActions.h"
 #include "raftcore/simulation/Parting.h"
+#include "widgets/scene/content/Choices.h"
 #include "widgets/scene/stage/Division.h"
 #include "widgets/scene/words/Describe.h"
 #include "widgets/text/Catalogue.h"
@@ -287,13 +288,7 @@ void StageView::chooseNext(scene::Subject subject, int step) {
 }
 
 void StageView::toggleLink(const scene::Id& link) {
-    const auto low = link.server;
-    const auto high = link.peer;
-    const raft::Network& network = session_.cluster().network();
-    if (network.isCut(low, high) || network.isCut(high, low))
-        session_.act(raft::action::Heal{low, high, false});
-    else
-        session_.act(raft::action::Cut{low, high, false});
+    session_.act(scene::toggledLink(session_.cluster().network(), link.server, link.peer));
 }
 
 void StageView::startPartition() {

@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "raftcore/simulation/Cluster.h"
+#include "raftcore/simulation/MembershipActions.h"
+#include "raftcore/simulation/NetworkActions.h"
+
+/// What the menus of the window and of a page choose alike when they offer an action. Labels and order are their own:
+/// a page has a short list, the window a tree with disabled entries.
+namespace scene {
+
+/// Heals the link if it is cut in any direction; otherwise cuts it both ways.
+inline raft::Action toggledLink(const raft::Network& network, raft::ServerId one, raft::ServerId other) {
+    if (network.isCut(one, other) || network.isCut(other, one))
+        return raft::action::Heal{one, other, false};
+    return raft::action::Cut{one, other, false};
+}
+
+/// The keys to offer for reading: the first `most` of the server's store.
+inline std::vector<std::string> firstKeys(const raft::Host& host, std::size_t most) {
+    std::vector<std::string> keys;
+    host.store.keys().forEach([&keys, most](const std::string& key, const std::string&) {
+        if (keys.size() < most)
+            keys.push_back(key);
+    });
+    return keys;
+}
+
+/// The number for a new server: the lowest that no server uses.
+inline raft::ServerId lowestFreeId(const raft::Cluster& cluster) {
+    raft::ServerId id = 1;
+    while (cluster.findHost(id) != nullptr)
+        ++id;
+    return id;
+}
+
+/// The change that leads to the configuration `target`.
+inline raft::action::ChangeConfiguration changeTo(const raft::Configuration& target, bool joint) {
+    raft::action::ChangeConfiguration change;
+    for (const raft::ServerId id : target.voters)
+        change.voters.push_back(id);
+    for (const raft::ServerId id : target.learners)
+        change.learners.push_back(id);
+    change.joint = joint;
+    return change;
+}
+
+} // namespace scene
