@@ -157,7 +157,7 @@ QWidget* ConfigurationDialog::makeMethods(bool joint) {
     column->setContentsMargins({});
     auto* line = new QHBoxLayout;
     line->addWidget(new QLabel(tr("Method")));
-    joint_->setChecked(options.jointConsensus && (joint || !options.singleServerChanges));
+    joint_->setChecked(usesJointConsensus(options, joint));
     single_->setChecked(!joint_->isChecked());
     const std::tuple<QRadioButton*, bool, QString> each[] = {
         {joint_, options.jointConsensus,

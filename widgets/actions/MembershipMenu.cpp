@@ -33,7 +33,7 @@ static raft::Configuration without(raft::Configuration configuration, raft::Serv
 void ActionMenus::addChange(QMenu& menu, const QString& text, const raft::Action& simple,
                             const raft::Configuration& target) {
     const raft::Options& options = session_.cluster().options();
-    const bool joint = options.jointConsensus && (changesJointly_ || !options.singleServerChanges);
+    const bool joint = usesJointConsensus(options, changesJointly_);
     const bool needsMethod = joint && options.singleServerChanges;
     const auto change = scene::changeTo(target, joint);
     add(menu, text, needsMethod ? raft::Action(change) : simple, whyNoChange(change, session_.cluster()));
@@ -110,7 +110,7 @@ void ActionMenus::fillMethods(QMenu& menu) {
         entry->setCheckable(true);
         entry->setChecked(isUsed);
     };
-    const bool joint = options.jointConsensus && (changesJointly_ || !options.singleServerChanges);
+    const bool joint = usesJointConsensus(options, changesJointly_);
     addMethod(tr("by joint consensus (§6)"), true, options.jointConsensus, joint);
     addMethod(tr("one at a time (D 4.1)"), false, options.singleServerChanges, options.singleServerChanges && !joint);
 }

@@ -150,6 +150,10 @@ raft::Configuration presentConfiguration(const raft::Cluster& cluster) {
     return now;
 }
 
+bool usesJointConsensus(const raft::Options& options, bool isPreferred) {
+    return options.jointConsensus && (isPreferred || !options.singleServerChanges);
+}
+
 bool hasNoWayToChange(const raft::Cluster& cluster) {
     return !cluster.options().jointConsensus && !cluster.options().singleServerChanges;
 }

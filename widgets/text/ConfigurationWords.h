@@ -13,6 +13,9 @@ namespace raftarium {
 /// configuration that any server has.
 raft::Configuration presentConfiguration(const raft::Cluster& cluster);
 
+/// Whether a change uses joint consensus: if that is on, and either preferred or the only method.
+bool usesJointConsensus(const raft::Options& options, bool isPreferred);
+
 /// Why no change at all can be requested now; empty if one can.
 QString whyNoChanges(const raft::Cluster& cluster);
 /// Whether that is only because both ways to change the configuration are switched off.
