@@ -6,6 +6,7 @@
 #include "widgets/actions/Entry.h"
 #include "widgets/controls/AnswerButtons.h"
 #include "widgets/controls/Setup.h"
+#include "widgets/scene/words/OrderWords.h"
 #include "widgets/text/ActionWords.h"
 
 #include <QCheckBox>
@@ -69,8 +70,8 @@ void PartitionDialog::preview() {
     const raft::Action action = partition();
     const QString why = session_.whyNot(action);
     enableUnless(*button_, why);
-    preview_->setText(why.isEmpty() ? partitionWords(action.as<raft::action::Partition>()->groups, session_.cluster())
-                                    : why);
+    const auto& groups = action.as<raft::action::Partition>()->groups;
+    preview_->setText(why.isEmpty() ? QString::fromStdString(scene::partitionWords(groups, session_.cluster())) : why);
 }
 
 void PartitionDialog::accept() {

@@ -74,8 +74,4 @@ QString weatherWords(std::size_t position) {
 
 QString loadWords(const raft::Load& load) { return QString::fromStdString(scene::loadWords(load, pictureWords())); }
 
-QString partitionWords(const std::vector<std::vector<raft::ServerId>>& groups, const raft::Cluster& cluster) {
-    return QString::fromStdString(scene::partitionWords(groups, cluster));
-}
-
 } // namespace raftarium

@@ -38,7 +38,4 @@ QString weatherWords(std::size_t position);
 /// A short summary of a load: "no load", "40 commands a second", "3 clients".
 QString loadWords(const raft::Load& load);
 
-/// The groups of a partition: "S1 S2 | S3 S4 S5". Servers that are in no group go into the last one.
-QString partitionWords(const std::vector<std::vector<raft::ServerId>>& groups, const raft::Cluster& cluster);
-
 } // namespace raftarium
