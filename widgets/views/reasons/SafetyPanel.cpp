@@ -8,6 +8,7 @@
 #include "widgets/scene/stage/StageWords.h"
 #include "widgets/text/Catalogue.h"
 #include "widgets/text/TimeWords.h"
+#include "widgets/views/reasons/Link.h"
 
 #include <QHBoxLayout>
 #include <QLabel>
@@ -106,13 +107,11 @@ void SafetyPanel::showLog() {
                                     : tr("%n wrong steps", nullptr, static_cast<int>(wrong.size())));
     QString rows;
     for (const raft::Bookmark* each : wrong) {
-        const bool isHere = each->events == session_.events();
-        rows += QStringLiteral("<tr><td style='padding:3px 8px 3px 0; color:%1'><b>×</b></td><td style='padding:3px 0'>"
-                               "<a href='%2' style='color:%3; text-decoration:none'>%4</a></td></tr>")
-                    .arg(toQColor(theme.danger).name())
-                    .arg(each->events - 1)
-                    .arg(toQColor(isHere ? theme.accent : theme.ink).name(),
-                         QString::fromStdString(each->caption).toHtmlEscaped());
+        const scene::Color color = each->events == session_.events() ? theme.accent : theme.ink;
+        rows += QStringLiteral("<tr><td style='padding:3px 8px 3px 0; color:%1'><b>×</b></td>"
+                               "<td style='padding:3px 0'>%2</td></tr>")
+                    .arg(toQColor(theme.danger).name(),
+                         linkHtml(each->events - 1, QString::fromStdString(each->caption), color));
     }
     steps_->setText(QStringLiteral("<table cellspacing='0'>") + rows + QStringLiteral("</table>"));
     steps_->setVisible(!wrong.empty());
@@ -149,13 +148,11 @@ QString SafetyPanel::witnessLine(std::size_t number, raft::EventIndex event) con
         return {};
     const scene::ExplainedEvent explained = book_.at(event);
     const scene::Theme& theme = view_.theme();
-    return QStringLiteral(
-               "<tr><td style='padding:2px 8px 2px 0; color:%1'><b>%2</b></td><td style='padding:2px 8px 2px "
-               "0'><a href='%3' style='color:%4; text-decoration:none'>%5</a></td><td>%6</td></tr>")
+    return QStringLiteral("<tr><td style='padding:2px 8px 2px 0; color:%1'><b>%2</b></td>"
+                          "<td style='padding:2px 8px 2px 0'>%3</td><td>%4</td></tr>")
         .arg(toQColor(theme.danger).name())
         .arg(number)
-        .arg(event)
-        .arg(toQColor(theme.accent).name(), timeWords(explained.event.record.time).toHtmlEscaped(),
+        .arg(linkHtml(event, timeWords(explained.event.record.time), theme.accent),
              headlineWords(explained.headline).toHtmlEscaped());
 }
 

@@ -10,6 +10,7 @@
 #include "widgets/text/ActionWords.h"
 #include "widgets/text/Catalogue.h"
 #include "widgets/text/TimeWords.h"
+#include "widgets/views/reasons/Link.h"
 
 #include <QLabel>
 #include <QPushButton>
@@ -206,9 +207,7 @@ QString WhyPanel::storyLines(const raft::Event& event) const {
 }
 
 QString WhyPanel::link(std::uint64_t target, const QString& words) const {
-    return QStringLiteral("<a href='%1' style='color:%2; text-decoration:none'>%3</a>")
-        .arg(target)
-        .arg(toQColor(view_.theme().accent).name(), words.toHtmlEscaped());
+    return linkHtml(target, words, view_.theme().accent);
 }
 
 QString WhyPanel::linkTo(raft::EventIndex event, const QString& pattern, const QString& words) const {

@@ -6,10 +6,10 @@
 #include "widgets/controls/FlowLayout.h"
 #include "widgets/controls/Setup.h"
 #include "widgets/controls/ThrottledUpdate.h"
-#include "widgets/paint/PicturePainter.h"
 #include "widgets/text/Catalogue.h"
 #include "widgets/text/DeedWords.h"
 #include "widgets/text/TimeWords.h"
+#include "widgets/views/reasons/Link.h"
 
 #include <QAbstractItemDelegate>
 #include <QHeaderView>
@@ -275,10 +275,8 @@ void BranchesPanel::compare() {
     }
     QString words = tr("The first %Ln events are the same. Then:", nullptr, static_cast<int>(*event));
     words += eventLine(present, *event) + eventLine(*other, *event);
-    words +=
-        QStringLiteral("<p style='margin:6px 0 0 0'><a href='%1' style='color:%2; text-decoration:none'>%3</a></p>")
-            .arg(*event)
-            .arg(toQColor(view_.theme().accent).name(), tr("→ go to where they diverge"));
+    words += QStringLiteral("<p style='margin:6px 0 0 0'>%1</p>")
+                 .arg(linkHtml(*event, tr("→ go to where they diverge"), view_.theme().accent));
     comparison_->setText(words);
 }
 
