@@ -32,8 +32,6 @@ CaptionDialog::CaptionDialog(const QString& caption, const QString& notes, QWidg
     notesLabel->setBuddy(notes_);
     notesLabel->setWordWrap(true);
     auto* buttons = new AnswerButtons(tr("OK"), this);
-    connect(buttons, &QDialogButtonBox::accepted, this, &CaptionDialog::accept);
-    connect(buttons, &QDialogButtonBox::rejected, this, &CaptionDialog::reject);
     auto* column = new QVBoxLayout(this);
     column->addWidget(captionLabel);
     column->addWidget(caption_);

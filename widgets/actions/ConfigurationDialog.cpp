@@ -196,8 +196,6 @@ QWidget* ConfigurationDialog::makeButtons() {
         reject();
         emit optionsWanted();
     });
-    connect(buttons, &QDialogButtonBox::accepted, this, &ConfigurationDialog::accept);
-    connect(buttons, &QDialogButtonBox::rejected, this, &ConfigurationDialog::reject);
     return buttons;
 }
 

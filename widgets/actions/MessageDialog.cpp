@@ -142,8 +142,6 @@ MessageDialog::MessageDialog(Session& session, raft::ServerId from, raft::Server
     column->addLayout(form_);
     column->addWidget(prediction_, 1);
     column->addWidget(buttons);
-    connect(buttons, &QDialogButtonBox::accepted, this, &MessageDialog::accept);
-    connect(buttons, &QDialogButtonBox::rejected, this, &MessageDialog::reject);
     connect(kind_, &QComboBox::currentIndexChanged, this, &MessageDialog::makeRows);
     connect(&session, &Session::momentChanged, this, &MessageDialog::predict);
     setMinimumWidth(460);

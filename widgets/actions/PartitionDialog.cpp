@@ -50,8 +50,6 @@ PartitionDialog::PartitionDialog(Session& session, QWidget* parent)
     column->addWidget(preview_);
     auto* buttons = new AnswerButtons(tr("Partition"), this);
     button_ = &buttons->yes();
-    connect(buttons, &QDialogButtonBox::accepted, this, &PartitionDialog::accept);
-    connect(buttons, &QDialogButtonBox::rejected, this, &PartitionDialog::reject);
     column->addWidget(buttons);
     connect(&session, &Session::runReplaced, this, &PartitionDialog::reject);
     preview();

@@ -7,10 +7,12 @@
 
 namespace raftarium {
 
-AnswerButtons::AnswerButtons(const QString& yes, QWidget* parent)
-    : QDialogButtonBox(Cancel, parent)
+AnswerButtons::AnswerButtons(const QString& yes, QDialog* dialog)
+    : QDialogButtonBox(Cancel, dialog)
     , yes_(addButton(yes, AcceptRole)) {
     yes_->setDefault(true);
+    connect(this, &QDialogButtonBox::accepted, dialog, &QDialog::accept);
+    connect(this, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
 }
 
 void AnswerButtons::changeEvent(QEvent* event) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include <QDialog>
 #include <QDialogButtonBox>
 
 /// The buttons of a dialog that asks for something.
@@ -12,7 +13,8 @@ class AnswerButtons : public QDialogButtonBox {
     Q_OBJECT
 
 public:
-    explicit AnswerButtons(const QString& yes, QWidget* parent = nullptr);
+    /// The buttons accept and reject `dialog`, which owns them.
+    AnswerButtons(const QString& yes, QDialog* dialog);
 
     /// The button that accepts; the default one.
     [[nodiscard]] QPushButton& yes() const { return *yes_; }

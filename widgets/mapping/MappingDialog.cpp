@@ -189,8 +189,6 @@ QLayout* MappingDialog::makeFoot() {
     show_ = &buttons->yes();
     QPushButton* save = named("saveMapping", buttons->addButton(tr("Save mapping…"), QDialogButtonBox::ActionRole));
     connect(save, &QPushButton::clicked, this, &MappingDialog::saveWanted);
-    connect(buttons, &QDialogButtonBox::accepted, this, &MappingDialog::accept);
-    connect(buttons, &QDialogButtonBox::rejected, this, &MappingDialog::reject);
     auto* foot = new QHBoxLayout;
     foot->addWidget(hint_, 1);
     foot->addWidget(buttons);

@@ -83,8 +83,6 @@ NewRunDialog::NewRunDialog(const raft::ClusterConfiguration& proposal, QWidget* 
     pages->addTab(makePage(makeProtocolPage()), tr("Protocol"));
     // Needs its parent from the start; otherwise the default button is lost when another button gets the focus.
     auto* buttons = new AnswerButtons(tr("Start"), this);
-    connect(buttons, &QDialogButtonBox::accepted, this, &NewRunDialog::accept);
-    connect(buttons, &QDialogButtonBox::rejected, this, &NewRunDialog::reject);
     auto* column = new QVBoxLayout(this);
     column->addWidget(pages);
     column->addWidget(summary_);

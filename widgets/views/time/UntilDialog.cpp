@@ -79,8 +79,6 @@ UntilDialog::UntilDialog(Session& session, QWidget* parent)
     progress_->setTextVisible(false);
     auto* buttons = new AnswerButtons(tr("Run"), this);
     go_ = &buttons->yes();
-    connect(buttons, &QDialogButtonBox::accepted, this, &UntilDialog::accept);
-    connect(buttons, &QDialogButtonBox::rejected, this, &UntilDialog::reject);
     auto* column = new QVBoxLayout(this);
     column->setSpacing(12);
     column->addLayout(form_);
