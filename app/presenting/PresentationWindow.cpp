@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/presenting/PresentationWindow.h"
 
+#include "widgets/controls/Handlers.h"
+
 #include <QAction>
 #include <QApplication>
 #include <QCloseEvent>
@@ -276,10 +278,9 @@ void PresentationWindow::closeEvent(QCloseEvent* event) {
 }
 
 void PresentationWindow::keyPressEvent(QKeyEvent* event) {
-    const bool isEnter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
     if (event->key() == Qt::Key_Escape)
         escape();
-    else if (!isEnter || !lessons_.takeEnter())
+    else if (!isEnterPress(*event) || !lessons_.takeEnter())
         QWidget::keyPressEvent(event);
 }
 
@@ -299,12 +300,11 @@ bool PresentationWindow::eventFilter(QObject* watched, QEvent* event) {
         return QWidget::eventFilter(watched, event);
     if (event->type() == QEvent::MouseMove)
         wakeCursor();
-    const int key = event->type() == QEvent::KeyPress ? static_cast<QKeyEvent*>(event)->key() : 0;
-    if (key == Qt::Key_Escape) {
+    if (event->type() == QEvent::KeyPress && static_cast<QKeyEvent*>(event)->key() == Qt::Key_Escape) {
         escape();
         return true;
     }
-    if ((key == Qt::Key_Return || key == Qt::Key_Enter) && !lessons_.leavesEnter() && lessons_.takeEnter())
+    if (isEnterPress(*event) && !lessons_.leavesEnter() && lessons_.takeEnter())
         return true;
     return QWidget::eventFilter(watched, event);
 }

@@ -3,6 +3,7 @@
 
 #include "raftcore/explain/Explain.h"
 #include "raftcore/simulation/ClientActions.h"
+#include "widgets/controls/Handlers.h"
 #include "widgets/paint/PicturePainter.h"
 #include "widgets/text/ActionWords.h"
 #include "widgets/text/Catalogue.h"
@@ -106,8 +107,7 @@ void CommandField::focusOutEvent(QFocusEvent* event) {
 
 void CommandField::keyPressEvent(QKeyEvent* event) {
     const QAbstractItemView* list = completer()->popup();
-    const bool isKeyOfList = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
-    if (isKeyOfList && list->isVisible() && list->currentIndex().isValid()) {
+    if (isEnterPress(*event) && list->isVisible() && list->currentIndex().isValid()) {
         // The completer offers the field each key first. Ignoring Enter lets the completer accept its selected word.
         event->ignore();
         return;

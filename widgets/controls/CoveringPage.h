@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "widgets/controls/Handlers.h"
+
 #include <QWidget>
 
 /// A page that covers a whole window.
@@ -15,11 +17,8 @@ public:
     CoveringPage(const char* name, QWidget* window);
 
 protected:
-    bool event(QEvent* event) override;
-    bool eventFilter(QObject* watched, QEvent* event) override;
     /// Covers the window, and comes to the front.
     void cover();
-    static bool isEnterPress(const QEvent& event);
 };
 
 } // namespace raftarium

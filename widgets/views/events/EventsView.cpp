@@ -2,6 +2,7 @@
 #include "widgets/views/events/EventsView.h"
 
 #include "raftcore/trace/Trace.h"
+#include "widgets/controls/Handlers.h"
 #include "widgets/paint/PicturePainter.h"
 #include "widgets/text/Catalogue.h"
 #include "widgets/text/TimeWords.h"
@@ -12,11 +13,9 @@
 #include <QClipboard>
 #include <QContextMenuEvent>
 #include <QFontMetrics>
-#include <QHelpEvent>
 #include <QMenu>
 #include <QPainter>
 #include <QScrollBar>
-#include <QToolTip>
 
 #include <algorithm>
 
@@ -59,6 +58,10 @@ EventsView::EventsView(const Session& session, const Player& player, scene::Even
     connect(&view, &ViewState::themeChanged, viewport(), qOverload<>(&QWidget::update));
     connect(&view, &ViewState::optionsChanged, this, &EventsView::filter);
     connect(&player, &Player::stateChanged, this, &EventsView::updateRows);
+    showTips(*viewport(), [this](QPoint place) {
+        const auto row = rowAt(place.y());
+        return row ? sentence(*row) : QString();
+    });
     new AccessibleItems(
         *this, session, player, view, [this] { return findItems(); },
         [this](const scene::Id& id) { emit eventWanted(id.number); });
@@ -353,15 +356,6 @@ void EventsView::contextMenuEvent(QContextMenuEvent* event) {
                         QKeySequence(QKeySequence::Find).toString(QKeySequence::NativeText),
                     this, &EventsView::findWanted);
     menu->popup(byKey ? viewport()->mapToGlobal(rowPlace(row.value_or(0)).center()) : event->globalPos());
-}
-
-bool EventsView::viewportEvent(QEvent* event) {
-    if (event->type() != QEvent::ToolTip)
-        return QAbstractScrollArea::viewportEvent(event);
-    const auto* help = static_cast<QHelpEvent*>(event);
-    const auto row = rowAt(help->pos().y());
-    QToolTip::showText(help->globalPos(), row ? sentence(*row) : QString(), viewport());
-    return true;
 }
 
 } // namespace raftarium

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/views/events/FindBar.h"
 
+#include "widgets/controls/Handlers.h"
 #include "widgets/controls/Setup.h"
 
 #include <QElapsedTimer>
@@ -30,6 +31,8 @@ FindBar::FindBar(EventsView& events, QWidget* parent)
     field_->setPlaceholderText(tr("Find in events"));
     field_->setAccessibleName(tr("Find in events"));
     field_->installEventFilter(this);
+    // Claim Esc before the window's shortcuts do, so that it closes the search first.
+    claimKeys(*field_, [](const QKeyEvent& key) { return key.key() == Qt::Key_Escape; });
     row->addWidget(field_, 1);
     row->addWidget(verdict_);
     const auto addButton = [&](const QString& symbol, const QString& tip, auto slot) {
@@ -72,19 +75,13 @@ void FindBar::close() {
 }
 
 bool FindBar::eventFilter(QObject* watched, QEvent* event) {
-    if (watched == field_ && event->type() == QEvent::ShortcutOverride &&
-        static_cast<QKeyEvent*>(event)->key() == Qt::Key_Escape) {
-        // Claim Esc before the window's shortcuts do, so that it closes the search first.
-        event->accept();
-        return true;
-    }
     if (watched == field_ && event->type() == QEvent::KeyPress) {
         const auto* key = static_cast<QKeyEvent*>(event);
         if (key->key() == Qt::Key_Escape) {
             close();
             return true;
         }
-        if (key->key() == Qt::Key_Return || key->key() == Qt::Key_Enter) {
+        if (isEnterPress(*key)) {
             begin(key->modifiers().testFlag(Qt::ShiftModifier) ? -1 : 1);
             return true;
         }

@@ -1,16 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/views/logs/LogsView.h"
 
+#include "widgets/controls/Handlers.h"
 #include "widgets/scene/words/Describe.h"
 #include "widgets/text/Catalogue.h"
 #include "widgets/views/stage/AccessibleItems.h"
 
 #include <QContextMenuEvent>
-#include <QHelpEvent>
 #include <QPaintEvent>
 #include <QPainter>
 #include <QScrollBar>
-#include <QToolTip>
 
 #include <algorithm>
 #include <cmath>
@@ -42,6 +41,12 @@ LogsView::LogsView(const Session& session, const Player& player, ViewState& view
     connect(&view, &ViewState::selectionChanged, this, onChange);
     connect(&view, &ViewState::optionsChanged, this, onChange);
     connect(&view, &ViewState::themeChanged, this, onChange);
+    // In this view, these keys move along the entries, whatever they do elsewhere.
+    claimKeys(*this, [](const QKeyEvent& key) { return key.key() == Qt::Key_Comma || key.key() == Qt::Key_Period; });
+    showTips(*viewport(), [this](QPoint place) {
+        const auto thing = thingAt(place);
+        return thing ? describe(*thing) : QString();
+    });
     new AccessibleItems(
         *this, session, player, view, [this] { return findItems(); },
         [this](const scene::Id& id) { view_.select(id); });
@@ -156,18 +161,6 @@ void LogsView::mouseDoubleClickEvent(QMouseEvent* event) {
         emit detailsWanted(*thing);
 }
 
-bool LogsView::event(QEvent* event) {
-    if (event->type() == QEvent::ShortcutOverride) {
-        // In this view, these keys move along the entries, whatever they do elsewhere.
-        const int key = static_cast<QKeyEvent*>(event)->key();
-        if (key == Qt::Key_Comma || key == Qt::Key_Period) {
-            event->accept();
-            return true;
-        }
-    }
-    return QAbstractScrollArea::event(event);
-}
-
 void LogsView::keyPressEvent(QKeyEvent* event) {
     switch (event->key()) {
     case Qt::Key_Up:
@@ -226,15 +219,6 @@ void LogsView::contextMenuEvent(QContextMenuEvent* event) {
         return;
     view_.select(thing);
     emit menuWanted(*thing, byKey ? viewport()->mapToGlobal(placeOf(*thing).center()) : event->globalPos());
-}
-
-bool LogsView::viewportEvent(QEvent* event) {
-    if (event->type() != QEvent::ToolTip)
-        return QAbstractScrollArea::viewportEvent(event);
-    const auto* help = static_cast<QHelpEvent*>(event);
-    const auto thing = thingAt(help->pos());
-    QToolTip::showText(help->globalPos(), thing ? describe(*thing) : QString(), viewport());
-    return true;
 }
 
 } // namespace raftarium

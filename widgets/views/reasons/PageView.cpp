@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/views/reasons/PageView.h"
 
+#include "widgets/controls/Handlers.h"
 #include "widgets/controls/Setup.h"
 #include "widgets/text/Catalogue.h"
 #include "widgets/views/reasons/GlossaryTips.h"
 
-#include <QHelpEvent>
 #include <QMouseEvent>
 #include <QPainter>
-#include <QToolTip>
 
 #include <algorithm>
 #include <cmath>
@@ -20,6 +19,9 @@ namespace raftarium {
 PageView::PageView(const ViewState& view) : view_(view) {
     setMouseTracking(true);
     setFocusPolicy(Qt::StrongFocus);
+    showTips(*this, [this](QPoint place) {
+        return withMeaning(tipFor(picture_.hitTest(place.x(), place.y())), picture_, place);
+    });
 }
 
 void PageView::showIn(QScrollArea& area, const Session& session, const Player& player) {
@@ -63,8 +65,7 @@ void PageView::mousePressEvent(QMouseEvent* event) {
 void PageView::keyPressEvent(QKeyEvent* event) {
     if (event->key() == Qt::Key_Down || event->key() == Qt::Key_Up)
         moveSelection(event->key() == Qt::Key_Down ? 1 : -1);
-    else if ((event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter) && current_ &&
-             *current_ < picture_.hits.size())
+    else if (isEnterPress(*event) && current_ && *current_ < picture_.hits.size())
         choose(picture_.hits[*current_].id);
     else
         QWidget::keyPressEvent(event);
@@ -90,15 +91,6 @@ std::vector<AccessibleItem> PageView::findItems() const {
 
 void PageView::mouseMoveEvent(QMouseEvent* event) {
     picture_.hitTest(event->position().x(), event->position().y()) ? setCursor(Qt::PointingHandCursor) : unsetCursor();
-}
-
-bool PageView::event(QEvent* event) {
-    if (event->type() != QEvent::ToolTip)
-        return QWidget::event(event);
-    const auto* help = static_cast<QHelpEvent*>(event);
-    const QString words = tipFor(picture_.hitTest(help->x(), help->y()));
-    QToolTip::showText(help->globalPos(), withMeaning(words, picture_, help->pos()), this);
-    return true;
 }
 
 } // namespace raftarium

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/views/stage/LegendView.h"
 
+#include "widgets/controls/Handlers.h"
 #include "widgets/scene/stage/StageSizes.h"
 
 #include <QKeyEvent>
@@ -25,7 +26,9 @@ LegendView::LegendView(std::vector<scene::KeyHint> keys, const ViewState& view, 
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setFocusPolicy(Qt::StrongFocus);
     viewport()->setAttribute(Qt::WA_OpaquePaintEvent);
-    parent->installEventFilter(this);
+    // The keys that scroll must do nothing else, such as going to the next caption.
+    claimKeys(*this, [this](const QKeyEvent& key) { return scrollsBy(key.key()); });
+    resizeWithParent(*this);
     setGeometry(parent->rect());
     connect(&view, &ViewState::themeChanged, this, &LegendView::refresh);
     connect(&view, &ViewState::optionsChanged, this, &LegendView::refresh);
@@ -64,28 +67,11 @@ bool LegendView::scrollsBy(int key) const {
            (key == Qt::Key_Down || key == Qt::Key_Up || key == Qt::Key_PageDown || key == Qt::Key_PageUp);
 }
 
-/// Claims the keys that scroll, so that they do nothing else, such as going to the next caption.
-bool LegendView::event(QEvent* event) {
-    if (event->type() == QEvent::ShortcutOverride && scrollsBy(static_cast<QKeyEvent*>(event)->key())) {
-        event->accept();
-        return true;
-    }
-    return QAbstractScrollArea::event(event);
-}
-
 void LegendView::keyPressEvent(QKeyEvent* event) {
     if (scrollsBy(event->key()))
         QAbstractScrollArea::keyPressEvent(event);
     else
         close();
-}
-
-void LegendView::scrollContentsBy(int /*dx*/, int /*dy*/) { viewport()->update(); }
-
-bool LegendView::eventFilter(QObject* watched, QEvent* event) {
-    if (watched == parentWidget() && event->type() == QEvent::Resize)
-        setGeometry(parentWidget()->rect());
-    return QAbstractScrollArea::eventFilter(watched, event);
 }
 
 } // namespace raftarium

@@ -4,6 +4,7 @@
 #include "raftcore/live/LiveRun.h"
 #include "widgets/actions/Entry.h"
 #include "widgets/controls/FlowLayout.h"
+#include "widgets/controls/Handlers.h"
 #include "widgets/controls/Setup.h"
 #include "widgets/controls/ThrottledUpdate.h"
 #include "widgets/text/Catalogue.h"
@@ -76,21 +77,12 @@ BranchesPanel::BranchesPanel(Session& session, const ViewState& view, QWidget* p
     fill();
 }
 
-/// Typing into the list searches for a branch, as in any list, and must not trigger commands.
-bool BranchesPanel::eventFilter(QObject* watched, QEvent* event) {
-    if (event->type() == QEvent::ShortcutOverride) {
-        const auto* key = static_cast<QKeyEvent*>(event);
-        const bool isTyped = (key->modifiers() & ~(Qt::ShiftModifier | Qt::KeypadModifier)) == 0;
-        if (isTyped && !key->text().isEmpty() && key->text().front().isLetterOrNumber()) {
-            event->accept();
-            return true;
-        }
-    }
-    return QWidget::eventFilter(watched, event);
-}
-
 void BranchesPanel::prepareList() {
-    list_->installEventFilter(this);
+    // Typing into the list searches for a branch, as in any list, and must not trigger commands.
+    claimKeys(*list_, [](const QKeyEvent& key) {
+        const bool isTyped = (key.modifiers() & ~(Qt::ShiftModifier | Qt::KeypadModifier)) == 0;
+        return isTyped && !key.text().isEmpty() && key.text().front().isLetterOrNumber();
+    });
     list_->setAccessibleName(tr("Branches"));
     list_->setHeaderLabels({tr("Branch"), tr("Starts at"), tr("Actions")});
     list_->setEditTriggers(QAbstractItemView::EditKeyPressed);

@@ -44,9 +44,6 @@ signals:
     /// The user asked for a branch's context menu.
     void menuWanted(raft::BranchId branch, const QPoint& globalPlace);
 
-protected:
-    bool eventFilter(QObject* watched, QEvent* event) override;
-
 private:
     void prepareList();
     QWidget* makeButtons();

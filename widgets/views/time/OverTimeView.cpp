@@ -1,15 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/views/time/OverTimeView.h"
 
+#include "widgets/controls/Handlers.h"
 #include "widgets/views/reasons/GlossaryTips.h"
 #include "widgets/views/stage/AccessibleItems.h"
 
 #include <QApplication>
-#include <QHelpEvent>
 #include <QKeyEvent>
 #include <QMouseEvent>
 #include <QPainter>
-#include <QToolTip>
 
 #include <algorithm>
 #include <cmath>
@@ -48,6 +47,10 @@ OverTimeView::OverTimeView(Session& session, Player& player, ViewState& view, QW
             stretch_ = *view_.closeUp();
             update();
         }
+    });
+    showTips(*this, [this](QPoint place) {
+        const auto thing = picture_.hitTest(place.x(), place.y());
+        return withMeaning(thing ? describe(*thing) : QString(), picture_, place);
     });
     new AccessibleItems(
         *this, session, player, view, [this] { return findItems(); }, [this](const scene::Id& id) { choose(id, 0); });
@@ -185,16 +188,6 @@ void OverTimeView::keyPressEvent(QKeyEvent* event) {
     default:
         QWidget::keyPressEvent(event);
     }
-}
-
-bool OverTimeView::event(QEvent* event) {
-    if (event->type() != QEvent::ToolTip)
-        return QWidget::event(event);
-    const auto* help = static_cast<QHelpEvent*>(event);
-    const auto thing = picture_.hitTest(help->x(), help->y());
-    const QString words = withMeaning(thing ? describe(*thing) : QString(), picture_, help->pos());
-    QToolTip::showText(help->globalPos(), words, this);
-    return true;
 }
 
 std::vector<AccessibleItem> OverTimeView::findItems() {

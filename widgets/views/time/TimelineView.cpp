@@ -1,15 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/views/time/TimelineView.h"
 
+#include "widgets/controls/Handlers.h"
 #include "widgets/text/Catalogue.h"
 #include "widgets/views/stage/AccessibleItems.h"
 
 #include <QContextMenuEvent>
-#include <QHelpEvent>
 #include <QKeyEvent>
 #include <QMouseEvent>
 #include <QPainter>
-#include <QToolTip>
 
 #include <algorithm>
 #include <cmath>
@@ -56,6 +55,10 @@ TimelineView::TimelineView(Session& session, Player& player, ViewState& view, QW
     connect(&view, &ViewState::optionsChanged, this, &TimelineView::refresh);
     connect(&view, &ViewState::themeChanged, this, &TimelineView::refresh);
     connect(&view, &ViewState::stretchesChanged, this, &TimelineView::refresh);
+    showTips(*this, [this](QPoint place) {
+        const auto thing = picture_.hitTest(place.x(), place.y());
+        return thing ? describe(*thing) : QString();
+    });
     new AccessibleItems(
         *this, session, player, view, [this] { return findItems(); },
         [this](const scene::Id& id) {
@@ -235,16 +238,6 @@ void TimelineView::shift(double pixels) {
     const raft::Time last = seen.spacing.placeOf(scene::wholeRun(shown).to) - length;
     const raft::Time from = std::clamp<raft::Time>(seen.places.from + by, 0, std::max<raft::Time>(0, last));
     view_.setZoom(scene::Stretch{seen.spacing.timeAt(from), seen.spacing.timeAt(from + length)});
-}
-
-bool TimelineView::event(QEvent* event) {
-    if (event->type() == QEvent::ToolTip) {
-        const auto* help = static_cast<QHelpEvent*>(event);
-        const auto thing = picture_.hitTest(help->x(), help->y());
-        QToolTip::showText(help->globalPos(), thing ? describe(*thing) : QString(), this);
-        return true;
-    }
-    return QWidget::event(event);
 }
 
 } // namespace raftarium
