@@ -59,39 +59,6 @@ int widestColumn(const Arrangement& places) {
 }
 
 /// Divides the area, with a column of at most this width.
-Arrangement divide(QSize area, const Wishes& wishes, int mostColumn);
-
-} // namespace
-
-Room roomOf(QSize window, double textScale) {
-    auto room = static_cast<int>(Room::wide);
-    while (room > 0 && !isAtLeast(window, textScale, kRooms[room].least))
-        --room;
-    return static_cast<Room>(room);
-}
-
-double largestText(QSize window) {
-    return std::max(1.0, std::min(static_cast<double>(window.width()) / kLeastWindow.width(),
-                                  static_cast<double>(window.height()) / kLeastWindow.height()));
-}
-
-bool hasRoomBeside(QSize window, double textScale, std::size_t servers) {
-    return isAtLeast(window, textScale, kLeastBeside) &&
-           (servers <= kManyServers || roomOf(window, textScale) >= Room::usual);
-}
-
-Arrangement arrange(QSize area, const Wishes& wishes) {
-    const Arrangement places = divide(area, wishes, area.width());
-    if (wishes.hasBig || isStageLargest(places))
-        return places;
-    Wishes modest = wishes;
-    modest.above =
-        wishes.above && places.above.height() < places.big.height() && widestColumn(places) >= usualColumn(wishes);
-    return divide(area, modest, widestColumn(divide(area, modest, area.width())));
-}
-
-namespace {
-
 Arrangement divide(QSize area, const Wishes& wishes, int mostColumn) {
     Arrangement places;
     QRect rest = QRect({}, area).adjusted(kCardGap, kCardGap, -kCardGap, -kCardGap);
@@ -134,5 +101,32 @@ Arrangement divide(QSize area, const Wishes& wishes, int mostColumn) {
 }
 
 } // namespace
+
+Room roomOf(QSize window, double textScale) {
+    auto room = static_cast<int>(Room::wide);
+    while (room > 0 && !isAtLeast(window, textScale, kRooms[room].least))
+        --room;
+    return static_cast<Room>(room);
+}
+
+double largestText(QSize window) {
+    return std::max(1.0, std::min(static_cast<double>(window.width()) / kLeastWindow.width(),
+                                  static_cast<double>(window.height()) / kLeastWindow.height()));
+}
+
+bool hasRoomBeside(QSize window, double textScale, std::size_t servers) {
+    return isAtLeast(window, textScale, kLeastBeside) &&
+           (servers <= kManyServers || roomOf(window, textScale) >= Room::usual);
+}
+
+Arrangement arrange(QSize area, const Wishes& wishes) {
+    const Arrangement places = divide(area, wishes, area.width());
+    if (wishes.hasBig || isStageLargest(places))
+        return places;
+    Wishes modest = wishes;
+    modest.above =
+        wishes.above && places.above.height() < places.big.height() && widestColumn(places) >= usualColumn(wishes);
+    return divide(area, modest, widestColumn(divide(area, modest, area.width())));
+}
 
 } // namespace raftarium

@@ -23,7 +23,6 @@ Card::Card(const char* name, QWidget* parent)
     : QWidget(parent)
     , tabs_(new QTabBar)
     , note_(new ElidedLabel)
-    , close_(new QToolButton)
     , pages_(new QStackedWidget) {
     setObjectName(QString::fromLatin1(name));
     auto* column = new QVBoxLayout(this);
@@ -45,17 +44,18 @@ Card::Card(const char* name, QWidget* parent)
     note_->setProperty("quiet", true);
     note_->setWhole(true);
     note_->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
-    close_->setText(QStringLiteral("×"));
-    close_->setProperty("panelButton", true);
-    close_->setFocusPolicy(Qt::TabFocus);
-    close_->setToolTip(tr("Close; click its name at the bottom of the window to reopen it"));
-    close_->setAccessibleName(tr("Close"));
+    auto* closeButton = new QToolButton;
+    closeButton->setText(QStringLiteral("×"));
+    closeButton->setProperty("panelButton", true);
+    closeButton->setFocusPolicy(Qt::TabFocus);
+    closeButton->setToolTip(tr("Close; click its name at the bottom of the window to reopen it"));
+    closeButton->setAccessibleName(tr("Close"));
     row->addWidget(tabs_);
     row->addWidget(note_, 1);
-    row->addWidget(close_);
+    row->addWidget(closeButton);
     column->addWidget(head);
     column->addWidget(pages_, 1);
-    connect(close_, &QToolButton::clicked, this, &Card::closeWanted);
+    connect(closeButton, &QToolButton::clicked, this, &Card::closeWanted);
     connect(tabs_, &QTabBar::currentChanged, this, [this](int place) {
         if (filling_ || place < 0)
             return;

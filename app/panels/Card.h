@@ -7,7 +7,6 @@
 
 class QStackedWidget;
 class QTabBar;
-class QToolButton;
 
 /// Panels that share a place.
 namespace raftarium {
@@ -44,7 +43,6 @@ private:
 
     QTabBar* tabs_;
     ElidedLabel* note_;
-    QToolButton* close_;
     QStackedWidget* pages_;
     QList<Panel*> panels_;
     bool filling_ = false;

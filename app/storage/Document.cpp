@@ -67,13 +67,7 @@ QString Document::title() const {
 QString Document::description() const { return QString::fromStdString(metadata_->description); }
 
 void Document::begin(const raft::ClusterConfiguration& configuration) {
-    const QScopedValueRollback<bool> loading(loading_, true);
-    isLesson_ = false;
-    *metadata_ = {};
-    shipped_.clear();
-    differences_.clear();
-    session_.replace(configuration);
-    setState({}, false);
+    beginLive(raft::Timeline(configuration), nullptr, {}, {});
 }
 
 void Document::beginLive(raft::Timeline timeline, std::shared_ptr<raft::LiveRun> live,

@@ -91,7 +91,7 @@ std::optional<int> Settings::lessonStep(std::uint32_t lesson) const {
 void Settings::setLessonStep(std::uint32_t lesson, int step) {
     readOlderProgress();
     store_.setValue(lessonKey(lesson), step);
-    store_.setValue(QStringLiteral("lessons/last"), lesson);
+    lastLesson.set(lesson);
 }
 
 static const QString kFinished = QStringLiteral("lessons/finished");
@@ -121,8 +121,6 @@ void Settings::setLessonFinished(std::uint32_t lesson) {
     if (!isLessonFinished(lesson))
         store_.setValue(kFinished, store_.value(kFinished).toStringList() << QString::number(lesson));
 }
-
-std::uint32_t Settings::lastLesson() const { return store_.value(QStringLiteral("lessons/last")).toUInt(); }
 
 std::vector<std::uint32_t> Settings::missedQuestions() const {
     std::vector<std::uint32_t> questions;

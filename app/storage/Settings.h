@@ -66,7 +66,7 @@ public:
     [[nodiscard]] bool isLessonFinished(std::uint32_t lesson);
     void setLessonFinished(std::uint32_t lesson);
     /// The lesson that was open last; 0 if there was none.
-    [[nodiscard]] std::uint32_t lastLesson() const;
+    Setting<std::uint32_t> lastLesson{store_, "lessons/last"};
     /// The open lesson with the learner's progress, as LessonCommands writes it; empty if there is none.
     Setting<QByteArray> openLesson{store_, "lessons/open"};
     /// The numbers of the course's questions that were answered wrong and are to be asked again.

@@ -5,9 +5,7 @@
 #include <QHBoxLayout>
 #include <QMenu>
 #include <QMenuBar>
-#include <QPainter>
 #include <QStyle>
-#include <QStyleOption>
 #include <QToolButton>
 
 #include <algorithm>
@@ -24,6 +22,7 @@ TopBar::TopBar(QMenuBar* menus, const QList<QAction*>& tools, QWidget* command, 
     , menuButton_(new QToolButton)
     , row_(new QHBoxLayout(this)) {
     setObjectName(QStringLiteral("top"));
+    setAttribute(Qt::WA_StyledBackground);
     row_->setContentsMargins(8, 0, 14, 0);
     row_->setSpacing(8);
     menus->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
@@ -178,13 +177,6 @@ void TopBar::fit() {
 void TopBar::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
     fit();
-}
-
-void TopBar::paintEvent(QPaintEvent* /*event*/) {
-    QStyleOption option;
-    option.initFrom(this);
-    QPainter painter(this);
-    style()->drawPrimitive(QStyle::PE_Widget, &option, &painter, this);
 }
 
 } // namespace raftarium

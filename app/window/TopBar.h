@@ -36,7 +36,6 @@ public:
     void mark(const QAction* action, bool isWarning);
 
 protected:
-    void paintEvent(QPaintEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
 
 private:

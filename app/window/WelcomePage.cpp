@@ -24,6 +24,7 @@
 #include <QVBoxLayout>
 
 #include <algorithm>
+#include <map>
 #include <utility>
 
 // The left column chooses what the list shows, and the list what the picture shows.
@@ -267,23 +268,18 @@ static SearchedTexts searchedTexts(const WelcomeEntry& entry) {
     return {entry.title, QString::number(entry.number), text};
 }
 
-/// The positions of the entries to list: those that fit a search, the best first, or those of a category.
-static std::vector<std::size_t> listed(const std::vector<WelcomeEntry>& entries, const QString& wanted,
-                                       const QString& key) {
-    std::vector<std::pair<int, std::size_t>> ranked;
+/// The positions of the entries to list, by rank: those that fit a search, the best first, or those of a category.
+static std::multimap<int, std::size_t> listed(const std::vector<WelcomeEntry>& entries, const QString& wanted,
+                                              const QString& key) {
+    std::multimap<int, std::size_t> ranked;
     for (std::size_t i = 0; i < entries.size(); ++i) {
         const auto rank = !wanted.isEmpty()           ? searchRank(wanted, searchedTexts(entries[i]))
                           : isListed(entries[i], key) ? std::optional(0)
                                                       : std::nullopt;
         if (rank)
-            ranked.emplace_back(*rank, i);
+            ranked.emplace(*rank, i);
     }
-    std::sort(ranked.begin(), ranked.end());
-    std::vector<std::size_t> found;
-    found.reserve(ranked.size());
-    for (const auto& [rank, place] : ranked)
-        found.push_back(place);
-    return found;
+    return ranked;
 }
 
 /// True if the learner has finished the lesson, or met the challenge.
@@ -368,7 +364,7 @@ void WelcomePage::fillList() {
     list_->clear();
     // The row of the lesson to go on with: the one that was left last, or the first unfinished one.
     int next = -1;
-    for (const std::size_t i : listed(entries_, wanted, key_)) {
+    for (const auto& [rank, i] : listed(entries_, wanted, key_)) {
         const WelcomeEntry& entry = entries_[i];
         const bool isLesson = entry.kind == WelcomeEntry::Kind::lesson;
         if (wanted.isEmpty() && ((isLesson && next < 0 && !isDone(entry)) || isToContinue(entry)))

@@ -157,9 +157,8 @@ void CommandField::submit(raft::ServerId server) {
 }
 
 void CommandField::recall(int step) {
-    const qsizetype wanted = std::clamp<qsizetype>(recalled_ + step, 0, history_.size());
-    recalled_ = wanted;
-    setText(wanted < history_.size() ? history_[wanted] : QString());
+    recalled_ = std::clamp<qsizetype>(recalled_ + step, 0, history_.size());
+    setText(history_.value(recalled_));
 }
 
 QStringList CommandField::candidates() const {

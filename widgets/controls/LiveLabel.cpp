@@ -9,14 +9,12 @@ void LiveLabel::tell(const QString& text) {
     if (text == this->text())
         return;
     setText(text);
-    fit();
+    setFixedSize(sizeHint());
 }
 
 void LiveLabel::changeEvent(QEvent* event) {
     QLabel::changeEvent(event);
-    fit();
+    setFixedSize(sizeHint());
 }
-
-void LiveLabel::fit() { setFixedSize(sizeHint()); }
 
 } // namespace raftarium

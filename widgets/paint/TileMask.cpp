@@ -30,20 +30,12 @@ TileMask::Span TileMask::squares(const scene::Rect& rect) const {
 void TileMask::mark(const scene::Rect& rect) {
     const Span span = squares(rect);
     for (int row = span.top; row <= span.bottom; ++row) {
-        for (int column = span.left; column <= span.right; ++column) {
-            const std::size_t at = squareAt(row, column);
-            if (!marks_[at]) {
-                marks_[at] = true;
-                ++marked_;
-            }
-        }
+        for (int column = span.left; column <= span.right; ++column)
+            marks_[squareAt(row, column)] = true;
     }
 }
 
-void TileMask::markAll() {
-    std::fill(marks_.begin(), marks_.end(), true);
-    marked_ = marks_.size();
-}
+void TileMask::markAll() { std::fill(marks_.begin(), marks_.end(), true); }
 
 bool TileMask::meets(const scene::Rect& rect) const {
     const Span span = squares(rect);
@@ -58,7 +50,7 @@ bool TileMask::meets(const scene::Rect& rect) const {
 
 QRegion TileMask::region() const {
     const QRect whole(0, 0, static_cast<int>(std::ceil(area_.width)), static_cast<int>(std::ceil(area_.height)));
-    if (marked_ * 5 > marks_.size() * 3)
+    if (marked() * 5 > marks_.size() * 3)
         return whole;
     QRegion region;
     for (int row = 0; row < rows_; ++row) {

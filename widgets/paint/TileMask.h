@@ -5,6 +5,7 @@
 
 #include <QRegion>
 
+#include <algorithm>
 #include <vector>
 
 /// Tracks which parts of a picture changed, in squares.
@@ -21,7 +22,7 @@ public:
     void markAll();
     /// Whether the rectangle, including a margin of one pixel, touches a marked square.
     bool meets(const scene::Rect& rect) const;
-    bool empty() const { return marked_ == 0; }
+    bool empty() const { return marked() == 0; }
     /// The marked squares; the whole area if most are marked.
     QRegion region() const;
 
@@ -34,6 +35,7 @@ private:
     };
     /// The range of squares, left to right and top to bottom, both ends included; left > right when there are none.
     Span squares(const scene::Rect& rect) const;
+    std::size_t marked() const { return static_cast<std::size_t>(std::count(marks_.begin(), marks_.end(), true)); }
     std::size_t squareAt(int row, int column) const {
         return static_cast<std::size_t>(row) * static_cast<std::size_t>(columns_) + static_cast<std::size_t>(column);
     }
@@ -42,7 +44,6 @@ private:
     int columns_;
     int rows_;
     std::vector<bool> marks_;
-    std::size_t marked_ = 0;
 };
 
 } // namespace raftarium

@@ -16,8 +16,7 @@ EventsPanel::EventsPanel(const Session& session, const Player& player, scene::Ev
                          QWidget* parent)
     : QWidget(parent)
     , list_(new EventsView(session, player, book, view))
-    , find_(new FindBar(*list_))
-    , heartbeats_(named("withoutHeartbeats", new QToolButton)) {
+    , find_(new FindBar(*list_)) {
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(0);
@@ -29,16 +28,20 @@ EventsPanel::EventsPanel(const Session& session, const Player& player, scene::Ev
     head->setSpacing(0);
     auto* title = new QLabel(tr("Events"));
     title->setProperty("heading", true);
-    heartbeats_->setCheckable(true);
-    heartbeats_->setToolTip(tr("List heartbeats that only reset timers"));
-    connect(heartbeats_, &QToolButton::toggled, this, &EventsPanel::filter);
+    auto* heartbeats = named("withoutHeartbeats", new QToolButton);
+    heartbeats->setCheckable(true);
+    heartbeats->setToolTip(tr("List heartbeats that only reset timers"));
+    connect(heartbeats, &QToolButton::toggled, this, [this, heartbeats](bool without) {
+        heartbeats->setText(without ? tr("without heartbeats") : tr("with heartbeats"));
+        list_->setWithoutHeartbeats(without);
+    });
     auto* search = new QToolButton;
     search->setText(QKeySequence(QKeySequence::Find).toString(QKeySequence::NativeText));
     search->setToolTip(tr("Find in events"));
     search->setAccessibleName(tr("Find in events"));
     connect(search, &QToolButton::clicked, find_, &FindBar::open);
     head->addWidget(title, 1);
-    for (QToolButton* button : {heartbeats_, search}) {
+    for (QToolButton* button : {heartbeats, search}) {
         button->setProperty("quietButton", true);
         button->setFocusPolicy(Qt::TabFocus);
         head->addWidget(button);
@@ -46,13 +49,7 @@ EventsPanel::EventsPanel(const Session& session, const Player& player, scene::Ev
     column->addLayout(head);
     column->addWidget(find_);
     column->addWidget(list_, 1);
-    connect(list_, &EventsView::findWanted, find_, &FindBar::open);
-    heartbeats_->setChecked(true);
-}
-
-void EventsPanel::filter(bool without) {
-    heartbeats_->setText(without ? tr("without heartbeats") : tr("with heartbeats"));
-    list_->setWithoutHeartbeats(without);
+    heartbeats->setChecked(true);
 }
 
 } // namespace raftarium

@@ -4,8 +4,6 @@
 #include "widgets/views/events/EventsView.h"
 #include "widgets/views/events/FindBar.h"
 
-class QToolButton;
-
 /// The list of events with its controls.
 namespace raftarium {
 
@@ -22,11 +20,8 @@ public:
     [[nodiscard]] FindBar& find() const { return *find_; }
 
 private:
-    void filter(bool without);
-
     EventsView* list_;
     FindBar* find_;
-    QToolButton* heartbeats_;
 };
 
 } // namespace raftarium

@@ -216,15 +216,14 @@ void EventsView::setFound(std::optional<std::size_t> row) {
 void EventsView::paintEvent(QPaintEvent* /*event*/) {
     QPainter painter(viewport());
     painter.setRenderHint(QPainter::Antialiasing);
-    QFont font = this->font();
-    painter.setFont(font);
+    painter.setFont(font());
     if (rows_.count() == 0) {
         painter.setPen(toQColor(view_.theme().soft));
         painter.drawText(viewport()->rect().adjusted(kMargin, 6, -kMargin, 0), Qt::AlignTop | Qt::TextWordWrap,
                          tr("Events are listed here as they happen. Press Space to play."));
         return;
     }
-    const QFontMetrics metrics(font);
+    const QFontMetrics metrics(font());
     Columns columns{};
     columns.time = kMargin - 6;
     columns.server =

@@ -47,16 +47,13 @@ FindBar::FindBar(EventsView& events, QWidget* parent)
     addButton(QStringLiteral("↑"), tr("Previous (Shift+Enter)"), [this] { begin(-1); });
     addButton(QStringLiteral("↓"), tr("Next (Enter)"), [this] { begin(1); });
     addButton(QStringLiteral("×"), tr("Close (Esc)"), &FindBar::close);
-    timer_.setInterval(0);
     connect(&timer_, &QTimer::timeout, this, &FindBar::searchOn);
     connect(field_, &QLineEdit::textChanged, this, [this] {
         found_.reset();
         begin(1);
     });
-    connect(&events_, &EventsView::rowsReplaced, this, [this] {
-        found_.reset();
-        end({});
-    });
+    connect(&events_, &EventsView::rowsReplaced, this, [this] { end(std::nullopt); });
+    connect(&events_, &EventsView::findWanted, this, &FindBar::open);
     hide();
 }
 
@@ -91,11 +88,8 @@ bool FindBar::eventFilter(QObject* watched, QEvent* event) {
 
 void FindBar::begin(int step) {
     const std::size_t count = events_.rows().count();
-    if (field_->text().isEmpty() || count == 0) {
-        found_.reset();
-        end({});
-        return;
-    }
+    if (field_->text().isEmpty() || count == 0)
+        return end(std::nullopt);
     step_ = step;
     left_ = count;
     const std::size_t from = found_.value_or(events_.visibleRows().first);
@@ -110,21 +104,17 @@ void FindBar::searchOn() {
     QElapsedTimer spent;
     spent.start();
     while (left_ > 0 && spent.elapsed() < kSliceTime) {
-        if (row_ < count && events_.rowText(row_).contains(field_->text(), Qt::CaseInsensitive)) {
-            found_ = row_;
-            end({});
-            return;
-        }
+        if (row_ < count && events_.rowText(row_).contains(field_->text(), Qt::CaseInsensitive))
+            return end(row_);
         row_ = (row_ + (step_ > 0 ? 1 : count - 1)) % count;
         --left_;
     }
-    if (left_ == 0) {
-        found_.reset();
-        end(tr("not found"));
-    }
+    if (left_ == 0)
+        end(std::nullopt, tr("not found"));
 }
 
-void FindBar::end(const QString& verdict) {
+void FindBar::end(std::optional<std::size_t> found, const QString& verdict) {
+    found_ = found;
     timer_.stop();
     events_.setFound(found_);
     verdict_->setText(verdict);

@@ -32,7 +32,7 @@ protected:
 private:
     void begin(int step);
     void searchOn();
-    void end(const QString& verdict);
+    void end(std::optional<std::size_t> found, const QString& verdict = {});
 
     EventsView& events_;
     QLineEdit* field_;

@@ -61,7 +61,6 @@ LinesPanel::LinesPanel(Session& session, const Player& player, scene::EventBook&
     whole_->setWordWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
     whole_->setTabChangesFocus(true);
     column->addWidget(whole_);
-    connect(list_, &EventsView::findWanted, find_, &FindBar::open);
     connect(&session, &Session::momentStays, this, &LinesPanel::refresh);
     connect(&session, &Session::runReplaced, this, &LinesPanel::refresh);
 }

@@ -45,17 +45,13 @@ void SentenceView::setBranch(std::optional<raft::BranchId> branch) {
 }
 
 void SentenceView::setShowsRule(bool shows) {
-    if (showsRule_ == shows)
-        return;
-    showsRule_ = shows;
-    updater_->ask();
+    if (std::exchange(showsRule_, shows) != shows)
+        updater_->ask();
 }
 
 void SentenceView::setBrief(bool isBrief) {
-    if (isBrief_ == isBrief)
-        return;
-    isBrief_ = isBrief;
-    updater_->ask();
+    if (std::exchange(isBrief_, isBrief) != isBrief)
+        updater_->ask();
 }
 
 void SentenceView::tell(const QString& news) {

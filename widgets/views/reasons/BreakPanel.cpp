@@ -58,7 +58,6 @@ BreakPanel::BreakPanel(Session& session, const Player& player, const ViewState& 
     , session_(session)
     , view_(view)
     , page_(new MistakePageView(view))
-    , list_(new QScrollArea)
     , row_(new QBoxLayout(QBoxLayout::LeftToRight, this))
     , title_(makeParagraph("mistake"))
     , how_(makeParagraph("mistakeHow"))
@@ -69,8 +68,9 @@ BreakPanel::BreakPanel(Session& session, const Player& player, const ViewState& 
     setWindowTitle(tr("leave out a rule, and see what it is for"));
     row_->setContentsMargins(0, 0, 0, 0);
     row_->setSpacing(0);
-    page_->showIn(*list_, session, player);
-    row_->addWidget(list_, 1);
+    auto* list = new QScrollArea;
+    page_->showIn(*list, session, player);
+    row_->addWidget(list, 1);
     row_->addWidget(makeCard());
     connect(page_, &MistakePageView::chosen, this, &BreakPanel::choose);
     connect(&session, &Session::momentStays, updater_, &ThrottledUpdate::ask);
@@ -123,11 +123,6 @@ void BreakPanel::resizeEvent(QResizeEvent* event) {
 
 void BreakPanel::choose(std::size_t position) {
     chosen_ = position;
-    explain();
-    refresh();
-}
-
-void BreakPanel::explain() {
     const raft::Mistake& mistake = raft::mistakeAt(chosen_);
     title_->setText(translatedTemplate(mistake.mistake));
     how_->setText(translatedTemplate(mistake.how));
@@ -135,6 +130,7 @@ void BreakPanel::explain() {
                                         .arg(translatedTemplate(raft::propertyText(*mistake.breaks).title),
                                              translatedTemplate(raft::propertyText(*mistake.breaks).sentence))
                                   : tr("It breaks none of Raft's promises, but it has a price: see for yourself."));
+    refresh();
 }
 
 void BreakPanel::refresh() {

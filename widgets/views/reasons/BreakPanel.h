@@ -9,7 +9,6 @@ class QBoxLayout;
 class QComboBox;
 class QLabel;
 class QPushButton;
-class QScrollArea;
 
 /// Leaves rules out, to see what they are for.
 namespace raftarium {
@@ -66,7 +65,6 @@ private:
     QWidget* makeCard();
     QPushButton* makeButton(QLayout& row, const char* name, const QString& text, void (BreakPanel::*press)());
     void refresh();
-    void explain();
     void makeHere();
     void makeAnew();
     void showCost();
@@ -76,7 +74,6 @@ private:
     Session& session_;
     const ViewState& view_;
     MistakePageView* page_;
-    QScrollArea* list_;
     QBoxLayout* row_;
     QLabel* title_;
     QLabel* how_;

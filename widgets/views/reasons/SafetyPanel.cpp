@@ -44,8 +44,9 @@ SafetyPanel::SafetyPanel(Session& session, scene::EventBook& book, const ViewSta
     column->addWidget(summary_);
     column->addWidget(card_);
     column->addWidget(properties_);
-    connect(steps_, &QLabel::linkActivated, this,
-            [this](const QString& link) { emit eventWanted(link.toULongLong()); });
+    for (const QLabel* label : {steps_, witnesses_})
+        connect(label, &QLabel::linkActivated, this,
+                [this](const QString& link) { emit eventWanted(link.toULongLong()); });
     column->addStretch(1);
     putInto(*this, inside);
     connect(&session, &Session::momentStays, updater_, &ThrottledUpdate::ask);
@@ -69,8 +70,6 @@ QFrame* SafetyPanel::makeCard() {
     row->addWidget(leftOut_, 1);
     row->addWidget(follow_);
     column->addLayout(row);
-    connect(witnesses_, &QLabel::linkActivated, this,
-            [this](const QString& link) { emit eventWanted(link.toULongLong()); });
     connect(follow_, &QPushButton::clicked, this, [this] { session_.followRules(event_); });
     return card;
 }

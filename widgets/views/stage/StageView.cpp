@@ -83,10 +83,8 @@ void StageView::setBranch(std::optional<raft::BranchId> branch) {
 }
 
 void StageView::setDiffering(const raft::ServerSet& servers) {
-    if (differing_ == servers)
-        return;
-    differing_ = servers;
-    refresh();
+    if (std::exchange(differing_, servers) != servers)
+        refresh();
 }
 
 /// Switches to the branch of this stage: what the user does here is meant for it.

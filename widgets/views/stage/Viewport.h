@@ -28,13 +28,11 @@ public:
 
     /// Multiplies the zoom and keeps the point under `place` fixed. `size` is the size of the view.
     void zoomAt(QPointF place, double factor, QSizeF size);
-    /// Moves the picture.
+    /// Moves the picture as far as it still covers the view.
     void pan(QPointF by, QSizeF size);
     void reset() { *this = Viewport(); }
 
 private:
-    void keepInside(QSizeF size);
-
     double zoom_ = kSmallest;
     QPointF offset_;
 };

@@ -8,27 +8,23 @@
 
 namespace raftarium {
 
-FutureSign::FutureSign(Session& session, const ViewState& view, QWidget* parent)
-    : QToolButton(parent)
-    , session_(session)
-    , view_(view) {
+FutureSign::FutureSign(Session& session, const ViewState& view, QWidget* parent) : QToolButton(parent) {
     setObjectName(QStringLiteral("futureSign"));
     setProperty("panelButton", true);
     setFocusPolicy(Qt::NoFocus);
     setAccessibleName(tr("The future is hidden"));
     setToolTip(tr("The future is hidden; K shows it again"));
     connect(this, &QToolButton::clicked, &session, [&session] { session.setHidesFuture(false); });
-    connect(&session, &Session::structureChanged, this, &FutureSign::refresh);
-    connect(&view, &ViewState::themeChanged, this, &FutureSign::refresh);
+    const auto refresh = [this, &session, &view] {
+        const QColor ink = toQColor(view.theme().soft);
+        setIcon(makeIcon(Icon::hidden, ink, ink));
+        setVisible(session.hidesFuture());
+    };
+    connect(&session, &Session::structureChanged, this, refresh);
+    connect(&view, &ViewState::themeChanged, this, refresh);
     refresh();
 }
 
 void FutureSign::setSide(int pixels) { setIconSize({pixels, pixels}); }
-
-void FutureSign::refresh() {
-    const QColor ink = toQColor(view_.theme().soft);
-    setIcon(makeIcon(Icon::hidden, ink, ink));
-    setVisible(session_.hidesFuture());
-}
 
 } // namespace raftarium

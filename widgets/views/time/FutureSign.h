@@ -19,12 +19,6 @@ public:
 
     /// Sets the side of the sign, in pixels.
     void setSide(int pixels);
-
-private:
-    void refresh();
-
-    const Session& session_;
-    const ViewState& view_;
 };
 
 } // namespace raftarium

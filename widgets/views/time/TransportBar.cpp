@@ -44,8 +44,14 @@ TransportBar::TransportBar(Session& session, Player& player, const ViewState& vi
     row_->setContentsMargins(10, 2, 10, 2);
     row_->setSpacing(6);
     for (QAction* action : {actions.toStart, actions.previousInteresting, actions.back, actions.play, actions.forward,
-                            actions.nextInteresting, actions.toEnd})
-        row_->addWidget(addButton(action, action == actions.play));
+                            actions.nextInteresting, actions.toEnd}) {
+        auto* button = named(action == actions.play ? "play" : "", new QToolButton);
+        button->setDefaultAction(action);
+        button->setToolButtonStyle(Qt::ToolButtonIconOnly);
+        button->setFocusPolicy(Qt::TabFocus);
+        buttons_.push_back(button);
+        row_->addWidget(button);
+    }
     setObjectName(QStringLiteral("transport"));
     row_->addSpacing(6);
     row_->addWidget(clock_);
@@ -64,26 +70,16 @@ TransportBar::TransportBar(Session& session, Player& player, const ViewState& vi
     showState();
 }
 
-QToolButton* TransportBar::addButton(QAction* action, bool isMain) {
-    auto* button = new QToolButton;
-    button->setDefaultAction(action);
-    button->setToolButtonStyle(Qt::ToolButtonIconOnly);
-    button->setFocusPolicy(Qt::TabFocus);
-    if (isMain)
-        button->setObjectName(QStringLiteral("play"));
-    buttons_.emplace_back(button, isMain || action == actions_.back || action == actions_.forward);
-    return button;
-}
-
 /// Buttons grow with the text.
 void TransportBar::sizeButtons() {
     const double scale = view_.options().textScale;
     const auto scaled = [scale](double pixels) { return static_cast<int>(std::lround(pixels * scale)); };
-    for (const auto& [button, always] : buttons_) {
-        const bool isMain = button->defaultAction() == actions_.play;
+    for (QToolButton* button : buttons_) {
+        const QAction* action = button->defaultAction();
+        const bool isMain = action == actions_.play;
         button->setFixedSize(scaled(isMain ? 54 : 40), scaled(34));
         button->setIconSize({scaled(15), scaled(15)});
-        button->setVisible(full_ || always);
+        button->setVisible(full_ || isMain || action == actions_.back || action == actions_.forward);
     }
     sign_->setSide(scaled(20));
     slider_->setMinimumWidth(scaled(90));

@@ -52,7 +52,6 @@ protected:
     void changeEvent(QEvent* event) override;
 
 private:
-    QToolButton* addButton(QAction* action, bool isMain);
     void sizeButtons();
     QWidget* makeSpeed();
     void showMoment();
@@ -70,8 +69,7 @@ private:
     QLabel* speed_;
     QSlider* slider_;
     QHBoxLayout* row_;
-    /// The buttons, and whether each is also shown in a small window.
-    std::vector<std::pair<QToolButton*, bool>> buttons_;
+    std::vector<QToolButton*> buttons_;
     QWidget* middle_ = nullptr;
     bool full_ = true;
 };
