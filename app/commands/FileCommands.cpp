@@ -9,6 +9,7 @@
 #include "raftcore/files/Saving.h"
 #include "raftcore/trace/Trace.h"
 #include "widgets/controls/ChangedFileQuestion.h"
+#include "widgets/controls/MessageBox.h"
 #include "widgets/controls/SaveDialog.h"
 #include "widgets/controls/UnsavedQuestion.h"
 #include "widgets/export/ExportDialog.h"
@@ -24,9 +25,7 @@
 #include <QFileInfo>
 #include <QGuiApplication>
 #include <QMenu>
-#include <QMessageBox>
 #include <QMimeData>
-#include <QPushButton>
 #include <QUrl>
 
 #include <algorithm>
@@ -389,26 +388,18 @@ void FileCommands::offerRecovery() {
     const QStringList copies = Document::leftBehind();
     if (copies.isEmpty())
         return;
-    auto* question = new QMessageBox(QMessageBox::Question, tr("Unsaved run"),
-                                     tr("Raftarium ended unexpectedly, and a run was not saved. Recover it?"),
-                                     QMessageBox::NoButton, window_);
-    question->setObjectName(QStringLiteral("recoveryQuestion"));
-    question->setAttribute(Qt::WA_DeleteOnClose);
-    const auto* proceed = question->addButton(tr("Recover it"), QMessageBox::AcceptRole);
-    const auto* forget = question->addButton(tr("Discard it"), QMessageBox::DestructiveRole);
+    auto* question = makeMessageBox("recoveryQuestion", QMessageBox::Question, tr("Unsaved run"),
+                                    tr("Raftarium ended unexpectedly, and a run was not saved. Recover it?"), window_);
+    addAnswer(*question, tr("Recover it"), QMessageBox::AcceptRole, [this, copies] {
+        if (const QStringList problems = document_.recover(copies.constFirst()); !problems.isEmpty())
+            complain(tr("The unsaved run cannot be opened."), problems);
+    });
+    addAnswer(*question, tr("Discard it"), QMessageBox::DestructiveRole, [this, copies] {
+        // The question was about one run. Another one gets a question of its own.
+        Document::forget({copies.constFirst()});
+        offerRecovery();
+    });
     question->addButton(tr("Ask again next time"), QMessageBox::RejectRole);
-    connect(question, &QMessageBox::buttonClicked, this,
-            [this, copies, proceed, forget](const QAbstractButton* pressed) {
-                if (pressed == proceed) {
-                    const QStringList problems = document_.recover(copies.constFirst());
-                    if (!problems.isEmpty())
-                        complain(tr("The unsaved run cannot be opened."), problems);
-                } else if (pressed == forget) {
-                    // The question was about one run. Another one gets a question of its own.
-                    Document::forget({copies.constFirst()});
-                    offerRecovery();
-                }
-            });
     question->open();
 }
 
@@ -433,9 +424,8 @@ void FileCommands::remember(const QString& path) {
 
 void FileCommands::complain(const QString& what, const QStringList& problems) {
     static constexpr qsizetype kShown = 5;
-    auto* box = new QMessageBox(QMessageBox::Warning, tr("Raftarium"), what, QMessageBox::Close, window_);
-    box->setObjectName(QStringLiteral("problems"));
-    box->setAttribute(Qt::WA_DeleteOnClose);
+    auto* box = makeMessageBox("problems", QMessageBox::Warning, tr("Raftarium"), what, window_);
+    box->setStandardButtons(QMessageBox::Close);
     box->setTextFormat(Qt::PlainText);
     box->setInformativeText(problems.mid(0, kShown).join(QLatin1Char('\n')));
     if (problems.size() > kShown)

@@ -4,6 +4,7 @@
 #include "app/storage/Settings.h"
 #include "raftcore/files/Saving.h"
 #include "raftcore/history/Recording.h"
+#include "widgets/controls/MessageBox.h"
 #include "widgets/controls/SaveDialog.h"
 #include "widgets/live/FailureView.h"
 #include "widgets/live/OwnRaft.h"
@@ -13,9 +14,7 @@
 
 #include <QFileDialog>
 #include <QMenu>
-#include <QMessageBox>
 #include <QProgressDialog>
-#include <QPushButton>
 #include <QThread>
 
 // The questions, the builds, and what the window is told while live servers run.
@@ -153,21 +152,15 @@ void LiveCommands::openLab(const QString& folder) {
 void LiveCommands::askToRun(const raft::ProgramSource& source, const std::function<void()>& then) {
     const QString folder = QString::fromStdString(raft::printable(source.folder));
     const QString command = QString::fromStdString(raft::printable(argumentsFor(source).mid(3).toStdString()));
-    auto* question = new QMessageBox(QMessageBox::Question, tr("Run this program?"),
-                                     source.command.empty()
-                                         ? tr("Build the lab in %1 with “go build”, and run it?").arg(folder)
-                                         : tr("Run this command in %1?").arg(folder) + QStringLiteral("\n\n") + command,
-                                     QMessageBox::NoButton, window_);
-    question->setObjectName(QStringLiteral("runQuestion"));
-    question->setAttribute(Qt::WA_DeleteOnClose);
+    const QString title = tr("Run this program?");
+    const QString text = source.command.empty()
+                             ? tr("Build the lab in %1 with “go build”, and run it?").arg(folder)
+                             : tr("Run this command in %1?").arg(folder) + QStringLiteral("\n\n") + command;
+    auto* question = makeMessageBox("runQuestion", QMessageBox::Question, title, text, window_);
     question->setTextFormat(Qt::PlainText);
     question->setInformativeText(tr("It can do all that you can do on this computer. Run only what you trust."));
-    const QPushButton* yes = question->addButton(tr("Run it"), QMessageBox::AcceptRole);
+    addAnswer(*question, tr("Run it"), QMessageBox::AcceptRole, then);
     question->setDefaultButton(question->addButton(QMessageBox::Cancel));
-    connect(question, &QMessageBox::buttonClicked, this, [yes, then](const QAbstractButton* pressed) {
-        if (pressed == yes)
-            then();
-    });
     question->open();
 }
 

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/controls/UnsavedQuestion.h"
 
+#include "widgets/controls/MessageBox.h"
+
 #include <QCoreApplication>
-#include <QMessageBox>
-#include <QPushButton>
 
 // Does not block until there is an answer, but takes functions to call then.
 
@@ -13,9 +13,7 @@ void askToSave(QWidget* window, const QString& title, const QString& question,
                const std::function<void(const std::function<void()>& then)>& save,
                const std::function<void()>& proceed) {
     const auto say = [](const char* text) { return QCoreApplication::translate("UnsavedQuestion", text); };
-    auto* box = new QMessageBox(QMessageBox::Question, title, question, QMessageBox::NoButton, window);
-    box->setObjectName(QStringLiteral("unsavedQuestion"));
-    box->setAttribute(Qt::WA_DeleteOnClose);
+    auto* box = makeMessageBox("unsavedQuestion", QMessageBox::Question, title, question, window);
     box->setInformativeText(say(QT_TRANSLATE_NOOP("UnsavedQuestion", "Otherwise your changes are lost.")));
     auto* keep = box->addButton(say(QT_TRANSLATE_NOOP("UnsavedQuestion", "Save")), QMessageBox::AcceptRole);
     const auto* discard =

@@ -94,7 +94,7 @@ void FindBar::begin(int step) {
     left_ = count;
     const std::size_t from = found_.value_or(events_.visibleRows().first);
     row_ = found_ ? (from + (step > 0 ? 1 : count - 1)) % count : from;
-    timer_.start();
+    timer_.start(0);
 }
 
 void FindBar::searchOn() {
