@@ -2,6 +2,7 @@
 #include "app/commands/BranchCommands.h"
 
 #include "widgets/actions/Entry.h"
+#include "widgets/controls/Setup.h"
 #include "widgets/text/DeedWords.h"
 #include "widgets/views/time/BranchesPanel.h"
 
@@ -49,8 +50,7 @@ void BranchCommands::refresh() {
 }
 
 void BranchCommands::popup(raft::BranchId branch, const QPoint& globalPlace) {
-    auto* menu = new QMenu(&panels_);
-    menu->setObjectName(QStringLiteral("branchMenu"));
+    auto* menu = named("branchMenu", new QMenu(&panels_));
     menu->setAttribute(Qt::WA_DeleteOnClose);
     const QString shown = branch == session_.timeline().branch() ? tr("This branch is already shown.") : QString();
     const QString name = branchWords(session_.timeline(), branch);

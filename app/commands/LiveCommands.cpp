@@ -6,6 +6,7 @@
 #include "raftcore/history/Recording.h"
 #include "widgets/controls/MessageBox.h"
 #include "widgets/controls/SaveDialog.h"
+#include "widgets/controls/Setup.h"
 #include "widgets/live/FailureView.h"
 #include "widgets/live/OwnRaft.h"
 #include "widgets/live/TestPanel.h"
@@ -173,8 +174,7 @@ void LiveCommands::inBackground(const QString& label, const Work& work) {
     thread->setParent(this);
     worker_ = thread;
     // The run must stay as it is until its successor is there.
-    auto* progress = new QProgressDialog(label, tr("Cancel"), 0, 0, window_);
-    progress->setObjectName(QStringLiteral("building"));
+    auto* progress = named("building", new QProgressDialog(label, tr("Cancel"), 0, 0, window_));
     progress->setWindowTitle(tr("Your Raft"));
     progress->setWindowModality(Qt::WindowModal);
     progress->show();

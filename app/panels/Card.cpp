@@ -2,16 +2,15 @@
 #include "app/panels/Card.h"
 
 #include "widgets/controls/ElidedLabel.h"
+#include "widgets/controls/Setup.h"
 
 #include <QEvent>
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QScopedValueRollback>
 #include <QStackedWidget>
 #include <QStyle>
 #include <QTabBar>
 #include <QToolButton>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -22,17 +21,12 @@ namespace raftarium {
 Card::Card(const char* name, QWidget* parent)
     : QWidget(parent)
     , tabs_(new QTabBar)
-    , note_(new ElidedLabel)
+    , note_(styled("quiet", new ElidedLabel))
     , pages_(new QStackedWidget) {
     setObjectName(QString::fromLatin1(name));
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(1, 1, 1, 6);
-    column->setSpacing(0);
-    auto* head = new QWidget;
-    head->setObjectName(QStringLiteral("cardHead"));
-    auto* row = new QHBoxLayout(head);
-    row->setContentsMargins(0, 0, 6, 0);
-    row->setSpacing(6);
+    auto* column = makeColumn(this, {1, 1, 1, 6}, 0);
+    auto* head = named("cardHead", new QWidget);
+    auto* row = makeRow(head, {0, 0, 6, 0}, 6);
     tabs_->setDrawBase(false);
     tabs_->setExpanding(false);
     tabs_->setUsesScrollButtons(true);
@@ -41,7 +35,6 @@ Card::Card(const char* name, QWidget* parent)
     tabs_->setMinimumWidth(40);
     tabs_->setFocusPolicy(Qt::TabFocus);
     tabs_->setToolTip(tr("Double-click to move the panel to the main area"));
-    note_->setProperty("quiet", true);
     note_->setWhole(true);
     note_->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     auto* closeButton = new QToolButton;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/presenting/NotesCard.h"
 
+#include "widgets/controls/Setup.h"
+
 #include <QLabel>
 #include <QScrollBar>
 
@@ -8,16 +10,11 @@
 
 namespace raftarium {
 
-NotesCard::NotesCard(QWidget* parent) : QScrollArea(parent), text_(new QLabel) {
-    text_->setObjectName(QStringLiteral("presenterNotes"));
+NotesCard::NotesCard(QWidget* parent) : QScrollArea(parent), text_(makeParagraph("presenterNotes")) {
     text_->setTextFormat(Qt::PlainText);
-    text_->setWordWrap(true);
     text_->setAlignment(Qt::AlignLeft | Qt::AlignTop);
     text_->setContentsMargins(16, 8, 16, 8);
-    setWidget(text_);
-    setWidgetResizable(true);
-    setFrameShape(QFrame::NoFrame);
-    setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    putInto(*this, text_);
     // Keys belong to the run, also while somebody scrolls here.
     setFocusPolicy(Qt::NoFocus);
     hide();

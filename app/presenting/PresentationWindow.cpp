@@ -2,6 +2,7 @@
 #include "app/presenting/PresentationWindow.h"
 
 #include "widgets/controls/Handlers.h"
+#include "widgets/controls/Setup.h"
 
 #include <QAction>
 #include <QApplication>
@@ -115,15 +116,8 @@ PresentationWindow::PresentationWindow(Session& session, Player& player, ViewSta
     setObjectName(QStringLiteral("presentation"));
     setWindowTitle(tr("Raftarium: presentation"));
     own_.setPresentation(true);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
-    column->addWidget(stage_);
-    column->addWidget(logs_);
-    column->addWidget(question_);
-    column->addWidget(sentence_);
-    column->addWidget(notes_);
-    column->addWidget(bar_);
+    auto* column = makeColumn(this, {}, 0);
+    addWidgets(*column, {stage_, logs_, question_, sentence_, notes_, bar_});
     auto* row = new QHBoxLayout(bar_);
     row->addWidget(command_);
     row->addWidget(hints_, 1);

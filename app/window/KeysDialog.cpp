@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/window/KeysDialog.h"
 
+#include "widgets/controls/Setup.h"
+
 #include <QDialogButtonBox>
 #include <QGridLayout>
 #include <QHash>
@@ -21,14 +23,10 @@ static QWidget* makeGroup(const QList<KeyLine>& lines) {
     grid->setContentsMargins({});
     grid->setHorizontalSpacing(16);
     grid->setVerticalSpacing(5);
-    auto* heading = new QLabel(lines.constFirst().group);
-    heading->setProperty("heading", true);
-    grid->addWidget(heading, 0, 0, 1, 2);
+    grid->addWidget(styled("heading", new QLabel(lines.constFirst().group)), 0, 0, 1, 2);
     for (const KeyLine& line : lines) {
         const int row = grid->rowCount();
-        auto* name = new QLabel(line.keys);
-        name->setProperty("panelTitle", true);
-        grid->addWidget(name, row, 0);
+        grid->addWidget(styled("panelTitle", new QLabel(line.keys)), row, 0);
         grid->addWidget(new QLabel(line.what), row, 1);
     }
     grid->setColumnStretch(1, 1);
@@ -80,9 +78,7 @@ KeysDialog::KeysDialog(const QList<KeyLine>& keys, QWidget* parent) : QDialog(pa
             break;
     }
     auto* area = new QScrollArea;
-    area->setWidget(inside);
-    area->setWidgetResizable(true);
-    area->setFrameShape(QFrame::NoFrame);
+    putInto(*area, inside, Qt::ScrollBarAsNeeded);
     auto* buttons = new QDialogButtonBox(QDialogButtonBox::Close);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     auto* whole = new QVBoxLayout(this);

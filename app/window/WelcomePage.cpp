@@ -4,6 +4,7 @@
 #include "app/storage/Settings.h"
 #include "raftcore/history/ScenarioRun.h"
 #include "widgets/controls/CardList.h"
+#include "widgets/controls/Setup.h"
 #include "widgets/lessons/Chapters.h"
 #include "widgets/lessons/Searching.h"
 #include "widgets/lessons/Shipped.h"
@@ -87,9 +88,7 @@ static QPixmap pictureOf(const raft::Cluster& cluster, const scene::Theme& theme
 }
 
 WelcomePage::WelcomePage(const ViewState& view, QWidget* window) : CoveringPage("welcome", window), view_(view) {
-    auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(0);
+    auto* row = makeRow(this, {}, 0);
     row->addWidget(makeSide());
     row->addWidget(makeMiddle(), 1);
     right_ = makeRight();
@@ -101,14 +100,11 @@ WelcomePage::WelcomePage(const ViewState& view, QWidget* window) : CoveringPage(
 }
 
 QWidget* WelcomePage::makeSide() {
-    auto* place = new QWidget;
-    place->setObjectName(QStringLiteral("welcomeSide"));
+    auto* place = named("welcomeSide", new QWidget);
     auto* column = new QVBoxLayout(place);
     column->setContentsMargins(14, 24, 14, 14);
-    auto* name = new QLabel(QStringLiteral("Raftarium"));
-    name->setObjectName(QStringLiteral("welcomeName"));
-    side_ = new QListWidget;
-    side_->setObjectName(QStringLiteral("welcomeParts"));
+    auto* name = named("welcomeName", new QLabel(QStringLiteral("Raftarium")));
+    side_ = named("welcomeParts", new QListWidget);
     side_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     side_->setItemDelegate(new NotedRow(side_));
     side_->setAccessibleName(tr("Categories"));
@@ -123,16 +119,10 @@ QWidget* WelcomePage::makeSide() {
 
 /// What the program is, and where to begin without knowing anything.
 QWidget* WelcomePage::makeIntroduction() {
-    auto* place = new QFrame;
-    place->setObjectName(QStringLiteral("welcomeIntroduction"));
-    auto* row = new QHBoxLayout(place);
-    row->setContentsMargins(16, 12, 12, 12);
-    row->setSpacing(12);
-    auto* about = new QLabel(QCoreApplication::translate("text", kAboutRaftarium));
-    about->setObjectName(QStringLiteral("welcomeAbout"));
-    about->setWordWrap(true);
-    auto* start = new QPushButton(tr("Raft in five minutes"));
-    start->setObjectName(QStringLiteral("welcomeStart"));
+    auto* place = named("welcomeIntroduction", new QFrame);
+    auto* row = makeRow(place, {16, 12, 12, 12}, 12);
+    auto* about = makeParagraph("welcomeAbout", QCoreApplication::translate("text", kAboutRaftarium));
+    auto* start = named("welcomeStart", new QPushButton(tr("Raft in five minutes")));
     start->setProperty("primary", true);
     connect(start, &QPushButton::clicked, this, &WelcomePage::introductionWanted);
     row->addWidget(about, 1);
@@ -142,40 +132,29 @@ QWidget* WelcomePage::makeIntroduction() {
 
 QWidget* WelcomePage::makeMiddle() {
     auto* place = new QWidget;
-    auto* column = new QVBoxLayout(place);
-    column->setContentsMargins(28, 24, 14, 20);
-    column->setSpacing(6);
-    search_ = new QLineEdit;
-    search_->setObjectName(QStringLiteral("welcomeSearch"));
+    auto* column = makeColumn(place, {28, 24, 14, 20}, 6);
+    search_ = named("welcomeSearch", new QLineEdit);
     search_->setPlaceholderText(tr("Search in titles, words and captions"));
     search_->setClearButtonEnabled(true);
     search_->installEventFilter(this);
     connect(search_, &QLineEdit::textChanged, this, &WelcomePage::fillList);
-    heading_ = new QLabel;
-    heading_->setObjectName(QStringLiteral("welcomeHeading"));
-    sentence_ = new QLabel;
-    sentence_->setProperty("quiet", true);
+    heading_ = named("welcomeHeading", new QLabel);
+    sentence_ = styled("quiet", new QLabel);
     sentence_->setWordWrap(true);
-    list_ = new CardList;
-    list_->setObjectName(QStringLiteral("entries"));
+    list_ = named("entries", new CardList);
     connect(list_, &QListWidget::currentRowChanged, this, &WelcomePage::showEntry);
     connect(list_, &QListWidget::itemDoubleClicked, this, &WelcomePage::openEntry);
     list_->installEventFilter(this);
-    for (QWidget* widget : std::initializer_list<QWidget*>{makeIntroduction(), search_, heading_, sentence_})
-        column->addWidget(widget);
+    addWidgets(*column, {makeIntroduction(), search_, heading_, sentence_});
     column->addWidget(list_, 1);
     return place;
 }
 
 QWidget* WelcomePage::makeRight() {
     auto* place = new QWidget;
-    auto* column = new QVBoxLayout(place);
-    column->setContentsMargins(14, 24, 28, 20);
-    column->setSpacing(10);
+    auto* column = makeColumn(place, {14, 24, 28, 20}, 10);
     const auto addLabel = [column](const char* name) {
-        auto* label = new QLabel;
-        label->setObjectName(QString::fromLatin1(name));
-        label->setWordWrap(true);
+        auto* label = makeParagraph(name);
         column->addWidget(label);
         return label;
     };
@@ -186,20 +165,17 @@ QWidget* WelcomePage::makeRight() {
     text_ = addLabel("entryText");
     lines_ = addLabel("entryLines");
     lines_->setTextFormat(Qt::RichText);
-    open_ = new QPushButton;
-    open_->setObjectName(QStringLiteral("openEntry"));
+    open_ = named("openEntry", new QPushButton);
     open_->setProperty("primary", true);
     connect(open_, &QPushButton::clicked, this, &WelcomePage::openEntry);
-    asLesson_ = new QPushButton(tr("Open as a lesson"));
-    asLesson_->setObjectName(QStringLiteral("asLesson"));
+    asLesson_ = named("asLesson", new QPushButton(tr("Open as a lesson")));
     connect(asLesson_, &QPushButton::clicked, this, &WelcomePage::openLesson);
     auto* row = new QHBoxLayout;
     row->addWidget(open_);
     row->addWidget(asLesson_);
     row->addStretch(1);
     column->addLayout(row);
-    note_ = addLabel("entryNote");
-    note_->setProperty("quiet", true);
+    note_ = styled("quiet", addLabel("entryNote"));
     column->addStretch(1);
     return place;
 }

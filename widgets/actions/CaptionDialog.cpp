@@ -33,11 +33,7 @@ CaptionDialog::CaptionDialog(const QString& caption, const QString& notes, QWidg
     notesLabel->setWordWrap(true);
     auto* buttons = new AnswerButtons(tr("OK"), this);
     auto* column = new QVBoxLayout(this);
-    column->addWidget(captionLabel);
-    column->addWidget(caption_);
-    column->addWidget(notesLabel);
-    column->addWidget(notes_);
-    column->addWidget(buttons);
+    addWidgets(*column, {captionLabel, caption_, notesLabel, notes_, buttons});
     setMinimumWidth(kLetters * fontMetrics().averageCharWidth());
 }
 

@@ -37,11 +37,10 @@ ConfigurationDialog::ConfigurationDialog(Session& session, bool joint, QWidget* 
     , joint_(named("joint", new QRadioButton(tr("Joint consensus (§6)"))))
     , single_(named("oneAtATime", new QRadioButton(tr("One at a time (D 4.1)"))))
     , onRequest_(named("onRequest", new QCheckBox(tr("Leave the joint configuration only when asked to"))))
-    , preview_(named("configurationPreview", new QLabel)) {
+    , preview_(makeParagraph("configurationPreview")) {
     setObjectName(QStringLiteral("configurationDialog"));
     setWindowTitle(tr("Change configuration"));
     setAttribute(Qt::WA_DeleteOnClose);
-    preview_->setWordWrap(true);
     preview_->setAlignment(Qt::AlignLeft | Qt::AlignTop);
     preview_->setMinimumHeight(preview_->fontMetrics().lineSpacing() * 4);
     auto* column = new QVBoxLayout(this);
@@ -66,9 +65,7 @@ QWidget* ConfigurationDialog::makeRows() {
     const raft::Configuration now = presentConfiguration(session_.cluster());
     for (const raft::ServerId id : session_.cluster().servers())
         addRow(id, now.voters.contains(id) ? kVoter : now.learners.contains(id) ? kLearner : kOut);
-    area_->setFrameShape(QFrame::NoFrame);
-    area_->setWidgetResizable(true);
-    area_->setWidget(table);
+    putInto(*area_, table, Qt::ScrollBarAsNeeded);
     return area_;
 }
 
@@ -82,9 +79,7 @@ void ConfigurationDialog::addRow(raft::ServerId server, Place place) {
                                                                   : QString();
     const int line = grid_->rowCount();
     grid_->addWidget(new QLabel(name), line, 0);
-    auto* note = new QLabel(state);
-    note->setProperty("quiet", true);
-    grid_->addWidget(note, line, 1);
+    grid_->addWidget(styled("quiet", new QLabel(state)), line, 1);
     auto* choice = new QButtonGroup(this);
     const std::pair<QString, const char*> places[] = {
         {tr("voter"), "voter"}, {tr("learner"), "learner"}, {tr("not in the cluster"), "out"}};
@@ -173,10 +168,7 @@ QWidget* ConfigurationDialog::makeMethods(bool joint) {
         if (isOn)
             continue;
         enableUnless(*box, why);
-        auto* hint = named("methodHint", new QLabel(why));
-        hint->setProperty("quiet", true);
-        hint->setWordWrap(true);
-        column->addWidget(hint);
+        column->addWidget(styled("quiet", makeParagraph("methodHint", why)));
     }
     line->addStretch(1);
     onRequest_->setToolTip(tr("Then use “Leave the joint configuration” in the Cluster menu"));

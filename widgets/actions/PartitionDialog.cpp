@@ -25,7 +25,7 @@ static constexpr int kColumns = 6;
 PartitionDialog::PartitionDialog(Session& session, QWidget* parent)
     : QDialog(parent)
     , session_(session)
-    , preview_(named("partitionPreview", new QLabel)) {
+    , preview_(makeParagraph("partitionPreview")) {
     setObjectName(QStringLiteral("partitionDialog"));
     setWindowTitle(tr("Partition"));
     setAttribute(Qt::WA_DeleteOnClose);
@@ -42,11 +42,8 @@ PartitionDialog::PartitionDialog(Session& session, QWidget* parent)
         ++place;
     }
     auto* area = new QScrollArea;
-    area->setWidget(grid);
-    area->setWidgetResizable(true);
-    area->setFrameShape(QFrame::NoFrame);
+    putInto(*area, grid, Qt::ScrollBarAsNeeded);
     column->addWidget(area, 1);
-    preview_->setWordWrap(true);
     column->addWidget(preview_);
     auto* buttons = new AnswerButtons(tr("Partition"), this);
     button_ = &buttons->yes();

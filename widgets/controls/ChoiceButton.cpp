@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/controls/ChoiceButton.h"
 
-#include <QHBoxLayout>
+#include "widgets/controls/Setup.h"
+
 #include <QLabel>
 
 // The text is a label on the button, because a button's own text cannot wrap.
@@ -16,11 +17,8 @@ ChoiceButton::ChoiceButton(const QString& key, const QString& text, QWidget* par
     QSizePolicy policy(QSizePolicy::Expanding, QSizePolicy::Preferred);
     policy.setHeightForWidth(true);
     setSizePolicy(policy);
-    auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(10, 7, 10, 7);
-    row->setSpacing(10);
-    auto* keyLabel = new QLabel(key);
-    keyLabel->setProperty("keySign", true);
+    auto* row = makeRow(this, {10, 7, 10, 7}, 10);
+    auto* keyLabel = styled("keySign", new QLabel(key));
     keyLabel->setAlignment(Qt::AlignCenter);
     auto* words = new QLabel(text);
     words->setWordWrap(true);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include <QBoxLayout>
 #include <QLabel>
 #include <QScrollArea>
 
@@ -14,20 +15,53 @@ Widget* named(const char* name, Widget* widget) {
     return widget;
 }
 
+/// Sets a property, such as "quiet", by which the style sheet gives a widget its look.
+template <typename Widget>
+Widget* styled(const char* look, Widget* widget) {
+    widget->setProperty(look, true);
+    return widget;
+}
+
+/// Makes a label whose text can take several lines.
+inline QLabel* makeParagraph(const char* name, const QString& text = {}) {
+    auto* label = named(name, new QLabel(text));
+    label->setWordWrap(true);
+    return label;
+}
+
 /// Makes a label for text with links, which can be selected.
 inline QLabel* makeLinkLabel(const char* name) {
-    auto* label = named(name, new QLabel);
-    label->setWordWrap(true);
+    auto* label = makeParagraph(name);
     label->setTextInteractionFlags(Qt::TextBrowserInteraction | Qt::TextSelectableByKeyboard);
     return label;
 }
 
-/// Puts content into an area without a frame, which scrolls it up and down only.
-inline void putInto(QScrollArea& area, QWidget* content) {
+/// Puts content into an area without a frame, which scrolls it up and down, and sideways only if told to.
+inline void putInto(QScrollArea& area, QWidget* content, Qt::ScrollBarPolicy sideways = Qt::ScrollBarAlwaysOff) {
     area.setWidgetResizable(true);
     area.setFrameShape(QFrame::NoFrame);
-    area.setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    area.setHorizontalScrollBarPolicy(sideways);
     area.setWidget(content);
+}
+
+/// Makes the layout of `owner`, or with null one to put into another layout.
+inline QHBoxLayout* makeRow(QWidget* owner, const QMargins& margins, int spacing) {
+    auto* row = new QHBoxLayout(owner);
+    row->setContentsMargins(margins);
+    row->setSpacing(spacing);
+    return row;
+}
+
+inline QVBoxLayout* makeColumn(QWidget* owner, const QMargins& margins, int spacing) {
+    auto* column = new QVBoxLayout(owner);
+    column->setContentsMargins(margins);
+    column->setSpacing(spacing);
+    return column;
+}
+
+inline void addWidgets(QBoxLayout& layout, std::initializer_list<QWidget*> widgets) {
+    for (QWidget* widget : widgets)
+        layout.addWidget(widget);
 }
 
 } // namespace raftarium

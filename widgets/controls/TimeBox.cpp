@@ -4,7 +4,6 @@
 #include "raftcore/simulation/Timing.h"
 #include "widgets/controls/Setup.h"
 
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QLocale>
 #include <QSignalBlocker>
@@ -45,9 +44,7 @@ QSpinBox* makeCount(const char* name, std::uint32_t low, std::uint32_t high) {
 
 QWidget* makeRange(QDoubleSpinBox* low, QDoubleSpinBox* high) {
     auto* pair = new QWidget;
-    auto* row = new QHBoxLayout(pair);
-    row->setContentsMargins({});
-    row->setSpacing(6);
+    auto* row = makeRow(pair, {}, 6);
     row->addWidget(low, 1);
     row->addWidget(new QLabel(TimeBox::tr("to")));
     row->addWidget(high, 1);

@@ -3,10 +3,8 @@
 
 #include "widgets/controls/Setup.h"
 
-#include <QHBoxLayout>
 #include <QLabel>
 #include <QToolButton>
-#include <QVBoxLayout>
 
 // A heading over the search bar and the list.
 
@@ -17,17 +15,12 @@ EventsPanel::EventsPanel(const Session& session, const Player& player, scene::Ev
     : QWidget(parent)
     , list_(new EventsView(session, player, book, view))
     , find_(new FindBar(*list_)) {
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto* column = makeColumn(this, {}, 0);
     auto* line = named("rule", new QFrame);
     line->setFixedHeight(1);
     column->addWidget(line);
-    auto* head = new QHBoxLayout;
-    head->setContentsMargins(15, 4, 9, 0);
-    head->setSpacing(0);
-    auto* title = new QLabel(tr("Events"));
-    title->setProperty("heading", true);
+    auto* head = makeRow(nullptr, {15, 4, 9, 0}, 0);
+    auto* title = styled("heading", new QLabel(tr("Events")));
     auto* heartbeats = named("withoutHeartbeats", new QToolButton);
     heartbeats->setCheckable(true);
     heartbeats->setToolTip(tr("List heartbeats that only reset timers"));

@@ -5,7 +5,6 @@
 #include "widgets/controls/Setup.h"
 
 #include <QElapsedTimer>
-#include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QLineEdit>
@@ -25,9 +24,7 @@ FindBar::FindBar(EventsView& events, QWidget* parent)
     , events_(events)
     , field_(named("findField", new QLineEdit))
     , verdict_(named("findVerdict", new QLabel)) {
-    auto* row = new QHBoxLayout(this);
-    row->setContentsMargins(12, 4, 12, 6);
-    row->setSpacing(6);
+    auto* row = makeRow(this, {12, 4, 12, 6}, 6);
     field_->setPlaceholderText(tr("Find in events"));
     field_->setAccessibleName(tr("Find in events"));
     field_->installEventFilter(this);

@@ -29,9 +29,7 @@ LinesPanel::LinesPanel(Session& session, const Player& player, scene::EventBook&
     , list_(new EventsView(session, player, book, view)) {
     list_->showLines();
     find_ = new FindBar(*list_);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(4);
+    auto* column = makeColumn(this, {}, 4);
     summary_->setProperty("quiet", true);
     summary_->setTextFormat(Qt::PlainText);
     summary_->setContentsMargins(15, 8, 15, 0);

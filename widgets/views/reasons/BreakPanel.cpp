@@ -14,7 +14,6 @@
 #include <QPushButton>
 #include <QScrollArea>
 #include <QSignalBlocker>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -47,19 +46,13 @@ QString MistakePageView::tipFor(const std::optional<scene::Id>& id) const {
     return id ? translatedTemplate(raft::mistakeAt(static_cast<std::size_t>(id->number)).how) : QString();
 }
 
-static QLabel* makeParagraph(const char* name) {
-    auto* label = named(name, new QLabel);
-    label->setWordWrap(true);
-    return label;
-}
-
 BreakPanel::BreakPanel(Session& session, const Player& player, const ViewState& view, QWidget* parent)
     : QWidget(parent)
     , session_(session)
     , view_(view)
     , page_(new MistakePageView(view))
     , row_(new QBoxLayout(QBoxLayout::LeftToRight, this))
-    , title_(makeParagraph("mistake"))
+    , title_(styled("heading", makeParagraph("mistake")))
     , how_(makeParagraph("mistakeHow"))
     , cost_(makeParagraph("mistakeCost"))
     , who_(named("whoErrs", new QComboBox))
@@ -81,13 +74,9 @@ BreakPanel::BreakPanel(Session& session, const Player& player, const ViewState& 
 
 QWidget* BreakPanel::makeCard() {
     auto* card = named("mistakeCard", new QWidget);
-    auto* column = new QVBoxLayout(card);
-    column->setContentsMargins(15, 12, 15, 12);
-    column->setSpacing(8);
-    title_->setProperty("heading", true);
+    auto* column = makeColumn(card, {15, 12, 15, 12}, 8);
     who_->setAccessibleName(tr("Servers that leave the rule out"));
-    for (QWidget* each : std::initializer_list<QWidget*>{title_, how_, cost_})
-        column->addWidget(each);
+    addWidgets(*column, {title_, how_, cost_});
     // In a column, the list needs the height.
     auto* row = new FlowLayout(8);
     column->addLayout(row);

@@ -14,7 +14,6 @@
 #include <QLabel>
 #include <QPushButton>
 #include <QScrollBar>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -27,7 +26,7 @@ SafetyPanel::SafetyPanel(Session& session, scene::EventBook& book, const ViewSta
     , session_(session)
     , book_(book)
     , view_(view)
-    , heading_(makeLinkLabel("safetyHeading"))
+    , heading_(styled("heading", makeLinkLabel("safetyHeading")))
     , steps_(makeLinkLabel("wrongSteps"))
     , summary_(makeLinkLabel("whatIsTold"))
     , card_(makeCard())
@@ -35,15 +34,8 @@ SafetyPanel::SafetyPanel(Session& session, scene::EventBook& book, const ViewSta
     , updater_(new ThrottledUpdate(*this, [this] { refresh(); })) {
     setObjectName(QStringLiteral("safety"));
     auto* inside = new QWidget;
-    auto* column = new QVBoxLayout(inside);
-    column->setContentsMargins(15, 12, 15, 12);
-    column->setSpacing(10);
-    heading_->setProperty("heading", true);
-    column->addWidget(heading_);
-    column->addWidget(steps_);
-    column->addWidget(summary_);
-    column->addWidget(card_);
-    column->addWidget(properties_);
+    auto* column = makeColumn(inside, {15, 12, 15, 12}, 10);
+    addWidgets(*column, {heading_, steps_, summary_, card_, properties_});
     for (const QLabel* label : {steps_, witnesses_})
         connect(label, &QLabel::linkActivated, this,
                 [this](const QString& link) { emit eventWanted(link.toULongLong()); });
@@ -61,9 +53,7 @@ QFrame* SafetyPanel::makeCard() {
     follow_ = named("followRules", new QPushButton(tr("Run with the rule")));
     follow_->setToolTip(tr("Branches off from before the rule was left out, and repeats the later actions"));
     follow_->setAutoDefault(false);
-    auto* column = new QVBoxLayout(card);
-    column->setContentsMargins(14, 12, 14, 12);
-    column->setSpacing(8);
+    auto* column = makeColumn(card, {14, 12, 14, 12}, 8);
     column->addWidget(broken_);
     column->addWidget(witnesses_);
     auto* row = new QHBoxLayout;

@@ -14,7 +14,6 @@
 
 #include <QLabel>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 // Labels that are refilled whenever the last event changes.
 
@@ -44,12 +43,8 @@ WhyPanel::WhyPanel(const Session& session, scene::EventBook& book, const ViewSta
     for (QWidget* row : {chips_, otherChips_})
         row->setLayout(new FlowLayout(6));
     auto* inside = new QWidget;
-    auto* column = new QVBoxLayout(inside);
-    column->setContentsMargins(15, 12, 15, 10);
-    column->setSpacing(8);
-    for (QWidget* widget : std::initializer_list<QWidget*>{answer_, chips_, rule_, sentence_, changes_, links_, more_,
-                                                           otherChips_, otherRule_, lesson_})
-        column->addWidget(widget);
+    auto* column = makeColumn(inside, {15, 12, 15, 10}, 8);
+    addWidgets(*column, {answer_, chips_, rule_, sentence_, changes_, links_, more_, otherChips_, otherRule_, lesson_});
     column->addStretch(1);
     for (QWidget* widget : std::initializer_list<QWidget*>{chips_, rule_, otherChips_, otherRule_})
         widget->hide();

@@ -45,17 +45,14 @@ BranchesPanel::BranchesPanel(Session& session, const ViewState& view, QWidget* p
     , session_(session)
     , view_(view)
     , list_(named("branchList", new QTreeWidget))
-    , comparison_(named("branchComparison", new QLabel))
+    , comparison_(makeParagraph("branchComparison"))
     , updater_(new ThrottledUpdate(*this, [this] { compare(); })) {
     setObjectName(QStringLiteral("branches"));
     auto* inside = new QWidget;
-    auto* column = new QVBoxLayout(inside);
-    column->setContentsMargins(14, 4, 14, 10);
-    column->setSpacing(8);
+    auto* column = makeColumn(inside, {14, 4, 14, 10}, 8);
     prepareList();
     column->addWidget(list_, 1);
     column->addWidget(makeButtons());
-    comparison_->setWordWrap(true);
     comparison_->setTextInteractionFlags(Qt::TextBrowserInteraction);
     column->addWidget(comparison_);
     auto* area = new QScrollArea;

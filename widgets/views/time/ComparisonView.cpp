@@ -13,7 +13,6 @@
 #include <QLabel>
 #include <QPainter>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 // Two stages over a short list; the session keeps both branches at the same time.
 
@@ -21,12 +20,6 @@ namespace raftarium {
 
 /// How many differences to list.
 static constexpr std::size_t kMostLines = 4;
-
-static QLabel* makeText(bool isStrong) {
-    auto* label = new ElidedLabel;
-    label->setProperty(isStrong ? "heading" : "quiet", true);
-    return label;
-}
 
 ComparisonView::ComparisonView(Session& session, Player& player, ViewState& view, const scene::FrameMaker& frames,
                                scene::EventBook& book, QWidget* parent)
@@ -36,19 +29,15 @@ ComparisonView::ComparisonView(Session& session, Player& player, ViewState& view
     , view_(view)
     , list_(new QWidget)
     , lines_(new QGridLayout)
-    , heading_(makeText(true)) {
+    , heading_(styled("heading", new ElidedLabel)) {
     setObjectName(QStringLiteral("comparison"));
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(8);
+    auto* column = makeColumn(this, {}, 8);
     auto* both = new QHBoxLayout;
     both->setSpacing(8);
     for (Side& side : sides_)
         both->addWidget(makeSide(side, book, frames), 1);
     column->addLayout(both, 1);
-    auto* inside = new QVBoxLayout(list_);
-    inside->setContentsMargins(16, 8, 16, 8);
-    inside->setSpacing(4);
+    auto* inside = makeColumn(list_, {16, 8, 16, 8}, 4);
     auto* head = new QHBoxLayout;
     auto* next = named("nextDifference", new QPushButton(tr("Next difference")));
     next->setToolTip(tr("J"));
@@ -63,7 +52,7 @@ ComparisonView::ComparisonView(Session& session, Player& player, ViewState& view
     lines_->setColumnStretch(2, 1);
     for (int line = 0; line < static_cast<int>(kMostLines); ++line) {
         for (int part = 0; part < 3; ++part)
-            lines_->addWidget(makeText(part > 0), line, part);
+            lines_->addWidget(styled(part > 0 ? "heading" : "quiet", new ElidedLabel), line, part);
     }
     inside->addLayout(lines_);
     column->addWidget(list_);
@@ -76,15 +65,10 @@ ComparisonView::ComparisonView(Session& session, Player& player, ViewState& view
 
 QWidget* ComparisonView::makeSide(Side& side, scene::EventBook& book, const scene::FrameMaker& frames) {
     side.frame = new QWidget;
-    auto* column = new QVBoxLayout(side.frame);
-    column->setContentsMargins(3, 3, 3, 3);
-    column->setSpacing(0);
-    auto* head = new QHBoxLayout;
-    head->setContentsMargins(13, 6, 13, 6);
-    head->setSpacing(10);
-    side.name = new QLabel;
-    side.name->setProperty("heading", true);
-    side.firstAction = makeText(false);
+    auto* column = makeColumn(side.frame, {3, 3, 3, 3}, 0);
+    auto* head = makeRow(nullptr, {13, 6, 13, 6}, 10);
+    side.name = styled("heading", new QLabel);
+    side.firstAction = styled("quiet", new ElidedLabel);
     head->addWidget(side.name);
     head->addWidget(side.firstAction, 1);
     column->addLayout(head);

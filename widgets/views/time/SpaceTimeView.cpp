@@ -6,10 +6,8 @@
 #include "widgets/text/Catalogue.h"
 #include "widgets/text/TimeWords.h"
 
-#include <QHBoxLayout>
 #include <QLineEdit>
 #include <QToolButton>
-#include <QVBoxLayout>
 
 // The scene draws; this reads the run for it.
 
@@ -72,14 +70,10 @@ SpaceTimePanel::SpaceTimePanel(Session& session, Player& player, ViewState& view
     order_->setToolTip(tr("Collapse idle time"));
     order_->setCheckable(true);
     order_->setFocusPolicy(Qt::TabFocus);
-    auto* row = new QHBoxLayout(tools_);
-    row->setContentsMargins(10, 4, 10, 0);
-    row->setSpacing(8);
+    auto* row = makeRow(tools_, {10, 4, 10, 0}, 8);
     row->addWidget(filter_, 1);
     row->addWidget(order_);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto* column = makeColumn(this, {}, 0);
     column->addWidget(tools_);
     column->addWidget(diagram_, 1);
     connect(filter_, &QLineEdit::textChanged, diagram_, &SpaceTimeView::setFilter);

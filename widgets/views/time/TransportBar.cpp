@@ -54,10 +54,7 @@ TransportBar::TransportBar(Session& session, Player& player, const ViewState& vi
     }
     setObjectName(QStringLiteral("transport"));
     row_->addSpacing(6);
-    row_->addWidget(clock_);
-    row_->addWidget(count_);
-    row_->addWidget(sign_);
-    row_->addWidget(held_);
+    addWidgets(*row_, {clock_, count_, sign_, held_});
     row_->addStretch(1);
     row_->addWidget(makeSpeed());
     sizeButtons();
@@ -114,9 +111,7 @@ void TransportBar::changeEvent(QEvent* event) {
 
 QWidget* TransportBar::makeSpeed() {
     auto* box = new QWidget;
-    auto* row = new QHBoxLayout(box);
-    row->setContentsMargins({});
-    row->setSpacing(12);
+    auto* row = makeRow(box, {}, 12);
     speed_->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     slider_->setAccessibleName(tr("Speed"));
     slider_->setRange(0, scene::speedSteps() - 1);
