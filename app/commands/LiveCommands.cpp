@@ -6,7 +6,6 @@
 #include "raftcore/history/Recording.h"
 #include "widgets/controls/MessageBox.h"
 #include "widgets/controls/SaveDialog.h"
-#include "widgets/controls/Setup.h"
 #include "widgets/live/FailureView.h"
 #include "widgets/live/OwnRaft.h"
 #include "widgets/live/TestPanel.h"

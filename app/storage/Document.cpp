@@ -67,6 +67,7 @@ QString Document::title() const {
 QString Document::description() const { return QString::fromStdString(metadata_->description); }
 
 void Document::begin(const raft::ClusterConfiguration& configuration) {
+    // Our own servers need no program.
     beginLive(raft::Timeline(configuration), nullptr, {}, {});
 }
 
