@@ -2,9 +2,8 @@
 #include "app/window/MainWindow.h"
 #include "raftcore/simulation/SettingActions.h"
 #include "widgets/actions/ConfigurationDialog.h"
+#include "widgets/controls/MessageBox.h"
 #include "widgets/text/ConfigurationWords.h"
-
-#include <QMessageBox>
 
 // What the main window asks before the cluster's members change.
 
@@ -29,11 +28,9 @@ void MainWindow::askConfiguration() {
 }
 
 void MainWindow::offerJointConsensus() {
-    auto* question = new QMessageBox(QMessageBox::Question, tr("Change configuration"),
-                                     tr("Membership changes are off in this run. Switch joint consensus on?"),
-                                     QMessageBox::Cancel, this);
-    question->setObjectName(QStringLiteral("jointQuestion"));
-    question->setAttribute(Qt::WA_DeleteOnClose);
+    auto* question = makeMessageBox("jointQuestion", QMessageBox::Question, tr("Change configuration"),
+                                    tr("Membership changes are off in this run. Switch joint consensus on?"), this);
+    question->setStandardButtons(QMessageBox::Cancel);
     question->setInformativeText(tr("It changes any number of servers at once (§6), from this moment on."));
     auto* yes = question->addButton(tr("Switch it on"), QMessageBox::AcceptRole);
     question->setDefaultButton(yes);

@@ -9,6 +9,8 @@
 #include "widgets/actions/CommandField.h"
 #include "widgets/charts/ChartsView.h"
 #include "widgets/controls/DialogBehaviour.h"
+#include "widgets/controls/Handlers.h"
+#include "widgets/controls/Setup.h"
 #include "widgets/inspector/Inspector.h"
 #include "widgets/lessons/IntroductionPage.h"
 #include "widgets/lessons/LessonPanel.h"
@@ -35,7 +37,6 @@
 #include <QCloseEvent>
 #include <QDragEnterEvent>
 #include <QMenuBar>
-#include <QVBoxLayout>
 
 #include <utility>
 
@@ -111,9 +112,7 @@ void MainWindow::makePanels() {
     logs_ = new LogsView(session_, player_, view_, frames_);
     why_->setSentenceShownElsewhere([this] { return sentence_->isVisible() && sentence_->isWhole(); });
     auto* because = new QWidget;
-    auto* column = new QVBoxLayout(because);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto* column = makeColumn(because, {}, 0);
     column->addWidget(why_, 1);
     column->addWidget(events_, 1);
     panels_->addPanel({QStringLiteral("logsPanel"), tr("Logs"), PanelHome::column, 1}, logs_);
@@ -337,11 +336,6 @@ void MainWindow::showEvent(QShowEvent* event) {
         QTimer::singleShot(0, this, [this] { keepOnScreen(*this); });
 }
 
-static bool isEnter(const QEvent& event) {
-    const int key = event.type() == QEvent::KeyPress ? static_cast<const QKeyEvent&>(event).key() : 0;
-    return key == Qt::Key_Return || key == Qt::Key_Enter;
-}
-
 static bool isShifted(const QEvent& key) {
     return (static_cast<const QKeyEvent&>(key).modifiers() & Qt::ShiftModifier) != 0;
 }
@@ -353,13 +347,13 @@ bool MainWindow::eventFilter(QObject* watched, QEvent* event) {
             commands_.setRunShown(event->type() == QEvent::Hide);
         return QMainWindow::eventFilter(watched, event);
     }
-    return (isEnter(*event) && !lessons_.leavesEnter() && lessons_.takeEnter()) ||
-           (isEnter(*event) && toWrongStep(isShifted(*event))) || QMainWindow::eventFilter(watched, event);
+    return (isEnterPress(*event) && !lessons_.leavesEnter() && lessons_.takeEnter()) ||
+           (isEnterPress(*event) && toWrongStep(isShifted(*event))) || QMainWindow::eventFilter(watched, event);
 }
 
 /// Wherever the focus is, the lesson gets an Enter that nothing else handles.
 void MainWindow::keyPressEvent(QKeyEvent* event) {
-    if (!isEnter(*event) || !(lessons_.takeEnter() || toWrongStep(isShifted(*event))))
+    if (!isEnterPress(*event) || !(lessons_.takeEnter() || toWrongStep(isShifted(*event))))
         QMainWindow::keyPressEvent(event);
 }
 

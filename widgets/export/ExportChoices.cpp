@@ -121,9 +121,7 @@ ExportChoices::ExportChoices(const Session& session, const ViewState& view, QWid
 void ExportChoices::addField(const char* name, const QString& label, QWidget* field,
                              const std::vector<ExportKind>& kinds) {
     auto* box = new QWidget;
-    auto* column = new QVBoxLayout(box);
-    column->setContentsMargins({});
-    column->setSpacing(3);
+    auto* column = makeColumn(box, {}, 3);
     field->setObjectName(QLatin1String(name));
     field->setMinimumWidth(110);
     auto* words = new QLabel(label);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/export/ExportDialog.h"
 
+#include "widgets/controls/MessageBox.h"
 #include "widgets/controls/SaveDialog.h"
 #include "widgets/controls/Setup.h"
 #include "widgets/export/ExportChoices.h"
@@ -17,10 +18,8 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QListWidget>
-#include <QMessageBox>
 #include <QPainter>
 #include <QProgressBar>
-#include <QPushButton>
 #include <QSlider>
 #include <QStandardPaths>
 #include <QStyledItemDelegate>
@@ -271,10 +270,9 @@ void ExportDialog::begin() {
         run();
         return;
     }
-    auto* question = named("replaceQuestion", new QMessageBox(QMessageBox::Question, tr("Export"),
-                                                              tr("%1 exists. Replace it?").arg(old.constFirst()),
-                                                              QMessageBox::Cancel, this));
-    question->setAttribute(Qt::WA_DeleteOnClose);
+    auto* question = makeMessageBox("replaceQuestion", QMessageBox::Question, tr("Export"),
+                                    tr("%1 exists. Replace it?").arg(old.constFirst()), this);
+    question->setStandardButtons(QMessageBox::Cancel);
     question->setDefaultButton(question->addButton(tr("Replace"), QMessageBox::AcceptRole));
     connect(question, &QMessageBox::accepted, this, &ExportDialog::run);
     question->open();

@@ -16,7 +16,6 @@
 #include <QSignalBlocker>
 #include <QSpinBox>
 #include <QTableView>
-#include <QVBoxLayout>
 
 // A heading above a table without grid lines.
 
@@ -36,12 +35,8 @@ Inspector::Inspector(Session& session, const ViewState& view, QWidget* parent)
     setObjectName(QStringLiteral("inspector"));
     hint_->setWordWrap(true);
     priorityRow_->hide();
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(18, 8, 8, 8);
-    column->setSpacing(6);
-    column->addWidget(title_);
-    column->addWidget(hint_);
-    column->addWidget(priorityRow_);
+    auto* column = makeColumn(this, {18, 8, 8, 8}, 6);
+    addWidgets(*column, {title_, hint_, priorityRow_});
     column->addWidget(table_, 1);
     column->addStretch(0);
     connect(table_, &QTableView::clicked, this, [this](const QModelIndex& index) {

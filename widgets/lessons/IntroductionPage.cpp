@@ -10,7 +10,6 @@
 #include <QLabel>
 #include <QPainter>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 #include <algorithm>
 #include <cmath>
@@ -87,9 +86,7 @@ IntroductionPage::IntroductionPage(LessonPlayer& lessons, Session& session, Play
     , row_(new QHBoxLayout)
     , side_(new QHBoxLayout) {
     stage_->setObjectName(QStringLiteral("introductionStage"));
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 18);
-    column->setSpacing(10);
+    auto* column = makeColumn(this, {0, 0, 0, 18}, 10);
     column->addWidget(stage_, 1);
     column->addWidget(bars_);
     for (QLabel* each : {text_, request_}) {

@@ -75,9 +75,7 @@ LessonPanel::LessonPanel(LessonPlayer& lessons, const ViewState& view, QWidget* 
     , bars_(new StepBars(view))
     , area_(new QScrollArea) {
     setObjectName(QStringLiteral("lesson"));
-    auto* whole = new QVBoxLayout(this);
-    whole->setContentsMargins(0, 0, 0, 0);
-    whole->setSpacing(0);
+    auto* whole = makeColumn(this, {}, 0);
     whole->addWidget(area_, 1);
     auto* inside = new QWidget;
     column_ = new QVBoxLayout(inside);
@@ -158,9 +156,7 @@ void LessonPanel::fill(const scene::LessonCard* card) {
     delete content_;
     delete std::exchange(navigation_, nullptr);
     content_ = new QWidget;
-    auto* column = new QVBoxLayout(content_);
-    column->setContentsMargins(0, 4, 0, 0);
-    column->setSpacing(10);
+    auto* column = makeColumn(content_, {0, 4, 0, 0}, 10);
     column_->insertWidget(2, content_);
     bars_->setVisible(card != nullptr);
     place_->setVisible(card != nullptr);
@@ -239,9 +235,7 @@ void LessonPanel::fillNone() {
 
 void LessonPanel::fillQuestion(const scene::LessonQuestion& question) {
     auto* frame = named("question", new QFrame);
-    auto* column = new QVBoxLayout(frame);
-    column->setContentsMargins(14, 10, 14, 10);
-    column->setSpacing(5);
+    auto* column = makeColumn(frame, {14, 10, 14, 10}, 5);
     column->addWidget(makeText(question.text, "questionText"));
     for (std::size_t i = 0; i < question.choices.size(); ++i) {
         const QString key = QString::number(i + 1);
@@ -282,9 +276,7 @@ void LessonPanel::fillNumber(const scene::LessonQuestion& question, QVBoxLayout&
 void LessonPanel::fillOutcome(const scene::LessonOutcome& outcome) {
     auto* frame = named("outcome", new QFrame);
     frame->setProperty("explained", true);
-    auto* column = new QVBoxLayout(frame);
-    column->setContentsMargins(14, 10, 14, 10);
-    column->setSpacing(4);
+    auto* column = makeColumn(frame, {14, 10, 14, 10}, 4);
     QLabel* question = makeText(outcome.question, "explainedQuestion");
     question->setProperty("quiet", true);
     column->addWidget(question);
@@ -310,9 +302,7 @@ void LessonPanel::fillNavigation(const scene::LessonCard& card) {
         content_->layout()->addWidget(keep);
     }
     navigation_ = new QWidget;
-    auto* column = new QVBoxLayout(navigation_);
-    column->setContentsMargins(15, 6, 15, 10);
-    column->setSpacing(6);
+    auto* column = makeColumn(navigation_, {15, 6, 15, 10}, 6);
     if (!card.waits.empty())
         column->addWidget(makeText(card.waits, "lessonWaits"));
     // In a narrow panel or with large text, the buttons take several lines.

@@ -135,9 +135,7 @@ QWidget* FailureView::makeFrame(const raft::Trial& trial, raft::EventIndex event
     caption->setFixedHeight(2 * fontMetrics().lineSpacing() + 4);
     auto* card = named("storyFrame", new QWidget);
     card->setFixedWidth(static_cast<int>(size.width));
-    auto* column = new QVBoxLayout(card);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(3);
+    auto* column = makeColumn(card, {}, 3);
     column->addWidget(picture);
     column->addWidget(caption);
     return card;

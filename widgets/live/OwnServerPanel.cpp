@@ -12,7 +12,6 @@
 #include <QScrollBar>
 #include <QToolButton>
 #include <QTreeWidget>
-#include <QVBoxLayout>
 
 // A table whose rows stay in their places while their values change.
 
@@ -70,9 +69,7 @@ OwnServerPanel::OwnServerPanel(const Session& session, const ViewState& view, Li
     auto* between = new QHBoxLayout;
     between->addWidget(printsTitle_, 1);
     between->addWidget(allServers_);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(14, 8, 10, 6);
-    column->setSpacing(2);
+    auto* column = makeColumn(this, {14, 8, 10, 6}, 2);
     column->addLayout(head);
     column->addWidget(end_);
     column->addWidget(variables_, 3);

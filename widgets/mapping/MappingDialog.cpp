@@ -128,9 +128,7 @@ MappingDialog::MappingDialog(std::vector<raft::LogFile> files, const raft::LogRe
     sides->setSpacing(12);
     sides->addWidget(kinds_, 7);
     sides->addLayout(makeSide(), 3);
-    auto* column = new QVBoxLayout(this);
-    column->setContentsMargins(16, 12, 16, 12);
-    column->setSpacing(10);
+    auto* column = makeColumn(this, {16, 12, 16, 12}, 10);
     column->addLayout(head);
     column->addLayout(sides, 1);
     column->addLayout(makeFoot());

@@ -84,9 +84,7 @@ NewRunDialog::NewRunDialog(const raft::ClusterConfiguration& proposal, QWidget* 
     // Needs its parent from the start; otherwise the default button is lost when another button gets the focus.
     auto* buttons = new AnswerButtons(tr("Start"), this);
     auto* column = new QVBoxLayout(this);
-    column->addWidget(pages);
-    column->addWidget(summary_);
-    column->addWidget(buttons);
+    addWidgets(*column, {pages, summary_, buttons});
     connect(load_, &LoadFields::changed, this, &NewRunDialog::updateSummary);
     connect(timing_, &TimingFields::changed, this, &NewRunDialog::updateSummary);
     connect(weather_, &WeatherFields::changed, this, &NewRunDialog::updateSummary);
