@@ -47,11 +47,7 @@ public:
     }
 
     Expected<void> operator()(const action::Pause& pause) const {
-        if (auto running = mustRun(pause.server); !running)
-            return running;
-        if (cluster_.findHost(pause.server)->paused)
-            return refuse(pause.server, QT_TRANSLATE_NOOP("text", "is already paused"));
-        return {};
+        return mustBeActive(pause.server, QT_TRANSLATE_NOOP("text", "is already paused"));
     }
 
     Expected<void> operator()(const action::Resume& resume) const {
@@ -179,13 +175,10 @@ public:
         if (!cluster_.findHost(set.server))
             return unknownServer(set.server);
         if (!cluster_.options().electionPriority)
-            return failure("electionPriority", QT_TRANSLATE_NOOP("text", "this option is off"));
-        if (set.priority > kMaximumPriority) {
-            return failure("priority", {QT_TRANSLATE_NOOP("text", "priority %1"), {number(set.priority)}},
-                           {QT_TRANSLATE_NOOP("text", "allowed: 0 to %1"), {number(kMaximumPriority)}});
-        }
+            return optionIsOff("electionPriority");
         if (cluster_.findHost(set.server)->server.priority() != set.priority)
-            return {};
+            return mustBeWithin("priority", QT_TRANSLATE_NOOP("text", "priority %1"), set.priority, 0,
+                                kMaximumPriority);
         return failure(cluster_.nameOf(set.server),
                        {QT_TRANSLATE_NOOP("text", "already has priority %1"), {number(set.priority)}});
     }
@@ -222,9 +215,7 @@ public:
         return mayChange(cluster_.options().jointConsensus || isJoint, "jointConsensus");
     }
     Expected<void> operator()(const action::AddServer& add) const {
-        if (auto possible = mayExist({add.server}); !possible)
-            return possible;
-        return mayChangeAtAll();
+        return firstFailure({mayExist({add.server}), mayChangeAtAll()});
     }
     Expected<void> operator()(const action::RemoveServer& remove) const { return mayChangeMember(remove.server); }
     Expected<void> operator()(const action::Promote& promote) const { return mayChangeMember(promote.server); }
@@ -232,9 +223,9 @@ public:
     Expected<void> operator()(const action::Read& read) const {
         const Options& options = cluster_.options();
         if (read.mode == ReadMode::readIndex && !options.readIndex)
-            return failure("readIndex", QT_TRANSLATE_NOOP("text", "this option is off"));
+            return optionIsOff("readIndex");
         if (read.mode == ReadMode::lease && !options.leaseReads)
-            return failure("leaseReads", QT_TRANSLATE_NOOP("text", "this option is off"));
+            return optionIsOff("leaseReads");
         if (read.key.empty() || read.key.size() > kMaximumWordLength)
             return failure("key", QT_TRANSLATE_NOOP("text", "a key has 1 to 256 bytes"));
         return mustServe(read.server);
@@ -244,7 +235,7 @@ public:
         if (auto active = mustBeActive(take.server); !active)
             return active;
         if (!cluster_.options().snapshots.on)
-            return failure("snapshots", QT_TRANSLATE_NOOP("text", "this option is off"));
+            return optionIsOff("snapshots");
         if (cluster_.findHost(take.server)->diskState == DiskState::full)
             return refuse(take.server, QT_TRANSLATE_NOOP("text", "has no room on its disk"));
         const ServerState& state = cluster_.server(take.server);
@@ -255,7 +246,7 @@ public:
 
     Expected<void> operator()(const action::Transfer& transfer) const {
         if (!cluster_.options().leadershipTransfer)
-            return failure("leadershipTransfer", QT_TRANSLATE_NOOP("text", "this option is off"));
+            return optionIsOff("leadershipTransfer");
         const ServerId leader = cluster_.leader();
         if (leader == 0)
             return failure("leader", QT_TRANSLATE_NOOP("text", "no running server leads"));
@@ -322,12 +313,11 @@ public:
             return failure("message",
                            {QT_TRANSLATE_NOOP("text", "a %1 cannot be injected"), {messageKindName(message.kind())}});
         }
-        if (auto link = mustBeLink(message.from, message.to); !link)
-            return link;
-        if (message.term < 1 || message.term > kMaximumStartTerm) {
-            return failure("term", {QT_TRANSLATE_NOOP("text", "term %1"), {number(message.term)}},
-                           {QT_TRANSLATE_NOOP("text", "allowed: 1 to %1"), {number(kMaximumStartTerm)}});
-        }
+        auto valid = firstFailure(
+            {mustBeLink(message.from, message.to),
+             mustBeWithin("term", QT_TRANSLATE_NOOP("text", "term %1"), message.term, 1, kMaximumStartTerm)});
+        if (!valid)
+            return valid;
         if (const auto* append = std::get_if<AppendEntries>(&message.body))
             return mustBeOrdered(*append, message.term);
         if (const auto* install = std::get_if<InstallSnapshot>(&message.body)) {
@@ -346,12 +336,11 @@ public:
     Expected<void> mustBeHeard(const Observation& seen) const {
         if (!seen.client)
             return {};
-        const std::uint64_t number = seen.client->client;
-        if (number < 1 || number > kMaximumClients)
-            return failure("client", {QT_TRANSLATE_NOOP("text", "client %1"), {raft::number(number)}},
-                           {QT_TRANSLATE_NOOP("text", "allowed: 1 to %1"), {raft::number(kMaximumClients)}});
-        const bool isNew = number > cluster_.clients().size();
-        const Client client = isNew ? Client() : cluster_.clients()[static_cast<std::size_t>(number - 1)];
+        const std::uint64_t id = seen.client->client;
+        if (auto valid = mustBeWithin("client", QT_TRANSLATE_NOOP("text", "client %1"), id, 1, kMaximumClients); !valid)
+            return valid;
+        const bool isNew = id > cluster_.clients().size();
+        const Client client = isNew ? Client() : cluster_.clients()[static_cast<std::size_t>(id - 1)];
         const bool isAsking = seen.client->heard == Heard::nothing;
         if (isAsking && !seen.command)
             return failure("command", QT_TRANSLATE_NOOP("text", "nothing is reported"));
@@ -361,7 +350,7 @@ public:
             return {};
         return failure("client", {isAsking ? QT_TRANSLATE_NOOP("text", "client %1 is already waiting for an answer")
                                            : QT_TRANSLATE_NOOP("text", "client %1 has asked for nothing"),
-                                  {raft::number(number)}});
+                                  {number(id)}});
     }
 
     Expected<void> operator()(const action::Observe& observe) const {
@@ -388,11 +377,10 @@ public:
         }
         if (host && seen.log) {
             const Index most = host->server.state().persistent.log.lastIndex() + kMaximumStartIndex;
-            if (seen.log->prevLogIndex > most) {
-                return failure("prevLogIndex",
-                               {QT_TRANSLATE_NOOP("text", "index %1"), {number(seen.log->prevLogIndex)}},
-                               {QT_TRANSLATE_NOOP("text", "allowed: 0 to %1"), {number(most)}});
-            }
+            auto valid =
+                mustBeWithin("prevLogIndex", QT_TRANSLATE_NOOP("text", "index %1"), seen.log->prevLogIndex, 0, most);
+            if (!valid)
+                return valid;
         }
         if (!seen.action)
             return {};
@@ -469,6 +457,10 @@ private:
         return failure(cluster_.nameOf(server), std::move(why));
     }
 
+    [[nodiscard]] static Expected<void> optionIsOff(const char* option) {
+        return failure(option, QT_TRANSLATE_NOOP("text", "this option is off"));
+    }
+
     [[nodiscard]] Expected<void> unknownServer(ServerId id) const {
         return failure("server", {QT_TRANSLATE_NOOP("text", "there is no server %1"), {number(id)}},
                        {QT_TRANSLATE_NOOP("text", "allowed: %1"), {listOf(cluster_.servers())}});
@@ -503,7 +495,7 @@ private:
 
     [[nodiscard]] Expected<void> mayChange(bool isOn, const char* option) const {
         if (!isOn)
-            return failure(option, QT_TRANSLATE_NOOP("text", "this option is off"));
+            return optionIsOff(option);
         return mustServe(0);
     }
 
@@ -524,11 +516,13 @@ private:
         return {};
     }
 
-    [[nodiscard]] Expected<void> mustBeActive(ServerId server) const {
+    [[nodiscard]] Expected<void>
+    mustBeActive(ServerId server,
+                 const char* ifPaused = QT_TRANSLATE_NOOP("text", "is paused; resume it first")) const {
         if (auto running = mustRun(server); !running)
             return running;
         if (cluster_.findHost(server)->paused)
-            return refuse(server, QT_TRANSLATE_NOOP("text", "is paused; resume it first"));
+            return refuse(server, ifPaused);
         return {};
     }
 

@@ -19,10 +19,7 @@ public:
 
     std::vector<Error> run() {
         const std::size_t count = configuration_.servers.size();
-        if (count < 1 || count > kMaximumServers) {
-            add("/servers", {QT_TRANSLATE_NOOP("text", "%1 servers"), {number(count)}},
-                {QT_TRANSLATE_NOOP("text", "allowed: 1 to %1"), {number(kMaximumServers)}});
-        }
+        inspectRange("/servers", QT_TRANSLATE_NOOP("text", "%1 servers"), count, 1, kMaximumServers);
         for (std::size_t i = 0; i < count; ++i)
             inspectServer(configuration_.servers[i], "/servers/" + number(i));
         const auto& servers = configuration_.servers;
@@ -38,24 +35,18 @@ public:
     }
 
 private:
-    static std::string number(std::size_t value) { return raft::number(std::uint64_t{value}); }
-
     void add(std::string where, Text problem, Text allowed = {}) {
         problems_.push_back(Error{std::move(where), std::move(problem), std::move(allowed)});
     }
 
     void inspectServer(const StartingServer& server, const std::string& where) {
-        if (server.id < 1 || server.id > kMaximumServerId) {
-            add(where + "/id", {QT_TRANSLATE_NOOP("text", "%1 is not a server number"), {raft::number(server.id)}},
-                {QT_TRANSLATE_NOOP("text", "allowed: 1 to %1"), {raft::number(kMaximumServerId)}});
+        if (!inspectRange(where + "/id", QT_TRANSLATE_NOOP("text", "%1 is not a server number"), server.id, 1,
+                          kMaximumServerId))
             return;
-        }
         if (!known_.insert(server.id))
-            add(where + "/id", {QT_TRANSLATE_NOOP("text", "there are two servers %1"), {raft::number(server.id)}});
-        if (server.priority > kMaximumPriority) {
-            add(where + "/priority", {QT_TRANSLATE_NOOP("text", "priority %1"), {raft::number(server.priority)}},
-                {QT_TRANSLATE_NOOP("text", "allowed: 0 to %1"), {raft::number(kMaximumPriority)}});
-        }
+            add(where + "/id", {QT_TRANSLATE_NOOP("text", "there are two servers %1"), {number(server.id)}});
+        inspectRange(where + "/priority", QT_TRANSLATE_NOOP("text", "priority %1"), server.priority, 0,
+                     kMaximumPriority);
         if (!(server.options == action::SetOptions()))
             inspectPart(where + "/options/", server.options.checkOwn(configuration_.options));
         if (server.snapshot)
@@ -64,16 +55,10 @@ private:
     }
 
     void inspectSnapshot(const StartingSnapshot& snapshot, const std::string& where) {
-        if (snapshot.lastIncludedIndex < 1 || snapshot.lastIncludedIndex > kMaximumStartIndex) {
-            add(where + "/lastIncludedIndex",
-                {QT_TRANSLATE_NOOP("text", "index %1"), {raft::number(snapshot.lastIncludedIndex)}},
-                {QT_TRANSLATE_NOOP("text", "allowed: 1 to %1"), {raft::number(kMaximumStartIndex)}});
-        }
-        if (snapshot.lastIncludedTerm < 1 || snapshot.lastIncludedTerm > kMaximumStartTerm) {
-            add(where + "/lastIncludedTerm",
-                {QT_TRANSLATE_NOOP("text", "term %1"), {raft::number(snapshot.lastIncludedTerm)}},
-                {QT_TRANSLATE_NOOP("text", "allowed: 1 to %1"), {raft::number(kMaximumStartTerm)}});
-        }
+        inspectRange(where + "/lastIncludedIndex", QT_TRANSLATE_NOOP("text", "index %1"), snapshot.lastIncludedIndex, 1,
+                     kMaximumStartIndex);
+        inspectRange(where + "/lastIncludedTerm", QT_TRANSLATE_NOOP("text", "term %1"), snapshot.lastIncludedTerm, 1,
+                     kMaximumStartTerm);
         for (const auto& [key, value] : snapshot.keys) {
             if (key.empty() || key.size() > kMaximumWordLength || value.size() > kMaximumWordLength) {
                 add(where + "/keys",
@@ -87,10 +72,9 @@ private:
     void inspectCommitment(const StartingServer& server, const std::string& where) {
         if (server.commitIndex > server.lastIndex() ||
             (server.commitIndex != 0 && server.commitIndex < server.covered())) {
-            add(where + "/commitIndex",
-                {QT_TRANSLATE_NOOP("text", "commitIndex %1"), {raft::number(server.commitIndex)}},
+            add(where + "/commitIndex", {QT_TRANSLATE_NOOP("text", "commitIndex %1"), {number(server.commitIndex)}},
                 {QT_TRANSLATE_NOOP("text", "allowed: from the snapshot's end, %1, to the log's end, %2"),
-                 {raft::number(server.covered()), raft::number(server.lastIndex())}});
+                 {number(server.covered()), number(server.lastIndex())}});
             return;
         }
         const Index index = std::max(server.commitIndex, server.covered());
@@ -108,7 +92,7 @@ private:
             return;
         add(where + (server.commitIndex == 0 ? "/snapshot" : "/commitIndex"),
             {QT_TRANSLATE_NOOP("text", "index %1 of term %2 cannot be committed: it is held by %3 of the %4 voters"),
-             {raft::number(index), raft::number(server.termAt(index)), number(holders), number(voters)}},
+             {number(index), number(server.termAt(index)), number(holders), number(voters)}},
             QT_TRANSLATE_NOOP("text", "allowed: what a majority of the voters holds"));
     }
 
@@ -119,22 +103,21 @@ private:
             const std::string place = where + "/log/" + number(i);
             if (term < last) {
                 add(place, {QT_TRANSLATE_NOOP("text", "term %1 after term %2; terms never decrease"),
-                            {raft::number(term), raft::number(last)}});
-            } else if (term < 1 || term > kMaximumStartTerm) {
-                add(place, {QT_TRANSLATE_NOOP("text", "term %1"), {raft::number(term)}},
-                    {QT_TRANSLATE_NOOP("text", "allowed: 1 to %1"), {raft::number(kMaximumStartTerm)}});
+                            {number(term), number(last)}});
+            } else {
+                inspectRange(place, QT_TRANSLATE_NOOP("text", "term %1"), term, 1, kMaximumStartTerm);
             }
             last = std::max(last, term);
         }
         if (server.currentTerm && (*server.currentTerm < last || *server.currentTerm > kMaximumStartTerm)) {
-            add(where + "/currentTerm", {QT_TRANSLATE_NOOP("text", "term %1"), {raft::number(*server.currentTerm)}},
+            add(where + "/currentTerm", {QT_TRANSLATE_NOOP("text", "term %1"), {number(*server.currentTerm)}},
                 {QT_TRANSLATE_NOOP("text", "allowed: from the log's last term, %1, to %2"),
-                 {raft::number(last), raft::number(kMaximumStartTerm)}});
+                 {number(last), number(kMaximumStartTerm)}});
         }
         if (server.votedFor > kMaximumServerId) {
             add(where + "/votedFor",
-                {QT_TRANSLATE_NOOP("text", "%1 is not a server number"), {raft::number(server.votedFor)}},
-                {QT_TRANSLATE_NOOP("text", "allowed: 1 to %1, or null"), {raft::number(kMaximumServerId)}});
+                {QT_TRANSLATE_NOOP("text", "%1 is not a server number"), {number(server.votedFor)}},
+                {QT_TRANSLATE_NOOP("text", "allowed: 1 to %1, or null"), {number(kMaximumServerId)}});
         }
     }
 
@@ -164,28 +147,31 @@ private:
                 add("/servers/" + number(s) + "/log/" + number(i),
                     {QT_TRANSLATE_NOOP("text",
                                        "S%1 and S%2 both have index %3 of term %4, but their logs differ up to there"),
-                     {raft::number(place->second.server), raft::number(server.id), raft::number(index),
-                      raft::number(server.log[i].term)}});
+                     {number(place->second.server), number(server.id), number(index), number(server.log[i].term)}});
                 break;
             }
         }
     }
 
     void inspectScalars() {
-        if (configuration_.seed > kMaximumSeed) {
-            add("/seed", {QT_TRANSLATE_NOOP("text", "the seed %1 is too large"), {raft::number(configuration_.seed)}},
-                {QT_TRANSLATE_NOOP("text", "allowed: 0 to %1"), {raft::number(kMaximumSeed)}});
-        }
+        inspectRange("/seed", QT_TRANSLATE_NOOP("text", "the seed %1 is too large"), configuration_.seed, 0,
+                     kMaximumSeed);
         inspectPart("/options/", validate(configuration_.options));
         if (auto load = validate(configuration_.load); !load) {
-            Error error = load.error();
             // In a file, a plain rate can stand for the whole load.
             const bool isRate = configuration_.load == Load(configuration_.load.rate);
-            error.where = isRate ? "/load" : "/load/" + error.where;
-            problems_.push_back(std::move(error));
+            add(isRate ? "/load" : "/load/" + load.error().where, load.error().problem, load.error().allowed);
         }
         inspectPart("/weather/", validate(configuration_.weather));
         inspectPart("/timing/", validate(configuration_.timing));
+    }
+
+    /// False if the value is outside its range.
+    bool inspectRange(const std::string& where, const char* found, std::uint64_t value, std::uint64_t low,
+                      std::uint64_t high) {
+        const Expected<void> valid = mustBeWithin("", found, value, low, high);
+        inspectPart(where, valid);
+        return valid.has_value();
     }
 
     void inspectPart(const std::string& place, const Expected<void>& valid) {
@@ -203,11 +189,8 @@ private:
 ClusterConfiguration ClusterConfiguration::ofSize(std::size_t servers, std::uint64_t seed) {
     ClusterConfiguration configuration;
     configuration.seed = seed;
-    for (std::size_t i = 1; i <= servers; ++i) {
-        StartingServer server;
-        server.id = static_cast<ServerId>(i);
-        configuration.servers.push_back(std::move(server));
-    }
+    for (ServerId id = 1; id <= servers; ++id)
+        configuration.servers.emplace_back().id = id;
     return configuration;
 }
 

@@ -9,14 +9,11 @@
 namespace raft {
 
 Expected<void> validate(const Load& load) {
-    if (load.rate > kMaximumLoad) {
-        return failure("rate", {QT_TRANSLATE_NOOP("text", "%1 commands per second"), {number(load.rate)}},
-                       {QT_TRANSLATE_NOOP("text", "allowed: 0 to %1"), {number(kMaximumLoad)}});
-    }
-    if (load.clients > kMaximumClients) {
-        return failure("clients", {QT_TRANSLATE_NOOP("text", "%1 clients"), {number(load.clients)}},
-                       {QT_TRANSLATE_NOOP("text", "allowed: 0 to %1"), {number(kMaximumClients)}});
-    }
+    auto counts = firstFailure(
+        {mustBeWithin("rate", QT_TRANSLATE_NOOP("text", "%1 commands per second"), load.rate, 0, kMaximumLoad),
+         mustBeWithin("clients", QT_TRANSLATE_NOOP("text", "%1 clients"), load.clients, 0, kMaximumClients)});
+    if (!counts)
+        return counts;
     if (load.thinkTime < 1 || load.thinkTime > kMaximumStretch) {
         return failure(
             "thinkTime",
@@ -29,11 +26,7 @@ Expected<void> validate(const Load& load) {
                         {number(load.reads), number(load.compares)}},
                        QT_TRANSLATE_NOOP("text", "allowed: together at most 100"));
     }
-    if (load.keys < 1 || load.keys > kMaximumLoadKeys) {
-        return failure("keys", {QT_TRANSLATE_NOOP("text", "%1 keys"), {number(load.keys)}},
-                       {QT_TRANSLATE_NOOP("text", "allowed: 1 to %1"), {number(kMaximumLoadKeys)}});
-    }
-    return {};
+    return mustBeWithin("keys", QT_TRANSLATE_NOOP("text", "%1 keys"), load.keys, 1, kMaximumLoadKeys);
 }
 
 } // namespace raft

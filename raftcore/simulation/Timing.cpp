@@ -27,22 +27,15 @@ Expected<void> validateLikelihood(const char* field, std::uint32_t parts) {
 } // namespace
 
 Expected<void> validate(const LinkTiming& link) {
-    if (auto result = validateRange("latency", link.latency, 0); !result)
-        return result;
-    if (auto result = validateLikelihood("loss", link.loss); !result)
-        return result;
-    return validateLikelihood("duplication", link.duplication);
+    return firstFailure({validateRange("latency", link.latency, 0), validateLikelihood("loss", link.loss),
+                         validateLikelihood("duplication", link.duplication)});
 }
 
 Expected<void> validate(const Timing& timing) {
     // A timer of length 0 would run out at the same moment forever.
-    if (auto result = validateRange("electionTimeout", timing.electionTimeout, 1); !result)
-        return result;
-    if (auto result = validateRange("heartbeat", {timing.heartbeat, timing.heartbeat}, 1); !result)
-        return result;
-    if (auto result = validateRange("diskWrite", timing.diskWrite, 0); !result)
-        return result;
-    return validate(timing.link);
+    return firstFailure({validateRange("electionTimeout", timing.electionTimeout, 1),
+                         validateRange("heartbeat", {timing.heartbeat, timing.heartbeat}, 1),
+                         validateRange("diskWrite", timing.diskWrite, 0), validate(timing.link)});
 }
 
 } // namespace raft

@@ -30,10 +30,9 @@ std::optional<std::size_t> positionOf(const Weather& weather) {
 Expected<void> validate(const Weather& weather) {
     for (const auto& [name, rate] : {std::pair{"crashes", weather.crashes}, std::pair{"cuts", weather.cuts},
                                      std::pair{"losses", weather.losses}, std::pair{"pauses", weather.pauses}}) {
-        if (rate > kMaximumFaults) {
-            return failure(name, {QT_TRANSLATE_NOOP("text", "%1 per minute"), {number(rate)}},
-                           {QT_TRANSLATE_NOOP("text", "allowed: 0 to %1"), {number(kMaximumFaults)}});
-        }
+        if (auto valid = mustBeWithin(name, QT_TRANSLATE_NOOP("text", "%1 per minute"), rate, 0, kMaximumFaults);
+            !valid)
+            return valid;
     }
     if (weather.repair < kShortestRepair || weather.repair > kMaximumStretch) {
         return failure("repair", {QT_TRANSLATE_NOOP("text", "%1 ms"), {milliseconds(weather.repair)}},

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/values/Error.h"
 
-// An error on one line.
+#include "raftcore/values/Assert.h"
+
+// An error on one line, and the most common checks.
 
 namespace raft {
 
@@ -24,6 +26,24 @@ std::string pointerPart(std::string_view key) {
             part += c;
     }
     return part;
+}
+
+Expected<void> mustBeWithin(const char* where, const char* found, std::uint64_t value, std::uint64_t low,
+                            std::uint64_t high) {
+    RAFT_ASSERT(low <= 1);
+    if (value >= low && value <= high)
+        return {};
+    const char* allowed =
+        low == 0 ? QT_TRANSLATE_NOOP("text", "allowed: 0 to %1") : QT_TRANSLATE_NOOP("text", "allowed: 1 to %1");
+    return failure(where, {found, {number(value)}}, {allowed, {number(high)}});
+}
+
+Expected<void> firstFailure(std::initializer_list<Expected<void>> results) {
+    for (const Expected<void>& each : results) {
+        if (!each)
+            return each;
+    }
+    return {};
 }
 
 } // namespace raft

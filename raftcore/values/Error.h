@@ -3,6 +3,8 @@
 
 #include "raftcore/values/Text.h"
 
+#include <cstdint>
+#include <initializer_list>
 #include <string>
 #include <string_view>
 #include <tl/expected.hpp>
@@ -37,5 +39,12 @@ using Expected = tl::expected<T, Error>;
 inline tl::unexpected<Error> failure(std::string where, Text problem, Text allowed = {}) {
     return tl::unexpected<Error>(Error{std::move(where), std::move(problem), std::move(allowed)});
 }
+
+/// An error unless `value` is from `low`, which is 0 or 1, to `high`. `found` is the problem, with %1 for the value.
+Expected<void> mustBeWithin(const char* where, const char* found, std::uint64_t value, std::uint64_t low,
+                            std::uint64_t high);
+
+/// The first error among the results of independent checks, if there is one.
+Expected<void> firstFailure(std::initializer_list<Expected<void>> results);
 
 } // namespace raft
