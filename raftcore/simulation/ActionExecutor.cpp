@@ -153,8 +153,7 @@ public:
         message.part = message.partAt(cluster_.now_);
         message.since = cluster_.now_;
         message.due = std::max(message.due, cluster_.now_) + delay.by;
-        if (context_.detail)
-            context_.detail->message = message;
+        context_.report(message);
         bringBack(std::move(message));
     }
 
@@ -174,8 +173,7 @@ public:
         // Nothing happens at the receiver yet, and what the copy says its sender knew.
         context_.record.cause = original.cause;
         context_.record.server = 0;
-        if (context_.detail)
-            context_.detail->message = original;
+        context_.report(original);
         cluster_.launch(std::move(copy), context_);
     }
 
@@ -484,11 +482,7 @@ private:
     }
 
     InFlight take(const action::MessageChoice& choice) {
-        const InFlight* chosen = cluster_.findMessage(*cluster_.choose(choice));
-        InFlight taken = cluster_.takeMessage(static_cast<std::size_t>(chosen - cluster_.inFlight_.data()));
-        if (context_.detail)
-            context_.detail->message = taken;
-        return taken;
+        return cluster_.takeMessage(*cluster_.findMessage(*cluster_.choose(choice)), context_);
     }
 
     /// Loses a message of which somebody says that it was lost.

@@ -259,8 +259,7 @@ void Cluster::lose(const InFlight& message, LossReason reason, EventContext& con
 }
 
 void Cluster::deliver(Host& host, const InFlight& message, EventContext& context) {
-    if (context.detail)
-        context.detail->message = message;
+    context.report(message);
     if (message.message->isClients())
         return takeRequest(host, *message.message, context);
     awake(host).receive(*message.message, effects_);

@@ -8,37 +8,35 @@
 
 namespace raft {
 
-/// Numbers a new request, and keeps it; `party` is the server that is asked, or the client that asks.
-void Cluster::keepRequest(Request& request, std::uint64_t party, const EventContext& context) {
+/// Numbers a new request, and keeps it.
+Request Cluster::keepRequest(Request request, EventContext& context) {
+    context.record.marks |= mark::kClient;
     request.id = requests_.size() + 1;
     request.submitted = now_;
     request.event = context.record.index;
+    const std::uint64_t party = request.client != 0 ? request.client : request.server;
     requestsHash_ = Hasher().add(requestsHash_).add(request.id).add(request.command).add(party).value();
     requests_.push_back(request);
+    return request;
 }
 
 /// Hands a command to a server; null means that the client knows of no leader.
 void Cluster::submit(Host* host, Shared<Command> command, EventContext& context) {
-    context.record.marks |= mark::kClient;
-    Request request;
-    request.command = command;
-    request.server = host ? host->id() : 0;
-    keepRequest(request, request.server, context);
+    Request request = keepRequest({.command = command, .server = host ? host->id() : 0}, context);
     const Index index =
         host ? awake(*host).propose(command->kind == CommandKind::noOp ? Shared<Command>() : std::move(command),
                                     effects_)
              : 0;
     if (index == 0) {
-        request.status = RequestStatus::refused;
         // A leader that is transferring its leadership names itself: it still leads, and may continue to.
         request.hint = host ? host->server.state().leader : 0;
-        endRequest(std::move(request), context);
+        endRequest(std::move(request), RequestStatus::refused, context);
     } else {
         host->waiting.set(index, {host->server.state().persistent.currentTerm, request.id});
         if (host->server.answersAtOnce())
             answerUncommitted(*host, index, context);
-        else if (context.detail)
-            context.detail->requests.push_back(std::move(request));
+        else
+            context.report(request);
     }
     if (host)
         settle(*host, context);
@@ -49,17 +47,12 @@ void Cluster::read(Host& host, const action::Read& read, EventContext& context) 
     Shared<Command> command(Command{CommandKind::get, read.key, {}, {}});
     if (read.mode == ReadMode::log)
         return submit(&host, std::move(command), context);
-    context.record.marks |= mark::kClient;
-    Request request;
-    request.command = std::move(command);
-    request.read = read.mode;
-    request.server = host.id();
-    keepRequest(request, request.server, context);
-    const std::uint64_t id = request.id;
+    const std::uint64_t id =
+        keepRequest({.command = std::move(command), .server = host.id(), .read = read.mode}, context).id;
     awake(host).read(id, read.mode, effects_);
     settle(host, context);
-    if (context.detail && requestAt(id).status == RequestStatus::waiting)
-        context.detail->requests.push_back(requestAt(id));
+    if (requestAt(id).status == RequestStatus::waiting)
+        context.report(requestAt(id));
 }
 
 /// Ends the reads that the server reports as finished: it has applied what they must see, or it cannot answer them.
@@ -71,28 +64,23 @@ void Cluster::endReads(Host& host, EventContext& context) {
         }
         Request request = requestAt(end.read);
         if (end.ready) {
-            request.status = RequestStatus::answered;
             request.result = host.store.read(request.command->key);
+            endRequest(std::move(request), RequestStatus::answered, context);
         } else if (request.event == context.record.index) {
-            request.status = RequestStatus::refused;
             request.hint = host.server.state().leader;
+            endRequest(std::move(request), RequestStatus::refused, context);
         } else {
-            request.status = RequestStatus::unknown;
+            endRequest(std::move(request), RequestStatus::unknown, context);
         }
-        endRequest(std::move(request), context);
     }
 }
 
 /// A server that stops answers none of its pending reads.
 void Cluster::giveUpReads(const Host& host, EventContext& context) {
     for (const PendingRead& read : host.server.state().reads) {
-        if (read.from != 0)
-            continue;
-        Request request = requestAt(read.read);
-        if (request.client != 0)
-            continue; // the server has crashed, so the client hears nothing
-        request.status = RequestStatus::unknown;
-        endRequest(std::move(request), context);
+        // The server has crashed, so a client that sent a message hears nothing.
+        if (read.from == 0 && requestAt(read.read).client == 0)
+            endRequest(requestAt(read.read), RequestStatus::unknown, context);
     }
 }
 
@@ -126,9 +114,8 @@ void Cluster::answerApplied(Host& host, Index index, const Result& result, Event
         return replyToClient(host, {request.id, waiting.attempt, true, 0, result, index}, context);
     request.index = index;
     request.server = host.id();
-    request.status = RequestStatus::answered;
     request.result = result;
-    endRequest(std::move(request), context);
+    endRequest(std::move(request), RequestStatus::answered, context);
 }
 
 /// A server that has stopped, or no longer leads, cannot know what happens to the entries it took.
@@ -138,24 +125,21 @@ void Cluster::giveUpWaiting(Host& host, EventContext& context) {
 }
 
 void Cluster::giveUpOne(const Host& host, const Waiting& waiting, EventContext& context) {
-    Request request = requestAt(waiting.request);
-    if (request.client != 0) {
-        // A crashed server sends no refusal.
-        if (!host.stopped)
-            refuseClient(host, {waiting.request, waiting.attempt}, true, context);
-        return;
-    }
-    request.status = RequestStatus::unknown;
-    endRequest(std::move(request), context);
+    const Request& request = requestAt(waiting.request);
+    if (request.client == 0)
+        return endRequest(request, RequestStatus::unknown, context);
+    // A crashed server sends no refusal.
+    if (!host.stopped)
+        refuseClient(host, {waiting.request, waiting.attempt}, true, context);
 }
 
-void Cluster::endRequest(Request request, EventContext& context) {
+void Cluster::endRequest(Request request, RequestStatus status, EventContext& context) {
     context.record.marks |= mark::kAnswer;
     justEnded_.push_back(request.id);
+    request.status = status;
     request.ended = now_;
     requestsHash_ = Hasher().add(requestsHash_).add(request).value();
-    if (context.detail)
-        context.detail->requests.push_back(request);
+    context.report(request);
     // Nobody knows whether a command of an expired session was executed.
     if (request.result.kind == ResultKind::expired)
         request.status = RequestStatus::unknown;

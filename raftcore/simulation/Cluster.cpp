@@ -276,8 +276,7 @@ void Cluster::stepMessage(EventContext& context) {
     if (receiver.paused) {
         begin(EventKind::wait, due, content.to, context);
         message.arrived = true;
-        if (context.detail)
-            context.detail->message = message;
+        context.report(message);
         receiver.inbox.push_back(std::move(message));
     } else {
         begin(EventKind::deliver, due, content.to, context);
@@ -440,9 +439,11 @@ void Cluster::launch(InFlight&& message, EventContext& context) {
     std::push_heap(inFlight_.begin(), inFlight_.end(), DueLater());
 }
 
-InFlight Cluster::takeMessage(std::size_t position) {
-    InFlight taken = std::move(inFlight_[position]);
-    inFlight_.erase(inFlight_.begin() + static_cast<std::ptrdiff_t>(position));
+/// Takes one of `inFlight_` out, as the message that the event concerns.
+InFlight Cluster::takeMessage(const InFlight& message, EventContext& context) {
+    context.report(message);
+    InFlight taken = message;
+    inFlight_.erase(inFlight_.begin() + (&message - inFlight_.data()));
     restoreHeap();
     return taken;
 }

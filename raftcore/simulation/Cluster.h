@@ -153,7 +153,7 @@ private:
     void stepMessage(EventContext& context);
     void noteReasons(EventContext& context);
     void launch(InFlight&& message, EventContext& context);
-    InFlight takeMessage(std::size_t position);
+    InFlight takeMessage(const InFlight& message, EventContext& context);
     void restoreHeap();
     void startLoad(EventIndex cause);
     void stepLoad(EventContext& context);
@@ -190,7 +190,7 @@ private:
     void takeOver(Host& host, EventContext& context);
 
     // Clients.cpp: requests and their outcomes.
-    void keepRequest(Request& request, std::uint64_t party, const EventContext& context);
+    Request keepRequest(Request request, EventContext& context);
     void submit(Host* host, Shared<Command> command, EventContext& context);
     void answerUncommitted(Host& host, Index index, EventContext& context);
     void giveUpOne(const Host& host, const Waiting& waiting, EventContext& context);
@@ -199,7 +199,7 @@ private:
     void endReads(Host& host, EventContext& context);
     void giveUpReads(const Host& host, EventContext& context);
     void giveUpWaiting(Host& host, EventContext& context);
-    void endRequest(Request request, EventContext& context);
+    void endRequest(Request request, RequestStatus status, EventContext& context);
 
     // Sessions.cpp: the load's clients.
     [[nodiscard]] bool hasClients() const;

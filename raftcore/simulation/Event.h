@@ -159,7 +159,7 @@ enum class RequestStatus : std::uint8_t {
 struct Request {
     /// Its number, from 1.
     std::uint64_t id = 0;
-    Shared<Command> command;
+    Shared<Command> command{};
     /// The client of the load that sent it as a message; 0 when it was handed to a server directly.
     std::uint64_t client = 0;
     Time submitted = 0;
@@ -167,7 +167,7 @@ struct Request {
     EventIndex event = kNoEvent;
     /// When it was answered, refused or given up.
     Time ended = 0;
-    Result result;
+    Result result{};
     /// The index of its entry once that is applied; otherwise 0.
     Index index = 0;
     // Small fields stand together to save memory: a long run holds many requests.
@@ -176,7 +176,7 @@ struct Request {
     ServerId hint = 0;
     RequestStatus status = RequestStatus::waiting;
     /// How it reads, if it is a read without a log entry.
-    std::optional<ReadMode> read;
+    std::optional<ReadMode> read{};
     /// Somebody else's servers were asked, and the answer is what their client says.
     bool isObserved = false;
     /// Later fields count in hashes only where they are used.

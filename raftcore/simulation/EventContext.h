@@ -31,6 +31,17 @@ struct Cluster::EventContext {
     bool isObserved = false;
     /// True for a heartbeat or an answer to AppendEntries, which is interesting only if it changes something.
     bool routine = false;
+
+    /// Reports the message that the event concerns.
+    void report(const InFlight& message) const {
+        if (detail)
+            detail->message = message;
+    }
+    /// Reports a request that the event began or changed.
+    void report(const Request& request) const {
+        if (detail)
+            detail->requests.push_back(request);
+    }
 };
 
 /// The changes from `before` to `after`, two states of a cluster's hosts, at logical time `now`.

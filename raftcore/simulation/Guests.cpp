@@ -115,10 +115,8 @@ std::uint8_t Observation::parts() const {
 void Cluster::observe(Host& host, const Observation& seen, EventContext& context) {
     std::optional<InFlight> taken;
     if (const InFlight* flight = seen.message == 0 ? nullptr : findMessage(seen.message)) {
-        taken = takeMessage(static_cast<std::size_t>(flight - inFlight_.data()));
+        taken = takeMessage(*flight, context);
         context.record.cause = taken->cause;
-        if (context.detail)
-            context.detail->message = taken;
     }
     const Message* message = taken ? taken->message.get() : nullptr;
     context.routine = seen.kind == EventKind::heartbeat || (message && message->isRoutine()) ||
@@ -153,23 +151,18 @@ void Cluster::observe(Host& host, const Observation& seen, EventContext& context
 void Cluster::takeCommand(Host& host, const Observation& seen, const Message* message, EventContext& context) {
     const auto* sent = message ? std::get_if<ClientRequest>(&message->body) : nullptr;
     Request request;
-    if (!sent) {
-        context.record.marks |= mark::kClient;
-        request.command = Shared<Command>(*seen.command);
-        request.server = host.id();
-        keepRequest(request, request.server, context);
-    }
+    if (!sent)
+        request = keepRequest({.command = Shared<Command>(*seen.command), .server = host.id()}, context);
     const Attempt attempt = sent ? Attempt{sent->request, sent->attempt} : Attempt{request.id, 0};
     if (seen.live->index != 0) {
         host.waiting.set(seen.live->index,
                          {host.server.state().persistent.currentTerm, attempt.request, attempt.number});
-        if (!sent && context.detail)
-            context.detail->requests.push_back(std::move(request));
+        if (!sent)
+            context.report(request);
     } else if (sent) {
         refuseClient(host, attempt, false, context);
     } else {
-        request.status = RequestStatus::refused;
-        endRequest(std::move(request), context);
+        endRequest(std::move(request), RequestStatus::refused, context);
     }
 }
 
@@ -204,26 +197,22 @@ void Cluster::hear(const Observation& seen, EventContext& context) {
     context.record.marks |= mark::kClient;
     context.record.client = static_cast<std::uint8_t>(word.client);
     if (word.heard == Heard::nothing) {
-        Request request;
-        request.command = Shared<Command>(*seen.command);
-        request.client = client.id;
-        request.isObserved = true;
-        keepRequest(request, client.id, context);
+        const Request request =
+            keepRequest({.command = Shared<Command>(*seen.command), .client = client.id, .isObserved = true}, context);
         client.request = request.id;
-        if (context.detail)
-            context.detail->requests.push_back(std::move(request));
+        context.report(request);
         return;
     }
     client.lastEnded = std::exchange(client.request, 0);
     Request request = requestAt(client.lastEnded);
-    request.status = word.heard == Heard::refused   ? RequestStatus::refused
-                     : word.heard == Heard::unknown ? RequestStatus::unknown
-                                                    : RequestStatus::answered;
+    const RequestStatus status = word.heard == Heard::refused   ? RequestStatus::refused
+                                 : word.heard == Heard::unknown ? RequestStatus::unknown
+                                                                : RequestStatus::answered;
     if (word.heard == Heard::value)
         request.result = {ResultKind::value, word.answer};
     else if (word.heard == Heard::absent)
         request.result.kind = ResultKind::absent;
-    endRequest(std::move(request), context);
+    endRequest(std::move(request), status, context);
 }
 
 /// Puts in flight what somebody says was sent. What becomes of a live server's message is up to the network.

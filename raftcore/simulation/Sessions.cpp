@@ -123,8 +123,7 @@ void Cluster::stepClient(Client& client, EventContext& context) {
     ++client.attempts;
     request.server = client.asked;
     requests_.set(position, request);
-    if (context.detail)
-        context.detail->requests.push_back(request);
+    context.report(request);
     const Command& command = *request.command;
     if (client.attempts > 1) {
         effects_.reasons.add(isSilent ? Reason::clientRetries : Reason::clientSentOn,
@@ -154,7 +153,7 @@ void Cluster::stepClient(Client& client, EventContext& context) {
 void Cluster::beginRequest(Client& client, EventContext& context) {
     if (!options_.sessions)
         client.session = client.serial = 0;
-    Request request;
+    Request request{.client = client.id};
     Command command{CommandKind::openSession, {}, {}, {}};
     if (client.session != 0 || !options_.sessions) {
         command = client.backlog.empty() ? nextCommand() : *client.backlog.front();
@@ -169,9 +168,7 @@ void Cluster::beginRequest(Client& client, EventContext& context) {
         }
     }
     request.command = Shared<Command>(std::move(command));
-    request.client = client.id;
-    keepRequest(request, client.id, context);
-    client.request = request.id;
+    client.request = keepRequest(std::move(request), context).id;
     client.attempts = 0;
 }
 
@@ -183,8 +180,7 @@ void Cluster::deliverToClient(const InFlight& flight, EventContext& context) {
     const ClientReply& reply = std::get<ClientReply>(message.body);
     Client& client = clients_[static_cast<std::size_t>(clientAt(message.to) - 1)];
     context.record.client = static_cast<std::uint8_t>(client.id);
-    if (context.detail)
-        context.detail->message = flight;
+    context.report(flight);
     if (client.request != reply.request || (!reply.success && client.attempts != reply.attempt)) {
         effects_.reasons.add(Reason::clientIgnores, {message.from});
     } else if (!reply.success) {
@@ -206,8 +202,7 @@ void Cluster::takeRefusal(Client& client, ServerId from, const ClientReply& repl
     if (reply.appended) {
         effects_.reasons.add(Reason::outcomeUnknown, {from, whomToAsk(client)});
         loseTrack(client);
-        if (context.detail)
-            context.detail->requests.push_back(requestAt(client.request));
+        context.report(requestAt(client.request));
     } else {
         effects_.reasons.add(Reason::clientRefused, {from, reply.leaderHint, whomToAsk(client)});
     }
@@ -256,9 +251,8 @@ void Cluster::takeAnswer(Client& client, ServerId from, const ClientReply& reply
     client.timer = hasMore ? dueIn(pause, context.record.index) : Due{};
     request.index = reply.index;
     request.server = from;
-    request.status = RequestStatus::answered;
     request.result = reply.result;
-    endRequest(std::move(request), context);
+    endRequest(std::move(request), RequestStatus::answered, context);
 }
 
 } // namespace raft
