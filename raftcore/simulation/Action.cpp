@@ -79,8 +79,8 @@ action::SetOptions action::SetOptions::differing(const Options& options, const O
 }
 
 bool action::MessageChoice::fits(std::uint64_t number, const Message& candidate) const {
-    return (id == 0 || id == number) && (!message || *message == candidate.kind()) &&
-           (from == 0 || from == candidate.from) && (to == 0 || to == candidate.to);
+    return (id == 0 || id == number) &&
+           Blockade{message, from, to}.covers({candidate.kind(), candidate.from, candidate.to});
 }
 
 action::MessageChoice* choiceOf(Action& action) {

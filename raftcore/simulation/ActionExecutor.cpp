@@ -8,12 +8,6 @@
 
 namespace raft {
 
-/// True for actions that ask the leader to change the cluster's members.
-template <typename Kind>
-constexpr bool kIsMembership = std::is_same_v<Kind, action::ChangeConfiguration> ||
-                               std::is_same_v<Kind, action::AddServer> || std::is_same_v<Kind, action::RemoveServer> ||
-                               std::is_same_v<Kind, action::Promote> || std::is_same_v<Kind, action::LeaveJoint>;
-
 /// Carries out one action, as part of its event.
 class ActionExecutor {
 public:
@@ -21,12 +15,13 @@ public:
 
     /// The server that the action concerns; 0 when it concerns none, or several.
     static ServerId serverOf(const Cluster& cluster, const Action& action) {
+        if (action.is<action::ChangeConfiguration, action::AddServer, action::RemoveServer, action::Promote,
+                      action::LeaveJoint, action::Transfer>())
+            return cluster.leader();
         return visit(
             [&cluster](const auto& each) -> ServerId {
                 using Kind = std::decay_t<decltype(each)>;
-                if constexpr (kIsMembership<Kind> || std::is_same_v<Kind, action::Transfer>)
-                    return cluster.leader();
-                else if constexpr (std::is_same_v<Kind, action::Observe>)
+                if constexpr (std::is_same_v<Kind, action::Observe>)
                     return each.what->action && each.server == 0 ? serverOf(cluster, *each.what->action) : each.server;
                 else if constexpr (
                     requires { each.command; } || requires { each.mode; })
@@ -51,9 +46,7 @@ public:
         if (stop.lostEntries > 0 || stop.lostVote)
             loseWrites(host, stop);
         // Only the disk survives a crash.
-        host.server = fromDisk(host);
-        if (!cluster_.writesTakeTime(host))
-            host.disk.reset();
+        loadFromDisk(host);
         host.store = {};
         host.paused = false;
         host.electionTimer = host.heartbeatTimer = host.quorumLimit = host.transferLimit = {};
@@ -70,14 +63,12 @@ public:
     void operator()(const action::Restart& restart) {
         context_.record.marks |= mark::kStart;
         Host& host = cluster_.host(restart.server);
-        host.server = fromDisk(host);
+        loadFromDisk(host);
         // §7: the state machine starts from the snapshot; later entries are applied once they are committed again.
         if (host.durable().snapshot)
             host.store = Store::fromBytes(host.durable().snapshot->data);
         host.stopped = false;
         cluster_.awake(host).restarted();
-        if (!cluster_.writesTakeTime(host))
-            host.disk.reset();
         cluster_.startElectionTimer(host, context_.record.index);
         const PersistentState& now = host.server.state().persistent;
         cluster_.effects_.reasons.add(Reason::restarted,
@@ -142,10 +133,7 @@ public:
         cluster_.network_.own().unblock(unblock.blockade, cluster_.configuration_->behaviour);
     }
 
-    void operator()(const action::Drop& drop) {
-        const InFlight message = take(drop.choice);
-        cluster_.lose(message, LossReason::dropped, context_);
-    }
+    void operator()(const action::Drop& drop) { cluster_.lose(take(drop.choice), LossReason::dropped, context_); }
 
     void operator()(const action::Delay& delay) {
         InFlight message = take(delay.choice);
@@ -310,10 +298,8 @@ public:
 
     void operator()(const action::Disk& disk) {
         Host& host = cluster_.host(disk.server);
-        if (disk.state == DiskState::lost) {
-            loseDisk(host);
-            return;
-        }
+        if (disk.state == DiskState::lost)
+            return loseDisk(host);
         host.diskState = disk.state;
         if (disk.state == DiskState::slow)
             host.slowDisk = disk.by.value_or(kSlowDisk);
@@ -361,24 +347,11 @@ public:
     }
 
     void operator()(const action::AlignTimers&) {
-        for (Host& host : cluster_.hosts_) {
-            if (host.electionTimer.isSet())
-                setElectionTimer(host, cluster_.timing_.electionTimeout.low);
-        }
+        const Time shortest = cluster_.timing_.electionTimeout.low;
+        spreadElectionTimers({shortest, shortest});
     }
 
-    void operator()(const action::SpreadTimers&) {
-        std::vector<Host*> running;
-        for (Host& host : cluster_.hosts_) {
-            if (host.electionTimer.isSet())
-                running.push_back(&host);
-        }
-        const TimeRange range = cluster_.timing_.electionTimeout;
-        const auto steps = static_cast<Time>(std::max<std::size_t>(running.size(), 2) - 1);
-        Time position = 0;
-        for (Host* host : running)
-            setElectionTimer(*host, range.low + (range.high - range.low) * position++ / steps);
-    }
+    void operator()(const action::SpreadTimers&) { spreadElectionTimers(cluster_.timing_.electionTimeout); }
 
 private:
     /// True for an action of which a live server itself says what follows.
@@ -416,9 +389,7 @@ private:
             (*this)(action::Stop{host.id()});
         host.diskState = DiskState::ok;
         host.disk = PersistentState{};
-        host.server = fromDisk(host);
-        if (!cluster_.writesTakeTime(host))
-            host.disk.reset();
+        loadFromDisk(host);
     }
 
     /// The disk had said that all was written. What is lost can be counted by a leader already, or promised to a
@@ -464,9 +435,13 @@ private:
         return id ? serverAt(cluster.findMessage(*id)->message->to) : 0;
     }
 
-    [[nodiscard]] Server fromDisk(const Host& host) const {
-        return Server(host.id(), host.durable(), *host.initial, host.ownOptions ? *host.ownOptions : cluster_.options_,
-                      host.server.defects(), cluster_.priorities_);
+    /// Replaces the server by one that knows only what is on the disk.
+    void loadFromDisk(Host& host) const {
+        const Options& options = host.ownOptions ? *host.ownOptions : cluster_.options_;
+        host.server =
+            Server(host.id(), host.durable(), *host.initial, options, host.server.defects(), cluster_.priorities_);
+        if (!cluster_.writesTakeTime(host))
+            host.disk.reset();
     }
 
     /// The cluster's priorities, with one server's changed. They are sorted by server, so the order in which they were
@@ -487,9 +462,7 @@ private:
 
     /// Loses a message of which somebody says that it was lost.
     void lose(std::uint64_t id) {
-        action::MessageChoice choice;
-        choice.id = id;
-        const InFlight message = take(choice);
+        const InFlight message = cluster_.takeMessage(*cluster_.findMessage(id), context_);
         const LossReason reason = cluster_.lossOf(message);
         context_.routine = message.message->isRoutine();
         context_.record.cause = message.cause;
@@ -519,9 +492,16 @@ private:
         }
     }
 
-    void setElectionTimer(Host& host, Time timeout) {
-        host.electionStarted = cluster_.now_;
-        host.electionTimer = cluster_.dueIn(host.clock.lasting(timeout), context_.record.index);
+    void spreadElectionTimers(TimeRange range) {
+        const auto isRunning = [](const Host& host) { return host.electionTimer.isSet(); };
+        const Time steps =
+            std::max<Time>(std::count_if(cluster_.hosts_.begin(), cluster_.hosts_.end(), isRunning), 2) - 1;
+        Time position = 0;
+        for (Host& host : cluster_.hosts_) {
+            if (isRunning(host))
+                cluster_.setElectionTimer(host, range.low + (range.high - range.low) * position++ / steps,
+                                          context_.record.index);
+        }
     }
 
     Cluster& cluster_;

@@ -194,8 +194,12 @@ void Cluster::startElectionTimer(Host& host, EventIndex cause) {
     host.electionTimer = {};
     if (host.isGuest() || timing_.electionTimers == TimerMode::manual || !host.server.mayCampaign())
         return;
-    host.electionStarted = now_;
     const Time timeout = generator_.between(timing_.electionTimeout.low, timing_.electionTimeout.high);
+    setElectionTimer(host, timeout, cause);
+}
+
+void Cluster::setElectionTimer(Host& host, Time timeout, EventIndex cause) {
+    host.electionStarted = now_;
     host.electionTimer = dueIn(host.clock.lasting(timeout), cause);
 }
 

@@ -68,18 +68,16 @@ Cluster::Cluster(ClusterConfiguration configuration)
     , options_(configuration_->options)
     , defects_(configuration_->defects)
     , weather_(configuration_->weather)
-    , network_(Network())
-    , load_(configuration_->load) {
+    , network_(Network()) {
     Priorities priorities;
+    Configuration members;
     for (const StartingServer& start : configuration_->servers) {
+        (start.voting ? members.voters : members.learners).insert(start.id);
         if (start.priority > 0)
             priorities.known.emplace_back(start.id, start.priority);
     }
     if (!priorities.known.empty())
         priorities_ = Shared<Priorities>(std::move(priorities));
-    Configuration members;
-    for (const StartingServer& start : configuration_->servers)
-        (start.voting ? members.voters : members.learners).insert(start.id);
     const bool slowDisks = timing_.diskWrite.high > 0;
     const Shared<Configuration> shared(members);
     std::vector<PersistentState> disks = startingDisks(*configuration_, members);
@@ -108,10 +106,7 @@ Cluster::Cluster(ClusterConfiguration configuration)
             startElectionTimer(each, kNoEvent);
     }
     noteDueEverywhere();
-    if (load_.rate > 0)
-        startLoad(kNoEvent);
-    if (load_.isOn() && hasClients())
-        startClients(kNoEvent);
+    changeLoad(configuration_->load, kNoEvent);
 }
 
 /// A server can start with what it knew to be committed: it has applied that.
@@ -205,7 +200,7 @@ EventRecord Cluster::finish(EventContext& context) {
         context.record.marks |= mark::kInteresting;
     if (context.detail)
         context.detail->record = context.record;
-    if (context.detail && context.tellsChanges) {
+    if (context.tellsChanges) {
         context.detail->changes = changesBetween(context.before, hosts_, now_);
         if ((context.record.marks & mark::kDeleted) != 0) {
             const Host* own = findHost(context.record.server);

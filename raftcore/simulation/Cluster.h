@@ -169,6 +169,7 @@ private:
     void adjustDisk(Host& host);
     void orderLimit(const Host& host, Due& limit, const LimitOrder& order, EventIndex cause);
     void startElectionTimer(Host& host, EventIndex cause);
+    void setElectionTimer(Host& host, Time timeout, EventIndex cause);
     void startHeartbeatTimer(Host& host, EventIndex cause);
     void send(Message&& message, EventIndex cause, EventContext& context, std::uint32_t token = 0);
     [[nodiscard]] LossReason lossOnLink(const Message& message) const;

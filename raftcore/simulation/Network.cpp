@@ -7,13 +7,10 @@
 
 namespace raft {
 
-bool Blockade::stops(MessageKind kind, ServerId sender, ServerId receiver) const {
-    return (!message || *message == kind) && (from == 0 || from == sender) && (to == 0 || to == receiver);
-}
-
 bool Network::isBlocked(MessageKind kind, ServerId from, ServerId to) const {
-    return std::any_of(blockades_.begin(), blockades_.end(),
-                       [=](const Blockade& blockade) { return blockade.stops(kind, from, to); });
+    return std::any_of(blockades_.begin(), blockades_.end(), [=](const Blockade& blockade) {
+        return blockade.covers({kind, from, to});
+    });
 }
 
 bool Network::hasCuts() const {
@@ -37,25 +34,17 @@ void Network::heal(ServerId from, ServerId to) {
 }
 
 void Network::partition(const std::vector<std::vector<ServerId>>& groups, const ServerSet& all) {
-    std::vector<ServerSet> sides;
-    ServerSet unnamed = all;
-    for (const auto& group : groups) {
-        ServerSet side;
-        for (const ServerId id : group) {
-            side.insert(id);
-            unnamed.erase(id);
-        }
-        sides.push_back(side);
+    // Servers in no group are on side 0.
+    std::array<std::size_t, kMaximumServerId + 1> sideOf{};
+    for (std::size_t i = 0; i < groups.size(); ++i) {
+        for (const ServerId id : groups[i])
+            sideOf[id] = i + 1;
     }
-    if (!unnamed.empty())
-        sides.push_back(unnamed);
     apart_ = {};
-    for (const ServerSet& side : sides) {
-        for (const ServerId from : side) {
-            for (const ServerId to : all) {
-                if (!side.contains(to))
-                    apart_[from].insert(to);
-            }
+    for (const ServerId from : all) {
+        for (const ServerId to : all) {
+            if (sideOf[from] != sideOf[to])
+                apart_[from].insert(to);
         }
     }
 }

@@ -21,8 +21,6 @@ struct Blockade {
     /// The receiver; 0 means any.
     ServerId to = 0;
     bool operator==(const Blockade&) const = default;
-    /// True when it blocks such a message.
-    [[nodiscard]] bool stops(MessageKind kind, ServerId sender, ServerId receiver) const;
     /// True when this blockade stops every message that `other` stops.
     [[nodiscard]] bool covers(const Blockade& other) const {
         return (!message || message == other.message) && (from == 0 || from == other.from) &&

@@ -7,38 +7,24 @@
 
 namespace raft {
 
-static std::vector<ServerId> listed(const ServerSet& servers) {
-    std::vector<ServerId> list;
-    for (const ServerId id : servers)
-        list.push_back(id);
-    return list;
-}
-
-/// The servers that `start` reaches, or that reach it, directly or through others. Removes them from `rest`.
-static ServerSet connected(const Network& network, ServerId start, ServerSet& rest) {
-    ServerSet found;
-    std::vector<ServerId> next{start};
-    rest.erase(start);
-    while (!next.empty()) {
-        const ServerId id = next.back();
-        next.pop_back();
-        found.insert(id);
-        const ServerSet others = rest;
-        for (const ServerId other : others) {
-            if (network.isCut(id, other) && network.isCut(other, id))
-                continue;
-            rest.erase(other);
-            next.push_back(other);
-        }
-    }
-    return found;
-}
-
 Sides sidesOf(const Network& network, const ServerSet& all) {
     Sides sides;
     ServerSet rest = all;
-    while (!rest.empty())
-        sides.push_back(listed(connected(network, *rest.begin(), rest)));
+    for (const ServerId first : all) {
+        if (!rest.erase(first))
+            continue;
+        // The side grows by each server that one of its members reaches, or is reached by.
+        std::vector<ServerId> side{first};
+        for (std::size_t i = 0; i < side.size(); ++i) {
+            for (const ServerId other : all) {
+                const bool isLinked = !network.isCut(side[i], other) || !network.isCut(other, side[i]);
+                if (isLinked && rest.erase(other))
+                    side.push_back(other);
+            }
+        }
+        std::sort(side.begin(), side.end());
+        sides.push_back(std::move(side));
+    }
     return sides;
 }
 
@@ -67,7 +53,9 @@ action::Partition partedFurther(const Cluster& cluster, action::Partition wanted
         for (const ServerId id : group)
             rest.erase(id);
     }
-    wanted.groups.push_back(listed(rest));
+    wanted.groups.emplace_back();
+    for (const ServerId id : rest)
+        wanted.groups.back().push_back(id);
     return {divided(present, wanted.groups)};
 }
 

@@ -11,11 +11,8 @@ namespace raft {
 bool Cluster::hasClients() const { return options_.sessions || load_.clients > 0 || configuration_->isLive; }
 
 void Cluster::ensureClients(std::size_t count) {
-    while (clients_.size() < count) {
-        const std::uint64_t id = clients_.size() + 1;
-        clients_.emplace_back();
-        clients_.back().id = id;
-    }
+    for (std::size_t id = clients_.size() + 1; id <= count; ++id)
+        clients_.emplace_back().id = id;
 }
 
 /// Starts the idle clients of a closed load one after another, so that they do not send in step.

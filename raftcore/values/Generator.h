@@ -5,6 +5,7 @@
 #include "raftcore/values/Hash.h"
 
 #include <array>
+#include <bit>
 #include <cstdint>
 
 // The pseudo-random generator of a cluster: xoshiro256** by Blackman and Vigna, seeded by SplitMix64.
@@ -22,14 +23,14 @@ public:
 
     /// The next 64 random bits.
     constexpr std::uint64_t next() {
-        const std::uint64_t result = rotate(words_[1] * 5, 7) * 9;
+        const std::uint64_t result = std::rotl(words_[1] * 5, 7) * 9;
         const std::uint64_t shifted = words_[1] << 17;
         words_[2] ^= words_[0];
         words_[3] ^= words_[1];
         words_[1] ^= words_[2];
         words_[0] ^= words_[3];
         words_[2] ^= shifted;
-        words_[3] = rotate(words_[3], 45);
+        words_[3] = std::rotl(words_[3], 45);
         return result;
     }
 
@@ -65,8 +66,6 @@ public:
     [[nodiscard]] constexpr std::uint64_t hash() const { return hashOf(words_); }
 
 private:
-    static constexpr std::uint64_t rotate(std::uint64_t x, int by) { return (x << by) | (x >> (64 - by)); }
-
     std::array<std::uint64_t, 4> words_{};
 };
 

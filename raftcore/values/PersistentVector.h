@@ -3,6 +3,7 @@
 
 #include "raftcore/values/Assert.h"
 
+#include <algorithm>
 #include <atomic>
 #include <cstddef>
 #include <cstdint>
@@ -201,13 +202,7 @@ private:
     }
 
     static bool equalLeaves(const Leaf* a, const Leaf* b) {
-        if (a == b)
-            return true;
-        for (std::size_t i = 0; i < a->count; ++i) {
-            if (!(a->at(i) == b->at(i)))
-                return false;
-        }
-        return true;
+        return a == b || std::equal(&a->at(0), &a->at(0) + a->count, &b->at(0));
     }
     static bool equalTrees(const Node* a, const Node* b, unsigned level) {
         if (a == b)
