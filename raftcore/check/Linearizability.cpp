@@ -33,7 +33,8 @@ struct KeyHistory {
 };
 
 /// What a command does if its result is unknown.
-void describe(const Command& command, KeyHistory& history, Operation& operation) {
+Operation operationOf(const Command& command, KeyHistory& history) {
+    Operation operation;
     operation.writes = command.kind != CommandKind::get;
     if (command.kind == CommandKind::set || command.kind == CommandKind::compareAndSet)
         operation.left = history.numberOf(command.value);
@@ -43,6 +44,7 @@ void describe(const Command& command, KeyHistory& history, Operation& operation)
         operation.finds = Found::value;
         operation.found = history.numberOf(command.expected);
     }
+    return operation;
 }
 
 /// What the answer adds to that.
@@ -76,18 +78,11 @@ void describeAnswer(const Command& command, const Result& result, KeyHistory& hi
         operation.writes = false;
 }
 
-void addEarlier(const Command& command, KeyHistory& history) {
-    Operation operation;
-    describe(command, history, operation);
-    history.open.push_back(operation);
-}
-
 void addRequest(const Request& request, KeyHistory& history) {
-    Operation operation;
+    Operation operation = operationOf(*request.command, history);
     operation.request = request.id;
     operation.submitted = request.submitted;
     operation.answered = request.ended;
-    describe(*request.command, history, operation);
     if (request.status == RequestStatus::answered) {
         Answered answered{operation, operation};
         describeAnswer(*request.command, request.result, history, answered.known);
@@ -104,24 +99,16 @@ bool concernsKey(const Command& command) {
 
 /// The answer of a request, as part of a sentence about it.
 Text textOf(const Request& request) {
-    const std::string id = number(request.id);
-    const std::string command = request.command->text();
-    switch (request.result.kind) {
-    case ResultKind::done:
+    std::vector<std::string> words{request.command->key, number(request.id), request.command->text()};
+    if (request.result.kind == ResultKind::done)
         return {QT_TRANSLATE_NOOP("text", "No order of the requests for %1 explains that request %2, %3, was done"),
-                {request.command->key, id, command}};
-    case ResultKind::absent:
+                words};
+    if (request.result.kind == ResultKind::absent)
         return {
             QT_TRANSLATE_NOOP("text", "No order of the requests for %1 explains that request %2, %3, found no value"),
-            {request.command->key, id, command}};
-    case ResultKind::value:
-    case ResultKind::mismatch:
-    case ResultKind::opened:
-    case ResultKind::expired:
-        break;
-    }
-    return {QT_TRANSLATE_NOOP("text", "No order of the requests for %1 explains that request %2, %3, found %4"),
-            {request.command->key, id, command, request.result.value}};
+            words};
+    words.push_back(request.result.value);
+    return {QT_TRANSLATE_NOOP("text", "No order of the requests for %1 explains that request %2, %3, found %4"), words};
 }
 
 /// Checks the history of one key, and finds its first answer that no order explains.
@@ -188,10 +175,9 @@ LinearizabilityResult checkLinearizability(const PersistentVector<Request>& requ
     std::map<std::string, KeyHistory> histories;
     for (const Command& command : earlier) {
         if (concernsKey(command))
-            addEarlier(command, histories[command.key]);
+            histories[command.key].open.push_back(operationOf(command, histories[command.key]));
     }
-    for (std::size_t i = 0; i < requests.size(); ++i) {
-        const Request& request = requests[i];
+    for (const Request& request : requests) {
         if (concernsKey(*request.command) && request.status != RequestStatus::refused)
             addRequest(request, histories[request.command->key]);
     }

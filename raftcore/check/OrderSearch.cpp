@@ -50,11 +50,11 @@ OrderSearch::Alike& OrderSearch::alikeOf(const Operation& operation) {
     if (operation.left >= leaving_.size())
         leaving_.resize(std::size_t{operation.left} + 1);
     for (const std::size_t kind : leaving_[operation.left]) {
-        if (alike_[kind].finds == operation.finds && alike_[kind].found == operation.found)
+        if (alike_[kind].does.finds == operation.finds && alike_[kind].does.found == operation.found)
             return alike_[kind];
     }
     leaving_[operation.left].push_back(alike_.size());
-    return alike_.emplace_back(Alike{operation.finds, operation.found, operation.left, {}, 0});
+    return alike_.emplace_back(Alike{operation, {}, 0});
 }
 
 OrderSearch::Outcome OrderSearch::run(std::size_t limit) {
@@ -139,7 +139,7 @@ void OrderSearch::addChains(std::size_t operation, std::vector<Choice>& choices)
         return;
     // It found some value, but there is none: only an operation that accepts any state can write one.
     for (std::size_t kind = 0; kind < alike_.size(); ++kind) {
-        if (alike_[kind].finds == Found::anything && isUsable(alike_[kind]))
+        if (alike_[kind].does.finds == Found::anything && isUsable(alike_[kind]))
             choices.push_back({operation, {kind}});
     }
 }
@@ -150,7 +150,7 @@ void OrderSearch::addChainsTo(ValueNumber value, Chain& after, std::size_t opera
         return;
     for (const std::size_t kind : leaving_[value]) {
         Alike& alike = alike_[kind];
-        if (!isUsable(alike) || isPassed(alike.found, after))
+        if (!isUsable(alike) || isPassed(alike.does.found, after))
             continue;
         if (patience_ == 0) {
             curtailed_ = true;
@@ -158,13 +158,10 @@ void OrderSearch::addChainsTo(ValueNumber value, Chain& after, std::size_t opera
         }
         --patience_;
         after.push_back(kind);
-        const bool ready = alike.finds == Found::anything || (alike.finds == Found::present && value_ != kAbsent) ||
-                           (alike.finds == Found::value && alike.found == value_);
-        if (ready) {
+        if (fits(alike.does))
             choices.push_back({operation, Chain(after.rbegin(), after.rend())});
-        } else if (alike.finds == Found::value) {
-            addChainsTo(alike.found, after, operation, choices);
-        }
+        else if (alike.does.finds == Found::value)
+            addChainsTo(alike.does.found, after, operation, choices);
         after.pop_back();
     }
 }
@@ -172,7 +169,7 @@ void OrderSearch::addChainsTo(ValueNumber value, Chain& after, std::size_t opera
 /// True if the chain reaches this value again later, which would be a detour.
 bool OrderSearch::isPassed(ValueNumber value, const Chain& after) const {
     return value != kAbsent &&
-           std::any_of(after.begin(), after.end(), [&](std::size_t kind) { return alike_[kind].left == value; });
+           std::any_of(after.begin(), after.end(), [&](std::size_t kind) { return alike_[kind].does.left == value; });
 }
 
 void OrderSearch::take(Place& place) {
@@ -182,7 +179,7 @@ void OrderSearch::take(Place& place) {
         count(kind, true);
     const Operation& operation = answered_[choice.operation];
     if (!choice.before.empty())
-        value_ = alike_[choice.before.back()].left;
+        value_ = alike_[choice.before.back()].does.left;
     RAFT_ASSERT(fits(operation));
     if (operation.writes)
         value_ = operation.left;

@@ -61,9 +61,8 @@ public:
 private:
     /// Open operations that do the same. They are interchangeable, so the earliest is used first.
     struct Alike {
-        Found finds = Found::anything;
-        ValueNumber found = kAbsent;
-        ValueNumber left = kAbsent;
+        /// The first of them.
+        Operation does;
         std::vector<std::size_t> members;
         std::size_t used = 0;
     };

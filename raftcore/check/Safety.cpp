@@ -127,39 +127,32 @@ bool Safety::observe(const ServerStates& after, ServerId changed, EventIndex eve
     return look.held;
 }
 
-Safety::Seen& Safety::seenOf(ServerId id) {
-    if (id >= seen_.size())
-        seen_.resize(id + 1);
-    return seen_[id];
-}
-
-/// Checks what needs no log.
-void Safety::lookAtRole(const ServerState& state, Look& look) {
+void Safety::lookAt(const ServerState& state, Look& look) {
+    if (state.id >= seen_.size())
+        seen_.resize(state.id + 1);
     Seen& seen = seen_[state.id];
     const Term term = state.persistent.currentTerm;
-    const bool isElected = state.role == Role::leader && !(seen.role == Role::leader && seen.term == term);
-    seen = Seen{state.role, term, state.commitIndex, state.lastApplied, 0, 0, {}, seen.isUnknown};
-    if (isElected)
-        noteLeader(state, look);
-}
-
-void Safety::lookAt(const ServerState& state, Look& look) {
-    Seen& seen = seenOf(state.id);
+    const bool leads = state.role == Role::leader;
+    const bool led = seen.leads(term);
     seen.isUnknown = seen.isUnknown || look.states.hasUnknownSnapshot(state.id);
-    if (seen.isUnknown || !look.states.hasWholeLog(state.id))
-        return lookAtRole(state, look);
+    if (seen.isUnknown || !look.states.hasWholeLog(state.id)) {
+        // Only Election Safety can be checked without the log.
+        seen = Seen{state.role, term, state.commitIndex, state.lastApplied, 0, 0, {}, seen.isUnknown};
+        if (leads && !led)
+            noteLeader(state, look);
+        return;
+    }
     const Log& log = state.persistent.log;
     if (log.lastIndex() != seen.lastIndex() || log.hash() != seen.prefix(seen.lastIndex()))
         followLog(state, seen, look);
-    const bool leads = state.role == Role::leader;
-    const bool led = seen.role == Role::leader && seen.term == state.persistent.currentTerm;
-    const bool elected = leads && !led;
     seen.role = state.role;
-    seen.term = state.persistent.currentTerm;
+    seen.term = term;
     const Index committedBefore = std::exchange(seen.commitIndex, state.commitIndex);
     const Index appliedBefore = std::exchange(seen.lastApplied, state.lastApplied);
-    if (elected)
-        noteElection(state, look);
+    if (leads && !led) {
+        noteLeader(state, look);
+        checkCompleteness(state.id, 0, committedUpToTerm(term - 1), look);
+    }
     // A leader that commits its own removal has stepped down by the end of the event (§6).
     if ((leads || led) && state.commitIndex > committedBefore)
         noteCommitted(state, committedBefore, look);
@@ -207,8 +200,7 @@ void Safety::followLog(const ServerState& state, Seen& seen, Look& look) {
 
 void Safety::checkAppendOnly(const ServerState& state, const Seen& seen, Index kept, Look& look) {
     const Term term = state.persistent.currentTerm;
-    const bool leads = state.role == Role::leader && seen.role == Role::leader && seen.term == term;
-    if (!leads || kept == seen.lastIndex())
+    if (state.role != Role::leader || !seen.leads(term) || kept == seen.lastIndex())
         return;
     const Index index = kept + 1;
     Violation violation{Property::leaderAppendOnly, look.event, look.time, index, 0, {}, {}, {}};
@@ -278,11 +270,6 @@ void Safety::reportDifference(const ServerState& state, ServerId other, Index ag
     report(std::move(violation), look);
 }
 
-void Safety::noteElection(const ServerState& state, Look& look) {
-    noteLeader(state, look);
-    checkCompleteness(state.id, 0, committedUpToTerm(state.persistent.currentTerm - 1), look);
-}
-
 /// Election Safety: at most one leader a term.
 void Safety::noteLeader(const ServerState& state, Look& look) {
     const Term term = state.persistent.currentTerm;
@@ -303,9 +290,7 @@ void Safety::noteLeader(const ServerState& state, Look& look) {
 Index Safety::committedUpToTerm(Term term) const {
     if (committed_.empty() || committed_.back().term <= term)
         return committed_.size();
-    return firstIndex(1, committed_.size(),
-                      [&](Index i) { return committed_[static_cast<std::size_t>(i - 1)].term > term; }) -
-           1;
+    return firstIndex(1, committed_.size(), [&](Index i) { return committedAt(i).term > term; }) - 1;
 }
 
 /// Leader Completeness: checks that the leader holds the committed entries from `after` + 1 to `upTo`; earlier ones
@@ -313,7 +298,7 @@ Index Safety::committedUpToTerm(Term term) const {
 void Safety::checkCompleteness(ServerId leader, Index after, Index upTo, Look& look) {
     const Seen& seen = seen_[leader];
     const auto lacks = [&](Index i) {
-        const Committed& committed = committed_[static_cast<std::size_t>(i - 1)];
+        const Committed& committed = committedAt(i);
         // Entries before the snapshot's last index are in it; a difference shows at that index.
         return committed.server != 0 && i >= seen.start && (i > seen.lastIndex() || seen.prefix(i) != committed.prefix);
     };
@@ -325,7 +310,7 @@ void Safety::checkCompleteness(ServerId leader, Index after, Index upTo, Look& l
     const Elected* elected = elected_.find(seen.term);
     const Witness lacking{leader, seen.term, entryAt(look.states.find(leader)->persistent.log, index),
                           elected && elected->server == leader ? elected->event : kNoEvent};
-    reportLacking(lacking, index, committed_[static_cast<std::size_t>(index - 1)], look);
+    reportLacking(lacking, index, committedAt(index), look);
 }
 
 /// Reports that Leader Completeness is broken: a leader lacks an entry committed in an earlier term, or has another in
@@ -367,9 +352,8 @@ void Safety::noteCommitted(const ServerState& state, Index from, Look& look) {
             committed_.push_back(std::move(committed));
             continue;
         }
-        const Committed later = committed_[static_cast<std::size_t>(i - 1)];
-        const bool leadsStill = seen_[later.server].role == Role::leader && seen_[later.server].term == later.term;
-        if (later.server != 0 && !leadsStill && !(later.entry == committed.entry))
+        const Committed later = committedAt(i);
+        if (later.server != 0 && !seen_[later.server].leads(later.term) && !(later.entry == committed.entry))
             reportLacking({later.server, later.term, later.entry, later.event}, i, committed, look);
         committed_.set(static_cast<std::size_t>(i - 1), std::move(committed));
     }
@@ -411,13 +395,12 @@ void Safety::noteSnapshot(const ServerState& state, Look& look) {
     const Log& log = state.persistent.log;
     const Index last = state.persistent.snapshotIndex();
     for (Index i = applied_.size() + 1; i <= last; ++i) {
-        const bool isKnown = i <= committed_.size() && committed_[static_cast<std::size_t>(i - 1)].server != 0;
-        applied_.push_back(isKnown ? Applied{committed_[static_cast<std::size_t>(i - 1)].entry, look.event, state.id}
-                                   : Applied{});
+        const bool isKnown = i <= committed_.size() && committedAt(i).server != 0;
+        applied_.push_back(isKnown ? Applied{committedAt(i).entry, look.event, state.id} : Applied{});
     }
     if (last > committed_.size())
         return;
-    const Committed& committed = committed_[static_cast<std::size_t>(last - 1)];
+    const Committed& committed = committedAt(last);
     if (committed.server == 0 || committed.prefix == log.hashUpTo(last))
         return;
     Violation violation{Property::stateMachineSafety, look.event, look.time, last, 0, {}, {}, {}};

@@ -60,8 +60,7 @@ public:
     [[nodiscard]] bool isUnknown() const { return answers_.isUnknown(); }
     /// The event in which the entry at `index` was committed; kNoEvent if that is unknown.
     [[nodiscard]] EventIndex committedBy(Index index) const {
-        return index == 0 || index > committed_.size() ? kNoEvent
-                                                       : committed_[static_cast<std::size_t>(index - 1)].event;
+        return index == 0 || index > committed_.size() ? kNoEvent : committedAt(index).event;
     }
     /// The violations in the first `events` events that broke a property which had held until then, oldest first.
     [[nodiscard]] std::vector<Violation> firstViolations(EventIndex events) const;
@@ -96,6 +95,7 @@ private:
         [[nodiscard]] std::uint64_t prefix(Index length) const {
             return length == start ? startHash : prefixes[static_cast<std::size_t>(length - start - 1)];
         }
+        [[nodiscard]] bool leads(Term wanted) const { return role == Role::leader && term == wanted; }
         [[nodiscard]] Index lastIndex() const { return start + prefixes.size(); }
     };
     struct Elected {
@@ -124,15 +124,15 @@ private:
     /// The event being checked.
     struct Look;
 
-    Seen& seenOf(ServerId id);
+    [[nodiscard]] const Committed& committedAt(Index index) const {
+        return committed_[static_cast<std::size_t>(index - 1)];
+    }
     [[nodiscard]] Index committedUpToTerm(Term term) const;
     void lookAt(const ServerState& state, Look& look);
-    void lookAtRole(const ServerState& state, Look& look);
     [[nodiscard]] bool isKnownAppend(const Log& log, const Seen& seen) const;
     void followLog(const ServerState& state, Seen& seen, Look& look);
     void checkAppendOnly(const ServerState& state, const Seen& seen, Index kept, Look& look);
     void checkMatching(const ServerState& state, const Seen& seen, Index kept, Look& look);
-    void noteElection(const ServerState& state, Look& look);
     void noteLeader(const ServerState& state, Look& look);
     void checkCompleteness(ServerId leader, Index after, Index upTo, Look& look);
     void reportLacking(const Witness& leader, Index index, const Committed& lost, Look& look);
