@@ -20,7 +20,7 @@ public:
     }
     [[nodiscard]] bool hasWholeLog(ServerId id) const override {
         const Host* host = cluster_.findHost(id);
-        return !host || !host->isGuest() || (host->knows(part::kLog) && host->knowledge->firstUnknown == 0);
+        return !host || !host->isGuest() || host->knowledge->hasWholeLog();
     }
     [[nodiscard]] bool hasUnknownSnapshot(ServerId id) const override {
         const Host* host = cluster_.findHost(id);

@@ -47,7 +47,11 @@ public:
     }
 
     Expected<void> operator()(const action::Pause& pause) const {
-        return mustBeActive(pause.server, QT_TRANSLATE_NOOP("text", "is already paused"));
+        if (auto running = mustRun(pause.server); !running)
+            return running;
+        if (cluster_.findHost(pause.server)->paused)
+            return refuse(pause.server, QT_TRANSLATE_NOOP("text", "is already paused"));
+        return {};
     }
 
     Expected<void> operator()(const action::Resume& resume) const {
@@ -176,11 +180,9 @@ public:
             return unknownServer(set.server);
         if (!cluster_.options().electionPriority)
             return optionIsOff("electionPriority");
-        if (cluster_.findHost(set.server)->server.priority() != set.priority)
-            return mustBeWithin("priority", QT_TRANSLATE_NOOP("text", "priority %1"), set.priority, 0,
-                                kMaximumPriority);
-        return failure(cluster_.nameOf(set.server),
-                       {QT_TRANSLATE_NOOP("text", "already has priority %1"), {number(set.priority)}});
+        if (cluster_.findHost(set.server)->server.priority() == set.priority)
+            return refuse(set.server, {QT_TRANSLATE_NOOP("text", "already has priority %1"), {number(set.priority)}});
+        return mustBeWithin("priority", QT_TRANSLATE_NOOP("text", "priority %1"), set.priority, 0, kMaximumPriority);
     }
 
     Expected<void> operator()(const action::SetOptions& set) const {
@@ -301,7 +303,7 @@ public:
             constexpr std::array<const char*, 3> kAlready{QT_TRANSLATE_NOOP("text", "its disk is already ok"),
                                                           QT_TRANSLATE_NOOP("text", "its disk is already slow"),
                                                           QT_TRANSLATE_NOOP("text", "its disk is already full")};
-            return failure(cluster_.nameOf(disk.server), kAlready[static_cast<std::size_t>(disk.state)]);
+            return refuse(disk.server, kAlready[static_cast<std::size_t>(disk.state)]);
         }
         return {};
     }
@@ -412,10 +414,9 @@ public:
 private:
     [[nodiscard]] Expected<void> mustBeKnown(const Host& host) const {
         const Knowledge& known = *host.knowledge;
-        const bool hasWholeLog = known.has(part::kLog) && known.firstUnknown == 0;
         for (const auto& [name, isKnown] :
              {std::pair("role", known.has(part::kRole)), std::pair("currentTerm", known.has(part::kCurrentTerm)),
-              std::pair("votedFor", known.has(part::kVotedFor)), std::pair("log", hasWholeLog)}) {
+              std::pair("votedFor", known.has(part::kVotedFor)), std::pair("log", known.hasWholeLog())}) {
             if (!isKnown)
                 return refuse(host.id(), {QT_TRANSLATE_NOOP("text", "cannot go on: its %1 is unknown"), {name}});
         }
@@ -516,13 +517,11 @@ private:
         return {};
     }
 
-    [[nodiscard]] Expected<void>
-    mustBeActive(ServerId server,
-                 const char* ifPaused = QT_TRANSLATE_NOOP("text", "is paused; resume it first")) const {
+    [[nodiscard]] Expected<void> mustBeActive(ServerId server) const {
         if (auto running = mustRun(server); !running)
             return running;
         if (cluster_.findHost(server)->paused)
-            return refuse(server, ifPaused);
+            return refuse(server, QT_TRANSLATE_NOOP("text", "is paused; resume it first"));
         return {};
     }
 

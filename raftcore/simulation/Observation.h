@@ -130,6 +130,8 @@ struct Knowledge {
 
     /// True if a part of the state is known.
     [[nodiscard]] bool has(std::uint8_t each) const { return (parts & each) != 0; }
+    /// True if every entry of the log is known.
+    [[nodiscard]] bool hasWholeLog() const { return has(part::kLog) && firstUnknown == 0; }
 };
 
 } // namespace raft
