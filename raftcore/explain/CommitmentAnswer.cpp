@@ -90,9 +90,9 @@ private:
             answer.text.next.push_back(
                 {QT_TRANSLATE_NOOP("text", "%1, the leader of term %2, knows this of only %3 of them."),
                  {name(leader.id), number(leader.persistent.currentTerm),
-                  number(std::uint64_t{counted.intersection(explaining::votersOf(leader)).size()})}});
+                  number(std::uint64_t{counted.intersection(leader.configuration.allVoters()).size()})}});
         }
-        ServerSet silent = explaining::without(explaining::votersOf(leader), counted);
+        ServerSet silent = explaining::without(leader.configuration.allVoters(), counted);
         silent.erase(leader.id);
         explaining::addObstacles(cluster_, leader.id, silent, MessageKind::appendEntries, answer.text);
         addLosses(leader, answer.text);
@@ -133,7 +133,7 @@ private:
 
     /// A leader does not send again what was acknowledged to it, so it never hears that a follower has lost it.
     void addLosses(const ServerState& leader, Text& text) const {
-        for (const ServerId id : explaining::votersOf(leader)) {
+        for (const ServerId id : leader.configuration.allVoters()) {
             const Progress* peer = leader.progressOf(id);
             const Host* host = cluster_.findHost(id);
             if (!peer || !host)

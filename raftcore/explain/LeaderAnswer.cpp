@@ -11,7 +11,6 @@ namespace raft {
 
 namespace {
 
-using explaining::votersOf;
 using explaining::without;
 
 bool campaigns(const Host& host) {
@@ -131,10 +130,10 @@ Text votesText(const Cluster& cluster, const ServerState& candidate) {
 /// What a candidate has heard, and why it has heard no more.
 Diagnosis campaignAnswer(const Cluster& cluster, const ServerState& candidate) {
     Text text = votesText(cluster, candidate);
-    const ServerSet denials = candidate.votesDenied.intersection(votersOf(candidate));
+    const ServerSet denials = candidate.votesDenied.intersection(candidate.configuration.allVoters());
     if (!denials.empty())
         text.next.push_back({QT_TRANSLATE_NOOP("text", "%1 said no."), {explaining::namesOf(denials, cluster)}});
-    ServerSet silent = without(votersOf(candidate), candidate.votesGranted.united(denials));
+    ServerSet silent = without(candidate.configuration.allVoters(), candidate.votesGranted.united(denials));
     silent.erase(candidate.id);
     const bool asksFirst = candidate.role == Role::preCandidate;
     const ServerSet away = explaining::addObstacles(cluster, candidate.id, silent,
@@ -151,7 +150,7 @@ Diagnosis campaignAnswer(const Cluster& cluster, const ServerState& candidate) {
 
 /// Names those that are running, but have no vote where `candidate` looks for votes.
 void addStrangers(const Cluster& cluster, const ServerState& candidate, Text& text) {
-    const ServerSet voters = votersOf(candidate);
+    const ServerSet voters = candidate.configuration.allVoters();
     for (const Host& host : cluster.hosts()) {
         if (host.isActive() && host.server.mayCampaign() && !voters.contains(host.id()))
             text.next.push_back({QT_TRANSLATE_NOOP("text", "%1 is running, but has no vote in %2's configuration."),
@@ -162,7 +161,7 @@ void addStrangers(const Cluster& cluster, const ServerState& candidate, Text& te
 /// Says so if too few voters are left for a majority.
 void addMinority(const ServerState& state, const ServerSet& away, Text& text) {
     const Configuration& now = state.configuration;
-    const ServerSet near = without(votersOf(state), away);
+    const ServerSet near = without(state.configuration.allVoters(), away);
     if (now.isMajority(near))
         return;
     text.next.push_back({now.outgoing.empty()
@@ -196,7 +195,8 @@ Diagnosis silenceAnswer(const Cluster& cluster) {
                              {cluster.nameOf(next->id()), timeLeft(cluster, next->electionTimer)}});
     }
     const ServerState& state = latestOf(cluster, *next).server.state();
-    const ServerSet away = explaining::addObstacles(cluster, state.id, votersOf(state), MessageKind::requestVote, text);
+    const ServerSet away =
+        explaining::addObstacles(cluster, state.id, state.configuration.allVoters(), MessageKind::requestVote, text);
     addMinority(state, away, text);
     addStrangers(cluster, state, text);
     return {std::move(text), rule};
@@ -211,9 +211,9 @@ Text leadershipText(const Cluster& cluster, const ServerState& leader) {
         return text;
     }
     Text obstacles;
-    const ServerSet away =
-        explaining::addObstacles(cluster, leader.id, votersOf(leader), MessageKind::appendEntries, obstacles);
-    if (leader.configuration.isMajority(without(votersOf(leader), away)))
+    const ServerSet away = explaining::addObstacles(cluster, leader.id, leader.configuration.allVoters(),
+                                                    MessageKind::appendEntries, obstacles);
+    if (leader.configuration.isMajority(without(leader.configuration.allVoters(), away)))
         return text;
     text.next = std::move(obstacles.next);
     addMinority(leader, away, text);

@@ -17,7 +17,7 @@ std::string holders(const ServerState& leader, Index index) {
 /// A voter that the leader counts for the entry at `index` but that does not hold it; 0 when there is none.
 ServerId loserOf(const Explainer& explainer, Index index) {
     const ServerState& leader = explainer.state();
-    for (const ServerId voter : votersOf(leader)) {
+    for (const ServerId voter : leader.configuration.allVoters()) {
         const Progress* peer = leader.progressOf(voter);
         if (peer && peer->matchIndex >= index &&
             !holdsEntryOf(leader.persistent.log, explainer.after.server(voter).persistent.log, index))

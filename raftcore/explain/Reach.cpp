@@ -84,8 +84,6 @@ std::string namesOf(const ServerSet& servers, const Cluster& cluster) {
     return count > kShown ? text + " (" + number(std::uint64_t{count}) + ")" : text;
 }
 
-ServerSet votersOf(const ServerState& state) { return state.configuration.voters.united(state.configuration.outgoing); }
-
 ServerSet without(ServerSet all, const ServerSet& others) {
     for (const ServerId id : others)
         all.erase(id);

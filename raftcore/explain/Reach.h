@@ -13,9 +13,6 @@ namespace raft::explaining {
 /// A list of names; a long one is shortened to the first few, the last, and the total number.
 std::string namesOf(const ServerSet& servers, const Cluster& cluster);
 
-/// The voters in the server's configuration, old and new.
-ServerSet votersOf(const ServerState& state);
-
 /// The servers of `all` that are not in `others`.
 ServerSet without(ServerSet all, const ServerSet& others);
 

@@ -66,7 +66,7 @@ Diagnosis waitsAtLeader(const Cluster& cluster, const ServerState& leader, const
         return {waitsToApply(cluster, leader, read.index), Rule::readIndex};
     Diagnosis answer{{QT_TRANSLATE_NOOP("text", "%1 waits for a majority to confirm that it still leads."), {name}},
                      Rule::readIndex};
-    ServerSet silent = explaining::votersOf(leader);
+    ServerSet silent = leader.configuration.allVoters();
     silent.erase(leader.id);
     for (const Progress& peer : leader.peers) {
         if (peer.ackedRound >= read.round)

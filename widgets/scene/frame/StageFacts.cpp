@@ -61,7 +61,7 @@ std::vector<VoteFact> votesOf(const raft::ServerState& state) {
     std::vector<VoteFact> votes;
     if (state.role != raft::Role::candidate && state.role != raft::Role::preCandidate)
         return votes;
-    for (const raft::ServerId voter : state.configuration.voters.united(state.configuration.outgoing))
+    for (const raft::ServerId voter : state.configuration.allVoters())
         votes.push_back({voter, voteOf(state, voter)});
     return votes;
 }
