@@ -3,6 +3,7 @@
 
 #include <string>
 #include <string_view>
+#include <vector>
 
 // Comma-separated values (RFC 4180), as spreadsheets open them.
 
@@ -11,30 +12,25 @@ namespace raft {
 /// Begins a table. Without the byte-order mark, Excel would not know that its text is UTF-8.
 inline constexpr const char* kCsvMark = "\xEF\xBB\xBF";
 
-/// Builds a line; fields that need it are put in quotation marks. Text that a spreadsheet would compute gets an
-/// apostrophe in front, and stays text.
-class CsvLine {
-public:
-    void add(const std::string& text) {
-        const bool isComputed = !text.empty() && std::string_view("=+-@\t\r").find(text[0]) != std::string_view::npos;
-        const std::string field = isComputed ? "'" + text : text;
-        if (hasFields_)
-            line_ += ',';
-        hasFields_ = true;
-        if (field.find_first_of(",\"\r\n") == std::string::npos) {
-            line_ += field;
-            return;
-        }
-        line_ += '"';
-        for (const char letter : field)
-            line_ += letter == '"' ? std::string("\"\"") : std::string(1, letter);
-        line_ += '"';
-    }
-    [[nodiscard]] std::string text() const { return line_ + "\r\n"; }
+/// A field, in quotation marks if it needs them. Text that a spreadsheet would compute gets an apostrophe in front, and
+/// stays text.
+inline std::string csvField(std::string text) {
+    if (!text.empty() && std::string_view("=+-@\t\r").find(text[0]) != std::string_view::npos)
+        text.insert(text.begin(), '\'');
+    if (text.find_first_of(",\"\r\n") == std::string::npos)
+        return text;
+    std::string quoted = "\"";
+    for (const char letter : text)
+        quoted.append(letter == '"' ? 2 : 1, letter);
+    return quoted + '"';
+}
 
-private:
-    std::string line_;
-    bool hasFields_ = false;
-};
+/// The fields as one line, with its end.
+inline std::string csvLine(const std::vector<std::string>& fields) {
+    std::string line;
+    for (std::size_t i = 0; i < fields.size(); ++i)
+        line += (i == 0 ? "" : ",") + csvField(fields[i]);
+    return line + "\r\n";
+}
 
 } // namespace raft

@@ -11,50 +11,45 @@
 namespace raft {
 
 std::string eventCsvHead() {
-    CsvLine head;
-    for (const char* name :
-         {"event", "time", "kind", "server", "cause", "message", "from", "to", "term", "rules", "text"})
-        head.add(name);
-    return kCsvMark + head.text();
+    return kCsvMark +
+           csvLine({"event", "time", "kind", "server", "cause", "message", "from", "to", "term", "rules", "text"});
 }
 
 std::string eventCsv(const Event& event, const Cluster& after) {
     const EventRecord& record = event.record;
     const Message* message = event.message ? &*event.message->message : nullptr;
-    CsvLine line;
-    line.add(number(record.index));
-    line.add(number(record.time));
-    line.add(eventKindName(record.kind));
-    line.add(record.server == 0 ? "" : after.nameOf(record.server));
-    line.add(record.cause == kNoEvent ? "" : number(record.cause));
-    line.add(message ? messageKindName(message->kind()) : "");
-    line.add(message ? after.nameOf(message->from) : "");
-    line.add(message ? after.nameOf(message->to) : "");
-    line.add(message && !message->isClients() ? number(message->term) : "");
     std::vector<const char*> rules;
     for (const Rule rule : rulesOf(event))
         rules.push_back(ruleText(rule).id);
-    line.add(listOf(rules, " "));
-    line.add(explainBriefly(event, after).english());
-    return line.text();
+    return csvLine({
+        number(record.index),
+        number(record.time),
+        eventKindName(record.kind),
+        record.server == 0 ? "" : after.nameOf(record.server),
+        record.cause == kNoEvent ? "" : number(record.cause),
+        message ? messageKindName(message->kind()) : "",
+        message ? after.nameOf(message->from) : "",
+        message ? after.nameOf(message->to) : "",
+        message && !message->isClients() ? number(message->term) : "",
+        listOf(rules, " "),
+        explainBriefly(event, after).english(),
+    });
 }
 
 std::string requestsCsv(const Cluster& cluster) {
-    CsvLine head;
-    for (const char* name : {"request", "client", "server", "command", "submitted", "ended", "status", "outcome"})
-        head.add(name);
-    std::string text = kCsvMark + head.text();
+    std::string text =
+        kCsvMark + csvLine({"request", "client", "server", "command", "submitted", "ended", "status", "outcome"});
     for (const Request& request : cluster.requests()) {
-        CsvLine line;
-        line.add(number(request.id));
-        line.add(request.client == 0 ? "" : cluster.nameOf(clientParty(request.client)));
-        line.add(request.server == 0 ? "" : cluster.nameOf(request.server));
-        line.add(request.command->text());
-        line.add(number(request.submitted));
-        line.add(request.status == RequestStatus::waiting ? "" : number(request.ended));
-        line.add(statusName(request.status));
-        line.add(outcome(request, cluster).english());
-        text += line.text();
+        text += csvLine({
+            number(request.id),
+            request.client == 0 ? "" : cluster.nameOf(clientParty(request.client)),
+            request.server == 0 ? "" : cluster.nameOf(request.server),
+            request.command->text(),
+            number(request.submitted),
+            request.status == RequestStatus::waiting ? "" : number(request.ended),
+            statusName(request.status),
+            outcome(request, cluster).english(),
+        });
     }
     return text;
 }

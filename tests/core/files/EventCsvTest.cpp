@@ -76,14 +76,9 @@ TEST(EventCsv, TextIsNeverComputed) {
     EXPECT_NE(table.find(",'=1+1,"), std::string::npos) << "the server in its column";
     EXPECT_EQ(table.find(",=1+1"), std::string::npos);
     EXPECT_EQ(table.find(",\"=1+1"), std::string::npos) << "a sentence that begins with it";
-    for (const char* text : {"+1", "-1", "@SUM(A1)", "\t=1"}) {
-        CsvLine line;
-        line.add(text);
-        EXPECT_EQ(line.text(), "'" + std::string(text) + "\r\n");
-    }
-    CsvLine plain;
-    plain.add("set x 1=2");
-    EXPECT_EQ(plain.text(), "set x 1=2\r\n");
+    for (const char* text : {"+1", "-1", "@SUM(A1)", "\t=1"})
+        EXPECT_EQ(csvLine({text}), "'" + std::string(text) + "\r\n");
+    EXPECT_EQ(csvLine({"set x 1=2"}), "set x 1=2\r\n");
 }
 
 TEST(EventCsv, ATableBeginsWithTheMarkByWhichExcelKnowsItsEncoding) {
