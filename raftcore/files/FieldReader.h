@@ -99,6 +99,7 @@ public:
     void action(const char* name, Boxed<Action>& into) const;
     void sent(const char* name, std::vector<Sending>& into) const;
     void live(const char* name, Boxed<LiveDetails>& into) const;
+    void variables(const char* name, std::vector<OwnVariable>& into) const;
     /// Names of parts of a state, as bits of `part`.
     void parts(const char* name, std::uint8_t& into) const;
     void words(const char* name, auto& into) const {

@@ -75,11 +75,8 @@ void FieldWriter::load(Load& load) {
 void FieldWriter::object(const char* name, action::MessageChoice& choice) const { json_[name] = fieldsJson(choice); }
 
 void FieldWriter::entries(const char* name, const std::vector<Entry>& entries) const {
-    if (entries.empty())
-        return;
-    Json& list = json_[name] = Json::array();
     for (const Entry& entry : entries)
-        list.push_back(startEntryJson(entry));
+        json_[name].push_back(startEntryJson(entry));
 }
 
 Json startEntryJson(const Entry& entry, bool asObject) {

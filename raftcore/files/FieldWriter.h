@@ -94,15 +94,20 @@ public:
     void entries(const char* name, const std::vector<Entry>& entries) const;
 
     // ---- What is said of servers (Observations.cpp). What was not said is left out.
-    void said(const char* name, const std::optional<std::uint64_t>& value) const;
+    template <typename T>
+    void said(const char* name, const std::optional<T>& value) const {
+        if (value)
+            json_[name] = *value;
+    }
     void vote(const char* name, const std::optional<ServerId>& vote) const;
-    void event(const char* name, EventIndex event) const;
+    void event(const char* name, EventIndex event) const { unless(kNoEvent, name, event); }
     void ending(const Boxed<LogEnding>& ending) const;
     void optionalCommand(const char* name, const Boxed<Command>& command) const;
     void clientWord(const Boxed<ClientWord>& word) const;
     void action(const char* name, const Boxed<Action>& action) const;
     void sent(const char* name, const std::vector<Sending>& sent) const;
     void live(const char* name, const Boxed<LiveDetails>& details) const;
+    void variables(const char* name, const std::vector<OwnVariable>& variables) const;
     void parts(const char* name, std::uint8_t parts) const;
     void words(const char* name, const CompactString& words) const;
 

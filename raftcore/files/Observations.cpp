@@ -4,7 +4,7 @@
 #include "raftcore/files/MessageReading.h"
 #include "raftcore/files/ScenarioFileNames.h"
 #include "raftcore/files/ScenarioFileParts.h"
-#include "raftcore/simulation/GuestActions.h"
+#include "raftcore/files/StepFields.h"
 
 // Reads and writes what is said of guests.
 
@@ -81,27 +81,15 @@ void FieldReader::sent(const char* name, std::vector<Sending>& into) const {
 }
 
 void FieldReader::live(const char* name, Boxed<LiveDetails>& into) const {
-    const auto value = object_.find(name);
-    if (!value)
-        return;
-    JsonObject object(*value);
-    const FieldReader reader(object, {});
-    into = LiveDetails();
-    if (const auto list = object.find("variables")) {
-        for (const JsonValue& each : list->items(kMaximumStartEntries)) {
-            JsonObject fields(each);
-            const FieldReader variable(fields, {});
-            OwnVariable& own = into->variables.emplace_back();
-            variable.words("name", own.name);
-            variable.words("value", own.value);
-            variable.words("meaning", own.meaning);
-            fields.finish();
-        }
+    if (const auto value = object_.find(name))
+        into = readFields<LiveDetails>(*value);
+}
+
+void FieldReader::variables(const char* name, std::vector<OwnVariable>& into) const {
+    if (const auto list = object_.find(name)) {
+        for (const JsonValue& each : list->items(kMaximumStartEntries))
+            into.push_back(readFields<OwnVariable>(each));
     }
-    reader.count("index", into->index);
-    reader.words("remark", into->remark);
-    reader.words("breaks", into->breaks);
-    object.finish();
 }
 
 void FieldReader::parts(const char* name, std::uint8_t& into) const {
@@ -114,19 +102,9 @@ void FieldReader::parts(const char* name, std::uint8_t& into) const {
     }
 }
 
-void FieldWriter::said(const char* name, const std::optional<std::uint64_t>& value) const {
-    if (value)
-        json_[name] = *value;
-}
-
 void FieldWriter::vote(const char* name, const std::optional<ServerId>& vote) const {
     if (vote)
         json_[name] = serverJson(*vote);
-}
-
-void FieldWriter::event(const char* name, EventIndex event) const {
-    if (event != kNoEvent)
-        json_[name] = event;
 }
 
 void FieldWriter::ending(const Boxed<LogEnding>& ending) const {
@@ -148,8 +126,7 @@ void FieldWriter::clientWord(const Boxed<ClientWord>& word) const {
     if (!word)
         return;
     json_["client"] = word->client;
-    if (word->heard != Heard::nothing)
-        json_["heard"] = heardNames()[static_cast<std::size_t>(word->heard)];
+    nameUnlessFirst("heard", heardNames(), word->heard);
     words("answer", word->answer);
 }
 
@@ -159,9 +136,6 @@ void FieldWriter::action(const char* name, const Boxed<Action>& action) const {
 }
 
 void FieldWriter::sent(const char* name, const std::vector<Sending>& sent) const {
-    if (sent.empty())
-        return;
-    Json& list = json_[name] = Json::array();
     for (const Sending& each : sent) {
         Json json = messageJson(each.id, each.message);
         // Nobody has given it a number yet.
@@ -169,26 +143,18 @@ void FieldWriter::sent(const char* name, const std::vector<Sending>& sent) const
             json.erase("id");
         if (each.due != kNever)
             json["due"] = each.due;
-        list.push_back(std::move(json));
+        json_[name].push_back(std::move(json));
     }
 }
 
 void FieldWriter::live(const char* name, const Boxed<LiveDetails>& details) const {
-    if (!details)
-        return;
-    Json& json = json_[name] = Json::object();
-    for (const OwnVariable& each : details->variables) {
-        Json fields = Json::object();
-        const FieldWriter variable(fields);
-        variable.words("name", each.name);
-        variable.words("value", each.value);
-        variable.words("meaning", each.meaning);
-        json["variables"].push_back(std::move(fields));
-    }
-    const FieldWriter writer(json);
-    writer.count("index", details->index);
-    writer.words("remark", details->remark);
-    writer.words("breaks", details->breaks);
+    if (details)
+        json_[name] = fieldsJson(*details);
+}
+
+void FieldWriter::variables(const char* name, const std::vector<OwnVariable>& variables) const {
+    for (const OwnVariable& each : variables)
+        json_[name].push_back(fieldsJson(each));
 }
 
 void FieldWriter::parts(const char* name, std::uint8_t parts) const {

@@ -214,6 +214,19 @@ void fields(auto& io, KnownState& it) {
     io.said("lastApplied", it.lastApplied);
 }
 
+void fields(auto& io, OwnVariable& it) {
+    io.words("name", it.name);
+    io.words("value", it.value);
+    io.words("meaning", it.meaning);
+}
+
+void fields(auto& io, LiveDetails& it) {
+    io.variables("variables", it.variables);
+    io.count("index", it.index);
+    io.words("remark", it.remark);
+    io.words("breaks", it.breaks);
+}
+
 void fields(auto& io, Observation& it) {
     io.name("kind", eventKindNames(), it.kind);
     io.event("cause", it.cause);

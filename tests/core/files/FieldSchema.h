@@ -85,11 +85,7 @@ public:
     void weather(const char* name, const Weather&) { require(name, ref("weather")); }
     void load(Load& load) { fields(*this, load); }
     void defects(const char* name, const Defects&) { require(name, ref("defects")); }
-    void object(const char* name, auto& described) {
-        FieldSchema inner;
-        fields(inner, described);
-        require(name, inner.schema());
-    }
+    void object(const char* name, const auto& described) { require(name, objectOf(described)); }
     /// Allows the fields of all these kinds together.
     void madeUpKind(const char* name, const Message&) {
         require(name, Json::object());
@@ -117,11 +113,17 @@ public:
     }
     void action(const char* name, const auto&) { allow(name, ref("step")); }
     void sent(const char* name, const auto&) { allow(name, arrayOf(ref("message"))); }
-    void live(const char* name, const auto&) { allow(name, "@live"); }
+    void live(const char* name, const auto&) { allow(name, objectOf(LiveDetails())); }
+    void variables(const char* name, const auto&) { allow(name, arrayOf(objectOf(OwnVariable()))); }
     void parts(const char* name, const auto&) { allow(name, arrayOf(choice(statePartNames()))); }
     void words(const char* name, const auto&) { allow(name, type("string")); }
 
 private:
+    static Json objectOf(auto described) {
+        FieldSchema inner;
+        fields(inner, described);
+        return inner.schema();
+    }
     static Json ref(const std::string& definition) { return {{"$ref", "#/$defs/" + definition}}; }
     static Json type(const char* name) { return {{"type", name}}; }
     static Json arrayOf(const Json& item) { return {{"type", "array"}, {"items", item}}; }
