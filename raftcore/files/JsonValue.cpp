@@ -174,15 +174,10 @@ std::optional<TimeRange> JsonValue::range() const {
 }
 
 std::optional<std::size_t> JsonValue::name(const std::vector<const char*>& names) const {
-    if (!json_->is_string()) {
-        refuse({QT_TRANSLATE_NOOP("text", "allowed: %1"), {listOf(names)}});
-        return {};
-    }
-    const auto& wanted = json_->get_ref<const std::string&>();
-    const auto found = std::find_if(names.begin(), names.end(), [&](const char* each) { return each == wanted; });
+    const auto found = std::find_if(names.begin(), names.end(), [this](const char* each) { return isText(each); });
     if (found != names.end())
         return static_cast<std::size_t>(found - names.begin());
-    if (findings_->newer) {
+    if (findings_->newer && json_->is_string()) {
         const std::size_t slash = where_.rfind('/');
         findings_->keep(where_.substr(0, slash), where_.substr(slash + 1), *json_);
         findings_->sawUnknownName = true;
@@ -207,6 +202,17 @@ std::vector<JsonValue> JsonValue::items(std::size_t most) const {
     for (std::size_t i = 0; i < json_->size(); ++i)
         values.emplace_back((*json_)[i], where_ + "/" + number(i), *findings_);
     return values;
+}
+
+std::vector<std::pair<std::string, JsonValue>> JsonValue::members(Text allowed) const {
+    std::vector<std::pair<std::string, JsonValue>> members;
+    if (!isObject()) {
+        refuse(std::move(allowed));
+        return members;
+    }
+    for (const auto& [key, member] : json_->get_ref<const Json::object_t&>())
+        members.emplace_back(key, JsonValue(member, where_ + "/" + pointerPart(key), *findings_));
+    return members;
 }
 
 JsonObject::JsonObject(const JsonValue& value) : where_(value.where()), findings_(&value.findings()) {
@@ -241,13 +247,11 @@ void JsonObject::finish() const {
     for (const auto& [key, value] : *object_) {
         if (std::any_of(asked_.begin(), asked_.end(), [&name = key](const char* each) { return name == each; }))
             continue;
-        const std::string where = where_ + "/" + pointerPart(key);
-        if (findings_->newer) {
+        if (findings_->newer)
             findings_->keep(where_, key, value);
-            continue;
-        }
-        findings_->add(where, QT_TRANSLATE_NOOP("text", "unknown field"),
-                       {QT_TRANSLATE_NOOP("text", "allowed: %1"), {listOf(asked_)}});
+        else
+            findings_->add(where_ + "/" + pointerPart(key), QT_TRANSLATE_NOOP("text", "unknown field"),
+                           {QT_TRANSLATE_NOOP("text", "allowed: %1"), {listOf(asked_)}});
     }
 }
 

@@ -81,10 +81,14 @@ public:
         }
         return found;
     }
+    /// The members of an object with arbitrary names; none for anything else.
+    [[nodiscard]] std::vector<std::pair<std::string, JsonValue>> members(Text allowed) const;
     [[nodiscard]] bool isList() const { return json_->is_array(); }
     [[nodiscard]] bool isObject() const { return json_->is_object(); }
     [[nodiscard]] bool isNull() const { return json_->is_null(); }
-    [[nodiscard]] bool isText(const char* text) const { return json_->is_string() && *json_ == text; }
+    [[nodiscard]] bool isText(const char* text) const {
+        return json_->is_string() && json_->get_ref<const std::string&>() == text;
+    }
 
     /// Notes that the value is wrong, and what is allowed.
     void refuse(Text allowed) const;

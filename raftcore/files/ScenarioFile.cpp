@@ -32,15 +32,12 @@ std::optional<std::uint64_t> numberOf(std::string_view digits, std::size_t most)
 }
 
 std::optional<Version> versionOf(const JsonValue& value) {
-    if (value.json().is_string()) {
-        const std::string_view text = value.json().get_ref<const std::string&>();
-        const std::size_t dot = text.find('.');
-        if (dot != std::string_view::npos) {
-            const auto major = numberOf(text.substr(0, dot), 4);
-            const auto minor = numberOf(text.substr(dot + 1), 4);
-            if (major && minor && *major > 0)
-                return Version{static_cast<std::uint32_t>(*major), static_cast<std::uint32_t>(*minor)};
-        }
+    const std::string text = value.json().is_string() ? value.json().get<std::string>() : std::string();
+    if (const std::size_t dot = text.find('.'); dot != std::string::npos) {
+        const auto major = numberOf(text.substr(0, dot), 4);
+        const auto minor = numberOf(text.substr(dot + 1), 4);
+        if (major && minor && *major > 0)
+            return Version{static_cast<std::uint32_t>(*major), static_cast<std::uint32_t>(*minor)};
     }
     value.refuse(QT_TRANSLATE_NOOP("text", "allowed: a version such as \"1.0\""));
     return {};
@@ -150,10 +147,8 @@ private:
         constexpr std::size_t kMostWords = 1'000;
         JsonObject object(value);
         FieldReader(object, {}).words("folder", scenario_.program.folder);
-        if (const auto command = object.find("command")) {
-            for (const JsonValue& word : command->items(kMostWords))
-                scenario_.program.command.push_back(word.text().value_or(""));
-        }
+        if (const auto command = object.find("command"))
+            scenario_.program.command = command->items(kMostWords, [](const JsonValue& word) { return word.text(); });
         object.finish();
     }
 
@@ -168,10 +163,10 @@ private:
         }
         if (actions)
             scenario_.branches.front().steps = reader.steps(*actions);
-        names_.insert("main");
-        if (!branches)
+        if (!branches) {
+            names_.insert("main");
             return;
-        names_.clear();
+        }
         scenario_.branches.clear();
         const std::vector<JsonValue> items = branches->items(kMaximumBranches);
         if (branches->isList() && branches->json().empty())
@@ -218,10 +213,8 @@ private:
         if (const auto branch = object.require("branch"))
             origin.branch = knownBranch(*branch);
         FieldReader(object, {}).number("event", origin.event);
-        if (const auto time = object.find("time")) {
-            if (const auto moment = time->integer(0, kMaximumFileTime))
-                origin.time = static_cast<Time>(*moment);
-        }
+        if (const auto time = object.find("time"))
+            origin.time = time->integer(0, kMaximumFileTime);
         object.finish();
         return origin;
     }
@@ -259,8 +252,8 @@ private:
     }
 
     void readOutcome(const JsonValue& value) {
-        for (const auto& [name, hash] : membersOf(value, QT_TRANSLATE_NOOP("text", "allowed: an object of branches and "
-                                                                                   "their hashes"))) {
+        for (const auto& [name, hash] :
+             value.members(QT_TRANSLATE_NOOP("text", "allowed: an object of branches and their hashes"))) {
             if (const auto found = hashOf(hash))
                 scenario_.outcome[name] = *found;
             if (names_.count(name) == 0)
@@ -271,10 +264,10 @@ private:
     void readWaypoints(const JsonValue& value) {
         const Text allowed = QT_TRANSLATE_NOOP("text", "allowed: an object of numbers of events and their hashes");
         for (const auto& [name, hashes] :
-             membersOf(value, QT_TRANSLATE_NOOP("text", "allowed: an object of branches and their waypoints"))) {
+             value.members(QT_TRANSLATE_NOOP("text", "allowed: an object of branches and their waypoints"))) {
             if (names_.count(name) == 0)
                 findings_.add(hashes.where(), QT_TRANSLATE_NOOP("text", "there is no such branch"));
-            const auto members = membersOf(hashes, allowed);
+            const auto members = hashes.members(allowed);
             if (members.size() > kMaximumWaypoints)
                 findings_.add(hashes.where(),
                               {QT_TRANSLATE_NOOP("text", "there are %1 waypoints"), {number(members.size())}},
@@ -288,19 +281,6 @@ private:
                     scenario_.waypoints[name][*place] = *found;
             }
         }
-    }
-
-    /// The members of an object with arbitrary names; none for anything else.
-    [[nodiscard]] std::vector<std::pair<std::string, JsonValue>> membersOf(const JsonValue& value,
-                                                                           const Text& allowed) const {
-        std::vector<std::pair<std::string, JsonValue>> members;
-        if (!value.isObject()) {
-            value.refuse(allowed);
-            return members;
-        }
-        for (const auto& [name, member] : value.json().get_ref<const Json::object_t&>())
-            members.emplace_back(name, JsonValue(member, value.where() + "/" + pointerPart(name), findings_));
-        return members;
     }
 
     JsonObject object_;

@@ -19,8 +19,7 @@ public:
     explicit ClusterReader(const JsonValue& value) : object_(value) {}
 
     ClusterConfiguration read() {
-        const auto servers = object_.require("servers");
-        if (servers)
+        if (const auto servers = object_.require("servers"))
             readServers(*servers);
         FieldReader(object_, {}).count("seed", configuration_.seed);
         if (const auto preset = object_.find("preset")) {
@@ -55,21 +54,15 @@ private:
     }
 
     void readServers(const JsonValue& servers) {
-        if (!servers.isList()) {
-            if (const auto count = serverCount(servers))
-                configuration_.servers = ClusterConfiguration::ofSize(*count, 0).servers;
-            return;
+        if (servers.isList()) {
+            for (const JsonValue& each : servers.items(kMaximumServers))
+                configuration_.servers.push_back(readServer(each));
+        } else if (!servers.json().is_number()) {
+            servers.refuse({QT_TRANSLATE_NOOP("text", "allowed: a number from 1 to %1, or a list of starting states"),
+                            {number(kMaximumServers)}});
+        } else if (const auto count = servers.integer(1, kMaximumServers)) {
+            configuration_.servers = ClusterConfiguration::ofSize(static_cast<std::size_t>(*count), 0).servers;
         }
-        for (const JsonValue& each : servers.items(kMaximumServers))
-            configuration_.servers.push_back(readServer(each));
-    }
-
-    static std::optional<std::size_t> serverCount(const JsonValue& value) {
-        if (value.json().is_number())
-            return value.integer(1, kMaximumServers);
-        value.refuse({QT_TRANSLATE_NOOP("text", "allowed: a number from 1 to %1, or a list of starting states"),
-                      {number(kMaximumServers)}});
-        return {};
     }
 
     StartingServer readServer(const JsonValue& value) {
@@ -80,10 +73,8 @@ private:
         reader.words("name", server.name);
         if (const auto term = object.find("currentTerm"))
             server.currentTerm = term->integer(0, kMaximumStartTerm);
-        if (const auto vote = object.find("votedFor"); vote && !vote->isNull()) {
-            if (const auto candidate = vote->integer(1, kMaximumServerId))
-                server.votedFor = static_cast<ServerId>(*candidate);
-        }
+        if (const auto vote = object.find("votedFor"); vote && !vote->isNull())
+            server.votedFor = reader.serverOf(*vote).value_or(0);
         if (const auto snapshot = object.find("snapshot"); snapshot && !snapshot->isNull())
             server.snapshot = readSnapshot(*snapshot);
         if (const auto log = object.find("log"))
@@ -157,8 +148,7 @@ private:
 
 /// True when `problem` is at `place` or below it.
 bool liesBelow(const Error& problem, const std::string& place) {
-    return problem.where.compare(0, place.size(), place) == 0 &&
-           (problem.where.size() == place.size() || problem.where[place.size()] == '/');
+    return (problem.where + "/").starts_with(place + "/");
 }
 
 } // namespace

@@ -31,36 +31,24 @@ Json startingServerJson(const StartingServer& server, const std::string& place, 
         return !said.empty() && said.count(place + "/log/" + number(entry)) != 0;
     };
     Json json{{"id", server.id}};
-    if (!server.name.empty())
-        json["name"] = server.name;
-    if (server.currentTerm)
-        json["currentTerm"] = *server.currentTerm;
-    if (server.votedFor != 0)
-        json["votedFor"] = server.votedFor;
-    Json log = Json::array();
-    for (const Entry& entry : server.log)
-        log.push_back(startEntryJson(entry, isSaidOf(log.size())));
+    const FieldWriter writer(json);
+    writer.words("name", server.name);
+    writer.said("currentTerm", server.currentTerm);
+    writer.optionalServer("votedFor", server.votedFor);
     if (server.snapshot)
         json["snapshot"] = startingSnapshotJson(*server.snapshot);
-    if (!log.empty())
-        json["log"] = std::move(log);
+    for (std::size_t i = 0; i < server.log.size(); ++i)
+        json["log"].push_back(startEntryJson(server.log[i], isSaidOf(i)));
     if (!server.voting)
         json["voting"] = false;
-    if (server.stopped)
-        json["stopped"] = true;
-    if (server.priority != 0)
-        json["priority"] = server.priority;
-    if (server.guest)
-        json["guest"] = true;
+    writer.flag("stopped", server.stopped);
+    writer.count("priority", server.priority);
+    writer.flag("guest", server.guest);
     if (!server.known)
         json["known"] = false;
-    if (server.commitIndex != 0)
-        json["commitIndex"] = server.commitIndex;
-    if (!(server.options == action::SetOptions())) {
-        Json options = Json::object();
-        FieldWriter(options).options(server.options);
-        json["options"] = std::move(options);
-    }
+    writer.count("commitIndex", server.commitIndex);
+    if (server.options != action::SetOptions())
+        FieldWriter(json["options"] = Json::object()).options(server.options);
     if (server.defects)
         json["defects"] = defectsJson(*server.defects);
     return json;
@@ -147,33 +135,21 @@ struct StepWriter {
             json["server"] = expected.servers.front();
         else
             json["servers"] = expected.servers;
-        addState(expected);
-    }
-    void operator()(const UnknownStep& step) const { json = ownJson(step.json); }
-
-private:
-    void addState(const Expectation& expected) const {
-        if (expected.role)
-            json["role"] = roleName(*expected.role);
-        if (expected.currentTerm)
-            json["currentTerm"] = *expected.currentTerm;
-        if (expected.votedFor)
-            json["votedFor"] = serverJson(*expected.votedFor);
-        if (expected.log)
-            json["log"] = *expected.log;
-        if (expected.commitIndex)
-            json["commitIndex"] = *expected.commitIndex;
-        if (expected.lastApplied)
-            json["lastApplied"] = *expected.lastApplied;
+        const FieldWriter writer(json);
+        writer.optionalName("role", roleNames(), expected.role);
+        writer.said("currentTerm", expected.currentTerm);
+        writer.vote("votedFor", expected.votedFor);
+        writer.said("log", expected.log);
+        writer.said("commitIndex", expected.commitIndex);
+        writer.said("lastApplied", expected.lastApplied);
         if (!expected.keys.empty())
             json["keys"] = keysJson(expected.keys);
-        if (expected.stopped)
-            json["stopped"] = *expected.stopped;
-        if (expected.voters)
-            json["voters"] = *expected.voters;
+        writer.said("stopped", expected.stopped);
+        writer.said("voters", expected.voters);
         if (expected.lastAnswer)
             json["lastAnswer"] = *expected.lastAnswer ? Json(**expected.lastAnswer) : Json();
     }
+    void operator()(const UnknownStep& step) const { json = ownJson(step.json); }
 };
 
 } // namespace
@@ -202,13 +178,9 @@ Json clusterJson(const ClusterConfiguration& cluster, const std::vector<UnknownF
     Json json{{"servers", startingServersJson(cluster.servers, places)},
               {"seed", cluster.seed},
               {"preset", presetNames()[preset]}};
-    Json options = Json::object();
-    FieldWriter(options).options(action::SetOptions::differing(cluster.options, presetAt(preset)));
-    if (!options.empty())
+    if (Json options = fieldsJson(action::SetOptions::differing(cluster.options, presetAt(preset))); !options.empty())
         json["options"] = std::move(options);
-    Json timing = Json::object();
-    FieldWriter(timing).times(action::SetTiming::differing(cluster.timing, Timing()));
-    if (!timing.empty())
+    if (Json timing = fieldsJson(action::SetTiming::differing(cluster.timing, Timing())); !timing.empty())
         json["timing"] = std::move(timing);
     if (!cluster.defects.empty())
         json["defects"] = defectsJson(cluster.defects);

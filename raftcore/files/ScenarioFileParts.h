@@ -16,17 +16,6 @@ namespace raft {
 /// Reads the field `cluster`. Checks whether the values make sense only where they could be read.
 ClusterConfiguration readCluster(const JsonValue& value);
 
-/// Notes problems of an action that can never work, whatever the state of the cluster.
-void checkSense(const JsonObject&, const auto&) {}
-void checkSense(const JsonObject& object, const action::Cut& cut);
-void checkSense(const JsonObject& object, const action::Heal& heal);
-void checkSense(const JsonObject& object, const action::Partition& partition);
-void checkSense(const JsonObject& object, const action::SetTiming& timing);
-void checkSense(const JsonObject& object, const action::SetLoad& set);
-void checkSense(const JsonObject& object, const action::Read& read);
-void checkSense(const JsonObject& object, const action::Clock& clock);
-void checkSense(const JsonObject& object, const action::Send& send);
-
 /// Reads the steps of all branches of one file.
 class StepReader {
 public:

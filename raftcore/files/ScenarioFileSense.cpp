@@ -1,13 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "raftcore/files/ScenarioFileParts.h"
-#include "raftcore/simulation/ClientActions.h"
-#include "raftcore/simulation/NetworkActions.h"
-#include "raftcore/simulation/ServerActions.h"
-#include "raftcore/simulation/SettingActions.h"
+#include "raftcore/files/FieldReader.h"
+#include "raftcore/files/StepFields.h"
 
 #include <utility>
 
-// Finds actions that can be read but never carried out, so that checking a file reports them before it is run.
+// Reads actions. Those that can never be carried out are reported here, before the file is run.
 
 namespace raft {
 
@@ -31,8 +28,14 @@ std::vector<action::SetTiming> partsOf(const action::SetTiming& timing) {
     return parts;
 }
 
-} // namespace
+/// Notes why a setting is not valid, if it is not.
+void noteInvalid(const JsonObject& object, const Expected<void>& sound) {
+    if (!sound)
+        object.findings().add(object.where() + "/" + sound.error().where, sound.error().problem, sound.error().allowed);
+}
 
+/// Notes problems of an action that can never work, whatever the state of the cluster.
+void checkSense(const JsonObject&, const auto&) {}
 void checkSense(const JsonObject& object, const action::Cut& cut) { checkLink(object, cut.from, cut.to); }
 void checkSense(const JsonObject& object, const action::Heal& heal) { checkLink(object, heal.from, heal.to); }
 
@@ -53,11 +56,8 @@ void checkSense(const JsonObject& object, const action::Partition& partition) {
 }
 
 void checkSense(const JsonObject& object, const action::SetTiming& timing) {
-    for (const action::SetTiming& part : partsOf(timing)) {
-        if (const auto sound = validate(part.appliedTo(Timing())); !sound)
-            object.findings().add(object.where() + "/" + sound.error().where, sound.error().problem,
-                                  sound.error().allowed);
-    }
+    for (const action::SetTiming& part : partsOf(timing))
+        noteInvalid(object, validate(part.appliedTo(Timing())));
     checkLink(object, timing.from, timing.to);
     for (const auto& [end, other] : {std::pair{"from", "to"}, std::pair{"to", "from"}}) {
         if (object.has(end) && !object.has(other))
@@ -78,8 +78,7 @@ void checkSense(const JsonObject& object, const action::SetTiming& timing) {
 void checkSense(const JsonObject& object, const action::SetLoad& set) {
     if (!object.has("rate") && !object.has("clients"))
         object.findings().add(object.where(), QT_TRANSLATE_NOOP("text", "neither a rate nor clients are given"));
-    if (const auto sound = validate(set.load); !sound)
-        object.findings().add(object.where() + "/" + sound.error().where, sound.error().problem, sound.error().allowed);
+    noteInvalid(object, validate(set.load));
 }
 
 void checkSense(const JsonObject& object, const action::Read& read) {
@@ -92,6 +91,20 @@ void checkSense(const JsonObject& object, const action::Read& read) {
 void checkSense(const JsonObject& object, const action::Clock& clock) {
     if (!object.has("speed") && clock.jump == 0)
         object.findings().add(object.where(), QT_TRANSLATE_NOOP("text", "neither a speed nor a jump is given"));
+}
+
+} // namespace
+
+Action readAction(std::size_t position, JsonObject& object, const ServerSet& servers) {
+    Action action = allActions()[position];
+    FieldReader reader(object, servers);
+    visit(
+        [&](auto& each) {
+            fields(reader, each);
+            checkSense(object, each);
+        },
+        action);
+    return action;
 }
 
 } // namespace raft

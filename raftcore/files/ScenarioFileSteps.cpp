@@ -14,31 +14,14 @@ namespace raft {
 
 std::map<std::string, std::optional<std::string>> readKeys(const JsonValue& value) {
     std::map<std::string, std::optional<std::string>> keys;
-    if (!value.isObject()) {
-        value.refuse(QT_TRANSLATE_NOOP("text", "allowed: an object of keys and their values"));
-        return keys;
-    }
-    for (const auto& [key, text] : value.json().get_ref<const Json::object_t&>()) {
-        if (text.is_string() || text.is_null()) {
-            keys[key] = text.is_null() ? std::nullopt : std::optional(text.get<std::string>());
-            continue;
-        }
-        JsonValue(text, value.where() + "/" + pointerPart(key), value.findings())
-            .refuse(QT_TRANSLATE_NOOP("text", "allowed: a string, or null"));
+    for (const auto& [key, text] :
+         value.members(QT_TRANSLATE_NOOP("text", "allowed: an object of keys and their values"))) {
+        if (text.json().is_string() || text.isNull())
+            keys[key] = text.isNull() ? std::nullopt : text.text();
+        else
+            text.refuse(QT_TRANSLATE_NOOP("text", "allowed: a string, or null"));
     }
     return keys;
-}
-
-Action readAction(std::size_t position, JsonObject& object, const ServerSet& servers) {
-    Action action = allActions()[position];
-    FieldReader reader(object, servers);
-    visit(
-        [&](auto& each) {
-            fields(reader, each);
-            checkSense(object, each);
-        },
-        action);
-    return action;
 }
 
 std::vector<ScenarioStep> StepReader::steps(const JsonValue& list) {
@@ -126,10 +109,7 @@ std::optional<Placement> StepReader::placement(JsonObject& object) const {
         const auto moment = time ? time->integer(0, static_cast<std::uint64_t>(kMaximumFileTime)) : std::nullopt;
         if (!index || (time && !moment))
             return {};
-        placement::AtEvent placed{*index, std::nullopt};
-        if (moment)
-            placed.time = static_cast<Time>(*moment);
-        return placed;
+        return placement::AtEvent{*index, std::optional<Time>(moment)};
     }
     if (when) {
         auto wanted = condition(*when);
@@ -176,19 +156,15 @@ Expectation StepReader::expectation(JsonObject& object) const {
                               QT_TRANSLATE_NOOP("text", "allowed: either server, or servers with a list or \"all\""));
     } else if (one) {
         expected.servers = {reader.serverOf(*one).value_or(0)};
-    } else if (several->isList()) {
+    } else if (several->isList() && !several->json().empty()) {
         expected.servers = reader.serversIn(*several);
-        if (several->json().empty())
-            several->refuse(QT_TRANSLATE_NOOP("text", "allowed: a list of servers, or \"all\""));
     } else if (!several->isText("all")) {
         several->refuse(QT_TRANSLATE_NOOP("text", "allowed: a list of servers, or \"all\""));
     }
     fields(reader, static_cast<KnownState&>(expected));
-    if (const auto log = object.find("log")) {
-        expected.log.emplace();
-        for (const JsonValue& term : log->items(kMaximumStartEntries))
-            expected.log->push_back(term.integer(1, kMaximumStartTerm).value_or(1));
-    }
+    const auto termOf = [](const JsonValue& each) { return each.integer(1, kMaximumStartTerm); };
+    if (const auto log = object.find("log"))
+        expected.log = log->items(kMaximumStartEntries, termOf);
     if (const auto keys = object.find("keys"))
         expected.keys = readKeys(*keys);
     if (const auto stopped = object.find("stopped"))

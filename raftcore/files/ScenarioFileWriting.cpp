@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "raftcore/files/FieldWriter.h"
 #include "raftcore/files/ScenarioFileParts.h"
 #include "raftcore/history/Recording.h"
 #include "raftcore/history/ScenarioRun.h"
@@ -74,19 +75,14 @@ Json stepsJson(const std::vector<ScenarioStep>& steps) {
     return list;
 }
 
-Json originJson(const BranchOrigin& origin) {
-    Json json{{"branch", origin.branch}, {"event", origin.event}};
-    if (origin.time)
-        json["time"] = *origin.time;
-    return json;
-}
-
 Json branchesJson(const std::vector<ScenarioBranch>& branches) {
     Json list = Json::array();
     for (const ScenarioBranch& branch : branches) {
         Json json{{"name", branch.name}};
         if (branch.from)
-            json["from"] = originJson(*branch.from);
+            json["from"] = {{"branch", branch.from->branch}, {"event", branch.from->event}};
+        if (branch.from && branch.from->time)
+            json["from"]["time"] = *branch.from->time;
         json["actions"] = stepsJson(branch.steps);
         addUnknown(json, branch.unknownFields, Missing::drop);
         list.push_back(std::move(json));
@@ -107,14 +103,11 @@ Json bookmarksJson(const std::vector<ScenarioBookmark>& bookmarks) {
 
 Json fileJson(const Scenario& scenario) {
     Json json{{"format", "raftarium"}, {"version", number(kFormatMajor) + "." + number(scenario.minorVersion)}};
-    const auto addText = [&json](const char* name, const std::string& text) {
-        if (!text.empty())
-            json[name] = text;
-    };
-    addText("title", scenario.title);
-    addText("description", scenario.description);
-    addText("author", scenario.author);
-    addText("license", scenario.license);
+    const FieldWriter writer(json);
+    writer.words("title", scenario.title);
+    writer.words("description", scenario.description);
+    writer.words("author", scenario.author);
+    writer.words("license", scenario.license);
     json["cluster"] = clusterJson(scenario.cluster, scenario.unknownFields);
     if (scenario.cluster.behaviour != scenario.unnamedBehaviour())
         json["cluster"]["behaviour"] = static_cast<std::uint32_t>(scenario.cluster.behaviour);
