@@ -4,6 +4,7 @@
 #include "raftcore/values/Letters.h"
 
 #include <algorithm>
+#include <array>
 #include <cstdint>
 
 // Converts by hand: the tables of iconv would double the program that every exported page carries.
@@ -17,24 +18,12 @@ constexpr std::string_view kMark = "\xEF\xBB\xBF";
 std::uint32_t byteAt(std::string_view text, std::size_t place) { return static_cast<unsigned char>(text[place]); }
 
 void appendUtf8(char32_t character, std::string& text) {
-    const auto add = [&text](std::uint32_t bits) { text += static_cast<char>(bits); };
-    const std::uint32_t value = character;
-    if (value < 0x80) {
-        add(value);
-        return;
-    }
-    if (value < 0x800) {
-        add(0xc0U | value >> 6);
-    } else {
-        if (value < 0x10000) {
-            add(0xe0U | value >> 12);
-        } else {
-            add(0xf0U | value >> 18);
-            add(0x80U | (value >> 12 & 0x3fU));
-        }
-        add(0x80U | (value >> 6 & 0x3fU));
-    }
-    add(0x80U | (value & 0x3fU));
+    // The first byte says how many follow; each of those holds six bits.
+    constexpr std::array<std::uint32_t, 4> kFirstBytes{0x00, 0xc0, 0xe0, 0xf0};
+    std::size_t following = character < 0x80 ? 0 : character < 0x800 ? 1 : character < 0x10000 ? 2 : 3;
+    text += static_cast<char>(kFirstBytes[following] | character >> (6 * following));
+    while (following-- > 0)
+        text += static_cast<char>(0x80U | (character >> (6 * following) & 0x3fU));
 }
 
 /// `low` is the place of the lower byte in each pair: 0 or 1.

@@ -4,37 +4,20 @@
 #include <algorithm>
 #include <array>
 #include <limits>
+#include <memory>
 #include <zlib.h>
 
 // zlib tells the two forms apart by itself.
 
 namespace raft {
 
-namespace {
-
-/// A zlib stream for decompression, closed by the destructor.
-struct Inflating {
-    static constexpr int kAnyForm = 15 + 32;
-    z_stream stream{};
-    bool begun = ::inflateInit2(&stream, kAnyForm) == Z_OK;
-
-    Inflating() = default;
-    Inflating(const Inflating&) = delete;
-    Inflating& operator=(const Inflating&) = delete;
-    ~Inflating() {
-        if (begun)
-            ::inflateEnd(&stream);
-    }
-};
-
-} // namespace
-
 Expected<std::string> unpacked(std::string_view bytes, std::size_t most) {
-    Inflating inflating;
-    z_stream& stream = inflating.stream;
+    constexpr int kAnyForm = 15 + 32;
+    z_stream stream{};
+    int state = ::inflateInit2(&stream, kAnyForm);
+    const std::unique_ptr<z_stream, int (*)(z_stream*)> closer(state == Z_OK ? &stream : nullptr, ::inflateEnd);
     std::string text;
     std::array<char, 65536> piece{};
-    int state = inflating.begun ? Z_OK : Z_MEM_ERROR;
     while (state == Z_OK && text.size() <= most) {
         if (stream.avail_in == 0) {
             const std::size_t size = std::min<std::size_t>(bytes.size(), std::numeric_limits<uInt>::max());
@@ -47,8 +30,7 @@ Expected<std::string> unpacked(std::string_view bytes, std::size_t most) {
         state = ::inflate(&stream, Z_NO_FLUSH);
         text.append(piece.data(), piece.size() - stream.avail_out);
         // A .gz file can have several parts.
-        const bool hasMore = stream.avail_in > 0 || !bytes.empty();
-        if (state == Z_STREAM_END && hasMore && stream.avail_in > 1 && stream.next_in[0] == 0x1f)
+        if (state == Z_STREAM_END && stream.avail_in > 1 && stream.next_in[0] == 0x1f)
             state = ::inflateReset(&stream);
     }
     if (text.size() > most)

@@ -182,7 +182,7 @@ private:
         std::stable_sort(places.begin(), places.end(), [&](const auto& a, const auto& b) {
             return a.first != b.first ? a.first < b.first : eventAt(a.second) < eventAt(b.second);
         });
-        BranchId over = kNoBranch;
+        std::optional<BranchId> over;
         for (const auto& [branch, position] : places) {
             // If one bookmark was not reached, later ones in the same branch cannot be either.
             if (branch != over && !setBookmark(branch, position))
@@ -231,9 +231,6 @@ private:
         result_.problems.push_back({std::move(where), std::move(problem), std::move(allowed)});
         return false;
     }
-
-    /// No branch has this number.
-    static constexpr BranchId kNoBranch = ~BranchId{0};
 
     const Scenario& scenario_;
     Timeline& timeline_;
