@@ -211,10 +211,9 @@ void PanelArea::setOpen(Panel* panel, bool open) {
     rearrange();
 }
 
-void PanelArea::bringUp(const QString& name) {
-    Panel* wanted = panel(name);
-    if (wanted != big_)
-        setOpen(wanted, true);
+void PanelArea::bringUp(Panel* panel) {
+    if (panel != big_)
+        setOpen(panel, true);
 }
 
 void PanelArea::fill(QMenu& menu) {

@@ -38,7 +38,8 @@ public:
     [[nodiscard]] bool isOpen(const Panel* panel) const;
     void setOpen(Panel* panel, bool open);
     /// Shows a panel, in front of those that share its place.
-    void bringUp(const QString& name);
+    void bringUp(Panel* panel);
+    void bringUp(const QString& name) { bringUp(panel(name)); }
     /// Adds an entry for each panel to a menu, which shows or closes it.
     void fill(QMenu& menu);
     /// Shows a panel, or closes it if it is in front already.

@@ -54,6 +54,7 @@ class FootBar : public QWidget {
 public:
     FootBar(TimelineView* strip, TransportBar* transport);
 
+    [[nodiscard]] TimelineView& strip() { return *strip_; }
     [[nodiscard]] PanelNames& names() { return *names_; }
     /// Adapts to the window's room.
     void setRoom(Room room);

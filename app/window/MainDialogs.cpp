@@ -22,8 +22,7 @@ void MainWindow::askConfiguration() {
     auto* dialog = new ConfigurationDialog(session_, menus_.changesJointly(), this);
     player_.hold(dialog);
     connect(dialog, &ConfigurationDialog::methodUsed, &menus_, &ActionMenus::setChangesJointly);
-    connect(dialog, &ConfigurationDialog::optionsWanted, this,
-            [this] { panels_->bringUp(QStringLiteral("timingPanel")); });
+    connect(dialog, &ConfigurationDialog::optionsWanted, this, [this] { panels_->bringUp(panel_.timing); });
     dialog->open();
 }
 

@@ -16,32 +16,34 @@ namespace raftarium {
 
 /// The panel is open only while the run is one of a log.
 void MainWindow::makeLinesPanel() {
-    auto* lines = new LinesPanel(session_, player_, book_, view_);
-    panels_->addPanel({QStringLiteral("linesPanel"), tr("Your log"), PanelHome::column, 0, true}, lines)
-        ->setEnabled(false);
-    connect(&lines->list(), &EventsView::eventWanted, this, &MainWindow::goTo);
-    connect(lines, &LinesPanel::nextWanted, this, [this] { toWrongStep(false); });
-    connect(lines, &LinesPanel::goOnWanted, this, [this] {
+    lines_ = new LinesPanel(session_, player_, book_, view_);
+    panel_.lines =
+        panels_->addPanel({QStringLiteral("linesPanel"), tr("Your log"), PanelHome::column, 0, true}, lines_);
+    panel_.lines->setEnabled(false);
+    connect(&lines_->list(), &EventsView::eventWanted, this, &MainWindow::goTo);
+    connect(lines_, &LinesPanel::nextWanted, this, [this] { toWrongStep(false); });
+    connect(lines_, &LinesPanel::goOnWanted, this, [this] {
         if (session_.act(raft::action::TakeOver()))
             player_.play();
     });
-    connect(&document_, &Document::stateChanged, lines, [this, lines] {
-        lines->setSummary(document_.description());
-        findChild<SafetyPanel*>()->setSummary(document_.description());
+    connect(&document_, &Document::stateChanged, lines_, [this] {
+        lines_->setSummary(document_.description());
+        safety_->setSummary(document_.description());
     });
     connect(&session_, &Session::runReplaced, this, &MainWindow::showLines);
 }
 
-void MainWindow::showLines() {
-    Panel* panel = panels_->panel(QStringLiteral("linesPanel"));
-    const bool isLog = raft::isLogged(session_.timeline());
-    if (panels_->isOpen(panel) == isLog && panel->isEnabled() == isLog)
+/// Opens a panel that only some runs have, or closes and disables it.
+void MainWindow::offerPanel(Panel* panel, bool isOffered) {
+    if (panels_->isOpen(panel) == isOffered && panel->isEnabled() == isOffered)
         return;
-    panel->setEnabled(isLog);
-    panels_->setOpen(panel, isLog);
-    if (isLog)
-        panels_->bringUp(panel->info().name);
+    panel->setEnabled(isOffered);
+    panels_->setOpen(panel, isOffered);
+    if (isOffered)
+        panels_->bringUp(panel);
 }
+
+void MainWindow::showLines() { offerPanel(panel_.lines, raft::isLogged(session_.timeline())); }
 
 /// Nobody steers the servers of a log: what does that gives its place to what explains the lines.
 void MainWindow::showTools() {
@@ -62,22 +64,22 @@ bool MainWindow::toWrongStep(bool isBack) {
 
 /// The panels are open only while the run is one of live servers.
 void MainWindow::makeLivePanels() {
-    auto* test = new TestPanel(view_);
-    live_ = new LiveCommands(session_, document_, player_, files_, commands_, *test, this);
-    panels_
-        ->addPanel({QStringLiteral("serverPanel"), tr("Your server"), PanelHome::column, 0, true},
-                   new OwnServerPanel(session_, view_, live_->notes()))
-        ->setEnabled(false);
-    Panel* panel = panels_->addPanel({QStringLiteral("testPanel"), tr("Test it"), PanelHome::column, 0, true}, test);
+    test_ = new TestPanel(view_);
+    live_ = new LiveCommands(session_, document_, player_, files_, commands_, *test_, this);
+    panel_.server = panels_->addPanel({QStringLiteral("serverPanel"), tr("Your server"), PanelHome::column, 0, true},
+                                      new OwnServerPanel(session_, view_, live_->notes()));
+    panel_.server->setEnabled(false);
+    panel_.test = panels_->addPanel({QStringLiteral("testPanel"), tr("Test it"), PanelHome::column, 0, true}, test_);
+    Panel* panel = panel_.test;
     panel->setEnabled(false);
     connect(live_, &LiveCommands::toolsChanged, this, &MainWindow::showLivePanels);
-    connect(live_, &LiveCommands::testBegun, this, [this, panel, test] {
+    connect(live_, &LiveCommands::testBegun, this, [this, panel] {
         compareWith({});
         panel->setEnabled(true);
         panels_->setOpen(panel, true);
         if (panels_->big() != panel)
             panels_->toggleBig(panel);
-        test->setFocus();
+        test_->setFocus();
     });
     connect(live_, &LiveCommands::failureShown, this, [this, panel](std::optional<raft::BranchId> other) {
         if (panels_->big() == panel)
@@ -89,7 +91,7 @@ void MainWindow::makeLivePanels() {
     connect(panels_, &PanelArea::changed, this, [this, panel, wasBig = false]() mutable {
         const bool isBig = panels_->big() == panel;
         if (std::exchange(wasBig, isBig) && !isBig && session_.timeline().configuration().isLive)
-            panels_->bringUp(QStringLiteral("serverPanel"));
+            panels_->bringUp(panel_.server);
         else if (!isBig && panel->isVisible())
             panels_->toggleBig(panel);
     });
@@ -97,16 +99,9 @@ void MainWindow::makeLivePanels() {
 
 void MainWindow::showLivePanels() {
     top_->setOwnTools(live_->tools());
-    Panel* server = panels_->panel(QStringLiteral("serverPanel"));
-    const bool isLive = session_.timeline().configuration().isLive;
-    if (server->isEnabled() != isLive || panels_->isOpen(server) != isLive) {
-        server->setEnabled(isLive);
-        panels_->setOpen(server, isLive);
-        if (isLive)
-            panels_->bringUp(server->info().name);
-    }
-    Panel* test = panels_->panel(QStringLiteral("testPanel"));
-    if (!test->isEnabled() || !findChild<TestPanel*>()->results().trials.empty())
+    offerPanel(panel_.server, session_.timeline().configuration().isLive);
+    Panel* test = panel_.test;
+    if (!test->isEnabled() || !test_->results().trials.empty())
         return;
     if (panels_->big() == test)
         panels_->toggleBig(test);

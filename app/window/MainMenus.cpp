@@ -57,7 +57,7 @@ void MainWindow::makeKeys() {
                       [this] { cancel(); });
     commands_.listKey(tr("Window"), tr("Ctrl+wheel"), tr("Zoom the stage"));
     commands_.command(tr("Window"), tr("Find in events"), {QKeySequence::Find}, [this] {
-        panels_->bringUp(QStringLiteral("whyPanel"));
+        panels_->bringUp(panel_.why);
         events_->find().open();
     });
 }
@@ -126,7 +126,7 @@ void MainWindow::makeEditMenu() {
     menu->addAction(commands_.command(group, tr("Copy picture"), {}, [this] { copyPicture(); }));
     menu->addAction(tr("Copy the sentence"), this, [this] { events_->list().copySentence(); });
     menu->addAction(tr("Find in events…"), this, [this] {
-        panels_->bringUp(QStringLiteral("whyPanel"));
+        panels_->bringUp(panel_.why);
         events_->find().open();
     });
 }

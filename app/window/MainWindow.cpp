@@ -115,8 +115,8 @@ void MainWindow::makePanels() {
     auto* column = makeColumn(because, {}, 0);
     column->addWidget(why_, 1);
     column->addWidget(events_, 1);
-    panels_->addPanel({QStringLiteral("logsPanel"), tr("Logs"), PanelHome::column, 1}, logs_);
-    panels_->addPanel({QStringLiteral("whyPanel"), tr("Why"), PanelHome::column, 2}, because);
+    panel_.logs = panels_->addPanel({QStringLiteral("logsPanel"), tr("Logs"), PanelHome::column, 1}, logs_);
+    panel_.why = panels_->addPanel({QStringLiteral("whyPanel"), tr("Why"), PanelHome::column, 2}, because);
     auto* inspector = new Inspector(session_, view_);
     auto* rules = new RulesPanel(session_, player_, book_, view_);
     const auto toOrigin = [this](const raft::Variable& variable) { goToOrigin(session_.events(), variable); };
@@ -128,15 +128,16 @@ void MainWindow::makePanels() {
         player_.pause();
         session_.seekNextRule(rule);
     });
-    panels_->addPanel({QStringLiteral("inspectorPanel"), tr("Inspector"), PanelHome::column, 3}, inspector);
+    panel_.inspector =
+        panels_->addPanel({QStringLiteral("inspectorPanel"), tr("Inspector"), PanelHome::column, 3}, inspector);
     panels_->addPanel({QStringLiteral("rulesPanel"), tr("Figure 2"), PanelHome::column, 4}, rules);
     auto* breaking = new BreakPanel(session_, player_, view_);
     connect(breaking, &BreakPanel::scenarioWanted, &files_, &FileCommands::openShipped);
     connect(breaking, &BreakPanel::clusterWanted, &files_, &FileCommands::begin);
-    panels_->addPanel({QStringLiteral("breakPanel"), tr("Break it"), PanelHome::column}, breaking);
-    auto* safety = new SafetyPanel(session_, book_, view_);
-    connect(safety, &SafetyPanel::eventWanted, this, &MainWindow::goTo);
-    panels_->addPanel({QStringLiteral("safetyPanel"), tr("Safety"), PanelHome::column, 5}, safety);
+    panel_.breakIt = panels_->addPanel({QStringLiteral("breakPanel"), tr("Break it"), PanelHome::column}, breaking);
+    safety_ = new SafetyPanel(session_, book_, view_);
+    connect(safety_, &SafetyPanel::eventWanted, this, &MainWindow::goTo);
+    panel_.safety = panels_->addPanel({QStringLiteral("safetyPanel"), tr("Safety"), PanelHome::column, 5}, safety_);
     makeLessonPanel();
     makeLinesPanel();
     makeLivePanels();
@@ -147,12 +148,13 @@ void MainWindow::makePanels() {
     charts_ = new ChartsView(session_, player_, view_);
     connect(&charts_->page(), &ChartsPage::statusMessage, this, &MainWindow::showMessage);
     panels_->addPanel({QStringLiteral("chartsPanel"), tr("Charts"), PanelHome::aboveStrip, 9}, charts_);
-    panels_->addPanel({QStringLiteral("timingPanel"), tr("Timing"), PanelHome::window}, new TimingPanel(session_));
+    panel_.timing =
+        panels_->addPanel({QStringLiteral("timingPanel"), tr("Timing"), PanelHome::window}, new TimingPanel(session_));
     auto* branches = new BranchesPanel(session_, view_);
     panels_->addPanel({QStringLiteral("branchesPanel"), tr("Branches"), PanelHome::window}, branches);
     branches_ = new BranchCommands(session_, player_, commands_, *panels_, *branches);
     connect(branches_, &BranchCommands::compareWanted, this, &MainWindow::compareWith);
-    connect(foot_->findChild<TimelineView*>(), &TimelineView::branchMenuWanted, branches_, &BranchCommands::popup);
+    connect(&foot_->strip(), &TimelineView::branchMenuWanted, branches_, &BranchCommands::popup);
     foot_->names().follow(*panels_);
     connect(panels_, &PanelArea::changed, this, &MainWindow::fitRoom);
 }
@@ -160,11 +162,12 @@ void MainWindow::makePanels() {
 /// The panel is open only during a lesson.
 void MainWindow::makeLessonPanel() {
     auto* lesson = new LessonPanel(lessons_, view_);
-    Panel* panel = panels_->addPanel({QStringLiteral("lessonPanel"), tr("Lesson"), PanelHome::column, 6, true}, lesson);
+    panel_.lesson =
+        panels_->addPanel({QStringLiteral("lessonPanel"), tr("Lesson"), PanelHome::column, 6, true}, lesson);
     if (lessons_.guide() != nullptr)
         lesson->setFollowing(learning_.followingTitle());
-    connect(&lessons_, &LessonPlayer::opened, this, [this, panel, lesson](bool isOpen) {
-        panels_->setOpen(panel, isOpen && !lessons_.isIntroduction());
+    connect(&lessons_, &LessonPlayer::opened, this, [this, lesson](bool isOpen) {
+        panels_->setOpen(panel_.lesson, isOpen && !lessons_.isIntroduction());
         lesson->setFollowing(learning_.followingTitle());
     });
     connect(&lessons_, &LessonPlayer::textWanted, this, [this] {
@@ -174,11 +177,11 @@ void MainWindow::makeLessonPanel() {
             welcome_->hide();
             stage().setFocus();
         }
-        panels_->bringUp(QStringLiteral("lessonPanel"));
+        panels_->bringUp(panel_.lesson);
     });
-    connect(&lessons_, &LessonPlayer::left, this, [this, panel](const QString& waits) {
+    connect(&lessons_, &LessonPlayer::left, this, [this](const QString& waits) {
         // A visible panel says the same.
-        if (!panel->isVisible())
+        if (!panel_.lesson->isVisible())
             showMessage(waits);
     });
     connect(&lessons_, &LessonPlayer::kept, this, &MainWindow::showMessage);
@@ -193,9 +196,8 @@ void MainWindow::makeLessonPanel() {
     // A small window has no room for logs beside the lesson, so long ones borrow the main area.
     connect(&lessons_, &LessonPlayer::changed, this, [this, isLent = false]() mutable {
         const bool isWanted = panels_->room() == Room::small && needsTableOfLogs(lessons_.guide());
-        Panel* logs = panels_->panel(QStringLiteral("logsPanel"));
-        if (std::exchange(isLent, isWanted) != isWanted && (panels_->big() == logs) != isWanted)
-            panels_->toggleBig(logs);
+        if (std::exchange(isLent, isWanted) != isWanted && (panels_->big() == panel_.logs) != isWanted)
+            panels_->toggleBig(panel_.logs);
     });
     connect(lesson, &LessonPanel::followingWanted, &learning_, &LessonCommands::openFollowing);
     connect(lesson, &LessonPanel::resultWanted, &learning_, &LessonCommands::saveResult);
@@ -205,7 +207,7 @@ void MainWindow::makeLessonPanel() {
             return;
         // In a small window, the panel would hide the lesson's text.
         if (panels_->room() >= Room::usual)
-            panels_->bringUp(wanted->info().name);
+            panels_->bringUp(wanted);
         else if (panels_->room() == Room::small && panels_->big() != wanted)
             panels_->toggleBig(wanted);
     });
@@ -243,7 +245,7 @@ void MainWindow::makeIntroduction() {
     connect(page, &IntroductionPage::courseWanted, this, [this] { learning_.open(1); });
     connect(page, &IntroductionPage::breakingWanted, this, [this] {
         lessons_.leave();
-        panels_->bringUp(QStringLiteral("breakPanel"));
+        panels_->bringUp(panel_.breakIt);
     });
 }
 
@@ -264,8 +266,8 @@ void MainWindow::makeTopBar() {
     auto* find = new QAction(tr("Find in the log"), this);
     find->setToolTip(QKeySequence(QKeySequence::Find).toString(QKeySequence::NativeText));
     connect(find, &QAction::triggered, this, [this] {
-        panels_->bringUp(QStringLiteral("linesPanel"));
-        findChild<LinesPanel*>()->find();
+        panels_->bringUp(panel_.lines);
+        lines_->find();
     });
     logTools_ = {meaning, find};
     command_ = new CommandField(session_, view_);
@@ -281,8 +283,8 @@ void MainWindow::makeTopBar() {
     connect(safe_, &QAction::triggered, this, [this] {
         if (const auto& wrong = live_->notes().wrongSteps(); !wrong.empty() && session_.violations().empty())
             return goTo(wrong.back());
-        panels_->bringUp(QStringLiteral("safetyPanel"));
-        findChild<SafetyPanel*>()->showVerdict();
+        panels_->bringUp(panel_.safety);
+        safety_->showVerdict();
     });
     top_ = new TopBar(menuBar_, tools_, command_, {safe_, legend, present});
     qApp->installEventFilter(new GlossaryTips(this));
@@ -389,11 +391,11 @@ void MainWindow::connectAll() {
     connect(&menus_, &ActionMenus::detailsWanted, this, &MainWindow::showDetails);
     connect(&menus_, &ActionMenus::submitWanted, command_, &CommandField::openFor);
     connect(&menus_, &ActionMenus::asked, this, [this](const QString& answer) {
-        panels_->bringUp(QStringLiteral("whyPanel"));
+        panels_->bringUp(panel_.why);
         showMessage(answer);
     });
     connect(&menus_, &ActionMenus::partitionWanted, this, [this] { stage().startPartition(); });
-    connect(&menus_, &ActionMenus::timingWanted, this, [this] { panels_->bringUp(QStringLiteral("timingPanel")); });
+    connect(&menus_, &ActionMenus::timingWanted, this, [this] { panels_->bringUp(panel_.timing); });
     for (const auto signal : {&Session::refused, &Session::statusMessage})
         connect(&session_, signal, this, &MainWindow::showMessage);
     connect(&player_, &Player::stuck, this, [this](const QString& reason) {
@@ -404,7 +406,7 @@ void MainWindow::connectAll() {
     connect(&presenting_, &PresentationCommands::opened, this, &MainWindow::connectPresentation);
     connect(&presenting_, &PresentationCommands::promptChanged, sentence_, &SentenceView::setNote);
     connect(&presenting_, &PresentationCommands::notesChanged, panels_, &PanelArea::setNotes);
-    connect(sentence_, &SentenceView::ruleWanted, this, [this] { panels_->bringUp(QStringLiteral("whyPanel")); });
+    connect(sentence_, &SentenceView::ruleWanted, this, [this] { panels_->bringUp(panel_.why); });
     connect(&session_, &Session::structureChanged, this, &MainWindow::showRun);
     connect(&session_, &Session::momentChanged, this, [this] {
         // The moment has changed, so playback is no longer stuck.
@@ -529,7 +531,7 @@ void MainWindow::goToOrigin(raft::EventIndex before, const raft::Variable& varia
 
 void MainWindow::showDetails(const scene::Id& id) {
     view_.select(id);
-    panels_->bringUp(QStringLiteral("inspectorPanel"));
+    panels_->bringUp(panel_.inspector);
 }
 
 void MainWindow::showMessage(const QString& message) { sentence_->tell(message); }
@@ -602,8 +604,7 @@ void MainWindow::restore() {
     settings.restorePlace(*this);
     isRestored_ = true;
     panels_->restoreLayout(settings.layout());
-    panels_->setOpen(panels_->panel(QStringLiteral("lessonPanel")),
-                     lessons_.guide() != nullptr && !lessons_.isIntroduction());
+    panels_->setOpen(panel_.lesson, lessons_.guide() != nullptr && !lessons_.isIntroduction());
     showLines();
     showLivePanels();
     chooseTheme(settings.theme());

@@ -30,9 +30,11 @@ namespace raftarium {
 class CommandField;
 class EventsPanel;
 class ChartsView;
-class IntroductionPage;
+class LinesPanel;
 class LiveCommands;
 class LogsView;
+class SafetyPanel;
+class TestPanel;
 class WhyPanel;
 
 /// The stage, panels, menus and buttons for one run.
@@ -86,6 +88,7 @@ private:
     void makeLivePanels();
     void showLivePanels();
     void showLines();
+    void offerPanel(Panel* panel, bool isOffered);
     void showTools();
     bool toWrongStep(bool isBack);
     void makeWelcome();
@@ -161,6 +164,13 @@ private:
     ChartsView* charts_ = nullptr;
     EventsPanel* events_ = nullptr;
     WhyPanel* why_ = nullptr;
+    SafetyPanel* safety_ = nullptr;
+    LinesPanel* lines_ = nullptr;
+    TestPanel* test_ = nullptr;
+    /// The panels that the window opens by itself.
+    struct {
+        Panel *logs, *why, *inspector, *breakIt, *safety, *lesson, *lines, *server, *test, *timing;
+    } panel_{};
     CommandField* command_ = nullptr;
     /// Why the last step was impossible; shown until the moment changes.
     QString stuck_;
