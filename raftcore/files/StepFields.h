@@ -254,11 +254,20 @@ void fields(auto& io, action::TakeOver& it) { io.optionalServer("server", it.ser
 
 // ---- Conditions: each has a field with its own name, which identifies it.
 
-/// Most are a single number.
+/// Most have a single number, and some a server too.
 template <typename Io, typename Kind>
 requires(ConditionFamily::includes<Kind>) void fields(Io& io, Kind& it) {
-    auto& [number] = it;
-    io.number(Kind::kName, number);
+    if constexpr (requires { it.server; }) {
+        auto& [number, server] = it;
+        if constexpr (requires { Kind::kAllowsAnyServer; })
+            io.optionalServer("server", server);
+        else
+            io.server("server", server);
+        io.number(Kind::kName, number);
+    } else {
+        auto& [number] = it;
+        io.number(Kind::kName, number);
+    }
 }
 
 void fields(auto& io, condition::Quiet&) { io.yes("quiet"); }
@@ -266,21 +275,6 @@ void fields(auto& io, condition::Quiet&) { io.yes("quiet"); }
 void fields(auto& io, condition::HasRole& it) {
     io.optionalServer("server", it.server);
     io.requiredName("role", roleNames(), it.role);
-}
-
-void fields(auto& io, condition::HasTerm& it) {
-    io.server("server", it.server);
-    io.number("term", it.term);
-}
-
-void fields(auto& io, condition::Committed& it) {
-    io.optionalServer("server", it.server);
-    io.number("committed", it.index);
-}
-
-void fields(auto& io, condition::Applied& it) {
-    io.server("server", it.server);
-    io.number("applied", it.index);
 }
 
 void fields(auto& io, condition::Before& it) { io.object("before", it.choice); }

@@ -32,7 +32,11 @@ double UntilRun::share() const {
 }
 
 bool UntilRun::comesAgain(const raft::Condition& condition) {
-    return condition.is<raft::condition::Quiet, raft::condition::Before, raft::condition::Deleted>();
+    return visit(
+        []<class Kind>(const Kind&) {
+            return requires { Kind::kRecurs; };
+        },
+        condition);
 }
 
 void UntilRun::start(const raft::Condition& condition, raft::Time within) {

@@ -144,14 +144,10 @@ void UntilDialog::fillServers() {
     }
 }
 
-/// What a number of a condition is, by its name in files.
-static QString numberName(const std::string& field) {
-    if (field == "term")
-        return UntilDialog::tr("Term");
-    if (field == raft::condition::Events::kName)
-        return UntilDialog::tr("Events");
-    if (field == raft::condition::Leaders::kName)
-        return UntilDialog::tr("Leaders");
+template <class Kind>
+static QString numberLabel(const Kind& /*kind*/) {
+    if constexpr (requires { Kind::kNumberLabel; })
+        return translatedTemplate(Kind::kNumberLabel);
     return UntilDialog::tr("Index");
 }
 
@@ -163,8 +159,6 @@ public:
     [[nodiscard]] bool uses(const QWidget* row) const { return rows_.contains(row); }
     /// How many rows it uses.
     [[nodiscard]] qsizetype rows() const { return rows_.size(); }
-    /// The name in files of the number that the condition has; empty if it has none.
-    [[nodiscard]] const std::string& numberField() const { return numberField_; }
 
     // ---- The functions that `raft::fields` calls.
     void yes(const char* /*name*/) {}
@@ -182,8 +176,7 @@ public:
         if (const int position = use(dialog_.message_)->currentIndex(); position > 0)
             into = static_cast<Enum>(position - 1);
     }
-    void number(const char* name, std::uint64_t& into) {
-        numberField_ = name;
+    void number(const char* /*name*/, std::uint64_t& into) {
         into = static_cast<std::uint64_t>(use(dialog_.number_)->value());
     }
     /// A message's id: the form has no field for it, because it identifies messages by kind, sender and receiver.
@@ -205,7 +198,6 @@ private:
 
     const UntilDialog& dialog_;
     QSet<const QWidget*> rows_;
-    std::string numberField_;
 };
 
 raft::Condition UntilDialog::read(FormReader& form, int kind) const {
@@ -221,7 +213,7 @@ raft::Condition UntilDialog::condition() const {
 
 void UntilDialog::showRows() {
     FormReader form(*this);
-    read(form, kind_->currentIndex());
+    const raft::Condition chosen = read(form, kind_->currentIndex());
     // A row that appears beside those that are to go would make the dialog larger for good.
     for (const bool isUsed : {false, true}) {
         for (QWidget* row :
@@ -230,7 +222,8 @@ void UntilDialog::showRows() {
                 form_->setRowVisible(row, isUsed);
         }
     }
-    qobject_cast<QLabel*>(form_->labelForField(number_))->setText(numberName(form.numberField()));
+    const QString label = visit([](const auto& kind) { return numberLabel(kind); }, chosen);
+    qobject_cast<QLabel*>(form_->labelForField(number_))->setText(label);
     preview();
 }
 
