@@ -7,8 +7,8 @@
 #include "widgets/scene/frame/FrameMaker.h"
 #include "widgets/scene/frame/StageFacts.h"
 #include "widgets/scene/frame/Telling.h"
-#include "widgets/scene/frame/TimelineReader.h"
 #include "widgets/scene/overtime/Operations.h"
+#include "widgets/scene/overtime/TimelineReader.h"
 #include "widgets/scene/words/Describe.h"
 
 #include <gtest/gtest.h>

@@ -4,8 +4,8 @@
 
 #include "tests/scene/PictureChecks.h"
 #include "tests/scene/SceneFixture.h"
-#include "widgets/scene/frame/Differences.h"
 #include "widgets/scene/panels/Legend.h"
+#include "widgets/scene/words/Differences.h"
 
 // The texts around the stage: the sentence under it, the legend, and what differs between two futures.
 

@@ -5,7 +5,7 @@
 
 #include "tests/scene/PictureChecks.h"
 #include "tests/scene/SceneFixture.h"
-#include "widgets/scene/frame/TimelineReader.h"
+#include "widgets/scene/overtime/TimelineReader.h"
 
 // The timeline: its geometry, what it shows of branches and trouble, and how it stays small for long runs.
 

@@ -9,7 +9,7 @@
 #include "raftcore/simulation/ServerActions.h"
 #include "raftcore/simulation/SettingActions.h"
 #include "widgets/actions/Entry.h"
-#include "widgets/scene/content/Choices.h"
+#include "widgets/scene/frame/Choices.h"
 #include "widgets/scene/words/Asking.h"
 #include "widgets/scene/words/OrderWords.h"
 #include "widgets/text/ActionWords.h"

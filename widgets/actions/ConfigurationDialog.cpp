@@ -4,7 +4,7 @@
 #include "widgets/actions/Entry.h"
 #include "widgets/controls/AnswerButtons.h"
 #include "widgets/controls/Setup.h"
-#include "widgets/scene/content/Choices.h"
+#include "widgets/scene/frame/Choices.h"
 #include "widgets/text/ActionWords.h"
 #include "widgets/text/ConfigurationWords.h"
 

@@ -2,7 +2,7 @@
 #include "raftcore/simulation/MembershipActions.h"
 #include "widgets/actions/ActionMenus.h"
 #include "widgets/actions/Entry.h"
-#include "widgets/scene/content/Choices.h"
+#include "widgets/scene/frame/Choices.h"
 #include "widgets/text/ActionWords.h"
 #include "widgets/text/ConfigurationWords.h"
 

@@ -8,7 +8,7 @@
 #include "raftcore/simulation/Parting.h"
 #include "raftcore/simulation/ServerActions.h"
 #include "raftcore/simulation/SettingActions.h"
-#include "widgets/scene/content/Choices.h"
+#include "widgets/scene/frame/Choices.h"
 #include "widgets/scene/words/Asking.h"
 #include "widgets/scene/words/OrderWords.h"
 

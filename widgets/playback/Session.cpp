@@ -5,7 +5,7 @@
 #include "raftcore/history/ConditionWait.h"
 #include "raftcore/history/Repair.h"
 #include "raftcore/live/LiveRun.h"
-#include "widgets/scene/frame/Differences.h"
+#include "widgets/scene/words/Differences.h"
 #include "widgets/text/Catalogue.h"
 #include "widgets/text/DeedWords.h"
 

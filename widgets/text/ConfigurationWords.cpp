@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/text/ConfigurationWords.h"
 
-#include "widgets/scene/content/Choices.h"
+#include "widgets/scene/frame/Choices.h"
 #include "widgets/text/ActionWords.h"
 #include "widgets/text/Catalogue.h"
 

@@ -2,12 +2,29 @@
 #pragma once
 
 #include "widgets/scene/frame/EventBook.h"
-#include "widgets/scene/panels/Sentence.h"
+#include "widgets/scene/picture/Words.h"
 
 #include <optional>
+#include <string>
 
 /// Puts a moment of a run into words: its caption, the last event and the rule behind it.
 namespace scene {
+
+/// The texts under the stage, in the user's language; each can be empty.
+struct Told {
+    std::string caption;
+    /// What just happened and why; `brief` says the same in a few words, where `sentence` does not fit.
+    std::string sentence;
+    std::string brief;
+    /// The rule that was followed: "Leaders 4 · §5.4".
+    std::string rule;
+    /// The program's answer to what the user did last.
+    std::string news;
+    /// The rule itself.
+    std::optional<raft::Rule> followed{};
+
+    friend bool operator==(const Told&, const Told&) = default;
+};
 
 /// Finds the bookmark whose caption is shown: the last one reached on the present branch. Its caption ends when the
 /// author's condition holds. Without a condition, it ends when the leader changes, a server stops or starts, or links

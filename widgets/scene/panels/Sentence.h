@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "raftcore/protocol/Rule.h"
+#include "widgets/scene/frame/Telling.h"
 #include "widgets/scene/stage/Stage.h"
 
 #include <optional>
@@ -10,22 +10,6 @@
 
 /// Draws the texts under the stage: what just happened in one sentence, and an author's caption while it is true.
 namespace scene {
-
-/// The texts under the stage, in the user's language; each can be empty.
-struct Told {
-    std::string caption;
-    /// What just happened and why; `brief` says the same in a few words, where `sentence` does not fit.
-    std::string sentence;
-    std::string brief;
-    /// The rule that was followed: "Leaders 4 · §5.4".
-    std::string rule;
-    /// The program's answer to what the user did last.
-    std::string news;
-    /// The rule itself.
-    std::optional<raft::Rule> followed{};
-
-    friend bool operator==(const Told&, const Told&) = default;
-};
 
 /// How the texts are arranged.
 enum class FootForm : std::uint8_t {

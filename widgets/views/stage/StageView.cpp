@@ -3,7 +3,7 @@
 
 #include "raftcore/simulation/NetworkActions.h"
 #include "raftcore/simulation/Parting.h"
-#include "widgets/scene/content/Choices.h"
+#include "widgets/scene/frame/Choices.h"
 #include "widgets/scene/stage/Division.h"
 #include "widgets/scene/words/Describe.h"
 #include "widgets/text/Catalogue.h"

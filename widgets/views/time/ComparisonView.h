@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "widgets/scene/frame/Differences.h"
+#include "widgets/scene/words/Differences.h"
 #include "widgets/views/events/SentenceView.h"
 #include "widgets/views/stage/StageView.h"
 

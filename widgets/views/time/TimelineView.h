@@ -4,7 +4,7 @@
 #include "widgets/paint/PicturePainter.h"
 #include "widgets/playback/Player.h"
 #include "widgets/playback/ViewState.h"
-#include "widgets/scene/frame/TimelineReader.h"
+#include "widgets/scene/overtime/TimelineReader.h"
 #include "widgets/scene/panels/TimelineStrip.h"
 
 #include <QTimer>

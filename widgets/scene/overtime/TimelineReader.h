@@ -2,7 +2,7 @@
 #pragma once
 
 #include "raftcore/history/Timeline.h"
-#include "widgets/scene/frame/TimelineFrame.h"
+#include "widgets/scene/overtime/TimelineFrame.h"
 #include "widgets/scene/picture/Words.h"
 
 #include <map>
