@@ -18,7 +18,7 @@ const char* resourcesFolder();
 /// The program `raftarium` from the same build, absolute.
 const char* program();
 
-/// The value of QT_QPA_PLATFORM for a screen of 1920×1080 and a projector beside it, which nobody sees.
+/// The value of QT_QPA_PLATFORM for an invisible 1920×1080 screen with a projector beside it.
 const char* screen();
 
 } // namespace tests

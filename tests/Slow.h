@@ -3,8 +3,8 @@
 
 #include <cstdint>
 
-// Sanitizers and unoptimised builds are some ten times slower. What they find is how a run uses memory, not what comes
-// of it by chance, so tests that try many runs do with fewer there.
+// Sanitizer and unoptimised builds are about ten times slower. They find memory errors rather than rare random
+// outcomes, so tests that try many runs use fewer there.
 
 namespace tests {
 
@@ -19,7 +19,7 @@ constexpr bool kIsSlow = kIsSanitized;
 constexpr bool kIsSlow = true;
 #endif
 
-/// How many runs a test tries in this build, of so many.
+/// How many of `runs` runs a test tries in this build.
 constexpr std::uint64_t runsHere(std::uint64_t runs) { return kIsSlow ? (runs + 9) / 10 : runs; }
 
 } // namespace tests

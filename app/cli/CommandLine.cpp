@@ -112,7 +112,7 @@ public:
     }
 
 private:
-    /// The lab or the command that is named, if any. Behind "--" can also stand files whose names begin with a dash.
+    /// The lab or command named in the arguments, if any. File names that begin with a dash can also follow "--".
     [[nodiscard]] raft::ProgramSource programIn(const QStringList& arguments) const {
         const QStringList words = parser_.positionalArguments();
         if (words.isEmpty() || (mode_ != Mode::window && mode_ != Mode::test))

@@ -122,7 +122,7 @@ Value partsInto(ExportSettings& settings) {
     return parts;
 }
 
-/// What a video tells, or what a data file holds.
+/// The content of a video or a data file.
 Value contentInto(ExportSettings& settings) {
     return named(std::array{"story", "everything", "events", "clients", "states", "etcd"}, [&settings](auto position) {
         constexpr std::ptrdiff_t kTellings = 2;
@@ -267,7 +267,7 @@ static std::unique_ptr<QApplication> applicationFor(const QString& language, int
     return application;
 }
 
-/// Prints the names of the files, or why there are none. Returns the exit status.
+/// Prints the names of the written files, or the error. Returns the exit status.
 static int report(const raft::Expected<QStringList>& written) {
     if (!written)
         return failWith("raftarium: " + written.error().message());
@@ -291,7 +291,7 @@ int exportFile(const ExportArguments& arguments, int& argc, char** argv) {
     std::signal(SIGINT, [](int) { isInterrupted = 1; });
     std::signal(SIGTERM, [](int) { isInterrupted = 1; });
     const auto goesOn = [](double /*share*/) { return isInterrupted == 0; };
-    // The texts of shipped scenarios are known in all languages.
+    // The texts of shipped scenarios are translated into all languages.
     if (content->run && !arguments.language.isEmpty())
         translate(*content->run);
     const auto written = content->run

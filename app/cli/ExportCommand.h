@@ -14,7 +14,7 @@ struct ExportArguments {
     QString path;
     /// A language code such as "en".
     QString language;
-    /// Their source is the scenario, recording or lesson.
+    /// Their `source` is the scenario, recording or lesson to export.
     ExportSettings settings;
 };
 

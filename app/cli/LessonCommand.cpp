@@ -47,7 +47,7 @@ void showQuestion(const raft::LessonPart& part, const raft::Question& question, 
     printJson(line);
 }
 
-/// What a step asks the learner to reach, as its text has it.
+/// The goal of a lesson step, as written in the lesson's text.
 std::string goalCode(const raft::LessonStep& step) {
     const std::size_t begin = step.text.find(raft::kRequestCode) + 1;
     return step.text.substr(begin, step.text.find('`', begin) - begin);

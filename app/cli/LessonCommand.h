@@ -18,8 +18,8 @@ struct LessonArguments {
 /// The lessons of a file with the results of their runs.
 struct LessonsInFile {
     std::vector<raft::PlayedLesson> lessons{};
-    /// Each names its line: why the file cannot be read, or what the runs do not confirm, such as a moment that never
-    /// comes.
+    /// Read errors, and claims that the runs do not confirm, such as a moment that is never reached. Each has a line
+    /// number.
     std::vector<raft::Error> problems{};
     bool isReadable = true;
 };

@@ -25,7 +25,7 @@ struct Value {
     std::string allowed;
     /// Parses and stores the value; false if it is not allowed.
     std::function<bool(const std::string&)> take;
-    /// The default, for the help text; empty if there is none to show.
+    /// The default value for the help text; empty if there is none to show.
     std::string usual = {};
     /// In an error, `problem` follows the rejected value and `kind` precedes the allowed ones.
     const char* problem = "";
@@ -41,7 +41,7 @@ struct Value {
 struct Option {
     Group group;
     const char* name;
-    /// Stands for the value in the help text; empty for an option without a value.
+    /// The value's placeholder in the help text; empty for an option without a value.
     const char* placeholder;
     const char* meaning;
     Value value = {};
@@ -63,7 +63,7 @@ Value whole(Number& into, std::uint64_t least, std::uint64_t greatest) {
     return {raft::number(least) + " to " + raft::number(greatest), take, usual, "", "a whole number from "};
 }
 
-/// Any text but an empty one; `allowed` says what it names.
+/// Any non-empty text; `allowed` describes what it names.
 inline Value someText(QString& into, std::string allowed) {
     return {std::move(allowed), [&into](const std::string& text) {
                 into = QString::fromStdString(text);
@@ -93,7 +93,7 @@ Value oneOf(Position& into, const std::vector<const char*>& names) {
     return value;
 }
 
-/// The name of a branch; whether there is one is seen when the file is read.
+/// A branch name. Whether the branch exists is checked when the file is read.
 inline Value branchName(std::string& into) {
     return {"the name of a branch", [&into](const std::string& text) {
                 into = text;

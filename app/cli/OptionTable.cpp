@@ -86,7 +86,7 @@ bool accepts(Mode mode, const Option& option) {
     return mode == Mode::window;
 }
 
-/// Whether a protocol option needs a value: it is more than on or off.
+/// Whether a protocol option takes a value instead of being just on or off.
 static bool takesValue(const std::string& feature) {
     raft::Options scratch;
     return !raft::setOption(scratch, feature);
@@ -105,7 +105,7 @@ static Value featureInto(std::vector<std::string>& features) {
 
 std::string dashed(const std::string& name) { return (name.size() == 1 ? "-" : "--") + name; }
 
-/// What a new cluster is like.
+/// The options that configure a new cluster.
 static std::vector<Option> clusterOptions(Given& to) {
     return {
         {kCluster, "n", "N", "number of servers", whole(to.servers, 1, raft::kMaximumServers)},
@@ -125,7 +125,7 @@ static std::vector<Option> clusterOptions(Given& to) {
     };
 }
 
-/// What `simulate` runs and prints.
+/// The options that control what `simulate` runs and prints.
 static std::vector<Option> runOptions(Given& to) {
     const auto takeTime = [&to](const std::string& text) {
         to.run.untilTime = parseDuration(text);

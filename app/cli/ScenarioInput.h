@@ -12,10 +12,10 @@
 /// The program: command line and main window.
 namespace raftarium {
 
-/// Everything that is wrong with a file: it cannot be read, its content is not allowed, or a run does not confirm it.
+/// All problems with a file: it is unreadable, its content is invalid, or a run does not confirm it.
 using Problems = std::vector<raft::Error>;
 
-/// Opens a file of any kind. Problems do not name it, since `printErrors` does.
+/// Opens a file of any kind. The problems omit the file name, which `printErrors` adds.
 tl::expected<raft::OpenedFile, Problems> openInput(const QString& file);
 
 /// Loads a scenario, also from a recording or an exported page.

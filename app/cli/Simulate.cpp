@@ -99,7 +99,7 @@ public:
         });
     }
 
-    /// Takes over the timeline's present state, then runs on, or goes back, to the end of this run. A failed run stays
+    /// Takes over the timeline's current state, then runs forward or rewinds to the end of this run. A failed run stays
     /// where it is.
     void continueFrom(const raft::Timeline& timeline, bool hasFailed) {
         cluster_ = timeline.present();
@@ -173,7 +173,7 @@ private:
                   padded(server, nameWidth_) + "  " + raft::explainBriefly(event, after).english());
     }
 
-    /// A line for each request: when it began and ended, who asked whom, and the outcome.
+    /// Prints one line per request: start and end time, client and server, and the outcome.
     void printClients() {
         for (const raft::Request& request : cluster_.requests()) {
             const bool isOpen = request.status == raft::RequestStatus::waiting;
@@ -188,7 +188,7 @@ private:
     void printSummary() {
         std::vector<std::uint64_t> terms;
         std::vector<std::uint64_t> commits;
-        // There can be several: one that was replaced may not know it yet.
+        // There can be several leaders: a deposed one may not know it yet.
         std::string leaders;
         for (const raft::Host& host : cluster_.hosts()) {
             terms.push_back(host.server.state().persistent.currentTerm);
@@ -209,7 +209,7 @@ private:
     Ending ending_;
     bool printsEvents_;
     Cluster cluster_;
-    /// The seed of the weather.
+    /// The seed for random faults.
     std::uint64_t seed_;
     std::optional<raft::Safety> safety_;
     std::size_t nameWidth_ = 0;
@@ -233,7 +233,7 @@ std::map<std::string, raft::EventIndex> sharedEvents(const raft::Scenario& scena
     for (auto each = scenario.branches.rbegin(); each != scenario.branches.rend(); ++each) {
         if (each->name != wanted || !each->from)
             continue;
-        // `branch` shares no more of an ancestor than the branches between them do.
+        // `branch` cannot share more events with an ancestor than the branches in between do.
         limit = std::min(limit, each->from->event);
         wanted = each->from->branch;
         shared.emplace(wanted, limit);

@@ -9,11 +9,11 @@
 #include "widgets/text/Catalogue.h"
 #include "widgets/text/FileNames.h"
 
-// Prints a line a failure, and a summary.
+// Prints one line per failure, and a summary.
 
 namespace raftarium {
 
-/// A shortened seed is told by its actions, which are what is needed to see it again.
+/// Prints the actions of a shrunk seed, which are needed to reproduce the failure.
 static void printActions(const raft::Trial& trial) {
     const raft::Script script = raft::scriptOf(*trial.timeline);
     for (const raft::ScriptStep& step : script.branches.front().steps) {

@@ -11,13 +11,13 @@ namespace raftarium {
 struct TestArguments {
     raft::ProgramSource program{};
     bool asJson = false;
-    /// Where to write JUnit's XML; empty for nowhere.
+    /// Where to write the JUnit XML report; empty for none.
     QString junit{};
-    /// How long random weather goes on after the situations.
+    /// How long to run with random faults after the situations.
     double minutes = 0;
 };
 
-/// Tests somebody's own Raft. Returns the exit status: 0 if all went as in Raft, 1 if not, 2 if it could not be built
+/// Tests the user's own Raft. Returns the exit status: 0 if it behaved like Raft, 1 if not, 2 if it could not be built
 /// or started.
 int testOwnRaft(const TestArguments& arguments);
 

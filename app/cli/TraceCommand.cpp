@@ -14,7 +14,7 @@
 
 #include <algorithm>
 
-// Judges logs for the command line, in the names of the log.
+// Checks logs from the command line; reports use the log's own names.
 
 namespace raftarium {
 
@@ -116,7 +116,7 @@ QJsonObject asJson(const std::vector<Judged>& all, const std::vector<std::string
             {QStringLiteral("unsure"), unsure}};
 }
 
-/// A test case for each run, as continuous integration shows it.
+/// A JUnit report with one test case per run, for continuous integration.
 QByteArray asJunit(const std::vector<Judged>& all, const std::vector<std::string>& files) {
     std::vector<JunitCase> cases;
     for (const Judged& judged : all) {

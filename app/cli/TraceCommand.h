@@ -9,15 +9,15 @@ namespace raftarium {
 /// The files to check, and how.
 struct CheckArguments {
     QStringList files;
-    /// The files are one log of another Raft, a file a server.
+    /// The files form one log of another Raft implementation, one file per server.
     bool isTrace = false;
     /// Print one JSON object instead of a line for each wrong step.
     bool asJson = false;
-    /// Where to write the result as JUnit's XML; empty for nowhere.
+    /// Where to write the JUnit XML report; empty for none.
     QString junit{};
-    /// A file that says what the lines mean; empty to leave that to their content.
+    /// A file that defines what the log lines mean; empty to detect that from their content.
     QString mapping{};
-    /// Which cluster of a log that tells of several; empty for the one with the most lines.
+    /// The cluster to check if the log covers several; empty for the one with the most lines.
     QString group{};
 };
 

@@ -87,7 +87,7 @@ QAction* Commands::stageCommand(const QString& group, const QString& text, const
         else
             emit statusMessage(tr("This key works only on the stage. Press Esc to go there."));
     });
-    // A held S would stop and restart the server over and over.
+    // Holding S down would stop and restart the server over and over.
     action->setAutoRepeat(false);
     return action;
 }

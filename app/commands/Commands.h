@@ -44,7 +44,7 @@ public:
     /// work wherever the focus is, except in text fields.
     QAction* command(const QString& group, const QString& text, const QList<QKeySequence>& keys,
                      std::function<void()> run);
-    /// Tells whether the run is visible. While it is not, keys without Ctrl or Alt are disabled.
+    /// Sets whether the run is visible. While it is not, keys without Ctrl or Alt are disabled.
     void setRunShown(bool isShown);
     /// Like `command`, for letters that change the cluster: they work only while the stage has the focus, so that
     /// typing elsewhere changes nothing.
@@ -61,7 +61,7 @@ public slots:
     void timeOutChosen();
     void selectServer(int number);
 
-    /// Says something in the status line.
+    /// Shows a message in the status line.
     void say(const QString& news) { emit statusMessage(news); }
 
 signals:

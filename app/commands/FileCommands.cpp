@@ -107,7 +107,7 @@ void FileCommands::whenSettled(const std::function<void()>& proceed) {
 
 void FileCommands::askNew() {
     whenSettled([this] {
-        // As many servers as now, and nothing else of the present run: that can be a lesson's.
+        // Keep only the number of servers: the current run may belong to a lesson.
         const std::size_t servers = session_.timeline().configuration().servers.size();
         auto* dialog = new NewRunDialog(raft::ClusterConfiguration::ofSize(servers, 0), window_);
         if (draft_)
@@ -234,7 +234,7 @@ void FileCommands::explainLines(const QStringList& paths) {
         const auto mapping = dialog->log().needsMapping() ? std::optional(dialog->log().mapping()) : std::nullopt;
         whenSettled([this, paths, beside, mapping] {
             openFiles(paths, mapping, true);
-            // Beside the log, it is found the next time.
+            // Saved beside the log, the mapping is found automatically next time.
             if (mapping)
                 saveMapping(beside, *mapping);
         });
@@ -264,7 +264,7 @@ void FileCommands::begin(const raft::ClusterConfiguration& configuration) {
     whenSettled([this, configuration] { document_.begin(configuration); });
 }
 
-/// Saves, and then goes on; says what is wrong if the run cannot be saved.
+/// Saves and then continues; shows an error if the run cannot be saved.
 void FileCommands::saveTo(const QString& path, const std::function<void()>& then) {
     const QString failure = document_.save(path);
     if (!failure.isEmpty()) {
@@ -323,7 +323,7 @@ void FileCommands::askExport() { openExport()->choose(Settings().lastExport()); 
 
 void FileCommands::exportAgain() {
     const QVariantMap last = Settings().lastExport();
-    // An export of another run must not be replaced.
+    // Do not overwrite the export of a different run.
     const bool isSameFile = !document_.path().isEmpty() && last.value(kSource) == document_.path();
     if (last.isEmpty() || !(isSameFile || session_.timeline().has(exported_)))
         return askExport();
@@ -395,7 +395,7 @@ void FileCommands::offerRecovery() {
             complain(tr("The unsaved run cannot be opened."), problems);
     });
     addAnswer(*question, tr("Discard it"), QMessageBox::DestructiveRole, [this, copies] {
-        // The question was about one run. Another one gets a question of its own.
+        // The question covered only one run; the user is asked separately about any other.
         Document::forget({copies.constFirst()});
         offerRecovery();
     });

@@ -12,7 +12,7 @@
 class QMenu;
 class QMimeData;
 
-/// New, open, save: what people do with files.
+/// The file commands: new, open and save.
 namespace raftarium {
 
 class ExportDialog;
@@ -39,14 +39,14 @@ public:
     void begin(const raft::ClusterConfiguration& configuration);
     /// Opens a file, after asking about unsaved changes. A dialog shows what is wrong with the file.
     void open(const QString& path) { openAll({path}); }
-    /// The same for several files or a folder, which are one log, a file a server. If no line of a log is understood,
-    /// asks what its lines mean.
+    /// The same for several files or a folder that form one log, with one file per server. If no line of the log is
+    /// recognized, asks the user what the lines mean.
     void openAll(const QStringList& paths);
-    /// Asks what the lines of the open log mean, or of one that is chosen first.
+    /// Asks the user what the lines of the open log mean; without an open log, asks for one first.
     void explainLog();
-    /// Asks for a log that is shown beside the open one, as a branch.
+    /// Asks for a log to show beside the open one, as a branch.
     void compareLogs();
-    /// The same for files that are known.
+    /// The same, with the files already chosen.
     void compareWith(const QStringList& paths);
     /// Calls `proceed` once no unsaved work can be lost: at once, or after the user has saved or discarded it.
     void whenSettled(const std::function<void()>& proceed);
@@ -58,29 +58,29 @@ public:
     [[nodiscard]] static bool canTake(const QMimeData& data);
     /// Opens what was dropped or pasted.
     void take(const QMimeData& data);
-    /// Shows a dialog that says what is wrong, one problem per line.
+    /// Shows an error dialog with one problem per line.
     void complain(const QString& what, const QStringList& problems);
 
 signals:
     /// The opened file holds lessons, not a run; `text` is its content.
     void lessonOpened(const QString& path, const std::string& text);
 
-    /// The folder that is to be opened is a lab, whose Raft has to be built and run.
+    /// The folder to open is a lab, whose Raft has to be built and run.
     void labWanted(const QString& folder);
 
     /// The user wants to see the welcome page.
     void welcomeWanted();
 
-    /// Two logs are open, which are to be seen side by side.
+    /// Two logs are open and should be shown side by side.
     void comparisonWanted();
 
 private:
     using Reading = std::function<raft::Expected<raft::OpenedFile>(const raft::GoOn& keepReading)>;
-    /// Shows the progress of a reading that takes long; nothing if another one is under way.
+    /// Reads with a progress display if it takes long; returns nothing if another read is in progress.
     std::optional<raft::Expected<raft::OpenedFile>> readWithProgress(const Reading& reading);
     void saveTo(const QString& path, const std::function<void()>& then);
     void save(const std::function<void()>& then);
-    /// Asks for a name, and proposes the present one unless another is given.
+    /// Asks for a file name, suggesting the current one unless a different one is passed.
     void saveAs(const std::function<void()>& then, const QString& proposal = {});
     /// Opens the export dialog.
     ExportDialog* openExport();

@@ -12,7 +12,7 @@ namespace raftarium {
 
 class UntilDialog;
 
-/// The entries of the Go menu: to the next or previous event of a kind, and on until a condition holds.
+/// The entries of the Go menu: jump to the next or previous event of a kind, or run until a condition holds.
 class GoCommands : public QObject {
     Q_OBJECT
 

@@ -5,14 +5,14 @@
 
 #include <QByteArray>
 
-/// A lesson that is left open when the program ends.
+/// Restores the lesson that was open when the program quit.
 namespace raftarium {
 
-/// What the next run of the program needs to open the same lesson at the same place; empty if there is no lesson, if
-/// nothing is left to be done in it, or if it was never saved.
+/// The data needed to reopen the lesson at the same place on the next start; empty if there is no lesson, it is
+/// finished, or it was never saved.
 QByteArray keptLesson(const LessonPlayer& lessons);
 
-/// Opens a lesson where it was kept; false if there is none, or it cannot be found any more.
+/// Reopens a lesson at its stored position; false if none is stored or it can no longer be found.
 bool openKept(const QByteArray& kept, LessonPlayer& lessons);
 
 } // namespace raftarium

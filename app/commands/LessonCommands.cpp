@@ -128,7 +128,7 @@ void LessonCommands::saveResultTo(const QString& path) {
     run.title = lessons_.guide() != nullptr ? lessons_.guide()->lesson().title : std::string();
     run.bookmarks.push_back({"main", session_.events(), tr("The goal is reached").toStdString()});
     const QFileInfo file(path);
-    // The dialog has asked about the run's name only.
+    // The dialog only confirmed the run's file name, so the picture needs an unused one.
     const QString picture =
         freePath(file.absolutePath() + QLatin1Char('/') + file.completeBaseName() + QStringLiteral(".png"));
     const auto text = raft::writeRecording(run);
@@ -239,7 +239,7 @@ void LessonCommands::remember() {
     Settings settings;
     if (guide.isPassed())
         settings.setLessonFinished(number);
-    // Whoever opens a finished lesson again begins at its beginning.
+    // A finished lesson reopens at its beginning.
     const int own = guide.isPassed() ? 0 : static_cast<int>(guide.at()) - static_cast<int>(again);
     if (own >= 0 && settings.lessonStep(number) != own)
         settings.setLessonStep(number, own);

@@ -16,7 +16,7 @@ class QMenu;
 /// Opens lessons and remembers how far the user has got.
 namespace raftarium {
 
-/// The commands for lessons. What was answered wrong is asked again at the beginning of the next lesson.
+/// The commands for lessons. Questions that were answered wrong are repeated at the start of the next lesson.
 class LessonCommands : public QObject {
     Q_OBJECT
 
@@ -35,19 +35,19 @@ public:
     void open(std::uint32_t number);
     /// Opens the questions of a lecturer's plan, by its position in `shippedPlans()`.
     void openPlan(std::size_t position);
-    /// Opens the first lesson of a file, or tells what is wrong with it.
+    /// Opens the first lesson of a file, or reports what is wrong with the file.
     void openFile(const QString& path, const std::string& text);
-    /// Opens the lesson that follows the present one; says so if there is none.
+    /// Opens the next lesson, or reports that there is none.
     void openFollowing();
     /// Opens the lesson that was open when the program ended, at the same place; false if there was none.
     bool resume();
-    /// Asks where to save what the learner has reached: the run, and beside it a picture of the stage and the logs.
+    /// Asks where to save the learner's result: the run, and beside it a picture of the stage and the logs.
     void saveResult();
     /// True if the lesson being written has unsaved changes.
     [[nodiscard]] bool isUnsaved() const { return editor_ && editor_->isUnsaved(); }
     /// Calls `proceed` once no unsaved lesson can be lost: at once, or after asking the user.
     void whenWritten(const std::function<void()>& proceed);
-    /// The lesson of the course that follows the present one; none after the last, and after lessons of others.
+    /// The next lesson of the course; none after the last lesson or after a lesson from outside the course.
     [[nodiscard]] std::optional<raft::Lesson> following() const;
     /// Its title; empty if there is none.
     [[nodiscard]] QString followingTitle() const;

@@ -17,7 +17,7 @@
 #include <QProgressDialog>
 #include <QThread>
 
-// The questions, the builds, and what the window is told while live servers run.
+// The prompts, builds and window updates for live servers.
 
 namespace raftarium {
 
@@ -77,7 +77,7 @@ LiveNotes& LiveCommands::notes() {
 
 void LiveCommands::showRun() {
     const std::shared_ptr<raft::LiveRun>& live = session_.live();
-    // A program is told how many servers there are, so their numbers can have no gaps.
+    // A program is only given the number of servers, so their IDs cannot have gaps.
     const std::vector<raft::Host>& hosts = session_.cluster().hosts();
     const bool isRecording = !live && session_.timeline().configuration().isLive && !document_.program().empty() &&
                              hosts.back().id() == hosts.size();
@@ -99,7 +99,7 @@ void LiveCommands::showRun() {
     emit toolsChanged();
 }
 
-/// Playback stops at a wrong step and where a process ends, as it does at a broken promise.
+/// Playback pauses at a wrong step or when a process exits, as it does at a safety violation.
 void LiveCommands::followMoment() {
     const std::shared_ptr<raft::LiveRun>& live = session_.live();
     const raft::EventIndex before = std::exchange(shown_, session_.events());
@@ -116,7 +116,7 @@ void LiveCommands::followMoment() {
     session_.seek(remark + 1);
 }
 
-/// The servers go on while the view stands still.
+/// The servers keep running while the view is paused.
 void LiveCommands::followRealTime() {
     const raft::Moment before = session_.timeline().moment();
     session_.followLive();
@@ -142,7 +142,7 @@ void LiveCommands::openLab(const QString& folder) {
     const auto begin = [this, source, servers = now < kUsual || now > kMost ? kUsual : now] {
         start(source, raft::ClusterConfiguration::ofSize(servers, 0));
     };
-    // Of a folder that is no lab, nothing is run: `start` says what it lacks.
+    // Nothing runs from a folder that is not a lab: `start` reports what is missing.
     if (raftFileIn(folder).isEmpty() || Settings().allowedLabs().contains(QFileInfo(folder).canonicalFilePath()))
         begin();
     else
@@ -172,7 +172,7 @@ void LiveCommands::inBackground(const QString& label, const Work& work) {
     QThread* thread = QThread::create([=] { *then = work([isCancelled] { return !*isCancelled; }); });
     thread->setParent(this);
     worker_ = thread;
-    // The run must stay as it is until its successor is there.
+    // The run must not change until its replacement is ready.
     auto* progress = named("building", new QProgressDialog(label, tr("Cancel"), 0, 0, window_));
     progress->setWindowTitle(tr("Your Raft"));
     progress->setWindowModality(Qt::WindowModal);
@@ -230,7 +230,7 @@ void LiveCommands::begin(const Program& program, const raft::ProgramSource& sour
     player_.play();
 }
 
-/// The same goes on from a recording, whose program may have changed since.
+/// This also continues from a recording, whose program may have changed since.
 void LiveCommands::buildAgain() {
     const auto script = std::make_shared<const raft::Script>(raft::scriptOf(session_.timeline()));
     const raft::ProgramSource source = document_.program();
@@ -266,7 +266,7 @@ void LiveCommands::test() {
 void LiveCommands::showFailure(const raft::Trial& trial, bool isCompared) {
     test_.stop();
     files_.whenSettled([this, trial, isCompared] {
-        // The trial's servers remember their answers, so this is the same run, also of a program that never repeats.
+        // The trial's servers cache their answers, so this is the same run even if the program is nondeterministic.
         std::shared_ptr<raft::LiveRun> live = trial.live;
         raft::Timeline timeline = raft::LiveRun::timelineOf(live, trial.timeline->configuration());
         raft::run(raft::presentBranchOf(*trial.timeline), timeline);

@@ -18,13 +18,13 @@ struct Repetition;
 struct Trial;
 } // namespace raft
 
-/// What people do with their own Raft.
+/// Commands for the user's own Raft implementation.
 namespace raftarium {
 
 class TestPanel;
 
-/// Opens, builds and tests somebody's own Raft. Nothing is started before the user has named it or said yes, and the
-/// window goes on while it is built.
+/// Opens, builds and tests the user's own Raft. Nothing is started until the user has named or approved it, and the
+/// window stays responsive during the build.
 class LiveCommands : public QObject {
     Q_OBJECT
 
@@ -38,29 +38,29 @@ public:
     void fill(QMenu& menu);
     /// The buttons that belong to the present run.
     [[nodiscard]] QList<QAction*> tools() const;
-    /// What the servers have told up to the present moment.
+    /// What the servers have reported up to the current moment.
     LiveNotes& notes();
     /// True while something is built or repeated.
     [[nodiscard]] bool isWorking() const { return !worker_.isNull(); }
 
-    /// Opens a lab, after asking whether it may run, if that has never been asked.
+    /// Opens a lab, first asking for permission to run it unless the user was asked before.
     void openLab(const QString& folder);
-    /// Runs a program as the servers of a new cluster, without a question.
+    /// Runs a program as the servers of a new cluster, without asking.
     void start(const raft::ProgramSource& source, const raft::ClusterConfiguration& cluster);
 
 signals:
-    /// `tools` has others.
+    /// The result of `tools` has changed.
     void toolsChanged();
     /// A test has begun.
     void testBegun();
-    /// A failure is on the stage; with `other`, it is to be compared with that branch.
+    /// A failure is shown on the stage; if `other` is set, it should be compared with that branch.
     void failureShown(std::optional<raft::BranchId> other);
 
 private:
     using Program = std::shared_ptr<const raft::LiveProgram>;
     using KeepRunning = std::function<bool()>;
     using Then = std::function<void()>;
-    /// Runs on another thread, and returns what is then done on the window's.
+    /// Runs on a worker thread and returns a continuation for the window's thread.
     using Work = std::function<Then(const KeepRunning& keepRunning)>;
 
     void askForLab();
@@ -90,13 +90,13 @@ private:
     QAction* testIt_;
     QAction* goOn_;
     LiveNotes notes_;
-    /// The program that was built last, and when; and the one that the test is of.
+    /// The most recently built program and its build time, and the program under test.
     std::weak_ptr<const raft::LiveProgram> built_;
     QTime builtAt_;
     std::weak_ptr<const raft::LiveProgram> tested_;
-    /// What has been said about a run that cannot be repeated.
+    /// What was already reported about a run that cannot be reproduced.
     raft::Text difference_;
-    /// How many events there were at the last moment that was shown.
+    /// The number of events at the last moment shown.
     raft::EventIndex shown_ = 0;
     QTimer realTime_;
     QPointer<QThread> worker_;

@@ -94,7 +94,7 @@ void PresentationCommands::toNextBookmark() {
     if (lessons_.guide() != nullptr)
         return lessons_.next();
     player_.pause();
-    // From an excursion, the first press leads back to where the story was left.
+    // During an excursion, the first press returns to the point where the main branch was left.
     if (session_.isExcursion() ? session_.returnToStory() : session_.seekNextBookmark() || session_.returnToStory())
         return;
     commands_.say(tr("There is no later bookmark."));
@@ -177,7 +177,7 @@ void PresentationCommands::refreshPrompter() {
         emit promptChanged(session_.isExcursion() ? nextWords() : QString());
         return;
     }
-    // What the presenter must know comes first: that the audience sees nothing, or less than this screen shows.
+    // Most important first: the audience sees nothing, or less than this screen shows.
     QStringList parts;
     if (presentation_->isBlack())
         parts += tr("Black screen (.)");

@@ -21,15 +21,15 @@ constexpr RoomRow kRooms[]{{{0, 0}, 340}, {{960, 560}, 340}, {{1280, 720}, 400},
 
 constexpr QSize kLeastWindow{640, 400};
 constexpr QSize kLeastBeside{853, 480};
-/// With more servers than this, only a usual window has room for a panel beside the stage.
+/// With more servers than this, a panel fits beside the stage only in a window of at least the usual size.
 constexpr std::size_t kManyServers = 9;
 constexpr int kAboveStrip = 240;
 constexpr int kLeastAboveStrip = 140;
 /// The stage keeps at least this share of the width and of the height.
 constexpr double kStageShare = 0.55;
-/// The upper card gets what it asks for, up to this share of the column's height.
+/// The upper card gets its preferred height, up to this share of the column's height.
 constexpr double kMostOfColumn = 0.7;
-/// The stage's share of the column's height while a panel has the big place.
+/// The stage's share of the column's height while a panel is in the main area.
 constexpr double kStageInColumn = 0.42;
 
 bool isAtLeast(QSize window, double textScale, QSize least) {
@@ -46,10 +46,10 @@ bool isStageLargest(const Arrangement& places) {
                        [&](const QRect& other) { return areaOf(other) < areaOf(places.big); });
 }
 
-/// The width of the column unless the user has set another.
+/// The default width of the column.
 int usualColumn(const Wishes& wishes) { return scaled(kRooms[static_cast<int>(wishes.room)].column, wishes.textScale); }
 
-/// The widest column that leaves the stage larger than each card in it, and than the foot.
+/// The widest column that keeps the stage larger than the footer and each card in the column.
 int widestColumn(const Arrangement& places) {
     const double width = places.foot.width() - kCardGap;
     const double stage = std::max(1, places.big.height());

@@ -9,13 +9,13 @@ namespace raftarium {
 
 /// How much room a window has, by its logical size divided by the text scale.
 enum class Room {
-    tight, ///< less than 960×560: everything at the foot in one row
+    tight, ///< less than 960×560: the whole footer in one row
     small, ///< the column is closed; a panel's name opens that panel alone
     usual, ///< from 1280×720: the logs above one group of tabs
     wide,  ///< from 1760×1000: a wider column, and a panel above the strip
 };
 
-/// The room of a window of this size, with text `textScale` times as large as usual.
+/// The size class of a window of this size, with text scaled by `textScale`.
 Room roomOf(QSize window, double textScale);
 
 /// The largest text scale for a window of this size, at least 1: the window must still count as 640×400.
@@ -36,7 +36,7 @@ struct Wishes {
     /// The column's cards: the preferred height of the upper one, 0 for none, and whether there is a lower one.
     int upper = 0;
     bool lower = false;
-    /// Whether a panel has the big place; the stage is then the upper card.
+    /// Whether a panel is in the main area; the stage is then the upper card.
     bool hasBig = false;
     /// Whether a panel is shown above the strip.
     bool above = false;
@@ -47,7 +47,7 @@ struct Wishes {
 
 /// The places of all parts. An empty rectangle means that the part is not shown.
 struct Arrangement {
-    QRect big;      ///< the big place, without the notes and the sentence
+    QRect big;      ///< the main area, without the notes and the sentence
     QRect notes;    ///< under it, on the same card
     QRect sentence; ///< under both, on the same card
     QRect upper;
@@ -59,8 +59,8 @@ struct Arrangement {
 /// The gap between two cards, and around them.
 inline constexpr int kCardGap = 8;
 
-/// Arranges an area of this size. Whatever is wished, the stage stays the largest part, unless a panel has the big
-/// place: a wide column becomes narrower, then the card above the strip gives way, then the rest of the column.
+/// Lays out an area of this size. The stage always stays the largest part, unless a panel is in the main area: first a
+/// wide column shrinks, then the card above the strip gives way, then the rest of the column.
 Arrangement arrange(QSize area, const Wishes& wishes);
 
 } // namespace raftarium

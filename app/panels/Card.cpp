@@ -14,7 +14,7 @@
 
 #include <algorithm>
 
-// Tabs over a stack of pages; a single panel has its tab, too.
+// Tabs over a stack of pages; even a single panel gets a tab.
 
 namespace raftarium {
 
@@ -83,7 +83,8 @@ void Card::setPanels(const QList<Panel*>& panels, Panel* current) {
         tabs_->setCurrentIndex(static_cast<int>(panels.indexOf(current)));
         pages_->setCurrentWidget(current);
     }
-    // The style sheet puts many tabs closer together. It reads the property only when the tabs are polished again.
+    // The style sheet tightens the spacing when there are many tabs. It rereads the property only when the tabs are
+    // polished.
     constexpr qsizetype kMostUncrowded = 4;
     if (const bool isCrowded = panels.size() > kMostUncrowded; tabs_->property("crowded").toBool() != isCrowded) {
         tabs_->setProperty("crowded", isCrowded);
@@ -97,7 +98,7 @@ void Card::setPanels(const QList<Panel*>& panels, Panel* current) {
 }
 
 bool Card::holds(const QList<Panel*>& panels) const {
-    // Qt 6.4 compares the null pointers of empty lists by memcmp, which sanitizers refuse.
+    // Qt 6.4 passes the null pointers of empty lists to memcmp, which sanitizers reject.
     return std::equal(panels.begin(), panels.end(), panels_.begin(), panels_.end());
 }
 

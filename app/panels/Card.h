@@ -33,7 +33,7 @@ public:
 signals:
     /// The user chose another panel.
     void currentChanged(raftarium::Panel* panel);
-    /// The user asked to give a panel the big place, or to take it away.
+    /// The user asked to move a panel into or out of the main area.
     void bigWanted(raftarium::Panel* panel);
     /// The user asked to close the panels.
     void closeWanted();

@@ -7,7 +7,7 @@
 /// One panel of the window.
 namespace raftarium {
 
-/// Where a panel is shown when it does not have the big place.
+/// Where a panel is shown when it is not in the main area.
 enum class PanelHome {
     column,     ///< beside the stage
     aboveStrip, ///< under the stage, above the timeline strip
@@ -23,12 +23,12 @@ struct PanelInfo {
     PanelHome home = PanelHome::column;
     /// The number that opens it with Ctrl; 0 for none.
     int number = 0;
-    /// Whether the panel is open only while something needs it. It is closed in the default layout, and beside the
-    /// stage in every window, however small.
+    /// Whether the panel is open only while it is needed. It is closed in the default layout, and opens beside the
+    /// stage however small the window is.
     bool isTemporary = false;
 };
 
-/// A panel's content with its name; PanelArea decides where it is. One that is disabled has nothing to show, and is not
+/// A panel's content and name; PanelArea decides where it goes. A disabled panel has nothing to show and is not
 /// offered.
 class Panel : public QWidget {
     Q_OBJECT

@@ -27,7 +27,7 @@ static constexpr double kRadius = 9;
 static constexpr double kSentenceHeight = 42;
 /// The same in a small window.
 static constexpr double kSentenceSmall = 39;
-/// The letters of the presenter's notes, at a text scale of 1: large enough for somebody who stands before a laptop.
+/// The font size of the presenter's notes at a text scale of 1: large enough to read while standing at a laptop.
 static constexpr double kNotesLetters = 23;
 /// However long they are, notes take at most this share of the stage's height.
 static constexpr double kMostNotes = 0.3;
@@ -99,7 +99,7 @@ void PanelArea::setServerCount(std::size_t servers) {
     rearrange();
 }
 
-/// In a window of the usual size, panels that belong above the strip have room only in the big place.
+/// In a window of the usual size, panels that belong above the strip fit only in the main area.
 bool PanelArea::needsBigPlace(const Panel* panel) const {
     return panel->info().home == PanelHome::aboveStrip && room_ == Room::usual;
 }
@@ -365,7 +365,7 @@ void PanelArea::rearrange() {
     if (notes_->isVisibleTo(this)) {
         notes_->setLetters(static_cast<int>(std::lround(kNotesLetters * scale)));
         const QRect stage = arrange(size(), wishes).big.adjusted(3, 0, -3, 0);
-        // One pixel more, for the line above them.
+        // One extra pixel for the line above the notes.
         wishes.notes = std::min(notes_->heightFor(stage.width()) + 1, static_cast<int>(kMostNotes * stage.height()));
     }
     place(arrange(size(), wishes));

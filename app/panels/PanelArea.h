@@ -44,7 +44,7 @@ public:
     void fill(QMenu& menu);
     /// Shows a panel, or closes it if it is in front already.
     void toggle(Panel* panel);
-    /// Gives a panel the big place, and the stage its place at the head of the column; or swaps them back.
+    /// Moves a panel to the main area and the stage to the top of the column, or swaps them back.
     void toggleBig(Panel* panel);
     [[nodiscard]] Panel* big() const { return big_; }
     /// Closes the panel that was opened beside the stage in a small window, if there is one.
@@ -56,8 +56,8 @@ public:
     /// which then has more room.
     void setFirstAbove(bool isAbove);
 
-    /// Opens these panels and closes the others, as a file wants it, while the stage stays the largest part: no panel
-    /// has the big place, and none opens beside the stage, or as a window, where there is no room for a column.
+    /// Opens these panels and closes the others, as a file requests. The stage stays the largest part: no panel takes
+    /// the main area, and if a column does not fit, none opens beside the stage or as a window.
     void setOpenPanels(const QList<Panel*>& open);
 
     /// Shows the presenter's notes between the stage and the sentence; empty ones take no room.
@@ -76,7 +76,7 @@ public:
     void rearrange();
 
 signals:
-    /// The open or visible panels have changed, or the room in the window.
+    /// The open panels, the visible panels or the window's size class have changed.
     void changed();
 
 protected:
@@ -91,7 +91,7 @@ private:
     enum class Border { none, column, cards };
 
     [[nodiscard]] bool isSmall() const { return room_ < Room::usual; }
-    /// Whether a panel is in the big place now.
+    /// Whether a panel is in the main area.
     [[nodiscard]] bool hasBig() const { return big_ && !replacement_; }
     [[nodiscard]] bool needsBigPlace(const Panel* panel) const;
     [[nodiscard]] QList<Panel*> openIn(PanelHome home) const;

@@ -15,7 +15,7 @@ NotesCard::NotesCard(QWidget* parent) : QScrollArea(parent), text_(makeParagraph
     text_->setAlignment(Qt::AlignLeft | Qt::AlignTop);
     text_->setContentsMargins(16, 8, 16, 8);
     putInto(*this, text_);
-    // Keys belong to the run, also while somebody scrolls here.
+    // Keys keep controlling the run, even while the user scrolls here.
     setFocusPolicy(Qt::NoFocus);
     hide();
 }

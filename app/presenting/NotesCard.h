@@ -5,10 +5,10 @@
 
 class QLabel;
 
-/// What a presenter wants to remember.
+/// The presenter's notes.
 namespace raftarium {
 
-/// Shows notes in letters that are read at arm's length. Long notes scroll.
+/// Shows notes in type large enough to read at arm's length. Long notes scroll.
 class NotesCard : public QScrollArea {
 public:
     explicit NotesCard(QWidget* parent = nullptr);
@@ -16,9 +16,9 @@ public:
     /// Shows these notes from their beginning.
     void setNotes(const QString& notes);
     [[nodiscard]] QString notes() const;
-    /// Sets the height of the letters, in pixels.
+    /// Sets the font size, in pixels.
     void setLetters(int pixels);
-    /// The height at which all notes are in sight at this width.
+    /// The height needed to show all notes at this width.
     [[nodiscard]] int heightFor(int width) const;
 
 private:

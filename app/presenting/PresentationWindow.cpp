@@ -25,7 +25,7 @@ static constexpr int kCursorHidesAfter = 2000;
 /// With this many servers, the logs take as much space as the stage.
 static constexpr int kMostRows = 8;
 
-/// How long the keys stay, and how long they take to fade, in milliseconds.
+/// How long the key hints stay visible, and how long they take to fade, in milliseconds.
 static constexpr int kHintsStay = 6000;
 static constexpr int kHintsFade = 600;
 // Shares of the window's height.
@@ -145,7 +145,7 @@ PresentationWindow::PresentationWindow(Session& session, Player& player, ViewSta
         if (!action->shortcuts().contains(QKeySequence(Qt::Key_Escape)))
             addAction(action);
     }
-    // An answer is about its moment: whoever steps on wants to read what happens.
+    // An answer applies to one moment; after a step, the user wants to read what happens.
     connect(&session, &Session::momentChanged, this, [this, &player] {
         if (!player.isPlaying() && !answer_.isEmpty() && sentence_->news() == answer_)
             sentence_->tell({});
@@ -220,7 +220,7 @@ void PresentationWindow::fitSizes() {
     notes_->setFixedHeight(std::min(notes_->heightFor(width()), static_cast<int>(whole * kNotesHeight)));
     bar_->setFixedHeight(static_cast<int>(whole * kBarHeight));
     sign_->setSide(static_cast<int>(whole / 28));
-    // The menus are read by the audience, too.
+    // The audience reads the menus too.
     setStyleSheet(QStringLiteral("QMenu { font-size: %1px }").arg(std::max(13, static_cast<int>(whole / 40))));
     command_->setStyleSheet(QStringLiteral("font-size: %1px").arg(std::max(13, static_cast<int>(whole / 40))));
     command_->setFixedWidth(static_cast<int>(width() * 0.31));

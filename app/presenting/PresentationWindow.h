@@ -59,7 +59,7 @@ public:
                        scene::EventBook& book, LessonPlayer& lessons, QWidget& controls);
 
     [[nodiscard]] StageView& stage() { return *stage_; }
-    /// The menus of the stage. What they want and this window does not have is to be shown by the main window.
+    /// The menus of the stage. The main window handles any of their requests that this window cannot show.
     [[nodiscard]] ActionMenus& menus() { return *menus_; }
     /// Whether the presenter has no other screen, and sees what the audience sees.
     [[nodiscard]] bool coversControls() const;
@@ -73,7 +73,7 @@ public:
     /// Shows or hides the logs below the stage.
     void setShowsLogs(bool shows);
     [[nodiscard]] bool showsLogs() const { return logs_->isVisibleTo(this); }
-    /// Opens the line for commands to a server, or to the leader if it is 0; Esc closes it.
+    /// Opens the command line for a server, or for the leader if `server` is 0; Esc closes it.
     void openCommand(raft::ServerId server = 0);
     [[nodiscard]] SentenceView& sentence() { return *sentence_; }
     /// Shows the window full-screen on `screen`.
@@ -114,7 +114,7 @@ private:
     KeyHints* hints_;
     FutureSign* sign_;
     QWidget* black_;
-    /// The answer to the last question that was asked by a menu.
+    /// The answer to the last question asked from a menu.
     QString answer_;
     QTimer idleTimer_;
     ScreenAwake awake_;

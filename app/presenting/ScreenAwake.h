@@ -18,7 +18,7 @@ public:
     ScreenAwake& operator=(const ScreenAwake&) = delete;
 
 private:
-    /// What the desktop gave for it; nothing if the screen is not kept awake.
+    /// The cookie returned by the desktop; nothing if the screen is not being kept awake.
     std::optional<quint32> cookie_;
 };
 

@@ -87,7 +87,7 @@ void Document::beginLive(raft::Timeline timeline, std::shared_ptr<raft::LiveRun>
 void Document::goOnLive(raft::Timeline timeline, std::shared_ptr<raft::LiveRun> live) {
     const QScopedValueRollback<bool> loading(loading_, true);
     session_.replace(std::move(timeline), std::move(live));
-    // Neither what was saved nor what was not can be reached by undo any more.
+    // Undo can no longer reach either the saved or the unsaved state.
     if (changed_)
         saved_.reset();
     setState(path_, changed_);
@@ -168,7 +168,7 @@ QStringList Document::show(const raft::Scenario& scenario, raft::EventIndex even
         return errorTexts(result.problems);
     if (timeline.branch() == raft::kMainBranch && timeline.known() < events)
         timeline.seek(events, static_cast<std::size_t>(events));
-    // The run can have been saved at a moment after its last action.
+    // The run may have been saved at a moment after its last action.
     const raft::Moment moment = scene::readMoment(scenario.view, timeline).value_or(raft::Moment{});
     timeline.go({moment.branch, 0, 0});
     timeline.seek(std::min(moment.events, raft::maximumEvents(scenario.cluster)));
@@ -268,7 +268,7 @@ QStringList Document::leftBehind() {
     for (const QFileInfo& copy : folder.entryInfoList({QStringLiteral("*.raft")}, QDir::Files, QDir::Time)) {
         QLockFile lock(lockOf(copy.absoluteFilePath()));
         lock.setStaleLockTime(0);
-        // A program that saves meanwhile removes its copy, and then gives the lock free.
+        // A program that saves in the meantime removes its copy and then releases the lock.
         if (lock.tryLock(0) && QFile::exists(copy.absoluteFilePath()))
             found += copy.absoluteFilePath();
     }

@@ -44,7 +44,7 @@ public:
     [[nodiscard]] const QStringList& differences() const { return differences_; }
     /// True if the run has changed since it was opened, saved or started.
     [[nodiscard]] bool isChanged() const { return changed_; }
-    /// True if something has been done since then that the user has not chosen to discard.
+    /// True if there are changes since then that the user has not chosen to discard.
     [[nodiscard]] bool isWorthSaving() const { return changed_ && discarded_ != session_.timeline().doneSoFar(); }
     /// Marks everything done so far as not worth saving: the user has chosen to discard it.
     void giveUp() { discarded_ = session_.timeline().doneSoFar(); }
@@ -62,12 +62,12 @@ public:
 
     /// Starts a run without a file. The configuration must be valid.
     void begin(const raft::ClusterConfiguration& configuration);
-    /// Starts a run of somebody's own servers, which `live` runs, without a file.
+    /// Starts a run without a file, on the user's own servers, which `live` runs.
     void beginLive(raft::Timeline timeline, std::shared_ptr<raft::LiveRun> live, const raft::ProgramSource& program,
                    const QString& title);
-    /// Puts such a run in the place of the present one, which keeps its file and its texts.
+    /// Replaces the current run with such a run, keeping the file and the texts.
     void goOnLive(raft::Timeline timeline, std::shared_ptr<raft::LiveRun> live);
-    /// What runs as the servers, or ran when the run was recorded; empty for our own.
+    /// The program that runs as the servers, or did when the run was recorded; empty for the built-in Raft.
     [[nodiscard]] const raft::ProgramSource& program() const;
     /// Opens a file and shows its beginning. Returns the problems, one per line; empty on success. On failure, the
     /// current run stays.
@@ -83,14 +83,14 @@ public:
     /// Opens the run of a lesson, with at least `events` events known. The learner's actions in it are not worth
     /// saving.
     void openLesson(const raft::Scenario& scenario, raft::EventIndex events);
-    /// True if the file at `path()` holds something else than when it was opened or saved here, so that saving would
-    /// undo what another window or program has done. A file that is gone has nothing to lose.
+    /// True if the file at `path()` has changed since it was opened or saved here, so that saving would overwrite the
+    /// work of another window or program. False if the file no longer exists.
     [[nodiscard]] bool isFileReplaced() const;
     /// Saves to a file, which is written completely or not at all. Returns why it failed; empty on success.
     QString save(const QString& path);
-    /// The run with everything that its file says about it.
+    /// The run with all of its file's metadata.
     [[nodiscard]] raft::Scenario recording() const;
-    /// The run as the text of a file; an error if it is larger than a file can be.
+    /// The run as file content; an error if it exceeds the file size limit.
     [[nodiscard]] raft::Expected<QByteArray> text() const;
 
     /// The path of this program's own copy of unsaved work; the file exists only while there is something unsaved.
@@ -139,7 +139,7 @@ private:
     ViewWriter viewWriter_;
     GoOnMaker goOnMaker_;
     QString path_;
-    /// What the file at `path_` held when it was opened or saved here.
+    /// The content of the file at `path_` when it was opened or saved here.
     raft::KnownContent known_;
     QString copy_;
     /// Held while the copy exists. If a copy's lock is free, the program that wrote it is gone.
@@ -158,7 +158,7 @@ private:
     bool loading_ = false;
     /// True while a file's run is computed. The window stays responsive meanwhile, but cannot open another file.
     bool opening_ = false;
-    /// True while the copy cannot be written and the user has been told.
+    /// True while the copy cannot be written and the user has been notified.
     bool copyFailed_ = false;
 };
 

@@ -18,7 +18,7 @@ static const QString kPlaces = QStringLiteral("servers");
 static const QString kPanels = QStringLiteral("panels");
 static const QString kSpeed = QStringLiteral("speed");
 
-/// Four decimals: finer than a pixel, and unchanged by writing and reading.
+/// Four decimals: finer than a pixel, and they survive a write and read unchanged.
 static double rounded(double value) { return std::round(value * 1e4) / 1e4; }
 
 /// A panel's name in files: "why" for "whyPanel".
@@ -52,7 +52,7 @@ void applyView(const QByteArray& json, const raft::Cluster& cluster, ViewState& 
     if (!stored.value(kPanels).isArray())
         return;
     const QJsonArray shown = stored.value(kPanels).toArray();
-    // Ignore the list of an older version, which had other panels. It always has the panel "transport".
+    // Ignore lists from older versions, which had different panels. Such a list always contains the panel "transport".
     if (shown.contains(QStringLiteral("transport")))
         return;
     QList<Panel*> open = panels.panels();

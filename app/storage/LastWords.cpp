@@ -34,9 +34,9 @@ namespace {
 
 /// The signals of a crash. A failed assertion raises SIGABRT.
 constexpr std::array kEndingSignals{SIGABRT, SIGSEGV, SIGBUS, SIGFPE, SIGILL};
-/// The argument that makes the program show the message of a crashed one.
+/// The argument that makes the program show the crash message of another process.
 constexpr const char* kLastWords = "--last-words";
-/// The file descriptor that it closes once the message is visible.
+/// The file descriptor that the new process closes once the message is visible.
 constexpr int kShownDescriptor = 3;
 /// How long the crashed process waits for that, in milliseconds.
 constexpr int kLongestWait = 10'000;
@@ -101,7 +101,7 @@ void sayLastWords(int signal, siginfo_t* information, void* /*context*/) {
             tellOnStderr("raftarium: the unsaved run is kept, and offered at the next start.\n");
         showElsewhere();
     }
-    // Restore the usual actions, so that the signal does what it would have done without this handler.
+    // Restore the previous signal actions, so that the signal does what it would have done without this handler.
     for (std::size_t i = 0; i < kEndingSignals.size(); ++i)
         ::sigaction(kEndingSignals[i], &usualActions[i], nullptr);
     const bool faultsAgain = information->si_code > 0;

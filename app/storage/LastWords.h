@@ -5,7 +5,7 @@
 
 class QMessageBox;
 
-/// What the program says when it crashes: after a failed assertion, or a signal such as SIGSEGV.
+/// The crash message, after a failed assertion or a signal such as SIGSEGV.
 namespace raftarium {
 
 class Document;
@@ -18,7 +18,7 @@ void prepareLastWords();
 /// an application object.
 void prepareLastWords(const Document& document);
 
-/// Whether this process was started to show the message of a crashed one.
+/// Whether this process was started to show another process's crash message.
 bool hasLastWords(int argc, char** argv);
 /// Shows the message until the user closes it, and returns the exit status.
 int showLastWords(int argc, char** argv);

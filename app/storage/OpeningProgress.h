@@ -28,14 +28,14 @@ public:
 
     /// Shows the number of computed events and keeps the window responsive; false once the user has cancelled.
     bool keepRunning(raft::EventIndex events);
-    /// The same for the lines of a log that is read.
+    /// The same for the lines read from a log.
     bool keepReading(raft::EventIndex lines);
 
-    /// How long opening takes before the dialog appears, in milliseconds.
+    /// The delay before the dialog appears, in milliseconds.
     static constexpr int kPatience = 400;
 
 private:
-    /// Shows what `label` says, now and then; false once the user has cancelled.
+    /// Periodically shows the text that `label` returns; false once the user has cancelled.
     bool goOn(const std::function<QString()>& label);
 
     QWidget* window_;

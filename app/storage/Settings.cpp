@@ -20,14 +20,14 @@ static constexpr QSize kReachable{120, 40};
 static const QStringList kThemes{QStringLiteral("system"), QStringLiteral("light"), QStringLiteral("dark"),
                                  QStringLiteral("highContrastLight"), QStringLiteral("highContrastDark")};
 
-/// Puts a window in the middle of the main screen, and shrinks it to fit.
+/// Centres a window on the main screen, and shrinks it to fit.
 static void putInMiddle(QWidget& window, QSize size) {
     const QRect room = QGuiApplication::primaryScreen()->availableGeometry();
     window.resize(size.boundedTo(room.size()));
     window.move(room.center() - QPoint(window.width() / 2, window.height() / 2));
 }
 
-/// Whether somebody could take hold of the window: its upper edge is on a screen.
+/// Whether the user can grab the window: its top edge is on a screen.
 static bool isReachable(const QWidget& window) {
     const QRect place = window.frameGeometry();
     const auto screens = QGuiApplication::screens();
@@ -96,7 +96,7 @@ void Settings::setLessonStep(std::uint32_t lesson, int step) {
 
 static const QString kFinished = QStringLiteral("lessons/finished");
 
-/// A finished lesson was once saved as the number of its steps, which has changed since for many.
+/// Older versions saved a finished lesson as its number of steps, which has since changed for many lessons.
 void Settings::readOlderProgress() {
     static constexpr std::array<int, 29> kStepsThen{4, 5, 6, 7, 2, 5, 7, 5, 4, 7, 3, 3, 4, 5, 4,
                                                     7, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 4};

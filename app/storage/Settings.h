@@ -34,7 +34,7 @@ private:
 
 /// The program's settings. Missing or invalid ones have their default value.
 class Settings {
-    // First, since the values refer to it.
+    // Declared first, since the values refer to it.
     QSettings store_;
     void readOlderProgress();
 
@@ -58,11 +58,11 @@ public:
     /// Whether presentations show the logs too.
     Setting<bool> presentsLogs{store_, "presentation/logs"};
 
-    /// The step at which a lesson of the course was left, from 0, also if it was finished; nothing if it was never
+    /// The step (from 0) at which a lesson of the course was left, even if it was finished; nothing if it was never
     /// started.
     [[nodiscard]] std::optional<int> lessonStep(std::uint32_t lesson) const;
     void setLessonStep(std::uint32_t lesson, int step);
-    /// Whether the learner has finished the lesson once.
+    /// Whether the learner has ever finished the lesson.
     [[nodiscard]] bool isLessonFinished(std::uint32_t lesson);
     void setLessonFinished(std::uint32_t lesson);
     /// The lesson that was open last; 0 if there was none.
@@ -73,7 +73,7 @@ public:
     [[nodiscard]] std::vector<std::uint32_t> missedQuestions() const;
     void setMissedQuestions(const std::vector<std::uint32_t>& questions);
 
-    /// What the last export chose, with the file of its run.
+    /// The choices of the last export, with the file of its run.
     Setting<QVariantMap> lastExport{store_, "export/last"};
 
     /// The folders of the labs that the user has allowed to run.

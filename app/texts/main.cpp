@@ -16,7 +16,7 @@ static void print(const char* context, const std::string& text) {
         std::printf("QT_TRANSLATE_NOOP(\"%s\", %s);\n", context, raft::jsonText(text).c_str());
 }
 
-/// Prints the texts of a file, and returns whether it is sound.
+/// Prints the texts of a file, and returns whether the file is valid.
 static bool printTexts(const std::string& path, const std::string& content) {
     if (path.ends_with(".raft")) {
         auto scenario = raft::readScenario(content);

@@ -36,7 +36,7 @@ static bool isHighContrast(const scene::Theme& theme) {
     return theme.kind == scene::ThemeKind::highContrastLight || theme.kind == scene::ThemeKind::highContrastDark;
 }
 
-/// The text colour of disabled controls: quieter than `soft`, but still readable.
+/// The text colour of disabled controls: fainter than `soft`, but still readable.
 static scene::Color disabledInk(const scene::Theme& theme) {
     return isHighContrast(theme) ? theme.soft : scene::blended(scene::faded(theme.soft, 0.72), theme.panel);
 }
@@ -89,7 +89,7 @@ static QString styleSheet(const scene::Theme& theme, double scale) {
     color("@controlEdge", isHighContrast(theme) ? theme.ink : theme.noTerm.line);
     color("@marked", scene::blended(scene::faded(theme.accent, 0.14), theme.panel));
     put("@edge", isHighContrast(theme) ? QStringLiteral("2px") : QStringLiteral("1px"));
-    // High-contrast themes have no quiet colours, so a dashed edge marks disabled controls.
+    // High-contrast themes have no muted colours, so a dashed edge marks disabled controls.
     put("@closed", QLatin1String(isHighContrast(theme) ? "dashed" : "solid"));
     const auto pixels = [scale](double size) { return QStringLiteral("%1px").arg(std::lround(size * scale)); };
     put("@clockText", pixels(19));
@@ -132,7 +132,7 @@ void Appearance::applyLook() {
     const QPalette palette = paletteOf(theme);
     const QFont font = widgetFont({kTextSize * scale, scene::Weight::regular});
     const QString sheet = styleSheet(theme, scale);
-    // Qt styles every widget again even for the same sheet, which takes as long as making the window.
+    // Qt restyles every widget even if the sheet is unchanged, which takes as long as creating the window.
     if (palette == QApplication::palette() && font == QApplication::font() && sheet == qApp->styleSheet())
         return;
     QApplication::setPalette(palette);

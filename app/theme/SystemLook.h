@@ -6,7 +6,7 @@
 #include <QObject>
 #include <QString>
 
-/// How the desktop wants programs to look.
+/// The desktop's appearance preferences.
 namespace raftarium {
 
 /// The desktop's theme settings, with a signal when they change. They come from the desktop portal; a desktop without a

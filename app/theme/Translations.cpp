@@ -22,7 +22,7 @@ QStringList languages() {
 }
 
 QString languageName(const QString& language) {
-    // Qt would name a country, too.
+    // Qt's name for the language would include a country.
     return language == QLatin1String("en") ? QStringLiteral("English") : QLocale(language).nativeLanguageName();
 }
 

@@ -15,11 +15,11 @@ class QFrame;
 class QHBoxLayout;
 class QToolButton;
 
-/// The foot of the window.
+/// The window's footer.
 namespace raftarium {
 
-/// The names of panels: those that are closed or, where there is little room, all. A click opens or closes a panel, a
-/// double click gives it the big place. Where not even the names fit, a button lists them.
+/// The names of the closed panels, or of all panels if space is short. A click opens or closes a panel; a double click
+/// moves it to the main area. If even the names don't fit, a button lists them.
 class PanelNames : public QWidget {
     Q_OBJECT
 
@@ -56,7 +56,7 @@ public:
 
     [[nodiscard]] TimelineView& strip() { return *strip_; }
     [[nodiscard]] PanelNames& names() { return *names_; }
-    /// Adapts to the window's room.
+    /// Adapts to the window's size class.
     void setRoom(Room room);
 
 private:

@@ -5,7 +5,7 @@
 #include "widgets/controls/MessageBox.h"
 #include "widgets/text/ConfigurationWords.h"
 
-// What the main window asks before the cluster's members change.
+// The main window's prompts before a membership change.
 
 namespace raftarium {
 

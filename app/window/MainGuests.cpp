@@ -10,11 +10,11 @@
 
 #include <utility>
 
-// The parts of the window that are there for other people's Rafts: their logs, and their live servers.
+// The parts of the window for other Raft implementations: their logs and their live servers.
 
 namespace raftarium {
 
-/// The panel is open only while the run is one of a log.
+/// The panel is open only while the run comes from a log.
 void MainWindow::makeLinesPanel() {
     lines_ = new LinesPanel(session_, player_, book_, view_);
     panel_.lines =
@@ -45,7 +45,7 @@ void MainWindow::offerPanel(Panel* panel, bool isOffered) {
 
 void MainWindow::showLines() { offerPanel(panel_.lines, raft::isLogged(session_.timeline())); }
 
-/// Nobody steers the servers of a log: what does that gives its place to what explains the lines.
+/// The servers of a log cannot be controlled, so the tools that explain its lines replace the usual ones.
 void MainWindow::showTools() {
     const bool isLog = raft::isJudgedByLines(session_.timeline());
     if (std::exchange(showsLogTools_, isLog) == isLog)
@@ -54,7 +54,7 @@ void MainWindow::showTools() {
     evenTime_->setVisible(isLog);
 }
 
-/// False if the run is none of a log, or there is no more.
+/// False if the run does not come from a log, or there are no more wrong steps.
 bool MainWindow::toWrongStep(bool isBack) {
     if (!raft::isLogged(session_.timeline()) || lessons_.guide() != nullptr)
         return false;
@@ -62,7 +62,7 @@ bool MainWindow::toWrongStep(bool isBack) {
     return isBack ? session_.seekPreviousBookmark() : session_.seekNextBookmark();
 }
 
-/// The panels are open only while the run is one of live servers.
+/// The panels are open only while the run uses live servers.
 void MainWindow::makeLivePanels() {
     test_ = new TestPanel(view_);
     live_ = new LiveCommands(session_, document_, player_, files_, commands_, *test_, this);
@@ -87,7 +87,7 @@ void MainWindow::makeLivePanels() {
         if (other)
             compareWith(other);
     });
-    // The test has no room in the column: it is in the big place, or behind the server.
+    // The test panel doesn't fit in the column: it is either in the main area or behind the server panel.
     connect(panels_, &PanelArea::changed, this, [this, panel, wasBig = false]() mutable {
         const bool isBig = panels_->big() == panel;
         if (std::exchange(wasBig, isBig) && !isBig && session_.timeline().configuration().isLive)

@@ -266,7 +266,7 @@ void MainWindow::makePresentMenu() {
     menu->setToolTipsVisible(true);
     presenting_.fill(*menu);
     menu->addSeparator();
-    // To start again for the next audience.
+    // For restarting before the next audience.
     menu->addAction(startAgain_);
 }
 

@@ -180,7 +180,7 @@ void MainWindow::makeLessonPanel() {
         panels_->bringUp(panel_.lesson);
     });
     connect(&lessons_, &LessonPlayer::left, this, [this](const QString& waits) {
-        // A visible panel says the same.
+        // If the panel is visible, it already shows this.
         if (!panel_.lesson->isVisible())
             showMessage(waits);
     });
@@ -190,7 +190,7 @@ void MainWindow::makeLessonPanel() {
     connect(&lessons_, &LessonPlayer::changed, this, [this] {
         const raft::Guide* guide = lessons_.guide();
         panels_->setFirstAbove(guide == nullptr || raft::looksAtLogs(guide->lesson().parts[guide->stop().part]));
-        // The full sentence gives the reason, which can be the answer.
+        // The full sentence gives the reason, which could give away the answer.
         sentence_->setBrief(guide != nullptr && guide->question() != nullptr);
     });
     // A small window has no room for logs beside the lesson, so long ones borrow the main area.
@@ -237,7 +237,7 @@ void MainWindow::makeWelcome() {
     });
 }
 
-/// The page shows itself whenever a lesson for beginners is open.
+/// The page appears automatically whenever a lesson for beginners is open.
 void MainWindow::makeIntroduction() {
     auto* page = new IntroductionPage(lessons_, session_, player_, view_, frames_, this);
     page->installEventFilter(this);
@@ -294,7 +294,7 @@ void MainWindow::makeTopBar() {
 /// "✓ safe", or the property that is broken at the present moment.
 void MainWindow::showSafety() {
     const std::vector<raft::Violation> broken = session_.violations();
-    // A log tells only what its lines say.
+    // For a log, only what its lines contain is known.
     const bool isLog = raft::isJudgedByLines(session_.timeline());
     const bool isUnknown = isLog || session_.timeline().safety().isUnknown();
     const auto wrong = static_cast<int>(isLog            ? raft::wrongSteps(session_.timeline()).size()
@@ -367,7 +367,7 @@ void MainWindow::connectStage(StageView& stage) {
     connect(&stage, &StageView::statusMessage, this, &MainWindow::showMessage);
 }
 
-/// What the presentation's menus want appears here, on the presenter's screen.
+/// Whatever the presentation's menus request appears here, on the presenter's screen.
 void MainWindow::connectPresentation(PresentationWindow& presentation) {
     ActionMenus& menus = presentation.menus();
     menus.setChangesJointly(menus_.changesJointly());
@@ -378,7 +378,7 @@ void MainWindow::connectPresentation(PresentationWindow& presentation) {
     connect(&menus, &ActionMenus::configurationWanted, &menus_, &ActionMenus::configurationWanted);
 }
 
-/// The stage that the user looks at: the presented one, while the presentation has the keys.
+/// The stage that the user is looking at: the presentation's while that has the keyboard focus.
 StageView& MainWindow::stageInUse() {
     PresentationWindow* presentation = presenting_.presentation();
     return presentation && presentation->isActiveWindow() ? presentation->stage() : stage();
@@ -536,7 +536,7 @@ void MainWindow::showDetails(const scene::Id& id) {
 
 void MainWindow::showMessage(const QString& message) { sentence_->tell(message); }
 
-/// Says what became of a key. Without another screen, the presenter can read that on the stage alone.
+/// Shows the result of a key press. With only one screen, the presenter can read it only on the stage.
 void MainWindow::answerKey(const QString& message) {
     showMessage(message);
     if (PresentationWindow* presentation = presenting_.presentation(); presentation && presentation->coversControls())
@@ -583,7 +583,7 @@ void MainWindow::cancel() {
         legend->close();
         return;
     }
-    // From anywhere else, the first press only leads back to the stage.
+    // From anywhere else, the first press only returns the focus to the stage.
     if (!stage().hasFocus() && !stage().isPartitioning()) {
         panels_->closeBeside();
         stage().setFocus();

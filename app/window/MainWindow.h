@@ -177,11 +177,11 @@ private:
     QAction* undo_ = nullptr;
     QAction* startAgain_ = nullptr;
     QAction* redo_ = nullptr;
-    /// The buttons of the top, and those in their place while a log is shown.
+    /// The top bar's buttons, and their replacements while a log is shown.
     QList<QAction*> tools_;
     QList<QAction*> logTools_;
     bool showsLogTools_ = false;
-    /// Only the strip of a log can show something else than time.
+    /// Only a log's timeline strip can show something other than time.
     QAction* evenTime_ = nullptr;
     QAction* partition_ = nullptr;
     QAction* safe_ = nullptr;

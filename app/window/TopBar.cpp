@@ -65,7 +65,7 @@ void TopBar::setTools(const QList<QAction*>& tools, bool withCommand) {
 
 void TopBar::setOwnTools(const QList<QAction*>& tools) {
     for (QToolButton* button : std::exchange(ownTools_, {})) {
-        // One of them may have been pressed just now.
+        // One of these buttons may just have been clicked.
         row_->removeWidget(button);
         button->hide();
         button->deleteLater();
@@ -112,7 +112,7 @@ static int widthWith(const QToolButton* button, const QString& text) {
     return button->sizeHint().width() + metrics.horizontalAdvance(text) - metrics.horizontalAdvance(button->text());
 }
 
-/// The least width for the menus or their button, the first `tools` tools, and everything that is always shown.
+/// The minimum width for the menus or their button, the first `tools` tools, and everything that is always shown.
 int TopBar::wantedWidth(bool withMenus, qsizetype tools, const QStringList& rightTexts) const {
     const QMargins margins = layout()->contentsMargins();
     const int gap = layout()->spacing();
@@ -127,8 +127,8 @@ int TopBar::wantedWidth(bool withMenus, qsizetype tools, const QStringList& righ
     return width;
 }
 
-/// Where texts are too long, first the menus are hidden, then tools. A warning, which comes and goes, takes room from
-/// the other right buttons and from tools. It is elided rather than hide the menus.
+/// If the texts don't fit, the menus are hidden first, then tools. A warning is temporary, so it takes room only from
+/// tools and the other buttons on the right, and is elided instead of hiding the menus.
 void TopBar::fit() {
     constexpr qsizetype kLeastTools = 2;
     const auto isWarning = [](const QToolButton* button) { return button->property("trouble").toBool(); };
@@ -142,7 +142,8 @@ void TopBar::fit() {
     else if (room_ >= Room::usual && !usualTexts_.isEmpty())
         usualTexts = usualTexts_;
     qsizetype tools = room_ > Room::tight ? tools_.size() : std::min(kLeastTools, tools_.size());
-    // For the buttons of somebody's own Raft, the last buttons give up their words, and its name can go.
+    // To make room for the buttons for the user's own Raft, the last buttons use their short names, and the Raft's name
+    // may be hidden.
     for (QToolButton* button : ownTools_)
         button->setVisible(button->isEnabled());
     for (qsizetype i = 1; i < texts.size() && !ownTools_.isEmpty(); ++i)

@@ -12,7 +12,7 @@ class QHBoxLayout;
 class QMenuBar;
 class QToolButton;
 
-/// The upper edge of the window.
+/// The window's top bar.
 namespace raftarium {
 
 /// Menus, a few buttons and the command field in one row. Where there is little room, one button lists the menus, and
@@ -26,9 +26,9 @@ public:
     /// the short one its icon text.
     TopBar(QMenuBar* menus, const QList<QAction*>& tools, QWidget* command, const QList<QAction*>& rightActions);
 
-    /// Shows other buttons before the command field, which can be hidden.
+    /// Replaces the buttons before the command field, and shows or hides the field.
     void setTools(const QList<QAction*>& tools, bool withCommand);
-    /// Shows buttons after the command field, for somebody's own Raft.
+    /// Shows buttons for the user's own Raft after the command field.
     void setOwnTools(const QList<QAction*>& tools);
     /// Shows as much as there is room for, with text of this size.
     void setRoom(Room room, double textScale);

@@ -28,7 +28,7 @@
 #include <map>
 #include <utility>
 
-// The left column chooses what the list shows, and the list what the picture shows.
+// The left column selects the list's content, and the list selects the picture.
 
 namespace raftarium {
 
@@ -117,7 +117,7 @@ QWidget* WelcomePage::makeSide() {
     return place;
 }
 
-/// What the program is, and where to begin without knowing anything.
+/// Explains the program and where beginners should start.
 QWidget* WelcomePage::makeIntroduction() {
     auto* place = named("welcomeIntroduction", new QFrame);
     auto* row = makeRow(place, {16, 12, 12, 12}, 12);
@@ -159,7 +159,7 @@ QWidget* WelcomePage::makeRight() {
         return label;
     };
     picture_ = addLabel("entryPicture");
-    // The picture takes the available width, and asks for none.
+    // The picture takes the available width, but does not request any.
     picture_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     title_ = addLabel("entryTitle");
     text_ = addLabel("entryText");
@@ -231,12 +231,12 @@ void WelcomePage::readPlans() {
     }
 }
 
-/// Whether the list of a category has the entry.
+/// Whether the entry is listed in this category.
 static bool isListed(const WelcomeEntry& entry, const QString& key) {
     return entry.category == key || (key == kAll && entry.kind == WelcomeEntry::Kind::scenario);
 }
 
-/// What can be searched of an entry.
+/// The searchable texts of an entry.
 static SearchedTexts searchedTexts(const WelcomeEntry& entry) {
     const QString text = (QStringList{entry.text, entry.note} + entry.lines).join(QLatin1Char('\n'));
     if (entry.kind != WelcomeEntry::Kind::lesson)
@@ -263,7 +263,7 @@ static bool isDone(const WelcomeEntry& entry) {
     return entry.kind == WelcomeEntry::Kind::lesson && Settings().isLessonFinished(entry.number);
 }
 
-/// True for the lesson that was left last, if it is not finished.
+/// True for the most recently opened lesson, if it is unfinished.
 static bool isToContinue(const WelcomeEntry& entry) {
     return entry.kind == WelcomeEntry::Kind::lesson && entry.number == Settings().lastLesson() &&
            Settings().lessonStep(entry.number) && !isDone(entry);
@@ -338,7 +338,7 @@ void WelcomePage::fillList() {
     const QString wanted = search_->text().trimmed();
     const QSignalBlocker quiet(list_);
     list_->clear();
-    // The row of the lesson to go on with: the one that was left last, or the first unfinished one.
+    // The row of the lesson to continue: the most recently opened one, or the first unfinished one.
     int next = -1;
     for (const auto& [rank, i] : listed(entries_, wanted, key_)) {
         const WelcomeEntry& entry = entries_[i];
@@ -471,7 +471,7 @@ void WelcomePage::keyPressEvent(QKeyEvent* event) {
 }
 
 bool WelcomePage::eventFilter(QObject* watched, QEvent* event) {
-    // A list opens the chosen row on Enter, too, but then passes the key on: to the lesson that has just been opened.
+    // A list also opens the selected row on Enter, but then passes the key on to the lesson that was just opened.
     if (isEnterPress(*event) && (watched == list_ || watched == side_)) {
         const QListWidgetItem* row = watched == side_ ? side_->currentItem() : nullptr;
         const bool isCategory = row == nullptr || row->data(NotedRow::kKey).toString() == key_;

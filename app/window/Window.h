@@ -12,11 +12,11 @@ namespace raftarium {
 struct WindowArguments {
     /// The starting point of the run; must be valid (`raft::problemsOf` finds nothing).
     raft::ClusterConfiguration configuration;
-    /// A file to open, or several that are one log; none for a new run.
+    /// A file to open, or several that form one log; none for a new run.
     QStringList files;
     /// True if the command line asks for nothing: the window then starts with the last lesson or the welcome page.
     bool welcomes = false;
-    /// Somebody's own Raft, to be run as the servers of the new cluster; usually empty.
+    /// The user's own Raft, to run as the servers of the new cluster; usually empty.
     raft::ProgramSource program = {};
 };
 

@@ -9,7 +9,7 @@
 #include "widgets/scene/frame/EventBook.h"
 #include "widgets/scene/frame/FrameMaker.h"
 
-/// What a window works on.
+/// The state that a window works on.
 namespace raftarium {
 
 /// A run, and how it is played and shown: everything that survives when the window is replaced.

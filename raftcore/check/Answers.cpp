@@ -9,7 +9,7 @@
 
 namespace raft {
 
-/// With fewer answers than this, each is followed by a search.
+/// Below this many answers, every answer triggers a search.
 static constexpr std::size_t kFewAnswers = 200;
 /// A search between two events gives up sooner than one at the end of a run.
 static constexpr SearchLimit kQuickSearch{5'000};
@@ -49,8 +49,8 @@ void Answers::noteCommitted(const Cluster& after) {
 void Answers::noteAnswer(const Cluster& after, const Request& request, const EventRecord& record) {
     if (request.status != RequestStatus::answered || request.command->kind == CommandKind::openSession)
         return;
-    // A read that was handed to a server directly is answered at once, from what that server has applied. An answer of
-    // somebody else's servers has no index, and so is always in doubt.
+    // A read handed directly to a server is answered at once, from what that server has applied. An answer from
+    // external servers has no index, so it is always in doubt.
     const bool isDirect = request.client == 0 && request.index == 0;
     const Index upTo = isDirect ? after.server(request.server).lastApplied : request.index;
     const Index before = reflectedBefore(request.submitted);
@@ -59,7 +59,7 @@ void Answers::noteAnswer(const Cluster& after, const Request& request, const Eve
         {record.time, record.index, request.id, answers_.empty() ? upTo : std::max(upTo, answers_.back().upTo)});
 }
 
-/// The last index that any answer before `time` reflects. Few requests are under way at a time, so it is near the end.
+/// The last index reflected by any answer before `time`. Few requests are in flight at once, so it is near the end.
 Index Answers::reflectedBefore(Time time) const {
     std::size_t before = answers_.size();
     while (before > 0 && answers_[before - 1].time >= time)

@@ -24,12 +24,12 @@ public:
     /// Watches a cluster from its current state on.
     explicit Answers(const Cluster& start) : isInDoubt_(start.requests().size() > 0) {}
 
-    /// Looks at what an event ended; `holds` says whether all properties of Figure 3 do. Returns the violation that it
-    /// finds; after the first one it finds no more.
+    /// Checks the requests that an event completed; `holds` says whether all properties of Figure 3 hold. Returns only
+    /// the first violation of a run.
     std::optional<Violation> observe(const Cluster& after, const EventRecord& record, bool holds);
-    /// Searches for what was put off, when a run ends or rests.
+    /// Runs the deferred search, when a run ends or pauses.
     std::optional<Violation> conclude(const Cluster& end);
-    /// True if a search was put off, or gave up before it knew.
+    /// True if a search was deferred, or gave up without a verdict.
     [[nodiscard]] bool isUnknown() const {
         return !isViolated_ && (isUnknown_ || (isInDoubt_ && answers_.size() > searched_));
     }

@@ -15,7 +15,7 @@ namespace raft {
 
 namespace {
 
-/// An answered operation: with what its answer tells, and as it was before the answer.
+/// An answered operation, both with and without the information from its answer.
 struct Answered {
     Operation known;
     Operation open;
@@ -47,7 +47,7 @@ Operation operationOf(const Command& command, KeyHistory& history) {
     return operation;
 }
 
-/// What the answer adds to that.
+/// Adds the information from the answer.
 void describeAnswer(const Command& command, const Result& result, KeyHistory& history, Operation& operation) {
     const bool isCompare = command.kind == CommandKind::compareAndSet;
     switch (result.kind) {
@@ -124,8 +124,8 @@ public:
 
     OrderSearch::Outcome run() { return search(byAnswer_.size(), nullptr); }
 
-    /// Binary search for the first answer with which no order exists; a further answer never makes an order possible.
-    /// There must be no order for the full history.
+    /// Binary search for the first answer that no order explains; more answers never make an order possible. Requires
+    /// that the full history has no valid order.
     std::uint64_t firstUnexplained(std::vector<std::uint64_t>& order) {
         std::size_t low = 1;
         std::size_t high = byAnswer_.size();
@@ -202,9 +202,9 @@ LinearizabilityResult checkLinearizability(const PersistentVector<Request>& requ
     return result;
 }
 
-/// The requests that are judged. Where a log tells of clients, it can begin in the middle of a run: what they read and
-/// none of them wrote was there before. Servers of our own that go on from it have a store of their own, which has
-/// nothing to do with what others answered.
+/// The requests to check. An imported log with clients can begin in the middle of a run: a value that they read but
+/// never wrote was there before. Simulated servers that continue from the log have their own store, unrelated to what
+/// the external servers answered.
 static PersistentVector<Request> judgedRequests(const Cluster& cluster, std::vector<Command>& earlier) {
     PersistentVector<Request> requests = cluster.requests();
     if (std::none_of(requests.begin(), requests.end(), [](const Request& each) { return each.isObserved; }))

@@ -14,7 +14,7 @@ namespace raft {
 enum class Verdict : std::uint8_t {
     linearizable, ///< some order explains every answer
     violated,     ///< no order does
-    gaveUp,       ///< the search ended before that was known
+    gaveUp,       ///< the search ended without a verdict
 };
 
 /// How long a check can search.
@@ -27,7 +27,7 @@ struct SearchLimit {
 /// The result of a check, with its evidence.
 struct LinearizabilityResult {
     Verdict verdict = Verdict::linearizable;
-    /// The first key, in key order, whose history is violated or was given up; empty when all is well.
+    /// The first key, in key order, with a violation or an abandoned search; empty when all is well.
     std::string key;
     /// With `violated`: the request with the first answer that no order explains; else 0.
     std::uint64_t request = 0;

@@ -6,7 +6,7 @@
 
 #include <array>
 
-// The catalogue of classic mistakes, and what cannot be left out.
+// The catalogue of classic mistakes, and the rules that cannot be left out.
 
 namespace raft {
 

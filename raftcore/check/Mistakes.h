@@ -13,16 +13,16 @@
 
 namespace raft {
 
-/// What there is to say about a mistake. Texts are templates for translation.
+/// The description of a mistake. Texts are templates for translation.
 struct Mistake {
     /// Its name in files: "forgetVote".
     const char* name;
     /// The shipped scenario that shows what it costs.
     const char* scenario;
-    /// The rule that it leaves out, and another one that it concerns, or the same.
+    /// The rule that it leaves out, and a second rule that it affects (or the same one).
     Rule rule;
     Rule also;
-    /// The promise that it breaks; none if it only costs progress.
+    /// The property that it violates; none if it only costs progress.
     std::optional<Property> breaks;
     /// What a careless server does, as one would say it: "A crash makes it forget its vote".
     const char* mistake;
@@ -30,23 +30,23 @@ struct Mistake {
     const char* how;
 };
 
-/// What there is to say about a defect.
+/// The description of a defect.
 const Mistake& mistakeOf(Defect defect);
 
-/// How many mistakes there are to explain: all defects, then careless settings, which are no defects.
+/// The number of mistakes to explain: all defects, then careless settings, which are not defects.
 inline constexpr std::size_t kMistakes = kDefects + 3;
 /// The mistake at this position, below kMistakes.
 const Mistake& mistakeAt(std::size_t position);
-/// What makes this mistake from the present moment on: by one server, or by all if that is 0.
+/// The actions that make one server commit this mistake from now on, or all servers if `server` is 0.
 std::vector<Action> actionsOf(std::size_t position, ServerId server, const Cluster& cluster);
 
-/// Turns on what a rule is about; where that is off, leaving the rule out changes nothing.
+/// Turns on the feature that a rule belongs to; while it is off, leaving the rule out changes nothing.
 void turnOn(Options& options, Rule rule);
 
 /// The defects that leave out a rule, or a part of it.
 std::vector<Defect> defectsAbout(Rule rule);
 
-/// Why no defect leaves out this rule; empty for a rule that one does.
+/// Why no defect leaves out this rule; empty if some defect does.
 const char* whyKept(Rule rule);
 
 } // namespace raft

@@ -83,7 +83,7 @@ OrderSearch::Outcome OrderSearch::run(std::size_t limit) {
     return curtailed_ ? Outcome::gaveUp : Outcome::none;
 }
 
-/// What can come next: each operation submitted before the first of the remaining answers.
+/// The candidates for the next operation: those submitted before the earliest remaining answer.
 OrderSearch::Place OrderSearch::placeHere() {
     const std::size_t head = answered_.size();
     firstAnswer_ = std::numeric_limits<Time>::max();
@@ -96,7 +96,7 @@ OrderSearch::Place OrderSearch::placeHere() {
     for (const std::size_t i : candidates) {
         if (!fits(answered_[i]))
             continue;
-        // An operation that leaves the key as it is can come now: everything else remains possible afterwards.
+        // An operation that doesn't change the key can go next without ruling out any other order.
         if (!answered_[i].writes) {
             place.choices.assign(1, Choice{i, {}});
             return place;
@@ -137,7 +137,7 @@ void OrderSearch::addChains(std::size_t operation, std::vector<Choice>& choices)
         addChainsTo(wanting.found, after, operation, choices);
     if (wanting.finds != Found::present)
         return;
-    // It found some value, but there is none: only an operation that accepts any state can write one.
+    // The operation found a value, but the key has none: only an operation that accepts any state can write one.
     for (std::size_t kind = 0; kind < alike_.size(); ++kind) {
         if (alike_[kind].does.finds == Found::anything && isUsable(alike_[kind]))
             choices.push_back({operation, {kind}});
@@ -200,7 +200,7 @@ void OrderSearch::takeBack(Place& place) {
     taken_.second -= mixBits(~nameOfOperation(choice.operation));
 }
 
-/// Counts one more, or one less, open operation of a kind as having taken effect.
+/// Increments or decrements the number of open operations of a kind that have taken effect.
 void OrderSearch::count(std::size_t kind, bool taken) {
     const std::uint64_t name = nameOfKind(kind);
     alike_[kind].used += taken ? 1 : 0;

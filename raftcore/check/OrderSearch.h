@@ -23,7 +23,7 @@ enum class Found : std::uint8_t {
     anything,   ///< the answer does not show it
     value,      ///< `found`, which can be kAbsent
     present,    ///< some value
-    impossible, ///< nothing possible: no such operation has such an answer
+    impossible, ///< the operation can never have this answer
 };
 
 /// An operation on one key, as its client saw it.
@@ -59,7 +59,7 @@ public:
     [[nodiscard]] std::vector<std::uint64_t> order() const;
 
 private:
-    /// Open operations that do the same. They are interchangeable, so the earliest is used first.
+    /// Open operations with the same effect. They are interchangeable, so the earliest is used first.
     struct Alike {
         /// The first of them.
         Operation does;
@@ -99,7 +99,7 @@ private:
     const std::vector<Operation>& answered_;
     const std::vector<Operation>& open_;
     std::vector<Alike> alike_;
-    /// For each value, the positions in `alike_` of the kinds that leave it.
+    /// For each value, the positions in `alike_` of the kinds that write it.
     std::vector<std::vector<std::size_t>> leaving_;
     /// The answered operations not yet in order, as a linked ring of positions; the last position is its head.
     std::vector<std::size_t> next_;

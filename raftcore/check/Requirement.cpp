@@ -5,10 +5,10 @@
 
 namespace raft {
 
-/// "≪" in numbers: as many times as large.
+/// The factor that "≪" stands for.
 static constexpr Time kMuchMore = 3;
 static constexpr Time kPerMinute = 60'000'000;
-/// From this share on, a leader's heartbeats are lost so often that followers miss several in a row.
+/// At this loss rate or above, followers miss several heartbeats in a row.
 static constexpr std::uint32_t kMuchLoss = kCertain / 10 * 3;
 
 TimingRequirement timingRequirement(const Cluster& cluster) {

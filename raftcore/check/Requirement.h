@@ -10,18 +10,18 @@
 
 namespace raft {
 
-/// The three times of the requirement, in microseconds, and what stands against a stable leader.
+/// The three times of the requirement, in microseconds, and the obstacles to a stable leader.
 struct TimingRequirement {
     /// How long a server takes, on average, to hear an answer from the others.
     Time broadcast = 0;
     TimeRange electionTimeout;
-    /// The mean time between two failures of one server by chance; none if servers do not fail by chance.
+    /// The mean time between random failures of one server; none if servers do not fail at random.
     std::optional<Time> betweenFailures;
-    /// Why no stable leader is to be expected, one sentence each; empty if one is.
+    /// Why a stable leader is unlikely, one sentence per reason; empty if all is well.
     std::vector<Text> warnings;
 };
 
-/// Compares a cluster's present timing and weather with the requirement.
+/// Compares a cluster's current timing and random faults with the requirement.
 TimingRequirement timingRequirement(const Cluster& cluster);
 
 } // namespace raft

@@ -160,7 +160,7 @@ void Safety::lookAt(const ServerState& state, Look& look) {
         noteApplied(state, appliedBefore, look);
 }
 
-/// True if the log only got one more entry, after which it is the same as another log.
+/// True if exactly one entry was appended and the log now equals another log.
 bool Safety::isKnownAppend(const Log& log, const Seen& seen) const {
     const Index last = log.lastIndex();
     return last == seen.lastIndex() + 1 && last <= compared_.size() &&
@@ -270,7 +270,7 @@ void Safety::reportDifference(const ServerState& state, ServerId other, Index ag
     report(std::move(violation), look);
 }
 
-/// Election Safety: at most one leader a term.
+/// Election Safety: at most one leader per term.
 void Safety::noteLeader(const ServerState& state, Look& look) {
     const Term term = state.persistent.currentTerm;
     const Elected* first = elected_.find(term);
@@ -313,8 +313,8 @@ void Safety::checkCompleteness(ServerId leader, Index after, Index upTo, Look& l
     reportLacking(lacking, index, committedAt(index), look);
 }
 
-/// Reports that Leader Completeness is broken: a leader lacks an entry committed in an earlier term, or has another in
-/// its place.
+/// Reports that Leader Completeness is broken: a leader lacks an entry committed in an earlier term, or has a different
+/// one in its place.
 void Safety::reportLacking(const Witness& leader, Index index, const Committed& lost, Look& look) {
     Violation violation{Property::leaderCompleteness, look.event, look.time, index, 0, leader, {}, {}};
     violation.other = {lost.server, lost.term, lost.entry, lost.event};
@@ -342,7 +342,7 @@ void Safety::noteCommitted(const ServerState& state, Index from, Look& look) {
     const Log& log = state.persistent.log;
     const Seen& seen = seen_[state.id];
     const Index last = std::min(state.commitIndex, log.lastIndex());
-    // If the watch began in the middle of a run, it may have missed who committed what.
+    // If checking began in the middle of a run, it may have missed who committed what.
     const Index known = std::max(std::min<Index>(from, committed_.size()), committedUpToTerm(term));
     while (committed_.size() < std::max(seen.start, log.baseIndex()) && committed_.size() < last)
         committed_.push_back({});

@@ -19,11 +19,11 @@ public:
     virtual ~ServerStates() = default;
     /// The state of a server, or what its disk holds if it is stopped; null if there is no such server.
     [[nodiscard]] virtual const ServerState* find(ServerId id) const = 0;
-    /// False if nobody knows some entries of its log. Nothing is claimed of such a log.
+    /// False if some entries of the server's log are unknown. Such a log is not checked.
     [[nodiscard]] virtual bool hasWholeLog(ServerId /*id*/) const { return true; }
-    /// True if nobody knows which entries its snapshot replaced. Nothing is claimed of its log from then on.
+    /// True if it is unknown which entries the server's snapshot replaced. Its log is not checked from then on.
     [[nodiscard]] virtual bool hasUnknownSnapshot(ServerId /*id*/) const { return false; }
-    /// The server's name for people.
+    /// The server's display name.
     [[nodiscard]] virtual std::string nameOf(ServerId id) const = 0;
 };
 
@@ -38,8 +38,7 @@ public:
 /// Entries are compared by 64-bit hashes, so two different logs pass for equal once in 2^64 cases.
 class Safety {
 public:
-    /// The most violations to keep, besides the first of each property; more would tell nothing new about a run that is
-    /// so broken.
+    /// The most violations to keep, besides the first of each property; more would add nothing for such a broken run.
     static constexpr std::size_t kMaximumViolations = 100;
 
     /// Watches nothing yet; learns the servers from calls of `observe`.
@@ -54,21 +53,21 @@ public:
 
     /// The violations found, oldest first.
     [[nodiscard]] const PersistentVector<Violation>& violations() const { return violations_; }
-    /// Finds what was put off; call it when a run ends or rests. False if a property is broken.
+    /// Runs the deferred checks; call it when a run ends or pauses. False if a property is broken.
     bool conclude(const Cluster& end);
-    /// True if it is not known whether the clients' history is linearizable: a search was put off, or gave up.
+    /// True if it is unknown whether the clients' history is linearizable: a search was deferred, or gave up.
     [[nodiscard]] bool isUnknown() const { return answers_.isUnknown(); }
     /// The event in which the entry at `index` was committed; kNoEvent if that is unknown.
     [[nodiscard]] EventIndex committedBy(Index index) const {
         return index == 0 || index > committed_.size() ? kNoEvent : committedAt(index).event;
     }
-    /// The violations in the first `events` events that broke a property which had held until then, oldest first.
+    /// The first violation of each property within the first `events` events, oldest first.
     [[nodiscard]] std::vector<Violation> firstViolations(EventIndex events) const;
     /// True if there are no violations.
     [[nodiscard]] bool holds() const { return violations_.empty(); }
     /// The last index that a leader has committed; 0 if there is none.
     [[nodiscard]] Index committedIndex() const { return committed_.size(); }
-    /// What Log::hash() is for the entries up to that index; 0 if there are none.
+    /// The Log::hash() of the entries up to that index; 0 if there are none.
     [[nodiscard]] std::uint64_t committedHash() const { return committed_.empty() ? 0 : committed_.back().prefix; }
 
     bool operator==(const Safety&) const = default;
@@ -87,7 +86,7 @@ private:
         /// For each index after `start`, the sum of the hashes of all entries up to it, which is the hash of a Log of
         /// that length.
         PersistentVector<std::uint64_t> prefixes;
-        /// Nobody knows all that was in its log.
+        /// Part of the server's log is unknown.
         bool isUnknown = false;
         bool operator==(const Seen&) const = default;
 
@@ -103,7 +102,7 @@ private:
         EventIndex event = kNoEvent;
         bool operator==(const Elected&) const = default;
     };
-    /// An entry that a leader committed. `server` is 0 if that was before the watch began and a snapshot has replaced
+    /// An entry that a leader committed. `server` is 0 if that was before checking began and a snapshot has replaced
     /// the entry.
     struct Committed {
         Entry entry;
@@ -155,7 +154,7 @@ private:
         std::uint64_t before = 0;
         bool operator==(const Ending&) const = default;
     };
-    /// By index: the log up to there that was last compared with all others. One that ends so, too, needs no further
+    /// By index: the log prefix that was last compared with all others. A log with the same ending needs no further
     /// comparison.
     PersistentVector<Ending> compared_;
     Answers answers_;

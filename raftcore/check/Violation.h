@@ -58,14 +58,14 @@ struct Violation {
     /// The event that broke it, and its time.
     EventIndex event = 0;
     Time time = 0;
-    /// The index where two logs differ, where a leader's log was cut or lacks an entry, or whose entry was applied. 0
-    /// for Election Safety.
+    /// The index where two logs differ, where a leader's log was truncated or lacks an entry, or whose entry was
+    /// applied. 0 for Election Safety.
     Index index = 0;
     /// Log Matching: the index, at or after `index`, where both logs hold an entry of the same term. Else 0.
     Index agreeing = 0;
     /// What the event did.
     Witness witness;
-    /// What contradicts it; no server for Leader Append-Only, which concerns only one server.
+    /// The contradicting side; no server for Leader Append-Only, which concerns only one server.
     Witness other;
     /// The violation in one sentence, with the values that show it.
     Text text;

@@ -12,7 +12,7 @@ namespace {
 /// A probability in millionths as percent, with at most four decimals.
 std::string percentText(std::uint32_t parts) { return asFigure(decimalText(parts, 10'000)) + " %"; }
 
-// How people read each kind of value.
+// The display form of each kind of value.
 std::string written(Time time) { return milliseconds(time) + " ms"; }
 std::string written(const TimeRange& range) {
     return (range.low == range.high ? "" : milliseconds(range.low) + "–") + written(range.high);
@@ -50,7 +50,7 @@ std::string settingsOf(const action::SetTiming& set) {
     Timing unused;
     forEachTime(unused, set, [&settings](const char* name, const auto&, const auto& change) {
         if constexpr (std::is_same_v<decltype(change), const std::optional<std::uint32_t>&>) {
-            // Files use parts per million, people read percent.
+            // Files use parts per million; the user sees percent.
             if (change)
                 settings.add(std::string(name, std::string_view(name).find("PerMillion")), percentText(*change));
         } else {
@@ -156,7 +156,7 @@ public:
                       QT_TRANSLATE_NOOP("text", "resumes"), {explainer_.self});
     }
     /// Restart, Timeout, Heartbeat, Submit, Deliver, Transfer, TakeSnapshot, Read and all membership changes: the
-    /// server's own reasons say more. What is said of a guest is told as what happened.
+    /// server's own reasons say more. A report about a guest is described as the event itself.
     Told operator()(const auto&) const { return {}; }
 
     Told operator()(const action::Cut& cut) const {

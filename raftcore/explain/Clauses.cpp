@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <array>
 
-// Makes an event's sentence of what the event changed.
+// Builds an event's sentence from what the event changed.
 
 namespace raft::explaining {
 
@@ -18,8 +18,8 @@ bool endsRole(const Because& because) {
            because.reason == Reason::candidateFoundLeader;
 }
 
-/// True for a reason that can follow from others of its event, as a victory from a campaign without other voters, or a
-/// read from a commitment. Such an event is told in the order in which it happened.
+/// True for a reason that can follow from others in its event, such as a victory from a campaign without other voters,
+/// or a read from a commit. Such an event is described in chronological order.
 bool isResult(const Because& because) {
     switch (because.reason) {
     case Reason::electionWon:
@@ -43,7 +43,7 @@ int weightOf(const Because& because, const Event& event) {
     return isPassed ? 0 : rowOf(because.reason).head.weight;
 }
 
-/// What an action's own words tell. A server that stops has no role any more.
+/// The changes that an action's own sentence covers. A server that stops no longer has a role.
 std::uint32_t mattersOfAction(const Action& action) {
     const auto* disk = action.as<action::Disk>();
     const bool stops = action.is<action::Stop>() || (disk && disk->state == DiskState::lost);
@@ -66,7 +66,7 @@ constexpr std::array kRefusals{
     Reason::readsFailed,
 };
 
-/// Which changes a reason tells: bits of `matter`.
+/// The changes that a reason describes: bits of `matter`.
 std::uint32_t mattersOf(const Because& because) {
     switch (because.reason) {
     case Reason::leaderSteppedDown:
@@ -106,7 +106,7 @@ std::uint32_t mattersOf(const Because& because) {
     case Reason::logDiscarded:
         return because.values[1] > 0 ? matter::kSnapshot | matter::kDeletion : 0;
     case Reason::configurationAppended:
-        // Whoever leaves a joint configuration says that it is committed.
+        // The sentence for leaving a joint configuration already says that it is committed.
         return leavesJoint(because.values) ? matter::kConfiguration | matter::kCommit : matter::kConfiguration;
     case Reason::configurationAdopted:
     case Reason::configurationRolledBack:
@@ -139,7 +139,7 @@ const Because* mainReason(const Event& event) {
 
 namespace {
 
-/// The reasons to tell besides what `told` covers, in order.
+/// The reasons to mention besides those that `told` covers, in order.
 std::vector<const Because*> clausesOf(const Event& event, std::uint32_t told, bool hasMain) {
     std::vector<const Because*> byWeight;
     for (const Because& because : event.reasons)
@@ -158,7 +158,7 @@ std::vector<const Because*> clausesOf(const Event& event, std::uint32_t told, bo
     std::stable_partition(clauses.begin(), clauses.end(), [](const Because* because) { return endsRole(*because); });
     if (std::any_of(clauses.begin(), clauses.end(), [](const Because* because) { return isResult(*because); }))
         std::sort(clauses.begin(), clauses.end());
-    // A mistake explains what stands before it.
+    // Mistakes go last, since they explain the clauses before them.
     std::stable_partition(clauses.begin(), clauses.end(),
                           [](const Because* because) { return because->reason != Reason::ruleLeftOut; });
     return clauses;
@@ -189,7 +189,7 @@ Telling tell(const Explainer& explainer) {
         // Without a reason, a client is refused because nobody leads or the leader is paused.
         say(eventPhrase(explainer).sentence, event.record.kind == EventKind::client ? matter::kRefusal : 0);
     }
-    // An action that concerns several servers has no state to tell about.
+    // An action that concerns several servers has no state to describe.
     if (event.record.server == 0 && event.record.client == 0 && acted)
         return telling;
     telling.reasons = clausesOf(event, telling.tells, !acted);

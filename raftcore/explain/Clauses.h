@@ -5,7 +5,7 @@
 
 #include <vector>
 
-// Which of an event's reasons its sentence tells, and in what order. Internal to raftcore/explain.
+// Which of an event's reasons its sentence mentions, and in what order. Internal to raftcore/explain.
 
 namespace raft::explaining {
 
@@ -13,7 +13,7 @@ namespace raft::explaining {
 /// consensus.
 bool leavesJoint(const Values& values);
 
-/// The reason that says most about its event, the first one if several say as much; null when there is none.
+/// The event's most informative reason, the first one in a tie; null when there is none.
 const Because* mainReason(const Event& event);
 
 /// True when the same message brought a configuration that follows the one at `index`.
@@ -22,14 +22,14 @@ bool isConfigurationPassed(const Event& event, Index index);
 /// A sentence, or several, about one event.
 struct Telling {
     Text sentence;
-    /// Which changes it tells: bits of `matter`.
+    /// The changes that it describes: bits of `matter`.
     std::uint32_t tells = 0;
-    /// The reasons that it tells.
+    /// The reasons that it mentions.
     std::vector<const Because*> reasons;
 };
 
-/// Tells an event: what says most about it, then each other change that people ask about, the weightiest first. A role
-/// that ends comes before all else, since the rest follows from it, and nothing comes before what it follows from.
+/// Describes an event: its main reason, then every other notable change, by descending weight. The end of a role comes
+/// first, since the rest follows from it, and no effect comes before its cause.
 Telling tell(const Explainer& explainer);
 
 /// What a clause entails for the cluster, where the server's own reasons cannot know it.
@@ -42,7 +42,7 @@ struct Consequence {
 /// What one of the event's reasons entails (Consequences.cpp); without text when there is nothing to add.
 Consequence consequenceOf(const Because& because, const Explainer& explainer);
 
-/// Why a server's answer to the event's message is long in coming (Consequences.cpp); empty when it is not.
+/// Why a server's reply to the event's message is delayed (Consequences.cpp); empty when it is not.
 Text delayedAnswer(const Explainer& explainer);
 
 /// A warning about an action that gives one server options of its own (Consequences.cpp), where a rule protects only if

@@ -29,7 +29,8 @@ static Rules rulesOfReply(const Values& values) {
     return values[3] != 0 ? Rule::monotonicReads : Rule::answerAfterApply;
 }
 
-/// Whether a client has a session, and whether it asks the server that it was told of or, without a leader's name, any.
+/// Whether a client has a session, and whether it asks the server it was redirected to or, without a leader hint, any
+/// server.
 static std::size_t bySender(const Explainer& explainer, const Values& values) {
     const auto& clients = explainer.after.clients();
     const std::size_t client = explainer.event.record.client - 1U;

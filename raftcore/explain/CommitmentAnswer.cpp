@@ -63,7 +63,7 @@ private:
                 {name(own_.id), number(own_.persistent.currentTerm)}};
     }
 
-    /// Only what a leader's log holds can be committed while it leads.
+    /// While a leader leads, only entries in its log can be committed.
     [[nodiscard]] Diagnosis unknownToLeader(const ServerState& leader) const {
         const bool isShort = leader.persistent.log.lastIndex() < index_;
         Diagnosis answer{
@@ -84,7 +84,7 @@ private:
         if (leader.durableIndex < index_)
             answer.text.next.push_back(
                 {QT_TRANSLATE_NOOP("text", "The leader %1 is still writing it to its disk."), {name(leader.id)}});
-        // What a leader does not know, it cannot count.
+        // A leader can only count the copies that it knows about.
         const ServerSet counted = leader.holdersOf(index_);
         if (now.isMajority(holders) && !now.isMajority(counted)) {
             answer.text.next.push_back(
@@ -100,7 +100,7 @@ private:
         return answer;
     }
 
-    /// Who has it on disk, as anybody can see who looks at all logs.
+    /// The servers that actually have the entry on disk, judging by all logs.
     [[nodiscard]] ServerSet holdersOf(const ServerState& leader) const {
         ServerSet holders;
         for (const Host& host : cluster_.hosts()) {
@@ -131,14 +131,14 @@ private:
             text.next.push_back({QT_TRANSLATE_NOOP("text", "The leader %1 is paused."), {name(leader.id)}});
     }
 
-    /// A leader does not send again what was acknowledged to it, so it never hears that a follower has lost it.
+    /// A leader doesn't resend acknowledged entries, so it never learns that a follower has lost them.
     void addLosses(const ServerState& leader, Text& text) const {
         for (const ServerId id : leader.configuration.allVoters()) {
             const Progress* peer = leader.progressOf(id);
             const Host* host = cluster_.findHost(id);
             if (!peer || !host)
                 continue;
-            // With a rule left out, it can count on more than it has itself.
+            // With a rule left out, matchIndex can exceed the leader's own log.
             const Index counted = std::min(peer->matchIndex, leader.persistent.log.lastIndex());
             if (explaining::holdsEntryOf(leader.persistent.log, host->durable().log, counted))
                 continue;

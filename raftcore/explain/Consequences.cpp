@@ -13,7 +13,7 @@ namespace raft::explaining {
 
 namespace {
 
-/// True when a client still waits for an answer to the command of a deleted entry, or has given it up.
+/// True when a client still waits for an answer to the command of a deleted entry, or has given up on it.
 bool leavesClientUnclear(const LostEntry& lost, const Cluster& cluster) {
     if (lost.request == 0)
         return false;
@@ -53,7 +53,7 @@ Text fateOfLost(const Explainer& explainer) {
             values};
 }
 
-/// What a snapshot's configuration makes of the server that installs it (Figure 13, receiver 8).
+/// How a snapshot's configuration affects the server that installs it (Figure 13, receiver 8).
 Text configurationInSnapshot(const Explainer& explainer) {
     const ServerId self = explainer.event.record.server;
     const auto& changes = explainer.event.changes;
@@ -115,7 +115,7 @@ const Configuration* committedWith(const Log& log, Index before, Index last) {
     return nullptr;
 }
 
-/// A majority of the old voters holds an entry, and none of the new ones, or the other way round (§6).
+/// A majority of the old voters holds an entry but no majority of the new ones, or vice versa (§6).
 Text halfOfJoint(const Explainer& explainer, Index index) {
     const ServerState& leader = explainer.state();
     const Configuration& joint = leader.configuration;
@@ -137,7 +137,7 @@ Text halfOfJoint(const Explainer& explainer, Index index) {
                         counts);
 }
 
-/// Why a server campaigns that has no vote by its own configuration (§6).
+/// Why a server campaigns although it is not a voter in its own configuration (§6).
 Text campaignWithoutVote(const Explainer& explainer) {
     const ServerState& state = explainer.state();
     if (state.configuration.isVoter(state.id))
@@ -187,7 +187,7 @@ Text delayedAnswer(const Explainer& explainer) {
         return {};
     const auto write = std::find_if(host->writes.begin(), host->writes.end(),
                                     [held](const DiskWrite& each) { return each.number == held->write; });
-    // A write that takes no longer than a message goes without saying, unless the server seems to have all already.
+    // A write that takes no longer than a message isn't mentioned, unless the server seems to have everything already.
     const bool isShort = write != host->writes.end() && write->due.isSet() &&
                          write->due.time - explainer.after.now() <= explainer.after.timing().link.latency.high;
     if (isShort && !explainer.has(Reason::entriesKnown))
@@ -231,7 +231,7 @@ Consequence consequenceOf(const Because& because, const Explainer& explainer) {
     case Reason::readIndexNoted:
         return {missingLease(explainer)};
     case Reason::commitAdvanced: {
-        // Whoever leaves, or leaves a joint configuration, says that it is committed.
+        // The sentence for leaving the cluster, or a joint configuration, already says that it is committed.
         const Configuration* found =
             committedWith(explainer.state().persistent.log, because.values[0], because.values[1]);
         if (!found || explainer.has(Reason::leaderRemoved) || explainer.has(Reason::configurationAppended) ||

@@ -7,7 +7,7 @@ namespace raft::explaining {
 
 namespace {
 
-/// Why an election timeout does nothing: a leader has none, and a server that has no vote or is behind does not
+/// Why an election timeout does nothing: a leader has none, and a server that is not a voter or is behind does not
 /// campaign.
 Rules rulesOfIdleTimeout(const Values& values) {
     switch (values[0]) {
@@ -28,7 +28,7 @@ Rules rulesOfVictory(const Values& values) {
     return {Rule::candidates2, values[3] != 0 ? Rule::jointConsensus : Rule::stateNextIndex};
 }
 
-/// An election starts by itself or because somebody wanted it, without a joint configuration or with one.
+/// An election starts by itself or on request, with or without a joint configuration.
 std::size_t byStart(const Explainer& explainer, const Values& values) {
     return (explainer.event.action ? 1U : 0U) + (values[2] != 0 ? 2U : 0U);
 }

@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-// Puts an event into words: a sentence, what else there is to say, its rules and changes.
+// Puts an event into words: a sentence, further details, its rules and changes.
 
 namespace raft {
 
@@ -26,7 +26,7 @@ Phrase mainPhrase(const Explainer& explainer) {
 /// True when the event's own sentence already says what became of the request.
 bool isTold(const Request& request) { return request.isObserved || request.status == RequestStatus::refused; }
 
-/// Adds what a list does not hold yet.
+/// Appends an item unless the list already holds it.
 void addNew(auto& list, auto item) {
     if (std::find(list.begin(), list.end(), item) == list.end())
         list.push_back(std::move(item));
@@ -88,7 +88,7 @@ Expected<Text> foretell(const Cluster& cluster, std::uint64_t message) {
     return explainBriefly(event, future);
 }
 
-/// What a message says, by the paper's names: "term 3, voteGranted false".
+/// A message's fields, by the paper's names: "term 3, voteGranted false".
 static std::string contentsOf(const Message& message) {
     std::string text = "term " + number(message.term);
     forEachField(message, [&text](const char* name, const auto& value) {

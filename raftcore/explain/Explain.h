@@ -13,7 +13,7 @@
 
 namespace raft {
 
-/// A change of a server's state, with old and new value, for people: "S1 nextIndex[S2]", "3", "2".
+/// A change of a server's state, with old and new value, for display: "S1 nextIndex[S2]", "3", "2".
 struct ChangeText {
     /// The server whose state changed.
     ServerId server = 0;
@@ -29,24 +29,23 @@ struct ChangeText {
     [[nodiscard]] std::string english() const;
 };
 
-/// The changes that people ask about, as bits: each stands in the sentence of the event that made it.
+/// The notable changes, as bits: each appears in the sentence of the event that made it.
 namespace matter {
 inline constexpr std::uint32_t kRole = 1U << 0;          ///< a server's role
 inline constexpr std::uint32_t kVote = 1U << 1;          ///< whom it votes for
 inline constexpr std::uint32_t kDeletion = 1U << 2;      ///< entries that it deletes
 inline constexpr std::uint32_t kCommit = 1U << 3;        ///< its commitIndex
 inline constexpr std::uint32_t kConfiguration = 1U << 4; ///< a configuration in force, or committed
-inline constexpr std::uint32_t kSnapshot = 1U << 5;      ///< what a snapshot leaves of its log
-inline constexpr std::uint32_t kRefusal = 1U << 6;       ///< what it refuses to a server or a client
+inline constexpr std::uint32_t kSnapshot = 1U << 5;      ///< how a snapshot changes its log
+inline constexpr std::uint32_t kRefusal = 1U << 6;       ///< a request from a server or client that it refuses
 inline constexpr std::uint32_t kMistake = 1U << 7;       ///< a rule that it leaves out
 } // namespace matter
 
 /// An event in words. All texts are templates of the translation context "explain".
 struct Explanation {
-    /// What happened and why, with the values that decided it: what says most about the event, then each other change
-    /// that people ask about.
+    /// What happened and why, with the deciding values: the event's main reason, then every other notable change.
     Text sentence;
-    /// Which of these changes the sentence tells: bits of `matter`.
+    /// Which of these changes the sentence mentions: bits of `matter`.
     std::uint32_t tells = 0;
     /// What else happened in the same event, one sentence each, in order.
     std::vector<Text> more;
@@ -80,8 +79,8 @@ Headline headline(const Event& event, const Cluster& after);
 /// What would happen if a message in flight arrived now, in one sentence; an error when it cannot.
 Expected<Text> foretell(const Cluster& cluster, std::uint64_t message);
 
-/// What a server that follows every rule would do with a made-up message, and answer; an error when it cannot arrive
-/// now.
+/// How a server that follows every rule would handle and answer a made-up message; an error when the message cannot
+/// arrive now.
 Expected<Text> foretell(const Cluster& cluster, const action::Send& send);
 
 /// The outcome of a client's request in one sentence: still waiting, the answer, or why there is none.

@@ -15,7 +15,7 @@ namespace raft::explaining {
 struct Phrase {
     Text sentence;
     Text brief;
-    /// The sentence for where another one goes on, with its verb: "S1 ceases to lead, … and"; usually none.
+    /// The form of the sentence for when another clause follows, with its verb: "S1 steps down, … and"; usually empty.
     Text opening{};
 };
 
@@ -35,11 +35,11 @@ struct Explainer {
     /// The name at the other end of the event's message; empty when there is no message.
     std::string peer;
 
-    /// A server's name for people.
+    /// A server's display name.
     [[nodiscard]] std::string name(std::uint64_t id) const { return after.nameOf(static_cast<ServerId>(id)); }
     /// The rules that the server where it happened leaves out.
     [[nodiscard]] const Defects& defects() const { return after.findHost(event.record.server)->server.defects(); }
-    /// Its state.
+    /// That server's state.
     [[nodiscard]] const ServerState& state() const { return after.server(event.record.server); }
     /// Describes the entry at this index of the server's log: its command in quotation marks, "a command" when that has
     /// no name, "a no-op" or "a configuration"; empty when the log does not have it.

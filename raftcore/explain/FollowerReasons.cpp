@@ -30,7 +30,7 @@ Words nothingNew(const AppendEntries& request, Index ownLast) {
     const Index last = request.prevLogIndex + request.entries.size();
     const char* brief = QT_TRANSLATE_NOOP("text", "already has all of %2's entries");
     std::vector<std::string> range{number(first), number(last)};
-    // What follows may be from a later message, and a reader wonders whether it goes.
+    // Later entries may come from a newer message, and the reader will wonder whether they are deleted.
     if (ownLast > last) {
         return {first == last ? QT_TRANSLATE_NOOP("text", "%1 finds nothing new in %2's AppendEntries: it has the "
                                                           "entry at index %7, and those after it stay.")
@@ -47,8 +47,8 @@ Words nothingNew(const AppendEntries& request, Index ownLast) {
             brief, std::move(range)};
 }
 
-/// True if the logs differ up to `index`, as anybody can see who looks at both: after a lost disk or a rule that was
-/// left out, equal terms prove nothing.
+/// True if the two logs actually differ up to `index`: after a lost disk or a rule that was left out, equal terms prove
+/// nothing.
 bool disagreesWithLeader(const Explainer& explainer, Index index) {
     const Host* leader = explainer.after.findHost(explainer.event.message->message->from);
     if (!leader)

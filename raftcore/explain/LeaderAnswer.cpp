@@ -18,12 +18,12 @@ bool campaigns(const Host& host) {
     return host.isActive() && (role == Role::candidate || role == Role::preCandidate);
 }
 
-/// How long a timer still runs, in whole milliseconds.
+/// The time left on a timer, in whole milliseconds.
 std::string timeLeft(const Cluster& cluster, const Due& timer) {
     return number((std::max<Time>(0, timer.time - cluster.now()) + 999) / 1000);
 }
 
-/// Of those who campaign, the one of the highest term with the most votes; null if there is none.
+/// The candidate with the highest term and then the most votes; null if there is none.
 const Host* bestCandidate(const Cluster& cluster) {
     const Host* best = nullptr;
     const auto rank = [](const Host& host) {
@@ -36,8 +36,8 @@ const Host* bestCandidate(const Cluster& cluster) {
     return best;
 }
 
-/// Of those who may campaign, the one whose timer runs out first; of those without a timer, the one of the highest
-/// term. Null if none is running.
+/// Among the servers that may campaign, the one whose timer expires first; among those without a timer, the one with
+/// the highest term. Null if none is running.
 const Host* nextCandidate(const Cluster& cluster) {
     const Host* next = nullptr;
     const auto isBefore = [](const Host& a, const Host& b) {
@@ -52,7 +52,8 @@ const Host* nextCandidate(const Cluster& cluster) {
     return next;
 }
 
-/// Of those who may campaign, one whose log no other's is ahead of, so that it knows the latest configuration.
+/// Among the servers that may campaign, one with the most up-to-date log, which therefore knows the latest
+/// configuration.
 const Host& latestOf(const Cluster& cluster, const Host& first) {
     const Host* latest = &first;
     for (const Host& host : cluster.hosts()) {
@@ -63,8 +64,8 @@ const Host& latestOf(const Cluster& cluster, const Host& first) {
     return *latest;
 }
 
-/// Says so if several election timers run out before one of the servers can hear of the others, and if timeouts that
-/// hardly differ let this happen again and again (§5.2).
+/// Adds a sentence if several election timers expire before any of the servers can hear from the others, and if
+/// near-equal timeouts make this recur (§5.2).
 bool addRivals(const Cluster& cluster, Text& text) {
     const Host* first = nextCandidate(cluster);
     if (!first || !first->electionTimer.isSet())
@@ -101,7 +102,7 @@ bool addRivals(const Cluster& cluster, Text& text) {
     return true;
 }
 
-/// How many votes a candidate has, or yeses before it campaigns; the template is about one majority or two.
+/// How many votes a candidate has, or pre-votes before it campaigns; the template is about one majority or two.
 Text votesText(const Cluster& cluster, const ServerState& candidate) {
     const Configuration& now = candidate.configuration;
     const bool asksFirst = candidate.role == Role::preCandidate;
@@ -127,7 +128,7 @@ Text votesText(const Cluster& cluster, const ServerState& candidate) {
         values};
 }
 
-/// What a candidate has heard, and why it has heard no more.
+/// The replies that a candidate has received, and why the others are missing.
 Diagnosis campaignAnswer(const Cluster& cluster, const ServerState& candidate) {
     Text text = votesText(cluster, candidate);
     const ServerSet denials = candidate.votesDenied.intersection(candidate.configuration.allVoters());
@@ -148,7 +149,7 @@ Diagnosis campaignAnswer(const Cluster& cluster, const ServerState& candidate) {
     return {std::move(text), isSplit ? Rule::randomizedTimeouts : asksFirst ? Rule::preVote : Rule::candidates2};
 }
 
-/// Names those that are running, but have no vote where `candidate` looks for votes.
+/// Names the running servers that are not voters in `candidate`'s configuration.
 void addStrangers(const Cluster& cluster, const ServerState& candidate, Text& text) {
     const ServerSet voters = candidate.configuration.allVoters();
     for (const Host& host : cluster.hosts()) {
@@ -158,7 +159,7 @@ void addStrangers(const Cluster& cluster, const ServerState& candidate, Text& te
     }
 }
 
-/// Says so if too few voters are left for a majority.
+/// Adds a sentence if too few voters are left for a majority.
 void addMinority(const ServerState& state, const ServerSet& away, Text& text) {
     const Configuration& now = state.configuration;
     const ServerSet near = without(state.configuration.allVoters(), away);
@@ -171,7 +172,7 @@ void addMinority(const ServerState& state, const ServerSet& away, Text& text) {
                          explaining::majorityCounts(now, near)});
 }
 
-/// Nobody campaigns: whose timer runs out next, and whom that server reaches.
+/// Nobody campaigns: says whose timer expires next, and which servers it can reach.
 Diagnosis silenceAnswer(const Cluster& cluster) {
     const Host* next = nextCandidate(cluster);
     if (!next) {
@@ -202,7 +203,7 @@ Diagnosis silenceAnswer(const Cluster& cluster) {
     return {std::move(text), rule};
 }
 
-/// Who leads, and what keeps the others from hearing it.
+/// Names the leader, and what keeps the others from hearing it.
 Text leadershipText(const Cluster& cluster, const ServerState& leader) {
     Text text{QT_TRANSLATE_NOOP("text", "%1 leads term %2."),
               {cluster.nameOf(leader.id), number(leader.persistent.currentTerm)}};

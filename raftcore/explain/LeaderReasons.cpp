@@ -198,7 +198,7 @@ static constexpr ReasonRow kLeaderRows[]{
     {{Reason::entriesApplied, 60, Rule::allServers1},
      [](const Explainer& explainer, const Values& values) -> Words {
          const std::string entry = explainer.entry(values[0]);
-         // A server can be wrong about it where a rule was left out.
+         // With a rule left out, a server can be wrong about what is committed.
          if (!explainer.isCommitted(values[1])) {
              return {values[0] == values[1]
                          ? QT_TRANSLATE_NOOP("text", "%1 applies its entry at index %3, which it considers committed.")

@@ -8,8 +8,8 @@ namespace raft::explaining {
 
 namespace {
 
-/// Which configuration a leader appends: a simple one, a joint one, a joint one that is left on request, or the one
-/// that follows a joint one by itself or on request.
+/// Which configuration a leader appends: a simple one, a joint one, a joint one that ends only on request, or the
+/// successor of a joint one (automatic or on request).
 std::size_t byConfiguration(const Explainer& explainer, const Values& values) {
     if (!leavesJoint(values))
         return static_cast<std::size_t>(values[1]);
@@ -17,7 +17,7 @@ std::size_t byConfiguration(const Explainer& explainer, const Values& values) {
     return action && action->is<action::LeaveJoint>() ? 4 : 3;
 }
 
-/// The members of the configuration at an index of the log; of the one in force when that is not there.
+/// The members of the configuration at a log index, or of the one in force if the log has none there.
 std::string membersThere(const Explainer& explainer, const Values& values) {
     const ServerState& state = explainer.state();
     const Log& log = state.persistent.log;
@@ -25,7 +25,7 @@ std::string membersThere(const Explainer& explainer, const Values& values) {
     return explainer.members(found ? *found : state.configuration);
 }
 
-/// The members of the server's next configuration; of the one in force when none is pending.
+/// The members of the server's next configuration, or of the one in force if none is pending.
 std::string comingMembers(const Explainer& explainer, const Values&) {
     const ServerState& state = explainer.state();
     return explainer.members(state.nextConfiguration ? state.nextConfiguration->configuration : state.configuration);

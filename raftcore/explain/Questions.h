@@ -5,23 +5,22 @@
 #include "raftcore/simulation/Cluster.h"
 #include "raftcore/values/Text.h"
 
-// Answers to what people ask about the present moment. They say what is so now, as anybody can see who looks at all
-// servers, disks and links, and promise nothing: what comes of it depends on what else happens, and on rules that
-// servers leave out.
+// Answers to the user's questions about the present moment. They describe the current state of all servers, disks and
+// links, and predict nothing: the outcome depends on what else happens, and on rules that servers leave out.
 
 namespace raft {
 
-/// Whether what somebody asks about is so already.
+/// Whether the state that the user asks about has already been reached.
 enum class Outlook : std::uint8_t {
-    reached, ///< it is so
-    open,    ///< it is not
+    reached, ///< already true
+    open,    ///< not yet true
 };
 
 /// An answer about the present moment.
 struct Diagnosis {
     /// A sentence or several; templates of the context "explain".
     Text text;
-    /// The rule behind it, which leads to the lesson about it.
+    /// The underlying rule, which links to its lesson.
     Rule rule{};
     Outlook outlook = Outlook::open;
 };
@@ -30,7 +29,7 @@ struct Diagnosis {
 /// have the entry.
 Diagnosis whyNotCommitted(const Cluster& cluster, ServerId server, Index index);
 
-/// Why nobody leads: who campaigns with how many votes, and who cannot vote; says who leads if somebody does.
+/// Why nobody leads: who campaigns with how many votes, and who cannot vote. Names the leader if there is one.
 Diagnosis whyNobodyLeads(const Cluster& cluster);
 
 /// Why a server, which must exist, does not campaign.

@@ -5,13 +5,13 @@
 #include <array>
 #include <utility>
 
-// Looks at hosts and links for what keeps an answer from coming.
+// Inspects hosts and links for obstacles to a reply.
 
 namespace raft::explaining {
 
 namespace {
 
-/// What can keep a server from answering, the most thorough first.
+/// Obstacles that can keep a server from replying, the most severe first.
 enum class Obstacle : std::uint8_t {
     stopped,
     paused,
@@ -23,7 +23,7 @@ enum class Obstacle : std::uint8_t {
     none,
 };
 
-/// A sentence about one server, and one about several: %1 are they, %2 is who asks, %3 the request.
+/// A sentence about one server, and one about several: %1 is their names, %2 the asker, %3 the request.
 struct ObstacleWords {
     const char* one;
     const char* several;

@@ -6,7 +6,7 @@
 
 #include <string>
 
-// Who can hear whom at the present moment. Internal to raftcore/explain.
+// Which servers can currently reach each other. Internal to raftcore/explain.
 
 namespace raft::explaining {
 
@@ -36,9 +36,9 @@ bool isBehind(const Log& log, const Log& other);
 /// True if `follower` holds the leader's entry at `index`, or a snapshot that replaces it.
 bool holdsEntryOf(const Log& leader, const Log& follower, Index index);
 
-/// Adds to `text` what keeps any of these servers from answering such a request of `asker` at this moment: who is
-/// stopped or paused, whose disk has no room for entries or is still writing, and where no message passes. Returns
-/// those who give no answer while this lasts, so not those who are writing.
+/// Adds to `text` what currently keeps any of these servers from answering such a request from `asker`: a stop or
+/// pause, a disk that has no room for entries or is still writing, or a link that no message passes. Returns the
+/// servers that won't answer while this lasts, which excludes those that are writing.
 ServerSet addObstacles(const Cluster& cluster, ServerId asker, const ServerSet& others, MessageKind request,
                        Text& text);
 

@@ -30,8 +30,8 @@ std::array<const ReasonRow*, kReasons> allRows() {
     return rows;
 }
 
-/// True if a candidate's log has nothing to do with the end that its request names: the request is late or made up, or
-/// the candidate errs. What a new leader has appended since does not matter.
+/// True if a candidate's log doesn't match the last entry that its request names: the request is late or made up, or
+/// the candidate is faulty. Entries that a new leader has appended since don't matter.
 bool isOutdated(const Explainer& explainer) {
     const auto& flight = explainer.event.message;
     const Host* candidate = flight ? explainer.after.findHost(flight->message->from) : nullptr;
@@ -49,7 +49,7 @@ bool isOutdated(const Explainer& explainer) {
            differs(std::get_if<PreVote>(&flight->message->body));
 }
 
-/// What is then said of a reason that compares two logs; null for all others.
+/// The sentence to use in that case for a reason that compares two logs; null for all other reasons.
 const char* comparisonWithRequest(Reason reason) {
     switch (reason) {
     case Reason::voteGranted:
@@ -66,7 +66,7 @@ const char* comparisonWithRequest(Reason reason) {
     }
 }
 
-/// The words for what an event shows of a reason.
+/// The words for the case of a reason that applies to an event.
 Words wordsOf(const ReasonRow& row, const Explainer& explainer, const Values& values) {
     if (row.choose)
         return row.choose(explainer, values);

@@ -6,7 +6,7 @@
 #include <initializer_list>
 #include <span>
 
-// Everything there is to say about each reason: a row holds its rules, weight and words. Internal to raftcore/explain.
+// The table of reasons: each row holds a reason's rules, weight and words. Internal to raftcore/explain.
 
 namespace raft::explaining {
 
@@ -20,7 +20,7 @@ struct Rules {
     bool isEmpty = false;
     constexpr Rules(Rule only) : Rules(only, only) {}
     constexpr Rules(Rule first_, Rule second_) : first(first_), second(second_) {}
-    /// For what nobody can tell the reason of.
+    /// For events whose reason is unknown.
     static constexpr Rules none() {
         Rules rules(Rule::statePersistent);
         rules.isEmpty = true;
@@ -54,10 +54,10 @@ struct Case {
     const char* opening = nullptr;
 };
 
-/// Which of a row's cases an event shows, by position.
+/// Selects the case of a row that applies to an event, by position.
 using Which = std::size_t (*)(const Explainer&, const Values&);
 
-/// The case with the number that is the value at `place`.
+/// The case whose number is the value at `place`.
 template <std::size_t place>
 std::size_t byValue(const Explainer&, const Values& values) {
     return static_cast<std::size_t>(values[place]);
@@ -67,7 +67,7 @@ template <std::size_t place>
 std::size_t ifAny(const Explainer&, const Values& values) {
     return values[place] != 0 ? 1 : 0;
 }
-/// The second case if these values differ: those of a range's ends do if it holds several.
+/// The second case if these values differ, as the ends of a range of several entries do.
 template <std::size_t first, std::size_t last>
 std::size_t ifDiffer(const Explainer&, const Values& values) {
     return values[first] != values[last] ? 1 : 0;
@@ -77,7 +77,7 @@ template <std::size_t place>
 std::size_t byServer(const Explainer& explainer, const Values& values) {
     return values[place] == explainer.event.record.server ? 0 : values[place] != 0 ? 1 : 2;
 }
-/// In what a candidate's log is behind a voter's: it is empty, ends with an older term, or is shorter.
+/// How a candidate's log is behind a voter's: it is empty, ends with an older term, or is shorter.
 inline std::size_t byLag(const Explainer&, const Values& values) {
     return values[1] == 0 ? 0 : values[0] != values[2] ? 1 : 2;
 }
@@ -114,7 +114,7 @@ using Place = std::string (*)(const Explainer&, const Values&);
 inline std::string commandOf(const Explainer& explainer, const Values&) { return explainer.command(); }
 inline std::string messageKindOf(const Explainer& explainer, const Values&) { return explainer.messageKind(); }
 
-/// Everything to say about one reason.
+/// The full description of one reason.
 struct ReasonRow {
     using Choose = Words (*)(const Explainer&, const Values&);
 
@@ -156,7 +156,7 @@ extern const std::span<const ReasonRow> clientReasons;
 extern const std::span<const ReasonRow> reportedReasons;
 extern const std::span<const ReasonRow> mistakeReasons;
 
-/// What is said of a reason in an event in which a rule was left out: what was done, but not why it was right to do it.
+/// The sentence for a reason in an event in which a rule was left out: it says what was done, without justifying it.
 /// Null where the usual sentence stays true.
 const char* withoutReason(Reason reason);
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/explain/Reasons.h"
 
-// Words for what somebody says of a guest, where nobody can tell how it came about.
+// Words for reported changes of a guest, whose cause is unknown.
 
 namespace raft::explaining {
 

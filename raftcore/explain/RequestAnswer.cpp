@@ -76,7 +76,7 @@ Diagnosis waitsAtLeader(const Cluster& cluster, const ServerState& leader, const
     return answer;
 }
 
-/// A read for which a follower has asked whom it takes for the leader.
+/// A read for which a follower has asked its presumed leader for the read index.
 Diagnosis waitsForIndex(const Cluster& cluster, const ServerState& state) {
     Diagnosis answer{{QT_TRANSLATE_NOOP("text", "%1 has asked %2 for the read index, and has no reply yet."),
                       {cluster.nameOf(state.id), cluster.nameOf(state.leader)}},

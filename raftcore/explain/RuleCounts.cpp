@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-// Goes on from the nearest counts that were kept.
+// Continues from the nearest cached counts.
 
 namespace raft {
 

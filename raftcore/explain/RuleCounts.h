@@ -8,37 +8,37 @@
 #include <optional>
 #include <vector>
 
-// How often each rule has acted.
+// How often each rule has applied.
 
 namespace raft {
 
-/// Counts, for any moment of a run, in how many events each rule has acted. Reads each event once, and keeps the counts
-/// at intervals: about a byte for fifteen events.
+/// Counts, for any moment of a run, the events in which each rule applied. Reads each event once, and caches the counts
+/// at intervals: about one byte per fifteen events.
 class RuleCounts {
 public:
-    /// How many events each rule has acted in, by rule.
+    /// The number of events in which each rule applied, by rule.
     using Counts = std::array<std::uint32_t, kRules>;
 
-    /// The timeline must outlive it.
+    /// The timeline must outlive this object.
     explicit RuleCounts(const Timeline& timeline) : timeline_(timeline) {}
 
-    /// Counts up to the first `events` events of the branch that is shown, which must be known; reads at most `most` of
-    /// them. False when it did not get there yet.
+    /// Counts the first `events` events of the shown branch, which must be known; reads at most `most` of them. False
+    /// if it hasn't finished yet.
     bool countTo(EventIndex events, std::size_t most);
-    /// The counts as far as they were read.
+    /// The counts so far.
     [[nodiscard]] const Counts& counts() const { return counts_; }
 
 private:
     void begin();
 
     const Timeline& timeline_;
-    /// What the counts are of.
+    /// The branch version that the counts belong to.
     Course course_;
     std::optional<Timeline::Visit> visit_;
     /// How many events are in `counts_`.
     EventIndex read_ = 0;
     Counts counts_{};
-    /// The counts after every kEvery events, from none on.
+    /// The counts after every kEvery events, starting at 0.
     std::vector<Counts> kept_;
     static constexpr EventIndex kEvery = Timeline::kKeyframeEvery;
 };

@@ -75,7 +75,7 @@ static constexpr ReasonRow kSnapshotRows[]{
     {{Reason::snapshotApplied, 65, Rule::installSnapshotReceiver8},
      QT_TRANSLATE_NOOP("text", "%1 restores its state machine from the snapshot up to index %3."),
      QT_TRANSLATE_NOOP("text", "applies its snapshot up to index %3")},
-    // More than that nextIndex goes back, which is why it is sent.
+    // Outweighs the decrease of nextIndex that causes the chunk to be sent.
     {{Reason::chunkSent, 52, Rule::snapshotSend, {As::server}},
      [](const Explainer& explainer, const Values& values) -> Words {
          const char* brief = QT_TRANSLATE_NOOP("text", "sends %3 its snapshot, byte %5 of %6");

@@ -5,13 +5,13 @@
 
 #include <algorithm>
 
-// Looks back by the origins of values, and ahead event by event.
+// Looks back through the origins of values, and ahead event by event.
 
 namespace raft {
 
 namespace {
 
-/// How far ahead to look, and how much to tell.
+/// How far ahead to look, and how much to report.
 constexpr EventIndex kFarthest = 1'500;
 constexpr std::size_t kMostLater = 4;
 

@@ -5,11 +5,11 @@
 
 #include <vector>
 
-// What an important event rests on, and what became of it, beyond its direct cause.
+// The background and the consequences of an important event, beyond its direct cause.
 
 namespace raft {
 
-/// Another event that belongs to the story of one.
+/// An event related to the one being explained.
 struct StoryLink {
     EventIndex event = 0;
     /// "S5 learns of it"; a template of the context "explain".
@@ -19,8 +19,9 @@ struct StoryLink {
     bool operator==(const StoryLink&) const = default;
 };
 
-/// For the last event before the present moment: when a leader commits, who appended the entry and since when it leads;
-/// then who learns of it and who loses an entry to it, among the known events before `end`. Empty for other events.
+/// For the last event before the present moment, if a leader commits in it: who appended the entry and when it became
+/// leader; then who learns of the commit and who loses an entry to it, among the known events before `end`. Empty for
+/// other events.
 std::vector<StoryLink> storyOf(const Timeline& timeline, const Event& event, EventIndex end);
 
 } // namespace raft

@@ -8,7 +8,7 @@ namespace raft::explaining {
 
 namespace {
 
-/// Whether what loses a message is still so: it can have been mended since the message was doomed.
+/// True if the cause of a message's loss still applies: it may have been repaired since the message was marked as lost.
 bool isStillLost(const Cluster& now, const Message& message, LossReason loss) {
     const Host* receiver = now.findHost(message.to);
     if (loss == LossReason::stopped)
@@ -49,7 +49,7 @@ Phrase lossPhrase(const Explainer& explainer) {
                   QT_TRANSLATE_NOOP("text", "misses %1's %3: the link is lossy"), arguments);
 }
 
-/// What a client of somebody else's servers asked, or heard.
+/// A request by a client of external servers, or the answer to it.
 Phrase heardPhrase(const Request& request, const std::string& client) {
     const std::vector<std::string> arguments{client, quoted(request.command.get()), request.result.value};
     switch (request.status) {
@@ -89,7 +89,7 @@ Phrase unservedPhrase(const Explainer& explainer) {
 } // namespace
 
 Phrase eventPhrase(const Explainer& explainer) {
-    // A live server can send where ours would not.
+    // A live server can send when a simulated one would not.
     if (const Event& event = explainer.event; explainer.after.isLive() && !event.sent.empty()) {
         const Message& first = *event.sent.front().message;
         const std::vector<std::string> words{explainer.self, explainer.names(explainer.receivers()),

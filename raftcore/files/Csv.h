@@ -9,7 +9,7 @@
 
 namespace raft {
 
-/// Begins a table. Without the byte-order mark, Excel would not know that its text is UTF-8.
+/// Starts a table. Without the byte-order mark, Excel would not know that the text is UTF-8.
 inline constexpr const char* kCsvMark = "\xEF\xBB\xBF";
 
 /// A field, in quotation marks if it needs them. Text that a spreadsheet would compute gets an apostrophe in front, and

@@ -5,8 +5,8 @@
 #include "raftcore/files/Csv.h"
 #include "raftcore/files/JsonParts.h"
 
-// One field after the other. Times are whole microseconds, as in JSON: where decimals have a comma, a spreadsheet takes
-// 7.787 for a number in the thousands.
+// Writes field by field. Times are whole microseconds, as in JSON: in locales with a decimal comma, a spreadsheet reads
+// 7.787 as a number in the thousands.
 
 namespace raft {
 

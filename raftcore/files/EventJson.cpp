@@ -53,7 +53,7 @@ Json ownMessageJson(const InFlight& flight) {
     return json;
 }
 
-/// A client's question, and what is known of its answer.
+/// A client's request, and what is known of its answer.
 Json requestJson(const Request& request) {
     const bool hasValue = request.status == RequestStatus::answered && request.result.kind == ResultKind::value;
     return {{"call", request.id},

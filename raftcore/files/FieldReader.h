@@ -86,7 +86,7 @@ public:
     void madeUpKind(const char* name, Message& into) const;
     void entries(const char* name, std::vector<Entry>& into) const;
 
-    // ---- What is said of servers (Observations.cpp). Whatever is missing was not said.
+    // ---- Reports about servers (Observations.cpp). A missing field was not reported.
     void said(const char* name, std::optional<std::uint64_t>& into) const;
     /// A server, or null for no vote.
     void vote(const char* name, std::optional<ServerId>& into) const;
@@ -131,7 +131,7 @@ private:
     ServerSet servers_;
 };
 
-/// What an object describes, all of whose fields are in StepFields.h.
+/// Reads an object whose fields are all listed in StepFields.h.
 template <typename Described>
 Described readFields(const JsonValue& value, const ServerSet& servers = {}) {
     JsonObject object(value);
@@ -146,11 +146,11 @@ Described readFields(const JsonValue& value, const ServerSet& servers = {}) {
 Action readAction(std::size_t position, JsonObject& object, const ServerSet& servers);
 /// An entry of a log: a term, or an object of term and command.
 std::optional<Entry> readEntry(const JsonValue& value);
-/// A command as people write it.
+/// A command as the user writes it.
 std::optional<Command> readCommand(const JsonValue& value);
 /// A list of names of defects.
 Defects readDefects(const JsonValue& value);
-/// The weather, given by name or as an object of rates; calm when it is neither.
+/// The random faults, given by name or as an object of rates; calm when it is neither.
 Weather readWeather(const JsonValue& value);
 
 } // namespace raft

@@ -93,7 +93,7 @@ public:
     void madeUpKind(const char* name, const Message& message) const { json_[name] = messageKindName(message.kind()); }
     void entries(const char* name, const std::vector<Entry>& entries) const;
 
-    // ---- What is said of servers (Observations.cpp). What was not said is left out.
+    // ---- Reports about servers (Observations.cpp). Unreported values are omitted.
     template <typename T>
     void said(const char* name, const std::optional<T>& value) const {
         if (value)
@@ -132,7 +132,7 @@ Json fieldsJson(auto described) {
 /// An entry as scenarios write it: its term, or an object if it has a command or `asObject` is true.
 Json startEntryJson(const Entry& entry, bool asObject = false);
 
-/// The name of the weather, or an object of its rates.
+/// The preset name of the random faults, or an object of their rates.
 Json weatherJson(Weather weather, bool asObject = false);
 
 } // namespace raft

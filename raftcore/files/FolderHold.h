@@ -3,11 +3,12 @@
 
 #include <string>
 
-// Tells whether a program still works in a folder, or has left it behind.
+// Detects whether a program still uses a folder, or has abandoned it.
 
 namespace raft {
 
-/// Holds a folder, unless somebody else does. The system lets go of it when the program ends, even if it is killed.
+/// Locks a folder, unless it is already locked. The system releases the lock when the program ends, even if it is
+/// killed.
 class FolderHold {
 public:
     explicit FolderHold(const std::string& folder);
@@ -15,7 +16,7 @@ public:
     FolderHold& operator=(const FolderHold&) = delete;
     ~FolderHold();
 
-    /// False if somebody else holds the folder, it is gone, or its file system knows no such thing.
+    /// False if the folder is already locked, is gone, or its file system doesn't support locks.
     [[nodiscard]] bool isHeld() const { return isHeld_; }
 
 private:

@@ -28,7 +28,7 @@ struct Layout {
                 text += "\n" + indent + "  ";
             if (isObject)
                 text += onOneLine(item.key()) + ": ";
-            // Inside a line that is not broken, nothing else is broken.
+            // Nothing nested in a one-line value gets line breaks.
             print(item.value(), isBroken ? place + "/" + (isObject ? item.key() : "*") : "-", indent + "  ");
             isFirst = false;
         }

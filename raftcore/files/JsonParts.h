@@ -30,7 +30,7 @@ Json serverJson(ServerId id);
 /// A set of servers as a list of numbers.
 Json serversJson(const ServerSet& servers);
 
-/// A configuration: voters, outgoing, learners, and how a joint one is left, which is null for any other.
+/// A configuration: voters, outgoing, learners, and how a joint configuration is left (null if it is not joint).
 Json configurationJson(const Configuration& configuration);
 
 /// A request's status in files.

@@ -143,14 +143,14 @@ private:
         return pointer;
     }
 
-    /// What stands around a place, up to the next space or sign of JSON.
+    /// The word around a position, up to the nearest space or JSON punctuation.
     [[nodiscard]] std::string wordAt(std::size_t place) const {
         constexpr std::string_view kBounds = " \t\r\n,:[]{}";
         const std::size_t before = place == 0 ? std::string_view::npos : text_.find_last_of(kBounds, place - 1);
         const std::size_t begin = before == std::string_view::npos ? 0 : before + 1;
         return shortened(printable(text_.substr(begin, text_.find_first_of(kBounds, place) - begin)), 24);
     }
-    /// True if the last sign before a place is a comma.
+    /// True if the last non-space character before a position is a comma.
     [[nodiscard]] bool followsComma(std::size_t place) const {
         const std::string_view before = text_.substr(0, place);
         const std::size_t last = before.find_last_not_of(" \t\r\n");
@@ -208,7 +208,7 @@ Expected<Json> readJson(std::string_view text, std::vector<Error>& twice) {
     if (const auto wrong = firstWrongByte(text))
         return failure(placeAfter(text.substr(0, *wrong)), kNoUtf8, kSaveAsUtf8);
     TreeBuilder builder(text, twice);
-    // Of an empty text, some versions of the parser say nothing that TreeBuilder knows.
+    // For an empty text, some versions of the parser report an error that TreeBuilder doesn't recognize.
     const std::string_view parsed = text.empty() ? " " : text;
     if (!Json::sax_parse(parsed.begin(), parsed.end(), &builder))
         return tl::unexpected<Error>(builder.error());

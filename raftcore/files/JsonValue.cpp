@@ -16,7 +16,7 @@ namespace {
 std::optional<std::uint64_t> wholeNumber(const Json& json) {
     if (json.is_number_unsigned())
         return json.get<std::uint64_t>();
-    // From here on, not every whole number has a double of its own.
+    // Above this, a double cannot represent every whole number.
     constexpr double kExact = 9'007'199'254'740'992;
     const double value = json.is_number_float() ? json.get<double>() : -1;
     if (value >= 0 && value < kExact && std::trunc(value) == value)

@@ -42,7 +42,7 @@ struct Findings {
     std::vector<UnknownField> takeUnknownFields(std::size_t before, const std::string& where);
 };
 
-/// A value in a file, and its place. A getter for something that the value is not notes a problem and returns nothing.
+/// A value in a file, and its place. A getter for the wrong type notes a problem and returns nothing.
 class JsonValue {
 public:
     JsonValue(const Json& json, std::string where, Findings& findings)
@@ -55,7 +55,7 @@ public:
     [[nodiscard]] Findings& findings() const { return *findings_; }
 
     [[nodiscard]] std::optional<bool> boolean() const;
-    /// An integer from `low` to `high`; 2.0 is one, too.
+    /// An integer from `low` to `high`; 2.0 counts as one.
     [[nodiscard]] std::optional<std::uint64_t> integer(std::uint64_t low, std::uint64_t high) const;
     [[nodiscard]] std::optional<std::string> text() const;
     /// Milliseconds, with up to three decimals, as microseconds; at most kMaximumFileTime.
@@ -69,9 +69,9 @@ public:
     [[nodiscard]] std::optional<TimeRange> range() const;
     /// The position of this name in `names`.
     [[nodiscard]] std::optional<std::size_t> name(const std::vector<const char*>& names) const;
-    /// The items of a list of at most `most`; none for anything else.
+    /// The items of a list with at most `most` items; none for any other value.
     [[nodiscard]] std::vector<JsonValue> items(std::size_t most) const;
-    /// What `read` makes of these items, without those of which it makes nothing.
+    /// The results of `read` for these items, skipping those for which it returns nothing.
     template <typename Read>
     [[nodiscard]] auto items(std::size_t most, const Read& read) const {
         std::vector<typename std::invoke_result_t<Read, const JsonValue&>::value_type> found;
@@ -116,7 +116,7 @@ public:
     std::optional<JsonValue> require(const char* name);
     /// True when the field is there.
     [[nodiscard]] bool has(const char* name) const;
-    /// Handles the fields that nobody asked for: keeps them if the file is newer, otherwise notes problems.
+    /// Handles the fields that were never requested: keeps them if the file is newer, otherwise notes problems.
     void finish() const;
     /// True when the value is an object.
     [[nodiscard]] bool isSound() const { return object_ != nullptr; }

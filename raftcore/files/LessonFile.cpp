@@ -13,17 +13,17 @@
 #include <set>
 #include <utility>
 
-// Reads line by line: each kind of line has its function.
+// Reads line by line, with one function per kind of line.
 
 namespace raft {
 
 namespace {
 
-/// How the lines that belong to a step's action or goal begin.
+/// The prefixes of the lines that belong to a step's action or goal.
 constexpr std::string_view kHint = "- **Hint.**";
 constexpr std::string_view kDetour = "- **Not if**";
 
-/// Takes pieces of a line from its beginning.
+/// Consumes a line from the front, piece by piece.
 class Cursor {
 public:
     explicit Cursor(std::string_view line) : rest_(line) {}
@@ -42,7 +42,7 @@ public:
         rest_.remove_prefix(static_cast<std::size_t>(read.ptr - rest_.data()));
         return value;
     }
-    /// Everything up to a piece, which is taken, too; nothing if it does not come.
+    /// Everything up to `piece`, which is consumed too; nothing if it doesn't occur.
     std::optional<std::string_view> upTo(std::string_view piece) {
         const std::size_t end = rest_.find(piece);
         if (end == std::string_view::npos)
@@ -51,7 +51,7 @@ public:
         rest_.remove_prefix(end + piece.size());
         return before;
     }
-    /// Everything up to the bracket that closes one that was taken before.
+    /// Everything up to the bracket that closes an already consumed one.
     std::optional<std::string_view> upToClosing() {
         int open = 1;
         for (std::size_t i = 0; i < rest_.size(); ++i) {
@@ -144,7 +144,7 @@ Expected<Json> objectIn(std::string_view text) {
     return json;
 }
 
-/// What `read` makes of a JSON object, or the first problem.
+/// The result of `read` for a JSON object, or the first problem.
 template <typename Result>
 Expected<Result> readObject(std::string_view text, const std::function<std::optional<Result>(const JsonValue&)>& read) {
     const auto json = objectIn(text);
@@ -192,9 +192,9 @@ private:
         number_ += 1 + std::exchange(joinedLines_, 0);
         return true;
     }
-    /// The line after the present one.
+    /// The line after the current one.
     [[nodiscard]] std::string_view following() const { return text_.substr(at_, text_.find('\n', at_) - at_); }
-    /// Adds the lines that go on with the present one, as Markdown has it.
+    /// Appends the current line's continuation lines, as Markdown defines them.
     void joinLines() {
         while (at_ < text_.size()) {
             const std::string_view more = trimmed(following());
@@ -207,7 +207,7 @@ private:
             at_ += following().size() + 1;
         }
     }
-    /// True if a line begins something, and does not go on with the one before.
+    /// True if a line starts something new instead of continuing the previous line.
     static bool isBeginning(std::string_view line) {
         const std::size_t digits = line.find_first_not_of("0123456789");
         const bool isCounted = digits != 0 && digits != std::string_view::npos && line.substr(digits).starts_with(". ");
@@ -218,10 +218,10 @@ private:
         if (problems_.size() < kMaximumProblems)
             problems_.push_back({"line " + number(line), std::move(problem), std::move(allowed)});
     }
-    /// A problem of a piece of the present line, which can have a place in there.
+    /// Notes a problem in a piece of the current line; the error can have its own position within that piece.
     void add(const Error& error) {
         add(number_, error.problem, error.allowed);
-        // What is no JSON has a place in its line, which nobody counts.
+        // Keep JSON pointers only: a syntax error's position within the piece would not help the user.
         if (error.where.starts_with('/'))
             problems_.back().where += ", " + error.where;
     }
@@ -238,7 +238,7 @@ private:
             cursor = Cursor(line_.substr(line_.find(' ') + 1));
         lesson_->title = cursor.rest();
     }
-    /// A heading without a scenario is no lesson.
+    /// A heading without a scenario is not a lesson.
     void end() {
         if (lesson_ && !lesson_->parts.empty())
             lessons_.push_back(std::move(*lesson_));
@@ -318,7 +318,7 @@ private:
         question_ = nullptr;
     }
 
-    /// A block of code after the scenario's line is the text of its file.
+    /// A code block after the scenario line holds the scenario file's text.
     void readBlock() {
         const std::size_t begin = number_;
         std::string text;
@@ -382,7 +382,7 @@ private:
                 {QT_TRANSLATE_NOOP("text", "allowed: %1"), {revealNames()}});
     }
 
-    /// The action or goal that stands in a step's text.
+    /// The action or goal in a step's text.
     void readRequest(LessonStep& step) {
         const std::size_t begin = step.text.find(kRequestCode);
         if (begin == std::string::npos)
@@ -409,7 +409,7 @@ private:
             step.goal = *expected;
     }
 
-    /// True if the present line can belong to a request to the learner, which comes before any question.
+    /// True if the current line can belong to a task for the learner, which comes before any question.
     bool isBelowRequest() {
         if (step_ != nullptr && question_ == nullptr && (step_->action || step_->goal))
             return true;
@@ -524,7 +524,7 @@ private:
     std::size_t at_ = 0;
     std::size_t number_ = 0;
     std::string_view line_;
-    /// The present line with those that go on with it, and how many they are.
+    /// The current line joined with its continuation lines, and the number of lines.
     std::string joined_;
     std::size_t joinedLines_ = 0;
     std::vector<Lesson> lessons_;
@@ -554,7 +554,7 @@ void writeQuestion(const Question& question, std::string& text) {
 } // namespace
 
 bool isLessonText(std::string_view text) {
-    // The beginning is enough to know a run, which can be long.
+    // The beginning is enough to recognize a run, which can be long.
     constexpr std::size_t kBeginning = 256;
     const std::string first = inUtf8(text.substr(0, kBeginning));
     const std::size_t begin = first.find_first_not_of(" \r\n\t");

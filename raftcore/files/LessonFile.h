@@ -38,8 +38,8 @@ inline constexpr std::size_t kMaximumLessonBytes = std::size_t{16} * 1024 * 1024
 /// True if the text is meant to hold lessons, and not a run.
 bool isLessonText(std::string_view text);
 
-/// Reads the lessons of a file, at least one; headings without a scenario are left alone. Or returns all problems, each
-/// with its line.
+/// Reads the lessons of a file, at least one, ignoring headings without a scenario; or returns all problems, each with
+/// its line.
 tl::expected<std::vector<Lesson>, std::vector<Error>> readLessons(std::string_view text);
 
 /// The text for a file with one lesson. Reading it gives the same lesson.

@@ -11,9 +11,9 @@ namespace raft {
 
 namespace {
 
-/// Everything that looks like a space and is none for a program.
+/// Characters that look like a space but are not one.
 constexpr std::array<std::string_view, 4> kOddSpaces{"\t", "\xC2\xA0", "\xE2\x80\xAF", "\xE2\x80\x87"};
-/// The quotation marks that some editors put in the place of straight ones.
+/// The quotation marks that some editors substitute for straight ones.
 constexpr std::array<std::string_view, 3> kCurlyQuotes{"“", "”", "„"};
 
 /// The length of the piece that the text begins with; 0 if it begins with none of them.
@@ -24,7 +24,7 @@ std::size_t beginning(std::string_view text, const std::array<std::string_view, 
     return found == pieces.end() ? 0 : found->size();
 }
 
-/// Copies a line, and notes in which signs of Markdown it stands: there, and beside them, a space has a meaning.
+/// Copies a line while tracking the enclosing Markdown delimiters: inside and next to them, spaces are significant.
 class LineSpelling {
 public:
     explicit LineSpelling(std::string_view line) : rest_(line) {}
@@ -87,7 +87,7 @@ private:
     int brackets_ = 0;
 };
 
-/// Begins an item of a list with "- " or "1. ", whatever sign and however many spaces it begins with.
+/// Normalizes a list item's marker to "- " or "1. ", whatever marker and spacing it had.
 void respellMarker(std::string& line) {
     const std::size_t begin = std::min(line.find_first_not_of(' '), line.size());
     const std::string_view item = std::string_view(line).substr(begin);

@@ -8,9 +8,9 @@
 
 namespace raft {
 
-/// A lesson line by line in the one spelling that its reader knows: lists begin with "- " and "1. ", lines end with a
-/// line feed, and where a space has a meaning it is a plain one. No-break spaces between words stay. Blocks of code
-/// stay as they are.
+/// Normalizes a lesson, line by line, to the one spelling that its reader accepts: list items begin with "- " or "1. ",
+/// lines end with a line feed, and significant spaces are plain ones. No-break spaces between words and code blocks are
+/// unchanged.
 std::string respelled(std::string_view lesson);
 
 } // namespace raft

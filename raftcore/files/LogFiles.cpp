@@ -11,16 +11,16 @@
 #include <sys/stat.h>
 #include <utility>
 
-// Logs can be far larger than runs, so their size is looked at first.
+// Logs can be far larger than runs, so their size is checked first.
 
 namespace raft {
 
 namespace {
 
-/// How many bytes of memory a byte of a log takes at most while it is read.
+/// The peak memory use while reading, in bytes per byte of log.
 constexpr std::size_t kBytesForOne = 5;
 
-/// The names of the files in a folder, sorted; those that begin with a point are left out.
+/// The names of the files in a folder, sorted, without those that begin with a dot.
 std::vector<std::string> filesIn(const std::string& folder) {
     std::vector<std::string> files;
     DIR* directory = ::opendir(folder.c_str());
@@ -37,7 +37,7 @@ std::vector<std::string> filesIn(const std::string& folder) {
     return files;
 }
 
-/// The memory that programs can still get, in bytes; 0 if the system does not say.
+/// The available memory in bytes; 0 if the system doesn't report it.
 std::size_t freeMemory() {
     constexpr std::string_view kLine = "MemAvailable:";
     const auto text = loadFile("/proc/meminfo");

@@ -10,13 +10,13 @@
 #include <optional>
 #include <utility>
 
-// Judges the runs of a log until one is worth showing, and puts the verdict into captions.
+// Checks the runs of a log until one is worth showing, and turns the verdict into captions.
 
 namespace raft {
 
 namespace {
 
-/// The run of a log that is shown, with all that is said of it.
+/// The run of a log that is shown, with everything known about it.
 struct ShownRun {
     LogContent content{};
     /// The names of its files.
@@ -24,7 +24,7 @@ struct ShownRun {
     std::size_t run = 0;
     LogVerdict verdict{};
     std::optional<Timeline> timeline{};
-    /// Some run has a campaign, a leader or a step that has to be seen.
+    /// Some run has a campaign, a leader or a step that needs attention.
     bool isTelling = false;
 
     [[nodiscard]] const LogRun& log() const { return content.runs[run]; }
@@ -59,7 +59,7 @@ tl::expected<ShownRun, std::vector<Error>> shownIn(std::vector<LogFile> files, c
     return shown;
 }
 
-/// What a log lacks: the properties that its lines do not tell enough of.
+/// The properties that cannot be checked because the log's lines say too little.
 std::optional<Text> whatIsMissing(const LogVerdict& verdict) {
     std::string properties;
     std::uint8_t missing = 0;
@@ -88,8 +88,8 @@ std::string summaryOf(const ShownRun& shown, const Text::Wording& say) {
     return summary.in(say);
 }
 
-/// Gives the branch that is shown a caption at each step that has to be seen. Returns how many events lead to the
-/// first; nothing if there is none.
+/// Adds a caption to the shown branch at each step that needs attention. Returns the number of events up to the first
+/// one; nothing if there is none.
 std::optional<EventIndex> addCaptions(Timeline& timeline, const ShownRun& shown, const Text::Wording& say) {
     const LogVerdict& verdict = shown.verdict;
     struct Remark {
@@ -100,7 +100,7 @@ std::optional<EventIndex> addCaptions(Timeline& timeline, const ShownRun& shown,
     std::vector<Remark> remarks;
     for (const WrongStep& each : verdict.wrong) {
         const char* breaks = each.rule ? ruleText(*each.rule).id : propertyText(*each.property).id;
-        // The rule says what went wrong, and the property that broke with it what that costs.
+        // The rule explains what went wrong; a property broken in the same step shows the consequence.
         if (each.property && !remarks.empty() && remarks.back().step == each.step)
             remarks.back().breach->breaks = breaks;
         else
@@ -128,7 +128,7 @@ std::optional<EventIndex> addCaptions(Timeline& timeline, const ShownRun& shown,
     return remarks.empty() ? std::nullopt : std::optional<EventIndex>(remarks.front().step + 1);
 }
 
-/// The recording opens where something has to be seen.
+/// The recording opens at the step that needs attention.
 Scenario recordingAt(const Timeline& timeline, std::optional<EventIndex> first) {
     Scenario recording = recordingOf(timeline);
     if (first)
@@ -164,7 +164,7 @@ tl::expected<ComputedLog, std::vector<Error>> runsOfLogs(WholeLog one, WholeLog 
         follow(timeline, first->log().trace);
     }
     const std::optional<EventIndex> place = addCaptions(timeline, *first, say);
-    // A file can be called "main", as the story is.
+    // A file can be called "main", like the main branch.
     const Moment beginning{kMainBranch, 0, 0};
     if (!timeline.startBranch(second->files.front(), beginning))
         static_cast<void>(timeline.startBranch(second->files.front() + " (2)", beginning));

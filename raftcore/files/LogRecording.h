@@ -7,7 +7,7 @@
 #include <tl/expected.hpp>
 #include <vector>
 
-// Makes the logs of other people's Rafts into runs that are opened like any other.
+// Converts the logs of other Raft implementations into runs that open like any other.
 
 namespace raft {
 
@@ -15,13 +15,13 @@ namespace raft {
 struct ComputedLog {
     Scenario recording;
     Timeline timeline;
-    /// It is in somebody's own words, of which none were taken for an election: the table of lines is worth a look.
+    /// The log has its own wording, and no election was recognized in it: the line table is worth a look.
     bool saysLittle = false;
 };
 
-/// The run of a log that most needs to be seen, as a recording: the first with a wrong step, else the last. Its servers
-/// are guests, each wrong step has a caption, and it opens at the first. Where none is wrong, a caption says why nobody
-/// came to lead for long, or what a test program said. `say` puts the captions into words. Errors are those of
+/// The most relevant run of a log, as a recording: the first with a wrong step, else the last. Its servers are guests,
+/// each wrong step has a caption, and it opens at the first. If no step is wrong, a caption explains why there was no
+/// leader for a long time, or quotes the test program. `say` puts the captions into words. Errors are those of
 /// `readLog`.
 tl::expected<ComputedLog, std::vector<Error>> computeLog(std::vector<LogFile> files, const Text::Wording& say,
                                                          const LogReading& how = {});
@@ -32,9 +32,8 @@ struct WholeLog {
     LogReading how{};
 };
 
-/// The runs of two logs in one recording, each as above: the first is its story, the second a branch from the
-/// beginning, with the name of its file. Servers of the same rank belong together, and have the names of the larger
-/// cluster.
+/// The runs of two logs in one recording, each as above: the first is the main branch, the second a branch from the
+/// beginning, named after its file. Servers are paired by rank, and take their names from the larger cluster.
 tl::expected<ComputedLog, std::vector<Error>> runsOfLogs(WholeLog one, WholeLog other, const Text::Wording& say);
 
 } // namespace raft

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-// One field after the other.
+// Writes field by field.
 
 namespace raft {
 

@@ -9,7 +9,7 @@
 
 namespace raft {
 
-/// The measures as comma-separated values (RFC 4180): a line of names, then a line for each column in which something
+/// The measures as comma-separated values (RFC 4180): a header line, then a line for each column in which something
 /// happened. Times are in microseconds; a field without a value is empty. `cluster` gives the servers' names.
 std::string measuresCsv(const Measures& measures, const Cluster& cluster);
 

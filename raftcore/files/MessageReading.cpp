@@ -53,9 +53,9 @@ struct FieldTaker {
         into = Shared<Configuration>(value ? configurationOf(*value) : Configuration());
     }
     void operator()(const char* name, CompactString& into) const { reader.words(name, into); }
-    /// What follows from the message's ends.
+    /// Implied by the message's sender and receiver.
     void operator()(const char* name, const NamedServer& /*server*/) const { object.find(name); }
-    /// Of messages with clients, which are not read.
+    /// Fields of client messages, which are not read.
     void operator()(const char* /*name*/, const auto& /*value*/) const {}
 };
 

@@ -10,8 +10,8 @@
 
 namespace raft {
 
-/// A message between servers, without its number; nothing, and a problem, if it is none. A missing field is 0, false or
-/// empty.
+/// A message between servers, without its number; for anything else, notes a problem and returns nothing. A missing
+/// field is 0, false or empty.
 std::optional<Message> readMessage(JsonObject& object);
 
 /// An entry as messages and states write it: `term`, `kind`, `command` and `configuration`.

@@ -6,7 +6,7 @@
 #include "raftcore/files/ScenarioFileParts.h"
 #include "raftcore/files/StepFields.h"
 
-// Reads and writes what is said of guests.
+// Reads and writes observations of guests.
 
 namespace raft {
 
@@ -54,7 +54,7 @@ void FieldReader::action(const char* name, Boxed<Action>& into) const {
     std::vector<const char*> names = stepNames();
     names.resize(allActions().size());
     const auto position = kind ? kind->name(names) : std::nullopt;
-    // Whatever is said of a guest is said once.
+    // Observations cannot be nested.
     if (position && !allActions()[*position].is<action::Observe>())
         into = readAction(*position, object, servers_);
     object.finish();
@@ -138,7 +138,7 @@ void FieldWriter::action(const char* name, const Boxed<Action>& action) const {
 void FieldWriter::sent(const char* name, const std::vector<Sending>& sent) const {
     for (const Sending& each : sent) {
         Json json = messageJson(each.id, each.message);
-        // Nobody has given it a number yet.
+        // The message has no number yet.
         if (each.id == 0)
             json.erase("id");
         if (each.due != kNever)

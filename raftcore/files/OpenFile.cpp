@@ -12,7 +12,7 @@
 #include <sys/stat.h>
 #include <utility>
 
-// Looks at the beginning, as each reader would.
+// Detects a file's kind from its beginning, as each reader would.
 
 namespace raft {
 
@@ -50,13 +50,13 @@ Expected<OpenedFile> openLog(const std::vector<std::string>& paths, const Text::
     return opened(computeLog(std::move(log->files), say, log->how));
 }
 
-/// False for what is no log: a file that begins as a run, as lessons or as what was exported, or has no beginning.
+/// False for a file that cannot be a log: it begins like a run, lessons or an export, or is empty or unreadable.
 bool mayBeLog(const std::string& path) {
     struct stat status {};
     if (::stat(path.c_str(), &status) != 0 || !S_ISREG(status.st_mode))
         return S_ISDIR(status.st_mode);
     constexpr std::size_t kLookedAt = 100'000;
-    // A run that is spoilt at its very beginning still names its format there.
+    // A run that is corrupt at its very beginning still names its format there.
     constexpr std::size_t kHead = 200;
     const std::string beginning = beginningOfFile(path, kLookedAt);
     const std::string text = inUtf8(beginning);
@@ -81,7 +81,7 @@ Expected<OpenedFile> openFiles(const std::vector<std::string>& paths, const Text
     const auto content = loadFile(paths.front());
     auto text = content.and_then(runInFile);
     if (!text) {
-        // A page that a test program wrote has no run, but can tell of one.
+        // A page written by a test program contains no run, but can describe one.
         auto log = content ? openLog(paths, say, keepReading, mapping) : tl::unexpected(text.error());
         return log || !saysNothing(log.error()) ? std::move(log) : tl::unexpected(text.error());
     }

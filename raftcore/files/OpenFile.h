@@ -10,39 +10,40 @@
 #include <string>
 #include <vector>
 
-// The one way into the program for the files of others.
+// The single entry point for files from outside the program.
 
 namespace raft {
 
 /// What a file holds.
 enum class FileKind : std::uint8_t { run, lessons };
 
-/// The content of a file that somebody opens.
+/// The content of a file that the user opens.
 struct OpenedFile {
     FileKind kind = FileKind::run;
     /// The run or the lessons, as text that `readScenario` or `readLessons` takes; empty for the log of another Raft.
     std::string text{};
-    /// False when it was found inside an exported page or a storyboard, or is a log: these stay as they are.
+    /// False for a log, or content found inside an exported page or a storyboard: these files are never overwritten.
     bool isOwn = true;
     /// The run that a log became.
     std::optional<Scenario> logged{};
-    /// With `logged`: that run, computed to its end. Whoever shows it takes it out; after that there is none.
+    /// With `logged`: that run, computed to its end. The code that shows it moves it out, leaving this empty.
     std::shared_ptr<std::optional<Timeline>> computed{};
     /// As in `ComputedLog`.
     bool saysLittle = false;
 
-    /// The run, which `kind` says is there. Errors name the place and what is allowed.
+    /// The run; `kind` must be `run`. Errors name the place and what is allowed.
     [[nodiscard]] tl::expected<Scenario, std::vector<Error>> run() const;
 };
 
-/// Reads a file of at most kMaximumFileBytes, and tells from its content what it holds, whatever its name says. The log
-/// of another Raft, which can be larger, becomes a run, whose captions `say` puts into words; what is nothing of ours
-/// is taken for one. Errors name the path and the reason; whether the text is sound is for its reader to say.
+/// Reads a file of at most kMaximumFileBytes, and detects its kind from its content, not its name. The log of another
+/// Raft, which can be larger, becomes a run, whose captions `say` puts into words; a file in none of our formats is
+/// treated as a log. Errors name the path and the reason; validating the text is left to its reader.
 Expected<OpenedFile> openFile(
     const std::string& path, const Text::Wording& say = [](const std::string& words) { return words; });
 
-/// Reads several files, or folders, as one log: a file a server. One file is opened as above. With `mapping`, they are
-/// a log whose lines mean what it says. While a log is read, `keepReading` is asked as in `LogReading`.
+/// Reads several files, or folders, as one log with one file per server. A single file is opened as above. With
+/// `mapping`, the files are always a log, read by that mapping. While a log is read, `keepReading` is called as in
+/// `LogReading`.
 Expected<OpenedFile> openFiles(const std::vector<std::string>& paths, const Text::Wording& say,
                                const GoOn& keepReading = {}, const std::optional<LogMapping>& mapping = {});
 

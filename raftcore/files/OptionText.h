@@ -6,7 +6,7 @@
 
 #include <string>
 
-// Reads a protocol option as people write it on a command line.
+// Reads a protocol option as the user writes it on a command line.
 
 namespace raft {
 

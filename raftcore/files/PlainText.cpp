@@ -48,7 +48,7 @@ std::string fromUtf16(std::string_view file, std::size_t low) {
     return text;
 }
 
-/// The length in bytes of the character that the text begins with; 0 if that is no UTF-8.
+/// The length in bytes of the text's first character; 0 if it is not valid UTF-8.
 std::size_t firstCharacter(std::string_view text) {
     const std::uint32_t first = byteAt(text, 0);
     if (first < 0x80)
@@ -57,7 +57,7 @@ std::size_t firstCharacter(std::string_view text) {
     if (first < 0xc2 || first > 0xf4 || text.size() < length ||
         std::any_of(text.begin() + 1, text.begin() + static_cast<std::ptrdiff_t>(length), beginsCharacter))
         return 0;
-    // Neither longer than it need be, nor half of a pair of UTF-16, nor beyond the last character.
+    // Reject overlong encodings, UTF-16 surrogates and code points out of range.
     const std::uint32_t second = byteAt(text, 1);
     const bool isWrong = (first == 0xe0 && second < 0xa0) || (first == 0xed && second >= 0xa0) ||
                          (first == 0xf0 && second < 0x90) || (first == 0xf4 && second >= 0x90);
@@ -73,7 +73,8 @@ std::string inUtf8(std::string_view file) {
         return fromUtf16(file.substr(2), 0);
     if (file.starts_with("\xFE\xFF"))
         return fromUtf16(file.substr(2), 1);
-    // Without a mark, the first character tells: files begin with one of ASCII, whose upper byte is zero.
+    // Without a byte-order mark, the first character decides: files begin with an ASCII character, whose upper byte is
+    // zero.
     if (file.size() >= 2 && (file[0] == '\0') != (file[1] == '\0'))
         return fromUtf16(file, file[0] == '\0' ? 1 : 0);
     return std::string(file);

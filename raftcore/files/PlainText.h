@@ -7,7 +7,7 @@
 #include <string>
 #include <string_view>
 
-// The text of files that people save with programs of their own.
+// Decodes text files that were saved by other programs.
 
 namespace raft {
 
@@ -15,13 +15,13 @@ namespace raft {
 /// neither stay as they are.
 std::string inUtf8(std::string_view file);
 
-/// True if `inUtf8` would change a file, as its beginning tells.
+/// True if `inUtf8` would change a file, judging by its beginning.
 bool isOtherText(std::string_view file);
 
-/// The number of the first byte, from 0, that is no UTF-8; nothing if all of it is.
+/// The offset of the first byte that is not valid UTF-8; nothing if all bytes are valid.
 std::optional<std::size_t> firstWrongByte(std::string_view text);
 
-/// What is said of a text that is no UTF-8, and what helps.
+/// The error for a text that is not UTF-8, and its remedy.
 inline constexpr const char* kNoUtf8 = QT_TRANSLATE_NOOP("text", "this character is not valid UTF-8");
 inline constexpr const char* kSaveAsUtf8 = QT_TRANSLATE_NOOP("text", "save the file as UTF-8");
 

@@ -71,8 +71,8 @@ Bytes compressed(std::string_view file) {
     return bytes;
 }
 
-/// Whether this beginning of a text is that of a page, whoever saved it: browsers and editors change case, and put
-/// comments first.
+/// True if a text begins like a page, whatever program saved it: browsers and editors change case, and put comments
+/// first.
 bool isPage(std::string_view text) {
     const std::size_t begin = text.find_first_not_of(" \r\n\t");
     if (begin == std::string_view::npos || text[begin] != '<')
@@ -81,7 +81,7 @@ bool isPage(std::string_view text) {
     return first.find("<!doctype html") != std::string::npos || first.find("<html") != std::string::npos;
 }
 
-/// What the script element with the id "run" of a page holds.
+/// The content of a page's script element with the id "run".
 std::optional<std::string> runInPage(std::string_view page) {
     constexpr std::string_view kOpening = "id=\"run\">";
     const std::size_t begin = page.find(kOpening);
@@ -91,7 +91,7 @@ std::optional<std::string> runInPage(std::string_view page) {
     std::string run(page.substr(begin + kOpening.size(), end - begin - kOpening.size()));
     if (!run.starts_with('"'))
         return run;
-    // A lesson is Markdown, and stands there as a JSON text.
+    // A lesson is Markdown, embedded as a JSON string.
     const nlohmann::json lesson = nlohmann::json::parse(run, nullptr, false);
     return lesson.is_string() ? std::optional(lesson.get<std::string>()) : std::nullopt;
 }
@@ -101,7 +101,7 @@ std::optional<std::string> runInPdf(std::string_view pdf) {
     constexpr std::string_view kBegins = "stream";
     for (std::size_t at = pdf.find(kBegins); at != std::string_view::npos; at = pdf.find(kBegins, at + 1)) {
         std::string_view rest = pdf.substr(at + kBegins.size());
-        // Programs that put pages together end this line in the other way that PDF knows.
+        // Programs that merge pages end this line with PDF's other line ending.
         const std::size_t lineEnd = rest.starts_with("\r\n") ? 2 : rest.starts_with('\n') ? 1 : 0;
         if (lineEnd == 0)
             continue;
@@ -120,7 +120,7 @@ std::optional<std::string> runInPdf(std::string_view pdf) {
 static bool isPdf(std::string_view file) { return file.starts_with("%PDF-"); }
 
 bool isExport(std::string_view file) {
-    // An editor can have saved a page with another encoding.
+    // An editor may have saved a page in a different encoding.
     constexpr std::size_t kBeginning = 2'048;
     return isPdf(file) || isPage(inUtf8(file.substr(0, kBeginning)));
 }
@@ -152,7 +152,7 @@ Expected<std::string> fromRunText(std::string_view text) {
         return failure({}, QT_TRANSLATE_NOOP("text", "the run in this text is cut off"),
                        {QT_TRANSLATE_NOOP("text", "a run ends with \"%1\""), {std::string(kEnd)}});
     }
-    // Does not decode more of a damaged text than a run can be long.
+    // Limits how much of a damaged text is decoded to the maximum size of a run.
     if (end > kMaximumFileBytes * 2)
         return failure({}, QT_TRANSLATE_NOOP("text", "the run in this text is too large"));
     const Bytes bytes = bytesOf(text.substr(0, end));

@@ -17,7 +17,7 @@ std::string toRunText(std::string_view file);
 /// Errors say whether no run was found, or whether it is incomplete or damaged.
 Expected<std::string> fromRunText(std::string_view text);
 
-/// True for a page or a PDF, as the beginning of the file tells.
+/// True for a page or a PDF, judging by the beginning of the file.
 bool isExport(std::string_view file);
 
 /// The run or lesson in a file: the file itself, or what an exported page or storyboard holds. Errors say that there is

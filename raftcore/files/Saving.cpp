@@ -173,8 +173,8 @@ Expected<void> checkReplaceable(const std::string& path) {
     if (!S_ISREG(old.st_mode))
         return failure(path,
                        S_ISDIR(old.st_mode) ? systemReason(EISDIR) : QT_TRANSLATE_NOOP("text", "this is not a file"));
-    // Renaming asks only for the permission to change the folder. The administrator may write to every file, but one
-    // that nobody may write to was protected on purpose.
+    // Renaming only needs write permission on the folder. The administrator may write to every file, but a file without
+    // any write permission was protected on purpose.
     constexpr mode_t kAnyWriter = S_IWUSR | S_IWGRP | S_IWOTH;
     if ((old.st_mode & kAnyWriter) == 0)
         return failure(path, systemReason(EACCES));

@@ -26,17 +26,17 @@ Expected<void> checkReplaceable(const std::string& path);
 /// killed while saving are removed once they are an hour old. Errors name the path and the reason.
 Expected<void> saveFile(const std::string& path, std::string_view content);
 
-/// The content of a regular file of at most so many bytes. Errors name the path and the reason.
+/// The content of a regular file, up to a size limit in bytes. Errors name the path and the reason.
 Expected<std::string> loadFile(const std::string& path, std::size_t most = kMaximumFileBytes);
 
-/// The first bytes of a regular file, at most so many; nothing if it cannot be read.
+/// The first bytes of a regular file, up to a limit; nothing if it cannot be read.
 std::string beginningOfFile(const std::string& path, std::size_t most);
 
-/// What a file held when this program read or wrote it last, by which it notices what others have done to it since.
-/// Times would not do: copying keeps them, and two changes can have the same one.
+/// Remembers what a file held when this program last read or wrote it, to detect changes by other programs. Timestamps
+/// would not do: copying keeps them, and two changes can have the same one.
 class KnownContent {
 public:
-    /// Of no file.
+    /// Refers to no file.
     KnownContent() = default;
     explicit KnownContent(std::string_view content);
 

@@ -318,7 +318,7 @@ Expected<Action> readAction(std::string_view text, const ServerSet& servers) {
     const Json list = Json::array({*json});
     const std::vector<ScenarioStep> steps = StepReader(servers).steps(JsonValue(list, "", findings));
     if (!findings.problems.empty()) {
-        // The action is the only item of a list that its author does not know of.
+        // Strip the index of the one-item list that the action was wrapped in; its author never saw that list.
         Error problem = findings.problems.front();
         problem.where = problem.where.substr(std::min<std::size_t>(2, problem.where.size()));
         return tl::unexpected(std::move(problem));

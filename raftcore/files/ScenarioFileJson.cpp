@@ -203,7 +203,7 @@ Json stepJson(const ScenarioStep& step) {
     std::visit(StepWriter{json}, step.what);
     const auto isOfWeather = [](const UnknownField& field) { return field.parent == "/weather"; };
     if (std::any_of(step.unknownFields.begin(), step.unknownFields.end(), isOfWeather)) {
-        // Weather with unknown fields must be written as an object to hold them.
+        // Random faults with unknown fields must be written as an object to hold them.
         const auto* action = std::get_if<Action>(&step.what);
         if (const auto* set = action ? action->as<action::SetWeather>() : nullptr)
             json["weather"] = weatherJson(set->weather, true);

@@ -13,7 +13,7 @@
 
 namespace raft {
 
-/// Reads the field `cluster`. Checks whether the values make sense only where they could be read.
+/// Reads the field `cluster`. Validates only the values that could be read.
 ClusterConfiguration readCluster(const JsonValue& value);
 
 /// Reads the steps of all branches of one file.
@@ -24,9 +24,9 @@ public:
 
     /// A list of steps.
     std::vector<ScenarioStep> steps(const JsonValue& list);
-    /// A condition; nothing if it is not sound.
+    /// A condition; nothing if it is invalid.
     [[nodiscard]] std::optional<Condition> condition(const JsonValue& value) const;
-    /// What a bookmark says, whether it is a step or was set in a recording.
+    /// Reads a bookmark's caption, whether it is a step or was set in a recording.
     void readCaption(JsonObject& object, auto& bookmark) const {
         if (const auto caption = object.require("caption"))
             bookmark.caption = caption->text().value_or("");
@@ -61,7 +61,7 @@ std::map<std::string, std::optional<std::string>> readKeys(const JsonValue& valu
 Json ownJson(const std::string& text);
 /// A condition as a JSON object.
 Json conditionJson(const Condition& condition);
-/// What a bookmark says, as fields of a JSON object.
+/// A bookmark's caption, as fields of a JSON object.
 void addCaption(Json& json, const auto& bookmark) {
     json["caption"] = bookmark.caption;
     if (bookmark.until)
@@ -78,7 +78,8 @@ void addCaption(Json& json, const auto& bookmark) {
 Json actionJson(const Action& action);
 /// A step as a JSON object.
 Json stepJson(const ScenarioStep& step);
-/// The field `cluster`. `said` are its unknown fields; servers, load or weather that have any are written as objects.
+/// The field `cluster`. `said` are its unknown fields; servers, load or random faults that have any are written as
+/// objects.
 Json clusterJson(const ClusterConfiguration& cluster, const std::vector<UnknownField>& said);
 
 } // namespace raft

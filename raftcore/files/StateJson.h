@@ -12,8 +12,8 @@
 
 namespace raft {
 
-/// The state of the cluster and the violations found so far, as a JSON object on one line; nothing for violations that
-/// nobody looked for. Times are in microseconds, absent values null; messages in flight are sorted by number.
+/// The state of the cluster and the violations found so far, as a JSON object on one line; `violations` is absent if
+/// they were not checked. Times are in microseconds, absent values null; messages in flight are sorted by number.
 std::string stateJson(const Cluster& cluster, const std::optional<std::vector<Violation>>& violations = {});
 
 } // namespace raft

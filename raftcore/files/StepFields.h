@@ -204,7 +204,7 @@ void fields(auto& io, action::Send& it) {
     std::visit([&io](auto& body) { fields(io, body); }, it.message.body);
 }
 
-// ---- What is said of a server, and of a guest.
+// ---- Reports about a server, and about a guest.
 
 void fields(auto& io, KnownState& it) {
     io.optionalName("role", roleNames(), it.role);

@@ -11,21 +11,21 @@
 #include <algorithm>
 #include <utility>
 
-// Finds out who can read a log, and has it read.
+// Picks the reader for a log, and runs it.
 
 namespace raft {
 
 namespace {
 
-/// How many lines decide whether a text is a log of a form that nothing else has.
+/// How many lines are searched for an unmistakable log format.
 constexpr std::size_t kFirstLines = 200;
 /// How much of a file is read to see whether it is a log, in bytes.
 constexpr std::size_t kBeginning = 1'000'000;
 
-/// How many lines are read before somebody is asked whether to go on.
+/// How many lines are read between checks of whether to continue.
 constexpr std::size_t kPiece = 10'000;
 
-/// Reads a file, until `goOn` refuses a line by its number. Returns how many lines there were.
+/// Reads a file until `goOn` returns false for a line number. Returns the number of lines.
 std::size_t read(LineReader& reader, const std::string& name, std::size_t file, std::string_view text, LogBook& book,
                  const auto& goOn) {
     std::size_t lines = 0;
@@ -41,7 +41,7 @@ std::size_t read(LineReader& reader, const std::string& name, std::size_t file, 
     return lines;
 }
 
-/// True if a text has what only the logs of a well-known program have, and a line that its mapping finds.
+/// True if a text has the signature of a well-known program's logs, and a line that its mapping matches.
 bool fits(const LogMapping& mapping, std::string_view text) {
     std::vector<std::string_view> groups;
     const auto finds = [&](const std::string& expression) {
@@ -53,7 +53,7 @@ bool fits(const LogMapping& mapping, std::string_view text) {
                                               [&finds](const MappedLine& line) { return finds(line.match); });
 }
 
-/// The form of a log. One of several files can be too short to tell it.
+/// The format of a log. One of several files can be too short to identify it.
 const LogForm& formOf(const std::vector<LogFile>& files) {
     for (const LogFile& file : files) {
         const std::string_view text = std::string_view(file.text).substr(0, kBeginning);
@@ -64,7 +64,7 @@ const LogForm& formOf(const std::vector<LogFile>& files) {
             if (!book.lines.empty() || !book.findings.problems.empty())
                 return form;
         }
-        // Expressions for a certain program know better what a line means than words that many use.
+        // A program-specific mapping is more reliable than generic keywords.
         for (const LogMapping& mapping : builtInMappings()) {
             if (fits(mapping, text))
                 return *formNamed(mapping.id);
@@ -73,7 +73,7 @@ const LogForm& formOf(const std::vector<LogFile>& files) {
     return *formNamed("words");
 }
 
-/// True if a text begins with an event of ours.
+/// True if a text begins with one of our events.
 bool hasEvents(std::string_view text) {
     bool areEvents = false;
     forEachLine(text, [&areEvents](std::size_t, std::string_view line) {
@@ -126,7 +126,7 @@ bool isOneObject(std::string_view text) {
     if (first && readJson(line, twice))
         return first->empty() || first->contains("actions") || first->contains("do") ||
                (first->contains("cluster") && !first->contains("server"));
-    // The first line of a log can be cut off, or have a remark at its end.
+    // The first line of a log can be truncated, or end with a remark.
     const std::string_view rest = text.substr(std::min(line.size() + 1, text.size()));
     return !line.starts_with("{\"server\"") && !(rest.starts_with("{\"") && objectIn(rest.substr(0, rest.find('\n'))));
 }

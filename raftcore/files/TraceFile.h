@@ -12,7 +12,7 @@
 #include <tl/expected.hpp>
 #include <vector>
 
-// Reads the logs of other people's Rafts.
+// Reads the logs of other Raft implementations.
 
 namespace raft {
 
@@ -22,15 +22,15 @@ struct LogFile {
     std::string text;
 };
 
-/// What to take out of a log, and how to read it, where that is not left to its content.
+/// Which part of a log to read, and how, where this is not detected from its content.
 struct LogReading {
-    /// The cluster, where the log tells of several; the one with the most lines if this is empty.
+    /// The cluster, if the log covers several; empty for the one with the most lines.
     std::string group{};
     /// What its lines mean.
     std::optional<LogMapping> mapping{};
-    /// Asked now and then, with how many lines or steps are done. Once it says no, reading ends with an error.
+    /// Called periodically with the number of lines or steps done. Once it returns false, reading ends with an error.
     GoOn keepReading{};
-    /// False if the log is only judged: the words of its lines take more memory than what they say.
+    /// False if the log is only checked: the text of its lines takes more memory than their parsed content.
     bool keepsText = true;
 };
 
@@ -38,39 +38,39 @@ struct LogReading {
 struct LogContent {
     /// In order; at least one.
     std::vector<LogRun> runs{};
-    /// The clusters that it tells of, the one with the most lines first; none if it has no names for them.
+    /// The clusters in the log, the one with the most lines first; empty if the log doesn't name them.
     std::vector<std::string> groups{};
     /// How it was read: the `id` of a form, or "mapping".
     std::string form{};
-    /// How many lines it has, and how many of them say something.
+    /// The number of lines, and how many of them were understood.
     std::size_t lines = 0;
     std::size_t telling = 0;
-    /// The lines that begin as states, and are left out because they are cut off or mixed up.
+    /// The lines that begin like states but were skipped because they are truncated or garbled.
     std::vector<LogPlace> damaged{};
     /// Which of its files were left out, and why.
     std::vector<Text> remarks{};
 };
 
-/// True for a text that is one object, as a run of ours is, on however many lines. A log has an object a line. The
+/// True for a text that is a single object, as our runs are, on any number of lines. A log has one object per line. The
 /// beginning of a long text is enough.
 bool isOneObject(std::string_view text);
 
-/// True for a log whose lines tell the states of servers, or the events that `eventJson` writes.
+/// True for a log whose lines report the states of servers, or the events that `eventJson` writes.
 bool isTraceText(std::string_view text);
 
-/// Reads the runs in a log. Several files are one log, a file a server, merged by their times. Lines of other kinds are
-/// left out. Errors name the line: a field that is there has to be right. Move large files in: their memory is
-/// given back before the runs are made.
+/// Reads the runs in a log. Several files are one log, one file per server, merged by time. Lines of other kinds are
+/// skipped. Errors name the line: any field that is present must be valid. Move large files in: their memory is freed
+/// before the runs are built.
 tl::expected<LogContent, std::vector<Error>> readLog(std::vector<LogFile> files, const LogReading& how = {});
 
-/// Says how many lines were left out as damaged, and which is the first; nothing if none was. `files` are the names of
-/// the log's files.
+/// Reports how many lines were skipped as damaged, and the first one; nothing if there were none. `files` are the names
+/// of the log's files.
 std::optional<Text> whatIsDamaged(const LogContent& content, const std::vector<std::string>& files);
 
-/// True for the error of a log of which no line was understood: somebody has to say what its lines mean.
+/// True for the error that no line of a log was understood: the user has to explain what its lines mean.
 bool saysNothing(const Error& error);
 
-/// The error of a reading that somebody stopped after so many lines.
+/// The error for reading that was cancelled after `lines` lines.
 Error whatWasStopped(std::size_t lines);
 
 } // namespace raft

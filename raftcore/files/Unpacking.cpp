@@ -7,7 +7,7 @@
 #include <memory>
 #include <zlib.h>
 
-// zlib tells the two forms apart by itself.
+// zlib detects the format by itself.
 
 namespace raft {
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-// Decompresses what zlib and gzip have compressed. Internal to raftcore/files.
+// Decompresses zlib and gzip data. Internal to raftcore/files.
 
 namespace raft {
 

@@ -17,7 +17,7 @@ std::optional<Bookmark> bookmarkOn(const std::vector<Bookmark>& all, BranchId br
     return found == all.end() ? std::nullopt : std::optional(*found);
 }
 
-/// Replaces what stands at a place, and keeps the order.
+/// Replaces the bookmark at a place, keeping the list sorted.
 void Timeline::change(const std::optional<Bookmark>& before, const std::optional<Bookmark>& after) {
     const Bookmark& where = after ? *after : *before;
     const auto place = std::lower_bound(bookmarks_.begin(), bookmarks_.end(), where, isBefore);
@@ -103,7 +103,7 @@ void Timeline::nameServer(ServerId server, const std::string& name) {
     remember(naming);
 }
 
-/// Every moment of the run tells the name, those in keyframes too.
+/// Every moment of the run holds the name, including the keyframes.
 void Timeline::callServer(ServerId server, const std::string& name) {
     for (StartingServer& each : configuration_.servers) {
         if (each.id == server)

@@ -6,21 +6,21 @@
 #include <algorithm>
 #include <memory>
 
-// Stretches of history, of which a timeline consists, and what undo needs. Part of its implementation.
+// The segments of history that make up a timeline, and the state that undo needs. Part of Timeline's implementation.
 
 namespace raft {
 
 /// The bookmark of a branch at a moment; nothing when there is none.
 std::optional<Bookmark> bookmarkOn(const std::vector<Bookmark>& all, BranchId branch, EventIndex events);
 
-/// The cluster after some event, and what was found wrong up to there.
+/// The cluster after some event, and the violations found up to there.
 struct Timeline::Keyframe {
     Cluster cluster;
     Safety safety;
 };
 
-/// A stretch of history: events that follow from one another, and go on from those of its parent. What has happened in
-/// it never changes. It stores only what is its own, and lives as long as something goes on from it.
+/// A segment of history: consecutive events that continue those of its parent. Its past events never change. It stores
+/// only its own part, and lives as long as something continues from it.
 struct Timeline::Strand {
     Strand(std::uint32_t number_, std::shared_ptr<Strand> parent_, Cluster end_, Safety safety_)
         : number(number_)
@@ -31,11 +31,11 @@ struct Timeline::Strand {
         , end(std::move(end_))
         , safety(std::move(safety_)) {}
 
-    /// Greater than that of its parent.
+    /// Greater than its parent's.
     std::uint32_t number;
     /// Null for the first one.
     std::shared_ptr<Strand> parent;
-    /// How many events it shares with its parent; more than that one shares with its own.
+    /// How many events it shares with its parent; more than the parent shares with its own.
     EventIndex fork;
     /// The logical time at which it began.
     Time forkTime;
@@ -45,13 +45,13 @@ struct Timeline::Strand {
     std::vector<Remark> remarks;
     /// Its own events, from `fork` on.
     RecordStore records;
-    /// How many events there were after the last action that somebody took in it; the weather is nobody.
+    /// The number of events after the user's last action in this segment; random faults don't count.
     EventIndex acted = 0;
-    /// Moments at intervals of its own events, in order; the first strand has one at event 0.
+    /// Moments at intervals of its own events, in order; the first segment has one at event 0.
     std::vector<Keyframe> keyframes;
     /// The cluster after its last known event.
     Cluster end;
-    /// What was found wrong up to there.
+    /// The violations found up to there.
     Safety safety;
 
     [[nodiscard]] EventIndex known() const { return records.end(); }
@@ -60,36 +60,36 @@ struct Timeline::Strand {
     }
 };
 
-/// A removed branch, and its bookmarks; those that other branches keep meanwhile name these.
+/// A removed branch and its bookmarks; a bookmark that another branch has inherited names that branch.
 struct Timeline::Removed {
     BranchId id = kMainBranch;
     Branch branch;
     std::vector<Bookmark> bookmarks;
 };
-/// What stands before or after a deed that removes, restores or exchanges branches: it moves many captions at once.
+/// The captions before or after an edit that removes, restores or swaps branches, which moves many of them at once.
 struct Timeline::Captions {
     std::vector<Bookmark> bookmarks;
-    /// Of the branch that could be brought back.
+    /// The name of the branch that could be restored.
     std::string name;
     std::vector<Bookmark> itsBookmarks;
 };
-/// What undo can take back.
+/// An edit that can be undone.
 struct Timeline::Done {
     Deed deed;
     std::uint64_t number = 0;
-    /// Null for deeds that tell all that they changed.
+    /// Null for edits that describe all their changes themselves.
     std::shared_ptr<const Captions> before = nullptr;
 };
-/// What undo took back, and how to return. Nothing else knows of it: no list of branches, and no file.
+/// An undone edit, and how to redo it. It appears nowhere else: not in the list of branches, and not in files.
 struct Timeline::Undone {
     Done done;
     /// The moment that undo left.
     Moment left;
-    /// What the deed left behind where `done` has what it found.
+    /// The captions after the edit, if `done` has those from before it.
     std::shared_ptr<const Captions> after = nullptr;
-    /// The branch as the deed had left it; no strand for deeds that change none.
+    /// The branch as the edit had left it; no segment for edits that change none.
     Branch branch = {};
-    /// The branch that keeps what was not undone with an action; the main one when there was nothing.
+    /// The branch that keeps the later changes that were not undone with an action; the main branch if there were none.
     BranchId kept = kMainBranch;
 };
 

@@ -9,24 +9,23 @@
 #include <string>
 #include <vector>
 
-// What is told of the branches of a run, and how to tell those of two runs apart.
+// Information about the branches of a run, and how to tell those of two runs apart.
 
 namespace raft {
 
-/// Stands for one run as long as the program runs, and equals that of no other run.
+/// Identifies one run, uniquely for as long as the program runs.
 using RunId = std::shared_ptr<const char>;
 
-/// A branch of one certain run, as it was at one time. Every run begins with the same numbers of branches, the run that
-/// somebody looks at can be replaced by another one, and undo gives a branch another past; so whoever keeps what was
-/// read of a branch keeps this with it, and reads again when it is another one. What has happened in a course, and the
-/// names of those it happened to, never change: it only goes on.
+/// A branch of one particular run, as it was at one time. Every run starts with the same branch numbers, the shown run
+/// can be replaced, and undo changes a branch's past. So code that caches data about a branch stores this with it, and
+/// rereads when it differs. Within one version, past events and server names never change: the branch only grows.
 struct Course {
     /// Null for no run at all.
     RunId run = nullptr;
     BranchId branch = kMainBranch;
-    /// Another one after undo and redo.
+    /// Changes on undo and redo.
     std::uint32_t strand = 0;
-    /// Another one after a server got another name.
+    /// Changes when a server is renamed.
     std::uint32_t names = 0;
     bool operator==(const Course&) const = default;
 };
@@ -36,7 +35,7 @@ struct BranchInfo {
     BranchId id = kMainBranch;
     /// Unique among the branches.
     std::string name;
-    /// The earlier one among the listed branches with which it shares most events; for the main branch, itself.
+    /// The earlier listed branch with which it shares the most events; for the main branch, itself.
     BranchId parent = kMainBranch;
     /// How many events it shares with its parent; 0 for the main branch.
     EventIndex fork = 0;
@@ -48,7 +47,7 @@ struct BranchInfo {
     Time knownTime = 0;
     /// How many actions were taken in it, not counting those before the fork.
     std::size_t ownActions = 0;
-    /// True when somebody named it.
+    /// True when the user named it.
     bool named = false;
     /// Fields of its file that this version does not know.
     std::vector<UnknownField> unknownFields = {};

@@ -3,14 +3,14 @@
 
 #include <algorithm>
 
-// Goes to the place of each step, and takes it there.
+// Moves to the place of each step, and executes it there.
 
 namespace raft {
 
 namespace {
 
-/// For each step of a recording the time that must not be passed on the way to it: its own, or that of the next step
-/// that has one.
+/// For each step of a recording, the latest time allowed on the way to it: its own, or that of the next step that has
+/// one.
 std::vector<Time> limitsOf(const std::vector<ScenarioStep>& steps) {
     std::vector<Time> limits(steps.size(), kNever);
     Time next = kNever;
@@ -87,7 +87,7 @@ bool BranchRun::reach(const placement::AtEvent& at) {
     }
     if (!at.time)
         return true;
-    // Somebody acted between two events.
+    // The user acted between two events.
     if (*at.time < now().now() || *at.time > now().nextEventTime())
         return fail(RunStatus::impossible, timeText(*at.time));
     timeline_.advanceTo(*at.time);
@@ -101,8 +101,8 @@ bool BranchRun::reach(const placement::When& when) {
            fail(RunStatus::notReached, state == WaitState::over ? waiting.failureText(now()) : computing_.reason());
 }
 
-/// Goes to the place of a recorded step: to its event, and where the events are others now, to its time. Never computes
-/// events after that time, since an action before known events would begin another branch.
+/// Goes to the place of a recorded step: to its event or, if the events now differ, to its time. Never computes events
+/// after that time, since an action before known events would start a new branch.
 bool BranchRun::reachRecorded(const placement::AtEvent& at, Time limit) {
     if (at.time && *at.time > now().now() && !computing_.seekTime(*at.time - 1))
         return fail(RunStatus::notReached, computing_.reason());
@@ -118,7 +118,7 @@ bool BranchRun::reachRecorded(const placement::AtEvent& at, Time limit) {
     return true;
 }
 
-/// Goes on to just after `events` events, but not past `limit`, and no further than anything is due. False when no more
+/// Advances to just after `events` events, but not past `limit`, and only while anything is due. False when no more
 /// events may be computed.
 bool BranchRun::goOn(EventIndex events, Time limit) {
     if (limit == kNever)
@@ -130,7 +130,7 @@ bool BranchRun::goOn(EventIndex events, Time limit) {
     return true;
 }
 
-/// Why the run does not stand at the event that comes next in the file.
+/// Why the run is not at the event that comes next in the file.
 Text BranchRun::placeText(EventIndex event) const {
     if (event < now().eventCount())
         return {QT_TRANSLATE_NOOP("text", "event %1 has passed; event %2 comes next"),
@@ -152,7 +152,7 @@ void BranchRun::take(const Action& action, const std::vector<UnknownField>& unkn
     since_ = timeline_.moment();
 }
 
-/// An action is impossible: that ends a scenario, and is left out of a recording.
+/// Handles an impossible action: it ends a scenario, and is skipped in a recording.
 void BranchRun::refuse(Error error) {
     if (!error.where.empty())
         error.problem = {"%1: %2", {error.where, error.problem.english()}};
@@ -172,7 +172,7 @@ void BranchRun::take(const BookmarkStep& bookmark, const std::vector<UnknownFiel
 
 void BranchRun::take(const Expectation& expectation, const std::vector<UnknownField>& unknownFields) {
     timeline_.addRemark({now().eventCount(), expectation, unknownFields});
-    // What a recording expects was true in a run that this one no longer is.
+    // A recording's expectations no longer apply once the replay has diverged.
     if (misfits_ && misfits_->first)
         return;
     for (Text& difference : differences(expectation, now()))

@@ -13,12 +13,12 @@
 
 namespace raft {
 
-/// What no longer fits in the replay of a recording.
+/// The mismatches in the replay of a recording.
 struct Misfits {
-    /// The first thing that does not fit, with its place in the file.
+    /// The first mismatch, with its place in the file.
     struct First {
         std::string where;
-        /// The event that goes otherwise, at the latest.
+        /// The replay diverges at this event at the latest.
         EventIndex event = 0;
         Text why;
     };
@@ -49,8 +49,8 @@ public:
         , result_(result)
         , since_(timeline.moment()) {}
 
-    /// The branch is that of a recording, and runs to its end: steps that do not fit are noted, and taken at their
-    /// times. `places` are those of the moments before the branch begins.
+    /// Treats the branch as a recording, which runs to its end: steps that don't fit are noted, and taken at their
+    /// times. `places` covers the moments before the branch begins.
     void replay(Misfits& misfits, ReplayPlaces places) {
         misfits_ = &misfits;
         places_ = std::move(places);
@@ -87,7 +87,7 @@ private:
     /// Null for a scenario, whose run ends with the first step that cannot be taken.
     Misfits* misfits_ = nullptr;
     ReplayPlaces places_;
-    /// The event as which the present step is recorded; nothing in a scenario.
+    /// The recorded event of the current step; nothing in a scenario.
     std::optional<EventIndex> recordedEvent_;
     /// When the previous action was taken.
     Moment since_;

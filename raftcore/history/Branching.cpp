@@ -56,7 +56,7 @@ Expected<EventRecord> Timeline::act(const Action& action, AtEnd atEnd) {
     return record;
 }
 
-// ---- What there is.
+// ---- Queries.
 
 std::vector<BranchInfo> Timeline::branches(BranchFilter filter) const {
     std::vector<BranchId> listed;
@@ -82,14 +82,15 @@ BranchInfo Timeline::branchInfo(BranchId id) const {
     return *found;
 }
 
-/// The listed branches, given in ascending order, each with the earlier one with which it shares most.
+/// The listed branches, given in ascending order, each with the earlier branch with which it shares the most events.
 std::vector<BranchInfo> Timeline::tree(const std::vector<BranchId>& listed) const {
-    /// A branch that goes along a strand up to a number of events.
+    /// A branch that follows a segment up to a number of events.
     struct Passer {
         BranchId id;
         EventIndex until;
     };
-    // By strand. Who leaves it before an earlier branch does is nobody's parent there, so both numbers ascend.
+    // By segment. A branch that leaves a segment sooner than an earlier branch does cannot be a parent there, so both
+    // numbers ascend.
     std::map<std::uint32_t, std::vector<Passer>> passers;
     std::vector<BranchInfo> all;
     for (const BranchId id : listed) {
@@ -144,13 +145,13 @@ std::optional<EventIndex> Timeline::firstDifference(BranchId a, BranchId b) cons
     return std::nullopt;
 }
 
-/// How many events two strands share.
+/// How many events two segments share.
 EventIndex Timeline::sharedEvents(const Strand& a, const Strand& b) {
     EventIndex shared = std::min(a.known(), b.known());
     const Strand* one = &a;
     const Strand* other = &b;
     while (one != other) {
-        // The younger of the two left something older, which may be what both have in common.
+        // Walk up from the younger segment: its parent may be the common ancestor.
         const Strand*& younger = one->number > other->number ? one : other;
         shared = std::min(shared, younger->fork);
         younger = younger->parent.get();
@@ -172,12 +173,12 @@ Moment Timeline::storyLeft() const {
         return moment();
     const Strand& story = strandOf(kMainBranch);
     const EventIndex fork = sharedEvents(story, strandOf(branch_));
-    // Whoever opened a file on a branch has not left the story anywhere; and undo can have made it shorter.
+    // If a file was opened on a branch, the main branch was never left; and undo may have shortened it.
     const bool isKnown = left_.branch == kMainBranch && left_.events > 0 && left_.events <= story.known();
     return isKnown ? left_ : Moment{kMainBranch, fork, 0};
 }
 
-// ---- Changing them.
+// ---- Changing branches.
 
 Expected<BranchId> Timeline::startBranch(const std::string& name, const Moment& at) {
     if (auto free = checkName(name); !free)
@@ -223,7 +224,7 @@ void Timeline::makeStory(BranchId id) {
     remember(deed::MakeStory{id}, std::move(found));
 }
 
-/// The main branch and another one change their pasts and futures; the captions go with them.
+/// Swaps the histories of the main branch and another branch, along with their captions.
 void Timeline::swapWithStory(BranchId id) {
     const EventIndex shared = sharedEvents(strandOf(kMainBranch), strandOf(id));
     std::swap(find(kMainBranch).strand, find(id).strand);
@@ -247,7 +248,7 @@ Expected<void> Timeline::remove(BranchId id) {
     return {};
 }
 
-/// Removes a branch. Captions that another branch shares go to that one.
+/// Removes a branch. Captions that it shares with another branch move to that branch.
 void Timeline::takeOut(BranchId id) {
     if (branch_ == id)
         switchTo(branchInfo(id).parent);
@@ -259,7 +260,7 @@ void Timeline::takeOut(BranchId id) {
             const auto heir = std::find_if(branches_.begin(), branches_.end(), [&](const auto& each) {
                 return sharedEvents(*each.second.strand, *removed.branch.strand) >= bookmark.events;
             });
-            // Where that one has a caption of its own, each keeps what it says.
+            // If that branch has its own caption there, each keeps its own.
             const bool isKept = heir != branches_.end() && !bookmarkOn(bookmarks, heir->first, bookmark.events);
             if (isKept)
                 bookmark.branch = heir->first;
@@ -285,7 +286,7 @@ bool Timeline::bringBack() {
     return true;
 }
 
-/// Puts the branch that was removed last back where it was, and returns its number.
+/// Restores the most recently removed branch, and returns its number.
 BranchId Timeline::putBack() {
     Removed back = std::move(removed_.back());
     removed_.pop_back();
@@ -294,7 +295,7 @@ BranchId Timeline::putBack() {
     branches_[back.id] = std::move(back.branch);
     for (const Bookmark& bookmark : back.bookmarks) {
         std::optional<Bookmark> own = bookmark;
-        // What another branch kept for it meanwhile can have been changed there, or removed.
+        // A bookmark that another branch inherited may have been changed or removed there.
         if (bookmark.branch != back.id) {
             own = bookmarkOn(bookmarks_, bookmark.branch, bookmark.events);
             if (!own)
@@ -318,7 +319,7 @@ BranchId Timeline::begin(const std::string& name) {
     return id;
 }
 
-/// A strand that begins at the present moment, in which nothing has happened yet.
+/// An empty segment that begins at the present moment.
 std::shared_ptr<Timeline::Strand> Timeline::grow() {
     const EventIndex events = present_.eventCount();
     const std::shared_ptr<Strand> shown = find(branch_).strand;
@@ -333,8 +334,8 @@ std::shared_ptr<Timeline::Strand> Timeline::grow() {
     return strand;
 }
 
-/// Stores the present moment as a keyframe of the strand that owns its events, so that returning to a fork replays only
-/// a few events, however many forks there are.
+/// Stores the present moment as a keyframe of the segment that owns its events, so that returning to a fork replays
+/// only a few events, however many forks there are.
 void Timeline::keepFork() {
     constexpr EventIndex kNear = 1'000;
     const EventIndex events = present_.eventCount();
@@ -360,7 +361,7 @@ std::string Timeline::freeName(const char* kind) const {
     }
 }
 
-// ---- What files say.
+// ---- Data from files.
 
 void Timeline::addRemark(Remark remark) {
     Strand& strand = strandOf(branch_);
@@ -375,7 +376,7 @@ std::vector<Remark> Timeline::remarks(const BranchInfo& branch) const {
     for (const Strand* strand = &strandOf(branch.id); strand; strand = strand->parent.get()) {
         std::vector<Remark> own;
         std::copy_if(strand->remarks.begin(), strand->remarks.end(), std::back_inserter(own), [&](const Remark& each) {
-            // Where two branches part, they share the expectations, but not the action.
+            // Where two branches fork, they share the expectations, but not the action.
             const bool isReached = each.event < until || (each.event == until && each.expectation);
             const bool isOwn = each.event > branch.fork ||
                                (each.event == branch.fork &&

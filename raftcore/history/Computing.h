@@ -58,7 +58,7 @@ public:
         return isStopped_;
     }
 
-    /// Why the run cannot go on; empty when it can.
+    /// Why the run cannot continue; empty when it can.
     [[nodiscard]] Text reason() const {
         if (isStopped_)
             return {QT_TRANSLATE_NOOP("text", "it was stopped after %1 events"), {number(done_)}};

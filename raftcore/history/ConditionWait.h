@@ -9,7 +9,7 @@
 
 namespace raft {
 
-/// What a wait ends with: that its condition holds, or that it no longer does.
+/// The end of a wait: when its condition holds, or when it no longer does.
 enum class Awaited { condition, end };
 
 /// Runs a timeline until a condition holds, or a time limit is reached. Used by the steps of a scenario and by "run
@@ -26,8 +26,7 @@ public:
     /// The logical time at which the wait gives up.
     [[nodiscard]] Time deadline() const { return deadline_; }
 
-    /// Advances the timeline by at most `events` events. What is awaited can be there already: then the wait ends at
-    /// once.
+    /// Advances the timeline by at most `events` events. If the awaited state already holds, the wait ends at once.
     WaitState keepRunning(Timeline& timeline, std::size_t events) const;
     /// The message for a wait that failed.
     [[nodiscard]] Text failureText(const Cluster& cluster) const;

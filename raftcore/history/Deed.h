@@ -8,7 +8,7 @@
 #include <string>
 #include <variant>
 
-// What a person did to a run, told so that it can be taken back and done again.
+// The user's edits to a run, recorded so that they can be undone and redone.
 
 namespace raft {
 
@@ -17,7 +17,7 @@ namespace deed {
 /// Took an action.
 struct Act {
     PlacedAction placed;
-    /// The branch that has it; another one than `before.branch` when the action began it.
+    /// The branch that holds it; differs from `before.branch` if the action started the branch.
     BranchId branch = kMainBranch;
     Moment before;
 };
@@ -31,7 +31,7 @@ struct NameBranch {
     BranchId branch = kMainBranch;
     std::string before;
     std::string after;
-    /// Whether somebody had named it before.
+    /// Whether the user had named it before.
     bool wasNamed = false;
 };
 /// Named a server.
@@ -50,16 +50,16 @@ struct RemoveBranch {
     BranchId branch = kMainBranch;
     Moment before;
 };
-/// Brought a removed branch back.
+/// Restored a removed branch.
 struct BringBack {
     BranchId branch = kMainBranch;
     Moment before;
 };
-/// Made a branch the story.
+/// Made a branch the main branch.
 struct MakeStory {
     BranchId branch = kMainBranch;
 };
-/// Changed something that belongs to the run and that others keep, such as the place of a server on the stage.
+/// Changed something that belongs to the run but is stored elsewhere, such as the place of a server on the stage.
 struct Elsewhere {
     /// What was done: "moving S1".
     Text what;
@@ -69,11 +69,11 @@ struct Elsewhere {
 
 } // namespace deed
 
-/// Something that a person did.
+/// An undoable edit by the user.
 using Deed = std::variant<deed::Act, deed::Mark, deed::NameBranch, deed::NameServer, deed::StartBranch,
                           deed::RemoveBranch, deed::BringBack, deed::MakeStory, deed::Elsewhere>;
 
-/// The moment just after a deed that has a place in the run; nothing for others, such as names.
+/// The moment just after an edit that has a place in the run; nothing for other edits, such as renaming.
 std::optional<Moment> placeOf(const Deed& deed);
 
 } // namespace raft

@@ -3,13 +3,13 @@
 
 #include "raftcore/history/NextAction.h"
 
-// Turns the weather of a cluster into random faults and repairs, as actions.
+// Turns a cluster's fault rates into random faults and repairs, as actions.
 
 namespace raft {
 
-/// The first thing that the weather does after the cluster's present time and no later than its next event, if there is
-/// one. It depends only on the cluster, its seed and the time, so no state is kept: something can happen every
-/// hundredth of a second of logical time.
+/// The first random fault or repair after the cluster's present time and no later than its next event, if there is one.
+/// It depends only on the cluster, its seed and the time, so no state is kept: something can happen every hundredth of
+/// a second of logical time.
 NextStep nextFault(const Cluster& cluster, std::uint64_t seed);
 
 } // namespace raft

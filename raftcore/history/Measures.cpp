@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <utility>
 
-// Reads events one after the other, and puts what they changed into the column of their time.
+// Reads events in order, and adds their changes to the column for their time.
 
 namespace raft {
 
@@ -30,7 +30,7 @@ Measures::Measures(const Timeline& timeline, Time from, Time to)
     messages_.fill(std::vector<std::uint32_t>(kColumns));
 }
 
-/// Begins with what is the case at the first moment, or where the run ends before it.
+/// Starts from the state at the first moment, or at the end of the run if that is earlier.
 void Measures::begin() {
     servers_.clear();
     guests_.clear();
@@ -52,7 +52,7 @@ void Measures::begin() {
 bool Measures::read(Time until, std::size_t most) {
     RAFT_ASSERT(timeline_.has(course_));
     const EventIndex known = timeline_.knownOf(course_.branch);
-    // A run that had not come as far as the stretch has gone on since: what lies before the stretch is no part of it.
+    // The run had not reached the measured interval but has grown since: skip the events before the interval.
     if (!visit_ || (next_ < known && timeline_.recordOf(course_.branch, next_).time < from_))
         begin();
     for (std::size_t i = 0; i < most && next_ < known; ++i, ++next_) {
@@ -70,7 +70,7 @@ std::size_t Measures::columnOf(Time time) {
     return static_cast<std::size_t>((time - from_) / width_);
 }
 
-/// Puts two columns into one each.
+/// Merges each pair of columns into one.
 void Measures::halve() {
     const auto join = [](auto& columns, const auto& add) {
         for (std::size_t i = 0; i < kColumns / 2; ++i) {
@@ -133,7 +133,7 @@ void Measures::noteServer(const Host& host, std::size_t column) {
 }
 
 void Measures::noteCampaign(Time now, bool hasLeader) {
-    // While there is a leader, those who stand in vain begin nothing.
+    // While there is a leader, an unsuccessful campaign doesn't start an election.
     if (!candidateSince_ || hasLeader)
         candidateSince_ = now;
 }
@@ -186,7 +186,7 @@ void Measures::noteReasons(const Event& event, std::size_t column, bool hasLeade
         const auto& values = because.values;
         if (because.reason == Reason::commandAppended)
             appended_[values[0]] = now;
-        // Another leader's entry has taken the place of a command.
+        // Another leader's entry has replaced a command.
         if (because.reason == Reason::noOpAppended || because.reason == Reason::configurationAppended)
             appended_.erase(values[0]);
         if (because.reason == Reason::electionWon)

@@ -17,7 +17,7 @@ struct Spread {
     std::uint64_t least = 0;
     std::uint64_t greatest = 0;
     std::uint64_t last = 0;
-    /// How many there were; the others mean nothing when there was none.
+    /// The number of values; the other fields are meaningless if it is 0.
     std::uint64_t count = 0;
     bool operator==(const Spread&) const = default;
 
@@ -34,21 +34,21 @@ struct ServerMeasures {
     std::vector<Spread> logLength;
 };
 
-/// Measures a stretch of a run in columns of equal length, each event once. There are never more than a fixed number of
-/// columns: when the run grows beyond them, two become one.
+/// Measures an interval of a run in columns of equal length, reading each event once. The number of columns is limited:
+/// when the run outgrows them, they are merged in pairs.
 class Measures {
 public:
     /// The most columns.
     static constexpr std::size_t kColumns = 1024;
 
-    /// Measures from `from` on, as finely as a stretch up to `to` allows. The timeline must outlive it.
+    /// Measures from `from` on, as finely as an interval up to `to` allows. The timeline must outlive this object.
     Measures(const Timeline& timeline, Time from, Time to);
 
-    /// Reads on up to `until`, at most `most` events of the branch that was shown at first. False when it did not get
-    /// there yet.
+    /// Continues reading up to `until`, at most `most` events of the branch that was shown at first. False if it hasn't
+    /// got there yet.
     bool read(Time until, std::size_t most);
 
-    /// The course that is measured; once another one is shown, there is nothing more to read.
+    /// The branch version that is measured; once a different one is shown, there is nothing more to read.
     [[nodiscard]] const Course& course() const { return course_; }
     [[nodiscard]] Time from() const { return from_; }
     /// The length of a column, in microseconds.
@@ -67,7 +67,7 @@ public:
     }
 
 private:
-    /// What was last known of servers that others compute, whose events have no reasons.
+    /// The last known state of guests, whose events have no reasons.
     struct Guest {
         Role role = Role::follower;
         Term term = 0;
@@ -98,9 +98,9 @@ private:
     std::vector<Term> electedIn_;
     std::vector<Spread> commits_;
     std::array<std::vector<std::uint32_t>, kMessageKinds> messages_;
-    /// When the first candidate stood since the last leader was elected.
+    /// When the first campaign since the last successful election began.
     std::optional<Time> candidateSince_;
-    /// False while the first election is one that had begun before the stretch: nobody knows how long it takes.
+    /// False while the first election is one that began before the interval, so that its duration is unknown.
     bool isWhole_ = true;
     /// When leaders appended the entries that are not committed, by index.
     std::map<Index, Time> appended_;

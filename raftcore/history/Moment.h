@@ -11,13 +11,13 @@
 #include <string>
 #include <vector>
 
-// Places in a run with branches, and what stands there.
+// Places in a run with branches, and the actions and bookmarks at them.
 
 namespace raft {
 
 /// A branch's number; numbers are never reused.
 using BranchId = std::uint32_t;
-/// The branch with which every run begins. It is the story: what a person goes on with, also after undo.
+/// The branch with which every run begins. It is the one that the user continues with, even after undo.
 inline constexpr BranchId kMainBranch = 0;
 
 /// An action and its place: it is event `event`, at logical time `time`.
@@ -50,7 +50,7 @@ struct Moment {
     bool operator==(const Moment&) const = default;
 };
 
-/// That a caption tells of a step in a log that no correct Raft could take.
+/// Marks a caption as describing a step in a log that no correct Raft could take.
 struct Breach {
     /// The `id` of the rule that it breaks, or of the property.
     std::string breaks;
@@ -67,9 +67,9 @@ struct Bookmark {
     std::string caption;
     /// Fields of its file that this version does not know.
     std::vector<UnknownField> unknownFields = {};
-    /// When its author wants the caption to end; absent when nothing was said.
+    /// When its author wants the caption to end; absent if unspecified.
     std::optional<Condition> until = {};
-    /// What whoever tells the run wants to remember here; no audience sees it.
+    /// The presenter's notes; the audience never sees them.
     std::string notes = {};
     std::optional<Breach> breach = {};
     bool operator==(const Bookmark&) const = default;

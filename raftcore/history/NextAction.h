@@ -6,7 +6,7 @@
 #include <functional>
 #include <optional>
 
-// What happens in a cluster besides what it does by itself and what people do to it: weather, the steps of a log.
+// Inputs to a cluster other than its own events and the user's actions: random faults, or the steps of a log.
 
 namespace raft {
 
@@ -17,16 +17,16 @@ struct TimedAction {
     bool operator==(const TimedAction&) const = default;
 };
 
-/// What comes next from outside a cluster.
+/// The next input from outside a cluster.
 struct NextStep {
     /// An action that is possible then, no earlier than now and no later than the cluster's next event; absent if that
     /// event comes first.
     std::optional<TimedAction> action;
-    /// True if it is not known yet what comes next. The run then stands still, and asks again.
+    /// True if the next input is not known yet. The run then pauses, and asks again.
     bool isAwaited = false;
 };
 
-/// Tells what comes next in a cluster. Whatever it gives is recorded in the run, so a replay never asks again.
+/// Returns the next input for a cluster. Every result is recorded in the run, so a replay never asks again.
 using NextAction = std::function<NextStep(const Cluster&)>;
 
 /// When the next thing happens in a cluster; kNever if nothing is due or known yet.

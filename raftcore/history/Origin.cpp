@@ -3,13 +3,13 @@
 
 #include <algorithm>
 
-// Looks back from keyframe to keyframe for a stretch in which the value changed, and replays only that one.
+// Searches back from keyframe to keyframe for an interval in which the value changed, and replays only that interval.
 
 namespace raft {
 
 namespace {
 
-/// The value as a number that differs when the value does.
+/// A fingerprint of the value: a number that changes when the value does.
 std::uint64_t printOf(const Cluster& cluster, const Variable& variable) {
     const Host* host = cluster.findHost(variable.server);
     if (!host)
@@ -29,7 +29,7 @@ std::uint64_t printOf(const Cluster& cluster, const Variable& variable) {
     case Field::log:
         if (variable.index == 0)
             return log.hash();
-        // What a snapshot has replaced counts as still there.
+        // An entry that a snapshot has replaced counts as still there.
         return log.has(variable.index) ? log.at(variable.index).hash(variable.index)
                                        : std::uint64_t{variable.index <= log.baseIndex()};
     case Field::commitIndex:
@@ -76,7 +76,7 @@ public:
     }
 
 private:
-    /// True if the value is the same at both ends, and cannot have been another in between.
+    /// True if the value is the same at both ends, and cannot have changed in between.
     [[nodiscard]] bool isSurelySame(const Cluster& before, const Cluster& after) const {
         if (printOf(before, variable_) != printOf(after, variable_))
             return false;
@@ -92,7 +92,7 @@ private:
         return true;
     }
 
-    /// The marks of events after which a value can come back to what it was.
+    /// The marks of events after which a value can return to an earlier one.
     [[nodiscard]] std::uint16_t turns() const {
         constexpr std::uint16_t kRestarts = mark::kStop | mark::kStart;
         switch (variable_.field) {
@@ -108,7 +108,7 @@ private:
         case Field::votedFor:
             return kRestarts | mark::kTerm | mark::kElection | mark::kLeader | mark::kStepDown;
         default:
-            // These can go and come back in any event but a heartbeat that changes nothing.
+            // These can change and change back in any event except a heartbeat that changes nothing.
             return kRestarts | mark::kInteresting;
         }
     }

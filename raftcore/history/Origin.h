@@ -24,8 +24,8 @@ struct Variable {
     bool operator==(const Variable&) const = default;
 };
 
-/// The last event up to the present moment that wrote the variable; nothing if it is as it was at the beginning, or
-/// does not exist. Takes some milliseconds, however long ago that was.
+/// The last event up to the present moment that wrote the variable; nothing if it still has its initial value, or does
+/// not exist. Takes a few milliseconds, however long ago that was.
 std::optional<EventIndex> originOf(const Timeline& timeline, const Variable& variable);
 
 } // namespace raft

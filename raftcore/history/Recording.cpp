@@ -6,11 +6,11 @@
 #include <algorithm>
 #include <map>
 
-// Writes a run down as a scenario in which every step has its event.
+// Records a run as a scenario in which every step is placed at an event.
 
 namespace raft {
 
-/// The weather where a branch begins: the last that was set before.
+/// The random faults in effect where a branch begins: the last setting before the fork.
 static Weather weatherAtFork(const Timeline& timeline, const BranchInfo& info) {
     Weather weather = timeline.configuration().weather;
     for (const PlacedAction& placed : timeline.actionsOf(info.id)) {

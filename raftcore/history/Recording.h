@@ -12,8 +12,8 @@ namespace raft {
 /// `title` and the other texts are left empty. Unnamed branches in which nothing was done are left out.
 Scenario recordingOf(const Timeline& timeline);
 
-/// The present branch as a recording with one branch: the actions that led to its end, from wherever they come, and the
-/// bookmarks on the way. The texts are left empty.
+/// The current branch as a recording with one branch: all actions that led to its end, including inherited ones, and
+/// the bookmarks on the way. The texts are left empty.
 Scenario presentBranchOf(const Timeline& timeline);
 
 /// How many events running a recording computes: each branch up to its last action, bookmark, or fork.

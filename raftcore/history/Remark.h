@@ -45,7 +45,7 @@ struct Remark {
     /// For an expectation, how many events have happened before it; for an action, its event.
     EventIndex event = 0;
     std::optional<Expectation> expectation;
-    /// Those of the expectation, or, if there is none, of the action.
+    /// The unknown fields of the expectation or, if there is none, of the action.
     std::vector<UnknownField> unknownFields;
     bool operator==(const Remark&) const = default;
 };

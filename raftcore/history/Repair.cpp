@@ -14,7 +14,7 @@ namespace {
 
 constexpr EventIndex kFarthestMistake = 100'000;
 
-/// Whether an action came after other events at the same time, as those do that somebody took while stepping.
+/// Whether an action came after other events at the same time, as happens when the user acts while stepping.
 bool followsItsTime(const Timeline& timeline, const PlacedAction& placed) {
     EventIndex before = placed.event;
     while (before > 0 && timeline.record(before - 1).kind == EventKind::action)
@@ -22,7 +22,8 @@ bool followsItsTime(const Timeline& timeline, const PlacedAction& placed) {
     return before > 0 && timeline.record(before - 1).time == placed.time;
 }
 
-/// A message that is chosen by its number is another one in another future: chooses the oldest of its kind instead.
+/// A message number refers to a different message in a different future, so choose the oldest message of its kind
+/// instead.
 void chooseAgain(Action& action, const std::optional<InFlight>& message) {
     action::MessageChoice* choice = choiceOf(action);
     if (!choice || choice->id == 0 || !message)
@@ -73,7 +74,7 @@ Expected<BranchId> followRules(Timeline& timeline, EventIndex event, const std::
     if (!branch)
         return branch;
     const Timeline::Unnoted unnoted(timeline);
-    // What the weather did before is among the actions.
+    // Earlier random faults are already among the actions.
     timeline.setSheltered(true);
     timeline.act(action::SetDefects{});
     const Moment start = timeline.moment();

@@ -7,12 +7,12 @@
 #include <iterator>
 #include <vector>
 
-// Finds the moments of a recorded branch again when its replay goes otherwise.
+// Locates the moments of a recorded branch when its replay diverges.
 
 namespace raft {
 
-/// Where the moments of a recorded branch are in its replay: each as many events after the action before it as it was,
-/// but before the next action. As long as the replay is the same, each stays where it was.
+/// Maps the moments of a recorded branch to its replay: each keeps its distance in events from the preceding action,
+/// but stays before the next action. As long as the replay is the same, no moment moves.
 class ReplayPlaces {
 public:
     /// The action that was event `recorded` is event `replayed` now. Call it in the order of events.
@@ -22,7 +22,7 @@ public:
             moves_.push_back({recorded, replayed});
     }
 
-    /// How many events have happened at the moment at which `events` had.
+    /// Maps a recorded number of events to the replay.
     [[nodiscard]] EventIndex of(EventIndex events) const {
         const auto next = std::lower_bound(moves_.begin(), moves_.end(), events,
                                            [](const Move& move, EventIndex at) { return move.recorded < at; });
@@ -42,10 +42,10 @@ private:
     struct Move {
         EventIndex recorded = 0;
         EventIndex replayed = 0;
-        /// Modulo 2^64, so that it can also lead back.
+        /// Modulo 2^64, so that it can also shift backwards.
         [[nodiscard]] EventIndex shift() const { return replayed - recorded; }
     };
-    /// The actions from which on the distance is another one.
+    /// The actions at which the shift changes.
     std::vector<Move> moves_;
 };
 

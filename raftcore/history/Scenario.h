@@ -28,7 +28,7 @@ struct AtTime {
 /// As exactly this event.
 struct AtEvent {
     EventIndex event = 0;
-    /// Its logical time, in microseconds, if somebody acted between two events; absent means the time of the previous
+    /// Its logical time, in microseconds, if the user acted between two events; absent means the time of the previous
     /// event.
     std::optional<Time> time;
     bool operator==(const AtEvent&) const = default;
@@ -49,9 +49,9 @@ using Placement = std::variant<placement::Next, placement::AtTime, placement::At
 /// Sets a bookmark when the run reaches it.
 struct BookmarkStep {
     std::string caption;
-    /// When the caption ends; by itself if nothing is said.
+    /// When the caption ends; automatic if unspecified.
     std::optional<Condition> until = {};
-    /// Of whoever tells the run, for nobody else.
+    /// The presenter's private notes.
     std::string notes = {};
     std::optional<Breach> breach = {};
     bool operator==(const BookmarkStep&) const = default;
@@ -79,8 +79,8 @@ struct BranchOrigin {
     std::string branch;
     /// How many events the two branches share.
     EventIndex event = 0;
-    /// When the branch begins; only set if time has passed since the last shared event and that matters: faults that
-    /// the weather would have caused meanwhile in the parent do not happen in this branch.
+    /// When the branch begins; only set if time has passed since the last shared event and that matters: random faults
+    /// that would have happened meanwhile in the parent do not happen in this branch.
     std::optional<Time> time;
     bool operator==(const BranchOrigin&) const = default;
 };
@@ -103,9 +103,9 @@ struct ScenarioBookmark {
     std::string caption;
     /// Its unknown fields from a newer version; their places are relative to the bookmark.
     std::vector<UnknownField> unknownFields = {};
-    /// When the caption ends; by itself if nothing is said.
+    /// When the caption ends; automatic if unspecified.
     std::optional<Condition> until = {};
-    /// Of whoever tells the run, for nobody else.
+    /// The presenter's private notes.
     std::string notes = {};
     std::optional<Breach> breach = {};
     bool operator==(const ScenarioBookmark&) const = default;
@@ -119,7 +119,7 @@ inline constexpr std::uint32_t kHashesSince = 1;
 /// what they had written, and starting states with a snapshot.
 inline constexpr std::uint32_t kPresentMinor = 2;
 
-/// Somebody's own Raft.
+/// The user's own Raft program.
 struct ProgramSource {
     /// A lab's folder, or where the command runs.
     std::string folder{};
@@ -152,15 +152,15 @@ struct Scenario {
     std::string view;
     /// Unknown fields from a newer version outside of steps, branches and bookmarks, in the file's order.
     std::vector<UnknownField> unknownFields = {};
-    /// What ran as the servers of a live run. Reading a file never starts it.
+    /// The program that ran as the servers of a live run. Reading a file never starts it.
     ProgramSource program = {};
     bool operator==(const Scenario&) const = default;
 
     /// True for a recording that the program has saved.
     [[nodiscard]] bool isRecorded() const { return !outcome.empty(); }
-    /// The behaviour of a run whose file does not name one. A recording without a name stays what it is, so this is not
-    /// the behaviour of new runs, but the one of the time when files began to name it. A scenario records no outcome,
-    /// and takes what was corrected since.
+    /// The behaviour of a run whose file does not name one. Such a recording must replay unchanged, so it gets the
+    /// behaviour from when files began to name it, not that of new runs. A scenario records no outcome, and gets all
+    /// later corrections.
     [[nodiscard]] Behaviour unnamedBehaviour() const {
         if (!isRecorded())
             return Behaviour::third;

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-// Runs the branches of a file, and makes a file of a run.
+// Runs the branches of a file, and turns a run into a file.
 
 namespace raft {
 
@@ -61,7 +61,7 @@ private:
             compareOutcome(branch);
     }
 
-    /// Where the moments are that a branch shares with the one from which it grew.
+    /// The places of the moments that a branch shares with its parent.
     [[nodiscard]] ReplayPlaces placesBefore(const ScenarioBranch& branch) const {
         return branch.from ? places_.at(branch.from->branch).upTo(branch.from->event) : ReplayPlaces();
     }
@@ -93,8 +93,8 @@ private:
         return fail(RunStatus::impossible, pointer, started.error().problem, started.error().allowed);
     }
 
-    /// Goes on to just after `events` events. A run that is over before ends there with `over`, but the replay of a
-    /// recording only differs.
+    /// Advances to just after `events` events. If the run ends earlier, a scenario fails with `over`, but a recording's
+    /// replay merely differs.
     bool reach(EventIndex events, const std::string& where, const Text& over) {
         if (computing_.seek(events))
             return true;
@@ -105,7 +105,7 @@ private:
         return true;
     }
 
-    /// Says from which event on a branch differs from its recording. Only the first branch that does is examined,
+    /// Reports the event from which a branch differs from its recording. Only the first such branch is examined,
     /// because later differences mostly follow from it.
     void compareOutcome(const ScenarioBranch& branch) {
         const bool hasHashes = scenario_.minorVersion >= kHashesSince;
@@ -115,7 +115,7 @@ private:
         if (isSame && !misfits_.first)
             return;
         const std::string where = "/outcome/" + pointerPart(branch.name);
-        // The state was that of the recording after `same` events, and no longer after `other`.
+        // The state matched the recording after `same` events, but no longer after `other`.
         EventIndex same = branch.from ? branch.from->event : 0;
         EventIndex other = timeline_.present().eventCount();
         const auto waypoints = scenario_.waypoints.find(branch.name);
@@ -139,7 +139,7 @@ private:
                         {number(other - 1)}});
     }
 
-    /// Compares the states on the way of the present branch with their recorded hashes.
+    /// Compares the states along the current branch with their recorded hashes.
     void narrow(const std::map<EventIndex, std::uint64_t>& waypoints, EventIndex& same, EventIndex& other) const {
         std::vector<EventIndex> places;
         for (const auto& [events, hash] : waypoints) {
@@ -160,7 +160,7 @@ private:
                             {number(misfits_.first->event)}});
     }
 
-    /// Adds the one message about a difference. Where a step did not fit, it says which one, and why.
+    /// Adds the single message about a difference. If a step did not fit, it says which one, and why.
     void tellDifference(const std::string& where, Text difference) {
         isDifferenceTold_ = true;
         const auto& misfit = misfits_.first;
@@ -211,8 +211,8 @@ private:
         return true;
     }
 
-    /// A moment has room for one bookmark. Where a replay that differs brings several to the same, their captions stay,
-    /// each on a line.
+    /// A moment can hold only one bookmark. If a diverging replay puts several at the same moment, their captions are
+    /// joined, one per line.
     void keepBookmark(Bookmark bookmark) {
         if (misfits_.first && bookmark_ && bookmark_->branch == bookmark.branch &&
             bookmark_->events == bookmark.events) {

@@ -15,7 +15,7 @@ namespace raft {
 /// How a run ended; the values are the program's exit statuses.
 enum class RunStatus : std::uint8_t {
     good = 0,       ///< every step was taken and every expectation was met
-    refuted = 1,    ///< an expectation was not met, or a recording goes otherwise than it did
+    refuted = 1,    ///< an expectation was not met, or a replay differs from its recording
     impossible = 2, ///< an action was impossible
     notReached = 3, ///< a condition did not hold in time
 };
@@ -35,7 +35,7 @@ struct RunResult {
 /// up to sixteen servers, and proportionally fewer for more, since an event of a larger cluster takes more memory.
 EventIndex maximumEvents(const ClusterConfiguration& cluster);
 
-/// Called now and then while a scenario runs, with the number of events computed so far; if it returns false, the run
+/// Called periodically while a scenario runs, with the number of events computed so far; if it returns false, the run
 /// stops.
 using GoOn = std::function<bool(EventIndex events)>;
 
@@ -50,7 +50,7 @@ struct RunLimits {
 /// What a run does when an expectation is not met.
 enum class WhenRefuted : std::uint8_t {
     end,         ///< stop there, as a test does
-    keepRunning, ///< go on with the next step, so that somebody can look at it
+    keepRunning, ///< continue with the next step, so that the user can inspect the run
 };
 
 /// Runs all branches of a scenario, and stops at the first step that fails. `timeline` must be at the start of a run of

@@ -6,7 +6,7 @@
 #include <functional>
 #include <string>
 
-// What people read of a scenario.
+// The user-visible texts of a scenario.
 
 namespace raft {
 

@@ -59,11 +59,11 @@ void Timeline::move(Visit& visit, BranchId id, EventIndex events, Time time) con
     const Strand& strand = strandOf(id);
     Cluster& cluster = visit.cluster;
     const Course wanted = courseOf(id);
-    // The end can lie later than a moment at which somebody was there before the branch began.
+    // The segment's end can be later than a moment that was visited before the branch began.
     if (events == strand.known() && (time == 0 || time >= strand.end.now())) {
         cluster = strand.end;
     } else {
-        // Between two events it may have come as far as the wanted time.
+        // Between two events, the cluster may have advanced as far as the wanted time.
         const bool near = visit.course == wanted && cluster.eventCount() <= events &&
                           events - cluster.eventCount() < kKeyframeEvery &&
                           cluster.now() <= std::max(time, timeBefore(strand, events));
@@ -126,12 +126,12 @@ std::optional<EventIndex> Timeline::next(EventIndex from, const Wanted& isWanted
     return computeNext(strand, from, isWanted, maximumNew);
 }
 
-/// A live server gets a message only when its time has come, since that cannot be taken back.
+/// A live server gets a message only when it is due, since delivery cannot be undone.
 static bool needsServer(const Cluster& cluster, const NextStep& next) {
     return !next.action && !next.isAwaited && cluster.isLive() && cluster.nextDelivery() != nullptr;
 }
 
-/// The first matching event from `from` on, among the next `most` at the end of a strand. They are first computed on a
+/// The first matching event from `from` on, among the next `most` at the end of a segment. They are first computed on a
 /// copy, so that an unsuccessful search leaves nothing behind.
 std::optional<EventIndex> Timeline::computeNext(Strand& strand, EventIndex from, const Wanted& isWanted,
                                                 std::size_t most) {
@@ -180,7 +180,7 @@ EventIndex Timeline::eventsAt(Time time) const { return eventsAt(strandOf(branch
 EventIndex Timeline::eventsAt(const Strand& strand, Time time) {
     const Strand* owner = &strand;
     EventIndex limit = strand.known();
-    // Searches the strand itself first, then back through its ancestors.
+    // Searches the segment itself first, then back through its ancestors.
     while (owner->fork > 0 && (owner->fork == limit || owner->records.firstAfter(time) == owner->fork)) {
         limit = std::min(limit, owner->fork);
         owner = owner->parent.get();
@@ -226,7 +226,7 @@ std::map<EventIndex, std::uint64_t> Timeline::hashesOf(BranchId id, const std::v
     return hashes;
 }
 
-/// The latest keyframe of the strand that is not after `events`.
+/// The latest keyframe of the segment that is not after `events`.
 const Timeline::Keyframe& Timeline::keyframeBefore(const Strand& strand, EventIndex events) {
     const Strand* owner = &strand;
     EventIndex limit = events;
@@ -240,7 +240,7 @@ const Timeline::Keyframe& Timeline::keyframeBefore(const Strand& strand, EventIn
     return *(after - 1);
 }
 
-/// What the checks have found after the first `events` events of a strand.
+/// What the checks have found after the first `events` events of a segment.
 Safety Timeline::safetyAt(const Strand& strand, EventIndex events) {
     if (events == strand.known())
         return strand.safety;
@@ -264,13 +264,13 @@ void Timeline::replay(Cluster& cluster, const Strand& strand, EventIndex events)
         stepOnce(cluster, strand, nullptr);
 }
 
-/// Replays the cluster's next event: the strand's action there, or what happens by itself.
+/// Replays the cluster's next event: the segment's action there, or what happens by itself.
 EventRecord Timeline::stepOnce(Cluster& cluster, const Strand& strand, Event* detail, Extent extent) {
     const PlacedAction* placed = raft::actionAt(strand.actions, cluster.eventCount());
     return placed ? actAt(cluster, placed->time, placed->action, detail, extent) : cluster.step(detail, extent);
 }
 
-/// Computes one more event at the end of a strand; false when nothing is due up to `latest`.
+/// Computes one more event at the end of a segment; false when nothing is due up to `latest`.
 bool Timeline::extend(Strand& strand, Time latest) {
     NextStep next = nextStep(strand.end);
     const Time due = timeOfNext(strand.end, next);
@@ -294,7 +294,7 @@ bool Timeline::extend(Strand& strand, Time latest) {
     return true;
 }
 
-/// What comes from outside before the cluster's next event, if anything.
+/// The input from outside before the cluster's next event, if any.
 NextStep Timeline::nextStep(const Cluster& cluster) const {
     if (isSheltered_)
         return {};
@@ -302,15 +302,15 @@ NextStep Timeline::nextStep(const Cluster& cluster) const {
         return nextAction_(cluster);
     if (!cluster.isLive())
         return nextFault(cluster, configuration_.seed);
-    // The recording of live servers ends where one of them would have to say something.
+    // A recording of live servers ends where one of them would have to respond.
     const InFlight* next = cluster.nextDelivery();
     return {std::nullopt, next && !isClientParty(next->message->to)};
 }
 
-/// When the event after the last known one of a strand happens.
+/// The time of the event after a segment's last known one.
 Time Timeline::nextDue(const Strand& strand) const { return timeOfNext(strand.end, nextStep(strand.end)); }
 
-/// Stores what was just computed at the end of a strand.
+/// Stores the event that was just computed at the end of a segment.
 void Timeline::keep(Strand& strand, const EventRecord& record) {
     strand.records.append(record);
     strand.safety.observe(strand.end, record);

@@ -3,12 +3,12 @@
 
 #include <algorithm>
 
-// Taking deeds back, and doing them again. Each deed finds the run as it was just after it, since later deeds have been
-// taken back before.
+// Undoes and redoes edits. Each edit finds the run as it was just after that edit, since later edits have already been
+// undone.
 
 namespace raft {
 
-/// More deeds than anybody takes back; older ones are forgotten.
+/// More edits than anybody undoes; older ones are forgotten.
 static constexpr std::size_t kMostDeeds = 10'000;
 
 std::optional<Moment> placeOf(const Deed& deed) {
@@ -27,14 +27,14 @@ const Deed* Timeline::redoable() const { return undone_.empty() ? nullptr : &und
 
 std::uint64_t Timeline::doneSoFar() const { return done_.empty() ? forgotten_ : done_.back().number; }
 
-/// What a deed that moves many captions has to give back.
+/// The captions to restore when undoing an edit that moves many of them.
 std::shared_ptr<const Timeline::Captions> Timeline::keptCaptions() const {
     return std::make_shared<const Captions>(
         removed_.empty() ? Captions{bookmarks_, {}, {}}
                          : Captions{bookmarks_, removed_.back().branch.name, removed_.back().bookmarks});
 }
 
-/// Adds a person's deed; what was undone cannot be done again after it.
+/// Records an edit by the user; after it, undone edits can no longer be redone.
 void Timeline::remember(Deed deed, std::shared_ptr<const Captions> before) {
     if (!notes_)
         return;
@@ -47,13 +47,13 @@ void Timeline::remember(Deed deed, std::shared_ptr<const Captions> before) {
     }
 }
 
-/// Whether a branch has a caption after its first `since` events, or at any of them for 0.
+/// Whether a branch has a caption after its first `since` events, or anywhere if `since` is 0.
 bool Timeline::isMarked(BranchId id, EventIndex since) const {
     return std::any_of(bookmarks_.begin(), bookmarks_.end(),
                        [=](const Bookmark& each) { return each.branch == id && each.events >= since; });
 }
 
-/// Gives the bookmarks of a branch from a number of events on to another branch.
+/// Moves a branch's bookmarks, from a number of events on, to another branch.
 static void give(std::vector<Bookmark>& bookmarks, BranchId from, BranchId to, EventIndex since) {
     for (Bookmark& bookmark : bookmarks) {
         if (bookmark.branch == from && bookmark.events >= since)
@@ -67,8 +67,7 @@ struct Timeline::TakeBack {
 
     void operator()(const deed::Act& act) const {
         const EventIndex after = act.placed.event + 1;
-        // Deeds are undone from the last to the first, so whatever is left here is no deed: undo must not take it
-        // along.
+        // Edits are undone last to first, so any action left here is not an edit, and undo must keep it.
         const bool isActedIn = run.strandOf(act.branch).acted > after;
         if (act.branch != act.before.branch)
             return isActedIn ? run.go(act.before) : leave(act.branch, act.before);
@@ -108,7 +107,7 @@ struct Timeline::TakeBack {
     void operator()(const deed::MakeStory& made) const { run.swapWithStory(made.branch); }
     void operator()(const deed::Elsewhere& other) const { other.undo(); }
 
-    /// Takes away a branch that the deed had begun, unless it has a caption.
+    /// Removes a branch that the edit had started, unless it has a caption.
     void leave(BranchId branch, const Moment& before) const {
         run.go(before);
         if (run.isMarked(branch, 0))
@@ -127,7 +126,7 @@ struct Timeline::DoAgain {
             return enter(act.branch);
         Branch& branch = run.find(act.branch);
         branch.strand = std::move(undone.branch.strand);
-        // What is shown was a moment of the other past.
+        // The shown moment belonged to the replaced history.
         if (run.branch_ == act.branch)
             run.present_ = branch.strand->end;
         if (undone.kept == kMainBranch)
@@ -173,7 +172,7 @@ bool Timeline::undo() {
     undone_.push_back({std::move(done_.back()), moment(), movesCaptions ? keptCaptions() : nullptr});
     done_.pop_back();
     std::visit(TakeBack{*this, undone_.back()}, undone_.back().done.deed);
-    // All captions stand where they stood, whatever was moved to take the deed back.
+    // Restore all captions to their old places, whatever was moved to undo the edit.
     if (movesCaptions)
         bookmarks_ = undone_.back().done.before->bookmarks;
     return true;

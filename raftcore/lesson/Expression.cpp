@@ -8,7 +8,7 @@
 #include <array>
 #include <charconv>
 
-// Reads and evaluates in one pass: expressions are short, and are evaluated a few times only.
+// Parses and evaluates in one pass: expressions are short, and are evaluated only a few times.
 
 namespace raft {
 
@@ -49,7 +49,7 @@ private:
         while (at_ < text_.size() && text_[at_] == ' ')
             ++at_;
     }
-    /// Takes a sign, if it comes next.
+    /// Consumes a symbol, if it comes next.
     bool take(std::string_view sign) {
         skip();
         if (text_.substr(at_, sign.size()) != sign)
@@ -72,7 +72,7 @@ private:
     Result either() { return joined("or", &Evaluation::both); }
     Result both() { return joined("and", &Evaluation::comparison); }
 
-    /// Truths with a word between them.
+    /// Booleans joined by a keyword.
     Result joined(const char* word, Result (Evaluation::*part)()) {
         auto left = (this->*part)();
         while (left && take(word)) {
@@ -172,7 +172,7 @@ private:
         std::int64_t number_ = 0;
         const char* end = text_.data() + text_.size();
         const auto read = std::from_chars(text_.data() + at_, end, number_);
-        // Sums of such numbers stay within their type.
+        // Sums of such numbers cannot overflow.
         constexpr std::int64_t kMost = std::int64_t{1} << 53;
         if (read.ec != std::errc() || number_ > kMost)
             return unexpected(QT_TRANSLATE_NOOP("text", "allowed: a smaller number"));
@@ -204,7 +204,7 @@ private:
         return LessonValue(std::move(numbers));
     }
 
-    /// Values with commas between them.
+    /// Comma-separated values.
     Expected<std::vector<LessonValue>> values(const char* open, const char* close) {
         std::vector<LessonValue> items;
         take(open);

@@ -13,10 +13,10 @@
 
 namespace raft {
 
-/// What an expression can come to: null, a truth, a number, a text, or a list of numbers.
+/// The value of an expression: null, a boolean, a number, a string, or a list of numbers.
 using LessonValue = std::variant<std::monostate, bool, std::int64_t, std::string, std::vector<std::int64_t>>;
 
-/// The value as a person writes it: "null", "true", "3", "new", "[1, 2, 3]".
+/// The value as the user writes it: "null", "true", "3", "new", "[1, 2, 3]".
 std::string valueText(const LessonValue& value);
 
 /// One step of a path of names: ".log", "[2]", or "(1,"set x 1")".
@@ -29,8 +29,8 @@ struct PathPart {
 
 class RunFacts;
 
-/// Evaluates an expression: values compared by == != < <= > >=, added and subtracted, joined by "and" and "or". All of
-/// it is evaluated, so that no mistake hides behind a condition. Errors quote the place.
+/// Evaluates an expression: values compared by == != < <= > >=, added and subtracted, joined by "and" and "or". There
+/// is no short-circuiting, so that a condition cannot hide a mistake. Errors quote the place.
 Expected<LessonValue> evaluate(std::string_view expression, const RunFacts& names);
 
 } // namespace raft

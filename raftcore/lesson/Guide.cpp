@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-// Questions come first, then the learner's action, then the run shows what comes of it.
+// Questions come first, then the learner's action, then the run shows its result.
 
 namespace raft {
 
@@ -25,7 +25,7 @@ std::vector<Stop> stopsOf(const std::shared_ptr<const PlayedLesson>& lesson) {
 
 Guide::Guide(std::vector<Stop> stops, const Standing& from) : stops_(std::move(stops)) {
     go(from.at);
-    // What a goal was reached with is not there any more.
+    // The actions that reached a goal are gone, so only an action counts as done.
     isDone_ = from.isDone && step().action.has_value();
     settle();
     for (const auto& given : from.given)
@@ -58,7 +58,7 @@ const Question& Guide::asked(std::size_t position) const { return step().questio
 
 const Question* Guide::question() const { return phase_ == Phase::asks ? &asked(given_.size()) : nullptr; }
 
-/// What comes next at this stop, where the run stands at its moment.
+/// Picks the next phase at this stop, with the run at the stop's moment.
 void Guide::settle() {
     if (given_.size() < stop().questions.size())
         phase_ = Phase::asks;
@@ -80,7 +80,7 @@ void Guide::showNext() {
         if (played(i).shown > place_)
             next = std::min(next, played(i).shown);
     }
-    // The answer can be there already when the question is asked.
+    // The answer may already be visible when the question is asked.
     shownFrom_ = place_;
     place_ = next == kNoEvent ? place_ : next;
     phase_ = Phase::shows;
@@ -193,7 +193,7 @@ void Guide::next() {
         isOver_ = true;
         return;
     }
-    // Whoever goes back in an introduction wants to do it again.
+    // Going back in an introduction means doing the step again.
     if (!step().goal && !isIntroduction(lesson()))
         left_[at_] = {phase_, given_, isDone_, place_, shownFrom_};
     go(at_ + 1);

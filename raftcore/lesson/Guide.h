@@ -9,8 +9,8 @@
 #include <string>
 #include <vector>
 
-// Leads a learner through lessons, in the window and in an exported page alike: what is said, what is waited for, and
-// where the run has to stand. It moves no run itself.
+// Leads a learner through lessons, in the window and in an exported page alike: what to say, what to wait for, and
+// where the run has to be. It doesn't move the run itself.
 
 namespace raft {
 
@@ -21,9 +21,9 @@ struct Stop {
     std::size_t step = 0;
     /// The positions of the questions that are asked.
     std::vector<std::size_t> questions{};
-    /// True for a question that was answered wrong in an earlier lesson.
+    /// True for a question that was answered wrongly in an earlier lesson.
     bool isAgain = false;
-    /// What a lecturer's plan says about it, and what is to be done after it.
+    /// The note from a lecturer's plan, and what to do after this stop.
     std::string note{};
     std::string after{};
 };
@@ -31,30 +31,30 @@ struct Stop {
 /// All steps of a lesson, with all their questions.
 std::vector<Stop> stopsOf(const std::shared_ptr<const PlayedLesson>& lesson);
 
-/// What was answered to a question, and what is to be said about it.
+/// The learner's answer to a question, and its explanation.
 struct Explained {
     const Question* question = nullptr;
-    /// What was answered, in words; empty for "I don't know".
+    /// The given answer, in words; empty for "I don't know".
     std::string given{};
     /// The right answer, in words.
     std::string right{};
     bool isRight = false;
     /// Why that is right.
     std::string text{};
-    /// What is said to the thought behind a wrong answer; empty if nothing is.
+    /// Corrects the misconception behind a wrong answer; may be empty.
     std::string correction{};
     /// For the kind `answers` the position of the right choice, from 1; else 0.
     std::size_t rightChoice = 0;
 };
 
-/// How many questions were answered, and how many of them right.
+/// How many questions were answered, and how many of them correctly.
 struct Score {
     std::size_t answered = 0;
     std::size_t right = 0;
     bool operator==(const Score&) const = default;
 };
 
-/// Where a learner was, so that a lesson can be left and found again there.
+/// A learner's position, so that a lesson can be left and resumed.
 struct Standing {
     /// The stop's number, from 0.
     std::size_t at = 0;
@@ -62,29 +62,30 @@ struct Standing {
     std::vector<std::optional<std::string>> given{};
     /// True if the step's action was taken.
     bool isDone = false;
-    /// How far the run had shown what comes of it, in events.
+    /// How far the run had shown the action's result, in events.
     EventIndex place = 0;
-    /// An answer that was picked or typed, and not given yet.
+    /// An answer that was picked or typed, but not submitted yet.
     std::string picked{};
-    /// What came of the answers, by their stops.
+    /// The scores, by stop.
     std::map<std::size_t, Score> scores{};
     bool operator==(const Standing&) const = default;
 };
 
-/// Where a learner stands. Every function leaves it at a moment of a run, `place()`; whoever shows the run goes there,
-/// or plays on to it, and tells when it has arrived.
+/// A learner's position in a lesson. Every function leaves it at a moment of a run, `place()`; the view jumps or plays
+/// to that moment, and reports when it has arrived.
 class Guide {
 public:
-    /// Begins where somebody stood in these stops; there is at least one. Answers that do not fit them are left out.
+    /// Resumes from a saved position in these stops; there is at least one. Answers that don't fit the stops are
+    /// dropped.
     explicit Guide(std::vector<Stop> stops, const Standing& from = {});
 
-    /// What is waited for.
+    /// What the guide waits for.
     enum class Phase : std::uint8_t {
-        reads,    ///< that the learner has read the step
+        reads,    ///< the learner to read the step
         asks,     ///< the answer to a question
-        acts,     ///< the learner's action, or that a goal is reached
-        shows,    ///< the run, which plays on to an answer
-        explains, ///< that the learner has read the explanations
+        acts,     ///< the learner's action, or a goal to be reached
+        shows,    ///< the run to play on to an answer
+        explains, ///< the learner to read the explanations
     };
 
     // ---- Where the learner is.
@@ -95,24 +96,24 @@ public:
     [[nodiscard]] const Lesson& lesson() const { return stop().lesson->lesson; }
     [[nodiscard]] const LessonStep& step() const { return lesson().parts[stop().part].steps[stop().step]; }
     [[nodiscard]] const PlayedPart& part() const { return stop().lesson->parts[stop().part]; }
-    /// How many events of the run have to have happened.
+    /// The moment at which the run has to be, in events.
     [[nodiscard]] EventIndex place() const { return place_; }
     /// Where the run was before it played on to the last answer.
     [[nodiscard]] EventIndex shownFrom() const { return shownFrom_; }
-    /// All of that, but for an answer that is not given yet.
+    /// The whole position, except for an answer that is not submitted yet.
     [[nodiscard]] Standing standing() const;
     /// True if the step's action was taken, or its goal reached.
     [[nodiscard]] bool isDone() const { return isDone_; }
-    /// Why a goal that was reached does not count; null if that is not so.
+    /// Why a goal that was reached does not count; otherwise null.
     [[nodiscard]] const Detour* detour() const { return detour_ ? &step().detours[*detour_] : nullptr; }
     /// True if the learner has asked for the step's hint.
     [[nodiscard]] bool isHintShown() const { return isHintShown_; }
-    /// True behind the last step.
+    /// True after the last step.
     [[nodiscard]] bool isOver() const { return isOver_; }
     /// What the stage shows in an introduction: all that its steps have revealed so far. Nothing in any other lesson,
     /// where the stage shows everything.
     [[nodiscard]] std::optional<Reveals> reveals() const;
-    /// True if the lesson was gone through. A challenge has to be met for that: skipping it is not enough.
+    /// True if the lesson was completed. A challenge has to be met for that: skipping it is not enough.
     [[nodiscard]] bool isPassed() const { return isChallenge(lesson()) ? isDone_ : isOver_; }
 
     // ---- The open question.
@@ -121,32 +122,32 @@ public:
     /// How many questions the stop has, and which one of them is open, from 1.
     [[nodiscard]] std::size_t questionCount() const { return stop().questions.size(); }
     [[nodiscard]] std::size_t questionNumber() const { return given_.size() + 1; }
-    /// Answers it: by a choice's position from 1, a server's number, an index or a number; nothing for "I don't know".
-    /// False if that is no possible answer.
+    /// Answers the open question: by a choice's position from 1, a server's number, an index or a number; nothing for
+    /// "I don't know". False if that is not a possible answer.
     bool answer(const std::optional<std::string>& given);
-    /// The explanations that can be given by now, for this stop.
+    /// The explanations for this stop that are available so far.
     [[nodiscard]] std::vector<Explained> explained() const;
-    /// What came of the answers since the beginning.
+    /// The total score since the beginning.
     [[nodiscard]] Score score() const;
 
-    // ---- Going on.
-    /// Goes on: answers "I don't know", takes the learner's action, is there at once, or goes to the next step.
+    // ---- Navigation.
+    /// Advances: answers "I don't know", takes the learner's action, skips the animation, or goes to the next step.
     void next();
-    /// Goes back: from behind the last step to it, to the beginning of the step, or to the step before as it was left,
-    /// with its answers and explanations.
+    /// Goes back: from the end of the lesson to the last step, to the beginning of the step, or to the previous step as
+    /// it was left, with its answers and explanations.
     void back();
     /// Goes to the beginning of a stop.
     void go(std::size_t stop);
     /// Shows the step's hint.
     void showHint() { isHintShown_ = !step().hint.empty(); }
-    /// The run has played on to `place()`.
+    /// Call when the run has reached `place()`.
     void arrive();
-    /// Takes the same stops in another language.
+    /// Switches to the same stops in another language.
     void translate(std::vector<Stop> stops);
 
     // ---- The learner's own action.
-    /// Looks at what the learner has done to the run; the present moment is on the learner's own branch. True if that
-    /// was what the step asks for, in whatever way; or reached its goal, not by a detour.
+    /// Checks what the learner has done to the run; the present moment is on the learner's own branch. True if it did
+    /// what the step asks for, in whatever way, or reached the step's goal without a detour.
     bool observe(const Timeline& timeline);
     /// The learner is back on the lesson's own run, where nothing was tried.
     void forgetDetour() { detour_.reset(); }
@@ -157,7 +158,7 @@ private:
     void settle();
     void showNext();
 
-    /// How a stop was left.
+    /// The state in which a stop was left.
     struct Left {
         Phase phase = Phase::reads;
         std::vector<std::optional<std::string>> given{};
@@ -178,9 +179,9 @@ private:
     std::optional<std::size_t> detour_;
     /// The answers to the questions of this stop, in their order.
     std::vector<std::optional<std::string>> given_;
-    /// What came of the answers, by their stops.
+    /// The scores, by stop.
     std::map<std::size_t, Score> scores_;
-    /// The stops of a lesson that were left for the next one, but for goals: what reached them is not there any more.
+    /// The stops that the learner has moved on from, except goals: the actions that reached them are gone.
     std::map<std::size_t, Left> left_;
 };
 

@@ -6,11 +6,11 @@
 #include <algorithm>
 #include <utility>
 
-// The guide says where the run has to stand; this moves it there.
+// The guide says where the run has to be; this moves it there.
 
 namespace raft {
 
-/// How the run plays on to the next step, to an answer, and to an answer that somebody wants to see once more.
+/// The playback speed towards the next step, towards an answer, and for replaying an answer.
 static constexpr Tempo kToNextStep{2.5};
 static constexpr Tempo kToNextIdea{5};
 static constexpr Tempo kToAnswer{6};
@@ -23,7 +23,7 @@ GuidedRun::GuidedRun(ShownRun& shown, std::vector<Stop> stops, const Standing& f
     pick(from.picked);
 }
 
-/// Opens the run of the present step, if another one is open.
+/// Opens the run of the current step, if a different one is open.
 void GuidedRun::openRun() {
     const PlayedPart& part = guide_.part();
     if (open_ == part.scenario)
@@ -31,7 +31,7 @@ void GuidedRun::openRun() {
     open_ = part.scenario;
     EventIndex last = 0;
     for (const PlayedStep& step : part.steps) {
-        // One more, so that what the learner does there begins a future of its own.
+        // One extra event, so that the learner's action there starts a new branch.
         last = std::max(last, step.at + 1);
         for (const PlayedQuestion& question : step.questions)
             last = std::max(last, question.shown);
@@ -40,7 +40,7 @@ void GuidedRun::openRun() {
 }
 
 void GuidedRun::follow(Way way) {
-    // What was reached stays to be looked at, and saved.
+    // Keep the run that reached the goal, so that it can be inspected and saved.
     if (guide_.isDone() && guide_.step().goal)
         return;
     isMoving_ = true;
@@ -84,14 +84,14 @@ std::vector<Highlight> GuidedRun::highlights() const {
     return isThere() && !isComing() && !guide_.isOver() ? guide_.step().highlights : std::vector<Highlight>();
 }
 
-/// In an introduction, an action that needs no comment leads straight to the next step, which shows what comes of it.
+/// In an introduction, an action that needs no comment leads straight to the next step, which shows its result.
 bool GuidedRun::hasNothingToAdd() const {
     return isIntroduction(guide_.lesson()) && guide_.isDone() && guide_.phase() == Guide::Phase::reads &&
            partsOf(guide_.step()).after.empty();
 }
 
 void GuidedRun::next() {
-    // Who cannot wait is there at once.
+    // "Next" skips the animation.
     if (isComing())
         return comeBack();
     if (guide_.question() != nullptr)
@@ -193,7 +193,7 @@ EnterKey GuidedRun::enterKey() const {
     const bool isReached = guide_.isDone() && guide_.step().goal;
     const bool isTrying = shown_.timeline().branch() != kMainBranch && guide_.step().goal;
     if (!isThere() && !isReached && picked_.empty())
-        // What a learner does for a goal is not thrown away by a key that was pressed once too often.
+        // An extra key press must not discard the learner's work towards a goal.
         return isTrying && guide_.phase() == Guide::Phase::acts ? EnterKey::nothing : EnterKey::comesBack;
     if (guide_.question() != nullptr && !isComing())
         return picked_.empty() ? EnterKey::admits : EnterKey::answers;
@@ -223,7 +223,7 @@ void GuidedRun::arrive() {
 }
 
 bool GuidedRun::watch() {
-    // Who has gone there step by step has arrived, too.
+    // Stepping there by hand also counts as arriving.
     if (!isMoving_ && !shown_.isPlaying() && isAtPlace())
         arrive();
     const bool isOwn = shown_.timeline().branch() != kMainBranch;
@@ -237,7 +237,7 @@ bool GuidedRun::watch() {
             comeBack();
         return false;
     }
-    // Whatever way it was done, the lesson goes on with its own run; a goal stays as it was reached.
+    // However the action was done, the lesson continues with its own run; a goal's run stays as it was reached.
     if (hasNothingToAdd()) {
         isMoving_ = true;
         shown_.go(guide_.place());

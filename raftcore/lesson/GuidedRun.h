@@ -10,62 +10,62 @@
 
 namespace raft {
 
-/// How a run plays on.
+/// The playback speed of a run.
 struct Tempo {
-    /// How many seconds it takes at most.
+    /// The maximum duration in seconds.
     double longest = 0;
-    /// How many times slower than usual it goes where something happens.
+    /// The slowdown factor where something happens.
     double slower = 1;
 };
 
-/// A run that is shown somewhere, as a lesson moves it.
+/// The view of a run that a lesson controls.
 class ShownRun {
 public:
     virtual ~ShownRun() = default;
     [[nodiscard]] virtual const Timeline& timeline() const = 0;
     /// True while it plays.
     [[nodiscard]] virtual bool isPlaying() const = 0;
-    /// Opens a scenario's run at its beginning, with at least so many events known. The future is hidden, and what is
-    /// done at the end of the main branch begins another one.
+    /// Opens a scenario's run at its beginning, with at least `events` events known. The future is hidden, and acting
+    /// at the end of the main branch starts a new branch.
     virtual void open(const Scenario& scenario, EventIndex events) = 0;
-    /// Goes to a moment of the main branch, and stands still.
+    /// Goes to a moment of the main branch, and pauses.
     virtual void go(EventIndex events) = 0;
-    /// Plays on to there, then stands still; whoever shows the run calls `arrive`.
+    /// Plays up to that moment, then pauses; the view then calls `arrive`.
     virtual void playTo(EventIndex events, Tempo tempo) = 0;
-    /// Nothing is selected any more.
+    /// Clears the selection.
     virtual void deselect() = 0;
 };
 
 /// What the Enter key does in a lesson.
 enum class EnterKey : std::uint8_t {
     nothing,
-    answers,   ///< gives the answer that is picked
-    admits,    ///< gives none: "I don't know"
+    answers,   ///< submits the picked answer
+    admits,    ///< answers "I don't know"
     comesBack, ///< returns to the lesson
     goesOn,
 };
 
-/// Keeps a run where the guide is, or lets it play on to there; watches what the learner does to it; and holds the
-/// answer that is being given.
+/// Keeps a run at the guide's moment, or plays it there; watches what the learner does to it; and holds the answer
+/// being entered.
 class GuidedRun {
 public:
-    /// Begins where somebody stood in these stops; there is at least one. The shown run must outlive this object.
+    /// Resumes from a saved position in these stops; there is at least one. The shown run must outlive this object.
     GuidedRun(ShownRun& shown, std::vector<Stop> stops, const Standing& from = {});
 
     [[nodiscard]] const Guide& guide() const { return guide_; }
-    /// True while the run is where the lesson is, or on its way there; else the learner looks or tries something.
+    /// True while the run is at the lesson's moment, or on its way there; otherwise the learner is exploring.
     [[nodiscard]] bool isThere() const;
-    /// True until the run has come to the moment of a new step: nothing is said about what the stage does not show yet.
+    /// True until the run has reached the moment of a new step: the text must not get ahead of the stage.
     [[nodiscard]] bool isComing() const;
-    /// Where the learner stands, to be kept.
+    /// The learner's position, for saving.
     [[nodiscard]] Standing standing() const;
     /// The answer that is picked or typed, as Guide takes it; empty if there is none.
     [[nodiscard]] const std::string& picked() const { return picked_; }
     /// What the step points at, while the run is there.
     [[nodiscard]] std::vector<Highlight> highlights() const;
 
-    // ---- The way.
-    /// Goes on, as Guide::next does; an answer that is picked is given.
+    // ---- Navigation.
+    /// Advances, as Guide::next does; submits the picked answer, if any.
     void next();
     void back();
     /// Returns to exactly where the lesson was left.
@@ -74,39 +74,39 @@ public:
     void startAgain() { go(0); }
     /// Goes to the beginning of a stop.
     void go(std::size_t stop);
-    /// Shows once more, slowly, what the explanations are about.
+    /// Slowly replays what the explanations are about.
     void showAgain();
     /// Shows the step's hint; the run stays where it is.
     void showHint() { guide_.showHint(); }
-    /// Takes the same stops in another language; all else stays as it is.
+    /// Switches to the same stops in another language; nothing else changes.
     void translate(std::vector<Stop> stops);
 
     // ---- Answering.
-    /// Picks an answer; picking it again takes it back.
+    /// Picks an answer; picking it again deselects it.
     void pick(const std::string& answer);
     /// Takes a digit for the open question: as a choice, or as part of a number. False if it means nothing there.
     bool takeDigit(int digit);
-    /// Takes what was clicked: a server, and the index of its entry or 0. False if it answers nothing. In an
+    /// Handles a click on a server, with the index of its entry or 0. False if that is not an answer. In an
     /// introduction, a click on the server that the step is about does what the step asks for.
     bool takeThing(ServerId server, Index index);
-    /// Gives the answer that is picked, or "I don't know".
+    /// Submits the picked answer, or "I don't know".
     void confirm();
     /// Answers "I don't know", whatever is picked.
     void dontKnow();
 
-    // ---- What everybody tries.
+    // ---- Enter and Play.
     /// What Enter does now.
     [[nodiscard]] EnterKey enterKey() const;
-    /// Does it; false if that is nothing.
+    /// Handles Enter; false if it does nothing now.
     bool enter();
-    /// Takes the wish that the run play: it shows the answer, or the next step. False if it may just play.
+    /// Handles Play by showing the answer, or the next step. False if the run may simply play.
     bool takePlay();
 
     // ---- What happens to the run.
-    /// The run has changed: the learner has acted, or it has gone on. True if that was what the step asks for. In an
-    /// introduction, anything else is taken back.
+    /// Call when the run has changed, because the learner has acted or it has advanced. True if that was what the step
+    /// asks for. In an introduction, anything else is undone.
     bool watch();
-    /// The run has arrived where it was to play to.
+    /// Call when playback has reached its target.
     void arrive();
 
 private:
@@ -123,7 +123,7 @@ private:
     /// The run that is open.
     std::shared_ptr<const Scenario> open_;
     std::string picked_;
-    /// Whether more digits belong to what is picked: it was not clicked.
+    /// True if the picked answer was typed rather than clicked, so further digits extend it.
     bool isTyped_ = false;
     bool isComing_ = false;
     /// True while this object itself moves the run.

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <array>
 
-// The texts of a lesson, and where they part.
+// The texts of a lesson, and how they are split.
 
 namespace raft {
 

@@ -22,7 +22,7 @@ struct Highlight {
         log,      ///< "S1.log"
         entry,    ///< "S1.log[2]"
         link,     ///< "S1-S3"
-        messages, ///< "S1>S2": those on their way from one to the other
+        messages, ///< "S1>S2": the messages in flight from one to the other
         client,   ///< "C1"
         panel,    ///< a panel of the window, by its title: "Charts"
     };
@@ -52,18 +52,18 @@ std::optional<Reveal> revealNamed(std::string_view name);
 /// All names, for error messages: "+leader, +timers, …".
 std::string revealNames();
 
-/// A moment of a run: the first at which a condition holds, or the one after so many events.
+/// A moment of a run: the first at which a condition holds, or the one after a given number of events.
 using LessonMoment = std::variant<placement::AtEvent, Condition>;
 
 /// An answer that can be given to a question.
 struct Choice {
-    /// What a question of the kind `answers` offers: "At once". Empty for the other kinds.
+    /// The option offered by a question of the kind `answers`: "At once". Empty for the other kinds.
     std::string label{};
     /// The wrong values that `text` corrects, for the other kinds: "2", "S3". Empty for the right answer.
     std::vector<std::string> values{};
     /// An expression that is true if this is the right answer, for the kind `answers`.
     std::string condition{};
-    /// Explains the right answer, or corrects the thought behind a wrong one.
+    /// Explains the right answer, or corrects the misconception behind a wrong one.
     std::string text{};
     std::size_t line = 0;
     bool operator==(const Choice&) const = default;
@@ -90,35 +90,35 @@ struct Question {
     LessonMoment shown{};
     /// The expression whose value is the right answer; empty for the kind `answers`.
     std::string value{};
-    /// For the kind `answers` what can be chosen; for the others the right answer first, then wrong ones.
+    /// For the kind `answers`, the options; for the others, the right answer first, then wrong ones.
     std::vector<Choice> choices{};
     std::size_t line = 0;
     bool operator==(const Question&) const = default;
 };
 
-/// What the learner is to bring about by acting: an expression that becomes true, or states to be expected.
+/// What the learner has to achieve by acting: an expression that must become true, or expected states.
 using LessonGoal = std::variant<std::string, Expectation>;
 
 /// A way to reach a goal that misses its point: the goal stays open, and the learner is told why.
 struct Detour {
-    /// An expression that is true for whoever has gone this way.
+    /// An expression that is true if the learner took this detour.
     std::string condition{};
     std::string text{};
     std::size_t line = 0;
     bool operator==(const Detour&) const = default;
 };
 
-/// One idea, with the moment at which the stage stands.
+/// One idea, with the moment that the stage shows.
 struct LessonStep {
     LessonMoment moment{};
     std::vector<Highlight> highlights{};
     Reveals reveals{};
-    /// Markdown: **bold** and `code`. The learner's action or goal stands in it as code.
+    /// Markdown: **bold** and `code`. The learner's action or goal appears in it as code.
     std::string text{};
     /// What the learner is asked to do; also the run's next action.
     std::optional<Action> action{};
     std::optional<LessonGoal> goal{};
-    /// Helps whoever asks for it while the action or goal is open; usually empty.
+    /// Shown on request while the action or goal is open; usually empty.
     std::string hint{};
     std::vector<Detour> detours{};
     std::vector<Question> questions{};
@@ -128,10 +128,10 @@ struct LessonStep {
 
 /// Steps that follow one run.
 struct LessonPart {
-    /// The scenario's name, which is that of its file without the ending.
+    /// The scenario's name: its file name without the extension.
     std::string scenario{};
     std::uint64_t seed = 0;
-    /// The text of the scenario's file, if the lesson holds it; else it lies beside the lesson.
+    /// The text of the scenario's file, if the lesson embeds it; otherwise the file is next to the lesson.
     std::string run{};
     std::vector<LessonStep> steps{};
     std::size_t line = 0;
@@ -148,9 +148,9 @@ struct Lesson {
     /// Its number in the course; 0 if it has none.
     std::uint32_t number = 0;
     std::string title{};
-    /// What can be done after it: "After this you can …"
+    /// The learning goal: "After this you can …"
     std::string aim{};
-    /// How long it takes; 0 if nothing is said.
+    /// How long it takes; 0 if unspecified.
     std::uint32_t minutes = 0;
     /// What to read before, as in "§5.1".
     std::string section{};
@@ -164,8 +164,8 @@ struct Lesson {
 /// Whether the lesson is a challenge: a goal is all that it asks for.
 bool isChallenge(const Lesson& lesson);
 
-/// Whether the lesson is for people who know nothing yet: its stage begins with servers and their values, and each step
-/// can reveal more. Its text is short, and stands below the stage in large letters.
+/// Whether the lesson is for complete beginners: its stage begins with servers and their values, and each step can
+/// reveal more. Its text is short, and appears below the stage in large type.
 bool isIntroduction(const Lesson& lesson);
 
 /// Calls `change` for every text of a lesson that is in a human language, so that it can be translated.
@@ -177,14 +177,14 @@ struct TextRun {
     bool isBold = false;
     bool isCode = false;
 };
-/// The text in pieces: **bold** and `code` are marked, and lose their signs.
+/// The text in pieces: **bold** and `code` are marked, and their delimiters removed.
 std::vector<TextRun> runsOf(const std::string& text);
 
 /// How the action or goal in a step's text begins: it is code that holds a JSON object.
 inline constexpr const char* kRequestCode = "`{\"";
 
-/// Where a step's text parts: in front of the request, the request itself ("**You:** restart S1."), and what follows.
-/// Without one, all is in front. The action or goal is taken out of the text.
+/// A step's text in three parts: before the request, the request itself ("**You:** restart S1."), and after it. Without
+/// a request, everything is in the first part. The action or goal is removed from the text.
 struct StepText {
     std::string before{};
     std::string request{};

@@ -5,15 +5,15 @@
 
 #include <algorithm>
 
-// Looks for numbers behind "Q", and in the last brackets.
+// Looks for numbers after "Q", and in the last brackets.
 
 namespace raft {
 
 namespace {
 
-/// Adds a number, or all from the last one to it.
+/// Adds a number, or the range from the previous number to it.
 void add(std::vector<std::uint32_t>& numbers, std::uint32_t number, bool isRange) {
-    // A range longer than any course is a slip of the pen.
+    // A range longer than any course is a typo.
     constexpr std::size_t kLongest = 1'000;
     for (std::uint32_t each = isRange ? numbers.back() + 1 : number; each <= number && numbers.size() < kLongest;
          ++each)

@@ -12,9 +12,9 @@ namespace raft {
 
 /// A part of a plan: "Q9 and Q10, what a majority is (4)".
 struct PlanItem {
-    /// All of it.
+    /// The whole text.
     std::string text{};
-    /// 0 if nothing is said.
+    /// 0 if unspecified.
     std::uint32_t minutes = 0;
     /// The numbers of its questions, and of the lessons to go through; neither for a break.
     std::vector<std::uint32_t> questions{};
@@ -31,7 +31,7 @@ struct Plan {
 
 /// The plans in a Markdown text. Each is a line "**Title.** item · item": an item names questions as "Q9", "Q9 and
 /// Q10", or "Q15 to Q18", and lessons as "lesson 9" or "lessons 1 to 4", and ends with its minutes in brackets. All
-/// other lines are left alone.
+/// other lines are ignored.
 std::vector<Plan> readPlans(std::string_view text);
 
 } // namespace raft

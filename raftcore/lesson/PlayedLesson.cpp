@@ -7,16 +7,16 @@
 
 #include <algorithm>
 
-// Looks for moments event by event, since a condition can hold for a single one only.
+// Looks for moments event by event, since a condition may hold for only one event.
 
 namespace raft {
 
 namespace {
 
-/// How many events are computed behind the end of a run to find a moment, and how much time they may take.
+/// How many events are computed after the end of a run to find a moment, and how much time they may take.
 constexpr std::size_t kLookAhead = 20'000;
 constexpr Time kLongestWait = kDefaultWithin;
-/// How many events a recording can have been watched for.
+/// The most events for which a recording's author may have watched it.
 constexpr EventIndex kLongestRun = 1'000'000;
 
 std::string lineName(std::size_t line) { return "line " + number(line); }
@@ -38,7 +38,7 @@ std::vector<EventIndex> followUpsOf(const Scenario& scenario, const Timeline& ti
         isPlaced = false;
     }
     std::vector<EventIndex> events;
-    // Faults by chance are actions, too; then it is not known which is which.
+    // Random faults are actions too, and then cannot be told apart from the scenario's.
     if (follows.size() != timeline.actions().size())
         return events;
     std::size_t position = 0;
@@ -87,7 +87,7 @@ public:
         return played;
     }
 
-    /// The scenario without the actions after the present step; nothing if it has none.
+    /// The scenario without the actions after the current step; nothing if it has none.
     [[nodiscard]] std::optional<Scenario> withoutRest(const Scenario& scenario) const {
         const auto& actions = timeline_.actions();
         auto before = firstActionFrom(actions, now_) - actions.begin();
@@ -143,7 +143,7 @@ private:
         }
     }
 
-    /// What the learner is asked to do is what the run does next.
+    /// Checks that the learner's task is the run's next action.
     void checkAction(const LessonStep& step) {
         if (!step.action)
             return;
@@ -178,7 +178,7 @@ private:
     std::vector<Error>& problems_;
     Timeline timeline_;
     std::vector<EventIndex> followUps_;
-    /// The moment of the present step, and the last that its questions and those before have shown.
+    /// The moment of the current step, and the latest moment shown by its questions or earlier ones.
     EventIndex now_ = 0;
     EventIndex shown_ = 0;
 };

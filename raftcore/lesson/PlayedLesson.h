@@ -9,8 +9,8 @@
 #include <memory>
 #include <vector>
 
-// A lesson with what its runs say: when each step and question has its moment, and which answers are right. Nothing of
-// this is stored anywhere, so that a lesson cannot lie when the program changes.
+// A lesson with the results of its runs: the moment of each step and question, and which answers are right. None of
+// this is stored, so a lesson cannot go stale when the program changes.
 
 namespace raft {
 
@@ -34,11 +34,11 @@ struct PlayedStep {
 struct PlayedPart {
     std::shared_ptr<const Scenario> scenario;
     std::vector<PlayedStep> steps{};
-    /// The run as learners get it: up to the goal of its last step, if there is one. What follows is a solution.
+    /// The run as learners get it: up to the goal of its last step, if there is one. The rest is a solution.
     std::shared_ptr<const Scenario> shown{};
 };
 
-/// A lesson, and the same parts, steps and questions with what was found.
+/// A lesson, with the results for each of its parts, steps and questions.
 struct PlayedLesson {
     Lesson lesson;
     std::vector<PlayedPart> parts{};
@@ -47,30 +47,30 @@ struct PlayedLesson {
 /// Finds the scenario that a part of a lesson names, or says what is wrong with it.
 using ScenarioFinder = std::function<tl::expected<Scenario, std::vector<Error>>(const LessonPart& part)>;
 
-/// Plays all runs of a lesson. Everything that is wrong is added to `problems`, with its line: a moment that never
-/// comes, a mistake in an expression, or not exactly one right answer. Then the result is not complete.
+/// Plays all runs of a lesson. Every problem is added to `problems`, with its line: a moment that never comes, a
+/// mistake in an expression, or not exactly one right answer. The result is then incomplete.
 PlayedLesson play(Lesson lesson, const ScenarioFinder& find, std::vector<Error>& problems);
 
-/// The first moment of a timeline after `since` events, and not before `notBefore`, that fits; nothing if none comes.
-/// `followUps` are actions that a scenario takes right after another: nothing is quiet between them.
+/// The first matching moment of a timeline after `since` events, and not before `notBefore`; nothing if none comes.
+/// `followUps` are actions that a scenario takes right after another: the cluster never counts as quiet between them.
 std::optional<EventIndex> findMoment(Timeline& timeline, const LessonMoment& moment, EventIndex since,
                                      EventIndex notBefore, const std::vector<EventIndex>& followUps = {});
 
-/// What a question comes to when it is asked after `asked` events and answered after `shown`. Errors have its line.
+/// Evaluates a question that is asked after `asked` events and answered after `shown`. Errors include its line.
 Expected<PlayedQuestion> answer(const Question& question, const Timeline& timeline, EventIndex asked, EventIndex shown);
 
 /// The right answer as the course writes it: "2", "S3", or "a" for the first choice.
 std::string answerText(const Question& question, const PlayedQuestion& played);
 
-/// Whether two clusters are in the same state as far as somebody could tell who acted on one of them: servers, links,
-/// messages and settings, but no timers. A partition is the same as the cuts that part the servers alike.
+/// Whether two clusters are in the same state as far as the user can tell: servers, links, messages and settings, but
+/// not timers. A partition equals a set of cuts that separates the same servers.
 bool areAlike(const Cluster& one, const Cluster& other);
 
 /// Whether the goal is reached at the present moment of a timeline; `since` is when it was set. Errors say what is
 /// wrong with its expression.
 Expected<bool> isReached(const LessonGoal& goal, const Timeline& timeline, EventIndex since);
 
-/// The position of the first detour by which the goal was reached; nothing if there is none, and it counts.
+/// The position of the first detour by which the goal was reached; nothing if there is none, and the goal counts.
 std::optional<std::size_t> detourTaken(const LessonStep& step, const Timeline& timeline, EventIndex since);
 
 } // namespace raft

@@ -6,11 +6,11 @@
 
 #include <algorithm>
 
-// The other run differs from the moment at which the rule matters, so each action is repeated at its time.
+// The second run differs from the moment at which the rule matters, so each action is repeated at its time.
 
 namespace raft {
 
-/// How much longer the other run goes on: its messages may take a little longer.
+/// How much longer the second run continues: its messages may take a little longer.
 static constexpr Time kLonger = 200'000;
 
 /// The same action, except that it switches on none of these defects.

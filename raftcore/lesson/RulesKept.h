@@ -10,9 +10,9 @@
 
 namespace raft {
 
-/// Repeats the actions among the first `events` events of the present branch on servers that keep the rules which the
-/// run's cluster leaves out from the start, and returns the first property that breaks all the same. Rules that an
-/// action leaves out later stay left out.
+/// Repeats the actions among the first `events` events of the current branch on servers that keep the rules which the
+/// run's cluster leaves out from the start, and returns the first property that still breaks. Rules that an action
+/// leaves out later stay left out.
 std::optional<Property> brokenWithRulesKept(const Timeline& timeline, EventIndex events);
 
 } // namespace raft

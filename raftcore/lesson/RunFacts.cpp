@@ -32,7 +32,7 @@ LessonValue listValue(const auto& numbers) {
     return LessonValue(std::move(list));
 }
 
-/// The first value, if it is a number from 1 on.
+/// The first value, if it is a positive number.
 std::optional<std::uint64_t> countIn(const Values& values) {
     const auto* number_ = values.empty() ? nullptr : std::get_if<std::int64_t>(&values.front());
     return number_ == nullptr || *number_ < 1 ? std::nullopt : std::optional(static_cast<std::uint64_t>(*number_));
@@ -96,7 +96,7 @@ Expected<LessonValue> fieldOf(const Cluster& cluster, const Host& host, const st
         const auto place = countIn(path[at + 1].values);
         if (place && name == "log")
             return termAt(state.persistent.log, *place);
-        // Null where the server does not lead.
+        // Null if the server does not lead.
         const Progress* peer = place ? state.progressOf(static_cast<ServerId>(*place)) : nullptr;
         for (const LeaderVariable& each : kLeaderVariables) {
             if (place && name == fieldName(each.field))
@@ -196,7 +196,7 @@ struct Facts {
         return whole(static_cast<std::uint64_t>(
             std::count_if(hosts.begin(), hosts.end(), [](const Host& each) { return !each.isActive(); })));
     }
-    /// Whether clients ask for anything by themselves.
+    /// Whether clients send requests automatically.
     [[nodiscard]] Result load() const { return LessonValue(run.now_.load().isOn()); }
     /// A running server that can send entries to a majority, itself included, and get the answers; null if none can.
     [[nodiscard]] Result majority() const {
@@ -222,7 +222,7 @@ struct Facts {
     }
 
     // ---- Since the earlier moment.
-    /// For how long nobody has acted, in ms.
+    /// The time since the last action, in ms.
     [[nodiscard]] Result sinceAction() const {
         Time since = run.then_.now();
         for (const PlacedAction& each : actions())
@@ -233,8 +233,8 @@ struct Facts {
         const auto& all = run.timeline_.actions();
         return {firstActionFrom(all, begin()), firstActionFrom(all, end())};
     }
-    /// How often somebody made up a message, took from a disk what it had written, changed which rules the servers
-    /// leave out, or how often things break by chance.
+    /// How often the user made up a message, made a disk lose its writes, changed which rules the servers leave out, or
+    /// changed the rates of random faults.
     [[nodiscard]] Result tampered() const {
         const auto taken = actions();
         return whole(static_cast<std::uint64_t>(std::count_if(
@@ -270,7 +270,7 @@ struct Facts {
     }
     /// How much time has passed, in ms.
     [[nodiscard]] Result elapsed() const { return LessonValue((run.now_.now() - run.then_.now()) / 1'000); }
-    /// For how long nothing has been committed, in ms.
+    /// The time since the last commit, in ms.
     [[nodiscard]] Result sinceCommit() const {
         const auto last = run.timeline_.previous(end(), EventFilter{mark::kCommit});
         const Time since = last && *last >= begin() ? run.timeline_.record(*last).time : run.then_.now();
@@ -329,7 +329,7 @@ struct Facts {
         }
         return LessonValue();
     }
-    /// spread(2): how many servers held the first entry that S2 has lost, when most did; 0 if it has lost none.
+    /// spread(2): the most servers that ever held the first entry that S2 has lost; 0 if it has lost none.
     [[nodiscard]] Result spread() const {
         const auto lost = cut();
         if (!lost)

@@ -31,7 +31,7 @@ private:
     const Timeline& timeline_;
     Cluster then_;
     Cluster now_;
-    /// What happened in between; read when a function asks for it.
+    /// What happened in between; loaded on first use.
     mutable std::optional<std::vector<InFlight>> delivered_;
 };
 

@@ -13,7 +13,7 @@ namespace raft {
 static constexpr Time kRecovery = 10'000'000;
 /// How long one command has before another is tried, since a leader can be deposed.
 static constexpr Time kAttempt = 2'000'000;
-/// Servers that send without end are not followed further.
+/// A limit for servers that send endlessly.
 static constexpr EventIndex kMostEvents = 20'000;
 
 Director::Director(const TrialSetting& setting, const ClusterConfiguration& cluster)
@@ -23,7 +23,7 @@ Director::Director(const TrialSetting& setting, const ClusterConfiguration& clus
     wait([] { return true; }, 0);
 }
 
-/// After a wrong step the run goes on, to see which promise that costs.
+/// The run continues after a wrong step, to see which property that breaks.
 bool Director::goesOn() const {
     const bool isOver = failure_ && (failure_->property || !failure_->rule || failure_->isStall);
     return !isOver && now().eventCount() < kMostEvents && (!setting_.keepRunning || setting_.keepRunning());
@@ -81,7 +81,7 @@ void Director::look() {
     failure_->broken = violation.event;
 }
 
-/// Where a log holds a command; 0 if it does not.
+/// The index of a command in a log; 0 if it is not there.
 static Index indexOf(const Command& command, const Log& log) {
     Index index = log.lastIndex();
     while (index > 0 && !(log.at(index).command() && *log.at(index).command() == command))
@@ -89,7 +89,7 @@ static Index indexOf(const Command& command, const Log& log) {
     return index;
 }
 
-/// Of servers that tell neither their log nor what they commit, a leader is all that can be asked.
+/// If servers report neither their log nor their commits, we can only require a leader.
 bool Director::isAppliedEverywhere(const Command& command) const {
     constexpr std::uint8_t kNeeded = part::kLog | part::kCommitIndex;
     return (traits().parts & kNeeded) != kNeeded ||
@@ -115,7 +115,7 @@ void Director::recover() {
         if (now().findHost(id)->clock.speed() != kTrueSpeed)
             act(action::Clock{id, kTrueSpeed});
     }
-    // A leader may step back one entry a heartbeat.
+    // A leader may step back one entry per heartbeat.
     constexpr Time kAnEntry = 200'000;
     Index longest = 0;
     for (const Host& host : now().hosts())
@@ -142,7 +142,7 @@ void Director::recover() {
     failure_ = Failure{foul.rule, {}, foul.text.in(setting_.say), now().eventCount() - 1, kNoEvent, true};
 }
 
-/// The first thing that is missing on the way of the last command.
+/// Finds the first stage at which the last command got stuck.
 Foul Director::whyStalled(const std::optional<Command>& command) const {
     const std::string seconds = number(kRecovery / 1'000'000);
     const ServerId leader = now().leader();

@@ -14,16 +14,16 @@ public:
 
     [[nodiscard]] const Cluster& now() const { return timeline_->present(); }
     [[nodiscard]] const LiveTraits& traits() const { return live_->traits(); }
-    /// False once there is nothing more to learn, or somebody has stopped the test.
+    /// False once there is nothing more to learn, or the test was cancelled.
     [[nodiscard]] bool goesOn() const;
 
-    /// Lets events happen until `isThere` is true, for some time at most; false if it did not become so.
+    /// Runs events until `isThere` is true, for at most `longest`; false on timeout.
     bool wait(const std::function<bool()>& isThere, Time longest);
-    /// Lets all happen that comes before a time.
+    /// Runs all events before a time.
     void waitUntil(Time time);
     /// False if the action is impossible.
     bool act(const Action& action);
-    /// Repairs everything, and sees whether a command is committed and applied everywhere.
+    /// Repairs everything, and checks that a command is committed and applied everywhere.
     void recover();
 
     /// Ends the trial.

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-// Compares and joins what live servers say.
+// Compares and merges the outputs of live servers.
 
 namespace raft {
 

@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-// Somebody's own Raft, as far as the core knows it: servers that take inputs and say what follows. Whoever implements
-// this starts the processes.
+// The user's own Raft, as the core sees it: servers that take inputs and report the results. The implementation of this
+// interface starts the processes.
 
 namespace raft {
 
@@ -17,24 +17,24 @@ namespace raft {
 struct LiveMessage {
     /// With the paper's fields, as far as they are understood.
     Message message{};
-    /// The message as its receiver is to get it.
+    /// The message as it is delivered to its receiver.
     CompactString wire{};
     /// The number of the call that it makes or answers; 0 if its sender waits for nothing.
     std::uint64_t call = 0;
-    /// False if it lacks one of the paper's fields, so that nothing can be concluded from the others.
+    /// False if it lacks one of the paper's fields; nothing can then be concluded from the others.
     bool isExact = true;
 };
 
-/// What a live server is given.
+/// An input to a live server.
 struct LiveInput {
     enum class Kind : std::uint8_t { start, until, deliver, lose, client };
 
     Kind kind = Kind::until;
-    /// On the server's own clock, which begins with its process.
+    /// On the server's own clock, which starts with its process.
     Time time = 0;
-    /// Its disk, a message as it was sent, or a command.
+    /// The content of its disk, a message as it was sent, or a command.
     CompactString text{};
-    /// With `start`: which of how many servers it is, and what it draws chance from.
+    /// With `start`: the server's number, the number of servers, and its random seed.
     ServerId server = 0;
     std::uint32_t servers = 0;
     std::uint64_t seed = 0;
@@ -48,29 +48,29 @@ struct AppliedEntry {
     Shared<Command> command{};
 };
 
-/// All that a live server says to one input.
+/// A live server's whole response to one input.
 struct LiveOutput {
-    /// When it began to say something, on its own clock.
+    /// When it began to respond, on its own clock.
     Time time = 0;
-    /// Its whole state afterwards, as far as it tells that.
+    /// Its whole state afterwards, as far as it reports it.
     KnownState state{};
     std::optional<Log> log{};
     Shared<std::vector<OwnVariable>> variables{};
-    /// All that its disk holds afterwards.
+    /// The content of its disk afterwards.
     CompactString disk{};
     std::vector<LiveMessage> sent{};
     std::vector<AppliedEntry> applied{};
-    /// The index that it names for a command that it took; 0 if it names none.
+    /// The index that it reports for an accepted command; 0 if it reports none.
     Index index = 0;
     std::string printed{};
     /// Why its process is gone: how it ended, after which input, and what it printed last. Usually empty.
     Text trouble{};
 
-    /// True if more has happened since `before` than prints and changes of variables that Raft does not know.
+    /// True if anything happened since `before` besides printing and changes to variables outside Raft.
     [[nodiscard]] bool isNews(const LiveOutput& before) const;
-    /// True if a cluster cannot tell it from another output.
+    /// True if a cluster cannot distinguish it from `other`.
     [[nodiscard]] bool isLike(const LiveOutput& other) const;
-    /// Adds what the same server said next.
+    /// Appends the same server's next output.
     void add(const LiveOutput& later);
 };
 
@@ -78,26 +78,26 @@ struct LiveOutput {
 class LiveServer {
 public:
     virtual ~LiveServer() = default;
-    /// Hands it an input, of which `start` is the first. Several can be given before their outputs are taken.
+    /// Hands it an input; the first must be `start`. Several inputs can be given before their outputs are taken.
     virtual void give(const LiveInput& input) = 0;
-    /// The output to the oldest input that has none yet; nothing if that takes long, unless the caller `isPatient`.
-    /// After one with trouble, all others have it, too.
+    /// The output for the oldest unanswered input; nothing if that takes long, unless the caller `isPatient`. After an
+    /// output with trouble, all later ones have it, too.
     virtual std::optional<LiveOutput> take(bool isPatient) = 0;
 };
 
-/// What a program is like.
+/// The characteristics of a program.
 struct LiveTraits {
-    /// What it calls its first server: 0 or 1.
+    /// The number of its first server: 0 or 1.
     std::uint32_t first = 0;
-    /// The parts of its state that it tells: bits of `part`.
+    /// The parts of its state that it reports: bits of `part`.
     std::uint8_t parts = part::kAll;
-    /// It tells each entry that it applies.
+    /// It reports each entry that it applies.
     bool tellsApplied = false;
     /// Its votes are understood, so that they can be counted.
     bool tellsVotes = false;
     /// It follows its own clock, so it cannot wait and cannot go back.
     bool isRealTime = false;
-    /// A new process takes so long that people notice.
+    /// Starting a process takes noticeably long.
     bool startsSlowly = false;
 };
 
@@ -106,13 +106,13 @@ class LiveProgram {
 public:
     virtual ~LiveProgram() = default;
     [[nodiscard]] virtual LiveTraits traits() const = 0;
-    /// A new process. One that cannot be started says so in its first output.
+    /// A new process. If it cannot be started, its first output says so.
     [[nodiscard]] virtual std::unique_ptr<LiveServer> start() const = 0;
     /// A request that no server sent, as the program would have written it; nothing if that is not known.
     [[nodiscard]] virtual std::optional<LiveMessage> madeUp(const Message& message) const = 0;
 };
 
-/// Appends to what a server has printed, and keeps only the end of much.
+/// Appends to a server's printed output, keeping only the end if it grows long.
 void addPrinted(std::string& printed, std::string_view more);
 
 } // namespace raft

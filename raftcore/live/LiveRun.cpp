@@ -7,14 +7,14 @@
 
 #include <algorithm>
 
-// What can be done to live servers, and where a timeline gets their events.
+// The actions allowed on live servers, and the source of a timeline's live events.
 
 namespace raft {
 
 ClusterConfiguration liveCluster(ClusterConfiguration wanted, const LiveTraits& traits) {
     wanted.isLive = true;
     wanted.defects = {};
-    // Where ours would do the same, its reasons explain what a server did.
+    // Where our server would do the same, its reasons explain what a live server did.
     wanted.options = {};
     wanted.options.entriesPerMessage = kMaximumEntriesPerMessage;
     wanted.timing.diskWrite = {};
@@ -52,7 +52,7 @@ Timeline LiveRun::timelineOf(const std::shared_ptr<LiveRun>& live, const Cluster
     return timeline;
 }
 
-/// True for what needs a say in a server's time.
+/// True for an action that needs control of a server's clock.
 static bool needsClock(const Action& action) {
     const auto* timing = action.as<action::SetTiming>();
     const auto* weather = action.as<action::SetWeather>();
@@ -61,7 +61,7 @@ static bool needsClock(const Action& action) {
            (weather && weather->weather.pauses > 0);
 }
 
-/// False for what only our own servers can do.
+/// False for actions that only our own servers support.
 static bool isFromOutside(const Action& action, const Timing& timing) {
     using namespace action;
     if (const auto* stop = action.as<Stop>())

@@ -15,13 +15,13 @@
 
 namespace raft {
 
-/// A cluster for a program, with the servers, seed, links, load and weather of `wanted`.
+/// A cluster for a program, with the servers, seed, links, load and random faults of `wanted`.
 ClusterConfiguration liveCluster(ClusterConfiguration wanted, const LiveTraits& traits);
 
-/// What a live server said of an event; null if the action is none of a live run.
+/// What a live server reported for an event; null if the action is not from a live run.
 const Observation* liveObservation(const Action& action);
 
-/// True for an event of a live run that is recorded as an action, although nobody has acted.
+/// True for an event of a live run that is recorded as an action, although the user didn't act.
 bool isServersOwn(const Action& action);
 
 /// Computes the events of one timeline, on all of its branches.
@@ -37,21 +37,21 @@ public:
     [[nodiscard]] const LiveTraits& traits() const { return traits_; }
     [[nodiscard]] Lives& lives() { return lives_; }
 
-    /// An error that says why a person's action is impossible now, or nothing.
+    /// An error that says why a user's action is impossible now, or nothing.
     [[nodiscard]] Expected<void> check(const Cluster& cluster, const Action& action) const;
-    /// Lets the servers react to a person's action; the result is what the timeline has to take instead.
+    /// Lets the servers react to a user's action; returns the action that the timeline has to take instead.
     Expected<Action> interpret(const Cluster& cluster, const Action& action);
-    /// True if a server has yet to tell of something that has happened already.
+    /// True if a server has yet to report something that has already happened.
     [[nodiscard]] bool owes(const Cluster& cluster) const;
 
-    /// Computes nothing beyond this time, and waits for every answer: somebody is going to act there. With kNever, it
-    /// looks as far as the next event, and leaves a slow server to be asked again.
+    /// Computes nothing beyond this time, and waits for every answer, because an action will happen there. With kNever,
+    /// it looks as far as the next event, and polls a slow server again later.
     void setHorizon(Time horizon) { horizon_ = horizon; }
 
 private:
     using Point = Lives::Point;
 
-    /// What the cluster does not know of a server.
+    /// The state of a server that the cluster doesn't track.
     struct Guest {
         Point point = Lives::kUnborn;
         /// How often it has been started.
@@ -61,15 +61,15 @@ private:
         Time since = 0;
         CompactString disk{};
         Shared<std::vector<OwnVariable>> variables{};
-        /// The calls to which no answer will come, and when it is to hear of that.
+        /// The calls that will never be answered, and when the server will learn of that.
         std::vector<std::pair<Time, const Letter*>> lost{};
         /// The calls that it has yet to answer.
         std::vector<const Letter*> open{};
         Promises promises{};
-        /// What it has applied, which can be more than the cluster has heard.
+        /// The last index that it has applied, which can be more than the cluster has heard of.
         Index applied = 0;
     };
-    /// By server; copies share all that stays as it is.
+    /// By server; copies share everything that is unchanged.
     using Guests = std::vector<Shared<Guest>>;
     class Turn;
 
@@ -80,10 +80,10 @@ private:
     LiveTraits traits_;
     Text::Wording say_;
     Lives lives_;
-    /// By the tokens of observations and of messages, from 1.
+    /// Indexed by the tokens of observations and of messages, from 1.
     std::deque<Guests> states_;
     std::deque<Letter> letters_;
-    /// What comes after a token, a number of events and a time. It is asked for at every frame, and has to stay the
+    /// Caches the next step by token, number of events and time. It is requested at every frame, and has to stay the
     /// same.
     std::map<std::tuple<std::uint32_t, EventIndex, Time>, NextStep> known_;
     Time horizon_ = kNever;

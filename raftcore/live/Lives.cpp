@@ -4,15 +4,15 @@
 #include <algorithm>
 #include <utility>
 
-// Finds or makes the process that can take an input, and remembers its answer.
+// Finds or starts the process that can take an input, and caches its answer.
 
 namespace raft {
 
 /// How many processes a server can have: two futures are computed side by side.
 static constexpr std::size_t kProcessesAServer = 2;
-/// A longer life is not repeated merely because its clock has run ahead: that would take more than a tenth of a second.
+/// A longer life is not replayed merely because its clock has run ahead: that would take more than a tenth of a second.
 static constexpr std::uint32_t kShortLife = 1'500;
-/// A life that goes otherwise once often goes as before the next time.
+/// A replay that diverges once often matches on the next attempt.
 static constexpr int kAttempts = 4;
 
 Lives::Lives(const LiveProgram& program) : program_(program), traits_(program.traits()), nodes_(1) {}
@@ -45,8 +45,8 @@ std::optional<Lives::Point> Lives::wait(Point from, Time needed, Time allowed, b
     }
 }
 
-/// How far a clock was run to find a waking depends on who asked, and must not change the run. A time that a server
-/// tells can be rounded down.
+/// How far a clock was advanced to find a wake-up depends on the caller, and must not change the run. A time that a
+/// server reports may be rounded down.
 Time Lives::timeAt(Point point) const {
     const Node& node = nodes_[point];
     const bool isWaking = node.input.kind == LiveInput::Kind::until;
@@ -68,7 +68,7 @@ void Lives::endAll() {
     processes_.clear();
 }
 
-/// Hands an input to a process. Where there can be none, the life ends there.
+/// Hands an input to a process. If no process is available, the life ends there.
 void Lives::ask(Point from, const LiveInput& wanted) {
     Process* process = from == kUnborn ? &keep({program_.start()}, wanted.server) : processFor(from, wanted.time);
     if (process) {
@@ -88,7 +88,7 @@ void Lives::ask(Point from, const LiveInput& wanted) {
         nodes_[from].children.emplace_back(wanted, ended);
 }
 
-/// Takes the output that is awaited, if any; false if it has not come yet.
+/// Takes the awaited output, if any; false if it has not come yet.
 bool Lives::finish(bool isPatient) {
     std::optional<LiveOutput> output = asked_ ? asked_->process->server->take(isPatient) : std::nullopt;
     if (!output)
@@ -120,7 +120,7 @@ Lives::Point Lives::add(Point parent, const LiveInput& input, LiveOutput output)
     return static_cast<Point>(nodes_.size() - 1);
 }
 
-/// Where a process had gone on by itself, whoever asked hears all of that at once.
+/// If a process had run ahead by itself, the caller gets all its outputs merged into one.
 Lives::Point Lives::join(Point from, Point reached) {
     if (nodes_[reached].parent == from)
         return reached;
@@ -135,7 +135,8 @@ Lives::Point Lives::join(Point from, Point reached) {
     return static_cast<Point>(nodes_.size() - 1);
 }
 
-/// A process that has got no message and no command since a point, and has woken once at most; null if there is none.
+/// A process that has received no message and no command since a point, and has woken at most once; null if there is
+/// none.
 Lives::Process* Lives::processAhead(Point from) {
     for (Process& process : processes_) {
         Point each = process.point;
@@ -150,8 +151,8 @@ Lives::Process* Lives::processAhead(Point from) {
     return nullptr;
 }
 
-/// A server's clock has to run ahead to tell when the next event is, and then somebody acts before that. If its life
-/// cannot be repeated at once, its clock stays ahead for a moment, which Raft has to bear anyway.
+/// A server's clock has to run ahead to find the next event, and the user may then act before that event. If its life
+/// cannot be replayed quickly, its clock stays ahead for a moment, which Raft has to tolerate anyway.
 Lives::Process* Lives::processFor(Point from, Time time) {
     const auto there = std::find_if(processes_.begin(), processes_.end(),
                                     [=](const Process& each) { return each.point == from && each.time <= time; });
@@ -173,11 +174,11 @@ Lives::Process* Lives::processFor(Point from, Time time) {
     return repeated ? repeated : processAhead(from);
 }
 
-/// A new process at a point, whose clock is not beyond `time` if that can be had; null if it does not get there.
+/// A new process replayed up to a point, if possible with its clock not beyond `time`; null if it does not get there.
 Lives::Process* Lives::repeat(Point point, Time time) {
     std::vector<Point> way;
     for (Point each = point; each != kUnborn; each = nodes_[each].parent) {
-        // A point that only joins two outputs was no input.
+        // A point that only merges two outputs has no input.
         const bool joins = nodes_[each].depth == nodes_[nodes_[each].parent].depth;
         if (!joins)
             way.push_back(each);
@@ -208,7 +209,7 @@ Lives::Process* Lives::repeat(Point point, Time time) {
     return nullptr;
 }
 
-/// Takes a process in, in the place of that server's oldest one.
+/// Stores a process, replacing that server's oldest one.
 Lives::Process& Lives::keep(Process process, ServerId server) {
     std::size_t others = 0;
     processes_.remove_if(

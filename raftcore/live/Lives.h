@@ -27,15 +27,15 @@ public:
 
     /// The point after an input; nothing if the server is slow to answer, unless the caller `isPatient`.
     std::optional<Point> give(Point from, LiveInput input, bool isPatient);
-    /// The point at which a server that is left alone does something; `from` if it does nothing up to the time
-    /// `needed`. Its clock is not run beyond `allowed`, since an earlier input would then need a new process.
+    /// The point at which an idle server does something by itself; `from` if it does nothing up to the time `needed`.
+    /// Its clock is not advanced beyond `allowed`, since an earlier input would then need a new process.
     std::optional<Point> wait(Point from, Time needed, Time allowed, bool isPatient);
 
-    /// What the server said to the input that led to a point.
+    /// The server's output for the input that led to a point.
     [[nodiscard]] const LiveOutput& outputAt(Point point) const { return nodes_[point].output; }
     /// The earliest time on the server's clock at which it can get the next input.
     [[nodiscard]] Time timeAt(Point point) const;
-    /// Notes the event in which a point is reached, to tell where a life cannot be repeated.
+    /// Notes the event in which a point is reached, to report where a life cannot be replayed.
     void setEvent(Point point, EventIndex event);
     /// Ends the processes of a server.
     void end(ServerId server);
@@ -44,7 +44,7 @@ public:
 
     /// True while an answer is awaited.
     [[nodiscard]] bool isBusy() const { return asked_.has_value(); }
-    /// Where a life last went otherwise when it was repeated, and why that may be; empty if none did.
+    /// Where the replay of a life last diverged, and the possible reason; empty if none did.
     [[nodiscard]] const Text& difference() const { return difference_; }
 
 private:
@@ -56,10 +56,10 @@ private:
         ServerId server = 0;
         std::uint32_t depth = 0;
         EventIndex event = kNoEvent;
-        /// Left alone, the server does nothing up to this time, and then what leads to `waking`, if that is known.
+        /// Without input, the server does nothing up to this time; its next output leads to `waking`, if that is known.
         Time silentUntil = 0;
         Point waking = kUnborn;
-        /// The inputs that were wanted here, and where each has led.
+        /// The inputs that were requested here, and where each led.
         std::vector<std::pair<LiveInput, Point>> children{};
     };
     struct Process {
@@ -89,7 +89,7 @@ private:
     const LiveProgram& program_;
     LiveTraits traits_;
     std::deque<Node> nodes_;
-    /// The one that was used last comes first.
+    /// Most recently used first.
     std::list<Process> processes_;
     std::optional<Asked> asked_;
     Text difference_;

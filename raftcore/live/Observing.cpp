@@ -4,11 +4,11 @@
 
 #include <algorithm>
 
-// Makes what a live server said into the observation that the cluster takes.
+// Converts a live server's output into an observation for the cluster.
 
 namespace raft {
 
-/// The log with what its snapshot stands for, which is what the cluster has committed.
+/// The log with its snapshot expanded into the entries that the cluster has committed.
 static Log withBeginning(const Log& log, const Log& committed) {
     Log whole;
     for (Index index = 1; index <= log.lastIndex(); ++index)
@@ -59,7 +59,7 @@ void LiveRun::Turn::tellState(LiveDetails& details) {
     run_.lives_.setEvent(own.point, cluster_.eventCount());
     own.disk = output.disk;
     seen_.text = output.printed;
-    // What is left of a process that has ended is half done.
+    // The last state of a process that has ended is incomplete, so keep the previous one.
     if (!output.trouble.empty()) {
         const ServerState& before = cluster_.server(server_);
         seen_.state.role = isStart_ ? Role::follower : before.role;
@@ -96,7 +96,7 @@ void LiveRun::Turn::tellState(LiveDetails& details) {
     }
 }
 
-/// Tells the log from where it differs, or from where our server would change it.
+/// Reports the log from where it differs, or from where our server would change it.
 void LiveRun::Turn::tellLog() {
     if (!output_->log)
         return;
@@ -128,10 +128,10 @@ std::vector<const Letter*> LiveRun::Turn::post() {
     std::vector<const Letter*> sent;
     for (const LiveMessage& each : output_->sent) {
         Letter& letter = run_.letters_.emplace_back(Letter{each, output_->log, requestOf(each)});
-        // Some say yes without a term.
+        // Some programs omit the term in a positive reply.
         if (letter.request && each.message.term == 0 && !each.message.isDenial())
             letter.sent.message.term = letter.request->sent.message.term;
-        // Most answers leave it to the leader to remember what it asked.
+        // Most replies don't repeat the request: the leader has to remember it.
         auto* answer = std::get_if<AppendEntriesReply>(&letter.sent.message.body);
         const auto* append = letter.request ? std::get_if<AppendEntries>(&letter.request->sent.message.body) : nullptr;
         if (answer && append && letter.request->sent.isExact) {

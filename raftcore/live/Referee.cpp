@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-// Compares a step with the server's state before it, with the request that it answers, and with its promises.
+// Checks a step against the server's previous state, the request that it answers, and its promises.
 
 namespace raft {
 
@@ -16,7 +16,7 @@ bool holds(const Log& log, const LogEnd& entry) {
 /// True for a command that can come from one of our clients.
 bool isOurs(const Command* command) { return command && command->kind != CommandKind::unnamed; }
 
-/// The entries of a request, if its numbers mean what the paper's do: then they are those of its sender's log.
+/// The entries of a request, if its numbers follow the paper's meaning, so that they match its sender's log.
 const AppendEntries* appendOf(const Letter* letter) {
     const auto* append = letter ? std::get_if<AppendEntries>(&letter->sent.message.body) : nullptr;
     if (!append || !letter->sent.isExact || !letter->log ||
@@ -61,7 +61,7 @@ private:
     [[nodiscard]] Term term() const { return before_.persistent.currentTerm; }
     [[nodiscard]] std::string nameOf(ServerId id) const { return step_.cluster.nameOf(id); }
 
-    /// False if the state can be told later than the messages.
+    /// False if the state can be reported later than the messages.
     [[nodiscard]] bool isInStep() const { return !step_.traits.isRealTime; }
 
     /// The server is the text's first argument.
@@ -93,7 +93,7 @@ private:
             foul(Rule::statePersistent,
                  QT_TRANSLATE_NOOP("text", "%1 comes back without entry %2, which it has acknowledged."),
                  {number(told.acknowledged.index)});
-        // A state machine can be on the disk, too.
+        // The state machine may be on disk, too.
         promises_.applied = step_.output.applied.empty() ? after_.lastApplied.value_or(0) : 0;
     }
 
@@ -117,7 +117,7 @@ private:
             noteVote(message.term, step_.server);
         if (!letter.request || !letter.sent.isExact)
             return;
-        // Where other requests had waited, the state is the one after all of them.
+        // If other requests were waiting, the state reflects all of them.
         const auto isAnswer = [](const Letter* each) { return each->sent.message.isReply(); };
         const bool isAtOnce = letter.request == step_.arrived && isInStep() &&
                               std::count_if(step_.sent.begin(), step_.sent.end(), isAnswer) == 1;
@@ -175,7 +175,7 @@ private:
             return foulOldLeader(request);
         lookAtTerm(request);
         const AppendEntries* append = appendOf(&letter);
-        // Some answer heartbeats without a look at the log, and their leaders conclude nothing from that.
+        // Some programs answer heartbeats without checking the log, and their leaders infer nothing from that.
         if (!append || !log_ || append->entries.empty())
             return;
         if (!holds(before_.persistent.log, {append->prevLogIndex, append->prevLogTerm}))
@@ -221,7 +221,7 @@ private:
                  {number(now), number(votes), number(all)});
     }
 
-    /// An entry may go if the leader has another one there, or none.
+    /// An entry may be deleted if the leader has a different one there, or none.
     void lookAtDeleted() {
         const Log& old = before_.persistent.log;
         const Message* request = step_.arrived ? &step_.arrived->sent.message : nullptr;
@@ -243,19 +243,19 @@ private:
                  {number(gone), nameOf(request->from)});
     }
 
-    /// What some leader has committed before is known to be so; only a leader can add to it.
+    /// Anything that a leader committed earlier is known to be committed; only a leader can commit more.
     void lookAtCommit() {
         if (!log_ || !isInStep() || after_.commitIndex.value_or(0) <= before_.commitIndex)
             return;
         const Index commit = *after_.commitIndex;
         const bool leads = after_.role == Role::leader || before_.role == Role::leader;
-        // Whoever learns more than it holds yet has committed what it holds.
+        // A follower whose commitIndex is beyond its log has committed only what it holds.
         const Index last = leads ? commit : std::min(commit, log_->lastIndex());
         if (last == 0 || (log_->has(last) && holds(step_.cluster.committed(), {last, log_->termAt(last)})))
             return;
         const Letter* request = step_.arrived;
         if (request && request->sent.message.kind() == MessageKind::appendEntries) {
-            // A leader that commits wrongly is to blame, and not who believes it.
+            // Blame the leader that commits wrongly, not the follower that believes it.
             if (request->log && log_->has(last) && !holds(*request->log, {last, log_->termAt(last)}))
                 foul(
                     Rule::appendEntriesReceiver5,
@@ -281,7 +281,7 @@ private:
         if (2 * holders <= hosts.size())
             foul(Rule::leaders4, QT_TRANSLATE_NOOP("text", "%1 commits entry %2, which %3 of %4 servers hold."),
                  {number(commit), number(holders), number(hosts.size())});
-        // §5.4.2: what every server holds can never be replaced.
+        // §5.4.2: an entry that every server holds can never be replaced.
         else if (entry < led && holders < hosts.size())
             foul(
                 Rule::ownTermCommit,
@@ -289,7 +289,7 @@ private:
                 {number(led), number(commit), number(entry)});
     }
 
-    /// Goes by commands, since some programs do not count the entries that no client asked for.
+    /// Compares commands, since some programs don't count entries that no client asked for.
     void lookAtApplied() {
         for (const AppliedEntry& each : step_.output.applied) {
             if (!log_) {
@@ -315,7 +315,7 @@ private:
         }
     }
 
-    /// A commitIndex can have been higher for a moment, so only an entry that no majority holds is proof.
+    /// A commitIndex may have been higher for a moment, so only an entry that no majority holds is proof.
     void lookAtAppliedEntry(Index index) {
         if (2 * holdersOf({index, log_->termAt(index)}) > step_.cluster.hosts().size())
             return;

@@ -14,12 +14,12 @@
 
 namespace raft {
 
-/// A message, and what was so when it was sent.
+/// A message, and its context when it was sent.
 struct Letter {
     LiveMessage sent;
     /// Its sender's log, if that is known.
     std::optional<Log> log{};
-    /// The request that it answers; null if it is none, or nobody knows.
+    /// The request that it answers; null if it is not a reply, or the request is unknown.
     const Letter* request = nullptr;
 };
 
@@ -37,18 +37,18 @@ struct Promises {
     LogEnd acknowledged{};
     /// The last entry that it has applied in this life.
     Index applied = 0;
-    /// The rules that it has broken. Each is told once.
+    /// The rules that it has broken. Each is reported once.
     std::bitset<kRules> broken{};
 };
 
 /// One input of a server, and what followed.
 struct LiveStep {
-    /// The cluster before.
+    /// The cluster before the step.
     const Cluster& cluster;
     ServerId server = 0;
-    /// With the whole log, also where a snapshot has replaced its beginning.
+    /// Includes the whole log, even if a snapshot has replaced its beginning.
     const LiveOutput& output;
-    /// What arrived; null if nothing did.
+    /// The message that arrived; null if none did.
     const Letter* arrived = nullptr;
     std::vector<const Letter*> sent{};
     /// The process has just started.

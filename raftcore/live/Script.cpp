@@ -7,7 +7,7 @@
 
 #include <algorithm>
 
-// Reads people's actions out of a run, and takes them in another one.
+// Extracts the user's actions from a run, and replays them in another.
 
 namespace raft {
 
@@ -18,7 +18,7 @@ static ScriptPlace placeAt(const Timeline& timeline, BranchId branch, EventIndex
     return place;
 }
 
-/// The action of a person; nothing for what a server or the weather did.
+/// The user's action; nothing for a server's own event or a random fault.
 static std::optional<Action> personsAction(const PlacedAction& placed, const Timeline& timeline, BranchId branch,
                                            Timeline::Visit& visit) {
     if (isServersOwn(placed.action))
@@ -115,7 +115,7 @@ std::size_t take(Timeline& timeline, LiveRun& live, const std::vector<ScriptStep
     return leftOut;
 }
 
-/// Goes to a place in strides, so that it can be stopped.
+/// Advances to a place in small steps, so that it can be cancelled.
 static bool approach(Timeline& timeline, LiveRun& live, Time time, const GoOn& keepRunning) {
     constexpr Time kStride = 1'000'000;
     while (!keepRunning || keepRunning(timeline.known())) {

@@ -4,11 +4,11 @@
 #include "raftcore/history/ScenarioRun.h"
 #include "raftcore/live/LiveRun.h"
 
-// What people did in a live run, so that it can be done again: to a new build, or to correct servers.
+// The user's actions in a live run, for replaying them against a new build or against correct servers.
 
 namespace raft {
 
-/// A moment that can be found in a run whose events are others.
+/// A moment that can be located in a run with different events.
 struct ScriptPlace {
     Time time = 0;
     /// How many events of the same time come before.
@@ -18,7 +18,7 @@ struct ScriptPlace {
 /// An action or a caption.
 struct ScriptStep {
     ScriptPlace place;
-    /// A message is chosen by its kind and ends, and by its number where that still fits.
+    /// A message is chosen by its kind, sender and receiver, and by its number if that still fits.
     std::optional<Action> action{};
     /// For a step without an action.
     Bookmark caption{};
@@ -26,7 +26,7 @@ struct ScriptStep {
 
 struct ScriptBranch {
     std::string name;
-    /// The position of the branch that it leaves, and where; the first one leaves none.
+    /// The position of its parent branch, and the fork; the first branch has no parent.
     std::size_t parent = 0;
     ScriptPlace fork{};
     std::vector<ScriptStep> steps{};
@@ -37,15 +37,15 @@ struct ScriptBranch {
 struct Script {
     ClusterConfiguration cluster;
     std::vector<ScriptBranch> branches{};
-    /// What was shown.
+    /// The branch and moment that were shown.
     std::size_t branch = 0;
     ScriptPlace present{};
 };
 
-/// All that people did in a live run, or in the recording of one.
+/// All of the user's actions in a live run, or in the recording of one.
 Script scriptOf(const Timeline& timeline);
 
-/// Goes on to a place, and no further.
+/// Advances to a place, and no further.
 void reach(Timeline& timeline, LiveRun& live, const ScriptPlace& place);
 
 /// Takes an action at the present moment; false if it is impossible.
@@ -54,16 +54,16 @@ bool take(Timeline& timeline, LiveRun& live, Action action);
 /// Takes the steps on the branch that is shown. Returns how many actions were impossible.
 std::size_t take(Timeline& timeline, LiveRun& live, const std::vector<ScriptStep>& steps);
 
-/// What became of a script.
+/// The result of replaying a script.
 struct Repetition {
     Timeline timeline;
     /// How many actions were impossible.
     std::size_t leftOut = 0;
-    /// The first event that is another than before, on any branch; kNoEvent if none is.
+    /// The first event that differs from before, on any branch; kNoEvent if none does.
     EventIndex difference = kNoEvent;
 };
 
-/// Does all of a script again, and shows the moment that was shown. Once `keepRunning` says no, the rest is left out.
+/// Replays a whole script, and shows the moment that was shown. Once `keepRunning` returns false, the rest is skipped.
 Repetition repeat(const Script& script, const std::shared_ptr<LiveRun>& live, const GoOn& keepRunning = {});
 
 /// Adds a branch from the beginning in which our own servers get the actions of the main branch.

@@ -7,16 +7,16 @@
 
 #include <algorithm>
 
-// Plays our scenarios with servers that are not ours.
+// Plays our scenarios with external servers.
 
 namespace raft {
 
 namespace {
 
-/// How long a scenario's condition is waited for.
+/// How long to wait for a scenario's condition.
 constexpr Time kPatience = 3'000'000;
 
-/// True if the scenario turns on no more than ways to send entries sooner, which are up to each program.
+/// True if the scenario only turns on ways to send entries sooner, which are up to each program.
 bool needsOnlyFigure2(const ClusterConfiguration& cluster) {
     Options options = cluster.options;
     options.noOp = options.acceleratedBackoff = false;
@@ -98,7 +98,7 @@ private:
         }
     }
 
-    /// A scenario with no-op entries counts on an entry of each leader's term.
+    /// A scenario with no-op entries relies on an entry of each leader's term.
     [[nodiscard]] bool lacksNoOp() const {
         if (!scenario_.cluster.options.noOp || now().leader() == 0)
             return false;
@@ -113,7 +113,7 @@ private:
     Term greeted_ = 0;
 };
 
-/// A message that is made up can be one that these servers would never send, and so need not bear.
+/// A made-up message may be one that these servers would never send, and so need not tolerate.
 bool canPlay(const Scenario& scenario, const LiveProgram& program) {
     const auto isPossible = [](const ScenarioStep& step) {
         using namespace action;

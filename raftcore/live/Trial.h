@@ -12,15 +12,15 @@ namespace raft {
 
 /// Why a trial has failed.
 struct Failure {
-    /// The rule of the first wrong step, and the first promise that broke. Neither if a process has ended.
+    /// The rule of the first wrong step, and the first property that broke. Neither if a process has ended.
     std::optional<Rule> rule{};
     std::optional<Property> property{};
     /// What happened, in words.
     std::string text{};
-    /// The event that shows it, and that in which the promise broke.
+    /// The event that shows the failure, and the one in which the property broke.
     EventIndex event = 0;
     EventIndex broken = kNoEvent;
-    /// Nothing wrong was done, but a calm cluster got nowhere.
+    /// No step was wrong, but a fault-free cluster made no progress.
     bool isStall = false;
 };
 
@@ -32,7 +32,7 @@ struct Trial {
     /// False if these servers cannot be put into the situation.
     bool isPlayed = false;
     std::optional<Failure> failure{};
-    /// The run, up to its failure, and what computes more of it. Only a trial that has failed keeps them.
+    /// The run up to its failure, and the object that can continue it. Only a failed trial keeps them.
     std::shared_ptr<Timeline> timeline{};
     std::shared_ptr<LiveRun> live{};
     bool isWeather = false;
@@ -45,11 +45,11 @@ struct TrialSetting {
     Text::Wording say;
     /// Whether the cluster has to commit a command in the end, when everything is repaired.
     bool mustRecover = true;
-    /// Once it says no, a trial ends as not played. Can be empty.
+    /// Once it returns false, a trial ends as not played. Can be empty.
     std::function<bool()> keepRunning{};
 };
 
-/// Lets a program elect a leader and commit a command, as far as it can, so that it shows how it writes them.
+/// Lets a program elect a leader and commit a command, as far as it can, to learn its message formats.
 void tryOneCommand(const std::shared_ptr<const LiveProgram>& program);
 
 /// Elects a leader and commits a command; then all servers crash and come back.
@@ -58,7 +58,7 @@ Trial tryBasics(const TrialSetting& setting);
 /// Plays the main branch of a scenario, if it needs no more than Figure 2.
 Trial tryScenario(const TrialSetting& setting, const std::string& name, const Scenario& scenario);
 
-/// Takes random actions. If that fails, they are shortened until each one is needed.
+/// Takes random actions. If the trial fails, the list is shrunk until each action is needed.
 Trial tryWeather(const TrialSetting& setting, std::uint64_t seed);
 
 } // namespace raft

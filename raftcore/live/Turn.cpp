@@ -15,9 +15,10 @@ namespace raft {
 
 static constexpr Time kShortestStride = 1'000;
 static constexpr Time kLongestStride = 10'000;
-/// A server that does nothing for so long is taken to wait for an input.
+/// A server that is silent for this long is assumed to be waiting for an input.
 static constexpr Time kLongestSilence = 10'000'000;
-/// How long a caller waits for an answer that will not come. At once, one that asks again would never let time pass.
+/// How long a caller waits for an answer that will not come. With no delay, a caller that retries would never let time
+/// pass.
 static constexpr Time kCallTimeout = 50'000;
 /// How long a server whose timers are manual has to finish its work, since many do that in a loop with a sleep.
 static constexpr Time kGrace = 25'000;
@@ -29,7 +30,7 @@ LiveRun::Turn::Turn(LiveRun& run, const Cluster& cluster, bool isPatient)
     , guests_(run.guestsOf(cluster))
     , time_(cluster.now()) {}
 
-/// A manual timer is a clock that stands still.
+/// A manual timer is modelled as a stopped clock.
 bool LiveRun::Turn::clockRuns(ServerId id) const {
     const Host& host = *cluster_.findHost(id);
     const Timing& timing = cluster_.timing();
@@ -105,7 +106,7 @@ std::optional<Action> LiveRun::Turn::owed() {
     return observed(EventKind::apply);
 }
 
-/// The first thing that a server does by itself up to `end`; of no server if there is none.
+/// The first thing that any server does by itself up to `end`; the server is 0 if there is none.
 std::optional<LiveRun::Turn::Waking> LiveRun::Turn::firstWaking(Time end) {
     Waking first;
     const Time last = end == kNever ? cluster_.now() + kLongestSilence : end;
@@ -132,7 +133,7 @@ std::optional<LiveRun::Turn::Waking> LiveRun::Turn::firstWaking(Time end) {
     return first;
 }
 
-/// Lets one server's time pass, in which it also hears of its lost calls.
+/// Advances one server's clock; meanwhile it also learns of its lost calls.
 std::optional<LiveRun::Turn::Waking> LiveRun::Turn::wakingOf(ServerId id, Time needed, Time allowed) {
     Lives& lives = run_.lives_;
     for (;;) {
@@ -157,7 +158,7 @@ std::optional<LiveRun::Turn::Waking> LiveRun::Turn::wakingOf(ServerId id, Time n
     }
 }
 
-/// The message that is due: only what reaches a server, or fails to, is our business.
+/// Handles the message that is due, but only if it reaches a server, or fails to.
 std::optional<NextStep> LiveRun::Turn::carry(const InFlight& flight) {
     time_ = std::max(flight.due, cluster_.now());
     const ServerId to = flight.message->to;
@@ -166,7 +167,7 @@ std::optional<NextStep> LiveRun::Turn::carry(const InFlight& flight) {
         noteLoss(flight);
         return NextStep{TimedAction{time_, observed(EventKind::lose)}};
     }
-    // The timeline asks again when the message's time has come.
+    // The timeline asks again when the message is due.
     if (isClientParty(to) || cluster_.findHost(to)->paused || flight.due > cluster_.now())
         return NextStep();
     if (!deliver(flight))
@@ -221,7 +222,7 @@ std::optional<Action> LiveRun::Turn::act(const Action& action, Time time) {
     return isDone ? std::optional(observed(EventKind::action)) : std::nullopt;
 }
 
-/// Adds what the server said at a point to the event.
+/// Adds the server's output at a point to the event.
 void LiveRun::Turn::reach(Point point) {
     guest(server_).point = point;
     if (output_)
@@ -232,7 +233,7 @@ void LiveRun::Turn::reach(Point point) {
 
 /// False if the server has not answered yet.
 bool LiveRun::Turn::give(LiveInput input) {
-    // Somebody can act before the first event.
+    // The user can act before the first event.
     if (guestAt(server_).point == Lives::kUnborn && input.kind != LiveInput::Kind::start && !start(server_))
         return false;
     input.time = isStart_ ? 0 : ownTime(server_, time_);
@@ -242,8 +243,8 @@ bool LiveRun::Turn::give(LiveInput input) {
     return point.has_value();
 }
 
-/// A server gets the log that it is to begin with as any log comes to it: from a leader. So all that its author derives
-/// from the log is right.
+/// A server gets its starting log the usual way, from a leader, so that everything its program derives from the log is
+/// right.
 bool LiveRun::Turn::start(ServerId id) {
     server_ = id;
     isStart_ = true;
@@ -257,7 +258,7 @@ bool LiveRun::Turn::start(ServerId id) {
     if (!give({LiveInput::Kind::start, 0, each.disk, id, servers, seed}))
         return false;
     const PersistentState& wanted = cluster_.server(id).persistent;
-    // One that begins in a later term never has entries of the first ones.
+    // A server that starts in a later term never has entries of the earlier ones.
     if (before.lives > 0 || wanted.currentTerm == 0 || servers == 1 || output_->state.currentTerm != 0U)
         return true;
     const auto message = run_.program_->madeUp(
@@ -284,7 +285,7 @@ bool LiveRun::Turn::submit(const Command& command) {
     return give({LiveInput::Kind::client, 0, command.text()}) && catchUp();
 }
 
-/// Only this server's clock runs, until its timer rings.
+/// Only this server's clock runs, until its timer expires.
 bool LiveRun::Turn::force(bool isElection) {
     if (guestAt(server_).point == Lives::kUnborn && !start(server_))
         return false;
@@ -294,7 +295,7 @@ bool LiveRun::Turn::force(bool isElection) {
     }
     if ((output_->state.role == Role::leader) == isElection)
         return true;
-    // Calls that are lost have ended long before a timer rings.
+    // Lost calls end long before a timer expires.
     for (const auto& [time, letter] : std::exchange(guest(server_).lost, {})) {
         if (!give({LiveInput::Kind::lose, 0, letter->sent.wire}))
             return false;
@@ -370,7 +371,7 @@ bool LiveRun::Turn::hasToSend() const {
     if (reply.kind() != MessageKind::appendEntriesReply ||
         cluster_.server(reply.from).persistent.log.hash() == before.persistent.log.hash())
         return false;
-    // It is soon enough when the last answer of that follower is there.
+    // The leader may wait until that follower's last answer has arrived.
     return std::none_of(cluster_.inFlight().begin(), cluster_.inFlight().end(), [&](const InFlight& each) {
         const Message& other = *each.message;
         return each.id != seen_.message &&

@@ -3,27 +3,27 @@
 
 #include "raftcore/live/LiveRun.h"
 
-// One event of a live run in the making. Part of the implementation of LiveRun.
+// Builds one event of a live run. Part of the implementation of LiveRun.
 
 namespace raft {
 
-/// Works on its own copy of the guests, which becomes that of the observation that it makes.
+/// Works on its own copy of the guests, which is then stored with the resulting observation.
 class LiveRun::Turn {
 public:
     Turn(LiveRun& run, const Cluster& cluster, bool isPatient);
 
     /// What comes next; nothing if a server has not answered yet, or the horizon comes first.
     std::optional<NextStep> next();
-    /// The observation of an action, which is possible, at a time before the next event.
+    /// The observation of an action, which must be possible, at a time before the next event.
     std::optional<Action> act(const Action& action, Time time);
 
 private:
-    /// What a server says by itself, and when.
+    /// A server's spontaneous output, and its time.
     struct Waking {
         Time time = kNever;
         ServerId server = 0;
         Point point = Lives::kUnborn;
-        /// It comes from the first of its lost calls.
+        /// Caused by the first of its lost calls.
         bool isLoss = false;
     };
 
@@ -65,7 +65,7 @@ private:
     bool isPatient_;
     Guests guests_;
     Time time_;
-    /// The server that the event is about, and all that it has said in it.
+    /// The server that the event is about, and all its output in the event.
     ServerId server_ = 0;
     std::optional<LiveOutput> output_;
     const Letter* arrived_ = nullptr;

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-// Draws actions at random while the run goes on, and finds the fewest of them that still fail.
+// Draws random actions during a run, and shrinks them to the fewest that still fail.
 
 namespace raft {
 
@@ -25,7 +25,7 @@ public:
         Director director(setting_, cluster_);
         std::vector<TimedAction> taken;
         for (Time time = 0; time < kStorm && director.goesOn();) {
-            // Mistakes hide where things follow closely upon each other.
+            // Bugs hide where events come in quick succession.
             time += generator_.between(kGap.low, generator_.below(2) == 0 ? kGap.high / 10 : kGap.high);
             director.waitUntil(time);
             if (Action action = draw(director.now()); director.act(action))
@@ -86,7 +86,7 @@ private:
         return finish(director);
     }
 
-    /// Leaves out ever shorter stretches of the actions, and then single ones until none can be spared.
+    /// Removes ever shorter ranges of actions, and then single ones, until all remaining ones are needed.
     void shorten(std::vector<TimedAction> actions, Trial& trial) const {
         const Time end = std::min(kStorm, trial.timeline->record(trial.failure->event).time + 1);
         const auto failsWith = [&](std::vector<TimedAction> fewer) {

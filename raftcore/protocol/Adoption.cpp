@@ -4,11 +4,11 @@
 
 #include <algorithm>
 
-// Takes over the state that somebody else computed for this server, whatever the rules would say.
+// Adopts a state that was computed externally for this server, whatever the rules would say.
 
 namespace raft {
 
-/// True if the entry that a log holds can be the one that was said.
+/// True if the entry that a log holds can be the reported one.
 static bool isSameEntry(const Entry& held, const Entry& said) {
     const Command* command = said.command();
     const bool isTermAlone = !said.configuration() && (!command || !command->isNamed());
@@ -61,7 +61,7 @@ void Server::adopt(const KnownState& said, const LogEnding* ending, Effects& eff
     }
 }
 
-/// What follows from a role alone: a candidate votes for itself, and a leader begins with every peer anew.
+/// Applies what a role alone implies: a candidate votes for itself, and a leader resets its state for every peer.
 void Server::adoptRole(Role role, Effects& effects) {
     if (state_.role != Role::follower)
         becomeFollower(effects);
@@ -82,8 +82,7 @@ void Server::adoptRole(Role role, Effects& effects) {
     effects.changed |= change::kRole | change::kLeader | change::kVotedFor;
 }
 
-/// Entries that were there stay, with all that is known of them. One of which nothing was known becomes known without
-/// being deleted.
+/// Existing entries stay, with everything known about them. An unknown entry is filled in without counting as deleted.
 void Server::adoptLog(const LogEnding& ending, Effects& effects) {
     Log& log = state_.persistent.log;
     const Index last = log.lastIndex();
@@ -108,7 +107,7 @@ void Server::adoptLog(const LogEnding& ending, Effects& effects) {
         effects.reasons.add(Reason::deletionReported, {deleted, last});
     if (kept < last)
         log.truncateFrom(kept + 1);
-    // Between what is known and what was said lies what nobody knows.
+    // Fill the gap between the known and the reported entries with unknown ones.
     while (log.lastIndex() < kept)
         log.append(Entry{});
     for (; next != ending.entries.end(); ++next)

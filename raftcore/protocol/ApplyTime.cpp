@@ -58,10 +58,10 @@ bool Server::hasUnappliedConfiguration() const {
     return state_.nextConfiguration && state_.nextConfiguration->index <= state_.commitIndex;
 }
 
-/// Called when a voter was denied a vote because its log lacks entries. If this server has applied its own removal and
-/// that voter has not, the voter may need this server's vote, cannot get it, and nobody else can lead. Example: S1 of
-/// {S1, S2} removes itself, applies that and steps down before S2 hears that it is committed. So S1 campaigns and leads
-/// once more.
+/// Called when this server denied its vote to a voter whose log lacks entries. If this server has applied its own
+/// removal and that voter has not, the voter may need this server's vote, cannot get it, and nobody else can lead.
+/// Example: S1 of {S1, S2} removes itself, applies that and steps down before S2 hears that it is committed. So S1
+/// campaigns and leads once more.
 void Server::helpOut(ServerId candidate, Effects& effects) {
     const Configuration& now = state_.configuration;
     const bool isNeeded = !now.isVoter(state_.id) && now.isVoter(candidate) && !hasRecentLeader();

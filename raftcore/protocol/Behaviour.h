@@ -3,21 +3,21 @@
 
 #include <cstdint>
 
-// Numbers the changes in what happens by itself, so that a saved run replays as it was, in every later version.
+// Numbers the changes to the simulation's behaviour, so that a saved run replays unchanged in every later version.
 
 namespace raft {
 
-/// What a run does where the protocol leaves it open and no option says it. A file names the behaviour of its run by
-/// number. Whoever changes what happens in a run adds a value here, says what is new, and keeps the earlier way for the
+/// What a run does where neither the protocol nor an option decides. A file names the behaviour of its run by number.
+/// If you change what happens in a run, add a value here, describe what is new, and keep the old behaviour for the
 /// earlier values.
 enum class Behaviour : std::uint32_t {
     /// Runs saved in version 1.0 of the format.
     first = 1,
-    /// A follower that waits for the answer to a read asks the leader again only after a shortest election timeout, no
-    /// longer at every heartbeat. An unblock without fields ends all blocks, no longer only one without fields.
+    /// A follower that waits for the answer to a read asks the leader again only after one minimum election timeout,
+    /// instead of at every heartbeat. An unblock without fields ends all blocks, instead of only one without fields.
     second = 2,
-    /// A clock that is set back further than it has come shows less than 0, so that leases last as long as timers do.
-    /// Before, it showed 0, and its leases ended early.
+    /// A clock that is set back past its start shows a negative time, so that leases last as long as timers do. Before,
+    /// it showed 0, and its leases ended early.
     third = 3,
 };
 

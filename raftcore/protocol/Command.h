@@ -46,7 +46,7 @@ enum class ResultKind : std::uint8_t {
     done,     ///< it was done
     value,    ///< a get found this value
     absent,   ///< the key has no value
-    mismatch, ///< a compare-and-set found this other value and did nothing
+    mismatch, ///< a compare-and-set found this different value and did nothing
     opened,   ///< the session with this number is open
     expired,  ///< there is no such session, or it has moved on: nothing was done
 };
@@ -65,7 +65,7 @@ struct Result {
 /// A command for the key-value store; it takes effect atomically when its log entry is applied.
 struct Command {
     CommandKind kind = CommandKind::noOp;
-    /// The key; empty for a no-op. For an unnamed command, the text by which another program calls it, if known.
+    /// The key; empty for a no-op. For an unnamed command, another program's text for it, if known.
     std::string key;
     /// The new value of `set` and `compareAndSet`.
     std::string value;
@@ -81,14 +81,14 @@ struct Command {
 
     bool operator==(const Command&) const = default;
 
-    /// The command as a person writes it: "set x 1", "get x", "del x", "cas x 1 2" (expected, then new), "noop". Also
+    /// The command as the user writes it: "set x 1", "get x", "del x", "cas x 1 2" (expected, then new), "noop". Also
     /// "open session", which only clients send, and "a command" if it is unnamed.
     [[nodiscard]] std::string text() const;
-    /// True if something is known of it beside that it is there.
+    /// True if anything is known about the command besides its existence.
     [[nodiscard]] bool isNamed() const { return kind != CommandKind::unnamed || !key.empty(); }
-    /// The command with this `text()`; one of another program if it is none of ours.
+    /// The command with this `text()`; another program's command if it is not one of ours.
     static Command named(std::string_view text);
-    /// Parses a command as a person writes it. Errors name the wrong word and what is allowed.
+    /// Parses a command as the user writes it. Errors name the wrong word and what is allowed.
     static Expected<Command> parse(std::string_view line);
 };
 

@@ -19,30 +19,30 @@ enum class Defect : std::uint8_t {
     voteAgain,               ///< votes in spite of votedFor
     forgetTerm,              ///< currentTerm does not survive a restart
     clearVoteInTerm,         ///< AppendEntries clears votedFor within its term
-    leadOn,                  ///< a leader adopts a higher term and goes on leading
+    leadOn,                  ///< a leader adopts a higher term and keeps leading
     countOldVotes,           ///< a candidate counts votes of an older term
-    countReplies,            ///< a candidate counts yeses instead of voters
+    countReplies,            ///< a candidate counts granted replies instead of voters
     halfIsEnough,            ///< a candidate wins with half of the votes, rounded down
     forgetOwnVote,           ///< a candidate counts itself, but its votedFor stays empty
     voteForOldTerm,          ///< votes for a candidate of an older term, in that term
     skipJoint,               ///< several voters change at once, without the joint configuration
-    answerBeforeWriting,     ///< answers before its disk holds what it says
+    answerBeforeWriting,     ///< answers before its state is on disk
     compareLengthOnly,       ///< a voter compares the logs' lengths, not their last terms
     compareTermOnly,         ///< a voter compares the logs' last terms, not their lengths
     compareLengthFirst,      ///< a voter compares the logs' lengths before their last terms
-    truncateAlways,          ///< deletes whatever stands behind the entries of a message
+    truncateAlways,          ///< deletes everything after the entries of a message
     countOldReplies,         ///< a leader counts acknowledgements of an older term
-    replyMeansAll,           ///< a leader takes any acknowledgement for all that it has
-    keepMatchIndex,          ///< a new leader trusts the matchIndex of its earlier reign
-    snapshotDropsRest,       ///< InstallSnapshot, receiver 6: the entries behind the snapshot go, too
+    replyMeansAll,           ///< a leader treats any acknowledgement as covering its whole log
+    keepMatchIndex,          ///< a new leader trusts the matchIndex from when it last led
+    snapshotDropsRest,       ///< InstallSnapshot, receiver 6: the entries after the snapshot are deleted, too
     changeTwice,             ///< a change begins before the last one is committed
     leaveJointEarly,         ///< a leader leaves the joint configuration before it is committed
     countOneMajority,        ///< in a joint configuration, the new majority alone commits
     countLearners,           ///< a leader counts the copies of learners
     countRemovedLeader,      ///< a leader that leaves counts its own copy
-    appendAtEndOnly,         ///< a follower appends new entries at the end, whatever stands there
-    keepSuffix,              ///< a follower replaces what conflicts, and keeps what stands behind it
-    snapshotKeepsRest,       ///< InstallSnapshot, receiver 7: what conflicts with the snapshot stays behind it
+    appendAtEndOnly,         ///< a follower appends new entries at the end, whatever its log holds
+    keepSuffix,              ///< a follower replaces conflicting entries, but keeps those after them
+    snapshotKeepsRest,       ///< InstallSnapshot, receiver 7: entries after a conflicting snapshot are kept
     obeyOldLeader,           ///< a follower obeys a leader of an older term
     commitOwnLast,           ///< AppendEntries, receiver 5: all that a follower holds counts as committed
     applyAtOnce,             ///< applies entries that are not committed
@@ -53,18 +53,18 @@ enum class Defect : std::uint8_t {
     anyRequestRestartsTimer, ///< any request restarts the election timer
     refusalRestartsNoTimer,  ///< entries that are refused do not restart the election timer
     steppingDownStartsNoTimer, ///< a leader that steps down starts no election timer
-    ignoreLeaderOfTerm,        ///< a candidate goes on although another server leads its term
-    denyRepeatedRequest,       ///< a voter denies its own candidate when that asks again
-    ignoreLowerPreVotes,       ///< a yes to a PreVote carries the voter's term, and a lower one is ignored
-    preVoteRaisesTerm,         ///< a PreVote raises the terms of those it asks
-    successorAsksFirst,        ///< whom a leader names as its successor asks by PreVote first
+    ignoreLeaderOfTerm,        ///< a candidate keeps campaigning although another server leads its term
+    denyRepeatedRequest,       ///< a voter denies a repeated request from the candidate that it voted for
+    ignoreLowerPreVotes,       ///< a granted pre-vote carries the voter's term, and is ignored if that is lower
+    preVoteRaisesTerm,         ///< a PreVote raises the terms of its receivers
+    successorAsksFirst,        ///< the target of a leadership transfer runs PreVote first
     learnersNeverVote,         ///< a server that is a learner by its own log never votes
     neverStepBack,             ///< a leader does not decrease nextIndex after a refusal
     voteByCommitIndex,         ///< a candidate names its commitIndex as the end of its log
     stayJoint,                 ///< a joint configuration is never left
     waitForTransfer,           ///< a leader waits for its successor without a limit
     transferWithoutCatchUp,    ///< a successor campaigns before it has caught up
-    end,                       ///< not a defect, but their number
+    end,                       ///< the number of defects
 };
 
 /// The number of defects.

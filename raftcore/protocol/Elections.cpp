@@ -10,7 +10,7 @@ namespace raft {
 void Server::electionTimeout(Effects& effects) {
     if (const auto obstacle = obstacleToElection()) {
         effects.reasons.add(Reason::timeoutWithoutEffect, {*obstacle});
-        // Leaders and servers without a vote have no timer.
+        // Leaders and non-voters have no timer.
         if (*obstacle > 1)
             effects.electionTimer = TimerOrder::restart;
         return;
@@ -189,7 +189,7 @@ void Server::handle(const Message& message, const RequestVoteReply& answer, Effe
         countVotes(effects);
 }
 
-/// Records how many votes or promises there are, and how many win.
+/// Records how many votes or pre-votes there are, and how many are needed.
 void Server::noteVotes(Reason reason, Effects& effects) const {
     const Configuration& now = state_.configuration;
     effects.reasons.add(reason, {state_.votesGranted.intersection(now.voters).size(), votesWanted(),

@@ -13,7 +13,7 @@ static std::size_t votersThatDiffer(const Configuration& now, const Configuratio
     return now.voters.size() + target.voters.size() - 2 * both;
 }
 
-/// Why this server appends no configuration right now, whichever it is.
+/// Why this server would not append any configuration right now.
 static ChangeRefusal refusalNow(const ServerState& state) {
     return state.role != Role::leader  ? ChangeRefusal::noLeader
            : state.transferTarget != 0 ? ChangeRefusal::handingOver

@@ -48,7 +48,7 @@ struct AppendEntries {
     /// The round with which the leader confirms that it still leads (dissertation, section 6.4); 0 before the first.
     std::uint64_t round = 0;
     /// The index of the configuration with which the receiver joined during this leadership; 0 if it was a member
-    /// before. It tells a server that was removed and added again from its earlier life.
+    /// before. It distinguishes a server that was removed and added again from its earlier life.
     Index memberSince = 0;
     bool operator==(const AppendEntries&) const = default;
 };
@@ -140,7 +140,8 @@ struct InstallSnapshotReply {
     bool operator==(const InstallSnapshotReply&) const = default;
 };
 
-/// Invoked by a follower with a read to answer, to learn up to where it must apply first (dissertation, section 6.4).
+/// Invoked by a follower with a read to answer, to get the read index that it must apply first (dissertation, section
+/// 6.4).
 struct ReadIndex {
     /// The follower's number for the read.
     std::uint64_t read = 0;
@@ -225,8 +226,8 @@ struct Message {
     ServerId from = 0;
     /// The receiver: a server, or a client.
     ServerId to = 0;
-    /// The sender's currentTerm at sending, except in a PreVote and its yes. In requests, `from` is the paper's
-    /// candidateId or leaderId. 0 in messages between clients and servers.
+    /// The sender's currentTerm at sending, except in a PreVote and a reply that grants it. In requests, `from` is the
+    /// paper's candidateId or leaderId. 0 in messages between clients and servers.
     Term term = 0;
     Body body;
     /// For `withFields`.
@@ -253,7 +254,7 @@ struct Message {
     }
     /// True if the sender or the receiver is a client.
     [[nodiscard]] bool isClients() const { return kind() >= MessageKind::clientRequest; }
-    /// True if the sender has entered `term`. A PreVote and its yes name a term that may never begin.
+    /// True if the sender has entered `term`. A PreVote and a reply that grants it name a term that may never begin.
     [[nodiscard]] bool provesTerm() const {
         const auto* answer = std::get_if<PreVoteReply>(&body);
         return kind() != MessageKind::preVote && !(answer && answer->voteGranted);
@@ -263,7 +264,7 @@ struct Message {
         const auto* append = std::get_if<AppendEntries>(&body);
         return append && append->entries.empty();
     }
-    /// True if it says more than that all is as it was: it brings entries, refuses them, or orders an election.
+    /// True if the message is more than a keep-alive: it carries entries, refuses them, or orders an election.
     [[nodiscard]] bool isNews() const;
     /// True for a heartbeat or an answer to AppendEntries, of which there are many.
     [[nodiscard]] bool isRoutine() const { return isHeartbeat() || kind() == MessageKind::appendEntriesReply; }
@@ -275,7 +276,7 @@ struct Message {
     [[nodiscard]] std::uint64_t hash() const;
 };
 
-/// A body of this kind, with nothing in it.
+/// An empty body of this kind.
 Message::Body emptyBody(MessageKind kind);
 
 /// The kind's name in files: "RequestVote", "AppendEntriesReply", …

@@ -16,7 +16,7 @@ struct NamedServer {
     ServerId id = 0;
 };
 
-/// A number or flag that says nothing when it is 0 or false.
+/// A number or flag that is meaningless when it is 0 or false.
 template <typename T>
 struct Unless0 {
     T& value;
@@ -30,7 +30,7 @@ struct NumberedEntries {
     Index before = 0;
 };
 
-/// What became of a client's command.
+/// The outcome of a client's command.
 struct Outcome {
     const ClientReply& reply;
 };

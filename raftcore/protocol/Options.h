@@ -35,7 +35,7 @@ struct SnapshotOptions {
     std::uint32_t everyEntries = 100;
     /// How many bytes of a snapshot one InstallSnapshot carries; from 1 to kMaximumChunkBytes.
     std::uint32_t chunkBytes = 1'000;
-    /// How many entries that a snapshot covers the log keeps all the same, so that followers which lag a little need no
+    /// How many entries the log keeps although a snapshot covers them, so that followers which lag a little need no
     /// snapshot. At most kMaximumSnapshotEntries.
     std::uint32_t keepEntries = 0;
     /// See Hasher::addFields.
@@ -86,9 +86,9 @@ struct Options {
     /// The most AppendEntries with entries in flight to one follower whose log is known to agree; when off, each waits
     /// for the answer to the previous one (dissertation, section 10.2.2). At most kMaximumWindow.
     std::uint32_t pipelining = 0;
-    /// The most entries per AppendEntries when several have gathered; replaces entriesPerMessage. Writes gather too:
-    /// whatever a server has to write while its disk is busy shares the next write, unless `asyncWrites` lets it start
-    /// at once (dissertation, section 10.2.2). At most kMaximumEntriesPerMessage.
+    /// The most entries per AppendEntries when several have accumulated; replaces entriesPerMessage. Writes are batched
+    /// too: whatever a server has to write while its disk is busy shares the next write, unless `asyncWrites` lets it
+    /// start at once (dissertation, section 10.2.2). At most kMaximumEntriesPerMessage.
     std::uint32_t batching = 0;
     /// The most bytes of entries per AppendEntries; the first entry is always sent. At most kMaximumByteLimit.
     std::uint32_t bytesPerMessage = 0;
@@ -150,7 +150,7 @@ void forEachOption(Values& options, Set& set, const Visit& visit) {
 
 /// Checks that all values are allowed; the error names the first field that is not, and its range.
 Expected<void> validate(const Options& options);
-/// The same for the options of one server among others.
+/// The same for one server's own options.
 Expected<void> validateOwn(const Options& options);
 
 /// The names of the presets, from the fewest features to the most.

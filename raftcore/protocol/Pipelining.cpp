@@ -71,7 +71,7 @@ void Server::leavePipeline(Progress& peer, Effects& effects) {
 }
 
 bool Server::sendsAhead(const Message& message) const {
-    // Only a careless server answers before its disk has what it says.
+    // Only a careless server answers before its state is on disk.
     if (message.kind() == MessageKind::appendEntriesReply && !follows(Rule::statePersistent))
         return true;
     const bool isLeaders =

@@ -17,7 +17,7 @@ void Server::requestPreVotes(Effects& effects) {
         if (peer != state_.id)
             effects.messages.push_back({state_.id, peer, asked, PreVote{log.lastIndex(), log.lastTerm()}});
     }
-    // This server's own yes promises nothing to others, so it need not be on disk.
+    // This server's own pre-vote promises nothing to others, so it need not be on disk.
     state_.votesGranted.insert(state_.id);
     countPreVotes(effects);
 }
@@ -27,7 +27,7 @@ void Server::handle(const Message& message, const PreVote& request, Effects& eff
     const bool yes = wouldVote(message, request, effects);
     if (!yes && !isUpToDate(request.lastLogIndex, request.lastLogTerm, effects))
         helpOut(message.from, effects);
-    // A refusal carries the own term, so that a server that is behind learns it.
+    // A refusal carries this server's term, so that a server that is behind learns it.
     Term shown = yes ? message.term : state_.persistent.currentTerm;
     if (hasDefects() && yes)
         shown = wrongPreVoteTerm(shown, effects);
@@ -60,7 +60,7 @@ bool Server::wouldVote(const Message& message, const PreVote& request, Effects& 
 }
 
 void Server::handle(const Message& message, const PreVoteReply& answer, Effects& effects) {
-    // A yes is valid for one term only. A no with a higher term has already ended the PreVote.
+    // A granted pre-vote is valid for one term only. A refusal with a higher term has already ended the PreVote.
     const bool isLate = answer.voteGranted && message.term != state_.persistent.currentTerm + 1;
     if (state_.role != Role::preCandidate || isLate) {
         effects.reasons.add(Reason::voteReplyUnneeded, {state_.persistent.currentTerm});

@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-// Which servers should lead rather than others (option electionPriority).
+// Which servers are preferred as leader (option electionPriority).
 
 namespace raft {
 

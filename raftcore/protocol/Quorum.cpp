@@ -8,7 +8,7 @@ namespace raft {
 
 /// The latest time such that a majority has been heard from since; this server always hears itself.
 Time Server::majorityHeardAt(const Configuration& configuration) const {
-    // A clock that was set back may show less than 0, which no index can be.
+    // A clock that was set back may be negative, which an index cannot be.
     constexpr Time kBeginning = Time{1} << 62;
     return static_cast<Time>(configuration.majorityIndex([this](ServerId id) {
                const Progress* peer = state_.progressOf(id);
@@ -19,7 +19,7 @@ Time Server::majorityHeardAt(const Configuration& configuration) const {
 }
 
 /// Moves the limit to one shortest election timeout after a majority was last heard from. A sole voter needs no limit,
-/// so one set while others voted is stopped.
+/// so any limit from when there were other voters is stopped.
 void Server::watchQuorum(Effects& effects) const {
     if (!options_.checkQuorum)
         return;
@@ -36,7 +36,7 @@ void Server::quorumTimeout(Effects& effects) {
     RAFT_ASSERT(state_.role == Role::leader);
     const Configuration& now = state_.configuration;
     const Time heard = majorityHeardAt(now);
-    // In a joint configuration one of two majorities may be there still.
+    // In a joint configuration, one of the two majorities may still be there.
     std::uint64_t missing = 0;
     if (!now.outgoing.empty() && majorityHeardAt({now.outgoing, {}, {}, false}) > heard)
         missing = 1;

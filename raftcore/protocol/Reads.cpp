@@ -225,7 +225,8 @@ void Server::repeatReads(Effects& effects) {
     askAgain(isSilent, effects);
 }
 
-/// With Behaviour::first, the heartbeats of the round that a request begins already make the follower ask once more.
+/// With Behaviour::first, the follower asks again on every heartbeat, even those of the round that its own request
+/// started.
 void Server::repeatReadsAtOnce(Effects& effects) {
     if (behaviour_ < Behaviour::second)
         askAgain([](const PendingRead&) { return true; }, effects);

@@ -7,118 +7,118 @@
 #include <cstdint>
 #include <initializer_list>
 
-// Why a server did what it did: one reason for each thing done, with the values that decided. raftcore/explain has one
-// row for each reason, with its rules, its weight and its words.
+// Why a server did what it did: one reason for each thing done, with the deciding values. raftcore/explain has one row
+// for each reason, with its rules, its weight and its words.
 
 namespace raft {
 
 /// What was done and why. The comments name the values, in order.
 enum class Reason : std::uint8_t {
-    termAdopted,             ///< old term, new term
-    leaderSteppedDown,       ///< new term
-    candidateGaveUp,         ///< new term, 1 if it was only a pre-candidate
-    candidateFoundLeader,    ///< leader, term, 1 if it was only a pre-candidate
-    electionStarted,         ///< new term, votes needed, of the outgoing voters or 0
-    electionRestarted,       ///< new term, votes needed, of the outgoing voters or 0
-    votesRequested,          ///< last log index, last log term
-    voteRefusedOldTerm,      ///< candidate's term, own term
-    voteRefusedGiven,        ///< who has the vote, term
-    voteRefusedLog,          ///< candidate's last term, candidate's last index, own last term, own last index
-    voteGranted,             ///< candidate's last term, candidate's last index, own last term, own last index
-    voteGrantedAgain,        ///< term
-    voteReceived,            ///< votes now, votes needed, both of the outgoing voters or 0
-    voteDenied,              ///< votes now, votes needed, both of the outgoing voters or 0
-    electionWon,             ///< term, votes, votes of the outgoing voters, how many those are
-    noOpAppended,            ///< index, term
-    appendRefusedOldTerm,    ///< leader's term, own term
-    secondLeader,            ///< the other leader, term
-    appendRefusedMissing,    ///< prevLogIndex, prevLogTerm, own last index
-    appendRefusedTerm,       ///< prevLogIndex, prevLogTerm, own term there
-    conflictNamed,           ///< conflictIndex, conflictTerm
-    logsAgree,               ///< index up to which logs agree, own snapshot's last index or 0
-    entriesDeleted,          ///< first index, last index, own term at the first, leader's term there
-    entriesAppended,         ///< first index, last index
-    entriesKnown,            ///< first index, last index, own snapshot's last index or 0
-    commitFollowed,          ///< old commitIndex, new commitIndex, leaderCommit
-    leaderHeard,             ///< leader, term
-    replyLate,               ///< reply's term, own term
-    voteReplyUnneeded,       ///< own term
-    refusalOutdated,         ///< refused prevLogIndex, nextIndex
-    matchAdvanced,           ///< peer, old matchIndex, new matchIndex
-    matchConfirmed,          ///< peer, matchIndex
-    nextSteppedBack,         ///< peer, old nextIndex, new nextIndex
-    nextSkippedBack,         ///< peer, old nextIndex, new nextIndex, term found there
-    commitAdvanced,          ///< old commitIndex, new commitIndex, outgoing voters that hold it, how many those are
-    commitHeldBack,          ///< index, its term, own term
-    heartbeatsSent,          ///< term
-    entriesSent,             ///< peer or 0 for several, first index, last index
-    entriesRepeated,         ///< last index of the leader's log
-    commandAppended,         ///< index, term
-    commandRefused,          ///< known leader or 0
-    entriesApplied,          ///< first index, last index
-    stateWritten,            ///< term, last index, candidate voted for or 0
-    restarted,               ///< term, last index, snapshot's last index or 0, candidate voted for or 0
-    timeoutWithoutEffect,    ///< why (0 leader, 1 non-voter, 2 snapshot, 3 configuration not applied, 4 disk full)
-    heartbeatWithoutEffect,  ///< nothing
-    voteHeldOff,             ///< asked term, known leader, time since it was heard, shortest election timeout
-    preVoteStarted,          ///< asked term, votes needed, of the outgoing voters or 0
-    preVoteGranted,          ///< asked term
-    preVoteRefusedTerm,      ///< asked term, own term
-    preVoteRefusedGiven,     ///< who has the vote, term
-    preVoteRefusedLog,       ///< asker's last term, asker's last index, own last term, own last index
-    preVoteRefusedLeader,    ///< asked term, known leader, time since it was heard, shortest election timeout
-    preVoteReceived,         ///< votes now, votes needed, both of the outgoing voters or 0
-    preVoteDenied,           ///< votes now, votes needed, both of the outgoing voters or 0
-    electionAfterPreVote,    ///< new term, votes needed, of the outgoing voters or 0
-    quorumLost,              ///< term, time since a majority was heard, in whom (0 all, 1 new, 2 outgoing voters)
-    transferStarted,         ///< target, its matchIndex, own last index
-    transferSent,            ///< target, last index
-    transferGivenUp,         ///< target, time since it began; 0 if the target is no longer a voter
-    electionTransferred,     ///< new term, votes needed, of the outgoing voters or 0
-    timeoutNowOutdated,      ///< its term, own term
-    timeoutNowIgnored,       ///< why (0 leader, 1 non-voter, 2 snapshot, 3 configuration not applied, 4 disk full)
-    commandHeldBack,         ///< target
-    snapshotTaken,           ///< lastIncludedIndex, lastIncludedTerm, entries discarded, bytes
-    snapshotRefusedOldTerm,  ///< leader's term, own term
-    snapshotKnown,           ///< lastIncludedIndex, own commitIndex
-    chunkStored,             ///< offset, bytes there now, lastIncludedIndex
-    chunkMisplaced,          ///< offset, bytes there, lastIncludedIndex
-    snapshotInstalled,       ///< lastIncludedIndex, lastIncludedTerm, bytes, old commitIndex
-    suffixKept,              ///< lastIncludedIndex, last index
-    logDiscarded,            ///< lastIncludedIndex, old last index
-    snapshotApplied,         ///< lastIncludedIndex
-    chunkSent,               ///< peer, lastIncludedIndex, bytes sent with it, bytes in all
-    snapshotAccepted,        ///< peer, matchIndex
-    chunkReplyOutdated,      ///< answered offset, awaited offset
-    readByLease,             ///< index, time left of the lease
-    readRefused,             ///< known leader or 0
-    readForwarded,           ///< leader
-    readKnown,               ///< follower that asks
-    readIndexLearned,        ///< readIndex, own lastApplied
-    readAwaitsCommit,        ///< term
-    readIndexNoted,          ///< index, round
-    roundBegun,              ///< round
-    roundConfirmed,          ///< round, 1 when it renews a lease
-    readAnswered,            ///< index, how (0 after a round, 1 by lease, 2 on a follower)
-    readIndexTold,           ///< follower, readIndex
-    readsFailed,             ///< how many
-    voteHeldAfterRestart,    ///< asked term, time left
-    clientAsks,              ///< server, how it reads (ReadMode), serial, session
-    clientRetries,           ///< server, attempt, serial, session
-    clientEnqueues,          ///< nothing
-    commandKnown,            ///< index, session, serial, 1 when its answer is kept
-    clientAnswered,          ///< server, request, index, how it reads (ReadMode)
-    clientRefused,           ///< server, known leader or 0, server that the client tries next or 0 for any
-    clientExpired,           ///< server, request, index
-    clientIgnores,           ///< server
-    requestKnown,            ///< client (see clientParty)
-    readBehind,              ///< client (see clientParty), index that it has seen, own lastApplied
-    changeRefused,           ///< why (ChangeRefusal), known leader or 0, 1 with applyTimeConfiguration
-    catchUpBegan,            ///< voters wanted, own last index
-    catchUpDone,             ///< rounds, index
-    catchUpGivenUp,          ///< rounds, duration of the last, how many joined for it and leave again
-    configurationAppended,   ///< index, 1 if joint, 2 if left only on request, kind of change (ChangeStep)
-    configurationAdopted,    ///< index
+    termAdopted,          ///< old term, new term
+    leaderSteppedDown,    ///< new term
+    candidateGaveUp,      ///< new term, 1 if it was only a pre-candidate
+    candidateFoundLeader, ///< leader, term, 1 if it was only a pre-candidate
+    electionStarted,      ///< new term, votes needed, votes needed from outgoing voters or 0
+    electionRestarted,    ///< new term, votes needed, votes needed from outgoing voters or 0
+    votesRequested,       ///< last log index, last log term
+    voteRefusedOldTerm,   ///< candidate's term, own term
+    voteRefusedGiven,     ///< candidate voted for, term
+    voteRefusedLog,       ///< candidate's last term, candidate's last index, own last term, own last index
+    voteGranted,          ///< candidate's last term, candidate's last index, own last term, own last index
+    voteGrantedAgain,     ///< term
+    voteReceived,         ///< votes now, votes needed, the same two for outgoing voters or 0
+    voteDenied,           ///< votes now, votes needed, the same two for outgoing voters or 0
+    electionWon,          ///< term, votes, votes from outgoing voters, number of outgoing voters
+    noOpAppended,         ///< index, term
+    appendRefusedOldTerm, ///< leader's term, own term
+    secondLeader,         ///< the other leader, term
+    appendRefusedMissing, ///< prevLogIndex, prevLogTerm, own last index
+    appendRefusedTerm,    ///< prevLogIndex, prevLogTerm, own term there
+    conflictNamed,        ///< conflictIndex, conflictTerm
+    logsAgree,            ///< index up to which logs agree, own snapshot's last index or 0
+    entriesDeleted,       ///< first index, last index, own term at the first, leader's term there
+    entriesAppended,      ///< first index, last index
+    entriesKnown,         ///< first index, last index, own snapshot's last index or 0
+    commitFollowed,       ///< old commitIndex, new commitIndex, leaderCommit
+    leaderHeard,          ///< leader, term
+    replyLate,            ///< reply's term, own term
+    voteReplyUnneeded,    ///< own term
+    refusalOutdated,      ///< refused prevLogIndex, nextIndex
+    matchAdvanced,        ///< peer, old matchIndex, new matchIndex
+    matchConfirmed,       ///< peer, matchIndex
+    nextSteppedBack,      ///< peer, old nextIndex, new nextIndex
+    nextSkippedBack,      ///< peer, old nextIndex, new nextIndex, term found there
+    commitAdvanced,       ///< old commitIndex, new commitIndex, outgoing voters that hold it, number of outgoing voters
+    commitHeldBack,       ///< index, its term, own term
+    heartbeatsSent,       ///< term
+    entriesSent,          ///< peer or 0 for several, first index, last index
+    entriesRepeated,      ///< last index of the leader's log
+    commandAppended,      ///< index, term
+    commandRefused,       ///< known leader or 0
+    entriesApplied,       ///< first index, last index
+    stateWritten,         ///< term, last index, candidate voted for or 0
+    restarted,            ///< term, last index, snapshot's last index or 0, candidate voted for or 0
+    timeoutWithoutEffect, ///< why (0 leader, 1 non-voter, 2 snapshot, 3 configuration not applied, 4 disk full)
+    heartbeatWithoutEffect, ///< nothing
+    voteHeldOff,            ///< asked term, known leader, time since it was heard, shortest election timeout
+    preVoteStarted,         ///< asked term, votes needed, votes needed from outgoing voters or 0
+    preVoteGranted,         ///< asked term
+    preVoteRefusedTerm,     ///< asked term, own term
+    preVoteRefusedGiven,    ///< candidate voted for, term
+    preVoteRefusedLog,      ///< asker's last term, asker's last index, own last term, own last index
+    preVoteRefusedLeader,   ///< asked term, known leader, time since it was heard, shortest election timeout
+    preVoteReceived,        ///< votes now, votes needed, the same two for outgoing voters or 0
+    preVoteDenied,          ///< votes now, votes needed, the same two for outgoing voters or 0
+    electionAfterPreVote,   ///< new term, votes needed, votes needed from outgoing voters or 0
+    quorumLost,             ///< term, time since a majority was heard, which majority (0 all, 1 new, 2 outgoing voters)
+    transferStarted,        ///< target, its matchIndex, own last index
+    transferSent,           ///< target, last index
+    transferGivenUp,        ///< target, time since it began; 0 if the target is no longer a voter
+    electionTransferred,    ///< new term, votes needed, votes needed from outgoing voters or 0
+    timeoutNowOutdated,     ///< its term, own term
+    timeoutNowIgnored,      ///< why (0 leader, 1 non-voter, 2 snapshot, 3 configuration not applied, 4 disk full)
+    commandHeldBack,        ///< target
+    snapshotTaken,          ///< lastIncludedIndex, lastIncludedTerm, entries discarded, bytes
+    snapshotRefusedOldTerm, ///< leader's term, own term
+    snapshotKnown,          ///< lastIncludedIndex, own commitIndex
+    chunkStored,            ///< offset, bytes there now, lastIncludedIndex
+    chunkMisplaced,         ///< offset, bytes there, lastIncludedIndex
+    snapshotInstalled,      ///< lastIncludedIndex, lastIncludedTerm, bytes, old commitIndex
+    suffixKept,             ///< lastIncludedIndex, last index
+    logDiscarded,           ///< lastIncludedIndex, old last index
+    snapshotApplied,        ///< lastIncludedIndex
+    chunkSent,              ///< peer, lastIncludedIndex, bytes sent with it, total bytes
+    snapshotAccepted,       ///< peer, matchIndex
+    chunkReplyOutdated,     ///< answered offset, awaited offset
+    readByLease,            ///< index, time left of the lease
+    readRefused,            ///< known leader or 0
+    readForwarded,          ///< leader
+    readKnown,              ///< follower that asks
+    readIndexLearned,       ///< readIndex, own lastApplied
+    readAwaitsCommit,       ///< term
+    readIndexNoted,         ///< index, round
+    roundBegun,             ///< round
+    roundConfirmed,         ///< round, 1 when it renews a lease
+    readAnswered,           ///< index, how (0 after a round, 1 by lease, 2 on a follower)
+    readIndexTold,          ///< follower, readIndex
+    readsFailed,            ///< how many
+    voteHeldAfterRestart,   ///< asked term, time left
+    clientAsks,             ///< server, how it reads (ReadMode), serial, session
+    clientRetries,          ///< server, attempt, serial, session
+    clientEnqueues,         ///< nothing
+    commandKnown,           ///< index, session, serial, 1 when its answer is kept
+    clientAnswered,         ///< server, request, index, how it reads (ReadMode)
+    clientRefused,          ///< server, known leader or 0, server that the client tries next or 0 for any
+    clientExpired,          ///< server, request, index
+    clientIgnores,          ///< server
+    requestKnown,           ///< client (see clientParty)
+    readBehind,             ///< client (see clientParty), index that it has seen, own lastApplied
+    changeRefused,          ///< why (ChangeRefusal), known leader or 0, 1 with applyTimeConfiguration
+    catchUpBegan,           ///< voters wanted, own last index
+    catchUpDone,            ///< rounds, index
+    catchUpGivenUp,         ///< rounds, duration of the last, how many joined for it and leave again
+    configurationAppended,  ///< index, 1 if joint, 2 if left only on request, kind of change (ChangeStep)
+    configurationAdopted,   ///< index
     configurationRolledBack, ///< its index, index of the one in force again
     leaderRemoved,           ///< term, index of the configuration
     commandWithoutRoom,      ///< nothing
@@ -145,7 +145,7 @@ enum class Reason : std::uint8_t {
     outcomeUnknown,          ///< server, server that the client tries next or 0 for any
     refusalBelowMatch,       ///< refused prevLogIndex, matchIndex
     readLocally,             ///< own lastApplied
-    answerKnown,             ///< 1 for a yes, 1 for an answer to PreVote
+    answerKnown,             ///< 1 if granted, 1 for an answer to PreVote
     clientSentOn,            ///< server, attempt, serial, session
     leaderWithoutRoom,       ///< term
     termReported,            ///< old term, new term
@@ -157,13 +157,13 @@ enum class Reason : std::uint8_t {
     appliedReported,         ///< old lastApplied, new lastApplied
     ruleLeftOut,             ///< the mistake (Defect)
     ownEntriesDropped,       ///< first index, last index
-    end,                     ///< not a reason, but their number
+    end,                     ///< the number of reasons
 };
 
 /// The number of reasons.
 inline constexpr auto kReasons = static_cast<std::size_t>(Reason::end);
 
-/// A reason with the values that decided.
+/// A reason with its deciding values.
 struct Because {
     Reason reason{};
     std::array<std::uint64_t, 4> values{};

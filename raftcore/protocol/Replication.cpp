@@ -24,7 +24,7 @@ Index Server::propose(Shared<Command> command, Effects& effects) {
         effects.reasons.add(Reason::commandRefusedFull, {ownUncommitted(), options_.uncommittedEntries});
         return 0;
     }
-    // Leaders 2: append to the own log first; the client gets its answer once the entry is applied.
+    // Leaders 2: append to the leader's own log first; the client gets its answer once the entry is applied.
     appendOwn(std::move(command), effects);
     const Index index = state_.persistent.log.lastIndex();
     effects.reasons.add(Reason::commandAppended, {index, state_.persistent.currentTerm});
@@ -260,7 +260,7 @@ void Server::refused(Progress& peer, const AppendEntriesReply& answer, Effects& 
     sendEntries(peer, effects);
 }
 
-/// Ignores a refusal. If it is below matchIndex, the leader must take it for a late one: a server keeps what it
+/// Ignores a refusal. If it is below matchIndex, the leader must assume that it is late: a server keeps what it
 /// acknowledged on its disk (Figure 2, persistent state), and matchIndex never decreases. A server that lost its disk
 /// breaks that promise. It cannot catch up as the same server; it can only return as a new one, removed and added
 /// again, of which nothing is known yet (refreshPeers).
@@ -274,7 +274,7 @@ void Server::ignoreRefusal(const Progress& peer, Index refused, Effects& effects
 /// The peer's log agrees, but its disk is full. The entries that it holds count, and it gets no more until the next
 /// heartbeat repeats those that did not fit.
 void Server::findsNoRoom(Progress& peer, const AppendEntriesReply& answer, Effects& effects) {
-    // It has found room since, or was never sent these entries.
+    // The peer has found room since, or was never sent these entries.
     if (answer.prevLogIndex < peer.matchIndex || answer.prevLogIndex >= peer.nextIndex) {
         effects.reasons.add(Reason::refusalOutdated, {answer.prevLogIndex, peer.nextIndex});
         return;

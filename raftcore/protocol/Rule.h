@@ -93,7 +93,7 @@ inline constexpr std::size_t kRules = 71;
 struct RuleText {
     /// Its stable identifier, as files and scripts name it: "append-entries.receiver.3".
     const char* id;
-    /// Its name for people: "AppendEntries, receiver 3".
+    /// Its display name: "AppendEntries, receiver 3".
     const char* title;
     /// The paper's section or figure, "§5.3", or the dissertation's section, "D 4.2.3". A rule that departs from the
     /// dissertation says so: "unlike D 4.1", "beyond D 3.10".

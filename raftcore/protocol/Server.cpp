@@ -212,7 +212,7 @@ void Server::becomeLeader(Effects& effects) {
     effects.changed |= change::kRole | change::kLeader | change::kNextIndex | change::kMatchIndex;
     // Take nextIndex before appending a no-op, so that the first message carries the no-op (Figure 7).
     const Index next = state_.persistent.log.lastIndex() + 1;
-    // Only a careless server has any from an earlier reign.
+    // Only a careless server has peers left from when it last led.
     const std::vector<Progress> former = std::exchange(state_.peers, {});
     for (const ServerId peer : state_.configuration.members()) {
         if (peer != state_.id)

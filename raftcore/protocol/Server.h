@@ -51,8 +51,9 @@ public:
     /// Changes the options.
     void setOptions(const Options& options, Effects& effects);
 
-    /// Sets the time on this server's own clock and the shortest possible election timeout, in microseconds, and how it
-    /// behaves. Call it before every other input. Time goes back only when somebody sets the clock, also below 0.
+    /// Sets the time on this server's own clock and the shortest possible election timeout, in microseconds, and the
+    /// behaviour. Call it before every other input. Time goes back, possibly below 0, only when an action sets the
+    /// clock.
     void tick(Time now, Time shortestTimeout, Behaviour behaviour = kPresentBehaviour) {
         now_ = now;
         shortestTimeout_ = shortestTimeout;
@@ -66,9 +67,9 @@ public:
     }
     /// Handles a message addressed to this server.
     void receive(const Message& message, Effects& effects);
-    /// The election timer ran out, or was made to.
+    /// The election timer expired, or a timeout was forced.
     void electionTimeout(Effects& effects);
-    /// The heartbeat timer ran out, or was made to.
+    /// The heartbeat timer expired, or a heartbeat was forced.
     void heartbeatTimeout(Effects& effects);
     /// A leader has not heard from a majority in time (option checkQuorum).
     void quorumTimeout(Effects& effects);
@@ -87,8 +88,8 @@ public:
     /// Leaves a joint configuration that waits for this request. If that is refused, nothing changes and the reason
     /// says why.
     void leaveJointConfiguration(Effects& effects);
-    /// True if this server can start an election: it votes, or does until a configuration without it is committed, or
-    /// helps out.
+    /// True if this server can start an election: it is a voter, or stays one until a configuration without it is
+    /// committed, or `helpsOut` is set.
     [[nodiscard]] bool mayCampaign() const;
     /// Takes a client's command. Returns the index of its entry, or 0 if this server refuses: it does not lead, is
     /// transferring its leadership, has a full disk, or has too many uncommitted entries.
@@ -101,8 +102,8 @@ public:
     /// A server that has just started knows that the entries up to `commitIndex` are committed, and has applied them.
     /// The log must hold them, or its snapshot cover them.
     void startWith(Index commitIndex) { state_.commitIndex = state_.lastApplied = commitIndex; }
-    /// The election timeouts, or the rules that a lease relies on, change: answers given under the old ones no longer
-    /// give a lease.
+    /// Call when the election timeouts, or the rules that a lease relies on, change: answers given under the old ones
+    /// no longer give a lease.
     void endLease();
     /// True for a message that need not wait for this server's disk (option asyncWrites): a leader's entries and
     /// snapshots. Its term is already durable, and the other servers' copies of an entry count without its own.
@@ -124,10 +125,10 @@ public:
     /// those that the log still holds; there must be at least one.
     void takeSnapshot(std::string data, Effects& effects);
 
-    /// Takes a state that somebody else computed for this server, and how its log ends, unless that is null. Whatever
-    /// was not said stays. The reasons are the differences.
+    /// Adopts an externally computed state, and the log's ending unless that is null. Unspecified values are unchanged.
+    /// Each difference is recorded as a reason.
     void adopt(const KnownState& said, const LogEnding* ending, Effects& effects);
-    /// Begins to run by itself, from a state that was adopted.
+    /// Starts running on its own from an adopted state.
     void goOn(Effects& effects);
 
     bool operator==(const Server&) const = default;
@@ -150,7 +151,7 @@ private:
     void becomeCandidate(Effects& effects);
     void becomeLeader(Effects& effects);
     void issueWrite(Effects& effects);
-    /// What this leader knows of `peer`, to be changed; null if it has no such peer.
+    /// This leader's state for `peer`, for modification; null if it has no such peer.
     Progress* progressOf(ServerId peer) { return const_cast<Progress*>(state_.progressOf(peer)); }
     /// Notes what an input changed, bits of `change`, some of which must be on disk.
     void mustWrite(std::uint32_t changed, Effects& effects) {
@@ -289,7 +290,7 @@ private:
     void sendTimeoutNow(const Progress& target, Effects& effects);
     void endTransfer(Effects& effects);
 
-    // States that somebody else computed (Adoption.cpp).
+    // Externally computed states (Adoption.cpp).
     void adoptRole(Role role, Effects& effects);
     void adoptLog(const LogEnding& ending, Effects& effects);
 

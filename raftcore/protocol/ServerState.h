@@ -33,8 +33,8 @@ struct PersistentState {
     ServerId votedFor = 0;
     /// The log; after a snapshot, the part that follows it.
     Log log;
-    /// The latest snapshot; none at first. Invariant: the log holds all that follows it, and before its end at most
-    /// what SnapshotOptions::keepEntries says (§7).
+    /// The latest snapshot; none at first. Invariant: the log holds every entry after it, and at most
+    /// SnapshotOptions::keepEntries of the entries that it covers (§7).
     Shared<Snapshot> snapshot;
     /// The index of the latest configuration that took effect under the option applyTimeConfiguration; 0 if none. A
     /// restarted server does not know what is committed, but must not go back to a configuration whose servers may be
@@ -72,7 +72,7 @@ struct Progress {
     /// The highest round that it has answered.
     std::uint64_t ackedRound = 0;
     /// The index of the configuration with which it joined in this term; 0 if it was a member at the election. Answers
-    /// that name another index come from an earlier life of the server, when its disk may have held more.
+    /// that name a different index come from an earlier life of the server, when its disk may have held more.
     Index memberSince = 0;
     /// True while several AppendEntries may be in flight to it: nextIndex then advances when they are sent, and
     /// awaitedIndex is 0 (option pipelining).
@@ -205,9 +205,10 @@ struct ServerState {
     /// With electionPriority: this server campaigns only if its priority is at least this. None until the first timeout
     /// without a leader; that means the highest priority of all voters.
     std::optional<std::uint32_t> targetPriority;
-    /// The votes for this candidate (its own once durable) or the promises to this pre-candidate; empty in other roles.
+    /// The votes for this candidate (its own once durable) or the pre-votes for this pre-candidate; empty in other
+    /// roles.
     ServerSet votesGranted;
-    /// Who refused this candidate a vote in this term, or this pre-candidate a promise.
+    /// The servers that refused this candidate a vote in this term, or this pre-candidate a pre-vote.
     ServerSet votesDenied;
     /// What a leader knows of the other servers, in ascending order; empty in other roles.
     std::vector<Progress> peers;
@@ -230,7 +231,7 @@ struct ServerState {
     std::vector<PendingWrite> pendingWrites;
     /// True while the disk has no room for new entries. Term and vote are overwritten in place, so they always fit.
     bool diskFull = false;
-    /// How many yeses this candidate has counted twice; 0 unless it makes that mistake (Defect::countReplies).
+    /// How many votes this candidate has counted twice; 0 unless it makes that mistake (Defect::countReplies).
     std::uint64_t repeatedVotes = 0;
 
     /// See Hasher::addFields.

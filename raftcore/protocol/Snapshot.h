@@ -7,11 +7,11 @@
 
 #include <string>
 
-// What replaces a log's discarded entries (§7).
+// The snapshot that replaces a log's discarded entries (§7).
 
 namespace raft {
 
-/// The state machine after it applied the entries up to an index, and what else replaces those entries.
+/// The state machine after it applied the entries up to an index, and the metadata that replaces those entries.
 struct Snapshot {
     /// The index of the last entry that it covers.
     Index lastIncludedIndex = 0;

@@ -27,7 +27,8 @@ void Server::transferLeadership(ServerId target, Effects& effects) {
 /// The target holds every entry, so it wins if a majority hears it. Sent again after each of its answers, because the
 /// message may be lost; one that arrives after the election has an older term and does nothing.
 void Server::sendTimeoutNow(const Progress& target, Effects& effects) {
-    // The receiver campaigns whenever this arrives, and nobody holds it off, so this term can have no lease any more.
+    // The receiver campaigns whenever this arrives, and no voter holds it off, so there can be no more leases in this
+    // term.
     state_.leadership.leaseBegan.reset();
     state_.leadership.leaselessUpTo = ~std::uint64_t{0};
     send(target.peer, TimeoutNow{}, effects);

@@ -5,10 +5,10 @@
 
 #include <vector>
 
-// What a person or a scenario can do to a cluster. The kinds are in ServerActions.h, NetworkActions.h, ClientActions.h,
+// What the user or a scenario can do to a cluster. The kinds are in ServerActions.h, NetworkActions.h, ClientActions.h,
 // MembershipActions.h, SettingActions.h and GuestActions.h; Actions.h lists them all. `kName` is the action's name in
-// files. `kOrder` is a short command for people, in which %1 is the action's first field in files, %2 the second, and
-// so on.
+// files. `kOrder` is a short imperative for display, in which %1 is the action's first field in files, %2 the second,
+// and so on.
 
 namespace raft {
 

@@ -308,7 +308,7 @@ public:
         return {};
     }
 
-    /// Whatever could not come from a server that keeps its own log in order is refused; the rest is for the receiver.
+    /// Refuses any message that a server with a well-formed log could not send; the receiver handles the rest.
     Expected<void> operator()(const action::Send& send) const {
         const Message& message = send.message;
         if (std::find(kMadeUpKinds.begin(), kMadeUpKinds.end(), message.kind()) == kMadeUpKinds.end()) {
@@ -334,7 +334,7 @@ public:
         return {};
     }
 
-    /// A client of somebody else's servers asks one thing at a time, and hears only of what it has asked.
+    /// A client of external servers has one request at a time, and only gets answers to its own requests.
     Expected<void> mustBeHeard(const Observation& seen) const {
         if (!seen.client)
             return {};
@@ -391,7 +391,7 @@ public:
         return visit(*this, *seen.action);
     }
 
-    /// A server can go on only from a state that is known, and that a server can be in.
+    /// A server can continue only from a state that is known and valid.
     Expected<void> operator()(const action::TakeOver& over) const {
         if (over.server != 0 && !cluster_.findHost(over.server))
             return unknownServer(over.server);

@@ -158,7 +158,8 @@ public:
         copy.fate = LossReason::none;
         copy.arrived = false;
         copy.cause = context_.record.index;
-        // Nothing happens at the receiver yet, and what the copy says its sender knew.
+        // Nothing happens at the receiver yet, and the copy only carries what the sender knew when it sent the
+        // original.
         context_.record.cause = original.cause;
         context_.record.server = 0;
         context_.report(original);
@@ -354,12 +355,12 @@ public:
     void operator()(const action::SpreadTimers&) { spreadElectionTimers(cluster_.timing_.electionTimeout); }
 
 private:
-    /// True for an action of which a live server itself says what follows.
+    /// True for an action whose effects a live server reports itself.
     static bool isInput(const Action& action) {
         return action.is<action::Timeout, action::Heartbeat, action::Submit, action::Read, action::Deliver>();
     }
 
-    /// Gives a server an input with these values, and carries out what it wants done.
+    /// Gives a server an input with these values, and carries out its effects.
     void give(ServerId server, const auto& input, const auto&... values) {
         Host& host = cluster_.host(server);
         (cluster_.awake(host).*input)(values..., cluster_.effects_);
@@ -392,8 +393,8 @@ private:
         loadFromDisk(host);
     }
 
-    /// The disk had said that all was written. What is lost can be counted by a leader already, or promised to a
-    /// candidate, so the server may break its word (Figure 2, persistent state).
+    /// The disk had reported the writes as durable. The lost data may already have been counted by a leader, or
+    /// promised to a candidate, so the server may break its promises (Figure 2, persistent state).
     void loseWrites(Host& host, const action::Stop& stop) {
         PersistentState left = host.durable();
         if (stop.lostEntries > 0) {
@@ -407,8 +408,8 @@ private:
         host.disk = std::move(left);
     }
 
-    /// Fills in what a made-up message needs to be taken for one of the sender's: beside the paper's fields, a server
-    /// names the configuration with which its peer joined, and a snapshot has contents.
+    /// Fills in what a made-up message needs to pass as the sender's: besides the paper's fields, a server names the
+    /// configuration with which its peer joined, and a snapshot has contents.
     void completeMessage(Message& message) const {
         const ServerState& sender = cluster_.server(message.from);
         const ServerState& receiver = cluster_.server(message.to);
@@ -460,7 +461,7 @@ private:
         return cluster_.takeMessage(*cluster_.findMessage(*cluster_.choose(choice)), context_);
     }
 
-    /// Loses a message of which somebody says that it was lost.
+    /// Drops a message that was reported as lost.
     void lose(std::uint64_t id) {
         const InFlight message = cluster_.takeMessage(*cluster_.findMessage(id), context_);
         const LossReason reason = cluster_.lossOf(message);

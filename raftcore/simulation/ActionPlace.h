@@ -7,21 +7,21 @@
 #include <cstdint>
 #include <vector>
 
-// Where people find an action: in the menu of what it acts on. It follows from the action's fields, so that menus,
-// pages and the hints of lessons agree, and a new action needs no entry anywhere.
+// Where the user finds an action: in the menu of the object that it acts on. This follows from the action's fields, so
+// that menus, pages and the hints of lessons agree, and a new action needs no entry anywhere.
 
 namespace raft {
 
-/// What an action is chosen on.
+/// The kind of object whose menu offers an action.
 enum class ActionPlace : std::uint8_t { cluster, server, link, message };
 
-/// Where people find this action.
+/// Where the user finds this action.
 ActionPlace placeOf(const Action& action);
 
 /// The server that an action is about, whose menu offers it; 0 if there is none.
 ServerId subjectOf(const Action& action);
 
-/// The actions that need nothing to be said: each kind without fields, once.
+/// The actions that need no input: one of each kind without fields.
 std::vector<Action> plainActions();
 
 } // namespace raft

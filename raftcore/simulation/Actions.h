@@ -9,8 +9,8 @@
 #include "raftcore/simulation/ServerActions.h"
 #include "raftcore/simulation/SettingActions.h"
 
-// The list of all actions, for sources that have something to say about each. A new action can stand here, too, while
-// few others need it: most of the program includes one of the headers above, and is compiled again when they change.
+// The list of all actions, for source files that handle every kind. A new action can also be defined here while few
+// files need it: most of the program includes one of the headers above, and is recompiled when they change.
 
 namespace raft {
 

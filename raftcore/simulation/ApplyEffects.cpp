@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-// Carries out what a server wants done after an input: writing, sending, setting timers, applying.
+// Carries out a server's effects after an input: writing, sending, setting timers, applying.
 
 namespace raft {
 
@@ -38,7 +38,7 @@ void Cluster::noteCommitted(const ServerState& state) {
         committed_.append(log.at(index));
 }
 
-/// Drops the committed entries that no server holds one by one any more, so that memory does not grow with the run.
+/// Drops the committed entries that every server has compacted, so that memory does not grow with the run.
 void Cluster::compactCommitted() {
     Index held = committed_.lastIndex();
     for (const Host& each : hosts_)
@@ -56,7 +56,7 @@ std::vector<LostEntry> Cluster::lostEntries(const Log& before, const ServerState
         return index > log.lastIndex() || (kept.has(index) && kept.termAt(index) != before.termAt(index));
     };
     std::vector<LostEntry> lost;
-    // Logs that agree at one index agree up to there (Log Matching), so what is lost is the end.
+    // Logs that agree at one index agree up to there (Log Matching), so the lost entries are a suffix.
     for (Index index = before.lastIndex(); index > before.baseIndex() && isLost(index); --index)
         lost.push_back({after.id, index, before.at(index), requestOf(before.at(index))});
     std::reverse(lost.begin(), lost.end());
@@ -159,7 +159,7 @@ bool Cluster::writesTakeTime(const Host& host) const {
     return timing_.diskWrite.high > 0 || host.diskState == DiskState::slow;
 }
 
-/// While writes take time, the host keeps what its disk holds apart from the server's state.
+/// While writes take time, the host stores the disk's content separately from the server's state.
 void Cluster::adjustDisk(Host& host) {
     if (writesTakeTime(host) && !host.disk)
         host.disk = host.durable();

@@ -55,7 +55,7 @@ private:
             changes_.push_back({after_.id(), field, peer, {}, std::move(from), std::move(to)});
     }
 
-    /// A pre-candidate holds promises, not votes, so the two are never compared with each other.
+    /// A pre-candidate holds pre-votes, not votes, so the two are never compared with each other.
     static std::size_t votesBefore(const ServerState& old, const ServerState& now) {
         const bool isSame = (old.role == Role::preCandidate) == (now.role == Role::preCandidate);
         return isSame ? old.votesGranted.size() : 0;
@@ -124,7 +124,7 @@ std::vector<Change> changesBetween(const std::vector<Host>& before, const std::v
     std::vector<Change> changes;
     std::size_t earlier = 0;
     for (const Host& host : after) {
-        // Servers created meanwhile are sorted in by number.
+        // Servers created meanwhile are inserted in order of number.
         if (earlier < before.size() && before[earlier].id() == host.id())
             HostComparison(before[earlier++], host, now, changes).run();
     }

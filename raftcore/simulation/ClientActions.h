@@ -7,7 +7,7 @@
 
 #include <string>
 
-// What clients ask of a cluster by hand.
+// Client requests that the user makes by hand.
 
 namespace raft::action {
 

@@ -84,7 +84,7 @@ void Cluster::giveUpReads(const Host& host, EventContext& context) {
     }
 }
 
-/// What no leader does: answers once the entry is in its log, with what its state machine would say after it.
+/// A deliberate mistake: answers as soon as the entry is in the log, with the result that the state machine would give.
 void Cluster::answerUncommitted(Host& host, Index index, EventContext& context) {
     const ServerState& state = host.server.state();
     const Log& log = state.persistent.log;
@@ -140,7 +140,7 @@ void Cluster::endRequest(Request request, RequestStatus status, EventContext& co
     request.ended = now_;
     requestsHash_ = Hasher().add(requestsHash_).add(request).value();
     context.report(request);
-    // Nobody knows whether a command of an expired session was executed.
+    // It is unknown whether a command of an expired session was executed.
     if (request.result.kind == ResultKind::expired)
         request.status = RequestStatus::unknown;
     requests_.set(static_cast<std::size_t>(request.id - 1), request);

@@ -109,7 +109,7 @@ Cluster::Cluster(ClusterConfiguration configuration)
     changeLoad(configuration_->load, kNoEvent);
 }
 
-/// A server can start with what it knew to be committed: it has applied that.
+/// A server can start with a commitIndex; it has then applied those entries.
 void Cluster::startCommitted(Host& host, Index commitIndex) {
     const PersistentState& disk = host.server.state().persistent;
     const Index covered = disk.snapshotIndex();
@@ -178,7 +178,7 @@ void Cluster::advanceTo(Time time) {
 
 void Cluster::begin(EventKind kind, const Due& due, ServerId server, EventContext& context) {
     justEnded_.clear();
-    // Two values: Clang 19 takes `= {}` for ambiguous where it compiles for browsers.
+    // Both values are spelled out: Clang 19 finds `= {}` ambiguous when compiling for browsers.
     justDeleted_ = {0, 0};
     if (context.tellsChanges)
         context.before = hosts_;
@@ -336,7 +336,7 @@ void Cluster::stepLoad(EventContext& context) {
     submit(receiver, Shared<Command>(std::move(command)), context);
 }
 
-/// The server of a host, told its local time and ready to take an input.
+/// The server of a host, with its local time set and ready to take an input.
 Server& Cluster::awake(Host& host) {
     host.server.tick(host.clock.at(now_), timing_.electionTimeout.low, configuration_->behaviour);
     host.server.setDiskFull(host.diskState == DiskState::full, effects_);

@@ -32,7 +32,7 @@ public:
 
     /// The configuration that it started from.
     [[nodiscard]] const ClusterConfiguration& configuration() const { return *configuration_; }
-    /// Calls the servers by other names; the configuration must otherwise be the one that the cluster started from.
+    /// Renames the servers; the configuration must otherwise be the one that the cluster started from.
     void takeNames(const Shared<ClusterConfiguration>& configuration) { configuration_ = configuration; }
     /// The present logical time: that of the last event, or the one that advanceTo() reached.
     [[nodiscard]] Time now() const { return now_; }
@@ -73,11 +73,11 @@ public:
     [[nodiscard]] ServerId leader() const;
     /// How many observations of guests it has taken.
     [[nodiscard]] std::uint64_t observations() const { return observations_; }
-    /// True if somebody else computes a server.
+    /// True if any server is computed externally.
     [[nodiscard]] bool hasGuests() const;
     /// True while its guests get inputs, or got them when the run was recorded.
     [[nodiscard]] bool isLive() const { return configuration_->isLive && hasGuests(); }
-    /// That of the last observation; see `LiveDetails`.
+    /// The token of the last observation; see `LiveDetails`.
     [[nodiscard]] std::uint32_t token() const { return token_; }
     /// All servers that exist.
     [[nodiscard]] ServerSet servers() const;
@@ -100,21 +100,21 @@ public:
     [[nodiscard]] const Defects& defects() const { return defects_; }
     /// The same cluster, following every rule from now on.
     [[nodiscard]] Cluster withoutDefects() const;
-    /// Leaves out what another cluster of the same servers leaves out.
+    /// Copies the defects of another cluster with the same servers.
     void takeDefects(const Cluster& other);
     /// The requests that the last event ended, by number, or whose outcome it made unknown.
     [[nodiscard]] const std::vector<std::uint64_t>& justEnded() const { return justEnded_; }
-    /// The first and the last index of the entries that the last event deleted because a leader has others there
-    /// (§5.3); 0 when it deleted none.
+    /// The first and the last index of the entries that the last event deleted because a leader has different ones
+    /// there (§5.3); 0 when it deleted none.
     [[nodiscard]] const std::pair<Index, Index>& justDeleted() const { return justDeleted_; }
-    /// What breaks by chance. Only a Timeline turns this into faults.
+    /// The rates of random faults. Only a Timeline turns them into actions.
     [[nodiscard]] const Weather& weather() const { return weather_; }
-    /// What the clients ask for by themselves.
+    /// The requests that clients send automatically.
     [[nodiscard]] const Load& load() const { return load_; }
     /// The timing of one direction of a link.
     [[nodiscard]] const LinkTiming& linkTiming(ServerId from, ServerId to) const;
-    /// What is committed in the cluster, as one log: for each entry, a leader has counted a majority. No crash undoes
-    /// that, whoever has heard of it (§5.3, §5.4). It begins behind what every server has compacted.
+    /// The cluster's committed entries, as one log: for each, a leader has counted a majority. No crash undoes that, no
+    /// matter who has heard of it (§5.3, §5.4). The log begins after the entries that every server has compacted.
     [[nodiscard]] const Log& committed() const { return committed_; }
     /// All requests of clients, oldest first; request number n is at position n − 1.
     [[nodiscard]] const PersistentVector<Request>& requests() const { return requests_; }
@@ -182,7 +182,7 @@ private:
     [[nodiscard]] std::uint64_t requestOf(const Entry& entry) const;
     void applyCommitted(Host& host, EventContext& context);
 
-    // Guests.cpp: servers that somebody else computes.
+    // Guests.cpp: externally computed servers.
     void observe(Host& host, const Observation& seen, EventContext& context);
     void believe(Host& host, const Observation& seen, EventContext& context);
     void takeCommand(Host& host, const Observation& seen, const Message* message, EventContext& context);

@@ -68,7 +68,7 @@ private:
         }
     }
 
-    /// What a server knows to be committed must be so: a majority holds it (§5.3).
+    /// A server's commitIndex must be justified: a majority holds those entries (§5.3).
     void inspectCommitment(const StartingServer& server, const std::string& where) {
         if (server.commitIndex > server.lastIndex() ||
             (server.commitIndex != 0 && server.commitIndex < server.covered())) {
@@ -128,7 +128,7 @@ private:
             ServerId server;
         };
         std::map<std::pair<Index, Term>, Seen> seen;
-        // Who has a snapshot is taken to agree with those who hold its last entry.
+        // A server with a snapshot is assumed to agree with the servers that hold the snapshot's last entry.
         for (const std::size_t s : byBeginningOfLog(configuration_.servers)) {
             const StartingServer& server = configuration_.servers[s];
             std::uint64_t prefix = 0;

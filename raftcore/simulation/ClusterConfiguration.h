@@ -43,13 +43,13 @@ struct StartingSnapshot {
 /// How one server starts. All start as followers.
 struct StartingServer {
     ServerId id = 0;
-    /// Its name for people; empty means "S" and its number.
+    /// Its display name; empty means "S" and its number.
     std::string name;
     /// Absent means the last term of the log, or 0.
     std::optional<Term> currentTerm;
     /// The vote in currentTerm; 0 means none.
     ServerId votedFor = 0;
-    /// The log's entries from index 1, or from behind the snapshot.
+    /// The log's entries from index 1, or after the snapshot.
     std::vector<Entry> log;
     /// False for a learner.
     bool voting = true;
@@ -59,15 +59,16 @@ struct StartingServer {
     /// Servers added later start with 0.
     std::uint32_t priority = 0;
     std::optional<StartingSnapshot> snapshot{};
-    /// What it knows to be committed, and has applied: what the snapshot covers, if this says less.
+    /// The last index that it knows to be committed, and has applied; raised to the snapshot's last index if it is
+    /// lower.
     Index commitIndex = 0;
     /// Where its options differ from the cluster's.
     action::SetOptions options{};
     /// The rules that it leaves out, where they are not those of the whole cluster.
     std::optional<Defects> defects{};
-    /// True for a guest: a server that somebody else computes, and of which we only hear.
+    /// True for a guest: a server that is computed externally, and that we only observe.
     bool guest = false;
-    /// False for a guest of whose state nothing is known at the start.
+    /// False for a guest whose state is unknown at the start.
     bool known = true;
     bool operator==(const StartingServer&) const = default;
 
@@ -83,7 +84,7 @@ struct StartingServer {
     }
 };
 
-/// Everything that determines a run, except what people do in it.
+/// Everything that determines a run, except the user's actions.
 struct ClusterConfiguration {
     /// In any order; at least one is a voter.
     std::vector<StartingServer> servers;
@@ -92,13 +93,14 @@ struct ClusterConfiguration {
     Options options;
     Defects defects;
     Timing timing;
-    /// What the clients ask for by themselves.
+    /// The requests that clients send automatically.
     Load load;
-    /// What breaks by chance, from the beginning.
+    /// The initial rates of random faults.
     Weather weather;
-    /// What happens by itself where no option says it. It stays the same for the whole run.
+    /// The simulation's behaviour where no option decides. It stays the same for the whole run.
     Behaviour behaviour = kPresentBehaviour;
-    /// True if its guests get inputs: the network and the clients are the cluster's, and only the servers are not.
+    /// True if its guests get inputs: the cluster simulates the network and the clients, and only the servers are
+    /// external.
     bool isLive = false;
     bool operator==(const ClusterConfiguration&) const = default;
 

@@ -4,7 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 
-// What a disk can do, and how people call that.
+// The states of a disk, and their names.
 
 namespace raft {
 

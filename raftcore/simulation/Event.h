@@ -33,7 +33,7 @@ inline constexpr std::uint16_t kHeal = 1U << 11;       ///< links were healed or
 inline constexpr std::uint16_t kLoss = 1U << 12;       ///< a message was lost
 inline constexpr std::uint16_t kAction = 1U << 13;     ///< an action was taken
 inline constexpr std::uint16_t kApply = 1U << 14;      ///< entries were applied
-inline constexpr std::uint16_t kDeleted = 1U << 15;    ///< a server deleted entries of its log for its leader's
+inline constexpr std::uint16_t kDeleted = 1U << 15;    ///< a server deleted entries that conflict with its leader's
 } // namespace mark
 
 /// An event in short: what a long run stores for each.
@@ -83,7 +83,7 @@ struct InFlight {
     LossReason fate = LossReason::none;
     /// True when it has reached its receiver, which was paused: a link can no longer lose it.
     bool arrived = false;
-    /// By this, whoever runs live servers finds the message as it was sent. It is no part of the hash.
+    /// Lets the code that runs live servers find the message as it was sent. Not part of the hash.
     std::uint32_t token = 0;
     /// See Hasher::addFields.
     static constexpr std::size_t kEarlyFields = 11;
@@ -95,7 +95,7 @@ struct InFlight {
     [[nodiscard]] std::uint64_t hash() const;
 };
 
-/// A part of a server's state, under the name that files and people use.
+/// A part of a server's state, under the name used in files and on screen.
 enum class Field : std::uint8_t {
     currentTerm,
     votedFor,
@@ -170,21 +170,21 @@ struct Request {
     Result result{};
     /// The index of its entry once that is applied; otherwise 0.
     Index index = 0;
-    // Small fields stand together to save memory: a long run holds many requests.
+    // Small fields are grouped to save memory: a long run holds many requests.
     ServerId server = 0;
     /// The leader that a refusing server named; 0 for none.
     ServerId hint = 0;
     RequestStatus status = RequestStatus::waiting;
     /// How it reads, if it is a read without a log entry.
     std::optional<ReadMode> read{};
-    /// Somebody else's servers were asked, and the answer is what their client says.
+    /// The request went to external servers, and the answer is as their client reported it.
     bool isObserved = false;
     /// Later fields count in hashes only where they are used.
     static constexpr std::size_t kEarlyFields = 12;
     bool operator==(const Request&) const = default;
 };
 
-/// An entry that a server deleted because its leader holds another one there (§5.3).
+/// An entry that a server deleted because its leader holds a different one there (§5.3).
 struct LostEntry {
     ServerId server = 0;
     Index index = 0;
@@ -203,7 +203,7 @@ enum class Extent : std::uint8_t {
 /// An event in full, for explanations, lists and exports.
 struct Event {
     EventRecord record;
-    /// Why each thing was done, in order, with the values that decided.
+    /// Why each thing was done, in order, with the deciding values.
     ReasonList reasons;
     /// The action, if the event is one.
     std::optional<Action> action;

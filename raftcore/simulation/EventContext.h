@@ -27,7 +27,7 @@ struct Cluster::EventContext {
     std::uint32_t changed = 0;
     /// True when the event sent an AppendEntries with entries, a refusal of one, or a TimeoutNow.
     bool sentNews = false;
-    /// True while something happens of which somebody else says what was sent.
+    /// True during an observed event, whose sent messages are reported externally.
     bool isObserved = false;
     /// True for a heartbeat or an answer to AppendEntries, which is interesting only if it changes something.
     bool routine = false;

@@ -10,7 +10,7 @@ namespace raft {
 
 /// An event's number, from 0.
 using EventIndex = std::uint64_t;
-/// No event: the cause of the first timers and of people's actions.
+/// No event: the cause of the first timers and of the user's actions.
 inline constexpr EventIndex kNoEvent = ~EventIndex{0};
 
 /// The kinds of event.
@@ -22,10 +22,10 @@ enum class EventKind : std::uint8_t {
     lose,      ///< a message was lost
     persisted, ///< a write to disk ended
     apply,     ///< a server applied committed entries, or a snapshot
-    action,    ///< a person, a scenario or the weather acted
+    action,    ///< an action by the user or a scenario, or a random fault
     client,    ///< a client of the load sent a request, or got its next command
     limit,     ///< a leader's time limit was reached
-    report,    ///< somebody told the state of a guest, and not how it came about
+    report,    ///< a guest's state was reported, without its cause
 };
 
 /// The number of kinds of event.

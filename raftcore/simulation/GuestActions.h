@@ -6,21 +6,21 @@
 #include "raftcore/values/Shared.h"
 #include "raftcore/values/Text.h"
 
-// Actions for guests, which are servers that somebody else computes.
+// Actions for guests, which are externally computed servers.
 
 namespace raft::action {
 
-/// Somebody says what happened on a guest, a server that is computed elsewhere. Unlike other actions it gives its event
+/// A report of what happened on a guest, a server that is computed elsewhere. Unlike other actions, it gives its event
 /// the kind of what happened.
 struct Observe {
     static constexpr const char* kName = "observe";
     static constexpr const char* kOrder = QT_TRANSLATE_NOOP("text", "apply what is reported of %1");
-    /// The guest; 0 for what somebody did to the network or to all servers.
+    /// The guest; 0 for an action on the network or on all servers.
     ServerId server = 0;
     Shared<Observation> what;
     bool operator==(const Observe&) const = default;
 };
-/// A guest becomes one of our servers and goes on from the state that is known of it.
+/// A guest becomes one of our servers and continues from its known state.
 struct TakeOver {
     static constexpr const char* kName = "takeOver";
     static constexpr const char* kOrder = QT_TRANSLATE_NOOP("text", "take over %1");

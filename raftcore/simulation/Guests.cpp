@@ -16,7 +16,7 @@ namespace raft {
 
 namespace {
 
-/// Something that a server is given.
+/// An input to a server.
 using Input = std::function<void(Server&, Effects&)>;
 
 /// A no-op command stands for an entry without one.
@@ -24,7 +24,7 @@ Shared<Command> proposed(const Command& command) {
     return command.kind == CommandKind::noOp ? Shared<Command>() : Shared<Command>(command);
 }
 
-/// What an event is to its server: an action on a live one stands for a timer, a message or a command.
+/// The kind of an event as its server sees it: an action on a live server stands for a timer, a message or a command.
 EventKind kindOf(const Observation& seen, const Message* message) {
     if (seen.live && seen.command)
         return EventKind::client;
@@ -35,7 +35,7 @@ EventKind kindOf(const Observation& seen, const Message* message) {
     return seen.action->is<action::Timeout>() ? EventKind::timeout : EventKind::heartbeat;
 }
 
-/// What can have led to this event on a server that was in this state; `message` is what arrived, or null.
+/// The inputs that could have caused this event on a server in this state; `message` is what arrived, or null.
 std::vector<Input> inputsOf(const Observation& seen, const Message* message, const ServerState& state) {
     std::vector<Input> inputs;
     switch (kindOf(seen, message)) {
@@ -74,7 +74,7 @@ std::vector<Input> inputsOf(const Observation& seen, const Message* message, con
     return inputs;
 }
 
-/// Finds the first entry that nobody knows. Entries before the last one found are known.
+/// Finds the first unknown entry. Entries before the last one found are known.
 void noteUnknown(const Log& log, Index& first) {
     Index index = std::max(first, log.baseIndex() + 1);
     while (index <= log.lastIndex() && log.termAt(index) != 0)
@@ -82,13 +82,13 @@ void noteUnknown(const Log& log, Index& first) {
     first = index <= log.lastIndex() ? index : 0;
 }
 
-/// True if a server that follows Raft has, after this input, every value that was said.
+/// True if a server that follows Raft matches every reported value after this input.
 bool isExplainedBy(const Input& input, Server server, const Observation& seen) {
     Effects effects;
     input(server, effects);
     while (!server.state().pendingWrites.empty())
         server.persisted(server.state().writesIssued, effects);
-    // A live server tells all that it sends, so its answer has to be ours, too.
+    // A live server reports everything that it sends, so its reply must match ours, too.
     const auto isSent = [&seen](const Message& own) {
         return !own.isReply() || std::any_of(seen.sent.begin(), seen.sent.end(), [&own](const Sending& each) {
             return each.message.kind() == own.kind() && each.message.isDenial() == own.isDenial();
@@ -147,7 +147,7 @@ void Cluster::observe(Host& host, const Observation& seen, EventContext& context
         takeCommand(host, seen, message, context);
 }
 
-/// A live server has taken a client's command, or refused it, where ours would not have done the same.
+/// A live server has accepted or refused a client's command where ours would have decided differently.
 void Cluster::takeCommand(Host& host, const Observation& seen, const Message* message, EventContext& context) {
     const auto* sent = message ? std::get_if<ClientRequest>(&message->body) : nullptr;
     Request request;
@@ -166,7 +166,7 @@ void Cluster::takeCommand(Host& host, const Observation& seen, const Message* me
     }
 }
 
-/// Takes what was said of a guest for its state.
+/// Adopts a guest's reported values as its state.
 void Cluster::believe(Host& host, const Observation& seen, EventContext& context) {
     const Index applied = host.server.state().lastApplied;
     awake(host).adopt(seen.state, seen.log ? &*seen.log : nullptr, effects_);
@@ -179,17 +179,17 @@ void Cluster::believe(Host& host, const Observation& seen, EventContext& context
             answerApplied(host, index, result, context);
     }
     Knowledge& known = *host.knowledge;
-    // A part that follows and has no value is no longer known.
+    // An inferred part without a value is no longer known.
     known.parts = static_cast<std::uint8_t>((known.parts & ~seen.follows) | seen.parts());
     known.follows = static_cast<std::uint8_t>((known.follows & ~seen.parts()) | seen.follows);
     noteUnknown(state.persistent.log, known.firstUnknown);
-    // From a state that no server can be in, nobody can tell what comes next.
+    // Nothing can be predicted from a state that no correct server can be in.
     const bool isToldAll = seen.live && known.parts == part::kAll && known.firstUnknown == 0;
     known.isComplete = (known.isComplete || isToldAll) && brokenInvariants(state).empty();
     settle(host, context);
 }
 
-/// A client asks guests, or says what it heard from them.
+/// A client sends a request to guests, or reports their answer.
 void Cluster::hear(const Observation& seen, EventContext& context) {
     const ClientWord& word = *seen.client;
     ensureClients(static_cast<std::size_t>(word.client));
@@ -215,7 +215,7 @@ void Cluster::hear(const Observation& seen, EventContext& context) {
     endRequest(std::move(request), status, context);
 }
 
-/// Puts in flight what somebody says was sent. What becomes of a live server's message is up to the network.
+/// Puts the reported messages in flight. The network decides what happens to a live server's message.
 void Cluster::launchSaid(const std::vector<Sending>& sent, EventContext& context) {
     for (const Sending& each : sent) {
         if (configuration_->isLive) {
@@ -235,7 +235,7 @@ void Cluster::launchSaid(const std::vector<Sending>& sent, EventContext& context
     }
 }
 
-/// A guest becomes a server of our own: its timers start, and what waited for it arrives.
+/// A guest becomes one of our servers: its timers start, and its waiting messages arrive.
 void Cluster::takeOver(Host& host, EventContext& context) {
     host.knowledge.reset();
     awake(host).goOn(effects_);

@@ -122,8 +122,8 @@ struct Host {
     TimeRange slowDisk = kSlowDisk;
     /// Its own options, where they differ from the cluster's.
     Boxed<Options> ownOptions;
-    /// What is known of a guest; absent for a server of our own. A guest does nothing by itself: its timers never run,
-    /// and messages wait until somebody says that they arrived.
+    /// What is known about a guest; absent for our own servers. A guest does nothing by itself: its timers never run,
+    /// and messages wait until their arrival is reported.
     std::optional<Knowledge> knowledge;
     /// The rules that it leaves out, where they are not those of the whole cluster.
     std::optional<Defects> ownDefects;
@@ -135,10 +135,10 @@ struct Host {
     [[nodiscard]] ServerId id() const { return server.state().id; }
     /// The persistent state that a restart would find.
     [[nodiscard]] const PersistentState& durable() const { return disk ? *disk : server.state().persistent; }
-    /// True for a server that somebody else computes.
+    /// True for an externally computed server.
     [[nodiscard]] bool isGuest() const { return knowledge.has_value(); }
-    /// True if a part of its state, a bit of `part`, is known: always of our own servers, of those of a log only what
-    /// its lines say or what follows from it.
+    /// True if a part of its state, a bit of `part`, is known: always for our own servers; for those of a log, only
+    /// what its lines state or imply.
     [[nodiscard]] bool knows(std::uint8_t each) const { return !knowledge || knowledge->has(each); }
     /// True when it runs and is not paused.
     [[nodiscard]] bool isActive() const { return !stopped && !paused; }

@@ -18,7 +18,7 @@ inline constexpr std::uint32_t kTrueSpeed = 1'000'000;
 inline constexpr std::uint32_t kSlowestClock = kTrueSpeed / 100;
 inline constexpr std::uint32_t kFastestClock = kTrueSpeed * 100;
 
-/// A speed as people write it: "1", "0.5", "1.000001"; an `asFigure`.
+/// A speed for display: "1", "0.5", "1.000001"; an `asFigure`.
 inline std::string speedText(std::uint32_t speed) { return asFigure(decimalText(speed, kTrueSpeed)); }
 
 /// Maps logical time to what a server's clock shows.
@@ -34,8 +34,8 @@ public:
         return speed_ == kTrueSpeed ? local : scaled(local, kTrueSpeed, speed_) + (local > 0 ? 1 : 0);
     }
 
-    /// From `time` on, runs at `speed` (kSlowestClock to kFastestClock), after a jump by `jump` microseconds, also to
-    /// below 0.
+    /// From `time` on, runs at `speed` (kSlowestClock to kFastestClock), after a jump by `jump` microseconds, possibly
+    /// to below 0.
     void set(Time time, std::uint32_t speed, Time jump) {
         shown_ = at(time) + jump;
         since_ = time;

@@ -3,13 +3,13 @@
 
 #include <algorithm>
 
-// Fills messages from the logs and terms of their ends.
+// Fills messages from the logs and terms of their sender and receiver.
 
 namespace raft {
 
 namespace {
 
-/// Entries from behind what the receiver's log can share with the sender's (§5.3).
+/// The entries after the prefix that the receiver's log can share with the sender's (§5.3).
 AppendEntries entriesFor(const ServerState& sender, const ServerState& receiver) {
     const Log& log = sender.persistent.log;
     AppendEntries append;
@@ -33,7 +33,7 @@ Message plausibleMessage(const Cluster& cluster, MessageKind kind, ServerId from
     const ServerState& receiver = cluster.server(to);
     const Log& log = sender.persistent.log;
     const Term next = sender.persistent.currentTerm + (sender.role == Role::candidate ? 0 : 1);
-    // An answer is of the term of who asked.
+    // A reply has the requester's term.
     const Term asked = std::max<Term>({1, sender.persistent.currentTerm, receiver.persistent.currentTerm});
     const Term present = std::max<Term>(1, sender.persistent.currentTerm);
     switch (kind) {

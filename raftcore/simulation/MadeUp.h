@@ -5,7 +5,7 @@
 
 #include <array>
 
-// Messages that somebody makes up.
+// Messages that the user makes up.
 
 namespace raft {
 
@@ -15,8 +15,8 @@ inline constexpr std::array<MessageKind, 8> kMadeUpKinds{MessageKind::requestVot
                                                          MessageKind::preVote,       MessageKind::preVoteReply,
                                                          MessageKind::timeoutNow,    MessageKind::installSnapshot};
 
-/// A message as `from` could send it to `to` now, to begin with when somebody makes one up: a request for its vote in
-/// the next term, the entries that the receiver lacks, a yes. Both servers must exist, and `kind` be one of
+/// A message that `from` could send to `to` now, as a starting point for making one up: a vote request for the next
+/// term, the entries that the receiver lacks, a positive reply. Both servers must exist, and `kind` must be one of
 /// kMadeUpKinds.
 Message plausibleMessage(const Cluster& cluster, MessageKind kind, ServerId from, ServerId to);
 

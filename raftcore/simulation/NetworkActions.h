@@ -103,8 +103,8 @@ struct Deliver {
     MessageChoice choice;
     bool operator==(const Deliver&) const = default;
 };
-/// A message that no server sent travels between two servers: somebody made it up. What a message carries beside the
-/// paper's fields is filled in.
+/// A made-up message, which no server sent, travels between two servers. Anything besides the paper's fields is filled
+/// in.
 struct Send {
     static constexpr const char* kName = "send";
     static constexpr const char* kOrder = QT_TRANSLATE_NOOP("text", "send %1 from %2 to %3");

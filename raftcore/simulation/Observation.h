@@ -10,7 +10,7 @@
 #include <cstdint>
 #include <vector>
 
-// What is said of a guest: a server of a cluster that somebody else computes.
+// Reports about a guest: an externally computed server of a cluster.
 
 namespace raft {
 
@@ -19,14 +19,14 @@ struct Sending {
     /// Its number in the cluster; 0 for the next one. Numbers rise in the order of sending.
     std::uint64_t id = 0;
     Message message;
-    /// When it arrives or is lost; kNever if nobody says.
+    /// When it arrives or is lost; kNever if unknown.
     Time due = 0;
     /// As in `InFlight`.
     std::uint32_t token = 0;
     bool operator==(const Sending&) const = default;
 };
 
-/// The parts of a server's state that somebody can say, as bits.
+/// The parts of a server's state that can be reported, as bits.
 namespace part {
 inline constexpr std::uint8_t kRole = 1U << 0;
 inline constexpr std::uint8_t kCurrentTerm = 1U << 1;
@@ -37,21 +37,21 @@ inline constexpr std::uint8_t kLastApplied = 1U << 5;
 inline constexpr std::uint8_t kAll = (1U << 6) - 1;
 } // namespace part
 
-/// How a client's question to guests ends.
+/// The outcome of a client's request to guests.
 enum class Heard : std::uint8_t {
     nothing, ///< not yet
     done,    ///< it was done
     value,   ///< a read found a value
     absent,  ///< a read found none
     refused, ///< it certainly had no effect
-    unknown, ///< nobody will ever say whether it had one
+    unknown, ///< it will never be known whether it had an effect
 };
 
-/// What a client asked of guests, or heard from them. A client asks one thing at a time.
+/// A client's request to guests, or their answer. A client has one request at a time.
 struct ClientWord {
     /// The client, from 1.
     std::uint64_t client = 0;
-    /// What became of its question; with `nothing`, it asks `Observation::command` now.
+    /// The outcome of its request; `nothing` means that it sends `Observation::command` now.
     Heard heard = Heard::nothing;
     /// The value that a read found.
     CompactString answer;
@@ -68,7 +68,7 @@ struct OwnVariable {
     bool operator==(const OwnVariable&) const = default;
 };
 
-/// What only a live server tells: a guest that also gets inputs.
+/// Details that only a live server reports: a guest that also gets inputs.
 struct LiveDetails {
     /// The variables that have changed.
     std::vector<OwnVariable> variables{};
@@ -78,18 +78,18 @@ struct LiveDetails {
     CompactString remark{};
     /// The `id` of the rule that the step breaks.
     CompactString breaks{};
-    /// By this, whoever runs the servers finds them as they are after the event. Files do not hold it.
+    /// Lets the code that runs the servers find their state after the event. Not stored in files.
     std::uint32_t token = 0;
     bool operator==(const LiveDetails&) const = default;
 };
 
-/// One thing that happened on a guest. A long log holds millions of them, so what is rare is kept elsewhere.
+/// One thing that happened on a guest. A long log holds millions of them, so rare fields are stored out of line.
 struct Observation {
     /// What happened; `report` if only a state was printed.
     EventKind kind = EventKind::report;
-    /// Which parts of the state nobody said, but follow from what was said: bits of `part`.
+    /// The parts of the state that were inferred rather than reported: bits of `part`.
     std::uint8_t follows = 0;
-    /// The event that caused it; kNoEvent if there is none, or nobody says. For a message it is known by itself.
+    /// The event that caused it; kNoEvent if there is none, or it is unknown. For a message, it is found automatically.
     EventIndex cause = kNoEvent;
     /// The message in flight that arrived or was lost, by its number; 0 for none.
     std::uint64_t message = 0;
@@ -99,9 +99,9 @@ struct Observation {
     Boxed<LogEnding> log;
     /// The command that a client handed to it.
     Boxed<Command> command;
-    /// What a client asked or heard, where nobody says which server was asked when.
+    /// A client's request or answer, when it is unknown which server was asked and when.
     Boxed<ClientWord> client;
-    /// What somebody did to it, or to the network.
+    /// An action on the guest, or on the network.
     Boxed<Action> action;
     /// What was sent.
     std::vector<Sending> sent;
@@ -112,7 +112,7 @@ struct Observation {
     Boxed<LiveDetails> live;
     bool operator==(const Observation&) const = default;
 
-    /// The parts of the state that it tells: bits of `part`.
+    /// The parts of the state that it reports: bits of `part`.
     [[nodiscard]] std::uint8_t parts() const;
 };
 
@@ -120,11 +120,11 @@ struct Observation {
 struct Knowledge {
     /// True while all of it is known, so that one can tell what a server that follows Raft would do.
     bool isComplete = false;
-    /// Which parts somebody has said, or follow from what was said: bits of `part`.
+    /// The parts that were reported or inferred: bits of `part`.
     std::uint8_t parts = 0;
-    /// Which of those follow.
+    /// Which of those were inferred.
     std::uint8_t follows = 0;
-    /// The first entry of its log that nobody knows; 0 if all are known.
+    /// The first unknown entry of its log; 0 if all are known.
     Index firstUnknown = 0;
     bool operator==(const Knowledge&) const = default;
 

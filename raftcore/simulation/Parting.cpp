@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-// A partition in a file names all its sides, so the present ones are added to it.
+// A partition in a file names all its sides, so the current sides are added to it.
 
 namespace raft {
 

@@ -6,7 +6,7 @@
 
 #include <vector>
 
-// One partition after another: whoever parts a cluster twice wants three sides.
+// Combines successive partitions: a user who splits a cluster twice wants three sides.
 
 namespace raft {
 
@@ -17,10 +17,11 @@ using Sides = std::vector<std::vector<ServerId>>;
 /// lowest numbers.
 Sides sidesOf(const Network& network, const ServerSet& all);
 
-/// What is together on both: the groups that are left when one division is added to another, in the same order.
+/// The groups of servers that are together in both divisions, in the same order.
 Sides divided(const Sides& one, const Sides& other);
 
-/// The same partition, which also keeps apart who is apart already. One that is impossible stays as it is.
+/// The same partition, refined so that servers that are already separated stay separated. An impossible partition is
+/// unchanged.
 action::Partition partedFurther(const Cluster& cluster, action::Partition wanted);
 
 } // namespace raft

@@ -11,8 +11,8 @@
 
 namespace raft::action {
 
-/// A server crashes and loses everything that is not on its disk; and more, when the disk had only said that it was
-/// written. Raft does not allow that (Figure 2, persistent state).
+/// A server crashes and loses everything that is not on its disk; and more, if the disk had falsely reported writes as
+/// durable. Raft does not allow that (Figure 2, persistent state).
 struct Stop {
     static constexpr const char* kName = "stop";
     static constexpr const char* kOrder = QT_TRANSLATE_NOOP("text", "stop %1");

@@ -102,7 +102,7 @@ void Cluster::stepClient(Client& client, EventContext& context) {
     context.record.marks |= mark::kClient;
     context.record.client = static_cast<std::uint8_t>(client.id);
     client.timer = {};
-    // The client no longer takes a server that did not answer for the leader. That server may still have appended the
+    // The client stops treating a server that did not answer as the leader. That server may still have appended the
     // command.
     const bool isSilent = client.asked != 0;
     if (isSilent) {

@@ -72,13 +72,13 @@ struct SetOptions {
     bool operator==(const SetOptions&) const = default;
     /// The options after these changes.
     [[nodiscard]] Options appliedTo(Options options) const;
-    /// An error if a server with these options cannot have the changes for itself: those that clients or the whole
-    /// cluster rely on are the same on all servers.
+    /// An error if a server with these options cannot apply the changes on its own: options that clients or the whole
+    /// cluster rely on must be the same on all servers.
     [[nodiscard]] Expected<void> checkOwn(const Options& options) const;
     /// The changes that turn `usual` into `options`.
     static SetOptions differing(const Options& options, const Options& usual);
 };
-/// Changes how often things break by chance.
+/// Changes the rates of random faults.
 struct SetWeather {
     static constexpr const char* kName = "setWeather";
     static constexpr const char* kOrder = QT_TRANSLATE_NOOP("text", "set random faults to %1");

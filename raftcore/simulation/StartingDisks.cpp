@@ -28,7 +28,7 @@ PersistentState diskOf(const StartingServer& start, const Configuration& members
     if (start.snapshot) {
         const Index index = start.snapshot->lastIncludedIndex;
         const Term term = start.snapshot->lastIncludedTerm;
-        // Where nobody holds the entries any more, any hash is as good as another.
+        // If no server holds the entries any more, any hash will do.
         const std::uint64_t hash =
             prefixes.try_emplace({index, term}, Hasher().add(index).add(term).value()).first->second;
         state.log.startBehind(index, term, hash);

@@ -5,7 +5,7 @@
 
 #include <vector>
 
-// What is on the disks of a cluster that starts. Internal to raftcore/simulation.
+// The initial disk contents of a cluster. Internal to raftcore/simulation.
 
 namespace raft {
 

@@ -4,11 +4,11 @@
 #include <algorithm>
 #include <array>
 
-// The kinds of weather, and which rates are allowed.
+// The presets of random faults, and which rates are allowed.
 
 namespace raft {
 
-/// Rough weather causes a fault every few seconds of logical time, a storm several per second.
+/// "rough" causes a fault every few seconds of logical time, "storm" several per second.
 static constexpr std::array<Weather, 3> kKinds{
     Weather{},
     Weather{6, 6, 60, 6, 1'000'000},

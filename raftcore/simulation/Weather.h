@@ -10,7 +10,7 @@
 #include <optional>
 #include <vector>
 
-// How often things break by chance.
+// The rates of random faults.
 
 namespace raft {
 
@@ -34,18 +34,18 @@ struct Weather {
     Time repair = 1'000'000;
 
     bool operator==(const Weather&) const = default;
-    /// True when nothing breaks by chance.
+    /// True when there are no random faults.
     [[nodiscard]] bool isCalm() const { return crashes == 0 && cuts == 0 && losses == 0 && pauses == 0; }
 };
 
 /// The shortest mean time to repair, in microseconds.
 inline constexpr Time kShortestRepair = 1'000;
 
-/// The names of the kinds of weather: "calm", "rough", "storm".
+/// The names of the presets of random faults: "calm", "rough", "storm".
 const std::vector<const char*>& weatherNames();
-/// The weather at `position` in weatherNames().
+/// The preset at `position` in weatherNames().
 Weather weatherAt(std::size_t position);
-/// The position of this weather in weatherNames(); nothing if its rates match none of them.
+/// The position of these rates in weatherNames(); nothing if they match no preset.
 std::optional<std::size_t> positionOf(const Weather& weather);
 /// Nothing when all values are allowed; otherwise an error that names the first invalid field and its range.
 Expected<void> validate(const Weather& weather);

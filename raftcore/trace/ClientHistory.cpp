@@ -5,7 +5,7 @@
 #include <map>
 #include <set>
 
-// A value that only grows holds everything that was appended before somebody asked for it.
+// An append-only value must contain everything that was appended before the read began.
 
 namespace raft {
 

@@ -23,7 +23,7 @@ struct ClientCall {
     std::string expected{};
     /// The step of the trace in which it was asked.
     std::size_t asked = 0;
-    /// The step in which it was answered; 0 if it had no effect, or nobody knows whether it had.
+    /// The step in which it was answered; 0 if it had no effect, or its effect is unknown.
     std::size_t answered = 0;
     /// What a read found; absent if the key has no value.
     std::optional<std::string> found{};
@@ -36,7 +36,7 @@ struct LostAppend {
     const ClientCall* append = nullptr;
 };
 
-/// The first such read; nothing if there is none. Our own store cannot append, so that its check knows nothing of this.
+/// The first such read; nothing if there is none. Our own store has no append, so its check doesn't cover this.
 std::optional<LostAppend> firstLostAppend(const std::vector<ClientCall>& calls);
 
 } // namespace raft

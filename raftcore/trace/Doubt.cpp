@@ -3,7 +3,7 @@
 
 #include <array>
 
-// The sentences stand in the order of the enumerations.
+// The sentences are in the order of the enumerations.
 
 namespace raft {
 

@@ -8,7 +8,7 @@
 #include <cstddef>
 #include <cstdint>
 
-// Steps in a log that look wrong, and can be read in another way.
+// Steps in a log that look wrong, but have another possible reading.
 
 namespace raft {
 
@@ -18,19 +18,19 @@ struct LogPlace {
     std::size_t file = 0;
     /// From 1.
     std::size_t line = 0;
-    // clang-tidy takes the 0 of what is generated here for a pointer.
+    // clang-tidy mistakes the 0 in the generated code for a pointer.
     auto operator<=>(const LogPlace&) const = default; // NOLINT(modernize-use-nullptr)
 };
 
-/// A step that would be wrong, but for an excuse.
+/// A step that would be wrong if it had no excuse.
 struct Doubt {
     enum class Step : std::uint8_t { secondLeader, secondVote, olderTerm };
     enum class Excuse : std::uint8_t {
-        anotherRun,  ///< another run can have begun between the two lines
-        sameName,    ///< two servers can have one name
+        anotherRun,  ///< another run may have begun between the two lines
+        sameName,    ///< two servers may share a name
         guessedTerm, ///< a line does not say in which term it happened
-        guessedWho,  ///< a line does not say whose it is
-        lateLine,    ///< a line can have been printed before or after what it tells
+        guessedWho,  ///< a line does not name its server
+        lateLine,    ///< a line may have been printed before or after what it reports
     };
     Step step{};
     Excuse excuse{};
@@ -38,7 +38,8 @@ struct Doubt {
     /// The earlier line that it conflicts with.
     LogPlace witness{};
 
-    /// What it looks like, what else it can be, and what to print so that one can tell. `line` names the witness.
+    /// Describes what the step looks like, what else it could be, and what to print to settle it. `line` names the
+    /// witness.
     [[nodiscard]] Text textOf(const std::string& server, const std::string& line) const;
 };
 

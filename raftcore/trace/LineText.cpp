@@ -7,13 +7,13 @@
 #include <initializer_list>
 #include <string>
 
-// Knows how loggers begin their lines.
+// Recognizes the prefixes that loggers put on their lines.
 
 namespace raft {
 
 namespace {
 
-/// Takes what fits the pattern from the beginning of a text, if it does: 0 stands for any digit.
+/// Consumes a prefix of a text if it matches the pattern, in which 0 stands for any digit.
 bool take(std::string_view& text, std::string_view pattern) {
     const auto fits = [](char wanted, char c) { return wanted == '0' ? isDigit(c) : wanted == c; };
     if (text.size() < pattern.size() || !std::equal(pattern.begin(), pattern.end(), text.begin(), fits))
@@ -22,7 +22,7 @@ bool take(std::string_view& text, std::string_view pattern) {
     return true;
 }
 
-/// Takes the first pattern that fits.
+/// Consumes the first pattern that matches.
 bool takeOne(std::string_view& text, std::initializer_list<std::string_view> patterns) {
     return std::any_of(patterns.begin(), patterns.end(), [&text](std::string_view each) { return take(text, each); });
 }
@@ -72,7 +72,7 @@ std::string_view messageInJson(std::string_view line) {
     return rest;
 }
 
-/// Whether a line, in lower case, calls the number at `at` a term: "term 24", "currentterm\": 24", "t0024".
+/// Whether a line, in lower case, labels the number at `at` as a term: "term 24", "currentterm\": 24", "t0024".
 bool callsTerm(std::string_view line, std::size_t at) {
     const std::string_view before = line.substr(0, at);
     const std::string_view word = before.substr(0, before.find_last_not_of(" \t:=\"'([{") + 1);

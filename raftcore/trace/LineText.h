@@ -5,12 +5,12 @@
 
 #include <string_view>
 
-// What a row with little room shows of a line of a log.
+// Shortens a log line for a narrow row.
 
 namespace raft {
 
-/// The line from where it begins to say something: without the process, the date and the level, or without what loggers
-/// put in front of a message in JSON.
+/// The line's message: without the process, the date and the level, or without the logger's fields before a message in
+/// JSON.
 std::string_view messageIn(std::string_view line);
 
 /// The number in a line of a log that names this term: the 24 of "current term 24", `"CurrentTerm": 24` or "T0024".

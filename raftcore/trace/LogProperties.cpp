@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <utility>
 
-// What is claimed here is wrong in whichever order the lines of different servers stand.
+// The violations reported here hold in any interleaving of the servers' lines.
 
 namespace raft {
 
@@ -84,7 +84,7 @@ void LogProperties::look(ServerId id, std::size_t step, Index dropped) {
         for (ServerId other = 1; other < servers_.size() && holds(Property::logMatching); ++other)
             checkMatching(other);
     }
-    // Entries of one index and term follow the same ones at any time. All else needs the log as it is now.
+    // Entries with the same index and term always have the same predecessors. All other checks need the current log.
     if (run_.leavesOut && server.logStep != step)
         return;
     if (server.led() != 0 && std::exchange(compared_[id].led, server.led()) != server.led())
@@ -106,7 +106,7 @@ void LogProperties::checkMatching(ServerId other) {
           servers_[other].logStep);
 }
 
-/// A leader holds all that was committed in earlier terms; what is before `from` was looked at.
+/// A leader holds everything that was committed in earlier terms; entries before `from` were already checked.
 void LogProperties::checkCompleteness(ServerId leader, Index from) {
     const SaidServer& server = servers_[leader];
     const std::vector<Claim>& claims = byLeaders_.claims;
@@ -125,17 +125,17 @@ void LogProperties::checkCompleteness(ServerId leader, Index from) {
           claim.step);
 }
 
-/// What a server takes for committed it applies, so nobody has to say that it did.
+/// A server applies whatever it considers committed, so no line has to report that.
 void LogProperties::checkCommitted() {
     const SaidServer& server = servers_[id_];
-    // Who counts from 0 often says 0, too, when nothing is committed yet.
+    // Programs that count from 0 often print 0 too, when nothing is committed yet.
     const auto held = [&](const std::optional<Index>& index) {
         return index == 1U && run_.countsFromZero ? 0 : std::min(index.value_or(0), server.log.size());
     };
     const Index committed = held(server.commitIndex);
     if (const Index before = byLeaders_.log.size(); server.led() != 0 && committed > before) {
         byLeaders_.add(server.log, {committed, id_, server.led(), step_});
-        // Acknowledgements can arrive when the next leader is there already.
+        // Acknowledgements can arrive after the next leader has been elected.
         for (ServerId other = 1; other < servers_.size(); ++other) {
             if (servers_[other].led() > server.led() && servers_[other].isLogSaid && !run_.leavesOut)
                 checkCompleteness(other, before + 1);

@@ -6,43 +6,43 @@
 
 #include <vector>
 
-// The four properties of Figure 3 that are about logs, as far as lines tell these. Internal to raftcore/trace.
+// The four properties of Figure 3 that are about logs, as far as the lines report the logs. Internal to raftcore/trace.
 
 namespace raft {
 
-/// Finds the first step that breaks each property. Unlike `Safety` it needs no computed run, and compares logs of which
-/// only parts are known. A step costs as much as it changed.
+/// Finds the first step that breaks each property. Unlike `Safety`, it needs no computed run, and compares logs that
+/// are only partly known. The cost of a step depends on what it changed.
 class LogProperties {
 public:
-    /// `servers` are what is known at each step, by number; `names` what they are called.
+    /// `servers` holds what is known at each step, by number; `names` holds their names.
     LogProperties(const LogRun& run, const std::vector<std::string>& files, const std::vector<std::string>& names,
                   const std::vector<SaidServer>& servers);
 
-    /// Only the first `kept` entries of a server's log are as they were.
+    /// Only the first `kept` entries of a server's log are unchanged.
     void change(ServerId id, Index kept);
     /// Where the logs of two servers contradict Log Matching.
     struct Mismatch {
         /// The first index at which they are known to differ.
         Index index = 0;
-        /// The first from there on at which both have an entry of the same term.
+        /// The first index from there on at which both have an entry of the same term.
         Index agreeing = 0;
     };
-    /// Nothing if they do not.
+    /// Nothing if the logs don't contradict it.
     std::optional<Mismatch> mismatchOf(ServerId one, ServerId other);
-    /// Looks at a server after a step. `dropped` is the first entry that it lost in it while it led; 0 for none.
+    /// Checks a server after a step. `dropped` is the first entry that it lost in that step while leading; 0 for none.
     void look(ServerId id, std::size_t step, Index dropped);
-    /// What broke, in order.
+    /// The violations, in order.
     [[nodiscard]] const std::vector<WrongStep>& broken() const { return broken_; }
 
 private:
-    /// A server said that all up to `last` is committed.
+    /// A server reported that everything up to `last` is committed.
     struct Claim {
         Index last = 0;
         ServerId server = 0;
         Term term = 0;
         std::size_t step = 0;
     };
-    /// The entries that were first said to be committed, and by whom.
+    /// The entries that were first reported as committed, and by whom.
     struct Committed {
         SaidLog log;
         std::vector<Claim> claims;
@@ -57,12 +57,12 @@ private:
     };
     /// How far the log of a server was compared.
     struct Compared {
-        /// With that of each other server, by number.
+        /// With each other server's log, by number.
         std::vector<Pair> pairs;
         bool isChanged = false;
-        /// With what is committed.
+        /// With the committed entries.
         Index committed = 0;
-        /// The term for which it was found to have what a leader needs.
+        /// The term for which the log passed the Leader Completeness check.
         Term led = 0;
     };
 

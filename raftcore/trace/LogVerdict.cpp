@@ -22,12 +22,12 @@ namespace raft {
 
 namespace {
 
-/// True if a log that ends so is older than another (§5.4.1).
+/// True if a log with this end is less up to date than another (§5.4.1).
 bool isOlder(const LogEnd& end, const LogEnd& other) {
     return std::pair(end.term, end.index) < std::pair(other.term, other.index);
 }
 
-/// What the servers of a run are called, by number; empty for a number that none has.
+/// The names of a run's servers, by number; empty for an unused number.
 std::vector<std::string> namesByNumber(const LogRun& run) {
     std::vector<std::string> names(1);
     for (const StartingServer& server : run.trace.cluster.servers) {
@@ -58,7 +58,7 @@ public:
         led_.push_back(run.trace.steps.size() - 1);
     }
 
-    /// True if clients say what they heard. Whether an order explains that takes the computed run.
+    /// True if clients report their answers. Checking that an order explains them needs the computed run.
     [[nodiscard]] bool hasClients() const { return hasClients_; }
 
     LogVerdict judge(const std::optional<Timeline>& timeline) && {
@@ -92,7 +92,7 @@ public:
     }
 
 private:
-    /// What a server said last, on the first way through the steps.
+    /// A server's last reported state, during the first pass over the steps.
     struct Campaigner {
         bool spoke = false;
         std::optional<Term> term;
@@ -110,17 +110,17 @@ private:
         return *run_.trace.steps[step].action.as<action::Observe>();
     }
 
-    /// Of two leaders, the one with the higher term counts; without terms, the one that has won last.
+    /// Of two leaders, the one with the higher term counts; without terms, the one that won last.
     static bool isLater(const SaidServer& one, const SaidServer& other) {
         return one.term && other.term ? one.term > other.term : one.roleStep > other.roleStep;
     }
 
-    /// True if a step says that its server is in a term that nobody knows.
+    /// True if a step says that its server's term is now unknown.
     static bool losesTerm(const Observation& seen) {
         return !seen.action && !seen.state.currentTerm && (seen.follows & part::kCurrentTerm) != 0;
     }
 
-    /// Who campaigned in which term has to be known before votes are judged: lines can be late.
+    /// All campaigns and their terms must be known before votes are judged, since lines can be late.
     void noteCampaign(std::size_t step) {
         const ServerId id = observe(step).server;
         const Observation& seen = *observe(step).what;
@@ -161,7 +161,7 @@ private:
 
     [[nodiscard]] std::string lineOf(std::size_t step) const { return lineText(run_.places[step], files_); }
 
-    /// Whether two steps are of one moment.
+    /// Whether two steps belong to the same moment.
     [[nodiscard]] bool isSameMoment(std::size_t earlier) const {
         return run_.trace.steps[earlier].time == run_.trace.steps[step_].time;
     }
@@ -169,7 +169,7 @@ private:
     /// Whether the server crashed or came back in the present moment.
     [[nodiscard]] bool isCrash() const { return crashes_.count({id_, run_.trace.steps[step_].time}) != 0; }
 
-    /// Whether no other line of the server is of the present moment, behind the present one.
+    /// Whether the current line is the server's last one in this moment.
     [[nodiscard]] bool isLastOfMoment() const {
         const std::size_t end = run_.trace.steps.size();
         std::size_t next = step_ + 1;
@@ -182,13 +182,13 @@ private:
         return step < run_.isEndAlone.size() && run_.isEndAlone[step];
     }
 
-    /// True if the server's log is the one that it said last. Most people print a log now and then, and not whenever it
-    /// changes.
+    /// True if the server's log is still the one that it last reported. Most programs print a log occasionally, not on
+    /// every change.
     [[nodiscard]] bool isLogSure(const SaidServer& server) const {
         return server.isLogSaid && (!run_.leavesOut || server.logStep == step_);
     }
 
-    /// True if a leader's log has at least what was said last: it was said in the term that it leads.
+    /// True if a leader's log holds at least what was last reported, because that was in the term that it leads.
     [[nodiscard]] bool isLogOfTerm(const SaidServer& server) const {
         return server.isLogSaid && (!run_.leavesOut || server.logTerm == server.term.value_or(0));
     }
@@ -201,14 +201,14 @@ private:
         SaidServer& server = servers_[id_];
         if (!seen.action)
             verdict_.said = static_cast<std::uint8_t>(verdict_.said | (seen.parts() & ~seen.follows));
-        // A snapshot takes two steps, of which the first only clears the picture.
+        // A snapshot takes two steps; the first only clears the known log.
         if (seen.parts() == part::kLog && isEndAlone(step_ + 1) && run_.places[step_ + 1] == run_.places[step_])
             return;
         const LogEnd end = server.end();
         const Index lost = seen.log ? follow(*seen.log, server) : 0;
         if (seen.action)
             return lookAtAction(seen, server);
-        // In the moment of a crash, nobody knows which lines are older, but for the one that tells of the start.
+        // In the moment of a crash, the order of lines is unknown, except for the one that reports the start.
         const bool isBack = std::exchange(server.isBack, false);
         isStartLine_ = isBack && server.isStartSaid && run_.places[*server.backStep] == run_.places[step_];
         if (!isStartLine_ && isCrash()) {
@@ -217,7 +217,7 @@ private:
                 server.term.reset();
             return;
         }
-        // Where members change, a server without a term is a new one, whatever its name was before.
+        // If membership changes, a server without a term is a new one, even if it reuses a name.
         if (isStartLine_ && run_.hasChanges && seen.state.currentTerm == 0U) {
             SaidLog log = std::move(server.log);
             server = SaidServer();
@@ -226,7 +226,7 @@ private:
         }
         if (!lookAtTerm(seen.state, server, isBack))
             return;
-        // What follows from messages can be less than there is.
+        // A log inferred from messages can be shorter than the real one.
         const bool isLogSaid = seen.log && (seen.follows & part::kLog) == 0;
         if (isLogSaid)
             lookAtLog(server, lost);
@@ -257,7 +257,7 @@ private:
         if (seen.action->is<action::Stop>())
             server.hasLed = server.role == Role::leader;
         if (seen.action->is<action::Stop, action::Restart>()) {
-            // What was in memory alone is gone.
+            // Volatile state is lost.
             server.role.reset();
             server.commitIndex.reset();
             server.lastApplied.reset();
@@ -269,7 +269,7 @@ private:
         }
     }
 
-    /// False if the line came late, and says nothing about now.
+    /// False if the line came late, and says nothing about the current state.
     bool lookAtTerm(const KnownState& said, SaidServer& server, bool isBack) {
         isNewTerm_ = false;
         const auto doubt = run_.doubts.find(step_);
@@ -301,14 +301,14 @@ private:
             server.campaign.reset();
         server.term = term;
         server.termStep = step_;
-        // In logs of text, what is inferred was weighed before.
+        // In text logs, inferred terms were already vetted.
         server.isTermSaid = run_.leavesOut || (observe(step_).what->follows & part::kCurrentTerm) == 0;
         verdict_.term = std::max(verdict_.term, term);
         return true;
     }
 
-    /// Every ending is followed, since the next one builds on it, but counts only once its line does. Returns the first
-    /// entry that the server had said to hold, and holds no more; 0 for none.
+    /// Every ending is applied, since the next one builds on it, but counts only once its line does. Returns the first
+    /// entry that the server had reported and no longer holds; 0 for none.
     Index follow(const LogEnding& ending, SaidServer& server) {
         const Index size = server.log.size();
         const SaidLog::Change change = server.log.follow(ending, isEndAlone(step_));
@@ -318,7 +318,7 @@ private:
     }
 
     void lookAtLog(SaidServer& server, Index lost) {
-        // A leader can send entries before its disk has them, and a follower can die before it tells of new ones.
+        // A leader can send entries before its disk has them, and a follower can die before it reports new ones.
         if (isStartLine_ && lost > server.log.size() && !server.hasLed && !run_.leavesOut && isLastOfMoment())
             wrong(Rule::statePersistent,
                   {QT_TRANSLATE_NOOP("text", "%1 comes back without entry %2: its log had it at line %3."),
@@ -330,7 +330,7 @@ private:
         compareWithLeader(server);
     }
 
-    /// An entry of the leader's own term shows that both logs are to be the same up to there (§5.3).
+    /// An entry of the leader's own term shows that both logs must be the same up to there (§5.3).
     void compareWithLeader(const SaidServer& server) {
         const auto found = server.term ? firstLeaders_.find(*server.term) : firstLeaders_.end();
         if (found == firstLeaders_.end() || found->second.server == id_ || !servers_[found->second.server].isLogSaid)
@@ -354,13 +354,13 @@ private:
     }
 
     void lookAtVote(const KnownState& said, SaidServer& server, bool isBack, bool isSameLog) {
-        // Lines of one moment can tell of the term before the log.
+        // Lines of one moment can report the term before the log.
         const bool isBegun = server.campaign && !isSameMoment(server.campaignStep);
         if (!isBegun && isLogOfTerm(server)) {
             server.campaignStep = server.campaign ? server.campaignStep : step_;
             server.campaign = server.end();
         }
-        // A term that only messages prove can have changed meanwhile.
+        // A term that is only inferred from messages may have changed meanwhile.
         const bool isTermSure = server.isTermSaid || (observe(step_).what->follows & part::kVotedFor) != 0;
         if (!said.votedFor || !server.term || !isTermSure)
             return;
@@ -377,7 +377,7 @@ private:
             return;
         }
         if (known == server.votes.end()) {
-            // Who does not campaign in this term has the vote from an earlier one.
+            // If the candidate doesn't campaign in this term, the vote is from an earlier one.
             if (candidate != id_ && campaigners_[candidate].spoke && campaigns_.count({candidate, term}) == 0)
                 return;
             server.votes[term] = {candidate, step_};
@@ -393,7 +393,7 @@ private:
         }
     }
 
-    /// §5.4.1: a vote goes to nobody whose log is older than the voter's own.
+    /// §5.4.1: a voter never votes for a candidate whose log is less up to date than its own.
     void compareLogs(const SaidServer& voter, ServerId candidate) {
         const SaidServer& other = servers_[candidate];
         if (candidate == id_ || !isLogSure(voter) || other.term != voter.term || !other.campaign)
@@ -430,7 +430,7 @@ private:
                    {names_[id_]}});
         if (said.role != Role::leader || !isNew || !server.term || isBack)
             return;
-        // It leads the term that it tells, or that its messages have.
+        // The server leads the term that it reports, or that its messages carry.
         if (!server.isTermSaid && (observe(step_).what->follows & part::kRole) == 0)
             return;
         const std::pair leadership(id_, *server.term);
@@ -447,7 +447,7 @@ private:
     }
 
     void countVotes(Term term) {
-        // Nobody knows how many votes are needed while servers come and go, or where some need not print.
+        // The number of votes needed is unknown while servers come and go, or if some may not print.
         if (run_.hasChanges || run_.leavesOut)
             return;
         std::size_t others = 0;
@@ -479,7 +479,7 @@ private:
                       {QT_TRANSLATE_NOOP("text", "%1 has committed up to index %2: its log ends at index %3."),
                        {names_[id_], number(commit), number(server.log.size())}});
             const Term term = server.log.at(commit).term;
-            // Who says neither its term nor its role here can have stepped down since.
+            // A server that reports neither its term nor its role here may have stepped down since.
             const bool isLeaderTold = said.currentTerm || said.role;
             if (leadsOn && isLeaderTold && isNews && term != 0 && term < server.led() && isLogOfTerm(server))
                 wrong(Rule::ownTermCommit,
@@ -504,7 +504,7 @@ private:
                 continue;
             WrongStep found{static_cast<std::size_t>(violation.event), std::nullopt, violation.property,
                             violation.text};
-            // A violation names events. Whoever reads a log looks for lines.
+            // A violation names events, but the reader of a log needs line numbers.
             if (violation.other.event < run_.places.size()) {
                 found.witness = static_cast<std::size_t>(violation.other.event);
                 found.text.next.push_back(
@@ -525,7 +525,7 @@ private:
                  lost->append->asked});
     }
 
-    /// A test program saw what no line of a server tells.
+    /// A test program can see what no server's line reports.
     void hearTests() {
         for (const TestVerdict& test : run_.verdicts) {
             const auto property = propertyInVerdict(test.text);
@@ -586,32 +586,32 @@ private:
 
     const LogRun& run_;
     const std::vector<std::string>& files_;
-    /// What is kept of each server stands at its number.
+    /// Per-server data is indexed by server number.
     std::vector<std::string> names_;
     std::vector<SaidServer> servers_;
     LogProperties properties_;
     std::vector<Campaigner> campaigners_;
     std::set<std::pair<ServerId, Term>> leaderships_;
     std::map<Term, Leadership> firstLeaders_;
-    /// The steps in which somebody leads, and the last one.
+    /// The steps in which some server leads, and the last step.
     std::vector<std::size_t> led_;
     std::set<std::pair<ServerId, Term>> campaigns_;
-    /// Where each campaign began, of those that count.
+    /// The step at which each counted campaign began.
     std::map<std::pair<ServerId, Term>, std::size_t> elections_;
-    /// Those of which nobody knows the term.
+    /// The campaigns whose term is unknown.
     std::vector<std::pair<std::size_t, std::pair<ServerId, Term>>> termless_;
-    /// When lines say that a server stops or starts.
+    /// The times at which lines report that a server stops or starts.
     std::set<std::pair<ServerId, Time>> crashes_;
-    /// Who said in which term that it follows.
+    /// The servers that reported being followers, with the term.
     std::set<std::pair<ServerId, Term>> followed_;
-    /// Who was seen in which term with an entry that its leader has replaced.
+    /// The servers that were seen with an entry that their leader has replaced, with the term.
     std::set<std::pair<ServerId, Term>> kept_;
     bool hasClients_ = false;
     bool hasTwoLeaders_ = false;
     std::size_t step_ = 0;
     ServerId id_ = 0;
     bool isNewTerm_ = false;
-    /// The line tells that its server starts, and in which state.
+    /// The line reports that its server starts, and in which state.
     bool isStartLine_ = false;
     LogVerdict verdict_;
 };
@@ -630,7 +630,7 @@ LogVerdict judge(const LogRun& run, const std::vector<std::string>& files, std::
     return verdict;
 }
 
-/// The parts of a state that somebody has to say before a property can be judged: bits of `part`.
+/// The parts of a state that must be reported before a property can be judged: bits of `part`.
 static std::uint8_t partsFor(Property property, std::uint8_t said) {
     constexpr std::uint8_t kLeaders = part::kRole | part::kCurrentTerm;
     switch (property) {
@@ -651,7 +651,7 @@ static std::uint8_t partsFor(Property property, std::uint8_t said) {
 }
 
 std::uint8_t missingFor(Property property, const LogVerdict& verdict) {
-    // Who leads which term can follow from messages.
+    // The leader of a term can be inferred from messages.
     const bool isTold = property == Property::electionSafety &&
                         std::any_of(verdict.leaders.begin(), verdict.leaders.end(),
                                     [](const auto& each) { return each.second != kUnknownTerm; });

@@ -19,10 +19,10 @@
 
 namespace raft {
 
-/// The most wrong steps that are named; a run with more is wrong enough.
+/// The most wrong steps to report; more would add nothing.
 inline constexpr std::size_t kMaximumWrongSteps = 100;
 
-/// The term of a leader that no line tells.
+/// The term of a leader whose term no line reports.
 inline constexpr Term kUnknownTerm = ~Term{0};
 
 /// A step that no server that follows Raft could take.
@@ -32,20 +32,20 @@ struct WrongStep {
     /// The rule that it breaks; absent when a property of Figure 3 broke.
     std::optional<Rule> rule{};
     std::optional<Property> property{};
-    /// What happened, and after it what forbids that.
+    /// What happened, followed by the rule that forbids it.
     Text text{};
-    /// The earlier step that forbids it; absent if none does alone.
+    /// The earlier step that forbids it; absent if no single step does.
     std::optional<std::size_t> witness{};
 };
 
-/// A step that looks wrong, and that the log lets one read in another way.
+/// A step that looks wrong, but that the log allows to be read differently.
 struct UnsureStep {
     std::size_t step = 0;
-    /// What it looks like, what else it can be, and what to print so that one can tell.
+    /// What it looks like, what else it could be, and what to print to settle it.
     Text text{};
 };
 
-/// A time in which servers ask for votes and nobody comes to lead.
+/// A period in which servers ask for votes but no leader is elected.
 struct Silence {
     /// The position of the first campaign among the steps of the trace.
     std::size_t step = 0;
@@ -53,39 +53,40 @@ struct Silence {
     Text text{};
 };
 
-/// What comes out of a run.
+/// The result of judging a run.
 struct LogVerdict {
-    /// Who led which term, in order.
+    /// The leaders and their terms, in order.
     std::vector<std::pair<ServerId, Term>> leaders{};
-    /// Who leads at the end; 0 if nobody does.
+    /// The leader at the end; 0 if there is none.
     ServerId leader = 0;
     /// The highest term.
     Term term = 0;
-    /// How many servers campaigned, each counted once a term.
+    /// How many servers campaigned, each counted once per term.
     std::size_t elections = 0;
-    /// The last index that somebody took for committed; absent if nobody said.
+    /// The last index that any server considered committed; absent if none was reported.
     std::optional<Index> committed{};
     /// In the order of the run.
     std::vector<WrongStep> wrong{};
     std::vector<UnsureStep> unsure{};
-    /// The longest one; absent if leaders are soon elected.
+    /// The longest period without a leader; absent if leaders are elected quickly.
     std::optional<Silence> silence{};
-    /// What a test program says besides.
+    /// The verdicts of a test program.
     std::vector<TestVerdict> tests{};
-    /// The parts of the servers' states that some line says, rather than that they follow: bits of `part`.
+    /// The parts of the servers' states that some line reports, rather than implies: bits of `part`.
     std::uint8_t said = 0;
-    /// Lines tell only now and then how a log ends, so that nobody knows whether all was right between.
+    /// Lines report the end of a log only occasionally, so what happened in between is unchecked.
     bool leavesOut = false;
 };
 
 /// Judges a run. `files` are the names of the files that it was read from; with several, places name them. The run is
-/// computed only if it tells of clients, or for `timeline`, which receives it, with its servers as guests, at its end.
-/// Meanwhile `keepRunning` is asked now and then, with how many steps are done; once it says no, the rest is left out.
+/// computed only if it has clients, or if `timeline` is given, which receives it at its end, with its servers as
+/// guests. Meanwhile `keepRunning` is called periodically with the number of steps done; once it returns false, the
+/// rest is skipped.
 LogVerdict judge(const LogRun& run, const std::vector<std::string>& files = {},
                  std::optional<Timeline>* timeline = nullptr, const GoOn& keepRunning = {});
 
-/// The parts of a state that every line would have to say before one can tell whether a property holds: bits of `part`;
-/// 0 if one can.
+/// The parts of a state that every line would have to report before a property can be checked: bits of `part`; 0 if it
+/// can be checked.
 std::uint8_t missingFor(Property property, const LogVerdict& verdict);
 
 /// The names that logs use for parts of a state, as a list.

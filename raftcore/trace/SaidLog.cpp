@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/trace/SaidLog.h"
 
-// Nothing here takes time for each index of a stretch, except to tell its entries one by one.
+// No operation here is linear in the length of a stretch, except listing its entries one by one.
 
 namespace raft {
 
@@ -58,7 +58,7 @@ void SaidLog::resize(Index last) {
 }
 
 SaidLog::Change SaidLog::follow(const LogEnding& ending, bool isAlone) {
-    // No log is longer, and sums of indexes must not run over.
+    // The maximum length of a log, so that sums of indexes cannot overflow.
     constexpr Index kLongest = Index{1} << 62;
     const Index before = std::min(ending.prevLogIndex, kLongest);
     Index index = before;

@@ -6,14 +6,14 @@
 #include <algorithm>
 #include <vector>
 
-// What lines have said of a server's log.
+// A server's log, as far as lines have reported it.
 
 namespace raft {
 
-/// True if two entries are known not to be the same. Where only a term was said, any entry of that term will do.
+/// True if two entries are known to differ. Where only a term was reported, any entry of that term matches.
 bool areOtherEntries(const Entry& one, const Entry& other);
 
-/// True if members change by one of these entries.
+/// True if one of these entries changes the membership.
 inline bool hasConfiguration(const std::vector<Entry>& entries) {
     return std::any_of(entries.begin(), entries.end(), [](const Entry& entry) { return entry.configuration(); });
 }
@@ -22,9 +22,9 @@ inline bool hasConfiguration(const std::vector<Entry>& entries) {
 /// of billions costs nothing.
 class SaidLog {
 public:
-    /// What became of the entries that were there.
+    /// What happened to the existing entries.
     struct Change {
-        /// So many are as they were.
+        /// How many are unchanged.
         Index kept = 0;
         /// The first that was deleted or replaced; 0 if there is none.
         Index lost = 0;
@@ -42,7 +42,7 @@ public:
     [[nodiscard]] bool leadsTo(Index index, Term term) const {
         return term != 0 && (index > size() ? lastTerm() : at(index).term) == term;
     }
-    /// The entries behind the first `before`, one by one.
+    /// The entries after the first `before`, one by one.
     [[nodiscard]] LogEnding behind(Index before) const;
     /// The first index from `from` on at which both logs have entries for which `isWanted` holds; 0 if there is none.
     [[nodiscard]] Index firstWhere(const SaidLog& other, Index from, const auto& isWanted) const {
@@ -58,18 +58,18 @@ public:
         return 0;
     }
 
-    /// Appends an entry, as often as it takes to reach `last`.
+    /// Appends copies of an entry until the log reaches `last`.
     void extend(const Entry& entry, Index last);
-    /// Appends what another log has behind the end of this one, up to `last`.
+    /// Appends another log's entries after the end of this one, up to `last`.
     void extend(const SaidLog& other, Index last);
-    /// Takes a new ending. With `isAlone`, nobody says that the entries before it are still the same ones: they are
-    /// forgotten unless they lead to it.
+    /// Applies a new ending. With `isAlone`, the entries before it may have changed: they are forgotten unless they
+    /// lead to it.
     Change follow(const LogEnding& ending, bool isAlone);
 
     bool operator==(const SaidLog&) const = default;
 
 private:
-    /// The same entry at each index behind the stretch before, up to `last`.
+    /// The same entry at each index after the previous stretch, up to `last`.
     struct Stretch {
         Index last = 0;
         Entry entry;

@@ -8,49 +8,49 @@
 #include <optional>
 #include <string>
 
-// What is known of a server while a log is judged. Internal to raftcore/trace.
+// What is known about a server while a log is judged. Internal to raftcore/trace.
 
 namespace raft {
 
-/// A vote, and the step that tells of it.
+/// A vote, and the step that reports it.
 struct SaidVote {
     ServerId candidate = 0;
     std::size_t step = 0;
-    /// Nobody can tell for whom it counted.
+    /// It is unknown for which candidate the vote counted.
     bool isTwice = false;
 };
 
-/// What the lines so far say of a server.
+/// What the lines so far report about a server.
 struct SaidServer {
     std::optional<Role> role;
     std::size_t roleStep = 0;
     std::optional<Term> term;
     std::size_t termStep = 0;
-    /// The server told its term itself.
+    /// The server reported its term itself.
     bool isTermSaid = false;
     std::map<Term, SaidVote> votes;
     std::optional<Index> commitIndex;
     std::size_t commitStep = 0;
     std::optional<Index> lastApplied;
     SaidLog log;
-    /// The log is what the server said last, rather than what follows from messages, or what a late line says.
+    /// The log is the one that the server last reported, not inferred from messages or taken from a late line.
     bool isLogSaid = false;
-    /// Where it said so, and in which term.
+    /// The step and the term of that report.
     std::size_t logStep = 0;
     Term logTerm = 0;
-    /// How its log ended when it first spoke in its present term.
+    /// How its log ended at its first line in its current term.
     std::optional<LogEnd> campaign;
     std::size_t campaignStep = 0;
-    /// Nothing was said since it came back from a crash.
+    /// Nothing was reported since it restarted after a crash.
     bool isBack = false;
-    /// Where it came back last.
+    /// The step of its last restart.
     std::optional<std::size_t> backStep;
-    /// A line said so itself.
+    /// A line reported that restart explicitly.
     bool isStartSaid = false;
-    /// It led when it stopped last.
+    /// It was leader when it last stopped.
     bool hasLed = false;
 
-    /// Terms are 0 while nobody knows them.
+    /// Unknown terms are 0.
     [[nodiscard]] LogEnd end() const { return {log.size(), log.lastTerm()}; }
     /// The term that it leads; 0 if it leads none.
     [[nodiscard]] Term led() const { return role == Role::leader ? term.value_or(0) : 0; }

@@ -9,7 +9,7 @@
 
 namespace raft {
 
-/// Leaves only the state that was said, where what led to it cannot have happened.
+/// Keeps only the reported state, for when its cause cannot have happened.
 static void keepState(action::Observe& observe) {
     Observation& seen = observe.what.own();
     seen.kind = EventKind::report;
@@ -17,7 +17,7 @@ static void keepState(action::Observe& observe) {
     seen.action.reset();
 }
 
-/// A guest keeps each entry of its log, also those that nobody knows, so it cannot have billions.
+/// A guest stores every entry of its log, including unknown ones, so it cannot have billions.
 static void leaveOutFarLog(const Cluster& cluster, action::Observe& observe) {
     const Host* host = observe.what->log ? cluster.findHost(observe.server) : nullptr;
     if (host &&
@@ -63,7 +63,7 @@ NextAction stepsOf(std::shared_ptr<const Trace> trace) {
             return {};
         TimedAction step = trace->steps[next];
         step.time = std::max(step.time, cluster.now());
-        // A message that is said to arrive later than it was thought waits meanwhile.
+        // A message that is reported to arrive later than expected waits until then.
         if (step.time > cluster.nextEventTime())
             return {};
         leaveOutFarLog(cluster, *step.action.as<action::Observe>());
@@ -76,7 +76,7 @@ NextAction stepsOf(std::shared_ptr<const Trace> trace) {
 void follow(Timeline& timeline, const Trace& trace, const GoOn& keepRunning) {
     constexpr EventIndex kPiece = 50'000;
     const EventIndex end = trace.steps.size();
-    // A long trace is not copied for this; it is no longer needed afterwards.
+    // Avoid copying a long trace; it is no longer needed afterwards.
     timeline.setNextAction(stepsOf({std::shared_ptr<const Trace>(), &trace}));
     for (EventIndex done = 0; done < end && (!keepRunning || keepRunning(done)); done += kPiece)
         timeline.seek(std::min(done + kPiece, end));

@@ -6,13 +6,13 @@
 #include <utility>
 #include <vector>
 
-// A value of one of many kinds, for sources that pass it on without knowing the kinds.
+// A type-erased variant; saves recompiling.
 
 namespace raft {
 
-/// A value of any kind of a family, like a std::variant whose list of kinds stands elsewhere. Whoever only keeps,
-/// copies or compares values need not be compiled again when a kind is added. `Family::includes<Kind>` says what
-/// belongs to it, and each kind has a `kName`.
+/// A value of any kind of a family, like a std::variant whose list of kinds is defined elsewhere. Code that only
+/// stores, copies or compares values need not be recompiled when a kind is added. `Family::includes<Kind>` says what
+/// belongs to the family, and each kind has a `kName`.
 template <class Family>
 class AnyKind {
 public:
@@ -51,7 +51,7 @@ public:
 
 private:
     struct Held {
-        /// The place of the kind's name, which no other kind has.
+        /// The address of the kind's name, which identifies the kind.
         const char* const* name;
 
         explicit Held(const char* const& kindName) : name(&kindName) {}
@@ -79,7 +79,7 @@ private:
 template <class... Kinds>
 struct KindList {};
 
-/// The kinds of a family, in the order in which files and people see them: a KindList, where they are all defined.
+/// The kinds of a family, in the order used in files and on screen: a KindList, specialized where they are all defined.
 template <class Family>
 struct KindsOf;
 

@@ -8,7 +8,7 @@
 #include <string>
 #include <string_view>
 
-// Letters and digits of ASCII, whatever the language of the system, in texts of UTF-8.
+// ASCII letters and digits in UTF-8 text, independent of the locale.
 
 namespace raft {
 
@@ -25,10 +25,10 @@ constexpr bool isDigit(char c) { return c >= '0' && c <= '9'; }
 constexpr bool isAsciiLetter(char c) { return lowerCase(c) >= 'a' && lowerCase(c) <= 'z'; }
 constexpr bool isBeyondAscii(char byte) { return static_cast<unsigned char>(byte) >= 0x80; }
 
-/// False for the bytes of a character after its first one.
+/// False for UTF-8 continuation bytes.
 constexpr bool beginsCharacter(char byte) { return (static_cast<unsigned char>(byte) & 0xc0U) != 0x80U; }
 
-/// A text without spaces at its ends, or the ends of lines that Windows writes.
+/// A text without leading or trailing spaces and Windows line endings.
 inline std::string_view trimmed(std::string_view text) {
     text.remove_prefix(std::min(text.find_first_not_of(" \r"), text.size()));
     return text.substr(0, text.find_last_not_of(" \r") + 1);
@@ -41,7 +41,7 @@ inline std::uint32_t leadingNumber(std::string_view text) {
     return value;
 }
 
-/// The whole number that a text is; nothing if it is more or less than that.
+/// Parses a text as a whole number; nothing if it is anything else.
 template <typename Whole = std::uint64_t>
 std::optional<Whole> numberIn(std::string_view digits) {
     Whole value = 0;

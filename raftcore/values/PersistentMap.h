@@ -87,7 +87,7 @@ private:
         return added;
     }
 
-    /// Puts the child on one side in the place of its parent, which becomes its child on the other.
+    /// Tree rotation: the child on `side` replaces its parent, which becomes its child on the other side.
     static void rotate(Tree& tree, Tree Node::*side, Tree Node::*other) {
         Tree top = std::move(tree.own().*side);
         tree.own().*side = std::move(top.own().*other);

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-// Text that people read, as a template and its arguments, so that another layer can translate it.
+// User-visible text, as a template and its arguments, so that another layer can translate it.
 
 #ifndef QT_TRANSLATE_NOOP
 /// Marks a template for lupdate, and expands to it. Named as in Qt, which defines the same macro.
@@ -16,18 +16,19 @@
 
 namespace raft {
 
-/// A sentence for people: an English template with the placeholders %1 to %9, and their values.
+/// A user-visible sentence: an English template with the placeholders %1 to %9, and their values.
 struct Text {
-    /// Puts a template, or words within one of its values, into a language.
+    /// Translates a template, or words within one of its values.
     using Wording = std::function<std::string(const std::string&)>;
 
     /// The template, in English; also the key for finding its translation.
     std::string source;
-    /// Arguments by position: %1 is the first. They stay as they are, since they can be names that people gave, except
-    /// what `asWords` or `asFigure` has marked.
+    /// Arguments by position: %1 is the first. They are not translated, since they can be user-given names, except what
+    /// `asWords` or `asFigure` has marked.
     std::vector<std::string> arguments;
-    /// What follows, a template each. One that begins with the same subject as the one before, "%1 ", goes on with
-    /// "It"; or, where that has no full stop, with its verb: "S1 ceases to lead, … and" "votes for S2."
+    /// The following sentences, one template each. One that begins with the same subject as the previous one, "%1 ",
+    /// continues with "It"; or, if the previous one has no full stop, with its verb: "S1 steps down, … and" "votes for
+    /// S2."
     std::vector<Text> next;
 
     Text() = default;
@@ -89,7 +90,7 @@ std::string listOf(const auto& items, const char* separator = ", ") {
 /// `parts` divided by `whole`, a power of ten, without trailing zeros: "41", "12.5".
 std::string decimalText(std::uint64_t parts, std::uint64_t whole);
 
-/// A hash as files and people write it: 16 hexadecimal digits in lower case.
+/// A hash as written in files and on screen: 16 hexadecimal digits in lower case.
 std::string hexadecimal(std::uint64_t value);
 
 /// A time in microseconds as milliseconds, for an argument: at most three decimals, no trailing zeros, `asFigure`.

@@ -3,14 +3,14 @@
 
 #include <string>
 
-// What only a newer program understands of a file.
+// The parts of a file that only a newer program understands.
 
 namespace raft {
 
 /// A field from a file of a newer minor version that this program does not know. It is kept so that it can be written
 /// back.
 struct UnknownField {
-    /// The object or list that contains it, as a JSON pointer relative to what it is kept with.
+    /// The object or list that contains it, as a JSON pointer relative to the field's owner.
     std::string parent;
     /// Its name in the object, or its position in the list.
     std::string name;

@@ -10,7 +10,7 @@
 #include <QJsonObject>
 #include <gtest/gtest.h>
 
-// The command line, through the real program: what it prints, where, and how it ends.
+// The command line, through the real program: what it prints, where, and its exit status.
 
 using tests::Ran;
 using tests::run;
@@ -373,7 +373,7 @@ TEST(Simulate, ChecksSafetyWhenAskedTo) {
 TEST(Simulate, NamesEachViolationOnALineAndEndsWithOne) {
     raftarium::SimulateArguments arguments;
     arguments.configuration = raft::ClusterConfiguration::ofSize(3, 1);
-    // Two logs that no correct run leads to: both have index 1 of term 1, and differ there.
+    // Two logs that no correct run can produce: both have index 1 of term 1, but the entries differ.
     arguments.configuration.servers[0].log = {{1, raft::Shared(*raft::Command::parse("set x 1"))}};
     arguments.configuration.servers[1].log = {{1, raft::Shared(*raft::Command::parse("set x 2"))}};
     arguments.output = raftarium::Output::state;

@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-// Stretches of time as people write them.
+// Durations as users write them.
 
 using raftarium::parseDuration;
 

@@ -36,7 +36,7 @@ protected:
         EXPECT_EQ(ran.results, path(name).toLocal8Bit() + '\n');
         EXPECT_GT(QFileInfo(path(name)).size(), 0);
     }
-    /// What another program prints.
+    /// Runs another program and returns its output.
     static QByteArray told(const QString& program, const QStringList& arguments) {
         QProcess process;
         process.start(program, arguments);
@@ -74,7 +74,7 @@ TEST_F(ExportTest, aPageIsOneSmallFileThatAsksForNothing) {
     const QByteArray text = page.readAll();
     EXPECT_LT(text.size(), 750'000);
     EXPECT_TRUE(text.contains("default-src 'none'"));
-    // The program inside is written in letters that can spell anything.
+    // The embedded program is encoded in letters that can spell any word by chance.
     const QByteArray readable = text.first(text.indexOf(" id=\"program\""));
     for (const char* address : {"src=\"http", "href=", "url(http", "import("})
         EXPECT_FALSE(readable.contains(address)) << address;
@@ -374,7 +374,7 @@ TEST_F(ExportTest, ChartsShowTheRunUpToTheMoment) {
     EXPECT_LT(text.indexOf("@font-face"), text.indexOf("<text"));
 }
 
-/// A program in the place of ffmpeg.
+/// A stand-in for ffmpeg.
 class OtherEncoder {
 public:
     explicit OtherEncoder(const QByteArray& script) {
@@ -400,7 +400,7 @@ TEST_F(ExportTest, aVideoSaysWhichColoursItHasWithoutAWishToConvertThem) {
                     "-of", "csv=p=0", path("a.mp4")})
                   .trimmed(),
               "tv,bt709,bt709,bt709");
-    // Newer versions of ffmpeg take options of the output for a wish, and convert.
+    // Newer versions of ffmpeg treat output options as a request to convert.
     const OtherEncoder writing(("#!/bin/sh\ncat >/dev/null\necho \"$@\" >" + path("arguments") +
                                 "\nfor last; do :; done\necho video >\"$last\"\n")
                                    .toLocal8Bit());
@@ -493,7 +493,7 @@ TEST_F(ExportTest, anInterruptedExportLeavesNothingBehind) {
     }
 }
 
-/// An export that takes long, until it is killed or ends with this object.
+/// A long export that runs until it is killed or this object is destroyed.
 class LongExport {
 public:
     explicit LongExport(const QString& folder) {

@@ -26,7 +26,7 @@ QByteArray contentOf(const QString& path) {
     return file.readAll();
 }
 
-/// The example that authors are shown, by itself in a folder that vanishes with the test.
+/// The example for lesson authors, alone in a temporary folder.
 class LessonCommand : public testing::Test {
 protected:
     LessonCommand() {
@@ -34,7 +34,7 @@ protected:
         const qsizetype begin = text.indexOf("```markdown\n") + 12;
         example_ = text.mid(begin, text.indexOf("```\n", begin) - begin);
     }
-    /// Writes the example, with one thing changed; the file's name.
+    /// Writes the example with one change and returns the file's name.
     [[nodiscard]] QString write(const QByteArray& before = {}, const QByteArray& after = {}) const {
         QByteArray text = example_;
         if (!before.isEmpty()) {

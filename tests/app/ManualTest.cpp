@@ -7,7 +7,7 @@
 #include <QTemporaryDir>
 #include <gtest/gtest.h>
 
-// The manual page and the completion: both know all that the command line knows.
+// The manual page and the shell completion both cover the whole command line.
 
 using raftarium::CommandForm;
 using raftarium::Option;
@@ -15,7 +15,7 @@ using tests::run;
 
 namespace {
 
-/// What bash offers for the last of the words, in a folder, with the script that the program writes.
+/// Bash's completions for the last word, in a given folder, using the script that the program generates.
 QStringList completed(const QStringList& words, const QString& folder = QDir::tempPath()) {
     static const char* const kAsk = R"(
         compopt() { :; } # it only works while a person types

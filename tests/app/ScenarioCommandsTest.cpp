@@ -20,10 +20,10 @@ QDir gallery() {
     return QDir(QDir::cleanPath(QString::fromUtf8(tests::dataFolder()) + QStringLiteral("/../../resources/scenarios")));
 }
 
-/// A folder of files that vanishes with the test.
+/// A temporary folder of files.
 class FilesTest : public testing::Test {
 protected:
-    /// Writes a file; its absolute name.
+    /// Writes a file and returns its absolute path.
     [[nodiscard]] QString write(const QString& name, const QByteArray& text) const {
         const QString path = folder_.filePath(name);
         QFile file(path);
@@ -39,15 +39,15 @@ private:
 using SimulateFile = FilesTest;
 using Check = FilesTest;
 
-/// A file with three servers of which nothing happens by itself, and these actions.
+/// A file with three servers whose timers are manual, and these actions.
 QByteArray manual(const QByteArray& actions, const QByteArray& more = {}) {
     return R"({"format": "raftarium", "version": "1.1", "cluster": {"servers": 3, "seed": 7, "timing":
               {"electionTimers": "manual", "heartbeats": "manual"}}, "actions": [)" +
            actions + "]" + more + "}";
 }
 
-/// What --check finds in a scenario of the gallery; empty when all is well. These leave out a rule, or break what one
-/// rests on, to show what it is for.
+/// The violation that --check finds in a gallery scenario; empty if none. These scenarios leave out a rule, or break
+/// one of its assumptions, to show why it is needed.
 QByteArray breaks(const QString& scenario) {
     if (scenario == QLatin1String("stale-read.raft"))
         return "Linearizability";
@@ -206,7 +206,7 @@ TEST_F(SimulateFile, RunsTheBranchThatIsNamed) {
     EXPECT_EQ(other.summary("events"), "5");
     EXPECT_TRUE(other.lines()[4].contains("S3 stops"));
 
-    // What comes after the fork in the branch that it grew from is no part of the run.
+    // Events of the parent branch after the fork are not part of the run.
     EXPECT_EQ(other.errors, "");
     for (int event = 0; event < 5; ++event)
         EXPECT_EQ(other.lines()[event].left(6).trimmed(), QByteArray::number(event));
@@ -249,7 +249,7 @@ TEST_F(SimulateFile, EndsAtItsLimitAlsoWhenABookmarkLiesBehindIt) {
 }
 
 TEST_F(SimulateFile, PrintsOfABranchsForebearsNoMoreThanTheBranchHasOfThem) {
-    // B grew from A, but earlier than A itself grew from the main branch.
+    // B forked from A at a point before A itself forked from the main branch.
     const QString file = write("a.raft", R"({"format": "raftarium", "version": "1.0", "cluster": {"servers": 3},
         "branches": [{"name": "main", "actions": [{"event": 20, "do": "stop", "server": 1}]},
         {"name": "A", "from": {"branch": "main", "event": 10}, "actions": [{"event": 12, "do": "stop", "server": 2}]},

@@ -9,11 +9,11 @@
 
 #include <benchmark/benchmark.h>
 
-// What leaves the program: a video against real time, and a page of a long run.
+// Exports: a video compared with real time, and a page of a long run.
 
 namespace {
 
-/// A run of so many events of five servers, as a file has it.
+/// A scenario of five servers with this many events.
 raft::Scenario runOf(raft::EventIndex events) {
     raft::ClusterConfiguration configuration = raft::ClusterConfiguration::ofSize(5, 7);
     configuration.load.rate = 20;
@@ -34,7 +34,7 @@ void write(benchmark::State& state, const raft::Scenario& run, const raftarium::
     }
 }
 
-/// Ten seconds of the stage at 1080p and 60 frames a second; `realTime` is how many seconds of video a second makes.
+/// Ten seconds of the stage at 1080p and 60 frames per second; `realTime` is the seconds of video produced per second.
 void video(benchmark::State& state) {
     constexpr double kSeconds = 10;
     raftarium::ExportSettings settings;

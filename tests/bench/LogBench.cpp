@@ -10,8 +10,8 @@
 #include <string>
 #include <string_view>
 
-// The logs of other people's Rafts: a million lines, from text to the wrong steps, as `check --trace` does it. The
-// counter `timesHashing` compares that with hashing the same text, and so depends little on the machine.
+// The logs of other people's Rafts: a million lines, from text to the wrong steps, as in `check --trace`. The counter
+// `timesHashing` compares that with hashing the same text, so it depends little on the machine.
 
 namespace {
 
@@ -24,7 +24,7 @@ std::string linesOf(const auto& line) {
     return text;
 }
 
-/// Lines of 130 bytes as labs print them, of which one in `every` tells a state.
+/// Lines of 130 bytes as labs print them, of which one in `every` reports a state.
 std::string logOfLab(std::size_t every) {
     return linesOf([every](std::size_t i) {
         constexpr std::size_t kWidth = 129;
@@ -60,7 +60,7 @@ std::string busyText() {
     });
 }
 
-/// The line of the manual, from five servers whose logs grow to ten entries.
+/// Lines in the manual's format, from five servers whose logs grow to ten entries.
 std::string manualLines() {
     return linesOf([](std::size_t i) {
         const std::size_t term = 1 + i / 100'000;

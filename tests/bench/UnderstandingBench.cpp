@@ -74,7 +74,7 @@ void spaceTimeFrame(benchmark::State& state) {
         arrows += frame.arrows.size();
         return frame.isComplete;
     };
-    // The first look reads the servers' lives, a part with each frame.
+    // The servers' histories are read incrementally, a part per frame.
     while (!show()) {
     }
     reading = drawing = painting = Milliseconds();
@@ -94,7 +94,7 @@ void spaceTimeFrame(benchmark::State& state) {
 }
 BENCHMARK(spaceTimeFrame)->Unit(benchmark::kMillisecond)->Iterations(500);
 
-/// The charts of a long run: a frame while it plays, and the numbers drawn anew.
+/// The charts of a long run: one frame during playback, and a redraw of the numbers.
 void chartsFrame(benchmark::State& state) {
     raftarium::Session session(loaded(5));
     raftarium::Player player(session);
@@ -103,7 +103,7 @@ void chartsFrame(benchmark::State& state) {
     charts.resize(1440, 700);
     charts.show();
     session.seek(kEvents);
-    // All events are measured, some with each look.
+    // All events are measured incrementally.
     QEventLoop loop;
     QTimer::singleShot(3000, &loop, &QEventLoop::quit);
     loop.exec();
@@ -131,7 +131,7 @@ void originOfAValue(benchmark::State& state) {
 }
 BENCHMARK(originOfAValue)->Arg(0)->Arg(1)->Unit(benchmark::kMillisecond);
 
-/// What a correct store would have answered so many clients, each of which asks again when it has its answer.
+/// A correct store's answers to this many clients, each of which sends its next request once it has an answer.
 raft::PersistentVector<raft::Request> history(std::size_t operations, std::size_t clients, std::size_t keys) {
     raft::Generator generator(11);
     struct Operation {

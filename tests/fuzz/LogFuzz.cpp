@@ -7,8 +7,8 @@
 #include <cstdint>
 #include <string_view>
 
-// Reads any bytes as the log of another Raft, by every reader: whatever it says, it is judged, shown and corrected
-// without a crash. A form feed parts files, of which the first can be a mapping.
+// Reads any bytes as the log of another Raft, with every reader: it must be judged, shown and corrected without a
+// crash. A form feed separates files, of which the first can be a mapping.
 
 namespace {
 

@@ -11,7 +11,7 @@
 
 #include <gtest/gtest.h>
 
-// Copies of our two labs, into which tests write mistakes.
+// Copies of our two labs, into which tests inject mistakes.
 
 namespace tests {
 
@@ -55,7 +55,7 @@ public:
 
     [[nodiscard]] QString folder() const { return place_.filePath("my lab"); }
     [[nodiscard]] QString path(const QString& file) const { return folder() + "/" + file; }
-    /// Changes its Raft.
+    /// Edits the lab's Raft code.
     void replace(const QString& from, const QString& to) const {
         QByteArray text = contentOf(path(raft_));
         ASSERT_EQ(text.count(from.toUtf8()), 1) << from.toStdString();

@@ -84,7 +84,7 @@ TEST_F(LiveServers, ServeTheClientsOfALoadInRoughWeather) {
     EXPECT_TRUE(stormy.timeline.next(0, EventFilter{mark::kStop}, 0));
     EXPECT_TRUE(stormy.timeline.safety().holds());
     EXPECT_EQ(stormy.remarks(), "");
-    // The weather is nobody's action.
+    // Random faults are not user actions.
     const Script script = scriptOf(stormy.timeline);
     EXPECT_TRUE(script.branches.front().steps.empty());
     EXPECT_EQ(repeat(script, std::make_shared<LiveRun>(program, inEnglish)).difference, kNoEvent);

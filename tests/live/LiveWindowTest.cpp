@@ -6,7 +6,7 @@
 #include "tests/window/WindowFixture.h"
 #include "widgets/live/TestPanel.h"
 
-// Somebody's own Raft in the real window.
+// A user's own Raft in the real window.
 
 namespace raftarium {
 namespace {

@@ -6,11 +6,11 @@
 
 #include <map>
 
-// Our own server in the place of somebody's process.
+// Our own server as a stand-in for a user's process.
 
 namespace raft {
 
-/// A program without processes, which can make any of our mistakes. For one thread.
+/// A program without processes, which can make any of our mistakes. Not thread-safe.
 class ModelProgram final : public LiveProgram {
 public:
     explicit ModelProgram(Defects defects = {}) : defects_(defects) {}
@@ -19,7 +19,7 @@ public:
     [[nodiscard]] std::unique_ptr<LiveServer> start() const override;
     [[nodiscard]] std::optional<LiveMessage> madeUp(const Message& message) const override;
 
-    /// If set, each process draws other timeouts, whatever the seed.
+    /// If set, each process draws different timeouts, whatever the seed.
     bool ignoresSeed = false;
     /// How many processes were started.
     mutable std::uint64_t starts = 0;
@@ -47,9 +47,9 @@ struct LiveBench {
     /// Lets time pass as the window does, which looks ahead to the next event.
     void pass(Time time);
     bool act(const Action& action) { return take(timeline, *live, action); }
-    /// Takes so many possible actions of all kinds, at random moments.
+    /// Takes this many possible actions of all kinds, at random moments.
     void actAtRandom(std::uint64_t seed, int actions);
-    /// All that was remarked on the branch that is shown.
+    /// All remarks on the current branch.
     [[nodiscard]] std::string remarks() const;
 
     std::shared_ptr<LiveRun> live;

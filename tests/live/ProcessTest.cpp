@@ -71,7 +71,7 @@ TEST(Processes, NoneIsLeftWhenTheProgramIsKilled) {
     const QTemporaryDir place;
     const QString list = place.filePath("started");
     QProcess program;
-    // Neither it nor its child ends with its input.
+    // Neither the process nor its child exits when its input closes.
     program.start(tests::program(), {"test", "--", "/bin/sh", "-c", "sleep 100 & echo $$ $! >\"$0\"; wait", list});
     ASSERT_TRUE(QTest::qWaitFor([&] { return tests::contentOf(list).endsWith('\n'); }, 60'000));
     const QByteArrayList started = tests::contentOf(list).trimmed().split(' ');

@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-// The lines of programs, in the ways in which people write them.
+// Program output lines, in the various ways people write them.
 
 namespace raft {
 namespace {

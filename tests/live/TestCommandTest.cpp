@@ -78,7 +78,7 @@ TEST(TestCommand, ALabOrACommandGoesWithTheOptionsOfANewCluster) {
     EXPECT_EQ(window({lab, "-n", "5"}).configuration.servers.size(), 5U);
     EXPECT_EQ(window({"--seed", "4", "--", "java", "-cp", ".", "Stage"}).program.command,
               (std::vector<std::string>{"java", "-cp", ".", "Stage"}));
-    // Other folders are logs, and behind two dashes a file is still a file.
+    // Other folders are logs, and a file after two dashes is still a file.
     EXPECT_TRUE(window({QString(sourceFolder()) + "/docs/logs"}).program.empty());
     EXPECT_TRUE(window({"--", QString(resourcesFolder()) + "/scenarios/figure-8.raft"}).program.empty());
     EXPECT_FALSE(raftarium::parseCommandLine({lab, "--defect", "voteAgain"}));

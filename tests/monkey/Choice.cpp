@@ -15,7 +15,7 @@
 
 #include <numeric>
 
-// Each way gives one deed, or none if there is nothing for it on the screen.
+// Each method returns one gesture, or none if the screen offers no target for it.
 
 namespace monkey {
 
@@ -91,7 +91,7 @@ Deed Choice::inMenu(const QMenu& menu) {
         QList<QAction*> entries = inner->actions();
         entries.removeIf(
             [](const QAction* each) { return !each->isVisible() || !each->isEnabled() || each->isSeparator(); });
-        // What is in a submenu is only known when that opens.
+        // A submenu's entries are known only once it opens.
         if (entries.isEmpty())
             break;
         const QAction* entry = oneOf(entries);
@@ -103,7 +103,7 @@ Deed Choice::inMenu(const QMenu& menu) {
     return path.isEmpty() || oneIn(8) ? pressed(QStringLiteral("Esc")) : told(Kind::choose, path.join(kInto));
 }
 
-/// Gives a dialog what it wants, so that it does not stay in the way.
+/// Answers a dialog, so that it does not stay in the way.
 std::optional<Deed> Choice::answer() {
     QWidget* dialog = frontWindow();
     if (const auto* files = qobject_cast<QFileDialog*>(dialog)) {
@@ -123,7 +123,7 @@ std::optional<Deed> Choice::answer() {
     return deed;
 }
 
-/// The keys with which people go through time and branches.
+/// The keys that navigate through time and branches.
 std::optional<Deed> Choice::travel() {
     const QStringList keys{"Ctrl+Z",
                            "Ctrl+Z",

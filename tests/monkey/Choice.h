@@ -8,22 +8,22 @@
 class QAction;
 class QMenu;
 
-/// What the monkey wants next.
+/// Chooses the monkey's next gesture.
 namespace monkey {
 
-/// Chooses deeds from what is on the screen at that moment, by a seed. What leads deep into a run comes more often:
-/// acting, going back, undoing, changing the branch, opening another run.
+/// Chooses gestures from what is on the screen at that moment, using a seed. Gestures that lead deep into a run are
+/// more frequent: acting, going back, undoing, changing the branch, opening another run.
 class Choice {
 public:
-    /// The program must outlive it.
+    /// The program must outlive this object.
     Choice(std::uint64_t seed, const Program& program) : random_(seed), program_(program) {}
 
-    /// The next deed. With `atOnce`, mostly none: somebody can press keys faster than the program works, but seldom
-    /// does.
+    /// The next gesture. With `atOnce`, usually none: users can press keys faster than the program works, but rarely
+    /// do.
     std::optional<Deed> next(bool atOnce);
 
 private:
-    /// A way to choose, and how often it is taken beside the others.
+    /// A way to choose, and its relative frequency.
     struct Way {
         int weight;
         std::optional<Deed> (Choice::*choose)();

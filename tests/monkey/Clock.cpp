@@ -5,21 +5,21 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
-// The program's own clock_gettime stands before that of the system for all libraries, too.
+// This clock_gettime overrides the system's, for all libraries too.
 
 namespace monkey {
 
 using std::chrono::nanoseconds;
 
-/// What a look at the clock takes while an event is handled.
+/// How long a clock read takes while an event is handled.
 static constexpr nanoseconds kGlance = std::chrono::microseconds(500);
-/// Before the time of every real clock: other threads would otherwise wait until it has come as far.
+/// Earlier than any real clock; otherwise other threads would wait for the real clock to catch up.
 static constexpr nanoseconds kBeginning = std::chrono::seconds(1);
 
 /// The clock of a thread.
 struct OwnClock {
     bool isTaken = false;
-    /// How many events are being handled, one inside the other.
+    /// The nesting depth of event handling.
     int handled = 0;
     nanoseconds now = kBeginning;
 };

@@ -5,13 +5,13 @@
 
 #include <array>
 
-// One pattern a kind of deed, for writing and for reading.
+// One pattern per kind of gesture, for writing and for reading.
 
 namespace monkey {
 
 namespace {
 
-/// A kind of deed, and how its line looks: `<text>` and so on stand for the fields.
+/// A kind of gesture, and the format of its line: `<text>` and so on stand for the fields.
 struct Form {
     Deed::Kind kind;
     const char* line;
@@ -71,7 +71,7 @@ Qt::KeyboardModifiers modifiersIn(const QString& words) {
     return modifiers;
 }
 
-/// What matches each field in a line.
+/// The regular expression that matches each field in a line.
 QString patternOf(const char* line) {
     QString pattern = QString::fromLatin1(line);
     pattern.replace(QStringLiteral("<text>"), QStringLiteral("(?<text>.*)"));

@@ -7,26 +7,26 @@
 
 #include <optional>
 
-/// What a person does to the program, one thing at a time.
+/// The user's input to the program, one gesture at a time.
 namespace monkey {
 
-/// A deed as a value: it can be written as a line, read again, and done again.
+/// A gesture as a value: it can be written as a line, read back, and replayed.
 struct Deed {
     enum class Kind : std::uint8_t {
-        start,       ///< starts the program as the command line `text` says
+        start,       ///< starts the program with the command line `text`
         press,       ///< presses a key
-        write,       ///< writes `text` into the field `place`; a line break is Enter
+        write,       ///< types `text` into the field `place`; a line break is Enter
         click,       ///< at `at` of `place`
-        rightClick,  ///< the same with the other button
+        rightClick,  ///< the same with the right button
         doubleClick, ///< the same, twice
         drag,        ///< from `at` to `to` of `place`
         wheel,       ///< turns the wheel by `number` eighths of a degree
         point,       ///< moves the pointer there
-        choose,      ///< an entry of the menu that is open, or of the menu bar: its path is `text`
-        fillIn,      ///< gives the dialog for files the name `text`, and agrees
+        choose,      ///< an entry of the open menu or of the menu bar; its path is `text`
+        fillIn,      ///< enters the name `text` in the file dialog, and confirms
         drop,        ///< drops the file `text` on the window
-        resize,      ///< gives the window the size `to`
-        close,       ///< closes the window that is in front, by its frame
+        resize,      ///< resizes the window to `to`
+        close,       ///< closes the front window, as its title bar does
         wait,        ///< lets `number` milliseconds pass
     };
 
@@ -38,15 +38,15 @@ struct Deed {
     QPointF to;
     QString text;
     int number = 0;
-    /// With a key, or while the mouse does something.
+    /// Held during a key press or mouse action.
     Qt::KeyboardModifiers modifiers;
-    /// Whether it comes at once after the deed before, while the program has not yet caught up with that.
+    /// Whether it follows the previous gesture at once, before the program has caught up.
     bool atOnce = false;
 };
 
-/// The deed as a line.
+/// The gesture as a line.
 QString lineOf(const Deed& deed);
-/// The deed of such a line; none if it is not one.
+/// Parses a line as a gesture; none if it is invalid.
 std::optional<Deed> deedIn(const QString& line);
 
 } // namespace monkey

@@ -5,15 +5,15 @@
 #include <QList>
 #include <QString>
 
-/// Entries of menus by what a person reads.
+/// Finds menu entries by their visible text.
 namespace monkey {
 
-/// Stands between the texts of a path through menus.
+/// Separates the texts of a menu path.
 inline const QString kInto = QStringLiteral(" → ");
 
-/// The text of an entry, without its key.
+/// The text of an entry, without its shortcut.
 QString textOf(const QAction& entry);
-/// The entry with this text, or the only one that begins alike: some say what they would do, as in "Undo: …".
+/// The entry with this text, or the only one with the same beginning: some say what they would do, as in "Undo: …".
 QAction* entryIn(const QList<QAction*>& entries, const QString& text);
 
 } // namespace monkey

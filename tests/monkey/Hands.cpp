@@ -30,9 +30,9 @@ namespace monkey {
 
 namespace {
 
-/// Longer than two clicks of a double click can be apart, in milliseconds.
+/// Longer than the double-click interval, in milliseconds.
 constexpr int kApart = 1'000;
-/// The time that the window system writes on the events of the mouse.
+/// The timestamp that the window system puts on mouse events.
 int mouseTime = 0;
 
 /// The mouse over one widget.
@@ -68,7 +68,7 @@ private:
                                 ++mouseTime);
     }
 
-    /// Anything can be gone after any event.
+    /// Any event can destroy the widget.
     QPointer<QWidget> widget_;
     QPointer<QWindow> window_;
     QPointF place_;
@@ -83,7 +83,7 @@ void pressKey(int key, Qt::KeyboardModifiers modifiers, const QString& text) {
     }
 }
 
-/// What a key writes.
+/// The text that a key types.
 QString textOfKey(int key, Qt::KeyboardModifiers modifiers) {
     if (key == Qt::Key_Return || key == Qt::Key_Enter)
         return QStringLiteral("\r");
@@ -93,7 +93,7 @@ QString textOfKey(int key, Qt::KeyboardModifiers modifiers) {
     return (modifiers & Qt::ShiftModifier) != Qt::NoModifier ? character : character.toLower();
 }
 
-/// Its keys could remove files, and it reaches all of the disk.
+/// Keys in a file dialog could remove files anywhere on the disk.
 bool isOfFileDialog(const QWidget* widget) {
     for (; widget != nullptr; widget = widget->parentWidget()) {
         if (qobject_cast<const QFileDialog*>(widget))
@@ -173,7 +173,7 @@ bool Hands::write(const Deed& deed) {
         return true;
     pressKey(Qt::Key_A, Qt::ControlModifier, {});
     for (const QChar each : deed.text) {
-        // What was written before can have opened anything.
+        // Earlier typing may have opened anything.
         if (isOfFileDialog(frontWindow()))
             break;
         if (each == u'\n')
@@ -188,7 +188,7 @@ bool Hands::useMouse(const Deed& deed) {
     QPointer<QWidget> widget = widgetOf(deed.place);
     if (!widget || isOfFileDialog(widget))
         return false;
-    // The window system brings a window to the front that is clicked.
+    // The window system raises a window when it is clicked.
     if (QApplication::activePopupWidget() == nullptr && QApplication::activeModalWidget() == nullptr)
         widget->activateWindow();
     Mouse mouse(*widget, deed.modifiers);

@@ -7,19 +7,19 @@
 class QFileDialog;
 class QMenu;
 
-/// Does deeds as the window system reports them, so that menus, dialogs and the focus get in their way as they do in a
-/// person's.
+/// Performs gestures as the window system reports them, so that menus, dialogs and the focus interfere as they would
+/// for a user.
 namespace monkey {
 
-/// The dialog for files that is open; null if there is none.
+/// The open file dialog; null if there is none.
 QFileDialog* fileDialog();
 
 class Hands {
 public:
-    /// The program must outlive it.
+    /// The program must outlive this object.
     explicit Hands(Program& program) : program_(program) {}
 
-    /// Does it; false if what it needs is not there. Files are only touched in the folder that the process works in.
+    /// Performs the gesture; false if its target is missing. Only touches files in the process's working folder.
     bool perform(const Deed& deed);
 
 private:

@@ -7,21 +7,21 @@
 #include <cstdio>
 #include <thread>
 
-// The event loop says when nothing is left to do; then time goes on, or the next deed is done.
+// When the event loop is idle, either time advances or the next gesture is performed.
 
 namespace monkey {
 
 using namespace std::chrono_literals;
 
-/// How far time goes on at once: no timer of the program is shorter.
+/// The time step: none of the program's timers is shorter.
 static constexpr std::chrono::nanoseconds kStep = 4ms;
-/// The time between two deeds.
+/// The time between two gestures.
 static constexpr std::chrono::nanoseconds kBetween = 12ms;
-/// How often a saved run is opened again, in deeds.
+/// The number of gestures between checks that save and reopen the run.
 static constexpr int kSaves = 25;
-/// How often a new window is asked what it shows of the saved run, in deeds.
+/// The number of gestures between checks of how a new window shows the saved run.
 static constexpr int kLooks = 50;
-/// How often, and how long, other threads get time while a dialog for files is open.
+/// How often, and how long, other threads get time while a file dialog is open.
 static constexpr int kChances = 5;
 static constexpr std::chrono::nanoseconds kChance = 1ms;
 
@@ -74,7 +74,7 @@ void Monkey::act() {
     if (!deed)
         QCoreApplication::exit();
     for (; deed; deed = source_(program_, true)) {
-        // Before it is done: it can be the last one.
+        // Print the gesture first: it may be the last one.
         std::printf("%s\n", qUtf8Printable(lineOf(*deed)));
         std::fflush(stdout);
         ++done_;

@@ -10,10 +10,10 @@
 
 #include <functional>
 
-/// The process in which deeds are done.
+/// The process that performs the gestures.
 namespace monkey {
 
-/// An application in which the clock goes on while events are handled.
+/// An application whose clock advances while events are handled.
 class Application : public QApplication {
 public:
     using QApplication::QApplication;
@@ -23,23 +23,23 @@ public:
     }
 };
 
-/// Does a deed whenever the program waits for one, in whichever event loop that is: a menu or a question can have one
-/// of its own.
+/// Performs a gesture whenever the program is idle, in whichever event loop is running: a menu or a message box can
+/// have its own.
 class Monkey : public QObject {
     Q_OBJECT
 
 public:
-    /// Where the deeds come from; none at the end. Asked `atOnce`, it gives the next one only if that does not wait
-    /// until the program has caught up.
+    /// Supplies the gestures; none at the end. With `atOnce`, it returns the next one only if that gesture doesn't wait
+    /// for the program to catch up.
     using Source = std::function<std::optional<Deed>(const Program& program, bool atOnce)>;
 
     explicit Monkey(Source source);
 
-    /// Does them all; returns a hash of the run that is shown at the end.
+    /// Performs all gestures; returns a hash of the run that is shown at the end.
     std::uint64_t play();
 
 public slots:
-    /// Takes a link that leads out of the program.
+    /// Ignores a link that leads out of the program.
     void passOver(const QUrl& /*link*/) {}
 
 protected:
@@ -55,11 +55,11 @@ private:
     Source source_;
     int done_ = 0;
     std::uint64_t hash_ = 0;
-    /// Until when the program is left alone.
+    /// The program is left alone until this time.
     std::chrono::nanoseconds until_{0};
-    /// True while an event is on its way that does the next deed.
+    /// True while the event that performs the next gesture is queued.
     bool isAsked_ = false;
-    /// For how many more looks other threads get time, so that a list of files is filled.
+    /// How many more times other threads get to run, so that a list of files is filled.
     int patience_ = 0;
 };
 

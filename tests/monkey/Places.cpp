@@ -10,7 +10,7 @@
 #include <algorithm>
 #include <cmath>
 
-// Names come from object names, classes and texts; equal ones are numbered.
+// Names come from object names, classes and texts; duplicates are numbered.
 
 namespace monkey {
 
@@ -23,7 +23,7 @@ QWidget* frontWindow() {
     return active != nullptr && active->isVisible() ? active : nullptr;
 }
 
-/// The visible windows. Qt itself keeps its widgets in no order that comes again.
+/// The visible windows. Qt's own order of widgets is not reproducible.
 static QList<QWidget*> visibleWindows() {
     const QWindowList all = QGuiApplication::allWindows();
     QList<QWidget*> windows;
@@ -72,7 +72,7 @@ QList<QWidget*> usableWidgets(const QWidget& window) {
     return all;
 }
 
-/// The name without the number that tells equal ones apart.
+/// The name without the number that distinguishes duplicates.
 static QString plainName(const QWidget& widget) {
     const QString name = widget.objectName();
     if (!name.isEmpty() && !name.startsWith(u"qt_"))
@@ -115,7 +115,7 @@ QPoint pointOf(const QWidget& widget, QPointF parts) {
 }
 
 QPointF partsOf(const QWidget& widget, QPoint point) {
-    // The middle of the pixel, which few digits still hit.
+    // The middle of the pixel, so that a rounded value still hits it.
     return {(point.x() + 0.5) / std::max(1, widget.width()), (point.y() + 0.5) / std::max(1, widget.height())};
 }
 

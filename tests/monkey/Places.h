@@ -6,16 +6,16 @@
 #include <QString>
 #include <QWidget>
 
-/// What is on the screen, under names that people understand and that are the same when the same is done again.
+/// The widgets on the screen, under readable names that stay the same in a replay.
 namespace monkey {
 
-/// The widget in front, to which input goes: an open menu or list, else a dialog that waits for an answer, else the
+/// The widget in front, which gets the input: an open menu or list, else a dialog that waits for an answer, else the
 /// active window. Null while there is none.
 QWidget* frontWindow();
 
 /// All visible widgets, the windows in the order in which they were opened.
 QList<QWidget*> visibleWidgets();
-/// Those inside one window that a person can use: buttons, fields, lists, and what paints itself.
+/// The widgets in one window that the user can operate: buttons, fields, lists, and custom-painted widgets.
 QList<QWidget*> usableWidgets(const QWidget& window);
 
 /// The name of a visible widget, such as "command" or "QPushButton “Cancel”".
@@ -23,9 +23,9 @@ QString nameOf(const QWidget& widget);
 /// The visible widget of that name; null if there is none.
 QWidget* widgetOf(const QString& name);
 
-/// A point of a widget that was given in parts of its size.
+/// Converts fractions of a widget's size to a point.
 QPoint pointOf(const QWidget& widget, QPointF parts);
-/// The other way round.
+/// The inverse.
 QPointF partsOf(const QWidget& widget, QPoint point);
 
 } // namespace monkey

@@ -15,20 +15,20 @@
 #include <memory>
 #include <unistd.h>
 
-// The process that can fail: it says why, as far as it can.
+// The child process, which may fail; it reports why if it can.
 
 namespace monkey {
 
-/// Tells which functions run at the moment.
+/// Prints a stack trace.
 static void tellPlaces() {
     std::array<void*, 60> places{};
     ::backtrace_symbols_fd(places.data(), ::backtrace(places.data(), static_cast<int>(places.size())), STDERR_FILENO);
 }
 
-/// A warning of Qt is a mistake of the program, as in all tests.
+/// A Qt warning counts as a bug in the program, as in all tests.
 static void failOnWarnings(QtMsgType type, const QMessageLogContext& /*context*/, const QString& message) {
-    // The platform without a screen says of itself what it lacks. And Qt closes the field of a list a little after
-    // Enter, when it can have been left already: then it has taken the text once, and complains about the second time.
+    // The offscreen platform warns about its own missing features. And Qt closes a list's editor shortly after Enter,
+    // when it may already have been left: it then takes the text once, and warns about the second attempt.
     const bool isOfQt = message.startsWith(u"This plugin does not support") ||
                         message.endsWith(u"called with an editor that does not belong to this view");
     if (type == QtDebugMsg || type == QtInfoMsg || isOfQt)
@@ -37,7 +37,7 @@ static void failOnWarnings(QtMsgType type, const QMessageLogContext& /*context*/
     fail(QStringLiteral("warning: ") + message);
 }
 
-/// Tells where the program was when it ended.
+/// Prints where the program was when it ended.
 static void tellWhere(int signal) {
     static constexpr char kWords[] = "monkey: ended by a signal\n";
     [[maybe_unused]] const auto written = ::write(STDERR_FILENO, kWords, sizeof kWords - 1);
@@ -46,7 +46,7 @@ static void tellWhere(int signal) {
     std::raise(signal);
 }
 
-/// What was written down, in that order.
+/// The gestures in a file, in order.
 static Monkey::Source deedsOf(const QString& path) {
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly))
@@ -67,7 +67,7 @@ static Monkey::Source deedsOf(const QString& path) {
     };
 }
 
-/// So many deeds by chance.
+/// `count` random gestures.
 static Monkey::Source deedsBy(std::uint64_t seed, int count) {
     return [choice = std::shared_ptr<Choice>(), seed, left = count](const Program& program,
                                                                     bool atOnce) mutable -> std::optional<Deed> {
@@ -77,7 +77,7 @@ static Monkey::Source deedsBy(std::uint64_t seed, int count) {
             return {};
         const auto deed = choice->next(atOnce);
         left -= deed ? 1 : 0;
-        // As it will be read again: a line has fewer digits.
+        // Round it as a replay would: a line has fewer digits.
         return deed ? deedIn(lineOf(*deed)) : deed;
     };
 }

@@ -5,7 +5,7 @@
 #include "app/storage/Settings.h"
 #include "app/theme/Translations.h"
 
-// What openWindow does, without the end of the process that follows it.
+// Does the same as openWindow, but doesn't end the process afterwards.
 
 namespace monkey {
 

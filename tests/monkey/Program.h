@@ -11,13 +11,13 @@ namespace monkey {
 /// The real windows of the program, which can be closed and started again.
 class Program {
 public:
-    /// Starts it as a command line does, without the program's name. The arguments must be right.
+    /// Starts the program with a command line, without the program's name. The arguments must be valid.
     void start(const QString& commandLine);
     /// False before it is started, and once its window is closed.
     [[nodiscard]] bool isOpen() const { return program_ && program_->window().isVisible(); }
     /// The main window; it must be open.
     [[nodiscard]] raftarium::MainWindow& window() const { return program_->window(); }
-    /// Ends it, as the end of the process does.
+    /// Ends the program, as if the process exited.
     void end() { program_.reset(); }
 
 private:

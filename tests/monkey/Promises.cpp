@@ -18,11 +18,11 @@
 #include <cstdio>
 #include <cstdlib>
 
-// The run is compared with what it was before the last change.
+// Compares the run with its state before the last change.
 
 namespace monkey {
 
-/// Longer than it takes until there is a copy of unsaved work.
+/// Longer than the delay before unsaved work is copied.
 static constexpr std::chrono::milliseconds kCopyTime{2 * raftarium::Document::kCopyDelay};
 /// Runs with more events take too long to be run again.
 static constexpr raft::EventIndex kLongRun = 20'000;
@@ -37,7 +37,7 @@ void Promises::lookAtQuestions() {
     if (!program_.isOpen())
         return;
     for (const auto* question : program_.window().findChildren<QMessageBox*>(QStringLiteral("unsavedQuestion"))) {
-        // Before the program hears of the answer.
+        // Connect before the program receives the answer.
         for (const QAbstractButton* button : question->buttons())
             connect(button, &QAbstractButton::pressed, this, [this] { answered_ = done_; });
     }
@@ -59,12 +59,12 @@ void Promises::follow() {
     done_ = session_->timeline().doneSoFar();
     answered_.reset();
     changedSince_.reset();
-    // At this moment, the document still says what was in the run that is gone.
+    // At this moment, the document still describes the replaced run.
     connect(session_, &raftarium::Session::runReplaced, this, [this] {
         if (program_.window().document().isWorthSaving() && answered_ != done_)
             fail(QStringLiteral("a run with unsaved changes was replaced without a question"));
     });
-    // One deed can change the branches twice.
+    // One gesture can change the branches twice.
     connect(session_, &raftarium::Session::structureChanged, this, [this] { compare(); });
     const raftarium::Document& document = program_.window().document();
     connect(&document, &raftarium::Document::stateChanged, this, [this, &document] {
@@ -96,14 +96,14 @@ void Promises::compare() {
     }
     const std::string* removed = timeline.lastRemoved();
     for (const auto& [id, branch] : before_) {
-        // Undo removes a branch that was brought back, under the name that it had before.
+        // Undo removes a restored branch under its earlier name.
         const auto* back = timeline.redoable() ? std::get_if<raft::deed::BringBack>(timeline.redoable()) : nullptr;
         const bool isRemoved = removed && (*removed == branch.name || (back && back->branch == id));
         if (isRemoved && !now.contains(id))
             continue;
         if (isUndone(id))
             continue;
-        // Another story gives what was done to another branch.
+        // Changing the main branch moves actions to a different branch.
         const bool isTold = std::any_of(now.begin(), now.end(), [&actions = branch.actions](const auto& each) {
             const auto& told = each.second.actions;
             return actions.size() <= told.size() && std::equal(actions.begin(), actions.end(), told.begin());
@@ -114,7 +114,7 @@ void Promises::compare() {
             if (!canComeBack(bookmark))
                 fail(QStringLiteral("add the caption “%1” is gone").arg(QString::fromStdString(bookmark.caption)));
         }
-        // What the weather does while a run is watched is nobody's work; another past has weather of its own.
+        // Random faults that occur while a run is watched are not the user's work; a different past has its own.
         if (const auto same = now.find(id); isOnlyWatched && same != now.end()) {
             std::vector<raft::PlacedAction>& told = same->second.actions;
             const auto known = static_cast<std::ptrdiff_t>(std::min(branch.actions.size(), told.size()));
@@ -124,7 +124,7 @@ void Promises::compare() {
     before_ = std::move(now);
 }
 
-/// Whether undo has just taken back what was done in a branch, or the whole branch.
+/// Whether undo has just reverted the actions in a branch, or the whole branch.
 bool Promises::isUndone(raft::BranchId branch) const {
     const raft::Deed* undone = session_->timeline().redoable();
     const auto* act = undone ? std::get_if<raft::deed::Act>(undone) : nullptr;
@@ -142,7 +142,7 @@ static bool isOfGallery(const std::string& caption) {
     });
 }
 
-/// Whether a caption is there still, or was changed or removed by a person, who can have it back by undo or redo.
+/// Whether a caption still exists, or the user changed or removed it and can get it back by undo or redo.
 bool Promises::canComeBack(const raft::Bookmark& bookmark) const {
     const raft::Timeline& timeline = session_->timeline();
     const auto isIt = [&bookmark](const raft::Bookmark& each) {
@@ -152,7 +152,7 @@ bool Promises::canComeBack(const raft::Bookmark& bookmark) const {
         const auto* mark = deed ? std::get_if<raft::deed::Mark>(deed) : nullptr;
         return mark && ((mark->before && isIt(*mark->before)) || (mark->after && isIt(*mark->after)));
     };
-    // Those of the gallery change with the language.
+    // Gallery captions change with the language.
     const auto isTranslated = [&bookmark](const raft::Bookmark& each) {
         return each.events == bookmark.events && isOfGallery(each.caption);
     };
@@ -200,7 +200,7 @@ void Promises::checkShown() const {
     if (!program_.isOpen() || QApplication::activeModalWidget() || QApplication::activePopupWidget())
         return;
     raftarium::MainWindow& window = program_.window();
-    // A lesson, a comparison and a presentation are no part of what is saved.
+    // A lesson, a comparison and a presentation are not saved.
     const bool isPlain = !window.welcome().isVisible() && !window.lessons().guide() && !window.comparison() &&
                          !window.presenting().presentation();
     if (!isPlain || raft::eventsOf(window.document().recording()) > kLongRun)

@@ -10,26 +10,26 @@
 #include <map>
 #include <vector>
 
-/// What holds whatever a person does.
+/// Invariants that hold whatever the user does.
 namespace monkey {
 
-/// Ends the process and tells what went wrong.
+/// Reports what went wrong and ends the process.
 [[noreturn]] void fail(const QString& what);
 
-/// Nothing that a person made is lost: not by going elsewhere, by saving or by opening something else. What undo takes
-/// back, redo has. And what a window shows is true: a new one shows the same.
+/// The user's work is never lost: not by navigating, saving or opening something else. Whatever undo reverts, redo
+/// restores. And a window is never stale: a new one shows the same.
 class Promises : public QObject {
 public:
-    /// The program must outlive it.
+    /// The program must outlive this object.
     explicit Promises(Program& program) : program_(program) {}
 
-    /// To be called before each deed: a question can be answered by the next.
+    /// Call before each gesture, since the gesture may answer a question.
     void lookAtQuestions();
-    /// To be called when the program has caught up with a deed.
+    /// Call when the program has caught up with a gesture.
     void check();
     /// A run that is saved and opened is the same run.
     void checkSaving() const;
-    /// A new window that opens the saved run shows what this one shows. Playback rests from here on.
+    /// A new window that opens the saved run shows what this one shows. Playback is paused from here on.
     void checkShown() const;
 
 private:
@@ -50,13 +50,13 @@ private:
 
     Program& program_;
     QPointer<raftarium::Session> session_;
-    /// The run that this was.
+    /// The run at the last check.
     raft::RunId run_ = nullptr;
     Branches before_;
-    /// What had been done in the run, and what of it somebody has said can go.
+    /// The work done in the run, and how much of it the user has agreed to discard.
     std::uint64_t done_ = 0;
     std::optional<std::uint64_t> answered_;
-    /// Since when there is something to be lost.
+    /// Since when there has been unsaved work.
     std::optional<std::chrono::nanoseconds> changedSince_;
 };
 

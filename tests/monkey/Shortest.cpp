@@ -12,7 +12,7 @@ QStringList shortest(QStringList lines, const std::function<bool(const QStringLi
     qsizetype part = std::max<qsizetype>(1, lines.size() / 2);
     while (goesOn()) {
         bool isShorter = false;
-        // From the end: what happened last matters most, and the rest is then done faster.
+        // Start from the end: the last gestures matter most, and the rest then goes faster.
         for (qsizetype end = lines.size(); end > 1 && goesOn(); end -= part) {
             const qsizetype begin = std::max<qsizetype>(1, end - part);
             const QStringList rest = lines.mid(0, begin) + lines.mid(end);

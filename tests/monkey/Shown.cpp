@@ -22,7 +22,7 @@
 
 #include <algorithm>
 
-// Views are asked in words, as a screen reader asks them, and pictures are compared whole.
+// Views are read as text, as a screen reader does, and pictures are compared whole.
 
 namespace monkey {
 
@@ -40,7 +40,7 @@ static void settle() {
     }
 }
 
-/// What is in a picture, with a number that is another one wherever anything looks otherwise.
+/// The contents of a picture, with a hash that changes whenever anything looks different.
 template <typename Describe>
 static QString wordsOf(const scene::Picture& picture, const Describe& describe) {
     QStringList words;
@@ -56,7 +56,7 @@ static QString wordsOf(const scene::Picture& picture, const Describe& describe) 
 static QString labelsIn(const QWidget& panel) {
     QStringList words;
     for (const auto* label : panel.findChildren<QLabel*>()) {
-        // What is said about the selection is another matter.
+        // Labels about the selection are not compared.
         if (label->isVisibleTo(&panel) && !label->text().isEmpty() &&
             label->objectName() != QStringLiteral("whyForetold"))
             words += label->text();
@@ -82,8 +82,8 @@ static void showWhole(const raftarium::MainWindow& window, bool isWhole) {
     }
 }
 
-/// The stage and the logs as they are without a selection, at the same size in every window. Servers stand where they
-/// do by themselves: files round their places.
+/// The stage and the logs without a selection, at the same size in every window. Servers are at their default
+/// positions, since files round positions.
 static void addPictures(raftarium::MainWindow& window, QMap<QString, QString>& shown) {
     scene::Frame frame = window.workspace()->frames.frame();
     const scene::Canvas canvas{
@@ -135,7 +135,7 @@ QMap<QString, QString> shownBy(raftarium::MainWindow& window) {
     for (auto* view : window.findChildren<raftarium::OverTimeView*>()) {
         if (!view->isVisible())
             continue;
-        // A low panel has no room for all operations of clients.
+        // A short panel has no room for all client operations.
         const QSize size = view->size();
         view->resize(1000, 500);
         view->setStretch({std::max<raft::Time>(0, now - 200'000), now + 1});
@@ -149,7 +149,7 @@ QMap<QString, QString> shownBy(raftarium::MainWindow& window) {
     return shown;
 }
 
-/// Computes as many events in each branch as are known here. What a file has of a run ends with its last action.
+/// Computes as many events in each branch as are known here. A saved run ends with its last action.
 static void learn(const raft::Timeline& known, raftarium::Session& session) {
     const raft::Moment moment = session.timeline().moment();
     for (const raft::BranchInfo& info : session.timeline().branches()) {

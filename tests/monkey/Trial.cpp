@@ -16,15 +16,15 @@
 #include <ctime>
 #include <utility>
 
-// The deeds come through the standard output, each before it is done.
+// Each gesture arrives on standard output before it is performed.
 
 namespace monkey {
 
-/// The program is taken to hang when it has computed for so many seconds without a deed, or done nothing for so many
-/// milliseconds: on a busy machine, it may have to wait for its turn.
+/// The program counts as hung after this many seconds of CPU time without a gesture, or this many milliseconds of doing
+/// nothing: on a busy machine, it may have to wait for its turn.
 static constexpr std::time_t kLongestWork = 60;
 static constexpr int kLongestSilence = 300'000;
-/// What the process says after its last deed.
+/// What the process prints after its last gesture.
 static const QString kEnd = QStringLiteral("state ");
 
 /// Copies the files of a folder of the repository.
@@ -49,7 +49,7 @@ static QProcessEnvironment environmentIn(const QString& home) {
     environment.insert(QStringLiteral("QT_SCALE_FACTOR"), QStringLiteral("1"));
     environment.insert(QStringLiteral("LC_ALL"), QStringLiteral("C.UTF-8"));
     environment.insert(QStringLiteral("DBUS_SESSION_BUS_ADDRESS"), QStringLiteral("disabled:"));
-    // The loop of GLib has a clock of its own, and hashes would put things into another order each time.
+    // GLib's event loop has its own clock, and hash tables would have a different order each time.
     environment.insert(QStringLiteral("QT_NO_GLIB"), QStringLiteral("1"));
     environment.insert(QStringLiteral("QT_HASH_SEED"), QStringLiteral("0"));
     return environment;
@@ -66,7 +66,7 @@ static QString failureIn(const QString& report) {
     return {};
 }
 
-/// How many seconds a process has computed.
+/// The CPU time that a process has used, in seconds.
 static std::time_t workOf(const QProcess& process) {
     clockid_t clock = 0;
     timespec spent{};
@@ -107,7 +107,7 @@ Outcome tryOut(const QStringList& arguments) {
         read();
         if (!hangs && (workOf(process) - work > kLongestWork || quiet.elapsed() > kLongestSilence)) {
             hangs = true;
-            // It tells where it is.
+            // This makes the process print its stack trace.
             ::kill(static_cast<pid_t>(process.processId()), SIGABRT);
         } else if (hangs && quiet.elapsed() > 2 * kLongestSilence) {
             process.kill();

@@ -12,7 +12,7 @@
 #include <cstdio>
 #include <cstring>
 
-// Plays with the program until it breaks, and tells how to break it with the fewest deeds.
+// Plays with the program until it breaks, and prints how to break it with the fewest gestures.
 
 namespace {
 
@@ -32,7 +32,7 @@ constexpr const char* kHelp =
     "\n"
     "It ends with status 0 when nothing went wrong, 1 when something did, 2 when the arguments are wrong.\n";
 
-/// After so many deeds, the program starts with another seed: short lists are made shorter in less time.
+/// After this many gestures, the program restarts with a new seed: short lists shrink faster.
 constexpr int kDeedsOfASeed = 400;
 /// How long to look for a shorter list, in milliseconds.
 constexpr qint64 kSearch = 150'000;
@@ -116,7 +116,7 @@ int playOn(const Arguments& arguments) {
         if (outcome.failure.isEmpty())
             continue;
         const QString name = QStringLiteral("seed %1").arg(seed);
-        // The same again is not worth the time.
+        // Don't shrink the same failure twice.
         if (failures.contains(outcome.failure))
             print(QStringLiteral("%1: %2, again").arg(name, outcome.failure));
         else

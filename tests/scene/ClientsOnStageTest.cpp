@@ -5,7 +5,7 @@
 #include "tests/scene/SceneFixture.h"
 #include "widgets/scene/words/Describe.h"
 
-// Clients beside the servers: their boxes, their messages, and what is said of them.
+// Clients beside the servers: their boxes, their messages, and their descriptions.
 
 namespace scene {
 
@@ -13,7 +13,7 @@ namespace {
 
 class ClientsOnStage : public SceneTest {
 protected:
-    /// That many servers and clients, two seconds after the beginning.
+    /// This many servers and clients, two seconds into the run.
     void beginWith(std::size_t servers, std::uint32_t clients) {
         raft::ClusterConfiguration configuration = raft::ClusterConfiguration::ofSize(servers, 3);
         configuration.options = raft::presetAt(1);

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/scene/SceneFixture.h"
 
-// The stage of a phone, where logs stand between the servers, and messages pass.
+// The stage on a phone, where logs lie between the servers, in the path of messages.
 
 namespace scene {
 
 class CrampedStageTest : public SceneTest {
 protected:
-    /// The places of the layers that show a thing.
+    /// The indices of the layers that show a thing.
     static std::vector<std::size_t> layersOf(const Picture& picture, const Id& id) {
         std::vector<std::size_t> layers;
         for (std::size_t i = 0; i < picture.layers.size(); ++i) {

@@ -4,14 +4,14 @@
 
 #include <gtest/gtest.h>
 
-// What was read of a run is told only as long as it is still so.
+// Cached descriptions of a run are used only while they are still valid.
 
 namespace scene {
 
 class EventBookTest : public testing::Test {
 protected:
     void act(const raft::Action& action) { ASSERT_TRUE(timeline.act(action).has_value()); }
-    /// The sentence for the last event, as the window has it and as somebody has it who looks for the first time.
+    /// Expects the window's sentence for the last event to equal a freshly computed one.
     void expectSame() {
         EventBook fresh(timeline);
         const ExplainedEvent& expected = fresh.at(timeline.moment().events - 1);

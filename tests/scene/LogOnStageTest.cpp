@@ -21,7 +21,7 @@ namespace {
 
 std::string unchanged(const std::string& words) { return words; }
 
-/// The run of a log, where it opens.
+/// The run of a log, at the moment where it opens.
 std::unique_ptr<raft::Timeline> runOf(const std::string& log) {
     const raft::Scenario recording = raft::computeLog({{"out.log", log}}, unchanged).value().recording;
     auto timeline = std::make_unique<raft::Timeline>(recording.cluster);
@@ -44,7 +44,7 @@ TEST(LogOnStage, NumbersTheServersThatShowWhatIsWrong) {
     };
     // One server said both that it votes for S1 and that it votes for S3.
     EXPECT_EQ(witnesses(5, 2), (std::vector<std::size_t>{1, 2}));
-    // S1 leads the term already.
+    // S1 already leads the term.
     EXPECT_EQ(witnesses(6, 1), std::vector<std::size_t>{1});
     EXPECT_EQ(witnesses(6, 3), std::vector<std::size_t>{2});
     EXPECT_EQ(raft::wrongSteps(*timeline).size(), 2U);

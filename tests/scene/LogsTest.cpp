@@ -118,7 +118,7 @@ TEST_F(LogsTest, inANarrowTableTheCommitIndexesGiveWayToWholeLogs) {
     begin(figure7);
     for (const bool inWindow : {true, false}) {
         frame.options.inWindow = inWindow;
-        // The panel of a window with 1440 pixels, and of one with 1280; a phone.
+        // The panel in a window 1440 pixels wide, and in one 1280 wide; a phone.
         for (const double width : {398.0, 394.0, 375.0}) {
             const LogGeometry geometry = geometryAt({}, {width, 290});
 

@@ -11,7 +11,7 @@
 #include "widgets/scene/stage/StageWords.h"
 #include "widgets/scene/words/Describe.h"
 
-// A joint configuration on the stage (§6): both majorities, and how far each has come.
+// A joint configuration on the stage (§6): both majorities, and the progress of each.
 
 namespace scene {
 
@@ -69,7 +69,7 @@ protected:
 
 class JointStage : public SceneTest {
 protected:
-    /// S1 leads S1, S2 and S3; S4 and S5 learn.
+    /// S1 leads S1, S2 and S3; S4 and S5 are learners.
     void beginWithLearners() {
         raft::ClusterConfiguration start = configuration(5);
         start.servers[3].voting = start.servers[4].voting = false;

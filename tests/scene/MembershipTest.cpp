@@ -11,13 +11,13 @@
 
 #include <algorithm>
 
-// What a server is to the cluster, and that it is called and drawn so (§6).
+// A server's membership status, and how it is labelled and drawn (§6).
 
 namespace scene {
 
 class MembershipScene : public SceneTest {
 protected:
-    /// Goes to the first moment of a shipped scenario that is wanted; to the end if there is none.
+    /// Goes to the first moment of a shipped scenario that matches `wanted`; to the end if there is none.
     template <typename Wanted>
     void openWhere(const std::string& name, const Wanted& wanted) {
         const std::string path = std::string(tests::resourcesFolder()) + "/scenarios/" + name + ".raft";
@@ -31,7 +31,7 @@ protected:
         frame.cluster = timeline.present();
         frame.time = frame.cluster.now();
     }
-    /// Goes to the bookmark whose caption begins so; to the end without one.
+    /// Goes to the bookmark whose caption begins with this text; to the end without one.
     void open(const std::string& name, const std::string& caption = {}) {
         openWhere(name, [&caption](const raft::Timeline& timeline) {
             const auto& all = timeline.bookmarks();

@@ -203,7 +203,7 @@ TEST_F(OverTimeTest, ACommittedCommandWithoutAnAnswerIsNotCalledUnknown) {
     };
     const raft::ServerId leader = timeline->present().leader();
     ASSERT_TRUE(timeline->act(raft::action::Submit{*raft::Command::parse("set x 1"), 0}));
-    // The others have the entry when the leader stops, and it has not heard of that.
+    // The others have the entry when the leader stops, but the leader doesn't know it.
     const auto isCopied = [&] {
         const auto& hosts = timeline->present().hosts();
         return std::all_of(hosts.begin(), hosts.end(),

@@ -478,7 +478,7 @@ TEST_F(PageTest, onPhonesAndInFramesLessonsShowAllServersAndTheEntriesInQuestion
             }
         }
     }
-    // Their logs are too long, and steps about them have a table.
+    // These lessons' logs are too long, so their steps show a table.
     EXPECT_EQ(withoutStage, (std::set<std::string>{"Changing the cluster", "Repairing Figure 7"}));
 }
 

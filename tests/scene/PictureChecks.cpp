@@ -34,7 +34,7 @@ std::array<Point, 4> corners(const Box& box) {
 }
 
 bool segmentTouches(Point a, Point b, const Rect& rect) {
-    // Liang and Barsky's clipping: whether any part of the piece lies within.
+    // Liang and Barsky's clipping: whether any part of the line segment lies inside.
     double enter = 0;
     double leave = 1;
     const Point d = b - a;
@@ -70,7 +70,7 @@ bool polygonTouches(const std::vector<Point>& points, bool closed, const Rect& r
     return closed && (segmentTouches(points.back(), points.front(), rect) || polygonHolds(points, rect.center()));
 }
 
-/// Whether the filled primitive lies under the place.
+/// Whether the filled primitive covers the point.
 bool fills(const Primitive& primitive, Point p) {
     if (!primitive.fill.visible())
         return false;
@@ -282,7 +282,7 @@ Problems whatCollides(const Picture& picture, const StageLayout& layout) {
             for (const Seat& seat : layout.seats) {
                 const bool own = primitive.id.server == seat.id;
                 if (own && isText && primitive.id.subject == Subject::server) {
-                    // Accents and descenders apart, a word keeps within the disc.
+                    // Apart from accents and descenders, a word stays within the disc.
                     const Rect capitals{place.x, place.y, place.width, place.height * kCapHeight};
                     for (const Point corner :
                          {Point{capitals.left(), capitals.top()}, Point{capitals.right(), capitals.top()},

@@ -5,7 +5,7 @@
 
 #include <numbers>
 
-// What a picture can say of itself: what lies under a point, how far shapes reach, whether a layer changed.
+// Queries on a picture: what lies under a point, how far shapes reach, whether a layer changed.
 
 namespace scene {
 

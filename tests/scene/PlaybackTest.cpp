@@ -6,7 +6,7 @@
 
 #include <gtest/gtest.h>
 
-// How a run plays on to a moment that somebody wants to see.
+// How a run plays forward to a requested moment.
 
 namespace scene {
 

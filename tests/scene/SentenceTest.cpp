@@ -7,7 +7,7 @@
 #include "widgets/scene/panels/Legend.h"
 #include "widgets/scene/words/Differences.h"
 
-// The texts around the stage: the sentence under it, the legend, and what differs between two futures.
+// The texts around the stage: the sentence under it, the legend, and the differences between two futures.
 
 namespace scene {
 

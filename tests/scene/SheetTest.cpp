@@ -98,7 +98,7 @@ TEST_F(SheetTest, theStageWins) {
         look.parts = isVideo ? video : page;
         const Sheet shown = sheet(size);
         const std::string name = std::to_string(size.width) + " x " + std::to_string(size.height);
-        // Nobody has to hit anything in a video.
+        // Nothing in a video needs to be clickable.
         if (!isVideo) {
             EXPECT_EQ(problemsOf(shown), "") << name;
         }
@@ -195,7 +195,7 @@ TEST_F(SheetTest, aVideoStandsStillWhereACaptionBegins) {
     plan.captionPause = 1.5;
     plan.captions = {12, 20};
     const std::vector<VideoFrame> frames = framesOf(*timeline, plan);
-    // Twice at captions, and once at the end, where one frame stands anyway.
+    // Two pauses at captions, and one at the end, which has one frame anyway.
     EXPECT_EQ(frames.size(), without + 3 * 30 - 1);
     for (const raft::EventIndex caption : plan.captions)
         EXPECT_GE(std::count_if(frames.begin(), frames.end(), [&](const VideoFrame& f) { return f.events == caption; }),
@@ -243,7 +243,7 @@ TEST_F(SheetTest, partsKeepTheirSizeWhileLogsGrow) {
     }
 }
 
-/// Whether a picture has a row of what is committed, and nothing in it.
+/// Whether a picture has an empty row of committed entries.
 static bool hasEmptyRow(const Picture& picture) {
     bool hasName = false;
     bool hasEntry = false;

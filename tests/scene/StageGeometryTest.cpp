@@ -5,7 +5,8 @@
 
 #include <gtest/gtest.h>
 
-// The look's rules over pictures of every size, theme and number of servers: nothing overlaps, clips or is too small.
+// The visual rules, checked on pictures of every size, theme and number of servers: nothing overlaps, clips or is too
+// small.
 
 namespace scene {
 

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-// Facts put together by hand or by counting; no run leads to them.
+// Facts built by hand or by counting, not taken from a run.
 
 namespace scene {
 
@@ -52,7 +52,7 @@ void makeLeader(ServerFact& fact) {
     fact.timer = TimerKind::leading;
 }
 
-/// Gives every fifth server or so another role or state than follower.
+/// Gives roughly every fifth server a role or state other than follower.
 void varyServer(ServerFact& fact) {
     const raft::ServerId id = fact.id;
     if (id == 1)

@@ -375,7 +375,7 @@ TEST_F(StageTest, theLineThatWasDrawnIsShownAsLongAsItPartsTheClusterSo) {
 }
 
 TEST_F(StageTest, anyPartitionIsDrawnFromItsLinks) {
-    // Servers that no straight line parts, and three sides.
+    // Servers that no straight line can separate, and three sides.
     for (const std::vector<std::vector<raft::ServerId>>& groups :
          {std::vector<std::vector<raft::ServerId>>{{1, 3, 5, 7}, {2, 4, 6}},
           {{1, 2, 3}, {4, 5}, {6, 7}},

@@ -5,11 +5,11 @@
 
 #include <gtest/gtest.h>
 
-// Texts are measured by the bundled font's table, and by the back end where the table ends.
+// Texts are measured with the bundled font's table, and by the back end for characters that the table lacks.
 
 namespace scene {
 
-/// Stands for a back end: every text is 1000 pixels wide.
+/// A fake back end: every text is 1000 pixels wide.
 class WideMeasure final : public TextMeasure {
 public:
     double width(std::string_view, Font) const override { return 1000; }

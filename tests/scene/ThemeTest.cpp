@@ -7,7 +7,7 @@
 
 #include <algorithm>
 
-// The palettes keep what the look promises: contrasts, and terms that colour-blind people tell apart.
+// The palettes meet the design's requirements: contrast, and term colours that colour-blind people can tell apart.
 
 namespace scene {
 
@@ -29,7 +29,7 @@ TEST(ColorVision, redAndGreenMeetForDeuteranopesButNotForTritanopes) {
     EXPECT_GT(seen(Dichromacy::tritanopia), 0.1);
 }
 
-/// The least distance between the colours of any two terms of a cycle, as somebody sees them.
+/// The smallest distance between the colours of any two terms of a cycle, as a given viewer sees them.
 template <typename Seen>
 static double leastDistance(const Theme& theme, Color TermColors::*part, const Seen& seen) {
     double least = 1;
@@ -50,7 +50,7 @@ TEST(Theme, anyTwelveTermsInARowDifferAlsoForColorBlindPeople) {
         EXPECT_GE(leastDistance(theme, &TermColors::fill, by(Dichromacy::protanopia)), 0.097);
         EXPECT_GE(leastDistance(theme, &TermColors::fill, by(Dichromacy::deuteranopia)), 0.097);
         EXPECT_GE(leastDistance(theme, &TermColors::fill, by(Dichromacy::tritanopia)), 0.078);
-        // On white, a rim can only be dark, which leaves less room. The number of the term stands beside it.
+        // On white, a rim can only be dark, which leaves less room. The term's number appears beside it.
         EXPECT_GE(leastDistance(theme, &TermColors::line, plain), 0.063);
         EXPECT_GE(leastDistance(theme, &TermColors::line, by(Dichromacy::protanopia)), 0.048);
         EXPECT_GE(leastDistance(theme, &TermColors::line, by(Dichromacy::deuteranopia)), 0.033);

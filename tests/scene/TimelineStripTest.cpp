@@ -148,7 +148,8 @@ TEST_F(TimelineStripTest, theHiddenFutureLeavesNoTrace) {
             EXPECT_LE(bounds(primitive).right(), now + 5);
         }
     }
-    // What the present branch has in common with its parent is past, and stays; the parent's own future goes.
+    // The part that the current branch shares with its parent is in the past and stays; the parent's own future is
+    // hidden.
     const auto common = shown(picture, LayerKind::bodies, {Subject::band, 0, 0, 1});
     ASSERT_FALSE(common.empty());
     EXPECT_LE(bounds(common[0]).right(), geometry().timeToX(1'160'000));

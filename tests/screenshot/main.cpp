@@ -10,7 +10,7 @@
 #include <QtTest/QtTest>
 #include <QtWidgets/QtWidgets>
 
-// Takes pictures of the window without a screen: of the README, and of a change that somebody wants to look at.
+// Takes screenshots of the window without a screen: for the README, or to review a change.
 
 namespace raftarium {
 

@@ -7,7 +7,7 @@
 #include <cstdio>
 
 // In the sentences, $s is the server, $t its term and $o the one before, $p the other server and $m the term of its
-// message, $r the role, $v the vote, $c the commitIndex, and $l the log. A bar parts lines.
+// message, $r the role, $v the vote, $c the commitIndex, and $l the log. A bar separates lines.
 
 namespace tests {
 
@@ -118,7 +118,7 @@ void StudentLog::add(raft::Time time, std::int64_t server, const StudentState& s
                                                  {'v', raft::number(state.votedFor)},
                                                  {'c', raft::number(state.commitIndex)},
                                                  {'l', log}};
-        // What is printed outside of the lock comes up to 3 ms late.
+        // Lines printed outside the lock come up to 3 ms late.
         const std::uint64_t chance = raft::Hasher().add(seed_).add(lines_.size()).value();
         const bool isLate =
             seed_ != 0 && chance % 8 == 0 && (sentence == heard || sentence == commit || sentence == deny);

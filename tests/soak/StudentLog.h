@@ -20,13 +20,13 @@ struct StudentState {
     raft::Term term = 0;
     std::int64_t votedFor = -1;
     raft::Index commitIndex = 0;
-    /// Nothing once a snapshot has taken its beginning.
+    /// Absent once a snapshot has replaced the start of the log.
     std::optional<std::vector<raft::Term>> log{};
 };
 
-/// Prints what changes on each server: one student tells the term before it rises, one leaves it out of votes and
-/// victories, one has only bare numbers, one writes Chinese, and one prints its whole state. Lines are printed late,
-/// too.
+/// Prints each server's changes: one student prints the term before incrementing it, one leaves it out of votes and
+/// victories, one has only bare numbers, one writes Chinese, and one prints the whole state. Some lines are printed
+/// late, too.
 class StudentLog {
 public:
     /// Without a seed, no line is late.
@@ -43,7 +43,7 @@ private:
     std::size_t style_;
     std::uint64_t seed_;
     std::map<std::int64_t, StudentState> states_;
-    /// With the times at which they are printed.
+    /// Keyed by the time at which they are printed.
     std::multimap<raft::Time, std::string> lines_;
 };
 

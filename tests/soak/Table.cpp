@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <cstdio>
 
-// Runs each broken Raft until it shows.
+// Runs each broken Raft until its mistake shows.
 
 namespace tests {
 

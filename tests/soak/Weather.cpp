@@ -22,7 +22,7 @@ using raft::TimeRange;
 
 namespace {
 
-/// The place of a kind of action in the list of all.
+/// The index of a kind of action in the list of all kinds.
 template <typename Kind>
 std::size_t placeOf() {
     const auto& all = raft::allActions();
@@ -35,7 +35,7 @@ constexpr std::size_t kOldKinds = 38;
 
 std::string plotName(std::size_t plot) { return "plot " + raft::number(std::uint64_t{plot}); }
 
-/// Draws of a kind of action that stay the same whatever other kinds there are.
+/// A generator for one kind of action, whose draws don't depend on which other kinds exist.
 raft::Generator ownDraws(std::uint64_t seed, std::string_view name) {
     for (const char c : name)
         seed = raft::mixBits(seed ^ static_cast<unsigned char>(c));
@@ -150,7 +150,7 @@ void Weather::drawTiming() {
 }
 
 void Weather::drawWeights() {
-    // These runs are to be safe, so no rule is left out, and nobody makes a message up. There are no guests.
+    // These runs must be safe, so no rule is left out and no message is made up. There are no guests.
     const std::array excluded{placeOf<action::SetDefects>(), placeOf<action::Send>(), placeOf<action::Observe>(),
                               placeOf<action::TakeOver>()};
     const std::uint64_t seed = generator_.next();

@@ -16,8 +16,8 @@ namespace tests {
 /// occur in it, others often (swarm testing: Groce and others 2012).
 class Weather {
 public:
-    /// Tests name some seeds below this for what happens in their runs. Kinds of action that are newer than those tests
-    /// occur only in the runs from here on, so that the others stay as they are.
+    /// Tests rely on what happens in the runs of some seeds below this. Kinds of action that are newer than those tests
+    /// occur only from this seed on, so that the other runs don't change.
     static constexpr std::uint64_t kFirstNewSeed = 1'000'000;
 
     explicit Weather(std::uint64_t seed);
@@ -60,7 +60,7 @@ private:
             kind.server = anyServer(cluster);
         return kind;
     }
-    /// How an action of each kind is made, in the order of the list.
+    /// How to make an action of each kind, in the order of the list.
     static std::vector<Maker> makers();
     raft::Action stop(const raft::Cluster& cluster);
     raft::Action restart(const raft::Cluster& cluster);
@@ -95,7 +95,7 @@ private:
 
     // Plots: sequences of actions that make rare situations more likely (Plots.cpp).
     void plan(raft::Time calm, raft::Action action) { plan_.emplace_back(calm, std::move(action)); }
-    /// The same after a time in this range. It is drawn after whatever the action drew, with every compiler.
+    /// The same after a time in this range. With every compiler, the time is drawn after the action's own draws.
     void plan(const raft::TimeRange& calm, raft::Action action) {
         plan(generator_.between(calm.low, calm.high), std::move(action));
     }

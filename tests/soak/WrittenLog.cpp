@@ -11,7 +11,7 @@
 
 namespace tests {
 
-/// The coarse clock of the runs whose lines change places, in microseconds.
+/// The clock resolution of the runs whose lines are reordered, in microseconds.
 static constexpr raft::Time kMoment = 5'000;
 
 WrittenLog::WrittenLog(std::uint64_t seed) : seed_(seed) {
@@ -24,7 +24,7 @@ void WrittenLog::add(const raft::Event& event, const raft::Cluster& after) {
         student.add(event, after);
     // A server prints what its disk may lose.
     isUnreliable_ = isUnreliable_ || after.options().asyncWrites;
-    // Nothing tells that a server has no vote, nor, without messages, that members come and go.
+    // No line says that a server is not a voter, nor, without messages, that members come and go.
     if (const raft::Host* host = after.findHost(event.record.server)) {
         const raft::Configuration& members = host->server.state().configuration;
         const bool isWhole = members.voters.size() == after.hosts().size() && members.learners.empty();
@@ -43,7 +43,7 @@ void WrittenLog::add(const std::string& line, raft::Time time) {
             const bool isKept = raft::Hasher().add(seed_).add(field[0] + 256 * field[3]).value() % 2 == 0;
             if (!isKept)
                 json.erase(field);
-            // Long logs are told by what is new in them.
+            // For long logs, only the new entries are printed.
             if (!isKept && field == std::string_view("log")) {
                 json.erase("prevLogIndex");
                 json.erase("entries");
@@ -82,7 +82,7 @@ std::string WrittenLog::states() const {
 }
 
 std::string WrittenLog::alarm() const {
-    // What is left of the fields can say nothing.
+    // The remaining fields may carry no information.
     std::string alarm = alarmIn(states(), lines_.empty() || seed_ % 3 == 1);
     for (std::size_t style = 0; style < kStudents && alarm.empty(); ++style)
         alarm = alarmIn(students_[style].text(), true);
@@ -97,7 +97,7 @@ std::string WrittenLog::alarmIn(const std::string& text, bool maySayNothing) con
         return maySayNothing ? std::string() : content.error().front().message();
     for (const raft::LogRun& run : content->runs) {
         for (const raft::WrongStep& wrong : raft::judge(run).wrong) {
-            // How many votes are needed, no line says then.
+            // In that case no line says how many votes are needed.
             if (isPartial_ && wrong.rule == raft::Rule::candidates2)
                 continue;
             return "the log, line " + raft::number(std::uint64_t{run.places[wrong.step].line}) + ": " +

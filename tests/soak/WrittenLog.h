@@ -20,9 +20,9 @@ public:
 
     /// Takes an event that was reported in full; `after` is the cluster just after it.
     void add(const raft::Event& event, const raft::Cluster& after);
-    /// What is said to be wrong in the log; empty if nothing is.
+    /// What is reported as wrong in the log; empty if nothing is.
     [[nodiscard]] std::string alarm() const;
-    /// The log that has raised an alarm; without one, that of states.
+    /// The log that raised an alarm; if none did, the log of states.
     [[nodiscard]] std::string text() const;
 
 private:
@@ -34,7 +34,7 @@ private:
     raft::LogWriter writer_{raft::LogStyle::states};
     std::vector<std::string> lines_;
     std::vector<StudentLog> students_;
-    /// The run has what nobody can see in its log: asynchronous disks, or other members.
+    /// The run has features that its log cannot show: asynchronous disks, or membership changes.
     bool isUnreliable_ = false;
     /// At some time, not every server had a vote.
     bool isPartial_ = false;

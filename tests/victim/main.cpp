@@ -12,10 +12,10 @@
 #include <csignal>
 #include <cstdio>
 
-// A window in which something is done and saved without end, to be killed at any moment: victim FILE. With another
-// argument, it ends by itself once there is a copy of what is unsaved: by a failed "assertion", or by a "signal".
+// A window that edits and saves endlessly, to be killed at any moment: victim FILE. With a second argument, it ends by
+// itself once unsaved work has been copied: by a failed "assertion", or by a "signal".
 
-/// Prints what the person would read.
+/// Prints what the user would read.
 static int printLastWords(const QStringList& arguments) {
     const QMessageBox* words = raftarium::makeLastWords(arguments);
     std::printf("%s\n%s\n", qUtf8Printable(words->text()), qUtf8Printable(words->informativeText()));

@@ -6,10 +6,10 @@
 
 #include <gtest/gtest.h>
 
-// The tests of the widgets run in one application without a screen; a warning of Qt fails the test it appears in.
+// The widget tests run in one application without a screen; a Qt warning fails the test in which it appears.
 
 static void failOnWarnings(QtMsgType type, const QMessageLogContext& context, const QString& message) {
-    // The platform without a screen says of itself what it lacks: that is no fault of the program.
+    // The offscreen platform warns about its own missing features; that is not the program's fault.
     if (type == QtDebugMsg || type == QtInfoMsg || message.startsWith(u"This plugin does not support"))
         return;
     ADD_FAILURE() << (context.category != nullptr ? context.category : "") << ": " << message.toStdString();

@@ -3,7 +3,7 @@
 #include "raftcore/simulation/ServerActions.h"
 #include "tests/window/WindowFixture.h"
 
-// Everything that a person does to the cluster, by menu, mouse and key.
+// Everything that the user does to the cluster, by menu, mouse and key.
 
 namespace raftarium {
 

@@ -5,8 +5,8 @@
 
 #include <set>
 
-// Opens every dialog that menus, context menus and other dialogs lead to, and looks at what all have in common. Whoever
-// writes a new dialog need not add it here.
+// Opens every dialog that menus, context menus and other dialogs lead to, and checks what they all have in common. New
+// dialogs don't need to be added here.
 
 namespace raftarium {
 
@@ -38,12 +38,12 @@ static std::pair<int, int> placeIn(const QWidget& dialog, const QWidget& widget)
 
 class AllDialogsTest : public WindowTest {
 protected:
-    /// Without recent files: one of the program's own could be opened by that menu, and then be saved.
+    /// Clear the recent files: that menu could open one of the program's own files, which could then be saved.
     void SetUp() override {
         WindowTest::SetUp();
         QSettings().clear();
     }
-    /// The entries of a menu and of the menus in it, each with its way there.
+    /// The entries of a menu and its submenus, each with its path.
     static QList<QStringList> entriesOf(QMenu& menu, const QStringList& way = {}) {
         QList<QStringList> entries;
         emit menu.aboutToShow();
@@ -58,7 +58,7 @@ protected:
         emit menu.aboutToHide();
         return entries;
     }
-    /// Chooses an entry; what was done before can have removed it.
+    /// Chooses an entry; an earlier action may have removed it.
     static void chooseEntry(QMenu* menu, const QStringList& way) {
         const QPointer<QMenu> whole = menu;
         for (const QString& text : way) {
@@ -80,7 +80,7 @@ protected:
     }
     void tryAll(const QList<QStringList>& entries, const std::function<QMenu*()>& open, const QString& from) {
         for (const QStringList& way : entries) {
-            // Nothing outside of the test's own folders may be opened, and then be written.
+            // Nothing outside the test's own folders may be opened, since it could then be written.
             const QString path = window().document().path();
             ASSERT_TRUE(path.isEmpty() || path.startsWith(QDir::tempPath())) << path.toStdString();
             if (way.constLast() == "Quit")
@@ -126,7 +126,7 @@ protected:
             texts += way.join('>') + '\n';
         if (!menus_.insert(texts.remove(QRegularExpression("[0-9]"))).second)
             return;
-        // What one entry has done, such as stopping the leader, can rule the next one out.
+        // The effect of one entry, such as stopping the leader, can rule out the next.
         const auto done = session().timeline().actions().size();
         const auto open = [this, widget, place, done] {
             if (session().timeline().actions().size() > done)
@@ -136,7 +136,7 @@ protected:
         tryAll(entries, open, "context menu of " + widget->objectName());
     }
 
-    /// Looks at the dialogs that have opened, and closes them.
+    /// Checks the dialogs that have opened, and closes them.
     void lookAround(const QString& way) {
         const QList<QDialog*> before = known_;
         for (const QPointer<QDialog> dialog : openDialogs()) {
@@ -188,7 +188,7 @@ protected:
         const QWidget* focus = QApplication::focusWidget();
         ASSERT_NE(focus, nullptr);
         ASSERT_EQ(focus->window(), &dialog);
-        // There the name stands below the list of files.
+        // In a file dialog, the name field is below the list of files.
         if (qobject_cast<const QFileDialog*>(&dialog) != nullptr) {
             EXPECT_EQ(focus->objectName(), "fileNameEdit");
             return;
@@ -254,17 +254,17 @@ protected:
     }
     static void checkDefault(const QDialog& dialog) {
         ASSERT_NE(defaultOf(dialog), nullptr) << "Enter does nothing";
-        // A stray Enter must not start somebody's program.
+        // A stray Enter must not start the user's program.
         EXPECT_EQ(defaultOf(dialog)->text().remove('&') == "Cancel", dialog.objectName() == "runQuestion");
     }
-    /// Presses Enter, and looks at what that opens.
+    /// Presses Enter, and checks whatever that opens.
     void checkEnter(const QDialog& dialog, const QString& way) {
         QPushButton* button = defaultOf(dialog);
-        // Answers to questions and names of files would have consequences.
+        // Answering a question or confirming a file name would have side effects.
         if (button == nullptr || !button->isEnabled() || qobject_cast<const QFileDialog*>(&dialog) != nullptr ||
             qobject_cast<const QMessageBox*>(&dialog) != nullptr)
             return;
-        // Where there is a file already, the export asks first.
+        // If the file already exists, the export asks first.
         if (const auto* path = dialog.findChild<QLineEdit*>("path")) {
             QDir().mkpath(QFileInfo(path->text()).path());
             QFile file(path->text());
@@ -283,7 +283,7 @@ protected:
 
 private:
     std::set<QString> menus_;
-    /// Those that are open already.
+    /// The dialogs that are already open.
     QList<QDialog*> known_;
 };
 
@@ -336,7 +336,7 @@ TEST_F(AllDialogsTest, HaveTheFocusInTheirFirstFieldConfirmByEnterAndKeepTheirSi
     session().setBookmark("one");
     key(Qt::Key_S, Qt::ControlModifier);
     lookAround("saving what was changed elsewhere");
-    // What a program that was killed leaves.
+    // The files that a killed program leaves behind.
     const QDir copies(QStandardPaths::writableLocation(QStandardPaths::AppDataLocation) + "/unsaved");
     QDir().mkpath(copies.path());
     QFile::copy(QString(tests::resourcesFolder()) + "/scenarios/deaf-leader.raft", copies.filePath("left.raft"));

@@ -7,7 +7,7 @@
 
 #include <random>
 
-// Where everything stands in windows of all sizes, and how panels come and go.
+// The layout in windows of all sizes, and how panels open and close.
 
 namespace raftarium {
 

@@ -7,7 +7,7 @@
 #include "widgets/views/logs/LogsView.h"
 #include "widgets/views/reasons/WhyPanel.h"
 
-// What people ask about the present moment, and the situations that they build by hand.
+// Questions that users ask about the present moment, and situations that they build by hand.
 
 namespace raftarium {
 
@@ -16,7 +16,7 @@ using scene::serverId;
 
 class AskingTest : public WindowTest {
 protected:
-    /// What Why says about the chosen thing.
+    /// What Why says about the selected thing.
     QString answer() {
         auto* label = window().findChild<QLabel*>(QStringLiteral("whyForetold"));
         EXPECT_TRUE(QTest::qWaitFor([label] { return label->isVisible() && !label->text().isEmpty(); }));
@@ -140,7 +140,7 @@ TEST_F(AskingTest, aServerCanHaveOptionsOfItsOwn) {
 }
 
 TEST_F(AskingTest, aCrashCanLoseWhatWasWritten) {
-    speak({}); // English has a form for one entry.
+    speak({}); // English has a singular form for one entry.
     electLeader();
     ASSERT_TRUE(session().act(raft::action::Submit{*raft::Command::parse("set x 1"), 0}));
     pass(100'000);

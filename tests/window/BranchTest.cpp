@@ -7,7 +7,7 @@
 #include "widgets/views/time/BranchesPanel.h"
 #include "widgets/views/time/TimelineView.h"
 
-// Branches by mouse and key: switching, naming, comparing, removing, bringing back.
+// Branches by mouse and key: switching, naming, comparing, removing, restoring.
 
 namespace raftarium {
 
@@ -37,7 +37,7 @@ protected:
                            static_cast<int>(*geometry.rowToY(row) + geometry.rowHeight / 2));
         return contextMenuOf(strip(), place);
     }
-    /// Writes into the list's editor, the last that was opened.
+    /// Types into the list's most recently opened editor.
     void write(const QString& name) {
         const auto editors = list().viewport()->findChildren<QLineEdit*>();
         ASSERT_FALSE(editors.isEmpty());
@@ -45,7 +45,7 @@ protected:
         QTest::keyClick(editors.last(), Qt::Key_Return);
         waitForRefresh();
     }
-    /// What the inspector says of when a message arrives; the moment must have one in flight.
+    /// The inspector's text about when a message arrives; a message must be in flight.
     QString fateOfSomeMessage() {
         while (cluster().inFlight().empty())
             session().seek(session().events() + 1);

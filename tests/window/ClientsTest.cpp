@@ -7,7 +7,7 @@
 #include "widgets/settings/NewRunDialog.h"
 #include "widgets/views/logs/ClientsView.h"
 
-// Clients in the window: the form for another run, the stage, menus and the inspector.
+// Clients in the window: the form for a new run, the stage, menus and the inspector.
 
 namespace raftarium {
 
@@ -19,7 +19,7 @@ protected:
         configuration.load.clients = clients;
         open(configuration);
     }
-    /// Steps until a message of this kind is on its way; its number.
+    /// Steps until a message of this kind is in flight, and returns its number.
     std::uint64_t flightOf(raft::MessageKind kind) {
         for (int steps = 0; steps < 1000; ++steps) {
             for (const raft::InFlight& flight : cluster().inFlight()) {

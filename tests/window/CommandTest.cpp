@@ -24,7 +24,7 @@ protected:
         session().seekTime(cluster().now() + 200'000, 1000);
         QTest::keyClick(&field(), Qt::Key_Escape);
     }
-    /// Chooses what the list of completions offers first.
+    /// Chooses the first completion in the list.
     void takeFirstCompletion() {
         QAbstractItemView* list = field().completer()->popup();
         ASSERT_TRUE(QTest::qWaitFor([list] { return list->isVisible(); }));

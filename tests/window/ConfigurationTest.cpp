@@ -16,7 +16,7 @@ protected:
         key(Qt::Key_R);
         return find<ConfigurationDialog>("configurationDialog");
     }
-    /// Ticks what a server is to be: "voter", "learner" or "out".
+    /// Ticks a server's new status: "voter", "learner" or "out".
     static void put(const ConfigurationDialog& dialog, raft::ServerId server, const char* place) {
         tick(dialog, QLatin1String(place) + QString::number(server));
     }
@@ -25,7 +25,7 @@ protected:
         ASSERT_NE(box, nullptr) << name.toStdString();
         QTest::mouseClick(box, Qt::LeftButton, {}, QPoint(8, box->height() / 2));
     }
-    /// Takes in the server under the lowest number that no row has.
+    /// Adds a server with the lowest number that no row has.
     static void addNewcomer(const ConfigurationDialog& dialog) {
         QTest::mouseClick(dialog.findChild<QPushButton*>("addNewcomer"), Qt::LeftButton);
     }
@@ -48,7 +48,7 @@ protected:
                said(dialog).contains(QLatin1String(why));
     }
 
-    /// Who votes, as the leader has it once the change is made.
+    /// The voters according to the leader, once the change is made.
     [[nodiscard]] std::vector<raft::ServerId> votersAfter(raft::Time time) {
         pass(time);
         if (cluster().leader() == 0) {
@@ -63,7 +63,7 @@ protected:
         return voters;
     }
     [[nodiscard]] const raft::Action& lastAction() { return session().timeline().actions().back().action; }
-    /// The cluster's menu of the menu bar, filled for now.
+    /// The menu bar's cluster menu, filled for the current state.
     QMenu* clusterMenu() { return openFromBar(window().menuBar()->actions().at(2)); }
 };
 
@@ -294,7 +294,7 @@ TEST_F(ConfigurationTest, TheLowestFreeNumberIsAddedAndWhoWasRemovedComesBack) {
     configuration.servers[2].id = raft::kMaximumServerId;
     configuration.options.noOp = configuration.options.leaderStickiness = true;
     configuration.options.singleServerChanges = true;
-    // Who was removed asks before it campaigns, and so brings no higher term back.
+    // A removed server asks for pre-votes before it campaigns, so it doesn't come back with a higher term.
     configuration.options.preVote = true;
     open(configuration);
     ASSERT_NE(electLeader(), 0U);

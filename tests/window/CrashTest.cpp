@@ -6,7 +6,7 @@
 
 #include <random>
 
-// A program that is killed at any moment: what was saved is whole, and what was not is offered at the next start.
+// A program that is killed at any moment: saved files are intact, and unsaved work is offered at the next start.
 
 namespace raftarium {
 
@@ -93,7 +93,7 @@ TEST_F(CrashTest, TheNextStartOffersWhatWasNotSaved) {
     EXPECT_TRUE(window().document().isChanged());
 }
 
-/// A program that ends by a mistake of its own tells the person, and what it tells is true.
+/// A program that crashes notifies the user, and its message is accurate.
 TEST_F(CrashTest, BeforeTheWindowGoesThePersonReadsThatTheRunIsKept) {
     for (const char* end : {"assertion", "signal"}) {
         QProcess victim;

@@ -62,7 +62,7 @@ TEST_F(DialogKeysTest, ACaptionIsTypedWithoutAClick) {
     EXPECT_FALSE(host(3).stopped);
 }
 
-// The window system gives the keys to a new dialog only after a while.
+// The window system takes a while to give a new dialog the keyboard focus.
 TEST_F(DialogKeysTest, WhatIsTypedWhileADialogOpensIsForTheDialog) {
     key(Qt::Key_B);
     ASSERT_EQ(QApplication::activeWindow(), &window());

@@ -41,7 +41,7 @@ protected:
         return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
     }
 
-    /// Expects the box that tells of problems to say this, and closes it.
+    /// Expects the error box to show this text, and closes it.
     void expectProblem(const QString& text) {
         auto* box = find<QMessageBox>("problems");
         ASSERT_NE(box, nullptr);
@@ -118,7 +118,7 @@ TEST_F(DocumentTest, TheLogOfAnotherRaftOpensAtItsFirstWrongStepAndStaysAsItIs) 
     EXPECT_EQ(caption->caption, "Line 4: S1 votes for S2 in term 2: it voted for S0 at line 3.");
     EXPECT_TRUE(window().document().path().isEmpty()) << "saving asks for a new file";
     EXPECT_TRUE(window().document().differences().isEmpty());
-    // Of the last server nobody has said anything yet.
+    // No line has mentioned the last server yet.
     const scene::StageFacts facts = scene::factsOf(scene::Frame{cluster(), cluster().now()});
     EXPECT_TRUE(facts.servers[1].isTermKnown);
     EXPECT_FALSE(facts.servers[3].isTermKnown);
@@ -243,7 +243,7 @@ TEST_F(DocumentTest, ClosingAChangedRunAsksFirst) {
 
 TEST_F(DocumentTest, WhatChangesWhileANewClusterIsChosenIsNotLostWithoutAQuestion) {
     key(Qt::Key_N, Qt::ControlModifier);
-    // As a name does that was being typed when the dialog took the focus.
+    // Like a name that was being typed when the dialog took the focus.
     ASSERT_EQ(session().rename(raft::kMainBranch, "mine"), QString());
 
     QTest::keyClick(find<QDialog>("newRunDialog"), Qt::Key_Return);
@@ -332,7 +332,7 @@ TEST_F(DocumentTest, TheRunOfAKilledProgramIsOfferedAtTheNextStart) {
     const raft::EventIndex events = session().events();
     const QDir copies(QStandardPaths::writableLocation(QStandardPaths::AppDataLocation) + "/unsaved");
 
-    // A second program, which comes as far as this one, and is killed once it has kept a copy.
+    // A second process, which runs the test up to here and is killed once it has kept a copy.
     EXPECT_EXIT(
         {
             if (QTest::qWaitFor([&copies] { return !copies.entryList({"*.raft"}).isEmpty(); }, 30'000))
@@ -531,14 +531,14 @@ TEST_F(DocumentTest, AFileOfANewerVersionStaysReadableWhateverIsDoneInIt) {
     EXPECT_EQ(contentOf("c.raft"), saved);
 }
 
-/// The copy that a crash left is all that there is of a run, until this program's own copy is written.
+/// The copy left by a crash is the only copy of the run until this program has written its own.
 TEST_F(DocumentTest, ACopyIsNotRemovedBeforeItIsKeptElsewhere) {
     act();
     ASSERT_EQ(window().document().save(path("copy.raft")), QString());
     const QString data = QStandardPaths::writableLocation(QStandardPaths::AppDataLocation);
     QDir(data + "/unsaved").removeRecursively();
     ASSERT_TRUE(QDir().mkpath(data));
-    // Nothing can be written into a folder whose place a file takes.
+    // A file at the folder's path makes writing into it fail.
     QFile(data + "/unsaved").open(QIODevice::WriteOnly);
 
     ASSERT_EQ(window().document().recover(path("copy.raft")), QStringList());
@@ -587,7 +587,7 @@ TEST_F(DocumentTest, ARunThatIsMoreThanAFileHoldsStaysUnsavedAndThePersonIsTold)
     expectProblem("This run cannot be copied.");
 }
 
-/// In a second program, which comes as far as this one, the folder is a disk that is full.
+/// In a second process, which runs the test up to here, the folder is a full disk.
 TEST_F(DocumentTest, OnAFullDiskTheRunStaysUnsavedAndThePersonIsTold) {
     GTEST_FLAG_SET(death_test_style, "threadsafe");
     int status = -1;

@@ -7,7 +7,7 @@ namespace raftarium {
 
 class DropDownTest : public WindowTest {
 protected:
-    /// Opens a list with the last of so many rows chosen, and returns how much of its rows cannot be seen.
+    /// Opens a list of `rows` rows with the last one selected, and returns how many pixels of its rows are hidden.
     static int hiddenPixels(QWidget& parent, int rows) {
         QComboBox box(&parent);
         for (int row = 0; row < rows; ++row)

@@ -13,7 +13,7 @@ class EventsTest : public WindowTest {
 protected:
     [[nodiscard]] EventsView& events() { return *find<EventsView>("events"); }
 
-    /// The events that the list must hold, read from the run anew.
+    /// The events that the list must hold, read afresh from the run.
     [[nodiscard]] std::vector<raft::EventIndex> expected() {
         std::vector<raft::EventIndex> rows;
         for (raft::EventIndex event = 0; event < session().shown(); ++event) {
@@ -47,7 +47,7 @@ protected:
                    std::to_string(before - 1);
         return {};
     }
-    /// Does something to the run by a key or a click; says what.
+    /// Does something to the run by a key or a click, and returns a description.
     std::string doSomething(std::mt19937& chance) {
         static constexpr std::pair<Qt::Key, Qt::KeyboardModifier> kKeys[]{
             {Qt::Key_Right, Qt::NoModifier},      {Qt::Key_Right, Qt::NoModifier},

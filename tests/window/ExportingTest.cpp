@@ -8,7 +8,7 @@
 #include "widgets/export/ExportPreview.h"
 #include "widgets/paint/SheetPainter.h"
 
-// File → Export: what a person chooses in the dialog is what the file becomes.
+// File → Export: the file matches the user's choices in the dialog.
 
 namespace raftarium {
 
@@ -19,7 +19,7 @@ protected:
         // Pictures look like the window, which remembers what an earlier test chose.
         chooseFromBar(QStringLiteral("View"), {QStringLiteral("Theme"), QStringLiteral("Light")});
     }
-    /// Opens the dialog with its key, and writes where the file goes.
+    /// Opens the dialog with its shortcut, and enters the file's path.
     QPointer<QDialog> openDialog(const char* file) {
         activate();
         key(Qt::Key_E, Qt::ControlModifier);
@@ -226,12 +226,12 @@ TEST_F(ExportingTest, NoListIsCutThroughItsLastLine) {
             box->hidePopup();
         }
     }
-    // The first lines of a table, which goes on below.
+    // The first lines of a longer table.
     auto* preview = dialog->findChild<ExportPreview*>();
     for (const int height : {300, 305, 310, 315}) {
         preview->resize(600, height);
         const QImage shown = preview->grab().toImage();
-        // Letters that go below the line are there in every line, so a line that is cut ends at the edge of its place.
+        // Every line has descenders, so a clipped line reaches the edge of its area.
         const int edge = height - 1 - 10;
         for (int x = 12; x < shown.width() - 12; ++x)
             ASSERT_EQ(shown.pixel(x, edge - 1), shown.pixel(5, 5)) << height << " " << x;
@@ -315,7 +315,7 @@ TEST_F(ExportingTest, ADoubleClickOnReplaceExportsOnce) {
     auto* replace = question->defaultButton();
     ASSERT_EQ(replace->text(), "Replace");
 
-    // The second click can have been on its way when the question went.
+    // The second click may already have been queued when the question closed.
     replace->click();
     replace->click();
 
@@ -365,7 +365,7 @@ TEST_F(ExportingTest, ExportAgainRepeatsTheLastExportInOneStep) {
     EXPECT_TRUE(content("a.csv").startsWith(before)) << "up to the new end";
     EXPECT_TRUE(content("a.csv").contains("S2 stops"));
     ASSERT_TRUE(QTest::qWaitFor([this] { return find<QDialog>("exportDialog") == nullptr; }, 20'000));
-    // Another run never replaces the file of this one.
+    // A different run never replaces this run's file.
     open(raft::ClusterConfiguration::ofSize(3, 1));
     activate();
     key(Qt::Key_E, Qt::ControlModifier | Qt::ShiftModifier);

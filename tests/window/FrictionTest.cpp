@@ -9,13 +9,13 @@
 #include "widgets/views/events/EventsPanel.h"
 #include "widgets/views/logs/LogsView.h"
 
-// What once got in somebody's way.
+// Regression tests for things that once got in a user's way.
 
 namespace raftarium {
 
 class FrictionTest : public WindowTest {
 protected:
-    /// Does so many things that can be lost.
+    /// Makes this many edits that could be lost.
     void work(int deeds) {
         electLeader();
         for (int i = 0; i < deeds; ++i)
@@ -116,7 +116,7 @@ TEST_F(FrictionTest, TheTextsOfWhyNeverLieOverEachOther) {
     const auto* why = find<QScrollArea>("why");
     for (int i = 0; i < 30; ++i) {
         key(Qt::Key_Right);
-        // Mostly, the panel is about to refresh.
+        // Usually the panel is about to refresh.
         if (i % 5 == 0)
             waitForRefresh();
         else

@@ -6,7 +6,7 @@
 
 #include "widgets/views/time/UntilDialog.h"
 
-// Jumps by kind of event, and running on until something comes about.
+// Jumps by kind of event, and running until a condition holds.
 
 namespace raftarium {
 
@@ -14,7 +14,7 @@ class GoTest : public WindowTest {
 protected:
     [[nodiscard]] raft::EventRecord last() { return session().timeline().record(session().events() - 1); }
 
-    /// Opens "Run until …" by its key and chooses a kind of condition, by its place in the list.
+    /// Opens "Run until …" with its shortcut and chooses a kind of condition by its index in the list.
     UntilDialog* askUntil(int kind) {
         activate();
         key(Qt::Key_U);

@@ -12,12 +12,12 @@
 #include "widgets/views/stage/AccessibleItems.h"
 #include "widgets/views/time/TimelineView.h"
 
-// The window in a made-up language: every text is translated, whole, and has room; and in the program's own languages,
-// where a small window has room for every text, too.
+// The window in a made-up language: every text is translated, complete, and fits. In the program's real languages,
+// every text fits even in a small window.
 
 namespace raftarium {
 
-/// What a widget shows and says, besides what its items do.
+/// A widget's own texts, excluding those of its items.
 static QStringList textsOf(const QWidget& widget) {
     QStringList texts{widget.toolTip(), widget.accessibleName(), widget.accessibleDescription()};
     if (widget.isWindow())
@@ -66,7 +66,7 @@ static const scene::Picture* pictureOf(const QWidget& widget) {
     return strip ? &strip->picture() : nullptr;
 }
 
-/// What does not fit into a widget; empty when all does.
+/// What is clipped in a widget; empty if everything fits.
 static QString clippedIn(const QWidget& widget) {
     const QFontMetrics metrics = widget.fontMetrics();
     const auto* label = qobject_cast<const QLabel*>(&widget);
@@ -104,13 +104,13 @@ static QString clippedIn(const QWidget& widget) {
                 return head->model()->headerData(i, head->orientation()).toString();
         }
     }
-    // What did not fit into a bar stands behind this button.
+    // This button holds the items that did not fit into a bar.
     const bool isRest =
         widget.objectName() == "qt_toolbar_ext_button" || widget.objectName() == "qt_menubar_ext_button";
     return isRest ? QStringLiteral("the end of the bar") : QString();
 }
 
-/// Whether a widget is seen, or would be after scrolling.
+/// Whether a widget is visible, or would be after scrolling.
 static bool isInSight(const QWidget& widget) {
     const QWidget* outermost = &widget;
     for (const QWidget* each = &widget; each && !each->isWindow(); each = each->parentWidget()) {
@@ -131,8 +131,8 @@ protected:
         configuration.options.electionPriority = true;
         configuration.load.clients = 2;
         open(configuration);
-        // A language is called by its own name. Figures and variables are those of the paper, which is in English;
-        // presets and fields of files have their names there.
+        // A language is called by its own name. Figures and variables come from the paper, which is in English; presets
+        // and file fields keep the names they have in files.
         QStringList words{"Raftarium", "Qt", "English", "Deutsch", "Figure", "log", "HDMI", "^(term|success)$"};
         words += {"main", "groups", "snapshots", "raftarium-run", "\\S+\\.raft"};
         for (const char* preset : raft::presetNames())
@@ -146,7 +146,7 @@ protected:
         waitForRefresh();
     }
 
-    /// Looks at a text wherever it is shown.
+    /// Checks a text, wherever it is shown.
     void read(const QString& text, const QString& where) {
         const QString flaw = language_.flawOf(text);
         if (!flaw.isEmpty() && !told_.contains(text)) {
@@ -154,9 +154,9 @@ protected:
             ADD_FAILURE() << "“" << text.toStdString() << "” " << flaw.toStdString() << ": " << where.toStdString();
         }
     }
-    /// Looks at everything that is seen of a widget and what is in it.
+    /// Checks everything visible in a widget and its children.
     void look(const QWidget& whole) {
-        // A text may have changed a moment ago, and its layout not yet.
+        // A text may have just changed, with its layout still pending.
         QCoreApplication::sendPostedEvents(nullptr, QEvent::LayoutRequest);
         QList<const QWidget*> widgets{&whole};
         for (const auto* inner : whole.findChildren<QWidget*>())
@@ -183,7 +183,7 @@ protected:
             }
         }
     }
-    /// Looks at a menu and those in it, each opened by a press, and closes them.
+    /// Checks a menu and its submenus, each opened by a press, and closes them.
     void lookThrough(QMenu* menu) {
         ASSERT_NE(menu, nullptr);
         look(*menu);
@@ -207,7 +207,7 @@ protected:
         }
         return nullptr;
     }
-    /// Looks at a dialog with each of its pages, and each choice of its first list, which may show other fields.
+    /// Checks a dialog with each of its pages, and each choice of its first list, which may show other fields.
     void lookAtPages(QWidget& dialog) {
         look(dialog);
         if (auto* pages = dialog.findChild<QTabWidget*>()) {
@@ -308,7 +308,7 @@ TEST_F(LanguageTest, EveryDialogIsTranslatedAndHasRoom) {
             if (!dialog)
                 continue;
             ++opened;
-            // What stands in the dialog of files is Qt's.
+            // The file dialog's texts are Qt's.
             if (!qobject_cast<QFileDialog*>(dialog))
                 lookAtPages(*dialog);
             dialog->close();

@@ -42,7 +42,7 @@ protected:
     [[nodiscard]] QRect placeOf(const QWidget& widget) {
         return {widget.mapTo(&window(), QPoint(0, 0)), widget.size()};
     }
-    /// The panels, and what always stands there.
+    /// The panels, and the parts that are always shown.
     [[nodiscard]] std::vector<const QWidget*> parts() {
         std::vector<const QWidget*> all{&stage(), find<QWidget>("sentence"), find<QWidget>("foot"),
                                         find<QWidget>("top")};

@@ -14,7 +14,7 @@
 
 namespace raftarium {
 
-/// From one lesson that is tried to the next: all go the same way through memory, so sanitizers see one in five.
+/// The stride between tested lessons: all use memory the same way, so sanitizer builds test one in five.
 constexpr int kLessonStep = tests::kIsSlow ? 5 : 1;
 
 /// The answers that were confirmed from the program's output: "b", "2" or "S3" for each question.
@@ -29,7 +29,7 @@ inline std::map<std::uint32_t, std::string> confirmedAnswers() {
     return answers;
 }
 
-/// A lesson of the course, and whoever goes through it.
+/// A lesson of the course, and helpers that go through it.
 class LessonWindow : public WindowTest {
 protected:
     void SetUp() override {
@@ -38,7 +38,7 @@ protected:
     }
     void openLesson(std::uint32_t number) {
         lessons().begin({[number] { return lessonStops(number); }, number});
-        // The run is there at once, so that nobody has to wait.
+        // Skip animations, so that the test doesn't have to wait.
         window().view().setReducedMotion(true);
         stage().setFocus();
     }
@@ -55,7 +55,7 @@ protected:
         QTest::mouseClick(button, Qt::LeftButton);
         QCoreApplication::processEvents();
     }
-    /// Types the answer, by the keys of digits.
+    /// Types the answer with the digit keys.
     void type(const std::string& answer) {
         for (const char digit : answer)
             key(static_cast<Qt::Key>(Qt::Key_0 + (digit - '0')));

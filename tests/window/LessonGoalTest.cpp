@@ -8,7 +8,7 @@
 #include <QRegularExpression>
 #include <QTextDocumentFragment>
 
-// What learners bring about themselves, at the end of lessons and in challenges.
+// Goals that learners reach themselves, at the end of lessons and in challenges.
 
 namespace raftarium {
 
@@ -29,7 +29,7 @@ protected:
             return QTextDocumentFragment::fromHtml(label->text()).toPlainText().endsWith(words);
         });
     }
-    /// Whether the panel tells what the goal teaches.
+    /// Whether the panel shows what the goal teaches.
     bool isLearnedTold() { return isTold(QString::fromStdString(scene::learnedFrom(guide().step()))); }
     void act(const raft::Action& action) { ASSERT_EQ(session().tryToAct(action).toStdString(), ""); }
     void expectReached() {

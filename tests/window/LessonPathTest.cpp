@@ -5,7 +5,7 @@
 
 #include "widgets/views/time/TimelineView.h"
 
-// A lesson never waits in vain: whatever was clicked in between, and however the program was left.
+// A lesson never gets stuck, whatever was clicked in between and however the program was closed.
 
 namespace raftarium {
 
@@ -21,14 +21,14 @@ protected:
         window().view().setReducedMotion(!moves);
         stage().setFocus();
     }
-    /// A key goes to whatever has the keyboard, in whichever window.
+    /// Sends a key to the widget with the focus, in whichever window.
     static void strike(Qt::Key key) {
         QWidget* place = QApplication::focusWidget() ? QApplication::focusWidget() : QApplication::activeWindow();
         ASSERT_NE(place, nullptr);
         QTest::keyClick(place, key);
         QCoreApplication::processEvents();
     }
-    /// Where the lesson stands, in figures.
+    /// The lesson's position, as numbers.
     std::string standing() {
         std::ostringstream text;
         text << guide().lesson().title << ", step " << guide().at() + 1 << ", phase "
@@ -53,7 +53,7 @@ protected:
         for (const char digit : keys)
             strike(static_cast<Qt::Key>(Qt::Key_0 + (digit - '0')));
     }
-    /// Goes to the end by Enter alone. Each time, something has to come of it.
+    /// Goes to the end using only Enter. Each press must have an effect.
     void goOnByEnter(const std::function<void(int)>& before) {
         constexpr int kMostPresses = 1000;
         for (int press = 0; press < kMostPresses && !guide().isOver(); ++press) {
@@ -66,7 +66,7 @@ protected:
         }
         EXPECT_TRUE(guide().isOver()) << standing();
     }
-    /// Clicks into one thing after the other of those that stand around the lesson.
+    /// Clicks on each of the widgets around the lesson in turn.
     void clickSomewhere(int turn) {
         static const QStringList panels{"whyPanel", "inspectorPanel", "rulesPanel", "safetyPanel", "logsPanel"};
         switch (turn % 4) {
@@ -83,7 +83,7 @@ protected:
             return QTest::mouseClick(&stage(), Qt::LeftButton, {}, QPoint(5, 5));
         }
     }
-    /// What can be read in the lesson's panel.
+    /// The text of the lesson's panel.
     QString read() {
         QStringList texts;
         for (const QLabel* label : panel().findChildren<QLabel*>()) {
@@ -92,7 +92,7 @@ protected:
         }
         return texts.join('\n');
     }
-    /// Goes on until the question with this number is open.
+    /// Advances until the question with this number is open.
     void goToQuestion(std::uint32_t number) {
         while (guide().question() == nullptr || guide().question()->number != number) {
             ASSERT_FALSE(guide().isOver());
@@ -100,7 +100,7 @@ protected:
             QCoreApplication::processEvents();
         }
     }
-    /// Whether a widget can be seen as a whole inside the main window.
+    /// Whether a widget is fully visible inside the main window.
     bool isInSight(const QWidget* part) {
         return part != nullptr && part->isVisible() && part->window() == &window() &&
                part->visibleRegion().boundingRect() == part->rect();
@@ -142,7 +142,7 @@ TEST_P(EveryPlan, IsGoneByEnterOnTheProjector) {
     key(Qt::Key_F5);
     ASSERT_TRUE(QTest::qWaitForWindowActive(window().presenting().presentation()));
     goOnByEnter([this](int press) {
-        // The class does not always say something.
+        // The class does not always answer.
         if (press % 3 != 0)
             answer(false);
     });

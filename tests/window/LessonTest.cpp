@@ -16,7 +16,7 @@ namespace raftarium {
 
 class LessonTest : public LessonWindow {
 protected:
-    /// The keys for the wrong answer number `round`, or "" for "I don't know" where there are no more.
+    /// The keys for wrong answer number `round`, or "" for "I don't know" if there are no more.
     static std::string wrongKeys(const raft::Question& question, const std::string& right, std::size_t round) {
         std::vector<std::string> wrong;
         for (std::size_t i = 0; i < question.choices.size(); ++i) {
@@ -59,7 +59,7 @@ void LessonTest::lookAtButtons() {
     }
 }
 
-/// Goes through a lesson, and at each step also away from it, where it has other buttons.
+/// Goes through a lesson, also leaving it at each step, since it then has different buttons.
 void LessonTest::lookAtButtonsOf(std::uint32_t number) {
     openLesson(number);
     for (int steps = 0; steps < 100 && !guide().isOver(); ++steps) {
@@ -74,7 +74,7 @@ void LessonTest::lookAtButtonsOf(std::uint32_t number) {
 
 /// Nothing of the panel is cut off at its sides, and each text has the height that it needs.
 void LessonTest::lookAtTexts() {
-    // Each answer to the layout can ask for another one.
+    // Each layout pass can request another one.
     for (int i = 0; i < 4; ++i)
         QCoreApplication::processEvents();
     const auto* area = panel().findChild<QScrollArea*>();
@@ -87,7 +87,7 @@ void LessonTest::lookAtTexts() {
     }
 }
 
-/// Answers everything right in round 0, and in each other round in another wrong way.
+/// Answers everything correctly in round 0, and with a different wrong answer in each later round.
 void LessonTest::goThrough(std::uint32_t number, std::size_t round) {
     static const auto answers = confirmedAnswers();
     openLesson(number);
@@ -169,7 +169,7 @@ TEST_F(LessonTest, NoTextOfAButtonIsCutOff) {
                 // With an action, questions and a goal; a challenge; and one whose successor has a long name.
                 for (const std::uint32_t number : {2U, 14U, 18U})
                     lookAtButtonsOf(number);
-                // Whoever meets a challenge can save the result.
+                // After meeting a challenge, the learner can save the result.
                 lessons().startAgain();
                 session().tryToAct(raft::action::Timeout{1});
                 session().tryToAct(raft::action::Timeout{3});
@@ -316,7 +316,7 @@ TEST_F(LessonTest, LessonsFinishedWithFewerStepsStayFinished) {
     // As it was saved when lesson 2 had five steps, and lesson 3 six.
     QSettings().setValue("lessons/step2", 5);
     QSettings().setValue("lessons/step3", 4);
-    // What is saved now counts the steps of today.
+    // Progress saved now counts the current steps.
     Settings().setLessonStep(1, 4);
 
     EXPECT_FALSE(Settings().isLessonFinished(1));
@@ -436,7 +436,7 @@ TEST_F(LessonTest, AClassSeesTheQuestionAloneAndTheAnswerByAKey) {
     EXPECT_NE(guide().question(), nullptr) << "for the next group";
 }
 
-/// With another story in its place, the way back led to moments that the run did not have.
+/// With a different main branch, the way back used to lead to moments that the run did not have.
 TEST_F(LessonTest, KeepsItsOwnRunWhateverIsMadeTheStory) {
     emit window().welcome().lessonWanted(7);
     lessons().next();

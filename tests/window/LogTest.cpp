@@ -164,12 +164,12 @@ TEST_F(LogTest, HasOtherToolsThanACluster) {
     EXPECT_FALSE(isShown("Stop leader"));
     EXPECT_TRUE(isShown("Log format…"));
     EXPECT_FALSE(window().findChild<CommandField*>()->isVisible());
-    // Its panel is offered as long as there is a log.
+    // The log's panel is offered only while there is a log.
     Panel* lines = window().panels().panel(QStringLiteral("linesPanel"));
     window().panels().setOpen(lines, false);
     EXPECT_TRUE(isShown("Your log"));
 
-    // Correct servers that go on from it are steered again.
+    // Once correct servers take over, the user can act on them again.
     ASSERT_TRUE(session().act(raft::action::TakeOver()));
     waitForRefresh();
     EXPECT_TRUE(isShown("Stop leader"));
@@ -247,7 +247,7 @@ TEST_F(LogTest, ShowsItsMessagesOnTheStageAndOverTime) {
     })) << "the arrow of the message leads to its arrival";
 }
 
-/// As somebody does who has mended a mistake, and runs the test again.
+/// Like a user who has fixed a mistake and runs the test again.
 TEST_F(LogTest, IsComparedWithAnotherOne) {
     window().files().open(write("before.log", kLog));
     const std::string mended(kLog, std::string_view(kLog).find("{\"server\": 2"));
@@ -292,7 +292,7 @@ TEST_F(LogTest, GoesOnWithCorrectServersFromAMomentThatIsKnown) {
     session().seek(session().events() + 20);
     EXPECT_TRUE(session().violations().empty());
 
-    // Beside the log, one sees where its servers went another way.
+    // Beside the log, the user can see where its servers diverged.
     activate();
     key(Qt::Key_V);
     EXPECT_NE(window().comparison(), nullptr);

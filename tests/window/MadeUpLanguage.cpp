@@ -10,7 +10,7 @@
 
 #include <gtest/gtest.h>
 
-// The sources are read by the tool that makes the translators' files, so a text that it overlooks is found here.
+// The sources are read by the tool that makes the translators' files, so any text that it misses is caught here.
 
 namespace raftarium {
 
@@ -36,7 +36,7 @@ MadeUpLanguage::MadeUpLanguage() {
     EXPECT_GT(sources_.size(), 1000U);
 }
 
-/// The text in other letters, a third longer, its places and its mark-up as they were.
+/// The text in different letters and a third longer, with its placeholders and mark-up unchanged.
 static QString inOtherWords(QString text) {
     static const QString kPlain = QStringLiteral("aeiouyAEIOUY");
     static const QString kOther = QStringLiteral("àéíôüýÀÉÍÔÜÝ");
@@ -69,7 +69,7 @@ void MadeUpLanguage::allow(const QStringList& words) {
 
 QString MadeUpLanguage::flawOf(QString text) const {
     static const QRegularExpression kPlainWord(QStringLiteral("[A-Za-z]*[AEIOUYaeiouy][A-Za-z]*"));
-    // Whole texts may stand side by side: in a list, in lines, and sentence after sentence.
+    // Whole texts may appear side by side: in a list, in lines, and sentence after sentence.
     static const QRegularExpression kPieces(QStringLiteral("«[^\\n·,.]*«"));
     const auto plain = kPlainWord.match(text.remove(allowed_));
     if (plain.hasMatch())

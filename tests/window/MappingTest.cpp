@@ -9,7 +9,7 @@
 
 #include <QTemporaryDir>
 
-// The table in which people say what the lines of their log mean.
+// The table in which users say what the lines of their log mean.
 
 namespace raftarium {
 namespace {
@@ -36,7 +36,7 @@ protected:
         QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
         return window().findChild<MappingDialog*>();
     }
-    /// Opens a log, and its table unless that comes by itself.
+    /// Opens a log, and its table unless that opens by itself.
     void explain(const std::string& text) {
         window().files().open(logWith(text));
         if (!dialog())
@@ -50,7 +50,7 @@ protected:
         return kinds().table().rows.at(static_cast<std::size_t>(kinds().currentRow())).sentence;
     }
 
-    /// Clicks a word in the row that has another one.
+    /// Clicks `word` in the row that contains `inRow`.
     void clickWord(const std::string& inRow, const std::string& word) {
         const std::vector<raft::LineRow> rows = kinds().table().rows;
         for (std::size_t row = 0; row < rows.size(); ++row) {
@@ -116,7 +116,7 @@ TEST_F(MappingTest, AStudentFindsASecondVoteByCorrectingTheTable) {
     pressButton(dialog(), "Show the run");
     EXPECT_EQ(dialog(), nullptr);
     EXPECT_EQ(caption(), mistake);
-    // The next time, nobody has to ask.
+    // The next time, there is no need to ask.
     window().files().begin(raft::ClusterConfiguration::ofSize(3, 1));
     window().files().open(pathOf("crew.log"));
     EXPECT_EQ(dialog(), nullptr);

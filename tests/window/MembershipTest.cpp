@@ -2,13 +2,13 @@
 #include "raftcore/simulation/NetworkActions.h"
 #include "tests/window/WindowFixture.h"
 
-// Servers that come and go by the mouse, and what the stage shows meanwhile.
+// Adding and removing servers with the mouse, and what the stage shows meanwhile.
 
 namespace raftarium {
 
 class MembershipTest : public WindowTest {
 protected:
-    /// Opens the menu of the empty ground by the right button.
+    /// Opens the background's menu with the right mouse button.
     QMenu* groundMenu() {
         stage().repaint();
         const QPoint place(stage().width() - 12, stage().height() - 12);
@@ -78,7 +78,7 @@ TEST_F(MembershipTest, TheStageShowsTheTwoMajoritiesOfAJointConfiguration) {
     EXPECT_TRUE(words.contains(QStringLiteral("old: 1 of 3"))) << words.join('|').toStdString();
     EXPECT_TRUE(words.contains(QStringLiteral("new: 1 of 2"))) << words.join('|').toStdString();
     ASSERT_TRUE(session().act(raft::action::Unblock{{raft::MessageKind::appendEntriesReply, 0, leader}}));
-    // The one that was removed has not heard of it, and shows its own while it is chosen.
+    // The removed server doesn't know of its removal, and shows its own configuration while it is selected.
     click(scene::serverId(leader));
     pass(500'000);
     EXPECT_TRUE(wordsOf(stage().picture(), scene::Subject::majorities).isEmpty()) << "the new one is in force";

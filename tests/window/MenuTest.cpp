@@ -5,13 +5,13 @@
 
 #include "widgets/views/logs/LogsView.h"
 
-// The order of the context menus: questions, what is done often, and the rest in submenus.
+// The order of the context menus: questions, frequent actions, and the rest in submenus.
 
 namespace raftarium {
 
 class MenuTest : public WindowTest {
 protected:
-    /// More entries than this cannot be looked through while a class waits.
+    /// More entries than this take too long to scan while a class waits.
     static constexpr int kMostEntries = 14;
 
     /// A cluster without a leader, with a client and an entry that is not committed: everything raises a question.
@@ -40,7 +40,7 @@ protected:
         }
         return texts;
     }
-    /// The number of questions at the head of a menu, which must have no others and be short.
+    /// The number of questions at the top of a menu; the menu must have no others and be short.
     static int checkedQuestions(QMenu* menu) {
         if (menu == nullptr) {
             ADD_FAILURE() << "no menu";

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/window/WindowFixture.h"
 
-// What a person does to links and to messages in flight, by menu and key.
+// What the user does to links and to messages in flight, by menu and key.
 
 namespace raftarium {
 
 using scene::linkId;
 using scene::serverId;
 
-/// Hands for links and messages.
+/// Helpers that act on links and messages.
 class NetworkTest : public WindowTest {
 protected:
     [[nodiscard]] const raft::Network& network() { return cluster().network(); }

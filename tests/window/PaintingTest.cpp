@@ -6,13 +6,13 @@
 
 #include <set>
 
-// A window that plays is painted sixty times a second: what looks the same is left alone.
+// During playback the window is painted sixty times per second, so unchanged parts are not repainted.
 
 namespace raftarium {
 
 namespace {
 
-/// Sees which widgets are painted for as long as it lives.
+/// Records which widgets are painted during its lifetime.
 class PaintWatch : public QObject {
 public:
     PaintWatch() { qApp->installEventFilter(this); }
@@ -38,7 +38,7 @@ protected:
         ASSERT_EQ(session().events(), events);
         waitForRefresh();
     }
-    /// Goes to just after an event that nothing follows for so long, in microseconds.
+    /// Goes to just after an event that is followed by at least `least` microseconds without events.
     void goToACalm(raft::Time least) {
         electLeader();
         while (session().timeline().nextTime() - cluster().now() <= least)

@@ -172,7 +172,7 @@ TEST_F(PanelsTest, TheLogsScrollThroughAHundredThousandEntriesWithoutSlowing) {
         logs().viewport()->repaint();
     }
 
-    // Far from a frame's time even where the machine is slow; what depended on the length would take minutes.
+    // A generous limit even on a slow machine; work that depended on the log's length would take minutes.
     EXPECT_LT(spent.elapsed(), 50 * 100);
     bar->setValue(0);
     EXPECT_FALSE(logs().placeOf(scene::entryId(1, 1)).isEmpty());
@@ -430,7 +430,7 @@ TEST_F(PanelsTest, EveryKeyIsListedOnF1) {
         if (shortcuts.isEmpty())
             continue;
         QString name = shortcuts.constFirst().toString(QKeySequence::NativeText);
-        // What goes backward with Shift is listed with what goes forward.
+        // A backward shortcut with Shift is listed with its forward one.
         if (!listed.contains(" " + name + " "))
             name.remove("Shift+");
         const bool isNumber = name.size() == 1 && name[0].isDigit();

@@ -8,7 +8,7 @@
 
 #include <variant>
 
-// What can be read in a picture.
+// The texts in a picture.
 
 namespace raftarium {
 

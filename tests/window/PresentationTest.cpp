@@ -5,7 +5,7 @@
 #include "widgets/actions/CommandField.h"
 #include "widgets/views/stage/LegendView.h"
 
-// Before a class: captions, commands, keys.
+// Presenting to a class: captions, commands, keys.
 
 namespace raftarium {
 
@@ -25,7 +25,7 @@ protected:
         window().sentence().repaint();
         return wordsOf(window().sentence().drawn(), scene::Subject::hint).join(' ');
     }
-    /// Ends the presentation and shows it on the presenter's own screen, as somebody does who has no other.
+    /// Ends the presentation and shows it on the presenter's own screen, like a user with only one screen.
     void presentHere() {
         key(Qt::Key_F5);
         QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
@@ -39,7 +39,7 @@ protected:
         shown().stage().repaint();
         return contextMenuOf(shown().stage(), shown().stage().placeOf(id).center());
     }
-    /// The same of what is selected, as the window system asks for it when the menu key is pressed.
+    /// The same for the selection, as the window system requests it when the menu key is pressed.
     [[nodiscard]] QMenu* menuByKey() {
         QContextMenuEvent wanted(QContextMenuEvent::Keyboard, {}, {});
         QApplication::sendEvent(&shown().stage(), &wanted);

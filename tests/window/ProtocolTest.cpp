@@ -6,13 +6,13 @@
 #include "widgets/inspector/Fields.h"
 #include "widgets/settings/NewRunDialog.h"
 
-// What goes beyond Figure 2, reached by the form for another run, by menus and by fields.
+// Features beyond Figure 2, reached through the form for a new run, menus and fields.
 
 namespace raftarium {
 
 class ProtocolTest : public WindowTest {
 protected:
-    /// Opens the form for another run at one of its pages.
+    /// Opens the form for a new run at one of its pages.
     NewRunDialog* openForm(const QString& page) {
         key(Qt::Key_N, Qt::ControlModifier);
         auto* dialog = find<NewRunDialog>("newRunDialog");
@@ -21,12 +21,12 @@ protected:
             openPage(dialog, page);
         return dialog;
     }
-    /// What the form says will begin.
+    /// The form's summary of the new run.
     [[nodiscard]] static QString summaryOf(const NewRunDialog& dialog) {
         return dialog.findChild<QLabel*>(QStringLiteral("summary"))->text();
     }
 
-    /// A run whose servers compact their logs when told to, and hand their leadership over.
+    /// A run whose servers compact their logs on request, and can transfer leadership.
     void openCompacting() {
         raft::ClusterConfiguration configuration = raft::ClusterConfiguration::ofSize(3, 7);
         configuration.options.snapshots = {true, 0, 100};
@@ -34,7 +34,7 @@ protected:
         configuration.load = 20;
         open(configuration);
     }
-    /// The leader of a run with a load, which is read in every way, or through its log alone.
+    /// The leader of a run with a load, with either every read mode or only reads through the log.
     raft::ServerId openReading(bool inEveryWay) {
         raft::ClusterConfiguration configuration = raft::ClusterConfiguration::ofSize(3, 7);
         configuration.options.noOp = configuration.options.checkQuorum = configuration.options.leaderStickiness = true;
@@ -43,7 +43,7 @@ protected:
         open(configuration);
         return electLeader();
     }
-    /// Writes into a small dialog and agrees.
+    /// Types into a small dialog and confirms.
     void answer(const char* name, const QString& text) {
         QPointer<QInputDialog> dialog = find<QInputDialog>(name);
         ASSERT_TRUE(dialog) << name;

@@ -7,7 +7,7 @@
 #include "app/theme/Translations.h"
 #include "widgets/views/events/EventsView.h"
 
-// Another language while the program runs, and what English itself needs.
+// Switching language while the program runs, and what English itself needs.
 
 namespace raftarium {
 
@@ -19,12 +19,12 @@ protected:
         speak({});
     }
 
-    /// Waits for the window that takes this one's place.
+    /// Waits for the window that replaces this one.
     void awaitAnother(const MainWindow* before) {
         ASSERT_TRUE(QTest::qWaitFor([&] { return &window() != before && window().isActiveWindow(); }));
         waitForRefresh();
     }
-    /// Draws the border between the stage and the panels beside it to the left. How wide they are now.
+    /// Drags the border between the stage and the panels beside it to the left, and returns their new width.
     int widenColumn() {
         waitForRefresh();
         const QWidget* panel = window().panels().panel("inspectorPanel");
@@ -124,7 +124,7 @@ TEST_F(SpeakingTest, EnglishTellsOneFromMany) {
     EXPECT_TRUE(window().windowTitle().startsWith("3 servers,"));
 }
 
-/// Such as the card that explains what is under the pointer.
+/// For example, the card that explains what is under the pointer.
 TEST_F(SpeakingTest, TheWindowMayGoWhileSomethingInItHoldsPlayback) {
     auto* card = new QWidget(&stage());
     window().player().play();

@@ -3,7 +3,7 @@
 #include "raftcore/simulation/ServerActions.h"
 #include "tests/window/WindowFixture.h"
 
-// Hands on the stage: pointing, selecting, dragging, zooming, drawing a partition.
+// Direct input on the stage: pointing, selecting, dragging, zooming, drawing a partition.
 
 namespace raftarium {
 
@@ -12,7 +12,7 @@ using scene::serverId;
 class StageHandsTest : public WindowTest {
 protected:
     [[nodiscard]] QLabel& card() { return *stage().findChild<QLabel*>("hoverCard"); }
-    /// Presses and moves along a line that has S4 and S5 on its left; does not let go.
+    /// Presses and moves along a line that has S4 and S5 on its left, without releasing.
     void beginLine(Qt::KeyboardModifiers modifiers) {
         const int x = stage().width() * 40 / 100;
         const QPoint from(x, 4);

@@ -31,7 +31,7 @@ protected:
         }
         ASSERT_EQ(side->currentItem()->text(), category);
     }
-    /// Where the lesson stands: its name, step and question, and what it waits for.
+    /// The lesson's state: its name, step and question, and what it waits for.
     [[nodiscard]] QString standing() {
         const raft::Guide* guide = window().lessons().guide();
         if (guide == nullptr)

@@ -8,7 +8,7 @@
 #include "widgets/views/events/EventsView.h"
 #include "widgets/views/time/TimelineView.h"
 
-// What a lecturer tells, by mouse and key: the way back to the story, undo, and what becomes of it in files.
+// A lecturer's main branch, by mouse and key: returning to it, undo, and how it is saved in files.
 
 namespace raftarium {
 
@@ -22,7 +22,7 @@ protected:
         caption("two");
         pass(300'000);
     }
-    /// Writes a caption for the present moment, as a person does.
+    /// Writes a caption for the present moment, as a user does.
     void caption(const QString& text, const QString& notes = {}) {
         key(Qt::Key_B);
         auto* dialog = find<QDialog>("captionDialog");
@@ -40,7 +40,7 @@ protected:
         waitForRefresh();
         return textsIn(window().sentence().drawn()).join(' ');
     }
-    /// The question whether to save, if it is asked.
+    /// The prompt to save, if it is open.
     [[nodiscard]] QMessageBox* question() { return find<QMessageBox>("unsavedQuestion"); }
     void answer(const QString& text) {
         ASSERT_NE(question(), nullptr);

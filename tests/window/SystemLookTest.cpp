@@ -12,7 +12,7 @@
 
 #include <map>
 
-// What a desktop says of dark and light, on a bus that only this test uses.
+// The desktop's dark or light setting, on a bus that only this test uses.
 
 namespace raftarium {
 
@@ -28,9 +28,9 @@ public:
         return bus_.registerVirtualObject(QStringLiteral("/org/freedesktop/portal/desktop"), this) &&
                bus_.registerService(QStringLiteral("org.freedesktop.portal.Desktop"));
     }
-    /// What it answers from now on.
+    /// Sets the value that the portal returns from now on.
     void set(const QString& key, const QVariant& value) { values_[key] = value; }
-    /// The same, and tells everybody.
+    /// The same, and broadcasts the change.
     void change(const QString& key, const QVariant& value) {
         set(key, value);
         QDBusMessage signal = QDBusMessage::createSignal(QStringLiteral("/org/freedesktop/portal/desktop"),
@@ -45,7 +45,7 @@ public:
         const auto found = values_.find(message.arguments().value(1).toString());
         if (found == values_.end())
             return false;
-        // The real one puts a variant into a variant.
+        // The real portal wraps a variant in a variant.
         const QDBusVariant inner(found->second);
         return connection.send(message.createReply(QVariant::fromValue(QDBusVariant(QVariant::fromValue(inner)))));
     }

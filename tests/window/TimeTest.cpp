@@ -272,7 +272,7 @@ TEST_F(WindowTest, StartAgainBringsTheRunBackToItsBeginning) {
     EXPECT_EQ(session().events(), 0U);
 }
 
-/// The event that playback was to lead to is one of the run that is gone.
+/// Playback's target event belongs to the replaced run.
 TEST_F(WindowTest, PlaybackToAnEventDoesNotGoOnInAnotherRun) {
     session().seekTime(1'000'000, 1000);
     const raft::EventIndex goal = session().events();

@@ -7,11 +7,11 @@
 
 #include <gtest/gtest.h>
 
-// The texts of shipped files. Those of the sources are looked at in LanguageTest.
+// The texts of shipped files. LanguageTest checks those in the sources.
 
 namespace raftarium {
 
-/// Passes what is asked on to another translator, and tells which texts of shipped files that one does not know.
+/// Forwards requests to another translator, and records which texts of shipped files that one lacks.
 class Overseer : public QTranslator {
 public:
     explicit Overseer(const QTranslator& overseen) : overseen_(overseen) {}

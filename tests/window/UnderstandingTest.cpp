@@ -14,7 +14,7 @@
 #include "widgets/views/time/SpaceTimeView.h"
 #include "widgets/views/time/TimelineView.h"
 
-// The panels that tell why something happened, and whether it was safe: one selection, one moment, one zoom.
+// The panels that explain why something happened, and whether it was safe: one selection, one moment, one zoom.
 
 namespace raftarium {
 
@@ -60,7 +60,7 @@ protected:
         const QPointF middle(place.x + place.width / 2, place.y + place.height / 2);
         QTest::mouseClick(&view, Qt::LeftButton, {}, middle.toPoint());
     }
-    /// What a widget says when the pointer rests on a place.
+    /// A widget's tool tip at a point.
     static QString tipAt(QWidget& widget, QPoint place) {
         QToolTip::hideText();
         EXPECT_TRUE(QTest::qWaitFor([] { return !QToolTip::isVisible(); }));
@@ -83,7 +83,7 @@ protected:
         }
         FAIL() << "no link in " << label->text().toStdString();
     }
-    /// The panel in which rules are left out, with the big place.
+    /// The panel in which rules are left out, opened in the main area.
     BreakPanel* openBreakIt() {
         Panel* panel = window().panels().panel("breakPanel");
         window().panels().toggleBig(panel);
@@ -119,7 +119,7 @@ TEST_F(UnderstandingTest, ABrokenPromiseIsExplainedInSightAndTakesTheMenusFromNo
     clickTool("safe");
     auto* safety = find<QScrollArea>("safety");
     const raft::EventIndex end = session().timeline().known();
-    // The narrowest window in which the menus stand in a row, and some wider ones.
+    // The narrowest window in which the menus fit in a row, and some wider ones.
     int width = 1100;
     do {
         window().resize(++width, 800);

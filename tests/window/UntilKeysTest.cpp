@@ -9,7 +9,7 @@ namespace raftarium {
 
 class UntilKeysTest : public WindowTest {
 protected:
-    /// Opens the dialog by its key and chooses a condition by its first letters; then runs by Enter.
+    /// Opens the dialog with its shortcut, chooses a condition by its first letters, and runs with Enter.
     void runUntil(const QString& condition) {
         activate();
         key(Qt::Key_U);

@@ -22,7 +22,7 @@ protected:
     }
     QListWidget& side() { return *find<QListWidget>("welcomeParts"); }
     QListWidget& list() { return *find<QListWidget>("entries"); }
-    /// Clicks the entry at the side that begins so.
+    /// Clicks the sidebar entry that begins with this text.
     void chooseSide(const QString& text) {
         for (int row = 0; row < side().count(); ++row) {
             if (!side().item(row)->text().startsWith(text))
@@ -161,7 +161,7 @@ TEST_F(WelcomeTest, ThePictureOfAChallengeDoesNotShowItsSolution) {
     for (const raft::Lesson& lesson : shippedLessons()) {
         if (!raft::isChallenge(lesson))
             continue;
-        // The scenario's own picture shows how it ends: as the challenge can be met.
+        // The scenario's own picture shows its end, which gives away the challenge's solution.
         const auto run = shippedScenario(QString::fromStdString(lesson.parts.front().scenario));
         find<QLineEdit>("welcomeSearch")->setText(QString::fromStdString(run->title));
         ASSERT_EQ(list().item(0)->text().toStdString(), run->title);

@@ -36,7 +36,7 @@ protected:
         ASSERT_TRUE(QTest::qWaitForWindowActive(&window()));
         stage().setFocus();
     }
-    /// Closes the program and starts it anew without a file, as a person does.
+    /// Closes the program and restarts it without a file, as a user does.
     void restart() {
         ASSERT_TRUE(window().close());
         const raft::ClusterConfiguration usual = raft::ClusterConfiguration::ofSize(3, 1);
@@ -47,7 +47,7 @@ protected:
         ASSERT_TRUE(QTest::qWaitForWindowActive(&window()));
         startWith(window(), {usual, {}, true});
     }
-    /// A leader of so many servers, which come and go in both ways unless `joint` or `single` says otherwise.
+    /// The leader of this many servers, with both kinds of membership change unless `joint` or `single` says otherwise.
     raft::ServerId openLed(std::size_t servers, bool joint = true, bool single = true) {
         raft::ClusterConfiguration configuration = raft::ClusterConfiguration::ofSize(servers, 7);
         configuration.options.noOp = configuration.options.leaderStickiness = true;
@@ -85,7 +85,7 @@ protected:
     /// Waits until every view shows the present state: many refresh only some time after a change.
     static void waitForRefresh() {
         const auto handleEvents = [] { QCoreApplication::processEvents(QEventLoop::AllEvents, 1'000); };
-        // A layout that is still to come can ask for a refresh, too.
+        // A pending layout can request a refresh, too.
         handleEvents();
         // Timers fire in the order in which they are due, and this one is due a little after every refresh that was
         // asked for: so it comes last, however slow the machine is.
@@ -94,7 +94,7 @@ protected:
         last.setSingleShot(true);
         last.start(ThrottledUpdate::kPause * 5 / 4);
         ASSERT_TRUE(QTest::qWaitFor([&last] { return !last.isActive(); }));
-        // What was refreshed still has to be laid out and painted.
+        // The refreshed views still have to be laid out and painted.
         handleEvents();
     }
     /// Lets real time pass, in milliseconds, where there is nothing to wait for: because nothing may happen meanwhile,
@@ -110,7 +110,7 @@ protected:
     [[nodiscard]] Widget* find(const char* name) {
         return window().findChild<Widget*>(QString::fromLatin1(name));
     }
-    /// What the program says under the stage in answer to what was done.
+    /// The program's response to the last action, shown under the stage.
     [[nodiscard]] QString status() { return window().sentence().news(); }
     /// The value of a field of a thing, as the inspector has it; null when there is no such field.
     [[nodiscard]] QString fieldOf(const scene::Id& id, const QString& name) {
@@ -132,7 +132,7 @@ protected:
         session().seekTime(cluster().now() + time, 2000);
         stage().repaint();
     }
-    /// Lets S1 ask for votes and gives the number of one of its messages, in the middle of its way.
+    /// Lets S1 ask for votes and returns the number of one of its messages, halfway to its receiver.
     std::uint64_t messageOnItsWay() {
         chooseFromStage(scene::serverId(1), {"Trigger election timeout"});
         session().seekTime(cluster().now() + 3'000, 100);
@@ -207,8 +207,8 @@ protected:
             return entry;
         return entry->menu() ? entryAt(*entry->menu(), path.mid(1)) : nullptr;
     }
-    /// Moves the pointer to a place in a menu. A menu that opened under the pointer takes no click before it has moved
-    /// for a while.
+    /// Moves the pointer to a place in a menu. A menu that opened under the pointer ignores clicks until the pointer
+    /// has moved for a while.
     static void moveInto(QMenu& menu, QPoint place) {
         for (int step = 0; step < 8; ++step)
             moveMouse(menu, place);
@@ -266,7 +266,7 @@ protected:
         QTest::keyClicks(field, text);
         QTest::keyClick(field, Qt::Key_Tab);
     }
-    /// Writes a path into the dialog for files that is open, and agrees.
+    /// Types a path into the open file dialog, and confirms.
     void fillIn(const QString& path) {
         QPointer<QFileDialog> dialog = window().findChild<QFileDialog*>();
         ASSERT_TRUE(dialog);

@@ -67,7 +67,7 @@ QMenu* ActionMenus::menuFor(const scene::Id& id) {
         fillMessage(*menu, id.number);
         break;
     default:
-        // The timer, the votes and whatever else is drawn at a server belong to it.
+        // The timer, the votes and anything else drawn at a server use that server's menu.
         host ? fillServer(*menu, id.server) : fillCluster(*menu);
     }
     return menu;
@@ -80,11 +80,11 @@ void ActionMenus::popup(const scene::Id& id, const QPoint& globalPlace) {
     menu->popup(globalPlace);
 }
 
-/// Offers questions about a thing. Each answer is about the present moment.
+/// Adds questions about an object. Each answer refers to the current moment.
 void ActionMenus::addQuestions(QMenu& menu, const scene::Id& id) {
     const std::vector<scene::Question> questions = scene::questionsAbout(session_.cluster(), id, pictureWords());
     for (const scene::Question& each : questions) {
-        // A command in it can have an ampersand, which would underline the next letter.
+        // The text may contain a command with an ampersand, which would underline the next letter.
         menu.addAction(QString::fromStdString(each.text).replace(QLatin1Char('&'), QLatin1String("&&")), this,
                        [this, answer = QString::fromStdString(each.answer)] { emit asked(answer); });
     }
@@ -97,8 +97,8 @@ void ActionMenus::addDetails(QMenu& menu, const scene::Id& id) {
         menu.addAction(tr("Show all fields"), this, [this, id] { emit detailsWanted(id); });
 }
 
-/// What is asked about an entry, and the event that wrote or committed it; then what can be done with its server, or
-/// with the cluster.
+/// Adds questions about an entry and the event that wrote or committed it, then the actions on its server or on the
+/// cluster.
 void ActionMenus::fillEntry(QMenu& menu, const scene::Id& id) {
     const bool isCommitted = id.subject == scene::Subject::committed;
     addQuestions(menu, id);
@@ -178,7 +178,7 @@ void ActionMenus::fillSettings(QMenu& menu, raft::ServerId server) {
                    [this, server] { prompts_.showOptions(server); });
 }
 
-/// Reads of the keys that the server's store has, in every available mode, and of any other key.
+/// Adds reads of each key in the server's store, in every available mode, and of any other key.
 void ActionMenus::addReads(QMenu& menu, const raft::Host& host) {
     constexpr std::size_t kMostKeys = 12;
     std::vector<std::string> keys = scene::firstKeys(host, kMostKeys);
@@ -398,7 +398,7 @@ void ActionMenus::fillCluster(QMenu& menu) {
     addBlocks(*menu.addMenu(tr("Block messages")), 0, 0);
     QMenu* timers = menu.addMenu(tr("Election timers"));
     for (const raft::Action& each : raft::plainActions()) {
-        // Those that have a key or a menu of their own stand there.
+        // Actions with their own key or menu are listed there instead.
         if (!each.is<raft::action::HealAll>() && !each.is<raft::action::LeaveJoint>())
             add(*timers, QString::fromStdString(scene::orderWords(each, session_.cluster(), pictureWords())), each);
     }

@@ -14,7 +14,7 @@ class QPoint;
 /// Context menus for objects on the stage and in the logs.
 namespace raftarium {
 
-/// Creates menus with every action on an object: questions first, then what is done often; the rest is in submenus.
+/// Creates menus with every action on an object: questions first, then frequent actions; the rest is in submenus.
 /// Impossible actions are disabled, with the reason as tool tip. An open menu pauses playback.
 class ActionMenus : public QObject {
     Q_OBJECT
@@ -33,7 +33,7 @@ public:
     /// Whether membership changes use joint consensus or one server at a time, if both are allowed.
     [[nodiscard]] bool changesJointly() const { return changesJointly_; }
     void setChangesJointly(bool joint) { changesJointly_ = joint; }
-    /// Whether menus offer to show every field of the object; they do unless told otherwise.
+    /// Sets whether menus offer to show every field of the object; on by default.
     void setOffersDetails(bool offers) { offersDetails_ = offers; }
 
 signals:

@@ -13,7 +13,7 @@
 
 namespace raftarium {
 
-/// The width of the dialog in letters: a caption is about a sentence.
+/// The width of the dialog in characters: a caption is about one sentence long.
 static constexpr int kLetters = 70;
 static constexpr int kLines = 4;
 

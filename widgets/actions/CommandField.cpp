@@ -184,7 +184,7 @@ void CommandField::answer(const QString& answer) {
 
 void CommandField::lookForAnswer() {
     const auto& requests = session_.cluster().requests();
-    // At a moment before the command there is no result.
+    // Before the command was submitted, there is no result.
     if (request_ == 0 || request_ > requests.size()) {
         if (!answer_.isEmpty())
             answer({});

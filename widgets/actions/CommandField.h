@@ -29,7 +29,7 @@ public slots:
     void openFor(raft::ServerId server);
 
 signals:
-    /// What became of the last command, or why it could not be submitted.
+    /// The result of the last command, or why it could not be submitted.
     void answered(const QString& answer);
     /// Esc was pressed.
     void left();

@@ -42,7 +42,7 @@ signals:
     void optionsWanted();
 
 private:
-    /// A server's place, in the order of the buttons.
+    /// A server's role in the configuration, in the order of the buttons.
     enum Place { kVoter, kLearner, kOut };
     struct Row {
         raft::ServerId server;

@@ -40,7 +40,7 @@ void ActionMenus::addChange(QMenu& menu, const QString& text, const raft::Action
 }
 
 void ActionMenus::addConfiguration(QMenu& menu) {
-    // If all methods of changing it are off, the window offers to switch one on.
+    // If all methods of membership change are off, the window offers to switch one on.
     const raft::Cluster& cluster = session_.cluster();
     addEntry(menu, tr("Change configuration…") + QStringLiteral("\tR"),
              hasNoWayToChange(cluster) ? QString() : whyNoChanges(cluster), [this] { emit configurationWanted(); });

@@ -20,7 +20,7 @@
 
 #include <limits>
 
-// One row for each field that files can have, with its name in the paper.
+// One row for each field that files can contain, labelled with its name in the paper.
 
 namespace raftarium {
 

@@ -11,7 +11,7 @@ class QFormLayout;
 class QLabel;
 class QPushButton;
 
-/// Making up a message.
+/// Composing a message by hand.
 namespace raftarium {
 
 /// Asks for a made-up message between two servers, with the paper's fields, and proposes plausible values. Shows,

@@ -25,9 +25,9 @@
 
 namespace raftarium {
 
-/// How many events to measure at a time: some ten milliseconds' worth.
+/// How many events to measure at a time: about ten milliseconds' worth.
 static constexpr std::size_t kAtOnce = 20'000;
-/// The minimum stretch that is shown of the whole run, and the minimum to zoom to, in microseconds.
+/// The shortest time span shown for the whole run, and the shortest to zoom in to, in microseconds.
 static constexpr raft::Time kShortest = 300'000;
 static constexpr raft::Time kClosest = 2'000;
 static constexpr double kLeft = 14;
@@ -35,7 +35,7 @@ static constexpr double kRight = 16;
 static constexpr double kNameRoom = 62;
 static constexpr double kLongestName = 130;
 static constexpr double kTitle = 26;
-/// The height of the times above and below all charts.
+/// The height of the time labels above and below the charts.
 static constexpr double kTimes = 22;
 
 /// A value for each column, up to the last one that was measured; columns in between repeat the value before them.
@@ -64,7 +64,7 @@ static std::vector<RowsPlot::Row> rowsOfServers(const raft::Measures& measures, 
     std::size_t end = 1;
     for (const raft::ServerMeasures& server : measures.servers()) {
         const auto isEmpty = [](const raft::Spread& column) { return column.count == 0; };
-        // Nobody says it of this server.
+        // This value is unknown for this server.
         if (std::all_of((server.*values).begin(), (server.*values).end(), isEmpty))
             continue;
         rows.push_back({nameOf(cluster, server.server), heldValues(server.*values)});
@@ -147,10 +147,10 @@ void ChartsPage::measureAgain() {
     renewal_->ask();
 }
 
-/// Continues to measure, up to what may be shown; false if there is more to do.
+/// Continues measuring, up to the last moment that may be shown; false if there is more to do.
 bool ChartsPage::measure() {
     const scene::Stretch shown = stretch();
-    // Once the future is hidden, whatever was measured of it must go.
+    // Once the future is hidden, its measurements must be discarded.
     const bool isTooMuch = session_.hidesFuture() && measuredTo_ > session_.cluster().now();
     if (!measures_ || isTooMuch || measures_->course() != session_.timeline().course())
         measures_ = std::make_unique<raft::Measures>(session_.timeline(), shown.from, shown.to);
@@ -292,7 +292,7 @@ void ChartsPage::drawLabels(QPainter& painter, std::size_t chart,
     }
 }
 
-/// Writes the times in a row that begins at `top`.
+/// Draws the time labels in a row that begins at `top`.
 void ChartsPage::drawTimes(QPainter& painter, double top) const {
     const double unit = view_.options().textScale;
     scene::Sketch sketch(view_.theme(), pictureMeasure());

@@ -15,7 +15,7 @@
 #include <memory>
 #include <vector>
 
-/// The run in numbers.
+/// Charts of the run's statistics.
 namespace raftarium {
 
 class ThrottledUpdate;
@@ -26,15 +26,15 @@ class ChartsPage : public QWidget {
     Q_OBJECT
 
 public:
-    /// All must outlive it.
+    /// The arguments must outlive this object.
     ChartsPage(Session& session, Player& player, ViewState& view);
     ~ChartsPage() override;
 
     /// What the charts show now; null before they are first drawn.
     [[nodiscard]] const raft::Measures* measures() const { return measures_.get(); }
-    /// Draws all charts of the whole run in an area of this size, for a file that stores its text in this form.
+    /// Draws all charts of the whole run in an area of this size, for a file that stores text in the given form.
     void paintAll(QPainter& painter, const QSize& size, TextForm text = TextForm::letters);
-    /// The x of a moment.
+    /// The x coordinate of a logical time.
     [[nodiscard]] double timeToX(raft::Time time) const { return axis().x({time, 0}); }
 
 public slots:
@@ -86,12 +86,12 @@ private:
     ThrottledUpdate* renewal_;
 };
 
-/// Scrolls the page, which is as high as it needs to be.
+/// Scrolls the page, which is as tall as it needs to be.
 class ChartsView : public QScrollArea {
     Q_OBJECT
 
 public:
-    /// All must outlive it.
+    /// The arguments must outlive this object.
     ChartsView(Session& session, Player& player, ViewState& view);
 
     [[nodiscard]] ChartsPage& page() const { return *page_; }

@@ -121,7 +121,7 @@ TermPlot::TermPlot(QString title) : Plot(std::move(title), {}, 104) {
         areas_.push_back(addArea());
 }
 
-/// A stretch of time in which this was the highest term.
+/// A time span in which this was the highest term.
 struct TermBand {
     double from;
     double to;

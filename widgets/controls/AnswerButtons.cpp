@@ -3,7 +3,7 @@
 
 #include <QPushButton>
 
-// Since Qt 6.5, the tab order follows the places of the buttons again whenever they are laid out.
+// Since Qt 6.5, the tab order is reset to the buttons' positions whenever they are laid out.
 
 namespace raftarium {
 

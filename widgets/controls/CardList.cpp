@@ -94,7 +94,7 @@ CardList::CardList(QWidget* parent) : QListWidget(parent) {
     setResizeMode(Adjust);
 }
 
-/// By itself, a list from top to bottom measures its rows again only when its height changes.
+/// By default, a vertical list remeasures its rows only when its height changes.
 void CardList::resizeEvent(QResizeEvent* event) {
     QListWidget::resizeEvent(event);
     if (event->size().width() != event->oldSize().width())

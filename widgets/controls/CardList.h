@@ -7,7 +7,7 @@
 /// List rows that show more than a name.
 namespace raftarium {
 
-/// A name with a quiet note at the right; a row that cannot be chosen is a heading.
+/// A name with a muted note on the right; a row that cannot be selected is a heading.
 class NotedRow : public QStyledItemDelegate {
 public:
     using QStyledItemDelegate::QStyledItemDelegate;
@@ -18,7 +18,7 @@ public:
     [[nodiscard]] QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override;
 };
 
-/// A card: a title with a quiet note beside it, and a sentence below, which can take two lines.
+/// A card: a title with a muted note beside it, and below it a sentence of up to two lines.
 class CardRow : public QStyledItemDelegate {
 public:
     using QStyledItemDelegate::QStyledItemDelegate;
@@ -28,7 +28,7 @@ public:
     [[nodiscard]] QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override;
 };
 
-/// A list of cards, each as high as its text needs at the width of the list.
+/// A list of cards, each as tall as its text needs at the list's width.
 class CardList : public QListWidget {
 public:
     explicit CardList(QWidget* parent = nullptr);

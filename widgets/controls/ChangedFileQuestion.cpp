@@ -6,7 +6,7 @@
 
 #include <QCoreApplication>
 
-// The default answer is the one by which nobody loses anything.
+// The default answer is the one that loses no data.
 
 namespace raftarium {
 

@@ -6,19 +6,19 @@
 
 #include <functional>
 
-/// The question before a file is replaced that somebody else has changed.
+/// The prompt before overwriting a file that was changed elsewhere.
 namespace raftarium {
 
-/// What can be done about such a file.
+/// The possible answers to that prompt.
 struct ChangedFileAnswers {
-    /// Saves under the name that is proposed, or another one.
+    /// Saves under the suggested name or a different one.
     std::function<void(const QString& proposal)> saveCopy;
     std::function<void()> replace;
-    /// Opens the file as it is now; not offered if empty.
+    /// Reloads the file from disk; not offered if empty.
     std::function<void()> reload = {};
 };
 
-/// Asks what to do, and calls the answer; nothing if the user cancels. Does not block.
+/// Asks what to do and calls the chosen answer's function, or none if the user cancels. Does not block.
 void askAboutChangedFile(QWidget* window, const QString& path, const ChangedFileAnswers& answers);
 
 } // namespace raftarium

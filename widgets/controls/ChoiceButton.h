@@ -3,7 +3,7 @@
 
 #include <QPushButton>
 
-/// An answer to choose.
+/// A button for one answer of a multiple-choice question.
 namespace raftarium {
 
 /// A button with a key beside a text, which can take several lines. It stays pressed while it is chosen.

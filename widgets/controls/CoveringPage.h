@@ -8,7 +8,7 @@
 /// A page that covers a whole window.
 namespace raftarium {
 
-/// Covers its window while it is visible, and takes the keys that the window under it must not act on.
+/// Covers its window while visible, and consumes the keys that the window underneath must not act on.
 class CoveringPage : public QWidget {
     Q_OBJECT
 

@@ -20,14 +20,14 @@
 
 #include <algorithm>
 
-// Sees each key twice before it has an effect: as ShortcutOverride, which decides whether it is a shortcut, and as
-// KeyPress. Events that nobody accepts come again for each parent.
+// Sees each key twice before it takes effect: as ShortcutOverride, which decides whether it is a shortcut, and as
+// KeyPress. Unaccepted events arrive again for each parent.
 
 namespace raftarium {
 
 DialogBehaviour::DialogBehaviour(QObject* parent) : QObject(parent) { qApp->installEventFilter(this); }
 
-/// Whether people enter something there.
+/// Whether the widget is an input field.
 static bool isField(const QWidget& widget) {
     if (const auto* line = qobject_cast<const QLineEdit*>(&widget))
         return !line->isReadOnly();
@@ -35,7 +35,7 @@ static bool isField(const QWidget& widget) {
         return !text->isReadOnly();
     if (const auto* text = qobject_cast<const QTextEdit*>(&widget))
         return !text->isReadOnly();
-    // In a group, the focus belongs to the chosen one.
+    // In a group of radio buttons, the checked one gets the focus.
     if (const auto* radio = qobject_cast<const QRadioButton*>(&widget))
         return radio->isChecked();
     return qobject_cast<const QAbstractSpinBox*>(&widget) || qobject_cast<const QComboBox*>(&widget) ||
@@ -47,7 +47,7 @@ static bool canHaveFocus(const QWidget& widget, const QDialog& dialog) {
            (widget.focusPolicy() & Qt::TabFocus) != 0;
 }
 
-/// The field that people see first. Without fields, a page to scroll; null if there is none either.
+/// The first field that the user sees. Without fields, a scrollable page; null if there is neither.
 static QWidget* firstField(const QDialog& dialog) {
     QWidget* first = nullptr;
     QWidget* page = nullptr;
@@ -68,14 +68,14 @@ static QWidget* firstField(const QDialog& dialog) {
 
 void DialogBehaviour::prepare(QDialog& dialog) {
     opening_ = &dialog;
-    // What happens to be typed while a file is read must not stop that: only Esc and the button itself do.
+    // Stray typing must not cancel reading a file: only Esc and the button itself do.
     if (qobject_cast<QProgressDialog*>(&dialog) != nullptr) {
         for (QPushButton* button : dialog.findChildren<QPushButton*>())
             button->setAutoDefault(false);
         dialog.setFocus();
         return;
     }
-    // Qt puts the focus into the name of the file, below the list of files.
+    // Qt already focuses the file name field, below the list of files.
     if (qobject_cast<QFileDialog*>(&dialog) != nullptr)
         return;
     if (QWidget* first = firstField(dialog))
@@ -92,7 +92,7 @@ static QPushButton* defaultButton(const QWidget& dialog) {
 
 static bool isEnter(const QKeyEvent& key) { return key.key() == Qt::Key_Return || key.key() == Qt::Key_Enter; }
 
-/// The button that an Enter in a dialog presses although Qt would not; null if Qt does the right thing.
+/// The button that Enter should press where Qt would not press it; null if Qt does the right thing.
 static QPushButton* buttonFor(QWidget& receiver, const QKeyEvent& key) {
     if (key.type() != QEvent::KeyPress || !isEnter(key) || qobject_cast<QDialog*>(receiver.window()) == nullptr)
         return nullptr;
@@ -108,7 +108,7 @@ static bool isLetter(const QKeyEvent& key) {
     return others == Qt::NoModifier && !key.text().isEmpty() && key.text().at(0).isPrint();
 }
 
-/// The window that a receiver of keys belongs to. A list of proposals passes its keys on to its field.
+/// The window that a key's receiver belongs to. A completion popup forwards its keys to its field.
 static QWidget* windowOf(const QWidget& receiver) {
     const QWidget* window = receiver.window();
     const bool isForField = window->windowType() == Qt::Popup && window->focusProxy() != nullptr;
@@ -119,7 +119,8 @@ static bool isDialogOrMenu(const QWidget* window) {
     return qobject_cast<const QDialog*>(window) != nullptr || qobject_cast<const QMenu*>(window) != nullptr;
 }
 
-/// Whether the keys of a window are for the dialog that is opening. The window system can take a while to activate it.
+/// Whether a window's keys are meant for the dialog that is opening. The window system can take a while to activate the
+/// dialog.
 bool DialogBehaviour::isOpeningOver(const QWidget& window) const {
     if (opening_ == nullptr || opening_ == &window || !opening_->isVisible() || window.windowType() == Qt::Popup)
         return false;
@@ -129,8 +130,8 @@ bool DialogBehaviour::isOpeningOver(const QWidget& window) const {
     return owner != nullptr;
 }
 
-/// Whether the key is held and repeats. On X11, Qt does not always notice: then a release and a press come at the same
-/// time.
+/// Whether the key is auto-repeating. On X11, Qt does not always notice: a release and a press then arrive with the
+/// same timestamp.
 bool DialogBehaviour::isHeld(const QKeyEvent& key) const {
     return key.isAutoRepeat() || (key.timestamp() != 0 && key.timestamp() == releasedAt_ && key.key() == released_);
 }
@@ -144,7 +145,7 @@ static bool actsOnce(const QWidget& window, const QKeyEvent& key) {
                        });
 }
 
-/// Whether a key that repeats was pressed in another window, and that one or this one has opened or closed since.
+/// Whether an auto-repeating key was first pressed in a different window, and either window has opened or closed since.
 bool DialogBehaviour::isHeldOver(const QWidget& window) const {
     if (pressedIn_ == &window)
         return false;
@@ -153,7 +154,7 @@ bool DialogBehaviour::isHeldOver(const QWidget& window) const {
     return !areMenus && (pressedIn_ == nullptr || isDialogOrMenu(pressedIn_) || isDialogOrMenu(&window));
 }
 
-/// Whether the key continues a word whose beginning has closed a dialog.
+/// Whether the key continues a word whose first letters closed a dialog.
 bool DialogBehaviour::isRestOfWord(QWidget& window, const QKeyEvent& key) {
     const bool isWithinWord = isTyping_ && isLetter(key) && key.timestamp() - typedAt_ < kWithinWord;
     const bool isRest = isWithinWord && (typedIn_ == nullptr || !typedIn_->isVisible()) && !isDialogOrMenu(&window);
@@ -165,12 +166,12 @@ bool DialogBehaviour::isRestOfWord(QWidget& window, const QKeyEvent& key) {
     return isRest;
 }
 
-/// Returns true if nobody else may get the key.
+/// Returns true if the key is consumed.
 bool DialogBehaviour::takeKey(QWidget& receiver, QKeyEvent& key) {
     QWidget& window = *windowOf(receiver);
     if (isHeld(key)) {
         const bool writes = receiver.testAttribute(Qt::WA_InputMethodEnabled);
-        // However long Enter is held, it confirms once.
+        // Holding Enter confirms only once.
         const bool writesLines =
             qobject_cast<QPlainTextEdit*>(&receiver) != nullptr || qobject_cast<QTextEdit*>(&receiver) != nullptr;
         return isHeldOver(window) || (isEnter(key) && !writesLines) || (!writes && actsOnce(window, key));

@@ -8,7 +8,7 @@ class QDialog;
 class QKeyEvent;
 class QWidget;
 
-/// What all dialogs have in common.
+/// Keyboard behaviour shared by all dialogs.
 namespace raftarium {
 
 /// Watches the whole application, so that no dialog has to do this itself:

@@ -6,8 +6,8 @@
 /// Text that shrinks when space is short.
 namespace raftarium {
 
-/// A label on a single line that is cut with "…" if space is short; the full text is then its tool tip. With word wrap
-/// it is a usual label.
+/// A single-line label that is elided with "…" if space is short; the full text is then its tool tip. With word wrap it
+/// is an ordinary label.
 class ElidedLabel : public QLabel {
     Q_OBJECT
 

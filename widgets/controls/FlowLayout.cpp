@@ -33,7 +33,7 @@ int FlowLayout::arrange(const QRect& rect, bool moves) const {
         if (item->isEmpty())
             continue;
         QSize size = item->sizeHint();
-        // What is wider than a line can have lines of its own.
+        // An item wider than a line may wrap onto several lines.
         if (size.width() > rect.width() && item->hasHeightForWidth())
             size = {rect.width(), item->heightForWidth(rect.width())};
         if (x > rect.x() && x + size.width() > rect.right() + 1) {

@@ -25,7 +25,7 @@ void addBar(QPainterPath& path, double left, double width) {
     path.addRoundedRect(QRectF(left, 3, width, 10), 0.8, 0.8);
 }
 
-/// An eye with a line across it, of strokes this wide; the line keeps `gap` free on both sides.
+/// A crossed-out eye with this stroke width; the line leaves `gap` free on both sides.
 void addCrossedEye(QPainterPath& path, double width, double gap) {
     const auto stroked = [](const QPainterPath& line, double thickness) {
         QPainterPathStroker stroker;
@@ -44,7 +44,7 @@ void addCrossedEye(QPainterPath& path, double width, double gap) {
     path.addPath(eye.subtracted(stroked(line, width + 2 * gap)).united(stroked(line, width)));
 }
 
-/// A shape, with the two numbers that the function for it takes.
+/// A shape, with the two arguments of the function that draws it.
 struct Part {
     void (*add)(QPainterPath& path, double first, double second);
     double first;

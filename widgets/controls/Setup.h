@@ -5,7 +5,7 @@
 #include <QLabel>
 #include <QScrollArea>
 
-/// Sets up what is alike in many widgets.
+/// Setup helpers shared by many widgets.
 namespace raftarium {
 
 /// Gives a widget the name by which style sheets and tests find it.

@@ -27,7 +27,7 @@ public:
     [[nodiscard]] QString textFromValue(double value) const override;
 };
 
-/// A field for a whole number that reports a value when editing ends, too.
+/// A field for an integer that also reports its value only when editing ends.
 QSpinBox* makeCount(const char* name, std::uint32_t low, std::uint32_t high);
 
 /// Two fields for a range, side by side. Moving one end past the other moves both, with one signal.

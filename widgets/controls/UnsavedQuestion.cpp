@@ -5,7 +5,7 @@
 
 #include <QCoreApplication>
 
-// Does not block until there is an answer, but takes functions to call then.
+// Does not block waiting for the answer; takes callbacks instead.
 
 namespace raftarium {
 

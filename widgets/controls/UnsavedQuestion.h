@@ -6,7 +6,7 @@
 
 #include <functional>
 
-/// The question before something unsaved is closed.
+/// The prompt before closing unsaved work.
 namespace raftarium {
 
 /// Asks whether to save first. If so, `save` is called with `proceed`, which it must call once it has succeeded. If the

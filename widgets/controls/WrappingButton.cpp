@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-// Styles draw several lines, but break none themselves.
+// Styles draw multi-line text, but do not wrap it themselves.
 
 namespace raftarium {
 
@@ -15,9 +15,9 @@ WrappingButton::WrappingButton(const QString& text, QWidget* parent) : QPushButt
     setSizePolicy(policy);
 }
 
-/// What the style adds around a text.
+/// The padding that the style adds around the text.
 QSize WrappingButton::frameSize() const {
-    // More than any least size that a style asks for.
+    // Larger than any minimum size that a style requires.
     constexpr QSize kContent(200, 100);
     QStyleOptionButton option;
     QPushButton::initStyleOption(&option);
@@ -53,7 +53,7 @@ int WrappingButton::heightForWidth(int width) const {
 
 void WrappingButton::initStyleOption(QStyleOptionButton* option) const {
     QPushButton::initStyleOption(option);
-    // Also asked for by sizeHint(), which is that of a single line.
+    // sizeHint() also calls this, and is for a single line.
     if (fontMetrics().horizontalAdvance(text()) > width() - frameSize().width())
         option->text = textFor(width());
 }

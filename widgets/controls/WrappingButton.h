@@ -6,7 +6,7 @@
 /// A button for long texts.
 namespace raftarium {
 
-/// Its text takes several lines where it would be cut off in one.
+/// Wraps its text instead of cutting it off.
 class WrappingButton : public QPushButton {
 public:
     explicit WrappingButton(const QString& text, QWidget* parent = nullptr);

@@ -17,7 +17,7 @@ namespace raftarium {
 
 namespace {
 
-/// How many events to write before checking whether to go on.
+/// How many events to write between checks for cancellation.
 constexpr raft::EventIndex kPiece = 1'000;
 
 using LinesOf = std::function<raft::Expected<std::string>(const raft::Event&, const raft::Cluster&)>;

@@ -10,7 +10,7 @@
 
 #include <algorithm>
 
-// Checks the settings before anything is computed, then leaves the writing to the part for the format.
+// Checks the settings before computing anything, then calls the writer for the format.
 
 namespace raftarium {
 
@@ -52,7 +52,7 @@ raft::Expected<void> checkPaper(const QSizeF& paper, const ExportFormat& format)
                           {std::to_string(kSmallestPaper), std::to_string(kLargestPaper)}});
 }
 
-/// A page follows its reader's screen, which has colours.
+/// A page adapts to the reader's screen, so it is always in colour.
 raft::Expected<void> checkTheme(const ExportSettings& settings, const ExportFormat& format) {
     if (settings.theme != scene::ThemeKind::paper || format.kind != ExportKind::page)
         return {};
@@ -60,7 +60,7 @@ raft::Expected<void> checkTheme(const ExportSettings& settings, const ExportForm
                          QT_TRANSLATE_NOOP("text", "allowed: light, dark"));
 }
 
-/// Checks what a video tells, and what a data file holds.
+/// Checks the content setting of a video or a data file.
 raft::Expected<void> checkContent(const ExportSettings& settings, const ExportFormat& format) {
     const bool isVideo = format.kind == ExportKind::video;
     if (isVideo && settings.content != ExportContent::events)
@@ -149,7 +149,7 @@ raft::Expected<void> writeAll(ExportSource& source, const ExportSettings& settin
     case ExportKind::data:
         return writeData(source, settings, format, workshop.place(path), path, progress);
     case ExportKind::storyboard:
-        // A space-time diagram shows the whole stretch in one picture.
+        // A space-time diagram shows the whole time span in one picture.
         if (isOneMoment || settings.showsCharts || settings.parts == scene::Parts{scene::Part::spaceTime})
             break;
         if (settings.size || settings.paper)

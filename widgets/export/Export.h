@@ -15,7 +15,7 @@ namespace raftarium {
 raft::Expected<QStringList> exportRun(const raft::Scenario& scenario, const ExportSettings& settings,
                                       const QString& path, const ExportProgress& progress);
 
-/// Writes a lesson, which can only become a page. Otherwise the same.
+/// The same for a lesson, which can only be exported as a page.
 raft::Expected<QStringList> exportLesson(const raft::PlayedLesson& lesson, const ExportSettings& settings,
                                          const QString& path, const ExportProgress& progress);
 

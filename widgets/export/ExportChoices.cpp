@@ -16,7 +16,7 @@
 #include <algorithm>
 #include <array>
 
-// A row of lists and a row of check boxes; each field says which kinds it belongs to.
+// A row of combo boxes and a row of check boxes; each field names the kinds of export it applies to.
 
 namespace raftarium {
 
@@ -42,7 +42,7 @@ const std::array kVideos{
     VideoPreset{
         QT_TRANSLATE_NOOP("raftarium::ExportChoices", "README: MP4 below 10 MB"), "mp4", {1280, 720}, 30, kForReadme},
 };
-/// The sizes of a video, in pixels: wide, square and upright.
+/// The sizes of a video, in pixels: landscape, square and portrait.
 constexpr std::array kFrames{QSize(1920, 1080), QSize(3840, 2160), QSize(1280, 720),
                              QSize(960, 540),   QSize(1080, 1080), QSize(1080, 1920)};
 constexpr std::array kRates{12, 15, 24, 25, 30, 50, 60};
@@ -51,13 +51,13 @@ constexpr std::array kRates{12, 15, 24, 25, 30, 50, 60};
 constexpr std::array kSizes{kSlide,          QSize(3840, 2160), QSize(7680, 4320),
                             QSize(960, 540), QSize(1600, 1200), QSize(1080, 1080)};
 constexpr std::array kPictures{"png", "svg", "pdf"};
-/// The sizes of a picture on paper, in millimetres. The first two are as high as their content.
+/// The sizes of a picture on paper, in millimetres. The first two are as tall as their content.
 constexpr std::array kPapers{QSizeF(kColumn, 0), QSizeF(kPage, 0), QSizeF(160, 90), QSizeF(160, 120),
                              QSizeF(80, 60),     QSizeF(277, 156), QSizeF(90, 90)};
 
 /// The row in the list of speeds that makes the speed follow the length.
 constexpr int kByLength = 3;
-/// What a moment is, beside its number of events.
+/// The item role for a moment's key, stored in addition to its event count.
 constexpr int kKey = Qt::UserRole + 1;
 /// The row in the list of contents that has a beginning and an end.
 constexpr int kSpaceTime = 3;
@@ -66,7 +66,7 @@ constexpr std::size_t kAllBookmarks = 3;
 /// The row in the list of themes that is for paper.
 constexpr int kOnPaper = 3;
 
-/// The chosen entry of a list that was made from this table.
+/// The selected entry of a combo box that was filled from this table.
 template <class Table>
 const auto& entryOf(const QComboBox& box, const Table& table) {
     return table.at(static_cast<std::size_t>(box.currentIndex()));
@@ -79,7 +79,7 @@ void setChosen(QComboBox& box, const Table& table, const Value& value) {
     box.setCurrentIndex(static_cast<int>(std::find(table.begin(), table.end(), value) - table.begin()));
 }
 
-/// The moment that is chosen.
+/// The selected moment.
 ExportPlace place(const QComboBox& moments) { return {moments.currentData().toULongLong(), 0}; }
 
 void enableRow(const QComboBox& box, std::size_t row, bool isEnabled) {
@@ -260,7 +260,7 @@ QVariantMap ExportChoices::chosen() const {
 void ExportChoices::choose(const QVariantMap& before) {
     const bool hasCaptions = pauses_->isEnabled();
     const auto choose = [&](QComboBox* box) {
-        // A run without captions is no story unless somebody says so.
+        // A run without captions is exported as a story only if the user chooses that.
         if (box == telling_ && !hasCaptions)
             return;
         const QVariant value = before.value(box->objectName());
@@ -269,7 +269,7 @@ void ExportChoices::choose(const QVariantMap& before) {
         if (row >= 0 && row < box->count() && isRowEnabled(*box, row))
             box->setCurrentIndex(row);
     };
-    // These two change others.
+    // Restoring these two changes other fields.
     choose(video_);
     choose(picture_);
     for (QComboBox* box : findChildren<QComboBox*>())
@@ -280,7 +280,7 @@ void ExportChoices::choose(const QVariantMap& before) {
         length_->setValue(before.value(length_->objectName()).toDouble());
 }
 
-/// Sets the usual size and rate for this use of a video.
+/// Sets the default size and rate for this use of a video.
 void ExportChoices::applyPreset() {
     const VideoPreset& video = entryOf(*video_, kVideos);
     setChosen(*frame_, kFrames, video.size);
@@ -290,7 +290,7 @@ void ExportChoices::applyPreset() {
         enableRow(*rate_, i, kRates.at(i) <= fastest);
 }
 
-/// Offers sizes in pixels only for pictures that consist of pixels.
+/// Offers sizes in pixels only for raster images.
 void ExportChoices::applyFormat() {
     const QSignalBlocker silence(size_);
     const bool isPng = picture_->currentIndex() == 0;
@@ -334,7 +334,7 @@ void ExportChoices::applyChoices() {
         pauses_->setVisible(!isStory);
         pace_->parentWidget()->setVisible(!isStory);
     }
-    // What clients did and the final state have no beginning to choose.
+    // The client history and the final state have no start moment to choose.
     if (kind_ == Kind::data)
         from_->parentWidget()->setVisible(data_->currentIndex() < 2);
     emit changed();
@@ -376,7 +376,7 @@ ExportSettings ExportChoices::settings() const {
     ExportSettings settings;
     const raft::Timeline& timeline = session_.timeline();
     settings.branch = timeline.nameOf(timeline.branch());
-    // A story that begins at the beginning may leave out the first election.
+    // A story that starts at the beginning of the run may skip the first election.
     if (from_->currentIndex() > 0)
         settings.from = place(*from_);
     settings.to = place(*to_);

@@ -17,12 +17,12 @@ class QDoubleSpinBox;
 /// The fields of the export dialog.
 namespace raftarium {
 
-/// Shows only the choices for one kind of export. Other kinds keep what was chosen for them.
+/// Shows only the choices for one kind of export. The choices for other kinds are kept.
 class ExportChoices : public QWidget {
     Q_OBJECT
 
 public:
-    /// Both must outlive it.
+    /// The session and the view must outlive this object.
     ExportChoices(const Session& session, const ViewState& view, QWidget* parent = nullptr);
 
     /// Shows the choices of this kind.
@@ -30,14 +30,14 @@ public:
     [[nodiscard]] ExportKind kind() const { return kind_; }
     /// The file's extension, without the dot.
     [[nodiscard]] QString ending() const;
-    /// Whether there will be a file for each of many moments.
+    /// Whether the export writes one file for each of several moments.
     [[nodiscard]] bool isSeries() const;
-    /// What is chosen; title and source are not chosen here.
+    /// The chosen settings, without title and source.
     [[nodiscard]] ExportSettings settings() const;
-    /// Everything that is chosen, by the names of the fields. Moments are kept by what they are, so that the end of a
-    /// run that has grown is its new end.
+    /// All choices, by field name. Moments are stored by their meaning, so "the end" is still the end after the run has
+    /// grown.
     [[nodiscard]] QVariantMap chosen() const;
-    /// Chooses it again, as far as it still exists.
+    /// Restores these choices, where they still exist.
     void choose(const QVariantMap& before);
     /// Shows how many seconds the chosen video takes, unless the user has entered a length.
     void showLength(double seconds);

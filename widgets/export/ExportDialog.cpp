@@ -27,7 +27,7 @@
 #include <algorithm>
 #include <array>
 
-// The kinds are at the left, the preview beside them, and the choices for the kind below it.
+// The kinds are on the left, the preview beside them, and the choices for the selected kind below the preview.
 
 namespace raftarium {
 
@@ -188,7 +188,7 @@ void ExportDialog::renameFile() {
     path_->setText(file.dir().filePath(name + QLatin1Char('.') + choices_->ending()));
 }
 
-/// Shows what the file will be called and what it will look like.
+/// Updates the file name and the preview.
 void ExportDialog::renew() {
     renameFile();
     const ExportFormat& format = *formatOf(QStringLiteral("a.") + choices_->ending());
@@ -209,7 +209,7 @@ void ExportDialog::renew() {
     news_->setVisible(isImpossible);
 }
 
-/// Shows the file as it will be and how long a video will take, or why it cannot be made.
+/// Shows the exact preview and a video's length, or why the export is impossible.
 void ExportDialog::showPlan(const std::shared_ptr<PlannedExport>& plan, const QString& problem) {
     const bool isVideo = plan->format.kind == ExportKind::video;
     if (isVideo && !canEncode())
@@ -252,13 +252,13 @@ void ExportDialog::repeat(const QVariantMap& before) {
 void ExportDialog::choosePath() {
     const QString ending = choices_->ending();
     auto* dialog = makeSaveDialog(this, tr("Export to"), path(), tr("%1 files (*.%1)").arg(ending), ending);
-    // The question whether to replace a file comes when the export begins.
+    // The overwrite prompt comes later, when the export begins.
     dialog->setOption(QFileDialog::DontConfirmOverwrite);
     connect(dialog, &QFileDialog::fileSelected, path_, &QLineEdit::setText);
     dialog->open();
 }
 
-/// The files that the export would replace, by their names.
+/// The names of the files that the export would overwrite.
 QStringList ExportDialog::existing() const {
     const QFileInfo file(path());
     return file.dir().entryList({file.fileName().replace(QStringLiteral("%d"), QStringLiteral("*"))}, QDir::Files);
@@ -279,7 +279,7 @@ void ExportDialog::begin() {
 }
 
 void ExportDialog::run() {
-    // The second click of a double click can reach a question that has just been answered.
+    // The second click of a double click can hit a prompt that was just answered.
     if (job_)
         return;
     planner_->forget();
@@ -306,12 +306,12 @@ void ExportDialog::end(const QStringList& files, const QString& problem) {
     news_->setVisible(!problem.isEmpty());
 }
 
-/// While it exports, nothing but Cancel can be pressed.
+/// During an export, only Cancel is enabled.
 void ExportDialog::setBusy(bool isBusy) {
     for (QWidget* each : std::initializer_list<QWidget*>{kinds_, choices_, path_,
                                                          findChild<QWidget*>(QStringLiteral("browse")), export_})
         each->setEnabled(!isBusy);
-    // The time that is left needs the room.
+    // Make room for the remaining time.
     for (QWidget* each : std::initializer_list<QWidget*>{path_, findChild<QWidget*>(QStringLiteral("browse")), export_})
         each->setVisible(!isBusy);
     progress_->setValue(0);

@@ -37,21 +37,21 @@ public:
     /// Supplies the run on demand, in the form in which files store it.
     using RunMaker = std::function<raft::Scenario()>;
 
-    /// `title` names the run, and `file` is the file that it comes from, if any: exports go beside it. Session and view
-    /// must outlive the dialog.
+    /// `title` names the run, and `file` is its file, if any; exports are saved beside that file. Session and view must
+    /// outlive the dialog.
     ExportDialog(Session& session, const ViewState& view, RunMaker run, const QString& title, const QString& file,
                  QWidget* parent = nullptr);
     ~ExportDialog() override;
 
-    /// What is chosen now.
+    /// The current settings.
     [[nodiscard]] ExportSettings settings() const;
     [[nodiscard]] QString path() const;
 
-    /// Everything that is chosen, as `choose` takes it.
+    /// All choices, in the form that `choose` takes.
     [[nodiscard]] QVariantMap chosen() const;
-    /// Chooses what was chosen before; the file's name stays.
+    /// Restores earlier choices, but keeps the file name.
     void choose(const QVariantMap& before);
-    /// Exports at once with what was chosen before, to the same file, which is replaced.
+    /// Exports immediately with earlier choices, overwriting the same file.
     void repeat(const QVariantMap& before);
 
 signals:
@@ -83,7 +83,7 @@ private:
     ExportPlanner* planner_;
     /// The frame of a video that the preview shows.
     QSlider* frame_;
-    /// What the preview shows, once it is exact.
+    /// The plan behind the exact preview, once there is one.
     std::shared_ptr<PlannedExport> plan_;
     QLineEdit* path_;
     QLabel* news_;

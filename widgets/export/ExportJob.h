@@ -33,7 +33,7 @@ public:
     void cancel() { isCancelled_ = true; }
 
 signals:
-    /// How much is done, from 0 to 1, and how many seconds it will still take; -1 while that is not known.
+    /// The progress from 0 to 1, and the remaining seconds (-1 while unknown).
     void progressed(double share, int secondsLeft);
     /// The export has ended: with the paths of the written files, or a problem, or neither if it was cancelled.
     void ended(const QStringList& files, const QString& problem);

@@ -11,13 +11,13 @@
 
 #include <QThread>
 
-// Does what the export does, up to the first picture.
+// Runs the export's own steps, up to the first picture.
 
 namespace raftarium {
 
 namespace {
 
-/// The delay before planning, in milliseconds: people who step through a list with keys change the settings several
+/// The delay before planning, in milliseconds: stepping through a list with the keyboard changes the settings several
 /// times a second.
 constexpr int kSettling = 120;
 
@@ -44,7 +44,7 @@ scene::Sheet pageIn(const PlannedExport& plan) {
                                pictureWords());
 }
 
-/// Computes the plan; returns what is wrong.
+/// Computes the plan; returns the error, if any.
 QString complete(PlannedExport& plan, const ExportProgress& goesOn) {
     const auto words = [](const raft::Error& error) { return errorText(forPeople(error)); };
     auto source = ExportSource::make(plan.run, plan.settings, goesOn);
@@ -103,7 +103,7 @@ void ExportPlanner::begin() {
         if (isForgotten_)
             return;
         const auto tell = [this, plan, problem, asked] {
-            // Drop an answer that was on its way when another request came.
+            // Drop a stale result if a newer request has come in.
             if (asked == asked_)
                 emit planned(plan, problem);
         };

@@ -45,7 +45,7 @@ public:
     explicit ExportPlanner(std::function<raft::Scenario()> run, QObject* parent = nullptr);
     ~ExportPlanner() override;
 
-    /// Plans the export after a short delay. Earlier requests get no answer any more.
+    /// Plans the export after a short delay. Earlier requests are dropped.
     void ask(PlannedExport wish);
     /// Cancels the last request.
     void forget();

@@ -17,16 +17,16 @@ class ExportPreview : public QWidget {
     Q_OBJECT
 
 public:
-    /// Both must outlive it.
+    /// The session and the view must outlive this object.
     ExportPreview(Session& session, const ViewState& view, QString title, QWidget* parent = nullptr);
 
-    /// Shows a file of this format with these settings, as far as that is known at once.
+    /// Shows a quick approximation of a file of this format with these settings.
     void show(const ExportFormat& format, const ExportSettings& settings);
     /// Shows exactly what was planned: a picture or page, or this frame of a video.
     void show(const ExportPlanner::Plan& plan, std::size_t frame = 0);
     /// The theme of the window.
     [[nodiscard]] scene::ThemeKind theme() const { return view_.theme().kind; }
-    /// Whether it shows exactly what the file will show, and not only something like it.
+    /// Whether the preview is exact rather than an approximation.
     [[nodiscard]] bool isExact() const { return plan_ != nullptr; }
     /// The sheet that is shown; empty for data.
     [[nodiscard]] const scene::Sheet& sheet() const { return sheet_; }
@@ -48,7 +48,7 @@ private:
     scene::Pace pace_;
     scene::SheetMaker maker_;
     scene::Sheet sheet_;
-    /// What `sheet_` comes from, if it is exact.
+    /// The plan that `sheet_` comes from, if the preview is exact.
     ExportPlanner::Plan plan_;
     QString lines_;
     QImage charts_;

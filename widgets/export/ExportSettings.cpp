@@ -39,7 +39,7 @@ const ExportFormat* formatOf(const QString& path) {
 }
 
 int fastestRate(const ExportFormat& format) {
-    // A GIF stores the time between two frames in hundredths of a second, and players slow down the shortest ones.
+    // A GIF stores frame delays in hundredths of a second, and players lengthen the shortest delays.
     return std::string_view(format.ending) == "gif" ? 50 : kFastestVideo;
 }
 
@@ -47,7 +47,8 @@ bool hasOwnPace(const ExportSettings& settings) {
     return settings.speed || settings.eventTakes > 0 || settings.captionPause || settings.length;
 }
 
-/// The shorter side of a sheet with these proportions. A flat one is as wide as a slide, or its text would be tiny.
+/// The shorter side of a sheet with these proportions. A very wide sheet gets the width of a slide, or its text would
+/// be tiny.
 static double shortSide(const QSizeF& size) {
     constexpr double kFlattest = 2.4;
     if (size.height() <= 0)

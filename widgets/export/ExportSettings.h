@@ -24,26 +24,26 @@ enum class ExportKind : std::uint8_t { page, video, picture, storyboard, data };
 struct ExportFormat {
     const char* ending;
     ExportKind kind;
-    /// The usual size in pixels; none if there is no choice.
+    /// The default size in pixels; none if the size cannot be chosen.
     QSize size{};
-    /// The usual number of frames a second.
+    /// The default frame rate, in frames per second.
     int rate = 0;
     scene::Parts parts{};
 };
 
-/// All formats; the first of each kind is its usual one.
+/// All formats; the first of each kind is its default.
 const std::vector<ExportFormat>& exportFormats();
 /// The format for a file of this name; null if there is none.
 const ExportFormat* formatOf(const QString& path);
 
-/// The most frames a second that a video can have.
+/// The maximum frame rate of a video, in frames per second.
 inline constexpr int kFastestVideo = 120;
 /// The same for a file of this format.
 int fastestRate(const ExportFormat& format);
 
 /// The largest side of a picture or video, in pixels.
 inline constexpr int kLargestSide = 16'384;
-/// The size of a 4K video, the largest there is.
+/// The size of a 4K video, the largest supported.
 inline constexpr QSize kLargestVideo(3840, 2160);
 
 /// A moment of a branch: after this many events, or at `time` if that is later; without `events`, at `time`.
@@ -55,27 +55,28 @@ struct ExportPlace {
 /// Whether a series of pictures, or a storyboard, has a picture for each bookmark or for each event.
 enum class ExportEach : std::uint8_t { bookmark, event };
 
-/// How a video tells a run: by its captions, each as long as it takes to read, or event by event.
+/// How a video presents a run: by captions, each shown long enough to read, or event by event.
 enum class Telling : std::uint8_t { story, everything };
 
-/// What data files hold. The last two are JSON Lines only: the servers' states, which `check --trace` reads, and the
-/// trace of etcd's raft. A .log is always one for ShiViz.
+/// The content of a data file. The last two are JSON Lines only: the servers' states, which `check --trace` reads, and
+/// the trace of etcd's raft. A .log file is always in ShiViz format.
 enum class ExportContent : std::uint8_t { events, clients, states, etcd };
 
-/// Stands for all branches, unless one has this name.
+/// Selects all branches, unless a branch has this name.
 inline constexpr const char* kAllBranches = "all";
 
-/// Everything that can be chosen. Values that are not set come from the format, or from the run's file.
+/// All export settings. Unset values come from the format or from the run's file.
 struct ExportSettings {
     /// The file that the run comes from, if any; it is never replaced.
     QString source{};
     /// The title, for a run whose file has none.
     std::string title{};
-    /// The branch to show; empty for the first one, and kAllBranches for a series with the bookmarks of all.
+    /// The branch to show; empty for the first one, and kAllBranches for a series with the bookmarks of all branches.
     std::string branch{};
     std::optional<ExportPlace> from{};
     std::optional<ExportPlace> to{};
-    /// The moment with which a video opens, and that a page shows before it plays. None means the most telling one.
+    /// The moment that a video opens with, and that a page shows before it plays. None means the most representative
+    /// one.
     std::optional<ExportPlace> preview{};
     /// None means a story, if the run has captions and no pace is chosen.
     std::optional<Telling> telling{};
@@ -83,19 +84,19 @@ struct ExportSettings {
     std::optional<double> speed{};
     /// If above 0, every event of a video takes this many seconds.
     double eventTakes = 0;
-    /// How long a video of everything stands still at a caption, in seconds; usually 2.
+    /// How long an event-by-event video pauses at a caption, in seconds; 2 by default.
     std::optional<double> captionPause{};
-    /// The length of a video, in seconds, from which its speed, or the time for each event, follows.
+    /// The length of a video, in seconds. It determines the speed or the time per event.
     std::optional<double> length{};
-    /// In pixels. A picture without a height is as high as its content.
+    /// In pixels. A picture without a height is as tall as its content.
     std::optional<QSize> size{};
-    /// The size of a picture on paper, in millimetres; instead of pixels. The same holds for its height.
+    /// The size of a picture on paper, in millimetres, instead of pixels. The height is optional here too.
     std::optional<QSizeF> paper{};
     std::optional<int> rate{};
     /// For a page, none means the theme of the reader's system.
     std::optional<scene::ThemeKind> theme{};
-    /// How a vector picture stores its text. None means outlines in an SVG, which other programs open without the font,
-    /// and letters in a PDF, which contains the font.
+    /// How a vector picture stores its text. None means outlines in an SVG, so that other programs don't need the font,
+    /// and real text in a PDF, which embeds the font.
     std::optional<TextForm> text{};
     std::optional<scene::Parts> parts{};
     /// Whether the picture shows the charts, and nothing else.
@@ -104,9 +105,9 @@ struct ExportSettings {
     ExportContent content = ExportContent::events;
     /// Whether the reader of a page can only watch.
     bool watchOnly = false;
-    /// Whether a page or storyboard holds the whole run, with what comes after its end and all branches.
+    /// Whether a page or storyboard holds the whole run, including all branches and everything after the exported end.
     bool wholeRun = true;
-    /// The largest file that a video can be, in bytes: its frames shrink until it fits. 0 allows any size.
+    /// The maximum file size of a video, in bytes: its frames shrink until it fits. 0 means no limit.
     qint64 mostBytes = 0;
 };
 
@@ -116,18 +117,18 @@ inline constexpr int kPage = 170;
 inline constexpr QSize kSlide(1920, 1080);
 
 /// The size of the sheet for a picture with this many pixels. Only the proportions affect the layout; more pixels make
-/// the picture sharper, and text is always equally legible. Without a height, neither has the sheet.
+/// the picture sharper, and text is always equally legible. If `pixels` has no height, the sheet has none either.
 scene::Size sheetSize(const QSize& pixels);
 /// The same for a picture of this size in millimetres: no text is smaller than 6 points.
 scene::Size sheetSizeOnPaper(const QSizeF& millimetres);
 
-/// Whether it is chosen how fast a video goes, or how long it takes.
+/// Whether the settings specify a video's speed or length.
 bool hasOwnPace(const ExportSettings& settings);
 
 /// The smallest width and the largest side of a picture on paper, in millimetres.
 inline constexpr int kSmallestPaper = 40;
 inline constexpr int kLargestPaper = 1'000;
-/// The pixels per inch of a PNG for paper.
+/// The resolution of a PNG for print, in pixels per inch.
 inline constexpr int kPrinted = 300;
 /// The size in pixels of a picture of this size in millimetres.
 QSize pixelsOnPaper(const QSizeF& millimetres);

@@ -9,7 +9,7 @@
 
 #include <algorithm>
 
-// Repeats the actions of the run, which gives the same run as in the window.
+// Replays the run's actions, which reproduces the run in the window.
 
 namespace raftarium {
 
@@ -138,7 +138,7 @@ raft::EventIndex ExportSource::preview() const {
     std::vector<raft::EventIndex> moments = captions();
     if (moments.empty())
         moments = notable();
-    // A look at some of them is enough.
+    // A sample is enough.
     constexpr std::size_t kMost = 40;
     std::vector<raft::EventIndex> some;
     for (std::size_t i = 0; i < moments.size(); i += moments.size() / kMost + 1)
@@ -211,7 +211,7 @@ scene::Sheet ExportSource::picture(const raft::Moment& moment, const scene::Shee
     return maker_.sheet(look, words, state);
 }
 
-/// The stretch between two moments, with a little room after it.
+/// The time span between two moments, with a small margin after it.
 scene::Stretch ExportSource::stretch(raft::EventIndex from, raft::EventIndex to) const {
     const raft::Time begin = timeline_.timeAfter(from);
     const raft::Time end = timeline_.timeAfter(to);

@@ -12,18 +12,18 @@
 /// The run that is exported.
 namespace raftarium {
 
-/// Receives how much is done, from 0 to 1; returns false to cancel. Called on the thread that exports.
+/// Receives the progress, from 0 to 1; returns false to cancel. Called on the export thread.
 using ExportProgress = std::function<bool(double share)>;
 
 /// The error of an export that was cancelled.
 tl::unexpected<raft::Error> cancelled();
-/// Whether this is that error.
+/// Whether the error comes from `cancelled`.
 bool isCancelled(const raft::Error& error);
 
 /// Computes a run again for its export, independently of the window, and makes its sheets. Use it on one thread only.
 class ExportSource {
 public:
-    /// Runs the scenario and finds the stretch to show. Errors name the setting that is wrong.
+    /// Runs the scenario and finds the time span to show. Errors name the setting that is wrong.
     static raft::Expected<std::unique_ptr<ExportSource>>
     make(const raft::Scenario& scenario, const ExportSettings& settings, const ExportProgress& progress);
     ExportSource(const ExportSource&) = delete;
@@ -32,19 +32,19 @@ public:
     [[nodiscard]] raft::Timeline& timeline() { return timeline_; }
     [[nodiscard]] scene::SheetMaker& maker() { return maker_; }
     [[nodiscard]] const raft::Scenario& scenario() const { return scenario_; }
-    /// How many events have happened at the beginning and at the end of what is shown.
+    /// The event counts at the start and end of the exported span.
     [[nodiscard]] raft::EventIndex from() const { return from_; }
     [[nodiscard]] raft::EventIndex to() const { return to_; }
     [[nodiscard]] scene::Stretch shown() const { return stretch(from_, to_); }
     [[nodiscard]] double speed() const { return pace_.speed(); }
-    /// How many events have happened at the moment that introduces the run.
+    /// The event count at the moment used as the run's preview.
     [[nodiscard]] raft::EventIndex preview() const;
-    /// The numbers of events at which a caption begins, or at which something notable happened, within the stretch.
+    /// The event counts within the exported span at which a caption begins or something notable happened.
     [[nodiscard]] std::vector<raft::EventIndex> captions() const;
     [[nodiscard]] std::vector<raft::EventIndex> notable() const;
     /// Whether the settings ask for all branches.
     [[nodiscard]] bool showsAllBranches() const { return showsAll_; }
-    /// The moments at which a caption begins, of the branch that is shown or of all.
+    /// The moments at which a caption begins, in the shown branch or in all branches.
     [[nodiscard]] std::vector<raft::Moment> bookmarked() const;
     /// The moment after this many events of the branch that is shown.
     [[nodiscard]] raft::Moment moment(raft::EventIndex events) const { return {branch_, events, 0}; }
@@ -57,8 +57,8 @@ public:
     [[nodiscard]] scene::SheetLook look(const QSize& pixels, const scene::Parts& usual) const;
     /// The sheet after this many events, for a still picture.
     [[nodiscard]] scene::Sheet sheet(raft::EventIndex events, const scene::SheetLook& look);
-    /// The same for a picture that stands alone. In a series, it has its own caption as title and text; otherwise a
-    /// space-time diagram shows the whole stretch.
+    /// The same for a standalone picture. In a series, its own caption is its title and text; otherwise a space-time
+    /// diagram shows the whole span.
     [[nodiscard]] scene::Sheet picture(const raft::Moment& moment, const scene::SheetLook& look, bool isSeries);
     /// The caption that begins at a moment; the run's title if there is none.
     [[nodiscard]] std::string captionAt(const raft::Moment& moment) const;
@@ -81,8 +81,8 @@ private:
     scene::Pace pace_;
     scene::SheetMaker maker_;
     std::map<raft::ServerId, scene::Point> places_;
-    /// The exact times that were asked for, by the number of events before them, if they are later than the last of
-    /// these.
+    /// The exact requested times, keyed by the number of events before them; only times later than the last of those
+    /// events.
     std::map<raft::EventIndex, raft::Time> exact_;
     raft::EventIndex from_ = 0;
     raft::EventIndex to_ = 0;

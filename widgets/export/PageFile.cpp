@@ -25,9 +25,9 @@ namespace raftarium {
 
 namespace {
 
-/// The most bytes for all pictures of a storyboard together, so that the page stays small.
+/// The maximum total size of a storyboard's pictures, in bytes, so that the page stays small.
 constexpr qsizetype kMostDrawn = 50'000;
-/// The most pictures in a storyboard.
+/// The maximum number of pictures in a storyboard.
 constexpr std::size_t kMostBoards = 12;
 
 QByteArray resource(const char* name) {
@@ -52,7 +52,7 @@ QByteArray filled(const QByteArray& pattern, const Values& values) {
     return result + pattern.mid(done);
 }
 
-/// Encodes bytes as text for a page: five letters for four bytes, where base64 takes more than five. bytesIn() of
+/// Encodes bytes as text for a page: five characters per four bytes, where base64 takes more than five. bytesIn() in
 /// page.js decodes it.
 QByteArray asLetters(const QByteArray& bytes) {
     QByteArray text;
@@ -86,7 +86,7 @@ QByteArray inAscii(const QByteArray& text, const Escape& escape) {
     return result;
 }
 
-/// Escapes non-ASCII characters as strings in JavaScript and JSON have them.
+/// Escapes non-ASCII characters for JavaScript and JSON strings.
 QByteArray asStrings(const QByteArray& script) {
     const auto unit = [](char16_t number) { return "\\u" + QByteArray::number(number, 16).rightJustified(4, '0'); };
     return inAscii(script, [&unit](char32_t character) {
@@ -225,7 +225,7 @@ struct PageContent {
     /// A run as JSON, or a lesson's Markdown as a JSON string.
     QByteArray run;
     std::string settings;
-    /// What the whole program offers, packed; empty for a page with one run.
+    /// The packed library of the whole program; empty for a page with a single run.
     QByteArray library{};
     bool isLesson = false;
 };
@@ -256,7 +256,7 @@ static QByteArray assembled(const PageContent& content, const std::optional<scen
     std::string told = content.settings;
     told.insert(1, std::string("\"theme\":\"") + (theme ? (isDark ? "dark" : "light") : "system") + "\",");
     const QByteArray language = QLocale().name().section(QLatin1Char('_'), 0, 0).toUtf8();
-    // All of it is ASCII, so that it reads the same from a server that names another encoding.
+    // The page is pure ASCII, so it reads the same even if a web server declares a different encoding.
     const Values values{
         {"language", language},
         {"version", QCoreApplication::applicationVersion().toUtf8()},
@@ -289,7 +289,7 @@ static QByteArray assembled(const PageContent& content, const std::optional<scen
     return filled(resource("page.html"), values);
 }
 
-/// The library is packed as zlib does it; Qt puts its length before that.
+/// The library is zlib-compressed; Qt prefixes the data with its length.
 QByteArray sitePage(const QByteArray& library) {
     const std::string title = "Raftarium";
     const std::string about =
@@ -343,7 +343,7 @@ static raft::Expected<QByteArray> lessonBoard(const raft::PlayedLesson& played, 
         for (std::size_t i = 0; i < steps.size(); ++i) {
             const std::string picture = scene::svg((*source)->sheet(played.parts[part].steps[i].at, look), {});
             const raft::StepText text = raft::partsOf(steps[i]);
-            // What a goal teaches is for those who have reached it.
+            // The text after a goal is only for learners who have reached the goal.
             const std::string after = steps[i].goal ? std::string() : " " + text.after;
             QByteArray words = paragraph(withoutMarkup(text.before + " " + text.request + after));
             for (const raft::Question& question : steps[i].questions) {

@@ -13,32 +13,32 @@ namespace raftarium {
 /// The size of a page in a course or a post, in pixels.
 inline constexpr scene::Size kPageFrame{914, 620};
 
-/// One self-contained page: the run, the program that plays it, its fonts, and a storyboard for browsers that run no
-/// programs. It loads nothing from the network.
+/// One self-contained page: the run, the program that plays it, its fonts, and a storyboard for browsers without
+/// scripting. It loads nothing from the network.
 raft::Expected<QByteArray> pageFile(ExportSource& source, const ExportSettings& settings,
                                     const ExportProgress& progress);
 
-/// What the author of that page decides.
+/// The settings that the page's author chose.
 scene::PageSettings pageSettings(const ExportSource& source, const ExportSettings& settings);
 
-/// The same for a lesson: it leads its reader through all steps. Browsers that run no programs show the lesson as text
-/// and pictures.
+/// The same for a lesson: the page leads its reader through all steps. Browsers without scripting show the lesson as
+/// text and pictures.
 raft::Expected<QByteArray> lessonPageFile(const raft::PlayedLesson& played, const ExportSettings& settings,
                                           const ExportProgress& progress);
 
-/// The whole program as one page, with what its first page offers, as JSON.
+/// The whole program as one page; `library` is what its start page offers, as JSON.
 QByteArray sitePage(const QByteArray& library);
 
-/// A text for HTML.
+/// Escapes text for HTML.
 QByteArray htmlText(const std::string& text);
 /// A lesson's text without its markup.
 std::string withoutMarkup(const std::string& text);
 
-/// The words of a language that a page needs, as a JSON object; empty for English. With `all`, those of the shipped
-/// lessons and scenarios, too.
+/// The translations that a page needs, as a JSON object; empty for English. With `all`, also those of the shipped
+/// lessons and scenarios.
 QByteArray translationsFor(const QString& language, bool all);
 
-/// The run for a file that others can open: all of it, or only what leads to the end of the stretch.
+/// The run for a file that others can open: all of it, or only the part that leads to the end of the exported span.
 raft::Expected<std::string> runText(ExportSource& source, bool whole);
 
 } // namespace raftarium

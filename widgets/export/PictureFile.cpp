@@ -32,7 +32,7 @@ std::string embeddedFonts() {
     return style;
 }
 
-/// A PDF of one page, which `paint` draws in this size. The page has as many points, unless it is for paper.
+/// A one-page PDF that `paint` draws at this size. That is also the page size in points, unless a paper size is given.
 static QByteArray pdfPage(const QSizeF& size, const std::optional<QSizeF>& paper, const std::string& title,
                           const std::function<void(QPainter&)>& paint) {
     const QSizeF points = paper ? *paper * 72 / 25.4 : size;

@@ -25,11 +25,11 @@ struct PictureForm {
     TextForm text = TextForm::outlines;
 };
 
-/// The sheet as a file. In an SVG, things have the names that its maker knows.
+/// The sheet as a file. In an SVG, objects get their names from `maker`.
 QByteArray pictureFile(const scene::Sheet& sheet, const PictureForm& form, const std::string& title,
                        scene::SheetMaker* maker = nullptr);
 
-/// Draws the charts of a run up to its present moment, or of a stretch of it, in an area of this size. Call it only on
+/// Draws the charts of a run up to its current moment, or of one time span, in an area of this size. Call it only on
 /// the GUI thread.
 void paintCharts(QPainter& painter, Session& session, const scene::Theme& theme,
                  const std::optional<scene::Stretch>& stretch, const QSize& size, TextForm text = TextForm::letters);

@@ -18,14 +18,14 @@
 #include <QJsonDocument>
 #include <QJsonObject>
 
-// The page's library: lessons and scenarios as they are in their files, and the texts around them. All of it is
-// English; the page brings the German words along.
+// The page's library: the lesson and scenario files as they are, and the texts around them. All of it is English; the
+// page carries the German translations.
 
 namespace raftarium {
 
 namespace {
 
-/// What the page says around the run, by the names that site.js uses.
+/// The page's texts around the run, by the names that site.js uses.
 constexpr std::pair<const char*, const char*> kWords[]{
     {"search", QT_TRANSLATE_NOOP("text", "Search in titles and texts")},
     {"otherLanguage", QT_TRANSLATE_NOOP("text", "Deutsch")},
@@ -138,7 +138,7 @@ QJsonObject runsJson() {
     return runs;
 }
 
-/// After how many events of its first run a lesson begins.
+/// The event count in its first run at which a lesson begins.
 qint64 beginningOf(std::uint32_t lesson) {
     const auto timeline = lessonBeginning(lesson);
     return timeline ? static_cast<qint64>(timeline->moment().events) : 0;
@@ -184,7 +184,7 @@ QJsonObject textsJson(std::span<const std::pair<const char*, const char*>> texts
     return json;
 }
 
-/// What the page says, with the kinds of random faults, which files and addresses call by names of their own.
+/// The page's texts, including the kinds of random faults, which have different names in files and URLs.
 QJsonObject pageTexts() {
     QJsonObject json = textsJson(kWords);
     for (std::size_t i = 0; i < raft::weatherNames().size(); ++i)
@@ -192,7 +192,7 @@ QJsonObject pageTexts() {
     return json;
 }
 
-/// What a lesson says and asks, as paragraphs without markup. The answers are for those who go through it.
+/// A lesson's text and questions, as paragraphs without markup. The answers are left out.
 QByteArray wordsOf(const QJsonObject& entry) {
     const auto lessons = raft::readLessons(entry[QLatin1String("markdown")].toString().toStdString());
     QByteArray html;
@@ -216,7 +216,7 @@ QByteArray wordsOf(const QJsonObject& entry) {
     return html;
 }
 
-/// A page that search engines can read, and that leads to the program.
+/// A page that search engines can index, and that links to the program.
 QByteArray signpost(const QJsonObject& entry, const QString& address) {
     const auto escaped = [&entry](const char* field) {
         return htmlText(entry[QLatin1String(field)].toString().toStdString());

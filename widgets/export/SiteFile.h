@@ -8,9 +8,9 @@
 /// Writes the whole program as web pages.
 namespace raftarium {
 
-/// Writes into a folder, which is created if it is missing: `raftarium.html`, one page with the program, all lessons
-/// and all scenarios, which asks for nothing else; and the folder `raftarium-site`, the same for a web server, where
-/// each lesson and scenario has an address of its own. Returns the files, the page first.
+/// Writes into a folder, creating it if needed: `raftarium.html`, a self-contained page with the program, all lessons
+/// and all scenarios; and the folder `raftarium-site`, the same for a web server, where each lesson and scenario has
+/// its own URL. Returns the files, the page first.
 raft::Expected<QStringList> writeSite(const QString& folder);
 
 } // namespace raftarium

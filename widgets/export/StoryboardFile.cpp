@@ -15,7 +15,7 @@
 
 #include <algorithm>
 
-// Lays out pages of text and pictures; everything is a picture of the scene, so that paper shows what screens show.
+// Lays out pages of text and pictures. Everything is drawn as a scene picture, so that paper matches the screen.
 
 namespace raftarium {
 
@@ -27,7 +27,7 @@ constexpr double kHeight = 842;
 constexpr double kMargin = 42;
 constexpr int kRows = 2;
 constexpr double kRow = (kHeight - 2 * kMargin) / kRows;
-/// The most lines of a description, so that the settings below it stay on the page.
+/// The maximum number of lines in a description, so that the settings below it stay on the page.
 constexpr std::size_t kLongestDescription = 18;
 constexpr std::size_t kMostPrinted = 2'000;
 
@@ -156,7 +156,7 @@ private:
         column.add(tr("Servers"), locale.toString(static_cast<qulonglong>(cluster.servers.size())));
         const bool areGuests = std::all_of(cluster.servers.begin(), cluster.servers.end(),
                                            [](const raft::StartingServer& server) { return server.guest; });
-        // Nobody knows the times of other people's servers.
+        // The timing settings of external servers are unknown.
         if (!areGuests)
             addTimes(column, cluster);
         column.add(tr("Time span"), tr("%1 to %2").arg(seconds(source_.from()), seconds(source_.to())));
@@ -211,7 +211,8 @@ private:
 
 } // namespace
 
-/// The size of a picture: high enough for a caption over its sentence and the rule, and two fit on a page.
+/// The size of a picture: tall enough for a caption above its sentence and the rule, and small enough that two fit on a
+/// page.
 static constexpr QSize kBoard(720, 508);
 
 scene::SheetLook boardLook(const ExportSettings& settings) {

@@ -19,7 +19,7 @@
 #include <cmath>
 #include <utility>
 
-// Frames go to ffmpeg through a pipe while it encodes the ones before.
+// Frames are piped to ffmpeg while it encodes the earlier ones.
 
 namespace raftarium {
 
@@ -27,7 +27,7 @@ namespace {
 
 /// How many frames may wait in memory for the encoder.
 constexpr qint64 kWaiting = 3;
-/// How long to wait for the encoder before looking whether to go on, in milliseconds.
+/// How long to wait for the encoder between checks for cancellation, in milliseconds.
 constexpr int kPatience = 100;
 /// How many frames to sample for the palette of a GIF.
 constexpr std::size_t kSampled = 24;
@@ -36,15 +36,15 @@ constexpr int kLeastHeight = 270;
 /// How many times to try to make a video that is small enough.
 constexpr int kMostTries = 5;
 
-/// The encoders of H.264, the best first. Some distributions leave out x264 because of its patents.
+/// The H.264 encoders, best first. Some distributions leave out x264 because of its patents.
 constexpr std::array kH264Encoders{"-c:v libx264 -preset veryfast -tune animation -crf 20", "-c:v libopenh264 -b:v 6M"};
 
-/// The options of a command line, none of which contains a space.
+/// Splits command-line options, none of which contains a space.
 QStringList optionsIn(const char* options) { return QString::fromLatin1(options).split(QLatin1Char(' ')); }
 
 QString encoder() { return QStandardPaths::findExecutable(QStringLiteral("ffmpeg")); }
 
-/// One run of ffmpeg that takes frames.
+/// One ffmpeg process that is fed frames.
 class Encoder {
 public:
     /// `pixels` is ffmpeg's name for the pixel format of a frame.
@@ -76,7 +76,7 @@ public:
         }
         return true;
     }
-    /// Waits for the rest; false if it failed.
+    /// Waits for the encoder to finish; false if it failed.
     bool finish(const std::function<bool()>& goesOn) {
         process_.closeWriteChannel();
         while (process_.state() != QProcess::NotRunning) {
@@ -86,7 +86,7 @@ public:
         }
         return process_.exitStatus() == QProcess::NormalExit && process_.exitCode() == 0;
     }
-    /// Why ffmpeg failed, in its own words.
+    /// ffmpeg's error output.
     QString complaints() {
         process_.waitForFinished(kPatience);
         return QString::fromLocal8Bit(process_.readAllStandardError()).trimmed();
@@ -135,7 +135,7 @@ private:
 
     [[nodiscard]] QStringList options(const QString& palette) const {
         const QString ending = QLatin1String(format_.ending);
-        // Set on the frames themselves: since version 7, ffmpeg takes such options of the output as a request to
+        // Set on the frames themselves: since version 7, ffmpeg treats these options on the output as a request to
         // convert.
         static constexpr const char* kColors =
             "-vf setparams=colorspace=bt709:color_primaries=bt709:color_trc=bt709:range=tv";
@@ -185,7 +185,7 @@ private:
             share_ = static_cast<double>(i) / static_cast<double>(frames.size());
             if (!goesOn())
                 return cancelled();
-            // While a video stands still, send the same frame again.
+            // While the picture doesn't change, send the same frame again.
             if (i == 0 || frames[i] != frames[i - 1]) {
                 const QImage& image = surface.draw(source_.frame(video, i, look));
                 if (!isGif)
@@ -201,10 +201,10 @@ private:
         return {};
     }
 
-    /// Why ffmpeg could not write the file at `path`, which nobody but this program knows.
+    /// Why ffmpeg could not write the temporary file at `path`, a name that means nothing to the user.
     [[nodiscard]] tl::unexpected<raft::Error> failed(Encoder& encoder, const QString& path) {
         const QString complaints = encoder.complaints();
-        // The options of an encoder that is not there can be refused before its name is.
+        // If an encoder is missing, ffmpeg may reject its options before it rejects its name.
         for (const char* words : {"Unknown encoder", "Unrecognized option", "while opening encoder"})
             lacksEncoder_ = lacksEncoder_ || complaints.contains(QLatin1String(words));
         const QString reason = complaints.isEmpty() ? QCoreApplication::translate("text", "ffmpeg ended early")
@@ -221,7 +221,7 @@ private:
     const ExportProgress& progress_;
     int rate_;
     double share_ = 0;
-    /// A position in kH264Encoders.
+    /// An index into kH264Encoders.
     std::size_t h264Encoder_ = 0;
     bool lacksEncoder_ = false;
 };

@@ -8,10 +8,10 @@ namespace raftarium {
 
 /// Whether videos can be made here: `ffmpeg` encodes them.
 bool canEncode();
-/// Tells the user how to change that.
+/// Instructions for the user on how to enable video export.
 QString howToEncode();
 
-/// Paints the video frame by frame and has it encoded to `path`; errors name the file `shown`.
+/// Paints the video frame by frame and encodes it to `path`; errors refer to the file as `shown`.
 raft::Expected<void> writeVideo(ExportSource& source, const ExportSettings& settings, const ExportFormat& format,
                                 const QString& path, const QString& shown, const ExportProgress& progress);
 

@@ -8,14 +8,14 @@
 /// Converts frames to the pixel format of videos.
 namespace raftarium {
 
-/// The brightness of every pixel, then two planes with the colour of every four (BT.709, 4:2:0, limited range).
-/// Converts only what changed, while an encoder would convert every frame as a whole.
+/// A luma plane, then two chroma planes with one sample per four pixels (BT.709, 4:2:0, limited range). Converts only
+/// what changed, whereas an encoder would convert every frame in full.
 class VideoPlanes {
 public:
     /// A frame of this size; both sides must be even.
     explicit VideoPlanes(const QSize& size);
 
-    /// Takes over the changed part of an image of that size, in pixels.
+    /// Converts the changed region, in pixels, of an image of that size.
     void take(const QImage& image, const QRegion& changed);
     [[nodiscard]] const QByteArray& bytes() const { return bytes_; }
 

@@ -6,13 +6,13 @@
 #include <algorithm>
 #include <cmath>
 
-// Chooses between a story and everything, and finds the pace for a length.
+// Chooses between a story and an event-by-event video, and finds the pace for a given length.
 
 namespace raftarium {
 
 namespace {
 
-/// How long a video of everything stands still at a caption, in seconds.
+/// How long an event-by-event video pauses at a caption, in seconds.
 constexpr double kCaptionPause = 2;
 
 tl::unexpected<raft::Error> wrongLength(double least, double most) {
@@ -26,7 +26,7 @@ std::size_t framesIn(double seconds, int rate) {
     return static_cast<std::size_t>(std::max<std::int64_t>(1, std::llround(seconds * rate)));
 }
 
-/// The frames of a video of everything that takes this many seconds.
+/// The frames of an event-by-event video that lasts this many seconds.
 raft::Expected<std::vector<scene::VideoFrame>> everythingIn(ExportSource& source, scene::VideoPlan plan, double seconds,
                                                             const std::function<bool()>& goesOn) {
     const std::size_t wanted = framesIn(seconds, plan.rate);
@@ -35,7 +35,7 @@ raft::Expected<std::vector<scene::VideoFrame>> everythingIn(ExportSource& source
         return cancelled();
     if (frames.size() == wanted)
         return frames;
-    // Says what would be possible: the length at the fastest and at the slowest pace.
+    // Report the possible range: the lengths at the fastest and the slowest pace.
     const auto secondsAt = [&](double speed, double eventTakes) {
         plan.speed = speed;
         plan.eventTakes = plan.eventTakes > 0 ? eventTakes : 0;
@@ -61,7 +61,7 @@ raft::Expected<std::vector<scene::VideoFrame>> everything(ExportSource& source, 
                            : scene::framesOf(source.timeline(), plan, goesOn);
 }
 
-/// Puts the title over the moment that introduces the run before everything else.
+/// Prepends the opening: the title over the run's preview moment.
 void addOpening(ExportSource& source, int rate, scene::Story& video) {
     const raft::EventIndex events = source.preview();
     const scene::VideoFrame frame{events, source.timeline().timeAfter(events), source.speed(), 1, true};
@@ -85,7 +85,7 @@ raft::Expected<scene::Story> story(ExportSource& source, const ExportSettings& s
     if (!settings.length || made.frames.empty())
         return made;
     const std::size_t wanted = framesIn(*settings.length, rate);
-    // The length of a story is whole frames of each text and stretch.
+    // Each text and span of a story takes a whole number of frames.
     if (made.frames.size() > wanted + 1) {
         constexpr double kFourHours = 14'400;
         return wrongLength(static_cast<double>(made.frames.size()) / rate, kFourHours);

@@ -44,9 +44,9 @@ bool isIdle(const QFileInfo& folder) {
            });
 }
 
-/// Removes what exports to this folder left behind that were killed, but nothing of one that is still running.
+/// Removes the leftovers of killed exports to this folder, but not the files of a running export.
 void removeLeftovers(const QString& folder) {
-    // Earlier versions had another name, and did not hold their folders.
+    // Earlier versions used a different name and did not lock their folders.
     const QString present = QStringLiteral(".raftarium-export-??????");
     const QString earlier = QStringLiteral(".raftarium-??????");
     const QDir place(folder);
@@ -64,7 +64,7 @@ class WorkFolder {
 public:
     explicit WorkFolder(const QString& place) {
         removeLeftovers(place);
-        // Another export can take the new folder for a leftover until it is held.
+        // Until the new folder is locked, another export can mistake it for a leftover.
         constexpr int kTries = 10;
         for (int tries = 0; tries < kTries && !isOurs(); ++tries) {
             folder_ = std::make_unique<QTemporaryDir>(place + kHidden);
@@ -75,7 +75,7 @@ public:
     [[nodiscard]] const QTemporaryDir& folder() const { return *folder_; }
 
 private:
-    /// Some file systems let nobody hold a folder; then nobody removes one either.
+    /// Some file systems cannot lock folders; then no export removes leftovers either.
     [[nodiscard]] bool isOurs() const {
         return folder_ && (!folder_->isValid() || (hold_->isHeld() && QFileInfo::exists(folder_->path())));
     }
@@ -102,7 +102,7 @@ tl::unexpected<raft::Error> cannotWrite(const QString& path, const QString& reas
                          {QT_TRANSLATE_NOOP("text", "it cannot be written: %1"), {reason.toStdString()}});
 }
 
-/// An error if what is at this path must stay.
+/// Fails if the file at this path must not be overwritten.
 raft::Expected<void> Workshop::checkPlace(const QString& path) const {
     if (!kept_.isEmpty() && QFileInfo(path).canonicalFilePath() == kept_)
         return raft::failure(path.toStdString(),
@@ -161,7 +161,7 @@ static bool rename(const QString& from, const QString& to) {
     return std::rename(systemName(from).c_str(), systemName(to).c_str()) == 0;
 }
 
-/// Gives a file a second name, or copies it where the file system has only one name for each.
+/// Hard-links a file, or copies it if the file system has no hard links.
 static bool keep(const QString& file, const QString& as) {
     std::error_code failure;
     std::filesystem::create_hard_link(systemName(file), systemName(as), failure);
@@ -179,7 +179,7 @@ raft::Expected<QStringList> Workshop::deliver() {
         const bool isThere = QFileInfo::exists(piece.real);
         if (isThere)
             QFile::setPermissions(piece.made, QFile::permissions(piece.real));
-        // A single file is replaced or not; of several, the old ones may be needed again.
+        // Replacing a single file is atomic; with several, the old ones may be needed for a rollback.
         const bool isSafe = !isThere || pieces_.size() == 1 || keep(piece.real, oldOf(piece));
         if (isSafe && rename(piece.made, piece.real)) {
             done += piece.path;

@@ -15,12 +15,12 @@
 /// Files that appear only when all of them are complete.
 namespace raftarium {
 
-/// A hidden folder in which files are made, on the same disk as their target. Deleted by the destructor or, if the
-/// program is killed before, by the next export to the same place.
+/// A hidden folder in which files are created, on the same disk as their target. Deleted by the destructor or, if the
+/// program is killed first, by the next export to the same place.
 class WorkFolder;
 
-/// The hidden folders beside the targets of an export. Destroying it deletes whatever is still in them, so that a
-/// failed or cancelled export leaves nothing behind. A target that is a symbolic link stays one: the file that it
+/// The hidden folders beside the targets of an export. Destroying this object deletes whatever is still in them, so
+/// that a failed or cancelled export leaves nothing behind. A target that is a symbolic link is kept, and the file it
 /// points to is written.
 class Workshop {
 public:
@@ -35,8 +35,8 @@ public:
     QString place(const QString& path);
     /// Writes a whole file.
     raft::Expected<void> write(const QString& path, const QByteArray& content);
-    /// Moves all files to their paths, replacing existing ones, and returns the paths. If one cannot be moved, restores
-    /// everything. If the program is killed meanwhile, each file is the old one or the new one, whole.
+    /// Moves all files to their paths, replacing existing ones, and returns the paths. If one cannot be moved, rolls
+    /// everything back. If the program is killed midway, each file is entirely old or entirely new.
     raft::Expected<QStringList> deliver();
 
 private:
@@ -52,7 +52,7 @@ private:
 
     QString target_;
     QString kept_;
-    /// By the folders that contain them.
+    /// Keyed by the folder that contains them.
     std::map<QString, std::unique_ptr<WorkFolder>> folders_;
     std::vector<Piece> pieces_;
 };
@@ -63,7 +63,7 @@ public:
     /// Opens the file at `path`, which will be `target`.
     GrowingFile(const QString& path, QString target);
 
-    /// False once something could not be written; then the rest is useless, too.
+    /// False after the first write error, which makes the whole file useless.
     bool add(std::string_view text);
     /// Completes the file.
     raft::Expected<void> finish();

@@ -131,7 +131,7 @@ static QString percent(std::uint32_t millionths) {
 void FieldParts::addDirection(raft::ServerId from, raft::ServerId to) {
     const raft::LinkTiming& timing = cluster_.linkTiming(from, to);
     heading(name(from) + QStringLiteral(" → ") + name(to));
-    // The network of other people's servers is not ours, and no line tells of it.
+    // External servers don't use our network, and their logs say nothing about theirs.
     if (const raft::Host* sender = cluster_.findHost(from); sender && sender->isGuest()) {
         add(tr("state"), QStringLiteral("?"));
         return;

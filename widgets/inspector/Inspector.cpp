@@ -68,7 +68,7 @@ QTableView* Inspector::makeTable() {
 
 QWidget* Inspector::makePriority() {
     connect(priority_, &QSpinBox::valueChanged, this, [this](int value) {
-        // Hiding the field while someone types in it also commits the value; by then it belongs to no server.
+        // Hiding the field while the user types in it also commits the value, when it no longer belongs to any server.
         if (prioritized_ != 0 &&
             !session_.act(raft::action::SetPriority{prioritized_, static_cast<std::uint32_t>(value)}))
             showPriority();

@@ -19,7 +19,7 @@ static QString presentRole(const raft::Host& host) {
     return host.paused ? FieldParts::tr("%1, paused").arg(role) : role;
 }
 
-/// A value of a server, or "?" if its log does not say it.
+/// A server's value, or "?" if its log does not contain it.
 static QString ifKnown(const raft::Host& host, std::uint8_t part, const QString& value) {
     return host.knows(part) ? value : QStringLiteral("?");
 }
@@ -225,7 +225,7 @@ void FieldParts::addServer(const raft::Host& host) {
         add(tr("votes granted"), names(state.votesGranted));
         add(tr("votes denied"), names(state.votesDenied));
     }
-    // No log tells of what else there is to a server.
+    // External logs contain none of the remaining fields.
     if (host.isGuest())
         return;
     addLeading(*this, state);

@@ -16,12 +16,11 @@
 #include <numbers>
 #include <utility>
 
-// A learner who acts on the stage does the same as one who presses the button: LessonPlayer takes both.
+// Acting on the stage has the same effect as pressing the button: LessonPlayer accepts both.
 
 namespace raftarium {
 
-/// How long a learner can look for what is to be clicked before it pulses, and how often that is redrawn, in
-/// milliseconds.
+/// How long the learner can search for the click target before it pulses, and the redraw interval, in milliseconds.
 static constexpr int kSearchTime = 4'000;
 static constexpr int kBeat = 40;
 static constexpr int kBeatsPerPulse = 30;
@@ -47,7 +46,7 @@ PulsingRing::PulsingRing(const ViewState& view, StageView* stage) : QWidget(stag
     hide();
 }
 
-/// The stage can have changed its size since.
+/// The stage may have been resized in the meantime.
 void PulsingRing::place() {
     if (thing_)
         setGeometry(stage_.placeOf(*thing_).adjusted(-kReach, -kReach, kReach, kReach));
@@ -117,7 +116,7 @@ void IntroductionPage::refresh() {
     }
     if (!isVisible())
         cover();
-    // Whoever opens another run gives the keys to the stage under this page.
+    // Opening another run moves the focus to the stage under this page.
     if (!isAncestorOf(window()->focusWidget()) && window()->focusWidget() != this)
         setFocus();
     const scene::LessonCard card = *lessons_.card();
@@ -183,7 +182,7 @@ void IntroductionPage::followTarget(const scene::LessonCard& card) {
     ring_->follow(isLine ? std::nullopt : card.target);
 }
 
-/// The stage has the keys after a click on it.
+/// The stage has the focus after a click on it.
 bool IntroductionPage::eventFilter(QObject* watched, QEvent* event) {
     if (watched == stage_ && event->type() == QEvent::KeyPress) {
         keyPressEvent(static_cast<QKeyEvent*>(event));
@@ -208,7 +207,7 @@ void IntroductionPage::keyPressEvent(QKeyEvent* event) {
         event->accept();
 }
 
-/// The letters grow with the window.
+/// The font grows with the window.
 void IntroductionPage::resizeEvent(QResizeEvent* event) {
     CoveringPage::resizeEvent(event);
     const double scale = view_.options().textScale;

@@ -13,12 +13,12 @@ class QLabel;
 /// The page for a lesson that introduces Raft.
 namespace raftarium {
 
-/// A ring that pulses around what is to be clicked, on top of a stage.
+/// A ring that pulses around the click target, on top of a stage.
 class PulsingRing : public QWidget {
 public:
     PulsingRing(const ViewState& view, StageView* stage);
 
-    /// Appears around this thing after a while; disappears at once if there is none.
+    /// Appears around this object after a delay; disappears at once if there is no object.
     void follow(const std::optional<scene::Id>& thing);
 
 protected:
@@ -35,7 +35,7 @@ private:
     int beats_ = 0;
 };
 
-/// Shows an introduction alone: the stage, below it one idea in large letters, and one thing to do.
+/// Shows only an introduction: the stage, one idea in large type below it, and one thing to do.
 class IntroductionPage : public CoveringPage {
     Q_OBJECT
 
@@ -45,7 +45,7 @@ public:
                      const scene::FrameMaker& frames, QWidget* window);
 
 signals:
-    /// How the learner wants to go on after the last step.
+    /// How the learner wants to continue after the last step.
     void courseWanted();
     void breakingWanted();
 
@@ -68,10 +68,10 @@ private:
     StepBars* bars_;
     QLabel* text_;
     QLabel* request_;
-    /// The buttons to go on and back in the middle, and the one to leave at the right.
+    /// The next and back buttons in the middle, and the leave button on the right.
     QHBoxLayout* row_;
     QHBoxLayout* side_;
-    /// What the present texts and buttons were made for.
+    /// The state that the current texts and buttons were built for.
     QString shown_;
 };
 

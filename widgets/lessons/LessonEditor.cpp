@@ -217,7 +217,7 @@ std::string LessonEditor::nameOfRun() const {
     return {};
 }
 
-/// Takes over what has been done to the window's run.
+/// Copies changes in the window's run into the lesson.
 void LessonEditor::followRun() {
     if (!isFollowed_) {
         // The window may have left the lesson's run.
@@ -259,8 +259,8 @@ raft::Question LessonEditor::question() const {
     return question;
 }
 
-/// Whether the window shows a moment of the lesson's run. It leaves that run as soon as the user does something that
-/// the lesson does not.
+/// Whether the window shows a moment of the lesson's run. That ends as soon as the user takes an action that is not in
+/// the lesson.
 bool LessonEditor::isAtMomentOfRun() {
     const raft::EventIndex now = session_.events();
     return run_ && run_->seek(now, Session::kLookAhead) &&
@@ -308,7 +308,7 @@ raft::LessonStep LessonEditor::stepHere() const {
     return step;
 }
 
-/// The highest number of a question.
+/// The highest question number.
 static std::uint32_t lastNumber(const raft::Lesson& lesson) {
     std::uint32_t last = 0;
     for (const raft::LessonPart& part : lesson.parts) {

@@ -77,11 +77,11 @@ private:
     /// The name of the window's run in the lesson, and a copy of that run; none if the window shows another run.
     std::string runName_;
     std::optional<raft::Timeline> run_;
-    /// True while the lesson takes over what is done to the window's run.
+    /// True while the lesson copies changes made to the window's run.
     bool isFollowed_ = false;
     /// Where the lesson was saved last.
     QString path_;
-    /// What its file held then.
+    /// The file's content at that time.
     raft::KnownContent known_;
     QPlainTextEdit* lesson_;
     QLabel* findings_;

@@ -22,7 +22,7 @@
 #include <array>
 #include <utility>
 
-// Everything below the title is created again for each step, question and answer.
+// Everything below the title is rebuilt for each step, question and answer.
 
 namespace raftarium {
 
@@ -56,7 +56,7 @@ void StepBars::paintEvent(QPaintEvent* /*event*/) {
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setPen(Qt::NoPen);
-    // Many steps are drawn closer together.
+    // With more steps than this, the bars are drawn closer together.
     constexpr std::size_t kMostWithGaps = 20;
     const double gap = all_ > kMostWithGaps ? 1 : 4;
     const double each = (width() + gap) / static_cast<double>(std::max<std::size_t>(all_, 1));
@@ -117,7 +117,8 @@ void LessonPanel::setFollowing(const QString& title) {
 
 void LessonPanel::keyPressEvent(QKeyEvent* event) {
     const bool isEnter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
-    // Enter presses a button only if Tab has reached it. Otherwise it is for the lesson, wherever the focus is.
+    // Enter presses a button only if it was focused with Tab. Otherwise Enter goes to the lesson, wherever the focus
+    // is.
     auto* button = qobject_cast<QPushButton*>(focusWidget());
     if (isEnter && button != nullptr && button->hasFocus() && !button->isChecked())
         button->click();
@@ -195,8 +196,8 @@ void LessonPanel::fill(const scene::LessonCard* card) {
         (number_ != nullptr ? static_cast<QWidget*>(number_) : this)->setFocus();
 }
 
-/// If not everything fits, scrolls to the question with the text that it is about, or to what came of the learner's
-/// answer or action: just far enough to show all of it, but never beyond its beginning.
+/// If not everything fits, scrolls to the question and its text, or to the result of the learner's answer or action:
+/// just far enough to show all of it, but never past its beginning.
 void LessonPanel::scrollToWhatMatters() {
     constexpr int kMargin = 4;
     isKept_ = true;
@@ -217,7 +218,7 @@ void LessonPanel::scrollToWhatMatters() {
         const int bottom = topOf(last) + last->height() + kMargin;
         const int room = area_->viewport()->height();
         place = std::min(topOf(first) - kMargin, bottom - room);
-        // What is asked is seen in any case.
+        // The question itself must always be visible.
         if (const auto asked = find("questionText"); !asked.empty())
             place = std::max(place, topOf(asked.first()) + asked.first()->height() + kMargin - room);
     }
@@ -281,14 +282,14 @@ void LessonPanel::fillOutcome(const scene::LessonOutcome& outcome) {
     question->setProperty("quiet", true);
     column->addWidget(question);
     column->addWidget(makeText(outcome.verdict, "explainedAnswer"));
-    // The rule comes last: it is what stays in mind.
+    // The rule comes last, so that it is remembered best.
     if (!outcome.correction.empty())
         column->addWidget(makeText(outcome.correction, "correction"));
     column->addWidget(makeText(outcome.text, "explanation"));
     content_->layout()->addWidget(frame);
 }
 
-/// The buttons to go back and on, and to return to the lesson from wherever the learner has gone.
+/// The back and next buttons, and the one that returns to the lesson from wherever the learner has gone.
 void LessonPanel::fillNavigation(const scene::LessonCard& card) {
     if (card.at == card.steps && !following_.isEmpty()) {
         auto* following = named("followingLesson", new WrappingButton(tr("Next lesson: %1").arg(following_)));

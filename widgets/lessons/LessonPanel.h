@@ -21,7 +21,7 @@ class FlowLayout;
 /// A lesson's text as HTML: bold words and code stand out.
 QString lessonHtml(const std::string& text);
 
-/// One short bar for each step of a lesson: done, present, to come.
+/// One short bar for each step of a lesson: done, current or upcoming.
 class StepBars : public QWidget {
 public:
     /// The view must outlive it.
@@ -37,7 +37,7 @@ private:
     std::size_t all_ = 0;
 };
 
-/// Shows the text of the present step, its question, the outcome of the answers, and the buttons to go on.
+/// Shows the current step's text, its question, the outcome of the answers, and the navigation buttons.
 class LessonPanel : public QWidget {
     Q_OBJECT
 
@@ -49,7 +49,7 @@ public:
     void setFollowing(const QString& title);
 
 signals:
-    /// The user wants to choose a lesson, or to go on with the next one.
+    /// The user wants to choose a lesson, or to continue with the next one.
     void chooseWanted();
     void followingWanted();
     /// The user wants to save the result.
@@ -75,7 +75,7 @@ private:
     LessonPlayer& lessons_;
     const ViewState& view_;
     QString following_;
-    /// The state that the present content was made for.
+    /// The state that the current content was built for.
     QString shownState_;
     QLabel* title_;
     QLabel* place_;
@@ -83,12 +83,12 @@ private:
     QScrollArea* area_;
     QWidget* content_ = nullptr;
     QVBoxLayout* column_ = nullptr;
-    /// The buttons to go on or back. They are below the scroll area, so that they are always in the same place.
+    /// The next and back buttons. They are below the scroll area, so that they never move.
     QWidget* navigation_ = nullptr;
     QList<ChoiceButton*> choices_;
     QLineEdit* number_ = nullptr;
     QPushButton* confirm_ = nullptr;
-    /// True while what matters is kept in sight, until the learner scrolls.
+    /// True while the panel keeps the relevant part in view, until the learner scrolls.
     bool isKept_ = false;
     /// True for a lesson that has just been opened: it is shown from its beginning.
     bool isNew_ = true;

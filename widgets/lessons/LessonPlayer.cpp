@@ -13,7 +13,7 @@
 
 namespace raftarium {
 
-/// How long it takes people to see that the run has arrived, and to keep a finger from a key, in milliseconds.
+/// How long a user needs to notice that playback has arrived and hold back a key press, in milliseconds.
 static constexpr qint64 kTakenIn = 600;
 
 LessonPlayer::LessonPlayer(Session& session, Player& player, ViewState& view, Opener open, QObject* parent)
@@ -92,7 +92,7 @@ void LessonPlayer::begin(LessonSource source, const raft::Standing& from) {
         hidFuture_ = session_.hidesFuture();
         speed_ = player_.speed();
     }
-    // What was right for the last lesson would rush this one.
+    // The previous lesson's speed could be too fast for this one.
     player_.setSpeed(scene::kOpeningSpeed);
     {
         const QScopedValueRollback<bool> moving(isMoving_, true);
@@ -149,10 +149,10 @@ void LessonPlayer::playTo(raft::EventIndex events, raft::Tempo tempo) {
         this, [this] { callLesson(&raft::GuidedRun::arrive); }, Qt::QueuedConnection);
 }
 
-/// Whether the run has only just played to where it is: who presses a key now wanted to be there sooner, and has not
-/// read what there is to read. An answer is meant, whenever it comes.
+/// Whether playback has only just arrived: a key pressed now was meant to skip ahead, and the learner has not read the
+/// text yet. An answer always counts, whenever it comes.
 bool LessonPlayer::isUnseen() const {
-    // An introduction says everything while the run plays.
+    // An introduction shows all its text during playback.
     return lesson_ && !isIntroduction() && lesson_->picked().empty() && arrived_.isValid() &&
            !arrived_.hasExpired(kTakenIn);
 }

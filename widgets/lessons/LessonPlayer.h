@@ -14,7 +14,7 @@
 #include <functional>
 #include <optional>
 
-/// The lesson that a window leads through.
+/// The lesson that is open in a window.
 namespace raftarium {
 
 /// Lets a lesson move the window's run, and holds what the panel, the stage and the presentation share.
@@ -29,13 +29,13 @@ public:
 
     /// Null while there is no lesson.
     [[nodiscard]] const raft::Guide* guide() const { return lesson_ ? &lesson_->guide() : nullptr; }
-    /// True while the run is where the lesson is, or on its way there.
+    /// True while the run is at the lesson's moment, or playing towards it.
     [[nodiscard]] bool isThere() const { return !lesson_ || lesson_->isThere(); }
-    /// True until the run has come to the moment of a new step.
+    /// True until the run has reached the moment of a new step.
     [[nodiscard]] bool isComing() const { return lesson_ && lesson_->isComing(); }
     /// The answer that is picked or typed; empty if there is none.
     [[nodiscard]] QString picked() const { return lesson_ ? QString::fromStdString(lesson_->picked()) : QString(); }
-    /// True while the lesson is one for people who know nothing yet, which has a page of its own.
+    /// True if the lesson is for complete beginners; such a lesson has its own page.
     [[nodiscard]] bool isIntroduction() const { return lesson_ && raft::isIntroduction(lesson_->guide().lesson()); }
     /// What the lesson shows now; nothing while there is no lesson.
     [[nodiscard]] std::optional<scene::LessonCard> card() const;
@@ -51,13 +51,13 @@ public:
     void begin(LessonSource source, const raft::Standing& from = {});
     /// Switches the lesson to the present language. Everything else stays as it is.
     void translate();
-    /// Takes a digit for the open question. False if the question has no use for it.
+    /// Passes a digit to the open question. False if the question does not accept it.
     bool takeDigit(int digit);
     /// What the Enter key does, unless it opens a menu.
     [[nodiscard]] raft::EnterKey enterKey() const { return lesson_ ? lesson_->enterKey() : raft::EnterKey::nothing; }
-    /// True if Enter is to open the menu of the selection instead: the learner is to act, or tries something out.
+    /// True if Enter should open the selection's menu instead: the learner has to act, or is experimenting.
     [[nodiscard]] bool leavesEnter() const;
-    /// Handles the Enter key: the lesson goes on, or says what it waits for. False if there is no lesson.
+    /// Handles the Enter key: the lesson continues, or explains what it is waiting for. False if there is no lesson.
     bool takeEnter();
 
 public slots:
@@ -81,11 +81,11 @@ signals:
     void panelWanted(const QString& name);
     /// The learner wants to return to the lesson and read it.
     void textWanted();
-    /// The run has left the place where the lesson is; says what the lesson waits for.
+    /// The run has left the lesson's moment; `waits` says what the lesson is waiting for.
     void left(const QString& waits);
-    /// The learner wants to go on, and the lesson waits for something else.
+    /// The learner wants to continue, but the lesson is waiting for something else.
     void kept(const QString& waits);
-    /// The learner wants to go on after the end of the lesson.
+    /// The learner wants to continue after the end of the lesson.
     void followingWanted();
     /// A lesson was opened, or the lesson has ended.
     void opened(bool isOpen);
@@ -102,7 +102,7 @@ private:
     template <typename Verb>
     void callLesson(Verb verb);
     void show();
-    /// Takes a click on a thing: as an answer, or as what the step asks for.
+    /// Handles a click on an object: as an answer, or as the action that the step asks for.
     void take(const scene::Id& thing);
     [[nodiscard]] bool isUnseen() const;
 
@@ -122,7 +122,7 @@ private:
     bool hidFuture_ = false;
     /// The speed before the lesson.
     double speed_ = 0;
-    /// Since when the stage shows where the run has played to; invalid if nobody waited for that.
+    /// The time since playback reached its target; invalid if the learner was not waiting for that.
     QElapsedTimer arrived_;
 };
 

@@ -13,7 +13,7 @@
 /// Where the stops of a lesson come from.
 namespace raftarium {
 
-/// A lesson that can be opened. Calling `stops` again returns its stops in the language of that moment.
+/// A lesson that can be opened. Each call of `stops` returns its stops in the current language.
 struct LessonSource {
     std::function<std::vector<raft::Stop>()> stops;
     /// Its number in the course, from 1; 0 for any other lesson.
@@ -30,8 +30,8 @@ LessonSource introduction();
 LessonSource courseLesson(std::uint32_t number, const std::vector<std::uint32_t>& missed);
 /// The questions of a lecturer's plan, by its position in `shippedPlans()`.
 LessonSource lecturersPlan(std::size_t position);
-/// The first lesson of a file with this text; its path is empty if it was never saved. What is wrong is added to
-/// `problems`; then there are no stops.
+/// The first lesson of a file with this text; the path is empty if it was never saved. Errors are added to `problems`;
+/// the lesson then has no stops.
 LessonSource lessonInFile(const QString& path, const std::string& text, std::vector<raft::Error>& problems);
 
 /// The lesson with this key. It has no stops if it is gone, or can no longer be read.

@@ -4,7 +4,7 @@
 #include "widgets/lessons/LessonPanel.h"
 #include "widgets/paint/PicturePainter.h"
 
-// One label with all of it, so that everything grows together.
+// A single label holds everything, so that it all scales together.
 
 namespace raftarium {
 
@@ -40,7 +40,7 @@ QString QuestionBoard::paragraph(const std::string& text, double size, scene::Co
         .arg(toQColor(color).name(), lessonHtml(text));
 }
 
-/// The numbered choices. The chosen one is what the lecturer has picked, or the answer that came out.
+/// The numbered choices. The marked one is the lecturer's pick, or the actual answer.
 QString QuestionBoard::choicesHtml(const std::vector<std::string>& choices, std::size_t chosen, bool isAnswer) const {
     if (choices.empty())
         return {};

@@ -5,11 +5,11 @@
 
 #include <algorithm>
 
-// Compares words, so that "figure 8" finds "Figure 8 (d): …" before a text that has a figure and some 8.
+// Compares words, so that "figure 8" ranks "Figure 8 (d): …" above a text that merely contains "figure" and "8".
 
 namespace raftarium {
 
-/// The words of a text in small letters, without punctuation.
+/// The words of a text in lower case, without punctuation.
 static QStringList wordsOf(const QString& text) {
     QStringList words;
     QString word;
@@ -24,19 +24,19 @@ static QStringList wordsOf(const QString& text) {
     return words;
 }
 
-/// Whether a word is the one that is wanted, or begins with it: people see results while they type.
+/// Whether `word` equals or starts with `wanted`, so that results appear while the user types.
 static bool fits(const QString& word, const QString& wanted) {
     const bool isNumber = std::all_of(wanted.begin(), wanted.end(), [](QChar letter) { return letter.isDigit(); });
     return isNumber ? word == wanted : word.startsWith(wanted);
 }
 
-/// Where these words come one after the other; -1 if they do not.
+/// The index at which these words appear consecutively; -1 if they do not.
 static qsizetype placeOf(const QStringList& wanted, const QStringList& words) {
     const auto found = std::search(words.begin(), words.end(), wanted.begin(), wanted.end(), fits);
     return found == words.end() ? -1 : found - words.begin();
 }
 
-/// Whether each of these words is somewhere, in any order.
+/// Whether all of these words appear, in any order.
 static bool hasAll(const QStringList& wanted, const QStringList& words) {
     return std::all_of(wanted.begin(), wanted.end(), [&words](const QString& each) {
         return std::any_of(words.begin(), words.end(), [&each](const QString& word) { return fits(word, each); });
@@ -44,7 +44,7 @@ static bool hasAll(const QStringList& wanted, const QStringList& words) {
 }
 
 std::optional<int> searchRank(const QString& wanted, const SearchedTexts& entry) {
-    // Among titles that fit alike, the one that says little else comes first.
+    // Among titles that match equally well, the one with the fewest other words comes first.
     static constexpr int kStep = 1'000;
     const QStringList words = wordsOf(wanted);
     const QStringList title = wordsOf(entry.title);

@@ -8,17 +8,17 @@
 /// Finds scenarios and lessons by their words.
 namespace raftarium {
 
-/// What can be searched of an entry.
+/// The searchable texts of an entry.
 struct SearchedTexts {
     QString title;
-    /// What else it is called: "log-compaction" after its file, "7" after its place in the course. Can be empty.
+    /// An alternative name: "log-compaction" from its file, "7" from its position in the course. Can be empty.
     QString name;
-    /// Everything else that is said about it.
+    /// All other text about the entry.
     QString text;
 };
 
-/// How well an entry fits a search: the smaller, the better. Exact titles come first, then the words of titles, then
-/// those of other texts. Nothing if one of the words is nowhere. Numbers are found whole: 8 is not in 18.
+/// How well an entry matches a search; lower is better. Exact titles come first, then words in titles, then words in
+/// other texts. Nothing if any word is missing. Numbers match only in full: 8 does not match 18.
 std::optional<int> searchRank(const QString& wanted, const SearchedTexts& entry);
 
 } // namespace raftarium

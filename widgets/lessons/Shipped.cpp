@@ -82,10 +82,10 @@ std::vector<std::string> shippedLessonTexts() {
     // Only the names of lesson files begin with a number.
     for (const QFileInfo& file : QDir(QStringLiteral(":/lessons")).entryInfoList({QStringLiteral("[0-9]*.md")}))
         texts.push_back(contentOf(file.filePath()));
-    // Lesson 5 needs the rule that lesson 6 teaches. Both keep their numbers, since addresses and notes of teachers
-    // name them.
+    // Lesson 5 needs the rule that lesson 6 teaches. Both keep their numbers, since URLs and teachers' notes refer to
+    // them.
     std::swap(texts.at(4), texts.at(5));
-    // The last lesson has its number after those of the challenges, but comes before them.
+    // The last lesson is numbered after the challenges, but listed before them.
     constexpr std::ptrdiff_t kBeforeChallenges = 16;
     constexpr std::ptrdiff_t kYourOwnRaft = 29;
     std::rotate(texts.begin() + kBeforeChallenges, texts.begin() + kYourOwnRaft - 1, texts.begin() + kYourOwnRaft);
@@ -148,7 +148,7 @@ std::shared_ptr<const raft::PlayedLesson> playedLesson(const raft::Lesson& lesso
 
 std::string introductionText() { return contentOf(QStringLiteral(":/lessons/five-minutes.md")); }
 
-/// The stops of a shipped lesson, which is sound.
+/// The stops of a shipped lesson, which is known to be valid.
 static std::vector<raft::Stop> shippedStops(const raft::Lesson& lesson) {
     std::vector<raft::Error> problems;
     const auto played = playedLesson(lesson, {}, problems);
@@ -175,7 +175,7 @@ std::optional<raft::Timeline> lessonBeginning(std::uint32_t number) {
     for (raft::Lesson& lesson : shippedLessons()) {
         if (lesson.number != number)
             continue;
-        // Only the first step is played: a whole lesson takes too long for a picture of it.
+        // Only the first step is played: playing a whole lesson takes too long just for a picture.
         lesson.parts.resize(1);
         lesson.parts.front().steps.resize(1);
         lesson.parts.front().steps.front().questions.clear();
@@ -236,7 +236,7 @@ std::vector<raft::Stop> questionStops(const std::vector<std::uint32_t>& question
 
 std::vector<raft::Stop> planStops(const raft::Plan& plan) {
     std::vector<raft::Stop> stops;
-    // What is done without the program: a break, a talk in pairs.
+    // Activities without the program: a break, a discussion in pairs.
     std::string meanwhile;
     for (const raft::PlanItem& item : plan.items) {
         std::vector<raft::Stop> some = questionStops(item.questions);

@@ -29,9 +29,9 @@ QString shippedSource(const QString& name);
 /// Its title, its description and its captions, in this order.
 std::vector<std::string> textsOf(raft::Scenario scenario);
 
-/// Translates the texts of a lesson into the user's language, as far as they are from the course.
+/// Translates a lesson's texts into the user's language, if they come from the course.
 void translate(raft::Lesson& lesson);
-/// Translates what people read of a scenario, if it is a shipped one.
+/// Translates the user-visible texts of a scenario, if it is a shipped one.
 void translate(raft::Scenario& scenario);
 
 /// The files of the course, in order and in English.
@@ -45,7 +45,7 @@ std::vector<raft::Plan> shippedPlans();
 /// ones. The folder can be empty.
 raft::ScenarioFinder scenariosFrom(const QString& folder);
 
-/// A lesson with its answers. Null if something is wrong with it, which is added to `problems`.
+/// A lesson with its answers. Null on errors, which are added to `problems`.
 std::shared_ptr<const raft::PlayedLesson> playedLesson(const raft::Lesson& lesson, const QString& folder,
                                                        std::vector<raft::Error>& problems);
 

@@ -57,7 +57,7 @@ static constexpr std::array<std::pair<std::string_view, std::uint32_t>, 41> kTop
     {"check-quorum", 14},
     {"clients.", 12},
 }};
-/// The lesson for all other rules: those of reads, and the no-op that a new leader needs before it answers any.
+/// The lesson for all other rules: the rules for reads, and the no-op that a new leader needs before it serves reads.
 static constexpr std::uint32_t kReads = 13;
 
 std::uint32_t lessonAbout(raft::Rule rule) {
@@ -70,7 +70,7 @@ std::uint32_t lessonAbout(raft::Rule rule) {
 }
 
 QString lessonName(std::uint32_t number) {
-    // Each language has its own pattern.
+    // Cached by pattern, which differs for each language.
     static std::map<std::pair<QString, std::uint32_t>, QString> titles;
     const QString pattern = QCoreApplication::translate("Lesson", "Lesson %1: %2");
     QString& title = titles[{pattern, number}];

@@ -5,13 +5,13 @@
 
 #include <QString>
 
-/// Which lesson of the course teaches what.
+/// Maps rules to the lessons of the course that teach them.
 namespace raftarium {
 
 /// The number of the lesson about a rule.
 std::uint32_t lessonAbout(raft::Rule rule);
 
-/// A lesson for a link: "Lesson 4: From one log to five".
+/// A lesson's name as link text: "Lesson 4: From one log to five".
 QString lessonName(std::uint32_t number);
 
 } // namespace raftarium

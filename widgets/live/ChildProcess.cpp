@@ -17,13 +17,13 @@
 #include <unistd.h>
 #include <utility>
 
-// Each process leads a session of its own, so that one signal reaches all that it has started.
+// Each process is a session leader, so that one signal reaches all its descendants.
 
 namespace raftarium {
 
 namespace {
 
-/// A line without an end that is longer than this is taken as it is.
+/// An unterminated line longer than this is returned as it is.
 constexpr std::size_t kLongestLine = std::size_t{64} << 20;
 constexpr std::size_t kMostErrors = std::size_t{1} << 18;
 
@@ -41,7 +41,7 @@ std::vector<char*> pointersTo(const std::vector<std::string>& texts) {
     return pointers;
 }
 
-/// Starts a process with these as stdin, stdout and stderr. Returns 0, or the system's number for the reason.
+/// Starts a process with these as stdin, stdout and stderr. Returns 0 or an errno value.
 int spawn(int& id, const Launch& launch, const std::array<int, 3>& standard) {
     std::vector<std::string> environment = launch.environment;
     for (char** each = environ; *each != nullptr; ++each) {
@@ -70,8 +70,8 @@ int spawn(int& id, const Launch& launch, const std::array<int, 3>& standard) {
     return problem;
 }
 
-/// Tells a shell which processes have begun (+) and ended (-), and which folders are ours (/). When its input closes,
-/// which the system does however we end, it kills the former and removes the latter.
+/// Notifies the keeper, a shell, of processes that started (+) or ended (-) and of folders that are ours (/). When its
+/// input closes, which happens however we exit, it kills the remaining processes and removes the folders.
 void tellKeeper(char sign, const std::string& what) {
     static constexpr const char* kKeeper = R"(all=' '
 while read -r sign id; do
@@ -88,7 +88,7 @@ rm -rf -- "$@")";
         int ignored = 0;
         if (pipe2(ends.data(), O_CLOEXEC) != 0 || spawn(ignored, {{"/bin/sh", "-c", kKeeper}}, {ends[0], -1, -1}) != 0)
             return -1;
-        // We keep its end, too, so that writing never raises SIGPIPE; and never wait for a keeper that is gone.
+        // Keep the read end open too, so that writing never raises SIGPIPE, and never block on a keeper that is gone.
         fcntl(ends[1], F_SETFL, O_NONBLOCK);
         return ends[1];
     }();
@@ -96,7 +96,7 @@ rm -rf -- "$@")";
     [[maybe_unused]] const auto written = write(keeper, line.data(), line.size());
 }
 
-/// Reads what is there; closes the descriptor at its end.
+/// Reads the available data; closes the descriptor at end of file.
 void readFrom(int& descriptor, std::string& into) {
     std::array<char, 65'536> piece; // NOLINT(cppcoreguidelines-pro-type-member-init): read fills what is used
     const ssize_t length = descriptor < 0 ? 0 : read(descriptor, piece.data(), piece.size());
@@ -109,13 +109,13 @@ void readFrom(int& descriptor, std::string& into) {
 } // namespace
 
 void removeAtEnd(const std::string& folder) {
-    // The keeper reads lines, and drops the spaces around them.
+    // The keeper reads lines and trims their spaces.
     if (folder.starts_with('/') && folder.find('\n') == std::string::npos && !folder.ends_with(' '))
         tellKeeper('/', folder);
 }
 
 ChildProcess::ChildProcess(const Launch& launch) {
-    // The keeper is there before the first process is.
+    // Start the keeper before the first process.
     tellKeeper('.', {});
     std::array<std::array<int, 2>, 3> pipes{{{-1, -1}, {-1, -1}, {-1, -1}}};
     int problem = 0;
@@ -142,7 +142,7 @@ ChildProcess::ChildProcess(const Launch& launch) {
 }
 
 ChildProcess::~ChildProcess() {
-    // It need not have time to end by itself.
+    // No need to give the process time to exit by itself.
     if (id_ >= 0)
         kill(-id_, SIGKILL);
     end();
@@ -179,7 +179,7 @@ std::optional<std::string> ChildProcess::readLine(Clock::time_point deadline) {
     }
 }
 
-/// Waits until one of the pipes is ready, and serves it.
+/// Waits until one of the pipes is ready, and reads or writes it.
 void ChildProcess::pump(Clock::time_point deadline) {
     std::array<pollfd, 3> ready{
         {{output_, POLLIN, 0}, {errors_, POLLIN, 0}, {unwritten_.empty() ? -1 : input_, POLLOUT, 0}}};
@@ -216,8 +216,8 @@ ChildProcess::Clock::duration ChildProcess::timeQueued() const {
 
 raft::Text ChildProcess::end() {
     if (id_ >= 0) {
-        // A process closes its output a moment before its status is there. It is not collected yet, so that no other
-        // one can get its number.
+        // A process closes its output just before its exit status is available. Don't reap it yet, so that its PID
+        // cannot be reused.
         constexpr int kTurns = 500;
         siginfo_t info{};
         for (int turn = 0; hasEnded() && turn < kTurns && info.si_pid == 0; ++turn) {

@@ -8,23 +8,23 @@
 #include <string>
 #include <vector>
 
-/// Other people's programs as processes.
+/// Runs external programs as child processes.
 namespace raftarium {
 
 /// What to run.
 struct Launch {
     std::vector<std::string> command;
-    /// Where it runs; empty for where we do.
+    /// The working directory; empty for our own.
     std::string folder{};
-    /// Settings as NAME=VALUE, besides ours.
+    /// Environment variables as NAME=VALUE, in addition to ours.
     std::vector<std::string> environment{};
 };
 
-/// Removes a temporary folder when our program has ended, also by Ctrl+C.
+/// Removes a temporary folder when our program exits, even through Ctrl+C.
 void removeAtEnd(const std::string& folder);
 
-/// A process with pipes. It ends with this object, or with our program however that ends, and so does everything that
-/// it has started. Unlike a QProcess it belongs to no thread and needs no event loop.
+/// A process with pipes. It and all its descendants end with this object, or with our program however that exits.
+/// Unlike a QProcess, it belongs to no thread and needs no event loop.
 class ChildProcess {
 public:
     using Clock = std::chrono::steady_clock;
@@ -34,18 +34,18 @@ public:
     ChildProcess(const ChildProcess&) = delete;
     ChildProcess& operator=(const ChildProcess&) = delete;
 
-    /// Sends a line as soon as the process takes it; never waits.
+    /// Queues a line to be sent as soon as the process can take it; never blocks.
     void write(const std::string& line);
-    /// Its next line; nothing if none has come by the deadline, or if it has ended.
+    /// The next line of output; nothing if none arrives by the deadline, or if the process has ended.
     std::optional<std::string> readLine(Clock::time_point deadline);
-    /// What it has written to stderr since the last call; only the end of very much.
+    /// The stderr output since the last call; only its tail if there is a lot.
     std::string takeErrors();
 
     /// True once no more lines can come.
     [[nodiscard]] bool hasEnded() const { return output_ < 0; }
-    /// How long it has waited for a processor.
+    /// How long the process has waited for a CPU.
     [[nodiscard]] Clock::duration timeQueued() const;
-    /// Ends it if need be, and says how it ended or why it never began.
+    /// Kills the process if necessary, and returns how it ended or why it never started.
     raft::Text end();
     /// After `end`: whether it exited with status 0.
     [[nodiscard]] bool hasSucceeded() const { return status_ == 0; }
@@ -58,7 +58,7 @@ private:
     void readErrors();
 
     int id_ = -1;
-    /// Both ends of its stdin: as long as we hold the other one, writing raises no SIGPIPE.
+    /// Both ends of its stdin: as long as we hold the read end, writing raises no SIGPIPE.
     int input_ = -1;
     int inputEnd_ = -1;
     int output_ = -1;

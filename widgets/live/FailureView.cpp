@@ -27,7 +27,7 @@ bool isAboutMistake(const raft::Trial& trial) {
 
 QString titleOf(const raft::Trial& trial) {
     QString title = QString::fromStdString(trial.title);
-    // "Rule off: …" is about our own servers.
+    // The prefix "Rule off: …" applies only to the built-in servers.
     if (const QString rest = title.section(QStringLiteral(": "), 1); isAboutMistake(trial) && !rest.isEmpty())
         title = rest.front().toUpper() + rest.mid(1);
     return title;
@@ -108,7 +108,7 @@ QWidget* FailureView::makeFrame(const raft::Trial& trial, raft::EventIndex event
     const raft::Timeline& timeline = *trial.timeline;
     raft::Cluster after = timeline.present();
     const raft::Event told = timeline.event(event, &after);
-    // A moment later, what was just sent can be seen.
+    // A moment later, the messages just sent are visible.
     constexpr raft::Time kGlimpse = 3'000;
     scene::Frame frame{after, std::min(after.now() + kGlimpse, after.nextEventTime())};
     frame.options.committedRow = false;

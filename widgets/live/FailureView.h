@@ -15,11 +15,12 @@ bool isAboutMistake(const raft::Trial& trial);
 /// What a trial is called in lists: "A heartbeat clears the vote".
 QString titleOf(const raft::Trial& trial);
 
-/// The rule that a failure breaks, or else the promise, with its place in the paper; empty if a process has ended.
+/// The rule that a failure breaks, or else the safety property, with its place in the paper; empty if a process has
+/// exited.
 QString breachOf(const raft::Failure& failure);
 
-/// The events that tell how a trial came to fail, in order: what was done, who came to lead, and what the server that
-/// is to blame did before.
+/// The events that explain a trial's failure, in order: the actions, the leader changes, and what the faulty server did
+/// beforehand.
 std::vector<raft::EventIndex> storyboardOf(const raft::Trial& trial);
 
 /// What went wrong, the run as a storyboard, and what a correct Raft does.
@@ -27,7 +28,7 @@ class FailureView : public QWidget {
     Q_OBJECT
 
 public:
-    /// The trial has failed.
+    /// The trial must have failed.
     FailureView(const raft::Trial& trial, const ViewState& view, QWidget* parent = nullptr);
 
 private:

@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-// An observation holds only the variables that have changed, so all before it are read, too.
+// An observation holds only the variables that changed, so all earlier observations are read too.
 
 namespace raftarium {
 

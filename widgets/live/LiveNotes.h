@@ -7,7 +7,7 @@
 #include <deque>
 #include <map>
 
-/// What live servers have told of themselves.
+/// What live servers have reported about themselves.
 namespace raftarium {
 
 /// Gathers variables, prints and remarks from the events up to the present moment.
@@ -15,7 +15,7 @@ class LiveNotes {
 public:
     struct Variable {
         raft::OwnVariable now;
-        /// The event that changed it last, and its value before; none if it has always been so.
+        /// The event that last changed the variable, and its previous value; none if it never changed.
         raft::EventIndex changed = raft::kNoEvent;
         std::string before{};
     };
@@ -25,21 +25,21 @@ public:
         raft::CompactString text{};
     };
     struct Server {
-        /// In their author's order.
+        /// In the order chosen by the program's author.
         std::vector<Variable> variables{};
-        /// Its last event.
+        /// The server's last event.
         raft::EventIndex event = raft::kNoEvent;
-        /// Why its process has ended; empty while it runs, or if somebody stopped it.
+        /// Why its process exited; empty while it runs, or if it was stopped deliberately.
         raft::CompactString end{};
     };
 
-    /// Catches up with the present moment; fast if that is a little later than before.
+    /// Catches up with the current moment; fast after a small step forward.
     void follow(const raft::Timeline& timeline);
 
     [[nodiscard]] const Server& of(raft::ServerId server) { return servers_[server]; }
-    /// The latest prints of a server, or of all with 0, oldest first.
+    /// The latest output of a server, or of all servers if 0, oldest first.
     [[nodiscard]] std::vector<Print> prints(raft::ServerId server, std::size_t most) const;
-    /// The events that are wrong steps, and the last one that is one or ends a process.
+    /// The events that are wrong steps, and the last event that is a wrong step or a process exit.
     [[nodiscard]] const std::vector<raft::EventIndex>& wrongSteps() const { return wrong_; }
     [[nodiscard]] raft::EventIndex lastRemark() const { return lastRemark_; }
 

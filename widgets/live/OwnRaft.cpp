@@ -12,7 +12,7 @@
 #include <QRegularExpression>
 #include <QTemporaryDir>
 
-// Builds a lab with `go build -overlay`, which lays our files over its own and changes none of them.
+// Builds a lab with `go build -overlay`, which overlays our files without changing the lab's.
 
 namespace raftarium {
 
@@ -49,8 +49,8 @@ public:
     tl::expected<std::shared_ptr<const raft::LiveProgram>, Problems> start(const std::function<bool()>& keepRunning) {
         if (Problems problems = build(keepRunning); !problems.isEmpty())
             return tl::unexpected(std::move(problems));
-        // One thread, which nothing interrupts: then the same inputs give the same outputs. What a lab writes into
-        // files stays out of its folder.
+        // One thread without preemption, so that the same inputs give the same outputs. Files that a lab writes stay
+        // out of its folder.
         const Launch launch{{systemName(place_->filePath(QStringLiteral("server")))},
                             systemName(place_->path()),
                             {"GOMAXPROCS=1", "GODEBUG=asyncpreemptoff=1,randseednop=0"}};
@@ -72,7 +72,7 @@ private:
                       systemName(source_.path()),
                       {"CGO_ENABLED=0", "PWD=" + systemName(source_.path())}};
         const QString prefix = importPrefix();
-        // The labs of 2020 and before are no modules.
+        // The labs of 2020 and earlier are not Go modules.
         if (prefix.isEmpty() || prefix.startsWith(QLatin1Char('.')))
             launch.environment.emplace_back("GO111MODULE=off");
         if (prefix.isEmpty())
@@ -92,7 +92,7 @@ private:
         return go.hasSucceeded() ? Problems() : explained(errors.trimmed().isEmpty() ? sayText(end) : errors);
     }
 
-    /// What stands before "labrpc" where the lab imports it.
+    /// The prefix before "labrpc" in the lab's import path.
     [[nodiscard]] QString importPrefix() const {
         const QDir package(source_.filePath(package_));
         static const QRegularExpression kImport(QStringLiteral(R"(^\s*(?:import\s+)?(?:[\w.]+\s+)?"([^"\s]*)labrpc")"),
@@ -104,7 +104,7 @@ private:
         return captured(R"(^module\s+(\S+))", textOf(source_.filePath(QStringLiteral("go.mod")))) + QLatin1Char('/');
     }
 
-    /// Adds a main program, hands the lab's calls to it, and keeps the tester from waiting for signals, which would
+    /// Adds a main program, redirects the lab's calls to it, and keeps the tester from waiting for signals, which would
     /// stop the virtual clock.
     [[nodiscard]] bool layOver(const QString& prefix) const {
         QJsonObject replaced;
@@ -136,7 +136,7 @@ private:
         return isWritten;
     }
 
-    /// What is missing in one sentence, or else what the compiler says.
+    /// One sentence about what is missing, or else the compiler's output.
     [[nodiscard]] Problems explained(const QString& errors) const {
         const QString wanted = captured(R"(^go\s+(\S+))", textOf(source_.filePath(QStringLiteral("go.mod"))));
         static const QRegularExpression kTooOld(QStringLiteral(
@@ -148,7 +148,7 @@ private:
         lines.removeIf([](const QString& line) { return line.startsWith(QLatin1Char('#')); });
         if (errors.contains(QStringLiteral("flag provided but not defined: -overlay")))
             return {tr("Raftarium needs Go 1.16 or later to build a lab, and your “go” is older.")};
-        // An old Go adds its note to every error, also to a slip of the pen.
+        // An old Go version adds its note to every error, even to a typo.
         if (errors.contains(kTooOld) && !errors.contains(kCompilers))
             return QStringList(tr("This lab needs Go %1 or later, and your “go” is older.").arg(wanted)) + lines;
         QString module = captured(R"((?:module provides package|module providing package) ([^\s;:]+))", errors);

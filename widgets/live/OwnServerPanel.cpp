@@ -13,7 +13,7 @@
 #include <QToolButton>
 #include <QTreeWidget>
 
-// A table whose rows stay in their places while their values change.
+// A table whose rows stay in place while their values change.
 
 namespace raftarium {
 

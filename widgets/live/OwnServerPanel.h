@@ -12,7 +12,7 @@ class QPlainTextEdit;
 class QToolButton;
 class QTreeWidget;
 
-/// A live server from the inside.
+/// The internal state of a live server.
 namespace raftarium {
 
 /// The variables of the selected server under their own names, and what it has printed. Without a selection, it shows
@@ -21,7 +21,7 @@ class OwnServerPanel : public QWidget {
     Q_OBJECT
 
 public:
-    /// All must outlive it.
+    /// The arguments must outlive this object.
     OwnServerPanel(const Session& session, const ViewState& view, LiveNotes& notes, QWidget* parent = nullptr);
 
 private:

@@ -6,7 +6,7 @@
 
 #include <deque>
 
-// Carries lines to and from processes, and gives up on those that misbehave.
+// Exchanges lines with processes, and gives up on those that misbehave.
 
 namespace raftarium {
 
@@ -14,12 +14,12 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// How long the window waits for an answer before it goes on with other things.
+/// How long the window waits for an answer before it continues with other work.
 constexpr auto kPatience = 100ms;
-/// How long a server that keeps its own time has to react within the event that concerns it.
+/// How long a server on its own clock has to react for the reaction to count as part of the triggering event.
 constexpr auto kReaction = 2ms;
 
-/// On its virtual clock, Go writes a header of 16 bytes before all that goes to stderr.
+/// On its virtual clock, Go writes a 16-byte header before everything it sends to stderr.
 std::string withoutHeaders(std::string text) {
     constexpr std::string_view kMark("\0\0PB", 4);
     constexpr std::size_t kHeader = 16;
@@ -32,7 +32,7 @@ std::string withoutHeaders(std::string text) {
     return begin == 0 ? std::move(text) : plain.append(text, begin);
 }
 
-/// The line of stderr that says most about an end: that of a panic, or else the last one.
+/// The stderr line that best explains an exit: the panic line, or else the last one.
 std::string lastWords(const std::string& printed) {
     std::size_t begin = printed.rfind("panic: ");
     for (const char* mark : {"fatal error: ", "panicked at ", "Exception in thread "})
@@ -80,7 +80,7 @@ public:
         return output;
     }
 
-    /// True if it has said something, and still runs or ran until we gave up.
+    /// True if the process has produced output and is still running, or was until we gave up.
     [[nodiscard]] bool lacksOnlyDone() const { return lacksOnlyDone_; }
 
 private:
@@ -99,7 +99,7 @@ private:
         spoke_.reset();
     }
 
-    /// Takes a line; true if it ends the input, or the server.
+    /// Handles a line; true if it completes the input or ends the server.
     bool hear(const std::string& line) {
         const raft::Expected<bool> isDone = lines_.read(line);
         if (!isDone) {
@@ -126,7 +126,7 @@ private:
                 spoke_ = Clock::now();
             if (!line && process_.hasEnded())
                 return giveUp({});
-            // The answer can have been there for long, if nobody asked.
+            // The answer may have been waiting for a long time if it was not polled.
             constexpr std::size_t kFlood = 1'000;
             if (line && lines < kFlood)
                 continue;
@@ -152,7 +152,7 @@ private:
                        {raft::number(limit.count())}});
     }
 
-    /// Of a server that keeps its own time, an input is done when its time has come.
+    /// For a server on its own clock, an input is done once its time is reached.
     bool listen(bool isPatient) {
         const bool isWaiting = given_.front().kind == raft::LiveInput::Kind::until;
         const Clock::time_point end = isWaiting ? born_ + std::chrono::microseconds(given_.front().time)
@@ -170,7 +170,7 @@ private:
         return process_.hasEnded() ? giveUp({}) : !isWaiting || Clock::now() >= end;
     }
 
-    /// Ends the process. Without a reason, it has ended by itself.
+    /// Ends the process. An empty reason means that it exited by itself.
     bool giveUp(const raft::Text& why) {
         const raft::Text end = process_.end();
         trouble_ = why.empty() ? end : why;
@@ -188,13 +188,13 @@ private:
     std::shared_ptr<Ways> ways_;
     ChildProcess process_;
     raft::ServerLines lines_;
-    /// The inputs without an output, oldest first.
+    /// The inputs still waiting for output, oldest first.
     std::deque<Given> given_;
     Clock::time_point born_ = Clock::now();
-    /// Since when the oldest is awaited, and when its first line came.
+    /// When we started waiting for the oldest input, and when its first line arrived.
     Clock::time_point since_;
     std::optional<Clock::time_point> spoke_;
-    /// How long the process had waited for a processor when the answer began to be slow.
+    /// How long the process had waited for a CPU when the answer started to be slow.
     std::optional<Clock::duration> queued_;
     std::string printed_;
     raft::Text trouble_;
@@ -217,7 +217,7 @@ private:
     std::shared_ptr<Ways> ways_;
 };
 
-/// Starts the first of three servers; says why that failed, or nothing.
+/// Starts the first of three servers; returns the error, if any.
 raft::Text tryToStart(const std::shared_ptr<Ways>& ways) {
     const auto begin = ChildProcess::Clock::now();
     ProcessServer server(ways);
@@ -235,7 +235,7 @@ raft::Expected<std::shared_ptr<const raft::LiveProgram>> startProgram(const Laun
     const auto ways = std::make_shared<Ways>(Ways{launch, limits, std::move(kept)});
     const auto begin = ChildProcess::Clock::now();
     if (raft::Text trouble = tryToStart(ways); !trouble.empty()) {
-        // To some, such as etcd, 0 means nobody.
+        // Some implementations, such as etcd, use 0 for "no server".
         ways->dialect.traits.first = 1;
         if (ChildProcess::Clock::now() - begin > limits.start || !tryToStart(ways).empty())
             return raft::failure({}, std::move(trouble));

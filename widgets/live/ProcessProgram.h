@@ -5,19 +5,20 @@
 #include "raftcore/values/Error.h"
 #include "widgets/live/ChildProcess.h"
 
-/// Somebody's own Raft, a process a server.
+/// The user's own Raft, with one process per server.
 namespace raftarium {
 
-/// How long a process may take before it counts as hung. Time in which it waits for a processor does not count.
+/// How long a process may take before it counts as hung. Time spent waiting for a CPU does not count.
 struct AnswerLimits {
     std::chrono::milliseconds start{10'000};
     std::chrono::milliseconds input{2'000};
-    /// A program that has said something and then nothing for so long, without `done`, keeps its own time.
+    /// A program that prints something and is then silent for this long, without `done`, is assumed to run on its own
+    /// clock.
     std::chrono::milliseconds done{1'500};
 };
 
-/// Tries a program that speaks the JSON lines in a short run, to learn its ways. The error says why no server of it can
-/// be started. `kept` lives as long as the program, and can be null.
+/// Probes a program that speaks the JSON lines protocol in a short run, to detect its traits. The error says why none
+/// of its servers can be started. `kept` lives as long as the program, and can be null.
 raft::Expected<std::shared_ptr<const raft::LiveProgram>>
 startProgram(const Launch& launch, const AnswerLimits& limits = {}, std::shared_ptr<void> kept = nullptr);
 

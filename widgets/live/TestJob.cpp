@@ -14,11 +14,11 @@
 #include <algorithm>
 #include <set>
 
-// Shares the trials among threads, and writes their results.
+// Distributes the trials among threads, and writes their results.
 
 namespace raftarium {
 
-/// Waiting for what never comes takes long, and after a few times it tells nothing new.
+/// Timeouts take long, and after a few of them, more reveal nothing new.
 static constexpr std::size_t kMostWaits = 3;
 /// A situation that takes longer counts as not played.
 static constexpr std::chrono::seconds kLongestTrial(30);
@@ -28,7 +28,8 @@ std::size_t TestResults::played() const {
         trials.begin(), trials.end(), [](const raft::Trial& each) { return each.isPlayed && !each.isWeather; }));
 }
 
-/// Lower is better: a scenario that is about the broken rule, then one in which that costs a promise, then a short one.
+/// Lower is better: first a scenario about the broken rule, then one where it leads to a safety violation, then a short
+/// one.
 static auto rankOf(const raft::Trial* trial) {
     const raft::Failure& failure = *trial->failure;
     bool isAboutIt = false;
@@ -135,7 +136,7 @@ static void inParallel(int threads, const std::function<void()>& work) {
         each.join();
 }
 
-/// Each thread holds up to seven processes with four pipes, and systems allow about a thousand.
+/// Each thread holds up to seven processes with four pipe descriptors each, and systems allow about a thousand.
 static int threadCount() { return std::clamp(QThread::idealThreadCount(), 1, 8); }
 
 void TestJob::run() {
@@ -175,7 +176,7 @@ void TestJob::playSituations(const QStringList& names) {
 void TestJob::playWeather() {
     const auto begin = Clock::now();
     std::atomic<std::uint64_t> next = 1;
-    // Shortening a failure may take a minute more.
+    // Shrinking a failure may take another minute.
     const auto isWithin = [&](Duration more) { return !isStopped_ && Clock::now() - begin < weather_ + more; };
     inParallel(threadCount(), [&] {
         while (isWithin({})) {

@@ -16,38 +16,38 @@ namespace raftarium {
 
 /// What a test has found so far.
 struct TestResults {
-    /// The situations that are done, played or not, in the order of their names; then weather that has failed.
+    /// The finished situations, played or not, sorted by name; then the failed runs with random faults.
     std::vector<raft::Trial> trials{};
-    /// How many situations there are, and how long they took; nothing while some are not done.
+    /// The number of situations, and how long they took; no duration until all are done.
     std::size_t situations = 0;
     std::optional<double> seconds{};
-    /// How many seeds of random weather have been played.
+    /// How many seeds of random faults have been played.
     std::uint64_t seeds = 0;
     bool isOver = false;
 
     [[nodiscard]] std::size_t played() const;
-    /// The trials that have failed. For each rule, the one that shows it best comes before all repetitions.
+    /// The failed trials. For each rule, the best example comes before all duplicates.
     [[nodiscard]] std::vector<const raft::Trial*> failed() const;
-    /// The results for programs, as docs/your-own-raft.md has them.
+    /// The machine-readable results, as described in docs/your-own-raft.md.
     [[nodiscard]] QByteArray json() const;
     [[nodiscard]] QByteArray junit() const;
 };
 
-/// Plays all situations with a program, on all processors, and then random weather. Destroying it stops that.
+/// Plays all situations against a program, on all CPUs, and then random faults. The destructor stops the job.
 class TestJob {
 public:
     using Duration = std::chrono::duration<double>;
 
-    /// The weather ends after `weather`, or when a seed has failed and is shortened; with zero, there is none.
+    /// Random faults run for `weather`, or until a seed has failed and been shrunk; zero skips them.
     TestJob(std::shared_ptr<const raft::LiveProgram> program, Duration weather);
     ~TestJob();
     TestJob(const TestJob&) = delete;
     TestJob& operator=(const TestJob&) = delete;
 
     [[nodiscard]] TestResults results() const;
-    /// Ends it soon.
+    /// Asks the job to stop soon.
     void stop() { isStopped_ = true; }
-    /// Returns when it is over.
+    /// Blocks until the job has finished.
     void wait();
 
 private:
@@ -64,7 +64,7 @@ private:
     std::atomic<bool> isStopped_ = false;
     mutable std::mutex mutex_;
     TestResults results_;
-    /// Last, since it uses all the others.
+    /// Declared last, since it uses all the other members.
     std::thread thread_;
 };
 

@@ -14,7 +14,7 @@
 #include <QToolButton>
 #include <QVBoxLayout>
 
-// Asks the job for its results a few times a second.
+// Polls the job for its results a few times a second.
 
 namespace raftarium {
 
@@ -170,7 +170,7 @@ void TestPanel::showHeading() {
 
 void TestPanel::fillList() {
     const QListWidgetItem* current = list_->currentItem();
-    // Until somebody chooses another one, the failure that shows most is chosen.
+    // The most informative failure stays selected until the user selects a different one.
     const QVariant kept = current && list_->currentRow() > 0 ? current->data(Qt::UserRole) : QVariant();
     const QVariant shown = current ? current->data(Qt::UserRole) : QVariant();
     {
@@ -179,7 +179,7 @@ void TestPanel::fillList() {
         QStringList told;
         for (const raft::Trial* trial : results_.failed()) {
             const QString breach = breachOf(*trial->failure);
-            // One mistake shows in many situations, also in those that are named after another one.
+            // One mistake shows up in many situations, even in those named after a different mistake.
             const QString title = told.contains(breach) ? tr("Also in “%1”").arg(titleOf(*trial)) : titleOf(*trial);
             told += breach;
             auto* item = new QListWidgetItem(

@@ -18,7 +18,7 @@ namespace raftarium {
 
 class ElidedLabel;
 
-/// Runs a test, and lists its situations while it does, failures first. The one that is chosen is shown beside them.
+/// Runs a test and lists its situations as they finish, failures first. The selected one is shown beside the list.
 class TestPanel : public QWidget {
     Q_OBJECT
 
@@ -26,11 +26,11 @@ public:
     /// The view must outlive it.
     explicit TestPanel(const ViewState& view, QWidget* parent = nullptr);
 
-    /// Begins a test, and ends the one before. `command` does the same without a window.
+    /// Starts a test, ending the previous one. `command` is the command line that does the same without a window.
     void start(std::shared_ptr<const raft::LiveProgram> program, const QString& command);
-    /// Ends the test, and keeps what it has found.
+    /// Stops the test and keeps its results.
     void stop();
-    /// Ends the test, and forgets it.
+    /// Stops the test and discards its results.
     void clear();
     [[nodiscard]] const TestResults& results() const { return results_; }
 

@@ -8,11 +8,11 @@
 #include <QPushButton>
 #include <QVBoxLayout>
 
-// The buttons are made anew for each table, since each answer can change the questions.
+// The buttons are recreated for each table, since each answer can change the questions.
 
 namespace raftarium {
 
-/// How long after a key the expression is tried, in milliseconds.
+/// The delay after a key press before the expression is tried, in milliseconds.
 static constexpr int kTypingPause = 300;
 
 LineAnswers::LineAnswers(QWidget* parent)
@@ -50,7 +50,7 @@ void LineAnswers::setTable(const raft::LineTable& table) {
     if (!focused.isEmpty())
         parentWidget()->setFocus();
     for (QWidget* each : std::exchange(questions_, {})) {
-        // One of its buttons can be the one that was clicked.
+        // One of its buttons may be the one that was just clicked.
         each->setParent(nullptr);
         each->deleteLater();
     }

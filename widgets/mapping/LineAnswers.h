@@ -11,24 +11,23 @@ class QLineEdit;
 class QPushButton;
 class QVBoxLayout;
 
-/// What can be said of a kind of line.
+/// The questions and answers about one kind of log line.
 namespace raftarium {
 
-/// The questions about the chosen row, with a button for each answer; and the row's expression, for those who ask for
-/// it.
+/// The questions about the selected row, with a button for each answer, and on request the row's expression.
 class LineAnswers : public QWidget {
     Q_OBJECT
 
 public:
     explicit LineAnswers(QWidget* parent);
 
-    /// Shows the questions of a table. The focus stays with the answer that has it.
+    /// Shows the questions of a table. The focused answer keeps the focus.
     void setTable(const raft::LineTable& table);
-    /// Says what is wrong with the expression that was typed.
+    /// Shows the error in the typed expression.
     void setProblem(const QString& problem);
-    /// Passes on at once what was typed last.
+    /// Submits pending typed text immediately.
     void finishTyping();
-    /// Tab leads through the answers, from `before` to whatever followed that.
+    /// Inserts the answers into the tab order after `before`.
     void putAfter(QWidget* before);
 
 signals:
@@ -39,7 +38,7 @@ signals:
 private:
     QVBoxLayout* column_;
     std::vector<QWidget*> questions_;
-    /// In the order in which they stand.
+    /// In display order.
     std::vector<QWidget*> buttons_;
     QLineEdit* expression_;
     QLabel* problem_;

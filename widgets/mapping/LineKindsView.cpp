@@ -11,11 +11,11 @@
 
 #include <algorithm>
 
-// The items of the list have the heights of the rows, and their texts for screen readers. All else is drawn here.
+// The list items only provide the row heights and the texts for screen readers. Everything else is drawn here.
 
 namespace raftarium {
 
-/// How many lines the example of the open row can have, and the room around that row's content, in pixels.
+/// The maximum number of lines in the open row's example, and the padding around that row's content, in pixels.
 static constexpr int kMostExampleLines = 8;
 static constexpr int kAround = 8;
 
@@ -76,7 +76,7 @@ void LineKindsView::setTable(raft::LineTable table) {
     arrange();
     if (!isVisible())
         return;
-    // The row stays under the pointer, although the one that was open above it has closed.
+    // Keep the row under the pointer, even though the open row above it has closed.
     verticalScrollBar()->setValue(verticalScrollBar()->value() + placeOfRow(open_).top() - top);
     scrollToItem(item(open_));
 }
@@ -142,7 +142,7 @@ void LineKindsView::arrange() {
 void LineKindsView::resizeEvent(QResizeEvent* event) {
     QListWidget::resizeEvent(event);
     arrange();
-    // The first rows matter most, so they stay in sight if they can.
+    // The first rows matter most, so keep them visible if possible.
     verticalScrollBar()->setValue(0);
     scrollToItem(item(open_));
 }
@@ -164,7 +164,7 @@ void LineKindsView::mouseMoveEvent(QMouseEvent* event) {
 
 void LineKindsView::keyPressEvent(QKeyEvent* event) {
     const bool isRight = event->key() == Qt::Key_Right;
-    // The keys that an answer does not take are for the dialog.
+    // Keys that an answer does not handle go to the dialog.
     if (!hasFocus() && answers_->isAncestorOf(window()->focusWidget()))
         return event->ignore();
     if ((!isRight && event->key() != Qt::Key_Left) || table_.rows.empty())
@@ -172,7 +172,7 @@ void LineKindsView::keyPressEvent(QKeyEvent* event) {
     const std::vector<raft::LinePiece>& pieces = table_.rows[static_cast<std::size_t>(open_)].pieces;
     const auto words = static_cast<std::size_t>(
         std::count_if(pieces.begin(), pieces.end(), [](const raft::LinePiece& each) { return each.word.has_value(); }));
-    // Between the last word and the first, no word is chosen.
+    // Wrapping from the last word to the first passes through "no word selected".
     const std::size_t next = (table_.word.value_or(words) + (isRight ? 1 : words)) % (words + 1);
     chooseRow(open_, next < words ? std::optional(next) : std::nullopt);
 }

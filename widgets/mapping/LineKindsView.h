@@ -10,8 +10,8 @@ namespace raftarium {
 
 class LineAnswers;
 
-/// A row for each kind of line: how many there are, an example, and what it says. The chosen row is open: it has all of
-/// its example, and below that the answers. Up and Down choose a row, Left and Right a word.
+/// A row for each kind of line: its count, an example, and its meaning. The selected row is expanded to show its full
+/// example and the answers below. Up and Down select a row, Left and Right a word.
 class LineKindsView : public QListWidget {
     Q_OBJECT
 
@@ -22,7 +22,7 @@ public:
     void setTable(raft::LineTable table);
     [[nodiscard]] const raft::LineTable& table() const { return table_; }
     [[nodiscard]] LineAnswers& answers() const { return *answers_; }
-    /// Where a word of a row stands in the viewport.
+    /// The rectangle of a row's word in the viewport.
     [[nodiscard]] QRect placeOf(int row, std::size_t word) const;
 
 signals:

@@ -19,13 +19,13 @@
 #include <QToolButton>
 #include <QVBoxLayout>
 
-// Shows what the core makes of each answer.
+// Shows how the core interprets each answer.
 
 namespace raftarium {
 
 namespace {
 
-/// The stage of the run that comes out, and its strip.
+/// The stage and the timeline strip of the resulting run.
 class ExplainedRunView : public QWidget {
 public:
     ExplainedRunView(const raft::LogExplainer& log, const ViewState& view) : log_(log), view_(view) {
@@ -45,7 +45,7 @@ protected:
         painter.drawPath(card);
         if (!log_.timeline())
             return;
-        // A small stage is a large one, seen from farther away.
+        // A small stage is drawn as a large one, scaled down.
         const QRect place = rect().adjusted(4, 4, -4, -4);
         const double zoom = std::max(1.0, kLeastSide / std::min(place.width(), place.height()));
         const scene::Pace pace;
@@ -60,7 +60,7 @@ private:
     const ViewState& view_;
 };
 
-/// A mark, and what it stands for.
+/// A sample of a mark, with its meaning.
 class MarkSample : public QWidget {
 public:
     MarkSample(const raft::LinePiece& mark, const scene::Theme& theme)
@@ -84,7 +84,7 @@ private:
     const scene::Theme& theme_;
 };
 
-/// A label for what a log says, which is never markup.
+/// A label for text from a log, which is never treated as markup.
 template <typename Label = QLabel>
 QLabel* plainLabel(const char* name, const char* look, bool wraps = false) {
     QLabel* label = named(name, new Label);
@@ -152,7 +152,7 @@ MappingDialog::MappingDialog(std::vector<raft::LogFile> files, const raft::LogRe
     refresh();
 }
 
-/// The run that comes out, and what it lacks.
+/// The resulting run, and what it lacks.
 QLayout* MappingDialog::makeSide() {
     auto* head = new QHBoxLayout;
     head->setSpacing(6);

@@ -12,13 +12,13 @@ class QLabel;
 class QPushButton;
 class QToolButton;
 
-/// Finds out what the lines of somebody's log mean.
+/// Works out what the lines of an external log mean.
 namespace raftarium {
 
 class LineKindsView;
 
-/// The log as a table of templates, with what each is taken to say. The user clicks a value or a row to correct that,
-/// and the picture of the run beside it changes at once.
+/// The log as a table of templates, each with its assumed meaning. The user clicks a value or a row to correct it, and
+/// the picture of the run beside the table updates at once.
 class MappingDialog : public QDialog {
     Q_OBJECT
 

@@ -8,7 +8,7 @@
 
 #include <algorithm>
 
-// Colour is for terms alone, as everywhere; the other marks differ in shape and shade.
+// As everywhere, colour is reserved for terms; the other marks differ in shape and shade.
 
 namespace raftarium {
 
@@ -49,7 +49,7 @@ QRect MarkedLine::placeOf(std::size_t word) const {
 }
 
 const raft::LinePiece* MarkedLine::wordAt(QPoint point) const {
-    // A digit is narrow.
+    // Allow some margin, because a single digit is hard to hit.
     for (const int beside : {0, QFontMetrics(font_).height() / 2}) {
         for (const Placed& each : placed_) {
             if (each.piece && each.piece->word && each.place.adjusted(-beside, 0, beside, 0).contains(point))

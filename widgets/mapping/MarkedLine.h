@@ -12,16 +12,15 @@ class QPainter;
 /// A line of a log with its values marked.
 namespace raftarium {
 
-/// The pieces of a line, each in its place.
+/// The pieces of a line, laid out.
 class MarkedLine {
 public:
-    /// Fills lines of the size of `first`, from there downwards, and ends with "…" where `lines` of them are not
-    /// enough.
+    /// Fills lines the size of `first`, from there downwards, and ends with "…" if `lines` of them are not enough.
     MarkedLine(const std::vector<raft::LinePiece>& pieces, const QFont& font, const QRect& first, int lines);
 
-    /// All that it covers.
+    /// The bounding rectangle.
     [[nodiscard]] QRect bounds() const { return bounds_; }
-    /// Where a word stands; an empty rectangle if it is not shown.
+    /// The rectangle of a word; empty if it is not shown.
     [[nodiscard]] QRect placeOf(std::size_t word) const;
     /// The word at a point, or just beside it.
     [[nodiscard]] const raft::LinePiece* wordAt(QPoint point) const;

@@ -74,7 +74,7 @@ private:
 
 DrawList drawList(const Sheet& sheet) {
     Lister lister;
-    // The ground of the whole sheet comes first, so that nothing of the last one stays between the parts.
+    // The background of the whole sheet comes first, so that nothing of the previous sheet remains between the parts.
     lister.beginPart({0, 0, sheet.size.width, sheet.size.height}, sheet.ground);
     for (const PlacedPicture& placed : sheet.parts) {
         lister.beginPart(placed.place, placed.picture.ground);

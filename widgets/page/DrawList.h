@@ -9,10 +9,10 @@
 /// A sheet as numbers, for the canvas of a web page.
 namespace scene {
 
-/// The drawing orders. Each begins with its kind; then come, for all but `part`, the colour of the fill, the colour and
-/// width of the outline, and the lengths of its dashes and gaps. Colours are 0xRRGGBBAA.
+/// The drawing commands. Each starts with its kind, followed (except for `part`) by the fill colour, the outline's
+/// colour and width, and the lengths of its dashes and gaps. Colours are 0xRRGGBBAA.
 enum class Draw : std::uint8_t {
-    part,   ///< x, y, width, height, colour: what follows is drawn in there
+    part,   ///< x, y, width, height, colour: later commands draw in this area
     disc,   ///< x, y, radius
     arc,    ///< x, y, radius, start, sweep
     lines,  ///< whether they are closed, how many points, and each point
@@ -21,8 +21,8 @@ enum class Draw : std::uint8_t {
     letter, ///< x, y, size, weight, and where its text begins and ends in `text`
 };
 
-/// What the canvas draws, in order. `text` holds all texts one after another; places in it count UTF-16 units, as
-/// JavaScript does.
+/// What the canvas draws, in order. `text` holds all texts concatenated; offsets into it count UTF-16 units, as in
+/// JavaScript.
 struct DrawList {
     std::vector<double> orders;
     std::string text;

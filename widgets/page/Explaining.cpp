@@ -6,7 +6,7 @@
 
 #include <array>
 
-// Puts the table of the core into JSON.
+// Converts the core's table to JSON.
 
 namespace scene {
 

@@ -9,9 +9,9 @@
 /// Lets the reader of a page say what the lines of a log mean.
 namespace scene {
 
-/// Takes what a request says: a `kind` of line to choose and a `word` of it, `more` rows, a `run` to show, a `choice`
-/// or an `expression`. Puts into the answer what the page shows then, and the mapping as a file. Returns the run at the
-/// moment that is shown; null if no line says anything.
+/// Applies a request: a `kind` of line to select and a `word` in it, `more` rows, a `run` to show, a `choice` or an
+/// `expression`. Fills the answer with what the page should then show, and the mapping as a file. Returns the run at
+/// the shown moment; null if no line has a meaning.
 const raft::Timeline* explain(raft::LogExplainer& log, const nlohmann::ordered_json& said, const Words& words,
                               nlohmann::ordered_json& answer);
 

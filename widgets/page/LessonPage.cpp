@@ -45,7 +45,7 @@ void LessonPage::open(const raft::Scenario& scenario, raft::EventIndex events) {
 }
 
 void LessonPage::playTo(raft::EventIndex events, raft::Tempo tempo) {
-    // Who asks to see something slowly wants it to move.
+    // Even with reduced motion, a reader who asks to see something slowly wants it to move.
     if (!page_->look().options.reducedMotion || tempo.slower > 1)
         return page_->playTo(events, tempo.longest, tempo.slower);
     page_->goTo(events);
@@ -85,9 +85,9 @@ static bool hasAllLogs(Page& page) {
     return true;
 }
 
-/// Shows the logs where the lesson looks at them. A narrow sheet has them on the stage, below their servers. Long ones
-/// do not fit there: then they have a table until the step ends, which replaces the stage if both do not fit. On a
-/// phone the buttons also need the room more than the strip.
+/// Shows the logs where the lesson needs them. A narrow sheet has them on the stage, below their servers. Long logs do
+/// not fit there, so they get a table until the step ends; the table replaces the stage if both do not fit. On a phone,
+/// the buttons also take priority over the strip.
 void LessonPage::arrange() {
     const SheetLook& look = page_->look();
     const raft::Stop& stop = lesson_->guide().stop();
@@ -124,7 +124,7 @@ void LessonPage::watch() {
     if (isPlayWished)
         tell([&isTaken](raft::GuidedRun& run) { isTaken = run.takePlay(); });
     if (isPlayWished && !isTaken) {
-        // The author's run only leads to the task.
+        // The author's run only leads up to the task.
         if (lesson_->guide().step().goal)
             page_->goOn();
         page_->play();
@@ -132,13 +132,13 @@ void LessonPage::watch() {
 }
 
 std::vector<Offer> LessonPage::offers(const Id& id) const {
-    // A task can need whatever the window offers.
+    // A task may need any action that the window offers.
     const raft::Cluster& cluster = page_->timeline().present();
     std::vector<Offer> offers = offersFor(cluster, id, words_, lesson_->guide().step().goal.has_value());
     const auto& wanted = lesson_->guide().step().action;
     if (!wanted || lesson_->guide().isDone())
         return offers;
-    // What concerns no server is offered where the card says, at the first.
+    // Actions that concern no server are offered at the first server, as the card says.
     const auto server = std::max<raft::ServerId>(1, raft::subjectOf(*wanted));
     if (id != serverId(server) || !cluster.check(*wanted))
         return offers;

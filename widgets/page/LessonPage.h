@@ -15,21 +15,21 @@ namespace scene {
 /// Leads a reader through a lesson; its runs are in pages that follow one another.
 class LessonPage : private raft::ShownRun {
 public:
-    /// Begins a lesson that holds its scenarios. The measure and the words must outlive it.
-    /// The runs of a shipped lesson are in English, and are told in these words.
+    /// Starts a lesson that contains its scenarios. The measure and the words must outlive this object. The runs of a
+    /// shipped lesson are in English, and are translated with these words.
     LessonPage(const raft::Lesson& lesson, bool isShipped, const TextMeasure& measure, const Words& words);
 
     [[nodiscard]] Page& page() { return *page_; }
-    /// What is to be said now.
+    /// The card to show now.
     [[nodiscard]] LessonCard card() const {
         return lessonCard(*lesson_, page_->timeline().present(), words_, Medium::page);
     }
     [[nodiscard]] const raft::GuidedRun& run() const { return *lesson_; }
-    /// Calls a function of the lesson, and highlights what the step points at then.
+    /// Calls a function of the lesson, and then highlights what the step points at.
     void tell(const std::function<void(raft::GuidedRun&)>& verb);
-    /// Looks at what the reader has just done to the run.
+    /// Checks what the reader has just done to the run.
     void watch();
-    /// What the reader can do with a thing now; what the step asks for comes first.
+    /// What the reader can do with an object now; the action that the step asks for comes first.
     [[nodiscard]] std::vector<Offer> offers(const Id& id) const;
 
 private:
@@ -39,7 +39,7 @@ private:
     void go(raft::EventIndex events) override { page_->goTo(events); }
     void playTo(raft::EventIndex events, raft::Tempo tempo) override;
     void arrange();
-    /// A step, by the positions of its part and itself, and a size.
+    /// A step, identified by its part's index and its own, and a size.
     struct ArrangedFor {
         std::size_t part = 0;
         std::size_t step = 0;
@@ -52,9 +52,9 @@ private:
     const TextMeasure& measure_;
     const Words& words_;
     std::shared_ptr<const raft::PlayedLesson> played_;
-    /// True if the run has jumped to where it was to play to.
+    /// True if the run jumped to its playback target instead of playing there.
     bool hasJumped_ = false;
-    /// What the parts of the present page were chosen for; none for a new page.
+    /// The step and size that the current page's parts were chosen for; none for a new page.
     std::optional<ArrangedFor> arrangedFor_;
     std::unique_ptr<Page> page_;
     std::optional<raft::GuidedRun> lesson_;

@@ -6,8 +6,8 @@
 
 #include <memory>
 
-/// Opens the logs of other people's Rafts on the page that has the whole program. A page with one run carries none of
-/// it.
+/// Opens the logs of other Raft implementations on the page that has the whole program. A page with a single run does
+/// not include this code.
 namespace scene {
 
 /// The functions that read logs.
@@ -32,7 +32,7 @@ struct LogOpener {
                                      nlohmann::ordered_json& answer);
 };
 
-/// All of them.
+/// The opener with all of these functions.
 inline constexpr LogOpener kLogOpener{raft::isTraceText,
                                       raft::readingOf,
                                       raft::computeLog,

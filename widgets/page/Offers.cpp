@@ -45,7 +45,7 @@ public:
         isMore_ = false;
         if (cluster_.network().hasCuts())
             add(HealAll{});
-        // What is seldom wanted comes last.
+        // Rarely used offers come last.
         std::stable_partition(offers_.begin(), offers_.end(), [](const Offer& each) { return !each.isMore; });
         return std::move(offers_);
     }
@@ -58,7 +58,7 @@ private:
     }
 
     void addForMessage(std::uint64_t number) {
-        // It is clear which one is meant, and its number says nothing to a reader.
+        // It is clear which message is meant, and its number means nothing to a reader.
         const std::string message = words_.say(QT_TRANSLATE_NOOP("text", "this message"));
         const auto addFor = [&](const auto& action) {
             add(action, capitalized(words_.say({action.kOrder, {message}})));
@@ -116,7 +116,7 @@ private:
             words_.say({QT_TRANSLATE_NOOP("text", "Let %1's clock run half as fast"), name}));
     }
 
-    /// Reads as clients of this cluster do: without an entry in the log, if that is switched on.
+    /// Reads the way this cluster's clients do: without a log entry, if that option is on.
     void addReads(const raft::Host& host) {
         constexpr std::size_t kMostKeys = 3;
         const auto mode = cluster_.options().readIndex ? raft::ReadMode::readIndex : raft::ReadMode::log;

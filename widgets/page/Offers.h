@@ -12,21 +12,21 @@
 /// What a reader of a page can do.
 namespace scene {
 
-/// Something that the reader can do with a thing, or ask about it.
+/// An action on an object, or a question about it, that is offered to the reader.
 struct Offer {
     std::string label;
     /// None for a question.
     std::optional<raft::Action> action;
-    /// Whether a command has to be asked for first; `action` then is a Submit without one.
+    /// Whether the reader must enter a command first; `action` is then a Submit without one.
     bool asksCommand = false;
-    /// Whether it is seldom wanted, and stands behind “More”.
+    /// Whether the offer is rarely used, and is listed under “More”.
     bool isMore = false;
     /// The answer to a question, at the present moment.
     std::string answer{};
 };
 
-/// What is possible now with a thing, or with the whole cluster if the thing is nothing: questions, the usual, and with
-/// `all` whatever the window offers in one step. The order is that of the window's menus.
+/// The current offers for an object, or for the whole cluster if there is no object: questions, the common actions, and
+/// with `all` everything the window offers in one step. The order is that of the window's menus.
 std::vector<Offer> offersFor(const raft::Cluster& cluster, const Id& id, const Words& words, bool all);
 
 } // namespace scene

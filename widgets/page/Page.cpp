@@ -17,7 +17,7 @@ namespace scene {
 
 /// How many new events one tick can compute, so that the browser stays responsive.
 static constexpr std::size_t kAtOnce = 5'000;
-/// How long an answer stands there while the run plays on, in seconds.
+/// How long an answer stays visible during playback, in seconds.
 static constexpr double kNewsLast = 5;
 
 Page::Page(const raft::Scenario& scenario, PageSettings settings, const TextMeasure& measure, const Words& words)
@@ -45,7 +45,7 @@ Page::Page(const raft::Scenario& scenario, PageSettings settings, const TextMeas
     look_.parts = settings_.parts;
     playback_.pace().setSpeed(settings_.speed);
     said_ = pageWords(scenario.title, settings_.watchOnly, words_);
-    // A lesson goes on by its own buttons.
+    // A lesson advances through its own buttons.
     if (settings_.hidesFuture)
         said_.beginning = words_.say(QT_TRANSLATE_NOOP("text", "Nothing has happened yet."));
     isPreview_ = settings_.preview.has_value() && *settings_.preview <= timeline_.knownOf(told_);
@@ -106,7 +106,7 @@ const Sheet& Page::sheet() {
     return *sheet_;
 }
 
-/// The stretch that is told; as much more as the reader has added.
+/// The narrated time span, extended by whatever the reader has added.
 std::optional<Stretch> Page::span() const {
     if (!settings_.from && !settings_.to)
         return std::nullopt;
@@ -120,7 +120,7 @@ std::optional<Stretch> Page::span() const {
     return span;
 }
 
-/// The sheet is no longer that of the present moment.
+/// Marks the sheet as stale.
 void Page::touch() {
     isPreview_ = false;
     sheet_.reset();
@@ -131,7 +131,7 @@ void Page::changeStructure() {
     touch();
 }
 
-/// How many events can be shown: a story ends where its author said, until the reader goes on.
+/// How many events can be shown: a story ends where its author chose, until the reader continues.
 raft::EventIndex Page::limit() const {
     if (timeline_.branch() == told_ && (settings_.watchOnly || !goesOn_))
         return end_;
@@ -168,14 +168,14 @@ void Page::pause() {
     touch();
 }
 
-/// Whether there will be no leader unless somebody triggers an election timeout.
+/// Whether there will be no leader unless the reader triggers an election timeout.
 static bool waitsForTimeout(const raft::Cluster& cluster) {
     const auto& hosts = cluster.hosts();
     return cluster.timing().electionTimers == raft::TimerMode::manual && cluster.leader() == 0 &&
            std::any_of(hosts.begin(), hosts.end(), [](const raft::Host& host) { return !host.stopped; });
 }
 
-/// Lets a page compute so much at once that the browser stays responsive.
+/// Limits how much a page computes at once, so that the browser stays responsive.
 static Playback::HasTime someEvents() {
     return [left = kAtOnce / Playback::kChunk]() mutable { return left-- > 0; };
 }
@@ -203,7 +203,7 @@ bool Page::tick(double seconds) {
     return true;
 }
 
-/// Stands still where the story ends, or where nothing happens by itself.
+/// Pauses where the story ends, or where nothing happens by itself.
 void Page::rest(bool isAtEnd) {
     pause();
     const bool isOver = timeline_.nextTime() == raft::kNever;
@@ -234,7 +234,7 @@ void Page::playTo(raft::EventIndex events, double longest, double slower) {
     playback_.playTo(events, longest, slower);
 }
 
-/// Answers the reader.
+/// Shows a message to the reader.
 void Page::tell(std::string news) {
     news_ = std::move(news);
     newsAge_ = 0;
@@ -294,7 +294,7 @@ std::string Page::act(const raft::Action& action) {
     }
     news_.clear();
     changeStructure();
-    // A lesson says by itself what has become of it.
+    // A lesson reports the outcome itself.
     if (timeline_.branch() != before && timeline_.has(before) && !settings_.hidesFuture)
         tell(maker_.told(false).sentence + " " +
              words_.say({QT_TRANSLATE_NOOP("text", "You are on “%2” now; the old future is kept in “%1”."),
@@ -358,7 +358,7 @@ std::string Page::partition(std::vector<Point> line) {
 std::optional<Id> Page::press(const Sheet::Hit& hit, Point place) {
     const bool isPicture = hit.part == Part::stage || hit.part == Part::logs || hit.part == Part::sentence;
     if (isPreview_ && isPicture) {
-        // What is seen there is not the present moment, so it cannot be acted on.
+        // The picture is not of the current moment, so it cannot be acted on.
         play();
         return std::nullopt;
     }
@@ -419,7 +419,7 @@ std::vector<SpokenItem> Page::spoken() {
     std::vector<SpokenItem> items;
     for (const PlacedPicture& placed : sheet().parts) {
         for (const HitShape& hit : placed.picture.hits) {
-            // While the run plays, messages come and go faster than anybody can be told.
+            // During playback, messages come and go too fast to be announced.
             if (isPlaying_ && hit.id.subject == Subject::message)
                 continue;
             const Sheet::Hit thing{placed.part, hit.id};

@@ -11,36 +11,36 @@
 #include <utility>
 #include <vector>
 
-/// A run in the hands of a reader, without a window: what an exported page does, in the browser and in tests.
+/// A run that a reader controls without a window: the logic of an exported page, in the browser and in tests.
 namespace scene {
 
-/// What the author of a page decides.
+/// The settings that a page's author chooses.
 struct PageSettings {
-    /// The branch that is told; empty for the first one.
+    /// The narrated branch; empty for the first one.
     std::string branch{};
-    /// How many events have happened where the page begins and where its story ends; none for the whole run.
+    /// The event counts at which the page begins and its story ends; none for the whole run.
     std::optional<raft::EventIndex> from{};
     std::optional<raft::EventIndex> to{};
     double speed = kOpeningSpeed;
     /// Whether the reader can only watch.
     bool watchOnly = false;
     Parts parts{Part::title, Part::stage, Part::sentence, Part::captions, Part::logs, Part::strip, Part::controls};
-    /// Whether nothing after the present moment is shown: a lesson asks about it.
+    /// Whether to hide everything after the current moment, because a lesson asks about it.
     bool hidesFuture = false;
-    /// Whether the run is the reader's own: it has no end, and goes on in its branch.
+    /// Whether the run is the reader's own: it has no end, and continues in the same branch.
     bool isOwn = false;
-    /// Whether all is offered that the window offers, and not only the usual.
+    /// Whether to offer all of the window's actions instead of only the common ones.
     bool offersAll = false;
-    /// The moment that is shown until the reader does something; none for that where the page begins.
+    /// The moment shown until the reader does something; none for the moment where the page begins.
     std::optional<raft::EventIndex> preview{};
 
     friend bool operator==(const PageSettings&, const PageSettings&) = default;
 };
 
-/// What a page says around its pictures.
+/// The texts around a page's pictures.
 SheetWords pageWords(const std::string& title, bool watchOnly, const Words& words);
 
-/// The sheet with which a page opens: the moment that introduces its run. The present one stays.
+/// The sheet that a page opens with: its run's preview moment. The current moment does not change.
 Sheet openingSheet(raft::Timeline& timeline, SheetMaker& maker, const raft::Moment& shown, const SheetLook& look,
                    SheetWords said, const std::optional<Stretch>& span, const Words& words);
 
@@ -50,18 +50,18 @@ struct RuleNote {
     std::string text;
 };
 
-/// A thing on the sheet, for readers who do not see it.
+/// An object on the sheet, described for screen readers.
 struct SpokenItem {
     Sheet::Hit hit;
     Rect place;
     std::string words;
 };
 
-/// Plays a run, and begins futures of the reader's own.
+/// Plays a run, and lets the reader start their own branches.
 class Page final : public Controller {
 public:
-    /// Opens a run, which must come from a sound file, and goes to where the page begins. The measure and the words
-    /// must outlive it.
+    /// Opens a run, which must come from a valid file, and goes to where the page begins. The measure and the words
+    /// must outlive this object.
     Page(const raft::Scenario& scenario, PageSettings settings, const TextMeasure& measure, const Words& words);
 
     [[nodiscard]] const PageSettings& settings() const { return settings_; }
@@ -81,7 +81,7 @@ public:
     /// Size, colours and text size; the parts stay.
     void setLook(SheetLook look);
     [[nodiscard]] const SheetLook& look() const { return look_; }
-    /// Shows other parts than the settings say.
+    /// Shows these parts instead of those in the settings.
     void setParts(Parts parts);
     /// The sheet of the present moment.
     [[nodiscard]] const Sheet& sheet();
@@ -89,27 +89,27 @@ public:
     // ---- Time.
     void play();
     void pause();
-    /// What the reader's button does: pauses, or plays. In a lesson it only wishes, and the lesson decides.
+    /// The reader's play/pause button. In a lesson it only requests playback, and the lesson decides.
     void toggle();
     void setOnlyWishes(bool only) { onlyWishes_ = only; }
-    /// True, once, after such a wish.
+    /// Returns true once after such a request.
     bool takeWish() { return std::exchange(isPlayWished_, false); }
-    /// Lets so many seconds of the reader's time pass; false if nothing moves.
+    /// Advances by this many seconds of wall time; false if nothing moves.
     bool tick(double seconds);
     void setSpeed(double speed) { playback_.pace().setSpeed(speed); }
     /// Goes to just after the first `events` events, computing new ones only for a reader who can act; false if it did
     /// not get there.
     bool seek(raft::EventIndex events) override;
-    /// Goes this many events on, or back if it is negative.
+    /// Steps this many events forward, or back if negative.
     bool step(int events);
     void toStart();
     void toEnd();
     /// Goes to a moment of the main branch.
     void goTo(raft::EventIndex events);
-    /// Plays on to just after the first `events` events of this branch, in at most `longest` seconds, and pauses there.
-    /// Where something happens, it goes `slower` times slower than the chosen speed.
+    /// Plays to just after the first `events` events of this branch, in at most `longest` seconds, and pauses there.
+    /// Where something happens, it plays `slower` times slower than the chosen speed.
     void playTo(raft::EventIndex events, double longest, double slower);
-    /// True, once, after it has arrived there.
+    /// Returns true once after playback has arrived there.
     bool takeArrival() { return std::exchange(hasArrived_, false); }
     void switchTo(raft::BranchId branch) override;
     /// Switches to the branch of this name; false if there is none.
@@ -118,23 +118,23 @@ public:
     // ---- Acting.
     /// Takes an action now. Returns why that is impossible; empty on success.
     std::string act(const raft::Action& action);
-    /// Lets the run go on behind the end of its story.
+    /// Lets the run continue past the end of its story.
     void goOn() { goesOn_ = true; }
-    /// Parts the servers along a line on the stage. Returns why that is impossible; empty on success.
+    /// Partitions the servers along a line on the stage. Returns why that is impossible; empty on success.
     std::string partition(std::vector<Point> line);
-    /// Takes back this branch's last action; false if there is none, or if it is the author's.
+    /// Undoes this branch's last action; false if there is none, or if it is the author's.
     bool undo();
-    /// What can be done with a thing now; nothing for a reader who can only watch.
+    /// What can be done with an object now; nothing for a reader who can only watch.
     [[nodiscard]] std::vector<Offer> offers(const Id& id) const;
-    /// Tells the answer to a question that was among them.
+    /// Shows the answer to one of the offered questions.
     void answer(const std::string& words) { tell(words); }
     void select(const std::optional<Id>& id);
-    /// Changes the stage as a lesson wants it.
+    /// Changes the stage as a lesson requires.
     void setLessonView(LessonView view);
 
     // ---- Pointing. Positions are on the sheet.
-    /// Presses a thing: a button acts, a caption leads to its moment, the strip to a time, and anything else is
-    /// selected. Returns what is selected now, for a menu beside it.
+    /// Presses an object: a button acts, a caption seeks to its moment, the strip seeks to a time, and anything else is
+    /// selected. Returns the new selection, for a menu beside it.
     std::optional<Id> press(const Sheet::Hit& hit, Point place);
     /// Goes to a moment on the strip.
     void scrub(double x);
@@ -157,10 +157,10 @@ private:
     SheetMaker maker_;
     SheetLook look_;
     SheetWords said_;
-    /// The branch that is told, and how many events have happened at its end.
+    /// The narrated branch, and the event count at its end.
     raft::BranchId told_ = raft::kMainBranch;
     raft::EventIndex end_ = 0;
-    /// Whether the reader has gone on beyond that end.
+    /// Whether the reader has continued past that end.
     bool goesOn_ = false;
     /// Where the run was when it began to play.
     raft::EventIndex playedFrom_ = 0;
@@ -174,7 +174,7 @@ private:
     bool showsLogs_ = false;
     std::optional<Id> selected_;
     std::string news_;
-    /// For how long it has stood there while the run played, in seconds.
+    /// How long that message has been visible during playback, in seconds.
     double newsAge_ = 0;
     std::optional<Sheet> sheet_;
 };

@@ -9,7 +9,7 @@
 #include <algorithm>
 #include <utility>
 
-// Puts the present moment into lists of words.
+// Describes the current moment as lists of text.
 
 namespace scene {
 
@@ -19,7 +19,7 @@ namespace {
 
 /// How many requests of clients are listed.
 constexpr std::size_t kMostRequests = 100;
-/// How many events before and behind the present one are looked at for their lines.
+/// How many events before and after the current one are searched for their lines.
 constexpr std::size_t kLinesAround = 60;
 
 /// The last event of the present moment in full; nothing before the first.
@@ -59,7 +59,7 @@ Json whyJson(const raft::Timeline& timeline, const Words& words) {
 
 Json safetyJson(const raft::Timeline& timeline, const std::string& summary, const Words& words) {
     Json json = Json::array();
-    // Of a log, only its wrong steps are known, and what it does not tell.
+    // For a log, only its wrong steps and its missing information are known.
     if (raft::isJudgedByLines(timeline)) {
         for (const raft::Bookmark* each : raft::wrongSteps(timeline))
             json.push_back({{"title", each->caption}, {"holds", false}, {"text", ""}, {"event", each->events}});
@@ -128,7 +128,7 @@ Json linesJson(const raft::Timeline& timeline, const std::string& summary) {
         const raft::Observation* said = raft::saidOf(timeline.actions(), event);
         const bool isMarked = std::any_of(wrong.begin(), wrong.end(),
                                           [event](const auto* caption) { return caption->events == event + 1; });
-        // One line can tell of several events, and what no line says has no text.
+        // One line can describe several events, and an event without a line has no text.
         if (said && !said->text.empty() && said->line != std::exchange(last, said->line))
             lines.push_back({{"line", said->line}, {"text", raft::messageIn(said->text.text())}});
         if (lines.empty())

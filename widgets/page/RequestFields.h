@@ -9,13 +9,13 @@
 /// Fields of requests. Internal to widgets/page.
 namespace scene {
 
-/// A text; empty for anything else.
+/// A string field; empty for any other type.
 inline std::string text(const nlohmann::ordered_json& json, const char* name) {
     const auto found = json.find(name);
     return found != json.end() && found->is_string() ? found->get<std::string>() : std::string();
 }
 
-/// A whole number from 0; nothing for anything else.
+/// A non-negative integer field; nothing for anything else.
 inline std::optional<std::size_t> count(const nlohmann::ordered_json& json, const char* name) {
     const auto found = json.find(name);
     return found != json.end() && found->is_number_unsigned() ? std::optional(found->get<std::size_t>()) : std::nullopt;

@@ -35,7 +35,7 @@ std::optional<raft::EventIndex> event(const Json& json, const char* name) {
 
 Json placeJson(const Rect& place) { return {place.x, place.y, place.width, place.height}; }
 
-/// The same thing has the same name in every answer.
+/// An object has the same name in every answer.
 std::string nameOf(const Sheet::Hit& hit) {
     const Id& id = hit.id;
     return raft::listOf(std::vector<std::uint64_t>{static_cast<std::uint64_t>(hit.part),
@@ -103,7 +103,7 @@ std::map<std::string, std::string> textsOf(const Json& words) {
     return texts;
 }
 
-/// A lesson's text in pieces, since the page makes no HTML of texts: [text, whether it stands out].
+/// A lesson's text in pieces, since the page never turns text into HTML: [text, whether it is emphasized].
 Json runsJson(const std::string& text) {
     Json runs = Json::array();
     for (const raft::TextRun& run : raft::runsOf(text))
@@ -161,23 +161,24 @@ Json cardJson(const LessonCard& card) {
 
 } // namespace
 
-/// The functions behind the names. Each changes the page, and adds to the answer what nothing else tells.
+/// The request handlers. Each changes the page, and adds its own fields to the answer.
 struct Answering {
     Requests& link;
     const Json& said;
     Json& answer;
 
     Page& page() const { return *link.page(); }
-    /// Says why the request cannot be met; an empty text means that it was.
+    /// Reports why the request failed; empty text means that it succeeded.
     void refuse(const std::string& why) const {
         if (!why.empty())
             answer["error"] = why;
     }
-    /// A step that could not be taken is no error: the moment stays.
+    /// An impossible step is not an error: the moment just stays the same.
     void moved(bool isDone) const { answer["moved"] = isDone; }
     int by() const { return static_cast<int>(number(said, "by", 1)); }
 
-    /// Opens a run or a lesson instead of what is there. Shipped ones are in English, and are said in the page's words.
+    /// Replaces the content with a run or a lesson. Shipped ones are in English, and are translated into the page's
+    /// language.
     void open() const {
         const std::string run = text(said, "run");
         if (const auto words = said.find("words"); words != said.end() && words->is_object())
@@ -226,7 +227,7 @@ struct Answering {
         link.page_ = std::move(next);
         link.lesson_.reset();
     }
-    /// Opens a log, with what is known of the meaning of its lines.
+    /// Opens a log, using what is known about the meaning of its lines.
     tl::expected<raft::Scenario, std::vector<raft::Error>> openLog(const std::vector<raft::LogFile>& logs) const {
         auto how = link.logs_->readingOf(logs, text(said, "mapping"), keptMappings());
         if (!how)
@@ -254,18 +255,18 @@ struct Answering {
             logs.push_back({text(each, "name"), text(each, "text")});
         return logs;
     }
-    /// The files that are the log of another Raft; none if `run` is a run of ours.
+    /// The files that form another Raft's log; none if `run` is one of our own runs.
     std::vector<raft::LogFile> logsIn(const std::string& run) const {
         std::vector<raft::LogFile> logs;
         if (!link.logs_)
             return logs;
         logs = files();
-        // The page sends what the reader has explained with every text that can be a log, in whatever words.
+        // The page sends the reader's mapping with every text that could be a log, however its lines are worded.
         if (logs.empty() && ((said.contains("kept") && run.find('\0') == std::string::npos) || link.logs_->isLog(run)))
             logs.push_back({text(said, "name"), run});
         return logs;
     }
-    /// Lets the reader say what the lines of a log mean, which begins with its `files`.
+    /// Lets the reader define what the lines of a log mean; the first request carries its `files`.
     void explain() const {
         auto logs = files();
         if (!link.logs_ || (logs.empty() && !link.explainer_))
@@ -319,7 +320,7 @@ struct Answering {
         refuse(action ? page().act(*action) : action.error().message());
     }
     void undo() const { moved(page().undo()); }
-    /// Parts the servers along a line, given as x and y in turn.
+    /// Partitions the servers along a line, given as alternating x and y values.
     void partition() const {
         std::vector<Point> line;
         const Json& points = list(said, "line");
@@ -347,14 +348,14 @@ struct Answering {
         }
         refuse("kind: there is no such kind of event");
     }
-    /// Shows other parts.
+    /// Changes which parts are shown.
     void parts() const {
         if (const auto wanted = settingsOf(said); !wanted.parts.empty())
             page().setParts(wanted.parts);
     }
     /// What can be done with the whole cluster.
     void cluster() const { tell(Id{}); }
-    /// What a panel says: `why`, `safety`, `rules`, `clients`, or the variables of the selected server.
+    /// The content of a panel: `why`, `safety`, `rules`, `clients`, or the variables of the selected server.
     void panel() const {
         const raft::Timeline& timeline = page().timeline();
         const std::string name = text(said, "name");
@@ -378,7 +379,7 @@ struct Answering {
         page().select(serverId(server));
         tell(serverId(server));
     }
-    /// Which part of the sheet is there.
+    /// Which part of the sheet is at a position.
     void part() const {
         if (const auto hit = page().sheet().hitTest({number(said, "x"), number(said, "y")}))
             answer["part"] = partNames()[static_cast<std::size_t>(hit->part)];
@@ -447,7 +448,7 @@ struct Answering {
                 [this](raft::GuidedRun& run) { moved(run.takeDigit(static_cast<int>(number(said, "digit")))); });
         answer["card"] = cardJson(link.lesson_->card());
     }
-    /// What makes the reader see another card, and the answer that is picked.
+    /// A key that changes whenever the card does, and the picked answer.
     void guide() const {
         const raft::GuidedRun& run = link.lesson_->run();
         answer["lesson"] = cardKey(run);
@@ -470,7 +471,7 @@ struct Answering {
     }
     void hash() const { answer["hash"] = raft::hexadecimal(page().timeline().present().hash()); }
 
-    /// Tells what is selected now, and what can be done with it.
+    /// Reports the current selection and what can be done with it.
     void tell(const std::optional<Id>& id) const {
         link.offers_.clear();
         if (!id)
@@ -488,7 +489,7 @@ struct Answering {
                 [&](raft::GuidedRun& run) { isAnswer = run.takeThing(id->server, isEntry ? id->number : 0); });
             if (*id == wantedLineId())
                 link.lesson_->tell([](raft::GuidedRun& run) { run.next(); });
-            // Whoever answers by a click wants no menu, and an introduction has none.
+            // A click that answers a question opens no menu, and an introduction has none.
             if (isAnswer || raft::isIntroduction(link.lesson_->run().guide().lesson()))
                 link.offers_.clear();
         }
@@ -502,7 +503,7 @@ struct Answering {
         if (Json found = placeOf(id); !found.is_null())
             answer["place"] = std::move(found);
     }
-    /// Where a thing is on the sheet; null if it is not there.
+    /// Where an object is on the sheet; null if it is not there.
     Json placeOf(const Id& id) const {
         for (const PlacedPicture& placed : page().sheet().parts) {
             if (const HitShape* hit = placed.picture.hitShape(id))

@@ -11,17 +11,17 @@
 #include <string_view>
 #include <utility>
 
-/// Speaks with a page in JSON, as its script in the browser does.
+/// The JSON interface to a page, as used by its script in the browser.
 namespace scene {
 
 /// Settings as the JSON object that a page carries.
 std::string settingsJson(const PageSettings& settings);
 
-/// Words from a catalogue that a page carries: templates, and what they are in its language.
+/// Words from a catalogue embedded in a page: templates and their translations.
 class CarriedWords final : public Words {
 public:
     std::string translated(const std::string& source) const override;
-    /// Takes another catalogue, by the English texts.
+    /// Replaces the catalogue, which is keyed by the English texts.
     void carry(std::map<std::string, std::string> texts) { texts_ = std::move(texts); }
 
 private:
@@ -29,14 +29,14 @@ private:
 };
 
 /// Answers requests. A request is an object whose field `do` names one of the functions in Requests.cpp; the answer
-/// tells the present moment and, if the request cannot be met, why as `error`.
+/// describes the current moment and, if the request failed, gives the reason in `error`.
 class Requests {
 public:
     /// The measure must outlive it. `logs` opens logs; null if this page opens none.
     explicit Requests(const TextMeasure& measure, const LogOpener* logs = nullptr) : measure_(measure), logs_(logs) {}
 
     std::string answer(std::string_view request);
-    /// The page; null until one is opened. A lesson turns it.
+    /// The page; null until one is opened. A lesson can replace it.
     [[nodiscard]] Page* page() const { return lesson_ ? &lesson_->page() : page_.get(); }
 
 private:
@@ -45,15 +45,15 @@ private:
     const TextMeasure& measure_;
     const LogOpener* logs_;
     CarriedWords words_;
-    /// One of both.
+    /// Only one of these two is set.
     std::unique_ptr<Page> page_;
     std::unique_ptr<LessonPage> lesson_;
-    /// How the log was read that the run comes from, and what its lines mean to a reader who explains them.
+    /// How the run's source log was read, and the meanings that the reader gives its lines.
     raft::LogReading how_;
     std::shared_ptr<raft::LogExplainer> explainer_;
-    /// What that log tells and lacks.
+    /// What that log contains and lacks.
     std::string summary_;
-    /// What the reader was offered last, and the things that were named last.
+    /// The latest offers to the reader, and the objects that were named last.
     std::vector<Offer> offers_;
     std::vector<SpokenItem> spoken_;
 };

@@ -6,7 +6,7 @@
 
 #include <cmath>
 
-// Takes what is sound and leaves the rest.
+// Keeps valid values and ignores the rest.
 
 namespace scene {
 
@@ -45,7 +45,7 @@ std::optional<raft::Moment> readMoment(const std::string& json, const raft::Time
 }
 
 std::string withMoment(const std::string& json, const raft::Timeline& timeline) {
-    // In the order of its keys, as the window writes the rest.
+    // Sorted by key, as the window writes the rest.
     nlohmann::json view = nlohmann::json::parse(json, nullptr, false);
     if (!view.is_object())
         view = nlohmann::json::object();

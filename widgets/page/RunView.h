@@ -8,7 +8,7 @@
 #include <optional>
 #include <string>
 
-/// How a file wants its run to be shown: the part of its `view` that pictures need.
+/// A file's display settings: the part of its `view` that pictures need.
 namespace scene {
 
 /// Read from a file's `view`. The run does not depend on it, so what cannot be read is left out.
@@ -21,10 +21,10 @@ struct RunView {
 /// Reads a `view`, a JSON object on one line; empty text gives nothing.
 RunView readView(const std::string& json, const raft::Cluster& cluster);
 
-/// The moment at which a `view` wants its run to be opened; nothing when it has none, or one in a branch that the run
-/// does not have. It can lie after all known events.
+/// The moment at which a `view` opens its run; nothing if it has none, or if that is in a branch that the run does not
+/// have. It can lie after all known events.
 std::optional<raft::Moment> readMoment(const std::string& json, const raft::Timeline& timeline);
-/// A `view` with the present moment of a run in place of the one that it had.
+/// A `view` whose moment is replaced by the run's current one.
 std::string withMoment(const std::string& json, const raft::Timeline& timeline);
 
 } // namespace scene

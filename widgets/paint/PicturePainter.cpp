@@ -87,7 +87,7 @@ QRect pixelBounds(const scene::Primitive& primitive) {
     return toQRect(scene::bounds(primitive)).toAlignedRect().adjusted(-1, -1, 1, 1);
 }
 
-/// Qt fills a line with round ends as a path, at ten times the cost. Nobody sees the ends of a long, thin one.
+/// Qt fills a line with round caps as a path, at ten times the cost. On a long, thin line the caps are not noticeable.
 bool isLongAndThin(const scene::Primitive& primitive) {
     const auto* line = std::get_if<scene::Polyline>(&primitive.shape);
     return line && line->points.size() == 2 && primitive.stroke.width <= 3 &&

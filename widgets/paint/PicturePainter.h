@@ -24,7 +24,7 @@ QColor toQColor(scene::Color color);
 /// Converts a picture's rectangle to Qt.
 QRectF toQRect(const scene::Rect& rect);
 
-/// Draws the frame of a view, or of a thing in it, that has the keyboard.
+/// Draws the focus frame of a view, or of an object in it.
 void paintFocus(QPainter& painter, const scene::Theme& theme, const QRectF& place, double radius);
 
 /// Arcs are drawn from their start in pieces of at most this angle, in radians. So the part that stays looks the same

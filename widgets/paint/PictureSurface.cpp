@@ -7,7 +7,7 @@
 #include <cmath>
 #include <numbers>
 
-// The still layers at the back are cached as one image and repaired where they change; moving things are drawn over a
+// The static background layers are cached as one image and repainted where they change; moving objects are drawn over a
 // copy.
 
 namespace raftarium {
@@ -142,7 +142,7 @@ void PictureSurface::paintSeen(QPainter& painter, const scene::Primitive& primit
         painter_.paintPrimitives(painter, {&primitive, 1});
         return;
     }
-    // Where the visible part that is being collected begins; below 0 if there is none.
+    // The start of the visible part being collected; negative if there is none.
     double from = -1;
     for (double done = 0; done < arc->sweep + kArcPiece; done += kArcPiece) {
         const double sweep = std::min(kArcPiece, arc->sweep - done);

@@ -11,7 +11,7 @@
 /// Shows a picture on the screen, frame after frame, and redraws only what changed.
 namespace raftarium {
 
-/// Keeps the last picture and the pixels of its still layers. A view passes in each new picture, requests an update of
+/// Keeps the last picture and the pixels of its static layers. A view passes in each new picture, requests an update of
 /// the region it gets back, and paints from here. Not thread-safe.
 class PictureSurface {
 public:
@@ -33,7 +33,7 @@ private:
 
     scene::Picture picture_;
     double pixelRatio_ = 0;
-    /// The still layers at the back of `picture_`.
+    /// The static background layers of `picture_`.
     QImage still_;
     PicturePainter painter_;
     SpriteCache sprites_;

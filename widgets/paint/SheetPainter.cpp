@@ -36,7 +36,7 @@ SheetSurface::SheetSurface(const QSize& pixels) : image_(pixels, QImage::Format_
 const QImage& SheetSurface::draw(const scene::Sheet& sheet) {
     const double ratio = image_.width() / sheet.size.width;
     if (ratio < 1) {
-        // Qt does not support pixels larger than logical ones.
+        // Qt does not support a device pixel ratio below 1.
         image_ = toImage(sheet, image_.size());
         changed_ = image_.rect();
         return image_;

@@ -16,8 +16,8 @@ namespace {
 /// When the images take more bytes than this, all are dropped; those in use are soon drawn again.
 constexpr std::size_t kMostBytes = 64U << 20;
 
-/// Hashes shapes by how they look relative to a point. Coordinates are rounded, so that rounding errors do not give the
-/// same thing another key when it moves.
+/// Hashes shapes by how they look relative to a point. Coordinates are rounded, so that rounding errors do not change
+/// an object's key when it moves.
 struct RelativeKey {
     raft::Hasher& hasher;
     scene::Point origin;

@@ -39,7 +39,7 @@ Player::Player(Session& session, QObject* parent) : QObject(parent), session_(se
     });
 }
 
-/// True if nothing is known to come only because a live server has not answered yet.
+/// True if no event is due only because a live server has not answered yet.
 static bool awaitsServer(const Session& session) { return session.live() && session.live()->lives().isBusy(); }
 
 static QString nothingIsDue(const Session& session) {
@@ -123,7 +123,7 @@ void Player::play() {
     runClock();
 }
 
-/// Time would stand still behind a button that says "Pause".
+/// Otherwise time would stand still while the button still says "Pause".
 void Player::rest() {
     pause();
     waitsAt_ = session_.cluster().now();

@@ -25,14 +25,14 @@ public:
 
     /// True from play() to pause(), even while held.
     [[nodiscard]] bool isPlaying() const { return playing_; }
-    /// True while anyone holds playback.
+    /// True while any object holds playback.
     [[nodiscard]] bool isHeld() const { return !holders_.isEmpty(); }
     /// The chosen speed: seconds of logical time per second of wall time.
     [[nodiscard]] double speed() const { return pace().speed(); }
     /// The speed actually reached over the last half second; below speed() when the machine cannot keep up. 0 if
     /// unknown.
     [[nodiscard]] double reachedSpeed() const { return reached_; }
-    /// Whether playback hurries through stretches with nothing in flight.
+    /// Whether playback speeds through periods with nothing in flight.
     [[nodiscard]] bool skipsIdle() const { return pace().skipsIdle(); }
 
     /// How fast logical time passes.
@@ -41,14 +41,15 @@ public:
     /// Advances by `seconds` of wall time, capped at scene::Pace::kLongestTick.
     void advance(double seconds);
 
-    /// Asked when the user lets the run play: true if that was meant for something else, which is done then.
+    /// Sets a hook that is called when the user starts playback. If it returns true, it has handled the request
+    /// instead.
     void setPlayTaker(std::function<bool()> taker) { takesPlay_ = std::move(taker); }
 
-    /// Says why a step or jump was impossible.
+    /// Reports why a step or jump was impossible.
     void explain(const QString& reason) { emit stuck(reason); }
 
 public slots:
-    /// Plays. Where nothing is due, says so and pauses, and plays on as soon as somebody has acted.
+    /// Plays. If nothing is due, reports that and pauses, then resumes after the next action.
     void play();
     void pause();
     void togglePlaying();
@@ -71,9 +72,9 @@ public slots:
     void goToEnd();
 
 public:
-    /// Plays on to just after the first `events` events of this branch, which must be known, and pauses there. However
-    /// far that is, it does not take longer than `longest` seconds. Pausing interrupts it, and going elsewhere ends it.
-    /// Where something happens, it goes `slower` times slower than the chosen speed.
+    /// Plays to just after the first `events` events of this branch, which must be known, and pauses there. However far
+    /// that is, it takes at most `longest` seconds. Pausing interrupts it, and seeking elsewhere cancels it. Where
+    /// something happens, it plays `slower` times slower than the chosen speed.
     void playTo(raft::EventIndex events, double longest, double slower = 1);
 
 signals:
@@ -83,7 +84,7 @@ signals:
     void reachedSpeedChanged();
     /// A step or jump was impossible; says why.
     void stuck(const QString& reason);
-    /// The run is where playTo was to lead.
+    /// The run has reached the target of playTo.
     void arrived();
 
 private:
@@ -97,7 +98,7 @@ private:
     QElapsedTimer clock_;
     QSet<QObject*> holders_;
     bool playing_ = false;
-    /// The time at which play was wanted and nothing was due.
+    /// The time at which playback was requested but nothing was due.
     std::optional<raft::Time> waitsAt_;
     std::function<bool()> takesPlay_;
     double reached_ = 0;

@@ -58,7 +58,7 @@ bool Session::act(const raft::Action& action) {
 const raft::Deed* Session::undoable() const {
     const raft::Deed* last = timeline_.undoable();
     const auto place = last ? raft::placeOf(*last) : std::nullopt;
-    // While the future is hidden, nothing of it can be taken back.
+    // While the future is hidden, nothing in it can be undone.
     const bool isShown =
         !place || !hidesFuture_ || (place->events <= events() && timeline_.includes(place->branch, place->events));
     return isShown ? last : nullptr;
@@ -133,7 +133,7 @@ bool Session::seek(raft::EventIndex events) {
     return reached;
 }
 
-/// Announces another moment, after the branch that is compared has come as far.
+/// Signals a new moment, after the compared branch has caught up with it.
 void Session::move() {
     if (compared_)
         timeline_.extendTo(*compared_, cluster().now(), kLookAhead);
@@ -212,7 +212,7 @@ bool Session::seekNextDifference() {
     return false;
 }
 
-/// True until so many milliseconds have passed.
+/// True until this many milliseconds have passed.
 static scene::Playback::HasTime within(int milliseconds) {
     QElapsedTimer spent;
     spent.start();
@@ -236,8 +236,8 @@ scene::Progress Session::advance(double seconds, int milliseconds) {
 static constexpr raft::EventFilter kLeadership{raft::mark::kLeader | raft::mark::kStepDown | raft::mark::kStop |
                                                raft::mark::kStart};
 
-/// The first or the last event from `from` on and before `to` that changes which server leads. The visit goes forward
-/// from event to event: looking at each one by itself would replay thousands of events for each.
+/// The first or last event from `from` up to but excluding `to` that changes the leader. Visits the events in one
+/// forward pass: looking at each separately would replay thousands of events for each.
 std::optional<raft::EventIndex> Session::leaderChange(raft::Timeline::Visit& visit, raft::EventIndex from,
                                                       raft::EventIndex to, bool first) const {
     std::optional<raft::EventIndex> found;
@@ -297,7 +297,8 @@ bool Session::seekNextLeader() {
         const auto next = timeline_.next(from, kLeadership, static_cast<std::size_t>(last - from));
         if (!next)
             return false;
-        // All that is known by now; what is computed later comes with the next one that may change it.
+        // Cover everything known so far; events computed later are covered with the next one that may change the
+        // leader.
         const raft::EventIndex known = std::min(timeline_.known(), last);
         if (const auto change = leaderChange(visit, *next, known, true))
             return seek(*change + 1);
@@ -403,7 +404,7 @@ bool Session::returnToStory() {
 }
 
 void Session::makeStory(raft::BranchId branch) {
-    // A lesson needs its own run as it is.
+    // A lesson needs its run unchanged.
     if (!timeline_.has(branch) || branch == raft::kMainBranch || isKept(raft::kMainBranch))
         return;
     timeline_.makeStory(branch);
@@ -444,7 +445,7 @@ QString Session::caption() const {
 void Session::changeStructure() {
     captions_.clear();
     if (compared_) {
-        // The other future is the one that was left, unless it is gone.
+        // The other future is the branch that was just left, unless it is gone.
         if (*compared_ == timeline_.branch())
             compared_ = wasOn_;
         if (!timeline_.has(*compared_) || *compared_ == timeline_.branch())

@@ -58,13 +58,13 @@ public:
     QString tryToAct(const raft::Action& action);
     /// Like tryToAct, for callers that cannot show the reason: returns false and emits `refused` with it.
     bool act(const raft::Action& action);
-    /// What undo would take back; null if there is nothing, or if it must not be shown.
+    /// The edit that undo would revert; null if there is none, or if it must not be shown.
     [[nodiscard]] const raft::Deed* undoable() const;
-    /// Takes back the last deed, whatever it was; false if there is none.
+    /// Undoes the last edit, of any kind; false if there is none.
     bool undo();
-    /// Brings back what undo took; false if there is nothing.
+    /// Redoes the last undone edit; false if there is none.
     bool redo();
-    /// Adds a deed that somebody else can take back, such as moving a server on the stage.
+    /// Records an edit that is undone elsewhere, such as moving a server on the stage.
     void note(raft::deed::Elsewhere deed);
     /// Returns to the beginning of the run, with no actions. The old actions stay in their branch.
     void startAgain();
@@ -73,10 +73,11 @@ public:
     /// Replaces this run with another, including its branches and bookmarks. `live` runs its servers, if they are live.
     void replace(raft::Timeline timeline, std::shared_ptr<raft::LiveRun> live = nullptr);
 
-    // ---- Somebody's own servers.
+    // ---- The user's own servers.
     /// What runs them; null unless they are live.
     [[nodiscard]] const std::shared_ptr<raft::LiveRun>& live() const { return live_; }
-    /// Computes what they have done meanwhile, if they keep their own time. Who was at the end stays there.
+    /// Computes what they have done in the meantime, if they run on their own clock. If the current moment was at the
+    /// end, it stays at the end.
     void followLive();
 
     // ---- Safety and origins.
@@ -84,12 +85,12 @@ public:
     [[nodiscard]] std::vector<raft::Violation> violations() const {
         return raft::brokenIn(timeline_, timeline_.branch(), events());
     }
-    /// Looks once more at what the checks have put off while the run went on; call it when the run rests.
+    /// Finishes the checks that were postponed during playback; call it when the run is paused.
     void conclude();
-    /// Branches off just before a rule that is left out made a difference, up to this event, and plays the run again
-    /// with all rules.
+    /// Branches off just before a disabled rule made a difference, up to this event, and replays the run with all rules
+    /// on.
     void followRules(raft::EventIndex event);
-    /// Goes to the event that wrote a value; false if it was so from the beginning.
+    /// Goes to the event that wrote a value; false if it is the initial value.
     bool seekOrigin(const raft::Variable& variable);
     /// Goes to just after the next event in which a rule acts; false if none comes.
     bool seekNextRule(raft::Rule rule);
@@ -98,7 +99,7 @@ public:
     /// Sets a bookmark at the present moment, or changes the caption and the presenter's notes of the one already
     /// there.
     void setBookmark(const QString& caption, const QString& notes = {});
-    /// Changes all captions without a person's doing, for example into another language.
+    /// Changes all captions automatically rather than as a user edit, for example to translate them.
     void changeCaptions(const std::function<void(std::string& caption)>& change);
     /// Removes the bookmark at the present moment; false if there is none.
     bool removeBookmark();
@@ -106,18 +107,18 @@ public:
     /// stops or starts, or links are cut or healed. Can be empty.
     [[nodiscard]] QString caption() const;
 
-    // ---- The story, which is the main branch.
-    /// Whether the present branch is an excursion: something else than the story, in which nobody has told anything.
+    // ---- The main branch.
+    /// Whether the current branch is an excursion: not the main branch, and without bookmarks of its own.
     [[nodiscard]] bool isExcursion() const;
-    /// Goes back to where the story was left; false if it is shown.
+    /// Returns to where the main branch was left; false if the main branch is already shown.
     bool returnToStory();
-    /// Makes a branch the story; the old one stays as a branch.
+    /// Makes a branch the main branch; the old one stays as a branch.
     void makeStory(raft::BranchId branch);
 
-    // ---- Playing. Only a Player lets time pass.
+    // ---- Playing. Only a Player advances time.
     /// Lets `seconds` of wall time pass, computing for at most `milliseconds`.
     scene::Progress advance(double seconds, int milliseconds);
-    /// Leads playback to a place; see scene::Playback.
+    /// Plays to a target; see scene::Playback.
     void playTo(raft::EventIndex events, double longest, double slower) { playback_.playTo(events, longest, slower); }
 
     // ---- Seeking.
@@ -137,7 +138,7 @@ public:
 
     /// Whether to hide everything after the present moment.
     void setHidesFuture(bool hides);
-    /// Whether the main branch stays as it is, whatever is done at its end: a lesson goes on there.
+    /// Whether the main branch stays unchanged even by actions at its end, because a lesson continues there.
     void setKeepsMain(bool keeps) { kept_ = keeps ? std::vector{raft::kMainBranch} : std::vector<raft::BranchId>(); }
 
     // ---- Two futures.
@@ -146,26 +147,26 @@ public:
     [[nodiscard]] std::optional<raft::BranchId> compared() const { return compared_; }
     /// Compares with another branch, which must exist and not be the present one, or with none.
     void compareWith(std::optional<raft::BranchId> branch);
-    /// The branch that is worth comparing with: the one that the present one left, else the latest that left it; none
-    /// if there is only one.
+    /// The best branch to compare with: the current one's parent, else its latest child; none if there is only one
+    /// branch.
     [[nodiscard]] std::optional<raft::BranchId> otherFuture() const;
-    /// Goes on to the next moment at which something else differs; false if none comes.
+    /// Goes to the next moment with a new difference; false if none comes.
     bool seekNextDifference();
 
-    /// The branch that a view was told to show; the present one when it was told none, or when that one is gone, with
-    /// its run or by itself.
+    /// The branch that a view was asked to show; the current one if none was given, or if that branch or its run is
+    /// gone.
     [[nodiscard]] raft::BranchId branchFor(const std::optional<raft::Course>& wanted) const {
         return wanted && timeline_.has(*wanted) ? wanted->branch : timeline_.branch();
     }
 
-    // ---- Switching. A menu can outlive a branch: one that is gone is left alone.
+    // ---- Switching. A menu can outlive a branch, so branches that are gone are ignored.
     /// The branches to show: all or, while the future is hidden, those that led to the present moment.
     [[nodiscard]] std::vector<raft::BranchInfo> branches() const override;
     /// Switches to another branch.
     void switchTo(raft::BranchId branch) override;
     /// Renames a branch. Returns why the name is impossible, in words; empty on success.
     QString rename(raft::BranchId branch, const QString& name);
-    /// Names a server, here and in everything that is exported; an empty name gives it its number back.
+    /// Names a server, here and in all exports; an empty name restores its number.
     void nameServer(raft::ServerId server, const QString& name);
     /// Removes a branch; false for the main branch, which cannot be removed, and for one that is gone. bringBack()
     /// restores it.
@@ -173,13 +174,13 @@ public:
     /// Restores the branch that was removed last, and switches to it; false if there is none.
     bool bringBack();
 
-    /// Says whether the present moment is being dragged along.
+    /// Sets whether the user is scrubbing through the run.
     void setPassing(bool passing);
 
 signals:
     /// The present moment changed, or the state at it.
     void momentChanged();
-    /// The same, but not while somebody passes over many moments: for texts that nobody can read then.
+    /// The same, but not while the user is scrubbing: for texts that could not be read that fast.
     void momentStays();
     /// Actions, branches or the whole run changed: anything cached about events and requests is stale.
     void structureChanged();

@@ -42,7 +42,7 @@ bool UntilRun::comesAgain(const raft::Condition& condition) {
 void UntilRun::start(const raft::Condition& condition, raft::Time within) {
     const raft::Moment since = session_.timeline().moment();
     const bool isToComeAgain = comesAgain(condition) && raft::holds(condition, session_.cluster(), since);
-    // It can be quiet for several events. The others tell of something new after each event.
+    // A quiet period can last several events. The other conditions describe something new after each event.
     const bool waitsForEnd = isToComeAgain && condition.is<raft::condition::Quiet>();
     waiting_.emplace(condition, since, within, waitsForEnd ? raft::Awaited::end : raft::Awaited::condition);
     if (isToComeAgain && !waitsForEnd && session_.timeline().nextTime() <= waiting_->deadline())
@@ -54,7 +54,7 @@ void UntilRun::keepRunning() {
     const raft::ConditionWait waiting = *waiting_;
     const bool waitsForEnd = waiting.awaited() == raft::Awaited::end;
     const auto state = session_.waitFor(waiting, kSlice);
-    // Somebody changed the run as it moved on.
+    // The run was changed while it advanced.
     if (!waiting_)
         return;
     if (state == raft::WaitState::came && !waitsForEnd) {
@@ -70,7 +70,7 @@ void UntilRun::keepRunning() {
             emit notReached(sayText(waiting.failureText(session_.cluster())));
         return;
     }
-    // The condition no longer holds, so its next time can come.
+    // The condition no longer holds, so it can come true again.
     if (state == raft::WaitState::came)
         waiting_.emplace(waiting.condition(), waiting.since(), waiting.deadline() - waiting.since().time);
     emit progressed();

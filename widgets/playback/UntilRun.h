@@ -8,7 +8,7 @@
 
 #include <optional>
 
-/// Runs on until a condition holds.
+/// Runs until a condition holds.
 namespace raftarium {
 
 /// Runs a session until a condition holds, a slice at a time, so that the window stays responsive and the user can
@@ -24,13 +24,13 @@ public:
     /// How much of the waiting time has passed, from 0 to 1.
     [[nodiscard]] double share() const;
 
-    /// Whether a condition tells of a moment that comes again and again, such as "nothing is in flight", and not of a
-    /// state that lasts, such as "S1 leads".
+    /// Whether a condition describes a recurring moment, such as "nothing is in flight", rather than a lasting state,
+    /// such as "S1 leads".
     [[nodiscard]] static bool comesAgain(const raft::Condition& condition);
 
-    /// Starts waiting at the present moment, for at most `within` microseconds. If the condition already holds, it is
-    /// reached, and the session stays where it is. But if it comes again, the run goes on to the next time, so that
-    /// repeated calls lead from one time to the next.
+    /// Starts waiting at the current moment, for at most `within` microseconds. If the condition already holds, it
+    /// counts as reached and the session stays where it is. A recurring condition instead runs to its next occurrence,
+    /// so that repeated calls step from one to the next.
     void start(const raft::Condition& condition, raft::Time within);
     /// Stops waiting; the session returns to where it started.
     void cancel();

@@ -37,12 +37,12 @@ public:
     [[nodiscard]] bool shows(const raft::Bookmark& bookmark) const {
         return !captionsUntil_ || bookmark.branch != raft::kMainBranch || bookmark.events <= *captionsUntil_;
     }
-    /// The stretch that the strip and the charts show; none while they show the whole run.
+    /// The time span that the strip and the charts show; none while they show the whole run.
     [[nodiscard]] const std::optional<scene::Stretch>& zoom() const { return zoom_; }
-    /// The stretch that the space-time diagram and the clients' history show; none while neither is visible.
+    /// The time span that the space-time diagram and the client history show; none while neither is visible.
     [[nodiscard]] const std::optional<scene::Stretch>& closeUp() const { return closeUp_; }
 
-    /// Where a picture that fills a widget is drawn.
+    /// The canvas for a picture that fills a widget.
     [[nodiscard]] scene::Canvas canvasFor(const QWidget& widget) const;
 
 public slots:
@@ -56,7 +56,7 @@ public slots:
     void setTextLimit(double limit);
     void setHideHeartbeats(bool hide);
     void setShowKeys(bool show);
-    /// Gives time the same room everywhere on the strip of a log, too; otherwise its lines have the same.
+    /// Makes the strip linear in time even for a log; otherwise the log's lines are evenly spaced.
     void setEvenTime(bool even);
     void setReducedMotion(bool reduced);
     /// Large text, for a projector.
@@ -67,15 +67,16 @@ public slots:
     void place(raft::ServerId server, scene::Point share);
     /// Returns all servers to the ellipse.
     void resetPlaces();
-    /// Tells the session that servers were moved from these places to where they are now, so that undo knows it.
+    /// Records in the session that servers were moved from these places to their current ones, so that it can be
+    /// undone.
     void noteMove(Session& session, const std::map<raft::ServerId, scene::Point>& before);
-    /// Keeps a line that was drawn to part servers, as shares of the stage's size.
+    /// Stores a line drawn to partition the servers, as shares of the stage's size.
     void addPartingLine(const std::vector<scene::Point>& line);
-    /// Changes the stage as a lesson wants it.
+    /// Changes the stage as a lesson requires.
     void setLesson(const scene::LessonView& lesson);
-    /// Leaves out the captions that the first branch has after so many events: in a lesson, they can be the answer.
+    /// Hides the first branch's captions after this many events: in a lesson, they could give away the answer.
     void setCaptionsUntil(const std::optional<raft::EventIndex>& events);
-    /// Takes over the lines of another view.
+    /// Copies the lines of another view.
     void setPartingLines(const std::vector<std::vector<scene::Point>>& lines);
 
 public:

@@ -18,7 +18,7 @@ class ProtocolFields;
 class TimingFields;
 class WeatherFields;
 
-/// Asks for the servers, seed, load, times, weather and options of a new run. Each topic has a page, and one line
+/// Asks for the servers, seed, load, times, random faults and options of a new run. Each topic has a page, and one line
 /// always summarizes what will start.
 class NewRunDialog : public QDialog {
     Q_OBJECT

@@ -26,7 +26,7 @@ public:
 
     /// Shows these options. A number that is being edited keeps its value.
     void setOptions(const raft::Options& options);
-    /// Disables the options that one server cannot have for itself; their tool tips say why.
+    /// Disables the options that cannot be set for a single server; their tool tips say why.
     void limitToOneServer();
     /// The options as entered.
     [[nodiscard]] const raft::Options& options() const { return options_; }
@@ -36,7 +36,7 @@ signals:
     void changed(const raft::action::SetOptions& set);
 
 private:
-    /// Adds a field with this name. Those of options have their names in files.
+    /// Adds a field with this name. The field for an option uses the option's name in files.
     QCheckBox* addBox(const char* name, const QString& words);
     QSpinBox* addBox(const char* name, const QString& words, std::uint32_t low, std::uint32_t high);
     void addSwitch(const char* option, const QString& words);

@@ -14,7 +14,7 @@ class QSpinBox;
 /// Random faults.
 namespace raftarium {
 
-/// Shows and edits the weather: one of the named presets, or custom rates.
+/// Shows and edits the random faults: one of the named presets, or custom rates.
 class WeatherFields : public QWidget {
     Q_OBJECT
 
@@ -22,11 +22,11 @@ public:
     explicit WeatherFields(QWidget* parent = nullptr);
 
     [[nodiscard]] const raft::Weather& weather() const { return weather_; }
-    /// Shows a weather without emitting `changed`.
+    /// Shows these random faults without emitting `changed`.
     void setWeather(const raft::Weather& weather);
 
 signals:
-    /// The user changed the weather.
+    /// The user changed the random faults.
     void changed(const raft::Weather& weather);
 
 private:

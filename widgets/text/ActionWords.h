@@ -33,7 +33,7 @@ QString messageKindWords(raft::MessageKind kind);
 /// How a read is served: "ReadIndex", "a lease".
 QString readModeWords(raft::ReadMode mode);
 
-/// The name of the weather at `position` in raft::weatherNames(): "none", "moderate", "heavy".
+/// The name of the random fault level at `position` in raft::weatherNames(): "none", "moderate", "heavy".
 QString weatherWords(std::size_t position);
 /// A short summary of a load: "no load", "40 commands a second", "3 clients".
 QString loadWords(const raft::Load& load);

@@ -12,7 +12,7 @@ namespace raftarium {
 /// The translated text, with its arguments filled in: pictureWords().say(), for widgets.
 QString sayText(const raft::Text& text);
 
-/// Puts texts that are kept with a run into the language of the window.
+/// Translates texts that are stored with a run into the window's language.
 raft::Text::Wording logWording();
 
 /// The translated template, with its placeholders.
@@ -29,11 +29,11 @@ QString headlineWords(const raft::Headline& headline);
 
 /// The translated error on one line: "/servers: there is none; allowed: 1 to 101".
 QString errorText(const raft::Error& error);
-/// The same for several, a line each.
+/// The same for several errors, one line each.
 QStringList errorTexts(const std::vector<raft::Error>& errors);
 
-/// The error as a sentence about an attempted action: "S1 is stopped; restart it first". The cluster tells whether the
-/// error is about a server, whose name then begins the sentence.
+/// The error as a sentence about an attempted action: "S1 is stopped; restart it first". The cluster is used to check
+/// whether the error is about a server, whose name then begins the sentence.
 QString errorText(const raft::Error& error, const raft::Cluster& cluster);
 
 /// The translated words for pictures.

@@ -11,7 +11,7 @@ namespace raftarium {
 
 namespace {
 
-/// Describes the deed that it visits.
+/// Describes the edit that it visits.
 struct DeedWriter {
     Q_DECLARE_TR_FUNCTIONS(raftarium::DeedWriter)
 

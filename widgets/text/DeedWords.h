@@ -5,10 +5,10 @@
 
 #include <QString>
 
-/// Branches and deeds in words.
+/// Branches and edits in words.
 namespace raftarium {
 
-/// The name of a branch, which must exist. Names that the program gave are translated.
+/// The name of a branch, which must exist. Generated names are translated.
 QString branchWords(const raft::Timeline& timeline, raft::BranchId branch);
 
 /// What was done, in a few words, as menus show it after "Undo:": "stop S2", "the caption “S1 leads”".

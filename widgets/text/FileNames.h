@@ -12,10 +12,10 @@ namespace raftarium {
 /// A title as the name of a file, without its extension: "two-leaders". "raft" if nothing is left of it.
 QString fileNameFor(const QString& title);
 
-/// The path or, if something is there, the first one like it that is free: "run-2.raft".
+/// The path or, if it is taken, the first free variant: "run-2.raft".
 QString freePath(const QString& path);
 
-/// The name of a file as the system spells it, which is how `raftcore` takes names.
+/// A file name in the system's encoding, which is how `raftcore` takes names.
 std::string systemName(const QString& path);
 std::vector<std::string> systemNames(const QStringList& paths);
 

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-// Reads the messages of a program, and writes some like them.
+// Reads a program's messages, and writes new ones in the same format.
 
 namespace raft {
 
@@ -11,7 +11,7 @@ namespace own {
 
 namespace {
 
-/// A lab has its fields in `args`, beside the bytes that it sends.
+/// A lab has its fields in `args`, next to the bytes that it sends.
 const Json& fieldsOf(const Json& message) {
     const auto args = message.find("args");
     return args != message.end() && args->is_object() ? *args : message;
@@ -25,7 +25,8 @@ bool isReply(const Json& message, const std::string& type) {
     return std::any_of(kEndings.begin(), kEndings.end(), ends);
 }
 
-/// By its name, or else by its fields. What is none of the paper's is carried as a ReadIndex, which changes nothing.
+/// Identified by name, or else by fields. A message that is not in the paper is carried as a ReadIndex, which changes
+/// nothing.
 MessageKind kindOf(const Json& message) {
     const std::string type = plain(message["type"].get<std::string>());
     const Json& fields = fieldsOf(message);
@@ -58,7 +59,7 @@ struct BodyReader {
         isExact = isExact && value.has_value();
         return notNegative(value ? *value + shift : 0);
     }
-    /// What is not understood is no refusal.
+    /// A value that is not understood doesn't count as a refusal.
     [[nodiscard]] bool isYes(const char* meaning, const char* otherwise) const {
         const Json* value = fieldOf(fields, meaning);
         value = value ? value : fieldOf(fields, otherwise);
@@ -93,7 +94,7 @@ struct BodyReader {
         const auto entries = list ? entriesOf(*list) : std::vector<OwnEntry>();
         isExact = isExact && entries.has_value();
         for (const OwnEntry& each : entries.value_or(std::vector<OwnEntry>())) {
-            // Some send the entry before the first one, too.
+            // Some programs also send the dummy entry before the first one.
             if (each.term > 0)
                 body.entries.push_back(each.entry());
         }
@@ -113,7 +114,7 @@ void learn(const Json& json, const Message& message, Dialect& dialect) {
         dialect.entry = onOneLine(entries->back());
 }
 
-/// Sets a field under the name that it has; false if it has none.
+/// Sets a field under the program's name for it; false if there is no such field.
 bool set(Json& object, const char* meaning, Json value) {
     const Json* field = fieldOf(object, meaning);
     if (field)
@@ -135,7 +136,7 @@ bool setAppend(Json& fields, const AppendEntries& append, const Dialect& dialect
     if (!set(fields, "entries", entries))
         fields["entries"] = std::move(entries);
     set(fields, "leaderCommit", static_cast<std::int64_t>(append.leaderCommit) - dialect.stateShift);
-    // The example says how the program writes the beginning of a log.
+    // For the beginning of a log, keep the values from the program's own example.
     return append.prevLogIndex == 0 ||
            (set(fields, "prevLogIndex", static_cast<std::int64_t>(append.prevLogIndex) - shift) &&
             set(fields, "prevLogTerm", append.prevLogTerm));

@@ -10,7 +10,7 @@
 
 namespace raft::own {
 
-/// The paper's name, and then others, the likeliest first.
+/// The paper's name, then its aliases, the likeliest first.
 static constexpr const char* kNames[] = {
     "currentTerm curterm currterm termid nowterm term",
     "votedFor votefor votedfore votesfor votedto voteto vote voted",
@@ -81,7 +81,7 @@ const Json* fieldOf(const Json& object, std::string_view meaning) {
 std::optional<std::int64_t> wholeOf(const Json* value) {
     if (!value || !value->is_number())
         return std::nullopt;
-    // Some libraries write every number with a point.
+    // Some libraries write every number with a decimal point.
     const auto real = value->get<double>();
     if (std::abs(real) > static_cast<double>(kMaximumSeed) || real != std::floor(real))
         return std::nullopt;
@@ -102,7 +102,7 @@ Entry OwnEntry::entry() const {
 
 std::optional<std::string> commandOf(const Json& object) {
     const Json* command = fieldOf(object, "command");
-    // Some wrap an entry around what they will apply.
+    // Some programs wrap the value that they will apply in an entry.
     for (auto each = object.begin(); !command && object.is_object() && each != object.end(); ++each)
         command = fieldOf(*each, "command");
     if (const Json* inner = command ? fieldOf(*command, "command") : nullptr)
@@ -138,7 +138,7 @@ static std::optional<std::vector<const Json*>> itemsOf(const Json& value) {
     return value.is_structured() ? std::optional(std::move(list)) : std::nullopt;
 }
 
-/// Some keep terms and commands in two lists.
+/// Some programs keep terms and commands in two lists.
 static std::optional<std::vector<OwnEntry>> zipped(const Json& terms, const Json& commands) {
     if (!commands.is_array() || commands.size() != terms.size())
         return std::nullopt;

@@ -8,10 +8,10 @@
 
 namespace raft::own {
 
-/// A name without case and without anything but letters.
+/// A name reduced to its letters, in lower case.
 std::string plain(std::string_view name);
 
-/// How good a name is for what the paper calls `meaning`: 0 is the best; nothing if it is none for that.
+/// How well a name matches what the paper calls `meaning`: 0 is the best; nothing if it doesn't match.
 std::optional<std::size_t> rankOf(std::string_view name, std::string_view meaning);
 
 /// The field of an object with the best name for `meaning`; null if there is none.
@@ -22,7 +22,7 @@ std::optional<std::int64_t> wholeOf(const Json* value);
 /// A term or an index; programs write "none" as a negative number, which becomes 0.
 inline std::uint64_t notNegative(std::int64_t value) { return value < 0 ? 0 : static_cast<std::uint64_t>(value); }
 
-/// An entry as a program tells it.
+/// An entry as a program reports it.
 struct OwnEntry {
     std::int64_t term = 0;
     std::optional<std::string> command{};
@@ -31,10 +31,10 @@ struct OwnEntry {
     [[nodiscard]] Entry entry() const;
 };
 
-/// The command in an entry, or in what a program says that it has applied.
+/// The command in an entry, or in a program's report of what it has applied.
 std::optional<std::string> commandOf(const Json& object);
 
-/// The entries in a value, however deep it has them; nothing if it holds none.
+/// The entries in a value, however deeply nested; nothing if it holds none.
 std::optional<std::vector<OwnEntry>> entriesOf(const Json& value);
 
 /// Reads a message of server `from`, and learns from it. An error names the field and what is allowed.

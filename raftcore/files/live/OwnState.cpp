@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-// Reads a server's variables, and says which of them are the paper's.
+// Reads a server's variables, and maps them to the paper's.
 
 namespace raft::own {
 
@@ -30,7 +30,7 @@ struct StateReader::Found {
         }
     }
 
-    /// The variable with the best name among those that `fit`. What stands in a struct counts less.
+    /// The variable with the best name among those that `fit`. Variables nested in a struct rank lower.
     const Json* take(const char* meaning, const auto& fits) {
         Variable* best = nullptr;
         std::size_t bestRank = std::string::npos;
@@ -67,7 +67,7 @@ static std::optional<Role> roleNamed(const std::string& value) {
     return says("lead") ? std::optional(Role::leader) : std::nullopt;
 }
 
-/// Whoever uses the paper's own names has to give them the paper's values.
+/// A variable with one of the paper's names must have the paper's type.
 static Expected<void> checkTypes(const Json& state) {
     if (!state.is_object())
         return wrongValue("state", state, QT_TRANSLATE_NOOP("text", "allowed: an object"));
@@ -127,7 +127,7 @@ Expected<void> StateReader::findLog(Found& found, const Json& state) {
     if (base > static_cast<std::int64_t>(kMaximumStartIndex))
         return wrongValue("state/lastIncludedIndex", base,
                           {QT_TRANSLATE_NOOP("text", "allowed: 0 to %1"), {number(kMaximumStartIndex)}});
-    // A log that could not be read once it had entries is not read while it is empty either.
+    // A log that was unreadable when it had entries is also ignored while it is empty.
     const Json* terms = fieldOf(state, "logTerms");
     std::optional<std::vector<OwnEntry>> entries;
     if (dialect_.isLearning || (dialect_.traits.parts & part::kLog) != 0) {
@@ -168,11 +168,11 @@ void StateReader::cutBehind(std::optional<std::int64_t> last, std::vector<OwnEnt
         entries.resize(end);
 }
 
-/// Keeps what is the same, so that the logs of all moments share their entries.
+/// Keeps the unchanged entries, so that the logs of all moments share them.
 void StateReader::readLog(const std::vector<OwnEntry>& entries, std::int64_t base, std::int64_t baseTerm) {
     if (dialect_.isLearning && !dialect_.dummies)
         dialect_.dummies = entries.size();
-    // Some have no entry before the first one until there is a first one.
+    // Some programs add the dummy entry only with the first real one.
     std::size_t dummies = std::min(dialect_.dummies.value_or(0), entries.size());
     while (dummies < entries.size() && entries[dummies].term <= 0)
         ++dummies;

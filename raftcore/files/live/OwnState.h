@@ -7,7 +7,7 @@
 
 namespace raft::own {
 
-/// The paper's state, out of variables with their author's names and out of the messages that were sent.
+/// Derives the paper's state from a program's own variables and from the messages that it sent.
 class StateReader {
 public:
     /// The dialect must outlive this object.
@@ -15,7 +15,7 @@ public:
 
     /// Takes a line with `state`. An error names the field and what is allowed.
     Expected<void> read(const Json& line, std::uint32_t servers);
-    /// Puts the state into an output, which has its messages already.
+    /// Adds the state to an output that already has its messages.
     void tell(LiveOutput& output);
 
 private:
@@ -33,13 +33,13 @@ private:
     Dialect& dialect_;
     KnownState said_;
     std::optional<Log> log_;
-    /// The entries of the log as they were told.
+    /// The entries of the log as they were reported.
     std::vector<OwnEntry> entries_;
     Shared<std::vector<OwnVariable>> variables_;
-    /// What GetState says, and the value of the variable for the role, which is often a number.
+    /// The result of GetState, and the value of the role variable, which is often a number.
     std::optional<bool> leads_;
     std::string roleValue_;
-    /// The role that its messages have last shown, in which term, and what the variable held then.
+    /// The role that the server's messages last showed, in which term, and the variable's value at that time.
     Role shown_ = Role::follower;
     Term shownTerm_ = 0;
     std::string shownValue_;

@@ -142,7 +142,7 @@ LiveOutput ServerLines::finish(Time time) {
     output.time = std::exchange(acted_, std::nullopt).value_or(changed_.value_or(time));
     changed_.reset();
     output.disk = disk_;
-    // What threads send in one instant has no order of its own.
+    // Messages that threads send in the same instant have no inherent order.
     std::stable_sort(output.sent.begin(), output.sent.end(),
                      [](const LiveMessage& a, const LiveMessage& b) { return a.message.to < b.message.to; });
     state_->tell(output);

@@ -4,7 +4,7 @@
 #include "raftcore/files/live/Dialect.h"
 #include "raftcore/values/Error.h"
 
-// The JSON lines between Raftarium and one process, as docs/your-own-raft.md has them.
+// The JSON lines between Raftarium and one process, as specified in docs/your-own-raft.md.
 
 namespace raft {
 
@@ -19,13 +19,13 @@ public:
     explicit ServerLines(Dialect& dialect);
     ~ServerLines();
 
-    /// The line for an input, without its end. `start` comes first.
+    /// The line for an input, without a line break. `start` comes first.
     std::string lineOf(const LiveInput& input);
 
     /// Takes a line of the process; true if it says that the input is done. An error names the field and what is
     /// allowed.
     Expected<bool> read(std::string_view line);
-    /// All that was read since the last call; `time` is that of the input.
+    /// Everything read since the last call; `time` is the input's time.
     LiveOutput finish(Time time);
 
 private:

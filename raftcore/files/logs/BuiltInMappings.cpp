@@ -45,7 +45,7 @@ LogMapping hashicorpRaft() {
         .lines = {
             {R"~(ID:(?<name>\S+) Address:(?<server>[^\s}]+))~", {}},
             {R"~(voting for self\W.*\bid\W+(?<name>[^\s"]+))~", {}},
-            // A candidate's first vote is mostly its own.
+            // A candidate's first vote is usually its own.
             {R"~([Vv]ote granted: from=(?<name>\S+) term=\d+ tally=1\b)~", {}},
             {R"~([Vv]ote granted(?:: from=| from )(?<from>\S+) (?:term=|in term )(?<term>\d+))~", kVoteArrives},
             {R"~("vote granted".*"from":"(?<from>[^"]+)".*"term":(?<term>\d+))~", kVoteArrives},
@@ -68,7 +68,7 @@ LogMapping nats() {
             {R"~(RAFT \[(?<server>\w+) - (?<group>[^\]]+)\] Switching to (?<role>\w+))~", {}},
             {R"~(RAFT \[(?<server>\w+) - (?<group>[^\]]+)\] Sending out voteRequest \{term:(?<currentTerm>\d+) lastTerm:(?<lastLogTerm>\d+) lastIndex:(?<lastLogIndex>\d+))~",
              {{"role", "candidate"}}},
-            // It names the term that the voter was in before.
+            // The line gives the voter's previous term.
             {R"~(RAFT \[(?<server>\w+) - (?<group>[^\]]+)\] Received a voteResponse &\{term:\d+ peer:(?<from>\w+) granted:true)~",
              kVoteArrives},
             {R"~(RAFT \[(?<server>\w+) - (?<group>[^\]]+)\] AppendEntry updating leader to "(?<from>\w+)")~",
@@ -110,7 +110,7 @@ LogMapping raftRs() {
 }
 
 LogMapping atomix() {
-    // The braces hold the partition. The broker stands in the thread's name, or in the file's.
+    // The braces hold the partition. The broker appears in the thread's name, or in the file's.
     const std::string server = R"~((?:(?:raft-server|Broker)-(?<server>\d+)\b.*)?RaftServer\{(?<group>[^}]+)\}.*)~";
     return {.id = "atomix",
             .title = "Zeebe (Camunda) and other users of Atomix",
@@ -144,7 +144,7 @@ LogMapping braft() {
             .sign = "become leader of group|start vote and grant vote self|start pre_?[Vv]ote",
             .lines = {
                 {server + R"~((?=.*become leader of group).*?term[ =](?<currentTerm>\d+))~", {{"role", "leader"}}},
-                // It names the term before the campaign.
+                // The line gives the term before the campaign.
                 {server + ".*start vote and grant vote self", {{"role", "candidate"}}},
                 {server + R"~(term (?<currentTerm>\d+) start pre_?[Vv]ote)~", {{"role", "preCandidate"}}},
                 {server + R"~(.*step[Dd]own.*new_?[Tt]erm[ =](?<currentTerm>\d+))~", {{"role", "follower"}}},

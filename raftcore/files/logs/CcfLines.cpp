@@ -4,7 +4,8 @@
 
 #include <algorithm>
 
-// Reads what CCF writes for its TLA+ model: an object a line, with the tag "raft_trace". Its times only count.
+// Reads what CCF writes for its TLA+ model: one object per line, with the tag "raft_trace". Its timestamps are only
+// counters.
 
 namespace raft {
 
@@ -60,7 +61,7 @@ public:
         // The new entry is not counted yet.
         line.length = function == "replicate" ? countIn(*event, "seqno") : countIn(*state, "last_idx");
         const Json* packet = fieldIn(*event, "packet");
-        // Older files spell it so.
+        // The spelling in older files.
         if (!packet)
             packet = fieldIn(*event, "paket");
         if (auto message = packet ? ccfMessage(*packet) : std::nullopt) {

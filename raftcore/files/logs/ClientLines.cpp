@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <array>
 
-// Joins questions and answers, and puts them into the words of our own store where it knows them.
+// Pairs requests with answers, and translates them into our store's commands where possible.
 
 namespace raft {
 
@@ -62,8 +62,8 @@ void ClientSeats::know(const ClientCall& call) {
         foreign_.insert(call.key);
 }
 
-/// Of a key with commands that our store does not have, reads are the program's own words, too: nobody here can tell
-/// what they have to find.
+/// If a key has commands that our store lacks, its reads keep the program's own wording too, since their expected
+/// results are unknown.
 Command ClientSeats::commandOf(const ClientCall& call) const {
     switch (call.kind) {
     case Kind::read:
@@ -84,7 +84,7 @@ std::uint64_t ClientSeats::takeSeat(const std::string& client) {
     if (last != seats_.end() && taken_.count(last->second) == 0) {
         seat = last->second;
     } else if (!left_.empty()) {
-        // Who never learned of an answer does not come back; in Jepsen, another one takes its place.
+        // A client that never got its answer doesn't come back; in Jepsen, a new one takes its place.
         seat = *left_.begin();
     } else if (used_ < kMaximumClients) {
         seat = ++used_;
@@ -115,7 +115,7 @@ std::vector<Observation> ClientSeats::hear(const ClientLine& line, std::size_t s
         open_.erase(found);
         taken_.erase(open.seat);
         ClientCall& call = calls[open.call];
-        // Whoever asks anew has no answer to what it asked before.
+        // A new request means that the client's previous one went unanswered.
         const Heard heard = line.question ? Heard::unknown : heardOf(line, call);
         if (open.seat != 0) {
             if (heard == Heard::unknown)

@@ -13,35 +13,34 @@
 #include <utility>
 #include <vector>
 
-// What lines say of clients: a question in one, its answer in a later one. Internal to raftcore/files.
+// Log lines about clients: a request in one line, its answer in a later one. Internal to raftcore/files.
 
 namespace raft {
 
-/// What a client asks, or hears.
+/// A client's request or answer.
 struct ClientLine {
     /// Its name in the log.
     std::string client{};
-    /// What joins an answer to its question where a client asks several things at once; usually empty.
+    /// Matches an answer to its request if a client has several requests open; usually empty.
     std::string call{};
-    /// What it asks; absent if it hears.
+    /// The request; absent for an answer.
     std::optional<ClientCall> question{};
-    /// What it hears: that nothing was done, that nobody knows, or else a value, if there is one.
+    /// The answer: refused, outcome unknown, or else a value, if there is one.
     bool isRefused = false;
     bool isLost = false;
     std::optional<std::string> answer{};
 };
 
-/// The question in "get x", "set x 1", "cas x 1 2" or "append x 1", or in the other names that these have; nothing if
-/// it is none of them.
+/// The request in "get x", "set x 1", "cas x 1 2" or "append x 1", or their synonyms; nothing for anything else.
 std::optional<ClientCall> callIn(std::string_view words);
 
-/// The clients of a run. Each that waits for an answer has a number of its own; more than `kMaximumClients` do not.
+/// The clients of a run. Each client that waits for an answer has its own number, up to `kMaximumClients`.
 class ClientSeats {
 public:
-    /// Takes the questions of a run, which tell how each key is used.
+    /// Takes the requests of a run, which show how each key is used.
     void know(const ClientCall& call);
-    /// What a line says, as what is seen of its client; nothing for an answer without a question. `step` is the
-    /// position of the first such observation, and `calls` gets the question or its answer.
+    /// Turns a line into observations of its client; nothing for an answer without a request. `step` is the position of
+    /// the first such observation, and `calls` receives the request or its answer.
     std::vector<Observation> hear(const ClientLine& line, std::size_t step, std::vector<ClientCall>& calls);
 
 private:
@@ -56,10 +55,10 @@ private:
     /// Keys whose commands our own store does not have.
     std::set<std::string> foreign_;
     std::map<std::pair<std::string, std::string>, Open> open_;
-    /// Where each client sat last.
+    /// The number (seat) that each client had last.
     std::map<std::string, std::uint64_t> seats_;
     std::set<std::uint64_t> taken_;
-    /// The seats of clients that never learned of an answer, and how many seats anybody has had.
+    /// The seats of clients that never got their answer, and the number of seats used so far.
     std::set<std::uint64_t> left_;
     std::uint64_t used_ = 0;
 };

@@ -8,11 +8,11 @@
 #include <optional>
 #include <string>
 
-// What a line of text hints at besides what it says. Internal to raftcore/files.
+// Hints in a line of text, beyond what it states. Internal to raftcore/files.
 
 namespace raft {
 
-/// How a line tells the role of its server, the weakest way first.
+/// How a line indicates its server's role, the weakest evidence first.
 enum class Claim : std::uint8_t {
     none,
     heard,   ///< another server says so
@@ -21,14 +21,14 @@ enum class Claim : std::uint8_t {
     becomes, ///< "becomes leader"
 };
 
-/// What `inferFromClues` needs to know of a line of text.
+/// What `inferFromClues` needs to know about a line of text.
 struct Clue {
     /// The same for lines of one template, or of one expression of a mapping.
     std::uint32_t kind = 0;
     Claim claim = Claim::none;
-    /// A mapping says what it means.
+    /// A mapping defines the line's meaning.
     bool isMapped = false;
-    /// Somebody has said what every line of the log means, so its terms are believed in any order.
+    /// The meaning of every line of the log was specified, so its terms are trusted in any order.
     bool isExact = false;
     /// The line names no server, and the log can hold the lines of several.
     bool isSpeakerGuessed = false;
@@ -36,15 +36,15 @@ struct Clue {
     bool isVoteHeld = false;
     /// The vote may never have left its server: it "accepts the request", or crashes before its disk has it.
     bool isVoteVague = false;
-    /// The term is inferred, and the lines allow another one.
+    /// The term is inferred, and the lines also allow a different one.
     bool isTermGuessed = false;
     /// The word for a start can also mean that a command begins.
     bool isStartVague = false;
-    /// The campaign can be one for pre-votes, in a term that is not entered yet.
+    /// The campaign may be for pre-votes, for a term that the server hasn't entered yet.
     bool mayBePreVote = false;
-    /// Its server has outlived its run.
+    /// The line's server has outlived its run.
     bool isStraggler = false;
-    /// It begins a run because a test says its name, and none has said that it is over.
+    /// The line begins a run because a test printed its name, although no test reported its end.
     bool followsTitle = false;
     /// A server that the line takes for a leader or a candidate, and the term of its message.
     std::string other{};
@@ -52,9 +52,9 @@ struct Clue {
     std::optional<Term> otherTerm{};
     /// The first index that its server deletes from its log.
     std::optional<Index> cut{};
-    /// A server that its message goes to.
+    /// The receiver of the line's message.
     std::string peer{};
-    /// Why what the line seems to show is no wrong step.
+    /// Why the line's apparent violation doesn't count as a wrong step.
     std::optional<Doubt> doubt{};
 };
 

@@ -8,25 +8,26 @@
 #include <functional>
 #include <utility>
 
-// Only what no correct server could do otherwise is concluded, and what a line says itself always counts.
+// Infers only what every correct server must do; what a line states itself always takes precedence.
 
 namespace raft {
 
 namespace {
 
-/// The most entries that are made up one by one. A number in a line is no reason to take all memory.
+/// The most entries that are made up one by one, so that a large number in a line cannot exhaust memory.
 constexpr Index kLongestStretch = 10'000;
 
 void follows(LogLine& line, std::uint8_t part) { line.follows = static_cast<std::uint8_t>(line.follows | part); }
 
-/// True if a part of the state can be concluded. From a message that no line has sent, only what its server never tells
-/// itself; nor does anybody say which request such an answer answers.
+/// True if a part of the state can be inferred. A message whose sending was not logged only yields parts that its
+/// server never reports itself, and an inferred reply doesn't identify its request.
 bool can(const LogLine& line, const Speaker& known, std::uint8_t part) {
     const int ofAnswers = line.message->message.isReply() ? part::kLog | part::kCommitIndex : 0;
     return !line.message->joint.isUntold || ((known.tells | ofAnswers) & part) == 0;
 }
 
-/// Says that the log ends so. The first that is known of a short one is told from its beginning.
+/// Sets the log's ending. If this is the first information about a short log, it is padded with unknown entries from
+/// the beginning.
 void setEnding(LogLine& line, const Speaker& known, LogEnding ending) {
     if (known.log.size() == 0 && ending.prevLogIndex <= kLongestStretch)
         ending.entries.insert(ending.entries.begin(), static_cast<std::size_t>(std::exchange(ending.prevLogIndex, 0)),
@@ -35,7 +36,7 @@ void setEnding(LogLine& line, const Speaker& known, LogEnding ending) {
     follows(line, part::kLog);
 }
 
-/// The entries of a message, with the one before them if that is news.
+/// The entries of a message, plus the preceding entry if it was not yet known.
 LogEnding endingIn(const AppendEntries& append, const SaidLog& log) {
     LogEnding ending{append.prevLogIndex, append.entries};
     if (append.prevLogIndex > log.size() || (append.prevLogIndex != 0 && log.at(append.prevLogIndex).term == 0)) {
@@ -45,7 +46,7 @@ LogEnding endingIn(const AppendEntries& append, const SaidLog& log) {
     return ending;
 }
 
-/// A lower number can be old news: leaders send what is committed as far as the receiver holds it.
+/// A lower number can be stale: leaders send the commit index only as far as the receiver holds the entries.
 void raiseCommit(LogLine& line, const Speaker& known, Index index) {
     if (line.state.commitIndex || known.isCommitSaid || !can(line, known, part::kCommitIndex) ||
         index <= known.commitIndex)
@@ -66,7 +67,7 @@ void drawFromSending(LogLine& line, const Speaker& known, AppendEntries& append)
     raiseCommit(line, known, append.leaderCommit);
 }
 
-/// Who accepts entries holds them, behind the entry that they follow.
+/// A server that accepts entries holds them, after the entry that they follow.
 void accept(LogLine& line, const Speaker& known) {
     const auto& append = std::get<AppendEntries>(known.request->message.body);
     const SaidLog& log = known.log;
@@ -80,7 +81,7 @@ void accept(LogLine& line, const Speaker& known) {
                 break;
             ending.entries[at] = log.at(held + 1);
         }
-        // What stands behind entries that it had already stays.
+        // If the server already had these entries, any later entries stay.
         const Index size = held == last ? std::max(last, log.size()) : last;
         const bool isNews =
             held < last || size > log.size() || (ending.prevLogIndex < append.prevLogIndex && append.prevLogTerm != 0);
@@ -102,7 +103,7 @@ void drawFromMessage(LogLine& line, Speaker& known) {
     }
     if (line.kind != LineKind::send || said.from != line.server)
         return;
-    // A message that was long on its way tells of another term.
+    // A long-delayed message can be from a different term.
     const bool provesTerm = said.message.provesTerm() && said.message.term != 0;
     if (provesTerm && !line.state.currentTerm && can(line, known, part::kCurrentTerm) &&
         said.message.term >= known.term) {
@@ -138,7 +139,7 @@ void drawFromMessage(LogLine& line, Speaker& known) {
     }
 }
 
-/// Only the length of the log was said. New entries of a leader are of its term.
+/// Only the length of the log was reported. A leader's new entries have its term.
 void drawFromLength(LogLine& line, const Speaker& known) {
     const Index length = *line.length;
     if (length == known.log.size())
@@ -150,7 +151,7 @@ void drawFromLength(LogLine& line, const Speaker& known) {
     setEnding(line, known, {length - told, std::vector<Entry>(static_cast<std::size_t>(told), each)});
 }
 
-/// Leaves of a whole log what is new in it. Otherwise a run would grow with the square of its length.
+/// Reduces a whole log to its new part. Otherwise a run would grow with the square of its length.
 void takeNews(LogLine& line, const SaidLog& log) {
     const SaidLog& whole = *line.wholeLog;
     const Index first = line.isSnapshot ? whole.firstKnown() : 1;
@@ -193,14 +194,14 @@ void conclude(LogLine& line, Speaker& known, const Speakers& all, bool countsFro
         drawFromMessage(line, known);
     if (line.length && !line.log)
         drawFromLength(line, known);
-    // What a server says as it stops is no step.
+    // A log that a server reports as it stops is not a step.
     if (line.log && line.kind != LineKind::stop)
         known.log.follow(*line.log, line.isSnapshot);
     known.isLogKnown = known.isLogKnown || line.log || line.length;
-    // Who counts from 0 often begins at 0, too, when nothing is committed yet.
+    // Programs that count from 0 often start at 0 too, when nothing is committed yet.
     if (countsFromZero && known.isLogKnown && known.log.size() == 0 && state.commitIndex == 0U)
         state.commitIndex = kBeforeFirst;
-    // Whoever adopts a higher term follows (Figure 2, all servers).
+    // A server that adopts a higher term becomes a follower (Figure 2, all servers).
     if (state.currentTerm.value_or(0) > known.term && !state.role) {
         state.role = Role::follower;
         follows(line, part::kRole);

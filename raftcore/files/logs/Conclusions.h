@@ -6,30 +6,30 @@
 #include <map>
 #include <string>
 
-// What follows from the lines of a log without being said. Internal to raftcore/files.
+// Infers what the lines of a log imply but don't state. Internal to raftcore/files.
 
 namespace raft {
 
-/// What the lines so far say of a server of a run.
+/// What is known so far about a server of a run.
 struct Speaker {
     /// Its number in the run.
     ServerId id = 0;
-    /// The parts of its state that any of its own lines tells: bits of `part`.
+    /// The parts of its state that any of its own lines reports: bits of `part`.
     std::uint8_t tells = 0;
     Term term = 0;
-    /// It has said that it leads this term.
+    /// The server has reported that it leads this term.
     bool leads = false;
     Index commitIndex = 0;
     bool isCommitSaid = false;
     SaidLog log;
-    /// True once something was said of the log.
+    /// True once anything about the log was reported.
     bool isLogKnown = false;
     /// The last request with entries that arrived.
     Boxed<SaidMessage> request;
     bool spoke = false;
     bool isStarting = false;
     bool isStopped = false;
-    /// The position of the last step that tells its state.
+    /// The position of the last step that reports its state.
     std::size_t lastStep = Joint::kNone;
 };
 
@@ -40,10 +40,10 @@ using Speakers = std::map<std::string, Speaker>;
 /// the server that `termOf` names, or 0.
 void resolveTerm(LogLine& line, Term own, Term other);
 
-/// Adds to a line what follows from it and from the lines before, which went through here in their order: who asks for
-/// votes is a candidate, who sends AppendEntries leads, who grants a vote has given it, and who accepts entries holds
-/// them. A whole log becomes what is new in it. `known` is the line's own server among `all`; `countsFromZero` says
-/// that the first entry of a log has index 0.
+/// Adds to a line what follows from it and from the earlier lines, which must have been passed in order: a server that
+/// asks for votes is a candidate, one that sends AppendEntries leads, one that grants a vote has voted, and one that
+/// accepts entries holds them. A whole log is reduced to its new part. `known` is the line's own server among `all`;
+/// `countsFromZero` says that the first entry of a log has index 0.
 void conclude(LogLine& line, Speaker& known, const Speakers& all, bool countsFromZero);
 
 } // namespace raft

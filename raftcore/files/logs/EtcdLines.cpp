@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <set>
 
-// Reads what etcd's raft writes for its TLA+ model: an object a line, with the tag "trace".
+// Reads what etcd's raft writes for its TLA+ model: one object per line, with the tag "trace".
 
 namespace raft {
 
@@ -39,7 +39,7 @@ Message etcdMessage(const Json& said) {
     return {};
 }
 
-/// It prints seconds; this is one in nanoseconds.
+/// etcd prints seconds; this is one second in nanoseconds.
 constexpr Time kEtcdUnit = 1'000'000'000;
 
 bool isEtcdMessage(const std::string& type) {

@@ -58,7 +58,7 @@ EtcdMessage EtcdServer::append(const EtcdMessage& request) {
     reply.index = request.index;
     if (reply.rejects)
         return reply;
-    // A message that begins among committed entries is not looked at any further.
+    // A message that begins among committed entries is not examined further.
     if (request.index < commit) {
         reply.index = commit;
         return reply;
@@ -87,7 +87,7 @@ bool EtcdServer::restart() {
 }
 
 bool hasCommitsOf(const EtcdServer& server, const EtcdServer& holder) {
-    // Logs that agree in an entry agree in all before it.
+    // Logs that agree at one entry agree on all earlier entries.
     Index lacking = holder.commit;
     if (server.termAt(lacking) == holder.termAt(lacking))
         return true;

@@ -7,7 +7,7 @@
 #include <optional>
 #include <vector>
 
-// A server as the TLA+ model of etcd's raft has it. Internal to raftcore/files.
+// A server in the TLA+ model of etcd's raft. Internal to raftcore/files.
 
 namespace raft {
 
@@ -19,18 +19,18 @@ struct EtcdMessage {
     ServerId from = 0;
     ServerId to = 0;
     Term term = 0;
-    /// The candidate's last entry, the one before `entries`, or up to where the logs agree.
+    /// The candidate's last index, the index before `entries`, or the index up to which the logs agree.
     Index index = 0;
     Term logTerm = 0;
-    /// By their terms.
+    /// Each entry is given by its term.
     std::vector<Term> entries{};
     Index commit = 0;
     bool rejects = false;
 };
 
-/// Unlike one of ours, it keeps its whole log, writes its commit index to disk, and sends messages to itself.
+/// Unlike our servers, it keeps its whole log, writes its commit index to disk, and sends messages to itself.
 struct EtcdServer {
-    /// What a crash leaves. Of the log, the model remembers only the length.
+    /// The state that survives a crash. For the log, the model remembers only the length.
     struct Disk {
         Term term = 0;
         ServerId vote = 0;
@@ -48,7 +48,7 @@ struct EtcdServer {
     Disk disk{};
     ServerSet granted{};
     ServerSet responded{};
-    /// By the numbers of servers.
+    /// Indexed by server number.
     std::vector<Index> match{};
 
     /// The term of an entry; 0 if there is none.
@@ -61,19 +61,19 @@ struct EtcdServer {
     /// The commit index that a leader can reach with what it knows.
     [[nodiscard]] Index reachableCommit(const Configuration& configuration) const;
 
-    /// Steps down if the message has a higher term or comes from the leader of its own; true if it does.
+    /// Steps down if the message has a higher term or comes from the leader of the current term; true if it does.
     bool followSenderOf(const EtcdMessage& message);
     /// Handles a message after `followSenderOf`; returns the reply, if there is one.
     std::optional<EtcdMessage> receive(const EtcdMessage& message);
-    /// Comes back with what is on its disk; false if the model cannot, because the log was truncated in memory only.
+    /// Restarts from the disk; false if the model cannot, because the log was truncated in memory only.
     bool restart();
 
 private:
     [[nodiscard]] EtcdMessage append(const EtcdMessage& request);
 };
 
-/// False if the two break what the model's validator asks beyond Raft: that a log which is at least as up to date as
-/// the holder's has all that the holder has committed, as does the leader of any later term than an entry's.
+/// False if the two servers break a rule that the model's validator adds to Raft: a log that is at least as up to date
+/// as the holder's has everything that the holder has committed, and so does the leader of any term after an entry's.
 bool hasCommitsOf(const EtcdServer& server, const EtcdServer& holder);
 
 } // namespace raft

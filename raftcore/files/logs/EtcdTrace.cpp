@@ -7,8 +7,8 @@
 
 #include <algorithm>
 
-// Messages that the model does not have, such as pre-votes, are left out, as if they were lost. That is right as long
-// as the model's servers keep the terms, votes, roles and logs of ours, which is checked after each event.
+// Messages that the model does not have, such as pre-votes, are left out, as if they were lost. That is correct as long
+// as the model's servers have the same terms, votes, roles and logs as ours, which is checked after each event.
 
 namespace raft {
 
@@ -32,7 +32,7 @@ const EtcdNames& etcdNamesOf(const EtcdMessage& message) {
     return kNames[static_cast<std::size_t>(message.type)];
 }
 
-/// A pre-candidate is a follower who asks around.
+/// The model treats a pre-candidate as a follower.
 Role etcdRoleOf(const ServerState& own) { return own.role == Role::preCandidate ? Role::follower : own.role; }
 
 /// Why the model's server differs from ours after an event; null if it does not.
@@ -114,7 +114,7 @@ EtcdTrace::Key EtcdTrace::keyOf(const Message& message) {
     return key;
 }
 
-/// That of the reply which a server of ours gives if it decides as the model did.
+/// The key of the reply that our server sends if it decides as the model did.
 EtcdTrace::Key EtcdTrace::keyOfReply(const Message& request, const EtcdMessage& reply) {
     const auto* append = std::get_if<AppendEntries>(&request.body);
     if (!append)
@@ -123,7 +123,7 @@ EtcdTrace::Key EtcdTrace::keyOfReply(const Message& request, const EtcdMessage& 
                   AppendEntriesReply{!reply.rejects, 0, append->prevLogIndex + append->entries.size()}});
 }
 
-/// Takes the steps that bring the model's server to where ours is. Returns what keeps it from that, or null.
+/// Takes the steps that bring the model's server to the state of ours. Returns the reason if that fails, or null.
 const char* EtcdTrace::follow(Node& node, const Host& host, const Event& event) {
     const ServerState& own = host.server.state();
     const bool wasStopped = std::exchange(node.isStopped, host.stopped);
@@ -165,7 +165,7 @@ void EtcdTrace::arrive(Node& node, const Message& message, const ServerState& ow
     if (found == network_.end())
         return;
     const EtcdMessage same = found->second.front();
-    // What our server ignores, for example a candidate while it hears its leader, is lost for the model.
+    // A message that our server ignores, such as a vote request while it hears its leader, counts as lost in the model.
     if (message.term > own.persistent.currentTerm ||
         (same.type == EtcdType::vote && node.model.wouldGrant(same) && own.persistent.votedFor != message.from))
         return;
@@ -175,7 +175,7 @@ void EtcdTrace::arrive(Node& node, const Message& message, const ServerState& ow
     receive(node, same, &message);
 }
 
-/// `own` is the message of ours that it stands for; null for one that a server sends to itself.
+/// `own` is our corresponding message; null for one that a server sends to itself.
 void EtcdTrace::receive(Node& node, const EtcdMessage& message, const Message* own) {
     write(etcdNamesOf(message).receiving, node.model, &message);
     if (node.model.followSenderOf(message))
@@ -227,7 +227,7 @@ void EtcdTrace::lead(Node& node, const ServerState& own) {
     }
 }
 
-/// Replies are not sent here: the model has made them when their requests arrived.
+/// Replies are not sent here: the model created them when their requests arrived.
 void EtcdTrace::send(Node& node, const Message& message) {
     const EtcdServer& model = node.model;
     if (message.term != model.term)
@@ -294,7 +294,7 @@ void EtcdTrace::write(const char* name, const EtcdServer& server, const EtcdMess
                         {"vote", "0"},
                         {"reject", message->rejects},
                         {"rejectHint", 0}};
-    // The validator sorts lines by the letters of their times, so all times differ and have the same length.
+    // The validator sorts lines by their times as strings, so all times differ and have the same length.
     constexpr std::uint64_t kEpoch = 1'000'000'000'000'000'000;
     std::string seconds = number(kEpoch + clock_++);
     seconds.insert(seconds.size() - 9, ".");

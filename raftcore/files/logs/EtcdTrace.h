@@ -15,8 +15,8 @@
 
 namespace raft {
 
-/// Takes each step of a run in the model, too, and writes the model's steps. So the model's validator accepts whatever
-/// is written, and a run that does what the model cannot do ends with an error.
+/// Replays each step of a run in the model, and writes the model's steps. So the model's validator accepts whatever is
+/// written, and a run that the model cannot follow ends with an error.
 class EtcdTrace {
 public:
     /// The first lines, for a cluster before its first event.
@@ -26,7 +26,7 @@ public:
     Expected<std::string> lines(const Event& event, const Cluster& after);
 
 private:
-    /// What tells a message of ours from others. A duplicate has the same key.
+    /// Identifies one of our messages. A duplicate has the same key.
     using Key = std::array<std::uint64_t, 7>;
 
     struct Node {
@@ -53,7 +53,7 @@ private:
 
     Configuration configuration_;
     std::map<ServerId, Node> nodes_;
-    /// The model's messages in flight, by the messages of ours that they stand for.
+    /// The model's messages in flight, keyed by our corresponding messages.
     std::map<Key, std::deque<EtcdMessage>> network_;
     std::string lines_;
     /// The time of the next line, in nanoseconds.

@@ -12,14 +12,14 @@
 #include <map>
 #include <utility>
 
-// Turns each printed event into what is said of a guest. An event names the message that arrived, and the event that
-// sent it, so what an event sent stands in later lines.
+// Turns each printed event into an observation of a guest. An event names the message that arrived and the event that
+// sent it, so the messages that an event sent appear in later lines.
 
 namespace raft {
 
 namespace {
 
-/// What the events so far say of a server.
+/// What is known about a server from the events so far.
 struct Told {
     KnownState state{Role::follower, 0, 0, 0, 0};
     LogEnd end;
@@ -105,14 +105,15 @@ private:
             seen.state = told.state;
             seen.log = endingOf(told.end, told.end != before.end, std::move(arrived));
         }
-        // A snapshot can replace all that a follower had.
+        // A snapshot can replace a follower's whole log.
         run_.isEndAlone.push_back(seen.log && told.end != before.end && !hasEntries &&
                                   (before.state.role != Role::leader || told.state.role != Role::leader));
     }
 
-    /// How a log ends: with what has just arrived, if that changed it, or with an entry of which only the term is told.
+    /// A log's ending: the entries that just arrived, if they changed it, or else an entry of which only the term is
+    /// known.
     static LogEnding endingOf(const LogEnd& end, bool hasChanged, LogEnding arrived) {
-        // A full disk takes only some of them.
+        // A full disk accepts only some of the entries.
         const auto taken = static_cast<std::size_t>(std::min<Index>(end.index - arrived.prevLogIndex, ~0U));
         if (hasChanged && taken != 0 && taken <= arrived.entries.size() &&
             arrived.entries[taken - 1].term == end.term) {
@@ -148,13 +149,13 @@ private:
             servers_.insert(*state.votedFor);
     }
 
-    /// A message was sent by an earlier event, and arrives now, or waits from now on. Returns the entries that it
-    /// brings.
+    /// Reads a message that an earlier event sent, and that now arrives or starts to wait. Returns the entries that it
+    /// carries.
     LogEnding readMessage(const JsonPiece& object, Observation& seen, Time time) {
         const std::uint64_t id = json_.count(json_.require(object, "id")).value_or(0);
         const EventIndex cause = json_.count(object.given("cause")).value_or(kNoEvent);
         auto message = json_.message(object);
-        // Of messages with clients, only what they lead to is taken.
+        // For client messages, only their effects are read.
         if (!message) {
             json_.name(json_.require(object, "type"), messageNames());
             seen.action.reset();
@@ -187,7 +188,7 @@ private:
         return arrived;
     }
 
-    /// The command that a client handed to a server, or to none. An action says it by itself.
+    /// The command that a client handed to a server, or to none. An action already includes its command.
     void readRequests(const JsonPiece& event, Observation& seen) {
         const JsonPiece* requests = seen.kind == EventKind::client ? event.find("requests") : nullptr;
         if (!requests || !json_.isList(requests))
@@ -198,7 +199,7 @@ private:
         }
     }
 
-    /// Gives entries of which only the term was said what a message says that they hold (Log Matching, §5.3).
+    /// Fills in entries of which only the term is known, from messages that carry them (Log Matching, §5.3).
     void nameEntries(LogEnding& ending) const {
         Index index = ending.prevLogIndex;
         for (Entry& entry : ending.entries) {

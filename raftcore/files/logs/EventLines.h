@@ -10,8 +10,8 @@
 
 namespace raft {
 
-/// Reads events, an object a line, as observations of guests. They must begin with event 0. The options, which the
-/// lines do not name, are those of `cluster`; its servers are replaced by those of the lines. An error names the line.
+/// Reads events, one object per line, as observations of guests. They must begin with event 0. The lines don't include
+/// the options, so those of `cluster` apply; its servers are replaced by those in the lines. An error names the line.
 /// Without `keepsText`, the sentences of the events are left out.
 Expected<LogRun> readEventLines(std::string_view text, ClusterConfiguration cluster, bool keepsText = true);
 

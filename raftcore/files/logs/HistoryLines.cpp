@@ -6,13 +6,13 @@
 #include <tuple>
 #include <utility>
 
-// Reads what clients asked and got, as Jepsen and Porcupine write it: maps of Clojure, or words with tabs between.
+// Reads client histories as Jepsen and Porcupine write them: Clojure maps, or tab-separated words.
 
 namespace raft {
 
 namespace {
 
-/// An event of a history, its values as they are written.
+/// An event of a history, with its values unparsed.
 struct HistoryEvent {
     std::string process;
     std::string type;
@@ -23,7 +23,7 @@ struct HistoryEvent {
     std::string time{};
 };
 
-/// Takes the next value off a text: a word, a text without its quotes, or a list with its brackets.
+/// Consumes the next value of a text: a word, a string without its quotes, or a list with its brackets.
 std::string takeValue(std::string_view& rest) {
     skipLeading(rest, " ,");
     std::size_t end = 0;
@@ -44,7 +44,7 @@ std::string takeValue(std::string_view& rest) {
     return std::string(value);
 }
 
-/// The value after a name of a Clojure map.
+/// The value for a key in a Clojure map.
 std::string valueOf(std::string_view line, std::string_view name) {
     const std::size_t found = line.find(name);
     if (found == std::string_view::npos)
@@ -67,7 +67,7 @@ std::optional<HistoryEvent> eventIn(std::string_view line) {
     return HistoryEvent{process, words[1], words[2], {}, words[3]};
 }
 
-/// The two values of "[1 4]"; nothing if it is no such list.
+/// The two values of "[1 4]"; nothing if it is not such a list.
 std::optional<std::pair<std::string, std::string>> pairIn(std::string_view list) {
     if (!list.starts_with('['))
         return std::nullopt;
@@ -129,7 +129,7 @@ private:
         LogLine whole;
         if (const auto time = numberIn(event.time))
             whole.time = static_cast<Time>(*time / 1'000);
-        // What it does not know is shown as it stands.
+        // Unknown operations are shown verbatim.
         if (event.type != ":invoke" || line.question)
             whole.client = std::move(line);
         book.add(std::move(whole));
@@ -146,8 +146,8 @@ private:
     }
 
     std::deque<Kept> events_;
-    /// Jepsen tests many registers at once by making each value a pair of key and value. Only a whole history tells
-    /// that from one register that holds pairs: there, reads are asked with nil.
+    /// Jepsen tests many registers at once by making each value a pair of key and value. Only the whole history
+    /// distinguishes that from one register that holds pairs, whose reads are invoked with nil.
     bool areKeysInValues_ = true;
 };
 

@@ -7,7 +7,7 @@
 
 #include <string>
 
-// Takes fields out of what other programs write: what is missing or of another kind is empty or 0. Internal to
+// Reads fields from other programs' JSON: a field that is missing or has the wrong type is empty or 0. Internal to
 // raftcore/files.
 
 namespace raft {
@@ -21,7 +21,7 @@ inline const Json* fieldIn(const Json& object, const char* name) {
     return found == object.end() ? nullptr : &*found;
 }
 
-/// The text in a field; a number by its digits.
+/// The string in a field; a number is converted to its digits.
 inline std::string textIn(const Json& object, const char* name) {
     const Json* field = fieldIn(object, name);
     if (field && field->is_string())
@@ -29,12 +29,12 @@ inline std::string textIn(const Json& object, const char* name) {
     return field && field->is_number_integer() ? field->dump() : std::string();
 }
 
-/// The whole number in a field, which can be written as a text.
+/// The whole number in a field, which can be written as a string.
 inline std::uint64_t countIn(const Json& object, const char* name) {
     return numberIn(textIn(object, name).substr(0, 18)).value_or(0);
 }
 
-/// True if a field says yes.
+/// True if a field is set to true.
 inline bool isTrueIn(const Json& object, const char* name) {
     const Json* field = fieldIn(object, name);
     return field && (*field == true || *field == "OK");

@@ -10,13 +10,13 @@
 
 #include <algorithm>
 
-// Finds where values begin and end. Whatever is more than plain letters or digits is left to `readJson`.
+// Finds where values begin and end. Anything beyond plain letters or digits is left to `readJson`.
 
 namespace raft {
 
 namespace {
 
-/// True if two names differ in nothing but capitals, "_", "-" and spaces.
+/// True if two names differ only in case, "_", "-" and spaces.
 bool isSameName(std::string_view written, std::string_view name) {
     if (written == name)
         return true;
@@ -62,7 +62,7 @@ struct PieceTaker {
         into = Shared<Configuration>(entry.configuration() ? *entry.configuration() : Configuration());
     }
     void operator()(const char* name, CompactString& into) const { into = line.text(object.given(name)).value_or(""); }
-    /// What follows from the message's ends, and what messages with clients have.
+    /// Skips fields that are implied by sender and receiver, and those of client messages.
     void operator()(const char* /*name*/, const auto& /*value*/) const {}
 };
 
@@ -112,7 +112,7 @@ bool JsonLine::take(std::string_view& text) {
             text.remove_prefix(reached);
             return true;
         }
-        // The quote that seemed to end a text can be the first of the next object.
+        // The quote that seemed to end a string can be the first quote of the next object.
         begin = text.find('{', std::max(begin + 3, reached) - 2);
     }
     return false;
@@ -164,7 +164,7 @@ bool JsonLine::readInside(char closing, std::size_t depth) {
         const std::size_t place = pieces_.size();
         if (!readValue(name, depth))
             return false;
-        // Some languages mark the fields of a class so.
+        // Some languages prefix the fields of a class with "_".
         while (name.starts_with('_'))
             name.remove_prefix(1);
         while (name.ends_with('_'))

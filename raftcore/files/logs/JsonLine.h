@@ -11,13 +11,13 @@
 #include <string_view>
 #include <vector>
 
-// Reads the object in a line without building a tree, which takes ten times as long. Internal to raftcore/files.
+// Reads the object in a line without building a tree, which would take ten times as long. Internal to raftcore/files.
 
 namespace raft {
 
-/// A value, as it stands in its line. What is inside it follows it in memory.
+/// A value as it appears in its line. Nested values follow it in memory.
 struct JsonPiece {
-    /// Goes through the items of a list, or the fields of an object.
+    /// Iterates over the items of a list, or the fields of an object.
     struct Step {
         const JsonPiece* at;
         const JsonPiece& operator*() const { return *at; }
@@ -27,11 +27,12 @@ struct JsonPiece {
 
     /// Its name in an object, without quotes.
     std::string_view name;
-    /// All of it, with quotes or brackets.
+    /// The whole text, with quotes or brackets.
     std::string_view text;
     /// How many values are inside it, at any depth.
     std::uint32_t inside = 0;
-    /// The `markOf` its name, and those of all its fields: most fields that are asked for are not there.
+    /// The `markOf` of its name, and those of all its fields, to reject lookups quickly: most requested fields are
+    /// absent.
     std::uint64_t mark = 0;
     std::uint64_t marks = 0;
     /// Its value, if it is written as a few digits and nothing else.
@@ -48,7 +49,7 @@ struct JsonPiece {
     [[nodiscard]] bool isList() const { return text.front() == '['; }
     [[nodiscard]] bool isText() const { return text.front() == '"'; }
     [[nodiscard]] bool isNull() const { return text.front() == 'n'; }
-    /// What stands between the quotes of a text; empty for anything else.
+    /// The text between the quotes of a string; empty for anything else.
     [[nodiscard]] std::string_view word() const { return isText() ? text.substr(1, text.size() - 2) : ""; }
     /// The first field of this name, however it is spelled; null if there is none.
     [[nodiscard]] const JsonPiece* find(std::string_view wanted) const {
@@ -60,27 +61,27 @@ struct JsonPiece {
         const JsonPiece* piece = find(wanted);
         return piece && !piece->isNull() ? piece : nullptr;
     }
-    /// The position of its word among names, however it is spelled; nothing if it is none of them.
+    /// The position of its word in a list of names, however it is spelled; nothing if it is not in the list.
     [[nodiscard]] std::optional<std::size_t> among(const std::vector<const char*>& names) const;
-    /// As a tree.
+    /// The value as a JSON tree.
     [[nodiscard]] Json json() const;
 };
 
-/// The object in a line. A getter notes a problem if a value is not what it asks for, in the words of `JsonValue`, and
-/// returns nothing, as it does for a null pointer. What is read lasts until the next line is.
+/// The object in a line. If a value has the wrong type, a getter notes a problem, worded as in `JsonValue`, and returns
+/// nothing, as it does for a null pointer. Results are valid until the next line is read.
 class JsonLine {
 public:
-    /// Takes the first object off a text, with whatever a logger put before it. False if there is none.
+    /// Consumes the first object of a text, and any logger prefix before it. False if there is none.
     bool take(std::string_view& text);
     /// The object that was taken.
     [[nodiscard]] const JsonPiece& object() const { return pieces_.front(); }
 
-    /// What `read` makes of a value as a `JsonValue`: for what is rare, or wrong.
+    /// Calls `read` with the value as a `JsonValue`: the slow path for rare or invalid values.
     auto slowly(const JsonPiece& piece, const auto& read) {
         const Json json = piece.json();
         return read(JsonValue(json, placeOf(piece), *findings));
     }
-    /// A field that has to be there.
+    /// A required field.
     const JsonPiece* require(const JsonPiece& object, const char* name);
     /// A whole number from `low` to `high`.
     std::optional<std::uint64_t> count(const JsonPiece* piece, std::uint64_t low = 0,
@@ -99,7 +100,8 @@ public:
     Entry entry(const JsonPiece& piece);
     /// The entries in a list.
     std::vector<Entry> entries(const JsonPiece* list);
-    /// A message with the paper's fields, without its ends. Nothing if its type is none between servers.
+    /// A message with the paper's fields, without sender and receiver. Nothing if its type is not a message between
+    /// servers.
     std::optional<Message> message(const JsonPiece& object);
 
     /// Where problems are noted.
@@ -111,7 +113,7 @@ private:
     bool readText();
     bool readWord();
     std::optional<std::uint64_t> countSlowly(const JsonPiece& piece, std::uint64_t low, std::uint64_t high);
-    /// Skips spaces and colours. Returns what comes then; 0 at the end.
+    /// Skips spaces and colour codes. Returns the next character; 0 at the end.
     char next() { return at_ != end_ && *at_ > ' ' ? *at_ : skip(); }
     char skip();
     [[nodiscard]] std::string placeOf(const JsonPiece& piece) const;
@@ -120,7 +122,7 @@ private:
     /// What is left of the line.
     const char* at_ = nullptr;
     const char* end_ = nullptr;
-    /// The entries with commands, by how they are written: a log is printed again and again.
+    /// A cache of the entries with commands, keyed by their text: a log is printed again and again.
     std::map<std::string, Entry, std::less<>> entries_;
 };
 

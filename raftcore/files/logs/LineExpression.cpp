@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <set>
 
-// Works with bytes, as expressions do. For them, only the letters of ASCII belong to words.
+// Works on bytes, as the regular expressions do. For them, only ASCII letters are word characters.
 
 namespace raft {
 
@@ -20,7 +20,7 @@ bool isOfExpressionWord(char c) { return isDigit(c) || isAsciiLetter(c) || c == 
 
 bool holdsDigit(std::string_view text) { return std::any_of(text.begin(), text.end(), isDigit); }
 
-/// How long the date or the time of day is that a text begins with; 0 if there is none.
+/// The length of the date or time of day at the start of a text; 0 if there is none.
 std::size_t lengthOfTime(std::string_view text) {
     text = text.substr(0, text.find_first_not_of("0123456789-/:.,T"));
     text = text.substr(0, text.find_last_of("0123456789") + 1);
@@ -28,7 +28,7 @@ std::size_t lengthOfTime(std::string_view text) {
     return isTwice(':') || isTwice('-') || isTwice('/') ? text.size() : 0;
 }
 
-/// Adds the words of a stretch of a line: a time, or letters, digits and "_" that stand together.
+/// Adds the words in a part of a line: a time, or a run of letters, digits and "_".
 void addWordsOf(std::string_view line, std::size_t begin, std::size_t end, std::vector<TemplateWord>& words) {
     line = line.substr(0, end);
     while (begin < line.size()) {
@@ -41,11 +41,11 @@ void addWordsOf(std::string_view line, std::size_t begin, std::size_t end, std::
     }
 }
 
-/// A text as an expression: as it is, but for its colours and the number of its spaces.
+/// An expression that matches a text literally, except for colour codes and the number of spaces.
 std::string literally(std::string_view text) {
     constexpr std::string_view kSpecial = R"(\^$.|?*+()[]{})";
     const auto isSpace = [](char c) { return c == ' ' || c == '\t'; };
-    // Beside a sign, spaces can pad a number, and a longer number has none.
+    // Next to punctuation, spaces can be padding for a number, which a longer number lacks.
     const std::string spaces = std::all_of(text.begin(), text.end(), isSpace) ? "\\s+" : "\\s*";
     std::string expression;
     for (std::size_t i = 0; i < text.size(); ++i) {
@@ -79,12 +79,12 @@ std::string expressionOfWord(const LineTemplate& kind, const TemplateWord& word)
     const std::string_view text = wordText(kind, word);
     if (word.field.empty() && !word.varies)
         return literally(text);
-    // A browser takes a byte of some letters for a space.
+    // A browser mistakes one byte of some letters for a space.
     if (word.field.empty())
         return std::any_of(text.begin(), text.end(), isBeyondAscii) ? R"([^ \t]+?)" : R"(\S+?)";
     const bool isPeer = word.field == "votedFor" || word.field == "leader";
     const bool isNumber = std::all_of(text.begin(), text.end(), isDigit);
-    // "LEADER" says nothing of the lines that have another word in its place.
+    // "LEADER" says nothing about lines that have a different word in its place.
     const std::string value = word.field == "role" && !word.varies ? literally(text)
                               : isPeer                             ? "-?" + anyNameLike(text)
                               : isNumber && word.field != "server" ? "\\d+"
@@ -92,7 +92,7 @@ std::string expressionOfWord(const LineTemplate& kind, const TemplateWord& word)
     return "(?<" + word.field + ">" + value + ")";
 }
 
-/// The expression for the words from one on, with what stands between them.
+/// The expression for the words from `first` on, including the text between them.
 std::string expressionFrom(const LineTemplate& kind, std::size_t first) {
     // A fixed word at either end must not be a part of a longer one.
     const auto edgeOf = [&line = kind.example](const TemplateWord& word, std::size_t inside, std::size_t outside) {
@@ -112,7 +112,7 @@ std::string expressionFrom(const LineTemplate& kind, std::size_t first) {
     return expression;
 }
 
-/// The marked words before the message, each between its signs, and then the message.
+/// The marked words before the message, each between its delimiters, and then the message.
 std::string expressionBySigns(const LineTemplate& kind) {
     std::string expression;
     std::size_t i = 0;
@@ -137,7 +137,7 @@ std::vector<std::pair<std::size_t, std::string>> marksOf(const LineTemplate& kin
     return marks;
 }
 
-/// The words by which the lines of other templates, which an expression finds too, differ from those of its own.
+/// The words that distinguish lines of other templates, which the expression also matches, from this template's lines.
 std::set<std::string> wordsOfOthers(const LineTemplate& kind, const TextPattern& pattern,
                                     const std::vector<LineTemplate>& all) {
     std::set<std::string> words;
@@ -147,7 +147,7 @@ std::set<std::string> wordsOfOthers(const LineTemplate& kind, const TextPattern&
             continue;
         LineTemplate other = each;
         markGroups(other, pattern);
-        // The longest one is the least likely to be a value in a line of its own.
+        // The longest word is the least likely to occur as a value in this template's own lines.
         std::string_view longest;
         for (const TemplateWord& word : other.words) {
             const std::string_view text = wordText(other, word);
@@ -184,7 +184,7 @@ void markStretch(LineTemplate& kind, std::size_t begin, std::size_t end, const s
     for (const TemplateWord& word : kind.words) {
         const bool isCut = word.begin < end && word.end > begin;
         varies = varies || (isCut && word.varies);
-        // What is left of "S1" is the same in all lines.
+        // Without its digits, the rest of "S1" is the same in all lines.
         const auto keep = [&](std::vector<TemplateWord>& words, TemplateWord rest) {
             rest.varies = rest.varies && (!isCut || holdsDigit(wordText(kind, rest)));
             rest.field = isCut ? std::string() : word.field;
@@ -221,7 +221,7 @@ std::string expressionFor(const LineTemplate& kind, const std::vector<LineTempla
     std::string expression = expressionBySigns(kind);
     auto pattern = TextPattern::compile(expression);
     LineTemplate found = kind;
-    // Where signs do not tell the words apart, their places in the line do.
+    // Where delimiters don't identify the words, their positions in the line do.
     if (!pattern || !markGroups(found, *pattern) || marksOf(found) != marksOf(kind)) {
         expression = "^" + literally(kind.example.substr(0, kind.words.front().begin)) + expressionFrom(kind, 0);
         pattern = TextPattern::compile(expression);

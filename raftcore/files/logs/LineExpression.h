@@ -8,22 +8,23 @@
 #include <string_view>
 #include <vector>
 
-// Makes expressions out of the examples of templates, for people who do not want to write them.
+// Builds regular expressions from the examples of templates, for users who don't want to write them.
 
 namespace raft {
 
-/// A template with all the words that a person can mark: also those before its message, but none far into a long line.
+/// A template with all the words that the user can mark, including those before its message, but none far into a long
+/// line.
 LineTemplate withAllWords(LineTemplate kind);
 
-/// Gives a stretch of the example a field. The stretch becomes one word, whatever words were there.
+/// Assigns a field to a part of the example. That part becomes one word, whatever words were there.
 void markStretch(LineTemplate& kind, std::size_t begin, std::size_t end, const std::string& field);
 
-/// Marks what the groups of an expression find in the example, and nothing else. False, and no change, if the
-/// expression does not find the example.
+/// Marks exactly what the groups of an expression capture in the example. Returns false and changes nothing if the
+/// expression doesn't match the example.
 bool markGroups(LineTemplate& kind, const TextPattern& pattern);
 
-/// An expression that finds the lines of a template, with a group for each word that has a field. Of `all` templates,
-/// it finds no other one that has further words.
+/// An expression that matches the lines of a template, with a group for each word that has a field. It matches no other
+/// template in `all` that has additional words.
 std::string expressionFor(const LineTemplate& kind, const std::vector<LineTemplate>& all);
 
 } // namespace raft

@@ -11,7 +11,7 @@
 #include <string_view>
 #include <vector>
 
-// The readers of logs, one for each form. Internal to raftcore/files.
+// The readers of logs, one per format. Internal to raftcore/files.
 
 namespace raft {
 
@@ -29,7 +29,7 @@ public:
     virtual void study(const std::vector<LogFile>& /*files*/) {}
     /// A file of this name begins.
     virtual void begin(const std::string& /*file*/) {}
-    /// Reads the line that the book has.
+    /// Reads the book's current line.
     virtual void read(LogBook& book) = 0;
     /// The file has ended.
     virtual void end(LogBook& /*book*/) {}
@@ -37,18 +37,18 @@ public:
     virtual void finish(LogBook& /*book*/) {}
 };
 
-/// A form of log that can be told by its content.
+/// A log format that can be recognized by its content.
 struct LogForm {
     /// Its name in the program's options and in files of mappings: "etcd-trace".
     std::string id;
-    /// What it is, for people.
+    /// Its display name.
     std::string title;
     std::function<std::unique_ptr<LineReader>()> make;
-    /// True if nothing else has such lines, so that one of them is enough.
+    /// True if no other format has such lines, so that one line is enough.
     bool isUnmistakable = false;
 };
 
-/// All forms. Of two that explain a log equally well, the first is the better one.
+/// All formats. If two explain a log equally well, the earlier one wins.
 const std::vector<LogForm>& logForms();
 /// The form with this `id`; null if there is none.
 const LogForm* formNamed(std::string_view id);
@@ -65,7 +65,7 @@ void forEachLine(std::string_view text, const auto& take) {
     }
 }
 
-/// The object in a line, behind whatever a logger puts there; nothing if there is none.
+/// The object in a line, after any logger prefix; nothing if there is none.
 std::optional<Json> objectIn(std::string_view line);
 
 /// A text in lower case, without "_" and "-": "CurrentTerm" and "current_term" are the same name.

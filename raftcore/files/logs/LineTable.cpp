@@ -14,7 +14,7 @@ namespace raft {
 
 namespace {
 
-/// What a word can be: the name of its field, what people call that, and how it is marked.
+/// A possible meaning of a word: the name of its field, its label, and how it is marked.
 struct WordMeaning {
     const char* field;
     const char* words;
@@ -38,13 +38,13 @@ struct FieldSaying {
     const char* value;
     const char* words;
 };
-/// Those that a person can choose for a whole row.
+/// The meanings that the user can choose for a whole row.
 constexpr std::array kRowSayings{FieldSaying{"role", "candidate", QT_TRANSLATE_NOOP("text", "becomes candidate")},
                                  FieldSaying{"role", "leader", QT_TRANSLATE_NOOP("text", "becomes leader")},
                                  FieldSaying{"role", "follower", QT_TRANSLATE_NOOP("text", "becomes follower")},
                                  FieldSaying{"kind", "start", QT_TRANSLATE_NOOP("text", "starts")},
                                  FieldSaying{"kind", "stop", QT_TRANSLATE_NOOP("text", "stops")}};
-/// In the order of a sentence.
+/// In the order in which they appear in a sentence.
 constexpr std::array kFieldSayings{
     kRowSayings[3],
     kRowSayings[4],
@@ -78,7 +78,7 @@ std::string sentenceOfFields(std::map<std::string, std::string> fields, const Te
         if (value.empty() || isNobody || (each.value && value != each.value))
             continue;
         Text part{each.words, {isPeer ? serverCalled(value) : value}};
-        // The term belongs to the first thing that happens in one.
+        // The term is attached to the first thing that happens in a term.
         if (numberIn(term) && field == "role" && value == "leader")
             part = {QT_TRANSLATE_NOOP("text", "leads term %1"), {std::exchange(term, {})}};
         else if (numberIn(term) && (isPeer || field == "role"))
@@ -104,7 +104,8 @@ LinePiece pieceOfWord(const LineTemplate& kind, std::size_t word, const Text::Wo
     return {text, word, WordMark::other, field};
 }
 
-/// An example in pieces. Unless it is wanted whole, only the marked words stand for what comes before its message.
+/// An example in pieces. Unless the whole line is requested, the part before its message is reduced to the marked
+/// words.
 std::vector<LinePiece> piecesOfExample(const LineTemplate& kind, bool isWhole, const Text::Wording& say) {
     constexpr std::size_t kMostSigns = 80;
     std::vector<LinePiece> pieces;

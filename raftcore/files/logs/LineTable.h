@@ -6,20 +6,20 @@
 #include <string>
 #include <vector>
 
-// What the window and the page show of a log that is being explained, in the language of the reader.
+// The table that the window and the page show while a log is being explained, in the user's language.
 
 namespace raft {
 
 /// How a word is marked.
 enum class WordMark : std::uint8_t { none, server, term, role, peer, other };
 
-/// A word of an example, or what stands between two words.
+/// A word of an example, or the text between two words.
 struct LinePiece {
     std::string text{};
     /// Its position among the words of its row; absent if it is not a word.
     std::optional<std::size_t> word{};
     WordMark mark = WordMark::none;
-    /// What people call its field: "votes for".
+    /// The label of its field: "votes for".
     std::string meaning{};
 };
 
@@ -28,11 +28,11 @@ struct LineRow {
     /// Its position among all templates.
     std::size_t kind = 0;
     std::size_t lines = 0;
-    /// Only the chosen row has all of its example's time, level and source file.
+    /// Only the chosen row includes its example's full time, level and source file.
     std::vector<LinePiece> pieces{};
     /// What the example says: "S1 leads term 2".
     std::string sentence{};
-    /// False if that is nothing.
+    /// False if the example says nothing.
     bool tells = false;
 };
 
@@ -50,7 +50,7 @@ struct LineQuestion {
     std::vector<LineChoice> choices{};
 };
 
-/// All of it.
+/// The whole table.
 struct LineTable {
     /// The most frequent first. Only rows that say nothing are left out.
     std::vector<LineRow> rows{};
@@ -61,11 +61,11 @@ struct LineTable {
     std::size_t kind = 0;
     std::optional<std::size_t> word{};
     std::vector<LineQuestion> questions{};
-    /// What finds the lines of the chosen row.
+    /// The expression that matches the lines of the chosen row.
     std::string expression{};
     /// "709 of 2833 lines say something · 3 servers · 40 leaders · 10 runs"
     std::string summary{};
-    /// What to do.
+    /// Tells the user what to do.
     std::string hint{};
     /// A sample of each mark, with its meaning.
     std::vector<LinePiece> legend{};
@@ -78,9 +78,9 @@ struct LineTable {
     std::string runPlace{};
     /// The first wrong step of that run, or else of the log; empty if there is none.
     std::string wrong{};
-    /// Where none is wrong: likewise the first that cannot be told.
+    /// If no step is wrong: likewise the first step that cannot be judged.
     std::string unsure{};
-    /// What no line says: "who crashed".
+    /// Facts that no line reports: "who crashed".
     std::vector<std::string> missing{};
 };
 

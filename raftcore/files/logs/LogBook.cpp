@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <utility>
 
-// Keeps lines as they are read.
+// Collects lines as they are read.
 
 namespace raft {
 
@@ -20,18 +20,18 @@ static constexpr std::size_t kMostBytes = 4 * (kMostShown + 1);
 const std::vector<const char*>& lineKindNames() {
     static const std::vector<const char*> names{"state", "start",   "stop",      "send",   "deliver",
                                                 "lose",  "timeout", "heartbeat", "client", "apply"};
-    // Verdicts are told by their words.
+    // Verdicts are recognized by their wording, so they have no name here.
     return names;
 }
 
 void LogBook::add(LogLine line) {
     line.place = place;
-    // A test's verdict stands behind the line that ends it.
+    // A test's verdict comes after the line that ends the test.
     if (line.kind != LineKind::verdict)
         line.beginsRun = std::exchange(isRunOver, false);
     if (line.clue)
         line.clue->followsTitle = std::exchange(isEndedByTitle, false);
-    // A message without an end says nothing.
+    // A message without sender or receiver is useless.
     if (line.message && (line.message->from.empty() || line.message->to.empty()))
         line.message.reset();
     if (keepsText && line.text.empty()) {

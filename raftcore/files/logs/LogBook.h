@@ -10,59 +10,59 @@
 #include <utility>
 #include <vector>
 
-// What the readers of logs gather. Internal to raftcore/files.
+// The data that the readers of logs collect. Internal to raftcore/files.
 
 namespace raft {
 
-/// The lines of a log that say something, and what holds for all of them.
+/// The meaningful lines of a log, and the properties that they share.
 struct LogBook {
     LogLines lines{};
-    /// The names of tests, and where they stand.
+    /// The names of tests, and their positions.
     std::vector<std::pair<LogPlace, std::string>> titles{};
-    /// The servers that the log says it has, besides those that speak.
+    /// The servers that the log lists, besides those that print lines.
     std::vector<std::string> servers{};
-    /// What a server is called, by the name that lines use for it.
+    /// Each server's display name, keyed by the name that lines use for it.
     std::map<std::string, std::string> names{};
     /// True if the first entry of a log has index 0.
     bool countsFromZero = false;
-    /// Lines tell only now and then how a log ends.
+    /// Lines report the end of a log only occasionally.
     bool leavesOut = false;
-    /// The lines have clues, and the files are runs of their own rather than servers.
+    /// The lines have clues; and each file is a separate run rather than a server.
     bool isText = false;
     bool areFilesRuns = false;
-    /// The log tells of shards, and the lines of Raft do not say whose they are.
+    /// The log mentions shards, but the Raft lines don't say which shard they belong to.
     bool hasUnnamedGroups = false;
-    /// How many lines were left out because they say the same again, and how many were kept that only name a server.
+    /// How many lines were skipped as duplicates, and how many were kept that only name a server.
     std::size_t repeated = 0;
     std::size_t silent = 0;
     Findings findings{};
-    /// The lines that begin as states and cannot be read.
+    /// The lines that begin like states but cannot be read.
     std::vector<LogPlace> damaged{};
-    /// False if nobody is going to look at the words of the lines.
+    /// False if the text of the lines will never be shown.
     bool keepsText = true;
 
     /// The line that is being read.
     LogPlace place{};
     std::string_view content{};
-    /// True until the next run says something.
+    /// True until the next run's first meaningful line.
     bool isRunOver = false;
-    /// A test has said its name and not yet its end; and that is all that has ended the run before.
+    /// A test has printed its name but not yet its end; and the previous run was ended only by such a name.
     bool isInTest = false;
     bool isEndedByTitle = false;
 
-    /// Keeps what the present line says.
+    /// Stores what the current line says.
     void add(LogLine line);
-    /// Takes a line of a test program: the name of a test, its end, or its verdict. False if it is none.
+    /// Handles a line of a test program: the name of a test, its end, or its verdict. False for any other line.
     bool takeTestLine();
-    /// True if a test has said its name in the same file before this place.
+    /// True if a test printed its name earlier in the same file.
     [[nodiscard]] bool hasTitleBefore(const LogPlace& later) const;
     /// Notes the name of a test.
     void addTitle(std::string_view title);
-    /// Gives the problems since there were `before` the number of the present line.
+    /// Adds the current line number to all problems after the first `before`.
     void placeProblems(std::size_t before);
 };
 
-/// The index in front of index 0, in a log that counts from 0.
+/// The index before index 0, in a log that counts from 0.
 inline constexpr Index kBeforeFirst = ~Index{0};
 
 } // namespace raft

@@ -9,14 +9,14 @@
 #include <algorithm>
 #include <set>
 
-// The mapping is all that corrections change: what a row shows is what the mapping makes of its example. LineTable.cpp
-// has the words for that.
+// Corrections change only the mapping: each row shows the mapping's reading of its example. The wording is in
+// LineTable.cpp.
 
 namespace raft {
 
 /// How much of a log is read, in bytes.
 static constexpr std::size_t kMostExplained = 4'000'000;
-/// How many rows are shown at first whatever they say, and how many more each time.
+/// How many rows are shown at first, whatever they say, and how many are added each time.
 static constexpr std::size_t kFirstKinds = 30;
 static constexpr std::size_t kMoreKinds = 100;
 
@@ -26,7 +26,7 @@ static const LogMapping* builtInMapping(const std::string& id) {
     return found == all.end() ? nullptr : &*found;
 }
 
-/// A mapping that leaves all lines to a form. Corrected lines have to count time and entries as that form does.
+/// A mapping that delegates all lines to a format. Corrected lines must count time and entries as that format does.
 static LogMapping mappingOver(const std::string& form) {
     const LogMapping* builtIn = builtInMapping(form);
     const LogMapping model = builtIn ? *builtIn : LogMapping();
@@ -58,20 +58,20 @@ LogExplainer::LogExplainer(std::vector<LogFile> files, const LogReading& how)
         mapping_ = mappingOver(content ? content->form : "words");
     }
     for (LineTemplate& each : templatesIn(files_)) {
-        // What the general reading has found out about numbers for roles stays true in a corrected row.
+        // Role numbers that the generic reader has worked out stay valid in a corrected row.
         if (mapping_.otherwise == "words")
             mapping_.roles.merge(each.roles);
         templates_.push_back(withAllWords(std::move(each)));
     }
     kinds_.resize(templates_.size());
     readAgain();
-    // The first row that says something shows best what can be said.
+    // The first meaningful row makes the best example.
     const auto first =
         std::find_if(kinds_.begin(), kinds_.end(), [this](const Kind& each) { return !fieldsOf(each).empty(); });
     choose(first == kinds_.end() ? 0 : static_cast<std::size_t>(first - kinds_.begin()));
 }
 
-/// Finds out what each template says: by the first expression that finds its example, or else by the general reading.
+/// Determines what each template says: by the first expression that matches its example, or else by the generic reader.
 void LogExplainer::readKinds() {
     for (std::size_t i = 0; i < kinds_.size(); ++i)
         kinds_[i] = {templates_[i], {}, {}, kinds_[i].isShown || i < kFirstKinds};
@@ -169,7 +169,7 @@ std::optional<std::size_t> LogExplainer::word() const {
     return std::nullopt;
 }
 
-/// What the run has of a line, as far as the line says it itself; nothing if the run has no step for it.
+/// The fields that the run took directly from a line, without inference; nothing if the run has no step for it.
 LogExplainer::Fields LogExplainer::fieldsAt(const LogPlace& place) const {
     const auto found = steps_.find(place);
     if (found == steps_.end())
@@ -192,7 +192,7 @@ LogExplainer::Fields LogExplainer::fieldsAt(const LogPlace& place) const {
     return fields;
 }
 
-/// The role that a word stands for; empty if nobody has said that.
+/// The role that a word stands for; empty if unknown.
 std::string LogExplainer::roleOf(const std::string& word) const {
     const LogMapping* builtIn = builtInMapping(mapping_.otherwise);
     const auto& roles = builtIn && mapping_.roles.count(word) == 0 ? builtIn->roles : mapping_.roles;
@@ -201,7 +201,7 @@ std::string LogExplainer::roleOf(const std::string& word) const {
     return role ? roleNames()[static_cast<std::size_t>(*role)] : "";
 }
 
-/// What the example of a template says, by field; nothing if it says nothing. The server is missing if nobody knows it.
+/// What the example of a template says, by field; nothing if it says nothing. The server is missing if it is unknown.
 LogExplainer::Fields LogExplainer::fieldsOf(const Kind& kind) const {
     Fields told = fieldsAt(kind.read.place);
     if (hasOwnReader_ && kind.expression.empty())
@@ -215,7 +215,7 @@ LogExplainer::Fields LogExplainer::fieldsOf(const Kind& kind) const {
         role->second = roleOf(role->second);
     if (const auto server = fields.find("server"); server != fields.end() && server->second == "auto")
         fields.erase(server);
-    // The general reading knows the speaker of many lines that say nothing.
+    // The generic reader knows the server of many lines that otherwise say nothing.
     if (!kind.own && fields.size() == fields.count("server") + fields.count("group") + fields.count("time"))
         return {};
     if (!fields.empty() && told.count("server") != 0)
@@ -223,7 +223,7 @@ LogExplainer::Fields LogExplainer::fieldsOf(const Kind& kind) const {
     return fields;
 }
 
-/// The words that the lines of the chosen row have for roles.
+/// The words that the lines of the chosen row use for roles.
 std::vector<std::string> LogExplainer::roleWords() const {
     constexpr std::size_t kMostRoleWords = 6;
     const Kind& kind = kinds_[kind_];
@@ -247,10 +247,10 @@ std::vector<std::string> LogExplainer::roleWords() const {
     return {words.begin(), words.end()};
 }
 
-/// Gives the chosen word a field, or only its number: that of "T3", and of "S1" where other lines say "1".
+/// Assigns a field to the chosen word, or only to its number: in "T3", and in "S1" if other lines say "1".
 void LogExplainer::markWord(LineTemplate& kind, const std::string& field) {
     std::size_t at = word().value_or(0);
-    // Whoever clicks the "S" of "S1" means the number.
+    // A click on the "S" of "S1" means the number.
     if (!field.empty() && field != "role" && !kind.words[at].varies && at + 1 < kind.words.size() &&
         kind.words[at + 1].begin == kind.words[at].end && kind.words[at + 1].varies)
         ++at;
@@ -308,7 +308,7 @@ void LogExplainer::take(const std::string& choice) {
             if (value.empty() || each.field == field)
                 each.field.clear();
         }
-        // A second click takes it back.
+        // A second click undoes the choice.
         if (!value.empty() && !taken->isChosen)
             kind.says[field] = value;
     }
@@ -317,10 +317,10 @@ void LogExplainer::take(const std::string& choice) {
 
 /// Makes the lines of the chosen row say what this template says.
 void LogExplainer::correct(LineTemplate kind) {
-    // An expression that somebody wrote can be about other lines, too, so it stays behind the new one.
+    // A hand-written expression may match other lines too, so it is kept, after the new one.
     const Kind& before = kinds_[kind_];
     const bool replaces = before.own && before.expression == expressionFor(before.read, templates_);
-    // Words are as the expression will find them, so that the next correction knows it again.
+    // Split the words as the expression will match them, so that the next correction recognizes the expression.
     std::string match = expressionFor(kind, templates_);
     LineTemplate found = templates_[kind_];
     if (const auto pattern = TextPattern::compile(match); pattern && markGroups(found, *pattern))
@@ -356,7 +356,7 @@ Expected<void> LogExplainer::setExpression(const std::string& expression) {
     return {};
 }
 
-/// True if a mapping is about lines like these: at least half of its expressions find one.
+/// True if a mapping fits these lines: at least half of its expressions match one.
 static bool fits(const LogMapping& mapping, const std::vector<LogFile>& files) {
     std::vector<std::string_view> groups;
     const auto found = std::count_if(mapping.lines.begin(), mapping.lines.end(), [&](const MappedLine& line) {

@@ -13,48 +13,49 @@
 #include <utility>
 #include <vector>
 
-// Lets a person say what the lines of a log mean: choose a template, click a word in its example, and say what it is.
-// The expressions are written for them.
+// Lets the user explain what the lines of a log mean: choose a template, click a word in its example, and say what it
+// is. The expressions are generated.
 
 namespace raft {
 
-/// A log, and what its lines mean so far. Each correction has the log read again.
+/// A log, and what its lines mean so far. Each correction rereads the log.
 class LogExplainer {
 public:
-    /// `how` is how the log was read before. Of a large log only the beginning is taken: it shows what lines are like,
-    /// and can be read again after each click.
+    /// `how` is how the log was read before. Only the beginning of a large log is used: it shows what the lines look
+    /// like, and is small enough to reread after each click.
     LogExplainer(std::vector<LogFile> files, const LogReading& how);
     LogExplainer(const LogExplainer&) = delete;
     LogExplainer& operator=(const LogExplainer&) = delete;
     ~LogExplainer() = default;
 
     [[nodiscard]] const LogMapping& mapping() const { return mapping_; }
-    /// False while the log is read as it is without any mapping.
+    /// False while the log is read just as it would be without a mapping.
     [[nodiscard]] bool needsMapping() const { return hadMapping_ || !mapping_.lines.empty(); }
 
-    /// What is shown.
+    /// The table to display.
     [[nodiscard]] LineTable table(const Text::Wording& say) const;
     /// The run that is shown, at its moment; null while no line says anything.
     [[nodiscard]] const Timeline* timeline() const { return runs_.empty() ? nullptr : &*runs_[run_].timeline; }
 
-    /// Chooses a template and perhaps one of its words, and shows the run at its example. What is not there is ignored.
+    /// Chooses a template and optionally one of its words, and shows the run at its example. Invalid positions are
+    /// ignored.
     void choose(std::size_t kind, std::optional<std::size_t> word = {});
     /// Shows more of the rows that were left out, and chooses the first of them.
     void showMore();
     /// Shows a run at its first wrong step, or at its end.
     void showRun(std::size_t run);
-    /// Takes an answer about the chosen row, by its `id`. One that is not offered is ignored.
+    /// Applies an answer about the chosen row, by its `id`. Ignores answers that are not on offer.
     void take(const std::string& choice);
-    /// Replaces the expression of the chosen row. It has to be sound and to find the row's example.
+    /// Replaces the expression of the chosen row. It must be valid and match the row's example.
     Expected<void> setExpression(const std::string& expression);
 
 private:
     /// A template, as it is read now.
     struct Kind {
         LineTemplate read{};
-        /// The expression that finds it; empty for the general reading.
+        /// The expression that matches it; empty for the generic reader.
         std::string expression{};
-        /// The position of that in the mapping; absent if it is not from there.
+        /// The expression's position in the mapping; absent if it doesn't come from the mapping.
         std::optional<std::size_t> own{};
         bool isShown = false;
     };
@@ -87,7 +88,7 @@ private:
     std::vector<std::string> names_;
     bool isCut_ = false;
     bool hadMapping_ = false;
-    /// True for a form such as JSON Lines, which is not read by its words.
+    /// True for a format such as JSON Lines, which is not read by keywords.
     bool hasOwnReader_ = false;
     LogMapping mapping_;
     std::vector<LineTemplate> templates_;
@@ -98,7 +99,7 @@ private:
 
     std::size_t lines_ = 0;
     std::size_t telling_ = 0;
-    /// What is wrong in a line, if that is why there is no run.
+    /// The error in a line, if that is why there is no run.
     std::optional<Error> problem_;
     std::vector<Run> runs_;
     /// The run and the last step of each line that has one.
@@ -106,8 +107,8 @@ private:
     std::size_t run_ = 0;
 };
 
-/// How to read a log: as the text of a `.raftmap` file says; or, if that is empty, as the first of the `kept` ones says
-/// that is about such lines. Kept ones that cannot be read are left out; errors are those of `mapping`.
+/// How to read a log: by the text of a `.raftmap` file or, if that is empty, by the first of the `kept` mappings that
+/// fits the lines. Unreadable kept mappings are skipped; errors are those of `mapping`.
 tl::expected<LogReading, std::vector<Error>> readingOf(const std::vector<LogFile>& files, const std::string& mapping,
                                                        const std::vector<std::string>& kept);
 

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-// All forms of logs, the surest first.
+// All log formats, the most reliably detected first.
 
 namespace raft {
 

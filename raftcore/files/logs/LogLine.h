@@ -16,11 +16,11 @@
 #include <string>
 #include <vector>
 
-// What a line of a log says, with the names that the log has for its servers. Internal to raftcore/files.
+// The content of a log line, using the log's own server names. Internal to raftcore/files.
 
 namespace raft {
 
-/// What a line tells of, besides a state.
+/// What a line reports, besides a state.
 enum class LineKind : std::uint8_t {
     state,
     start,
@@ -32,13 +32,13 @@ enum class LineKind : std::uint8_t {
     heartbeat,
     client,
     apply,
-    verdict, ///< what a test program says of the run
+    verdict, ///< a test program's verdict on the run
 };
 
-/// The names of the kinds in files, in their order; a line without one tells a state.
+/// The names of the kinds in files, in order; a line without a kind reports a state.
 const std::vector<const char*>& lineKindNames();
 
-/// Where the other end of a message is told, among the lines of its run.
+/// Links a message to the line that reports its other end, among the lines of its run.
 struct Joint {
     static constexpr std::size_t kNone = static_cast<std::size_t>(-1);
 
@@ -46,65 +46,66 @@ struct Joint {
     std::size_t end = kNone;
     /// For one that arrives or is lost: the position of the line that sent it.
     std::size_t sending = kNone;
-    /// No line tells that the message was sent.
+    /// No line reports that the message was sent.
     bool isUntold = false;
-    /// A message was sent of which nobody knows what became.
+    /// The message was sent, but its fate is unknown.
     bool isOpen = false;
 };
 
-/// A message, and its ends as the log names them.
+/// A message, with sender and receiver as the log names them.
 struct SaidMessage {
-    /// What tells it from others like it; usually empty.
+    /// Distinguishes it from similar messages; usually empty.
     std::string id{};
     std::string from{};
     std::string to{};
-    /// Without its ends. An entry of term 0 is one that nobody knows.
+    /// Without sender and receiver. An entry of term 0 is unknown.
     Message message{};
     /// Readers leave this to `joinMessages`.
     Joint joint{};
 };
 
-/// A line that says something of a server. A log can have millions of them, so what is rare is kept elsewhere.
+/// A line that reports something about a server. A log can have millions of them, so rare fields are stored out of
+/// line.
 struct LogLine {
     LogPlace place{};
-    /// In microseconds from any beginning.
+    /// In microseconds from an arbitrary origin.
     std::optional<Time> time{};
     std::string server{};
-    /// Which of several clusters the log tells of; usually empty.
+    /// The line's cluster, if the log covers several; usually empty.
     CompactString group{};
     LineKind kind = LineKind::state;
     KnownState state{};
-    /// Absent where nothing was said; empty for no vote.
+    /// Absent if not reported; empty for no vote.
     std::optional<std::string> votedFor{};
     Boxed<LogEnding> log{};
-    /// The first entry that is told stands for all before it, as the last one of a snapshot does: those that were known
-    /// before can have been replaced.
+    /// The first reported entry stands for all before it, like the last entry of a snapshot: previously known entries
+    /// may have been replaced.
     bool isSnapshot = false;
-    /// How many entries the log holds, where that is all that is said of it.
+    /// The length of the log, if nothing else about it is reported.
     std::optional<Index> length{};
     Boxed<SaidMessage> message{};
     Boxed<ClientLine> client{};
-    /// Where another server says what led to this; absent if nobody knows.
+    /// The line of another server that caused this one; absent if unknown.
     Boxed<LogPlace> cause{};
-    /// The term is the one that this server is in.
+    /// The term is the current term of the server named here.
     CompactString termOf{};
     /// The term, or the commitIndex, is one more than before.
     bool isNextTerm = false;
     bool isNextCommit = false;
-    /// The parts of the state that follow from what was said: bits of `part`. Without a value, it is no longer known.
+    /// The parts of the state that are inferred: bits of `part`. An inferred part without a value is no longer known.
     std::uint8_t follows = 0;
     /// The line itself, or what it says in words.
     CompactString text{};
-    /// Another run begins here: the log says so, or a test has ended before it.
+    /// A new run begins here: the log says so, or a test has just ended.
     bool beginsRun = false;
-    /// Instead of `log`: all of it. Lines that say the same share it.
+    /// The whole log, instead of `log`. Lines that report the same log share it.
     Shared<SaidLog> wholeLog{};
     /// For a line of text.
     Boxed<Clue> clue{};
     Boxed<SaidLinks> links{};
 };
 
-/// Lines in order. Each gives its memory back as it is taken from the front, for the step that it becomes.
+/// Lines in order. Each line's memory is freed as it is popped from the front to become a step.
 using LogLines = std::deque<LogLine>;
 
 } // namespace raft

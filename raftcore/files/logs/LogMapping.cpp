@@ -18,7 +18,7 @@ constexpr const char* kFormat = "raftarium-mapping";
 constexpr const char* kRoles = "follower, preCandidate, candidate, leader";
 constexpr std::size_t kMostMapped = 1'000;
 
-/// An expression. Its groups, and what stands beside it, have the names of fields.
+/// An expression. Its groups, and the constants next to it, are named after fields.
 std::string expressionIn(const JsonValue& value) {
     const std::string expression = value.text().value_or("");
     const auto pattern = TextPattern::compile(expression);

@@ -11,16 +11,16 @@
 #include <tl/expected.hpp>
 #include <vector>
 
-// What the lines of a log mean, as expressions whose groups have the names of fields: `.raftmap` files, and those for
-// well-known programs.
+// The meaning of a log's lines, as regular expressions whose groups are named after fields: `.raftmap` files, and
+// built-in mappings for well-known programs.
 
 namespace raft {
 
 /// A kind of line.
 struct MappedLine {
-    /// The expression that finds it. Its groups are named as fields.
+    /// The expression that matches it. Its groups are named after fields.
     std::string match{};
-    /// What each such line says without a group for it, by the names of fields.
+    /// Constant values that apply to every such line, by field name.
     std::map<std::string, std::string> says{};
     bool operator==(const MappedLine&) const = default;
 };
@@ -34,18 +34,17 @@ struct LogMapping {
     std::string time{};
     /// The unit of times that are numbers: one of `timeUnitNames`.
     std::string unit{"us"};
-    /// An expression for lines behind which another run begins.
+    /// An expression for lines after which a new run begins.
     std::string run{};
-    /// True if each file has the lines of one server, which the file's name names.
+    /// True if each file holds the lines of one server, and is named after it.
     bool isFileServer = false;
     /// True if the first entry of a log has index 0.
     bool countsFromZero = false;
-    /// The roles, by words that are none of Raft's.
+    /// The roles, keyed by non-standard words for them.
     std::map<std::string, std::string> roles{};
-    /// The `id` of the form that reads the lines which none of these matches: "words", for example. Empty to leave them
-    /// out.
+    /// The `id` of the format that reads all unmatched lines: "words", for example. Empty to skip them.
     std::string otherwise{};
-    /// For built-in ones: an expression for what only the logs of this program have.
+    /// For built-in ones: an expression that matches only this program's logs.
     std::string sign{};
     /// For built-in ones: a campaign for pre-votes is announced in the same words as a real one.
     bool announcesPreVotes = false;
@@ -63,10 +62,10 @@ tl::expected<LogMapping, std::vector<Error>> readMapping(std::string_view text);
 /// The mapping as a `.raftmap` file.
 std::string writeMapping(const LogMapping& mapping);
 
-/// Those for programs whose logs many people have, and for the logs of two courses.
+/// The mappings for widely used programs, and for the logs of two courses.
 const std::vector<LogMapping>& builtInMappings();
 
-/// Reads lines as a mapping says. Its expressions must be sound, as `readMapping` checks.
+/// Reads lines according to a mapping. Its expressions must be valid, as `readMapping` checks.
 std::unique_ptr<LineReader> readerOfMapping(const LogMapping& mapping);
 
 } // namespace raft

@@ -12,7 +12,7 @@
 #include <tuple>
 #include <utility>
 
-// The lines of several files are merged, then parted into runs, and the servers of each run get their numbers.
+// Merges the lines of several files, splits them into runs, and numbers the servers of each run.
 
 namespace raft {
 
@@ -25,7 +25,7 @@ bool isNumeral(const std::string& name) {
     return !name.empty() && name.find_first_not_of("0123456789") == std::string::npos;
 }
 
-/// Sorts servers as people count them.
+/// Sorts server names in natural order.
 struct ByName {
     bool operator()(const std::string& one, const std::string& other) const {
         const bool areNumbers = isNumeral(one) && isNumeral(other);
@@ -53,7 +53,7 @@ void merge(LogLines& lines) {
         order.emplace_back(isTimed ? *line.time : 0, now, i);
     }
     std::sort(order.begin(), order.end());
-    // In place, circle by circle: a second copy of a large log would not fit.
+    // Permute in place, cycle by cycle: a second copy of a large log would not fit.
     for (std::size_t i = 0; i < order.size(); ++i) {
         std::size_t at = i;
         for (std::size_t from = 0; (from = std::exchange(std::get<2>(order[at]), at)) != i && from != at; at = from)
@@ -61,14 +61,14 @@ void merge(LogLines& lines) {
     }
 }
 
-/// The last index of the log that a line tells; nothing if it tells none.
+/// The last log index that a line reports; nothing if it reports none.
 std::optional<Index> lastIndexIn(const LogLine& line) {
     if (line.wholeLog)
         return line.wholeLog->size();
     return line.log ? std::optional(line.log->prevLogIndex + line.log->entries.size()) : std::nullopt;
 }
 
-/// The parts of a server's state that a line tells: bits of `part`.
+/// The parts of a server's state that a line reports: bits of `part`.
 std::uint8_t partsOf(const LogLine& line) {
     const KnownState& state = line.state;
     return static_cast<std::uint8_t>((state.role ? part::kRole : 0) | (state.currentTerm ? part::kCurrentTerm : 0) |
@@ -77,8 +77,8 @@ std::uint8_t partsOf(const LogLine& line) {
                                      (state.commitIndex ? part::kCommitIndex : 0));
 }
 
-/// True if the lines of a server can have happened in this order: its numbers and its log only grow, and nothing is
-/// committed before it is there.
+/// True if a server's lines could have happened in this order: its numbers and its log only grow, and no entry is
+/// committed before it exists.
 bool isPossible(const std::vector<LogLine*>& lines) {
     const bool hasLog = std::any_of(lines.begin(), lines.end(), [](const LogLine* line) { return lastIndexIn(*line); });
     KnownState last;
@@ -96,8 +96,8 @@ bool isPossible(const std::vector<LogLine*>& lines) {
     return true;
 }
 
-/// Of a moment in which a server crashed once: what it said before comes first. What only memory held then is smaller
-/// after the start.
+/// Sorts a moment in which a server crashed once, so that the lines from before the crash come first. Volatile values
+/// are lower after the restart.
 void sortCrash(std::vector<LogLine>& said) {
     const auto isOf = [](LineKind kind) { return [kind](const LogLine& line) { return line.kind == kind; }; };
     const auto start = std::find_if(said.begin(), said.end(), isOf(LineKind::start));
@@ -114,8 +114,7 @@ void sortCrash(std::vector<LogLine>& said) {
     std::stable_partition(rest, said.end(), isOf(LineKind::stop));
 }
 
-/// Puts the lines that a server printed in one moment into the order in which they can have happened: threads print
-/// late.
+/// Sorts the lines that a server printed in one moment into a possible order, since threads print late.
 void sortMoment(const std::vector<LogLine*>& places) {
     const auto progress = [](const LogLine& line) {
         return std::tuple(line.state.currentTerm.value_or(0), !lastIndexIn(line), line.state.commitIndex.value_or(0),
@@ -149,7 +148,7 @@ void sortMoments(LogLines& lines) {
             return !line.time || line.time != begin->time || line.beginsRun;
         });
         for (auto line = begin; line != end && end - begin > 1; ++line) {
-            // Lines of text are in order by now, as far as anybody can tell.
+            // Text lines are already in order, as far as that can be determined.
             if (line->server.empty() || (line->clue && !line->clue->isExact))
                 continue;
             std::vector<LogLine*>& own = places[line->server];
@@ -184,7 +183,7 @@ public:
     }
 
 private:
-    /// Gives servers the names that the log has for people.
+    /// Gives servers their display names from the log.
     void rename() {
         const auto change = [this](std::string& name) {
             if (const auto found = book_.names.find(name); found != book_.names.end())
@@ -208,7 +207,7 @@ private:
         }
     }
 
-    /// Where another run begins: where the log says so, or where all servers start anew with nothing on their disks.
+    /// Where the next run begins: where the log says so, or where all servers restart with empty disks.
     [[nodiscard]] std::size_t endOfRun() const {
         std::set<std::string> spoke;
         const LogLines& lines = book_.lines;
@@ -234,7 +233,7 @@ private:
         return started == spoke && spoke.size() > 1;
     }
 
-    /// What the run's test is called. Servers can have begun before their test says its name.
+    /// The name of the run's test. Servers may start before their test prints its name.
     std::string titleOf(const LogLines& lines) {
         const LogPlace before =
             std::exchange(lastPlace_, lines.back().place).value_or(LogPlace{lines[0].place.file, 0});
@@ -269,7 +268,7 @@ private:
             LogLine& line = lines.front();
             Speaker& speaker = speakers_.at(line.server);
             conclude(line, speaker, speakers_, book_.countsFromZero);
-            // What arrives is what was sent, of which the sender's lines can have told more.
+            // The message that arrives is the one that was sent, and the sender's line may have more detail.
             if (line.message && line.message->joint.end != Joint::kNone)
                 lines[line.message->joint.end - at].message->message = line.message->message;
             addSteps(line, at, speaker, run);
@@ -279,7 +278,7 @@ private:
         return run;
     }
 
-    /// Finds what has to be known of all lines of a run before the first becomes a step.
+    /// Collects what must be known about all lines of a run before the first becomes a step.
     void survey(const LogLines& lines, LogRun& run) {
         speakers_.clear();
         clients_ = {};
@@ -291,7 +290,7 @@ private:
         Time now = 0;
         for (const LogLine& line : lines) {
             speakers_[line.server].tells |= partsOf(line);
-            // A vote for 0 is none, unless a server has that name.
+            // A vote for 0 means no vote, unless a server has that name.
             if (line.votedFor && *line.votedFor != "0")
                 speakers_.try_emplace(*line.votedFor);
             if (line.message) {
@@ -318,7 +317,7 @@ private:
 
     /// Adds what the line at this position says to the run.
     void addSteps(LogLine& line, std::size_t at, Speaker& speaker, LogRun& run) {
-        // A sending that no line tells, and of which nothing follows, belongs to what its server did last.
+        // An unlogged send from which nothing is inferred is attached to its server's last step.
         if (line.message && line.message->joint.isUntold && partsOf(line) == 0 && speaker.lastStep != Joint::kNone)
             return addMessage(line, at, observationAt(run, speaker.lastStep));
         if (line.kind == LineKind::verdict)
@@ -329,7 +328,7 @@ private:
             all = clients_.hear(*line.client, run.trace.steps.size(), run.calls);
         if (all.empty())
             observe(line, speaker, all);
-        // That a stopped server stops is no news.
+        // Ignore repeated stops.
         if (all.empty())
             return;
         const std::size_t last = run.trace.steps.size() + all.size() - 1;
@@ -361,7 +360,7 @@ private:
         return run.trace.steps[step].action.as<action::Observe>()->what.own();
     }
 
-    /// Gives messages numbers that rise in the order of their sending.
+    /// Numbers messages in the order in which they were sent.
     static void numberMessages(LogRun& run) {
         std::map<std::uint64_t, std::uint64_t> numbers;
         for (std::size_t step = 0; step < run.trace.steps.size(); ++step) {
@@ -376,7 +375,8 @@ private:
         }
     }
 
-    /// What a line says of its server: that it stops or comes back, and then its state. Nothing if that is no news.
+    /// Turns a line into observations of its server: a stop or restart, and then its state. Adds nothing if nothing
+    /// changed.
     void observe(LogLine& line, Speaker& life, std::vector<Observation>& all) const {
         const ServerId id = life.id;
         const auto act = [&all](Action action) {
@@ -390,7 +390,7 @@ private:
             all.emplace_back();
             return;
         }
-        // Several lines can tell of one start. The first start of a server is no news, unless it leads at once.
+        // Several lines can report the same start. A server's first start is ignored, unless it leads at once.
         const bool isNews = life.spoke || line.state.role.value_or(Role::follower) != Role::follower;
         const bool isAgain = std::exchange(life.isStarting, line.kind == LineKind::start);
         const bool isStart = life.isStarting && !isAgain && isNews;
@@ -402,11 +402,11 @@ private:
             return;
         if (std::exchange(life.isStopped, false)) {
             act(action::Restart{id});
-            // Who speaks again has come back, whether a line says so or not.
+            // A server that prints again has restarted, whether a line says so or not.
             if (!isStart)
                 all.back().follows = part::kAll;
         }
-        // An unknown entry is no reason to forget one that is known, but a snapshot in its place is.
+        // An unknown entry doesn't overwrite a known one, but a snapshot does.
         if (line.isSnapshot && line.wholeLog && line.log->prevLogIndex != 0)
             all.emplace_back().log = LogEnding();
         takeState(line, all.emplace_back());
@@ -420,7 +420,7 @@ private:
         Message message = line.message->message;
         message.from = speakers_.at(line.message->from).id;
         message.to = speakers_.at(line.message->to).id;
-        // What a server sends to itself is no message in the network.
+        // A message that a server sends to itself doesn't enter the network.
         if (message.from == message.to)
             return;
         if (joint.end != Joint::kNone || joint.isOpen) {
@@ -432,14 +432,14 @@ private:
         }
     }
 
-    /// Gives the servers of a run numbers from 1, in the order of their names, and shows the names of the log.
+    /// Numbers the servers of a run from 1, in the order of their names, and keeps the log's names for display.
     void numberServers(LogRun& run) {
         std::set<std::string, ByName> names(book_.servers.begin(), book_.servers.end());
         for (const auto& [name, speaker] : speakers_)
             names.insert(name);
         names.erase("");
         run.trace.cluster = ClusterConfiguration::ofSize(std::clamp<std::size_t>(names.size(), 1, kMaximumServers), 1);
-        // A log that tells of clients alone has a server, too, of which nobody says anything.
+        // A log with only clients still gets one server, about which nothing is known.
         for (StartingServer& server : run.trace.cluster.servers) {
             server.guest = true;
             server.known = false;
@@ -477,9 +477,9 @@ private:
     }
 
     LogBook book_;
-    /// The last line of the run before.
+    /// The last line of the previous run.
     std::optional<LogPlace> lastPlace_;
-    // Of the present run:
+    // For the current run:
     Speakers speakers_;
     ClientSeats clients_;
     /// The step of each line that another names as its cause.
@@ -487,7 +487,7 @@ private:
     /// The time of each line.
     std::vector<Time> times_;
     bool hasMessages_ = false;
-    /// Those of the present line.
+    /// The observations of the current line.
     std::vector<Observation> observations_;
 };
 

@@ -6,14 +6,14 @@
 #include <string>
 #include <vector>
 
-// Makes runs of what the lines of a log say. Internal to raftcore/files.
+// Builds runs from the parsed lines of a log. Internal to raftcore/files.
 
 namespace raft {
 
-/// The clusters that lines tell of, the one with the most lines first; one without a name if they name none.
+/// The clusters that the lines mention, the one with the most lines first; a single unnamed one if they name none.
 std::vector<std::string> groupsIn(const LogBook& book);
 
-/// The runs in a book, in order; none if no line says anything. Of several clusters only `group` is taken.
+/// The runs in a book, in order; none if no line says anything. If there are several clusters, only `group` is used.
 std::vector<LogRun> runsIn(LogBook book, const std::string& group);
 
 } // namespace raft

@@ -12,7 +12,7 @@
 #include <string_view>
 #include <utility>
 
-// Dates are counted in days, whatever the clock of this computer says.
+// Dates are converted to days, independently of this computer's clock.
 
 namespace raft {
 
@@ -24,7 +24,7 @@ constexpr Time kDay = kMinute * 60 * 24;
 constexpr Time kMostTime = 9'000'000'000'000'000;
 constexpr std::array<Time, 5> kUnits{1'000, 1'000'000, 1'000'000'000, 1, 100'000};
 
-/// Takes numbers off the beginning of a text.
+/// Consumes numbers from the front of a text.
 class Digits {
 public:
     explicit Digits(std::string_view text) : rest_(text) {}
@@ -38,18 +38,18 @@ public:
             value = value * 10 + (rest_.front() - '0');
         return value;
     }
-    /// Takes one of these characters; false if there is another one.
+    /// Consumes one of these characters; false if the next character is a different one.
     bool take(std::string_view characters) {
         const bool isThere = !rest_.empty() && characters.find(rest_.front()) != std::string_view::npos;
         if (isThere)
             rest_.remove_prefix(1);
         return isThere;
     }
-    /// The digits behind a point, as microseconds.
+    /// The digits after a decimal point, as microseconds.
     Time fraction() {
         Time value = 0;
         Time place = kSecond / 10;
-        // NuRaft parts them: "123_456".
+        // NuRaft separates them: "123_456".
         for (; !rest_.empty() && isDigit(rest_.front()); rest_.remove_prefix(1), take("_"), place /= 10)
             value += (rest_.front() - '0') * place;
         return value;
@@ -61,7 +61,7 @@ private:
     std::string_view rest_;
 };
 
-/// True if a text has this form at `at`, where 0 stands for any digit and / for either sign between a date's parts.
+/// True if a text has this form at `at`, where 0 stands for any digit and / for either date separator.
 bool hasForm(std::string_view text, std::size_t at, std::string_view form) {
     const auto fits = [](char wanted, char c) {
         return wanted == '0' ? isDigit(c) : wanted == '/' ? c == '/' || c == '-' : wanted == c;
@@ -70,7 +70,7 @@ bool hasForm(std::string_view text, std::size_t at, std::string_view form) {
            std::equal(form.begin(), form.end(), text.begin() + static_cast<std::ptrdiff_t>(at), fits);
 }
 
-/// Adds the date in front of a time of day, if there is one. Without a year, it is taken for a leap year.
+/// Adds the date before a time of day, if there is one. Without a year, a leap year is assumed.
 void addDate(std::string_view line, TimeInLine& found) {
     const std::size_t end = found.begin;
     const auto has = [&](std::string_view form) {
@@ -106,7 +106,7 @@ void addDate(std::string_view line, TimeInLine& found) {
             leadingNumber(trimmed(line.substr(end - 1 - length + 4, 2))));
 }
 
-/// Takes the zone behind a time: "+01:00", " -0700". Returns how far it is ahead.
+/// Consumes the time zone after a time: "+01:00", " -0700". Returns its offset.
 Time zoneIn(Digits& digits) {
     Digits zone = digits;
     zone.take(" ");
@@ -121,7 +121,7 @@ Time zoneIn(Digits& digits) {
     return (isAhead ? minutes : -minutes) * kMinute;
 }
 
-/// The time of day whose first colon stands at `colon`: "17:20:59.287", "5:20PM", or "00:01.250" in minutes.
+/// The time of day whose first colon is at `colon`: "17:20:59.287", "5:20PM", or "00:01.250" in minutes.
 std::optional<TimeInLine> clockAt(std::string_view line, std::size_t colon) {
     const std::size_t begin = colon - (colon >= 2 && isDigit(line[colon - 2]) ? 2 : 1);
     if (!hasForm(line, colon - 1, "0:00") || hasForm(line, colon + 3, "0") ||
@@ -157,7 +157,7 @@ std::optional<TimeInLine> clockAt(std::string_view line, std::size_t colon) {
     return found;
 }
 
-/// A count of time at `at`. Its number of digits tells whether it counts from 1970, and in which unit.
+/// A numeric timestamp at `at`. Its number of digits shows whether it counts from 1970, and in which unit.
 std::optional<TimeInLine> countAt(std::string_view line, std::size_t at, std::size_t least) {
     constexpr std::size_t kSeconds = 10;
     const std::size_t end = std::min(line.find_first_not_of("0123456789", at), line.size());
@@ -179,7 +179,7 @@ std::optional<TimeInLine> countAt(std::string_view line, std::size_t at, std::si
         value *= 1'000;
     else if (isSince1970 || hasFraction)
         value = value * kSecond + fraction;
-    else // Tenths of a millisecond, as a well-known guide for students has it.
+    else // Tenths of a millisecond, as in a well-known guide for students.
         value *= 100;
     return TimeInLine{at, line.size() - rest.rest().size(), value, true};
 }
@@ -215,7 +215,7 @@ std::optional<TimeInLine> timeInLine(std::string_view line, bool hasShortCounts)
     const std::size_t first = std::min(line.find_first_not_of(" \t["), line.size());
     const std::string_view near = line.substr(0, isJson ? kReachInJson : kReach);
     const auto count = hasForm(line, first, "0") ? countAt(line, first, hasShortCounts ? 1 : 6) : std::nullopt;
-    // Eight digits in front of a clock are a date.
+    // Eight digits before a time of day are a date.
     if (count && !(count->end == first + 8 && hasForm(line, count->end, " 00:00:")))
         return count;
     for (const std::string_view key : {"\"ts\":", "\"time\":", "\"timestamp\":"}) {
@@ -231,7 +231,7 @@ std::optional<TimeInLine> timeInLine(std::string_view line, bool hasShortCounts)
 }
 
 Time LogClock::timeOf(const TimeInLine& found) {
-    // Without a date, a time that is half a day away lies on the other side of midnight.
+    // Without a date, a jump of half a day means that midnight was crossed.
     if (!found.hasDate && last_)
         return *(last_ = found.time + (*last_ - found.time + 3 * kDay / 2) / kDay * kDay - kDay);
     return *(last_ = found.time);

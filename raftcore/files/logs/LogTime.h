@@ -14,18 +14,18 @@ namespace raft {
 
 /// The names of the units in which a log can count.
 const std::vector<const char*>& timeUnitNames();
-/// How many nanoseconds the unit at this position of `timeUnitNames` has.
+/// The nanoseconds per unit, for the unit at this position of `timeUnitNames`.
 Time nanosecondsOf(std::size_t unit);
 
-/// A time in microseconds: a number in units of so many nanoseconds, or a text with a date and time, or a time of day.
-/// Nothing for anything else.
+/// A time in microseconds, from a number in units of `nanoseconds`, or from a string with a date and time or a time of
+/// day. Nothing for anything else.
 std::optional<Time> timeIn(const Json& value, Time nanoseconds);
 
-/// A time that a line prints, and where it stands.
+/// A time that a line prints, and its position.
 struct TimeInLine {
     std::size_t begin = 0;
     std::size_t end = 0;
-    /// In microseconds from any beginning.
+    /// In microseconds from an arbitrary origin.
     Time time = 0;
     /// False for a time of day alone.
     bool hasDate = false;
@@ -35,7 +35,7 @@ struct TimeInLine {
 /// count of six digits or more. With `hasShortCounts`, a shorter number that begins the line counts milliseconds.
 std::optional<TimeInLine> timeInLine(std::string_view line, bool hasShortCounts = false);
 
-/// Follows the times of a log over midnight.
+/// Tracks the times of a log across midnight.
 class LogClock {
 public:
     /// The time of the next line that has one.

@@ -7,24 +7,24 @@
 
 #include <algorithm>
 
-// What these lines say is read back by the readers beside this file.
+// The readers in this folder can read these lines back.
 
 namespace raft {
 
 namespace {
 
-/// The longest log, without what a snapshot covers, that a line repeats whole. Beyond, a line tells only what is new:
-/// otherwise a run's file would grow with the square of its length.
+/// The longest log, not counting a snapshot, that a line repeats in full. For longer logs, a line reports only what is
+/// new: otherwise a run's file would grow with the square of its length.
 constexpr Index kWholeLog = 1'000;
 
-/// How many entries two logs have in common from the first one on; 0 if too much of either is discarded to tell. The
-/// cost grows with what is different.
+/// The length of the common prefix of two logs; 0 if too much of either is discarded to tell. The cost grows with the
+/// size of the difference.
 Index commonLength(const Log& one, const Log& other) {
     const Index least = std::max(one.baseIndex(), other.baseIndex());
     Index index = std::min(one.lastIndex(), other.lastIndex());
     if (index < least)
         return 0;
-    // Equal terms at one index are not enough: a server with a mistake can have replaced an entry in the middle.
+    // Equal terms at one index are not enough: a faulty server may have replaced an entry in the middle.
     std::uint64_t first = one.hashUpTo(index);
     std::uint64_t second = other.hashUpTo(index);
     for (; first != second && index > least; --index) {
@@ -64,7 +64,7 @@ std::string LogWriter::lines(const Event& event, const Cluster& after) {
         const bool hasTurned = std::exchange(stopped_[host.id()], host.stopped) != host.stopped;
         if (host.id() != event.record.server && !hasTurned)
             continue;
-        // What is not on its disk yet, a server has told nobody.
+        // A server reveals nothing that is not yet on its disk.
         if (!host.server.state().pendingWrites.empty() || (host.stopped && !hasTurned))
             continue;
         lines += stateLine(event, host, hasTurned);
@@ -96,7 +96,7 @@ std::string LogWriter::stateLine(const Event& event, const Host& host, bool hasT
     return onOneLine(json) + "\n";
 }
 
-/// What a line leaves out has not changed.
+/// Anything that a line omits is unchanged.
 void LogWriter::addLog(ServerId server, const Log& log, Json& line) {
     const auto known = logs_.find(server);
     const bool isNew = known == logs_.end();

@@ -13,9 +13,9 @@
 
 namespace raft {
 
-/// For whom a run is written.
+/// The output format of a run.
 enum class LogStyle : std::uint8_t {
-    states, ///< our own form: a server's state after each event, a JSON object a line
+    states, ///< our own format: a server's state after each event, one JSON object per line
     shiviz, ///< ShiViz: vector clocks, and a sentence for each event
 };
 
@@ -27,14 +27,14 @@ class LogWriter {
 public:
     explicit LogWriter(LogStyle style) : style_(style) {}
 
-    /// What comes before the first event.
+    /// The header before the first event.
     [[nodiscard]] std::string head() const;
     /// The lines for an event that was reported in full; `after` is the cluster just after it. Empty if nothing
     /// happened on a server.
     std::string lines(const Event& event, const Cluster& after);
 
 private:
-    /// A vector clock, by servers.
+    /// A vector clock, by server.
     using Clock = std::map<ServerId, std::uint64_t>;
 
     [[nodiscard]] std::string stateLine(const Event& event, const Host& host, bool hasTurned);
@@ -44,10 +44,10 @@ private:
     LogStyle style_;
     /// Whether each server was stopped after the last event.
     std::map<ServerId, bool> stopped_;
-    /// What was last told of each log.
+    /// Each log as it was last written.
     std::map<ServerId, Log> logs_;
     std::map<ServerId, Clock> clocks_;
-    /// Those of messages when they were sent.
+    /// The clock of each message when it was sent.
     std::map<std::uint64_t, Clock> sent_;
 };
 

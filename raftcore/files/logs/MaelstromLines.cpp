@@ -5,8 +5,8 @@
 
 #include <algorithm>
 
-// Reads the messages of Maelstrom's Raft: its journal as an object a line, and what its nodes print, where each message
-// is an object of Python's on several lines.
+// Reads the messages of Maelstrom's Raft: its journal, with one object per line, and its nodes' output, where each
+// message is a Python object on several lines.
 
 namespace raft {
 
@@ -36,7 +36,7 @@ std::optional<Message> maelstromMessage(const Json& body) {
     return Message{0, 0, term, std::move(append)};
 }
 
-/// An object of Python's as one of JSON: the quotes, and the names of three values.
+/// Converts a Python object to JSON: changes the quotes, and the names of three literals.
 std::string asJson(std::string_view python) {
     std::string json;
     char quote = '\0';
@@ -137,7 +137,7 @@ private:
                   .message = std::move(each)});
     }
 
-    /// Whether the object that follows was sent; absent if none does.
+    /// Whether the object that follows was sent; absent if no object follows.
     std::optional<bool> sending_;
     std::optional<Time> time_;
     std::string object_;

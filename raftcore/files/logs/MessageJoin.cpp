@@ -8,13 +8,13 @@
 #include <tuple>
 #include <utility>
 
-// Lines are read twice: only the whole run tells which messages never arrived.
+// Lines are read twice: only the whole run shows which messages never arrived.
 
 namespace raft {
 
 namespace {
 
-/// What tells messages apart; those that are alike arrive in the order of their sending.
+/// Identifies a message; messages with the same name arrive in the order in which they were sent.
 using MessageName = std::tuple<std::string, std::string, std::string, MessageKind, Term>;
 /// Messages of one kind between two servers.
 using Lane = std::tuple<std::string, std::string, MessageKind>;
@@ -27,8 +27,8 @@ bool isEnd(const LogLine& line) {
     return line.message && (line.kind == LineKind::deliver || line.kind == LineKind::lose);
 }
 
-/// Where the sendings belong that no line tells: before which line, and the line in which the message ends. A request
-/// was sent when its sender last spoke; an answer after what it answers, so just before it arrives.
+/// Where to insert the sends that no line reports: maps the line to insert before to the line in which the message
+/// ends. A request was sent at its sender's last line; a reply after its request, so just before it arrives.
 std::multimap<std::size_t, std::size_t> placesOfSendings(const LogLines& lines,
                                                          const std::vector<std::size_t>& sendings) {
     std::multimap<std::size_t, std::size_t> places;
@@ -53,13 +53,13 @@ std::multimap<std::size_t, std::size_t> placesOfSendings(const LogLines& lines,
     return places;
 }
 
-/// The sending of a message that ends in a line.
+/// Creates the send line for a message that ends in the line `end`.
 LogLine sendingOf(const LogLine& end, std::optional<Time> time) {
     LogLine sent{
         .place = end.place, .time = time, .server = end.message->from, .group = end.group, .kind = LineKind::send};
     sent.message = end.message;
     sent.message->joint.isUntold = true;
-    // A vote belongs to the term of who asked for it.
+    // A vote belongs to the requester's term.
     const auto* vote = std::get_if<RequestVoteReply>(&end.message->message.body);
     if (vote && vote->voteGranted && end.message->message.term == 0)
         sent.termOf = end.message->to;
@@ -76,7 +76,7 @@ LogLines joinMessages(LogLines lines) {
     std::vector<std::size_t> sendings(lines.size(), kNone);
     std::vector<bool> hasEnd(lines.size());
     std::set<MessageKind> arriving;
-    // With clocks that differ, a message can arrive before it is sent.
+    // With clock skew, a message can arrive before it is sent.
     std::map<MessageName, std::size_t> early;
     for (std::size_t i = 0; i < lines.size(); ++i) {
         if (!lines[i].message)

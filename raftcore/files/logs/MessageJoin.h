@@ -3,12 +3,13 @@
 
 #include "raftcore/files/logs/LogLine.h"
 
-// Joins what is said of messages: where each was sent, and what became of it. Internal to raftcore/files.
+// Matches the lines about each message: where it was sent, and what became of it. Internal to raftcore/files.
 
 namespace raft {
 
-/// The lines of a run, with messages joined. A message that arrives without having been sent was sent just before. One
-/// that never arrives was lost by the time its sender sends another of its kind, if the log tells of arrivals at all.
+/// The lines of a run, with messages matched. A message that arrives without a logged send is assumed to have been sent
+/// just before. One that never arrives is lost by the time its sender sends another of its kind, if the log reports
+/// arrivals at all.
 LogLines joinMessages(LogLines lines);
 
 } // namespace raft

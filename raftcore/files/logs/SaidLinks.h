@@ -8,11 +8,11 @@
 #include <string>
 #include <vector>
 
-// What a line of a log says of the network. Internal to raftcore/files.
+// What a log line reports about the network. Internal to raftcore/files.
 
 namespace raft {
 
-/// Links that are cut or healed, with the names that the log has for its servers.
+/// Links that are cut or healed, using the log's own server names.
 struct SaidLinks {
     enum class Kind : std::uint8_t { partition, cut, heal };
 

@@ -7,8 +7,8 @@
 #include <map>
 #include <utility>
 
-// Reads logs for ShiViz: the first line is the expression that finds each event, with its host and its vector clock.
-// They tell in what order things happened, and nothing of Raft.
+// Reads logs for ShiViz: the first line is the expression that matches each event, with its host and its vector clock.
+// These logs give the order of events, but nothing about Raft.
 
 namespace raft {
 
@@ -29,7 +29,8 @@ struct HostEvent {
 
 using Hosts = std::map<std::string, std::vector<HostEvent>>;
 
-/// The event of another host that an event has seen first, as the last message tells of it; null if there is none.
+/// The latest event of another host that first becomes visible in this event, through the last message; null if there
+/// is none.
 const HostEvent* causeOf(const Hosts& hosts, const std::string& host, std::size_t at) {
     const HostEvent& event = hosts.at(host)[at];
     std::vector<const HostEvent*> news;
@@ -43,7 +44,7 @@ const HostEvent* causeOf(const Hosts& hosts, const std::string& host, std::size_
         if (found != events.end() && found->seen(other) == count)
             news.push_back(&*found);
     }
-    // What the sender had from others comes with its message.
+    // A message also carries what its sender has seen of other hosts.
     const auto isLast = [&news](const HostEvent* one) {
         return std::none_of(news.begin(), news.end(), [one](const HostEvent* other) {
             return other != one && other->seen(one->host) >= one->seen(one->host);
@@ -66,7 +67,7 @@ public:
             expression_ = std::string(book.content);
             isShiviz_ =
                 expression_.find("(?<host>") != std::string::npos && expression_.find("(?<clock>") != std::string::npos;
-            // The second line would part executions.
+            // The second line would be the delimiter between executions.
             isSecond_ = true;
         } else if (isShiviz_ && !std::exchange(isSecond_, false)) {
             text_.append(book.content).append("\n");
@@ -113,7 +114,8 @@ public:
 private:
     static constexpr std::size_t kFirstLine = 3;
 
-    /// An event comes after all that its clock has seen. If clocks contradict each other, the first host goes on.
+    /// An event comes after everything that its clock has seen. If clocks contradict each other, the first host goes
+    /// next.
     static void merge(LogBook& book, Hosts& hosts) {
         std::map<std::string, std::size_t> taken;
         const auto isNext = [&](const std::string& host, const HostEvent& event) {

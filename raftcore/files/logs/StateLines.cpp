@@ -9,13 +9,13 @@
 #include <array>
 #include <utility>
 
-// Reads our own form: an object a line, with the state of a server or what happened to it.
+// Reads our own format: one object per line, with the state of a server or what happened to it.
 
 namespace raft {
 
 namespace {
 
-/// The fields that make a line one about a server's state.
+/// The fields that mark a line as a server's state.
 constexpr std::array<std::string_view, 9> kStateFields{
     "role", "kind", "currentTerm", "votedFor", "commitIndex", "lastApplied", "log", "entries", "lastLogIndex"};
 
@@ -32,7 +32,7 @@ bool tellsState(const JsonPiece& object) {
                        [&object](std::string_view field) { return object.find(field); });
 }
 
-/// A client's question or its answer. Events of our own runs have such a field, too.
+/// True for a client's request or its answer. Events of our own runs have such a field, too.
 bool tellsClient(const JsonPiece& object) {
     return object.given("client") && !object.find("event") && (object.find("command") || object.find("answer"));
 }
@@ -57,7 +57,7 @@ public:
             if (skipped > 0 && beginsAsState(book.content.substr(0, skipped)))
                 book.damaged.push_back(book.place);
             readObject(json_.object());
-            // A list of them can stand on one line.
+            // One line can hold a list of objects.
             while (rest.starts_with(',') && json_.take(rest))
                 readObject(json_.object());
         } else if (beginsAsState(rest)) {
@@ -87,7 +87,7 @@ private:
         }
     }
 
-    /// A server's name: a number or a text. −1 and an empty text name none.
+    /// A server's name: a number or a string. −1 and an empty string mean none.
     std::optional<std::string> nameIn(const JsonPiece* piece) {
         if (!piece)
             return std::nullopt;
@@ -127,7 +127,7 @@ private:
             unit_ = nanosecondsOf(*position);
     }
 
-    /// What a line says of the network. Other programs can use these words for something else.
+    /// What a line reports about the network. Other programs may use these words for something else.
     std::optional<SaidLinks> linksIn(const JsonPiece& object) {
         const JsonPiece* kind = object.find("kind");
         const std::string_view word = kind ? kind->word() : "";
@@ -200,7 +200,7 @@ private:
         line.state.commitIndex = indexIn(object.find("commitIndex"));
         line.state.lastApplied = indexIn(object.find("lastApplied"));
         line.votedFor = nameIn(object.find("votedFor"));
-        // Words of other programs in this place are their own affair.
+        // Ignore other programs' values for this field.
         if (const JsonPiece* kind = object.find("kind"))
             line.kind = static_cast<LineKind>(kind->among(lineKindNames()).value_or(0));
         if (json_.boolean(object.find("stopped")).value_or(false))
@@ -249,7 +249,7 @@ private:
                 auto following = each;
                 ++following;
                 ++index;
-                // Most entries are of the term of the next one.
+                // Most entries have the same term as the next one.
                 const bool isRepeated =
                     following != entries->end() && (*each).digits && (*each).digits == (*following).digits;
                 if (!isRepeated && book_->findings.problems.size() < kMaximumProblems)
@@ -280,7 +280,7 @@ private:
     LogBook* book_ = nullptr;
     JsonLine json_;
     Time unit_ = 1'000;
-    /// The log in the present line, and the one that each server told last.
+    /// The log in the current line, and the one that each server reported last.
     SaidLog whole_;
     std::map<std::string, Shared<SaidLog>> logs_;
 };

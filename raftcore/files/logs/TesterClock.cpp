@@ -7,8 +7,8 @@
 #include <algorithm>
 #include <set>
 
-// A log's clock is the wall clock in some time zone, or it counts from some start. Either gives one time at which the
-// page can begin, and the leaders that the tester found show whether it does.
+// A log's clock is the wall clock in some time zone, or counts from some start. Each case gives one candidate time for
+// the start of the page, which is checked against the leaders that the tester found.
 
 namespace raft {
 
@@ -19,7 +19,7 @@ constexpr Time kOneSecond = 1'000'000;
 constexpr Time kQuarterHour = 900 * kOneSecond;
 /// How long the tester takes to start its servers, and a server to print what it did.
 constexpr Time kMoment = 30'000;
-/// How long a server can wait before it first campaigns, and go on after its test.
+/// How long a server may wait before its first campaign, and keep running after its test.
 constexpr Time kWhile = 2 * kOneSecond;
 
 /// How many of the leaders that the tester found lead in a run at that time, at another time, or never.
@@ -62,7 +62,7 @@ Agreement agreementOf(const LogRun& run, const TesterPage& page, Time start) {
     return agreement;
 }
 
-/// True if all servers speak at once before anybody campaigns, as they do when they are made.
+/// True if all servers print at once before any campaign, as they do when they are created.
 bool beginsWithItsServers(const LogRun& run) {
     std::set<ServerId> spoke;
     for (const TimedAction& step : run.trace.steps) {
@@ -93,7 +93,7 @@ std::map<std::size_t, ServerId> serversByTester(const LogRun& run, const TesterP
 
 std::optional<Time> startOfPage(const LogRun& run, const TesterPage& page) {
     const std::vector<TimedAction>& steps = run.trace.steps;
-    // A whole election fits between two ticks of a clock that has only seconds.
+    // With a clock that only has seconds, a whole election fits between two ticks.
     const bool isCoarse =
         std::all_of(steps.begin(), steps.end(), [](const TimedAction& step) { return step.time % kOneSecond == 0; });
     if (!page.isTimed || !run.isTimed || isCoarse || serversByTester(run, page).empty())
@@ -102,12 +102,12 @@ std::optional<Time> startOfPage(const LogRun& run, const TesterPage& page) {
     if (page.start && run.origin > kQuarterHour) {
         const Time start = ((*page.start - run.origin + kWhile) % kQuarterHour + kQuarterHour) % kQuarterHour - kWhile;
         const Agreement agreement = agreementOf(run, page, start);
-        // The run has to hold most of the test, and not only the last words of the servers before it.
+        // The run must cover most of the test, not just the last lines of the previous test's servers.
         const bool overlaps = start + length / 2 > 0 && start + std::min(length / 2, kMoment) < steps.back().time;
         const bool agrees = agreement.otherwise == 0 && (agreement.isSilent || agreement.then >= agreement.never);
         return overlaps && agrees ? std::optional(start) : std::nullopt;
     }
-    // The first test of a program begins with it.
+    // A program's first test starts when the program does.
     const bool isFirst = run.origin >= 0 && run.origin < kWhile;
     const Time start = isFirst ? -run.origin : 0;
     if (!isFirst && !beginsWithItsServers(run))

@@ -7,11 +7,11 @@
 #include <map>
 #include <optional>
 
-// Finds where the page of MIT's tester lies in a student's log. Internal to raftcore/files.
+// Locates the page of MIT's tester in a student's log. Internal to raftcore/files.
 
 namespace raft {
 
-/// The servers of a run by the tester's numbers; none unless each has one of those in its name.
+/// The servers of a run by the tester's numbers; empty unless every server's name contains such a number.
 std::map<std::size_t, ServerId> serversByTester(const LogRun& run, const TesterPage& page);
 
 /// The time in a run at which a page begins; nothing unless their clocks and the leaders that the tester found agree

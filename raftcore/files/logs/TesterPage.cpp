@@ -11,8 +11,8 @@
 #include <algorithm>
 #include <map>
 
-// All that a page tells stands in one line of its script, as JSON. The tester's annotations are sentences there, made
-// by tester1/annotation.go and raft1/test.go; the clients' calls are described by models1/kv.go.
+// All of a page's data is JSON in one line of its script. The tester's annotations are sentences there, made by
+// tester1/annotation.go and raft1/test.go; the clients' calls are described by models1/kv.go.
 
 namespace raft {
 
@@ -29,7 +29,7 @@ const Json& listIn(const Json& object, const char* name) {
     return list && list->is_array() ? *list : none;
 }
 
-/// As the page counts: in nanoseconds, or by a hundred from one time to the next.
+/// A timestamp in the page's units: nanoseconds, or steps of 100 between consecutive times.
 std::uint64_t stampIn(const Json& object, const char* name) {
     const Json* stamp = fieldIn(object, name);
     return stamp && stamp->is_number_unsigned() ? stamp->get<std::uint64_t>() : 0;
@@ -74,8 +74,7 @@ std::vector<std::string> quotedIn(std::string_view side) {
     return texts;
 }
 
-/// The question and the answer of a call; nothing if its words are not those of a lab. An answer that never comes is
-/// lost.
+/// The request and the answer of a call; nothing if it is not in a lab's format. An answer that never comes is lost.
 std::optional<std::pair<ClientLine, ClientLine>> callAndAnswerIn(std::string_view text) {
     const std::size_t arrow = std::min(text.find(") -> "), text.size());
     const std::vector<std::string> asked = quotedIn(text.substr(0, arrow));
@@ -175,7 +174,7 @@ private:
         const std::string details = textIn(annotation, "Details");
         const std::uint64_t start = stampIn(annotation, "Start");
         const std::uint64_t end = std::max(start, stampIn(annotation, "End"));
-        // The tester makes an empty one when it ends faults that never began.
+        // The tester writes an empty annotation when it ends faults that never began.
         if (text.empty() && details.empty())
             return;
         const std::string both = details.empty() || details == text ? text : text + ": " + details;
@@ -212,7 +211,7 @@ private:
             entry.kind = PageKind::leaders;
             entry.term = numbers.front();
             entry.servers.assign(numbers.begin() + 1, numbers.end());
-            // In the words that the tester prints, which the verdict knows.
+            // Use the tester's printed wording, which the verdict recognizes.
             if (entry.servers.size() > 1)
                 entry.text = twoLeadersVerdict(entry.term, entry.servers.size()) + ": " + listOf(entry.servers);
         } else if (numbers.size() == 1 && result.starts_with("term = ")) {
@@ -222,7 +221,7 @@ private:
         return entry;
     }
 
-    /// No annotation says that all is well again. Faults end by themselves unless others, or the test's end, follow at
+    /// No annotation marks a recovery. Faults end by themselves unless other faults, or the end of the test, follow at
     /// once.
     void endFaults() {
         const std::uint64_t atOnce = page_.isTimed ? 1'000 : kRank;
@@ -246,7 +245,7 @@ private:
 
     TesterPage page_;
     std::vector<Stamped> stamped_;
-    /// When each annotation of faults ends, by when it starts.
+    /// The end time of each fault annotation, keyed by its start time.
     std::map<std::uint64_t, std::uint64_t> faults_;
     bool areRanks_ = true;
 };

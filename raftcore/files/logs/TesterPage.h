@@ -10,16 +10,16 @@
 #include <string_view>
 #include <vector>
 
-// The page that Porcupine writes, and with it the tester of MIT's labs (6.5840) for each test that fails.
+// The page that Porcupine writes, which the tester of MIT's labs (6.5840) produces for each failing test.
 
 namespace raft {
 
-/// Something that a page tells. Servers have the tester's numbers, from 0.
+/// An item on a page. Servers have the tester's numbers, from 0.
 struct PageEntry {
     enum class Kind : std::uint8_t {
-        note,    ///< only words
+        note,    ///< text only
         own,     ///< the student's annotation for the server in `servers`
-        faults,  ///< from now on, `groups` are apart and `servers` are down
+        faults,  ///< from now on, `groups` are partitioned and `servers` are down
         leaders, ///< the tester found that `servers` lead `term`
         term,    ///< the tester found all connected servers in `term`
         client,
@@ -37,23 +37,23 @@ struct PageEntry {
     bool isVerdict = false;
 };
 
-/// What a page tells.
+/// The content of a page.
 struct TesterPage {
     /// The name of the test; can be empty.
     std::string title{};
-    /// How many servers there are; 0 if it does not say.
+    /// The number of servers; 0 if the page doesn't say.
     std::size_t servers = 0;
-    /// In the order of their times; at least one.
+    /// Sorted by time; at least one.
     std::vector<PageEntry> entries{};
-    /// False if times only count entries: since version 1.0.2, Porcupine keeps nothing but their order.
+    /// False if times are only sequence numbers: since version 1.0.2, Porcupine keeps only the order of entries.
     bool isTimed = false;
     /// When the first entry was made, in microseconds since 1970; absent if the page does not say.
     std::optional<Time> start{};
-    /// Porcupine found no order for what the clients heard.
+    /// Porcupine found no order that explains the clients' answers.
     bool isIllegal = false;
 };
 
-/// True for a text that begins as such a page.
+/// True for a text that begins like such a page.
 bool isTesterPage(std::string_view text);
 
 /// Reads such a page.

@@ -11,14 +11,14 @@
 #include <set>
 #include <tuple>
 
-// A log is read and split without its page, whose entries are then put between the steps of a finished run. They never
-// change what the log says of a server: the two clocks are not exact enough for that.
+// A log is read and split without its page, whose entries are then inserted between the steps of a finished run. They
+// never change what the log reports about a server: the two clocks are not exact enough for that.
 
 namespace raft {
 
 namespace {
 
-/// Which entries of a page are more than words in a run.
+/// Which entries of a page take effect in a run, rather than being shown as text.
 struct PageUse {
     bool checks = false;
     bool crashes = true;
@@ -139,7 +139,7 @@ private:
             if (std::vector<ServerId> ids = idsOf(group); !ids.empty())
                 groups.push_back(std::move(ids));
         }
-        // Nobody says on which side a server is while it is down.
+        // A server's side of a partition is unknown while it is down.
         if (groups.size() < 2)
             groups.clear();
         else
@@ -148,7 +148,7 @@ private:
             makeAction(add(), groups.empty() ? Action(action::HealAll{}) : Action(action::Partition{groups}));
     }
 
-    /// A server goes on printing after the tester has killed it, and its successor prints before the tester notes the
+    /// A server keeps printing after the tester has killed it, and its successor prints before the tester notes the
     /// restart. So it is shown as stopped for its longest silence between the two entries.
     void addCrash(ServerId id, std::size_t since, std::optional<std::size_t> until) {
         const std::vector<TimedAction>& steps = run_.trace.steps;
@@ -173,7 +173,7 @@ private:
         makeAction(stop.seen, action::Stop{id});
         makeAction(restart.seen, action::Restart{id});
         added_.push_back(std::move(stop));
-        // A log that tells of the start itself has the restart already.
+        // A log that reports the start itself already has the restart.
         if (restart.time == kNever || (restart.before < end.before && seenAt(restart.before)->what->action))
             return;
         added_.push_back(restart);
@@ -221,7 +221,7 @@ private:
         moveKeys(all.cuts);
         for (TestVerdict& verdict : all.verdicts)
             verdict.step = moved[verdict.step];
-        // The log of a test that fails has the tester's words, too.
+        // The log of a failing test also contains the tester's output.
         for (const auto& [entry, step] : stepOfEntry) {
             if (page_.entries[entry - 1].isVerdict && run_.verdicts.empty())
                 all.verdicts.push_back({step, page_.entries[entry - 1].text});
@@ -243,7 +243,7 @@ private:
     Time start_;
     PageUse use_;
     std::map<std::size_t, ServerId> ids_;
-    /// The position of the entry that is being taken.
+    /// The position of the current entry.
     std::size_t at_ = 0;
     std::vector<Added> added_;
     std::vector<std::vector<ServerId>> groups_;
@@ -255,7 +255,7 @@ private:
     std::vector<ClientCall> calls_;
 };
 
-/// What is found in a run's servers: who led, and the lines that are wrong.
+/// The findings about a run's servers: who led, and which lines are wrong.
 auto findingsIn(const LogRun& run, const LogVerdict& verdict) {
     std::set<LogPlace> wrong;
     for (const WrongStep& each : verdict.wrong) {
@@ -267,8 +267,8 @@ auto findingsIn(const LogRun& run, const LogVerdict& verdict) {
     return std::pair(verdict.leaders, wrong);
 }
 
-/// The run with all of the page that leaves its verdict as it is. Crashes that would change it, and calls that look
-/// wrong though Porcupine, which knows their model, accepts them, are shown as words only.
+/// The run with every part of the page that doesn't change its verdict. Crashes that would change it are shown as text
+/// only, as are calls that look wrong although Porcupine, which knows their model, accepts them.
 LogRun withPage(const LogRun& run, const TesterPage& page, std::size_t file, Time start, PageUse use) {
     LogRun woven = PageWeaver(run, page, file, start, use).woven();
     const LogVerdict verdict = judge(woven);
@@ -279,8 +279,8 @@ LogRun withPage(const LogRun& run, const TesterPage& page, std::size_t file, Tim
     return use.crashes && use.clients ? woven : PageWeaver(run, page, file, start, use).woven();
 }
 
-/// The student's annotations, read as a log with a line for each entry of the page; nothing unless they tell of a
-/// leader, and of one run.
+/// The student's annotations, read as a log with a line for each entry of the page; nothing unless they report a leader
+/// and form a single run.
 std::optional<LogRun> runOfAnnotations(const TesterPage& page, std::size_t file, const LogReading& how) {
     std::string text;
     for (const PageEntry& entry : page.entries)
@@ -320,7 +320,7 @@ LogRun runOfPage(const TesterPage& page, std::size_t file, const LogReading& how
 
 /// Puts a page into the run that it belongs to, or says why it cannot.
 void addPage(LogContent& content, const TesterPage& page, std::size_t file, const std::string& name) {
-    // A test that fails is the last one more often than not.
+    // The failing test is usually the last one.
     for (auto run = content.runs.rbegin(); run != content.runs.rend(); ++run) {
         if (const auto start = startOfPage(*run, page)) {
             *run = withPage(*run, page, file, *start, {});

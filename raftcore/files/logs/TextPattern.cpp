@@ -6,8 +6,7 @@
 #define PCRE2_CODE_UNIT_WIDTH 8
 #include <pcre2.h>
 
-// With PCRE2 and its compiler to machine code, which read a million lines in the time that std::regex needs for some
-// thousands.
+// Uses PCRE2 with its JIT compiler, which reads a million lines in the time that std::regex needs for a few thousand.
 
 namespace raft {
 
@@ -42,7 +41,7 @@ static std::vector<std::string> namesOf(const pcre2_code* code) {
 }
 
 Expected<TextPattern> TextPattern::compile(const std::string& expression) {
-    // Each reading of a log needs a hundred of them, and the table reads it after each click.
+    // Each reading of a log needs a hundred patterns, and the table rereads the log after each click.
     constexpr std::size_t kMostKept = 500;
     thread_local std::map<std::string, TextPattern> kept;
     if (const auto found = kept.find(expression); found != kept.end())
@@ -59,7 +58,7 @@ Expected<TextPattern> TextPattern::compile(const std::string& expression) {
         return failure({}, {QT_TRANSLATE_NOOP("text", "not a valid regular expression: %1, at character %2"),
                             {reinterpret_cast<const char*>(words.data()), number(std::uint64_t{place + 1})}});
     }
-    // Where there is no compiler to machine code, it is interpreted.
+    // Without JIT support, the pattern is interpreted.
     pcre2_jit_compile(code, PCRE2_JIT_COMPLETE);
     TextPattern pattern;
     pattern.program_ = std::make_shared<const Program>(code);

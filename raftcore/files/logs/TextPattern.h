@@ -8,11 +8,12 @@
 #include <string_view>
 #include <vector>
 
-// Regular expressions, as PCRE2 and browsers both understand them. Each compiles this interface with what it has.
+// Regular expressions in the syntax that PCRE2 and browsers share. Each platform implements this interface with its own
+// engine.
 
 namespace raft {
 
-/// A regular expression whose groups have names: "term (?<currentTerm>\d+)". For the thread that has compiled it.
+/// A regular expression with named groups: "term (?<currentTerm>\d+)". Use it only on the thread that compiled it.
 class TextPattern {
 public:
     /// Errors say what is wrong in it, and where.
@@ -21,8 +22,8 @@ public:
     /// The names of its groups, in the order of their numbers; empty for a group without one.
     [[nodiscard]] const std::vector<std::string>& names() const { return names_; }
 
-    /// Looks for it in a text. If it is there, `groups` holds what each group found, as parts of the text; a group that
-    /// found nothing is empty. Returns how much of the text ends where the match ends, or npos if it is not there.
+    /// Searches a text. On a match, `groups` holds what each group captured, as views into the text; an unmatched group
+    /// is empty. Returns the offset of the end of the match, or npos if there is none.
     std::size_t find(std::string_view text, std::vector<std::string_view>& groups) const;
 
 private:

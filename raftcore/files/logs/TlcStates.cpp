@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <map>
 
-// Reads counterexamples of the TLA+ model checker: states, in each of which functions tell of all servers, whatever the
+// Reads counterexamples of the TLA+ model checker: states whose variables are functions over all servers, whatever the
 // model calls them.
 
 namespace raft {
@@ -14,7 +14,7 @@ namespace {
 
 struct TlaPart;
 
-/// A value of TLA+. A function, a record and a sequence have parts; the names of a sequence's are "1", "2", …
+/// A TLA+ value. Functions, records and sequences have parts; a sequence's parts are named "1", "2", …
 struct TlaValue {
     std::string word;
     std::vector<TlaPart> parts;
@@ -90,7 +90,7 @@ private:
             while (!rest_.empty() && !take(")")) {
                 TlaValue name = value(depth + 1);
                 if (!take(":>")) {
-                    // Only brackets around a value.
+                    // Just a value in brackets.
                     found = std::move(name);
                     continue;
                 }
@@ -169,21 +169,21 @@ private:
 
     struct State {
         LogPlace place;
-        /// What it is called; empty for the invariant of a module.
+        /// Its name; empty for the invariant of a module.
         std::string words;
         std::string text{};
     };
 
-    /// What is known while a file is read.
+    /// The parser's state for one file.
     struct File {
         bool isAnnounced = false;
-        /// It is the module that TLC writes beside the model, with a record for each state.
+        /// The file is the module that TLC writes next to the model, with a record for each state.
         bool isModule = false;
         std::uint64_t states = 0;
         std::optional<State> open{};
         /// The last state, with which such a module begins. It counts only if the others never come.
         std::optional<State> last{};
-        /// What was last said of each server: a state tells of all, and few change.
+        /// The last reported state of each server: a TLC state covers all servers, but few change.
         std::map<std::string, std::string> told{};
     };
 

@@ -9,13 +9,13 @@
 
 #include <gtest/gtest.h>
 
-// The clients' answers are checked while the run goes on, and the result is that of a search through all orders.
+// The clients' answers are checked during the run, with the same result as a search through all orders.
 
 namespace raft {
 
 namespace {
 
-/// Clients that read and write three keys, in a cluster in which things break.
+/// Clients that read and write three keys, in a cluster with faults.
 ClusterConfiguration busy(std::uint64_t seed, ReadMode mode, bool sessions) {
     ClusterConfiguration configuration = ClusterConfiguration::ofSize(3, seed);
     configuration.load.clients = 4;
@@ -35,7 +35,7 @@ struct Found {
     int good = 0;
 };
 
-/// Compares the watch with a search at the end of each run.
+/// Compares the incremental check with a full search at the end of each run.
 Found compare(ReadMode mode, bool sessions) {
     Found found;
     for (std::uint64_t seed = 1; seed <= 12; ++seed) {

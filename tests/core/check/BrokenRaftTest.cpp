@@ -6,14 +6,14 @@
 
 #include <gtest/gtest.h>
 
-// A Raft without one of its rules deletes what is committed, or applied. It goes on all the same: a broken Raft is
-// there to be looked at.
+// A Raft without one of its rules deletes committed or applied entries. It must keep running, so that users can study
+// it.
 
 namespace raft {
 
 namespace {
 
-/// S2 has applied three entries, and S3, whose log nobody compares, has had all but the first replaced by its own.
+/// S2 has applied three entries, and S3, elected without a log comparison, has replaced all but the first with its own.
 TestCluster withDeletedEntries(Options options = {}) {
     options.snapshots = {true, 0, 100};
     options.readIndex = true;

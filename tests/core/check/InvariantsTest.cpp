@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-// Each invariant finds the state that breaks it, and no other does.
+// Each invariant detects the state that breaks it, and no other invariant does.
 
 namespace raft {
 
@@ -46,7 +46,7 @@ TEST(Invariants, HoldOfEveryRole) {
     }
 }
 
-/// A state that breaks an invariant, as a change of a sound one; and what is told, joined by " / ".
+/// A change that makes a valid state break an invariant, and the expected reports, joined by " / ".
 struct BreakRow {
     std::string name;
     std::function<ServerState()> start;

@@ -9,11 +9,11 @@
 #include <rapidcheck.h>
 #include <rapidcheck/gtest.h>
 
-// Histories of clients that one store could have answered so, and histories that none could.
+// Client histories that a single store could have produced, and histories that it could not.
 
 namespace raft {
 
-/// How RapidCheck prints a request of a history that it found to be judged wrongly.
+/// Prints a request in a RapidCheck counterexample.
 void showValue(const Request& request, std::ostream& stream) {
     stream << request.id << ": " << request.command->text() << " [" << request.submitted << "," << request.ended
            << "] status " << static_cast<int>(request.status) << " result " << static_cast<int>(request.result.kind)
@@ -49,7 +49,7 @@ public:
     void answered(Time submitted, Time ended, const char* command, Result result) {
         add(submitted, ended, command, RequestStatus::answered, std::move(result));
     }
-    /// A request whose fate nobody knows.
+    /// A request with an unknown outcome.
     void unknown(Time submitted, Time ended, const char* command) {
         add(submitted, ended, command, RequestStatus::unknown, {});
     }
@@ -297,7 +297,7 @@ TEST(Linearizability, aSearchThatTakesTooLongGivesUp) {
 
 namespace {
 
-/// The plain truth: tries every choice of open requests in every order.
+/// The reference implementation: tries every subset of open requests in every order.
 class Naive {
 public:
     explicit Naive(const std::vector<Request>& requests) : requests_(requests), used_(requests.size()) {}
@@ -339,8 +339,7 @@ private:
     std::vector<bool> used_;
 };
 
-/// A few requests for one key, with answers as a store would have given them in the order of the numbers, one of which
-/// may be wrong.
+/// A few requests for one key, with the answers a store would give in numerical order; one answer may be wrong.
 rc::Gen<std::vector<Request>> histories() {
     const auto one = rc::gen::map(
         rc::gen::tuple(rc::gen::inRange(0, 8), rc::gen::inRange(0, 12), rc::gen::inRange(0, 8), rc::gen::inRange(0, 6)),

@@ -62,8 +62,8 @@ TEST(Mistakes, HaveNamesThatFilesCanTellApart) {
         EXPECT_TRUE(names.insert(mistakeAt(i).name).second) << mistakeAt(i).name;
 }
 
-/// Its scenario ends in the violation that the catalogue names, or in a cluster that gets nowhere; either way, a
-/// caption at its end says why.
+/// The mistake's scenario ends in the violation that the catalogue names, or in a cluster that makes no progress;
+/// either way, a final caption says why.
 TEST_P(EachMistake, CostsInItsScenarioWhatTheCatalogueSays) {
     const Scenario scenario = scenarioOf(mistake());
     Timeline timeline(scenario.cluster);
@@ -83,7 +83,7 @@ TEST_P(EachMistake, CostsInItsScenarioWhatTheCatalogueSays) {
     EXPECT_TRUE(GetParam() >= kDefects || timeline.captions().back()->events + 3 >= timeline.known());
 }
 
-/// The event in which the rule is missing says so, and by which rule it should have been otherwise.
+/// The event in which the rule is skipped says so, and names the rule.
 TEST_P(EachMistake, IsToldWhereItIsMade) {
     if (GetParam() >= kDefects)
         return;
@@ -96,7 +96,7 @@ TEST_P(EachMistake, IsToldWhereItIsMade) {
         for (const Because& because : event.reasons)
             isTold = isTold || (because.reason == Reason::ruleLeftOut && because.values[0] == GetParam());
     }
-    // What is left out before anything happens has no event of its own.
+    // A rule that is left out before anything happens has no event of its own.
     static const std::set<std::string> kSilent{"forgetVote", "forgetTerm", "changeTooEarly", "changeTwice"};
     EXPECT_NE(isTold, kSilent.contains(mistake().name));
 }

@@ -13,7 +13,7 @@ namespace raft {
 
 namespace {
 
-/// What is said against a stable leader with this change of an ordinary cluster; empty if nothing is.
+/// The warnings about leader stability after this change to an ordinary cluster; empty if there are none.
 std::string warningsWith(const std::function<void(ClusterConfiguration&)>& change) {
     ClusterConfiguration configuration = ClusterConfiguration::ofSize(5, 7);
     change(configuration);

@@ -8,7 +8,7 @@
 #include <map>
 #include <vector>
 
-// Sections 5.4 to 5.6, safety, crashes and timing: B41 to B49 of the behaviour's lines. Figure 8 has its own file.
+// Sections 5.4 to 5.6, safety, crashes and timing: behaviour rules B41 to B49. Figure 8 has its own file.
 
 namespace raft {
 
@@ -161,7 +161,7 @@ TEST(Section54, B44c_ADeposedLeaderAnswersWaitingClientsWithUnknown) {
     EXPECT_EQ(cluster.key(1, "x"), "2");
 }
 
-// The command of a client that got no answer may take effect all the same.
+// A command that got no answer may still take effect.
 TEST(Section54, B44c_UnknownMayStillTakeEffect) {
     TestCluster cluster(manual(3));
     cluster.campaign(1);
@@ -249,7 +249,7 @@ TEST(Section55, B4_B46_ARestartKeepsTermVoteAndLogAndLosesEverythingElse) {
     EXPECT_EQ(cluster.key(1, "x"), "1") << "the state machine is filled again from the log";
 }
 
-// §5.5, persistent state: what a vote promised is lost with the disk.
+// §5.5, persistent state: the vote is lost with the disk.
 TEST(Section55, B47_AServerWhoseDiskWasLostWouldVoteTwiceUnderItsOldIdentity) {
     ServerInHand first;
     first.receive(2, 1, RequestVote{0, 0});

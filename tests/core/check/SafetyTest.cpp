@@ -7,7 +7,7 @@
 #include <set>
 #include <vector>
 
-// Each property of Figure 3 is found broken where it is, named with its witnesses, and nowhere else.
+// Each property of Figure 3 is reported, with its witnesses, exactly when it is violated.
 
 namespace tests {
 
@@ -28,7 +28,7 @@ Entry set(Term term, const char* key, const char* value) {
     return {term, raft::Shared(raft::Command{raft::CommandKind::set, key, value, {}})};
 }
 
-/// Three servers whose states a test makes by hand; each change is an event that the watcher is shown.
+/// Three servers whose states the test sets by hand; each change is passed to the watcher as an event.
 class Group final : public raft::ServerStates {
 public:
     Group() {
@@ -81,7 +81,7 @@ public:
         event(id, [&](ServerState& state) { state.lastApplied = index; });
     }
 
-    /// The one violation that there is.
+    /// The only violation.
     [[nodiscard]] Violation violation() const {
         EXPECT_EQ(safety.violations().size(), 1U);
         return safety.holds() ? Violation{} : safety.violations()[0];
@@ -167,7 +167,7 @@ TEST(LeaderAppendOnly, allowsOthersToDelete) {
 
     group.cut(1, 3);
     group.lead(1, 2);
-    group.event(1, [](ServerState& state) { // a crash: not all that a leader holds is on its disk
+    group.event(1, [](ServerState& state) { // a crash: part of the leader's log was not on disk
         state.role = Role::follower;
         state.persistent.log.truncateFrom(2);
     });

@@ -9,7 +9,7 @@
 
 #include <gtest/gtest.h>
 
-// Clients as parties of the run (§8; dissertation, chapter 6): their requests and the replies are messages.
+// Clients as participants in the run (§8; dissertation, chapter 6): their requests and the replies are messages.
 
 namespace raft {
 
@@ -29,11 +29,11 @@ public:
 
     [[nodiscard]] const Client& client() const { return (*this)->clients().front(); }
     [[nodiscard]] const Request& underWay() const { return request(client().request); }
-    /// Runs until the client has the answers to so many requests, its session's included.
+    /// Runs until the client has answers to `count` requests, including the one that opens its session.
     bool answer(std::size_t count) {
         return runUntil([&] { return this->count([](const Event& event) { return hasAnswer(event); }) >= count; });
     }
-    /// Runs until a message of this kind is on its way.
+    /// Runs until a message of this kind is in flight.
     bool untilInFlight(MessageKind kind) {
         return runUntil([&] { return flightOf(kind) != nullptr; });
     }
@@ -232,7 +232,7 @@ TEST(ClientMessages, B44c_AClientCannotKnowWhatBecomesOfACommandThatADeposedLead
         << eventJson(told, *cluster);
     EXPECT_EQ(checkLinearizability(*cluster).verdict, Verdict::linearizable);
 
-    // It is executed after all, and once, although the log has it twice.
+    // The command is executed after all, and only once, although it is in the log twice.
     ASSERT_TRUE(cluster.answer(2));
     EXPECT_EQ(cluster.request(request).status, RequestStatus::answered);
     EXPECT_EQ(cluster.entriesWith(2, cluster.request(request)), 2U);
@@ -284,7 +284,7 @@ TEST(ClientMessages, B89_AClientWhoseSessionIsUnknownOpensAnother) {
     OneClient cluster;
     ASSERT_TRUE(cluster.answer(1));
     const std::uint64_t first = cluster.client().session;
-    // So many others open sessions that the client's own, which it has not used yet, is the oldest.
+    // Other clients open enough sessions that this client's unused one becomes the oldest.
     for (std::size_t i = 0; i < kMaximumSessions; ++i)
         cluster.act(action::Submit{{CommandKind::openSession, {}, {}, {}}, 1});
 

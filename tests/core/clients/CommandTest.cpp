@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-// Commands in the words of a person, and the errors about others.
+// Parsing commands as users type them, and the errors for invalid ones.
 
 namespace raft {
 

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-// The client that submits so many commands a second to the leader.
+// The client that submits commands to the leader at a given rate.
 
 namespace raft {
 
@@ -172,7 +172,7 @@ TEST(Load, ReadsGoByTheModeThatItNamesWhileTheOptionIsOn) {
     }
 }
 
-// §8: nobody makes sure that what a server has applied is up to date.
+// §8: nothing ensures that the server's applied state is up to date.
 TEST(Load, LocalReadsNeedNoOptionAndAnyServerAnswersThemAsItIs) {
     ClusterConfiguration configuration = closed(2, 20 * kMillisecond);
     configuration.load.reads = 50;

@@ -7,7 +7,7 @@
 
 #include <vector>
 
-// Clients: what they ask, when they are answered, and what they are told otherwise (§5.3, §8).
+// Client requests: when they are answered, and what clients get otherwise (§5.3, §8).
 
 namespace raft {
 

@@ -27,7 +27,7 @@ ClusterConfiguration withClients(std::uint32_t load, std::uint64_t seed = 4) {
     return configuration;
 }
 
-/// How many commands of sessions were executed on a server: each raises the number of its session by one.
+/// How many session commands a server has executed: each raises its session's number by one.
 std::uint64_t executed(const TestCluster& cluster, ServerId id) {
     std::uint64_t sum = 0;
     cluster->findHost(id)->store.sessions().forEach(

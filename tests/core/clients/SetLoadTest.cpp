@@ -8,7 +8,7 @@
 #include <set>
 #include <vector>
 
-// What clients ask for, changed while a run goes on (action setLoad).
+// Changing the client load during a run (action setLoad).
 
 namespace raft {
 

@@ -23,7 +23,7 @@ using raft::Message;
 using raft::ServerId;
 using raft::Term;
 
-/// The words of a text without what stands in quotation marks: a client's command can hold anything.
+/// The words of a text, skipping quoted parts: a client's command can contain anything.
 std::vector<std::string> wordsOf(const std::string& text) {
     std::vector<std::string> words{""};
     std::size_t depth = 0;
@@ -54,8 +54,8 @@ bool holdsTerm(const Log& log, Term term) {
     return log.baseTerm() == term;
 }
 
-/// Whether a server is in this term, or asks whether it could win it, or has an entry of it, or such an entry was
-/// committed, which servers that leave out a rule can lose.
+/// Whether a server is in this term, asks for pre-votes for it, or has an entry of it; or whether such an entry was
+/// committed (servers that leave out a rule can lose it).
 bool hasTerm(const Cluster& cluster, Term term) {
     if (holdsTerm(cluster.committed(), term))
         return true;
@@ -83,7 +83,7 @@ bool hasIndex(const Cluster& cluster, Index index) {
     });
 }
 
-/// Whether a message has this value in a field whose name ends so.
+/// Whether a message has this value in a field whose name ends with `ending`.
 bool names(const Message& message, const char* ending, std::uint64_t value) {
     bool found = std::string_view(ending) == "Term" && message.term == value;
     raft::forEachField(message, [&](const std::string_view name, const auto& field) {
@@ -117,7 +117,7 @@ ServerId serverNamed(const Cluster& cluster, const std::string& name) {
     return 0;
 }
 
-/// All of a list of names such as "S1, S2".
+/// Whether the condition holds for every server in a list such as "S1, S2".
 bool areAll(const Cluster& cluster, const std::string& list, const std::function<bool(const Host&)>& wanted) {
     for (const std::string& name : wordsOf(list)) {
         const Host* host = cluster.findHost(serverNamed(cluster, name));
@@ -131,9 +131,9 @@ bool isIn(const Host& host, const std::string& term) {
     return !isNumber(term) || host.server.state().persistent.currentTerm == std::stoull(term);
 }
 
-/// A statement about the present moment, and when it is true of a match.
+/// A claim about the present moment: its pattern, and the check for a match.
 struct Claim {
-    /// A part that any match contains, which is faster to find.
+    /// A substring of every match, which is faster to search for.
     const char* part;
     const char* pattern;
     bool (*isTrue)(const Cluster& now, const std::smatch& match);

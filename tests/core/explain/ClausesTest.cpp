@@ -9,8 +9,8 @@
 #include <algorithm>
 #include <map>
 
-// Each change that people ask about stands in the sentence of the event that made it. What has changed is found here by
-// comparing the server before and after the event, without its reasons.
+// Each change that users ask about appears in the sentence of the event that made it. Changes are detected by comparing
+// the server before and after the event, without using the event's reasons.
 
 namespace raft {
 
@@ -18,7 +18,7 @@ namespace {
 
 constexpr std::uint32_t kAll = (1U << 7) - 1;
 
-/// A matter's name, for a test that fails.
+/// The names of these kinds of change, for failure messages.
 std::string namesOf(std::uint32_t matters) {
     constexpr const char* kNames[]{"role", "vote", "deletion", "commitIndex", "configuration", "snapshot", "refusal"};
     std::string names;
@@ -41,7 +41,7 @@ bool commitsConfiguration(const ServerState& before, const ServerState& after, c
 bool refuses(const Event& event) {
     const auto isRefused = [](const Request& request) { return request.status == RequestStatus::refused; };
     const auto isDenial = [](const InFlight& flight) { return flight.message->isDenial(); };
-    // A reply that waited for the disk was told when it was decided.
+    // A reply that waited for the disk was already explained when it was decided.
     return event.record.kind != EventKind::persisted &&
            (std::any_of(event.requests.begin(), event.requests.end(), isRefused) ||
             std::any_of(event.sent.begin(), event.sent.end(), isDenial));
@@ -70,7 +70,7 @@ std::uint32_t changed(const ServerState& before, const ServerState& after, const
 TEST(Clauses, TellEachChangeThatPeopleAskAboutInLongRandomRuns) {
     std::uint32_t seen = 0;
     std::size_t events = 0;
-    // A snapshot installed before entries that stay is rare: as many more runs as it takes to see one.
+    // A snapshot that keeps the entries after it is rare, so add runs until one occurs.
     for (std::uint64_t seed = 1; seed <= tests::runsHere(240) || (seen != kAll && !tests::kIsSlow && seed <= 4'000);
          ++seed) {
         std::map<ServerId, ServerState> before;

@@ -8,13 +8,13 @@
 
 #include <algorithm>
 
-// Sentences with the values of whole runs in them: what a strict teacher would read, event by event.
+// Sentences with real values from whole runs, checked event by event as a strict teacher would.
 
 namespace raft {
 
 namespace {
 
-/// What was said of each event of a run, and how it ended.
+/// The explanation of each event of a run, and how the run ended.
 struct ToldRun {
     std::vector<Explanation> events;
     std::string state;
@@ -70,7 +70,7 @@ ToldRun toldAlone(const ClusterConfiguration& configuration, std::size_t events)
 
 } // namespace
 
-// Dissertation, section 9.6: a majority has said yes, so the election has only just begun.
+// Dissertation, section 9.6: a majority has granted pre-votes, so the election has only just begun.
 TEST(ExplainedRuns, AnAnswerToPreVoteThatComesLateEndsNoElection) {
     const ToldRun told = toldGallery("pre-vote");
 
@@ -82,7 +82,7 @@ TEST(ExplainedRuns, AnAnswerToPreVoteThatComesLateEndsNoElection) {
               "S2 ignores S3's answer: it no longer asks whether it could win; its election in term 1 is in progress.");
 }
 
-// Dissertation, section 9.6: what is over is the asking, whatever has become of who asked.
+// Dissertation, section 9.6: it is the pre-vote round that is over, whatever role the asking server has by now.
 TEST(ExplainedRuns, AnAnswerToPreVoteIsIgnoredForWhatItsReceiverIsByNow) {
     const ToldRun leads = toldActions("3", R"("preVote": true)", R"(
         {"do": "timeout", "server": 1},
@@ -163,7 +163,7 @@ TEST(ExplainedRuns, WhatADiskHoldsIsToldWithTheVote) {
     EXPECT_EQ(slow.count("S2 finishes a write to disk, which now holds term 1, its vote for S1 and an empty log."), 1U);
 }
 
-// Persistent state, left out: a vote that no disk keeps is not told as kept.
+// With persistence left out, a vote that is not saved is not described as saved.
 TEST(ExplainedRuns, AForgottenVoteIsNotSaidToBeOnDisk) {
     ClusterConfiguration configuration = ClusterConfiguration::ofSize(3, 1);
     configuration.defects.insert(Defect::forgetVote);
@@ -208,7 +208,7 @@ TEST(ExplainedRuns, EntriesAreRepeatedForWantOfAnswersNotOfEntries) {
                            "that all logs hold all entries.");
 }
 
-// Dissertation, section 3.10: the time was not up when the target ceased to be a voter.
+// Dissertation, section 3.10: the transfer had not timed out when the target stopped being a voter.
 TEST(ExplainedRuns, ATransferToAServerThatIsRemovedEndsForThatReason) {
     const ToldRun told = toldActions(
         "3", R"("noOp": true, "leadershipTransfer": true, "singleServerChanges": true, "applyTimeConfiguration": true)",
@@ -265,8 +265,8 @@ TEST(ExplainedRuns, LogsWithoutACommonEntryAgreeOnNone) {
     EXPECT_EQ(told.count("S2 tells S1 that the logs have no entry in common."), 1U);
 }
 
-// Figure 2, persistent state: Raft counts on disks that keep what was acknowledged. A server that lost its disk has
-// broken its word, and only as a new one does it get the log again (B7, B47, B72).
+// Figure 2, persistent state: Raft relies on disks keeping acknowledged entries. A server that lost its disk breaks
+// that assumption, and gets the log again only as a new server (B7, B47, B72).
 TEST(ExplainedRuns, ALostDiskIsToldAsLostAcknowledgements) {
     const std::string lost = R"(
         {"do": "timeout", "server": 1},
@@ -309,7 +309,7 @@ TEST(ExplainedRuns, WhoLostAnEntryIsNotSaidToHoldItWhenItIsCommitted) {
         1U);
 }
 
-// §5.5: a refusal that was repeated on its way, and one that an older probe got.
+// §5.5: a refusal that was duplicated in flight, and a refusal of an older probe.
 TEST(ExplainedRuns, ARefusalIsLateWhenItsSenderHoldsTheEntryByNow) {
     const ToldRun told = toldActions(R"([{"id": 1, "log": [1, 1]}, {"id": 2}, {"id": 3, "log": [1, 1]}])", "", R"(
         {"do": "timeout", "server": 1},

@@ -16,7 +16,7 @@ using namespace raft;
 
 namespace {
 
-/// A cluster that tells each of its events.
+/// A cluster that explains each of its events.
 struct Told {
     explicit Told(const ClusterConfiguration& configuration) : cluster(configuration) {}
 
@@ -60,7 +60,7 @@ using Strings = std::vector<std::string>;
 } // namespace
 
 TEST(Explain, TellsARefusalByBothEntries) {
-    // §5.3: S1 probes at its own last entry, which is none of S2's.
+    // §5.3: S1 probes at its own last entry, which S2 does not have.
     ClusterConfiguration configuration = manualInOrder(3);
     configuration.servers[0].log = entriesOf({1, 4});
     configuration.servers[1].log = entriesOf({1, 2});

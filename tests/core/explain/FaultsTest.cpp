@@ -13,7 +13,7 @@
 #include <optional>
 #include <sstream>
 
-// Situations that people reported about other systems or asked about: what the event in question says.
+// Situations that people reported from other systems or asked about, and how the relevant event is explained.
 
 namespace raft {
 
@@ -24,7 +24,7 @@ const std::string& folder() {
     return path;
 }
 
-/// What a run says of each event, and how it ends.
+/// The explanation of each event of a run, and how the run ends.
 struct FaultRun {
     std::vector<std::string> sentences;
     std::optional<Cluster> end;
@@ -46,7 +46,7 @@ const FaultRun& faultRun(const std::string& name) {
     return told;
 }
 
-/// Compares a reviewed file with what is said now, or writes it anew. `say` answers a line.
+/// Compares a reviewed file with the current output, or rewrites it. `say` gives the output for a line.
 std::size_t review(const char* file, const std::function<std::string(std::istringstream&)>& say) {
     const std::string path = folder() + "/" + file;
     std::istringstream reviewed(contentOf(path));

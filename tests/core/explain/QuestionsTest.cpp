@@ -12,13 +12,13 @@
 
 #include <gtest/gtest.h>
 
-// What people ask about the present moment.
+// Questions that users ask about the present moment.
 
 namespace raft {
 
 namespace {
 
-/// Draws clusters and faults; all times are the paper's, so that whatever can come comes soon.
+/// Generates random clusters and faults; all times are the paper's, so anything that can happen happens soon.
 class Turmoil {
 public:
     explicit Turmoil(std::uint64_t seed, const Defects& defects = {})
@@ -94,7 +94,7 @@ private:
     Cluster cluster_;
 };
 
-/// Expects an answer to be about the cluster as it is, and to promise nothing.
+/// Expects an answer to describe the current cluster and to make no predictions.
 void expectTrue(const Diagnosis& answer, const Cluster& now, const std::string& place) {
     const std::string text = answer.text.english();
     EXPECT_FALSE(text.empty()) << place;
@@ -139,7 +139,7 @@ TEST(Questions, AreAnsweredByWhatIsSoNow) {
     }
 }
 
-/// A server that leaves out a rule gets into states that no other one knows. Whoever breaks it asks most.
+/// A server that leaves out a rule reaches states that correct ones never do, and that is when users ask the most.
 TEST(Questions, AreAnsweredByWhatIsSoNowWhateverRuleIsLeftOut) {
     for (std::size_t defect = 0; defect < kDefects; ++defect) {
         for (std::uint64_t seed = 1; seed <= 6 && !testing::Test::HasFailure(); ++seed) {

@@ -8,8 +8,8 @@
 
 #include <algorithm>
 
-// Which rules stand behind a reason where its values, the options or the kind of a change decide; and where the rules
-// stand, in the paper and the dissertation.
+// Which rules a reason cites, where that depends on its values, the options or the kind of change; and where the rules
+// appear in the paper and the dissertation.
 
 namespace raft {
 

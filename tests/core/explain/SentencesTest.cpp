@@ -16,7 +16,7 @@ namespace raft {
 
 namespace {
 
-/// The name of an enumerator, from what the compiler calls this function.
+/// The name of an enumerator, taken from the compiler's name for this function.
 template <Reason reason>
 std::string_view nameOf() {
     const std::string_view function = __PRETTY_FUNCTION__;

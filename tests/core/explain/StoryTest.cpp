@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-// What a commitment rests on, and who learns of it.
+// The events that lead to a commit, and the servers that learn of it.
 
 namespace raft {
 

@@ -11,14 +11,14 @@
 
 #include <optional>
 
-// Whatever happens, sentences name only servers, terms and indices that there are, and what they say of the present
-// moment is true. A run that fails is printed with its seed.
+// Whatever happens, sentences name only servers, terms and indices that exist, and their claims about the present
+// moment are true. A failing run is printed with its seed.
 
 namespace raft {
 
 namespace {
 
-/// Reads all that is said of the events of one run.
+/// Reads all explanations of one run's events.
 class SentenceReader {
 public:
     explicit SentenceReader(std::string run) : run_(std::move(run)) {}

@@ -8,7 +8,7 @@
 
 #include <sstream>
 
-// Tables, as spreadsheets in any language take them.
+// CSV tables that spreadsheets can read in any locale.
 
 namespace raft {
 

@@ -8,14 +8,14 @@
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
 
-// Events as JSON: the contract that scripts stand on.
+// Events as JSON: the contract that scripts rely on.
 
 using namespace raft;
 using Json = nlohmann::ordered_json;
 
 namespace {
 
-/// Three servers of which nothing happens by itself; S1's log is 1 4, S2's 1 2, S3's 1.
+/// Three servers with manual timers; S1's log is 1 4, S2's 1 2, S3's 1.
 Cluster sample() {
     ClusterConfiguration configuration = ClusterConfiguration::ofSize(3, 1);
     configuration.timing.electionTimers = configuration.timing.heartbeats = TimerMode::manual;

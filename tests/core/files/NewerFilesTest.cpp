@@ -9,7 +9,7 @@
 
 #include <algorithm>
 
-// What a newer minor version says beyond this one stands in the same place after it was written and read again.
+// Fields added by a newer minor version stay in place when the file is written and read again.
 
 namespace {
 
@@ -23,7 +23,7 @@ Scenario newerFile(const std::string& cluster, const std::string& fields = "") {
     return scenario.value_or(Scenario());
 }
 
-/// Expects that a scenario comes back equal, and gives its text.
+/// Expects a scenario to survive a round trip, and returns its text.
 std::string writtenAgain(const Scenario& scenario) {
     const std::string written = writeScenario(scenario);
     EXPECT_EQ(readScenario(written), scenario) << written;
@@ -63,7 +63,7 @@ TEST(NewerFiles, WhatIsSaidOfAnEntryStays) {
 }
 
 TEST(NewerFiles, OptionsBesideAnUnknownPresetStay) {
-    // These options leave fewer to be named beside another preset than beside the first.
+    // These options differ less from another preset than from the first one.
     const Scenario scenario = newerFile(
         R"("servers": 3, "preset": "paper-sane", "options": {"noOp": true, "acceleratedBackoff": true,
            "leaderStickiness": true, "snapshots": {}, "jointConsensus": true, "sessions": true})");

@@ -9,7 +9,7 @@
 #include <cstdlib>
 #include <filesystem>
 
-// Files are known by what is in them.
+// Files are recognized by their content.
 
 namespace raft {
 
@@ -23,7 +23,7 @@ protected:
     }
     void TearDown() override { std::filesystem::remove_all(folder_); }
 
-    /// Writes a file with a name that says nothing, and opens it.
+    /// Writes a file with an uninformative name, and opens it.
     [[nodiscard]] Expected<OpenedFile> open(const std::string& content) const {
         EXPECT_TRUE(saveFile(path(), content));
         return openFile(path());

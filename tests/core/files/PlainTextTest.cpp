@@ -10,13 +10,13 @@
 
 #include <array>
 
-// Files as editors of many systems save them.
+// Files as saved by editors on various systems.
 
 namespace raft {
 
 namespace {
 
-/// A text in UTF-16; `low` is the place of the lower byte. Only for characters of ASCII and a few letters with dots.
+/// A text in UTF-16; `low` is the position of the low byte. Only for ASCII characters and a few umlauts.
 std::string inUtf16(const std::u16string& text, std::size_t low) {
     std::string bytes;
     for (const char16_t unit : text) {

@@ -11,7 +11,7 @@
 
 #include <type_traits>
 
-// Every field that files know, with a value that they allow.
+// Every field of the file format, with a valid value.
 
 namespace raft {
 
@@ -47,7 +47,7 @@ void maybe(std::optional<T>& into, T value) {
         into = value;
 }
 
-/// Fills the fields of actions and conditions with whatever files can say.
+/// Fills the fields of actions and conditions with any values that files allow.
 class RandomFields {
 public:
     // The functions of FieldReader.
@@ -90,7 +90,7 @@ public:
     static void optionalNumber(const char* /*name*/, std::uint64_t& into) { into = within<std::uint64_t>(0, 9); }
     static void numberUnless(std::uint32_t /*usual*/, const char* /*name*/, std::uint32_t& into, std::uint32_t most,
                              std::uint32_t least = 0) {
-        // Two shares of a whole are never more than all.
+        // Two probabilities never add up to more than 100%.
         into = within(least, most == kWhole ? most / 2 : most);
     }
     static void count(const char* /*name*/, std::uint64_t& into) { into = within<std::uint64_t>(0, 9); }
@@ -183,7 +183,7 @@ private:
     }
 };
 
-/// Two ends are two servers, and a link has fewer times than a cluster.
+/// The two ends must be different servers, and a link has fewer timing fields than a cluster.
 template <typename Kind>
 void mend(Kind& action) {
     if constexpr (requires { action.from; }) {

@@ -8,7 +8,7 @@
 #include <algorithm>
 #include <sstream>
 
-// A run in a chat: what comes through, and what is said when it does not.
+// A run pasted into a chat: what survives, and the errors when it does not.
 
 namespace {
 

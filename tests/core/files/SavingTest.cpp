@@ -17,7 +17,7 @@
 #include <thread>
 #include <unistd.h>
 
-// Whatever happens while a file is saved, the old one or the new one is there whole, and the person is told.
+// Whatever happens during saving, either the old or the new file is intact, and the user is notified.
 
 namespace {
 
@@ -43,7 +43,7 @@ protected:
     std::filesystem::path folder_;
 };
 
-/// Does something in a child process, and returns what it tells.
+/// Runs a function in a child process and returns its result.
 template <typename Do>
 std::string toldByChild(const Do& doIt) {
     std::array<int, 2> ends{};
@@ -121,7 +121,7 @@ TEST_F(Saving, AFolderThatCannotBeWrittenToKeepsTheOldFile) {
     ASSERT_TRUE(saveFile(file("run.raft"), "old").has_value());
     ASSERT_EQ(::chmod(folder_.c_str(), 0555), 0);
 
-    // The administrator may write everywhere, so that the child becomes nobody.
+    // Root can write anywhere, so the child switches to the user `nobody`.
     const std::string told = savedByChild(file("run.raft"), "new", [] {
         if (::geteuid() == 0 && ::seteuid(65534) != 0)
             ::_exit(1);
@@ -139,7 +139,7 @@ TEST_F(Saving, AWriteProtectedFileIsNotReplaced) {
             ::_exit(1);
     };
 
-    // The folder may be written to, so that only the file's own permissions speak against it.
+    // The folder is writable, so only the file's own permissions prevent saving.
     ASSERT_EQ(::chmod(folder_.c_str(), 0777), 0);
     ASSERT_EQ(::chmod(file("run.raft").c_str(), 0444), 0);
     for (const bool isOwner : {true, false})
@@ -196,7 +196,7 @@ TEST_F(Saving, AProcessKilledWhileSavingLeavesTheOldOrTheNewFileWhole) {
     EXPECT_GT(replaced, 0U) << "no child came far enough";
 }
 
-/// A disk that is really full: not one that only says so.
+/// A disk that is really full, not simulated.
 TEST_F(Saving, OnAFullDiskTheOldFileStaysAndThePersonIsTold) {
     const std::string path = file("run.raft");
     const std::string old(40'000, 'o');

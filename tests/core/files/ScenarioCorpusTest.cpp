@@ -10,7 +10,8 @@
 
 #include <algorithm>
 
-// The fuzzer's corpus and the shipped scenarios, damaged in a fixed way: every build meets hostile files.
+// The fuzzer's corpus and the shipped scenarios, damaged deterministically, so that every build is tested on hostile
+// files.
 
 namespace {
 
@@ -60,7 +61,7 @@ TEST(ScenarioCorpus, DamagedFilesAreReadOrRefused) {
     }
 }
 
-/// What a damaged file asks for is computed within a budget, and what came of it can be saved and opened.
+/// A damaged file runs within a budget, and the result can be saved and opened.
 void checkRunning(const std::string& text) {
     const auto scenario = readScenario(text);
     if (!scenario)
@@ -84,7 +85,7 @@ TEST(ScenarioCorpus, DamagedFilesRunWithinABudget) {
         checkRunning(file);
         for (int i = 0; i < 20; ++i) {
             std::string damaged = file;
-            // A digit for a digit: most of these files can still be read.
+            // Replace digits with digits: most of these files can still be read.
             for (char& c : damaged) {
                 if (c >= '0' && c <= '9' && random.below(40) == 0)
                     c = static_cast<char>('0' + random.below(10));

@@ -11,7 +11,7 @@
 
 #include <algorithm>
 
-// What the reader says of files that are wrong, and what it keeps of files that are newer.
+// The reader's errors for invalid files, and what it keeps of newer files.
 
 namespace {
 
@@ -27,7 +27,7 @@ std::vector<std::string> problemsIn(const std::string& text) {
     return lines;
 }
 
-/// A file of version 1.0 with three servers and these fields more.
+/// A file of version 1.0 with three servers and these extra fields.
 std::string fileWith(const std::string& fields, const std::string& cluster = "\"servers\": 3") {
     return R"({"format": "raftarium", "version": "1.0", "cluster": {)" + cluster + "}" +
            (fields.empty() ? "" : ", " + fields) + "}";
@@ -334,7 +334,7 @@ TEST(ScenarioFile, WhatANewerMinorVersionAddsIsKeptAndWrittenAgain) {
     EXPECT_EQ(result.problems[0].message(), "/actions/1: this step needs a newer version of the program");
 }
 
-/// A newer file of which one action has a field more, in the branch `main` and in one that grew from it.
+/// A newer file in which one action has an extra field, in the branch `main` and in a child of it.
 const char* const kNewerRun = R"({"format": "raftarium", "version": "1.7",
     "cluster": {"servers": 3, "seed": 1, "timing": {"electionTimers": "manual", "heartbeats": "manual"}},
     "branches": [
@@ -352,7 +352,7 @@ TEST(ScenarioFile, WhatANewerVersionSaysOfAnActionFollowsItWhereverItIsWritten) 
     ASSERT_TRUE(scenario.has_value()) << scenario.error()[0].message();
     Timeline timeline(scenario->cluster);
     ASSERT_EQ(run(*scenario, timeline).status, RunStatus::good);
-    // Somebody acts in the past, which is one branch more, and removes the other one.
+    // The user acts in the past, which adds a branch, and removes the other one.
     timeline.go({kMainBranch, 1, 0});
     ASSERT_TRUE(timeline.act(action::Stop{3}).has_value());
     ASSERT_TRUE(timeline.remove(1).has_value());
@@ -440,7 +440,7 @@ TEST(ScenarioFile, ALineAboutJsonIsNoLongerThanTwoHundredCharacters) {
 }
 
 TEST(ScenarioFile, ATypoInAFileThatTheProgramWroteIsFound) {
-    // Of its own version, the program knows every field.
+    // The program knows every field of its own version.
     std::string own = writeScenario(recordingOf(Timeline(ClusterConfiguration::ofSize(3, 5))));
     ASSERT_EQ(problemsIn(own), std::vector<std::string>());
     const std::string field = "\"seed\"";
@@ -489,7 +489,7 @@ TEST(ScenarioFile, TimesHaveDecimalsDownToAMicrosecond) {
 TEST(ScenarioFile, EveryOptionAndTimeIsKept) {
     Scenario scenario;
     scenario.cluster = ClusterConfiguration::ofSize(3, 1);
-    // A new option stands here as soon as there is one: the names must be all of its fields.
+    // Add each new option here: the names must cover all fields.
     auto& [noOp, entriesPerMessage, acceleratedBackoff, leaderStickiness, preVote, checkQuorum, leadershipTransfer,
            snapshots, readIndex, leaseReads, sessions, jointConsensus, singleServerChanges, electionPriority,
            applyTimeConfiguration, pipelining, batching, bytesPerMessage, inFlightBytes, uncommittedEntries,

@@ -10,7 +10,7 @@
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
 
-// Whatever can be said in a scenario is the same after it was written and read.
+// Every possible scenario survives being written and read back.
 
 namespace {
 

@@ -26,7 +26,7 @@ using nlohmann::json;
 
 json jsonIn(const std::filesystem::path& file) { return json::parse(std::ifstream(file)); }
 
-/// Judges values by the part of JSON Schema that our schema uses; a keyword that it does not know is a mistake.
+/// Validates values against the subset of JSON Schema that our schema uses; an unknown keyword is an error.
 class Validator {
 public:
     explicit Validator(json schema) : schema_(std::move(schema)) {}
@@ -161,7 +161,7 @@ TEST(Schema, KnowsTheVersionInWhichRunsAreSaved) {
 RC_GTEST_PROP(Schema, AllowsWhateverIsWritten, ()) {
     static const Validator schema = shippedSchema();
 
-    // Each kind once, since chance can pass one over.
+    // Each kind once, since random scenarios can miss one.
     for (const raft::Scenario& scenario : {raft::someScenario(), raft::scenarioWithEachKind()}) {
         const std::string file = raft::writeScenario(scenario);
         if (!schema.allows(json::parse(file)))

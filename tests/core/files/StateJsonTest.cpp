@@ -8,7 +8,7 @@
 
 #include <gtest/gtest.h>
 
-// States as JSON: the contract that scripts stand on.
+// States as JSON: the contract that scripts rely on.
 
 using namespace raft;
 

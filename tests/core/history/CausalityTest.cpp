@@ -49,7 +49,7 @@ std::vector<VectorClock> clocksOf(const Timeline& timeline) {
     return all;
 }
 
-/// True if whoever has the clock `later` knows of the event with the clock `earlier`.
+/// True if the clock `later` includes the event with the clock `earlier`.
 bool isBefore(const EventRecord& record, const VectorClock& earlier, const VectorClock& later) {
     const ServerId party = partyOf(record);
     const auto known = later.find(party);

@@ -5,7 +5,7 @@
 
 #include <gtest/gtest.h>
 
-// Conditions about the moments that §5.3 is about.
+// Conditions for the key moments of §5.3.
 
 namespace raft {
 

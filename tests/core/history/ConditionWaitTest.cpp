@@ -6,7 +6,7 @@
 
 #include <gtest/gtest.h>
 
-// Waiting until something comes about: in slices, across actions that are placed already, and in vain.
+// Waiting for a condition: in slices, across actions that are already scheduled, and without success.
 
 namespace {
 
@@ -48,7 +48,7 @@ TEST(ConditionWait, InSlicesItEndsWhereItEndsAtOnce) {
     EXPECT_EQ(inSlices.moment(), atOnce.moment());
 }
 
-// §5.2: at most one leader a term, and yet two at once: one does not know that a newer term has begun.
+// §5.2: at most one leader per term, yet two at once: one does not know that a newer term has begun.
 TEST(ConditionWait, TwoLeadersAreThereOnceOneIsCutOffAndTheOthersElectAnother) {
     Timeline timeline(three());
     ASSERT_EQ(waitFor(timeline, condition::Leaders{1}).keepRunning(timeline, kMany), WaitState::came);

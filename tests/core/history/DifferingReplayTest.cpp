@@ -9,7 +9,7 @@
 
 #include <gtest/gtest.h>
 
-// A recording whose replay goes otherwise opens whole all the same, and says from which event on.
+// A recording whose replay diverges still opens completely, and reports the first event that differs.
 
 namespace {
 
@@ -30,8 +30,7 @@ std::size_t actionsIn(const ScenarioBranch& branch) {
     }));
 }
 
-/// Three servers that only do what they are told, S1 leads, and a bookmark stands at each event from the fifth to the
-/// last.
+/// Three servers with manual timers; S1 leads, and every event from the fifth to the last has a bookmark.
 Scenario quietRecording() {
     ClusterConfiguration configuration = ClusterConfiguration::ofSize(3, 7);
     configuration.timing.electionTimers = configuration.timing.heartbeats = TimerMode::manual;
@@ -119,7 +118,7 @@ TEST(DifferingReplay, BranchesAndCaptionsBehindTheEndStandAtTheEnd) {
     Scenario recording = quietRecording();
     const std::size_t captions = recording.bookmarks.size();
     ASSERT_GT(captions, 3U);
-    // Nobody campaigns any more, so that no event comes but these two.
+    // Nobody campaigns any more, so these are the only two events.
     recording.branches.front().steps = {{placement::AtEvent{0, 0}, action::Stop{1}},
                                         {placement::AtEvent{1, 5'000}, action::Stop{2}}};
     recording.branches.push_back(

@@ -12,7 +12,7 @@
 
 #include <algorithm>
 
-// The weather: faults at random, by the seed, as actions of the run.
+// Random faults: drawn from the seed and recorded as actions of the run.
 
 namespace raft {
 

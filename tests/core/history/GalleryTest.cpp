@@ -17,8 +17,8 @@
 #include <fstream>
 #include <set>
 
-// Every scenario that is shipped, and every situation that all implementations meet, is read, is run, and ends as it
-// says. RAFTARIUM_REWRITE=1 writes each again in the program's own layout.
+// Every shipped scenario, and every situation that all implementations face, is read, runs, and ends as it says.
+// RAFTARIUM_REWRITE=1 rewrites each in the program's own layout.
 
 namespace {
 
@@ -37,7 +37,7 @@ bool expectsSomething(const Scenario& scenario) {
     });
 }
 
-/// Whether the five properties hold in a scenario, whatever it expects or waits for in vain.
+/// Whether the five properties hold in a scenario, ignoring unmet expectations and conditions.
 bool isSafe(Scenario scenario) {
     for (ScenarioStep& step : scenario.branches.front().steps) {
         if (std::holds_alternative<Expectation>(step.what))
@@ -132,7 +132,7 @@ TEST(GalleryInTheStorm, AllFivePropertiesHoldAndWhatTheClientsSawIsLinearizable)
     EXPECT_EQ(checkLinearizability(timeline.present()).verdict, Verdict::linearizable);
 }
 
-// Figure 3: a rule is there for a property, or for progress, and a scenario shows which.
+// Figure 3: each rule is needed for a property or for progress, and a scenario shows which.
 TEST(GalleryOfDefects, EachBreaksItsPropertyThatHoldsWithItsRule) {
     Defects shown;
     for (const auto& file : shippedScenarios()) {
@@ -157,7 +157,7 @@ TEST(GalleryOfDefects, EachBreaksItsPropertyThatHoldsWithItsRule) {
     EXPECT_EQ(shown.bits(), (std::uint64_t{1} << kDefects) - 1) << "a defect without a scenario";
 }
 
-// Whoever looks for a rule finds a run in which it acts.
+// For every rule there is a run in which it applies.
 TEST(GalleryOfRules, EachRuleActsInSomeScenario) {
     std::set<Rule> acted;
     for (const auto& file : shippedScenarios()) {

@@ -11,7 +11,7 @@
 
 #include <numeric>
 
-// What charts and the page of rules count, compared with all events of a run.
+// The counts in the charts and on the page of rules, compared with all events of a run.
 
 namespace raft {
 
@@ -36,7 +36,7 @@ std::uint64_t sumOf(const Columns& columns, const Value& value) {
 
 } // namespace
 
-/// Somebody looks at a stretch that lies behind the end of the run, which then goes on.
+/// The user looks at a range beyond the end of the run, and the run then continues.
 TEST(Measures, OfAStretchThatTheRunReachesLaterAreThoseOfAnyOther) {
     Timeline timeline = storm(200);
     const Time from = timeline.knownTime() + 500'000;

@@ -6,13 +6,13 @@
 
 #include <gtest/gtest.h>
 
-// Each value leads to the event that wrote it, as the changes of all events tell.
+// Each value leads to the event that wrote it, checked against the changes of all events.
 
 namespace raft {
 
 namespace {
 
-/// The last event that tells a change of the variable.
+/// The last event that reports a change of the variable.
 std::optional<EventIndex> toldBy(const Timeline& timeline, const Variable& wanted) {
     std::optional<EventIndex> found;
     for (EventIndex i = 0; i < timeline.moment().events; ++i) {

@@ -16,7 +16,7 @@
 #include <fstream>
 
 // Recordings of random runs, made once by a release build and kept: every build replays them to the same end.
-// RAFTARIUM_REWRITE=1 makes them anew; that is right only when the protocol is meant to behave in another way.
+// RAFTARIUM_REWRITE=1 regenerates them; do that only when the protocol's behaviour is meant to change.
 
 namespace {
 
@@ -31,7 +31,7 @@ std::string recordingOfSeed(std::uint64_t seed) {
     return writeScenario(recording);
 }
 
-/// A run in which a storm raged, somebody went back, and back again.
+/// A run with many random faults, in which the user went back more than once.
 Timeline runWithBranches(std::uint64_t seed, int moves) {
     tests::Weather weather(seed);
     Generator random(seed);
@@ -58,7 +58,7 @@ Timeline runWithBranches(std::uint64_t seed, int moves) {
         }
         default:
             timeline.seekTime(timeline.moment().time + weather.calm(), 20'000);
-            // What is impossible changes nothing.
+            // An impossible action changes nothing.
             timeline.act(weather.action(timeline.present()));
         }
     }
@@ -103,7 +103,7 @@ TEST_P(Recordings, OfVersionOneZeroReplayAndTheirHashesAreNotCompared) {
 
     ASSERT_TRUE(recording.has_value()) << recording.error().front().message();
     EXPECT_EQ(recording->cluster.behaviour, Behaviour::first);
-    // This one is not as old as it says.
+    // This recording is newer than it claims.
     recording->cluster.behaviour = Behaviour::second;
     Timeline timeline(recording->cluster);
     EXPECT_EQ(run(*recording, timeline).status, RunStatus::good);
@@ -122,7 +122,7 @@ TEST_P(Recordings, OfRandomRunsAreSavedOpenedAndSavedByteForByte) {
     EXPECT_EQ(writeScenario(again), saved);
 }
 
-/// Somebody went back, acted there, undid, and set bookmarks.
+/// The user went back, acted there, undid, and set bookmarks.
 TEST_P(Recordings, WithBranchesAreSavedOpenedAndSavedByteForByte) {
     std::size_t branches = 0;
     for (std::uint64_t seed = 100 * GetParam(); seed < 100 * GetParam() + 15; ++seed) {
@@ -169,7 +169,8 @@ TEST(RecordedBranches, KeepTheFutureThatAnotherStoryReplaced) {
 
 INSTANTIATE_TEST_SUITE_P(Seeds, Recordings, testing::Values(1, 2, 3, 4), testing::PrintToStringParamName());
 
-/// Longer than anybody watches: the cluster is busy and the weather bad, and now and then somebody goes back and acts.
+/// Longer than anybody would watch: a busy cluster with many random faults, in which the user sometimes goes back and
+/// acts.
 TEST(LongRecordings, AreSavedAndOpenedWithTheSameHashInEveryBranch) {
     for (const std::uint64_t seed : {11U, 12U, 13U}) {
         SCOPED_TRACE(seed);

@@ -38,7 +38,7 @@ std::vector<std::filesystem::path> releasedRuns() {
     return runs;
 }
 
-/// What a cluster has come to, in the fields that these files have.
+/// A cluster's final state, in the fields that these files have.
 json outcomeOf(const Cluster& cluster) {
     const json state = json::parse(stateJson(cluster));
     json servers = json::array();
@@ -71,8 +71,8 @@ void expectOutcome(Timeline& timeline, const BranchInfo& branch, const json& exp
     }
 }
 
-/// Expects that a run replays whole, with every action at its event and time, and comes to the same in each branch.
-/// Gives its recording by today's program.
+/// Expects a run to replay completely, with every action at its event and time and the same outcome in each branch.
+/// Returns the current program's recording of it.
 Scenario expectReplay(const Scenario& run, const json& outcome) {
     Timeline timeline(run.cluster);
     const RunResult result = raft::run(run, timeline);
@@ -128,7 +128,7 @@ std::string nameOf(const testing::TestParamInfo<std::filesystem::path>& info) {
 
 INSTANTIATE_TEST_SUITE_P(Files, ReleasedRuns, testing::ValuesIn(releasedRuns()), nameOf);
 
-/// A shipped scenario, played to its end, with a bookmark and another future from its middle.
+/// A shipped scenario, played to its end, with a bookmark and a second branch from its middle.
 class RunsOfThisVersion : public testing::TestWithParam<const char*> {
 protected:
     [[nodiscard]] static Timeline played() {

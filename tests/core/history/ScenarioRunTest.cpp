@@ -34,7 +34,7 @@ ScenarioStep expect(Expectation expectation) {
 
 Command set(const std::string& value) { return {CommandKind::set, "x", value, {}}; }
 
-/// What is expected of a server that has this role.
+/// The expectation that a server has this role.
 Expectation hasRole(ServerId server, Role role) {
     Expectation expectation;
     expectation.servers = {server};
@@ -194,7 +194,7 @@ TEST(ScenarioRun, AReplayThatDiffersSaysBetweenWhichEventsItFirstDoes) {
     ASSERT_TRUE(original.act(action::Stop{1}).has_value());
     Scenario recording = recordingOf(original);
     ASSERT_EQ(recording.waypoints["main"].size(), 15U);
-    // A program in which another message is lost has another state from some event on.
+    // A program that loses a different message has a different state from some event on.
     const auto differing = std::next(recording.waypoints["main"].begin(), 4);
     for (auto each = differing; each != recording.waypoints["main"].end(); ++each)
         each->second ^= 1;
@@ -220,7 +220,7 @@ TEST(ScenarioRun, TheWaypointsOfALongRunAreFewAndCheap) {
     EXPECT_EQ(recording.waypoints.at("main").begin()->first % Timeline::kKeyframeEvery, 0U);
 }
 
-/// A recording keeps what a scenario expects: each expectation stands at the event before which it was found true.
+/// A recording keeps a scenario's expectations, each at the event before which it was found true.
 TEST(ScenarioRun, ARecordingKeepsWhatWasExpectedAtItsEventsAndChecksItAgain) {
     const Expectation follower = hasRole(2, Role::follower);
     const Expectation leader = hasRole(1, Role::leader);
@@ -254,7 +254,7 @@ TEST(ScenarioRun, ExpectationsStayWithTheBranchInWhichTheyWereSaid) {
     scenario.branches.front().steps = {next(action::Timeout{1}), expect(leader)};
     Timeline timeline = timelineOf(scenario);
     const EventIndex end = timeline.known();
-    // Before it: another future, of which nothing was expected. Behind it: the same future, which goes on.
+    // Acting before the expectation starts a branch without it. Acting after it continues the same future.
     timeline.seek(1);
     ASSERT_TRUE(timeline.act(action::Stop{1}).has_value());
     timeline.go({kMainBranch, end, 0});

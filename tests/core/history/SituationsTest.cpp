@@ -6,8 +6,8 @@
 #include <algorithm>
 #include <vector>
 
-// Situations that every implementation meets: three servers, `paper-basic` with no-op entries, manual timers, no faults
-// but those that are named.
+// Situations that every implementation faces: three servers, `paper-basic` with no-op entries, manual timers, and only
+// the faults that are named.
 
 namespace raft {
 
@@ -17,7 +17,7 @@ class Situation : public testing::Test {
 protected:
     Situation() : cluster_(manual(3, withNoOp())) {}
 
-    /// A command to a leader, until all is quiet; the others learn of its commitment with a heartbeat.
+    /// Submits a command to a leader and runs until quiet; the others learn of the commit from a heartbeat.
     void command(ServerId leader, const char* line) {
         cluster_.submitAndSettle(leader, line);
         cluster_.heartbeatAndSettle(leader);
@@ -138,7 +138,7 @@ TEST_F(Situation, S10_AnIsolatedLeaderReturnsAndTakesTheLogOfTheOthers) {
     }
 }
 
-// §5.3, §5.4.2: against counting one by one, for everything that up to four followers may have acknowledged.
+// §5.3, §5.4.2: compared with naive counting, for every combination of acknowledgements from up to four followers.
 TEST(SituationOfAcknowledgements, S12_CommitIndexFollowsFromWhatEachHasAcknowledged) {
     for (std::size_t servers = 1; servers <= 5; ++servers) {
         std::size_t combinations = 1;

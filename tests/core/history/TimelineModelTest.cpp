@@ -8,14 +8,14 @@
 #include <algorithm>
 #include <map>
 
-// Acting, undoing, naming, removing, bringing back and captions in any order, against a model that keeps its own lists
-// and computes everything from the beginning.
+// Acting, undoing, naming, removing, restoring and captions in any order, against a model that keeps its own lists and
+// computes everything from the beginning.
 
 namespace {
 
 using namespace raft;
 
-/// What a person expects of a timeline, without any cleverness: each branch is its whole list of events and actions.
+/// A naive model of a timeline: each branch holds its whole list of events and actions.
 class NaiveTimeline {
 public:
     struct NaiveBranch {
@@ -57,7 +57,7 @@ public:
         state_.branches[kMainBranch].name = "main";
     }
 
-    // ---- What a person does.
+    // ---- User operations.
     bool act(const Action& action) {
         Cluster cluster = present();
         if (!cluster.act(action))
@@ -130,7 +130,7 @@ public:
         const Undone last = undone_.back();
         undone_.pop_back();
         const Deed& deed = last.deed;
-        // Names have no place, so nobody has gone anywhere.
+        // Names have no position in the run, so the present moment does not move.
         if (deed.kind != Deed::Kind::name && deed.kind != Deed::Kind::story)
             now_ = last.left;
         switch (deed.kind) {
@@ -265,7 +265,7 @@ public:
         return true;
     }
 
-    // ---- What is there then.
+    // ---- Queries.
     [[nodiscard]] const Moment& moment() const { return now_; }
     [[nodiscard]] std::vector<BranchId> ids() const {
         std::vector<BranchId> found;
@@ -307,7 +307,7 @@ private:
         branch().endTime = cluster.now();
     }
 
-    /// Everything from the beginning.
+    /// Replays from the beginning.
     [[nodiscard]] Cluster after(BranchId id, EventIndex events) const {
         Cluster cluster(configuration_);
         while (cluster.eventCount() < events)
@@ -315,7 +315,7 @@ private:
         return cluster;
     }
 
-    /// The next event of a branch: the action that stands there, or what happens by itself.
+    /// The next event of a branch: the action recorded there, or else whatever is due.
     static void keepRunning(Cluster& cluster, const NaiveBranch& branch) {
         const EventIndex event = cluster.eventCount();
         const auto placed = std::find_if(branch.actions.begin(), branch.actions.end(),
@@ -403,7 +403,7 @@ private:
         return back.id;
     }
 
-    /// The earlier branch with which it shares most.
+    /// The earlier branch with which it shares the most events.
     [[nodiscard]] BranchId parentOf(BranchId id) const {
         BranchId parent = kMainBranch;
         for (const BranchId other : ids()) {
@@ -461,7 +461,7 @@ private:
     std::vector<Gone> gone_;
 };
 
-/// Does the same to a timeline and to the model of it.
+/// Applies the same operations to a timeline and to its model.
 class Hands {
 public:
     Hands(std::uint64_t seed, const ClusterConfiguration& configuration)
@@ -534,7 +534,7 @@ public:
         }
     }
 
-    /// True when both are alike.
+    /// Checks that both agree.
     void compare() {
         ASSERT_EQ(timeline.moment(), model.moment());
         ASSERT_EQ(timeline.present().hash(), model.present().hash());
@@ -601,8 +601,7 @@ private:
     Generator random_;
 };
 
-/// Architecture, decision 4: undo takes back the last deed, whatever it was, redo returns, and what was removed comes
-/// back.
+/// Architecture, decision 4: undo reverts the last edit of any kind, redo repeats it, and anything removed comes back.
 TEST(TimelineModel, AnySequenceOfMovesLeavesWhatANaiveModelHas) {
     for (std::uint64_t seed = 0; seed < 40; ++seed) {
         SCOPED_TRACE(seed);

@@ -24,7 +24,7 @@ ClusterConfiguration busyConfiguration(std::uint64_t seed) {
     return configuration;
 }
 
-/// The naive model: everything from the beginning.
+/// The naive model: replays from the beginning.
 Cluster replayed(const ClusterConfiguration& configuration, const PersistentVector<PlacedAction>& actions,
                  EventIndex events) {
     Cluster cluster(configuration);

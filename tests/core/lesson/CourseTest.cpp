@@ -6,7 +6,7 @@
 
 #include <gtest/gtest.h>
 
-// The shipped lessons hold: every moment comes, every answer is the one that was confirmed from the program's output.
+// Checks the shipped lessons: every moment is reached, and every answer is the one confirmed from the program's output.
 
 namespace raft {
 
@@ -89,7 +89,7 @@ TEST(Course, NextHidesNoMoreThanOneNewThingOnTheWayToFigure8) {
             run(*played.parts[part].scenario, timeline);
             const auto& steps = played.parts[part].steps;
             for (std::size_t step = 1; step < steps.size(); ++step) {
-                // What the learner has done, or predicted, is not hidden.
+                // Events that the learner caused or predicted do not count as hidden.
                 const LessonStep& before = played.lesson.parts[part].steps[step - 1];
                 EventIndex seen = steps[step - 1].at + (before.action ? 1 : 0);
                 for (const PlayedQuestion& question : steps[step - 1].questions)

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/core/lesson/Saying.h"
 
-// Each form of words with what it means for the cluster. Adverbs such as "still" are gone from a text before it is
-// read.
+// Each phrase and what it means for the cluster. Adverbs such as "still" are removed from a text before it is read.
 
 namespace tests {
 
@@ -15,7 +14,7 @@ std::vector<Form> formsOfLeading() {
          [](const Said& it) { return leads(it) && isOrUnsaid(it, 1, termOf(it)); }},
         {"(?:is|are|was) (?:the )?(?:only |new )?leaders?(?: (?:of|in) term {N})?",
          [](const Said& it) { return leads(it) && isOrUnsaid(it, 0, termOf(it)); }},
-        // "S1 and S3, the leader, …" is said of S3.
+        // "S1 and S3, the leader, …" refers to S3.
         {", (?:the )?leader(?: of term {N})?(?=[,.;:])",
          [](const Said& it) { return !isLast(it) || (leads(it) && isOrUnsaid(it, 0, termOf(it))); }},
         {", a follower of {S}(?=[,.;:])",
@@ -58,7 +57,7 @@ std::vector<Form> formsOfLeading() {
          },
          Lasting::event},
         {"(?:(?:is|are|was|were) )?in term {N}", [](const Said& it) { return termOf(it) == numberOf(it.words[0]); }},
-        // "At index 6 it has term 4": of the entry there.
+        // "At index 6 it has term 4" refers to the entry there.
         {"(?:has|have|had) term {N}",
          [](const Said& it) {
              const Term term = it.entry.index == 0 ? termOf(it) : termAt(logOf(it), it.entry.index);
@@ -77,7 +76,7 @@ std::vector<Form> formsOfLeading() {
     };
 }
 
-/// Who votes for whom.
+/// Votes.
 std::vector<Form> formsOfVotes() {
     return {
         {"(?:votes?|voted) for ({S}|itself|themselves|it)(?: in term {N})?",

@@ -6,11 +6,11 @@
 #include <string>
 #include <vector>
 
-// The forms of what lessons say of servers, entries and values: "leads term 2", "log ends at index 10 with term 6".
+// The phrases that lessons use about servers, entries and values: "leads term 2", "log ends at index 10 with term 6".
 
 namespace tests {
 
-/// The entry that "it" means: by its command, or by its index and, if that was said, its term.
+/// The entry that "it" refers to: by its command, or by its index and, if given, its term.
 struct SaidEntry {
     std::string command;
     raft::Index index = 0;
@@ -18,16 +18,16 @@ struct SaidEntry {
     [[nodiscard]] bool isKnown() const { return !command.empty() || index != 0; }
 };
 
-/// What is said, and one moment at which it may be true.
+/// A statement, and one moment at which it may be true.
 struct Said {
     const raft::Cluster& now;
-    /// Of whom it is said; null in what is said of no server.
+    /// The subject; null if the statement is not about a server.
     const raft::Host* host;
-    /// All of whom it is said.
+    /// All subjects.
     const raft::ServerSet& subjects;
-    /// Of whom something was said before: "S4 campaigns, and S3 votes for it."
+    /// The previous subjects: "S4 campaigns, and S3 votes for it."
     const raft::ServerSet& before;
-    /// What the brackets of the form's pattern have matched; empty where there was nothing.
+    /// The pattern's capture groups; empty for a group that matched nothing.
     const std::vector<std::string>& words;
     /// One of the numbers that {M} has matched.
     std::uint64_t number;
@@ -40,7 +40,7 @@ enum class Lasting : std::uint8_t {
     event, ///< also a little before or after it: "S1 crashes"
 };
 
-/// A form of words.
+/// A phrase pattern.
 struct Form {
     /// A regular expression with {S} for a server, {L} for several, {N} for a number, and {M} for several.
     const char* pattern;
@@ -48,12 +48,12 @@ struct Form {
     Lasting lasting = Lasting::state;
 };
 
-/// What is said of servers: the words that follow their names.
+/// Phrases about servers: the words that follow their names.
 const std::vector<Form>& formsOfServers();
-/// What is said of an entry, a value or the whole cluster.
+/// Phrases about an entry, a value or the whole cluster.
 const std::vector<Form>& otherForms();
 
-/// The index at which a log holds the entry that is spoken of; 0 if it does not.
+/// The index at which a log holds the mentioned entry; 0 if it does not.
 raft::Index placeOf(const raft::Log& log, const SaidEntry& entry);
 
 } // namespace tests

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/core/lesson/Saying.h"
 
-// What is said of logs, of what is committed, and of who belongs to the cluster.
+// Phrases about logs, commitment and cluster membership.
 
 namespace tests {
 
@@ -60,7 +60,7 @@ std::vector<Form> formsOfWholeLogs() {
     };
 }
 
-/// What logs hold and lack.
+/// Entries that logs hold or lack.
 std::vector<Form> formsOfEntries() {
     return {
         {"{H}index(?:es)? {M}(?:,? of term {N})?", holdsNumber},
@@ -132,7 +132,7 @@ std::vector<Form> formsOfEntries() {
     };
 }
 
-/// The variables of Figure 2, and what else a server has.
+/// The variables of Figure 2, and a server's other state.
 std::vector<Form> formsOfVariables() {
     return {
         {"(commitIndex|lastApplied|term) (?:is|was) {N}",
@@ -164,7 +164,7 @@ std::vector<Form> formsOfVariables() {
     };
 }
 
-/// Who belongs to the cluster, and what servers have committed and executed.
+/// Membership, and what servers have committed and executed.
 std::vector<Form> formsOfMembers() {
     return {
         {"(?:adds?|added) {L}( as (?:a )?learners?)?",
@@ -230,7 +230,7 @@ std::vector<Form> formsOfMembers() {
     };
 }
 
-/// What is committed, and who leads a term.
+/// Commitment, and the leader of a term.
 std::vector<Form> formsOfCommitting() {
     return {
         {"(?:{it}|It|The (?:entry|command)) (?:is|was) (not )?committed|, (not )committed",

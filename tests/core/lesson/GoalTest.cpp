@@ -7,23 +7,24 @@
 
 #include <map>
 
-// Every goal of the course is reached by its idea. To bring about what it asks for in another way does not count. The
-// ways are in tests/data/goals.txt.
+// Every goal of the course is reached by its intended solution. Producing the requested state some other way does not
+// count. The attempts are in tests/data/goals.txt.
 
 namespace raft {
 
 namespace {
 
-/// What a learner does at the last step of a lesson.
+/// A learner's attempt at the last step of a lesson.
 struct Way {
     std::uint32_t lesson = 0;
-    /// '+' for the idea, '-' for a way without it to what the step asks for, 'x' for one that does not even lead there.
+    /// '+' for the intended solution, '-' for another way to the requested state, 'x' for one that does not even reach
+    /// it.
     char kind = '+';
     std::string name;
     std::vector<ScenarioStep> steps;
 };
 
-/// The ways in the file: the lesson, the kind and a name, as in "4 - stopping four", and below it the steps, as in
+/// The attempts in the file: the lesson, the kind and a name, as in "4 - stopping four", and below it the steps, as in
 /// `.raft` files.
 std::vector<Way> waysToGoals() {
     std::istringstream lines(contentOf(std::string(tests::dataFolder()) + "/goals.txt"));
@@ -86,9 +87,9 @@ public:
         pass(2'100'000);
     }
     [[nodiscard]] const Guide& guide() const { return guide_; }
-    /// Whether what the step asks for was there at any time.
+    /// Whether the requested state was ever reached.
     [[nodiscard]] bool hasSeenIt() const { return hasSeenIt_; }
-    /// What became of it.
+    /// The result of the attempt.
     [[nodiscard]] std::string outcome() const {
         std::string text = guide_.isDone()              ? "reached;"
                            : guide_.detour() != nullptr ? "“" + guide_.detour()->text + "”"
@@ -117,7 +118,7 @@ private:
         timeline_.seekTime(end);
         look();
     }
-    /// As a window does after every event.
+    /// Checks the goal, as the window does after every event.
     void look() {
         hasSeenIt_ = hasSeenIt_ || isReached(*guide_.step().goal, timeline_, guide_.place()).value();
         guide_.observe(timeline_);

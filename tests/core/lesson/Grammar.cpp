@@ -14,7 +14,7 @@ void replaceAll(std::string& text, const std::string& from, const std::string& t
         text.replace(at, from.size(), to);
 }
 
-/// A text without its bold signs and without words that change no meaning here.
+/// A text without bold markers and without words that don't affect the meaning here.
 std::string plain(std::string text) {
     static const std::regex adverbs(
         " (?:still|already|just|also|again|now|soon|therefore|so far|each(?= (?:reach|hold|have|lead|hear))|too|at "
@@ -33,7 +33,7 @@ Patterns::Patterns(const raft::Cluster& cluster) {
     std::string own;
     for (const raft::Host& host : cluster.hosts()) {
         const std::string name = cluster.nameOf(host.id());
-        // The article "a" is no server unless something shows that it is.
+        // The article "a" is not a server name unless the context shows that it is.
         own += name == "a"                               ? "|a(?='s| and [b-f]\\b| lacks| has| refuses| agrees)"
                : name == "S" + std::to_string(host.id()) ? ""
                                                          : "|" + name + "\\b";

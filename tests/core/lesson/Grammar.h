@@ -8,11 +8,11 @@
 #include <string>
 #include <vector>
 
-// The words by which the reader of statements finds its way through a sentence.
+// The words that the statement reader uses to parse a sentence.
 
 namespace tests::grammar {
 
-/// Searches only where it begins.
+/// Matches only at the start position.
 inline constexpr auto kHere = std::regex_constants::match_continuous;
 
 /// Patterns for the names of one cluster's servers, which can have names of their own.
@@ -37,22 +37,23 @@ private:
 /// One of these words, separated by |.
 std::regex anyOf(const char* words);
 
-/// What begins so is about no moment of the run, up to the next comma.
+/// A clause that begins with one of these is not about any moment of the run, up to the next comma.
 const std::regex& modalWords();
-/// A sentence that begins so is about no moment at all.
+/// A sentence that begins with one of these is not about any moment at all.
 const std::regex& conditions();
-/// After these a name can be that of whom something is said.
+/// A name after one of these can be a subject.
 const std::regex& joints();
-/// Something else of which something is said: no server that the reader knows.
+/// Subjects other than the servers that the reader knows.
 const std::regex& strangers();
-/// After these a name is not that of whom something is said.
+/// A name after one of these is not a subject.
 const std::regex& prepositions();
-/// What happened earlier begins so.
+/// Words that introduce the past tense.
 const std::regex& pastWords();
 
 /// "3, 4 and 5", "2 to 4"; 0 if there are none.
 std::vector<std::uint64_t> numbersIn(const std::string& text);
-/// The sentences of a text, without bold signs and without words such as "still", which change no meaning here.
+/// The sentences of a text, without bold markers and without words such as "still", which don't affect the meaning
+/// here.
 std::vector<std::string> sentencesOf(const std::string& text);
 
 } // namespace tests::grammar

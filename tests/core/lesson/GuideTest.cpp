@@ -8,7 +8,7 @@
 
 #include <gtest/gtest.h>
 
-// The way through a lesson, as the window and an exported page go it.
+// Stepping through a lesson, as the window and an exported page do.
 
 namespace raft {
 
@@ -22,7 +22,7 @@ protected:
         EXPECT_TRUE(problems.empty());
         return Guide(stopsOf(lesson_));
     }
-    /// The run at the moment where the guide stands.
+    /// The run at the guide's current moment.
     static Timeline runOf(const Guide& guide) {
         Timeline timeline(guide.part().scenario->cluster);
         run(*guide.part().scenario, timeline);
@@ -244,7 +244,7 @@ TEST(LessonGoals, AreReachedAsExpectationsAndExpressionsAre) {
 /// The shipped challenges, by their numbers.
 class Challenges : public Guides, public testing::WithParamInterface<std::uint32_t> {
 protected:
-    /// What the learner begins with, and then does.
+    /// The learner's starting state and actions.
     struct Attempt {
         Timeline timeline;
         EventIndex begin = 0;
@@ -253,7 +253,7 @@ protected:
             return isReached(*step.goal, timeline, begin).value() && !detourTaken(step, timeline, begin);
         }
     };
-    /// The challenge's own scenario, which goes on to what is asked for; and the same with every rule kept.
+    /// The challenge's own scenario, which continues to the goal; or the same with every rule kept.
     Attempt attempt(bool isCorrect) {
         const Guide guide = guideOf(GetParam());
         EXPECT_TRUE(isChallenge(guide.lesson()));
@@ -282,7 +282,7 @@ TEST_P(Challenges, AreMetOnlyBecauseARuleIsLeftOut) {
         << lesson_->lesson.title;
 }
 
-// Lesson 20 has no run that leads there; a test of the window does it.
+// Lesson 20 has no run that reaches its goal; a window test covers it.
 INSTANTIATE_TEST_SUITE_P(OfTheCourse, Challenges, testing::Values(17, 18, 19, 21, 22, 23, 24, 25, 26, 27, 28));
 
 TEST_F(Guides, TakeASkippedChallengeForNoneThatWasMet) {

@@ -11,7 +11,7 @@
 
 namespace raft {
 
-/// A run that is at once where it is to play to.
+/// A run that jumps straight to its playback target.
 class RunAtOnce : public ShownRun {
 public:
     [[nodiscard]] const Timeline& timeline() const override { return *timeline_; }
@@ -43,7 +43,7 @@ protected:
     }
     const Guide& guide() { return lesson_->guide(); }
     const Cluster& cluster() { return shown_.timeline().present(); }
-    /// Goes on to the step that asks for this kind of action.
+    /// Advances to the step that asks for this kind of action.
     void goToAction(const std::string& name) {
         const auto isIt = [&] {
             return guide().step().action && std::string(guide().step().action->name()).starts_with(name);

@@ -60,7 +60,7 @@ private:
         meant_.entry = note(place, text.before, {timeline_, at, at, at, shownBy(i)}, meant_).entry;
         if (const auto* sent = step.action ? step.action->as<raft::action::Submit>() : nullptr)
             meant_.entry = {sent->command.text(), 0, 0};
-        // What follows a goal is about a moment that only the learner brings about.
+        // The text after a goal is about a moment that only the learner can produce.
         if (step.action)
             note(place, text.after, {timeline_, at + 1, at + 1, at, shownBy(i)}, meant_);
         for (std::size_t q = 0; q < step.questions.size(); ++q)
@@ -80,7 +80,7 @@ private:
         }
     }
 
-    /// "It" is first the server that was answered, or else the first of which the question speaks.
+    /// "It" initially means the server in the answer, or else the first one that the question mentions.
     [[nodiscard]] Meant meantBy(const Question& question, const raft::PlayedQuestion& played,
                                 const raft::Choice& choice) const {
         const Cluster now = timeline_.stateAfter(played.shown);

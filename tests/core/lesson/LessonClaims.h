@@ -7,11 +7,11 @@
 #include <string>
 #include <vector>
 
-// Compares what a lesson says with the runs that it stands beside.
+// Compares a lesson's statements with its runs.
 
 namespace tests {
 
-/// A statement of a lesson, and where it stands.
+/// A statement in a lesson, and its location.
 struct PlacedStatement {
     /// "step 3", "Q12", "Q12, answer 2".
     std::string place;
@@ -20,18 +20,18 @@ struct PlacedStatement {
     std::string text;
     /// The pattern of its form; empty if none covers it.
     std::string form{};
-    /// True if it was so when the question was asked, and is no longer when it is explained.
+    /// True if it held when the question was asked, but no longer does when the answer is explained.
     bool wasTrue = false;
 };
 
-/// What a lesson says of its runs.
+/// A lesson's statements about its runs.
 struct LessonStatements {
     std::size_t read = 0;
     std::vector<PlacedStatement> unread{};
     std::vector<PlacedStatement> wrong{};
 };
 
-/// Reads all texts of a lesson. A step's text is about the moment of the step, and what explains an answer is about the
+/// Reads all texts of a lesson. A step's text is about the moment of the step, and an answer's explanation is about the
 /// moment at which the answer can be seen.
 LessonStatements readLesson(const raft::PlayedLesson& played);
 

@@ -8,8 +8,8 @@
 #include <map>
 #include <set>
 
-// What a lesson says is what its run shows at that moment. tests/data/lesson-claims.txt lists what is not so, or not
-// read.
+// A lesson's statements match its run at that moment. tests/data/lesson-claims.txt lists those that are false or
+// unread.
 
 namespace raft {
 
@@ -18,7 +18,7 @@ namespace {
 using tests::LessonStatements;
 using tests::PlacedStatement;
 
-/// The files of all lessons, also of those without a number.
+/// The files of all lessons, including those without a number.
 std::vector<std::filesystem::path> allLessons() {
     std::vector<std::filesystem::path> files;
     for (const auto& entry : std::filesystem::directory_iterator(std::string(tests::resourcesFolder()) + "/lessons")) {
@@ -68,7 +68,7 @@ Allowed allowed() {
     return all;
 }
 
-/// Writes the numbers of unread statements anew; what is wrong, people write.
+/// Rewrites the counts of unread statements; wrong statements are listed by hand.
 void rewrite(const std::map<std::string, std::size_t>& unread) {
     std::ostringstream anew;
     std::istringstream lines(contentOf(allowedFile()));

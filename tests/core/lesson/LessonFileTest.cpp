@@ -4,7 +4,7 @@
 
 #include <gtest/gtest.h>
 
-// Lessons are Markdown files: all of it is read and written, and every mistake is named by its line.
+// Lessons are Markdown files: everything is read and written, and every mistake is reported with its line.
 
 namespace raft {
 
@@ -28,7 +28,7 @@ Scenario **`minority-leader`** (seed 7)
 3. `{"event":41}` [S2] **Goal:** reach it: `{"do":"expect","server":2,"log":[1,1]}`
 )";
 
-/// The problems of a text, one a line.
+/// The problems of a text, one per line.
 static std::string problemsOf(const std::string& text) {
     const auto lessons = readLessons(text);
     std::string lines;
@@ -146,7 +146,7 @@ TEST(LessonFiles, AreWrittenAsTheyWereRead) {
         ASSERT_TRUE(lessons) << file << ": " << lessons.error().front().message();
         const auto again = readLessons(writeLesson(lessons->front()));
         ASSERT_TRUE(again) << file << ": " << again.error().front().message();
-        // Only the lines can be others.
+        // Only the line numbers may differ.
         EXPECT_EQ(writeLesson(again->front()), writeLesson(lessons->front()));
         EXPECT_EQ(again->front().parts.size(), lessons->front().parts.size());
     }

@@ -10,7 +10,7 @@
 #include <algorithm>
 #include <functional>
 
-// What the forms of words ask a cluster, so that each of them takes a line or two.
+// Cluster queries for the phrases, so that each phrase takes only a line or two.
 
 namespace tests {
 
@@ -36,7 +36,7 @@ inline const raft::ServerState& stateOf(const Said& said) { return said.host->se
 inline const Log& logOf(const Said& said) { return stateOf(said).persistent.log; }
 inline Term termOf(const Said& said) { return stateOf(said).persistent.currentTerm; }
 
-/// The number at a place in brackets, which may have matched nothing: then any value is right.
+/// Compares the number in a capture group; if the group matched nothing, any value is right.
 inline bool isOrUnsaid(const Said& said, std::size_t place, std::uint64_t value) {
     return said.words[place].empty() || numberOf(said.words[place]) == value;
 }
@@ -52,7 +52,7 @@ inline Index placeOfCommand(const Log& log, const std::string& command) {
     return 0;
 }
 
-/// Whether it is the last of those of whom something is said.
+/// Whether this server is the last of the subjects.
 inline bool isLast(const Said& said) {
     return every(said.subjects, [&said](ServerId other) { return other <= said.host->id(); });
 }
@@ -90,7 +90,7 @@ inline bool leads(const Said& said) { return !said.host->stopped && stateOf(said
 inline bool isCut(const Said& said, ServerId other) {
     return said.now.network().isCut(said.host->id(), other) && said.now.network().isCut(other, said.host->id());
 }
-/// Nothing passes between it and any server of which the same is not said.
+/// No message passes between this server and any server that is not also a subject.
 inline bool isCutOff(const Said& said) {
     return every(said.now.servers(),
                  [&said](ServerId other) { return said.subjects.contains(other) || isCut(said, other); });

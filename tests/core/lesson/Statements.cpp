@@ -7,8 +7,8 @@
 #include <algorithm>
 #include <optional>
 
-// Goes through a sentence from left to right: a name becomes the subject, and the forms that follow are said of it,
-// until another name takes its place. Words that belong to no form are passed over.
+// Parses a sentence from left to right: a name becomes the subject, and the forms that follow apply to it until another
+// name replaces it. Words that belong to no form are skipped.
 
 namespace tests {
 
@@ -22,15 +22,15 @@ using raft::ServerSet;
 
 using Match = std::match_results<std::string::const_iterator>;
 
-/// Of whom something is said.
+/// The subject of a statement.
 struct Subject {
     enum class Kind : std::uint8_t { all, only, none, so };
     Kind kind = Kind::all;
     ServerSet servers{};
-    /// For the kind `so`: so many of all servers.
+    /// For the kind `so`: the number of servers.
     std::uint64_t count = 0;
     std::string name{};
-    /// Where it stands in the sentence.
+    /// Its position in the sentence.
     std::size_t begin = 0;
     std::size_t end = 0;
 };
@@ -79,7 +79,7 @@ public:
         noteUnread();
     }
 
-    /// All that was read so far.
+    /// Everything read so far.
     [[nodiscard]] Statements result() {
         if (subject_.kind == Subject::Kind::all)
             found_.last.servers = subject_.servers;
@@ -95,7 +95,7 @@ private:
     }
     [[nodiscard]] bool isHere(const std::regex& words) const { return isAt(at_, words); }
 
-    /// "S1 and S3, the leader, hear S2": of the server that was named last.
+    /// "S1 and S3, the leader, hear S2": the apposition refers to the server named last.
     bool readApposition() {
         static const std::regex role(", (?:the leader|leader|a follower)\\b");
         if (!isHere(role) || named_.end != at_)
@@ -107,7 +107,7 @@ private:
         return isRead;
     }
 
-    /// After a comma or the like, everything is said anew, but of the same subject.
+    /// After a comma or similar, a new clause begins with the same subject.
     void beginPart() {
         static const std::regex aside("\\s*(?:who|which|whose|where|while)\\b");
         static const std::regex whose("\\s*(?:who|which|whose)\\b");
@@ -117,7 +117,7 @@ private:
         main_.reset();
         if (isHere(aside)) {
             main_ = subject_;
-            // "S1, which leads" is S1; "a server, which leads" is nobody who is known.
+            // "S1, which leads" is S1; "a server, which leads" is no known server.
             if (isHere(whose))
                 subject_ = named_.end + 1 == at_ ? named_ : Subject();
         }
@@ -139,7 +139,7 @@ private:
             passWord();
     }
 
-    /// What would or could be is passed over.
+    /// Skips hypothetical statements.
     void skipTo(std::size_t end) {
         cover(at_, std::min(end, text_.size()));
         at_ = std::min(end, text_.size());
@@ -160,7 +160,7 @@ private:
         const std::size_t close = text_[at_] == '`' ? std::min(text_.find('`', at_ + 1), text_.size()) : at_;
         passTo(std::min(text_.find_first_of(" ,;:()", close), text_.size()));
     }
-    /// Leaves words behind that belong to no form.
+    /// Skips words that belong to no form.
     void passTo(std::size_t end) {
         noteEntry(at_, end);
         last_ = at_;
@@ -213,7 +213,7 @@ private:
             tense_ = whole.compare(begin, 2, "ha") == 0 ? Tense::perfect : tense_;
     }
 
-    // ---- Of whom something is said.
+    // ---- Subjects.
     bool readSubject() {
         Match match;
         std::optional<Subject> next = namedSubject(match);
@@ -266,7 +266,7 @@ private:
             if (!hasServers(now_, numberOf(match[2])))
                 refute(match.str() + ": there are " + std::to_string(now_.hosts().size()), "");
         } else if (finds(all, match)) {
-            // "All three" can also be those who were named.
+            // "All three" can also mean the servers just named.
             if (!match[1].matched || numberOf(match[1]) == now_.hosts().size())
                 next.servers = now_.servers();
         } else if (finds(others, match)) {
@@ -293,24 +293,24 @@ private:
         if (next.servers != subject_.servers)
             before_ = subject_.servers;
         subject_ = next;
-        // What follows is said of something that belongs to it.
+        // The rest is about something that belongs to the subject.
         isOther_ = isOwner;
         at_ = next.end;
         last_ = at_;
         isJoint_ = false;
     }
 
-    /// Whether something that is said of servers follows.
+    /// Whether a form about servers follows.
     [[nodiscard]] bool isFormAt(std::size_t end) const {
         const std::size_t next = std::min(text_.find_first_not_of(' ', end), text_.size());
         return std::any_of(patterns_.ofServers.begin(), patterns_.ofServers.end(),
                            [&](const std::regex& form) { return isAt(next, form); });
     }
 
-    // ---- What is said.
+    // ---- Predicates.
     bool readForm() {
         static const std::regex articles = anyOf("the|a|an|this|another|each|every|no|one");
-        // "the crash" says nothing of anybody.
+        // "the crash" is not a statement about any server.
         if (last_ < at_ && isAt(last_, articles))
             return false;
         const bool hasSubject =
@@ -319,7 +319,7 @@ private:
                (hasSubject && !isOther_ && readForm(patterns_.ofServers, formsOfServers(), true));
     }
 
-    /// The longest form that matches here. One that speaks of an entry needs to know which.
+    /// The longest form that matches here. A form about an entry requires a known entry.
     bool readForm(const std::vector<std::regex>& patterns, const std::vector<Form>& forms, bool isOfServers) {
         Match best;
         const Form* said = nullptr;
@@ -347,7 +347,7 @@ private:
         return true;
     }
 
-    /// Whether it is known what "it" is, if that is said.
+    /// Whether "it", if used, has a known referent.
     [[nodiscard]] bool isClear(const Form& form, const Match& match) const {
         static const std::regex entry("\\b(?:[Ii]t|entry|command|committed)\\b");
         return entry_.isKnown() || std::string_view(form.pattern).find("{it}") == std::string_view::npos ||
@@ -363,7 +363,7 @@ private:
         return std::regex_search(words, pastWords(), kHere) || words.find(" was ") != std::string::npos;
     }
 
-    /// From which event to which something is looked for.
+    /// The range of events to search.
     [[nodiscard]] std::pair<EventIndex, EventIndex> range(const Form& form, const Match& match) const {
         const bool isEvent = form.lasting == Lasting::event;
         const std::string rest = match.suffix().str().substr(0, 5);
@@ -381,7 +381,7 @@ private:
         for (std::size_t i = 1; i < match.size(); ++i)
             words.push_back(match[i]);
         const auto [begin, end] = range(form, match);
-        // What was before the run, nobody can compare.
+        // Statements about the time before the run cannot be checked.
         if (end == 0 && begin == 0 && isPast(match.str()))
             return;
         bool isRight = true;
@@ -399,7 +399,8 @@ private:
         found_.wrongForms.push_back(form);
     }
 
-    /// Whether it is true at a moment of the range; what happens can happen to one server after the other.
+    /// Whether the statement is true at some moment of the range; an event can happen to each server at a different
+    /// moment.
     [[nodiscard]] bool isTrue(const Form& form, const std::vector<std::string>& words, std::uint64_t number,
                               const std::pair<EventIndex, EventIndex>& range, bool isOfServers) const {
         ServerSet ever;
@@ -425,7 +426,7 @@ private:
         return fits(ever) || (isOnce && !isDenied_ && form.lasting == Lasting::state);
     }
 
-    /// Whether it is true of the subject if it is true of these servers.
+    /// Whether the statement holds for the subject, given that it holds for these servers.
     [[nodiscard]] bool fits(const ServerSet& who) const {
         const ServerSet& wanted = subject_.servers;
         switch (subject_.kind) {
@@ -470,7 +471,7 @@ private:
                                                               : 0};
     }
 
-    /// A part that names something and is said in no known form.
+    /// Records a clause that names something but matches no known form.
     void noteUnread() {
         static const std::regex names("\\b[SC]\\d+\\b|\\b(?:terms?|index(?:es)?|entries) \\d+|`set [^`]+`");
         std::size_t begin = 0;
@@ -496,26 +497,26 @@ private:
     const Patterns& patterns_;
     SaidEntry entry_;
     Subject subject_;
-    /// Of whom something was said before.
+    /// The previous subjects.
     ServerSet before_;
-    /// The subject of the sentence while something is said of another one between commas.
+    /// The sentence's main subject, while a clause between commas has a different one.
     std::optional<Subject> main_;
     /// The servers that were named last, as subject or not.
     Subject named_;
 
     Statements found_;
     std::string text_;
-    /// Which letters belong to statements that were read.
+    /// Which characters belong to statements that were read.
     std::vector<bool> covered_;
     std::size_t at_ = 0;
-    /// Where the word before begins.
+    /// Where the previous word begins.
     std::size_t last_ = 0;
     Tense tense_ = Tense::present;
     bool isDenied_ = false;
     bool isJoint_ = true;
-    /// True while something is said of neither the subject nor an entry, but of its clock, its leader and so on.
+    /// True while the statement is not about the subject or an entry, but about the subject's clock, leader and so on.
     bool isOther_ = false;
-    /// True in a sentence about what comes soon.
+    /// True in a sentence about the near future.
     bool isLate_ = false;
 };
 

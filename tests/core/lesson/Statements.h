@@ -7,43 +7,43 @@
 #include <string>
 #include <vector>
 
-// Reads what an English text says of a run, and compares it with the run.
+// Reads an English text's statements about a run, and compares them with the run.
 
 namespace tests {
 
-/// The moments of a run, as numbers of events, that a text speaks of.
+/// The moments of a run, as numbers of events, that a text refers to.
 struct Spoken {
     const raft::Timeline& timeline;
-    /// What is, is so at some moment from `since` to `now`; usually both are the same.
+    /// A state must hold at some moment from `since` to `now`; usually both are the same.
     raft::EventIndex since = 0;
     raft::EventIndex now = 0;
-    /// What happens, happens from `begun` to `soon`.
+    /// An event must happen between `begun` and `soon`.
     raft::EventIndex begun = 0;
     raft::EventIndex soon = 0;
 };
 
-/// Whom and what "it" means when a text begins.
+/// The referents of "it" at the start of a text.
 struct Meant {
     raft::ServerSet servers{};
     SaidEntry entry{};
 };
 
-/// The statements of a text. Those about no moment of the run, which say what would be, or what holds for any cluster,
-/// are in none of the lists.
+/// The statements of a text. Hypothetical and general statements, which are not about a moment of the run, are in none
+/// of the lists.
 struct Statements {
-    /// Those whose form is known, as they were read: "S1: leads term 2".
+    /// Statements with a known form, as they were read: "S1: leads term 2".
     std::vector<std::string> read{};
-    /// Those of them that are not true.
+    /// The ones among them that are false.
     std::vector<std::string> wrong{};
-    /// Parts of sentences that name something of the run, and say something of it that no form covers.
+    /// Clauses that name something in the run but match no form.
     std::vector<std::string> unread{};
-    /// What "it" would mean in a text that follows.
+    /// The referents of "it" for a following text.
     Meant last{};
-    /// The forms of those that are not true, by their patterns.
+    /// The patterns of the false statements.
     std::vector<const char*> wrongForms{};
 };
 
-/// Reads a text; what follows a question mark's sentence is read, too, but not the question.
+/// Reads a text, skipping questions but not the sentences after them.
 Statements readText(const std::string& text, const Spoken& moments, const Meant& meant = {});
 
 /// The first server, client, term, index, command or number of servers that a text names although the run does not have

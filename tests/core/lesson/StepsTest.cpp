@@ -36,7 +36,7 @@ Timeline runOf(const PlayedPart& part) {
     return timeline;
 }
 
-/// How many kinds of news there are from one moment to another: a leader, a crash, a server that joins.
+/// How many kinds of notable event occur between two moments: a new leader, a crash, a server that joins.
 int newsBetween(const Timeline& timeline, EventIndex from, EventIndex to) {
     unsigned marks = 0;
     for (EventIndex event = from; event < to; ++event)
@@ -55,7 +55,7 @@ TEST(Steps, HideAtMostOneElectionCrashOrNewServerBehindNext) {
             EventIndex seen = 0;
             for (std::size_t j = 0; j < part.steps.size(); ++j) {
                 const PlayedStep& step = part.steps[j];
-                // The beginning of a run is where its first step stands.
+                // A run begins at its first step.
                 if (j > 0) {
                     EXPECT_LE(newsBetween(timeline, std::min(seen, step.at), step.at), 1)
                         << played.lesson.title << ": " << seen << " to " << step.at;
@@ -81,7 +81,7 @@ TEST(Steps, SayThatServersHaveABugBeforeAskingWhatTheyWillDoWrong) {
                 for (const Question& question : step.questions) {
                     ++asked;
                     EXPECT_NE(question.text.find(" bug"), std::string::npos) << question.text;
-                    // The lines that it asks about are in the text, since not every reader has them beside it.
+                    // The text quotes the lines that the question is about, since not every reader can see them.
                     EXPECT_NE(step.text.find("`\""), std::string::npos) << question.text;
                 }
             }

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-// Looks for names that a run does not have at the moment of which a text speaks.
+// Looks for names that don't exist in the run at the moment a text refers to.
 
 namespace tests {
 
@@ -70,7 +70,7 @@ std::string unknownNameIn(const std::string& text, const Spoken& moments) {
         const Cluster after = std::regex_search(sentence, later) ? soon : moments.timeline.stateAfter(moments.now);
         raft::Event event;
         event.sent = after.inFlight();
-        // What would be has terms and indexes of its own.
+        // Hypothetical sentences can name any terms and indexes.
         const bool isReal = !std::regex_search(sentence, unreal);
         const std::string named = isReal ? sentence : std::regex_replace(sentence, std::regex(" \\d+"), "");
         if (std::string name = unknownName(withoutPastTerms(named, newestTerm(after)), event, before, after);

@@ -5,18 +5,18 @@
 
 #include <gtest/gtest.h>
 
-// New servers catch up before they vote, and are not waited for for ever (dissertation, section 4.2.1).
+// New servers catch up before they vote, and the leader doesn't wait for them forever (dissertation, section 4.2.1).
 
 namespace raft {
 
 namespace {
 
-/// In a round that nothing ends, the change is given up after as long as all ten may take.
+/// If a round never ends, the change is aborted after the time allowed for all ten.
 constexpr Time kPatience = 10 * kShortestTimeout;
 
 Options singleWithTransfer() { return plus(single(), {&Options::leadershipTransfer}); }
 
-/// S1 is told to take S4 in, which hears nothing.
+/// S1 is asked to add S4, which receives no messages.
 TestCluster withDeafS4(const Options& options = single()) {
     TestCluster cluster = ledByS1(3, options);
     cluster.act(action::AddServer{4, true});
@@ -25,7 +25,7 @@ TestCluster withDeafS4(const Options& options = single()) {
     return cluster;
 }
 
-/// Messages between both servers take so long in each direction.
+/// Sets the latency between two servers in both directions.
 void slow(TestCluster& cluster, ServerId one, ServerId other, Time latency) {
     action::SetTiming set;
     set.latency = TimeRange{latency, latency};
@@ -36,7 +36,7 @@ void slow(TestCluster& cluster, ServerId one, ServerId other, Time latency) {
     cluster.act(set);
 }
 
-/// The reason as the events tell it, which must have been given once.
+/// The reason as recorded in the events; it must have been given exactly once.
 Because only(const TestCluster& cluster, Reason reason) {
     EXPECT_EQ(cluster.count(reason), 1U);
     for (const Event& event : cluster.events()) {
@@ -105,7 +105,7 @@ TEST(CatchUp, B68_WhoJoinedLeavesOnceItsJoiningIsCommitted) {
 }
 
 TEST(CatchUp, B68_TheChangeIsGivenUpWhenTheLastOfTenRoundsTookLongerThanAnElectionTimeout) {
-    // Messages to and from S4 take so long that the log has grown when it has what it was asked to hold.
+    // Messages to and from S4 are so slow that the log has grown again by the end of each round.
     Options options = single();
     options.entriesPerMessage = 100;
     TestCluster cluster = ledByS1(3, options);

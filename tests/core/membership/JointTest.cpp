@@ -6,7 +6,7 @@
 
 #include <gtest/gtest.h>
 
-// Leaving a joint configuration (§6): as soon as it is committed, or when somebody wants it; and what is said of votes
+// Leaving a joint configuration (§6), either as soon as it is committed or on request; and how votes are explained
 // while two majorities decide.
 
 namespace raft {
@@ -15,7 +15,7 @@ namespace {
 
 Configuration jointly() { return configurationOf({1, 2, 5}, {2, 3, 4}); }
 
-/// S1 of five; what it has heard of the change from S2, S3 and S4 to S1, S2 and S5 is committed.
+/// S1 of five; it knows the joint configuration from S2, S3 and S4 to S1, S2 and S5 to be committed.
 ServerInHand inJoint() {
     ServerInHand server({.servers = 5, .log = {1}});
     server.receive(2, 1, carrying(1, 1, {configured(1, jointly())}, 2));
@@ -23,7 +23,8 @@ ServerInHand inJoint() {
     return server;
 }
 
-/// S1 leads five servers, the change to S1, S2 and S3 is committed, and is to be left on request.
+/// S1 leads five servers; the joint configuration for the change to S1, S2 and S3 is committed and will be left on
+/// request.
 TestCluster ledOnRequest() {
     TestCluster cluster = ledByS1(5, changing());
     cluster.act(action::ChangeConfiguration{{1, 2, 3}, {}, true, true});

@@ -9,14 +9,14 @@
 #include <algorithm>
 #include <optional>
 
-// What the dissertation's chapter 4 shows of changes of the configuration: who may lead meanwhile, what a server that
-// is being removed can do, what an empty voter costs, and answers from a server's earlier life.
+// Configuration changes as in chapter 4 of the dissertation: who may lead meanwhile, what a server that is being
+// removed can do, what an empty voter costs, and replies from a server's earlier membership.
 
 namespace raft {
 
 namespace {
 
-/// S1 leads S1, S2 and S3; S4 and S5 learn.
+/// S1 leads S1, S2 and S3; S4 and S5 are learners.
 TestCluster withLearners() {
     TestCluster cluster = ledByS1(3, plus(changing(), {&Options::readIndex}));
     for (const ServerId id : {4U, 5U}) {
@@ -26,8 +26,8 @@ TestCluster withLearners() {
     return cluster;
 }
 
-/// S1 leads S1, S2 and S3, has put the joint configuration of S3, S4 and S5 in force, and every server holds it; S1
-/// hears no answer any more, so it is not committed.
+/// S1 leads S1, S2 and S3 and has put the joint configuration with S3, S4 and S5 in force. Every server holds it, but
+/// S1 no longer gets replies, so it is not committed.
 TestCluster inJointConfiguration() {
     TestCluster cluster = withLearners();
     cluster.block(MessageKind::appendEntriesReply, 0, 1);
@@ -59,7 +59,7 @@ void deliver(TestCluster& cluster, MessageKind kind, ServerId from, ServerId to)
     cluster.act(action::Deliver{{0, kind, from, to}});
 }
 
-/// Logs of thirty entries; S4 has none, and votes or learns.
+/// Logs of thirty entries; S4 has none, and is a voter or a learner.
 ClusterConfiguration withAnEmptyFourth(bool votes) {
     const Terms full(30, 1);
     ClusterConfiguration configuration = manualWithLogs({full, full, full, {}});
@@ -67,7 +67,7 @@ ClusterConfiguration withAnEmptyFourth(bool votes) {
     return configuration;
 }
 
-/// How long a command takes that S1 is given as soon as it leads.
+/// The time to commit a command that S1 gets as soon as it leads.
 Time timeToCommit(bool fourthVotes, bool thirdFails) {
     TestCluster cluster(withAnEmptyFourth(fourthVotes));
     cluster.timeout(1);
@@ -132,14 +132,14 @@ TEST(Section6, B91_InAJointConfigurationBothMajoritiesConfirmThatALeaderLeads) {
     EXPECT_EQ(cluster.request(read).status, RequestStatus::answered);
 }
 
-// Dissertation, figure 4.7: S1's log is as up to date as anybody's, so asking first does not stop it.
+// Dissertation, figure 4.7: S1's log is as up to date as any other, so PreVote does not stop it.
 TEST(Section6, B66_PreVoteAloneDoesNotProtectAgainstAServerThatIsBeingRemoved) {
     for (const bool sticky : {false, true}) {
         TestCluster cluster = figure47(sticky);
         cluster.timeout(1);
         ASSERT_TRUE(cluster.runUntil([&] { return cluster.role(1) == Role::candidate; }))
             << "S2 and S3 have not heard from a leader, and promise their votes";
-        // The leader's word reaches them before the candidate's does, but their answers come too late.
+        // The leader's message reaches them before the candidate's, but their replies come too late.
         cluster.unblock(MessageKind::appendEntries, 4);
         cluster.heartbeat(4);
         for (const ServerId voter : {2U, 3U})
@@ -171,8 +171,8 @@ TEST(Section6, B69_WithoutAFailureTheEmptyFourthVoterIsNotFelt) {
 
 namespace {
 
-/// S3 was removed and added again within S1's term; its new life has heard nothing. Its earlier one's answer, a refusal
-/// where S3 began without a log, is in flight still.
+/// S3 was removed and added again within S1's term, and has received nothing since. Its reply from before the removal
+/// (a refusal if S3 began without a log) is still in flight.
 class ServerAddedAgain : public testing::TestWithParam<bool> {
 protected:
     ServerAddedAgain() : cluster_(manualWithLogs({{1, 1}, {1, 1}, GetParam() ? Terms() : Terms{1, 1}}, options())) {

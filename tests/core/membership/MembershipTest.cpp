@@ -5,7 +5,7 @@
 
 #include <gtest/gtest.h>
 
-// Who is in the cluster (§6; dissertation, chapter 4): joint consensus, one server at a time, learners, catching up.
+// Cluster membership (§6; dissertation, chapter 4): joint consensus, one server at a time, learners, catching up.
 
 namespace raft {
 

@@ -8,7 +8,7 @@
 #include <set>
 #include <vector>
 
-// Sections 5.1 and 5.2, leader election: B31 to B34 of the behaviour's lines.
+// Sections 5.1 and 5.2, leader election: behaviour rules B31 to B34.
 
 namespace raft {
 
@@ -40,7 +40,7 @@ TEST(Section51, B32_AnIsolatedLeaderStepsDownWhenItHearsOfTheNext) {
     EXPECT_EQ(cluster.term(1), 2U);
 }
 
-/// Every timeout that was drawn in a run of some seconds without messages, and so with endless elections.
+/// Every timeout drawn in a few seconds without messages, during which elections never end.
 std::vector<Time> timeoutsDrawn(std::size_t wanted) {
     ClusterConfiguration configuration = automatic(5, 8);
     configuration.timing.electionTimeout = {150'000, 299'999};

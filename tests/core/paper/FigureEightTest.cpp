@@ -6,7 +6,7 @@
 #include <vector>
 
 // Figure 8 (§5.4.2): why a leader cannot conclude from counting that an entry of an older term is committed. Every log
-// has term 1 at index 1; no no-op entries, one entry a message. B42 of the behaviour's lines.
+// has term 1 at index 1; no no-op entries, one entry per message. Behaviour rule B42.
 
 namespace raft {
 
@@ -34,7 +34,7 @@ protected:
         cluster_.runUntilQuiet();
     }
 
-    /// S1 stops; S5 wins term 3 and appends index 2 of term 3 on itself.
+    /// S1 stops; S5 wins term 3 and appends index 2 of term 3 to its own log.
     void momentB() {
         momentA();
         cluster_.stop(1);
@@ -152,7 +152,7 @@ Defects withOldTermsCommitted() {
     return defects;
 }
 
-/// The same moments where the rule is left out.
+/// The same moments with the rule left out.
 class Figure8WithoutItsRule : public Figure8 {
 protected:
     Figure8WithoutItsRule() : Figure8(withOldTermsCommitted()) {}

@@ -129,7 +129,7 @@ INSTANTIATE_TEST_SUITE_P(BackOff, Figure7Repair, testing::Bool(), [](const testi
 
 class Figure7Logs : public testing::TestWithParam<Figure7Follower> {};
 
-// The figure's followers one by one: beside the leader and one server that always agrees.
+// The figure's followers one by one, each with the leader and one server that always agrees.
 TEST_P(Figure7Logs, AreRepairedWhateverTheLimitOfEntriesAMessage) {
     for (const std::uint32_t entries : {1U, 3U, 100U}) {
         Options options = withNoOp();

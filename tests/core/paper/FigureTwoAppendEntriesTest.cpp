@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-// Figure 2, "AppendEntries RPC, receiver": B8 to B13 of the behaviour's lines, and their tables.
+// Figure 2, "AppendEntries RPC, receiver": behaviour rules B8 to B13, and their tables.
 
 namespace raft {
 
@@ -70,8 +70,8 @@ TEST(Figure2AppendEntries, B10_TruncationStartsAtTheFirstConflictingEntry) {
     EXPECT_TRUE(server.because(Reason::entriesDeleted));
 }
 
-// A late duplicate carries fewer entries than were acknowledged since. Cutting there would lose entries that the leader
-// has counted.
+// A late duplicate carries fewer entries than have been acknowledged since. Truncating there would lose entries that
+// the leader has counted.
 TEST(Figure2AppendEntries, B10_ALateDuplicateCutsNothing) {
     ServerInHand server;
     server.receive(2, 1, appendAfter(0, 0, {1}));
@@ -121,7 +121,7 @@ TEST(Figure2AppendEntries, B12_CommitIndexNeverGoesBeyondWhatTheMessageVouchesFo
     EXPECT_EQ(server.terms(), (Terms{1, 1, 2}));
 }
 
-// §5.3: success tells the leader up to where the logs agree.
+// §5.3: a success reply tells the leader how far the logs match.
 TEST(Figure2AppendEntries, B13_SuccessReportsTheIndexUpToWhichTheLogsMatch) {
     ServerInHand server = follower({1, 2, 2, 2});
 

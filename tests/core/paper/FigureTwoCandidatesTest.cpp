@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-// Figure 2, "Rules for Servers": candidates, B23 to B26 of the behaviour's lines, and the table of election rounds.
+// Figure 2, "Rules for Servers": candidates, behaviour rules B23 to B26, and the table of election rounds.
 
 namespace raft {
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-// Figure 2, "Rules for Servers": leaders, B27 to B30 of the behaviour's lines, and the tables of commitment.
+// Figure 2, "Rules for Servers": leaders, behaviour rules B27 to B30, and the tables of commitment.
 
 namespace raft {
 
@@ -26,7 +26,7 @@ TEST(Figure2Leaders, B27_ANewLeaderSendsEveryoneAnEmptyAppendEntriesAtOnce) {
     EXPECT_EQ(server.terms(), (Terms{1, 1})) << "Figure 2 alone appends nothing";
 }
 
-// Figure 7 probes from index 10: the no-op comes after nextIndex was taken, and so travels in the first message.
+// Figure 7 probes from index 10: the no-op is appended after nextIndex is set, so it travels in the first message.
 TEST(Figure2Leaders, B6_B27_WithTheOptionItsFirstMessageCarriesANoOp) {
     ServerInHand server({.log = {1, 1}, .options = withNoOp()});
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-// Figure 2, "RequestVote RPC, receiver": B14 to B16 of the behaviour's lines, and the table of votes.
+// Figure 2, "RequestVote RPC, receiver": behaviour rules B14 to B16, and the table of votes.
 
 namespace raft {
 
@@ -75,7 +75,7 @@ TEST(Figure2RequestVote, B15_CandidatesAndLeadersHaveVotedForThemselves) {
     EXPECT_EQ(server->role, Role::leader);
 }
 
-// Its first answer may have been lost.
+// The first reply may have been lost.
 TEST(Figure2RequestVote, B16_TheSameCandidateAskingAgainInTheSameTermGetsTheSameYes) {
     ServerInHand server({.log = {1}});
     server.receive(2, 2, RequestVote{1, 1});

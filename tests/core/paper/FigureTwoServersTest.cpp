@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-// Figure 2, "Rules for Servers": all servers and followers, B17 to B22 of the behaviour's lines.
+// Figure 2, "Rules for Servers": all servers and followers, behaviour rules B17 to B22.
 
 namespace raft {
 
@@ -116,7 +116,7 @@ TEST(Figure2AllServers, B18_AfterAdoptingTheTermItGoesOnWithTheMessage) {
     EXPECT_EQ(server.terms(), (Terms{1, 4}));
 }
 
-// §5.1, §5.5: replies of older terms answer questions that nobody asks any more.
+// §5.1, §5.5: replies from older terms belong to obsolete requests.
 TEST(Figure2AllServers, B19_B24_RepliesOfOlderTermsAreIgnored) {
     ServerInHand server({.servers = 5});
     server.electionTimeout();
@@ -208,7 +208,7 @@ TEST(Figure2Followers, B20_AFollowerAsksNothingOfOthers) {
     EXPECT_TRUE(server.effects().messages.empty());
 }
 
-/// What reaches a follower in term 2 that knows leader 3, and what becomes of its election timer.
+/// An input to a follower in term 2 that knows leader 3, and the effect on its election timer.
 struct TimerRow {
     std::string name;
     ServerId from;
@@ -300,7 +300,7 @@ TEST(Figure2Followers, B22_WordFromTheLeaderKeepsItAFollower) {
     EXPECT_EQ(cluster.count(Reason::electionStarted), elections);
 }
 
-// Learners count nowhere and campaign never (§6).
+// Learners count toward no majority and never campaign (§6).
 TEST(Figure2Followers, B22_AServerThatDoesNotVoteHasNoElectionTimer) {
     ClusterConfiguration configuration = automatic(2, 9);
     configuration.servers[1].voting = false;

@@ -5,7 +5,7 @@
 
 #include <vector>
 
-// Figure 2, "State": B1 to B7 of the behaviour's lines.
+// Figure 2, "State": behaviour rules B1 to B7.
 
 namespace raft {
 
@@ -173,7 +173,7 @@ TEST(Figure2State, B3_AMajorityOfFollowersCommitsBeforeTheLeadersOwnDisk) {
     EXPECT_EQ(server->durableIndex, 0U);
 }
 
-// B1 to B3 at once, whatever happens: no message leaves that shows what its sender's disk does not hold.
+// B1 to B3 together, whatever happens: no message reveals state that is not on its sender's disk.
 TEST(Figure2State, B3_NoMessageLeavesThatShowsWhatTheDiskDoesNotHold) {
     ClusterConfiguration configuration = automatic(5, 11, withNoOp());
     configuration.timing.diskWrite = {100, 30'000};

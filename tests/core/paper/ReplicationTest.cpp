@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-// Section 5.3, log replication: B35 to B40 of the behaviour's lines, and the table of accelerated back-off.
+// Section 5.3, log replication: behaviour rules B35 to B40, and the table of accelerated back-off.
 
 namespace raft {
 
@@ -153,7 +153,7 @@ TEST(Section53, B39_NextIndexNeverFallsToWhatIsKnownToMatch) {
     ServerInHand server({.log = {1, 1, 1, 1}, .options = withAcceleratedBackoff()});
     server.becomeLeader();
     server.propose("set x 1");
-    // A first answer of an earlier message tells of two entries; the follower then lost its disk and refuses.
+    // A reply to an earlier message acknowledges two entries; the follower then loses its disk and refuses.
     server.receive(2, 2, acceptedUpTo(2));
     ASSERT_EQ(server.peer(2).nextIndex, 5U);
 

@@ -69,8 +69,9 @@ TEST(ApplyTime, B63_ATruncatedConfigurationWasNeverInForce) {
     EXPECT_EQ(server->configuration, votersUpTo(3));
 }
 
-// S1 restarted, so that it does not know what is committed. Were it to campaign by the configuration before both, its
-// majority need not overlap with one of the second: a leader had applied the first when it appended the second.
+// S1 restarted, so it does not know what is committed. If it campaigned with the configuration that precedes both
+// changes, its majority might not overlap with a majority of the second. A leader had applied the first when it
+// appended the second.
 TEST(ApplyTime, B63_AServerIsNeverMoreThanOneConfigurationBehindItsLog) {
     ServerInHand server({.log = {1}, .options = whenApplied(false)});
     const Configuration four = configurationOf({1, 2, 3, 4});
@@ -86,7 +87,7 @@ TEST(ApplyTime, B63_AServerIsNeverMoreThanOneConfigurationBehindItsLog) {
     EXPECT_EQ(server->nextConfiguration->configuration, five);
 }
 
-// The servers that were removed may be gone for good: whoever applied their removal must be able to lead without them.
+// The removed servers may be gone for good: a server that applied their removal must be able to lead without them.
 TEST(ApplyTime, B63_WhatWasAppliedIsInForceAfterARestart) {
     TestCluster cluster = ledByS1(2, whenApplied(false));
     cluster.act(action::RemoveServer{2});
@@ -166,9 +167,9 @@ TEST(ApplyTime, ASnapshotHoldsWhatWasInForceAtItsIndex) {
     EXPECT_FALSE(cluster.server(3).nextConfiguration.has_value());
 }
 
-// A random run found it: S5 leads by {1, 2, 4, 5} and appends {1, 2, 5}, which S1 alone gets; S3, which has not applied
-// that it was removed, wins by {1, 2, 3, 4, 5} and commits on 2, 3 and 4. If now {1, 2, 5} came in force as soon as it
-// is in a log, S1 and S5 would elect each other.
+// Found by a random run: S5 leads with {1, 2, 4, 5} and appends {1, 2, 5}, which only S1 gets; S3, which has not
+// applied its removal, wins with {1, 2, 3, 4, 5} and commits on 2, 3 and 4. If {1, 2, 5} now came into force as soon as
+// it is in a log, S1 and S5 would elect each other.
 TEST(ApplyTime, IsSwitchedOnlyWhileTheConfigurationHasNotChanged) {
     TestCluster cluster = ledByS1(3, whenApplied(false));
     action::SetOptions off;
@@ -193,8 +194,8 @@ TEST(ApplyTime, IsSwitchedOnlyWhileTheConfigurationHasNotChanged) {
     cluster.act(preset);
 }
 
-// S1 removes itself from {S1, S2} and stops leading before S2 has heard that this is committed. By the configuration
-// that S2 still has it needs S1's vote, which it cannot get.
+// S1 removes itself from {S1, S2} and steps down before S2 has heard that this is committed. In its old configuration
+// S2 needs S1's vote, which it cannot get.
 TEST(ApplyTime, B63_ARemovedServerLeadsOnceMoreWhenAVoterLacksWhatItHolds) {
     ServerInHand removed({.log = {1}, .options = whenApplied(false)});
     removed.receive(2, 1, carrying(1, 1, {configured(1, configurationOf({2, 3}))}, 2));

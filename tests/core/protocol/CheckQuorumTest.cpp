@@ -5,7 +5,7 @@
 
 #include <gtest/gtest.h>
 
-// CheckQuorum (dissertation, section 6.2): a leader that no majority answers ceases to lead.
+// CheckQuorum (dissertation, section 6.2): a leader steps down if it doesn't hear from a majority.
 
 namespace raft {
 

@@ -189,7 +189,7 @@ TEST(Compaction, B84_UnderLoadALateServerCatchesUpAlthoughTheLeaderCompactsAfter
     EXPECT_TRUE(cluster.runUntil([&] { return cluster.server(late).lastApplied > 150; }, 20 * kSecond));
 }
 
-// Figure 3: compacted logs are watched like whole ones.
+// Figure 3: compacted logs are checked like complete ones.
 TEST(Compaction, TheWatcherFindsAForgedSnapshot) {
     Cluster cluster(manual(3, compacting(5)));
     struct Forged final : ServerStates {

@@ -9,7 +9,7 @@
 #include <algorithm>
 #include <vector>
 
-// The log, sets of servers and majorities, which all rules stand on.
+// The log, sets of servers and majorities, on which all rules depend.
 
 namespace raft {
 
@@ -104,7 +104,7 @@ TEST(Log, HashFollowsFromTheEntriesAlone) {
     EXPECT_FALSE(withCommand == logOf({1}));
 }
 
-// §5.3, last paragraphs: the search behind accelerated back-off, against one that looks at every entry.
+// §5.3, last paragraphs: the search used by accelerated back-off, compared with a linear search.
 TEST(Log, LastIndexWithTermAtMostIsTheLargestSuchIndex) {
     EXPECT_TRUE(rc::check("any log whose terms do not decrease", [] {
         Terms terms = *rc::gen::container<Terms>(rc::gen::inRange<Term>(1, 9));
@@ -171,7 +171,7 @@ TEST(Configuration, LearnersAndStrangersCountInNoMajority) {
     EXPECT_EQ(configuration.members().size(), 4U);
 }
 
-// §5.3: an index is held by a majority if so many hold it or more; against counting one by one.
+// §5.3: a majority holds an index if enough servers hold it or a later one; compared with naive counting.
 TEST(Configuration, MajorityIndexIsTheHighestThatAMajorityHolds) {
     EXPECT_TRUE(rc::check("any indices", [] {
         const auto held = *rc::gen::nonEmpty(rc::gen::container<std::vector<Index>>(rc::gen::inRange<Index>(0, 12)));

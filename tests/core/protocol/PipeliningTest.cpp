@@ -27,7 +27,7 @@ ServerInHand leaderWithPipelineToS2(const Options& options) {
     return server;
 }
 
-/// What was sent to one server: before which index each message begins, and how many entries it carries.
+/// The messages sent to one server: the prevLogIndex and number of entries of each.
 using Sent = std::vector<std::pair<Index, std::size_t>>;
 
 Sent sentTo(ServerId to, const ServerInHand& server) {

@@ -125,7 +125,7 @@ const std::vector<AskedPreVote> kQuestions{
 };
 INSTANTIATE_TEST_SUITE_P(B100, PreVoteAsked, testing::ValuesIn(kQuestions), ByName());
 
-// Granted iff RequestVote of that term would be, and no leader was heard; nothing changes but what is answered.
+// Granted iff a RequestVote of that term would be, and no leader was heard; the server replies but changes no state.
 TEST_P(PreVoteAsked, B100_IsAnsweredAndChangesNothing) {
     const AskedPreVote& question = GetParam();
     InHandStart start = asking({1, 2}, 3);
@@ -140,7 +140,8 @@ TEST_P(PreVoteAsked, B100_IsAnsweredAndChangesNothing) {
     server.receive(3, question.asked, PreVote{question.lastLogIndex, question.lastLogTerm});
 
     EXPECT_EQ(server.answer<PreVoteReply>().voteGranted, question.yes);
-    // B101: a refusal shows the own term, from which a behind server learns it; a yes speaks of the term asked for.
+    // B101: a refusal carries the server's own term, so that a lagging server learns it; a granted pre-vote carries the
+    // requested term.
     EXPECT_EQ(server.effects().messages.front().term, question.yes ? question.asked : 3U);
     EXPECT_EQ(server.state(), before);
     EXPECT_EQ(server.effects().changed, 0U);
@@ -156,7 +157,7 @@ TEST(PreVote, B100_InTheOwnTermAFreeVoteSaysYes) {
 }
 
 TEST(PreVote, B100_ALeaderSaysNo) {
-    ServerInHand server; // who does not ask itself answers all the same
+    ServerInHand server; // a server that doesn't use PreVote itself still answers
     server.becomeLeader();
     server.pass(400'000);
 
@@ -197,7 +198,7 @@ TEST(PreVote, B25_APreCandidateFollowsTheLeaderOfItsTerm) {
 }
 
 TEST(PreVote, B66_PreVoteAloneDoesNotHoldARequestVoteOff) {
-    // Dissertation, figure 4.7: the candidate got its yeses before this leader was elected.
+    // Dissertation, figure 4.7: the candidate got its pre-votes before this leader was elected.
     for (const bool isSticky : {false, true}) {
         InHandStart start = asking({}, 1);
         start.options.leaderStickiness = isSticky;

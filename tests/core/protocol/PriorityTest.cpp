@@ -5,7 +5,7 @@
 
 #include <gtest/gtest.h>
 
-// Election priority: who is preferred campaigns first, and the others only if it does not.
+// Election priority: the preferred server campaigns first, and the others only if it does not.
 
 namespace raft {
 

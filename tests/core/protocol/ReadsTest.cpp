@@ -16,7 +16,7 @@ namespace raft {
 
 namespace {
 
-/// A tenth less, for clocks that go wrong.
+/// A tenth less, to allow for clock drift.
 constexpr Time kLease = 135 * kMillisecond;
 
 Options reading() {
@@ -42,7 +42,7 @@ TestCluster ledByS1(const Options& options, Behaviour behaviour = kPresentBehavi
     return cluster;
 }
 
-/// Asks a server for x and tells the request's number.
+/// Asks a server for x and returns the request's number.
 std::uint64_t ask(TestCluster& cluster, ServerId server, ReadMode mode = ReadMode::readIndex) {
     cluster.act(action::Read{"x", server, mode});
     return cluster->requests().size();
@@ -122,7 +122,7 @@ TEST(Reads, B86_ALeadersFirstEntryIsANoOpWithoutWhichReadsWaitForACommand) {
     }
 }
 
-// The answers to what was sent before the read prove nothing of the time after it.
+// Replies to messages sent before the read prove nothing about the time after it.
 TEST(Reads, B91_AnswersToEarlierMessagesDoNotConfirmTheLeadership) {
     ServerInHand server({.options = reading()});
     server.becomeLeader();
@@ -265,7 +265,7 @@ TEST(Reads, B93_AFollowerAsksAgainAlsoWhenItHearsNothingButEntriesAndWhenItsCloc
     EXPECT_EQ(cluster.request(read).result, (Result{ResultKind::value, "2"}));
 }
 
-/// How many questions followers sent to leaders.
+/// How many read index requests followers sent to leaders.
 static std::size_t questions(const TestCluster& cluster) {
     std::size_t sum = 0;
     for (const Event& event : cluster.events()) {
@@ -278,7 +278,7 @@ static std::size_t questions(const TestCluster& cluster) {
 TEST(Reads, InRunsOfVersionOneZeroAFollowerAsksAgainWhenTheRoundOfItsReadReachesIt) {
     for (const Behaviour behaviour : {Behaviour::first, Behaviour::second}) {
         TestCluster cluster = ledByS1(reading(), behaviour);
-        // A change of all options changes nothing about it.
+        // Setting all options again does not affect this.
         action::SetOptions same;
         same.preset = 1;
         cluster.act(same);
@@ -415,7 +415,7 @@ TEST(Reads, B94_TheLeaseEndsOnTransferForTheRestOfTheTerm) {
     cluster.heartbeat(1);
     cluster.runUntilQuiet();
 
-    // A TimeoutNow that is still on its way would elect S3, and nobody would hold it off.
+    // A TimeoutNow that is still in flight would elect S3, and nobody would hold it off.
     EXPECT_EQ(cluster.request(ask(cluster, 1, ReadMode::lease)).status, RequestStatus::waiting)
         << "other election timeouts bring no lease back";
 }
@@ -469,7 +469,7 @@ TEST(Reads, ADeposedLeaderAnswersALocalReadWithTheOldValueWhichIsNotLinearizable
     cluster.runUntilQuiet();
     ASSERT_EQ(cluster.request(cluster->requests().size()).status, RequestStatus::answered);
     ASSERT_EQ(checkLinearizability(*cluster).verdict, Verdict::linearizable);
-    cluster.runFor(kMillisecond); // what happens at one instant may have happened in any order
+    cluster.runFor(kMillisecond); // events at the same instant may have happened in any order
 
     const std::uint64_t read = ask(cluster, 1, ReadMode::local);
 

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-// Giving inputs to one server, and short hands for logs and messages.
+// Feeding inputs to one server, and shorthands for logs and messages.
 
 namespace raft {
 

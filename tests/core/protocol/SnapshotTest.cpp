@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-// Snapshots (§7, Figure 13), on one server in the hand.
+// Snapshots (§7, Figure 13), tested on a single server.
 
 namespace raft {
 
@@ -49,7 +49,7 @@ ServerInHand compactedLeader() {
 
 } // namespace
 
-// §7: what is applied, and nothing more.
+// §7: the applied entries, and nothing more.
 TEST(Snapshot, B73_CoversWhatIsAppliedWithItsIndexTermAndConfiguration) {
     ServerInHand server = appliedFollower({1, 1, 2, 2}, 3);
 

@@ -4,7 +4,8 @@
 
 #include <gtest/gtest.h>
 
-// Leader stickiness (§6, last paragraph; dissertation, section 4.2.3): who hears from a leader ignores RequestVote.
+// Leader stickiness (§6, last paragraph; dissertation, section 4.2.3): a server that hears from a leader ignores
+// RequestVote.
 
 namespace raft {
 
@@ -38,7 +39,7 @@ TEST(Stickiness, B64_EveryWordOfTheLeaderHoldsCandidatesOffAnew) {
     ServerInHand server(sticky());
     server.receive(2, 1, appendAfter(0, 0, {}));
     server.pass(100'000);
-    server.receive(2, 1, appendAfter(3, 1, {})); // refused, and heard all the same
+    server.receive(2, 1, appendAfter(3, 1, {})); // refused, but still counts as hearing the leader
     server.pass(100'000);
 
     server.receive(3, 2, RequestVote{0, 0});
@@ -68,7 +69,7 @@ TEST(Stickiness, B64_ACandidateOfAnOlderTermIsDeniedAndLearnsTheTerm) {
 }
 
 TEST(Stickiness, B64_ALeaderHoldsCandidatesOffAlsoWhenItsTermIsOver) {
-    // S1's answer to S2 may have made S2's lease; that a late reply shows term 2 does not end it.
+    // S1's reply may have given S2 its lease; a late reply that shows term 2 does not end that lease.
     ServerInHand server(sticky());
     server.receive(2, 1, appendAfter(0, 0, {}));
     server.pass(1'000);
@@ -87,7 +88,7 @@ TEST(Stickiness, B64_ALeaderHoldsCandidatesOffAlsoWhenItsTermIsOver) {
 }
 
 TEST(Stickiness, B64_WordsOfALeaderOfAnOlderTermHoldNobodyOff) {
-    // Else a leader that has been deposed, and does not know it, could keep others from electing one for ever.
+    // Otherwise a deposed leader that doesn't know it could block elections forever.
     ServerInHand server(sticky());
     server.receive(2, 1, appendAfter(0, 0, {}));
     server.receive(2, 2, AppendEntriesReply{});

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-// Which configurations a cluster may start from, and what is said of the others.
+// Which configurations a cluster may start from, and the errors for the others.
 
 namespace raft {
 
@@ -115,7 +115,7 @@ TEST(ClusterConfiguration, AnUnsoundTimingIsNamedByItsField) {
     EXPECT_TRUE(validate(LinkTiming{}));
 }
 
-/// A configuration with one mistake, and what is said of it.
+/// A configuration with one mistake, and the expected error.
 struct Mistake {
     const char* name;
     std::function<void(ClusterConfiguration&)> make;

@@ -43,7 +43,7 @@ TEST(HashOfAChange, SeesEveryPart) {
     }
 }
 
-// What is missing in forEachOption or forEachTime would not be read, written, set or told.
+// A field missing from forEachOption or forEachTime would not be read, written, set or described.
 TEST(Fields, OfOptionsAndTimesAreAllVisited) {
     std::size_t count = 0;
     const auto visit = [&count](const char*, const auto&...) { ++count; };

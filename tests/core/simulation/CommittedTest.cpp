@@ -6,7 +6,7 @@
 
 #include <gtest/gtest.h>
 
-// What is committed is a fact about the cluster: a leader has counted a majority, whoever has heard of it (§5.3, §5.4).
+// Commitment is a fact about the cluster: a leader has counted a majority, whether or not others know it (§5.3, §5.4).
 
 namespace raft {
 
@@ -74,7 +74,7 @@ TEST(Committed, beginsBehindWhatEveryServerHasCompacted) {
 }
 
 TEST(Committed, anEntryThatALaterLeaderReplacesIsLostWithItsRequest) {
-    // §5.3: S1 leads term 1 and appends alone; S2 and S3 go on without it.
+    // §5.3: S1 leads term 1 and appends alone; S2 and S3 continue without it.
     TestCluster cluster(manualInOrder(3));
     cluster.act(action::Timeout{1});
     cluster.runUntilQuiet();

@@ -14,13 +14,13 @@
 #include <string>
 #include <vector>
 
-// What events say: their order, their causes, their marks, their rules, and what changed.
+// The contents of events: their order, causes, marks, rules and changes.
 
 namespace raft {
 
 namespace {
 
-/// A run with everything that happens by itself: elections, losses, repetitions, slow disks, crashes, clients.
+/// A run with everything that happens by itself: elections, losses, duplicates, slow disks, crashes, clients.
 const TestCluster& busyRun() {
     static const TestCluster run = [] {
         ClusterConfiguration configuration = automatic(5, 12, withNoOp());
@@ -268,7 +268,7 @@ TEST(EventRules, AreThoseOfItsReasonsEachOnce) {
     EXPECT_EQ(rulesOf(cluster.last()), (std::vector<Rule>{Rule::allServers1, Rule::answerAfterApply}));
 }
 
-/// A leader with pipelines, batches, parallel writes and little room for what is not committed.
+/// A leader with pipelines, batches, parallel writes and a low limit on uncommitted entries.
 static TestCluster flowingRun() {
     Options options = withNoOp();
     options.pipelining = 2;
@@ -433,7 +433,7 @@ TEST(Reasons, PastTheRoomsEndTheEarlierOnesStandForAll) {
         EXPECT_LT(event.reasons.size(), 12U) << "no event comes near the end";
 }
 
-/// What an event says it changed on a server, a line each.
+/// An event's changes to a server, one per line.
 std::vector<std::string> fieldsOf(const Event& event) {
     const auto text = [](const FieldValue& value) -> std::string {
         if (const auto* number = std::get_if<std::int64_t>(&value))

@@ -14,7 +14,7 @@ namespace raft {
 
 namespace {
 
-/// What two servers send each other when one of them asks for votes so many times; nothing is answered.
+/// The messages between two servers when one of them asks for votes `times` times; nothing is answered.
 std::vector<InFlight> sentOver(const LinkTiming& link, int times) {
     ClusterConfiguration configuration = manual(2);
     configuration.timing.link = link;

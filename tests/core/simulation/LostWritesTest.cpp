@@ -5,7 +5,7 @@
 
 #include <gtest/gtest.h>
 
-// Disks that lose what they had said to be written (Figure 2, persistent state), and disks as slow as one likes.
+// Disks that lose writes they had reported as durable (Figure 2, persistent state), and arbitrarily slow disks.
 
 namespace raft {
 

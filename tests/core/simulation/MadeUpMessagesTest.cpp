@@ -5,7 +5,7 @@
 
 #include <gtest/gtest.h>
 
-// Messages that no server sent: what a correct server makes of them, and that none ends the program.
+// Messages that no server sent: how a correct server handles them, and that none crashes the program.
 
 namespace raft {
 
@@ -102,7 +102,7 @@ TEST(MadeUpMessage, IsRefusedWhereNoLogCouldBeSo) {
 }
 
 TEST(MadeUpMessage, NeverEndsTheProgram) {
-    // Whatever arrives may break a promise of Raft, but nothing else.
+    // Such a message may break a promise of Raft, but nothing else.
     std::size_t sent = 0;
     for (std::uint64_t seed = 1; seed <= 400; ++seed) {
         Generator random(seed);

@@ -13,7 +13,7 @@ namespace raft {
 
 namespace {
 
-/// The links that nothing passes, as pairs of sender and receiver.
+/// The links that are cut, as pairs of sender and receiver.
 std::vector<std::pair<ServerId, ServerId>> cutLinks(const TestCluster& cluster) {
     std::vector<std::pair<ServerId, ServerId>> links;
     for (const ServerId from : cluster->servers()) {
@@ -117,7 +117,7 @@ TEST(Partition, LetsNothingPassBetweenTwoGroups) {
     TestCluster cluster(manual(5));
     cluster.partition({{1, 2}, {3}});
 
-    // Servers that no group names form one more.
+    // Servers that are in no group form a group of their own.
     const std::vector<int> groups{1, 1, 2, 3, 3};
     for (const ServerId from : cluster->servers()) {
         for (const ServerId to : cluster->servers())

@@ -6,7 +6,7 @@
 
 #include <vector>
 
-// A paused server: nothing is lost, nothing goes on, and on resume everything comes in its order.
+// A paused server loses nothing and does nothing; on resume it handles everything in order.
 
 namespace raft {
 
@@ -113,7 +113,7 @@ TEST(Pause, WritesDoNotEndMeanwhile) {
     EXPECT_EQ(cluster.role(1), Role::leader);
 }
 
-// What has reached the machine cannot be lost on its link any more.
+// A message that has reached the machine can no longer be lost on its link.
 TEST(Pause, MessagesThatWaitAreDeliveredEvenIfTheirLinkIsCutMeanwhile) {
     TestCluster cluster(manual(3));
     cluster.pause(2);

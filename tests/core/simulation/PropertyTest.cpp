@@ -31,12 +31,12 @@ std::uint64_t fromEnvironment(const char* name, std::uint64_t otherwise) {
     return text ? std::strtoull(text, nullptr, 10) : otherwise;
 }
 
-/// How many runs are made in all; RAFTARIUM_PROPERTY_RUNS sets another number.
+/// The total number of runs; RAFTARIUM_PROPERTY_RUNS overrides it.
 std::uint64_t runs() { return fromEnvironment("RAFTARIUM_PROPERTY_RUNS", runsHere(16'000)); }
-/// The seed of the first; RAFTARIUM_PROPERTY_SEED sets another.
+/// The seed of the first run; RAFTARIUM_PROPERTY_SEED overrides it.
 std::uint64_t firstSeed() { return fromEnvironment("RAFTARIUM_PROPERTY_SEED", 1); }
 
-/// The runs are made in so many parts, for as many processes.
+/// The runs are split into this many parts, one per process.
 constexpr std::uint64_t kParts = 8;
 
 } // namespace
@@ -131,7 +131,7 @@ TEST(PropertyRun, seesEveryKindOfEventAndAction) {
         EXPECT_NE(actions.contains(each.name()), excluded.contains(each.name())) << each.name();
 }
 
-/// Where random runs break the promise of a defect that they seldom meet: the seed of the first that does.
+/// For defects that random runs rarely expose: the seed of the first run that does.
 std::uint64_t firstSeedOf(Defect defect) {
     static const std::map<Defect, std::uint64_t> kSeldom{
         {Defect::answerBeforeWriting, 280}, {Defect::changeTooEarly, 5'430},   {Defect::changeTwice, 640},
@@ -161,7 +161,8 @@ TEST_P(DefectRuns, breakThePromiseThatTheRuleIsFor) {
 INSTANTIATE_TEST_SUITE_P(EachRule, DefectRuns, testing::Range(std::size_t{0}, raft::kDefects),
                          [](const auto& each) { return std::string(raft::mistakeAt(each.param).name); });
 
-/// A broken Raft is there to be looked at: with any two mistakes, and whatever they break, the program goes on.
+/// Users must be able to study a broken Raft: with any two mistakes, and whatever they break, the program keeps
+/// running.
 class BrokenRuns : public testing::TestWithParam<std::uint64_t> {};
 
 TEST_P(BrokenRuns, goOnWithEachPairOfMistakes) {

@@ -11,7 +11,7 @@ namespace raft {
 
 namespace {
 
-/// S1 and S2 have a snapshot up to index 3 of term 1 and two entries behind it; S3 holds the first two entries.
+/// S1 and S2 have a snapshot up to index 3 of term 1 and two entries after it; S3 holds the first two entries.
 ClusterConfiguration compacted() {
     ClusterConfiguration configuration = manual(3);
     configuration.options.entriesPerMessage = 10;
@@ -85,7 +85,7 @@ TEST(StartingState, IsCheckedForSense) {
 }
 
 TEST(KeptEntries, SpareASlowFollowerTheSnapshot) {
-    // §7; production systems keep some entries behind a snapshot.
+    // §7; production systems keep some of the entries that a snapshot covers.
     for (const std::uint32_t kept : {0U, 8U}) {
         ClusterConfiguration configuration = manual(3);
         configuration.options.entriesPerMessage = 10;

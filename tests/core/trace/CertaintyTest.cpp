@@ -13,7 +13,7 @@
 
 #include <sstream>
 
-// A log of text is accused only if every sensible reading of it agrees.
+// A text log is reported as wrong only if every sensible reading of it agrees.
 
 namespace raft {
 namespace {
@@ -214,7 +214,7 @@ TEST(Certainty, CorrectServersRaiseNoAlarmInAnyStyle) {
     }
 }
 
-/// So that silence above does not come from reading nothing.
+/// Ensures that the tests above don't pass merely because nothing was read.
 TEST(Certainty, EveryStyleShowsEveryLeader) {
     for (std::uint64_t seed = 1; seed <= tests::runsHere(20) && !testing::Test::HasFailure(); ++seed) {
         ClusterConfiguration cluster = ClusterConfiguration::ofSize(5, seed);

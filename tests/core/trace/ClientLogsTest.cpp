@@ -7,7 +7,7 @@
 
 #include <gtest/gtest.h>
 
-// What clients of somebody else's servers asked and heard (§8).
+// Requests and answers logged by clients of other people's servers (§8).
 
 namespace raft {
 namespace {
@@ -44,7 +44,7 @@ TEST(ClientLogs, ShowWhatEachClientAskedAndHeard) {
     EXPECT_TRUE(verdict.wrong.empty());
 }
 
-// Herlihy and Wing 1990: a read cannot find what an answered write had replaced before it began.
+// Herlihy and Wing 1990: a read cannot return a value that a completed write had replaced before the read began.
 TEST(ClientLogs, FindTheFirstAnswerThatNoOrderExplains) {
     const auto [timeline, verdict] = judged("{:process 0, :type :invoke, :f :write, :value 1}\n"
                                             "{:process 0, :type :ok, :f :write, :value 1}\n"
@@ -116,7 +116,7 @@ TEST(ClientLogs, CanBeLinesOfTheProgramsOwnForm) {
     EXPECT_EQ(verdict.wrong.front().step, 6U);
 }
 
-/// What others answered says nothing of the store with which our own servers go on.
+/// The logged answers say nothing about the store with which our own servers continue.
 TEST(ClientLogs, AreNotHeldAgainstServersThatGoOnFromThem) {
     auto timeline = judged("{\"server\": 1, \"role\": \"leader\", \"currentTerm\": 1, \"votedFor\": 1, \"log\": [], "
                            "\"commitIndex\": 0, \"lastApplied\": 0}\n"

@@ -7,7 +7,7 @@
 
 #include <gtest/gtest.h>
 
-// The fuzzer's corpus, damaged in a fixed way: logs end in the middle, and disks lose pages.
+// The fuzzer's corpus, damaged deterministically: logs end in the middle, and disks lose pages.
 
 namespace raft {
 namespace {

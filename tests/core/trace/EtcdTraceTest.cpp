@@ -15,7 +15,7 @@
 #include <map>
 #include <set>
 
-// Runs of ours as traces for the TLA+ model of etcd's raft, held against what its validator asks of each line.
+// Our runs as traces for the TLA+ model of etcd's raft, checked against its validator's requirements for each line.
 
 namespace raft {
 namespace {

@@ -8,7 +8,7 @@
 
 #include <gtest/gtest.h>
 
-// Guests: servers of which we only hear.
+// Guests: servers that we only observe.
 
 namespace raft {
 namespace {
@@ -23,7 +23,7 @@ ClusterConfiguration strangers() {
     return configuration;
 }
 
-/// Takes what is said of a server, and tells it.
+/// Applies an observation of a server and returns its explanation.
 std::string told(Cluster& cluster, ServerId server, Observation seen) {
     Event event;
     const auto done = cluster.act(action::Observe{server, Shared<Observation>(std::move(seen))}, &event);
@@ -82,7 +82,7 @@ TEST(Guests, LoseEntriesOnlyWhereOthersTakeTheirPlace) {
     seen.log = LogEnding{0, {{1, {}}, {0, {}}, {2, {}}}};
     EXPECT_EQ(told(cluster, 1, seen), "S1 has new entries from index 1 to 3.");
 
-    // The second entry becomes known, which is no loss.
+    // The second entry becomes known, which is not a loss.
     seen.log = LogEnding{1, {{1, {}}, {2, {}}}};
     EXPECT_EQ(told(cluster, 1, seen), "Nothing new about S1.");
     EXPECT_EQ(cluster.server(1).persistent.log.termAt(2), 1U);
@@ -106,7 +106,7 @@ TEST(Guests, GoOnOnlyFromAStateThatIsKnown) {
     EXPECT_NE(cluster.nextEventTime(), kNever) << "its election timer runs";
 }
 
-/// Whatever a log says, the program goes on. A failing seed is the number in the trace.
+/// Whatever a log says, the program keeps running. A failure prints its seed in the trace.
 TEST(Guests, CanSayAnything) {
     for (std::uint64_t seed = 1; seed <= 300; ++seed) {
         SCOPED_TRACE("seed " + number(seed));

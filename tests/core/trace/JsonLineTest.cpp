@@ -5,7 +5,7 @@
 
 #include <gtest/gtest.h>
 
-// Objects in lines, whatever stands around them.
+// JSON objects in lines, whatever surrounds them.
 
 namespace raft {
 namespace {
@@ -72,7 +72,7 @@ TEST(JsonLine, AnEventCanVoteForAServerThatNeverActs) {
     EXPECT_TRUE(judge(content->runs.front()).wrong.empty());
 }
 
-/// Every letter of a line is replaced, in turn, by each sign of JSON.
+/// Every character of a line is replaced, in turn, by each special character of JSON.
 TEST(JsonLine, ReadsWhatTheReaderOfFilesReads) {
     const std::string sound = R"({"a\n":[1,-20,0.5e1,{"b":null},[]],"é":"x\"\u00e9", "c":true,"d":{}})";
     for (std::size_t at = 1; at < sound.size(); ++at) {

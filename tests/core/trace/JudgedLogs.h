@@ -6,7 +6,7 @@
 
 #include <string>
 
-// What is found in the text of a log.
+// The findings for the text of a log.
 
 namespace tests {
 

@@ -9,7 +9,7 @@
 
 #include <algorithm>
 
-// Logs in words that nobody else uses, explained as a person does it.
+// Logs with unusual wording, explained as a user would do it.
 
 namespace raft {
 namespace {
@@ -20,7 +20,7 @@ LineTable shownBy(const LogExplainer& log) {
     return log.table([](const std::string& words) { return words; });
 }
 
-/// The example of a row, with the meaning behind each marked word: "crew 7<term>".
+/// The example of a row, with the meaning after each marked word: "crew 7<term>".
 std::string markedText(const LineRow& row) {
     std::string text;
     for (const LinePiece& piece : row.pieces)
@@ -269,7 +269,8 @@ TEST(LogExplainer, IgnoresWhatIsNotOffered) {
     }
 }
 
-/// What the expression for an example, with one word before its message as the server, takes for the server of a line.
+/// The server found in a line by the expression built from an example in which one word before the message is the
+/// server.
 std::string serverFoundIn(std::string_view line, std::string_view example, std::string_view server) {
     const std::size_t message = example.find("boss");
     LineTemplate kind =

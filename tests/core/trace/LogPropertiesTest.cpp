@@ -10,14 +10,14 @@
 
 #include <sstream>
 
-// What the line of the manual shows of the servers' logs, however long they are.
+// What lines in the manual's format show of the servers' logs, however long those are.
 
 namespace raft {
 namespace {
 
 using tests::wrongIn;
 
-/// The line of the manual. The log, and what else is said, are in `rest`.
+/// A line in the manual's format. The log and any other fields are in `rest`.
 std::string stateLine(int server, const char* role, int term, const std::string& rest) {
     return "{\"server\": " + number(server) + ", \"role\": \"" + role + "\", \"currentTerm\": " + number(term) + ", " +
            rest + "}\n";
@@ -110,7 +110,7 @@ TEST(LogProperties, TheWindowShowsTheLogsThatWereSaidThoughStepsHoldOnlyWhatIsNe
         (LogEnding{0, {{1, {}}, {1, {}}, {3, {}}, {3, {}}}}.agreesWith(timeline->present().server(1).persistent.log)));
 }
 
-/// What a step holds is there millions of times.
+/// There can be millions of steps, so each must be small.
 TEST(LogProperties, AStepThatIsOnlyJudgedHoldsNeitherItsLineNorALogWithoutNews) {
     const std::string line = stateLine(1, "follower", 2, R"("log": [1, 1, 2])");
     const auto content = readLog({{"out.log", line + line}}, {.keepsText = false});
@@ -121,7 +121,7 @@ TEST(LogProperties, AStepThatIsOnlyJudgedHoldsNeitherItsLineNorALogWithoutNews) 
     EXPECT_EQ(*again.log, (LogEnding{3, {}}));
 }
 
-/// What is printed of a run, without `lastApplied`.
+/// The printed lines of a run, without `lastApplied`.
 std::string manualLines(const Timeline& timeline) {
     std::istringstream all(tests::printedStates(timeline));
     std::string lines;

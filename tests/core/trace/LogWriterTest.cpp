@@ -16,7 +16,7 @@
 #include <map>
 #include <set>
 
-// Runs of ours, as the logs that others read.
+// Our runs, written as logs for other tools.
 
 namespace raft {
 namespace {
@@ -76,7 +76,7 @@ TEST(WrittenLogs, ShowTheLeadersOfTheRunAndNothingWrong) {
     }
 }
 
-/// The terms in each server's log at the end, as the lines tell them.
+/// The terms in each server's log at the end, according to the lines.
 std::map<ServerId, std::vector<Term>> logsIn(const LogRun& run) {
     std::map<ServerId, std::vector<Term>> logs;
     for (const TimedAction& step : run.trace.steps) {

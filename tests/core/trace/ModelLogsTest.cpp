@@ -36,7 +36,7 @@ TEST(TlcLogs, CanBeMessagesForAnEditor) {
     expectElectionOfB(log);
 }
 
-// With many variables, the states come long after the lines by which a form is told.
+// With many variables, the states come long after the lines that identify the format.
 TEST(TlcLogs, CanBeTheModuleThatTlcWrites) {
     expectElectionOfB("---- MODULE M_TTrace_17 ----\n_inv ==\n    ~(\n        TLCGet(\"level\") = Len(_TETrace)\n"
                       "        /\\\n        role = ((a :> Follower @@ b :> Leader))\n    )\n----\n" +

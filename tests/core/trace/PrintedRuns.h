@@ -7,7 +7,7 @@
 
 #include <string>
 
-// A run of ours as lines of text.
+// One of our runs as lines of text.
 
 namespace tests {
 
@@ -20,8 +20,8 @@ inline std::string printedEvents(const raft::Timeline& timeline) {
     return lines;
 }
 
-/// What somebody prints who writes a Raft: after each event, the state of its server. The servers are counted from 0,
-/// as most people do.
+/// Typical output of a hand-written Raft: after each event, the state of its server. Servers are numbered from 0, as
+/// most people do.
 inline std::string printedStates(const raft::Timeline& timeline) {
     std::string lines;
     raft::Cluster after = timeline.present();

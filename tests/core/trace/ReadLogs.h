@@ -7,12 +7,12 @@
 #include <string>
 #include <vector>
 
-// What comes out of a log, in a form that a test can compare at a glance.
+// The result of reading a log, in a form that a test can compare at a glance.
 
 namespace tests {
 
-/// For each run its servers, then who leads which term, then the lines of wrong steps with "!" and those of steps that
-/// cannot be told with "?": "0 1 2: 1=3 2=3 !7; ". Or the error.
+/// For each run its servers, then who leads which term, then the lines of wrong steps with "!" and of inconclusive
+/// steps with "?": "0 1 2: 1=3 2=3 !7; ". Or the error.
 inline std::string outcomeOf(std::vector<raft::LogFile> files, const raft::LogReading& how = {}) {
     const auto content = raft::readLog(std::move(files), how);
     if (!content)

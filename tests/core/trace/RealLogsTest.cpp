@@ -7,13 +7,13 @@
 
 #include <filesystem>
 
-// Logs that people have printed. Those that real programs made for these tests are in tests/data/logs. The others are
-// not ours to copy, so they are tried where they lie beside the repository.
+// Logs from real programs. Those made for these tests are in tests/data/logs. We may not copy the others, so they are
+// read from outside the repository.
 
 namespace raft {
 namespace {
 
-/// What a log has to show.
+/// The expected findings for a log.
 struct RealLog {
     /// A file, or a folder whose files are one log.
     const char* path;

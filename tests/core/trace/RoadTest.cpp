@@ -10,13 +10,13 @@
 
 #include <gtest/gtest.h>
 
-// Runs of our own, taken for runs that somebody else computed: what is printed of them goes in as what is said of
+// Our own runs, treated as if another program had computed them: their printed output is read back as observations of
 // guests.
 
 namespace raft {
 namespace {
 
-/// A run with a load, in which a leader is stopped, a link is cut, and both are mended.
+/// A run with a load, in which a leader is stopped, a link is cut, and both are restored.
 Timeline someRun(std::uint64_t seed, const Options& options, std::size_t servers) {
     ClusterConfiguration configuration = ClusterConfiguration::ofSize(servers, seed);
     configuration.options = options;
@@ -35,7 +35,7 @@ std::string termsIn(const Log& log) {
     return words;
 }
 
-/// What is said in every field of a guest is what the server had.
+/// Every observed field of a guest equals the original server's.
 void expectSameServers(const Cluster& original, const Cluster& guests, EventIndex event) {
     for (const Host& host : original.hosts()) {
         const ServerState& state = host.server.state();
@@ -52,7 +52,7 @@ void expectSameServers(const Cluster& original, const Cluster& guests, EventInde
     }
 }
 
-/// What was printed of a run, with every server a guest.
+/// The run read back from its printed output, with every server a guest.
 Timeline guestsOf(const Timeline& original) {
     const auto run = readEventLines(tests::printedEvents(original), original.configuration());
     EXPECT_TRUE(run) << run.error().message();
@@ -63,7 +63,7 @@ Timeline guestsOf(const Timeline& original) {
     return guests;
 }
 
-/// What is still under way when the lines end was never said to be sent.
+/// Messages still in flight when the lines end were never logged as sent.
 EventIndex endOf(const Timeline& original) { return original.eventsAt(original.knownTime() - 20'000); }
 
 constexpr std::uint64_t kSeeds = tests::runsHere(12);
@@ -102,7 +102,7 @@ TEST(Road, HoldsForRunsWithClientsThatSendMessages) {
     }
 }
 
-/// A defect shows as what no server that follows Raft does, and the checks find what it breaks.
+/// A defect shows as a step that no correct server takes, and the checks find what it breaks.
 TEST(Road, FindsInWhatIsPrintedWhatABrokenRunBreaks) {
     ClusterConfiguration broken = ClusterConfiguration::ofSize(3, 5);
     broken.defects.insert(Defect::ignoreLogComparison);
@@ -112,7 +112,7 @@ TEST(Road, FindsInWhatIsPrintedWhatABrokenRunBreaks) {
     while (original.safety().holds() && original.knownTime() < 60'000'000)
         original.seek(original.known() + 100);
     ASSERT_FALSE(original.safety().holds());
-    // Who reads the lines does not know that a rule is left out.
+    // The reader of the lines does not know that a rule is left out.
     ClusterConfiguration correct = broken;
     correct.defects = {};
     const auto run = readEventLines(tests::printedEvents(original), correct);
@@ -127,7 +127,7 @@ TEST(Road, FindsInWhatIsPrintedWhatABrokenRunBreaks) {
     EXPECT_EQ(guests.safety().violations()[0].text.english(), original.safety().violations()[0].text.english());
 }
 
-/// Guests go on as our own servers from where the lines leave them.
+/// Guests continue as our own servers from the state where the lines end.
 TEST(Road, LeadsOnAsARunOfOurOwn) {
     const Timeline original = someRun(3, presetAt(0), 3);
     Timeline guests = guestsOf(original);

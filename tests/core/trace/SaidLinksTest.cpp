@@ -4,7 +4,7 @@
 
 #include <gtest/gtest.h>
 
-// Lines of our own form that tell of the network.
+// Lines in our own format that describe the network.
 
 namespace raft {
 namespace {

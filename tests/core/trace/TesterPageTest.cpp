@@ -44,7 +44,7 @@ public:
         note("$ Checker", time - 50, time, text, "checking something: " + details, "#FFCDD2");
         return note("$ Test Info", time + 2, time + 3, "test failed");
     }
-    /// Calls of one key, one after the other, of which Porcupine could order so many.
+    /// Sequential calls on one key, and how many of them Porcupine could order.
     PorcupinePage& calls(const std::vector<std::string>& all, std::size_t ordered) {
         Json history = Json::array();
         for (const std::string& text : all) {

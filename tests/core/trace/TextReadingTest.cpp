@@ -4,14 +4,14 @@
 
 #include <gtest/gtest.h>
 
-// The general reading: logs in anybody's words.
+// The generic parser: logs with arbitrary wording.
 
 namespace raft {
 namespace {
 
 using tests::outcomeOf;
 
-/// A form of line with values in the places of $1, $2 and $3.
+/// A line template with values substituted for $1, $2 and $3.
 std::string filled(std::string form, const std::vector<std::string>& values) {
     for (std::size_t at = 0; (at = form.find('$', at)) != std::string::npos;)
         form.replace(at, 2, values[static_cast<std::size_t>(form[at + 1] - '1')]);
@@ -250,7 +250,7 @@ TEST(TextReading, FindsOutWhichNumberIsWhichRole) {
     std::string numbers = "012";
     do {
         std::string log;
-        // Each three digits are a server, its term, and its role from follower to leader.
+        // Each group of three digits is a server, its term, and its role from follower to leader.
         for (const std::string_view line :
              {"000", "100", "200", "111", "010", "210", "112", "221", "020", "222", "120", "031", "130", "032", "230"})
             log += filled("me=$1 term=$2 state=$3", {{line[0]}, {line[1]}, {numbers[std::size_t(line[2] - '0')]}});

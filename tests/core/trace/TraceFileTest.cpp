@@ -15,7 +15,7 @@
 
 #include <gtest/gtest.h>
 
-// Logs of other Rafts that print a JSON object a line.
+// Logs of other Rafts that print one JSON object per line.
 
 namespace raft {
 namespace {
@@ -60,7 +60,7 @@ TEST(TraceFile, ReadsWhatLoggersAndEditorsMakeOfTheLines) {
     }
 
     EXPECT_TRUE(isTraceText(logged));
-    // One line more stands in front.
+    // There is one extra line at the start.
     EXPECT_TRUE(wrongIn(logged).starts_with(
         "6 request-vote.receiver.2: S1 votes for S2 in term 24: it voted for S0 at line 3."));
     EXPECT_EQ(wrongIn(spelled), plain);
@@ -128,12 +128,12 @@ TEST(Traces, TellOnceThatAServerStops) {
 {"server": 1, "kind": "stop"}
 {"server": 1, "kind": "start", "currentTerm": 1})")
                            .front();
-    // It leads, stops, starts, and tells its state.
+    // The server leads, stops, starts, and prints its state.
     EXPECT_EQ(run.trace.steps.size(), 4U);
     EXPECT_EQ(run.places.size(), 4U);
 }
 
-/// What clients saw says nothing of the servers.
+/// The clients' observations say nothing about the servers.
 TEST(Traces, OfClientsAloneInventNoServer) {
     const LogRun run = runsIn(R"({:type :invoke, :f :read, :value nil, :process 0, :time 0, :index 0}
 {:type :ok, :f :read, :value 1, :process 0, :time 9000000, :index 1}
@@ -147,7 +147,7 @@ TEST(Traces, OfClientsAloneInventNoServer) {
     EXPECT_EQ(timeline->present().leader(), 0U);
 }
 
-// Whoever says neither its term nor its role can have stepped down, and learned of the commitIndex (§5.4.2).
+// A server that logs neither its term nor its role may have stepped down and then learned the commitIndex (§5.4.2).
 TEST(Traces, BlameNoLeaderForWhatItCanHaveLearnedAsAFollower) {
     const std::string leads = "{\"server\": 2, \"role\": \"leader\", \"currentTerm\": 2, \"log\": [1]}\n";
     EXPECT_EQ(wrongIn(leads + "{\"server\": 2, \"commitIndex\": 0}\n{\"server\": 2, \"commitIndex\": 1}\n"), "");
@@ -157,7 +157,7 @@ TEST(Traces, BlameNoLeaderForWhatItCanHaveLearnedAsAFollower) {
               std::string::npos);
 }
 
-// A false alarm is worse than a missed fault: most people print their log now and then.
+// A false alarm is worse than a missed fault: most people print their log only occasionally.
 TEST(Traces, TakeNoLogForThePresentOneThatWasPrintedEarlier) {
     const std::string log = "0000170 [S0] [T1] election timeout, became candidate\n"
                             "0000172 [S1] [T1] voted for S0\n"
@@ -170,7 +170,7 @@ TEST(Traces, TakeNoLogForThePresentOneThatWasPrintedEarlier) {
     const LogVerdict verdict = judge(runsIn(log).front());
     EXPECT_EQ(missingFor(Property::electionSafety, verdict), 0);
     EXPECT_EQ(missingFor(Property::logMatching, verdict), part::kLog) << "nobody knows what was between";
-    // In one moment, it is the present one.
+    // A log printed at the same moment is the current one.
     EXPECT_EQ(wrongIn(log + "0000920 [S1] [T2] commitIndex = 3, log []\n"),
               "8 append-entries.receiver.5: S1 has committed up to index 3: its log ends at index 0.\n");
 }
@@ -190,7 +190,7 @@ TEST(TraceFile, IsNoScenarioAndNoLesson) {
     EXPECT_TRUE(isTraceText(kTwoVotes));
     EXPECT_FALSE(isTraceText(R"({"format": "raftarium", "version": "1.0", "cluster": {"servers": 3}, "actions": []})"));
     EXPECT_FALSE(isTraceText(writeScenario(Scenario())));
-    // Formatters put the fields in other orders, and short objects on one line.
+    // Formatters reorder the fields, and put short objects on one line.
     EXPECT_FALSE(isTraceText(R"({
   "actions": [
     {
@@ -266,7 +266,7 @@ TEST(TraceFile, OpensAtTheFirstWrongStepWithACaptionForEach) {
     EXPECT_EQ(timeline.present().nameOf(1), "S0");
 }
 
-/// A false alarm is worse than a missed fault: correct runs in storms raise none.
+/// A false alarm is worse than a missed fault: correct runs with many random faults raise none.
 TEST(TraceFile, FindsNothingInWhatCorrectServersPrint) {
     for (std::uint64_t seed = 1; seed <= tests::runsHere(400) && !testing::Test::HasFailure(); ++seed) {
         ClusterConfiguration cluster = ClusterConfiguration::ofSize(3 + 2 * (seed % 2), seed);

@@ -4,7 +4,7 @@
 #include <gtest/gtest.h>
 #include <string>
 
-// Values of any kind of a family, whose list is known only to those that need it.
+// Type-erased variants, whose list of kinds is known only to the code that needs it.
 
 namespace raft {
 

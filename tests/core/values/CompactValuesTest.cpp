@@ -8,8 +8,7 @@
 #include <cstdint>
 #include <string>
 
-// Values that take the room of a pointer: strings that are mostly empty, one of two shared values, what is seldom
-// there.
+// Pointer-sized values: strings that are mostly empty, one of two shared values, and values that are rarely present.
 
 namespace raft {
 

@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-// The generator of random numbers gives the published numbers, everywhere, and gives them evenly.
+// The random number generator gives the published numbers on every platform, uniformly distributed.
 
 namespace raft {
 
@@ -59,7 +59,7 @@ TEST(Generator, BelowIsEvenAndNeverReachesItsBound) {
         std::vector<int> counts(bound);
         for (int i = 0; i < 70'000; ++i)
             ++counts.at(generator.below(bound));
-        // Five standard deviations: with a fixed seed this holds or it does not, once and for all.
+        // Five standard deviations; with a fixed seed the test cannot be flaky.
         const double expected = 70'000.0 / static_cast<double>(bound);
         for (const int count : counts)
             EXPECT_NEAR(count, expected, 5 * std::sqrt(expected));
@@ -67,7 +67,7 @@ TEST(Generator, BelowIsEvenAndNeverReachesItsBound) {
 }
 
 TEST(Generator, BelowIsEvenWhereTheBoundDoesNotDivideAllDraws) {
-    // Four draws would share three values here, every third value getting two, if none were drawn again.
+    // Without rejection sampling, four draws would map to three values here, and every third value would get two.
     const std::uint64_t bound = 3'221'225'472ULL;
     Generator generator(2);
     std::vector<int> remainders(3);

@@ -6,7 +6,7 @@
 #include <optional>
 #include <string>
 
-// Hashes stand in saved runs, so they stay the same when the program learns something new.
+// Hashes are stored in saved runs, so they must not change when the program gains features.
 
 namespace {
 

@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-// The ordered map of the key-value store behaves as std::map does, and its copies do not know of each other.
+// The ordered map of the key-value store behaves like std::map, and its copies are independent.
 
 namespace raft {
 

@@ -8,7 +8,7 @@
 #include <thread>
 #include <vector>
 
-// The sequence that logs are made of behaves as std::vector does, and its copies do not know of each other.
+// The sequence that logs are made of behaves like std::vector, and its copies are independent.
 
 namespace raft {
 
@@ -40,7 +40,7 @@ struct SequenceVersion {
     PlainSequence model;
 };
 
-/// Changes one version at random: most of all around the widths of its nodes, where mistakes would be.
+/// Changes one version at random, mostly near the node widths, where bugs are likeliest.
 void change(SequenceVersion& version) {
     const std::size_t size = version.model.size();
     const int kind = *rc::gen::inRange(0, 4);

@@ -7,7 +7,7 @@
 #include <thread>
 #include <vector>
 
-// A value behind a counted pointer: shared until somebody changes it.
+// A reference-counted value with copy on write.
 
 namespace raft {
 

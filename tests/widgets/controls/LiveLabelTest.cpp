@@ -9,13 +9,13 @@
 #include <QEvent>
 #include <gtest/gtest.h>
 
-// A text that changes all the time must not have the window laid out all the time.
+// A text that changes constantly must not trigger a layout of the window each time.
 
 namespace raftarium {
 
 namespace {
 
-/// Counts how often it is asked to lay out what is in it.
+/// Counts layout requests.
 class Laid : public QWidget {
 public:
     int requests = 0;

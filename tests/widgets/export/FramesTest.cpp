@@ -10,7 +10,7 @@
 
 #include <set>
 
-// What exports show, moment by moment: of every shipped scenario, and of runs by chance.
+// What exports show, moment by moment, for every shipped scenario and for random runs.
 
 namespace raftarium {
 
@@ -57,7 +57,7 @@ protected:
                     check((*source)->sheet(events, look), timeline, where);
                     continue;
                 }
-                // Between two events, messages are on their way.
+                // Between two events, messages are in flight.
                 timeline.seek(events);
                 const raft::Time next = std::min(timeline.nextTime(), timeline.moment().time + 20'000);
                 timeline.advanceTo(std::max(timeline.moment().time, (timeline.moment().time + next) / 2));
@@ -65,7 +65,7 @@ protected:
             }
         }
     }
-    /// The same for all shipped scenarios and for runs by chance.
+    /// The same for all shipped scenarios and for random runs.
     template <typename Check>
     void forEachRun(const Check& check) {
         for (const QString& name : shippedScenarios())
@@ -98,7 +98,7 @@ TEST_F(FramesTest, NoSentenceIsCut) {
         // A line of somebody else's log can be of any length.
         if (timeline.present().hosts().front().isGuest())
             return;
-        // Dots alone stand for the entries before those that are shown.
+        // Dots alone stand for the entries before the visible ones.
         for (const Part part : {Part::sentence, Part::stage}) {
             for (const std::string& text : textsOf(sheet, part))
                 EXPECT_FALSE(text.ends_with("…") && text != "…") << where << ": " << text;

@@ -7,7 +7,7 @@
 
 #include <algorithm>
 
-// Videos that tell a run by its captions.
+// Videos that narrate a run with its captions.
 
 namespace raftarium {
 
@@ -39,7 +39,7 @@ protected:
                 {"when": {"role": "leader"}, "do": "expect", "server": 1, "stopped": true}]})");
     }
     [[nodiscard]] double seconds() const { return static_cast<double>(video.frames.size()) / kRate; }
-    /// How many seconds each text stands there.
+    /// How many seconds each text is shown.
     [[nodiscard]] std::vector<double> stays() const {
         std::vector<double> found(video.texts.size(), 0);
         for (const scene::VideoFrame& frame : video.frames)
@@ -72,7 +72,7 @@ TEST_F(StoryTest, EveryTextStaysUntilItIsRead) {
         for (std::size_t i = 0; i < all.size(); ++i) {
             const std::string& text = video.texts[i].main;
             const auto words = static_cast<double>(std::count(text.begin(), text.end(), ' ') + 1);
-            // A frame more or less cannot be seen.
+            // A difference of one frame is not visible.
             EXPECT_GE(all[i], std::max(1.5, 0.3 * words) - 1.5 / kRate) << name.toStdString() << ": " << text;
         }
     }

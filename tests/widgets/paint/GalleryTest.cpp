@@ -9,7 +9,7 @@
 
 #include <gtest/gtest.h>
 
-// Pictures of every kind as PNG files, to be looked at: RAFTARIUM_GALLERY names the folder they are kept in.
+// Pictures of every kind as PNG files, for review: RAFTARIUM_GALLERY names the folder to keep them in.
 
 namespace raftarium {
 

@@ -15,8 +15,7 @@
 #include <cmath>
 #include <cstdlib>
 
-// The legend against pictures that somebody has looked at. RAFTARIUM_REWRITE=1 makes them anew: look at them again
-// then.
+// Compares the legend with reviewed pictures. RAFTARIUM_REWRITE=1 regenerates them; review them again afterwards.
 
 namespace raftarium {
 

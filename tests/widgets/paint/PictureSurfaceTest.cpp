@@ -19,8 +19,8 @@ namespace {
 using scene::Picture;
 using scene::StageFacts;
 
-/// A kept image was made where the thing stood then, at most a 64th of a pixel from where it stands now; letters in it
-/// may have been put to the next quarter of a pixel.
+/// A cached image was drawn at the thing's earlier position, at most a 64th of a pixel from the current one; its
+/// letters may have been rounded to the next quarter of a pixel.
 constexpr int kRounding = 28;
 
 /// A screen that is painted as a widget would be: region by region.
@@ -30,7 +30,7 @@ public:
         image_.setDevicePixelRatio(pixelRatio);
         image_.fill(Qt::magenta);
     }
-    /// Shows a picture and tells which part of the screen was painted.
+    /// Shows a picture and returns the region that was painted.
     QRegion show(Picture picture) {
         const QRegion changed = surface_.show(std::move(picture), pixelRatio_);
         QPainter painter(&image_);
@@ -66,7 +66,7 @@ protected:
     Picture draw(const StageFacts& facts) const {
         return scene::stage(facts, frame, {{900, 500}, theme, pictureMeasure(), words});
     }
-    /// What a screen shows that never showed anything before.
+    /// The image on a fresh screen.
     QImage fresh(const StageFacts& facts, double pixelRatio = 1) const {
         Screen screen({900, 500}, pixelRatio);
         screen.show(draw(facts));
@@ -181,7 +181,7 @@ TEST_F(PictureSurfaceTest, spritesLookLikeTheGlyphsTheyStandFor) {
     const QImage shown = fresh(facts);
     ASSERT_EQ(painted.size(), shown.size());
 
-    // A sprite stands up to a quarter pixel aside, so edges differ a little; nothing is missing or somewhere else.
+    // A sprite can be off by a quarter pixel, so edges differ a little; nothing is missing or misplaced.
     double difference = 0;
     int far = 0;
     for (int y = 0; y < painted.height(); ++y) {

@@ -9,7 +9,7 @@
 
 #include <algorithm>
 
-// What the strip shows of a run: who led when, what was remarkable, and which branches there are.
+// What the strip shows of a run: who led when, notable events, and the branches.
 
 namespace raftarium {
 
@@ -20,11 +20,11 @@ protected:
         five.load = load;
         return five;
     }
-    /// What the strip is told about a branch, by its place.
+    /// The strip's data for a branch, by its index.
     [[nodiscard]] scene::TimelineBranch told(std::size_t place) {
         return reader_.frame(session_.hidesFuture()).branches.at(place);
     }
-    /// Who led at a moment, as a fresh replay says.
+    /// The leader at a moment, according to a fresh replay.
     [[nodiscard]] std::string leaderAt(raft::Time time) const {
         const raft::Cluster then = session_.timeline().stateAfter(session_.timeline().eventsAt(time));
         return then.leader() == 0 ? std::string() : then.nameOf(then.leader());
@@ -44,7 +44,8 @@ protected:
 TEST_F(TimelineReaderTest, BandsSayWhoLedAtEveryMoment) {
     session_.seekTime(1'000'000, 1000);
     ASSERT_TRUE(session_.act(raft::action::Stop{session_.cluster().leader()}));
-    ASSERT_EQ(reader_.frame(session_.hidesFuture()).branches.size(), 1U); // what was read by now is not read again
+    ASSERT_EQ(reader_.frame(session_.hidesFuture()).branches.size(),
+              1U); // what has already been read is not read again
     session_.seekTime(3'000'000, 1000);
 
     const scene::TimelineBranch branch = reader_.frame(session_.hidesFuture()).branches.front();

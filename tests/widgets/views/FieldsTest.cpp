@@ -7,7 +7,7 @@
 
 #include <algorithm>
 
-// What the inspector says of a thing: true of what it is.
+// The inspector's fields are accurate for each kind of thing.
 
 namespace raftarium {
 

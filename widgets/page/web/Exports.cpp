@@ -3,13 +3,13 @@
 #include "widgets/page/Requests.h"
 #include "widgets/scene/picture/InterMeasure.h"
 
-// What the script of a page calls. Texts and numbers are handed over by their places in memory.
+// The functions that a page's script calls. Texts and numbers are passed by their addresses in memory.
 
-/// Supplied by the script: how wide a text is that the page's own font does not cover.
+/// Supplied by the script: the width of a text that the page's own font does not cover.
 extern "C" __attribute__((import_module("page"), import_name("measure"))) double
 measureText(const char* text, std::size_t length, double size, int weight);
 
-/// Null in the program of a page that opens no logs. Two files define it, and each program has one of them.
+/// Null in a page that cannot open logs. Two files define this function, and each program links one of them.
 const scene::LogOpener* logOpener();
 
 namespace {
@@ -41,29 +41,29 @@ Program& program() {
 
 extern "C" {
 
-/// Destroys what belongs to a thread when that ends. The program of a page has one, which never does.
+/// Registers destructors for thread exit. A page's program has a single thread, which never exits.
 int __cxa_thread_atexit(void (* /*destroy*/)(void*), void* /*object*/, void* /*library*/) { return 0; }
 
-/// Room for a request of so many bytes.
+/// A buffer for a request of this many bytes.
 EXPORTED(room) char* room(std::size_t bytes) {
     program().request.resize(bytes);
     return program().request.data();
 }
 
-/// Answers the request that was written there; `answerSize` tells how long the answer is.
+/// Answers the request in that buffer; `answerSize` returns the length of the answer.
 EXPORTED(ask) const char* ask() {
     program().answer = program().requests.answer(program().request);
     return program().answer.data();
 }
 EXPORTED(answerSize) std::size_t answerSize() { return program().answer.size(); }
 
-/// Lets so many seconds pass; 0 if nothing moves.
+/// Advances by this many seconds; 0 if nothing moves.
 EXPORTED(tick) int tick(double seconds) {
     scene::Page* page = program().requests.page();
     return page != nullptr && page->tick(seconds) ? 1 : 0;
 }
 
-/// Makes the picture of the present moment; the others tell how many numbers there are, and where its texts are.
+/// Draws the current moment; the following functions return how many numbers there are, and where the texts are.
 EXPORTED(draw) const double* draw() {
     if (scene::Page* page = program().requests.page())
         program().drawn = scene::drawList(page->sheet());

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/files/logs/TextPattern.h"
 
-// With the browser's own regular expressions. Each byte of a text is a character for them, so that places agree.
+// Uses the browser's regular expressions. Each byte of a text is passed as one character, so that offsets match.
 
 #define SUPPLIED(name) __attribute__((import_module("page"), import_name(#name)))
 
 extern "C" {
-/// The number of a compiled expression; −1 if it is none.
+/// The handle of a compiled expression; −1 if the expression is invalid.
 SUPPLIED(compilePattern) int compilePattern(const char* expression, std::size_t length);
-/// Looks for it in a text. Writes the begin and the end of the whole match and of each group, −1 for one that found
-/// nothing, and returns 0 if the expression is not there.
+/// Searches a text. Writes the start and end of the whole match and of each group (−1 for an unmatched group), and
+/// returns 0 if there is no match.
 SUPPLIED(findPattern) int findPattern(int pattern, const char* text, std::size_t length, int* places);
 }
 

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <array>
 
-// Recognizes the program's own names by their form, because files do not say who chose a name.
+// Recognizes generated names by their form, because files do not record who chose a name.
 
 namespace scene {
 

@@ -7,8 +7,8 @@
 
 namespace scene {
 
-/// The name of a branch in the user's language. Files store the program's own names in English; a name that somebody
-/// chose stays as it is.
+/// The name of a branch in the user's language. Files store generated names in English; a name that the user chose
+/// stays as it is.
 std::string branchName(const std::string& name, const Words& words);
 
 } // namespace scene

@@ -8,7 +8,7 @@
 #include <optional>
 #include <utility>
 
-/// Events with their explanations; keeps those that were viewed last.
+/// Events with their explanations; caches the most recently viewed ones.
 namespace scene {
 
 /// An event and its explanation.
@@ -31,9 +31,9 @@ public:
 
 private:
     const raft::Timeline& timeline_;
-    /// The course that was read last: the events of all others of the same run and names are cached, too.
+    /// The BranchVersion that was read last. Events of all other versions with the same run and names are cached too.
     raft::Course course_;
-    /// By the strand of their course: a branch has another past after undo.
+    /// Keyed by the segment of their BranchVersion, because undo changes a branch's past.
     std::map<std::pair<std::uint32_t, raft::EventIndex>, ExplainedEvent> events_;
     std::optional<raft::Timeline::Visit> visit_;
 };

@@ -25,7 +25,7 @@ inline constexpr raft::Time kLostStays = 300'000;
 /// A message that was lost recently.
 struct Loss {
     raft::InFlight message;
-    /// When it was lost, in logical time: this tells how far the message had travelled.
+    /// When it was lost, in logical time; this determines how far the message had travelled.
     raft::Time when = 0;
     raft::LossReason reason = raft::LossReason::none;
     /// How long ago, in seconds of wall time at the present speed.
@@ -41,7 +41,7 @@ struct Flash {
 
 /// How a lesson changes the stage.
 struct LessonView {
-    /// What it points at.
+    /// The objects that the lesson points at.
     std::vector<Id> pointedAt{};
     /// What an introduction has revealed so far; nothing else is shown then. None for everything.
     std::optional<raft::Reveals> reveals{};
@@ -65,10 +65,10 @@ struct ViewOptions {
     bool showKeys = false;
     /// Shows what is committed in the cluster in the upper left corner.
     bool committedRow = true;
-    /// Gives time the same room everywhere on the strip of a log, too.
+    /// Makes the strip linear in time even for a log.
     bool evenTime = false;
-    /// Whether the picture is shown in a window, where people can scroll and press keys. Only then does it say what to
-    /// do next.
+    /// Whether the picture is shown in a window, where the user can scroll and press keys. Only then does it say what
+    /// to do next.
     bool inWindow = true;
     /// The centres of servers that the user has moved, as shares (0 to 1) of the picture's width and height.
     std::map<raft::ServerId, Point> places{};

@@ -9,7 +9,7 @@
 
 namespace scene {
 
-/// The most events to look back over, however fast or busy the run is.
+/// The maximum number of events to look back over, however fast or busy the run is.
 static constexpr raft::EventIndex kFarthest = 400;
 static constexpr raft::EventIndex kFarthestLost = 4000;
 /// The most losses to show at once.

@@ -16,7 +16,7 @@ std::vector<WitnessMark> witnessesOf(const raft::Violation& violation);
 /// Makes frames of the cluster and its recent past. Seeking to a moment and playing to it give the same frame.
 class FrameMaker {
 public:
-    /// All three must outlive it.
+    /// The arguments must outlive this object.
     FrameMaker(const raft::Timeline& timeline, const Pace& pace, EventBook& book)
         : timeline_(timeline)
         , pace_(pace)

@@ -13,7 +13,7 @@ namespace scene {
 
 namespace {
 
-/// With more commands than this, only their number is told.
+/// With more commands than this, only their number is reported.
 constexpr std::size_t kMostNamed = 5;
 
 /// The running leaders, the highest term first.
@@ -61,7 +61,7 @@ private:
     std::set<std::string> known_;
 };
 
-/// What became of the commands that clients have sent.
+/// The outcomes of the commands that clients have sent.
 std::string fatesOf(const raft::Timeline& timeline, raft::EventIndex from, EventBook& book, const Words& words) {
     const raft::Cluster& cluster = timeline.present();
     const raft::Log& log = cluster.committed();
@@ -89,7 +89,7 @@ std::string fatesOf(const raft::Timeline& timeline, raft::EventIndex from, Event
            lost.told(QT_TRANSLATE_NOOP("text", "Lost: %1."), words);
 }
 
-/// How much there is to see of a moment.
+/// How much a moment has to show.
 int weightOf(const raft::Timeline& timeline, raft::EventIndex events) {
     const raft::Cluster cluster = timeline.stateAfter(events);
     const StageFacts facts = factsOf(Frame{cluster, cluster.now()});

@@ -8,17 +8,17 @@
 #include <string>
 #include <vector>
 
-/// What is worth telling of a run as a whole.
+/// Summarizes a run as a whole.
 namespace scene {
 
-/// Who leads, without a full stop: "S3 leads term 2". Empty where a log does not say.
+/// Names the leaders, without a full stop: "S3 leads term 2". Empty if a log does not say.
 std::string leadersOf(const raft::Cluster& cluster, const Words& words);
 
-/// What came of the run from its event `from` on, as of the present moment: the broken property, or else who leads and
-/// what became of the clients' commands.
+/// The outcome of the run from event `from` to the current moment: the broken property, or else the leaders and the
+/// outcomes of the clients' commands.
 std::string outcomeOf(const raft::Timeline& timeline, raft::EventIndex from, EventBook& book, const Words& words);
 
-/// The number of events after which the cluster shows most at one glance, out of these; 0 if there are none.
+/// Of these event counts, the one at which the cluster shows the most at a glance; 0 if there are none.
 raft::EventIndex tellingMoment(const raft::Timeline& timeline, const std::vector<raft::EventIndex>& moments);
 
 } // namespace scene

@@ -7,7 +7,7 @@
 
 namespace scene {
 
-/// Whether the entry at an index of a server's log is committed. Snapshots cover nothing else.
+/// Whether the entry at an index of a server's log is committed. Snapshots cover only committed entries.
 static bool isCommitted(const raft::Cluster& cluster, const raft::ServerState& state, raft::Index index) {
     const raft::Log& log = state.persistent.log;
     const raft::Log& committed = cluster.committed();

@@ -8,18 +8,19 @@
 /// Which servers belong to the cluster.
 namespace scene {
 
-/// What a server is to the cluster (§6).
+/// A server's membership status (§6).
 enum class Membership : std::uint8_t {
     voter,   ///< it counts in majorities
     learner, ///< it receives the log, and has no vote
-    removed, ///< it was a member, and is none any more
+    removed, ///< it is no longer a member
     none,    ///< it has never been a member
 };
 
 inline bool isMember(Membership membership) { return membership <= Membership::learner; }
 
-/// Reads it off the configurations. A removed server often does not know that it was removed: nobody tells it. So what
-/// the cluster has committed counts more than what a server believes. Holds on to the cluster, which must not change.
+/// Derives membership from the configurations. A removed server often does not know that it was removed, because it is
+/// not notified, so the cluster's committed configuration outranks a server's own. Keeps a reference to the cluster,
+/// which must not change.
 class Members {
 public:
     explicit Members(const raft::Cluster& cluster);

@@ -5,12 +5,12 @@
 
 #include <algorithm>
 
-// Turns the viewer's time into moments of the run.
+// Maps wall time to moments of the run.
 
 namespace scene {
 
 bool Playback::seekTime(raft::Time time, const HasTime& hasTime) {
-    // An event of live servers takes a thousand times as long.
+    // An event on live servers takes a thousand times as long.
     const std::size_t chunk = timeline_.configuration().isLive ? 1 : kChunk;
     bool reached = timeline_.seekTime(time, chunk);
     while (!reached && hasTime())
@@ -35,16 +35,16 @@ Progress Playback::advance(double seconds, const HasTime& hasTime) {
     return {Halt::none, {}, target - start};
 }
 
-/// How long before an event its messages are on their way, in microseconds of logical time.
+/// How long before an event its messages are in flight, in microseconds of logical time.
 static constexpr raft::Time kLeadUp = 12'000;
-/// The share of the time that goes to where something happens.
+/// The share of the playback time spent on busy periods.
 static constexpr double kBusyShare = 0.8;
-/// What is over sooner than this is shown slower, in seconds; and how many times slower at most.
+/// Anything shorter than this, in seconds, is slowed down; and the maximum slowdown factor.
 static constexpr double kShortest = 1.5;
 static constexpr double kSlowestGoal = 5;
 static constexpr double kSecond = 1e6;
 
-/// Where more happens than heartbeats, up to an event that is known.
+/// The periods with more than heartbeats, up to a known event.
 static std::vector<raft::TimeRange> busyTimes(raft::Timeline& timeline, raft::EventIndex events) {
     std::vector<raft::TimeRange> all;
     const raft::EventFilter filter{raft::mark::kInteresting};
@@ -95,7 +95,7 @@ void Playback::endGoal() {
     pace_.setSlower(1);
 }
 
-/// Goes on towards the goal; nothing if there is none.
+/// Advances towards the goal; nothing if there is no goal.
 std::optional<Progress> Playback::approachGoal(double seconds, const HasTime& hasTime) {
     if (!goal_ || timeline_.course() != goal_->course || timeline_.moment().events > goal_->events) {
         endGoal();

@@ -5,7 +5,7 @@
 
 namespace scene {
 
-/// While terms are unknown, everything has the colour of the first one.
+/// Until terms are revealed, everything has the colour of the first term.
 static constexpr raft::Term kOnlyTerm = 1;
 
 /// "x = 5": the first key of a server's store; empty if it has none, or is down.
@@ -77,7 +77,7 @@ void showOnly(const raft::Reveals& revealed, const raft::Cluster& cluster, Stage
     facts.committed.clear();
     facts.losses.clear();
     facts.blocked.clear();
-    // What a run leaves out to tell its story is not what the story is about.
+    // The rules that a run turns off for the sake of its story are not the story's subject.
     facts.mistakes.clear();
     facts.joint.reset();
 }

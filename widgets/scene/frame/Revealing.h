@@ -4,10 +4,10 @@
 #include "raftcore/lesson/Lesson.h"
 #include "widgets/scene/frame/StageFacts.h"
 
-/// A stage for people who know nothing of Raft yet.
+/// A simplified stage for complete beginners.
 namespace scene {
 
-/// Leaves out of the facts everything that has not been revealed. Each server stands for its value, and each entry for
+/// Removes everything that has not been revealed from the facts. Each server is shown as its value, and each entry as
 /// its command.
 void showOnly(const raft::Reveals& revealed, const raft::Cluster& cluster, StageFacts& facts);
 

@@ -98,7 +98,7 @@ void readTail(const raft::ServerState& state, const raft::Log& committed, Server
         fact.tail.push_back(entryFact(state.persistent.log, index, entryState(state, committed, index)));
 }
 
-/// How long a write takes at most on a slow disk; 0 if the disk is not slow.
+/// The longest write time on a slow disk; 0 if the disk is not slow.
 raft::Time slowWrite(const raft::Cluster& cluster, const raft::Host& host) {
     return host.diskState == raft::DiskState::slow ? cluster.timing().diskWrite.high + host.slowDisk.high : 0;
 }
@@ -203,7 +203,7 @@ void readLosses(const Frame& frame, StageFacts& facts) {
     }
 }
 
-/// Whether some kind of message is blocked on this link alone. Wider blockades are shown at a server or for the whole
+/// Whether some kind of message is blocked on this link alone. Wider blocks are shown at a server or for the whole
 /// cluster.
 bool isBlocked(const raft::Network& network, raft::ServerId from, raft::ServerId to) {
     const auto& all = network.blockades();
@@ -211,9 +211,8 @@ bool isBlocked(const raft::Network& network, raft::ServerId from, raft::ServerId
                        [&](const raft::Blockade& blockade) { return blockade.from == from && blockade.to == to; });
 }
 
-/// The configuration that defines majorities: the leader's, else that of the server with the highest term.
-/// The configuration by which these servers decide. Whoever leads them has the latest log among them, and so knows of
-/// the latest change; a server without any configuration knows nothing.
+/// The configuration that defines majorities among these servers. Their leader has the latest log among them, and so
+/// knows the latest change; a server without any configuration knows nothing.
 const raft::Configuration& decidingConfiguration(const raft::Cluster& cluster,
                                                  const std::vector<raft::ServerId>& servers) {
     const auto rank = [&cluster](raft::ServerId id) {
@@ -470,7 +469,7 @@ std::vector<MistakeFact> mistakesIn(const raft::Cluster& cluster) {
                 found.push_back({server, defect});
         }
     };
-    // A rule that all servers leave out is told once, unless one of them follows it after all.
+    // A rule that is off for all servers is listed once, unless one of them follows it after all.
     const bool isForAll = std::none_of(cluster.hosts().begin(), cluster.hosts().end(),
                                        [](const raft::Host& host) { return host.ownDefects.has_value(); });
     if (isForAll)

@@ -47,7 +47,7 @@ struct NamedEntry {
 
 /// What the client knows about the command of a lost entry.
 enum class ClientKnows : std::uint8_t {
-    nothing,   ///< no client asked for it
+    nothing,   ///< no client requested it
     noAnswer,  ///< it was never answered
     unclear,   ///< it was told that the outcome is unknown
     otherwise, ///< it got an answer, from another attempt
@@ -98,7 +98,7 @@ struct ServerFact {
     Health health = Health::running;
     Membership membership = Membership::voter;
     raft::Term term = 0;
-    /// False for a guest of whom nobody has said it.
+    /// False for an external server whose role was never reported.
     bool isRoleKnown = true;
     bool isTermKnown = true;
     raft::ServerId votedFor = 0;
@@ -126,12 +126,12 @@ struct ServerFact {
     std::string blockedKind{};
     /// The first keys of its state machine with their values, "x 7, y 8"; empty where they are not shown.
     std::string keys{};
-    /// In an introduction, what the server stands for: "x = 5", or nothing. None on any other stage.
+    /// In an introduction, the value that represents the server: "x = 5", or nothing. None on any other stage.
     std::optional<std::string> value{};
     bool isTermShown = true;
     /// Whether it differs from the same server in the future that this one is compared with.
     bool differs = false;
-    /// Its numbers, from 1, among the witnesses of what broke; usually none.
+    /// Its numbers, from 1, among the witnesses of a violation; usually none.
     std::vector<std::size_t> witnesses{};
 
     friend bool operator==(const ServerFact&, const ServerFact&) = default;
@@ -201,7 +201,7 @@ struct LossFact {
     friend bool operator==(const LossFact&, const LossFact&) = default;
 };
 
-/// What is remarkable about one direction of a link.
+/// What is unusual about one direction of a link.
 struct WayFact {
     bool cut = false;
     bool blocked = false;
@@ -215,7 +215,7 @@ struct WayFact {
     friend bool operator==(const WayFact&, const WayFact&) = default;
 };
 
-/// A link that is remarkable in at least one direction; `low` is less than `high`.
+/// A link that is unusual in at least one direction; `low` is less than `high`.
 struct LinkFact {
     raft::ServerId low = 0;
     raft::ServerId high = 0;
@@ -228,11 +228,11 @@ struct LinkFact {
 /// One side of a partition: servers that reach each other but no others.
 struct SideFact {
     std::vector<raft::ServerId> servers; ///< by number
-    // Of the configuration that counts on this side, which others may not know of yet.
-    std::size_t voters = 0;  ///< of this side
+    // Counted in the configuration in force on this side, which other sides may not know yet.
+    std::size_t voters = 0;  ///< on this side
     std::size_t running = 0; ///< of those
-    std::size_t all = 0;     ///< wherever they are
-    /// The same of the voters that a joint configuration replaces; 0 of 0 without one.
+    std::size_t all = 0;     ///< on all sides
+    /// The same for the voters that a joint configuration replaces; 0 of 0 without one.
     std::size_t outgoing = 0;
     std::size_t allOutgoing = 0;
     /// Whether its running voters are a majority; a paused one does not count as running.
@@ -265,9 +265,9 @@ struct JointFact {
     friend bool operator==(const JointFact&, const JointFact&) = default;
 };
 
-/// A rule that is left out.
+/// A rule that is turned off.
 struct MistakeFact {
-    /// The server that leaves it out; empty if all do.
+    /// The server for which it is off; empty if it is off for all.
     std::string server;
     raft::Defect defect{};
 
@@ -280,7 +280,7 @@ struct StageFacts {
     std::vector<ClientFact> clients;   ///< by number, from 1 without gaps
     std::vector<MessageFact> messages; ///< by id
     std::vector<LossFact> losses;
-    std::vector<LinkFact> links; ///< the remarkable ones, by `low`, then `high`
+    std::vector<LinkFact> links; ///< the unusual ones, by `low`, then `high`
     /// The sides of a partition: first the one that could decide, then the larger ones. Empty without a partition.
     std::vector<SideFact> sides{};
     /// The last entries that are committed in the cluster, oldest first, at most kMostTailEntries.
@@ -305,7 +305,7 @@ struct StageFacts {
 /// Extracts what the stage shows from a frame.
 StageFacts factsOf(const Frame& frame);
 
-/// The rules that are left out, those of all servers first.
+/// The rules that are turned off, starting with those that are off for all servers.
 std::vector<MistakeFact> mistakesIn(const raft::Cluster& cluster);
 
 /// The entries that were lost a moment ago.

@@ -7,7 +7,7 @@
 
 #include <algorithm>
 
-// Picks the event to tell about, and puts it into words.
+// Picks the event to narrate, and puts it into words.
 
 namespace scene {
 
@@ -55,7 +55,7 @@ void Captions::searchEnd(const raft::Timeline& timeline, const raft::Bookmark& b
     }
 }
 
-/// The event to tell about, out of the first `events` (at least 1) of a branch.
+/// The event to narrate, out of the first `events` (at least 1) of a branch.
 static raft::EventIndex toldEvent(const raft::Timeline& timeline, raft::BranchId branch, raft::EventIndex events,
                                   bool isPlaying) {
     for (raft::EventIndex back = 1; isPlaying && back <= std::min(events, kFarthestBack); ++back) {
@@ -78,7 +78,7 @@ Told toldOf(const raft::Timeline& timeline, raft::BranchId branch, raft::EventIn
     const ExplainedEvent& explained = book.at(branch, last);
     told.sentence = words.say(explained.explanation.sentence);
     told.brief = words.headline(explained.headline);
-    // Where a line of a log says nothing of Raft, its own words are all that can be told.
+    // If a log line says nothing about Raft, only its own text can be shown.
     const raft::Observation* said = raft::saidOf(timeline.actionsOf(branch), last);
     if (said && explained.event.reasons.size() == 0 && explained.event.record.kind == raft::EventKind::report)
         told.sentence = told.brief =

@@ -49,9 +49,9 @@ private:
     Known known_;
 };
 
-/// What just happened after the first `events` events of a branch, and the rule behind it; leaves the caption empty.
-/// The branch and the events must exist. While a run plays, heartbeats that change nothing do not replace the text
-/// before.
+/// Narrates what just happened after the first `events` events of a branch, and the rule behind it; leaves the caption
+/// empty. The branch and the events must exist. During playback, heartbeats that change nothing do not replace the
+/// previous text.
 Told toldOf(const raft::Timeline& timeline, raft::BranchId branch, raft::EventIndex events, bool isPlaying,
             EventBook& book, const Words& words);
 

@@ -103,7 +103,7 @@ private:
         const double y = rowY(rows_[place]);
         const Id id{Subject::operation, 0, 0, operation.request};
         bodies_.show(id);
-        // In low rows, the words would touch those above.
+        // In short rows, the words would touch those above.
         const double limit = step_ < font_.size * 1.2 ? 0 : wordsEnd(place);
         drawOperation(bodies_, operation, axis_, y, limit, font_, canvas_.words);
         const double left = std::max(axis_.left, axis_.x(operation.submitted));
@@ -120,7 +120,7 @@ private:
         return axis_.right;
     }
 
-    /// Tells what became of the last command, if time has passed since and it is out of sight.
+    /// Shows the outcome of the last command, if time has passed and it is out of view.
     void drawHint() {
         bodies_.show({Subject::hint, 0, 0, 0});
         const Words& words = canvas_.words;

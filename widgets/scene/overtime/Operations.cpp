@@ -5,19 +5,19 @@
 #include <map>
 #include <utility>
 
-// Reads requests from the end, since few are under way at a time.
+// Reads requests from the end, since only a few are pending at a time.
 
 namespace scene {
 
 namespace {
 
-/// How long before a stretch its operations can have begun, in microseconds; the search goes no further back.
+/// How long before a time span its operations may have begun, in microseconds; the search goes no further back.
 constexpr raft::Time kLongest = 20'000'000;
 
 Instant instantAt(const raft::Timeline& timeline, raft::Time time) { return {time, timeline.eventsAt(time)}; }
 
-/// When an answered operation took effect: a command when its entry was committed; a read when the last entry that it
-/// saw was, or when it began, if that is later.
+/// When an answered operation took effect. For a command, when its entry was committed; for a read, when the last entry
+/// that it saw was committed or when the read began, whichever is later.
 std::optional<Instant> effectOf(const raft::Timeline& timeline, const raft::Request& request) {
     if (request.status != raft::RequestStatus::answered || request.isObserved)
         return std::nullopt;
@@ -61,8 +61,8 @@ void addCommitted(const raft::Cluster& known, std::vector<OperationFact>& facts)
 
 } // namespace
 
-/// If no order explains all answers so far, numbers the operations in the order that explains those before the first
-/// unexplained one.
+/// If no order explains all answers so far, numbers the operations in an order that explains the answers before the
+/// first unexplained one.
 void OperationReader::addExplanation(const raft::Cluster& known, std::vector<OperationFact>& facts) {
     const auto& violations = timeline_.safety().violations();
     const bool isBroken = std::any_of(violations.begin(), violations.end(), [&](const raft::Violation& each) {
@@ -180,7 +180,7 @@ void drawOperation(Sketch& sketch, const OperationFact& operation, const TimeAxi
         sketch.centeredText({right + 8 * unit, y}, elided(sketch.measure(), text, font, room), font, color,
                             Anchor::left);
     } else if (limit > 0 && right - left > width + 20) {
-        // There is no room after the line, but there is on it.
+        // The label doesn't fit after the line, but it fits on it.
         sketch.box({left + 8, y - font.size * 0.6, width + 8, font.size * 1.2}, 2, theme.panel);
         sketch.centeredText({left + 12, y}, text, font, color, Anchor::left);
     }

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-/// What clients asked for: each operation from its submission to its answer.
+/// The clients' operations, each from its submission to its answer.
 namespace scene {
 
 /// One operation of a client.
@@ -42,8 +42,8 @@ public:
     /// The timeline must outlive it.
     explicit OperationReader(const raft::Timeline& timeline) : timeline_(timeline) {}
 
-    /// The operations that were under way in a stretch of time, by their submission; with more than `most`, the last
-    /// ones. `known` is the cluster at the end of what may be shown.
+    /// The operations that were pending in a time span, in order of submission; only the last `most` if there are more.
+    /// `known` is the cluster at the end of what may be shown.
     std::vector<OperationFact> read(const raft::Cluster& known, const Stretch& stretch, std::size_t most);
 
 private:
@@ -52,11 +52,11 @@ private:
     const raft::Timeline& timeline_;
     /// The order that explains the answers before the first unexplained one. Later requests do not change it.
     std::optional<raft::LinearizabilityResult> explanation_;
-    /// The course that it explains.
+    /// The BranchVersion that it explains.
     raft::Course course_;
 };
 
-/// What became of an operation, in a few words: "done", "= 5", "no answer yet".
+/// The outcome of an operation, in a few words: "done", "= 5", "no answer yet".
 std::string outcomeWords(const OperationFact& operation, const Words& words);
 
 /// Draws an operation as a line from its submission to its end, with a dot where it took effect, and as much of its

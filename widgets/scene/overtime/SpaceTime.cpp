@@ -71,7 +71,7 @@ private:
 
     // ---- Clients.
     std::size_t operationRows() const {
-        // In a low picture the servers need the room.
+        // In a short picture, the servers need the room.
         const bool isLow = canvas_.size.height < 300 * unit_;
         return std::min(isLow ? 1 : kMostOperationRows, frame_.operations.size());
     }
@@ -104,9 +104,9 @@ private:
         }
     }
 
-    // ---- What could have influenced what.
-    /// Draws the shade over the past or the future of the chosen event: on each line up to where it ends, or from where
-    /// it begins.
+    // ---- Causality.
+    /// Shades the past or the future of the chosen event: on each line, up to where the past ends, or from where the
+    /// future begins.
     void drawCone(bool isPast) {
         if (!frame_.chosen || frame_.lines.empty())
             return;
@@ -318,7 +318,7 @@ private:
         }
         for (const Happening* happening : all)
             drawMark(*happening);
-        // The weightiest events, and those related to the chosen one, get their words first.
+        // The most important events, and those related to the chosen one, are labelled first.
         const auto rank = [](const Happening* each) {
             return each->weight + (each->relation == Relation::cause     ? 20
                                    : each->relation == Relation::related ? 4

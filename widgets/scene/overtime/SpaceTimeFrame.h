@@ -65,7 +65,7 @@ struct Happening {
     raft::ServerId server = 0;
     EventSign sign = EventSign::dot;
     std::string words{};
-    /// Events with a higher weight get their words first.
+    /// Events with a higher weight are labelled first.
     int weight = 0;
     Relation relation = Relation::apart;
 };
@@ -76,7 +76,7 @@ struct SpaceTimeFrame {
     std::vector<Arrow> arrows;
     std::vector<Happening> happenings;
     std::vector<OperationFact> operations;
-    /// If the network is now split so that nothing passes: the number of lines above the split; else 0.
+    /// During a complete partition, the number of lines above the split; otherwise 0.
     std::size_t splitAfter = 0;
     /// When the split began, and when it ended if that is known.
     Instant splitFrom;

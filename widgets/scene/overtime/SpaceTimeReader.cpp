@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-// Reads the servers' lives from marked events, and messages and words from the events in sight.
+// Reads the servers' lives from marked events, and messages and labels from the visible events.
 
 namespace scene {
 
@@ -103,7 +103,7 @@ bool SpaceTimeReader::readLives(raft::EventIndex until) {
     return read_ >= until;
 }
 
-/// Candidates need a closer look: one that learns of a leader in its own term becomes a follower, and no mark tells of
+/// Candidates need a closer look: one that learns of a leader in its own term becomes a follower, and no mark records
 /// that.
 bool SpaceTimeReader::isCandidate(raft::ServerId server) const {
     const auto lives = lives_.find(server);
@@ -151,7 +151,7 @@ void SpaceTimeReader::addLines(SpaceTimeFrame& frame) const {
         frame.lines.push_back({best[i], cluster.nameOf(best[i]),
                                lives == lives_.end() ? std::make_shared<std::vector<Life>>() : lives->second});
     }
-    // The links have been as they are now since their last change.
+    // The links have been in their current state since their last change.
     const auto isLater = [](raft::EventIndex events, const Instant& change) { return events < change.events; };
     const auto next = std::upper_bound(linkChanges_.begin(), linkChanges_.end(), cluster.eventCount(), isLater);
     if (next != linkChanges_.begin())
@@ -219,7 +219,7 @@ std::optional<Happening> SpaceTimeReader::happeningOf(const raft::Event& event, 
     return happening.weight == 0 ? std::nullopt : std::optional(happening);
 }
 
-/// The arrow from what led to an event of a guest, where a log says that much and not by which message.
+/// The arrow from the cause of an external server's event, when a log names the cause but not the message.
 std::optional<Arrow> SpaceTimeReader::toldArrow(const raft::EventRecord& record) const {
     if (record.kind != raft::EventKind::report || record.cause == raft::kNoEvent || record.cause >= record.index)
         return std::nullopt;
@@ -337,7 +337,7 @@ void SpaceTimeReader::addRelations(SpaceTimeFrame& frame, Window window, raft::E
         happening.relation = relationOf(happening.event);
 }
 
-/// Fills in the axis for causal order, in which each event in sight takes the same room.
+/// Fills in the axis for causal order, in which the visible events are evenly spaced.
 void SpaceTimeReader::addSteps(SpaceTimeFrame& frame, Window window) const {
     std::vector<raft::EventIndex>& steps = frame.axis.steps;
     const auto add = [&](raft::EventIndex events) {

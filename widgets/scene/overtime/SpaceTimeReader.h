@@ -20,15 +20,16 @@ struct SpaceTimeWish {
     /// all events are shown.
     std::string filter{};
     bool hidesFuture = false;
-    /// Whether to tell what could have influenced the last event, and what it could influence.
+    /// Whether to show what could have influenced the last event, and what it could influence.
     bool tellsRelations = true;
     ViewOptions options{};
 };
 
-/// Reads in full only the events in the stretch; of all others, only when a server changed its role, term or health.
+/// Reads only the events in the time span in full; elsewhere, reads only when a server changed its role, term or
+/// health.
 class SpaceTimeReader {
 public:
-    /// Both must outlive it.
+    /// The arguments must outlive this object.
     SpaceTimeReader(const raft::Timeline& timeline, EventBook& book)
         : timeline_(timeline)
         , book_(book)
@@ -46,7 +47,7 @@ private:
         std::optional<Happening> happening;
         std::string words; ///< in lower case, for the filter
     };
-    /// The words beside an event, and how much they weigh compared with others.
+    /// The label beside an event, and its priority.
     struct Gloss {
         int weight = 0;
         raft::Text text{};
@@ -73,7 +74,7 @@ private:
 
     const raft::Timeline& timeline_;
     EventBook& book_;
-    /// The course that was read.
+    /// The BranchVersion that was read.
     raft::Course course_;
     raft::EventIndex read_ = 0;
     std::optional<raft::Timeline::Visit> visit_;

@@ -20,10 +20,10 @@ Stretch zoomed(const Stretch& shown, raft::Time held, double factor, const Stret
     return {bounded, bounded + length};
 }
 
-/// The room between two neighbouring times of a log, fine enough to place moments between them.
+/// The distance between two consecutive times of a log, fine enough to place moments between them.
 static constexpr raft::Time kStep = 1'000'000;
 
-/// Behind the last of the times, moments go on at this rate.
+/// After the last of the times, positions continue at this rate.
 raft::Time Spacing::meanStep() const {
     return std::max<raft::Time>(1, times_->back() / static_cast<raft::Time>(times_->size()));
 }

@@ -8,10 +8,10 @@
 #include <memory>
 #include <vector>
 
-/// The axis that all pictures over time share.
+/// The time axis that all time-based pictures share.
 namespace scene {
 
-/// A stretch of time, in microseconds; `from` is below `to`.
+/// A time span, in microseconds; `from` is less than `to`.
 struct Stretch {
     raft::Time from = 0;
     raft::Time to = 1;
@@ -29,19 +29,19 @@ struct StretchRange {
 /// The stretch that is `factor` times as long and has the moment `held` in the same place, as far as the range allows.
 Stretch zoomed(const Stretch& shown, raft::Time held, double factor, const StretchRange& range);
 
-/// How much room time takes on the strip: always the same or, for a log, the same between any two of its lines, since
-/// idle time says nothing there. Places grow with time; those between 0 and `placeOf` the end of a run are its own.
+/// Maps time to positions on the strip: linearly or, for a log, with its lines evenly spaced, since idle time means
+/// nothing there. Positions grow with time; a run occupies those from 0 to `placeOf` its end.
 class Spacing {
 public:
-    /// The same room for each microsecond.
+    /// Linear in time.
     Spacing() = default;
-    /// The same room between any two neighbours of these times, which begin with 0 and grow.
+    /// Spaces these times evenly; they must start at 0 and increase.
     explicit Spacing(std::shared_ptr<const std::vector<raft::Time>> times) : times_(std::move(times)) {}
 
     [[nodiscard]] raft::Time placeOf(raft::Time time) const;
     [[nodiscard]] raft::Time timeAt(raft::Time place) const;
     [[nodiscard]] bool isOfLog() const { return times_ != nullptr; }
-    /// The least part of a run that is worth seeing alone, as a difference of places.
+    /// The smallest part of a run that is worth zooming in to, as a difference of positions.
     [[nodiscard]] raft::Time closest() const;
 
 private:
@@ -73,7 +73,7 @@ struct TimeAxis {
     raft::Time timeAt(double x) const;
 };
 
-/// The room beside the axis, and above it for the times, at a text scale of 1.
+/// The margin beside the axis, and above it for the time labels, at a text scale of 1.
 inline constexpr double kTimeSides = 14;
 inline constexpr double kTimeTop = 26;
 

@@ -14,7 +14,7 @@
 /// What the timeline shows: the whole run and its branches, as plain values.
 namespace scene {
 
-/// A stretch of time in which a server leads.
+/// A time span in which a server leads.
 struct LeadingBand {
     raft::Time from = 0;
     raft::Time to = 0;
@@ -22,7 +22,7 @@ struct LeadingBand {
     std::string leader; ///< the leader's name
 };
 
-/// A stretch of time in which something was broken.
+/// A time span in which something was broken.
 struct TroubleSpan {
     raft::Time from = 0;
     /// When it was repaired; none while it lasts.
@@ -46,7 +46,7 @@ struct TrackFacts {
     std::vector<LeadingBand> stale; ///< deposed leaders that had not noticed
     std::vector<TroubleSpan> troubles;
     std::vector<LossMark> losses;
-    /// Of a log alone: 0, and each time at which it has lines.
+    /// Only for a log: 0, and each time at which it has lines.
     std::vector<raft::Time> times;
 };
 
@@ -54,7 +54,7 @@ struct TrackFacts {
 struct TimelineBookmark {
     raft::Time time = 0;
     std::string caption;
-    /// It tells of a step that no correct Raft could take.
+    /// Whether it marks a step that no correct Raft could take.
     bool isWrong = false;
 };
 
@@ -81,7 +81,7 @@ struct TimelineFrame {
     std::vector<TimelineBranch> branches;
     std::size_t branch = 0; ///< the present branch, by its position in `branches`
     raft::Time present = 0;
-    /// The visible stretch; `from` is below `to`.
+    /// The visible time span; `from` is less than `to`.
     raft::Time from = 0;
     raft::Time to = 1;
     /// Hides everything after the present moment.
@@ -89,11 +89,11 @@ struct TimelineFrame {
     /// Whether captions have a lane of their own.
     bool captions = true;
     ViewOptions options;
-    /// How much room time takes where `options` leave that to the run.
+    /// How time is spaced when `options` leave that to the run.
     Spacing spacing{};
-    /// What broke in the present branch, in time order.
+    /// The violations in the current branch, in time order.
     std::vector<ViolationMark> violations{};
-    /// The stretch that another picture shows in detail.
+    /// The time span that another picture shows in detail.
     std::optional<Stretch> closeUp{};
 };
 

@@ -177,7 +177,7 @@ void TimelineReader::noteLoss(Track& track, raft::Time time) {
 void TimelineReader::addBookmarks(TimelineFrame& frame, raft::EventIndex mainUntil) const {
     for (const raft::Bookmark& bookmark : timeline_.bookmarks()) {
         const auto place = std::find(order_.begin(), order_.end(), bookmark.branch);
-        // On a branch that the present one has left, everything after the fork counts as future, whatever its time.
+        // On a branch that the current one forked from, everything after the fork counts as future, whatever its time.
         const bool isReached =
             bookmark.events <= timeline_.present().eventCount() && timeline_.includes(bookmark.branch, bookmark.events);
         const bool isHidden =

@@ -27,7 +27,7 @@ public:
     /// The branch at this position in the last frame.
     [[nodiscard]] raft::BranchId branchAt(std::size_t place) const { return order_[place]; }
 
-    /// The bookmark behind a mark of the last frame; null if the mark is not a bookmark.
+    /// The bookmark for a mark of the last frame; null if the mark is not a bookmark.
     [[nodiscard]] const raft::Bookmark* bookmarkAt(const Id& mark) const;
 
     /// The most marks for lost messages per branch. Beyond that, neighbours are merged, because they would fall on the
@@ -37,7 +37,7 @@ public:
 private:
     /// What is known about a branch's own events.
     struct Track {
-        /// The course that was read; undo gives the branch another one.
+        /// The BranchVersion that was read; undo gives the branch a new one.
         raft::Course course{};
         /// The event at which the branch begins; an earlier one once its parent has been removed.
         raft::EventIndex fork = 0;

@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <array>
 
-/// A page of text in one or two columns, as high as it needs to be.
+/// A page of text in one or two columns, as tall as it needs to be.
 namespace scene {
 
 /// Where the next line goes, and what all pages of text have in common.
@@ -34,7 +34,7 @@ protected:
     [[nodiscard]] double left() const { return kEdge + static_cast<double>(column_) * (width_ + kBetweenColumns); }
     double& y() { return y_[column_]; }
 
-    /// Goes on in the column that Figure 2 has a group in, or else in the shorter one.
+    /// Continues in the column in which Figure 2 has this group, or else in the shorter one.
     void beginGroup(std::size_t group, std::size_t ofFigureTwo) {
         // Figure 2 has the receivers on the left and the servers on the right.
         if (columns_ == 2 && group < ofFigureTwo)
@@ -43,7 +43,7 @@ protected:
             column_ = columns_ == 2 && y_[1] < y_[0] ? 1 : 0;
     }
 
-    /// A heading, with a quiet word behind it if there is room.
+    /// A heading, followed by a muted word if there is room.
     void heading(const std::string& text, const std::string& quiet) {
         y() += font_.size * 0.9;
         words_.show({});
@@ -56,7 +56,7 @@ protected:
         y() = baseline + font_.size * 0.55;
     }
 
-    /// Highlights a line behind its text.
+    /// Draws a highlight behind a line's text.
     void highlight(const Rect& place, bool isOutlined) {
         ground_.show({});
         ground_.box(place, 6, blended(faded(canvas_.theme.accent, 0.14), canvas_.theme.panel),

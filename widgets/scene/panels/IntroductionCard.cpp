@@ -7,7 +7,7 @@
 
 namespace scene {
 
-/// Says how the learner does what the step asks for: with a button, or by a click on the stage.
+/// Adds the way to do what the step asks for: a button, or a click on the stage.
 static void addAct(const raft::Action& action, const Words& words, LessonCard& card) {
     using namespace raft::action;
     if (const auto* submit = action.as<Submit>()) {
@@ -42,7 +42,7 @@ LessonCard introductionCard(const raft::GuidedRun& run, const Words& words) {
         card.breaking = words.say(QT_TRANSLATE_NOOP("text", "Break a rule"));
         card.again = words.say(QT_TRANSLATE_NOOP("text", "Start again"));
     }
-    // What comes of the action takes the place of the question before it.
+    // The result of the action replaces the question before it.
     const std::string& said = guide.isDone() && !text.after.empty() ? text.after : text.before;
     if (!said.empty())
         card.lines.push_back({LessonLine::Role::text, said});

@@ -3,7 +3,7 @@
 
 #include "widgets/scene/panels/LessonCard.h"
 
-/// The card of a lesson for people who know nothing of Raft yet.
+/// The card of a lesson for complete beginners.
 namespace scene {
 
 /// One idea in one or two sentences, and one thing to do.

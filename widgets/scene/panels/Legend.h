@@ -17,7 +17,7 @@ struct KeyHint {
 };
 
 /// The legend at this text size, with these keys at its end. The picture is as wide as the canvas, and at least as
-/// high.
+/// tall.
 Picture legend(const std::vector<KeyHint>& keys, double textScale, const Canvas& canvas);
 
 /// Draws key caps with their descriptions, in lines that begin at the top of `place`; returns their lower edge. Leaves

@@ -20,7 +20,7 @@ using raft::Guide;
 using raft::number;
 using Role = LessonLine::Role;
 
-/// The action as the learner finds it: a server that is to be alone is isolated in its own menu.
+/// The action as the learner finds it in the menus: a server is isolated from its own menu.
 raft::Action asOffered(const raft::Action& action, const raft::Cluster& cluster) {
     const auto* partition = action.as<raft::action::Partition>();
     if (partition == nullptr || partition->groups.size() != 2)
@@ -32,7 +32,7 @@ raft::Action asOffered(const raft::Action& action, const raft::Cluster& cluster)
     return isWhole && isolated.groups[0].size() == 1 ? raft::Action(isolated) : action;
 }
 
-/// Tells a learner who does an action for the first time where to find it.
+/// Explains where to find an action, for a learner who uses it for the first time.
 raft::Text howToAct(const raft::Action& action, const raft::Cluster& cluster, const Words& words, Medium medium) {
     using namespace raft::action;
     const bool isWindow = medium == Medium::window;
@@ -46,7 +46,7 @@ raft::Text howToAct(const raft::Action& action, const raft::Cluster& cluster, co
     if (action.is<HealAll>())
         return QT_TRANSLATE_NOOP("text", "Press H, or “Heal all” at the top.");
     const raft::ActionPlace place = raft::placeOf(action);
-    // What is typed goes to the leader.
+    // Typed commands go to the leader.
     const auto* submit = action.as<Submit>();
     if (submit != nullptr && (place == raft::ActionPlace::cluster || submit->server == cluster.leader()))
         return QT_TRANSLATE_NOOP("text", "Press : and type the command.");
@@ -106,7 +106,7 @@ public:
         if (guide_.isOver()) {
             if (!raft::isChallenge(lesson))
                 add(Role::heading, QT_TRANSLATE_NOOP("text", "The end of the lesson."));
-            // A challenge ends with what it shows instead.
+            // A challenge ends with what it demonstrates instead of its aim.
             if (!raft::isChallenge(lesson) || !guide_.stop().after.empty())
                 addSaid(Role::text, guide_.stop().after.empty() ? lesson.aim : guide_.stop().after);
             if (!guide_.isDone())
@@ -134,7 +134,8 @@ private:
             card_.lines.push_back({role, text});
     }
 
-    /// While the run plays up to a new step, holds back its text, which tells what the stage does not show yet.
+    /// While the run plays up to a new step, holds back the step's text, which describes what the stage does not show
+    /// yet.
     void addTransition() {
         const raft::Stop& last = guide_.stops()[guide_.at() - 1];
         if (last.part != guide_.stop().part || last.lesson != guide_.stop().lesson)
@@ -205,7 +206,7 @@ private:
                     : QT_TRANSLATE_NOOP("text", "Click a server or a link to act on it, then let the cluster play."));
     }
 
-    /// The step's hint, for whoever asks for it, and why a goal that was reached does not count.
+    /// The step's hint, on request, and why a goal that was reached does not count.
     void addHelp() {
         if (guide_.phase() != Guide::Phase::acts)
             return;

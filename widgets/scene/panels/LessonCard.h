@@ -19,7 +19,7 @@ struct LessonLine {
         request, ///< what the learner is asked to do
         quiet,   ///< a hint, or something about the lesson
         heading,
-        reply, ///< to something that the learner has done
+        reply, ///< a response to something that the learner did
     };
     Role role = Role::text;
     std::string text{};
@@ -57,19 +57,19 @@ struct LessonCard {
     std::string place{};
     std::size_t at = 0;
     std::size_t steps = 0;
-    /// Whether the lesson was gone through, or the challenge met.
+    /// Whether the lesson was completed, or the challenge met.
     bool isPassed = false;
     std::vector<LessonLine> lines{};
     std::optional<LessonQuestion> question{};
     std::vector<LessonOutcome> outcomes{};
-    /// Whether the learner is to reach a goal, in whatever way.
+    /// Whether the learner has to reach a goal, by any means.
     bool isTask = false;
     /// What the lesson waits for while the run is elsewhere.
     std::string waits{};
     // ---- Buttons.
     /// Shows the step's hint.
     std::string hint{};
-    /// Replays slowly what the outcomes are about.
+    /// Slowly replays the events that the outcomes refer to.
     std::string showAgain{};
     /// Returns to where the learner left the lesson, or to the beginning of a task.
     std::string comeBack{};
@@ -77,23 +77,23 @@ struct LessonCard {
     std::string back{};
     bool canGoBack = false;
     std::string next{};
-    /// Whether this is the usual choice now, and so stands out.
+    /// Whether this is the default choice now, and is therefore highlighted.
     bool isNextUsual = true;
     std::string again{};
     /// Saves the learner's result, to hand it in.
     std::string save{};
 
-    // ---- Only in an introduction, which stands in large letters below the stage.
+    // ---- Only in an introduction, which appears in large type below the stage.
     bool isIntroduction = false;
-    /// The button that does what the step asks for, where nothing on the stage can be clicked for that; and the command
-    /// that it sends, if it sends one.
+    /// The button that does what the step asks for, if nothing on the stage can be clicked for that; and the command
+    /// that it sends, if any.
     std::string act{};
     std::string command{};
-    /// What is to be clicked, or the line to be drawn.
+    /// The click target, or the line to draw.
     std::optional<Id> target{};
-    /// Leaves for the whole program, with the cluster as it is.
+    /// Switches to the full program, keeping the cluster as it is.
     std::string leave{};
-    /// After the last step, the other ways to go on: the first lesson of the course, and the rules to break.
+    /// After the last step, the other ways to continue: the first lesson of the course, and the rules to break.
     std::string course{};
     std::string breaking{};
     [[nodiscard]] bool isLast() const { return !course.empty(); }
@@ -105,7 +105,7 @@ std::string storyOf(const raft::LessonStep& step);
 /// once the goal is reached or skipped. Empty without a goal.
 std::string learnedFrom(const raft::LessonStep& step);
 
-/// Where the card is shown. It decides how to act on things: in a page, a single click opens a thing's menu.
+/// Where the card is shown. This determines how to act on objects: in a page, a single click opens an object's menu.
 enum class Medium : std::uint8_t { window, page };
 
 LessonCard lessonCard(const raft::GuidedRun& run, const raft::Cluster& cluster, const Words& words, Medium medium);

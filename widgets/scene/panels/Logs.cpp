@@ -10,7 +10,7 @@
 #include <array>
 #include <cmath>
 
-// The geometry tells which rows and columns are visible; only those are read and drawn.
+// The geometry determines which rows and columns are visible; only those are read and drawn.
 
 namespace scene {
 
@@ -23,8 +23,8 @@ constexpr std::array kCloseColumns{36.0, 30.0, 24.0, 20.0, 17.0};
 /// How many entries at the end of the longest log determine the column width.
 constexpr raft::Index kMeasuredEntries = 40;
 constexpr double kCellGap = 4;
-/// In a narrow table, columns shrink, at most to the width of a term, so that this many are visible. Where nobody can
-/// scroll, they shrink to show all.
+/// In a narrow table, columns shrink, at most to the width of a term, so that this many are visible. If the table
+/// cannot scroll, they shrink to show all.
 constexpr double kFewestColumns = 4;
 constexpr double kTermColumn = 34;
 /// The gap between two rows, where ▲ is drawn.
@@ -63,7 +63,7 @@ double columnWidth(const raft::Cluster& cluster, const TextMeasure& measure, Fon
     }
     if ((wanted + kCellGap) * columns <= room)
         return wanted;
-    // Short labels can stand closer together, if that makes the whole logs visible.
+    // Short labels can be closer together, if that makes the whole logs visible.
     for (const double width : kCloseColumns) {
         if (width * unit < wanted && widest + 8 <= width * unit && (width * unit + kCellGap) * columns <= room)
             return width * unit;
@@ -134,7 +134,7 @@ private:
     raft::Index firstIndex() const { return geometry_.xToIndex(geometry_.cells.left()); }
     raft::Index lastIndex() const { return geometry_.xToIndex(geometry_.cells.right()); }
 
-    /// Whether nothing but a part of an empty column would be seen where nobody can scroll.
+    /// Whether only part of an empty column would be visible in a table that cannot scroll.
     bool isCutAndEmpty(raft::Index index) const {
         return !frame_.options.inWindow && index >= geometry_.columns &&
                geometry_.indexToX(index) + geometry_.cell.width > geometry_.cells.right() + 0.5;
@@ -152,7 +152,7 @@ private:
             if (widest <= geometry_.columnStep * static_cast<double>(step))
                 break;
         }
-        // Where nobody can scroll, dots stand for the entries before.
+        // If the table cannot scroll, dots represent the earlier entries.
         if (!frame_.options.inWindow && firstIndex() > 1) {
             words_.show({Subject::indexHeader, 0, 0, 0});
             words_.text({geometry_.cells.left(), baseline}, "…", {geometry_.texts.least, Weight::bold},
@@ -204,7 +204,7 @@ private:
         }
     }
 
-    /// Tells how far the committed log goes when all of it is further left.
+    /// Shows how far the committed log goes when all of it is scrolled out to the left.
     void drawCommittedBefore(raft::Index last, const Rect& row) {
         const std::string text =
             canvas_.words.say({QT_TRANSLATE_NOOP("text", "← up to index %1"), {std::to_string(last)}});
@@ -268,8 +268,8 @@ private:
             drawLostWords(*lost.back(), drawLostEntries(lost, {left, y}, geometry_.cell.height), y, 0);
     }
 
-    /// Other entries stand in the columns of these. So the words come first, and the entries are lower than a cell:
-    /// nobody is to read them as the end of the log.
+    /// Other entries now occupy these entries' columns. So the words come first, and the entries are drawn shorter than
+    /// a cell, so that they are not mistaken for the end of the log.
     void drawReplaced(const std::vector<const LostFact*>& lost, double left, double y) {
         constexpr double kInset = 3;
         const double wanted = static_cast<double>(lost.size()) * geometry_.columnStep;
@@ -503,14 +503,14 @@ static TextSizes textsFor(const ViewOptions& options, std::size_t rows, double h
     return texts;
 }
 
-/// The widths of what stands before the cells.
+/// The widths of the row headers before the cells.
 struct Heads {
     double names = 0;
     double namesAndCommits = 0;
     double committed = 0;
 };
 
-/// Begins the cells after what stands before them; the width of a column.
+/// Starts the cells after the row headers; returns the width of a column.
 static double beginCells(LogGeometry& geometry, const Frame& frame, const Canvas& canvas, double before) {
     geometry.cells.x = std::min(kPadding + before + kCellGap * 2.5, canvas.size.width / 2);
     geometry.cells.width = std::max(1.0, canvas.size.width - geometry.cells.x - kCellGap);
@@ -518,9 +518,9 @@ static double beginCells(LogGeometry& geometry, const Frame& frame, const Canvas
                        geometry.cells.width, static_cast<double>(geometry.columns));
 }
 
-/// Begins the cells after the names and their commit indexes. These give way if that makes whole logs visible: the
-/// looks of the entries say the same. But only where cells hold terms alone, or they would come and go while a client
-/// sends commands.
+/// Starts the cells after the names and their commit indexes. The indexes are dropped if that makes whole logs visible,
+/// since the entries' style shows the same. This applies only when cells hold just terms; otherwise the indexes would
+/// come and go while a client sends commands.
 static double placeCells(LogGeometry& geometry, const Frame& frame, const Canvas& canvas, const Heads& heads) {
     const auto areAllSeen = [&geometry](double width) {
         return (width + kCellGap) * static_cast<double>(geometry.columns) <= geometry.cells.width;

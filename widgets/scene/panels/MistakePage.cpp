@@ -5,7 +5,7 @@
 #include "widgets/scene/panels/RulePage.h"
 #include "widgets/scene/panels/Sentence.h"
 
-// A rule in quiet words, and below it what careless servers do.
+// Each rule in muted text, with its classic mistakes below it.
 
 namespace scene {
 
@@ -41,7 +41,7 @@ private:
     [[nodiscard]] double indent() const { return 20 * unit_; }
     [[nodiscard]] double step() const { return font_.size * 1.3; }
 
-    /// A rule, and why nothing leaves it out, if nothing does.
+    /// Draws a rule and, if no mistake leaves it out, the reason why.
     void drawRule(Rule rule, const std::string& number) {
         drawText(canvas_.words.say(raft::ruleText(rule).sentence), number.empty() ? "·" : number);
         const std::string kept = canvas_.words.say(raft::whyKept(rule));
@@ -61,7 +61,7 @@ private:
                            canvas_.theme.soft, step(), step() * 0.8);
     }
 
-    /// A mistake, and behind it what it breaks, if there is room.
+    /// Draws a mistake, followed by what it breaks if there is room.
     void drawMistake(std::size_t position) {
         const raft::Mistake& mistake = raft::mistakeAt(position);
         const bool isMade = position < raft::kDefects && frame_.made.has(static_cast<raft::Defect>(position));

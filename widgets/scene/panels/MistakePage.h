@@ -11,14 +11,14 @@ namespace scene {
 
 /// What the page shows.
 struct MistakePageFrame {
-    /// The mistakes that some server makes now.
+    /// The mistakes that at least one server currently makes.
     raft::Defects made;
     /// The mistake that is explained, by its position; see `mistakeAt`.
     std::optional<std::size_t> chosen{};
     double textScale = 1;
 };
 
-/// The picture, as high as it needs to be at this width. Mistakes can be hit, as Subject::mistake.
+/// The picture, as tall as it needs to be at this width. Mistakes are hit-testable, as Subject::mistake.
 Picture mistakePage(const MistakePageFrame& frame, const Canvas& canvas);
 
 } // namespace scene

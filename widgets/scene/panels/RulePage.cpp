@@ -8,7 +8,7 @@
 #include <algorithm>
 #include <array>
 
-// Groups flow into one or two columns; each line is as high as its text.
+// Groups flow into one or two columns; each line is as tall as its text.
 
 namespace scene {
 
@@ -181,7 +181,7 @@ std::string numberOf(Rule rule) {
 }
 
 bool isInUse(Rule rule, const raft::Options& options) {
-    // The rules about snapshots stand together in the catalogue.
+    // The rules about snapshots are consecutive in the catalogue.
     if (rule >= Rule::snapshotTake && rule <= Rule::installSnapshotReceiver8)
         return options.snapshots.on;
     const bool changes = options.jointConsensus || options.singleServerChanges;

@@ -18,7 +18,7 @@ namespace scene {
 struct RuleGroup {
     /// The heading; a template for translation (context "scene").
     const char* title;
-    /// Where the paper has them: "Figure 2", "§6".
+    /// Their place in the paper: "Figure 2", "§6".
     const char* section;
     std::vector<raft::Rule> rules;
 };
@@ -40,7 +40,8 @@ struct StateLine {
     std::string value;
     /// Where it is kept: "on disk"; a template (context "scene").
     const char* place = "";
-    /// Identifies the value when somebody asks what wrote it; none for nextIndex and matchIndex, which have many.
+    /// Identifies the value when the user asks which event wrote it; none for nextIndex and matchIndex, which have many
+    /// values.
     std::optional<raft::Variable> variable{};
     bool isLit = false;
 };
@@ -60,7 +61,7 @@ struct RulePageFrame {
     double textScale = 1;
 };
 
-/// The picture, as high as it needs to be at this width, but at least `canvas.size.height`.
+/// The picture, as tall as it needs to be at this width, but at least `canvas.size.height`.
 Picture rulePage(const RulePageFrame& frame, const Canvas& canvas);
 
 } // namespace scene

@@ -74,7 +74,7 @@ private:
         draw(sentence, small, isAnswer ? canvas_.theme.accent : quiet);
     }
 
-    /// Texts below each other, with the rule at their right or without it.
+    /// Stacked texts, with or without the rule to their right.
     struct Stack {
         Font large;
         Font small;
@@ -83,7 +83,7 @@ private:
         bool hasRule = false;
     };
 
-    /// These texts below each other, if no word of them is cut.
+    /// These texts stacked, if that cuts no word.
     std::optional<Stack> stacked(const std::string& said, double share, bool hasRule) const {
         constexpr std::size_t kMostLines = 12;
         const auto sized = [&](double size) { return style_.least + (size - style_.least) * share; };
@@ -108,8 +108,8 @@ private:
         return text;
     }
 
-    /// The first arrangement with room for all: the rule gives way, then the long sentence, then the size of the text,
-    /// and last the sentence under a caption.
+    /// The first arrangement in which everything fits. Drops the rule, then the long sentence, then shrinks the text,
+    /// and finally drops the sentence under a caption.
     Stack bestStack() const {
         const bool mayHaveRule =
             ruleWidth() > 0 && canvas_.size.width - kFootInset - ruleWidth() > kMinWordsWidth * style_.sentence;
@@ -169,7 +169,7 @@ private:
         const Font said{style_.sentence, Weight::semiBold};
         const std::string& brief = told_.caption.empty() ? told_.brief : told_.caption;
         double right = drawNews(edge, 2 * kFootInset + widthOf(brief, said));
-        // The rule gives way to the long sentence, if that fits without it.
+        // Drop the rule if the long sentence then fits.
         const bool isLong = told_.caption.empty() && fits(told_.sentence, said, edge - kFootInset);
         if (right == edge)
             right = drawRule(right, 2 * kFootInset + widthOf(isLong ? told_.sentence : brief, said));
@@ -212,7 +212,7 @@ private:
         words_.centeredText({left, canvas_.size.height / 2}, text, font, color, Anchor::left);
     }
 
-    /// Draws the answer at the right end if that leaves the sentence its room up to `left`, else instead of the
+    /// Draws the answer at the right end if the sentence keeps its room up to `left`, otherwise in place of the
     /// sentence. Returns where the room for the sentence ends.
     double drawNews(double right, double left) {
         if (told_.news.empty())
@@ -235,7 +235,7 @@ private:
         return told_.rule.empty() ? 0 : widthOf(told_.rule, ruleFont()) + 1.6 * ruleFont().size;
     }
 
-    /// Draws the rule at the right end if that leaves words their room up to `left`. Returns where the room for words
+    /// Draws the rule at the right end if the words keep their room up to `left`. Returns where the room for words
     /// ends.
     double drawRule(double right, double left) {
         const double width = ruleWidth();

@@ -13,7 +13,7 @@
 
 namespace scene {
 
-/// The minimum stretch that the strip shows, even if the run has just begun, in microseconds.
+/// The shortest time span that the strip shows, even if the run has just begun, in microseconds.
 static constexpr raft::Time kShortestRun = 300'000;
 static constexpr raft::Time kShortestLog = 5'000;
 
@@ -30,7 +30,7 @@ constexpr double kStale = 4;
 /// From a band's lower edge to the middle of its trouble.
 constexpr double kTrouble = 12;
 constexpr double kRow = 37;
-/// The most signs of trouble in a row; with more, bars show their number by height.
+/// The maximum number of trouble markers in a row; with more, bars show their number by height.
 constexpr std::size_t kCrowded = 24;
 /// The width of one bar of crowded trouble, and how many heights there are.
 constexpr double kBar = 6;
@@ -124,7 +124,7 @@ private:
         const double middle = *geometry_.rowToY(number) + geometry_.rowHeight / 2;
         double room = geometry_.strip.left() - kSides - 12;
         ground_.show({Subject::branch, 0, 0, number});
-        // The last row tells how many branches did not fit.
+        // The last row shows how many branches did not fit.
         if (const std::size_t hidden = frame_.branches.size() - geometry_.rows.size();
             hidden > 0 && number == geometry_.rows.back()) {
             const std::string more = "+" + std::to_string(hidden);
@@ -456,7 +456,7 @@ std::optional<std::size_t> TimelineGeometry::yToRow(double y) const {
 Stretch wholeRun(const TimelineFrame& frame) {
     if (frame.hideFuture)
         return {0, std::max(kShortestRun, frame.present + frame.present / 50)};
-    // A log is whole from the beginning, and needs no room to grow.
+    // A log is complete from the start, and needs no room to grow.
     raft::Time end = frame.spacing.isOfLog() ? kShortestLog : kShortestRun;
     for (const TimelineBranch& branch : frame.branches)
         end = std::max(end, branch.end + branch.end / 50);
@@ -490,7 +490,7 @@ TimelineGeometry timelineGeometry(const TimelineFrame& frame, const Canvas& canv
     geometry.spacing = frame.options.evenTime ? Spacing() : frame.spacing;
     geometry.places.from = geometry.spacing.placeOf(frame.from);
     geometry.places.to = std::max(geometry.spacing.placeOf(frame.to), geometry.places.from + 1);
-    // The last row can do without the room for its trouble.
+    // The last row doesn't need the room for its trouble markers.
     const double room = geometry.strip.height + geometry.rowStep - geometry.rowHeight;
     geometry.rows = chosenRows(frame, static_cast<std::size_t>(std::max(1.0, room / geometry.rowStep)));
     return geometry;

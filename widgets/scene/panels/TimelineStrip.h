@@ -16,7 +16,7 @@ struct TimelineGeometry {
     TextSizes texts;
     Rect strip; ///< the area of the rows
     Spacing spacing;
-    /// The places at the strip's edges.
+    /// The positions at the strip's edges.
     Stretch places;
     double marksY = 0; ///< middle of the lane of bookmarks
     double rowStep = 0;
@@ -34,8 +34,8 @@ struct TimelineGeometry {
     std::optional<std::size_t> yToRow(double y) const;
 };
 
-/// The stretch that shows the whole run with a little room after it. While the future is hidden, it ends shortly after
-/// the present moment, so that it does not give away the length of the run.
+/// The time span that shows the whole run with a small margin after it. While the future is hidden, it ends shortly
+/// after the current moment, so that it does not give away the length of the run.
 Stretch wholeRun(const TimelineFrame& frame);
 
 /// The height that this many branches need.
@@ -51,7 +51,7 @@ Picture timeline(const TimelineFrame& frame, const TimelineGeometry& geometry, c
 /// One sentence about the thing with this id on the timeline; empty if there is nothing to say.
 std::string describe(const TimelineFrame& frame, const Id& id, const Words& words);
 
-/// The id of a branch's bookmark, or of a stretch of trouble in it, by their positions.
+/// The id of a branch's bookmark or trouble span, by their positions.
 constexpr Id bookmarkId(std::size_t branch, std::size_t number) {
     return {Subject::bookmark, static_cast<std::uint32_t>(branch), 0, number};
 }

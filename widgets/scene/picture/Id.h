@@ -47,7 +47,7 @@ enum class Subject : std::uint8_t {
     violation,   ///< the witness with this number of a broken property
     caption,     ///< the caption with this number, from 0, in a list
     control,     ///< the button with this number (`Control`)
-    mistake,     ///< a classic mistake that leaves a rule out, by its position; all that are made, on the stage
+    mistake,     ///< a classic mistake that leaves a rule out, by its position; on the stage, all active ones
 };
 
 /// Identifies one thing. Fields that a subject does not use are 0, so that equal things have equal ids.

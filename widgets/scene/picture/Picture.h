@@ -67,7 +67,7 @@ struct Text {
     std::string text;
     Font font;
     double width = 0;
-    /// The point that stays if somebody changes the text.
+    /// The point that stays fixed if the text is edited.
     Anchor anchor = Anchor::left;
 
     friend bool operator==(const Text&, const Text&) = default;
@@ -147,7 +147,7 @@ struct HitShape {
 /// The minimum diameter, side or width of a hit shape, in logical pixels.
 inline constexpr double kSmallestHit = 24;
 
-/// The area that hits a thing which fills this rectangle.
+/// The hit area of an object that fills this rectangle.
 inline Rect hitArea(const Rect& place) {
     return around(place.center(), std::max(kSmallestHit, place.width), std::max(kSmallestHit, place.height));
 }

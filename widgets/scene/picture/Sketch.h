@@ -31,10 +31,10 @@ public:
     void box(const Rect& rect, double radius, Color fill, Stroke stroke = {}, double angle = 0);
     /// One line of text; `at` is the point of its baseline that `anchor` names.
     void text(Point at, std::string_view text, Font font, Color color, Anchor anchor = Anchor::left);
-    /// One line of text with its capitals centred on the height of a point, which `anchor` names.
+    /// One line of text with its capitals vertically centred on a point; `anchor` sets the horizontal alignment.
     void centeredText(Point center, std::string_view text, Font font, Color color, Anchor anchor = Anchor::middle);
 
-    /// Lines of text from `corner` down, each `step` high, with its baseline `drop` below its upper edge. Returns where
+    /// Lines of text from `corner` down, each `step` tall, with its baseline `drop` below its upper edge. Returns where
     /// the next line would begin.
     double lines(Point corner, const std::vector<std::string>& lines, Font font, Color color, double step, double drop);
 

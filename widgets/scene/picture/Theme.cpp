@@ -79,8 +79,7 @@ static Theme highContrast(Theme theme, ThemeKind kind, Color ground, Color ink) 
     return theme;
 }
 
-/// Each term has a grey of its own, which tells it from the terms before and after, and by which `hatched` finds its
-/// pattern.
+/// Each term has its own grey, which distinguishes it from its neighbours and by which `hatched` finds its pattern.
 static Theme paperTheme() {
     constexpr Color white = rgb(0xFFFFFF);
     constexpr Color black = rgb(0x000000);

@@ -9,7 +9,7 @@
 /// The colours that pictures are drawn in; each has one meaning everywhere.
 namespace scene {
 
-/// The shipped themes. `paper` is for printers and readers that lack colours: it has greys, over which `hatched` draws
+/// The shipped themes. `paper` is for monochrome printers and readers: it has greys, over which `hatched` draws
 /// patterns.
 enum class ThemeKind : std::uint8_t { light, dark, highContrastLight, highContrastDark, paper };
 
@@ -33,7 +33,7 @@ struct Theme {
     Color stage;     ///< background of the stage
     Color shade;     ///< over the part of the stage that is cut off
     Color ink;       ///< text and signs
-    Color soft;      ///< quieter text, and timer arcs
+    Color soft;      ///< muted text, and timer arcs
     Color faint;     ///< outlines of what is inactive; never text
     Color line;      ///< links, and edges of panels; never text
     Color track;     ///< the track of a timer, empty cells; never text

@@ -32,8 +32,8 @@ public:
 
     /// An error on one line: where, what is wrong, what is allowed.
     std::string problem(const raft::Error& error) const;
-    /// The error as a sentence about a refused action: "S1 is stopped; restart it first". The cluster tells whether the
-    /// error is about a server, whose name then begins the sentence.
+    /// The error as a sentence about a refused action: "S1 is stopped; restart it first". The cluster is used to check
+    /// whether the error is about a server, whose name then begins the sentence.
     std::string refusal(const raft::Error& error, const raft::Cluster& cluster) const;
 
     /// An event in a few words, including the server's name: "S2 starts an election, term 3".

@@ -3,13 +3,13 @@
 
 #include <algorithm>
 
-// A higher sheet shows more: roles, terms, longer logs. Counting texts finds the height after which nothing is added.
+// A taller sheet shows more: roles, terms, longer logs. Counting texts finds the height beyond which nothing is added.
 
 namespace scene {
 
-/// The empty edge around a picture.
+/// The empty margin around a picture.
 static constexpr double kMargin = 5;
-/// The lowest and the highest sheet, relative to its width, and the step between two tries.
+/// The minimum and maximum height of a sheet, relative to its width, and the step between two tries.
 static constexpr double kLowest = 0.08;
 static constexpr double kHighest = 1.25;
 static constexpr double kStep = 0.045;
@@ -45,8 +45,8 @@ Sheet cropped(Sheet sheet, const Rect& part) {
     return sheet;
 }
 
-/// How much a sheet tells: its texts, without those that stand for something left out, and without entries that are in
-/// a table of logs, too.
+/// How much a sheet shows: its texts, except placeholders for omitted content and entries that also appear in a table
+/// of logs.
 static std::size_t toldOn(const Sheet& sheet) {
     const PlacedPicture* logs = sheet.find(Part::logs);
     std::size_t texts = 0;
@@ -65,7 +65,7 @@ static std::size_t toldOn(const Sheet& sheet) {
 }
 
 double fittingHeight(double width, const std::function<Sheet(Size size)>& sheetOf) {
-    // With several parts, the same is told more than once, and a little less is enough.
+    // Several parts repeat the same information, so a little less is enough.
     constexpr double kEnough = 0.85;
     std::vector<std::pair<double, double>> tries;
     double most = 0;

@@ -5,7 +5,7 @@
 
 #include <functional>
 
-/// Sheets that are as large as what they show.
+/// Sheets sized to fit their content.
 namespace scene {
 
 /// The part of a sheet that is not empty, with a narrow margin. Links, shades and bands behind everything do not count.
@@ -14,8 +14,8 @@ Rect contentOf(const Sheet& sheet);
 /// This part of a sheet.
 Sheet cropped(Sheet sheet, const Rect& part);
 
-/// The least height at which a sheet of this width shows all that a higher one would. `sheetOf` makes a sheet of a
-/// size.
+/// The smallest height at which a sheet of this width shows everything that a taller one would. `sheetOf` makes a sheet
+/// of a given size.
 double fittingHeight(double width, const std::function<Sheet(Size size)>& sheetOf);
 
 } // namespace scene

@@ -3,11 +3,11 @@
 
 #include "widgets/scene/sheet/Sheet.h"
 
-/// Makes sheets for printers and readers that lack colours.
+/// Makes sheets for monochrome printers and readers.
 namespace scene {
 
-/// The sheet with lines or dots over the greys of the terms, so that each can be told from the next; text on them stays
-/// legible. For sheets in the theme `ThemeKind::paper`.
+/// The sheet with lines or dots over the greys of the terms, so that neighbouring terms can be distinguished; text on
+/// them stays legible. For sheets in the theme `ThemeKind::paper`.
 Sheet hatched(Sheet sheet, const Theme& theme);
 
 } // namespace scene

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <cmath>
 
-// Cuts a sheet into places, from the edges inwards; the stage gets what is left.
+// Divides a sheet into areas, from the edges inwards; the stage gets what is left.
 
 namespace scene {
 
@@ -29,7 +29,7 @@ constexpr double kWideColumn = 460;
 constexpr double kFewCaptions = 80;
 /// The minimum width for a column beside the stage.
 constexpr double kWide = 620;
-/// The minimum width for buttons beside the strip, unless the sheet is much higher than wide.
+/// The minimum width for buttons beside the strip, unless the sheet is much taller than wide.
 constexpr double kWideStrip = 420;
 constexpr double kHigh = 1.3;
 
@@ -62,7 +62,7 @@ private:
 
 bool isUpright(const SheetLook& look) { return look.size.width < look.size.height; }
 
-/// Whether the sheet is so low that titles and words give way to the stage.
+/// Whether the sheet is so short that titles and words give way to the stage.
 bool isLow(const SheetLook& look) {
     return look.size.height < (isUpright(look) ? kLowUpright : kLow) * look.options.textScale;
 }
@@ -117,7 +117,7 @@ private:
     }
 
     void placeWithoutStage() {
-        // On a phone all logs matter more than the words.
+        // On a phone, showing all logs matters more than the words.
         const bool givesWay = isLow_ && has(Part::logs) && allLogs() > free_.whole().height - kWords * unit_;
         if (has(Part::sentence) && !givesWay)
             places_[Part::sentence] = free_.bottom(kWords * unit_);
@@ -152,7 +152,7 @@ private:
 
     void placeBeside() {
         const double words = (isLow_ ? kLowWords : kWords) * unit_;
-        // Logs alone leave the place below them to the words, which need it more.
+        // If the column has only logs, the space below them goes to the words, which need it more.
         const bool isWide = !has(Part::captions) && !has(Part::spaceTime) && allLogs() <= free_.whole().height - words;
         if (has(Part::sentence) && isWide)
             places_[Part::sentence] = free_.bottom(words);
@@ -167,7 +167,7 @@ private:
     void fill(FreeArea column) {
         if (has(Part::spaceTime))
             places_[Part::spaceTime] = column.bottom(column.whole().height * (hasLists() ? 0.52 : 1));
-        // Captions also appear below the stage when their time comes; logs do not.
+        // Captions also appear below the stage when they are reached; logs do not.
         const double height = column.whole().height;
         const double logs = has(Part::logs) ? logsHeight(has(Part::spaceTime) ? height : height * 0.75) : 0;
         const bool hasCaptions = has(Part::captions) && height - logs >= kFewCaptions * unit_;

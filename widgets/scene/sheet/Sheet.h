@@ -22,7 +22,7 @@ enum class Part : std::uint8_t {
     logs,      ///< the logs as a table
     spaceTime, ///< the space-time diagram
     strip,     ///< who led when, branches and trouble
-    controls,  ///< buttons, for people who play the run
+    controls,  ///< buttons for playing the run
 };
 using Parts = std::set<Part>;
 
@@ -45,7 +45,7 @@ struct SheetLook {
     friend bool operator==(const SheetLook&, const SheetLook&) = default;
 };
 
-/// The room that some parts would like to have.
+/// The preferred sizes of some parts.
 struct SheetNeeds {
     double logsHead = 0;       ///< the height of the table of logs without its rows
     double logsRow = 0;        ///< the height of a row
@@ -55,11 +55,11 @@ struct SheetNeeds {
     std::size_t bookmarks = 0; ///< without any, there is no list of captions
 };
 
-/// The places of the parts, which never overlap. Parts without room are missing. On a sheet that is higher than wide,
+/// The places of the parts, which never overlap. Parts that don't fit are omitted. On a sheet that is taller than wide,
 /// they are stacked. A single part fills the sheet.
 std::map<Part, Rect> arranged(const SheetLook& look, const SheetNeeds& needs);
 
-/// Whether the parts are stacked: on a sheet that is higher than wide, or has no room for a column.
+/// Whether the parts are stacked: on a sheet that is taller than wide, or has no room for a column.
 bool isNarrow(const SheetLook& look);
 /// True if the stage leaves no room for the logs, as on a phone.
 bool isSmall(const SheetLook& look);

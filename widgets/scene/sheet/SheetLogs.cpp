@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <cmath>
 
-// Chooses what to show of logs that do not fit, and gives commands their room.
+// Chooses what to show of logs that do not fit, and makes room for commands.
 
 namespace scene {
 
@@ -14,7 +14,8 @@ namespace scene {
 static constexpr double kAroundName = 22;
 static constexpr double kAroundLabel = 13;
 
-/// The width of the widest label at the ends of the logs: of all entries, or only of those whose commands are told.
+/// The width of the widest label at the ends of the logs: of all entries, or only of those whose commands are
+/// mentioned.
 static double widestLabel(const Frame& frame, const TextMeasure& measure, Font font, const ToldCommands* told) {
     double widest = 0;
     for (const raft::Host& host : frame.cluster.hosts()) {
@@ -34,7 +35,7 @@ LogGeometry sheetLogGeometry(const Frame& frame, LogScroll scroll, const Canvas&
     const double needed = told.isEmpty() ? 0 : widestLabel(frame, canvas.measure, font, &told) + kAroundLabel;
     if (needed <= kAroundLabel || needed <= geometry.cell.width)
         return geometry;
-    // The commit indexes beside the names give way first: the looks of the entries say the same.
+    // The commit indexes beside the names are dropped first: the entries' style shows the same.
     const Font bold{geometry.texts.leastName, Weight::bold};
     double names =
         canvas.measure.width(canvas.words.say(QT_TRANSLATE_NOOP("text", "Committed")), {font.size, Weight::bold});
@@ -44,7 +45,7 @@ LogGeometry sheetLogGeometry(const Frame& frame, LogScroll scroll, const Canvas&
     const double right = geometry.cells.right();
     geometry.cells.x = std::min(geometry.cells.x, names + kAroundName);
     geometry.cells.width = right - geometry.cells.x;
-    // If there is room for the labels of all entries, they all have it.
+    // If the labels of all entries fit, make the cells wide enough for all.
     const double whole = widestLabel(frame, canvas.measure, font, nullptr) + kAroundLabel;
     const bool allFit = (whole + gap) * static_cast<double>(geometry.columns) <= geometry.cells.width;
     geometry.cell.width = std::min(allFit ? whole : needed, geometry.cells.width - gap);

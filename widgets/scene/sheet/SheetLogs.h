@@ -4,11 +4,11 @@
 #include "widgets/scene/panels/Logs.h"
 #include "widgets/scene/stage/ToldCommands.h"
 
-/// The table of logs on a sheet, where nobody can scroll.
+/// The table of logs on a sheet, which cannot scroll.
 namespace scene {
 
-/// The positions of rows and columns. Columns are wide enough for the commands that the texts of the sheet speak of,
-/// even if fewer of them fit.
+/// The positions of rows and columns. Columns are wide enough for the commands that the sheet's texts mention, even if
+/// fewer columns then fit.
 LogGeometry sheetLogGeometry(const Frame& frame, LogScroll scroll, const Canvas& canvas, const ToldCommands& told);
 
 /// The end of the logs, beginning with a whole column. If not all rows fit, row `chosen` (from 0) is visible.

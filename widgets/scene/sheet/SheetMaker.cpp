@@ -15,13 +15,12 @@
 
 namespace scene {
 
-/// The microseconds that each pixel of the space-time diagram stands for, and the share of the diagram before the
-/// present moment.
+/// The microseconds per pixel of the space-time diagram, and the share of the diagram before the current moment.
 static constexpr double kCloseUp = 170;
 static constexpr double kPastShare = 0.72;
 /// The minimum width of a stage with a row for committed entries.
 static constexpr double kRoomForCommitted = 520;
-/// The size of a caption, of what stands below it, and of a caption that stands alone in a video.
+/// The font sizes of a caption, of the text below it, and of a caption shown alone in a video.
 static constexpr double kUsualText = 17;
 static constexpr double kQuietText = 14;
 static constexpr double kLoneText = 24;
@@ -85,7 +84,7 @@ SheetNeeds SheetMaker::needsNow(const SheetLook& look, const Frame& frame) const
             timeline_.branches({state_.hidesFuture}).size(), timeline_.captions().size()};
 }
 
-/// Logs that are alone get a larger sheet, with the same proportions, until all rows fit.
+/// If the logs are the only part, the sheet grows, with the same proportions, until all rows fit.
 static Size roomFor(const SheetLook& look, const SheetNeeds& needs) {
     const double wanted = needs.logsHead + static_cast<double>(needs.servers) * needs.logsRow;
     const double factor = look.parts == Parts{Part::logs} ? std::max(1.0, wanted / look.size.height) : 1;
@@ -142,7 +141,7 @@ void SheetMaker::leaveOut(Frame& frame) const {
     if (state_.isStill || state_.isSettled)
         frame.flashes.clear();
     if (state_.isStill) {
-        // The latest loss comes first. Where a text tells what happened, it would only be in the way.
+        // The latest loss comes first. If a text describes what happened, the loss would only be in the way.
         const bool isLoss = !said_.text && events > 0 && (timeline_.record(events - 1).marks & raft::mark::kLoss) != 0;
         const std::size_t kept = std::min<std::size_t>(frame.losses.size(), isLoss ? 1 : 0);
         frame.losses.erase(frame.losses.begin() + static_cast<std::ptrdiff_t>(kept), frame.losses.end());
@@ -183,7 +182,7 @@ Picture SheetMaker::picture(Part part, const SheetLook& look, Size size) {
         Told told = this->told(state_.isPlaying);
         told.news = said_.news;
         const FootForm form = size.height < kRoomForLines * scale ? FootForm::line : FootForm::stacked;
-        // If only one of them fits, people who step through the run want to know what happened.
+        // If only one of them fits, a user who steps through the run wants to know what happened.
         const raft::Bookmark* bookmark = timeline_.bookmarkAt(timeline_.moment());
         if (form == FootForm::line && !state_.isPlaying && bookmark && bookmark->events < timeline_.moment().events)
             told.caption.clear();
@@ -203,8 +202,8 @@ Picture SheetMaker::picture(Part part, const SheetLook& look, Size size) {
     return controls({state_.isPlaying, logsInstead_}, scale, canvas);
 }
 
-/// The commands that captions speak of. A still picture also has a sentence about its moment. In a video, labels that
-/// come and go with it would only distract.
+/// The commands that captions mention. For a still picture, the sentence about its moment counts too. In a video,
+/// labels that come and go with the sentence would only distract.
 ToldCommands SheetMaker::toldCommands(const SheetLook& look) {
     std::string texts;
     for (const raft::Bookmark* bookmark : timeline_.captions())
@@ -254,7 +253,7 @@ Picture SheetMaker::spaceTimePicture(const Canvas& canvas, const ViewOptions& op
         std::max<raft::Time>(0, timeline_.moment().time - static_cast<raft::Time>(kPastShare * shown));
     SpaceTimeWish wish;
     wish.stretch = state_.range.value_or(Stretch{from, from + static_cast<raft::Time>(shown)});
-    // While the run plays, people watch the present moment move on, not what could have influenced it.
+    // During playback, the viewer follows the current moment, not what could have influenced it.
     wish.tellsRelations = !state_.range && !state_.isPlaying;
     wish.options = options;
     SpaceTimeFrame frame = spaceTime_.frame(wish, words_);

@@ -18,7 +18,7 @@
 /// Makes the sheet of a run's present moment.
 namespace scene {
 
-/// A text that stands on a sheet, and a quieter one below it.
+/// A text on a sheet, and a muted one below it.
 struct SheetText {
     std::string main;
     std::string below{};
@@ -51,13 +51,14 @@ struct SheetState {
     std::optional<Stretch> span{};
     /// Whether the strip shows nothing after the present moment.
     bool hidesFuture = false;
-    /// The stretch that fills the space-time diagram, without a present moment; none for what is around that.
+    /// The time span that fills the space-time diagram, which then has no current moment; none for the span around the
+    /// current moment.
     std::optional<Stretch> range{};
-    /// Whether the logs are shown instead of the stage, on a sheet without room for all of both.
+    /// Whether the logs replace the stage, on a sheet that cannot show both in full.
     bool showsLogs = false;
     /// Whether the picture stands alone, as in a paper. It shows no traces of earlier events.
     bool isStill = false;
-    /// Whether lost messages are gone, although the moment is the same.
+    /// Whether lost messages have faded out, although the moment is the same.
     bool isSettled = false;
     /// Messages that are left out; null for none. Must outlive the call.
     const std::set<MessageWay>* hidden = nullptr;
@@ -66,7 +67,7 @@ struct SheetState {
 /// Reads a run for all parts of a sheet.
 class SheetMaker {
 public:
-    /// All must outlive it.
+    /// The arguments must outlive this object.
     SheetMaker(const raft::Timeline& timeline, const Pace& pace, const TextMeasure& measure, const Words& words)
         : timeline_(timeline)
         , measure_(measure)
@@ -78,19 +79,19 @@ public:
 
     /// The sheet of the present moment. It can be larger than wanted, with the same proportions.
     [[nodiscard]] Sheet sheet(const SheetLook& wanted, const SheetWords& said, const SheetState& state = {});
-    /// From now on, parts keep their size from one sheet to the next, with enough room for the logs between these
-    /// numbers of events of the present branch.
+    /// From now on, parts keep their size from one sheet to the next, with enough room for the logs between these event
+    /// counts of the current branch.
     void keepRoom(raft::EventIndex from, raft::EventIndex to);
     /// Call it when bookmarks change.
     void changeBookmarks() { captions_.clear(); }
 
-    /// Where things stand on a stage of this size, on the last sheet.
+    /// The layout of a stage of this size, for the last sheet.
     [[nodiscard]] StageLayout layout(Size size) const { return stageLayout(*frame_, size, surroundings_); }
-    /// What a thing on the last sheet is, for programs: "server-S1", or the name of a part.
+    /// A machine-readable name for an object on the last sheet: "server-S1", or the name of a part.
     [[nodiscard]] std::string nameOf(const Sheet::Hit& hit) const;
     /// One sentence about a thing on the last sheet; empty if there is nothing to say.
     [[nodiscard]] std::string describe(const Sheet::Hit& hit, const SheetState& state);
-    /// Tells what the rows and marks of the strip stand for.
+    /// The reader that identifies the rows and marks of the strip.
     [[nodiscard]] const TimelineReader& strip() const { return strip_; }
     /// The moment at `x` on the strip of the last sheet.
     [[nodiscard]] raft::Time timeAt(double x) const { return geometry_.xToTime(x); }
@@ -123,7 +124,7 @@ private:
     SpaceTimeReader spaceTime_;
     Captions captions_;
 
-    /// The stretch for which keepRoom() keeps room, and the room that it needs in a certain look.
+    /// The range for which keepRoom() reserves room, and the room that it needs in a given look.
     std::optional<std::pair<raft::EventIndex, raft::EventIndex>> kept_;
     std::optional<std::pair<SheetLook, SheetNeeds>> room_;
 

@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <array>
 
-// Lines of text in boxes, and signs on buttons.
+// Lines of text in boxes, and icons on buttons.
 
 namespace scene {
 

@@ -8,7 +8,7 @@
 /// Draws the parts of a sheet that are widgets in the window.
 namespace scene {
 
-/// The title at the left, and a quiet note at the right where there is room.
+/// The title on the left, and a muted note on the right if there is room.
 Picture titleLine(const std::string& title, const std::string& note, double textScale, const Canvas& canvas);
 
 /// A list of captions, as many as fit around the present one, which is marked if there is one. A hint follows if there

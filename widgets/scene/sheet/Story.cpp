@@ -13,32 +13,31 @@
 #include <tuple>
 #include <utility>
 
-// Finds the events that change something, gives each text its time, and plays the messages between two texts.
+// Finds the events that change something, times each text, and plays the messages between two texts.
 
 namespace scene {
 
 namespace {
 
-/// Reading takes so many seconds for each word, or for each character that is a word or a syllable, and at least so
-/// many for a text.
+/// The reading time in seconds per word, per character that is a word or a syllable, and the minimum per text.
 constexpr double kWord = 0.3;
 constexpr double kCharacter = 0.17;
 constexpr double kShortestText = 1.5;
-/// How long a text stands over a still picture at least, while the run goes on under it afterwards.
+/// The minimum time that a text is shown over a still picture before the run continues under it.
 constexpr double kStill = 0.9;
-/// How long a stretch takes in which nothing new happens, in seconds.
+/// How long a period in which nothing new happens takes, in seconds.
 constexpr double kSkipped = 0.25;
-/// The slowest and the fastest that messages travel, in logical seconds per second.
+/// The slowest and fastest speed for messages, in logical seconds per second.
 constexpr double kSlowMessages = 1.0 / 130;
 constexpr double kFastMessages = 1.0 / 20;
 constexpr double kFourHours = 14'400;
-/// The least and the most time for what happens between two texts, in seconds, and how much of it is the beginning if
-/// the middle is left out.
+/// The minimum and maximum time for what happens between two texts, in seconds, and how much of it goes to the
+/// beginning if the middle is skipped.
 constexpr double kShortestMove = 1.2;
 constexpr double kLongestMove = 8;
 constexpr double kBeginning = 0.6;
 
-/// Events that a viewer must be told of where no caption does it, with their weights: the heaviest are told first.
+/// Events that must be narrated if no caption covers them, with their weights: higher weights take priority.
 constexpr std::array<std::pair<std::uint16_t, int>, 6> kTurns{{{raft::mark::kLeader, 6},
                                                                {raft::mark::kCut, 5},
                                                                {raft::mark::kStop, 5},
@@ -48,7 +47,7 @@ constexpr std::array<std::pair<std::uint16_t, int>, 6> kTurns{{{raft::mark::kLea
 /// The same for runs without captions.
 constexpr std::array<std::pair<std::uint16_t, int>, 2> kMoreTurns{
     {{raft::mark::kDeleted, 5}, {raft::mark::kCommit, 2}}};
-/// With at most so many changes before the next caption, that caption is enough.
+/// With at most this many changes before the next caption, that caption is enough.
 constexpr std::size_t kSoon = 3;
 
 /// What a viewer can see of a server.
@@ -62,18 +61,18 @@ auto looksOf(const raft::Host& host) {
                       state.votesDenied.size(), next);
 }
 
-/// An event that changes something, and when what led to it set out.
+/// An event that changes something, and when its cause started.
 struct News {
     raft::EventIndex event = 0;
     raft::Time from = 0;
     raft::Time to = 0;
 };
 
-/// A text, the moment that it tells of, and its time.
+/// A text, the moment that it describes, and its timing.
 struct Beat {
     raft::EventIndex events = 0;
     SheetText text;
-    /// 0 for what the author says and for beginning and end, which are always told.
+    /// 0 for the author's texts, the beginning and the end, which are always shown.
     int weight = 0;
     /// The seconds for which the picture stands still.
     double still = 0;
@@ -128,7 +127,7 @@ public:
 
 private:
     // ---- What happens.
-    /// Where the story begins: with a leader in office, unless a caption tells of its election.
+    /// Where the story begins: with a leader already elected, unless a caption describes the election.
     [[nodiscard]] raft::EventIndex beginning() const {
         if (plan_.beginsThere || timeline_.stateAfter(plan_.from).leader() != 0)
             return plan_.from;
@@ -149,7 +148,7 @@ private:
         return false;
     }
 
-    /// Finds the events that change something, and those that nobody has seen yet.
+    /// Finds the events that change something, and those of a kind not shown yet.
     void findNews() {
         raft::Timeline::Visit visit = timeline_.visit();
         timeline_.move(visit, timeline_.branch(), begin_);
@@ -179,7 +178,7 @@ private:
         const bool isAction = record.kind == raft::EventKind::action;
         if (isAction)
             seen_.clear();
-        // What changes nothing is worth a look once: a message that is lost or refused, a late duplicate.
+        // An event that changes nothing is worth showing once: a lost or refused message, a late duplicate.
         const bool isInteresting = (record.marks & raft::mark::kInteresting) != 0;
         const bool isFirst =
             isMessage && isInteresting && seen_.insert({record.kind, sending.server, record.server}).second;
@@ -189,7 +188,7 @@ private:
             story_.hidden.insert(wayOf(record));
     }
 
-    // ---- What is told.
+    // ---- Narration.
     void addCaptions() {
         if (captions_.empty() || !isToldSoon(news_.begin())) {
             timeline_.seek(begin_);
@@ -202,7 +201,7 @@ private:
         }
     }
 
-    /// Tells what turns the run where no caption holds any more, or yet.
+    /// Narrates the run's turning points wherever no caption applies.
     void addTurns() {
         std::vector<Beat> turns;
         Captions shown;
@@ -227,7 +226,7 @@ private:
         std::stable_sort(beats_.begin(), beats_.end(),
                          [](const Beat& a, const Beat& b) { return a.events < b.events; });
     }
-    /// Drops the lightest turns of a long run, for which there is no time even if nothing else were told.
+    /// Drops the least important turning points of a long run, which would not fit even if nothing else were narrated.
     void dropHopeless(std::vector<Beat>& turns) const {
         const auto most = static_cast<std::size_t>(plan_.longest / kShortestText);
         if (plan_.speed || turns.size() <= most)
@@ -240,7 +239,7 @@ private:
         const raft::Bookmark* bookmark = shown.shown(timeline_);
         return bookmark == nullptr ? std::string() : bookmark->caption;
     }
-    /// An event in a few words; one of the whole cluster by the beginning of its sentence.
+    /// An event in a few words; for an event of the whole cluster, the beginning of its sentence.
     [[nodiscard]] std::string textOf(const ExplainedEvent& explained) const {
         if (explained.event.record.server != 0)
             return words_.headline(explained.headline);
@@ -248,7 +247,7 @@ private:
         return sentence.substr(0, std::min(sentence.find(": "), sentence.find_last_not_of('.') + 1));
     }
     [[nodiscard]] int weightOf(const raft::EventRecord& record) const {
-        // Blocked messages are a means to show something, which the captions tell.
+        // Blocked messages only serve to set up what the captions describe.
         const raft::PlacedAction* placed = timeline_.actionAt(record.index);
         if (placed != nullptr && (placed->action.as<raft::action::Block>() != nullptr ||
                                   placed->action.as<raft::action::Unblock>() != nullptr))
@@ -263,7 +262,7 @@ private:
             weigh(kMoreTurns);
         return weight;
     }
-    /// Whether a caption follows after so little that it tells of this event, too.
+    /// Whether a caption follows so soon that it covers this event too.
     [[nodiscard]] bool isToldSoon(std::vector<News>::const_iterator news) const {
         const auto next = std::find_if(captions_.begin(), captions_.end(),
                                        [&](const raft::Bookmark* each) { return each->events > news->event; });
@@ -274,7 +273,7 @@ private:
                announces((*next)->caption, timeline_.record(news->event), timeline_.present());
     }
 
-    /// Ends with what came of it; under the last caption, if that still holds.
+    /// Ends with the outcome, under the last caption if that still holds.
     void addEnd() {
         timeline_.seek(end_);
         const std::string outcome = outcomeOf(timeline_, begin_, book_, words_);
@@ -342,7 +341,8 @@ private:
         for (std::size_t i = 0; i < beats_.size(); ++i)
             beats_[i].moves = std::min(plan_.speed ? kFourHours : most, movesAfter(i, speed));
     }
-    /// Lets texts stand while the run goes on, by this share of that time. Nobody has less time to read.
+    /// Keeps texts up during playback, counting this share of that time as reading time. The total reading time does
+    /// not shrink.
     void setStills(double share, double times = 1) {
         for (Beat& beat : beats_) {
             const double reading = readingTimeOf(beat.text);
@@ -357,8 +357,8 @@ private:
         setMoves(plan_.speed.value_or(kOpeningSpeed));
         setStills(0);
     }
-    /// Finds the value between `low` and `high` at which the story takes so many seconds, if `apply` makes it longer
-    /// with growing values.
+    /// Finds the value between `low` and `high` at which the story takes this many seconds, assuming that larger values
+    /// make it longer through `apply`.
     template <class Apply>
     void reach(double seconds, double low, double high, const Apply& apply) {
         constexpr int kHalvings = 30;
@@ -375,7 +375,7 @@ private:
         prepare();
         if (plan_.speed)
             return;
-        // What the author did not say gives way first.
+        // Texts that are not the author's are dropped first.
         for (auto least = lightest(); length() > plan_.longest && least != beats_.end(); least = lightest()) {
             beats_.erase(least);
             prepare();
@@ -406,8 +406,8 @@ private:
         const raft::Moment now = timeline_.moment();
         story_.frames.push_back({now.events, now.time, speed_, story_.texts.size(), isSettled});
     }
-    /// Shows the present moment until so many more seconds have passed. Lost messages fade during that, or are gone
-    /// from the beginning.
+    /// Shows the current moment for this many more seconds. Lost messages fade during that time, or are hidden from the
+    /// start.
     void stay(double seconds, double lossesStay = kLossFades) {
         const double settled = (due_ + lossesStay) * plan_.rate;
         due_ += seconds;
@@ -440,7 +440,7 @@ private:
             addFrame();
         }
     }
-    /// The moment after so many seconds of these pieces.
+    /// The moment after this many seconds of these pieces.
     [[nodiscard]] raft::Time timeIn(const std::vector<Piece>& pieces, double seconds) const {
         for (const Piece& piece : pieces) {
             const double takes = secondsOf(piece, speed_);
@@ -468,12 +468,12 @@ private:
     raft::EventIndex begin_ = 0;
     raft::EventIndex end_ = 0;
     std::vector<News> news_;
-    /// Ends of messages that changed nothing since the last action: how they ended, senders and receivers.
+    /// Messages since the last action that changed nothing: how they ended, their senders and their receivers.
     std::set<std::tuple<raft::EventKind, raft::ServerId, raft::ServerId>> seen_;
     std::vector<Beat> beats_;
     /// What happens after each text.
     std::vector<std::vector<Piece>> pieces_;
-    /// How long the title stands there, and the speed of messages.
+    /// How long the title is shown, and the speed of messages.
     double opening_ = 0;
     double speed_ = kOpeningSpeed;
     /// How many seconds the frames should take so far.

@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-/// Videos that tell a run by its captions: what repeats itself passes quickly, and every text stays until it is read.
+/// Videos that narrate a run by its captions: repetitive parts pass quickly, and every text stays long enough to read.
 namespace scene {
 
 /// How long it takes to read a text, in seconds.
@@ -19,17 +19,17 @@ double readingTime(const std::string& text);
 
 /// What a story is made of.
 struct StoryPlan {
-    /// How many events have happened at its beginning and at its end, on the present branch.
+    /// The event counts at its beginning and end, on the current branch.
     raft::EventIndex from = 0;
     raft::EventIndex to = 0;
-    /// Whether it begins exactly there, instead of with a leader in office.
+    /// Whether it begins exactly there, instead of after a leader is elected.
     bool beginsThere = false;
-    /// The moment behind the title, with which it opens.
+    /// The moment shown behind the opening title.
     raft::EventIndex preview = 0;
     std::string title;
     /// Frames per second.
     int rate = 30;
-    /// The least and the most seconds that it should take, if there is no speed.
+    /// The minimum and maximum length in seconds, if no speed is set.
     double shortest = 20;
     double longest = 40;
     /// Logical seconds per second of video.
@@ -39,7 +39,7 @@ struct StoryPlan {
 /// The frames of a story, and what they show.
 struct Story {
     std::vector<VideoFrame> frames;
-    /// How many events have happened at its beginning and at its end, apart from its title.
+    /// The event counts at its beginning and end, not counting the title.
     raft::EventIndex from = 0;
     raft::EventIndex to = 0;
     /// The texts, by `VideoFrame::text` from 1 on.
@@ -48,8 +48,8 @@ struct Story {
     std::set<MessageWay> hidden{};
 };
 
-/// The story of a run. It takes longer than planned if its texts do. Moves the present moment of the timeline; all
-/// events up to the end must be known. Calls `goesOn` now and then, and stops early if it returns false.
+/// The story of a run. It is longer than planned if its texts need more time. Moves the current moment of the timeline;
+/// all events up to the end must be known. Calls `goesOn` periodically, and stops early if it returns false.
 Story storyOf(raft::Timeline& timeline, const StoryPlan& plan, const Words& words,
               const std::function<bool()>& goesOn = {});
 

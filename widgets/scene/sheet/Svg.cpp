@@ -35,7 +35,7 @@ std::string escaped(const std::string& text) {
 
 namespace {
 
-/// Two decimals are finer than anybody can see.
+/// Two decimals are finer than the eye can see.
 std::string number(double value) {
     const auto parts = static_cast<std::int64_t>(std::llround(value * 100));
     return (parts < 0 ? "-" : "") + raft::decimalText(static_cast<std::uint64_t>(std::abs(parts)), 100);
@@ -107,7 +107,7 @@ public:
         }
         static constexpr std::array kWeights{"400", "500", "600", "700"};
         static constexpr std::array kAnchors{"", " text-anchor=\"middle\"", " text-anchor=\"end\""};
-        // Whoever changes the text finds the new one in the same place.
+        // Anchor the text so that it stays in place if it is edited.
         const double before = text.anchor == Anchor::left     ? 0
                               : text.anchor == Anchor::middle ? text.width / 2
                                                               : text.width;

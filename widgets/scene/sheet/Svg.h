@@ -15,8 +15,8 @@ struct SvgWords {
     std::string title{};
     /// The name of a thing, which browsers show when the pointer is over it; may be empty.
     std::function<std::string(const Sheet::Hit& hit)> describe{};
-    /// What a thing is, as the id of its group: "server-S1". Without it, groups have no ids, so that several pictures
-    /// can stand on one page.
+    /// The id of an object's group: "server-S1". Without this function, groups have no ids, so that several pictures
+    /// can share one page.
     std::function<std::string(const Sheet::Hit& hit)> idOf{};
     /// A style sheet that precedes everything else, for example with the font.
     std::string style{};
@@ -29,7 +29,7 @@ struct SvgWords {
 std::string svg(const Sheet& sheet, const SvgWords& words, const std::optional<Size>& size = {},
                 const std::string& unit = {});
 
-/// Text for use in XML and HTML, in elements and in attributes.
+/// Escapes text for XML and HTML, in elements and in attributes.
 std::string escaped(const std::string& text);
 
 } // namespace scene

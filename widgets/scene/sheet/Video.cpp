@@ -47,7 +47,7 @@ private:
             addFrame(plan_.speed);
     }
 
-    /// Stays at each caption that was passed, at its own event.
+    /// Pauses at each caption that was passed, at the caption's own event.
     void stayAtCaptions(raft::EventIndex events) {
         for (; hasCaption() && plan_.captions[static_cast<std::size_t>(nextCaption_)] <= events; ++nextCaption_) {
             const raft::Moment reached = timeline_.moment();
@@ -63,7 +63,7 @@ private:
     void playByTime() {
         while (timeline_.moment().events < plan_.to && !isFull()) {
             const double speed = pace_.at(timeline_);
-            // A tick counts at most kLongestTick, so that a long frame takes several.
+            // A tick counts at most kLongestTick, so a long frame takes several ticks.
             for (double left = 1.0 / plan_.rate; left > 1e-9; left -= Pace::kLongestTick)
                 timeline_.seekTime(pace_.after(std::min(left, Pace::kLongestTick), timeline_), 0);
             if (timeline_.moment().events > plan_.to)

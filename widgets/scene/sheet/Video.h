@@ -9,26 +9,26 @@
 /// The moments of a video: which moment of a run each of its frames shows.
 namespace scene {
 
-/// The longest video, in frames: four hours at thirty a second.
+/// The longest video, in frames: four hours at thirty frames per second.
 inline constexpr std::size_t kLongestVideo = 432'000;
 
 /// How a run becomes a video.
 struct VideoPlan {
-    /// How many events have happened at its beginning and at its end, on the present branch.
+    /// The event counts at its beginning and end, on the current branch.
     raft::EventIndex from = 0;
     raft::EventIndex to = 0;
-    /// Frames a second.
+    /// Frames per second.
     int rate = 30;
     /// Logical seconds per second of video.
     double speed = kOpeningSpeed;
     bool skipsIdle = true;
     /// If above 0, every event takes this many seconds, whatever the speed.
     double eventTakes = 0;
-    /// How long the video stands still when a caption appears, and at its end, in seconds.
+    /// How long the video pauses when a caption appears, and at its end, in seconds.
     double captionPause = 2;
-    /// After how many events each caption appears, in order.
+    /// The event count at which each caption appears, in order.
     std::vector<raft::EventIndex> captions{};
-    /// The most frames. A longer video is cut off one frame later, so that callers notice.
+    /// The maximum number of frames. A longer video is cut off one frame later, so that callers notice.
     std::size_t mostFrames = kLongestVideo;
 };
 
@@ -40,18 +40,18 @@ struct VideoFrame {
     double speed = kOpeningSpeed;
     /// The number of the text that it shows, from 1; 0 for what just happened.
     std::size_t text = 0;
-    /// Whether the moment has stood there for so long that lost messages are gone.
+    /// Whether the moment has been shown long enough for lost messages to fade out.
     bool isSettled = false;
 
     friend bool operator==(const VideoFrame&, const VideoFrame&) = default;
 };
 
-/// The frames in order, with one too many if the video is longer than it may be. Moves the present moment of the
-/// timeline; all events up to the end must be known. Calls `goesOn` now and then, and stops early if it returns false.
+/// The frames in order, with one extra if the video exceeds the limit. Moves the current moment of the timeline; all
+/// events up to the end must be known. Calls `goesOn` periodically, and stops early if it returns false.
 std::vector<VideoFrame> framesOf(raft::Timeline& timeline, const VideoPlan& plan,
                                  const std::function<bool()>& goesOn = {});
 
-/// The shortest and the longest time for an event, in seconds, if every event takes the same.
+/// The shortest and longest time per event, in seconds, if all events take equally long.
 inline constexpr double kShortestEvent = 0.02;
 inline constexpr double kLongestEvent = 60;
 

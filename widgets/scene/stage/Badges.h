@@ -14,8 +14,8 @@ namespace scene {
 /// The conditions that have a sign.
 enum class BadgeKind : std::uint8_t {
     clock,    ///< its clock runs slower or faster than logical time
-    slowDisk, ///< its writes take long
-    fullDisk, ///< it can store nothing more
+    slowDisk, ///< its writes are slow
+    fullDisk, ///< it cannot store anything more
     blocked,  ///< messages that it sends or receives are blocked
     keys,     ///< what its state machine holds
 };

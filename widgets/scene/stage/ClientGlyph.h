@@ -5,7 +5,7 @@
 #include "widgets/scene/picture/Words.h"
 #include "widgets/scene/stage/StageLayout.h"
 
-/// Draws clients: quiet boxes beside the servers.
+/// Draws clients: muted boxes beside the servers.
 namespace scene {
 
 /// Draws a client, or all of them in one box.

@@ -44,7 +44,7 @@ public:
                     attempts.push_back({name(), term(withWord)});
             }
             attempts.push_back({name(), term(false)});
-            // Where a long name leaves no room for the term, a smaller one does.
+            // If a long name leaves no room for the term, try a smaller name.
             if (const Choice narrow = name(0.7); narrow.line.text == fact_.name)
                 attempts.push_back({narrow, term(false)});
         }
@@ -101,7 +101,7 @@ private:
         line.size = {34 * scale_ * share, 15 * scale_ * share};
         return {line, 0};
     }
-    /// The whole name in smaller letters rather than its beginning: "server-1" and "server-2" differ at the end.
+    /// Shrinks the name instead of truncating it: "server-1" and "server-2" differ at the end.
     Choice name(double share = 0.86) const {
         const double room = 2 * inner_ * share;
         Font font{fontSize(26, sizes_.texts.leastName), Weight::bold};

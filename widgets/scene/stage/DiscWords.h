@@ -30,7 +30,7 @@ std::vector<DiscLine> discWords(const ServerFact& fact, double radius, const Sta
 /// The word for a server's state: its role, or that it is stopped or paused.
 std::string roleWord(const ServerFact& fact, const Words& words);
 
-/// The word for a server that neither leads nor campaigns, by what it is to the cluster.
+/// The word for a server that is neither leader nor candidate, based on its membership.
 std::string membershipWord(Membership membership, const Words& words);
 
 /// The vote count of a candidate, like "3 of 9 ✓".

@@ -19,7 +19,7 @@ namespace {
 constexpr double kLoopGap = 0.2;
 /// The squares of the grid are about this large, in pixels.
 constexpr double kSquare = 14;
-/// The value at the grid's corners beyond the picture's border, where no side is.
+/// The value at grid points outside the picture, which belong to no side.
 constexpr double kNowhere = -1e9;
 
 bool isLoop(const std::vector<Point>& line) {
@@ -40,8 +40,7 @@ Point borderAhead(Point from, Point direction, Size size) {
     return {std::clamp(end.x, 0.0, size.width), std::clamp(end.y, 0.0, size.height)};
 }
 
-/// The direction in which a line arrives at its last point, taken over a longer piece so that a shaky hand does not
-/// matter.
+/// The direction of a line at its last point, measured over a longer piece so that a shaky hand does not matter.
 Point arrival(const std::vector<Point>& line) {
     constexpr double kPart = 40;
     for (std::size_t i = line.size() - 1; i > 0; --i) {
@@ -288,7 +287,7 @@ std::vector<Point> gentleCurve(Point one, Point other, double wave, Size size) {
 /// A curve through the two gaps between the sides; nothing if the ring of servers has more gaps, or if no such curve is
 /// clear of everything.
 std::optional<std::vector<Point>> curveThroughGaps(const StageFacts& facts, const StageLayout& layout, Size size) {
-    // The servers at each gap, that of the first side first.
+    // The two servers at each gap, starting with the one on the first side.
     std::vector<std::pair<Point, Point>> gaps;
     const std::size_t count = layout.seats.size();
     for (std::size_t i = 0; count > 1 && i < count; ++i) {

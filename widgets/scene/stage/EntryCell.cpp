@@ -26,7 +26,7 @@ static void drawFilled(Sketch& sketch, const Rect& cell, const TermColors& color
                faded(colors.ink, theme.outlined ? 1 : 0.55));
 }
 
-/// On paper, a faint grey would not show the term: a whole one stands inside the outline.
+/// On paper, a faint grey would not show the term, so draw the full grey inside the outline.
 static void drawOnPaper(Sketch& sketch, const Rect& cell, const TermColors& colors, Stroke rim) {
     sketch.box(cell.grown(-rim.width / 2), cornerOf(cell), {}, rim);
     sketch.box(cell.grown(-0.12 * cell.height), cornerOf(cell) / 2, colors.fill);
@@ -55,7 +55,7 @@ static void drawState(Sketch& sketch, const Rect& cell, const EntryFact& entry) 
 
 void drawEntry(Sketch& sketch, const Rect& cell, const EntryFact& entry, std::string_view label, Font font) {
     const Theme& theme = sketch.theme();
-    // Of this entry of somebody else's log, nobody says more than that it is there.
+    // An external log says only that this entry exists.
     if (entry.term == 0)
         return drawOpen(sketch, cell, {theme.faint, 1.4, {}}, {});
     const bool isOnPaper = theme.kind == ThemeKind::paper && entry.state != EntryState::lost;

@@ -6,7 +6,7 @@
 #include "widgets/scene/stage/Division.h"
 #include "widgets/scene/stage/StageLayout.h"
 
-/// Draws links between servers: faint, or marked if there is something remarkable.
+/// Draws links between servers: faint, or marked if something is unusual.
 namespace scene {
 
 /// The visible part of the link between two servers, from edge to edge.
@@ -19,7 +19,7 @@ void drawLinks(Sketch& sketch, const StageFacts& facts, const StageLayout& layou
 /// Draws a link that is selected or under the pointer.
 void drawChosenLink(Sketch& sketch, const StageLayout& layout, const Id& link, bool selected);
 
-/// Whether to draw links with nothing remarkable on them.
+/// Whether to draw links with nothing unusual on them.
 bool drawsPlainLinks(const StageFacts& facts);
 
 } // namespace scene

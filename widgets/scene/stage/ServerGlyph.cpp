@@ -67,7 +67,7 @@ DiscColors discColors(const ServerGlyph& glyph, const Theme& theme) {
     case RoleFact::follower:
         break;
     }
-    // A server that does not belong to the cluster stands back.
+    // A server that does not belong to the cluster is de-emphasized.
     if (!isMember(glyph.fact.membership))
         return {theme.stage, theme.soft, {theme.soft, std::max(theme.minimumLine, rim * 0.4), {}}};
     return {theme.stage, theme.ink, {term.line, rim, {}}};
@@ -212,7 +212,7 @@ void ServerGlyph::drawPips(Sketch& sketch) const {
         return;
     const Theme& theme = sketch.theme();
     const double reach = layout.sizes.pipRadius;
-    // Other people's servers often count from 0.
+    // External servers are often numbered from 0.
     const raft::ServerId shift = fact.name == "S" + std::to_string(fact.id - 1) ? 1 : 0;
     for (std::size_t i = 0; i < fact.votes.size(); ++i) {
         const VoteFact& vote = fact.votes[i];
@@ -269,7 +269,7 @@ void ServerGlyph::drawCount(Sketch& sketch) const {
     if (place.empty())
         return;
     sketch.show({Subject::votes, fact.id, 0, 0});
-    // On a cramped stage, the count stands between the servers: hide the links behind it.
+    // On a cramped stage, the count lies between the servers: hide the links behind it.
     if (layout.isCramped)
         sketch.box(around(place.center(), place.width, 0.8 * layout.sizes.texts.least), 4, sketch.theme().stage);
     sketch.centeredText(place.center(), text, {layout.sizes.texts.least, Weight::semiBold}, sketch.theme().ink);
@@ -295,7 +295,7 @@ ServerGlyph::Tail ServerGlyph::tail(const TextMeasure& measure) const {
     for (const EntryFact& entry : fact.tail)
         width = std::max(width, widthFor(std::to_string(entry.term)));
     const double room = width * std::max(1.0, std::floor(seat.tail.width / width + 0.01));
-    // The block, the dots and each entry have this width, but for entries with a label, if there is room for that.
+    // The block, the dots and each entry have this width, except for labelled entries if there is room.
     bool onlyTold = false;
     const auto widthOf = [&](const EntryFact& entry) {
         const double wanted = widthFor(labelOf(entry, onlyTold));
@@ -335,7 +335,7 @@ ServerGlyph::Tail ServerGlyph::tail(const TextMeasure& measure) const {
     const bool isWhole = first == 0 && !fact.hasMore;
     for (; first < fact.tail.size(); ++first)
         shown.cells.emplace_back(take(widthOf(fact.tail[first])), fact.tail[first]);
-    // Without room of their own, the dots stand close before the first entry.
+    // Without room of their own, the dots go just before the first entry.
     if (!isWhole && dots <= 0 && block <= 0 && !shown.cells.empty()) {
         const Rect& before = shown.cells.front().first;
         const double narrow = measure.width("…", font) + 1;

@@ -40,7 +40,7 @@ bool isAlike(const MessageFact& a, const MessageFact& b) {
     return a.from == b.from && a.to == b.to && a.shape == b.shape && a.term == b.term && a.entries == b.entries;
 }
 
-/// How much a message can change. Where messages overlap, the weightier one is drawn on top.
+/// How much a message can change. Where messages overlap, the one with the higher weight is drawn on top.
 int weightOf(MessageShape shape) {
     switch (shape) {
     case MessageShape::heartbeat:
@@ -144,7 +144,7 @@ private:
         }
         return places;
     }
-    /// The part of its way at which a message covers no entry, as close to `part` as possible.
+    /// The position along its route at which a message covers no entry, as close to `part` as possible.
     double freePart(const Route& route, double part, double reach) const {
         constexpr int kSteps = 20;
         const auto isFree = [&](double there) {
@@ -198,7 +198,7 @@ private:
         return std::move(sketch).layer(LayerKind::ground, true);
     }
 
-    /// The lines that would part the servers as a lesson asks.
+    /// The lines that would partition the servers as a lesson asks.
     std::vector<std::vector<Point>> wantedLines() const {
         if (frame_.options.lesson.wantedGroups.empty())
             return {};
@@ -215,7 +215,7 @@ private:
         return line;
     }
 
-    /// Whether a dot has its name beside it: among many dots, only the leader and the selected server have.
+    /// Whether a dot has its name beside it: among many dots, only the leader and the selected server do.
     bool isNamedBeside(const ServerFact& fact) const {
         constexpr std::size_t kFew = 5;
         const bool isChosen = frame_.selected && frame_.selected->server == fact.id;
@@ -243,7 +243,7 @@ private:
         return std::move(sketch).layer(LayerKind::bodies, true);
     }
 
-    /// The ends of logs, where they stand between the servers: those that a lesson points at, or the others.
+    /// The ends of logs, where they lie between the servers: either those that a lesson points at, or the others.
     Layer tails(bool isPointedAt) const {
         Sketch sketch = this->sketch();
         for (std::size_t i = 0; i < facts_.servers.size(); ++i) {
@@ -279,7 +279,7 @@ private:
         for (std::size_t i = 0; i < facts_.servers.size(); ++i)
             glyphAt(i).drawTimer(sketch);
         drawFlashes(sketch);
-        // Their marks come last: no ring may cross them.
+        // Draw the servers' marks last, so that no ring crosses them.
         for (std::size_t i = 0; i < facts_.servers.size(); ++i)
             glyphAt(i).drawDifference(sketch);
         return std::move(sketch).layer(LayerKind::timers, false);

@@ -31,7 +31,7 @@ constexpr std::size_t kMostCramped = 25;
 constexpr Size kLeastStage{590, 200};
 /// With more servers than this, a narrow stage has no room for their logs.
 constexpr std::size_t kMostWithTailsBelow = 7;
-/// A log's end of fewer entries would not show what differs.
+/// With fewer entries, the end of a log would not show the differences.
 constexpr std::size_t kFewestTailsBelow = 3;
 
 /// An axis-aligned ellipse.
@@ -67,13 +67,13 @@ struct Task {
     Rect area;
     TextSizes texts;
     Crowd crowd;
-    /// Whether neighbours stand as close together as a message between them allows.
+    /// Whether neighbours are as close together as a message between them allows.
     bool isTight = false;
     /// Whether the layout may be cramped, because nothing else needs the space between the servers.
     bool mayBeCramped = false;
-    /// How many times wider than high the ellipse may be.
+    /// The maximum ratio of the ellipse's width to its height.
     double flattest = 2.3;
-    /// Whether a table of logs stands beside the stage.
+    /// Whether there is a table of logs beside the stage.
     bool hasLogsBeside = false;
 
     friend bool operator==(const Task&, const Task&) = default;
@@ -367,8 +367,8 @@ std::optional<StageLayout> cramped(Task task, double low, double high) {
     return best;
 }
 
-/// On a narrow stage, such as a phone's, the logs below their servers: names, terms and logs matter more there than
-/// room for messages, which pass behind the servers.
+/// The layout for a narrow stage, such as a phone's, with the logs below their servers. Names, terms and logs matter
+/// more there than room for messages, which pass behind the servers.
 std::optional<StageLayout> withTailsBelow(Task task, double most) {
     const double least = kTermRadius * task.texts.unit;
     if (task.crowd.servers > kMostWithTailsBelow || most < least)
@@ -377,7 +377,7 @@ std::optional<StageLayout> withTailsBelow(Task task, double most) {
     std::optional<StageLayout> found;
     for (std::size_t cells = kTailCells + 1; !found && cells >= kFewestTailsBelow; --cells)
         found = largest(task, least, most, cells);
-    // More entries are worth a little of the discs.
+    // Accept slightly smaller discs in exchange for more entries.
     const double radius = found ? std::max(least, found->sizes.radius * 0.9) : 0;
     for (std::size_t more = kTailCells; found && more <= kMostTailEntries; ++more) {
         if (auto longer = tryRadius(task, radius, more); longer && more > found->tailCells)
@@ -417,7 +417,7 @@ StageLayout bestLayout(const Task& task) {
             continue;
         if (auto found = largest(task, steps[band - 1], high, 0))
             return *found;
-        // A term is worth more than the space around its server.
+        // Showing the term matters more than the space around its server.
         const bool isWindow =
             task.area.width >= kLeastStage.width * unit && task.area.height >= kLeastStage.height * unit;
         if (steps[band - 1] != kTermRadius * unit || !task.mayBeCramped || !isWindow)
@@ -546,7 +546,7 @@ StageLayout stageLayout(const StageFacts& facts, const ViewOptions& options, Siz
     task.crowd.greatestId = facts.servers.empty() ? 1 : facts.servers.back().id;
     StageLayout layout = cachedLayout(task);
     layout.corner = {0, 0, size.width / 3, task.area.top() + kCornerHeight * task.texts.least};
-    // The rules that are left out stand on some lines below the committed entries.
+    // The rules that are turned off take a few lines below the committed entries.
     if (!facts.mistakes.empty())
         layout.corner = {0, 0, size.width / 2, layout.corner.height + 4 * task.texts.least};
     layout.clients = std::move(withClients.clients);

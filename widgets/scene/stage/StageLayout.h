@@ -100,12 +100,13 @@ struct StageLayout {
 /// Places the clients in a column on the left of `area`, and removes that column from it.
 void placeClients(const StageFacts& facts, StageLayout& layout, Rect& area, const TextSizes& texts);
 
-/// What the rest of a sheet means for its stage.
+/// How the rest of a sheet affects its stage.
 struct StageSurroundings {
     /// Whether there is a table of logs. Then a narrow stage leaves out the ends of logs, which would take the room
     /// between the servers.
     bool hasLogs = false;
-    /// Whether the picture stands alone: then a message stands somewhere on its way where it covers nothing.
+    /// Whether this is a standalone picture: each message is then placed somewhere on its route where it covers
+    /// nothing.
     bool isStill = false;
     EntryLabels labels{};
 };

@@ -56,7 +56,7 @@ StageSizes stageSizes(double radius, const TextSizes& texts, const Crowd& crowd,
     sizes.tailFont = std::max(texts.least, std::min(sizes.scaled(13), 28.0));
     sizes.cell = {2 * sizes.tailFont, 1.7 * sizes.tailFont};
     sizes.tailsBelow = crowd.hasTailsBelow;
-    // The sign in a message of height 28 is 15 high, and should be as large as any text; a small stage leaves it out.
+    // In a message of height 28, the sign is 15 tall and should be as large as any text; a small stage omits it.
     const double forSign = std::min(texts.least * 28 / 15, std::min(area.width, area.height) * 0.09);
     sizes.glyph = std::max({28.0, forSign, std::min(sizes.scaled(28), 60.0)});
     sizes.track = sizes.glyph * 0.56;

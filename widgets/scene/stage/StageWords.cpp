@@ -20,7 +20,7 @@ namespace scene {
 
 namespace {
 
-/// Whether the way between two points crosses that between two others.
+/// Whether the segment between two points crosses the segment between two others.
 bool isCrossed(Point a, Point b, Point c, Point d) {
     const auto turn = [](Point p, Point q, Point r) { return (q.x - p.x) * (r.y - p.y) - (q.y - p.y) * (r.x - p.x); };
     return turn(a, b, c) * turn(a, b, d) < 0 && turn(c, d, a) * turn(c, d, b) < 0;
@@ -50,7 +50,7 @@ public:
             ServerGlyph{facts_.servers[i], layout_.seats[i], layout_, canvas_.words}.drawBadges(sketch_);
         if (const auto rings = majorityRingsPlace(facts_, layout_, canvas_.measure, canvas_.words))
             taken_.push_back(rings->whole);
-        // A lesson can stand still while a request is just leaving its client.
+        // A lesson can pause just as a request is leaving its client.
         for (const ClientSeat& client : layout_.clients) {
             const double reach = layout_.sizes.glyph * 0.75;
             const Point start{client.place.right() + reach, client.place.center().y};
@@ -173,7 +173,7 @@ private:
         return right - line.x;
     }
 
-    /// Says which rules are left out, and returns where the next line goes.
+    /// Lists the rules that are turned off, and returns where the next line goes.
     double drawMistakes(double y) {
         if (facts_.mistakes.empty())
             return y;
@@ -182,7 +182,7 @@ private:
         for (const MistakeFact& each : facts_.mistakes) {
             const std::string before = text.empty() ? "× " : " · ";
             text += before + mistakeWords(each, canvas_.words);
-            // In a small window, it is clear enough that no server is named.
+            // In a small window, omitting the server is clear enough for a mistake that all servers make.
             brief += before + (each.server.empty() ? canvas_.words.say(raft::mistakeOf(each.defect).mistake)
                                                    : mistakeWords(each, canvas_.words));
         }
@@ -193,16 +193,16 @@ private:
                font.size * 0.6;
     }
 
-    /// The lines of a text, and where they stand; none if there is no room for all of it.
+    /// The lines of a text and their positions; none if the whole text doesn't fit.
     struct Block {
         std::vector<std::string> lines;
         Point corner;
-        /// Whether they begin where they were to begin.
+        /// Whether the lines begin at the requested position.
         bool isUsual = false;
     };
 
-    /// Puts a text on one line, or on more if a server is in the way. Where that would cut it, it stands at the nearest
-    /// place with room for all of it.
+    /// Puts a text on one line, or on several if a server is in the way. If that would truncate it, the text moves to
+    /// the nearest place where all of it fits.
     Block blockOf(std::string_view text, Font font, const Rect& line) const {
         const double step = kLineSpacing * font.size;
         std::vector<std::string> lines = linesOf(
@@ -260,7 +260,7 @@ private:
 
     static Rect lineBelow(const Rect& line, double by) { return {line.x, line.y + by, line.width, line.height}; }
 
-    /// The text on a few lines of whole words, of which each has its room; none if it needs more.
+    /// The text wrapped at word boundaries onto a few lines, each with its own width; none if it needs more lines.
     template <typename Room>
     std::vector<std::string> linesOf(std::string_view text, Font font, const Room& roomOf) const {
         constexpr std::size_t kMostLines = 5;
@@ -276,7 +276,7 @@ private:
         return text.empty() ? lines : std::vector<std::string>();
     }
 
-    /// The longest beginning of the text, in whole words, that fits into `room`.
+    /// The longest prefix of the text, in whole words, that fits into `room`.
     std::string_view wordsThatFit(std::string_view text, Font font, double room) const {
         std::string_view fitting;
         for (std::size_t end = 0; end < text.size();) {
@@ -323,7 +323,7 @@ private:
         return elided(canvas_.measure, names, font, room);
     }
 
-    /// Names the sides that there will be with the line that is being drawn, beside its end.
+    /// Labels the sides that the line being drawn would create, beside its end.
     void drawPreview() {
         const auto sides = partedBy(layout_, frame_.partingLine, canvas_.size);
         if (sides[0].empty() || sides[1].empty())

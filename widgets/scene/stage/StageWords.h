@@ -19,7 +19,7 @@ raft::Text stageHint(const StageFacts& facts);
 /// "2 of 5 running".
 std::array<std::string, 2> sideWords(const StageFacts& facts, std::size_t number, const Words& words);
 
-/// A rule that is left out, as one says it: "S3: A heartbeat clears its vote".
+/// A rule that is turned off, in words: "S3: A heartbeat clears its vote".
 std::string mistakeWords(const MistakeFact& fact, const Words& words);
 
 } // namespace scene

@@ -6,7 +6,7 @@
 #include <array>
 #include <cctype>
 
-// Looks for the short form of each command in the text, instead of reading the text.
+// Searches the text for the short form of each command, instead of parsing the text.
 
 namespace scene {
 
@@ -22,7 +22,7 @@ ToldCommands::ToldCommands(const std::string& text) : text_(text) {
     }
 }
 
-/// Whether a text has these words, and not only as a part of others.
+/// Whether a text contains these words, and not just as parts of longer words.
 static bool hasWords(const std::string& text, const std::string& words) {
     const auto isLetter = [&text](std::size_t at) {
         return at < text.size() && std::isalnum(static_cast<unsigned char>(text[at])) != 0;

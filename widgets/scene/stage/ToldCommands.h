@@ -7,7 +7,7 @@
 #include <string>
 #include <utility>
 
-/// Finds the log entries that a text speaks of, so that the picture beside it names their commands.
+/// Finds the log entries that a text mentions, so that the picture beside it can show their commands.
 namespace scene {
 
 /// An entry's term and command, as cells show them where there is room: "2 x=1".
@@ -27,17 +27,17 @@ private:
     std::string text_;
 };
 
-/// What the end of a log says of an entry besides its term.
+/// What the end of a log shows for an entry besides its term.
 struct EntryLabel {
     std::string text;
-    /// Whether its own command is told. The labels of the others are shown if there is room for all.
+    /// Whether its command is mentioned. Other entries' labels are shown only if all of them fit.
     bool isTold = false;
 };
 
-/// Labels by server and index. All other entries have their term alone.
+/// Labels by server and index. All other entries show only their term.
 using EntryLabels = std::map<std::pair<raft::ServerId, raft::Index>, EntryLabel>;
 
-/// The labels of all commands at the ends of logs; none if no text speaks of any of them.
+/// The labels of all commands at the ends of logs; none if no text mentions any of them.
 EntryLabels labelsOf(const raft::Cluster& cluster, const ToldCommands& told);
 
 /// The commands of all entries at the ends of logs, without their terms.

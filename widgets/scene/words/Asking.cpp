@@ -3,11 +3,11 @@
 
 #include "widgets/scene/words/Describe.h"
 
-// The core answers; here is only what is worth asking.
+// The core provides the answers; this file only decides what is worth asking.
 
 namespace scene {
 
-/// Whether the thing may be as nobody expects, so that its question is worth asking.
+/// Whether the object may be in an unexpected state, so that its question is worth asking.
 static bool isPuzzling(const raft::Cluster& cluster, const Id& id, const raft::Diagnosis& answer) {
     const raft::Host* host = cluster.findHost(id.server);
     if (id.subject == Subject::entry)

@@ -17,8 +17,8 @@ struct Question {
     std::string answer;
 };
 
-/// What people may ask about a thing now, the likeliest first; about nothing in particular, why nobody leads. What goes
-/// as expected raises no question.
+/// The questions that the user may have about an object now, likeliest first; without an object, why there is no
+/// leader. Expected behaviour raises no question.
 std::vector<Question> questionsAbout(const raft::Cluster& cluster, const Id& id, const Words& words);
 
 } // namespace scene

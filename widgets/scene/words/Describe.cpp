@@ -47,7 +47,7 @@ public:
         return *facts_;
     }
 
-    /// A server in an introduction, which has no words yet for the rest.
+    /// Describes a server in an introduction, using only the concepts revealed so far.
     std::string revealed(const ServerFact& fact) const {
         Clauses line(words_);
         line.addSpoken(fact.name);
@@ -74,7 +74,7 @@ public:
             line.addSpoken(term(fact.term));
         if (fact.health == Health::paused)
             line.addSpoken(roleWord(running(fact), words_));
-        // A follower is called so instead.
+        // For a running follower, the membership word has already replaced the role.
         if (!isMember(fact.membership) && (fact.role != RoleFact::follower || fact.health == Health::stopped))
             line.addSpoken(membershipWord(fact.membership, words_));
         if (fact.votedFor != 0)
@@ -379,7 +379,7 @@ private:
 } // namespace
 
 std::optional<raft::Diagnosis> answerAbout(const raft::Cluster& cluster, const Id& id) {
-    // Why guests do what they do, only their own log can tell.
+    // Only an external server's own log can explain its behaviour.
     if (cluster.hasGuests())
         return std::nullopt;
     const raft::Host* host = cluster.findHost(id.server);
@@ -413,7 +413,7 @@ std::string describe(const Frame& frame, const Id& id, const Words& words) {
 }
 
 std::string describe(const Frame& frame, std::optional<StageFacts>& facts, const Id& id, const Words& words) {
-    // An introduction has no words yet for anything else.
+    // An introduction has not revealed anything else yet.
     if (frame.options.lesson.reveals && id.subject != Subject::server)
         return {};
     const Formatter speaker(frame, facts, words);

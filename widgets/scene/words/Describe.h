@@ -19,11 +19,11 @@ std::string describe(const Frame& frame, const Id& id, const Words& words);
 std::string describe(const Frame& frame, std::optional<StageFacts>& facts, const Id& id, const Words& words);
 
 /// Everything on the stage that can be described, in reading order: what is committed, the sides of a partition, each
-/// server with its votes, lost entries, clients, messages by id, remarkable links.
+/// server with its votes, lost entries, clients, messages by id, unusual links.
 std::vector<Id> spokenIds(const Frame& frame);
 
-/// The answer to the likely question about a thing: why an entry is not committed, a client has no answer, a server
-/// does not campaign; or, about nothing in particular, why nobody leads. None if there is nothing to ask.
+/// The answer to the likely question about an object: why an entry is not committed, a client has no answer, or a
+/// server does not campaign; without an object, why there is no leader. None if there is nothing to ask.
 std::optional<raft::Diagnosis> answerAbout(const raft::Cluster& cluster, const Id& id);
 
 /// The kind of a message in the paper's terms: "AppendEntries" or "reply to AppendEntries".

@@ -113,7 +113,7 @@ constexpr std::array kWords{
                   "check-quorum", 14},
 };
 
-/// True for a letter, a digit or a hyphen. Of what is not ASCII, quotation marks and dashes are none.
+/// True for a letter, a digit or a hyphen. Non-ASCII characters count too, except quotation marks and dashes.
 bool isPartOfWord(std::string_view text, std::size_t position) {
     const auto codeAt = [text](std::size_t at) { return static_cast<unsigned char>(text[at]); };
     const unsigned char code = codeAt(position);

@@ -124,7 +124,7 @@ std::string actionWords(raft::Action action, const raft::Cluster& cluster, const
     FieldWords values(cluster, words);
     return visit(
         [&](auto& each) {
-            // What is said of a guest is no order.
+            // A report about an external server is not a command.
             if constexpr (!raft::OneOf<std::remove_reference_t<decltype(each)>, raft::action::Observe>)
                 raft::fields(values, each);
             return words.say({each.kOrder, values.values()});

@@ -20,7 +20,7 @@ std::string partitionWords(const std::vector<std::vector<raft::ServerId>>& group
 /// A load in brief: "no load", "40 commands a second, 3 clients".
 std::string loadWords(const raft::Load& load, const Words& words);
 
-/// The name of the weather at `position` in raft::weatherNames(): "none", "moderate", "heavy".
+/// The name of the random fault level at `position` in raft::weatherNames(): "none", "moderate", "heavy".
 std::string weatherWords(std::size_t position, const Words& words);
 
 /// The text with a capital first letter.

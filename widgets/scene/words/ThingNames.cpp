@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <array>
 
-// The kind of thing, then the servers and numbers that tell it from others.
+// The kind of object, then the servers and numbers that distinguish it from others.
 
 namespace scene {
 
@@ -17,7 +17,7 @@ static constexpr std::array<const char*, 39> kKinds{
     "side",       "operation", "value",      "witness",   "caption",     "control",    "mistake"};
 static_assert(static_cast<std::size_t>(Subject::mistake) + 1 == kKinds.size());
 
-/// A name without characters that programs take for something else; letters of all languages stay.
+/// A name without characters that are special to other programs; letters of all languages are kept.
 static std::string simple(std::string name) {
     std::replace_if(
         name.begin(), name.end(),

@@ -6,7 +6,7 @@
 
 #include <string>
 
-/// Names for the things of a picture that programs read.
+/// Machine-readable names for the objects in a picture.
 namespace scene {
 
 /// What a thing is, in letters, digits and hyphens: "server-S1", "message-AppendEntries-S1-S2", "entry-S1-3". Empty for

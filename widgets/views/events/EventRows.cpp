@@ -8,7 +8,7 @@
 
 namespace raftarium {
 
-/// The interesting events of the course that is shown, as far as it is known.
+/// The interesting events of the shown BranchVersion, as far as it is known.
 const std::vector<raft::EventIndex>& EventRows::interesting() const {
     const raft::Timeline& timeline = session_.timeline();
     if (course_ != timeline.course())
@@ -20,7 +20,7 @@ const std::vector<raft::EventIndex>& EventRows::interesting() const {
     return interesting_;
 }
 
-/// Keeps the events that the course shares with the previous one; all others are read again.
+/// Keeps the events that this BranchVersion shares with the previous one; all others are read again.
 void EventRows::changeCourse() const {
     const raft::Timeline& timeline = session_.timeline();
     scanned_ = std::min(scanned_, timeline.sharedWith(course_));

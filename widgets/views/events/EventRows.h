@@ -41,7 +41,7 @@ private:
     bool interestingOnly_ = false;
     /// An event that is listed without being interesting.
     std::optional<raft::EventIndex> extra_;
-    /// The course whose events were read.
+    /// The BranchVersion whose events were read.
     mutable raft::Course course_;
     /// The interesting events among its first `scanned_` events.
     mutable std::vector<raft::EventIndex> interesting_;

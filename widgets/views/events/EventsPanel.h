@@ -12,7 +12,7 @@ class EventsPanel : public QWidget {
     Q_OBJECT
 
 public:
-    /// All must outlive it.
+    /// The arguments must outlive this object.
     EventsPanel(const Session& session, const Player& player, scene::EventBook& book, const ViewState& view,
                 QWidget* parent = nullptr);
 

@@ -273,11 +273,12 @@ void EventsView::paintRow(QPainter& painter, std::size_t row, const Columns& col
     text(columns.right - sectionWidth - 1, columns.right + 1, section, QFont::Normal, theme.soft, Qt::AlignRight);
 }
 
-/// The line's number, marked where a caption says what is wrong there, and the line as it was printed.
+/// Paints the line number, marked if a caption reports an error there, and the line as it was printed.
 void EventsView::paintLine(QPainter& painter, const raft::Observation& said, const QRect& place, bool isPresent) const {
     const scene::Theme& theme = view_.theme();
-    // One line can tell of several events: a server is back, and in which state. The later ones say what it means, as
-    // does what no line says, but follows from this one: that a message which arrives was sent.
+    // One line can describe several events, for example that a server restarted, and in which state. The later events
+    // show their meaning instead of the line. So do events that are only inferred from it, such as the sending of a
+    // message that arrives.
     const std::size_t row = *rowAt(place.center().y());
     const raft::Observation* before = row == 0 ? nullptr : lineOf(row - 1);
     const bool isFirst = !said.text.empty() && (!before || before->line != said.line || before->text.empty());

@@ -22,7 +22,7 @@ class EventsView : public QAbstractScrollArea {
     Q_OBJECT
 
 public:
-    /// All must outlive it.
+    /// The arguments must outlive this object.
     EventsView(const Session& session, const Player& player, scene::EventBook& book, const ViewState& view,
                QWidget* parent = nullptr);
 
@@ -79,7 +79,7 @@ private:
     void follow();
     void showRow(std::size_t row);
     void paintRow(QPainter& painter, std::size_t row, const Columns& columns) const;
-    /// The line of the log behind a row; null for an event that comes from none.
+    /// The log line for a row; null if its event does not come from a line.
     [[nodiscard]] const raft::Observation* lineOf(std::size_t row) const;
     void paintLine(QPainter& painter, const raft::Observation& said, const QRect& place, bool isPresent) const;
     [[nodiscard]] std::optional<std::size_t> rowAt(int y) const;

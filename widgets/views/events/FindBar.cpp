@@ -95,7 +95,7 @@ void FindBar::begin(int step) {
 }
 
 void FindBar::searchOn() {
-    // A run whose future is hidden loses rows when somebody goes back.
+    // While the future is hidden, the list loses rows when the user goes back.
     const std::size_t count = events_.rows().count();
     left_ = std::min(left_, count);
     QElapsedTimer spent;

@@ -64,7 +64,7 @@ LinesPanel::LinesPanel(Session& session, const Player& player, scene::EventBook&
 }
 
 void LinesPanel::resizeEvent(QResizeEvent* event) {
-    // Where the panel is low, the lines need the height more.
+    // In a short panel, the lines need the height more.
     constexpr int kRows = 17;
     summary_->setWordWrap(height() >= kRows * fontMetrics().lineSpacing());
     QWidget::resizeEvent(event);

@@ -15,18 +15,18 @@ namespace raftarium {
 class ElidedLabel;
 class FindBar;
 
-/// The lines of a log that say something, under what the whole log tells and lacks. The line that made the present
-/// moment is marked; pressing another one goes there.
+/// The meaningful lines of a log, below a summary of what the log contains and lacks. The line for the current moment
+/// is marked; clicking a different line goes there.
 class LinesPanel : public QWidget {
     Q_OBJECT
 
 public:
-    /// All must outlive it.
+    /// The arguments must outlive this object.
     LinesPanel(Session& session, const Player& player, scene::EventBook& book, const ViewState& view,
                QWidget* parent = nullptr);
 
     [[nodiscard]] EventsView& list() const { return *list_; }
-    /// Sets what the heading says of the log.
+    /// Sets the log summary in the heading.
     void setSummary(const QString& summary);
     /// Opens the field that finds text in the lines.
     void find();
@@ -34,7 +34,7 @@ public:
 signals:
     /// The user wants to see the next wrong step.
     void nextWanted();
-    /// The user wants to see how correct servers go on from here.
+    /// The user wants to see how correct servers would continue from here.
     void goOnWanted();
 
 protected:
@@ -49,7 +49,7 @@ private:
     QPushButton* next_;
     QToolButton* goOn_;
     FindBar* find_;
-    /// The present line, where the list has no room for all of it.
+    /// Shows the current line in full if it doesn't fit in the list.
     QPlainTextEdit* whole_;
     EventsView* list_;
 };

@@ -8,7 +8,7 @@
 
 #include <algorithm>
 
-// A line has three parts where it names its term: what is before, the term, and the rest.
+// A line that names its term has three parts: the text before the term, the term, and the rest.
 
 namespace raftarium {
 

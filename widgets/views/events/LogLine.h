@@ -10,8 +10,8 @@ class QRect;
 /// A line of another program's log, as one row.
 namespace raftarium {
 
-/// Draws as much of a line as fits, in the painter's font and pen, from where it begins to say something. The term that
-/// it tells has the colour that it has on the stage.
+/// Draws as much of a line as fits, in the painter's font and pen, starting where its meaningful part begins. Its term
+/// has the same colour as on the stage.
 void drawLogLine(QPainter& painter, const QRect& box, const raft::Observation& said, const scene::Theme& theme);
 
 } // namespace raftarium

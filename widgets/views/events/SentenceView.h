@@ -24,7 +24,7 @@ class SentenceView : public QLabel {
     Q_OBJECT
 
 public:
-    /// All must outlive it.
+    /// The arguments must outlive this object.
     SentenceView(const Session& session, const Player& player, scene::EventBook& book, const ViewState& view,
                  QWidget* parent = nullptr);
 

@@ -12,7 +12,7 @@ class ClientsView : public OverTimeView {
     Q_OBJECT
 
 public:
-    /// All must outlive it.
+    /// The arguments must outlive this object.
     ClientsView(Session& session, Player& player, ViewState& view, QWidget* parent = nullptr);
 
     [[nodiscard]] QString describe(const scene::Id& id) override;

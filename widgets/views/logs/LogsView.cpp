@@ -64,9 +64,9 @@ std::vector<AccessibleItem> LogsView::findItems() const {
 }
 
 QSize LogsView::sizeHint() const {
-    // High enough for the rows of up to kMostServers servers, the header, and the scroll bar below.
+    // Tall enough for the rows of up to kMostServers servers, the header, and the scroll bar below.
     scene::Canvas area = view_.canvasFor(*viewport());
-    // Ignore that the view may be low now: without room, the picture leaves out the committed row.
+    // Ignore the view's current height: if it is too short, the picture leaves out the committed row.
     area.size.height = std::max(area.size.height, 1000.0);
     const scene::LogGeometry geometry = scene::logGeometry(frame(), {}, area);
     const double rows =
@@ -201,7 +201,7 @@ void LogsView::chooseBeside(int servers, int indices) {
 }
 
 void LogsView::wheelEvent(QWheelEvent* event) {
-    // Logs are wide but rarely high: if all rows fit, a vertical wheel scrolls sideways.
+    // Logs are wide but rarely tall: if all rows fit, a vertical wheel scrolls sideways.
     const bool sideways = verticalScrollBar()->maximum() == 0 && event->angleDelta().x() == 0;
     if (!sideways) {
         QAbstractScrollArea::wheelEvent(event);

@@ -21,7 +21,7 @@ class LogsView : public QAbstractScrollArea {
     Q_OBJECT
 
 public:
-    /// All must outlive it.
+    /// The arguments must outlive this object.
     LogsView(const Session& session, const Player& player, ViewState& view, const scene::FrameMaker& frames,
              QWidget* parent = nullptr);
 

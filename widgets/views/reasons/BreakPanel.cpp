@@ -106,7 +106,7 @@ void BreakPanel::resizeEvent(QResizeEvent* event) {
     auto* card = findChild<QWidget*>(QStringLiteral("mistakeCard"));
     card->setMaximumWidth(isBeside ? kCard : QWIDGETSIZE_MAX);
     card->setMinimumWidth(isBeside ? kCard : 0);
-    // The list names the promise, too.
+    // The list also names the safety property.
     cost_->setVisible(isBeside);
 }
 

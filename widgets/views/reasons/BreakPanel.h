@@ -10,7 +10,7 @@ class QComboBox;
 class QLabel;
 class QPushButton;
 
-/// Leaves rules out, to see what they are for.
+/// Turns rules off, to show what they are for.
 namespace raftarium {
 
 class ThrottledUpdate;
@@ -39,13 +39,13 @@ private:
     scene::MistakePageFrame frame_;
 };
 
-/// Lists every rule of the paper with the mistakes that leave it out. The chosen one is explained on a card, which
-/// makes it: from the present moment on, in a new cluster, or in the scenario that shows what it costs.
+/// Lists every rule of the paper with the mistakes that leave it out. A card explains the selected mistake and can turn
+/// it on: from the current moment, in a new cluster, or in the scenario that shows its consequences.
 class BreakPanel : public QWidget {
     Q_OBJECT
 
 public:
-    /// All must outlive it.
+    /// The arguments must outlive this object.
     BreakPanel(Session& session, const Player& player, const ViewState& view, QWidget* parent = nullptr);
 
     [[nodiscard]] MistakePageView& page() const { return *page_; }

@@ -40,7 +40,7 @@ QString meaningOf(const QString& word) {
         QStringList forms{basic};
         if (*entry.forms != 0)
             forms += translatedTemplate(entry.forms).split(QLatin1Char(' '));
-        // A capital letter can be due to the beginning of a sentence, a small one cannot: "stimmen" is not "Stimmen".
+        // A capital letter may just start a sentence, but a lower-case one is significant: "stimmen" is not "Stimmen".
         if (!forms.contains(word) && !forms.contains(word[0].toLower() + word.mid(1)))
             continue;
         lastLesson = entry.lesson;
@@ -84,7 +84,7 @@ static QString wordIn(const QLabel& label, QPoint place) {
     return cursor.selectedText();
 }
 
-/// The text of a cell in a list or table, with the meaning of the first word that has one; empty if none has.
+/// The text of a cell in a list or table, with the meaning of its first glossary word; empty if it has none.
 static QString meaningIn(const QAbstractItemView& view, QPoint place) {
     const QModelIndex index = view.indexAt(place);
     const QString text = index.data().toString();

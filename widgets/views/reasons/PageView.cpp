@@ -12,7 +12,7 @@
 #include <algorithm>
 #include <cmath>
 
-// The picture is drawn anew only when its width or its content changes.
+// The picture is redrawn only when its width or its content changes.
 
 namespace raftarium {
 

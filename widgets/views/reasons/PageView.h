@@ -15,14 +15,15 @@ class QScrollArea;
 /// A page of text, as a picture whose lines can be chosen.
 namespace raftarium {
 
-/// Shows a picture as high as its content. The pointer or the arrow keys and Enter choose its lines.
+/// Shows a picture as tall as its content. Its lines are chosen with the pointer, or with the arrow keys and Enter.
 class PageView : public QWidget {
     Q_OBJECT
 
 public:
     explicit PageView(const ViewState& view);
 
-    /// Puts the page into an area, which scrolls to the line that the keyboard selects. All must outlive it.
+    /// Puts the page into an area, which scrolls to the line that the keyboard selects. The arguments must outlive this
+    /// object.
     void showIn(QScrollArea& area, const Session& session, const Player& player);
 
     [[nodiscard]] const scene::Picture& picture() const { return picture_; }
@@ -37,7 +38,7 @@ protected:
     /// What a tool tip says about the line under the pointer, if there is one.
     [[nodiscard]] virtual QString tipFor(const std::optional<scene::Id>& id) const = 0;
 
-    /// Draws the page anew at its present width.
+    /// Redraws the page at its current width.
     void fit();
     void paintEvent(QPaintEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;

@@ -8,11 +8,11 @@
 #include <QContextMenuEvent>
 #include <QMenu>
 
-// Counting how often the rules of a long run acted takes a while, so it is done in parts.
+// Counting how often each rule fired in a long run takes a while, so it is done in chunks.
 
 namespace raftarium {
 
-/// How many events to count at a time: that takes some ten milliseconds.
+/// How many events to count at a time: about ten milliseconds' worth.
 static constexpr std::size_t kAtOnce = 20'000;
 
 RulePageView::RulePageView(const ViewState& view) : PageView(view) { setObjectName(QStringLiteral("rulePage")); }
@@ -31,7 +31,7 @@ void RulePageView::choose(const scene::Id& id) {
         emit originWanted(*variable);
 }
 
-/// The menu of a rule leads to the next time that it acts, and to its lesson.
+/// A rule's menu leads to the next time that it fires, and to its lesson.
 void RulePageView::contextMenuEvent(QContextMenuEvent* event) {
     const auto thing = picture().hitTest(event->x(), event->y());
     if (!thing || thing->subject != scene::Subject::rule)

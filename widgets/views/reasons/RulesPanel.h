@@ -49,7 +49,7 @@ class RulesPanel : public QScrollArea {
     Q_OBJECT
 
 public:
-    /// All must outlive it.
+    /// The arguments must outlive this object.
     RulesPanel(Session& session, const Player& player, scene::EventBook& book, const ViewState& view,
                QWidget* parent = nullptr);
 

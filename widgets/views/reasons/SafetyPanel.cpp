@@ -71,14 +71,14 @@ void SafetyPanel::setSummary(const QString& summary) {
     updater_->ask();
 }
 
-/// What the log tells; and if no server ever says all of its state, the line that does.
+/// Shows what the log contains and, if no server ever logs its full state, a log line that would.
 void SafetyPanel::showSummary() {
     constexpr std::uint8_t kWanted = raft::part::kAll & ~raft::part::kLastApplied;
     const auto& hosts = session_.shownEnd().hosts();
     const bool isWhole = std::all_of(hosts.begin(), hosts.end(), [](const raft::Host& host) {
         return !host.isGuest() || (host.knowledge->parts & ~host.knowledge->follows & kWanted) == kWanted;
     });
-    // The manual has it for five languages.
+    // The manual has this line for five languages.
     static const QString line = QStringLiteral(
         R"({"server": 1, "role": "leader", "currentTerm": 3, "votedFor": 1, "log": [1, 1, 3], "commitIndex": 2})");
     const QString advice =
@@ -88,7 +88,7 @@ void SafetyPanel::showSummary() {
     summary_->setText(told_.toHtmlEscaped() + (isWhole ? QString() : advice));
 }
 
-/// The wrong steps so far and those to come, each a link.
+/// Lists the wrong steps, past and future, each as a link.
 void SafetyPanel::showLog() {
     const scene::Theme& theme = view_.theme();
     const std::vector<const raft::Bookmark*> wrong = raft::wrongSteps(session_.timeline());
@@ -118,7 +118,7 @@ void SafetyPanel::refresh() {
         return showLog();
     }
     const std::vector<raft::Violation> broken = session_.violations();
-    // A user who has just left out a rule has scrolled far down: show what that led to.
+    // A user who has just turned off a rule has scrolled far down: show the result.
     if (!broken.empty() && card_->isHidden())
         showVerdict();
     heading_->setText((session_.timeline().safety().isUnknown()

@@ -13,23 +13,23 @@ class QFrame;
 class QLabel;
 class QPushButton;
 
-/// Whether the run keeps what Raft promises.
+/// Whether the run upholds Raft's safety properties.
 namespace raftarium {
 
 class ThrottledUpdate;
 
-/// Shows the five properties of Figure 3 and linearizability at the present moment. A broken one is on a card with its
-/// witnesses and the rule that was left out. Of a log, it lists the wrong steps, and says what its lines do not tell.
+/// Shows the five properties of Figure 3 and linearizability at the current moment. A broken one is on a card with its
+/// witnesses and the rule that was turned off. For a log, it lists the wrong steps and what the lines don't reveal.
 class SafetyPanel : public QScrollArea {
     Q_OBJECT
 
 public:
-    /// All must outlive it.
+    /// The arguments must outlive this object.
     SafetyPanel(Session& session, scene::EventBook& book, const ViewState& view, QWidget* parent = nullptr);
 
     /// Scrolls to the result: the broken property, or that all hold.
     void showVerdict();
-    /// What the lines of a log tell, and what they do not.
+    /// Sets the summary of what a log's lines contain and lack.
     void setSummary(const QString& summary);
 
 signals:

@@ -124,7 +124,7 @@ void WhyPanel::refresh() {
     layOutNow();
 }
 
-/// Gives every text its new height at once: a layout that comes a moment later would paint them over each other.
+/// Resizes every text immediately: with a deferred layout, they would be painted over each other.
 void WhyPanel::layOutNow() {
     QWidget* inside = widget();
     inside->layout()->activate();
@@ -142,7 +142,7 @@ void WhyPanel::showBeginning() {
     layOutNow();
 }
 
-/// Shows the rule of the sentence on top with its text. A click on one of the other rules shows the text of that one.
+/// Shows the sentence's rule on top, with its text. A click on one of the other rules shows that rule's text.
 void WhyPanel::showRules(const std::vector<raft::Rule>& rules) {
     if (rules == shownRules_)
         return;

@@ -22,7 +22,7 @@ class WhyPanel : public QScrollArea {
     Q_OBJECT
 
 public:
-    /// All must outlive it.
+    /// The arguments must outlive this object.
     WhyPanel(const Session& session, scene::EventBook& book, const ViewState& view, QWidget* parent = nullptr);
 
     /// The visible sentences, for the clipboard.
@@ -34,7 +34,7 @@ public:
 signals:
     /// The user asked to go to just after this event.
     void eventWanted(raft::EventIndex event);
-    /// The user asked where a value came from that this event replaced.
+    /// The user asked for the origin of a value that this event replaced.
     void originWanted(raft::EventIndex event, const raft::Variable& variable);
     /// The user wants the lesson about the event's rule.
     void lessonWanted(std::uint32_t number);

@@ -133,7 +133,7 @@ AccessibleItems::AccessibleItems(QWidget& view, const Session& session, const Pl
     , player_(player)
     , find_(std::move(find))
     , choose_(std::move(choose)) {
-    // Qt may have created and kept an interface while the view was being constructed. That one knows no items.
+    // Qt may have created and cached an interface while the view was being constructed. That interface has no items.
     if (QAccessibleInterface* plain = QAccessible::queryAccessibleInterface(&view))
         QAccessible::deleteAccessibleInterface(QAccessible::uniqueId(plain));
     connect(&session, &Session::momentChanged, this, [this] {

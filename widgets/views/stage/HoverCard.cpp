@@ -57,7 +57,7 @@ void HoverCard::showNow() {
         return;
     player_.hold(this);
     setText(words);
-    // As wide as the text, up to a width that is easy to read; then as high as needed.
+    // As wide as the text, up to a width that is easy to read; then as tall as needed.
     const QMargins inner = contentsMargins();
     const int line = fontMetrics().horizontalAdvance(words) + inner.left() + inner.right() + 2;
     setFixedWidth(std::min({line, kWidest, parentWidget()->width() - 2 * kDistance}));

@@ -12,7 +12,7 @@
 /// The legend over a window.
 namespace raftarium {
 
-/// Covers its parent with the legend until a key is pressed or it is clicked. If it is too high, the arrow keys and the
+/// Covers its parent with the legend until a key is pressed or it is clicked. If it is too tall, the arrow keys and the
 /// page keys scroll it. In a presentation, its text is as large as the other texts there.
 class LegendView : public QAbstractScrollArea {
     Q_OBJECT

@@ -70,7 +70,7 @@ scene::Frame StageView::frame() const {
     frame.options = view_.options();
     frame.partingLine = line_;
     frame.differing = differing_;
-    // An introduction says itself what to draw.
+    // An introduction gives its own instructions on what to draw.
     if (partitionTool_ && line_.empty() && !frame.options.lesson.reveals)
         frame.hint =
             tr("Draw a line between the servers to separate, or a loop around some; Esc cancels.").toStdString();
@@ -87,7 +87,7 @@ void StageView::setDiffering(const raft::ServerSet& servers) {
         refresh();
 }
 
-/// Switches to the branch of this stage: what the user does here is meant for it.
+/// Switches to this stage's branch, since the user's actions here are meant for that branch.
 void StageView::goToBranch() {
     if (const raft::BranchId wanted = session_.branchFor(course_); wanted != session_.timeline().branch())
         session_.switchTo(wanted);
@@ -210,7 +210,7 @@ void StageView::mouseReleaseEvent(QMouseEvent* event) {
 }
 
 void StageView::mouseDoubleClickEvent(QMouseEvent* event) {
-    // An introduction has other words for what a double click would show.
+    // An introduction uses different words than the details that a double click would show.
     if (event->button() != Qt::LeftButton || isPartitioning() || view_.options().lesson.reveals)
         return;
     const auto thing = thingAt(event->position());
@@ -331,7 +331,7 @@ void StageView::finishLine() {
     const auto sides = scene::partedBy(scene::stageLayout(frame(), pictureSize()), line, pictureSize());
     setLine({});
     if (line.size() < 2) {
-        // A click on the line that a lesson asks for is as good as drawing it.
+        // Clicking the line that a lesson asks for counts as drawing it.
         if (thingAt(pressPlace_) == scene::wantedLineId())
             view_.select(scene::wantedLineId());
         return;

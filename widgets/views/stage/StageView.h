@@ -24,7 +24,7 @@ class StageView : public QWidget {
     Q_OBJECT
 
 public:
-    /// All must outlive it.
+    /// The arguments must outlive this object.
     StageView(Session& session, Player& player, ViewState& view, const scene::FrameMaker& frames,
               QWidget* parent = nullptr);
 

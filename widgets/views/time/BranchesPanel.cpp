@@ -63,7 +63,7 @@ BranchesPanel::BranchesPanel(Session& session, const ViewState& view, QWidget* p
     connect(comparison_, &QLabel::linkActivated, this,
             [this](const QString& event) { session_.seek(event.toULongLong()); });
     connect(&session, &Session::structureChanged, this, [this] {
-        // Do not interrupt the user who is editing a name: the list is refilled when the editor closes.
+        // Do not interrupt the user while they edit a name: the list is refilled when the editor closes.
         const bool isWriting = nameField() && run_ == session_.timeline().course().run;
         if (!renaming_ && !isWriting)
             fill();
@@ -205,7 +205,7 @@ void BranchesPanel::finishRename(const QTreeWidgetItem& item) {
         return;
     const QScopedValueRollback<bool> renaming(renaming_, true);
     const raft::BranchId branch = item.data(0, kBranchRole).toUInt();
-    // The branch can have been removed while its name was being edited.
+    // The branch may have been removed while its name was being edited.
     const QString why = session_.timeline().has(branch) ? session_.rename(branch, item.text(0)) : QString();
     QMetaObject::invokeMethod(this, &BranchesPanel::fill, Qt::QueuedConnection);
     if (!why.isEmpty())

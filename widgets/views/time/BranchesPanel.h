@@ -24,7 +24,7 @@ class BranchesPanel : public QWidget {
     Q_OBJECT
 
 public:
-    /// All must outlive it.
+    /// The arguments must outlive this object.
     BranchesPanel(Session& session, const ViewState& view, QWidget* parent = nullptr);
 
     /// The branch selected in the list, if any.

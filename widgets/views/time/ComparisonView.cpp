@@ -80,8 +80,7 @@ QWidget* ComparisonView::makeSide(Side& side, scene::EventBook& book, const scen
     return side.frame;
 }
 
-/// Keeps each branch on its side when the user goes from one to the other; a new branch takes the side of the one that
-/// it left.
+/// Keeps each branch on its side when the user switches between them; a new branch takes the side of its parent.
 void ComparisonView::assignSides() {
     const auto compared = session_.compared();
     if (!compared)

@@ -21,7 +21,7 @@ class ComparisonView : public QWidget {
     Q_OBJECT
 
 public:
-    /// All must outlive it. The session must compare two branches.
+    /// The arguments must outlive this object. The session must compare two branches.
     ComparisonView(Session& session, Player& player, ViewState& view, const scene::FrameMaker& frames,
                    scene::EventBook& book, QWidget* parent = nullptr);
 

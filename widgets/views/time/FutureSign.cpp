@@ -4,7 +4,7 @@
 #include "widgets/controls/Icons.h"
 #include "widgets/paint/PicturePainter.h"
 
-// Follows the session, since a lesson can hide the future, too.
+// Follows the session, since a lesson can also hide the future.
 
 namespace raftarium {
 

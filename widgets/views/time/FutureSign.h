@@ -6,10 +6,10 @@
 
 #include <QToolButton>
 
-/// A sign that something is kept from the class.
+/// A sign that the future is hidden from the class.
 namespace raftarium {
 
-/// A crossed eye, without words, while the future is hidden. A click shows the future again.
+/// A crossed-out eye, without text, while the future is hidden. A click shows the future again.
 class FutureSign : public QToolButton {
     Q_OBJECT
 
@@ -17,7 +17,7 @@ public:
     /// The arguments must outlive it.
     FutureSign(Session& session, const ViewState& view, QWidget* parent);
 
-    /// Sets the side of the sign, in pixels.
+    /// Sets the sign's side length, in pixels.
     void setSide(int pixels);
 };
 

@@ -13,11 +13,11 @@
 #include <algorithm>
 #include <cmath>
 
-// The stretch follows the present moment whenever that would leave it.
+// The time span moves whenever the current moment would leave it.
 
 namespace raftarium {
 
-/// The lengths of the first and of the shortest stretch, in microseconds.
+/// The lengths of the initial and the shortest time span, in microseconds.
 static constexpr raft::Time kFirstStretch = 240'000;
 static constexpr raft::Time kLeastStretch = 1'000;
 /// The position of the present moment during playback, as a share of the stretch.
@@ -56,7 +56,7 @@ OverTimeView::OverTimeView(Session& session, Player& player, ViewState& view, QW
         *this, session, player, view, [this] { return findItems(); }, [this](const scene::Id& id) { choose(id, 0); });
 }
 
-/// A little longer than the run, to keep its end apart from the edge.
+/// A little longer than the run, to keep its end away from the edge.
 raft::Time OverTimeView::longest() const {
     return std::max(kFirstStretch, session_.shownTime() + session_.shownTime() / 20);
 }

@@ -15,13 +15,13 @@ namespace raftarium {
 
 struct AccessibleItem;
 
-/// Shows a stretch of time around the present moment, and follows it. The wheel zooms, dragging shifts, and a click
-/// goes to the moment that was clicked, or selects a server. All such views of a window show the same stretch.
+/// Shows a time span around the current moment, and follows that moment. The wheel zooms, dragging pans, and a click
+/// goes to the clicked moment or selects a server. All such views in a window show the same span.
 class OverTimeView : public QWidget {
     Q_OBJECT
 
 public:
-    /// All must outlive it.
+    /// The arguments must outlive this object.
     OverTimeView(Session& session, Player& player, ViewState& view, QWidget* parent = nullptr);
 
     /// The last picture on the screen.

@@ -9,7 +9,7 @@
 #include <QLineEdit>
 #include <QToolButton>
 
-// The scene draws; this reads the run for it.
+// The scene does the drawing; this file reads the run for it.
 
 namespace raftarium {
 
@@ -80,7 +80,7 @@ SpaceTimePanel::SpaceTimePanel(Session& session, Player& player, ViewState& view
     connect(order_, &QToolButton::toggled, diagram_, &SpaceTimeView::setByOrder);
 }
 
-/// In a low panel, the servers need the room of the tools. Keep tools that are in use visible.
+/// In a short panel, hide the tools to make room for the servers, except for tools that are in use.
 void SpaceTimePanel::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
     const bool isInUse = !filter_->text().isEmpty() || order_->isChecked();

@@ -15,7 +15,7 @@ class SpaceTimeView : public OverTimeView {
     Q_OBJECT
 
 public:
-    /// All must outlive it.
+    /// The arguments must outlive this object.
     SpaceTimeView(Session& session, Player& player, ViewState& view, scene::EventBook& book, QWidget* parent = nullptr);
 
     [[nodiscard]] QString describe(const scene::Id& id) override;
@@ -41,7 +41,7 @@ class SpaceTimePanel : public QWidget {
     Q_OBJECT
 
 public:
-    /// All must outlive it.
+    /// The arguments must outlive this object.
     SpaceTimePanel(Session& session, Player& player, ViewState& view, scene::EventBook& book);
 
     [[nodiscard]] SpaceTimeView& diagram() const { return *diagram_; }

@@ -24,7 +24,7 @@ class TimelineView : public QWidget {
     Q_OBJECT
 
 public:
-    /// All must outlive it.
+    /// The arguments must outlive this object.
     TimelineView(Session& session, Player& player, ViewState& view, QWidget* parent = nullptr);
 
     /// The current positions of times and branches in the widget.

@@ -37,7 +37,7 @@ class TransportBar : public QWidget {
     Q_OBJECT
 
 public:
-    /// All must outlive it.
+    /// The arguments must outlive this object.
     TransportBar(Session& session, Player& player, const ViewState& view, const TransportActions& actions,
                  QWidget* parent = nullptr);
 

@@ -214,7 +214,7 @@ raft::Condition UntilDialog::condition() const {
 void UntilDialog::showRows() {
     FormReader form(*this);
     const raft::Condition chosen = read(form, kind_->currentIndex());
-    // A row that appears beside those that are to go would make the dialog larger for good.
+    // Hide rows before showing others; otherwise the dialog would grow permanently.
     for (const bool isUsed : {false, true}) {
         for (QWidget* row :
              std::initializer_list<QWidget*>{someServer_, server_, role_, message_, from_, to_, number_, time_}) {
@@ -291,7 +291,7 @@ void UntilDialog::showRunning() {
     for (QWidget* field : std::initializer_list<QWidget*>{kind_, someServer_, server_, role_, message_, from_, to_,
                                                           number_, time_, within_, go_})
         field->setEnabled(!runs);
-    // While it was disabled during the run, Cancel became the default button.
+    // While this button was disabled during the run, Cancel became the default button.
     if (!runs)
         go_->setDefault(true);
     progress_->setEnabled(runs);

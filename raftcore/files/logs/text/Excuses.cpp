@@ -8,7 +8,7 @@
 #include <set>
 #include <utility>
 
-// A false alarm costs more trust than ten faults that are missed.
+// Errs on the side of silence: one false alarm costs more trust than ten missed faults.
 
 namespace raft {
 
@@ -19,17 +19,17 @@ using Excuse = Doubt::Excuse;
 /// More lines than a server prints while it handles one message.
 constexpr std::int64_t kManyLines = 6;
 
-/// How much a line's term counts against those that contradict it.
+/// The weight of a line's term against lines that contradict it.
 std::size_t weightOf(const LogLine& line) {
     if (line.clue->claim == Claim::becomes)
         return line.state.role == Role::leader ? 8 : 3;
     return line.votedFor && !line.clue->isVoteHeld ? 3 : 1;
 }
 
-/// Of the lines of one server, those that are left over when the weightiest ones are kept whose terms never fall.
+/// The lines of one server that remain after keeping the heaviest subsequence whose terms never decrease.
 std::vector<LogLine*> outOfOrder(const std::vector<LogLine*>& lines) {
     constexpr std::size_t kNone = static_cast<std::size_t>(-1);
-    // By the last term of a chain: its weight and its last line. Both terms and weights rise.
+    // Keyed by the last term of a chain: its weight and its last line. Both terms and weights increase.
     std::map<Term, std::pair<std::size_t, std::size_t>> best;
     std::vector<std::size_t> before(lines.size(), kNone);
     for (std::size_t i = 0; i < lines.size(); ++i) {
@@ -68,7 +68,7 @@ public:
 
 private:
     struct Server {
-        /// The lines with terms in each of its lives.
+        /// The lines with terms, for each of the server's lives.
         std::vector<std::vector<LogLine*>> lives{{}};
         bool isStarting = false;
         std::set<Term> campaigns;
@@ -81,11 +81,11 @@ private:
         Index behindCommitted = 0;
         bool hasTakenPart = false;
         bool speaks = false;
-        /// How many lines say in each term that it is the leader; far below 0 if one says that it is not.
+        /// How many lines in each term say that it is the leader; far below 0 if one says that it is not.
         std::map<Term, std::int64_t> leaderLines;
     };
 
-    /// etcd says that a server follows, in the term from its disk, just before it says that it starts.
+    /// etcd logs that a server is a follower, in the term from its disk, just before it logs the start.
     void moveStarts() {
         std::map<std::string, LogLine*> last;
         for (LogLine& line : run_.lines) {
@@ -97,7 +97,7 @@ private:
         }
     }
 
-    /// Threads print late, and lines tell the terms of messages as well as their server's own.
+    /// Threads print late, and lines report the terms of messages as well as their server's own.
     void sortOutTerms() {
         std::size_t elections = 0;
         std::size_t lateElections = 0;
@@ -134,7 +134,7 @@ private:
         hasNamesakes_ = run_.hasUnnamedGroups || (lateElections > 1 && 20 * lateElections > elections);
     }
 
-    /// What has to be known of the whole run.
+    /// Collects facts about the whole run.
     void survey() {
         std::set<std::tuple<std::string, std::uint32_t, Term>> campaigns;
         std::map<std::string, std::uint32_t> starts;
@@ -174,7 +174,7 @@ private:
         hasNamesakes_ = hasNamesakes_ || (startedTwice.size() > 1 && startedTwice.size() == starts.size());
     }
 
-    /// What can excuse that two lines of a term conflict; nothing if they must.
+    /// An excuse for a conflict between two lines of a term; nothing if the conflict is real.
     [[nodiscard]] std::optional<Excuse> excuseFor(const LogLine& earlier, const LogLine& later, Term term) const {
         const auto either = [&](bool Clue::*flag) { return (*earlier.clue).*flag || (*later.clue).*flag; };
         if (earlier.clue->isExact && later.clue->isExact && !either(&Clue::isTermGuessed))
@@ -202,7 +202,7 @@ private:
         if (line.votedFor)
             lookAtVote(line, server);
         if (line.state.commitIndex && !line.clue->isExact) {
-            // So that the index before the first is the lowest.
+            // Add 1 so that the index before the first sorts lowest.
             const Index next = *line.state.commitIndex + 1;
             if (next < server.behindCommitted)
                 line.state.commitIndex.reset();
@@ -215,7 +215,7 @@ private:
         }
         if (!line.clue->other.empty() && line.clue->otherTerm)
             servers_[line.clue->other].witnessed.insert(*line.clue->otherTerm);
-        // Nobody knows whose messages and entries these are.
+        // It is unknown which server these messages and entries belong to.
         if (hasNamesakes_ || line.clue->isStraggler || line.clue->isSpeakerGuessed) {
             line.message.reset();
             line.clue->cut.reset();
@@ -226,9 +226,9 @@ private:
         server.hasTakenPart = server.hasTakenPart || line.kind == LineKind::start || line.state.role == Role::candidate;
     }
 
-    /// A server that is killed goes on printing for a moment.
+    /// A killed server keeps printing for a moment.
     void lookAtLife(LogLine& line, Server& server) const {
-        // A vote can be printed before the disk has it, and then counts for nobody if its server crashes.
+        // A vote can be printed before it is on disk, and then doesn't count if its server crashes.
         if (line.kind == LineKind::start || line.clue->isStartVague) {
             for (const auto& [term, vote] : server.votes)
                 vote->clue->isVoteVague |= !vote->clue->isMapped;
@@ -255,12 +255,12 @@ private:
         if (*line.state.currentTerm >= term)
             return;
         std::optional<Excuse> excuse = excuseFor(*earlier, line, term);
-        // A server that a test has killed can time out once more, and a term need not be on disk before it is told.
-        // That explains no second leader, though.
+        // A server that a test has killed can time out once more, and a term can be printed before it is on disk. That
+        // doesn't explain a second leader, though.
         const bool isWitnessed = server.witnessed.upper_bound(*line.state.currentTerm) != server.witnessed.end();
         if (!excuse && !line.clue->isExact && !isWitnessed && !(isPlainCampaign(*earlier) && contested_.contains(term)))
             excuse = Excuse::lateLine;
-        // Unless it says what it has read from its disk, it can be a new server in the place of the old one.
+        // Unless the server reports what it has read from its disk, it may be a new server replacing the old one.
         if (!excuse && !line.clue->isExact && !server.isStarting)
             excuse = Excuse::anotherRun;
         if (!excuse && (line.follows & part::kCurrentTerm) != 0)
@@ -280,10 +280,10 @@ private:
         const auto winner = term ? winners_.find(*term) : winners_.end();
         if (!term)
             return claim == strongest_ && (!hasTerms_ || server.role == Role::candidate);
-        // For some, leader 0 is none.
+        // In some programs, leader 0 means none.
         if (claim == Claim::heard && line.server == "0" && !server.speaks)
             return false;
-        // One that stays leader in a higher term goes on saying so, and says nothing else.
+        // A server that stays leader in a higher term keeps saying so, and says nothing else.
         if (const auto held = server.leaderLines.find(*term);
             held != server.leaderLines.end() && held->second >= kManyLines)
             return claim == Claim::holds;
@@ -293,8 +293,8 @@ private:
             return winner->second->server == line.server && claim == Claim::holds;
         if (server.campaigns.contains(*term))
             return claim == strongest_ || line.clue->isMapped;
-        // It has led since before the log begins, or its own lines are not there. A leader that is deposed can print
-        // its new term before its new role.
+        // The server has led since before the log begins, or its own lines are missing. A deposed leader can print its
+        // new term before its new role.
         const bool isDeposed =
             server.role == Role::leader && server.termLine && server.termLine->state.currentTerm < term;
         const bool isOld = *term >= run_.firstHaunted && *term <= run_.lastHaunted && claim < strongest_;
@@ -323,7 +323,7 @@ private:
             line.follows |= part::kRole;
         if (isKept)
             return;
-        // It seems to go on leading where another one wins.
+        // The server seems to keep leading in a term that another server wins.
         if (term && claim == Claim::holds && !line.clue->doubt && server.leaderLines[*term] > 0 &&
             server.role == Role::leader && winners_.contains(*term) && winners_[*term]->server != line.server &&
             doubted_.emplace(line.server, *term).second)
@@ -370,7 +370,7 @@ private:
         }
     }
 
-    /// Leaves the lines that change something. A server that is only named gets a line of its own.
+    /// Keeps the lines that change something. A server that is only mentioned gets a line of its own.
     void keepNews() {
         LogLines kept;
         std::map<std::string, std::pair<KnownState, std::optional<std::string>>> states;
@@ -409,11 +409,11 @@ private:
     std::set<Term> confirmed_;
     /// How many lines had a term that is out of order.
     std::size_t lateLines_ = 0;
-    /// Who was doubted to lead which term.
+    /// The doubted leaders, with their terms.
     std::set<std::pair<std::string, Term>> doubted_;
-    /// The best way in which the run tells its leaders.
+    /// The strongest kind of claim by which the run reports its leaders.
     Claim strongest_ = Claim::none;
-    /// Two servers seem to have one name, as in a test of several clusters.
+    /// Two servers seem to share a name, as in a test of several clusters.
     bool hasNamesakes_ = false;
     bool hasTerms_ = false;
 };

@@ -9,7 +9,7 @@
 #include <set>
 #include <utility>
 
-// A campaign, the votes for it and its victory are of one term, so one line that names it tells it for all of them.
+// A campaign, its votes and its victory share a term, so one line that names the term gives it for all of them.
 
 namespace raft {
 
@@ -53,7 +53,7 @@ void raiseCampaigns(LogLines& lines) {
     }
 }
 
-/// hashicorp/raft announces the same campaign again and again while nobody grants its pre-vote.
+/// hashicorp/raft announces the same campaign repeatedly while nobody grants its pre-vote.
 void findPreVotes(LogLines& lines) {
     std::set<std::uint32_t> repeated;
     std::map<std::string, std::optional<Term>> last;
@@ -73,7 +73,7 @@ void findPreVotes(LogLines& lines) {
     }
 }
 
-/// Words can deceive: "S1 vote granted S2" is often what a candidate hears, and "S1 Start" takes a command.
+/// Wording can mislead: "S1 vote granted S2" is often printed by the candidate, and "S1 Start" submits a command.
 void dropMisreadings(LogLines& lines) {
     Tally isVote;
     Tally isOldTerm;
@@ -94,7 +94,7 @@ void dropMisreadings(LogLines& lines) {
         const auto other = givesVote(line) ? campaigns.find(*line.votedFor) : campaigns.end();
         if (givesVote(line))
             isVote[line.clue->kind] += other != campaigns.end() ? 1 : own != campaigns.end() ? -1 : 0;
-        // The request can be one of an earlier campaign.
+        // The request may belong to an earlier campaign.
         if (const auto term = line.state.currentTerm; other != campaigns.end() && other->second && term)
             isOldTerm[line.clue->kind] += term >= other->second ? -1 : earlier.contains({other->first, *term}) ? 0 : 2;
         if (line.state.role == Role::candidate && line.state.currentTerm)
@@ -118,8 +118,8 @@ void dropMisreadings(LogLines& lines) {
     }
 }
 
-/// A line that tells nothing but a term can tell that of an entry or a message, and one that seems to tell a victory
-/// can be what followers print. Such templates keep contradicting the lines that are understood better.
+/// A line with only a term may give the term of an entry or a message, and an apparent victory may be something that
+/// followers print. Such templates keep contradicting the lines that are better understood.
 void dropContradictors(LogLines& lines) {
     Tally fits;
     Term highest = 0;
@@ -155,7 +155,8 @@ void dropContradictors(LogLines& lines) {
     }
 }
 
-/// Gives campaigns, victories and votes the terms that other lines tell, and adds the leaders that others have heard.
+/// Fills in the terms of campaigns, victories and votes from other lines, and adds the leaders that other servers have
+/// heard.
 class TermFinder {
 public:
     explicit TermFinder(LogLines& lines) : lines_(lines) {}
@@ -167,7 +168,7 @@ public:
                 hear(line);
                 resolve(line);
             }
-            // Lines that are added or dropped later leave this one where it is.
+            // Adding or dropping later lines doesn't move this one.
             lines_.push_back(std::move(line));
             if (lines_.back().clue)
                 look(lines_.back());
@@ -176,10 +177,10 @@ public:
 
 private:
     struct Server {
-        /// The highest term that it was in, and the highest of which that is certain.
+        /// The highest term that the server was in, and the highest that is certain.
         Term term = 0;
         Term sureTerm = 0;
-        /// Its present campaign: the term, which lines have told of it, and those that lack the term.
+        /// Its current campaign: the term, the lines that reported it, and the lines that lack the term.
         std::optional<Term> campaign;
         std::set<std::uint32_t> kinds;
         std::vector<LogLine*> termless;
@@ -189,13 +190,13 @@ private:
         /// The terms of all its campaigns.
         std::set<Term> campaigns;
         bool hasTermlessCampaign = false;
-        /// The term of the last request for its vote, by candidates.
+        /// The term of the last request for its vote, by candidate.
         std::map<std::string, Term> asked;
         /// The last term in which it was heard to lead.
         std::optional<Term> heard;
     };
 
-    /// A line shows that a server campaigned in a term. That can be an earlier campaign, unless all of those are known.
+    /// A line shows that a server campaigned in a term. That may be an earlier campaign, unless all of those are known.
     static void learn(Server& server, Term term) {
         const bool isNew = server.campaigns.insert(term).second && !server.hasTermlessCampaign;
         if (server.termless.empty() || term < server.term || (term == server.term && term > 0 && !isNew))
@@ -207,7 +208,7 @@ private:
         }
     }
 
-    /// What a line says of another server.
+    /// Handles what a line says about another server.
     void hear(const LogLine& line) {
         const Clue& clue = *line.clue;
         if (clue.other.empty() || (clue.other == line.server && !clue.doesOtherLead))
@@ -220,7 +221,7 @@ private:
         }
         if (clue.otherTerm && !other.termless.empty())
             learn(other, *clue.otherTerm);
-        // Without a term, it can be a heartbeat of long ago, unless the server has never led.
+        // Without a term, this may be an old heartbeat, unless the server has never led.
         const std::optional<Term> term = clue.otherTerm || other.heard || other.leads ? clue.otherTerm : other.campaign;
         if (!term || std::exchange(other.heard, term) == term)
             return;
@@ -233,7 +234,7 @@ private:
         lines_.push_back(std::move(leader));
     }
 
-    /// What mappings say in place of a term.
+    /// Resolves what mappings give instead of a term.
     void resolve(LogLine& line) {
         const Term other = line.isNextTerm || line.termOf.empty() ? 0 : servers_[line.termOf].term;
         resolveTerm(line, servers_[line.server].term, other);
@@ -241,7 +242,7 @@ private:
 
     void look(LogLine& line) {
         Server& server = servers_[line.server];
-        // A crash can take terms that were not on disk yet.
+        // A crash can lose terms that were not on disk yet.
         server.sureTerm = line.kind == LineKind::start ? 0 : server.sureTerm;
         if (line.kind == LineKind::start || claims(line, Role::follower, Claim::becomes))
             endCampaign(server);
@@ -269,7 +270,7 @@ private:
         server.termless.clear();
     }
 
-    /// Without a term, it takes that of the campaign, or waits for one.
+    /// A line without a term takes the campaign's term, or waits for one.
     static void joinCampaign(LogLine& line, Server& server) {
         if (line.clue->isExact && !server.campaign && server.term > 0)
             return;
@@ -283,7 +284,7 @@ private:
         const std::optional<Term> term = line.state.currentTerm;
         const bool isAnnounced = line.clue->claim == Claim::becomes;
         const bool isNext = term && server.campaign && term > server.campaign;
-        // Requests leave late, when their server already leads or follows.
+        // Requests can leave late, when their server already leads or follows.
         const bool isLate =
             term ? server.campaigns.contains(*term) && *term <= server.term : server.leads || announces_;
         if (!isAnnounced && !isNext && !server.isCampaigning && isLate) {
@@ -315,7 +316,7 @@ private:
             line.follows |= part::kCurrentTerm;
             line.clue->isTermGuessed = !line.clue->isExact;
         } else if (isAnnounced && server.leads && server.led < server.term && !line.clue->isMapped) {
-            // It leads on in a higher term, or repeats itself.
+            // The server still leads in a higher term, or repeats itself.
             line.state.currentTerm = server.term;
             line.follows |= part::kCurrentTerm;
             line.clue->claim = Claim::holds;
@@ -333,14 +334,14 @@ private:
         }
     }
 
-    /// Who votes adopts the term of the request.
+    /// A voter adopts the term of the request.
     void lookAtVote(LogLine& line, Server& voter) {
         Server& candidate = servers_[*line.votedFor];
         const auto request = voter.asked.extract(*line.votedFor);
         if (request && request.mapped() >= std::max(voter.term, line.state.currentTerm.value_or(0))) {
             line.state.currentTerm = request.mapped();
         } else if (!line.state.currentTerm) {
-            // A request can be long on its way.
+            // A request can be long delayed.
             const auto first = candidate.campaigns.lower_bound(voter.sureTerm);
             if (first != candidate.campaigns.end() && *candidate.campaigns.rbegin() >= voter.term &&
                 candidate.termless.empty())
@@ -351,7 +352,7 @@ private:
             line.clue->isTermGuessed =
                 !line.state.currentTerm || *first != *line.state.currentTerm || candidate.hasTermlessCampaign;
         } else {
-            // It can be the term that the voter is about to leave.
+            // This may be the term that the voter is about to leave.
             line.clue->isTermGuessed = !line.clue->isMapped && candidate.campaign > line.state.currentTerm &&
                                        *line.state.currentTerm <= voter.term;
             learn(candidate, *line.state.currentTerm);

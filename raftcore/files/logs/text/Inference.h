@@ -20,29 +20,29 @@ struct RunOfText {
     bool isTitled = false;
     /// As in `LogBook`.
     bool hasUnnamedGroups = false;
-    /// Servers of an earlier run can have printed lines in these terms, under the same names.
+    /// Servers of an earlier run may have printed lines in these terms, under the same names.
     Term firstHaunted = 1;
     Term lastHaunted = 0;
 };
 
-/// Parts the lines of one cluster, which are in order, into runs, infers what they leave out, and takes out what is not
-/// certain. The first line of each run gets `beginsRun`.
+/// Splits the ordered lines of one cluster into runs, infers what they omit, and removes what is uncertain. The first
+/// line of each run gets `beginsRun`.
 void inferFromClues(LogBook& book);
 
-/// The steps of that. This one parts lines into runs.
+/// The steps of `inferFromClues`. This one splits lines into runs.
 std::vector<RunOfText> splitIntoRuns(LogLines lines, const LogBook& book);
-/// Takes out terms that are printed late, and conflicts that something can excuse.
+/// Removes terms that were printed late, and conflicts that can be excused.
 void excuseConflicts(RunOfText& run);
 
-/// True for a line that says in this way that its server has this role.
+/// True if a line says, with this kind of claim, that its server has this role.
 inline bool claims(const LogLine& line, Role role, Claim claim) {
     return line.clue && line.state.role == role && line.clue->claim == claim && line.kind != LineKind::start;
 }
 
-/// True if two lines are so near that no other run can have begun between them.
+/// True if two lines are so close that no other run can have begun between them.
 bool areNear(const LogLine& earlier, const LogLine& later);
 
-/// The highest term in which the first election of a run ends, but for split votes.
+/// The highest term in which the first election of a run ends, barring split votes.
 inline constexpr Term kEarlyTerm = 2;
 
 } // namespace raft

@@ -7,7 +7,8 @@
 #include <algorithm>
 
 // A line becomes a sentence of senses with a space around each. Numbers are left out, the speaker is "me", and another
-// server is "S" and the position of its token: " me grant vote to S7 , ". Phrases are expressions over such sentences.
+// server is "S" and the position of its token: " me grant vote to S7 , ". Phrases are regular expressions over such
+// sentences.
 
 #define ROLE "(leader|candidate|precandidate|follower) "
 #define SERVER "(?:(?:leader|candidate|follower) )?S(\\d+) "
@@ -39,13 +40,13 @@ public:
     }
 
     LineMeaning meaning() && {
-        // A shard in front can be a processor.
+        // Use the last group: an earlier "shard" may be a processor.
         meaning_.group = lastOf(Use::group);
         for (const UsedToken& token : tokens_) {
             if (!token.column.empty())
                 meaning_.columns.emplace_back(token.column, token.slot);
         }
-        // A pre-vote binds nobody, and its term is one that nobody is in yet.
+        // A pre-vote is not binding, and no server is in its term yet.
         const bool isPre = has(" pre ");
         if (!readChange() && !isPre)
             readDeed();
@@ -59,7 +60,7 @@ public:
         if (meaning_.claim < Claim::holds && !isPre && !has(" maybe | S\\d+ role ")) {
             meaning_.roleNumber = lastOf(Use::role);
             meaning_.isRoleChange = meaning_.roleNumber && has(" become role | role (?:from |to |arrow )");
-            // The number counts only where the words tell no role.
+            // The number counts only if the words give no role.
             if (meaning_.roleNumber && !habits_.roles.empty() && !meaning_.role)
                 meaning_.claim = meaning_.isRoleChange ? Claim::becomes : Claim::holds;
         }
@@ -71,15 +72,15 @@ public:
 private:
     bool has(const char* phrase) { return book_.find(phrase, text_, found_); }
 
-    /// The clause in front of what the last phrase found in a group.
+    /// The clause before what the last phrase captured in a group.
     [[nodiscard]] std::string_view clauseBefore(std::size_t group) const {
         const std::string_view before(text_.data(), static_cast<std::size_t>(found_[group].data() - text_.data()));
         const std::size_t comma = before.rfind(',');
         return comma == std::string_view::npos ? before : before.substr(comma + 1);
     }
 
-    /// True if the words around the last phrase, which is its first group, take it back. `isStrict` looks at the whole
-    /// clause; "no heartbeat so start election" is a campaign.
+    /// True if the words around the last phrase, which is its first group, negate or weaken it. `isStrict` checks the
+    /// whole clause; "no heartbeat so start election" is a campaign.
     [[nodiscard]] bool isHedged(bool isStrict) const {
         const std::string_view before = clauseBefore(0);
         const std::string_view behind(found_[0].data() + found_[0].size());
@@ -95,7 +96,7 @@ private:
     [[nodiscard]] static Spot spotOf(const UsedToken& token) {
         return token.is("#") ? Spot{token.slot} : Spot{Spot::kNone, std::string(token.text)};
     }
-    /// The server whose position the last phrase found in any group from `group` on.
+    /// The server whose position the last phrase captured in any group from `group` on.
     [[nodiscard]] Spot serverFound(std::size_t group = 0) const {
         for (; group < found_.size(); ++group) {
             if (const auto position = numberIn(found_[group]))
@@ -114,7 +115,7 @@ private:
         return found == tokens_.rend() ? Spot() : spotOf(*found);
     }
 
-    /// How likely a token is whose line it is; 0 for not at all.
+    /// How likely a token is to name the line's own server; 0 for not at all.
     [[nodiscard]] static int rankAsSpeaker(const UsedToken& token, const LogHabits& habits) {
         if (token.use == Use::bare)
             return !token.isInHead ? 0 : habits.isBareFirst ? 7 : 4;
@@ -152,7 +153,7 @@ private:
         meaning_.speaker = spotOf(tokens_[speaker_]);
         meaning_.isSpeakerFirst = best > 3;
         meaning_.isSpeakerNamed = best > 3 && tokens_[speaker_].use == Use::server;
-        // "[2] …", where most lines begin so.
+        // "[2] …", if most lines begin like this.
         meaning_.isSpeakerNamed |= habits.isBareFirst && best > 3 && speaker_ > 0 &&
                                    tokens_[speaker_ - 1].text == "[" && meaning_.bare.size() == 1;
     }
@@ -171,7 +172,7 @@ private:
         meaning_.claim = how;
     }
 
-    /// Another server can stand in front of the verb that the last phrase found: "[S1] S2 became leader".
+    /// Another server can precede the verb that the last phrase matched: "[S1] S2 became leader".
     void takeSubject() {
         const std::string before(clauseBefore(0));
         if (book_.find(" S(\\d+) (?:is |as |role |new |leader |candidate |election )*$", before, found_))
@@ -219,7 +220,7 @@ private:
         return meaning_.role.has_value();
     }
 
-    /// Who asks for votes is a candidate, and who sends heartbeats leads.
+    /// A server that asks for votes is a candidate, and one that sends heartbeats leads.
     void readDeed() {
         const bool isSending = !has("^ (?:[^ ]+ )*?(?:get|reply|grant|from) (?:[^ ]+ )*?(?:voterpc|beat|entry|vote) ");
         if (isSending && asksForVotes())
@@ -269,7 +270,7 @@ private:
         }
     }
 
-    /// In brackets, or in the column for it.
+    /// A role in brackets, or in the role column.
     [[nodiscard]] std::optional<Role> roleAlone() const {
         for (const UsedToken& token : tokens_) {
             if (token.use == Use::role && token.isRole())
@@ -299,7 +300,7 @@ private:
                                      "(?:grant|true)|grant vote|(?:reply|grant) true|grant $)");
             if (isGiven || has(" candidate S(\\d+) .* vote grant (?:, )?me "))
                 meaning_.vote = serverFound();
-            // A handler can say that it is done, whatever it has answered.
+            // A handler can log that it is done, whatever its answer was.
             meaning_.isVoteVague =
                 (hasWord("accept") && has(" grant " FEW "voterpc ")) ||
                 ((hasWord("finish") || hasWord("done") || hasWord("complete")) && !has(" grant | true "));
@@ -310,7 +311,7 @@ private:
         }
     }
 
-    /// What the line says of a server whose message has arrived.
+    /// Reads what the line says about the sender of a message that has arrived.
     void readOther() {
         if (meaning_.claim == Claim::acts || has(" reply (?!true|not)"))
             return;
@@ -321,7 +322,7 @@ private:
                    has(" leader (?:is |become |win |to )*S(\\d+) ")) {
             meaning_.other = serverFound();
             meaning_.doesOtherLead = true;
-            // Who rejects a heartbeat has heard a leader all the same.
+            // A server that rejects a heartbeat has still heard a leader.
             if (has(" (?:not (?!beat from )|maybe |old (?:_ )?leader |timer )"))
                 meaning_.other = {};
         }
@@ -355,7 +356,7 @@ private:
             !has(" not | maybe | leader me | as leader | as candidate | S\\d")) {
             meaning_.kind = LineKind::start;
             meaning_.isStartVague = !has(" recover | persist |start with (?:role |$)") && !hasWord("restart");
-            // Only a state that was read from disk tells in which role it comes back.
+            // Only a state that was read from disk gives the role after a restart.
             meaning_.role = has(" with (?:role )+" ROLE) ? roleNamedIn(found_[0]) : Role::follower;
             meaning_.claim = Claim::holds;
         } else if (has("^ (?:_ )*(?:me (?:is |old )?crash |crash me )(?:$|,)")) {
@@ -383,7 +384,7 @@ private:
         if (isPre || meaning_.role == Role::preCandidate)
             return add(own);
         if (isChange || isGrant) {
-            // Lines tell the old term, the new one, or both.
+            // Lines report the old term, the new one, or both.
             for (const UsedToken& token : tokens_) {
                 if (token.use >= Use::term && token.use <= Use::otherTerm)
                     add(spotOf(token));

@@ -11,11 +11,11 @@
 #include <utility>
 #include <vector>
 
-// What the lines of a template say. Internal to raftcore/files.
+// The meaning of a template's lines. Internal to raftcore/files.
 
 namespace raft {
 
-/// Where the lines of a template have something: in a slot, or as a word that all of them share.
+/// The location of a value in a template's lines: a slot, or a word that all of them share.
 struct Spot {
     static constexpr std::size_t kNone = LineShape::kMostValues;
 
@@ -28,15 +28,15 @@ struct Spot {
 
 /// What the lines of a template say, and where.
 struct LineMeaning {
-    /// Whose line it is; absent if only its file can tell.
+    /// The line's own server; absent if only its file identifies it.
     Spot speaker{};
-    /// The speaker stands before the first verb, and a word calls it a server.
+    /// The speaker comes before the first verb, and a word labels it as a server.
     bool isSpeakerFirst = false;
     bool isSpeakerNamed = false;
-    /// Who takes the role, if that can be another server than the speaker.
+    /// The server that takes the role, if it may differ from the speaker.
     Spot subject{};
     std::optional<Role> role{};
-    /// The role as a number, where no word tells it.
+    /// The role as a number, if no word gives it.
     Spot roleNumber{};
     bool isRoleChange = false;
     Claim claim = Claim::none;
@@ -51,11 +51,11 @@ struct LineMeaning {
     Spot other{};
     bool doesOtherLead = false;
     Spot otherTerm{};
-    /// A server that a message goes to.
+    /// The receiver of a message.
     Spot peer{};
     Spot commit{};
     Spot log{};
-    /// The first index that it deletes from its log.
+    /// The first index that the server deletes from its log.
     Spot cut{};
     Spot group{};
     /// The first numbers that no word explains, by the names of their columns.
@@ -63,24 +63,24 @@ struct LineMeaning {
     /// The first two numbers without a label that can be servers.
     std::vector<std::size_t> bare{};
 
-    /// True if the lines say anything of Raft.
+    /// True if the lines say anything about Raft.
     [[nodiscard]] bool tells() const {
         return claim != Claim::none || kind != LineKind::state || !terms.empty() || vote || other || commit || log ||
                cut;
     }
 };
 
-/// Finds out what lines say, by phrases over the senses of their words.
+/// Determines what lines mean, by matching phrases against the senses of their words.
 class PhraseBook {
 public:
     /// Takes what `usesIn` returns.
     LineMeaning meaningOf(const std::vector<UsedToken>& tokens, const LogHabits& habits);
 
-    /// True if a sentence has a phrase, which is an expression; `groups` is as for `TextPattern::find`.
+    /// True if a sentence matches a phrase, which is a regular expression; `groups` is as for `TextPattern::find`.
     bool find(const char* phrase, std::string_view sentence, std::vector<std::string_view>& groups);
 
 private:
-    /// By their addresses.
+    /// Compiled phrases, keyed by address.
     std::map<const char*, TextPattern> compiled_;
 };
 

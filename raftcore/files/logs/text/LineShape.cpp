@@ -36,20 +36,20 @@ std::size_t behindAll(std::string_view text, std::size_t at, std::uint8_t bits) 
     return at;
 }
 
-/// Where the parts end that follow `at`, each behind a `sign`: ".0.0.1".
+/// The end of the parts that follow `at`, each after a `sign`: ".0.0.1".
 std::size_t behindParts(std::string_view text, std::size_t at, char sign, std::uint8_t bits) {
     while ((bitsAt(text, at + 1) & bits) != 0 && text[at] == sign)
         at = behindAll(text, at + 1, bits);
     return at;
 }
 
-/// Where the list ends that opens at `at`; `at` if none does. One number in brackets is no list.
+/// The end of the list that opens at `at`; `at` if none does. One number in brackets is not a list.
 std::size_t behindList(std::string_view text, std::size_t at) {
     if (text.substr(0, at).ends_with("map") && text.find(']', at) != std::string_view::npos)
         return text.find(']', at) + 1;
     const std::size_t plain = std::min(text.find_first_not_of("0123456789-, ", at + 1), text.size());
     if (plain < text.size() && text[plain] == ']') {
-        // Go's types begin so: "[]raft.Entry{".
+        // Go's types begin like this: "[]raft.Entry{".
         if (bitsAt(text, plain + 1) > kDigitBit && plain == at + 1)
             return at;
         const std::string_view inside = trimmed(text.substr(at + 1, plain - at - 1));
@@ -65,7 +65,7 @@ std::size_t behindList(std::string_view text, std::size_t at) {
     return text.size();
 }
 
-/// Where the random word ends that begins at `at`, as a key, a command or a node's identifier can be one; `at` for any
+/// The end of the random string that begins at `at`, such as a key, a command or a node's identifier; `at` for any
 /// other word.
 std::size_t behindRandomWord(std::string_view text, std::size_t at) {
     constexpr std::size_t kShortest = 16;
@@ -98,12 +98,12 @@ std::size_t behindColour(std::string_view line, std::size_t at) {
 
 std::size_t LineShape::add(std::size_t begin, std::size_t end, LineValue::Kind kind) {
     values_[size_++] = {static_cast<std::uint32_t>(begin), static_cast<std::uint32_t>(end), kind};
-    // An identifier can happen to have digits alone.
+    // An identifier can happen to consist only of digits.
     mix(kind == LineValue::Kind::list ? '\1' : kind == LineValue::Kind::time ? '\2' : '\3');
     return end;
 }
 
-/// Takes the letters or the value that begin at `at`, and returns where they end.
+/// Consumes the letters or the value that begin at `at`, and returns where they end.
 std::size_t LineShape::scanWord(std::size_t at) {
     constexpr std::size_t kShortestName = 7;
     constexpr std::string_view kHost = "localhost";
@@ -150,7 +150,7 @@ void LineShape::scan(std::string_view line, bool hasShortCounts) {
             at = c == '\x1b' ? behindColour(text_, at) : at + 1;
             continue;
         }
-        // Rules of any length are the same.
+        // Separator lines such as "-----" count the same at any length.
         const bool isAgain = std::exchange(sign, c) == c && c > 0 && c != ',' && c != ';';
         pieces += isAgain || !beginsCharacter(c) ? 0 : 1;
         if (at == time) {
@@ -176,9 +176,9 @@ void LineShape::scan(std::string_view line, bool hasShortCounts) {
 
 std::optional<std::int64_t> LineShape::numberOf(std::size_t slot) const {
     std::string_view digits = textOf(slot);
-    // Spreadsheets write whole numbers so.
+    // Spreadsheets write whole numbers like this.
     digits.remove_suffix(digits.ends_with(".0") ? 2 : 0);
-    // So that sums and differences fit.
+    // Keeps sums and differences from overflowing.
     constexpr std::size_t kMostDigits = 18;
     return digits.size() <= kMostDigits ? numberIn<std::int64_t>(digits) : std::nullopt;
 }

@@ -8,11 +8,11 @@
 #include <optional>
 #include <string_view>
 
-// Splits a line into what all lines of its kind have, and its values. Internal to raftcore/files.
+// Splits a line into its template and its values. Internal to raftcore/files.
 
 namespace raft {
 
-/// A stretch of a line that other lines of its kind fill with something else.
+/// A part of a line that varies between lines of its kind.
 struct LineValue {
     enum class Kind : std::uint8_t {
         number,
@@ -25,15 +25,16 @@ struct LineValue {
     Kind kind = Kind::number;
 };
 
-/// A line as its template and the values in it. This is all that is done to every line of a log, so it has to be fast.
+/// A line as its template and the values in it. This is the only work done for every line of a log, so it has to be
+/// fast.
 class LineShape {
 public:
     static constexpr std::size_t kMostValues = 32;
 
-    /// Takes another line. `hasShortCounts` is as for `timeInLine`.
+    /// Scans the next line. `hasShortCounts` is as for `timeInLine`.
     void scan(std::string_view line, bool hasShortCounts);
 
-    /// The line, as far as it was looked at: long ones say first what matters.
+    /// The scanned part of the line: long lines have the important part first.
     [[nodiscard]] std::string_view text() const { return text_; }
     /// The same for lines that differ only in their values and in white space.
     [[nodiscard]] std::uint64_t hash() const { return hash_; }
@@ -62,7 +63,7 @@ private:
     std::size_t size_ = 0;
 };
 
-/// Where a terminal's colour code ends that begins at `at`.
+/// The end of the terminal colour code that begins at `at`.
 std::size_t behindColour(std::string_view line, std::size_t at);
 
 } // namespace raft

@@ -7,7 +7,7 @@
 
 #include <algorithm>
 
-// Templates that differ in one unknown word, such as a key or a command, and say the same are one row.
+// Templates that mean the same and differ in one unknown word, such as a key or a command, are merged into one row.
 
 namespace raft {
 
@@ -53,7 +53,7 @@ private:
         return static_cast<std::size_t>(part.data() - row_.example.data());
     }
 
-    /// As far as the first list: those have spaces in them.
+    /// Stops at the first list, since lists contain spaces.
     void addWords() {
         const std::size_t shift = placeOf(shape_.text());
         std::size_t slot = 0;
@@ -93,7 +93,7 @@ private:
     std::vector<UsedToken> tokens_;
 };
 
-/// What is the same for rows that differ at most in the word at `left`.
+/// A key that is equal for rows that differ at most in the word at `left`.
 std::string keyWithout(const LineTemplate& row, std::size_t left) {
     std::string key;
     for (const auto& [field, value] : row.says)

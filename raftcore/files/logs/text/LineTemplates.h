@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-// The kinds of lines in a log of text, and what the general reading takes them to say.
+// The kinds of lines in a text log, and how the generic reader interprets them.
 
 namespace raft {
 
@@ -16,31 +16,31 @@ namespace raft {
 struct TemplateWord {
     std::size_t begin = 0;
     std::size_t end = 0;
-    /// True if other lines of the template can have something else here. That has no white space in it.
+    /// True if other lines of the template can have something else here, without white space.
     bool varies = false;
-    /// What it is taken for: one of `mappedFieldNames`, or empty.
+    /// Its assumed meaning: one of `mappedFieldNames`, or empty.
     std::string field{};
 };
 
-/// Lines that have the same words, and other values.
+/// Lines that have the same words but different values.
 struct LineTemplate {
     /// How many lines there are.
     std::size_t lines = 0;
-    /// One of them, as a part of its file's text, and where it stands.
+    /// One of the lines, as a view into its file's text, and its position.
     std::string_view example{};
     LogPlace place{};
-    /// Where the example begins to say something, behind its time, level and source file.
+    /// Where the example's message begins, after its time, level and source file.
     std::size_t message = 0;
-    /// In order. Before `message`, only those that have a field. The signs and spaces between two words are the same in
-    /// all lines, but for the number of spaces. Behind the last word, lines can differ in any way.
+    /// In order. Before `message`, only those that have a field. The punctuation and spaces between two words are the
+    /// same in all lines, except for the number of spaces. After the last word, lines can differ in any way.
     std::vector<TemplateWord> words{};
-    /// What each line says without a word for it, by the names of fields: {"role", "leader"}.
+    /// Constant values that apply to every line, by field name: {"role", "leader"}.
     std::map<std::string, std::string> says{};
-    /// Where its role is a number: the roles that numbers stand for.
+    /// If the role is a number: the roles that numbers stand for.
     std::map<std::string, std::string> roles{};
 };
 
-/// What a word says: its letters in the example.
+/// A word's text in the example.
 inline std::string_view wordText(const LineTemplate& kind, const TemplateWord& word) {
     return kind.example.substr(word.begin, word.end - word.begin);
 }

@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-// A value's label is the word in front of it, and the word in front of that says whose it is: "args.Term: 3".
+// A value's label is the word before it, and the word before that names its owner: "args.Term: 3".
 
 namespace raft {
 
@@ -66,7 +66,7 @@ private:
         return true;
     }
 
-    /// In front of all values, such a word only says what the line is about: "==> S1 …", "heartbeat: S1 …".
+    /// Before any value, such a word only gives the line's topic: "==> S1 …", "heartbeat: S1 …".
     [[nodiscard]] bool isCaption(const UsedToken& token) const {
         return values_ == 0 && (token.text.starts_with('=') || token.isAmong(" beat voterpc apply append "));
     }
@@ -76,20 +76,20 @@ private:
                tokens_[at_ + 2].isWord();
     }
 
-    /// The token so many places in front of the value; noise in front of the line.
+    /// The token `places` positions before the value; noise if that is before the start of the line.
     UsedToken& before(std::size_t places) {
         nothing_ = {{"noise"}};
         return places <= at_ ? tokens_[at_ - places] : nothing_;
     }
 
-    /// How many places in front of the value the first token stands, from `places` on, that is none of `senses`.
+    /// The distance, from `places` on, to the first token before the value that is not one of `senses`.
     std::size_t skipping(std::size_t places, std::string_view senses) {
         while (before(places).isAmong(senses))
             ++places;
         return places;
     }
 
-    /// The first token that is a word of the sentence, from so many places in front of the value on.
+    /// The first token that is a word of the sentence, searching from `places` positions before the value.
     UsedToken& wordBefore(std::size_t places) {
         while (before(places).use == Use::none)
             ++places;
@@ -150,7 +150,7 @@ private:
     void label(UsedToken& value) {
         value.use = Use::none;
         const std::size_t places = skipping(1, " = ( - < is ");
-        // "vote for -1", "raft-server-2": a dash with spaces parts fields.
+        // "vote for -1", "raft-server-2": a dash with spaces separates fields.
         const bool isParted = before(1).is("-") && !before(1).isJoined && !before(2).isRole();
         const UsedToken label = isParted || before(places).use != Use::word ? UsedToken{{"noise"}} : before(places);
         const LineValue::Kind kind = value.is("#") ? line_[value.slot].kind : LineValue::Kind::name;
@@ -168,7 +168,7 @@ private:
         values_ += 1;
     }
 
-    /// "the 6 term leader", "term of server 2: 6", and "2(6)" where the log has that habit.
+    /// "the 6 term leader", "term of server 2: 6", and "2(6)" if the log uses that convention.
     void takeUnlabelledTerm(UsedToken& value) {
         const auto behind = [this](std::size_t places, std::string_view senses) {
             return at_ + places < tokens_.size() && tokens_[at_ + places].isAmong(senses);
@@ -195,7 +195,7 @@ private:
         }
     }
 
-    /// Gives the value a use. The tokens in front of it that name it are no words of the sentence.
+    /// Gives the value a use. The label tokens before it no longer count as words of the sentence.
     bool take(Use use, std::size_t places) {
         for (std::size_t i = 1; i <= places; ++i) {
             if (before(i).use == Use::word && !before(i).isRole())
@@ -304,7 +304,7 @@ private:
             places -= 1;
         } else if ((habits_.hasProcessNumber && values_ == 0) ||
                    (before(1).text == "=" && before(2).is("#") && before(2).isJoined && before(3).is("_"))) {
-            // The number of a process is no server, and neither is the 14 of "cmd1 = 14".
+            // A process number is not a server, and neither is the 14 in "cmd1 = 14".
             return;
         } else if (isSmall && (!label.isWord() || isTopic || (kind == LineValue::Kind::name && isInHead_))) {
             value.use = Use::bare;
@@ -319,7 +319,7 @@ private:
                          value.depth > messageDepth_ || lowerCase(std::string(preposition.text)) == "target";
     }
 
-    /// True if only signs stand between the value and the next one.
+    /// True if there is only punctuation between the value and the next one.
     [[nodiscard]] bool isBeforeValue() const {
         std::size_t next = at_ + 1;
         while (next < tokens_.size() && !tokens_[next].isWord() && !tokens_[next].is("#"))
@@ -338,7 +338,7 @@ private:
         if (values_ >= kColumns || kind != LineValue::Kind::number || !isInHead_)
             return;
         value.column = columnOf(label);
-        // Where the term stands in front of the server, a number alone is the server.
+        // If the term usually comes before the server, a lone number is the server.
         const bool isAlone = habits_.isServerSecond && value.use == Use::bare && values_ == 0 && !isBeforeValue();
         if (value.column == habits_.termColumn && !isAlone)
             take(Use::ownTerm, label.isWord() ? places : 0);
@@ -352,10 +352,10 @@ private:
     std::size_t at_ = 0;
     /// How many values were labelled.
     std::size_t values_ = 0;
-    /// What the value before was the old one of: "from 3 …".
+    /// The use of the previous value, if it was the old value of a change: "from 3 …".
     Use changes_ = Use::none;
     bool isInHead_ = true;
-    /// What stands in more brackets than these is a part of a message.
+    /// Anything nested in more brackets than this is part of a message.
     int messageDepth_ = kNoMessage;
 };
 

@@ -15,7 +15,7 @@ namespace raft {
 /// What a token stands for.
 enum class Use : std::uint8_t {
     word,
-    /// It belongs to a value, as its label, or is of no account.
+    /// The label of a value, or irrelevant.
     none,
     server,
     /// A number without a label that can be a server.
@@ -37,20 +37,20 @@ enum class Use : std::uint8_t {
 
 /// What the lines of one log have in common, as `TextLines` learns it from their values.
 struct LogHabits {
-    /// A word in capitals comes first and is no part of the sentence.
+    /// A word in capitals comes first and is not part of the sentence.
     bool hasTopics = false;
     /// Servers have words for names: "node=alice".
     bool hasWordNames = false;
-    /// Lines begin with their server as a bare number, so "server 2" is another one.
+    /// Lines begin with their server as a bare number, so "server 2" is a different server.
     bool isBareFirst = false;
-    /// Lines of all containers begin with the same number, which is that of their process.
+    /// Lines of all containers begin with the same number, their process number.
     bool hasProcessNumber = false;
     /// Of two bare numbers at the beginning, the second is the server.
     bool isServerSecond = false;
     /// The columns that hold the server and the term, where no word says so; usually empty.
     std::string serverColumn{};
     std::string termColumn{};
-    /// Where a line of headings names columns: what parts them, and what each holds; `Use::word` for anything else.
+    /// If a header line names columns: their separator, and what each holds; `Use::word` for anything else.
     char separator = 0;
     std::vector<Use> columns{};
     /// The roles that numbers stand for: "state=2".
@@ -60,20 +60,20 @@ struct LogHabits {
 /// A token, and what it stands for.
 struct UsedToken : LogToken {
     Use use = Use::word;
-    /// For a server: the word that calls it one, as a sense; empty for a number alone.
+    /// For a server: the sense of the word that labels it; empty for a bare number.
     std::string_view noun{};
-    /// For a server: "to", "from" or the like stands before it.
+    /// For a server: it follows "to", "from" or the like.
     bool isObject = false;
-    /// For a server: it is the value of a field of JSON, whose order says nothing.
+    /// For a server: it is the value of a JSON field, whose position means nothing.
     bool isField = false;
-    /// No verb stands before it.
+    /// No verb comes before it.
     bool isInHead = false;
     /// For the first numbers of a line that no word explains: the label, if any, and the position. Else empty.
     std::string column{};
 };
 
-/// The tokens of a template's example with their uses. `areSmall` has a bit for each slot whose values can all be the
-/// numbers of servers.
+/// The tokens of a template's example with their uses. `areSmall` has a bit for each slot whose values can all be
+/// server numbers.
 std::vector<UsedToken> usesIn(const LineShape& line, std::uint32_t areSmall, const LogHabits& habits);
 
 /// Takes the headings of a table, which name a server and its term or role. Any other line changes nothing.

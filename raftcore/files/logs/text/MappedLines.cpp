@@ -8,7 +8,7 @@
 #include <optional>
 #include <utility>
 
-// The first expression that finds a line counts.
+// The first expression that matches a line wins.
 
 namespace raft {
 
@@ -39,7 +39,7 @@ enum class MappedField : std::uint8_t {
 namespace {
 
 constexpr std::size_t kMappedFields = 20;
-/// Longer lines print whole logs behind what they say first.
+/// Longer lines print whole logs after their actual message.
 constexpr std::size_t kMostMatched = 4'000;
 
 std::optional<TextPattern> compiled(const std::string& expression) {
@@ -55,7 +55,7 @@ std::optional<MappedField> fieldNamed(const std::string& name) {
 
 } // namespace
 
-/// What a line says, by field. Parts of the line or of the mapping.
+/// What a line says, by field, as views into the line or the mapping.
 struct MappedLines::Said {
     std::array<std::string_view, kMappedFields> values{};
 
@@ -110,7 +110,7 @@ MappedLines::Said MappedLines::saidBy(const Compiled& line) const {
 bool MappedLines::find(LogBook& book) {
     const std::string_view line = book.content.substr(0, kMostMatched);
     for (found_ = 0; found_ < lines_.size(); ++found_) {
-        // A list of members can say what each of them is called, and the line can tell more.
+        // A list of members can give the name of each, and the same line can report more.
         for (std::size_t at = 0, end = 0; at < line.size(); at += std::max<std::size_t>(end, 1)) {
             end = lines_[found_].pattern.find(line.substr(at), groups_);
             if (end == std::string_view::npos)
@@ -155,7 +155,7 @@ std::optional<LogLine> MappedLines::take(LogBook& book, const std::string& sourc
     };
     if (said.has(MappedField::votedFor))
         line.votedFor = serverIn(MappedField::votedFor);
-    // The name of a field stands for the server in it.
+    // The value is the name of the field that holds the server.
     line.termOf = printable(said[fieldNamed(std::string(said[MappedField::termOf])).value_or(MappedField::termOf)]);
     if (const auto last = said.count(MappedField::lastLogIndex); last && *last > 0 && *last <= kMaximumSeed) {
         line.log = LogEnding{*last - 1, {{said.count(MappedField::lastLogTerm).value_or(0), {}}}};

@@ -18,15 +18,15 @@ public:
     explicit MappedLines(LogMapping mapping);
     ~MappedLines();
 
-    /// The position of the expression that has found the last line.
+    /// The position of the expression that matched the last line.
     [[nodiscard]] std::size_t found() const { return found_; }
     [[nodiscard]] const LogMapping& mapping() const { return mapping_; }
-    /// True if an expression finds the book's line; then `take` tells what it says.
+    /// True if an expression matches the book's line; then `take` returns what it says.
     bool find(LogBook& book);
-    /// What the line says that was found. `speaker` is its server where it names none, if that is allowed. Nothing for
-    /// a line that says nothing.
+    /// What the matched line says. `speaker` is its server if it names none and that is allowed. Nothing for a line
+    /// that says nothing.
     std::optional<LogLine> take(LogBook& book, const std::string& source, const std::string& speaker);
-    /// True for a line behind which another run begins.
+    /// True for a line after which a new run begins.
     bool endsRun(std::string_view line);
 
 private:
@@ -43,10 +43,10 @@ private:
     std::optional<TextPattern> run_;
     std::vector<Compiled> lines_;
     Time unit_ = 1'000;
-    /// The position of the expression that found the line, and what its groups found.
+    /// The position of the expression that matched the line, and what its groups captured.
     std::size_t found_ = 0;
     std::vector<std::string_view> groups_;
-    /// What the server is called whose lines follow, and in which file.
+    /// The name of the server whose lines follow, and their file.
     std::string nameless_;
     std::size_t namelessFile_ = 0;
 };

@@ -6,13 +6,13 @@
 #include <set>
 #include <utility>
 
-// Each way to give three roles to the numbers is held against what Raft allows and what lines say in words.
+// Each assignment of the three roles to numbers is checked against what Raft allows and what lines say in words.
 
 namespace raft {
 
 using RolesOfNumbers = std::map<std::int64_t, Role>;
 
-/// How often servers would do what none does, and how many changes of role there are.
+/// How many impossible steps an assignment implies, and how many role changes there are.
 static std::pair<std::size_t, std::size_t> oddities(const std::vector<RoleSign>& signs, const RolesOfNumbers& roles,
                                                     bool showsCandidates) {
     std::size_t odd = 0;
@@ -25,7 +25,7 @@ static std::pair<std::size_t, std::size_t> oddities(const std::vector<RoleSign>&
             continue;
         const Role role = roles.at(*sign.number);
         ++changes;
-        // Everybody follows in term 0. Few lines show that, so each counts more.
+        // Every server is a follower in term 0. Few lines show that, so each counts more.
         constexpr std::size_t kSure = 5;
         odd += sign.term == 0 && role != Role::follower && (!sign.isChange || role == Role::leader) ? kSure : 0;
         const auto old = before.number ? std::optional(roles.at(*before.number)) : before.role;
@@ -34,7 +34,7 @@ static std::pair<std::size_t, std::size_t> oddities(const std::vector<RoleSign>&
         odd += role == Role::leader && (isSecond || (showsCandidates && old != Role::candidate && old != role)) ? 1 : 0;
         odd += role == Role::leader && isNewTerm && (showsCandidates || old == role) ? 1 : 0;
         odd += role == Role::candidate && old == Role::leader ? 1 : 0;
-        // Words tell what the next number is, unless a candidate has won or lost since.
+        // A role given in words also identifies the next number, unless a candidate has won or lost since.
         odd += before.role && before.role != Role::candidate && before.role != role && !isNewTerm ? 1 : 0;
         leader = role == Role::leader && sign.term ? &sign : leader;
     }
@@ -61,7 +61,7 @@ RolesOfNumbers rolesOfNumbers(const std::vector<RoleSign>& signs) {
         changes = all;
     } while (std::next_permutation(order.begin(), order.end()));
     auto [least, best] = *ways.begin();
-    // A way that is nearly as good takes away the numbers about which it disagrees.
+    // Drop the numbers on which a nearly equally good assignment disagrees.
     for (auto way = ways.begin(); way != ways.upper_bound(least + least / 2); ++way)
         std::erase_if(best, [&way](const auto& each) { return way->second.at(each.first) != each.second; });
     return 3 * least > changes ? RolesOfNumbers() : best;

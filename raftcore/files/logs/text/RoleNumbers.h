@@ -9,21 +9,22 @@
 #include <string>
 #include <vector>
 
-// Finds out which number stands for which role: everybody counts them differently. Internal to raftcore/files.
+// Finds out which number stands for which role, since every program numbers them differently. Internal to
+// raftcore/files.
 
 namespace raft {
 
-/// A line that tells the role of its server, by a number or by a word.
+/// A line that reports its server's role, as a number or a word.
 struct RoleSign {
     std::string server{};
     std::optional<std::int64_t> number{};
     std::optional<Role> role{};
     std::optional<std::int64_t> term{};
-    /// The line tells of a change, and can have the term that is left.
+    /// The line reports a change, and may carry the old term.
     bool isChange = false;
 };
 
-/// The roles of those numbers that the lines of a log, in their order, leave no doubt about.
+/// The roles of the numbers that a log's lines, in order, identify beyond doubt.
 std::map<std::int64_t, Role> rolesOfNumbers(const std::vector<RoleSign>& signs);
 
 } // namespace raft

@@ -6,8 +6,8 @@
 #include <set>
 #include <utility>
 
-// A run ends where a test program says so, where the servers begin anew, or where an early term is won again. Its
-// servers can go on printing long after that.
+// A run ends where a test program says so, where the servers start afresh, or where an early term is won again. Its
+// servers can keep printing long after that.
 
 namespace raft {
 
@@ -22,7 +22,7 @@ class Bounds {
 public:
     Bounds(LogLines& lines, const LogBook& book) : lines_(lines), book_(book) {}
 
-    /// Where runs begin, and the end.
+    /// The start of each run, and the end of the last.
     std::vector<std::size_t> find() && {
         for (std::size_t i = 0; i < lines_.size(); ++i) {
             const LogLine& line = lines_[i];
@@ -61,7 +61,7 @@ private:
             victories_.try_emplace(*line.state.currentTerm, i);
     }
 
-    /// Servers start before their test says its name.
+    /// Servers start before their test prints its name.
     [[nodiscard]] std::size_t behindStarts(std::size_t i) const {
         while (i > begins_.back() && lines_[i - 1].clue &&
                (lines_[i - 1].kind == LineKind::start || lines_[i - 1].state.currentTerm == 0U))
@@ -69,7 +69,7 @@ private:
         return i;
     }
 
-    /// True if a server that has spoken starts, or is back in one of the first terms.
+    /// True if a server that has already printed starts again, or is back in one of the first terms.
     [[nodiscard]] bool isAnew(const LogLine& line) const {
         const auto known = terms_.find(line.server);
         const std::optional<Term> term = line.state.currentTerm;
@@ -80,7 +80,7 @@ private:
                (term ? *term <= kEarlyTerm && *term < known->second && isOwn : line.kind == LineKind::start);
     }
 
-    /// True if most servers that speak from here on begin anew, and their first election is an early one.
+    /// True if most servers that print from here on start afresh, and their first election is in an early term.
     bool beginsAnew(std::size_t from) {
         constexpr std::size_t kReach = 300;
         constexpr std::size_t kPause = 20;
@@ -109,7 +109,7 @@ private:
                *election <= std::min(highest_, std::clamp<Term>(first_.value_or(1), 1, kEarlyTerm));
     }
 
-    /// Logs that tell little but victories show no other sign.
+    /// This is the only sign in logs that report little besides victories.
     bool isWonAgain(std::size_t i) {
         LogLine& line = lines_[i];
         const Term term = line.state.currentTerm.value_or(kEarlyTerm + 1);
@@ -137,7 +137,8 @@ private:
     LogLines& lines_;
     const LogBook& book_;
     std::vector<std::size_t> begins_{0};
-    /// Of the present run: each server's term, the highest one, that of the first election, and who won first in each.
+    /// For the current run: each server's term, the highest term, the term of the first election, and each term's first
+    /// winner.
     std::map<std::string, Term> terms_;
     Term highest_ = 0;
     std::optional<Term> first_;
@@ -155,8 +156,8 @@ std::map<std::string, Term> termsAtEnd(const LogLines& lines) {
     return terms;
 }
 
-/// Takes the lines out of a run that the servers of the one before have printed, and returns them. Their terms are too
-/// high to be reached yet.
+/// Removes and returns the lines of a run that the previous run's servers printed. Their terms are too high to have
+/// been reached yet.
 LogLines takeStragglers(RunOfText& run, std::map<std::string, Term> old) {
     std::vector<Term> nextElection(run.lines.size() + 1, ~Term{0});
     for (std::size_t i = run.lines.size(); i-- > 0;) {

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <set>
 
-// Reads logs of text: a line as a mapping says, if there is one that finds it, and else as its template is understood.
+// Reads text logs: each line by a mapping if one matches it, or else by the meaning of its template.
 
 namespace raft {
 
@@ -13,7 +13,7 @@ namespace {
 
 constexpr std::string_view kWords = "words";
 
-/// A mapping that leaves other lines to a built-in one, with that one's expressions behind its own.
+/// For a mapping that delegates other lines to a built-in one: appends that one's expressions to its own.
 LogMapping withBuiltIn(LogMapping mapping) {
     for (const LogMapping& other : builtInMappings()) {
         if (other.id != mapping.otherwise || other.id == mapping.id)
@@ -28,10 +28,10 @@ LogMapping withBuiltIn(LogMapping mapping) {
     return mapping;
 }
 
-/// Hashes of what a server has said lately.
+/// Hashes of a server's recent lines.
 class RecentLines {
 public:
-    /// True if a line is the last one again. Routine lines, such as heartbeats to each peer, can take turns.
+    /// True if a line repeats the previous one. Routine lines, such as heartbeats to each peer, can alternate.
     bool repeats(std::uint64_t hash, bool isRoutine) {
         constexpr std::size_t kMost = 32;
         if (std::exchange(last_, hash) == hash ||
@@ -112,7 +112,7 @@ public:
         settleGroups(book);
         if (isGeneral_ && !saysEnough(book))
             book.lines.clear();
-        // Whether a commitIndex counts from 0 or from 1 is sure only where logs show it.
+        // Whether a commitIndex counts from 0 or from 1 is certain only where logs show it.
         const bool isBaseSure = hasDummy_ ? !isFromZero_ : isFromZero_ || !hasEntries_;
         book.countsFromZero = book.countsFromZero || mapped_.mapping().countsFromZero || (isFromZero_ && !hasDummy_);
         for (LogLine& line : book.lines) {
@@ -124,7 +124,7 @@ public:
     }
 
 private:
-    /// Any text can have a sentence about leaders.
+    /// Any text can contain a sentence about leaders.
     static bool saysEnough(const LogBook& book) {
         std::size_t weight = 0;
         for (auto line = book.lines.begin(); line != book.lines.end() && weight < 2; ++line) {
@@ -134,7 +134,7 @@ private:
         return weight >= 2;
     }
 
-    /// Whose line it is, as the general reading has it; empty if nobody can tell.
+    /// The line's own server according to the generic reader; empty if unknown.
     std::string speakerOf(const LineMeaning& meaning, const LogSource& source) const {
         const bool isOwn = !source.owner.empty() && !source.isOwnerGuessed;
         return meaning.speaker && (!isOwn || (meaning.isSpeakerFirst && source.owner != source.name && !meaning.role))
@@ -203,7 +203,7 @@ private:
         }
         const Spot& subject = meaning.subject ? meaning.subject : meaning.speaker;
         if (const std::string other = nameAt(subject, shape_); meaning.role && subject && other != line.server) {
-            // What one server says of another can be old news.
+            // What one server says about another can be stale.
             clue.other = meaning.role == Role::leader ? other : std::string();
             clue.doesOtherLead = true;
             clue.otherTerm = line.state.currentTerm;
@@ -214,7 +214,7 @@ private:
             takeLog(meaning, line);
         }
         clue.peer = meaning.peer || meaning.doesOtherLead ? nameAt(meaning.peer, shape_) : clue.other;
-        // Nobody says which address belongs to which number.
+        // The log doesn't say which address belongs to which number.
         for (std::string* other : {&clue.peer, &clue.other}) {
             if (numberIn(line.server) && !numberIn(*other))
                 other->clear();
@@ -223,7 +223,7 @@ private:
         book.add(std::move(line));
     }
 
-    /// True for a line that says what its server said before, or nothing but a name that is known. Most lines are such.
+    /// True for a line that repeats what its server said before, or has only a known name. Most lines are like that.
     bool isRepeated(const KnownTemplate& known, const std::string& speaker, LogBook& book) {
         const LineMeaning& meaning = known.meaning;
         const auto [found, isNew] = last_.try_emplace(speaker);
@@ -255,7 +255,7 @@ private:
             line.state.commitIndex = index == -1 ? kBeforeFirst : static_cast<Index>(*index);
         }
         isFromZero_ = isFromZero_ || (meaning.commit && shape_.text().find("atchIndex [-1") != std::string_view::npos);
-        // Snapshots take away the beginnings of logs, and lines do not say how much.
+        // Snapshots remove the beginnings of logs, and lines don't say how much.
         if (hasSnapshots_)
             return;
         line.clue->cut = termAt(meaning.cut.slot);
@@ -271,9 +271,10 @@ private:
         line.log = LogEnding{0, std::move(*entries)};
     }
 
-    /// Whose file it is, its lines can name better than its name does. If they name several, the others are nobody's.
+    /// A file's lines identify its server better than its name does. If they name several, the remaining lines have no
+    /// server.
     void nameSources(LogBook& book) const {
-        // "server2.log" is that of "server-2".
+        // "server2.log" belongs to "server-2".
         for (const auto& [address, name] : std::map(book.names)) {
             for (const std::string& source : sources_) {
                 if (plainName(source) == plainName(name))
@@ -329,7 +330,7 @@ private:
     /// How many expressions correct another reading.
     std::size_t corrections_ = 0;
     LineShape shape_;
-    /// The last time in the file, and the clock as the first line of the log left it.
+    /// The last time in the file, and the clock's state after the first line of the log.
     std::optional<Time> time_;
     LogClock clock_;
     LogClock firstClock_;

@@ -8,22 +8,22 @@
 #include <algorithm>
 #include <set>
 
-// A server is one of a few values that take turns. A term stays, and now and then rises, for each server.
+// A server column alternates among a few values. A term column stays constant for each server, and occasionally rises.
 
 namespace raft {
 
 namespace {
 
-/// How many lines are studied, and how many templates a log can have before new ones are taken to say nothing.
+/// How many lines are studied, and how many templates a log can have before new ones are ignored.
 constexpr std::size_t kMostSamples = 12'000;
 constexpr std::size_t kMostTemplates = 20'000;
-/// How many lines can stand above the headings of a table.
+/// How many lines can precede the headings of a table.
 constexpr std::size_t kMostAboveHeadings = 8;
-/// The most servers in a column, and the highest number that is a server's without a word that says so.
+/// The most servers in a column, and the highest unlabelled number that can be a server.
 constexpr std::size_t kFewServers = 9;
 constexpr std::int64_t kSmall = 15;
 
-/// How a number goes on from line to line, for each value of another one.
+/// How a number develops from line to line, for each value of another number.
 struct Trend {
     /// The last value, and the different one before it.
     std::map<std::string, std::pair<std::int64_t, std::int64_t>> last;
@@ -32,7 +32,7 @@ struct Trend {
     std::size_t rises = 0;
     std::size_t falls = 0;
     std::size_t leaps = 0;
-    /// Falls back to about the value before, as when a killed server takes turns with its namesake.
+    /// Falls back to about the previous value, as when a killed server's lines alternate with those of its successor.
     std::size_t turns = 0;
 
     void add(const std::string& whose, std::optional<std::int64_t> value) {
@@ -49,7 +49,7 @@ struct Trend {
         other = *value == before ? other : std::exchange(before, *value);
     }
     [[nodiscard]] bool isTerm() const {
-        // The numbers of a few peers take turns, too.
+        // The numbers of a few peers alternate, too.
         const std::size_t odd = falls - (values.size() > kFewServers ? turns : 0);
         return rises > 0 && 2 * rises < lines && 12 * odd < lines && 4 * leaps < rises;
     }
@@ -92,7 +92,7 @@ std::vector<std::string_view> itemsIn(std::string_view list) {
     return items;
 }
 
-/// The number in the first or second field of an entry, or in the last; or in the one that is called its term.
+/// The number in the first, second or last field of an entry, or in the field labelled as its term.
 std::optional<Term> termOfItem(std::string_view item, std::optional<std::size_t> field) {
     if (const std::size_t label = std::min(item.find("Term"), item.find("term")); label != std::string_view::npos) {
         item.remove_prefix(std::min(item.find_first_not_of("\"':= ", label + 4), item.size()));
@@ -142,7 +142,7 @@ TextStudy::TextStudy(const std::vector<LogFile>& files) : names_(shortNames(file
     samples_.clear();
 }
 
-/// The bits of the slots whose values can be the numbers of servers.
+/// The bits of the slots whose values can be server numbers.
 static std::uint32_t smallSlots(const LineShape& shape) {
     std::uint32_t bits = 0;
     for (std::size_t slot = 0; slot < shape.size(); ++slot) {
@@ -256,7 +256,7 @@ void TextStudy::learnColumns() {
     forgetMeanings();
 }
 
-/// True if a few words take turns behind the word for a server, as names do.
+/// True if a few words alternate after the word for a server, as names do.
 bool TextStudy::hasWordNames() {
     habits_.hasWordNames = true;
     forgetMeanings();
@@ -281,7 +281,7 @@ void TextStudy::learnTermColumn() {
     forEachSample([&](const Sample&, const LineShape& shape, const LineMeaning& meaning) {
         withTerm += meaning.terms.empty() ? 0 : 1;
         for (const auto& [column, slot] : meaning.columns) {
-            // The term in brackets is that of the server in front of them.
+            // The term in brackets belongs to the server before them.
             if (meaning.speaker && slot != meaning.speaker.slot &&
                 (column != " (" || slot == meaning.speaker.slot + 1) &&
                 (column.starts_with(' ') || column.starts_with("at "))) {
@@ -317,7 +317,7 @@ const LogSource& TextStudy::sourceOf(std::size_t file, const LineShape& shape) {
 
 void TextStudy::learnOwners() {
     struct SpeakerCounts {
-        /// How many lines that say something each server begins, how many lines of any kind, and how many have none.
+        /// How many meaningful lines each server begins, how many lines of any kind, and how many have no server.
         std::map<std::string, std::size_t> telling;
         std::map<std::string, std::size_t> all;
         std::size_t nameless = 0;
@@ -338,7 +338,7 @@ void TextStudy::learnOwners() {
             kinds.try_emplace(nameAt(meaning.speaker, shape), shape.hash()).first->second != shape.hash())
             servers_.insert(nameAt(meaning.speaker, shape));
     });
-    // Where no line about Raft names its server, those that other lines name are something else.
+    // If no line about Raft names its server, the names in other lines are not servers.
     if (std::all_of(speakers.begin(), speakers.end(), [](const auto& each) { return each.second.telling.empty(); }))
         servers_.clear();
     for (auto& [key, source] : sources_) {

@@ -11,18 +11,18 @@
 #include <utility>
 #include <vector>
 
-// Understands a log of text as a whole, before its lines are read. Internal to raftcore/files.
+// Analyses a text log as a whole, before its lines are read. Internal to raftcore/files.
 
 namespace raft {
 
-/// What is known of the lines of one template.
+/// What is known about the lines of one template.
 struct KnownTemplate {
     /// Its number, from 1; 0 until it is understood.
     std::uint32_t kind = 0;
-    /// A bit for each slot whose values can all be the numbers of servers.
+    /// A bit for each slot whose values can all be server numbers.
     std::uint32_t areSmall = ~0U;
     LineMeaning meaning{};
-    /// Its words can be those of a test program.
+    /// Its words may come from a test program.
     bool mayBeTest = false;
     bool tellsOfSnapshots = false;
     bool tellsOfShards = false;
@@ -30,7 +30,7 @@ struct KnownTemplate {
 
 /// A file, or a container within one.
 struct LogSource {
-    /// The name of the file without its ending, or of the container.
+    /// The name of the file without its extension, or of the container.
     std::string name{};
     /// The server whose lines it holds; empty if it holds those of several.
     std::string owner{};
@@ -51,9 +51,9 @@ public:
     [[nodiscard]] std::vector<UsedToken> usesOf(const LineShape& shape, const KnownTemplate& known) const {
         return usesIn(shape, known.areSmall, habits_);
     }
-    /// The entries in a list that is a whole log; nothing if their terms cannot be told.
+    /// The entries in a list that is a whole log; nothing if their terms cannot be identified.
     [[nodiscard]] std::optional<std::vector<Entry>> entriesIn(std::string_view list) const;
-    /// The role that a line tells, by a word or by a number.
+    /// The role that a line reports, as a word or a number.
     [[nodiscard]] std::optional<Role> roleIn(const LineMeaning& meaning, const LineShape& shape) const;
     [[nodiscard]] const LogHabits& habits() const { return habits_; }
     /// True if lines of several kinds begin with this server.
@@ -76,7 +76,7 @@ private:
     void learnRoles();
     void learnEntries();
     bool hasWordNames();
-    /// Has the templates understood anew, with what was learned since.
+    /// Clears the templates' meanings, so that they are derived again with what was learned since.
     void forgetMeanings();
     /// Calls `take` with each sample, its shape and what it means.
     void forEachSample(const auto& take);
@@ -96,7 +96,7 @@ private:
     std::optional<std::size_t> termField_;
 };
 
-/// The server or the group at a spot of a line; empty for −1, which is none.
+/// The server or the group at a spot of a line; empty for −1, which means none.
 std::string nameAt(const Spot& spot, const LineShape& shape);
 
 } // namespace raft

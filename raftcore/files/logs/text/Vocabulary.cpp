@@ -8,7 +8,7 @@
 #include <string>
 #include <utility>
 
-// Names in code count as the words that they are made of: "becomeLeader", "voted_for", "requestvote".
+// Identifiers count as the words that they are made of: "becomeLeader", "voted_for", "requestvote".
 
 namespace raft {
 
@@ -103,7 +103,7 @@ constexpr std::pair<std::string_view, std::string_view> kSenses[]{
     {"arrow", "→"},
 };
 
-/// Two senses that are one when they follow each other.
+/// Pairs of senses that merge into one when adjacent.
 constexpr std::array<std::string_view, 3> kPairs[]{
     {"request", "for", "request"},
     {"request", "vote", "voterpc"},
@@ -161,7 +161,8 @@ std::optional<std::string_view> exactSense(std::string_view word) {
     return found == sensesByWord().end() ? std::nullopt : std::optional(found->second);
 }
 
-/// True if a word is another one with a letter more, less or wrong, or with two swapped, behind the first.
+/// True if a word differs from `right` by one added, missing or wrong letter, or two swapped ones, after the first
+/// letter.
 bool isMisspelled(std::string_view word, std::string_view right) {
     const auto [own, other] = std::mismatch(word.begin(), word.end(), right.begin(), right.end());
     const auto [ownEnd, otherEnd] = std::mismatch(word.rbegin(), std::make_reverse_iterator(own), right.rbegin(),
@@ -172,7 +173,7 @@ bool isMisspelled(std::string_view word, std::string_view right) {
            (std::max(wrong, missing) == 1 || (wrong == 2 && missing == 2 && own[0] == other[1] && own[1] == other[0]));
 }
 
-/// The word that was meant, among those that are too long to be mistaken.
+/// Corrects a misspelling, for words long enough to be unambiguous.
 std::string corrected(std::string word) {
     for (const char* right : {"candidate", "follower", "election", "heartbeat", "heartbeats", "request", "receive",
                               "received", "majority", "becomes"}) {
@@ -208,7 +209,7 @@ public:
     }
 
 private:
-    /// Takes a word or a sign from a text that ends before the next value.
+    /// Consumes a word or a punctuation mark from a text that ends before the next value.
     std::size_t take(std::string_view text, std::size_t at) {
         const char c = text[at];
         if (at >= noise_ && !isInPath_)
@@ -229,13 +230,13 @@ private:
         return end;
     }
 
-    /// Where the source file or the class ends that is named at `at`: "raft/vote.go:12", "io.raft.FollowerRole".
+    /// The end of the source file or class name at `at`: "raft/vote.go:12", "io.raft.FollowerRole".
     [[nodiscard]] std::size_t behindPath(std::size_t at) const {
         std::size_t end = at;
         while (end < text_.size() && (isAsciiLetter(text_[end]) || isDigit(text_[end]) ||
                                       std::string_view("_./-@").find(text_[end]) != std::string_view::npos))
             ++end;
-        // A module of Rust, or a namespace.
+        // A Rust module, or a namespace.
         if (text_.substr(end, 2) == "::")
             return std::min(text_.find_first_of(" \x1b]", end), text_.size());
         const std::string_view path = text_.substr(at, end - at);
@@ -290,7 +291,7 @@ private:
         return sense;
     }
 
-    /// Chinese has no spaces: the longest word that is known counts.
+    /// Chinese has no spaces: the longest known word wins.
     std::size_t takeOtherScript(std::string_view text, std::size_t at) {
         constexpr std::size_t kLongest = 12;
         for (std::size_t length = std::min(kLongest, text.size() - at); length > 1; --length) {
@@ -311,7 +312,7 @@ private:
 
     void takeSign(std::string_view sign, char next) {
         const auto isOneOf = [sign](std::string_view signs) { return signs.find(sign) != std::string_view::npos; };
-        // The fields behind a quoted message are no part of its sentence.
+        // The fields after a quoted message are not part of its sentence.
         if (sign == "\"" && isJoined_ && next == ' ')
             return push(",", sign);
         if (isOneOf("_\"'`\\*#&@$") || (sign == "." && isJoined_ && isAsciiLetter(next)))
@@ -328,7 +329,7 @@ private:
         if (sense.empty())
             return;
         for (const auto& [first, second, both] : kPairs) {
-            // A topic stands apart from the sentence.
+            // A topic is separate from the sentence.
             if (second == sense && !tokens_.empty() && tokens_.back().is(first) &&
                 (isJoined_ || topicIn(tokens_) + 1 != tokens_.size())) {
                 tokens_.back().sense = both;
@@ -344,7 +345,7 @@ private:
     const LineShape& line_;
     std::string_view text_;
     std::vector<LogToken> tokens_;
-    /// Where the noise ends that is being read.
+    /// The end of the noise that is being read.
     std::size_t noise_ = 0;
     int depth_ = 0;
     bool isJoined_ = false;
@@ -372,7 +373,7 @@ std::size_t topicIn(const std::vector<LogToken>& tokens) {
 std::vector<LogToken> tokensOf(const LineShape& line, bool hasTopics) {
     std::vector<LogToken> tokens = Tokenizer(line).tokens();
     std::size_t topic = hasTopics ? topicIn(tokens) : tokens.size();
-    // With all that hangs on it: "LOG1", "VOTE-2".
+    // Including any suffix: "LOG1", "VOTE-2".
     for (bool isFirst = true; topic < tokens.size() && tokens[topic].isAmong(" # - ") != isFirst; ++topic) {
         if (!std::exchange(isFirst, false) && !tokens[topic].isJoined)
             break;

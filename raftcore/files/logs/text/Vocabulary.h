@@ -10,23 +10,23 @@
 
 namespace raft {
 
-/// A word, a value or a sign of a line.
+/// A word, a value or a punctuation mark in a line.
 struct LogToken {
-    /// One word for all that mean the same: "become" for "converting", "turned" and "成为". "#" is a value, "_" an
-    /// unknown word, "noise" what the logger adds. A sign is itself, but for "," at the end of a clause, "(" and ")"
+    /// One word for all synonyms: "become" for "converting", "turned" and "成为". "#" is a value, "_" an unknown word,
+    /// "noise" what the logger adds. Punctuation stands for itself, except: "," for the end of a clause, "(" and ")"
     /// for all brackets, "=" for a colon, "arrow" for "->" and "from" for "<-".
     std::string_view sense{};
-    /// As the line has it.
+    /// As written in the line.
     std::string_view text{};
     /// Which of the line's values it is, if it is one.
     std::size_t slot = 0;
-    /// True if no space stands before it.
+    /// True if no space precedes it.
     bool isJoined = false;
-    /// In how many brackets it stands.
+    /// Its bracket nesting depth.
     int depth = 0;
 
     [[nodiscard]] bool is(std::string_view wanted) const { return sense == wanted; }
-    /// `senses` has a space before and behind each: " to from ".
+    /// `senses` has a space before and after each: " to from ".
     [[nodiscard]] bool isAmong(std::string_view senses) const;
     [[nodiscard]] bool isRole() const { return isAmong(" leader candidate precandidate follower "); }
     [[nodiscard]] bool isAscii() const { return text.empty() || static_cast<unsigned char>(text[0]) < 0x80; }
