@@ -4795,7 +4795,7 @@ Szenario: %3
     </message>
 </context>
 <context>
-    <name>raftarium::DeedWriter</name>
+    <name>raftarium::EditWriter</name>
     <message>
         <source>remove the caption “%1”</source>
         <translation>die Beschriftung „%1“ entfernen</translation>

@@ -91,7 +91,7 @@ public:
         timeline.setListener([this, &timeline, shared = std::move(shared)](const Event& event, const Cluster& after) {
             if (timeline.branch() != followed_) {
                 followed_ = timeline.branch();
-                const auto limit = shared.find(timeline.branchInfo(*followed_).name);
+                const auto limit = shared.find(timeline.tree().branchInfo(*followed_).name);
                 shared_ = limit == shared.end() ? 0 : limit->second;
             }
             if (event.record.index < shared_ && ending_.includes(event.record))
@@ -106,10 +106,10 @@ public:
         if (ending_.isEndless() || hasFailed)
             return;
         const raft::EventIndex end = cluster_.eventCount();
-        const raft::EventIndex events = ending_.isByTime() ? timeline.eventsAt(ending_.time) : ending_.events;
+        const raft::EventIndex events = ending_.isByTime() ? timeline.history().eventsAt(ending_.time) : ending_.events;
         if (events >= end)
             return run();
-        cluster_ = timeline.stateAfter(events);
+        cluster_ = timeline.history().stateAfter(events);
         if (ending_.isByTime())
             cluster_.advanceTo(ending_.time);
     }
@@ -323,8 +323,8 @@ int simulateFile(const SimulateArguments& arguments) {
     // Stop computing once past the limit.
     bool isOver = false;
     const auto keepRunning = [&](raft::EventIndex) {
-        isOver = timeline.branchInfo(timeline.branch()).name == branch &&
-                 (timeline.known() > ending.events || timeline.knownTime() > ending.time);
+        isOver = timeline.tree().branchInfo(timeline.branch()).name == branch &&
+                 (timeline.history().known() > ending.events || timeline.history().knownTime() > ending.time);
         return !isOver;
     };
     raft::RunResult result = raft::runBranch(*scenario, branch, timeline, {std::nullopt, keepRunning});

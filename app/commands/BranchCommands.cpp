@@ -3,7 +3,7 @@
 
 #include "widgets/actions/Entry.h"
 #include "widgets/controls/Setup.h"
-#include "widgets/text/DeedWords.h"
+#include "widgets/text/EditWords.h"
 #include "widgets/views/time/BranchesPanel.h"
 
 // Branch commands from keys, the timeline's menu and the list of branches.
@@ -43,7 +43,7 @@ void BranchCommands::switchBy(int places) {
 }
 
 void BranchCommands::refresh() {
-    const std::string* removed = session_.timeline().lastRemoved();
+    const std::string* removed = session_.timeline().tree().lastRemoved();
     bringBack_->setEnabled(removed != nullptr);
     bringBack_->setText(removed ? tr("Restore “%1”").arg(QString::fromStdString(*removed))
                                 : tr("Restore removed branch"));

@@ -309,7 +309,7 @@ ExportDialog* FileCommands::openExport() {
         QVariantMap chosen = dialog->chosen();
         chosen[kSource] = document_.path();
         Settings().lastExport.set(chosen);
-        exported_ = session_.timeline().courseOf(raft::kMainBranch);
+        exported_ = session_.timeline().version(raft::kMainBranch);
         const QFileInfo first(files.constFirst());
         commands_.say(files.size() == 1 ? tr("Exported “%1” to %2.").arg(first.fileName(), first.absolutePath())
                                         : tr("Exported %Ln pictures to %1.", nullptr, static_cast<int>(files.size()))

@@ -111,7 +111,7 @@ private:
     /// The files of the log that is open; none for any other run.
     QStringList logs_;
     /// The run that was exported last.
-    raft::Course exported_;
+    raft::BranchVersion exported_;
     /// True while a log is read, which can take long.
     bool isReading_ = false;
 };

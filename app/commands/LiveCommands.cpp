@@ -276,8 +276,8 @@ void LiveCommands::showFailure(const raft::Trial& trial, bool isCompared) {
             other = *branch;
         const raft::Failure& failure = *trial.failure;
         {
-            const raft::Timeline::Unnoted unnoted(timeline);
-            timeline.setBookmark({raft::kMainBranch, failure.event + 1, failure.text});
+            const raft::UndoBlocker blocker(timeline);
+            timeline.editor().setBookmark({raft::kMainBranch, failure.event + 1, failure.text});
         }
         timeline.go({raft::kMainBranch, failure.event + 1, 0});
         if (live->traits().isRealTime) {

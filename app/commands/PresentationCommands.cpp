@@ -76,7 +76,7 @@ void PresentationCommands::fill(QMenu& menu) {
 
 void PresentationCommands::askCaption() {
     player_.pause();
-    const raft::Bookmark* last = session_.timeline().bookmarkAt(session_.timeline().moment());
+    const raft::Bookmark* last = session_.timeline().tree().bookmarkAt(session_.timeline().moment());
     const raft::Bookmark here = last && last->events == session_.events() ? *last : raft::Bookmark();
     auto* dialog = new CaptionDialog(QString::fromStdString(here.caption), QString::fromStdString(here.notes), window_);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
@@ -158,7 +158,7 @@ QString PresentationCommands::nextWords() const {
 
 /// The notes of the caption at this moment, or of the last one before it.
 QString PresentationCommands::notes() const {
-    const raft::Bookmark* last = session_.timeline().bookmarkAt(session_.timeline().moment());
+    const raft::Bookmark* last = session_.timeline().tree().bookmarkAt(session_.timeline().moment());
     return last == nullptr || lessons_.guide() != nullptr ? QString() : QString::fromStdString(last->notes);
 }
 

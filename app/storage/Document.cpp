@@ -49,7 +49,7 @@ Document::Document(Session& session, QObject* parent)
     , metadata_(std::make_unique<raft::Scenario>())
     , copy_(copiesFolder() + QLatin1Char('/') + QUuid::createUuid().toString(QUuid::WithoutBraces) +
             QStringLiteral(".raft")) {
-    saved_ = session.timeline().doneSoFar();
+    saved_ = session.timeline().undoStack().revision();
     copyTimer_.setSingleShot(true);
     copyTimer_.setInterval(kCopyDelay);
     connect(&copyTimer_, &QTimer::timeout, this, &Document::writeCopy);
@@ -166,7 +166,7 @@ QStringList Document::show(const raft::Scenario& scenario, raft::EventIndex even
     const raft::RunResult result = computed ? raft::RunResult() : compute(scenario, timeline);
     if (result.status == raft::RunStatus::impossible || result.status == raft::RunStatus::notReached)
         return errorTexts(result.problems);
-    if (timeline.branch() == raft::kMainBranch && timeline.known() < events)
+    if (timeline.branch() == raft::kMainBranch && timeline.history().known() < events)
         timeline.seek(events, static_cast<std::size_t>(events));
     // The run may have been saved at a moment after its last action.
     const raft::Moment moment = scene::readMoment(scenario.view, timeline).value_or(raft::Moment{});
@@ -222,7 +222,7 @@ void Document::setState(const QString& path, bool changed) {
     path_ = path;
     changed_ = changed;
     if (!changed) {
-        saved_ = session_.timeline().doneSoFar();
+        saved_ = session_.timeline().undoStack().revision();
         discarded_.reset();
         removeCopy();
     }
@@ -233,7 +233,7 @@ void Document::noteChange() {
     if (loading_ || isLesson_)
         return;
     // Looking at another branch or hiding the future changes nothing, and undo can lead back to what was saved.
-    const bool isChanged = saved_ != session_.timeline().doneSoFar();
+    const bool isChanged = saved_ != session_.timeline().undoStack().revision();
     if (isChanged != changed_)
         setState(path_, isChanged);
     // Do not restart the timer on each change, or someone who never pauses would never get a copy.

@@ -45,9 +45,11 @@ public:
     /// True if the run has changed since it was opened, saved or started.
     [[nodiscard]] bool isChanged() const { return changed_; }
     /// True if there are changes since then that the user has not chosen to discard.
-    [[nodiscard]] bool isWorthSaving() const { return changed_ && discarded_ != session_.timeline().doneSoFar(); }
+    [[nodiscard]] bool isWorthSaving() const {
+        return changed_ && discarded_ != session_.timeline().undoStack().revision();
+    }
     /// Marks everything done so far as not worth saving: the user has chosen to discard it.
-    void giveUp() { discarded_ = session_.timeline().doneSoFar(); }
+    void giveUp() { discarded_ = session_.timeline().undoStack().revision(); }
 
     /// Creates a file's `view` (a JSON object) from the previous one.
     using ViewWriter = std::function<QByteArray(const QByteArray& before)>;
@@ -147,10 +149,10 @@ private:
     QTimer copyTimer_;
     int delay_ = kCopyDelay;
     bool changed_ = false;
-    /// `Timeline::doneSoFar` when the run was opened, saved or started; nothing for a recovered run, which was never
+    /// `UndoStack::revision` when the run was opened, saved or started; nothing for a recovered run, which was never
     /// saved.
     std::optional<std::uint64_t> saved_;
-    /// `Timeline::doneSoFar` when the user chose not to save the run.
+    /// `UndoStack::revision` when the user chose not to save the run.
     std::optional<std::uint64_t> discarded_;
     /// True while the run is that of a lesson.
     bool isLesson_ = false;

@@ -17,7 +17,7 @@
 #include "widgets/lessons/LongLogs.h"
 #include "widgets/settings/TimingPanel.h"
 #include "widgets/text/Catalogue.h"
-#include "widgets/text/DeedWords.h"
+#include "widgets/text/EditWords.h"
 #include "widgets/views/events/EventsPanel.h"
 #include "widgets/views/events/LinesPanel.h"
 #include "widgets/views/logs/ClientsView.h"
@@ -296,7 +296,7 @@ void MainWindow::showSafety() {
     const std::vector<raft::Violation> broken = session_.violations();
     // For a log, only what its lines contain is known.
     const bool isLog = raft::isJudgedByLines(session_.timeline());
-    const bool isUnknown = isLog || session_.timeline().safety().isUnknown();
+    const bool isUnknown = isLog || session_.timeline().history().safety().isUnknown();
     const auto wrong = static_cast<int>(isLog            ? raft::wrongSteps(session_.timeline()).size()
                                         : broken.empty() ? live_->notes().wrongSteps().size()
                                                          : 0);
@@ -559,14 +559,14 @@ void MainWindow::showRun() {
 }
 
 void MainWindow::refreshUndo() {
-    const raft::Deed* last = session_.undoable();
-    const raft::Deed* next = session_.timeline().redoable();
+    const raft::Edit* last = session_.undoable();
+    const raft::Edit* next = session_.timeline().undoStack().redoable();
     undo_->setEnabled(last != nullptr);
-    undo_->setText(last ? tr("Undo: %1").arg(deedWords(*last, session_.timeline())) : tr("Undo"));
+    undo_->setText(last ? tr("Undo: %1").arg(editWords(*last, session_.timeline())) : tr("Undo"));
     redo_->setEnabled(next != nullptr);
     // While the future is hidden, do not reveal what redo would bring back.
     const bool isRevealed = next && !session_.hidesFuture();
-    redo_->setText(isRevealed ? tr("Redo: %1").arg(deedWords(*next, session_.timeline())) : tr("Redo"));
+    redo_->setText(isRevealed ? tr("Redo: %1").arg(editWords(*next, session_.timeline())) : tr("Redo"));
 }
 
 void MainWindow::actOnLink() {

@@ -67,8 +67,8 @@ static std::optional<raft::Cluster> lastMomentOf(const QString& name) {
         return std::nullopt;
     raft::Timeline timeline(scenario->cluster);
     raft::run(*scenario, timeline);
-    if (!timeline.bookmarks().empty())
-        timeline.go({timeline.bookmarks().back().branch, timeline.bookmarks().back().events, 0});
+    if (!timeline.tree().bookmarks().empty())
+        timeline.go({timeline.tree().bookmarks().back().branch, timeline.tree().bookmarks().back().events, 0});
     return timeline.present();
 }
 

@@ -10,15 +10,15 @@
 namespace raft {
 
 void RuleCounts::begin() {
-    course_ = timeline_.course();
-    visit_ = timeline_.visit();
+    version_ = timeline_.version();
+    cursor_.emplace(timeline_);
     read_ = 0;
     counts_ = {};
     kept_.assign(1, Counts{});
 }
 
 bool RuleCounts::countTo(EventIndex events, std::size_t most) {
-    if (course_ != timeline_.course())
+    if (version_ != timeline_.version())
         begin();
     const auto nearest = static_cast<std::size_t>(std::min<EventIndex>(events / kEvery, kept_.size() - 1));
     if (events < read_ || nearest * kEvery > read_) {
@@ -26,7 +26,7 @@ bool RuleCounts::countTo(EventIndex events, std::size_t most) {
         counts_ = kept_[nearest];
     }
     for (std::size_t i = 0; i < most && read_ < events; ++i) {
-        for (const Rule rule : rulesOf(timeline_.eventOf(*visit_, timeline_.branch(), read_, Extent::withoutChanges)))
+        for (const Rule rule : rulesOf(cursor_->event(timeline_.branch(), read_, Extent::withoutChanges)))
             ++counts_[static_cast<std::size_t>(rule)];
         ++read_;
         if (read_ % kEvery == 0 && read_ / kEvery == kept_.size())

@@ -33,14 +33,14 @@ private:
 
     const Timeline& timeline_;
     /// The branch version that the counts belong to.
-    Course course_;
-    std::optional<Timeline::Visit> visit_;
+    BranchVersion version_;
+    std::optional<TimelineCursor> cursor_;
     /// How many events are in `counts_`.
     EventIndex read_ = 0;
     Counts counts_{};
     /// The counts after every kEvery events, starting at 0.
     std::vector<Counts> kept_;
-    static constexpr EventIndex kEvery = Timeline::kKeyframeEvery;
+    static constexpr EventIndex kEvery = BranchHistory::kKeyframeEvery;
 };
 
 } // namespace raft

@@ -21,24 +21,24 @@ void addBefore(const Timeline& timeline, const Event& event, Index committed, st
     const auto appended = originOf(timeline, {leader, Field::log, 0, committed});
     if (appended && *appended != event.record.index && *appended != event.record.cause)
         story.push_back({*appended, {QT_TRANSLATE_NOOP("text", "%1 appended index %2"), {name, number(committed)}}});
-    auto elected = timeline.previous(event.record.index, EventFilter{mark::kLeader});
-    while (elected && timeline.record(*elected).server != leader)
-        elected = timeline.previous(*elected, EventFilter{mark::kLeader});
+    auto elected = timeline.history().previous(event.record.index, EventFilter{mark::kLeader});
+    while (elected && timeline.history().record(*elected).server != leader)
+        elected = timeline.history().previous(*elected, EventFilter{mark::kLeader});
     if (elected)
         story.push_back({*elected, {QT_TRANSLATE_NOOP("text", "%1 becomes leader"), {name}}});
 }
 
 void addAfter(const Timeline& timeline, const Event& event, Index committed, EventIndex end,
               std::vector<StoryLink>& story) {
-    Timeline::Visit visit = timeline.visit();
+    TimelineCursor cursor(timeline);
     ServerSet told;
     const EventIndex last = std::min(end, event.record.index + kFarthest);
     std::size_t later = 0;
     for (EventIndex i = event.record.index + 1; i < last && later < kMostLater; ++i) {
-        const EventRecord record = timeline.record(i);
+        const EventRecord record = timeline.history().record(i);
         if (record.kind != EventKind::deliver || record.server == 0 || told.contains(record.server))
             continue;
-        const Event next = timeline.eventOf(visit, timeline.branch(), i, Extent::withoutChanges);
+        const Event next = cursor.event(timeline.branch(), i, Extent::withoutChanges);
         for (const Because& because : next.reasons) {
             const bool learns = because.reason == Reason::commitFollowed && because.values[1] >= committed;
             const bool loses = because.reason == Reason::entriesDeleted && because.values[0] <= committed;
@@ -46,7 +46,7 @@ void addAfter(const Timeline& timeline, const Event& event, Index committed, Eve
                 continue;
             const char* text = loses ? QT_TRANSLATE_NOOP("text", "%1 replaces its own entries with it")
                                      : QT_TRANSLATE_NOOP("text", "%1 learns of it");
-            story.push_back({i, {text, {visit.cluster.nameOf(record.server)}}, false});
+            story.push_back({i, {text, {cursor.cluster().nameOf(record.server)}}, false});
             ++later;
             if (learns)
                 told.insert(record.server);

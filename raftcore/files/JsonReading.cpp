@@ -14,7 +14,9 @@ namespace {
 /// Receives the parser's events.
 class TreeBuilder {
 public:
-    TreeBuilder(std::string_view text, std::vector<Error>& twice) : text_(text), twice_(twice) {}
+    TreeBuilder(std::string_view text, std::vector<Error>& duplicateKeys)
+        : text_(text)
+        , duplicateKeys_(duplicateKeys) {}
 
     [[nodiscard]] const Error& error() const { return error_; }
     Json take() { return std::move(root_); }
@@ -63,9 +65,9 @@ public:
         for (const auto& member : members)
             keys.push_back(member.first);
         std::sort(keys.begin(), keys.end());
-        for (auto twice = std::adjacent_find(keys.begin(), keys.end()); twice != keys.end();) {
-            noteTwice(*twice);
-            twice = std::adjacent_find(std::upper_bound(twice, keys.end(), *twice), keys.end());
+        for (auto same = std::adjacent_find(keys.begin(), keys.end()); same != keys.end();) {
+            noteDuplicate(*same);
+            same = std::adjacent_find(std::upper_bound(same, keys.end(), *same), keys.end());
         }
         open_.pop_back();
         return true;
@@ -125,11 +127,11 @@ private:
         return false;
     }
 
-    void noteTwice(std::string_view key) {
-        if (twice_.size() < kMaximumTwice)
-            twice_.push_back({pointer(open_.size() - 1),
-                              {QT_TRANSLATE_NOOP("text", "the field \"%1\" appears twice"), {pointerPart(key)}},
-                              {}});
+    void noteDuplicate(std::string_view key) {
+        if (duplicateKeys_.size() < kMaximumDuplicateKeys)
+            duplicateKeys_.push_back({pointer(open_.size() - 1),
+                                      {QT_TRANSLATE_NOOP("text", "the field \"%1\" appears twice"), {pointerPart(key)}},
+                                      {}});
     }
 
     [[nodiscard]] std::string pointer(std::size_t levels) const {
@@ -186,7 +188,7 @@ private:
     }
 
     std::string_view text_;
-    std::vector<Error>& twice_;
+    std::vector<Error>& duplicateKeys_;
     Json root_;
     /// The lists and objects that are still open. A parent does not grow while a child is open, so these pointers stay
     /// valid.
@@ -197,7 +199,7 @@ private:
 
 } // namespace
 
-Expected<Json> readJson(std::string_view text, std::vector<Error>& twice) {
+Expected<Json> readJson(std::string_view text, std::vector<Error>& duplicateKeys) {
     if (text.size() > kMaximumJsonBytes) {
         return failure({}, {QT_TRANSLATE_NOOP("text", "the file has %1 bytes"), {number(text.size())}},
                        {QT_TRANSLATE_NOOP("text", "allowed: at most %1"), {number(kMaximumJsonBytes)}});
@@ -207,7 +209,7 @@ Expected<Json> readJson(std::string_view text, std::vector<Error>& twice) {
         return failure(placeAfter(text.substr(0, nul)), QT_TRANSLATE_NOOP("text", "not JSON: a zero byte"));
     if (const auto wrong = firstWrongByte(text))
         return failure(placeAfter(text.substr(0, *wrong)), kNoUtf8, kSaveAsUtf8);
-    TreeBuilder builder(text, twice);
+    TreeBuilder builder(text, duplicateKeys);
     // For an empty text, some versions of the parser report an error that TreeBuilder doesn't recognize.
     const std::string_view parsed = text.empty() ? " " : text;
     if (!Json::sax_parse(parsed.begin(), parsed.end(), &builder))

@@ -19,14 +19,14 @@ inline constexpr std::size_t kMaximumJsonDepth = 32;
 /// How many values a text can contain, including nested ones.
 inline constexpr std::size_t kMaximumJsonValues = 5'000'000;
 /// How many duplicate fields are reported.
-inline constexpr std::size_t kMaximumTwice = 100;
+inline constexpr std::size_t kMaximumDuplicateKeys = 100;
 /// How many fields one object can have.
 inline constexpr std::size_t kMaximumJsonFields = 10'000;
 
 /// Parses a text. Errors: invalid JSON, with line and column (from 1, in characters); and, with a JSON pointer,
-/// integers beyond 64 bits and anything over the limits above. Duplicate fields are noted in `twice` with the object's
-/// pointer, and the first value counts. Memory use is at most a small multiple of the text's size, whatever the text
-/// is.
-Expected<Json> readJson(std::string_view text, std::vector<Error>& twice);
+/// integers beyond 64 bits and anything over the limits above. Duplicate fields are noted in `duplicateKeys` with the
+/// object's pointer, and the first value counts. Memory use is at most a small multiple of the text's size, whatever
+/// the text is.
+Expected<Json> readJson(std::string_view text, std::vector<Error>& duplicateKeys);
 
 } // namespace raft

@@ -135,10 +135,10 @@ std::string joinedValues(const std::vector<std::string>& values) {
 
 /// A JSON object in a text, or an error without its place.
 Expected<Json> objectIn(std::string_view text) {
-    std::vector<Error> twice;
-    auto json = readJson(text, twice);
-    if (json && !twice.empty())
-        return tl::unexpected(twice.front());
+    std::vector<Error> duplicateKeys;
+    auto json = readJson(text, duplicateKeys);
+    if (json && !duplicateKeys.empty())
+        return tl::unexpected(duplicateKeys.front());
     if (json && !json->is_object())
         return failure({}, {QT_TRANSLATE_NOOP("text", "“%1” is not an object"), {shortened(printable(text), 40)}});
     return json;

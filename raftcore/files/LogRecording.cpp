@@ -120,10 +120,10 @@ std::optional<EventIndex> addCaptions(Timeline& timeline, const ShownRun& shown,
             continue;
         const std::string line = lineText(shown.log().places[each.step], shown.files);
         const Text caption{QT_TRANSLATE_NOOP("text", "Line %1: %2"), {line, each.text.in(say)}};
-        timeline.setBookmark({.branch = timeline.branch(),
-                              .events = each.step + 1,
-                              .caption = caption.in(say),
-                              .breach = std::move(each.breach)});
+        timeline.editor().setBookmark({.branch = timeline.branch(),
+                                       .events = each.step + 1,
+                                       .caption = caption.in(say),
+                                       .breach = std::move(each.breach)});
     }
     return remarks.empty() ? std::nullopt : std::optional<EventIndex>(remarks.front().step + 1);
 }
@@ -166,8 +166,8 @@ tl::expected<ComputedLog, std::vector<Error>> runsOfLogs(WholeLog one, WholeLog 
     const std::optional<EventIndex> place = addCaptions(timeline, *first, say);
     // A file can be called "main", like the main branch.
     const Moment beginning{kMainBranch, 0, 0};
-    if (!timeline.startBranch(second->files.front(), beginning))
-        static_cast<void>(timeline.startBranch(second->files.front() + " (2)", beginning));
+    if (!timeline.editor().startBranch(second->files.front(), beginning))
+        static_cast<void>(timeline.editor().startBranch(second->files.front() + " (2)", beginning));
     follow(timeline, second->log().trace);
     const std::optional<EventIndex> otherPlace = addCaptions(timeline, *second, say);
     Scenario recording = recordingAt(timeline, place ? place : otherPlace);

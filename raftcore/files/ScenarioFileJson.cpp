@@ -155,8 +155,8 @@ struct StepWriter {
 } // namespace
 
 Json ownJson(const std::string& text) {
-    std::vector<Error> twice;
-    auto json = readJson(text, twice);
+    std::vector<Error> duplicateKeys;
+    auto json = readJson(text, duplicateKeys);
     RAFT_ASSERT(json.has_value());
     return std::move(*json);
 }

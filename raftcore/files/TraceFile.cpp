@@ -120,10 +120,10 @@ bool isOneObject(std::string_view text) {
     const std::size_t second = text.find_first_not_of(" \t\r\n", 1);
     if (!text.starts_with('{') || (second < text.size() && text[second] != '"' && text[second] != '}'))
         return false;
-    std::vector<Error> twice;
+    std::vector<Error> duplicateKeys;
     const std::string_view line = text.substr(0, text.find('\n'));
     const auto first = objectIn(line);
-    if (first && readJson(line, twice))
+    if (first && readJson(line, duplicateKeys))
         return first->empty() || first->contains("actions") || first->contains("do") ||
                (first->contains("cluster") && !first->contains("server"));
     // The first line of a log can be truncated, or end with a remark.

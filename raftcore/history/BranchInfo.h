@@ -16,18 +16,18 @@ namespace raft {
 /// Identifies one run, uniquely for as long as the program runs.
 using RunId = std::shared_ptr<const char>;
 
-/// A branch of one particular run, as it was at one time. Every run starts with the same branch numbers, the shown run
-/// can be replaced, and undo changes a branch's past. So code that caches data about a branch stores this with it, and
-/// rereads when it differs. Within one version, past events and server names never change: the branch only grows.
-struct Course {
-    /// Null for no run at all.
+/// The key for caching what was read from a branch. A branch's number is not enough: all runs use the same numbers,
+/// undo changes a branch's past, and servers can be renamed. While the version stays the same, events are only
+/// appended.
+struct BranchVersion {
+    /// Null if there is no run.
     RunId run = nullptr;
     BranchId branch = kMainBranch;
-    /// Changes on undo and redo.
-    std::uint32_t strand = 0;
+    /// Changes with undo and redo.
+    std::uint32_t history = 0;
     /// Changes when a server is renamed.
     std::uint32_t names = 0;
-    bool operator==(const Course&) const = default;
+    bool operator==(const BranchVersion&) const = default;
 };
 
 /// Information about a branch.

@@ -147,7 +147,7 @@ void BranchRun::take(const Action& action, const std::vector<UnknownField>& unkn
         if (recordedEvent_)
             places_.note(*recordedEvent_, done->index);
         if (!unknownFields.empty())
-            timeline_.addRemark({done->index, std::nullopt, unknownFields});
+            timeline_.editor().addRemark({done->index, std::nullopt, unknownFields});
     }
     since_ = timeline_.moment();
 }
@@ -166,12 +166,12 @@ void BranchRun::refuse(Error error) {
 }
 
 void BranchRun::take(const BookmarkStep& bookmark, const std::vector<UnknownField>& unknownFields) {
-    timeline_.setBookmark({timeline_.branch(), now().eventCount(), bookmark.caption, unknownFields, bookmark.until,
-                           bookmark.notes, bookmark.breach});
+    timeline_.editor().setBookmark({timeline_.branch(), now().eventCount(), bookmark.caption, unknownFields,
+                                    bookmark.until, bookmark.notes, bookmark.breach});
 }
 
 void BranchRun::take(const Expectation& expectation, const std::vector<UnknownField>& unknownFields) {
-    timeline_.addRemark({now().eventCount(), expectation, unknownFields});
+    timeline_.editor().addRemark({now().eventCount(), expectation, unknownFields});
     // A recording's expectations no longer apply once the replay has diverged.
     if (misfits_ && misfits_->first)
         return;

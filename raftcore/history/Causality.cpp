@@ -20,9 +20,9 @@ bool isAboutMessage(const EventRecord& record) {
 
 /// The event that sent the message which `record` is about, even if what arrived is a copy that an action made.
 static EventRecord senderOf(const Timeline& timeline, BranchId branch, const EventRecord& record) {
-    EventRecord sender = timeline.recordOf(branch, record.cause);
+    EventRecord sender = timeline.history(branch).record(record.cause);
     while (partyOf(sender) == 0 && isAboutMessage(sender))
-        sender = timeline.recordOf(branch, sender.cause);
+        sender = timeline.history(branch).record(sender.cause);
     return sender;
 }
 
@@ -36,10 +36,10 @@ Causality::Causality(const Timeline& timeline, BranchId branch, EventIndex event
     : event_(event)
     , last_(kParties, kNoEvent)
     , first_(kParties, kNoEvent) {
-    const EventRecord chosen = timeline.recordOf(branch, event);
+    const EventRecord chosen = timeline.history(branch).record(event);
     last_[partyOf(chosen)] = first_[partyOf(chosen)] = event;
     for (EventIndex i = event + 1; i-- > first;) {
-        const EventRecord record = timeline.recordOf(branch, i);
+        const EventRecord record = timeline.history(branch).record(i);
         if ((i != event && !isPast(record)) || !isAboutMessage(record))
             continue;
         const EventRecord sender = senderOf(timeline, branch, record);
@@ -48,7 +48,7 @@ Causality::Causality(const Timeline& timeline, BranchId branch, EventIndex event
             last = sender.index;
     }
     for (EventIndex i = event + 1; i < end; ++i) {
-        const EventRecord record = timeline.recordOf(branch, i);
+        const EventRecord record = timeline.history(branch).record(i);
         const ServerId party = partyOf(record);
         const bool isSent = isAboutMessage(record) && isReached(senderOf(timeline, branch, record));
         if (party == 0 && isSent)
@@ -75,10 +75,10 @@ bool Causality::isFuture(const EventRecord& record) const { return record.index 
 
 std::vector<EventIndex> causesOf(const Timeline& timeline, BranchId branch, EventIndex event, std::size_t most) {
     std::vector<EventIndex> causes;
-    EventIndex cause = timeline.recordOf(branch, event).cause;
+    EventIndex cause = timeline.history(branch).record(event).cause;
     while (cause != kNoEvent && causes.size() < most) {
         causes.push_back(cause);
-        cause = timeline.recordOf(branch, cause).cause;
+        cause = timeline.history(branch).record(cause).cause;
     }
     return causes;
 }

@@ -20,9 +20,10 @@ public:
 
     /// Goes to just after the first `events` events of the branch; false when it could not get there.
     bool seek(EventIndex events) {
-        while (timeline_.known() < events) {
+        while (timeline_.history().known() < events) {
             const std::size_t piece = nextPiece();
-            if (piece == 0 || !count([&] { timeline_.seek(std::min(events, timeline_.known() + piece), piece); }))
+            if (piece == 0 ||
+                !count([&] { timeline_.seek(std::min(events, timeline_.history().known() + piece), piece); }))
                 return false;
         }
         return timeline_.seek(events);
@@ -77,10 +78,10 @@ private:
 
     /// Counts the events that `move` computes; false when there were none.
     bool count(const auto& move) {
-        const EventIndex before = timeline_.known();
+        const EventIndex before = timeline_.history().known();
         move();
-        done_ += timeline_.known() - before;
-        return timeline_.known() > before;
+        done_ += timeline_.history().known() - before;
+        return timeline_.history().known() > before;
     }
 
     Timeline& timeline_;

@@ -21,7 +21,7 @@ void Spread::add(const Spread& later) {
 
 Measures::Measures(const Timeline& timeline, Time from, Time to)
     : timeline_(timeline)
-    , course_(timeline.course())
+    , version_(timeline.version())
     , from_(from)
     , width_(std::max<Time>(1, (to - from + static_cast<Time>(kColumns) - 1) / static_cast<Time>(kColumns)))
     , elections_(kColumns)
@@ -35,14 +35,14 @@ void Measures::begin() {
     servers_.clear();
     guests_.clear();
     isWhole_ = true;
-    visit_ = timeline_.visit();
+    cursor_.emplace(timeline_);
     // Events at the first moment count.
     if (from_ > 0)
-        timeline_.moveTo(*visit_, course_.branch, from_ - 1);
+        cursor_->seekTime(version_.branch, from_ - 1);
     else
-        timeline_.move(*visit_, course_.branch, 0);
-    next_ = visit_->cluster.eventCount();
-    for (const Host& host : visit_->cluster.hosts()) {
+        cursor_->seek(version_.branch, 0);
+    next_ = cursor_->cluster().eventCount();
+    for (const Host& host : cursor_->cluster().hosts()) {
         noteServer(host, 0);
         guests_[host.id()] = guestOf(host);
         isWhole_ = isWhole_ && host.server.state().role != Role::candidate;
@@ -50,16 +50,16 @@ void Measures::begin() {
 }
 
 bool Measures::read(Time until, std::size_t most) {
-    RAFT_ASSERT(timeline_.has(course_));
-    const EventIndex known = timeline_.knownOf(course_.branch);
+    RAFT_ASSERT(timeline_.has(version_));
+    const EventIndex known = timeline_.history(version_.branch).known();
     // The run had not reached the measured interval but has grown since: skip the events before the interval.
-    if (!visit_ || (next_ < known && timeline_.recordOf(course_.branch, next_).time < from_))
+    if (!cursor_ || (next_ < known && timeline_.history(version_.branch).record(next_).time < from_))
         begin();
     for (std::size_t i = 0; i < most && next_ < known; ++i, ++next_) {
-        if (timeline_.recordOf(course_.branch, next_).time > until)
+        if (timeline_.history(version_.branch).record(next_).time > until)
             return true;
-        const Event event = timeline_.eventOf(*visit_, course_.branch, next_, Extent::withoutChanges);
-        note(event, visit_->cluster);
+        const Event event = cursor_->event(version_.branch, next_, Extent::withoutChanges);
+        note(event, cursor_->cluster());
     }
     return next_ == known;
 }
@@ -165,7 +165,7 @@ void Measures::noteGuest(const Host& host, std::size_t column, Time now) {
     const Guest before = std::exchange(guests_[host.id()], last);
     const bool isNew = last.role != before.role || last.term != before.term;
     if (last.role == Role::candidate && isNew)
-        noteCampaign(now, visit_->cluster.leader() != 0);
+        noteCampaign(now, cursor_->cluster().leader() != 0);
     if (last.role != Role::leader)
         return;
     if (isNew) {

@@ -49,7 +49,7 @@ public:
     bool read(Time until, std::size_t most);
 
     /// The branch version that is measured; once a different one is shown, there is nothing more to read.
-    [[nodiscard]] const Course& course() const { return course_; }
+    [[nodiscard]] const BranchVersion& version() const { return version_; }
     [[nodiscard]] Time from() const { return from_; }
     /// The length of a column, in microseconds.
     [[nodiscard]] Time width() const { return width_; }
@@ -88,11 +88,11 @@ private:
     void noteCommit(std::size_t column, Time now, Index committed);
 
     const Timeline& timeline_;
-    Course course_;
+    BranchVersion version_;
     Time from_;
     Time width_;
     EventIndex next_ = 0;
-    std::optional<Timeline::Visit> visit_;
+    std::optional<TimelineCursor> cursor_;
     std::vector<ServerMeasures> servers_;
     std::vector<Spread> elections_;
     std::vector<Term> electedIn_;

@@ -64,8 +64,8 @@ public:
         Cluster after = timeline_.present();
         while (after.eventCount() > 0) {
             const EventIndex end = after.eventCount();
-            const EventIndex begin = (end - 1) / Timeline::kKeyframeEvery * Timeline::kKeyframeEvery;
-            Cluster before = timeline_.stateAfter(begin);
+            const EventIndex begin = (end - 1) / BranchHistory::kKeyframeEvery * BranchHistory::kKeyframeEvery;
+            Cluster before = timeline_.history().stateAfter(begin);
             if (!isSurelySame(before, after)) {
                 if (const auto found = lastChange(begin, end))
                     return found;
@@ -83,7 +83,7 @@ private:
         if (variable_.field == Field::key && !isKeyUntouched(before, after))
             return false;
         for (EventIndex i = before.eventCount(); i < after.eventCount(); ++i) {
-            const EventRecord record = timeline_.record(i);
+            const EventRecord record = timeline_.history().record(i);
             const bool isHere = record.server == variable_.server || record.server == 0;
             const bool mayRun = record.kind == EventKind::timeout && variable_.field == Field::role;
             if (isHere && ((record.marks & turns()) != 0 || mayRun))
@@ -130,15 +130,15 @@ private:
 
     [[nodiscard]] std::optional<EventIndex> lastChange(EventIndex begin, EventIndex end) const {
         std::optional<EventIndex> found;
-        Timeline::Visit visit = timeline_.visit();
-        timeline_.move(visit, timeline_.branch(), begin);
-        std::uint64_t value = printOf(visit.cluster, variable_);
+        TimelineCursor cursor(timeline_);
+        cursor.seek(timeline_.branch(), begin);
+        std::uint64_t value = printOf(cursor.cluster(), variable_);
         for (EventIndex i = begin; i < end; ++i) {
-            const ServerId server = timeline_.record(i).server;
+            const ServerId server = timeline_.history().record(i).server;
             if (server != variable_.server && server != 0)
                 continue;
-            timeline_.move(visit, timeline_.branch(), i + 1);
-            const std::uint64_t now = printOf(visit.cluster, variable_);
+            cursor.seek(timeline_.branch(), i + 1);
+            const std::uint64_t now = printOf(cursor.cluster(), variable_);
             if (now != value)
                 found = i;
             value = now;
@@ -155,7 +155,7 @@ private:
 std::optional<EventIndex> originOf(const Timeline& timeline, const Variable& variable) {
     if (variable.server != 0)
         return timeline.present().findHost(variable.server) ? Search(timeline, variable).run() : std::nullopt;
-    const EventIndex event = timeline.safety().committedBy(variable.index);
+    const EventIndex event = timeline.history().safety().committedBy(variable.index);
     return event < timeline.present().eventCount() ? std::optional(event) : std::nullopt;
 }
 

@@ -13,7 +13,7 @@ namespace raft {
 /// The random faults in effect where a branch begins: the last setting before the fork.
 static Weather weatherAtFork(const Timeline& timeline, const BranchInfo& info) {
     Weather weather = timeline.configuration().weather;
-    for (const PlacedAction& placed : timeline.actionsOf(info.id)) {
+    for (const PlacedAction& placed : timeline.history(info.id).actions()) {
         if (placed.event >= info.fork)
             break;
         if (const auto* set = placed.action.as<action::SetWeather>())
@@ -23,8 +23,8 @@ static Weather weatherAtFork(const Timeline& timeline, const BranchInfo& info) {
 }
 
 static BranchOrigin originOf(const Timeline& timeline, const BranchInfo& info) {
-    BranchOrigin origin{timeline.nameOf(info.parent), info.fork, {}};
-    const Time last = timeline.timeAfter(info.fork, info.id);
+    BranchOrigin origin{timeline.tree().nameOf(info.parent), info.fork, {}};
+    const Time last = timeline.history(info.id).timeAfter(info.fork);
     if (info.forkTime > last && !weatherAtFork(timeline, info).isCalm())
         origin.time = info.forkTime;
     return origin;
@@ -33,13 +33,13 @@ static BranchOrigin originOf(const Timeline& timeline, const BranchInfo& info) {
 /// A branch's own actions as steps, with its expectations in between, each before the event at which it is placed.
 static std::vector<ScenarioStep> stepsOf(const Timeline& timeline, const BranchInfo& info) {
     std::vector<ScenarioStep> steps;
-    const std::vector<Remark> remarks = timeline.remarks(info);
+    const std::vector<Remark> remarks = timeline.tree().remarks(info);
     auto remark = remarks.begin();
     const auto addExpectations = [&](EventIndex upTo) {
         for (; remark != remarks.end() && remark->expectation && remark->event <= upTo; ++remark)
             steps.push_back({placement::AtEvent{remark->event, {}}, *remark->expectation, remark->unknownFields});
     };
-    for (const PlacedAction& placed : timeline.actionsOf(info.id)) {
+    for (const PlacedAction& placed : timeline.history(info.id).actions()) {
         if (placed.event < info.fork)
             continue;
         addExpectations(placed.event);
@@ -67,8 +67,8 @@ static std::vector<EventIndex> waypointPlaces(EventIndex fork, EventIndex end) {
     EventIndex stride = kShortest;
     while ((end - fork) / stride > kMostWaypoints)
         stride *= 2;
-    if (stride > Timeline::kKeyframeEvery)
-        stride = (stride / Timeline::kKeyframeEvery + 1) * Timeline::kKeyframeEvery;
+    if (stride > BranchHistory::kKeyframeEvery)
+        stride = (stride / BranchHistory::kKeyframeEvery + 1) * BranchHistory::kKeyframeEvery;
     std::vector<EventIndex> places;
     for (EventIndex place = (fork / stride + 1) * stride; place < end; place += stride)
         places.push_back(place);
@@ -98,9 +98,9 @@ Scenario presentBranchOf(const Timeline& timeline) {
     Scenario scenario;
     scenario.minorVersion = kPresentMinor;
     scenario.cluster = timeline.configuration();
-    for (const PlacedAction& placed : timeline.actions())
+    for (const PlacedAction& placed : timeline.history().actions())
         scenario.branches.front().steps.push_back({placement::AtEvent{placed.event, placed.time}, placed.action, {}});
-    for (const Bookmark* bookmark : timeline.captions())
+    for (const Bookmark* bookmark : timeline.tree().captions())
         scenario.bookmarks.push_back({"main", bookmark->events, bookmark->caption, {}, {}});
     return scenario;
 }
@@ -110,7 +110,7 @@ Scenario recordingOf(const Timeline& timeline) {
     scenario.minorVersion = kPresentMinor;
     scenario.cluster = timeline.configuration();
     scenario.branches.clear();
-    for (const BranchInfo& info : timeline.branches()) {
+    for (const BranchInfo& info : timeline.tree().branches()) {
         ScenarioBranch branch;
         branch.name = info.name;
         if (info.id != kMainBranch)
@@ -118,16 +118,16 @@ Scenario recordingOf(const Timeline& timeline) {
         branch.unknownFields = info.unknownFields;
         branch.steps = stepsOf(timeline, info);
         const EventIndex end = endOf(branch.steps, info.fork);
-        Cluster last = timeline.stateOf(info.id, end);
+        Cluster last = timeline.history(info.id).stateAfter(end);
         if (end == info.fork && branch.from && branch.from->time)
             last.advanceTo(*branch.from->time);
         scenario.outcome[info.name] = last.hash();
-        if (auto waypoints = timeline.hashesOf(info.id, waypointPlaces(info.fork, end)); !waypoints.empty())
+        if (auto waypoints = timeline.history(info.id).hashes(waypointPlaces(info.fork, end)); !waypoints.empty())
             scenario.waypoints[info.name] = std::move(waypoints);
         scenario.branches.push_back(std::move(branch));
     }
-    for (const Bookmark& bookmark : timeline.bookmarks()) {
-        scenario.bookmarks.push_back({timeline.nameOf(bookmark.branch), bookmark.events, bookmark.caption,
+    for (const Bookmark& bookmark : timeline.tree().bookmarks()) {
+        scenario.bookmarks.push_back({timeline.tree().nameOf(bookmark.branch), bookmark.events, bookmark.caption,
                                       bookmark.unknownFields, bookmark.until, bookmark.notes, bookmark.breach});
     }
     return scenario;

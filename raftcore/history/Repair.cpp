@@ -17,9 +17,9 @@ constexpr EventIndex kFarthestMistake = 100'000;
 /// Whether an action came after other events at the same time, as happens when the user acts while stepping.
 bool followsItsTime(const Timeline& timeline, const PlacedAction& placed) {
     EventIndex before = placed.event;
-    while (before > 0 && timeline.record(before - 1).kind == EventKind::action)
+    while (before > 0 && timeline.history().record(before - 1).kind == EventKind::action)
         --before;
-    return before > 0 && timeline.record(before - 1).time == placed.time;
+    return before > 0 && timeline.history().record(before - 1).time == placed.time;
 }
 
 /// A message number refers to a different message in a different future, so choose the oldest message of its kind
@@ -35,22 +35,22 @@ void chooseAgain(Action& action, const std::optional<InFlight>& message) {
 } // namespace
 
 EventIndex firstMistake(const Timeline& timeline, EventIndex event) {
-    Timeline::Visit visit = timeline.visit();
+    TimelineCursor cursor(timeline);
     const BranchId branch = timeline.branch();
     EventIndex next = event > kFarthestMistake ? event - kFarthestMistake : 0;
-    timeline.move(visit, branch, next);
+    cursor.seek(branch, next);
     for (; next < event; ++next) {
-        Cluster right = visit.cluster.withoutDefects();
-        timeline.move(visit, branch, next + 1);
-        if (const PlacedAction* placed = timeline.actionAt(next)) {
+        Cluster right = cursor.cluster().withoutDefects();
+        cursor.seek(branch, next + 1);
+        if (const PlacedAction* placed = timeline.history().actionAt(next)) {
             right.advanceTo(placed->time);
             if (!right.act(placed->action))
                 return next;
         } else {
             right.step();
         }
-        right.takeDefects(visit.cluster);
-        if (right.hash() != visit.cluster.hash())
+        right.takeDefects(cursor.cluster());
+        if (right.hash() != cursor.cluster().hash())
             return next;
     }
     return event;
@@ -63,17 +63,17 @@ Expected<BranchId> followRules(Timeline& timeline, EventIndex event, const std::
     };
     const EventIndex first = firstMistake(timeline, event);
     std::vector<Later> later;
-    for (const PlacedAction& placed : timeline.actions()) {
+    for (const PlacedAction& placed : timeline.history().actions()) {
         if (placed.event < first)
             continue;
         later.push_back({placed, followsItsTime(timeline, placed)});
         chooseAgain(later.back().placed.action, timeline.event(placed.event).message);
     }
     const Moment before = timeline.moment();
-    const auto branch = timeline.startBranch(name, {before.branch, first, 0});
+    const auto branch = timeline.editor().startBranch(name, Moment{before.branch, first, 0});
     if (!branch)
         return branch;
-    const Timeline::Unnoted unnoted(timeline);
+    const UndoBlocker blocker(timeline);
     // Earlier random faults are already among the actions.
     timeline.setSheltered(true);
     timeline.act(action::SetDefects{});

@@ -21,7 +21,7 @@ public:
         , whenRefuted_(whenRefuted) {}
 
     RunResult run(const std::vector<bool>& wanted) {
-        const Timeline::Unnoted unnoted(timeline_);
+        const UndoBlocker blocker(timeline_);
         for (std::size_t i = 0; i < scenario_.branches.size() && mayGoOn(result_, whenRefuted_); ++i) {
             if (wanted[i])
                 runBranch(i);
@@ -49,8 +49,8 @@ private:
         if (branch.from && !enter(branch, pointer))
             return;
         if (!branch.from)
-            timeline_.rename(kMainBranch, branch.name);
-        timeline_.setUnknownFields(branch.unknownFields);
+            timeline_.editor().rename(kMainBranch, branch.name);
+        timeline_.editor().setUnknownFields(branch.unknownFields);
         numbers_[branch.name] = timeline_.branch();
         BranchRun running(timeline_, computing_, pointer, whenRefuted_, result_);
         if (scenario_.isRecorded())
@@ -70,7 +70,7 @@ private:
     bool enter(const ScenarioBranch& branch, const std::string& pointer) {
         const BranchId parent = numbers_.at(branch.from->branch);
         const EventIndex fork = places_.at(branch.from->branch).of(branch.from->event);
-        timeline_.go({parent, std::min(fork, timeline_.knownOf(parent)), 0});
+        timeline_.go({parent, std::min(fork, timeline_.history(parent).known()), 0});
         if (!reach(fork, pointer,
                    {QT_TRANSLATE_NOOP("text", "branch \"%1\" has no event %2 to start at"),
                     {branch.from->branch, number(branch.from->event)}}))
@@ -87,7 +87,7 @@ private:
             begins = std::clamp(begins, earliest, latest);
         }
         timeline_.advanceTo(begins);
-        const auto started = timeline_.startBranch(branch.name);
+        const auto started = timeline_.editor().startBranch(branch.name);
         if (started)
             return true;
         return fail(RunStatus::impossible, pointer, started.error().problem, started.error().allowed);
@@ -143,10 +143,10 @@ private:
     void narrow(const std::map<EventIndex, std::uint64_t>& waypoints, EventIndex& same, EventIndex& other) const {
         std::vector<EventIndex> places;
         for (const auto& [events, hash] : waypoints) {
-            if (events <= timeline_.known())
+            if (events <= timeline_.history().known())
                 places.push_back(events);
         }
-        for (const auto& [events, hash] : timeline_.hashesOf(timeline_.branch(), places)) {
+        for (const auto& [events, hash] : timeline_.history().hashes(places)) {
             if (hash != waypoints.at(events)) {
                 other = events;
                 return;
@@ -189,14 +189,14 @@ private:
                 over = branch;
         }
         if (bookmark_)
-            timeline_.setBookmark(std::move(*bookmark_));
+            timeline_.editor().setBookmark(std::move(*bookmark_));
         timeline_.go(end);
     }
 
     /// False when the branch does not reach the bookmark.
     bool setBookmark(BranchId branch, std::size_t position) {
         const ScenarioBookmark& bookmark = scenario_.bookmarks[position];
-        const EventIndex known = timeline_.knownOf(branch);
+        const EventIndex known = timeline_.history(branch).known();
         EventIndex events = places_.at(bookmark.branch).of(bookmark.event);
         if (events > known) {
             timeline_.go({branch, known, 0});
@@ -222,7 +222,7 @@ private:
             return;
         }
         if (bookmark_)
-            timeline_.setBookmark(std::move(*bookmark_));
+            timeline_.editor().setBookmark(std::move(*bookmark_));
         bookmark_ = std::move(bookmark);
     }
 

@@ -220,12 +220,13 @@ bool Guide::observe(const Timeline& timeline) {
         return false;
     const EventIndex begin = part().steps[stop().step].at;
     if (const auto& action = step().action) {
-        Cluster wanted = timeline.stateOf(kMainBranch, begin);
+        Cluster wanted = timeline.history(kMainBranch).stateAfter(begin);
         if (!wanted.act(*action))
             return false;
         isDone_ = areAlike(timeline.present(), wanted);
     } else if (const auto& goal = step().goal) {
-        const bool isReached = timeline.includes(kMainBranch, begin) && timeline.present().eventCount() >= begin &&
+        const bool isReached = timeline.tree().includes(kMainBranch, begin) &&
+                               timeline.present().eventCount() >= begin &&
                                raft::isReached(*goal, timeline, begin).value_or(false);
         detour_ = isReached ? detourTaken(step(), timeline, begin) : std::nullopt;
         isDone_ = isReached && !detour_;

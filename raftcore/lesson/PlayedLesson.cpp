@@ -39,10 +39,10 @@ std::vector<EventIndex> followUpsOf(const Scenario& scenario, const Timeline& ti
     }
     std::vector<EventIndex> events;
     // Random faults are actions too, and then cannot be told apart from the scenario's.
-    if (follows.size() != timeline.actions().size())
+    if (follows.size() != timeline.history().actions().size())
         return events;
     std::size_t position = 0;
-    for (const PlacedAction& placed : timeline.actions()) {
+    for (const PlacedAction& placed : timeline.history().actions()) {
         if (follows[position++])
             events.push_back(placed.event);
     }
@@ -60,7 +60,7 @@ public:
         for (const Error& problem : result.problems)
             add(part.line,
                 {QT_TRANSLATE_NOOP("text", "the scenario does not run as described: %1"), {problem.message()}});
-        timeline_.go({kMainBranch, timeline_.knownOf(kMainBranch), 0});
+        timeline_.go({kMainBranch, timeline_.history(kMainBranch).known(), 0});
         followUps_ = followUpsOf(scenario, timeline_);
         if (scenario.cluster.seed != part.seed)
             add(part.line, {QT_TRANSLATE_NOOP("text", "the scenario's seed is %1"), {number(scenario.cluster.seed)}});
@@ -89,7 +89,7 @@ public:
 
     /// The scenario without the actions after the current step; nothing if it has none.
     [[nodiscard]] std::optional<Scenario> withoutRest(const Scenario& scenario) const {
-        const auto& actions = timeline_.actions();
+        const auto& actions = timeline_.history().actions();
         auto before = firstActionFrom(actions, now_) - actions.begin();
         Scenario rest = scenario;
         auto& steps = rest.branches.front().steps;
@@ -129,7 +129,7 @@ private:
     }
 
     void checkHighlights(const LessonStep& step) {
-        const Cluster cluster = timeline_.stateAfter(now_);
+        const Cluster cluster = timeline_.history().stateAfter(now_);
         for (const Highlight& each : step.highlights) {
             if (each.kind == Highlight::Kind::panel || each.kind == Highlight::Kind::client)
                 continue;
@@ -147,7 +147,7 @@ private:
     void checkAction(const LessonStep& step) {
         if (!step.action)
             return;
-        const PlacedAction* next = timeline_.actionAt(now_);
+        const PlacedAction* next = timeline_.history().actionAt(now_);
         if (next == nullptr)
             add(step.line, QT_TRANSLATE_NOOP("text", "the run has no action at this moment"),
                 QT_TRANSLATE_NOOP("text", "allowed: a step without an action, or another moment"));
@@ -231,31 +231,32 @@ std::optional<EventIndex> findMoment(Timeline& timeline, const LessonMoment& mom
                                      EventIndex notBefore, const std::vector<EventIndex>& followUps) {
     if (const auto* placed = std::get_if<placement::AtEvent>(&moment)) {
         // A recording ends with its last action, and its author may have seen more.
-        while (timeline.known() < std::min<EventIndex>(placed->event, kLongestRun) &&
-               timeline.end().nextEventTime() != kNever)
-            timeline.extendTo(timeline.branch(), timeline.end().nextEventTime(), kLookAhead);
-        return placed->event >= std::max(since, notBefore) && placed->event <= timeline.known()
+        while (timeline.history().known() < std::min<EventIndex>(placed->event, kLongestRun) &&
+               timeline.history().end().nextEventTime() != kNever)
+            timeline.extendTo(timeline.branch(), timeline.history().end().nextEventTime(), kLookAhead);
+        return placed->event >= std::max(since, notBefore) && placed->event <= timeline.history().known()
                    ? std::optional(placed->event)
                    : std::nullopt;
     }
     const auto& condition = std::get<Condition>(moment);
     const auto* elapsed = condition.as<condition::Elapsed>();
     const bool isQuiet = condition.is<condition::Quiet>();
-    Timeline::Visit visit = timeline.visit();
-    timeline.move(visit, timeline.branch(), since);
-    const Moment began{timeline.branch(), since, visit.cluster.now()};
-    const EventIndex most = timeline.known() + kLookAhead;
-    const Time latest = timeline.knownTime() + kLongestWait;
+    TimelineCursor cursor(timeline);
+    cursor.seek(timeline.branch(), since);
+    const Moment began{timeline.branch(), since, cursor.cluster().now()};
+    const EventIndex most = timeline.history().known() + kLookAhead;
+    const Time latest = timeline.history().knownTime() + kLongestWait;
     const auto computeNext = [&timeline, latest] {
-        const Time next = timeline.end().nextEventTime();
+        const Time next = timeline.history().end().nextEventTime();
         return next <= latest && timeline.extendTo(timeline.branch(), next, kLookAhead);
     };
     for (EventIndex events = std::max(notBefore, since + 1); events <= most; ++events) {
-        if (events > timeline.known() && !computeNext())
+        if (events > timeline.history().known() && !computeNext())
             return std::nullopt;
-        timeline.move(visit, timeline.branch(), events);
-        const Time next = events < timeline.known() ? timeline.record(events).time : visit.cluster.nextEventTime();
-        if (elapsed != nullptr ? next >= began.time + elapsed->time : holds(condition, visit.cluster, began)) {
+        cursor.seek(timeline.branch(), events);
+        const Time next = events < timeline.history().known() ? timeline.history().record(events).time
+                                                              : cursor.cluster().nextEventTime();
+        if (elapsed != nullptr ? next >= began.time + elapsed->time : holds(condition, cursor.cluster(), began)) {
             if (!isQuiet || !std::binary_search(followUps.begin(), followUps.end(), events))
                 return events;
         }

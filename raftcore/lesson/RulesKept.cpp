@@ -32,7 +32,7 @@ std::optional<Property> brokenWithRulesKept(const Timeline& timeline, EventIndex
                (cluster.nextEventTime() < time || (cluster.nextEventTime() == time && cluster.eventCount() < end)))
             safety.observe(cluster, cluster.step());
     };
-    for (const PlacedAction& each : timeline.actions()) {
+    for (const PlacedAction& each : timeline.history().actions()) {
         if (each.event >= events)
             break;
         playTo(each.time, each.event);
@@ -41,7 +41,7 @@ std::optional<Property> brokenWithRulesKept(const Timeline& timeline, EventIndex
         if (const auto record = cluster.act(withRulesKept(each.action, timeline.configuration().defects)))
             safety.observe(cluster, *record);
     }
-    playTo(timeline.timeAfter(events) + kLonger, events);
+    playTo(timeline.history().timeAfter(events) + kLonger, events);
     return safety.holds() ? std::nullopt : std::optional(safety.violations()[0].property);
 }
 

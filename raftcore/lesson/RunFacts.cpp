@@ -230,7 +230,7 @@ struct Facts {
         return LessonValue((run.now_.now() - since) / 1'000);
     }
     [[nodiscard]] std::vector<PlacedAction> actions() const {
-        const auto& all = run.timeline_.actions();
+        const auto& all = run.timeline_.history().actions();
         return {firstActionFrom(all, begin()), firstActionFrom(all, end())};
     }
     /// How often the user made up a message, made a disk lose its writes, changed which rules the servers leave out, or
@@ -251,13 +251,13 @@ struct Facts {
     [[nodiscard]] Result elected() const {
         std::uint64_t sum = 0;
         for (EventIndex event = begin(); event < end(); ++event)
-            sum += (run.timeline_.record(event).marks & mark::kLeader) != 0 ? 1 : 0;
+            sum += (run.timeline_.history().record(event).marks & mark::kLeader) != 0 ? 1 : 0;
         return whole(sum);
     }
     static LessonValue nameOf(Property property) { return LessonValue(std::string(propertyText(property).id)); }
     /// The first property of Figure 3 that broke, by its name in files; null if none did.
     [[nodiscard]] Result broken() const {
-        for (const Violation& violation : run.timeline_.safety().violations()) {
+        for (const Violation& violation : run.timeline_.history().safety().violations()) {
             if (violation.event >= begin() && violation.event < end())
                 return nameOf(violation.property);
         }
@@ -272,8 +272,8 @@ struct Facts {
     [[nodiscard]] Result elapsed() const { return LessonValue((run.now_.now() - run.then_.now()) / 1'000); }
     /// The time since the last commit, in ms.
     [[nodiscard]] Result sinceCommit() const {
-        const auto last = run.timeline_.previous(end(), EventFilter{mark::kCommit});
-        const Time since = last && *last >= begin() ? run.timeline_.record(*last).time : run.then_.now();
+        const auto last = run.timeline_.history().previous(end(), EventFilter{mark::kCommit});
+        const Time since = last && *last >= begin() ? run.timeline_.history().record(*last).time : run.then_.now();
         return LessonValue((run.now_.now() - since) / 1'000);
     }
 
@@ -287,9 +287,9 @@ struct Facts {
             return tl::unexpected(selection.error());
         if (!run.delivered_) {
             run.delivered_.emplace();
-            Timeline::Visit visit = run.timeline_.visit();
+            TimelineCursor cursor(run.timeline_);
             for (EventIndex event = begin(); event < end(); ++event) {
-                const Event told = run.timeline_.eventOf(visit, run.timeline_.branch(), event, Extent::withoutChanges);
+                const Event told = cursor.event(run.timeline_.branch(), event, Extent::withoutChanges);
                 if (told.record.kind == EventKind::deliver && told.message)
                     run.delivered_->push_back(*told.message);
             }
@@ -340,10 +340,10 @@ struct Facts {
         const auto server = static_cast<ServerId>(countIn(values).value_or(0));
         const LessonValue term = termAt(run.then_.server(server).persistent.log, index);
         std::ptrdiff_t most = 0;
-        Timeline::Visit visit = run.timeline_.visit();
+        TimelineCursor cursor(run.timeline_);
         for (EventIndex event = begin(); event <= end(); ++event) {
-            run.timeline_.move(visit, run.timeline_.branch(), event);
-            const auto& hosts = visit.cluster.hosts();
+            cursor.seek(run.timeline_.branch(), event);
+            const auto& hosts = cursor.cluster().hosts();
             most = std::max(most, std::count_if(hosts.begin(), hosts.end(), [&](const Host& each) {
                                 return termAt(each.server.state().persistent.log, index) == term;
                             }));
@@ -389,10 +389,10 @@ struct Facts {
         std::uint64_t changes = 0;
         Time longest = 0;
         std::optional<Time> since;
-        auto action = run.timeline_.actions().begin();
+        auto action = run.timeline_.history().actions().begin();
         for (EventIndex event = 0; event < end(); ++event) {
-            const EventRecord record = run.timeline_.record(event);
-            if (action != run.timeline_.actions().end() && action->event == event) {
+            const EventRecord record = run.timeline_.history().record(event);
+            if (action != run.timeline_.history().actions().end() && action->event == event) {
                 changes += action->action.is<action::SetTiming>() ? 1 : 0;
                 if (action->action.is<action::Stop>())
                     since = record.time;
@@ -409,8 +409,8 @@ struct Facts {
 
 RunFacts::RunFacts(const Timeline& timeline, EventIndex since, EventIndex now)
     : timeline_(timeline)
-    , then_(timeline.stateAfter(since))
-    , now_(now == timeline.present().eventCount() ? timeline.present() : timeline.stateAfter(now)) {}
+    , then_(timeline.history().stateAfter(since))
+    , now_(now == timeline.present().eventCount() ? timeline.present() : timeline.history().stateAfter(now)) {}
 
 Expected<LessonValue> RunFacts::valueOf(const std::vector<PathPart>& path) const {
     using Function = Expected<LessonValue> (Facts::*)() const;

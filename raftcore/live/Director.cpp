@@ -51,7 +51,7 @@ void Director::waitUntil(Time time) {
 }
 
 bool Director::act(const Action& action) {
-    const Timeline::Unnoted unnoted(*timeline_);
+    const UndoBlocker blocker(*timeline_);
     if (!goesOn() || !take(*timeline_, *live_, action))
         return false;
     look();
@@ -60,15 +60,15 @@ bool Director::act(const Action& action) {
 }
 
 void Director::look() {
-    for (; looked_ < timeline_->actions().size(); ++looked_) {
-        const PlacedAction& placed = timeline_->actions()[looked_];
+    for (; looked_ < timeline_->history().actions().size(); ++looked_) {
+        const PlacedAction& placed = timeline_->history().actions()[looked_];
         const LiveDetails& details = *liveObservation(placed.action)->live;
         if (failure_ || details.remark.empty())
             continue;
         const auto rule = ruleNamed(details.breaks.text());
         failure_ = Failure{rule ? std::optional(*rule) : std::nullopt, {}, details.remark, placed.event};
     }
-    const Safety& safety = timeline_->safety();
+    const Safety& safety = timeline_->history().safety();
     if (safety.holds() || (failure_ && failure_->property))
         return;
     const Violation& violation = safety.violations()[0];

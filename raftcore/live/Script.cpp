@@ -12,21 +12,21 @@
 namespace raft {
 
 static ScriptPlace placeAt(const Timeline& timeline, BranchId branch, EventIndex events, Time time) {
-    ScriptPlace place{std::max(time, timeline.timeAfter(events, branch))};
-    while (place.after < events && timeline.recordOf(branch, events - place.after - 1).time == place.time)
+    ScriptPlace place{std::max(time, timeline.history(branch).timeAfter(events))};
+    while (place.after < events && timeline.history(branch).record(events - place.after - 1).time == place.time)
         ++place.after;
     return place;
 }
 
 /// The user's action; nothing for a server's own event or a random fault.
 static std::optional<Action> personsAction(const PlacedAction& placed, const Timeline& timeline, BranchId branch,
-                                           Timeline::Visit& visit) {
+                                           TimelineCursor& cursor) {
     if (isServersOwn(placed.action))
         return std::nullopt;
     const Observation* seen = liveObservation(placed.action);
     Action action = seen ? *seen->action : placed.action;
-    timeline.move(visit, branch, placed.event);
-    const Cluster& before = visit.cluster;
+    cursor.seek(branch, placed.event);
+    const Cluster& before = cursor.cluster();
     if (nextFault(before, before.configuration().seed).action == TimedAction{placed.time, action})
         return std::nullopt;
     if (action::MessageChoice* choice = choiceOf(action)) {
@@ -38,12 +38,12 @@ static std::optional<Action> personsAction(const PlacedAction& placed, const Tim
 
 static std::vector<ScriptStep> stepsOf(const Timeline& timeline, const BranchInfo& info) {
     std::vector<ScriptStep> steps;
-    Timeline::Visit visit = timeline.visit();
-    for (const PlacedAction& placed : timeline.actionsOf(info.id)) {
-        if (auto action = placed.event < info.fork ? std::nullopt : personsAction(placed, timeline, info.id, visit))
+    TimelineCursor cursor(timeline);
+    for (const PlacedAction& placed : timeline.history(info.id).actions()) {
+        if (auto action = placed.event < info.fork ? std::nullopt : personsAction(placed, timeline, info.id, cursor))
             steps.push_back({placeAt(timeline, info.id, placed.event, placed.time), std::move(*action)});
     }
-    for (const Bookmark& each : timeline.bookmarks()) {
+    for (const Bookmark& each : timeline.tree().bookmarks()) {
         if (each.branch != info.id)
             continue;
         const ScriptPlace place = placeAt(timeline, info.id, each.events, 0);
@@ -57,7 +57,7 @@ static std::vector<ScriptStep> stepsOf(const Timeline& timeline, const BranchInf
 
 Script scriptOf(const Timeline& timeline) {
     Script script{timeline.configuration()};
-    const std::vector<BranchInfo> all = timeline.branches();
+    const std::vector<BranchInfo> all = timeline.tree().branches();
     const auto positionOf = [&all](BranchId id) {
         return static_cast<std::size_t>(
             std::find_if(all.begin(), all.end(), [id](const BranchInfo& each) { return each.id == id; }) - all.begin());
@@ -66,7 +66,7 @@ Script scriptOf(const Timeline& timeline) {
         ScriptBranch& branch = script.branches.emplace_back(ScriptBranch{
             info.name, positionOf(info.parent), placeAt(timeline, info.id, info.fork, 0), stepsOf(timeline, info)});
         for (EventIndex event = 0; event < info.known; ++event)
-            branch.events.push_back(timeline.recordOf(info.id, event));
+            branch.events.push_back(timeline.history(info.id).record(event));
     }
     const Moment present = timeline.moment();
     script.branch = positionOf(present.branch);
@@ -110,7 +110,7 @@ std::size_t take(Timeline& timeline, LiveRun& live, const std::vector<ScriptStep
         Bookmark bookmark = step.caption;
         bookmark.branch = timeline.branch();
         bookmark.events = timeline.moment().events;
-        timeline.setBookmark(std::move(bookmark));
+        timeline.editor().setBookmark(std::move(bookmark));
     }
     return leftOut;
 }
@@ -118,7 +118,7 @@ std::size_t take(Timeline& timeline, LiveRun& live, const std::vector<ScriptStep
 /// Advances to a place in small steps, so that it can be cancelled.
 static bool approach(Timeline& timeline, LiveRun& live, Time time, const GoOn& keepRunning) {
     constexpr Time kStride = 1'000'000;
-    while (!keepRunning || keepRunning(timeline.known())) {
+    while (!keepRunning || keepRunning(timeline.history().known())) {
         if (timeline.moment().time + kStride >= time)
             return true;
         reach(timeline, live, {timeline.moment().time + kStride});
@@ -138,8 +138,8 @@ static void repeatBranch(const ScriptBranch& branch, Repetition& result, LiveRun
     if (approach(timeline, live, end, keepRunning))
         reach(timeline, live, {end, static_cast<EventIndex>(last)});
     EventIndex same = 0;
-    while (same < branch.events.size() && same < timeline.known() &&
-           timeline.record(same) == branch.events[static_cast<std::size_t>(same)])
+    while (same < branch.events.size() && same < timeline.history().known() &&
+           timeline.history().record(same) == branch.events[static_cast<std::size_t>(same)])
         ++same;
     if (same < branch.events.size())
         result.difference = std::min(result.difference, same);
@@ -154,11 +154,11 @@ Repetition repeat(const Script& script, const std::shared_ptr<LiveRun>& live, co
     std::vector<BranchId> ids;
     for (const ScriptBranch& branch : script.branches) {
         if (ids.empty()) {
-            timeline.rename(kMainBranch, branch.name);
+            timeline.editor().rename(kMainBranch, branch.name);
         } else {
             timeline.go({ids[branch.parent], 0, 0});
             reach(timeline, *live, branch.fork);
-            timeline.startBranch(branch.name);
+            timeline.editor().startBranch(branch.name);
         }
         ids.push_back(timeline.branch());
         repeatBranch(branch, result, *live, keepRunning);
@@ -171,15 +171,15 @@ Repetition repeat(const Script& script, const std::shared_ptr<LiveRun>& live, co
 }
 
 Expected<BranchId> addCorrectBranch(Timeline& timeline, LiveRun& live, const std::string& name) {
-    const BranchInfo story = timeline.branchInfo(kMainBranch);
+    const BranchInfo story = timeline.tree().branchInfo(kMainBranch);
     std::vector<ScriptStep> steps = stepsOf(timeline, story);
     std::erase_if(steps, [](const ScriptStep& each) { return !each.action; });
-    const Timeline::Unnoted unnoted(timeline);
-    auto branch = timeline.startBranch(name, {kMainBranch, 0, 0});
+    const UndoBlocker blocker(timeline);
+    auto branch = timeline.editor().startBranch(name, Moment{kMainBranch, 0, 0});
     if (!branch)
         return branch;
     if (const auto taken = timeline.act(action::TakeOver()); !taken) {
-        timeline.remove(*branch);
+        timeline.editor().remove(*branch);
         return tl::unexpected(taken.error());
     }
     take(timeline, live, steps);

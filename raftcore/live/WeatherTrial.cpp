@@ -88,7 +88,7 @@ private:
 
     /// Removes ever shorter ranges of actions, and then single ones, until all remaining ones are needed.
     void shorten(std::vector<TimedAction> actions, Trial& trial) const {
-        const Time end = std::min(kStorm, trial.timeline->record(trial.failure->event).time + 1);
+        const Time end = std::min(kStorm, trial.timeline->history().record(trial.failure->event).time + 1);
         const auto failsWith = [&](std::vector<TimedAction> fewer) {
             Trial other = again(fewer, end);
             const bool isSame = other.failure && other.failure->rule == trial.failure->rule &&

@@ -499,7 +499,7 @@ private:
     }
 
     void hearClients(const Timeline& timeline) {
-        for (const Violation& violation : timeline.safety().firstViolations(timeline.known())) {
+        for (const Violation& violation : timeline.history().safety().firstViolations(timeline.history().known())) {
             if (violation.property != Property::linearizability || violation.event >= run_.places.size())
                 continue;
             WrongStep found{static_cast<std::size_t>(violation.event), std::nullopt, violation.property,

@@ -31,23 +31,23 @@ const Observation* saidOf(const PersistentVector<PlacedAction>& actions, EventIn
     return observe && observe->what->line != 0 ? observe->what.get() : nullptr;
 }
 
-bool isLogged(const Timeline& timeline) { return saidOf(timeline.actions(), 0) != nullptr; }
+bool isLogged(const Timeline& timeline) { return saidOf(timeline.history().actions(), 0) != nullptr; }
 
 bool isJudgedByLines(const Timeline& timeline) { return timeline.present().hasGuests() && isLogged(timeline); }
 
 std::vector<const Bookmark*> wrongSteps(const Timeline& timeline) {
-    std::vector<const Bookmark*> captions = timeline.captions();
+    std::vector<const Bookmark*> captions = timeline.tree().captions();
     std::erase_if(captions, [](const Bookmark* each) { return !each->breach; });
     return captions;
 }
 
 std::vector<Violation> brokenIn(const Timeline& timeline, BranchId branch, EventIndex events) {
-    std::vector<Violation> broken = timeline.safetyOf(branch).firstViolations(events);
-    const PersistentVector<PlacedAction>& actions = timeline.actionsOf(branch);
+    std::vector<Violation> broken = timeline.history(branch).safety().firstViolations(events);
+    const PersistentVector<PlacedAction>& actions = timeline.history(branch).actions();
     std::erase_if(broken, [&](const Violation& violation) {
         if (!saidOf(actions, violation.event))
             return false;
-        const std::vector<Bookmark>& captions = timeline.bookmarks();
+        const std::vector<Bookmark>& captions = timeline.tree().bookmarks();
         return std::none_of(captions.begin(), captions.end(), [&violation](const Bookmark& each) {
             return each.breach && each.breach->breaks == propertyText(violation.property).id &&
                    each.events == violation.event + 1;

@@ -19,7 +19,7 @@ raft::Scenario runOf(raft::EventIndex events) {
     configuration.load.rate = 20;
     raft::Timeline timeline(configuration);
     timeline.seek(events);
-    timeline.setBookmark({raft::kMainBranch, events, "The end", {}, {}});
+    timeline.editor().setBookmark({raft::kMainBranch, events, "The end", {}, {}});
     return raft::recordingOf(timeline);
 }
 

@@ -45,14 +45,14 @@ void openRecording(benchmark::State& state) {
     raft::Timeline original(steadyLoad());
     original.seek(kEvents);
     const std::chrono::duration<double> simulated = Clock::now() - started;
-    original.setBookmark({raft::kMainBranch, kEvents, "the end"});
+    original.editor().setBookmark({raft::kMainBranch, kEvents, "the end"});
     const std::string file = raft::writeScenario(raft::recordingOf(original));
     std::chrono::duration<double> opened{};
     for (auto _ : state) {
         const auto opening = Clock::now();
         const auto scenario = raft::readScenario(file);
         raft::Timeline timeline(scenario->cluster);
-        if (raft::run(*scenario, timeline).status != raft::RunStatus::good || timeline.known() != kEvents)
+        if (raft::run(*scenario, timeline).status != raft::RunStatus::good || timeline.history().known() != kEvents)
             state.SkipWithError("the recording does not replay");
         opened += Clock::now() - opening;
     }

@@ -82,7 +82,7 @@ TEST_F(LiveServers, ServeTheClientsOfALoadInRoughWeather) {
     const auto isAnswered = [](const Request& each) { return each.status == RequestStatus::answered; };
     EXPECT_GT(std::count_if(stormy.now().requests().begin(), stormy.now().requests().end(), isAnswered), 20);
     EXPECT_TRUE(stormy.timeline.next(0, EventFilter{mark::kStop}, 0));
-    EXPECT_TRUE(stormy.timeline.safety().holds());
+    EXPECT_TRUE(stormy.timeline.history().safety().holds());
     EXPECT_EQ(stormy.remarks(), "");
     // Random faults are not user actions.
     const Script script = scriptOf(stormy.timeline);
@@ -108,7 +108,7 @@ TEST_F(LiveServers, GoingBackNeedsNoProcessAndActingThereNeedsNewOnes) {
     EXPECT_NE(bench.timeline.branch(), kMainBranch);
     EXPECT_NE(bench.now().leader(), leader);
     EXPECT_NE(bench.now().leader(), 0U);
-    bench.timeline.go({kMainBranch, bench.timeline.knownOf(kMainBranch), 0});
+    bench.timeline.go({kMainBranch, bench.timeline.history(kMainBranch).known(), 0});
     bench.pass(1'000'000);
     EXPECT_EQ(bench.now().leader(), leader);
 }
@@ -119,7 +119,7 @@ TEST_F(LiveServers, UndoLeavesTheRunAsIfNothingHadBeenDone) {
     elect();
     bench.act(set("1"));
     bench.pass(300'000);
-    ASSERT_TRUE(bench.timeline.undo());
+    ASSERT_TRUE(bench.timeline.editor().undo());
     bench.pass(2'000'000 - bench.now().now());
     EXPECT_EQ(bench.now().hash(), untouched.now().hash());
 }
@@ -129,7 +129,7 @@ TEST_F(LiveServers, RandomActionsGiveTheSameEventsAgain) {
         SCOPED_TRACE("actAtRandom with seed " + number(seed));
         LiveBench first(program);
         first.actAtRandom(seed, 20);
-        first.timeline.setCaption("here");
+        first.timeline.editor().setCaption("here");
         first.timeline.seekTime(first.now().now() / 2);
         first.actAtRandom(seed + 1'000, 5);
         const Repetition again = repeat(scriptOf(first.timeline), std::make_shared<LiveRun>(program, inEnglish));
@@ -137,7 +137,7 @@ TEST_F(LiveServers, RandomActionsGiveTheSameEventsAgain) {
         ASSERT_EQ(again.leftOut, 0U);
         ASSERT_EQ(again.timeline.moment(), first.timeline.moment());
         ASSERT_EQ(again.timeline.present().hash(), first.now().hash());
-        ASSERT_EQ(again.timeline.bookmarks(), first.timeline.bookmarks());
+        ASSERT_EQ(again.timeline.tree().bookmarks(), first.timeline.tree().bookmarks());
         ASSERT_EQ(first.remarks(), "");
     }
 }
@@ -162,7 +162,7 @@ TEST_F(LiveServers, ASavedRunReplaysWithoutTheProgramAndEndsThere) {
     EXPECT_EQ(read->program, recording.program);
     Timeline opened(read->cluster);
     EXPECT_EQ(run(*read, opened).status, RunStatus::good);
-    EXPECT_FALSE(opened.seek(bench.timeline.known() + 100));
+    EXPECT_FALSE(opened.seek(bench.timeline.history().known() + 100));
     EXPECT_FALSE(opened.act(action::Timeout{1}));
     EXPECT_EQ(repeat(scriptOf(opened), std::make_shared<LiveRun>(program, inEnglish)).difference, kNoEvent);
 }

@@ -88,7 +88,7 @@ TEST_F(LiveWindow, ThePanelShowsVariablesUnderTheirOwnNamesAndWhatWasPrinted) {
     const tests::LabCopy lab("2021");
     openLab(lab);
     ASSERT_TRUE(QTest::qWaitFor([this] { return session().seekNext({raft::mark::kElection}); }, kLong));
-    const raft::ServerId candidate = session().timeline().record(session().events() - 1).server;
+    const raft::ServerId candidate = session().timeline().history().record(session().events() - 1).server;
     click(scene::serverId(candidate));
     EXPECT_EQ(variable("voteFor"), QString("-1 → %1|votedFor").arg(candidate - 1));
     runFor(1'000'000);
@@ -114,11 +114,11 @@ TEST_F(LiveWindow, AStudentFindsAMistakeFixesItAndSeesItPass) {
     EXPECT_GE(window().findChildren<QWidget*>("storyFrame").size(), 4);
     QTest::mouseClick(find<QPushButton>("compareWithCorrect"), Qt::LeftButton);
     ASSERT_TRUE(session().compared());
-    EXPECT_TRUE(session().timeline().safetyOf(*session().compared()).holds());
+    EXPECT_TRUE(session().timeline().history(*session().compared()).safety().holds());
     EXPECT_TRUE(session().caption().startsWith("S1 votes for S2 in term 1"));
     window().panels().bringUp("testPanel");
     find<QPushButton>("showMe")->click();
-    EXPECT_FALSE(session().timeline().safety().holds());
+    EXPECT_FALSE(session().timeline().history().safety().holds());
     EXPECT_TRUE(find<QAction>("safe")->text().startsWith("× 1 wrong step"));
 
     lab.replace(mistake["to"].toString(), "\trf.state = Follower }\n");
@@ -130,7 +130,7 @@ TEST_F(LiveWindow, AStudentFindsAMistakeFixesItAndSeesItPass) {
     pressTool("buildAgain");
     finishBuild();
     EXPECT_TRUE(status().startsWith("The same actions were taken again.")) << status().toStdString();
-    EXPECT_TRUE(session().timeline().safety().holds());
+    EXPECT_TRUE(session().timeline().history().safety().holds());
     EXPECT_EQ(find<QAction>("safe")->text(), "✓ safe");
     pressTool("testIt");
     EXPECT_TRUE(finishSituations().failed().empty());
@@ -169,7 +169,7 @@ TEST_F(LiveWindow, ASavedRunOpensAsARecordingAndGoesOnLiveOnlyAfterAYes) {
 
 TEST_F(LiveWindow, AProgramThatKeepsItsOwnTimeIsRecorded) {
     startCommand(tests::pythonExample() << "--own-clock");
-    const auto hasLeader = [this] { return session().timeline().end().leader() != 0; };
+    const auto hasLeader = [this] { return session().timeline().history().end().leader() != 0; };
     ASSERT_TRUE(QTest::qWaitFor(hasLeader, kLong));
     EXPECT_TRUE(session().whyNot(raft::action::Stop{1}).contains("go to the end"));
     window().player().goToEnd();
@@ -177,7 +177,7 @@ TEST_F(LiveWindow, AProgramThatKeepsItsOwnTimeIsRecorded) {
     EXPECT_NE(session().whyNot(raft::action::Timeout{first}), "");
     ASSERT_TRUE(session().act(raft::action::Stop{first}));
     ASSERT_TRUE(QTest::qWaitFor(hasLeader, kLong));
-    EXPECT_NE(session().timeline().end().leader(), first);
+    EXPECT_NE(session().timeline().history().end().leader(), first);
 }
 
 } // namespace

@@ -131,7 +131,7 @@ void LiveBench::actAtRandom(std::uint64_t seed, int actions) {
 
 std::string LiveBench::remarks() const {
     std::string all;
-    for (const PlacedAction& placed : timeline.actions()) {
+    for (const PlacedAction& placed : timeline.history().actions()) {
         if (const Observation* seen = liveObservation(placed.action))
             all += seen->live->remark.text();
     }

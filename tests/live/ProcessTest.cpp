@@ -52,7 +52,7 @@ TEST(Processes, NobodyWaitsForASlowAnswerWhileTimePasses) {
     raft::LiveBench bench(program.value(), raft::ClusterConfiguration::ofSize(2, 1));
     bench.timeline.seekTime(1'000'000);
     EXPECT_TRUE(bench.live->lives().isBusy());
-    EXPECT_EQ(bench.timeline.known(), 2U);
+    EXPECT_EQ(bench.timeline.history().known(), 2U);
 }
 
 TEST(Processes, AProgramThatHasNoServer0CountsFrom1) {

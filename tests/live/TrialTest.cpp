@@ -81,7 +81,7 @@ TEST(Trials, AFailureNamesThePromiseThatItCostsAndACorrectRaftKeepsIt) {
               "S1 votes for S2 in term 1, in which it has voted for S0. S0 and S2 were both elected leader of term 1.");
     const auto correct = addCorrectBranch(*trial.timeline, *trial.live, "correct");
     ASSERT_TRUE(correct);
-    EXPECT_TRUE(trial.timeline->safetyOf(*correct).holds());
+    EXPECT_TRUE(trial.timeline->history(*correct).safety().holds());
     EXPECT_EQ(trial.timeline->present().leader(), 1U);
 }
 

@@ -19,31 +19,31 @@
 
 namespace monkey {
 
-using Kind = Deed::Kind;
+using Kind = Gesture::Kind;
 
-static Deed pressed(const QString& keys) {
-    Deed deed;
-    deed.kind = Kind::press;
-    deed.text = keys;
-    return deed;
+static Gesture pressed(const QString& keys) {
+    Gesture gesture;
+    gesture.kind = Kind::press;
+    gesture.text = keys;
+    return gesture;
 }
 
-static Deed told(Kind kind, const QString& text) {
-    Deed deed;
-    deed.kind = kind;
-    deed.text = text;
-    return deed;
+static Gesture told(Kind kind, const QString& text) {
+    Gesture gesture;
+    gesture.kind = kind;
+    gesture.text = text;
+    return gesture;
 }
 
-std::optional<Deed> Choice::next(bool atOnce) {
+std::optional<Gesture> Choice::next(bool atOnce) {
     if (atOnce && !(program_.isOpen() && oneIn(6)))
         return {};
-    Deed deed = program_.isOpen() ? inFront() : start();
-    deed.atOnce = atOnce;
-    return deed;
+    Gesture gesture = program_.isOpen() ? inFront() : start();
+    gesture.atOnce = atOnce;
+    return gesture;
 }
 
-Deed Choice::start() {
+Gesture Choice::start() {
     const QStringList many{"",
                            "-n 3",
                            "-n 5",
@@ -60,7 +60,7 @@ Deed Choice::start() {
     return told(Kind::start, oneOf(many));
 }
 
-Deed Choice::inFront() {
+Gesture Choice::inFront() {
     static const std::vector<Way> kAlways{
         {30, &Choice::travel},        {20, &Choice::touchCluster}, {12, &Choice::pressShortcut},
         {14, &Choice::chooseFromBar}, {6, &Choice::touchStrip},    {10, &Choice::useWidget},
@@ -78,13 +78,13 @@ Deed Choice::inFront() {
         const auto* way = ways.data();
         while (at >= way->weight)
             at -= way++->weight;
-        if (const auto deed = (this->*way->choose)())
-            return *deed;
+        if (const auto gesture = (this->*way->choose)())
+            return *gesture;
     }
     return pressed(QStringLiteral("Esc"));
 }
 
-Deed Choice::inMenu(const QMenu& menu) {
+Gesture Choice::inMenu(const QMenu& menu) {
     QStringList path;
     const QMenu* inner = &menu;
     while (inner != nullptr) {
@@ -104,7 +104,7 @@ Deed Choice::inMenu(const QMenu& menu) {
 }
 
 /// Answers a dialog, so that it does not stay in the way.
-std::optional<Deed> Choice::answer() {
+std::optional<Gesture> Choice::answer() {
     QWidget* dialog = frontWindow();
     if (const auto* files = qobject_cast<QFileDialog*>(dialog)) {
         const bool saves = files->acceptMode() == QFileDialog::AcceptSave;
@@ -116,15 +116,15 @@ std::optional<Deed> Choice::answer() {
     buttons.removeIf([](const QPushButton* each) { return !each->isVisible() || !each->isEnabled(); });
     if (buttons.isEmpty())
         return pressed(QStringLiteral("Esc"));
-    Deed deed;
-    deed.kind = Kind::click;
-    deed.place = nameOf(*oneOf(buttons));
-    deed.at = {0.5, 0.5};
-    return deed;
+    Gesture gesture;
+    gesture.kind = Kind::click;
+    gesture.place = nameOf(*oneOf(buttons));
+    gesture.at = {0.5, 0.5};
+    return gesture;
 }
 
 /// The keys that navigate through time and branches.
-std::optional<Deed> Choice::travel() {
+std::optional<Gesture> Choice::travel() {
     const QStringList keys{"Ctrl+Z",
                            "Ctrl+Z",
                            "Ctrl+Z",
@@ -169,7 +169,7 @@ std::optional<Deed> Choice::travel() {
 }
 
 /// Any key that does something in the window.
-std::optional<Deed> Choice::pressShortcut() {
+std::optional<Gesture> Choice::pressShortcut() {
     QStringList keys{"Tab", "Shift+Tab", "Up", "Down", "Return", "Del", "F2", "Backspace", "Menu"};
     for (const QAction* each : program_.window().findChildren<QAction*>()) {
         for (const QKeySequence& key : each->shortcuts())
@@ -178,32 +178,32 @@ std::optional<Deed> Choice::pressShortcut() {
     return pressed(oneOf(keys));
 }
 
-std::optional<Deed> Choice::chooseFromBar() {
+std::optional<Gesture> Choice::chooseFromBar() {
     const QAction* title = oneOf(program_.window().menuBar()->actions());
     if (title->menu() == nullptr || title->menu()->isEmpty())
         return told(Kind::choose, textOf(*title));
-    const Deed inner = inMenu(*title->menu());
+    const Gesture inner = inMenu(*title->menu());
     return inner.kind == Kind::choose ? told(Kind::choose, textOf(*title) + kInto + inner.text)
                                       : told(Kind::choose, textOf(*title));
 }
 
-Deed Choice::touch(const QWidget& widget, QPointF at) {
+Gesture Choice::touch(const QWidget& widget, QPointF at) {
     static constexpr std::array kWays{Kind::click,      Kind::click, Kind::click, Kind::rightClick, Kind::doubleClick,
                                       Kind::rightClick, Kind::drag,  Kind::wheel, Kind::point};
-    Deed deed;
-    deed.kind = oneOf(kWays);
-    deed.place = nameOf(widget);
-    deed.at = at;
-    deed.to = {part(), part()};
-    if (deed.kind == Kind::wheel)
-        deed.number = oneIn(2) ? 120 : -240;
-    if (deed.kind != Kind::point && oneIn(6))
-        deed.modifiers = oneIn(2) ? Qt::ShiftModifier : Qt::ControlModifier;
-    return deed;
+    Gesture gesture;
+    gesture.kind = oneOf(kWays);
+    gesture.place = nameOf(widget);
+    gesture.at = at;
+    gesture.to = {part(), part()};
+    if (gesture.kind == Kind::wheel)
+        gesture.number = oneIn(2) ? 120 : -240;
+    if (gesture.kind != Kind::point && oneIn(6))
+        gesture.modifiers = oneIn(2) ? Qt::ShiftModifier : Qt::ControlModifier;
+    return gesture;
 }
 
 /// A server, a link or a message on the stage.
-std::optional<Deed> Choice::touchCluster() {
+std::optional<Gesture> Choice::touchCluster() {
     const raftarium::StageView& stage = program_.window().stage();
     if (!stage.isVisible())
         return {};
@@ -214,7 +214,7 @@ std::optional<Deed> Choice::touchCluster() {
     return touch(stage, place.isEmpty() ? QPointF{part(), part()} : partsOf(stage, place.center()));
 }
 
-std::optional<Deed> Choice::touchStrip() {
+std::optional<Gesture> Choice::touchStrip() {
     for (const QWidget* each : usableWidgets(program_.window())) {
         if (each->inherits("raftarium::TimelineView"))
             return touch(*each, {part(), part()});
@@ -222,7 +222,7 @@ std::optional<Deed> Choice::touchStrip() {
     return {};
 }
 
-std::optional<Deed> Choice::useWidget() {
+std::optional<Gesture> Choice::useWidget() {
     const QWidget* window = frontWindow();
     if (window == nullptr || qobject_cast<const QFileDialog*>(window) != nullptr)
         return {};
@@ -252,26 +252,26 @@ std::optional<Deed> Choice::useWidget() {
                                 "S1",
                                 "again",
                                 QString(200, u'w')};
-        Deed deed = told(Kind::write, oneOf(texts));
-        deed.place = nameOf(*widget);
-        return deed;
+        Gesture gesture = told(Kind::write, oneOf(texts));
+        gesture.place = nameOf(*widget);
+        return gesture;
     }
     return touch(*widget, oneIn(2) ? QPointF(0.5, 0.5) : QPointF{part(), part()});
 }
 
 /// Something for the key-value store, or for whatever field the key has opened.
-std::optional<Deed> Choice::command() {
+std::optional<Gesture> Choice::command() {
     const QStringList commands{"set x 1\n", "set y 2\n", "get x\n", "del x\n", "cas x 1 2\n", "nonsense\n"};
-    Deed deed = told(Kind::write, oneOf(commands));
-    deed.place = QStringLiteral("command");
-    return deed;
+    Gesture gesture = told(Kind::write, oneOf(commands));
+    gesture.place = QStringLiteral("command");
+    return gesture;
 }
 
-std::optional<Deed> Choice::wait() {
+std::optional<Gesture> Choice::wait() {
     static constexpr std::array kTimes{20, 70, 200, 200, 600, 1'500, 4'000};
-    Deed deed;
-    deed.number = oneOf(kTimes);
-    return deed;
+    Gesture gesture;
+    gesture.number = oneOf(kTimes);
+    return gesture;
 }
 
 /// One of the files in the folder: the shipped ones, what was saved, or what cannot be opened.
@@ -284,18 +284,18 @@ QString Choice::file() {
     return files.isEmpty() ? QStringLiteral("missing.raft") : oneOf(files);
 }
 
-std::optional<Deed> Choice::dropFile() { return told(Kind::drop, file()); }
+std::optional<Gesture> Choice::dropFile() { return told(Kind::drop, file()); }
 
-std::optional<Deed> Choice::resize() {
+std::optional<Gesture> Choice::resize() {
     static constexpr std::array kSizes{QSize(1024, 640), QSize(640, 400),   QSize(1440, 900),
                                        QSize(1280, 800), QSize(1920, 1080), QSize(800, 1000)};
-    Deed deed;
-    deed.kind = Kind::resize;
+    Gesture gesture;
+    gesture.kind = Kind::resize;
     const QSize size = oneOf(kSizes);
-    deed.to = {static_cast<double>(size.width()), static_cast<double>(size.height())};
-    return deed;
+    gesture.to = {static_cast<double>(size.width()), static_cast<double>(size.height())};
+    return gesture;
 }
 
-std::optional<Deed> Choice::close() { return told(Kind::close, {}); }
+std::optional<Gesture> Choice::close() { return told(Kind::close, {}); }
 
 } // namespace monkey

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "raftcore/values/Generator.h"
-#include "tests/monkey/Deed.h"
+#include "tests/monkey/Gesture.h"
 #include "tests/monkey/Program.h"
 
 class QAction;
@@ -20,31 +20,31 @@ public:
 
     /// The next gesture. With `atOnce`, usually none: users can press keys faster than the program works, but rarely
     /// do.
-    std::optional<Deed> next(bool atOnce);
+    std::optional<Gesture> next(bool atOnce);
 
 private:
     /// A way to choose, and its relative frequency.
     struct Way {
         int weight;
-        std::optional<Deed> (Choice::*choose)();
+        std::optional<Gesture> (Choice::*choose)();
     };
 
-    Deed inFront();
-    [[nodiscard]] Deed start();
-    Deed inMenu(const QMenu& menu);
-    std::optional<Deed> answer();
-    std::optional<Deed> travel();
-    std::optional<Deed> pressShortcut();
-    std::optional<Deed> chooseFromBar();
-    std::optional<Deed> touchCluster();
-    std::optional<Deed> touchStrip();
-    std::optional<Deed> useWidget();
-    std::optional<Deed> command();
-    std::optional<Deed> wait();
-    std::optional<Deed> dropFile();
-    std::optional<Deed> resize();
-    std::optional<Deed> close();
-    Deed touch(const QWidget& widget, QPointF at);
+    Gesture inFront();
+    [[nodiscard]] Gesture start();
+    Gesture inMenu(const QMenu& menu);
+    std::optional<Gesture> answer();
+    std::optional<Gesture> travel();
+    std::optional<Gesture> pressShortcut();
+    std::optional<Gesture> chooseFromBar();
+    std::optional<Gesture> touchCluster();
+    std::optional<Gesture> touchStrip();
+    std::optional<Gesture> useWidget();
+    std::optional<Gesture> command();
+    std::optional<Gesture> wait();
+    std::optional<Gesture> dropFile();
+    std::optional<Gesture> resize();
+    std::optional<Gesture> close();
+    Gesture touch(const QWidget& widget, QPointF at);
     QString file();
 
     [[nodiscard]] bool oneIn(std::uint64_t many) { return random_.below(many) == 0; }

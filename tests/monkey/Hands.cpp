@@ -112,43 +112,43 @@ QFileDialog* fileDialog() {
     return nullptr;
 }
 
-bool Hands::perform(const Deed& deed) {
-    if (deed.kind == Deed::Kind::wait)
+bool Hands::perform(const Gesture& gesture) {
+    if (gesture.kind == Gesture::Kind::wait)
         return true;
-    if (deed.kind == Deed::Kind::start)
-        return start(deed);
+    if (gesture.kind == Gesture::Kind::start)
+        return start(gesture);
     if (!program_.isOpen())
         return false;
-    switch (deed.kind) {
-    case Deed::Kind::press:
-        return press(deed);
-    case Deed::Kind::write:
-        return write(deed);
-    case Deed::Kind::choose:
-        return choose(deed);
-    case Deed::Kind::fillIn:
-        return fillIn(deed);
-    case Deed::Kind::drop:
-        return drop(deed);
-    case Deed::Kind::resize:
-        program_.window().resize(deed.to.toPoint().x(), deed.to.toPoint().y());
+    switch (gesture.kind) {
+    case Gesture::Kind::press:
+        return press(gesture);
+    case Gesture::Kind::write:
+        return write(gesture);
+    case Gesture::Kind::choose:
+        return choose(gesture);
+    case Gesture::Kind::fillIn:
+        return fillIn(gesture);
+    case Gesture::Kind::drop:
+        return drop(gesture);
+    case Gesture::Kind::resize:
+        program_.window().resize(gesture.to.toPoint().x(), gesture.to.toPoint().y());
         return true;
-    case Deed::Kind::close:
+    case Gesture::Kind::close:
         return close();
     default:
-        return useMouse(deed);
+        return useMouse(gesture);
     }
 }
 
-bool Hands::start(const Deed& deed) {
+bool Hands::start(const Gesture& gesture) {
     if (program_.isOpen())
         return false;
-    program_.start(deed.text);
+    program_.start(gesture.text);
     return true;
 }
 
-bool Hands::press(const Deed& deed) {
-    const QKeySequence keys(deed.text);
+bool Hands::press(const Gesture& gesture) {
+    const QKeySequence keys(gesture.text);
     if (keys.isEmpty() || frontWindow() == nullptr)
         return false;
     const QKeyCombination key = keys[0];
@@ -158,8 +158,8 @@ bool Hands::press(const Deed& deed) {
     return true;
 }
 
-bool Hands::write(const Deed& deed) {
-    const QPointer<QWidget> field = widgetOf(deed.place);
+bool Hands::write(const Gesture& gesture) {
+    const QPointer<QWidget> field = widgetOf(gesture.place);
     if (!field || isOfFileDialog(field))
         return false;
     if (QApplication::activePopupWidget() == nullptr && QApplication::activeModalWidget() == nullptr)
@@ -172,7 +172,7 @@ bool Hands::write(const Deed& deed) {
     if (!field || field->window()->windowHandle() != QGuiApplication::focusWindow())
         return true;
     pressKey(Qt::Key_A, Qt::ControlModifier, {});
-    for (const QChar each : deed.text) {
+    for (const QChar each : gesture.text) {
         // Earlier typing may have opened anything.
         if (isOfFileDialog(frontWindow()))
             break;
@@ -184,34 +184,34 @@ bool Hands::write(const Deed& deed) {
     return true;
 }
 
-bool Hands::useMouse(const Deed& deed) {
-    QPointer<QWidget> widget = widgetOf(deed.place);
+bool Hands::useMouse(const Gesture& gesture) {
+    QPointer<QWidget> widget = widgetOf(gesture.place);
     if (!widget || isOfFileDialog(widget))
         return false;
     // The window system raises a window when it is clicked.
     if (QApplication::activePopupWidget() == nullptr && QApplication::activeModalWidget() == nullptr)
         widget->activateWindow();
-    Mouse mouse(*widget, deed.modifiers);
-    mouse.moveTo(deed.at);
-    const Qt::MouseButton button = deed.kind == Deed::Kind::rightClick ? Qt::RightButton : Qt::LeftButton;
-    if (deed.kind == Deed::Kind::point)
+    Mouse mouse(*widget, gesture.modifiers);
+    mouse.moveTo(gesture.at);
+    const Qt::MouseButton button = gesture.kind == Gesture::Kind::rightClick ? Qt::RightButton : Qt::LeftButton;
+    if (gesture.kind == Gesture::Kind::point)
         return true;
-    if (deed.kind == Deed::Kind::wheel) {
-        const QPoint place = pointOf(*widget, deed.at);
-        QWheelEvent turned(place, widget->mapToGlobal(place), {}, {0, deed.number}, Qt::NoButton, deed.modifiers,
+    if (gesture.kind == Gesture::Kind::wheel) {
+        const QPoint place = pointOf(*widget, gesture.at);
+        QWheelEvent turned(place, widget->mapToGlobal(place), {}, {0, gesture.number}, Qt::NoButton, gesture.modifiers,
                            Qt::NoScrollPhase, false);
         QApplication::sendEvent(widget, &turned);
         return true;
     }
-    if (deed.kind == Deed::Kind::drag) {
+    if (gesture.kind == Gesture::Kind::drag) {
         static constexpr int kSteps = 5;
         mouse.press(button);
         for (int step = 1; step <= kSteps; ++step)
-            mouse.moveTo(deed.at + (deed.to - deed.at) * step / kSteps);
+            mouse.moveTo(gesture.at + (gesture.to - gesture.at) * step / kSteps);
         mouse.release(button);
     } else {
         mouse.click(button);
-        if (deed.kind == Deed::Kind::doubleClick)
+        if (gesture.kind == Gesture::Kind::doubleClick)
             mouse.click(button);
     }
     mouseTime += kApart;
@@ -237,8 +237,8 @@ QMenu* Hands::menuOfBar(const QString& title) {
     return entry->menu();
 }
 
-bool Hands::choose(const Deed& deed) {
-    QStringList path = deed.text.split(kInto);
+bool Hands::choose(const Gesture& gesture) {
+    QStringList path = gesture.text.split(kInto);
     QPointer<QMenu> menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
     if (!menu)
         menu = menuOfBar(path.takeFirst());
@@ -254,7 +254,7 @@ bool Hands::choose(const Deed& deed) {
     return true;
 }
 
-bool Hands::fillIn(const Deed& deed) {
+bool Hands::fillIn(const Gesture& gesture) {
     const QPointer<QFileDialog> dialog = fileDialog();
     if (!dialog || frontWindow() != dialog)
         return false;
@@ -263,7 +263,7 @@ bool Hands::fillIn(const Deed& deed) {
     const auto agree =
         dialog->acceptMode() == QFileDialog::AcceptSave ? QDialogButtonBox::Save : QDialogButtonBox::Open;
     QPushButton* button = buttons->button(agree);
-    name->setText(QDir::current().filePath(deed.text));
+    name->setText(QDir::current().filePath(gesture.text));
     if (button == nullptr || !button->isEnabled())
         return false;
     Mouse mouse(*button, {});
@@ -273,11 +273,11 @@ bool Hands::fillIn(const Deed& deed) {
     return true;
 }
 
-bool Hands::drop(const Deed& deed) {
+bool Hands::drop(const Gesture& gesture) {
     if (QApplication::activeModalWidget() != nullptr || QApplication::activePopupWidget() != nullptr)
         return false;
     QMimeData data;
-    data.setUrls({QUrl::fromLocalFile(QDir::current().filePath(deed.text))});
+    data.setUrls({QUrl::fromLocalFile(QDir::current().filePath(gesture.text))});
     raftarium::MainWindow& window = program_.window();
     const QPoint middle = window.rect().center();
     QDragEnterEvent enter(middle, Qt::CopyAction, &data, Qt::LeftButton, Qt::NoModifier);

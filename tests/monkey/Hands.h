@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "tests/monkey/Deed.h"
+#include "tests/monkey/Gesture.h"
 #include "tests/monkey/Program.h"
 
 class QFileDialog;
@@ -20,17 +20,17 @@ public:
     explicit Hands(Program& program) : program_(program) {}
 
     /// Performs the gesture; false if its target is missing. Only touches files in the process's working folder.
-    bool perform(const Deed& deed);
+    bool perform(const Gesture& gesture);
 
 private:
-    bool start(const Deed& deed);
-    bool press(const Deed& deed);
-    bool write(const Deed& deed);
-    bool useMouse(const Deed& deed);
-    bool choose(const Deed& deed);
+    bool start(const Gesture& gesture);
+    bool press(const Gesture& gesture);
+    bool write(const Gesture& gesture);
+    bool useMouse(const Gesture& gesture);
+    bool choose(const Gesture& gesture);
     QMenu* menuOfBar(const QString& title);
-    static bool fillIn(const Deed& deed);
-    bool drop(const Deed& deed);
+    static bool fillIn(const Gesture& gesture);
+    bool drop(const Gesture& gesture);
     static bool close();
 
     Program& program_;

@@ -70,19 +70,19 @@ void Monkey::act() {
         promises_.checkShown();
     if (program_.isOpen())
         hash_ = program_.window().session().cluster().hash();
-    auto deed = source_(program_, false);
-    if (!deed)
+    auto gesture = source_(program_, false);
+    if (!gesture)
         QCoreApplication::exit();
-    for (; deed; deed = source_(program_, true)) {
+    for (; gesture; gesture = source_(program_, true)) {
         // Print the gesture first: it may be the last one.
-        std::printf("%s\n", qUtf8Printable(lineOf(*deed)));
+        std::printf("%s\n", qUtf8Printable(lineOf(*gesture)));
         std::fflush(stdout);
         ++done_;
         promises_.lookAtQuestions();
-        until_ =
-            Clock::passed() + (deed->kind == Deed::Kind::wait ? std::chrono::milliseconds(deed->number) : kBetween);
+        until_ = Clock::passed() +
+                 (gesture->kind == Gesture::Kind::wait ? std::chrono::milliseconds(gesture->number) : kBetween);
         patience_ = kChances;
-        hands_.perform(*deed);
+        hands_.perform(*gesture);
     }
 }
 

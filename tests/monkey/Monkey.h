@@ -31,7 +31,7 @@ class Monkey : public QObject {
 public:
     /// Supplies the gestures; none at the end. With `atOnce`, it returns the next one only if that gesture doesn't wait
     /// for the program to catch up.
-    using Source = std::function<std::optional<Deed>(const Program& program, bool atOnce)>;
+    using Source = std::function<std::optional<Gesture>(const Program& program, bool atOnce)>;
 
     explicit Monkey(Source source);
 

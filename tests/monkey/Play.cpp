@@ -47,38 +47,38 @@ static void tellWhere(int signal) {
 }
 
 /// The gestures in a file, in order.
-static Monkey::Source deedsOf(const QString& path) {
+static Monkey::Source gesturesOf(const QString& path) {
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly))
         fail(QStringLiteral("%1 cannot be read").arg(path));
-    auto deeds = std::make_shared<QList<Deed>>();
+    auto gestures = std::make_shared<QList<Gesture>>();
     for (const QString& line : QString::fromUtf8(file.readAll()).split(u'\n', Qt::SkipEmptyParts)) {
         if (line.startsWith(u'#'))
             continue;
-        const auto deed = deedIn(line);
-        if (!deed)
+        const auto gesture = gestureIn(line);
+        if (!gesture)
             fail(QStringLiteral("this is no deed: ") + line);
-        deeds->append(*deed);
+        gestures->append(*gesture);
     }
-    return [deeds](const Program& /*program*/, bool atOnce) -> std::optional<Deed> {
-        if (deeds->isEmpty() || (atOnce && !deeds->constFirst().atOnce))
+    return [gestures](const Program& /*program*/, bool atOnce) -> std::optional<Gesture> {
+        if (gestures->isEmpty() || (atOnce && !gestures->constFirst().atOnce))
             return {};
-        return deeds->takeFirst();
+        return gestures->takeFirst();
     };
 }
 
 /// `count` random gestures.
-static Monkey::Source deedsBy(std::uint64_t seed, int count) {
+static Monkey::Source gesturesBy(std::uint64_t seed, int count) {
     return [choice = std::shared_ptr<Choice>(), seed, left = count](const Program& program,
-                                                                    bool atOnce) mutable -> std::optional<Deed> {
+                                                                    bool atOnce) mutable -> std::optional<Gesture> {
         if (!choice)
             choice = std::make_shared<Choice>(seed, program);
         if (left == 0)
             return {};
-        const auto deed = choice->next(atOnce);
-        left -= deed ? 1 : 0;
+        const auto gesture = choice->next(atOnce);
+        left -= gesture ? 1 : 0;
         // Round it as a replay would: a line has fewer digits.
-        return deed ? deedIn(lineOf(*deed)) : deed;
+        return gesture ? gestureIn(lineOf(*gesture)) : gesture;
     };
 }
 
@@ -98,8 +98,8 @@ int play(int argc, char** argv) {
         return arguments.value(arguments.indexOf(QLatin1String(name)) + 1);
     };
     const bool isReplay = arguments.contains(QStringLiteral("--replay"));
-    Monkey monkey(isReplay ? deedsOf(valueOf("--replay"))
-                           : deedsBy(valueOf("--seed").toULongLong(), valueOf("--deeds").toInt()));
+    Monkey monkey(isReplay ? gesturesOf(valueOf("--replay"))
+                           : gesturesBy(valueOf("--seed").toULongLong(), valueOf("--deeds").toInt()));
     // No link leads out of the program.
     static constexpr std::array kSchemes{"http", "https", "mailto", "file"};
     for (const char* scheme : kSchemes)

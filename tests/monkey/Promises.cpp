@@ -55,8 +55,8 @@ void Promises::check() {
 void Promises::follow() {
     session_ = &program_.window().session();
     before_ = branches();
-    run_ = session_->timeline().course().run;
-    done_ = session_->timeline().doneSoFar();
+    run_ = session_->timeline().version().run;
+    done_ = session_->timeline().undoStack().revision();
     answered_.reset();
     changedSince_.reset();
     // At this moment, the document still describes the replaced run.
@@ -76,11 +76,11 @@ void Promises::follow() {
 Promises::Branches Promises::branches() const {
     const raft::Timeline& timeline = session_->timeline();
     Branches all;
-    for (const raft::BranchInfo& info : timeline.branches()) {
-        const auto& actions = timeline.actionsOf(info.id);
+    for (const raft::BranchInfo& info : timeline.tree().branches()) {
+        const auto& actions = timeline.history(info.id).actions();
         all[info.id] = {info.name, {actions.begin(), actions.end()}, {}};
     }
-    for (const raft::Bookmark& bookmark : timeline.bookmarks())
+    for (const raft::Bookmark& bookmark : timeline.tree().bookmarks())
         all[bookmark.branch].bookmarks.push_back(bookmark);
     return all;
 }
@@ -88,16 +88,18 @@ Promises::Branches Promises::branches() const {
 void Promises::compare() {
     Branches now = branches();
     const raft::Timeline& timeline = session_->timeline();
-    const bool isOnlyWatched = std::exchange(done_, timeline.doneSoFar()) == timeline.doneSoFar();
-    if (std::exchange(run_, timeline.course().run) != timeline.course().run) {
+    const bool isOnlyWatched = std::exchange(done_, timeline.undoStack().revision()) == timeline.undoStack().revision();
+    if (std::exchange(run_, timeline.version().run) != timeline.version().run) {
         answered_.reset();
         before_ = std::move(now);
         return;
     }
-    const std::string* removed = timeline.lastRemoved();
+    const std::string* removed = timeline.tree().lastRemoved();
     for (const auto& [id, branch] : before_) {
         // Undo removes a restored branch under its earlier name.
-        const auto* back = timeline.redoable() ? std::get_if<raft::deed::BringBack>(timeline.redoable()) : nullptr;
+        const auto* back = timeline.undoStack().redoable()
+                               ? std::get_if<raft::edit::BringBack>(timeline.undoStack().redoable())
+                               : nullptr;
         const bool isRemoved = removed && (*removed == branch.name || (back && back->branch == id));
         if (isRemoved && !now.contains(id))
             continue;
@@ -126,9 +128,9 @@ void Promises::compare() {
 
 /// Whether undo has just reverted the actions in a branch, or the whole branch.
 bool Promises::isUndone(raft::BranchId branch) const {
-    const raft::Deed* undone = session_->timeline().redoable();
-    const auto* act = undone ? std::get_if<raft::deed::Act>(undone) : nullptr;
-    const auto* start = undone ? std::get_if<raft::deed::StartBranch>(undone) : nullptr;
+    const raft::Edit* undone = session_->timeline().undoStack().redoable();
+    const auto* act = undone ? std::get_if<raft::edit::Act>(undone) : nullptr;
+    const auto* start = undone ? std::get_if<raft::edit::StartBranch>(undone) : nullptr;
     return (act && act->branch == branch) || (start && start->branch == branch);
 }
 
@@ -148,17 +150,17 @@ bool Promises::canComeBack(const raft::Bookmark& bookmark) const {
     const auto isIt = [&bookmark](const raft::Bookmark& each) {
         return each.events == bookmark.events && each.caption == bookmark.caption;
     };
-    const auto isIn = [&isIt](const raft::Deed* deed) {
-        const auto* mark = deed ? std::get_if<raft::deed::Mark>(deed) : nullptr;
+    const auto isIn = [&isIt](const raft::Edit* gesture) {
+        const auto* mark = gesture ? std::get_if<raft::edit::Mark>(gesture) : nullptr;
         return mark && ((mark->before && isIt(*mark->before)) || (mark->after && isIt(*mark->after)));
     };
     // Gallery captions change with the language.
     const auto isTranslated = [&bookmark](const raft::Bookmark& each) {
         return each.events == bookmark.events && isOfGallery(each.caption);
     };
-    const auto& all = timeline.bookmarks();
-    return std::any_of(all.begin(), all.end(), isIt) || isIn(timeline.undoable()) || isIn(timeline.redoable()) ||
-           std::any_of(all.begin(), all.end(), isTranslated);
+    const auto& all = timeline.tree().bookmarks();
+    return std::any_of(all.begin(), all.end(), isIt) || isIn(timeline.undoStack().undoable()) ||
+           isIn(timeline.undoStack().redoable()) || std::any_of(all.begin(), all.end(), isTranslated);
 }
 
 void Promises::checkCopy() {

@@ -152,8 +152,8 @@ QMap<QString, QString> shownBy(raftarium::MainWindow& window) {
 /// Computes as many events in each branch as are known here. A saved run ends with its last action.
 static void learn(const raft::Timeline& known, raftarium::Session& session) {
     const raft::Moment moment = session.timeline().moment();
-    for (const raft::BranchInfo& info : session.timeline().branches()) {
-        for (const raft::BranchInfo& other : known.branches()) {
+    for (const raft::BranchInfo& info : session.timeline().tree().branches()) {
+        for (const raft::BranchInfo& other : known.tree().branches()) {
             if (other.name != info.name)
                 continue;
             session.go({info.id, info.known, 0});

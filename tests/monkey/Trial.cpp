@@ -100,7 +100,7 @@ Outcome tryOut(const QStringList& arguments) {
             if (line.startsWith(kEnd))
                 outcome.state = line.mid(kEnd.size());
             else
-                outcome.deeds += line;
+                outcome.gestures += line;
         }
     };
     while (!process.waitForFinished(50) && process.state() != QProcess::NotRunning) {
@@ -126,12 +126,12 @@ Outcome tryOut(const QStringList& arguments) {
     return outcome;
 }
 
-Outcome tryOut(const QStringList& arguments, const QStringList& deeds) {
+Outcome tryOut(const QStringList& arguments, const QStringList& gestures) {
     QTemporaryDir folder;
     QFile file(folder.filePath(QStringLiteral("deeds")));
     if (!file.open(QIODevice::WriteOnly))
         return {};
-    file.write(deeds.join(u'\n').toUtf8());
+    file.write(gestures.join(u'\n').toUtf8());
     file.close();
     return tryOut(arguments + QStringList{QStringLiteral("--replay"), file.fileName()});
 }

@@ -12,7 +12,7 @@ namespace monkey {
 /// The result of a trial.
 struct Outcome {
     /// Every gesture, as a line.
-    QStringList deeds;
+    QStringList gestures;
     /// Why it failed, in one line without the parts that vary between runs; empty if all went well.
     QString failure;
     /// The process's full report.
@@ -25,9 +25,9 @@ struct Outcome {
 /// None of the user's other files are read or touched.
 Outcome tryOut(const QStringList& arguments);
 /// The same for these gestures.
-Outcome tryOut(const QStringList& arguments, const QStringList& deeds);
+Outcome tryOut(const QStringList& arguments, const QStringList& gestures);
 
-/// The entry point of the process that `tryOut` starts: `--seed S --deeds N`, or `--replay FILE`. Returns its exit
+/// The entry point of the process that `tryOut` starts: `--seed S --gestures N`, or `--replay FILE`. Returns its exit
 /// status.
 int play(int argc, char** argv);
 

@@ -33,13 +33,13 @@ constexpr const char* kHelp =
     "It ends with status 0 when nothing went wrong, 1 when something did, 2 when the arguments are wrong.\n";
 
 /// After this many gestures, the program restarts with a new seed: short lists shrink faster.
-constexpr int kDeedsOfASeed = 400;
+constexpr int kGesturesOfASeed = 400;
 /// How long to look for a shorter list, in milliseconds.
 constexpr qint64 kSearch = 150'000;
 
 struct Arguments {
     std::uint64_t seed = 1;
-    int deeds = 2'000;
+    int gestures = 2'000;
     int minutes = 0;
     QString file;
 };
@@ -52,7 +52,7 @@ bool parse(const QStringList& words, Arguments& arguments) {
         if (words[i] == u"--seed")
             arguments.seed = value.toULongLong(&good);
         else if (words[i] == u"--deeds")
-            arguments.deeds = value.toInt(&good);
+            arguments.gestures = value.toInt(&good);
         else if (words[i] == u"--minutes")
             arguments.minutes = value.toInt(&good);
         else if (words[i] == u"--replay")
@@ -76,23 +76,23 @@ void print(const QString& text) {
 /// Prints the shortest list that fails as this one did.
 void explain(const monkey::Outcome& outcome, const QString& name) {
     print(QStringLiteral("%1: %2\n%3").arg(name, outcome.failure, outcome.report.trimmed()));
-    print(QStringLiteral("looking for the shortest of its %1 deeds that fail").arg(outcome.deeds.size()));
+    print(QStringLiteral("looking for the shortest of its %1 deeds that fail").arg(outcome.gestures.size()));
     QElapsedTimer spent;
     spent.start();
-    const QStringList deeds = monkey::shortest(
-        outcome.deeds, [&](const QStringList& some) { return monkey::tryOut({}, some).failure == outcome.failure; },
+    const QStringList gestures = monkey::shortest(
+        outcome.gestures, [&](const QStringList& some) { return monkey::tryOut({}, some).failure == outcome.failure; },
         [&spent] { return spent.elapsed() < kSearch; });
     const QString path = QDir::temp().filePath(QStringLiteral("monkey-%1.txt").arg(name.section(u' ', -1)));
     QFile file(path);
     if (file.open(QIODevice::WriteOnly))
-        file.write(deeds.join(u'\n').toUtf8() + '\n');
-    print(deeds.join(u'\n'));
+        file.write(gestures.join(u'\n').toUtf8() + '\n');
+    print(gestures.join(u'\n'));
     print(QStringLiteral("again: script/monkey --replay %1").arg(path));
 }
 
 int replay(const QString& path) {
     const monkey::Outcome outcome = monkey::tryOut({QStringLiteral("--replay"), QFileInfo(path).absoluteFilePath()});
-    print(outcome.deeds.join(u'\n'));
+    print(outcome.gestures.join(u'\n'));
     print(outcome.failure.isEmpty() ? QStringLiteral("state %1").arg(outcome.state)
                                     : outcome.failure + u'\n' + outcome.report.trimmed());
     return outcome.failure.isEmpty() ? 0 : 1;
@@ -101,18 +101,18 @@ int replay(const QString& path) {
 int playOn(const Arguments& arguments) {
     QElapsedTimer spent;
     spent.start();
-    const auto goesOn = [&](qint64 deeds) {
-        return arguments.minutes > 0 ? spent.elapsed() < arguments.minutes * 60'000LL : deeds < arguments.deeds;
+    const auto goesOn = [&](qint64 gestures) {
+        return arguments.minutes > 0 ? spent.elapsed() < arguments.minutes * 60'000LL : gestures < arguments.gestures;
     };
-    qint64 deeds = 0;
+    qint64 gestures = 0;
     std::uint64_t seed = arguments.seed;
     QSet<QString> failures;
-    for (; goesOn(deeds); ++seed) {
-        const qint64 left = arguments.minutes > 0 ? kDeedsOfASeed : arguments.deeds - deeds;
+    for (; goesOn(gestures); ++seed) {
+        const qint64 left = arguments.minutes > 0 ? kGesturesOfASeed : arguments.gestures - gestures;
         const monkey::Outcome outcome =
             monkey::tryOut({QStringLiteral("--seed"), QString::number(seed), QStringLiteral("--deeds"),
-                            QString::number(std::min<qint64>(left, kDeedsOfASeed))});
-        deeds += std::max<qint64>(1, outcome.deeds.size());
+                            QString::number(std::min<qint64>(left, kGesturesOfASeed))});
+        gestures += std::max<qint64>(1, outcome.gestures.size());
         if (outcome.failure.isEmpty())
             continue;
         const QString name = QStringLiteral("seed %1").arg(seed);
@@ -124,7 +124,7 @@ int playOn(const Arguments& arguments) {
         failures.insert(outcome.failure);
     }
     print(QStringLiteral("%1 deeds, seeds %2 to %3, in %4 s: %5 kinds of failure")
-              .arg(deeds)
+              .arg(gestures)
               .arg(arguments.seed)
               .arg(seed - 1)
               .arg(spent.elapsed() / 1000)

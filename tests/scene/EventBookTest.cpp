@@ -28,13 +28,13 @@ TEST_F(EventBookTest, TellsAfterUndoWhatWasDoneInstead) {
     timeline.seek(20);
     act(raft::action::Stop{1});
     expectSame();
-    timeline.undo();
+    timeline.editor().undo();
 
     act(raft::action::Stop{3});
 
     EXPECT_NE(book.at(20).explanation.sentence.english().find("S3"), std::string::npos);
     expectSame();
-    timeline.undo();
+    timeline.editor().undo();
     timeline.seek(21);
     expectSame();
 }
@@ -44,11 +44,11 @@ TEST_F(EventBookTest, CallsServersByTheirPresentNames) {
     act(raft::action::Stop{1});
     expectSame();
 
-    timeline.nameServer(1, "Ada");
+    timeline.editor().nameServer(1, "Ada");
 
     EXPECT_NE(book.at(20).explanation.sentence.english().find("Ada"), std::string::npos);
     expectSame();
-    timeline.undo();
+    timeline.editor().undo();
     expectSame();
 }
 

@@ -50,7 +50,7 @@ TEST(LogOnStage, NumbersTheServersThatShowWhatIsWrong) {
     EXPECT_EQ(raft::wrongSteps(*timeline).size(), 2U);
 
     timeline->seek(5);
-    const Told told = toldOf(*timeline, timeline->branch(), 5, false, book, Words());
+    const Narration told = narrationOf(*timeline, timeline->branch(), 5, false, book, Words());
     EXPECT_EQ(told.followed, raft::Rule::requestVoteReceiver2) << "the rule that was broken";
 }
 
@@ -66,8 +66,8 @@ TEST(LogOnStage, SaysNothingOfAServerThatNoLineSays) {
     EXPECT_EQ(spoken(2), "S2, ?, knows that 3 is committed");
 
     // Nor do the charts.
-    raft::Measures measures(*timeline, 0, timeline->knownTime());
-    ASSERT_TRUE(measures.read(timeline->knownTime(), 100));
+    raft::Measures measures(*timeline, 0, timeline->history().knownTime());
+    ASSERT_TRUE(measures.read(timeline->history().knownTime(), 100));
     for (const raft::ServerMeasures& server : measures.servers()) {
         const auto isSaid = [](const raft::Spread& column) { return column.count > 0; };
         EXPECT_EQ(std::any_of(server.term.begin(), server.term.end(), isSaid), server.server == 1);
@@ -100,7 +100,7 @@ TEST(LogOnStage, CountsLinesOnTheStripUntilCorrectServersGoOn) {
                                 "{\"time\": 60000000, \"server\": 1, \"role\": \"leader\", \"currentTerm\": 2}\n");
     TimelineReader reader(*timeline);
     const Spacing lines = reader.frame(false).spacing;
-    const raft::Time last = timeline->knownTime();
+    const raft::Time last = timeline->history().knownTime();
     EXPECT_EQ(lines.placeOf(last), 2 * lines.placeOf(10'000));
 
     timeline->seek(2);

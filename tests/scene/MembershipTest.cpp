@@ -24,7 +24,7 @@ protected:
         const raft::Scenario scenario = *raft::readScenario(*raft::loadFile(path));
         raft::Timeline timeline(scenario.cluster);
         raft::run(scenario, timeline);
-        const raft::EventIndex end = timeline.known();
+        const raft::EventIndex end = timeline.history().known();
         raft::EventIndex events = 0;
         for (timeline.seek(0); events < end && !wanted(timeline); timeline.seek(events))
             ++events;
@@ -34,7 +34,7 @@ protected:
     /// Goes to the bookmark whose caption begins with this text; to the end without one.
     void open(const std::string& name, const std::string& caption = {}) {
         openWhere(name, [&caption](const raft::Timeline& timeline) {
-            const auto& all = timeline.bookmarks();
+            const auto& all = timeline.tree().bookmarks();
             return !caption.empty() && std::any_of(all.begin(), all.end(), [&](const raft::Bookmark& each) {
                 return each.events == timeline.moment().events && each.caption.rfind(caption, 0) == 0;
             });

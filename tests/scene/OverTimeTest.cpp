@@ -53,8 +53,8 @@ TEST_F(OverTimeTest, EachServerHasALineAndEachMessageAnArrow) {
     EXPECT_NE(allTexts(picture).find("leads term 1"), std::string::npos) << allTexts(picture);
     EXPECT_NE(allTexts(picture).find("commits"), std::string::npos);
     std::size_t arrived = 0;
-    for (raft::EventIndex i = 0; i < timeline->known(); ++i)
-        arrived += timeline->record(i).kind == raft::EventKind::deliver ? 1 : 0;
+    for (raft::EventIndex i = 0; i < timeline->history().known(); ++i)
+        arrived += timeline->history().record(i).kind == raft::EventKind::deliver ? 1 : 0;
     const auto ended = std::count_if(shown.arrows.begin(), shown.arrows.end(),
                                      [](const Arrow& arrow) { return arrow.event.has_value(); });
     EXPECT_EQ(static_cast<std::size_t>(ended), arrived);
@@ -68,8 +68,8 @@ TEST_F(OverTimeTest, WhoeverReadsARunNoticesThatAnotherHasTakenItsPlace) {
     const SpaceTimeWish wish{{0, 300'000}};
     while (!reader.frame(wish, words).isComplete) {
     }
-    operations.read(timeline->end(), wish.stretch, 10);
-    book.at(timeline->known() - 1);
+    operations.read(timeline->history().end(), wish.stretch, 10);
+    book.at(timeline->history().known() - 1);
 
     *timeline = raft::Timeline(raft::ClusterConfiguration::ofSize(3, 5));
     timeline->seekTime(300'000);
@@ -78,8 +78,8 @@ TEST_F(OverTimeTest, WhoeverReadsARunNoticesThatAnotherHasTakenItsPlace) {
     const SpaceTimeFrame expected = read(wish);
     EXPECT_EQ(allTexts(spaceTime(shown, canvas({1200, 600}))), allTexts(spaceTime(expected, canvas({1200, 600}))));
     EXPECT_EQ(shown.lines.size(), 3U);
-    EXPECT_EQ(book.at(1).event.record, timeline->record(1));
-    EXPECT_TRUE(operations.read(timeline->end(), wish.stretch, 10).empty());
+    EXPECT_EQ(book.at(1).event.record, timeline->history().record(1));
+    EXPECT_TRUE(operations.read(timeline->history().end(), wish.stretch, 10).empty());
 }
 
 TEST_F(OverTimeTest, EachLineEndsInTheRoleThatItsServerHas) {
@@ -183,7 +183,7 @@ TEST_F(OverTimeTest, AnOperationEndsWithItsResultAndTellsWhereItTookEffect) {
     ASSERT_TRUE(timeline->act(raft::action::Read{"x", 0, raft::ReadMode::local}));
 
     const std::vector<OperationFact> operations =
-        OperationReader(*timeline).read(timeline->end(), {submitted, 1'300'000}, 100);
+        OperationReader(*timeline).read(timeline->history().end(), {submitted, 1'300'000}, 100);
 
     const auto found = std::find_if(operations.begin(), operations.end(),
                                     [](const OperationFact& each) { return each.command == "set x 7"; });
@@ -199,7 +199,8 @@ TEST_F(OverTimeTest, ACommittedCommandWithoutAnAnswerIsNotCalledUnknown) {
     timeline.emplace(raft::ClusterConfiguration::ofSize(3, 1));
     timeline->seekTime(1'000'000);
     const auto outcome = [this] {
-        return outcomeWords(OperationReader(*timeline).read(timeline->end(), {0, 9'000'000}, 100).front(), words);
+        return outcomeWords(OperationReader(*timeline).read(timeline->history().end(), {0, 9'000'000}, 100).front(),
+                            words);
     };
     const raft::ServerId leader = timeline->present().leader();
     ASSERT_TRUE(timeline->act(raft::action::Submit{*raft::Command::parse("set x 1"), 0}));
@@ -231,7 +232,8 @@ TEST_F(OverTimeTest, WhereNoOrderExplainsAllTheLongestThatDoesIsNumbered) {
     timeline->seekTime(1'150'000);
     ASSERT_TRUE(timeline->act(raft::action::Read{"x", other, raft::ReadMode::local}));
 
-    const std::vector<OperationFact> operations = OperationReader(*timeline).read(timeline->end(), {0, 2'000'000}, 100);
+    const std::vector<OperationFact> operations =
+        OperationReader(*timeline).read(timeline->history().end(), {0, 2'000'000}, 100);
 
     ASSERT_EQ(operations.size(), 2U);
     EXPECT_EQ(operations[0].place, 1U);

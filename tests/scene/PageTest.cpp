@@ -72,16 +72,16 @@ TEST_F(PageTest, whoCanOnlyWatchBeginsAgainAndChangesNothing) {
     EXPECT_TRUE(page->offers(serverId(1)).empty());
     EXPECT_FALSE(page->seek(21));
     EXPECT_EQ(events(), 20U);
-    EXPECT_EQ(page->timeline().branches().size(), 1U);
+    EXPECT_EQ(page->timeline().tree().branches().size(), 1U);
 }
 
 TEST_F(PageTest, actingInThePastBeginsAFutureOfTheReadersOwn) {
     open();
     page->seek(20);
-    const std::size_t known = page->timeline().known();
+    const std::size_t known = page->timeline().history().known();
     EXPECT_EQ(page->act(raft::action::Stop{1}), "");
-    ASSERT_EQ(page->timeline().branches().size(), 2U);
-    EXPECT_EQ(page->timeline().branches()[0].known, known) << "the old one is as it was";
+    ASSERT_EQ(page->timeline().tree().branches().size(), 2U);
+    EXPECT_EQ(page->timeline().tree().branches()[0].known, known) << "the old one is as it was";
     EXPECT_NE(page->news().find("main"), std::string::npos);
     EXPECT_TRUE(page->timeline().present().findHost(1)->stopped);
     EXPECT_EQ(page->act(raft::action::Stop{1}), "S1 is already stopped");
@@ -89,7 +89,7 @@ TEST_F(PageTest, actingInThePastBeginsAFutureOfTheReadersOwn) {
     EXPECT_FALSE(page->timeline().present().findHost(1)->stopped);
     EXPECT_FALSE(page->undo()) << "what the author did stays";
     EXPECT_TRUE(page->switchTo("main"));
-    EXPECT_EQ(page->timeline().known(), known);
+    EXPECT_EQ(page->timeline().history().known(), known);
 }
 
 TEST_F(PageTest, actingAtTheEndLeavesTheStoryAsItWas) {
@@ -97,8 +97,8 @@ TEST_F(PageTest, actingAtTheEndLeavesTheStoryAsItWas) {
     page->toEnd();
     const raft::EventIndex end = events();
     EXPECT_EQ(page->act(raft::action::Stop{1}), "");
-    EXPECT_EQ(page->timeline().branches().size(), 2U);
-    EXPECT_EQ(page->timeline().branches()[0].known, end);
+    EXPECT_EQ(page->timeline().tree().branches().size(), 2U);
+    EXPECT_EQ(page->timeline().tree().branches()[0].known, end);
     EXPECT_TRUE(page->undo());
     EXPECT_EQ(page->timeline().moment(), (raft::Moment{raft::kMainBranch, end, page->timeline().moment().time}));
 }
@@ -106,14 +106,14 @@ TEST_F(PageTest, actingAtTheEndLeavesTheStoryAsItWas) {
 TEST_F(PageTest, undoLeadsBackToTheAuthorsRun) {
     open();
     page->seek(20);
-    const raft::EventIndex known = page->timeline().known();
+    const raft::EventIndex known = page->timeline().history().known();
     page->act(raft::action::Stop{1});
     page->act(raft::action::Stop{2});
     EXPECT_TRUE(page->undo());
     EXPECT_TRUE(page->timeline().present().findHost(1)->stopped);
     EXPECT_TRUE(page->undo());
     EXPECT_EQ(page->timeline().branch(), raft::kMainBranch);
-    EXPECT_EQ(page->timeline().known(), known);
+    EXPECT_EQ(page->timeline().history().known(), known);
     EXPECT_EQ(events(), 20U);
 }
 
@@ -230,7 +230,7 @@ TEST_F(PageTest, whatTheRunOfAShippedLessonSaysIsTranslated) {
         requests.answer(nlohmann::json{
             {"do", "open"}, {"run", raft::writeLesson(lesson)}, {"shipped", true}, {"words", translations}}
                             .dump());
-        return requests.page()->timeline().captions().front()->caption;
+        return requests.page()->timeline().tree().captions().front()->caption;
     };
     const std::string caption = captionWith(nlohmann::json::object());
 
@@ -302,7 +302,7 @@ TEST_F(PageTest, buttonsCaptionsAndTheStripLeadThroughTime) {
     const PlacedPicture strip = *page->sheet().find(Part::strip);
     page->press({Part::strip, {}}, {strip.place.right() - 1, strip.place.center().y});
     EXPECT_FALSE(page->isPlaying());
-    EXPECT_EQ(events(), page->timeline().known());
+    EXPECT_EQ(events(), page->timeline().history().known());
     page->scrub(strip.place.left());
     EXPECT_EQ(page->timeline().moment().time, 0);
     EXPECT_EQ(press(Part::stage, serverId(2)), serverId(2));

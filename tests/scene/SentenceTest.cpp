@@ -16,11 +16,11 @@ protected:
     std::string texts(double width) const { return allTexts(picture(width)); }
     Picture picture(double width) const { return foot(told, style, canvas({width, height})); }
 
-    Told told{{},
-              "S1 commits up to index 3: three of five servers hold z=9, and it is of its own term 2.",
-              "S1 commits up to index 3",
-              "Leaders 4 · §5.4",
-              {}};
+    Narration told{{},
+                   "S1 commits up to index 3: three of five servers hold z=9, and it is of its own term 2.",
+                   "S1 commits up to index 3",
+                   "Leaders 4 · §5.4",
+                   {}};
     FootStyle style;
     double height = 44;
 };

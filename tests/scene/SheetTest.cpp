@@ -36,7 +36,7 @@ protected:
         timeline.emplace(scenario.cluster);
         raft::run(scenario, *timeline);
         timeline->switchTo(raft::kMainBranch);
-        timeline->seek(timeline->known());
+        timeline->seek(timeline->history().known());
         maker.emplace(*timeline, pace, measure, words);
     }
     Sheet sheet(Size size) {
@@ -166,8 +166,8 @@ TEST_F(SheetTest, aThingIsFoundWhereItIsDrawn) {
 
 TEST_F(SheetTest, aVideoLastsAsLongAsItsSpeedSays) {
     open("log-replication");
-    const raft::EventIndex last = timeline->known();
-    const double seconds = static_cast<double>(timeline->knownTime()) / 1e6;
+    const raft::EventIndex last = timeline->history().known();
+    const double seconds = static_cast<double>(timeline->history().knownTime()) / 1e6;
     VideoPlan plan{0, last, 30, 0.1, false, 0, 0, {}};
     const std::vector<VideoFrame> frames = framesOf(*timeline, plan);
     EXPECT_NEAR(static_cast<double>(frames.size()), seconds / 0.1 * 30, 3);
@@ -190,7 +190,7 @@ TEST_F(SheetTest, eachEventCanTakeTheSameTime) {
 
 TEST_F(SheetTest, aVideoStandsStillWhereACaptionBegins) {
     open("log-replication");
-    VideoPlan plan{0, timeline->known(), 20, 0.05, true, 0, 0, {}};
+    VideoPlan plan{0, timeline->history().known(), 20, 0.05, true, 0, 0, {}};
     const std::size_t without = framesOf(*timeline, plan).size();
     plan.captionPause = 1.5;
     plan.captions = {12, 20};
@@ -205,7 +205,7 @@ TEST_F(SheetTest, aVideoStandsStillWhereACaptionBegins) {
 TEST_F(SheetTest, aVideoHasTheLengthThatIsWishedFor) {
     open("log-replication");
     VideoPlan plan;
-    plan.to = timeline->known();
+    plan.to = timeline->history().known();
     for (const double eventTakes : {0.0, 0.5}) {
         plan.eventTakes = eventTakes;
         for (const std::size_t wanted : {300U, 900U, 1'501U}) {
@@ -272,7 +272,7 @@ TEST_F(SheetTest, whatIsCommittedIsToldHoweverLongItsCommandsAre) {
         timeline.emplace(scenario->cluster);
         raft::run(*scenario, *timeline);
         maker.emplace(*timeline, pace, measure, words);
-        const raft::EventIndex known = timeline->known();
+        const raft::EventIndex known = timeline->history().known();
         for (raft::EventIndex events = 0; events <= known; ++events) {
             timeline->seek(events);
             if (timeline->present().committed().lastIndex() == 0)
@@ -300,7 +300,7 @@ TEST_F(SheetTest, aLeaderThatAppendsInVainHidesNothingThatIsCommitted) {
     ASSERT_TRUE(scenario) << scenario.error().front().message();
     timeline.emplace(scenario->cluster);
     raft::run(*scenario, *timeline);
-    timeline->seek(timeline->known());
+    timeline->seek(timeline->history().known());
     maker.emplace(*timeline, pace, measure, words);
     ASSERT_EQ(timeline->present().committed().lastIndex(), 1U);
     ASSERT_GT(timeline->present().server(1).persistent.log.lastIndex(), 40U);

@@ -127,9 +127,9 @@ protected:
         if (!menus_.insert(texts.remove(QRegularExpression("[0-9]"))).second)
             return;
         // The effect of one entry, such as stopping the leader, can rule out the next.
-        const auto done = session().timeline().actions().size();
+        const auto done = session().timeline().history().actions().size();
         const auto open = [this, widget, place, done] {
-            if (session().timeline().actions().size() > done)
+            if (session().timeline().history().actions().size() > done)
                 session().undo();
             return widget ? contextMenuOf(*widget, place) : nullptr;
         };
@@ -204,14 +204,14 @@ protected:
     }
     /// Types some words, or a single one where a space has a meaning of its own.
     void checkTyping(const QDialog& dialog) {
-        const auto done = session().timeline().actions().size();
+        const auto done = session().timeline().history().actions().size();
         const raft::Moment moment = session().timeline().moment();
         QWidget* focus = QApplication::focusWidget();
         QTest::keyClicks(focus, focus->property("readOnly") == false ? "3 s t h x" : "3sthx");
         if (QWidget* proposals = QApplication::activePopupWidget())
             proposals->close();
         EXPECT_TRUE(dialog.isVisible());
-        EXPECT_EQ(session().timeline().actions().size(), done);
+        EXPECT_EQ(session().timeline().history().actions().size(), done);
         EXPECT_EQ(session().timeline().moment(), moment);
     }
     /// Opens each page and chooses each value.

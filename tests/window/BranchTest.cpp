@@ -60,7 +60,7 @@ protected:
         }
         return {};
     }
-    std::string nameOf(raft::BranchId id) { return session().timeline().branchInfo(id).name; }
+    std::string nameOf(raft::BranchId id) { return session().timeline().tree().branchInfo(id).name; }
 
     raft::EventIndex forked_ = 0;
     raft::BranchId branch_ = 0;
@@ -150,7 +150,7 @@ TEST_F(BranchTest, ComparingTellsTheFirstEventsThatDifferAndGoesThere) {
 TEST_F(BranchTest, ARemovedBranchComesBack) {
     const std::uint64_t hash = cluster().hash();
     choose(trackMenu(1), {"Remove"});
-    EXPECT_EQ(session().timeline().branches().size(), 1U);
+    EXPECT_EQ(session().timeline().tree().branches().size(), 1U);
     EXPECT_EQ(session().timeline().branch(), raft::kMainBranch);
 
     chooseFromBar("Edit", {"Restore “branch 1”"});
@@ -238,7 +238,7 @@ TEST_F(BranchTest, TheMainBranchCannotBeRemoved) {
     list().setFocus();
     QTest::keyClick(&list(), Qt::Key_Delete);
 
-    EXPECT_EQ(session().timeline().branches().size(), 2U);
+    EXPECT_EQ(session().timeline().tree().branches().size(), 2U);
 }
 
 TEST_F(BranchTest, WhileTheFutureIsHiddenNothingTellsOfIt) {
@@ -261,7 +261,7 @@ TEST_F(BranchTest, WhileTheFutureIsHiddenNothingTellsOfIt) {
     const scene::TimelineGeometry geometry = strip().geometry();
     EXPECT_LT(geometry.places.to, 400'000) << "the length of the future is told";
     key(Qt::Key_Z, Qt::ControlModifier);
-    EXPECT_EQ(session().timeline().branches().size(), 2U) << "an action of the future was undone";
+    EXPECT_EQ(session().timeline().tree().branches().size(), 2U) << "an action of the future was undone";
 }
 
 } // namespace raftarium

@@ -62,7 +62,7 @@ protected:
             voters.push_back(id);
         return voters;
     }
-    [[nodiscard]] const raft::Action& lastAction() { return session().timeline().actions().back().action; }
+    [[nodiscard]] const raft::Action& lastAction() { return session().timeline().history().actions().back().action; }
     /// The menu bar's cluster menu, filled for the current state.
     QMenu* clusterMenu() { return openFromBar(window().menuBar()->actions().at(2)); }
 };

@@ -62,13 +62,13 @@ TEST_F(CrashTest, WhereverAProgramIsKilledTheFileIsWholeAndTheCopyIsRecovered) {
 
         EXPECT_EQ(window().document().open(saved()), QStringList());
         EXPECT_TRUE(window().document().differences().isEmpty());
-        EXPECT_FALSE(session().timeline().actions().empty());
+        EXPECT_FALSE(session().timeline().history().actions().empty());
         // Between saving and the next change there is nothing to recover.
         for (const QString& copy : Document::leftBehind()) {
             EXPECT_EQ(window().document().recover(copy), QStringList());
             EXPECT_TRUE(window().document().differences().isEmpty());
             EXPECT_TRUE(window().document().isChanged());
-            EXPECT_FALSE(session().timeline().actions().empty());
+            EXPECT_FALSE(session().timeline().history().actions().empty());
             ++recovered;
         }
         window().document().begin(raft::ClusterConfiguration::ofSize(3, 1));
@@ -89,7 +89,7 @@ TEST_F(CrashTest, TheNextStartOffersWhatWasNotSaved) {
     pressButton(find<QMessageBox>("recoveryQuestion"), QStringLiteral("Recover it"));
 
     EXPECT_EQ(cluster().hosts().size(), 5U);
-    EXPECT_FALSE(session().timeline().bookmarks().empty());
+    EXPECT_FALSE(session().timeline().tree().bookmarks().empty());
     EXPECT_TRUE(window().document().isChanged());
 }
 
@@ -109,7 +109,7 @@ TEST_F(CrashTest, BeforeTheWindowGoesThePersonReadsThatTheRunIsKept) {
             EXPECT_TRUE(said.contains(words)) << end << ": " << said.toStdString();
         ASSERT_EQ(Document::leftBehind().size(), 1);
         EXPECT_EQ(window().document().recover(Document::leftBehind().constFirst()), QStringList());
-        EXPECT_FALSE(session().timeline().actions().empty());
+        EXPECT_FALSE(session().timeline().history().actions().empty());
         window().document().begin(raft::ClusterConfiguration::ofSize(3, 1));
     }
 }

@@ -12,7 +12,7 @@ protected:
         WindowTest::SetUp();
         electLeader();
         key(Qt::Key_3);
-        before_ = session().timeline().actions().size();
+        before_ = session().timeline().history().actions().size();
     }
     /// Types letter by letter, each into whatever has the focus by then.
     void type(const QString& text) {
@@ -44,7 +44,7 @@ protected:
         return dialog;
     }
     /// Whether something was done to the cluster since the test began.
-    [[nodiscard]] bool hasActed() { return session().timeline().actions().size() != before_; }
+    [[nodiscard]] bool hasActed() { return session().timeline().history().actions().size() != before_; }
 
 private:
     std::size_t before_ = 0;
@@ -106,7 +106,7 @@ TEST_F(DialogKeysTest, TheKeyThatClosesADialogDoesNothingMoreWhileItIsHeld) {
 
 TEST_F(DialogKeysTest, TheRestOfAWordThatClosedADialogDoesNotReachTheStage) {
     ASSERT_TRUE(session().act(raft::action::Stop{1}));
-    const auto done = session().timeline().actions().size();
+    const auto done = session().timeline().history().actions().size();
     key(Qt::Key_N, Qt::ControlModifier);
     auto* question = opened<QMessageBox>("unsavedQuestion");
     for (QAbstractButton* button : question->buttons()) {
@@ -119,13 +119,13 @@ TEST_F(DialogKeysTest, TheRestOfAWordThatClosedADialogDoesNotReachTheStage) {
     activate();
     press(Qt::Key_S, "s", 1200);
     press(Qt::Key_T, "t", 1400);
-    EXPECT_EQ(session().timeline().actions().size(), done);
+    EXPECT_EQ(session().timeline().history().actions().size(), done);
 
     QTest::keyClick(&stage(), Qt::Key_Escape);
     activate();
     key(Qt::Key_3);
     key(Qt::Key_S);
-    EXPECT_GT(session().timeline().actions().size(), done) << "a new key acts again";
+    EXPECT_GT(session().timeline().history().actions().size(), done) << "a new key acts again";
 }
 
 TEST_F(DialogKeysTest, AHeldKeyActsOnTheClusterOnceButStepsOnAndOn) {
@@ -160,8 +160,8 @@ TEST_F(DialogKeysTest, EnterPressesTheButtonThatHasTheFocusAndCtrlEnterConfirmsN
 
     key(Qt::Key_Return, Qt::ControlModifier);
 
-    ASSERT_FALSE(session().timeline().bookmarks().empty());
-    EXPECT_EQ(session().timeline().bookmarks().back().notes, "first\nsecond");
+    ASSERT_FALSE(session().timeline().tree().bookmarks().empty());
+    EXPECT_EQ(session().timeline().tree().bookmarks().back().notes, "first\nsecond");
 }
 
 } // namespace raftarium

@@ -113,7 +113,7 @@ TEST_F(DocumentTest, TheLogOfAnotherRaftOpensAtItsFirstWrongStepAndStaysAsItIs) 
     window().files().open(path("out.log"));
 
     EXPECT_EQ(session().events(), 4U);
-    const raft::Bookmark* caption = session().timeline().bookmarkAt(session().timeline().moment());
+    const raft::Bookmark* caption = session().timeline().tree().bookmarkAt(session().timeline().moment());
     ASSERT_NE(caption, nullptr);
     EXPECT_EQ(caption->caption, "Line 4: S1 votes for S2 in term 2: it voted for S0 at line 3.");
     EXPECT_TRUE(window().document().path().isEmpty()) << "saving asks for a new file";
@@ -177,7 +177,7 @@ TEST_F(DocumentTest, WhatComesOutOtherwiseThanTheFileSaysIsToldAndTheRestIsThere
     window().files().open(path("wrong.raft"));
 
     expectProblem("/actions/1: S1 role: expected leader, found candidate");
-    EXPECT_EQ(session().timeline().actions().size(), 2U);
+    EXPECT_EQ(session().timeline().history().actions().size(), 2U);
     EXPECT_EQ(window().document().path(), path("wrong.raft"));
 }
 
@@ -196,7 +196,7 @@ TEST_F(DocumentTest, ARunThatLacksActionsNowIsOpenAndItsFileStaysAsItIs) {
     ASSERT_EQ(session().branches().size(), 2U);
     EXPECT_EQ(session().branches()[0].ownActions, 1U);
     EXPECT_EQ(session().branches()[1].ownActions, 1U);
-    EXPECT_EQ(session().timeline().bookmarks().size(), 1U);
+    EXPECT_EQ(session().timeline().tree().bookmarks().size(), 1U);
     EXPECT_EQ(window().document().path(), QString()) << "saving asks for another file";
 }
 
@@ -250,9 +250,9 @@ TEST_F(DocumentTest, WhatChangesWhileANewClusterIsChosenIsNotLostWithoutAQuestio
 
     auto* question = find<QMessageBox>("unsavedQuestion");
     ASSERT_NE(question, nullptr);
-    EXPECT_EQ(session().timeline().nameOf(raft::kMainBranch), "mine");
+    EXPECT_EQ(session().timeline().tree().nameOf(raft::kMainBranch), "mine");
     pressButton(question, "Discard");
-    EXPECT_EQ(session().timeline().nameOf(raft::kMainBranch), "main");
+    EXPECT_EQ(session().timeline().tree().nameOf(raft::kMainBranch), "main");
 }
 
 TEST_F(DocumentTest, AnUnchangedRunClosesWithoutAQuestion) {

@@ -17,7 +17,8 @@ protected:
     [[nodiscard]] std::vector<raft::EventIndex> expected() {
         std::vector<raft::EventIndex> rows;
         for (raft::EventIndex event = 0; event < session().shown(); ++event) {
-            const bool isInteresting = (session().timeline().record(event).marks & raft::mark::kInteresting) != 0;
+            const bool isInteresting =
+                (session().timeline().history().record(event).marks & raft::mark::kInteresting) != 0;
             if (isInteresting || event + 1 == session().events() || !events().rows().interestingOnly())
                 rows.push_back(event);
         }
@@ -92,7 +93,7 @@ TEST_F(EventsTest, TheListReachesThePresentWhateverIsDone) {
         ASSERT_TRUE(events().isVisible() && events().rows().interestingOnly());
         std::mt19937 chance(seed);
         std::string done;
-        for (int deed = 0; deed < 150; ++deed) {
+        for (int edit = 0; edit < 150; ++edit) {
             done += doSomething(chance) + ", ";
             QCoreApplication::processEvents();
             ASSERT_EQ(fault(), "") << "seed " << seed << ": " << done;
@@ -108,7 +109,7 @@ TEST_F(EventsTest, TheLastEventIsListedWithoutHeartbeatsTooAndGoesWithTheNext) {
         key(Qt::Key_Right);
         ASSERT_TRUE(events().presentRow()) << "event " << session().events();
         const raft::EventIndex last = session().events() - 1;
-        beats += (session().timeline().record(last).marks & raft::mark::kInteresting) == 0 ? 1 : 0;
+        beats += (session().timeline().history().record(last).marks & raft::mark::kInteresting) == 0 ? 1 : 0;
     }
     EXPECT_GT(beats, 10U);
     EXPECT_LT(events().rows().count() + 10, session().events()) << "the heartbeats before it are hidden";

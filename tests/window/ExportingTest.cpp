@@ -410,7 +410,7 @@ TEST_F(ExportingTest, WhatGoesWrongIsSaidInTheDialog) {
 
 TEST_F(ExportingTest, AnExportedPageCanBeOpened) {
     electLeader();
-    const raft::EventIndex known = session().timeline().known();
+    const raft::EventIndex known = session().timeline().history().known();
     chooseFromStage(scene::serverId(2), {"Stop S2"});
     const QPointer<QDialog> dialog = openDialog("a.html");
     pressExport(*dialog);
@@ -420,8 +420,8 @@ TEST_F(ExportingTest, AnExportedPageCanBeOpened) {
     key(Qt::Key_O, Qt::ControlModifier);
     fillIn(path("a.html"));
     EXPECT_EQ(cluster().hosts().size(), 5U);
-    EXPECT_EQ(session().timeline().actions().size(), 1U);
-    EXPECT_EQ(session().timeline().known(), known + 1);
+    EXPECT_EQ(session().timeline().history().actions().size(), 1U);
+    EXPECT_EQ(session().timeline().history().known(), known + 1);
     EXPECT_EQ(window().document().path(), QString()) << "saving does not overwrite the page";
 }
 

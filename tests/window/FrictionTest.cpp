@@ -16,9 +16,9 @@ namespace raftarium {
 class FrictionTest : public WindowTest {
 protected:
     /// Makes this many edits that could be lost.
-    void work(int deeds) {
+    void work(int edits) {
         electLeader();
-        for (int i = 0; i < deeds; ++i)
+        for (int i = 0; i < edits; ++i)
             ASSERT_TRUE(session().act(i % 2 == 0 ? raft::Action(raft::action::Stop{1}) : raft::action::Restart{1}));
     }
     void newRun() { key(Qt::Key_N, Qt::ControlModifier); }
@@ -138,12 +138,12 @@ TEST_F(FrictionTest, WithNothingInterestingAheadItSaysSoAndStaysWhereItIs) {
     while (window().player().stepToNextInteresting())
         ASSERT_LT(session().events(), 2000U);
     const raft::EventIndex events = session().events();
-    const raft::EventIndex known = session().timeline().known();
+    const raft::EventIndex known = session().timeline().history().known();
 
     key(Qt::Key_Right, Qt::ControlModifier);
 
     EXPECT_EQ(session().events(), events);
-    EXPECT_EQ(session().timeline().known(), known) << "the strip shows no future that nobody asked for";
+    EXPECT_EQ(session().timeline().history().known(), known) << "the strip shows no future that nobody asked for";
     EXPECT_TRUE(status().contains("No interesting event")) << status().toStdString();
 }
 

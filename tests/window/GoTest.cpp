@@ -12,7 +12,7 @@ namespace raftarium {
 
 class GoTest : public WindowTest {
 protected:
-    [[nodiscard]] raft::EventRecord last() { return session().timeline().record(session().events() - 1); }
+    [[nodiscard]] raft::EventRecord last() { return session().timeline().history().record(session().events() - 1); }
 
     /// Opens "Run until …" with its shortcut and chooses a kind of condition by its index in the list.
     UntilDialog* askUntil(int kind) {

@@ -118,7 +118,7 @@ TEST_F(WindowTest, TheLogsKeepTheirLastRowWhenBranchesTakeRoom) {
         session().act(raft::action::Timeout{1});
         session().seekTime(1'200'000, 1000);
     }
-    ASSERT_GE(session().timeline().branches().size(), 3U);
+    ASSERT_GE(session().timeline().tree().branches().size(), 3U);
     waitForRefresh();
 
     EXPECT_EQ(find<LogsView>("logs")->verticalScrollBar()->maximum(), 0);

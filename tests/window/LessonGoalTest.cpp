@@ -129,9 +129,9 @@ TEST_F(LessonGoal, WhoeverLetsTheRunPlaySeesNoSolution) {
     window().player().play();
     QTest::qWait(500);
     window().player().pause();
-    session().seek(session().timeline().known());
+    session().seek(session().timeline().history().known());
 
-    EXPECT_TRUE(session().timeline().actions().empty());
+    EXPECT_TRUE(session().timeline().history().actions().empty());
     EXPECT_EQ(cluster().leader(), 0U);
 }
 

@@ -396,7 +396,7 @@ TEST_F(LessonPath, LeavingItRevealsNoComingCaption) {
             while (guide().at() == at && !guide().isOver()) {
                 if (guide().phase() != raft::Guide::Phase::explains && guide().phase() != raft::Guide::Phase::shows) {
                     QStringList coming;
-                    for (const raft::Bookmark& bookmark : session().timeline().bookmarks()) {
+                    for (const raft::Bookmark& bookmark : session().timeline().tree().bookmarks()) {
                         if (bookmark.branch == raft::kMainBranch && bookmark.events > guide().place())
                             coming += QString::fromStdString(bookmark.caption);
                     }

@@ -440,7 +440,7 @@ TEST_F(LessonTest, AClassSeesTheQuestionAloneAndTheAnswerByAKey) {
 TEST_F(LessonTest, KeepsItsOwnRunWhateverIsMadeTheStory) {
     emit window().welcome().lessonWanted(7);
     lessons().next();
-    const std::size_t actions = session().timeline().actionsOf(raft::kMainBranch).size();
+    const std::size_t actions = session().timeline().history(raft::kMainBranch).actions().size();
     session().seek(0);
     ASSERT_TRUE(session().act(raft::action::Stop{1}));
     const raft::BranchId own = session().timeline().branch();
@@ -449,7 +449,7 @@ TEST_F(LessonTest, KeepsItsOwnRunWhateverIsMadeTheStory) {
     session().makeStory(own);
     lessons().back();
 
-    EXPECT_EQ(session().timeline().actionsOf(raft::kMainBranch).size(), actions);
+    EXPECT_EQ(session().timeline().history(raft::kMainBranch).actions().size(), actions);
     EXPECT_TRUE(lessons().isThere());
 }
 

@@ -37,7 +37,7 @@ protected:
     }
     LinesPanel& lines() { return *window().findChild<LinesPanel*>(); }
     QString caption() {
-        const raft::Bookmark* caption = session().timeline().bookmarkAt(session().timeline().moment());
+        const raft::Bookmark* caption = session().timeline().tree().bookmarkAt(session().timeline().moment());
         return caption ? QString::fromStdString(caption->caption) : QString();
     }
 
@@ -213,7 +213,7 @@ TEST_F(LogTest, OfSeveralFilesIsMergedAndOpenedAsOne) {
     window().files().take(dropped);
 
     ASSERT_TRUE(raft::isLogged(session().timeline()));
-    const raft::Observation* second = raft::saidOf(session().timeline().actions(), 1);
+    const raft::Observation* second = raft::saidOf(session().timeline().history().actions(), 1);
     EXPECT_EQ(second->text.text(), "2026-12-20 17:20:02 node 2 voted for node 1 at term 1");
 }
 
@@ -257,7 +257,7 @@ TEST_F(LogTest, IsComparedWithAnotherOne) {
     const auto branches = session().branches();
     ASSERT_EQ(branches.size(), 2U);
     EXPECT_EQ(branches.back().name, "after.log");
-    EXPECT_EQ(session().timeline().knownOf(branches.back().id), 3U);
+    EXPECT_EQ(session().timeline().history(branches.back().id).known(), 3U);
     EXPECT_EQ(caption(), "Line 6: S1 votes for S2 in term 2: it voted for S0 at line 3.");
 }
 
@@ -268,7 +268,7 @@ TEST_F(LogTest, SaysInItsOwnWordsWhatNoLineSays) {
                                            "\"voteGranted\": true}}\n"));
     waitForRefresh();
     EventsView& list = lines().list();
-    session().seek(session().timeline().known());
+    session().seek(session().timeline().history().known());
     ASSERT_EQ(session().events(), 3U) << "the vote that arrives was sent before";
     EXPECT_TRUE(list.rowText(1).contains("S2")) << list.rowText(1).toStdString();
     EXPECT_TRUE(list.rowText(2).startsWith("Line 2: {")) << list.rowText(2).toStdString();

@@ -83,7 +83,7 @@ protected:
         mark("likes", "7", "term");
     }
     std::string caption() {
-        const raft::Bookmark* caption = session().timeline().bookmarkAt(session().timeline().moment());
+        const raft::Bookmark* caption = session().timeline().tree().bookmarkAt(session().timeline().moment());
         return caption ? caption->caption : std::string();
     }
 

@@ -165,7 +165,7 @@ TEST_F(PresentationTest, ACaptionEndsWhenItsAuthorSays) {
         {"when": {"leaders": 1}, "do": "bookmark", "caption": "Now"}]})");
     file.close();
     window().files().open(file.fileName());
-    const raft::EventIndex elected = session().timeline().known();
+    const raft::EventIndex elected = session().timeline().history().known();
     session().seek(elected - 1);
     EXPECT_TRUE(told().contains("Nobody leads"))
         << told().toStdString() << "; the election itself ends no such caption";

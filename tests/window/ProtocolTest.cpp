@@ -53,7 +53,7 @@ protected:
         QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
         EXPECT_FALSE(dialog) << name << " is open still";
     }
-    [[nodiscard]] const raft::Action& lastAction() { return session().timeline().actions().back().action; }
+    [[nodiscard]] const raft::Action& lastAction() { return session().timeline().history().actions().back().action; }
 };
 
 TEST_F(ProtocolTest, AnotherRunHasTheOptionsThatWereChosen) {
@@ -207,14 +207,14 @@ TEST_F(ProtocolTest, APriorityThatIsBeingTypedStaysWhileTheRunGoesOnAndIsNobodys
     session().seekTime(cluster().now() + 100'000, 2000);
     waitForRefresh();
     EXPECT_EQ(field->text(), "7");
-    const std::size_t actions = session().timeline().actions().size();
+    const std::size_t actions = session().timeline().history().actions().size();
     QTest::keyClick(field, Qt::Key_Escape);
     stage().setFocus();
     key(Qt::Key_Escape);
 
     EXPECT_TRUE(QTest::qWaitFor([&] { return !field->isVisibleTo(inspector); }));
-    for (std::size_t i = actions; i < session().timeline().actions().size(); ++i)
-        EXPECT_EQ(session().timeline().actions()[i].action, raft::Action(raft::action::SetPriority{2, 7}));
+    for (std::size_t i = actions; i < session().timeline().history().actions().size(); ++i)
+        EXPECT_EQ(session().timeline().history().actions()[i].action, raft::Action(raft::action::SetPriority{2, 7}));
 }
 
 TEST_F(ProtocolTest, WithoutTheOptionNoPriorityCanBeSetAndTheMenuSaysWhy) {

@@ -104,7 +104,7 @@ TEST_F(StoryTest, ASlipThatWasUndoneIsNoPartOfTheStoryThatAFileOpensWith) {
     open(raft::ClusterConfiguration::ofSize(3, 1));
     window().files().open(folder.filePath("story.raft"));
 
-    EXPECT_EQ(session().timeline().nameOf(branch()), "main");
+    EXPECT_EQ(session().timeline().tree().nameOf(branch()), "main");
     EXPECT_EQ(session().timeline().moment(), end) << "it opens where it was saved";
     key(Qt::Key_Home);
     for (const char* text : {"one", "two", "three", "four"}) {
@@ -114,7 +114,7 @@ TEST_F(StoryTest, ASlipThatWasUndoneIsNoPartOfTheStoryThatAFileOpensWith) {
     EXPECT_FALSE(host(1).stopped);
 }
 
-TEST_F(StoryTest, UndoTakesBackTheLastDeedWhateverItWasAndSaysWhat) {
+TEST_F(StoryTest, UndoTakesBackTheLastEditWhateverItWasAndSaysWhat) {
     const raft::Moment end = session().timeline().moment();
     const QPoint place = middleOf(scene::serverId(1));
     drag(place, place + QPoint(60, 40));
@@ -128,12 +128,12 @@ TEST_F(StoryTest, UndoTakesBackTheLastDeedWhateverItWasAndSaysWhat) {
     EXPECT_EQ(status(), "Undone: add the caption “two”.");
     EXPECT_EQ(session().caption(), "one");
     key(Qt::Key_Z, Qt::ControlModifier);
-    EXPECT_TRUE(session().timeline().bookmarks().empty());
+    EXPECT_TRUE(session().timeline().tree().bookmarks().empty());
     EXPECT_EQ(session().undoable(), nullptr);
 
     for (int i = 0; i < 3; ++i)
         key(Qt::Key_Z, Qt::ControlModifier | Qt::ShiftModifier);
-    EXPECT_EQ(session().timeline().bookmarks().size(), 2U);
+    EXPECT_EQ(session().timeline().tree().bookmarks().size(), 2U);
     EXPECT_EQ(window().view().options().places, moved);
     EXPECT_EQ(session().timeline().moment(), end);
 }

@@ -34,12 +34,12 @@ TEST_F(WindowTest, ControlAndRightSkipHeartbeats) {
 
     key(Qt::Key_Right, Qt::ControlModifier);
 
-    EXPECT_NE(session().timeline().record(session().events() - 1).marks & raft::mark::kInteresting, 0);
+    EXPECT_NE(session().timeline().history().record(session().events() - 1).marks & raft::mark::kInteresting, 0);
 }
 
 TEST_F(WindowTest, HomeAndEndGoToTheBeginningAndTheLastKnownEvent) {
     electLeader();
-    const raft::EventIndex known = session().timeline().known();
+    const raft::EventIndex known = session().timeline().history().known();
 
     key(Qt::Key_Home);
     EXPECT_EQ(session().events(), 0U);
@@ -123,7 +123,7 @@ TEST_F(WindowTest, ActingInThePastKeepsBothFuturesAndTheStripSwitchesBetweenThem
     key(Qt::Key_2);
     key(Qt::Key_S);
     session().seekTime(1'000'000, 1000);
-    ASSERT_EQ(session().timeline().branches().size(), 2U);
+    ASSERT_EQ(session().timeline().tree().branches().size(), 2U);
     auto* strip = find<TimelineView>("timeline");
     ASSERT_TRUE(QTest::qWaitFor([strip] { return strip->geometry().rows.size() == 2; }));
     const scene::TimelineGeometry geometry = strip->geometry();

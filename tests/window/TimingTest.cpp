@@ -97,13 +97,14 @@ TEST_F(TimingTest, TheMenuSetsTheWeatherAndFaultsComeWhileTheRunPlays) {
     EXPECT_TRUE(QTest::qWaitFor([this] { return find<QSpinBox>("crashes")->value() == 60; }));
 
     session().seekTime(10'000'000, 5000);
-    const std::size_t actions = session().timeline().actions().size();
+    const std::size_t actions = session().timeline().history().actions().size();
     EXPECT_GT(actions, 20U);
 
     chooseFromBar("Cluster", {"Random faults", "none"});
     EXPECT_TRUE(cluster().weather().isCalm());
     session().seekTime(20'000'000, 5000);
-    EXPECT_EQ(session().timeline().actions().size(), actions + 1) << "nothing came but the change of the weather";
+    EXPECT_EQ(session().timeline().history().actions().size(), actions + 1)
+        << "nothing came but the change of the weather";
 }
 
 TEST_F(TimingTest, TheLoadIsWrittenFieldByField) {
@@ -153,7 +154,7 @@ TEST_F(TimingTest, APresetSetsAllOptionsOfARunThatGoesOn) {
     for (int i = 0; i < 3; ++i)
         turn("preset", Qt::Key_Down);
     EXPECT_EQ(cluster().options(), raft::presetAt(3)) << "production";
-    EXPECT_EQ(session().timeline().actions().size(), 3U) << "one for each preset on the way";
+    EXPECT_EQ(session().timeline().history().actions().size(), 3U) << "one for each preset on the way";
 
     ASSERT_TRUE(QTest::qWaitFor([this] { return find<QCheckBox>("noOp")->isChecked(); }));
     tick("noOp");

@@ -25,7 +25,7 @@ protected:
     /// Opens a scenario of the gallery at its beginning.
     void openScenario(const char* name) {
         window().files().open(QString(tests::resourcesFolder()) + "/scenarios/" + name + ".raft");
-        ASSERT_TRUE(QTest::qWaitFor([this] { return session().timeline().known() > 0; }));
+        ASSERT_TRUE(QTest::qWaitFor([this] { return session().timeline().history().known() > 0; }));
         window().player().pause();
         session().seek(0);
     }
@@ -118,7 +118,7 @@ TEST_F(UnderstandingTest, ABrokenPromiseIsExplainedInSightAndTakesTheMenusFromNo
     openScenario("without-the-vote-on-disk");
     clickTool("safe");
     auto* safety = find<QScrollArea>("safety");
-    const raft::EventIndex end = session().timeline().known();
+    const raft::EventIndex end = session().timeline().history().known();
     // The narrowest window in which the menus fit in a row, and some wider ones.
     int width = 1100;
     do {
@@ -146,7 +146,7 @@ TEST_F(UnderstandingTest, ABrokenPromiseIsExplainedInSightAndTakesTheMenusFromNo
 
 TEST_F(UnderstandingTest, TheCardOfAViolationLeadsToItsWitnessesAndRunsWithTheRule) {
     openScenario("without-the-vote-on-disk");
-    session().seek(session().timeline().known());
+    session().seek(session().timeline().history().known());
     ASSERT_EQ(session().violations().size(), 1U);
     const raft::Time end = cluster().now();
 
@@ -158,14 +158,14 @@ TEST_F(UnderstandingTest, TheCardOfAViolationLeadsToItsWitnessesAndRunsWithTheRu
     EXPECT_TRUE(find<QLabel>("leftOut")->text().contains("A crash makes it forget its vote"));
     clickLink(find<QLabel>("witnesses"), "becomes leader");
     EXPECT_LT(cluster().now(), end);
-    session().seek(session().timeline().known());
+    session().seek(session().timeline().history().known());
     waitForRefresh();
 
     QTest::mouseClick(find<QPushButton>("followRules"), Qt::LeftButton);
 
     EXPECT_TRUE(cluster().defects().empty());
-    EXPECT_EQ(session().timeline().branches().size(), 2U);
-    session().seek(session().timeline().known());
+    EXPECT_EQ(session().timeline().tree().branches().size(), 2U);
+    session().seek(session().timeline().history().known());
     EXPECT_TRUE(session().violations().empty());
     EXPECT_EQ(safe(), "✓ safe");
     EXPECT_GE(cluster().now(), end - 1'000'000) << "what was done later is repeated";
@@ -216,11 +216,11 @@ TEST_F(UnderstandingTest, AMistakeOpensTheScenarioThatShowsItsCostAndRunsAgainWi
     QTest::mouseClick(find<QPushButton>("showCost"), Qt::LeftButton);
 
     EXPECT_TRUE(cluster().defects().has(raft::Defect::halfIsEnough));
-    session().seek(session().timeline().known());
+    session().seek(session().timeline().history().known());
     ASSERT_FALSE(session().violations().empty());
     waitForRefresh();
     QTest::mouseClick(find<QPushButton>("withTheRule"), Qt::LeftButton);
-    session().seek(session().timeline().known());
+    session().seek(session().timeline().history().known());
     EXPECT_TRUE(session().violations().empty());
     EXPECT_TRUE(cluster().defects().empty());
 }

@@ -61,7 +61,7 @@ TEST_F(UntilKeysTest, WhatEndsAndComesAgainIsReachedWhenItBeginsAgain) {
 
     EXPECT_TRUE(cluster().isQuiet());
     EXPECT_GT(session().events(), first + 1);
-    EXPECT_FALSE(session().timeline().stateAfter(session().events() - 1).isQuiet()) << "it had begun before";
+    EXPECT_FALSE(session().timeline().history().stateAfter(session().events() - 1).isQuiet()) << "it had begun before";
 }
 
 } // namespace raftarium

@@ -70,7 +70,7 @@ TEST_F(WelcomeTest, ShowsAllScenariosAndOpensTheChosenOneByEnter) {
     EXPECT_FALSE(window().welcome().isVisible());
     EXPECT_EQ(window().document().title(), title);
     EXPECT_EQ(session().events(), 0U);
-    EXPECT_FALSE(session().timeline().bookmarks().empty());
+    EXPECT_FALSE(session().timeline().tree().bookmarks().empty());
 }
 
 TEST_F(WelcomeTest, CardsAreAsHighAsTheirWordsInEveryWidth) {

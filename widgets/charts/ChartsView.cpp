@@ -152,7 +152,7 @@ bool ChartsPage::measure() {
     const scene::Stretch shown = stretch();
     // Once the future is hidden, its measurements must be discarded.
     const bool isTooMuch = session_.hidesFuture() && measuredTo_ > session_.cluster().now();
-    if (!measures_ || isTooMuch || measures_->course() != session_.timeline().course())
+    if (!measures_ || isTooMuch || measures_->version() != session_.timeline().version())
         measures_ = std::make_unique<raft::Measures>(session_.timeline(), shown.from, shown.to);
     measuredTo_ = std::min(shown.to, session_.shownTime());
     return measures_->read(measuredTo_, kAtOnce);
@@ -160,7 +160,7 @@ bool ChartsPage::measure() {
 
 void ChartsPage::showMeasures() {
     for (const auto& plot : plots_)
-        plot->show(*measures_, session_.timeline().end(), stretch(), view_.theme());
+        plot->show(*measures_, session_.timeline().history().end(), stretch(), view_.theme());
     arrange();
 }
 
@@ -376,7 +376,8 @@ void ChartsPage::save() {
 void ChartsPage::writeTo(const QString& path) {
     while (!measure()) {
     }
-    const auto saved = raft::saveFile(systemName(path), raft::measuresCsv(*measures_, session_.timeline().end()));
+    const auto saved =
+        raft::saveFile(systemName(path), raft::measuresCsv(*measures_, session_.timeline().history().end()));
     emit statusMessage(saved ? tr("The data was saved to “%1”.").arg(path) : errorText(saved.error()));
 }
 

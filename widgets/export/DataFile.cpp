@@ -26,11 +26,11 @@ using LinesOf = std::function<raft::Expected<std::string>(const raft::Event&, co
 raft::Expected<void> putEvents(GrowingFile& file, ExportSource& source, const std::string& head, const LinesOf& linesOf,
                                const ExportProgress& progress) {
     const raft::Timeline& timeline = source.timeline();
-    raft::Timeline::Visit visit = timeline.visit();
+    raft::TimelineCursor cursor(timeline);
     bool isGood = file.add(head);
     for (raft::EventIndex event = source.from(); event < source.to() && isGood; ++event) {
-        const raft::Event told = timeline.eventOf(visit, timeline.branch(), event);
-        const auto lines = linesOf(told, visit.cluster);
+        const raft::Event told = cursor.event(timeline.branch(), event);
+        const auto lines = linesOf(told, cursor.cluster());
         if (!lines)
             return tl::unexpected(lines.error());
         isGood = file.add(*lines);
@@ -52,7 +52,7 @@ raft::Expected<void> putEtcdTrace(GrowingFile& file, ExportSource& source, const
         return raft::failure({},
                              QT_TRANSLATE_NOOP("text", "a trace for etcd's model has to begin where the run begins"));
     raft::EtcdTrace trace;
-    const auto head = trace.head(source.timeline().stateAfter(0));
+    const auto head = trace.head(source.timeline().history().stateAfter(0));
     if (!head)
         return tl::unexpected(head.error());
     return putEvents(file, source, *head, std::bind_front(&raft::EtcdTrace::lines, &trace), progress);

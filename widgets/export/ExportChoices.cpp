@@ -213,7 +213,7 @@ void ExportChoices::addChecks() {
 /// Adds a moment to the lists of moments; `key` finds it again in a run that has changed.
 void ExportChoices::addMoment(const QString& words, raft::EventIndex events, const QString& key) {
     constexpr int kLongest = 24;
-    const raft::Time time = session_.timeline().timeAfter(events);
+    const raft::Time time = session_.timeline().history().timeAfter(events);
     const QString shown = words.size() > kLongest ? words.left(kLongest - 1) + QStringLiteral("…") : words;
     for (QComboBox* moments : {from_, to_, preview_}) {
         //: A moment of the run, and its time in seconds
@@ -227,7 +227,7 @@ void ExportChoices::addMoment(const QString& words, raft::EventIndex events, con
 /// Lists the beginning, each bookmark, the present moment and the end.
 void ExportChoices::fillMoments() {
     addMoment(tr("Beginning"), 0, QStringLiteral("beginning"));
-    for (const raft::Bookmark* bookmark : session_.timeline().captions()) {
+    for (const raft::Bookmark* bookmark : session_.timeline().tree().captions()) {
         const QString caption = QString::fromStdString(bookmark->caption);
         if (bookmark->events <= session_.shown())
             addMoment(caption, bookmark->events, QStringLiteral("caption ") + caption);
@@ -375,7 +375,7 @@ bool ExportChoices::isSeries() const { return kind_ == Kind::picture && each_->c
 ExportSettings ExportChoices::settings() const {
     ExportSettings settings;
     const raft::Timeline& timeline = session_.timeline();
-    settings.branch = timeline.nameOf(timeline.branch());
+    settings.branch = timeline.tree().nameOf(timeline.branch());
     // A story that starts at the beginning of the run may skip the first election.
     if (from_->currentIndex() > 0)
         settings.from = place(*from_);

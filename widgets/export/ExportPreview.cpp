@@ -94,16 +94,16 @@ void ExportPreview::showData(const ExportFormat& format, const ExportSettings& s
     const bool isTable = ending == "csv";
     std::string text;
     if (ending == "json") {
-        text = raft::stateJson(timeline.stateAfter(last), raft::brokenIn(timeline, timeline.branch(), last));
+        text = raft::stateJson(timeline.history().stateAfter(last), raft::brokenIn(timeline, timeline.branch(), last));
     } else if (settings.content == ExportContent::clients) {
-        text = clientLines(timeline.stateAfter(last), isTable);
+        text = clientLines(timeline.history().stateAfter(last), isTable);
     } else {
         text = isTable ? raft::eventCsvHead() : std::string();
-        raft::Timeline::Visit visit = timeline.visit();
+        raft::TimelineCursor cursor(timeline);
         const raft::EventIndex first = settings.from ? settings.from->events.value_or(0) : 0;
         for (raft::EventIndex event = first; event < std::min(first + kLines, last); ++event) {
-            const raft::Event told = timeline.eventOf(visit, timeline.branch(), event);
-            text += eventLine(told, visit.cluster, isTable);
+            const raft::Event told = cursor.event(timeline.branch(), event);
+            text += eventLine(told, cursor.cluster(), isTable);
         }
     }
     constexpr std::size_t kLetters = 12'000;

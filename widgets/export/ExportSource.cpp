@@ -47,7 +47,7 @@ raft::Expected<void> ExportSource::open(const ExportProgress& progress) {
         return tl::unexpected(result.problems.front());
     std::string names;
     std::optional<raft::BranchId> branch;
-    for (const raft::BranchInfo& info : timeline_.branches()) {
+    for (const raft::BranchInfo& info : timeline_.tree().branches()) {
         names += (names.empty() ? "" : ", ") + info.name;
         if (settings_.branch.empty() ? info.id == raft::kMainBranch : info.name == settings_.branch)
             branch = info.id;
@@ -65,7 +65,7 @@ raft::Expected<void> ExportSource::open(const ExportProgress& progress) {
     branch_ = *branch;
     timeline_.go({branch_, 0, 0});
     const auto from = find("--from", settings_.from, 0, progress);
-    const auto to = from ? find("--to", settings_.to, std::max(*from, timeline_.known()), progress) : from;
+    const auto to = from ? find("--to", settings_.to, std::max(*from, timeline_.history().known()), progress) : from;
     if (!to)
         return tl::unexpected(to.error());
     if (*from > *to)
@@ -93,11 +93,11 @@ raft::Expected<raft::EventIndex> ExportSource::find(const char* option, const st
                                                     raft::EventIndex otherwise, const ExportProgress& progress) {
     if (!place)
         return otherwise;
-    const raft::EventIndex most = timeline_.known() + raft::maximumEvents(scenario_.cluster);
+    const raft::EventIndex most = timeline_.history().known() + raft::maximumEvents(scenario_.cluster);
     bool isThere = false;
     for (raft::EventIndex before = raft::kNoEvent;
-         !isThere && timeline_.known() < most && timeline_.known() != before;) {
-        before = timeline_.known();
+         !isThere && timeline_.history().known() < most && timeline_.history().known() != before;) {
+        before = timeline_.history().known();
         if (!progress(0))
             return cancelled();
         isThere = place->events ? timeline_.seek(*place->events, scene::Controller::kLookAhead)
@@ -108,13 +108,14 @@ raft::Expected<raft::EventIndex> ExportSource::find(const char* option, const st
         exact_[reached.events] = std::max(reached.time, std::min(place->time, timeline_.nextTime()));
         return reached.events;
     }
-    return raft::failure(option, QT_TRANSLATE_NOOP("text", "the run ends before that"),
-                         {QT_TRANSLATE_NOOP("text", "allowed: up to #%1"), {raft::number(timeline_.known())}});
+    return raft::failure(
+        option, QT_TRANSLATE_NOOP("text", "the run ends before that"),
+        {QT_TRANSLATE_NOOP("text", "allowed: up to #%1"), {raft::number(timeline_.history().known())}});
 }
 
 std::vector<raft::EventIndex> ExportSource::captions() const {
     std::vector<raft::EventIndex> found;
-    for (const raft::Bookmark* bookmark : timeline_.captions()) {
+    for (const raft::Bookmark* bookmark : timeline_.tree().captions()) {
         if (bookmark->events >= from_ && bookmark->events <= to_)
             found.push_back(bookmark->events);
     }
@@ -126,7 +127,7 @@ std::vector<raft::EventIndex> ExportSource::notable() const {
                                        raft::mark::kCommit | raft::mark::kAction | raft::mark::kDeleted;
     std::vector<raft::EventIndex> found;
     for (raft::EventIndex event = from_; event < to_; ++event) {
-        if ((timeline_.record(event).marks & kNotable) != 0)
+        if ((timeline_.history().record(event).marks & kNotable) != 0)
             found.push_back(event + 1);
     }
     return found;
@@ -169,7 +170,7 @@ void ExportSource::go(const raft::Moment& moment) {
 
 /// A picture of one moment, with the whole run in its timeline.
 scene::SheetState ExportSource::stillState() const {
-    scene::SheetState state{false, {}, stretch(0, timeline_.known())};
+    scene::SheetState state{false, {}, stretch(0, timeline_.history().known())};
     state.isStill = true;
     return state;
 }
@@ -186,13 +187,13 @@ std::vector<raft::Moment> ExportSource::bookmarked() const {
             found.push_back(moment(events));
         return found;
     }
-    for (const raft::Bookmark& bookmark : timeline_.bookmarks())
+    for (const raft::Bookmark& bookmark : timeline_.tree().bookmarks())
         found.push_back({bookmark.branch, bookmark.events, 0});
     return found;
 }
 
 std::string ExportSource::captionAt(const raft::Moment& moment) const {
-    const raft::Bookmark* bookmark = timeline_.bookmarkAt(moment);
+    const raft::Bookmark* bookmark = timeline_.tree().bookmarkAt(moment);
     return bookmark && bookmark->events == moment.events ? bookmark->caption : title();
 }
 
@@ -204,7 +205,7 @@ scene::Sheet ExportSource::picture(const raft::Moment& moment, const scene::Shee
     scene::SheetState state = stillState();
     const auto timeOf = [this](raft::EventIndex at) {
         const auto exact = exact_.find(at);
-        return exact == exact_.end() ? timeline_.timeAfter(at) : exact->second;
+        return exact == exact_.end() ? timeline_.history().timeAfter(at) : exact->second;
     };
     if (!isSeries && timeOf(from_) < timeOf(to_))
         state.range = scene::Stretch{timeOf(from_), timeOf(to_)};
@@ -213,8 +214,8 @@ scene::Sheet ExportSource::picture(const raft::Moment& moment, const scene::Shee
 
 /// The time span between two moments, with a small margin after it.
 scene::Stretch ExportSource::stretch(raft::EventIndex from, raft::EventIndex to) const {
-    const raft::Time begin = timeline_.timeAfter(from);
-    const raft::Time end = timeline_.timeAfter(to);
+    const raft::Time begin = timeline_.history().timeAfter(from);
+    const raft::Time end = timeline_.history().timeAfter(to);
     return {begin, end + std::max<raft::Time>(1, (end - begin) / 50)};
 }
 

@@ -137,7 +137,7 @@ QByteArray storyboard(ExportSource& source) {
     qsizetype room = kMostDrawn;
     for (std::size_t i = 0; i < moments.size(); i += step) {
         const std::string picture = scene::svg(source.sheet(moments[i], look), {});
-        const scene::Told told = source.maker().told(false);
+        const scene::Narration told = source.maker().told(false);
         const QByteArray caption =
             told.caption.empty() ? QByteArray() : "<strong>" + htmlText(told.caption) + "</strong> ";
         html += figure(picture, caption + htmlText(told.sentence), room);

@@ -118,7 +118,8 @@ static QByteArray chartsFile(ExportSource& source, const PictureForm& form, raft
     session.setHidesFuture(true);
     std::optional<scene::Stretch> stretch;
     if (source.from() < events)
-        stretch = scene::Stretch{source.timeline().timeAfter(source.from()), source.timeline().timeAfter(events) + 1};
+        stretch = scene::Stretch{source.timeline().history().timeAfter(source.from()),
+                                 source.timeline().history().timeAfter(events) + 1};
     const QSize size(static_cast<int>(look.size.width), static_cast<int>(look.size.height));
     const auto paint = [&](QPainter& painter) { paintCharts(painter, session, look.theme, stretch, size, form.text); };
     if (form.ending == QLatin1String("pdf"))

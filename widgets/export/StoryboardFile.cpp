@@ -183,7 +183,7 @@ private:
                                        : tr("%1 to %2").arg(milliseconds(range.low), milliseconds(range.high));
     }
     [[nodiscard]] QString seconds(raft::EventIndex events) const {
-        return tr("%1 s").arg(figureText(scene::secondsText(source_.timeline().timeAfter(events), 1'000)));
+        return tr("%1 s").arg(figureText(scene::secondsText(source_.timeline().history().timeAfter(events), 1'000)));
     }
 
     void paintBoard(QPainter& painter, std::size_t number, raft::EventIndex events) {

@@ -64,7 +64,7 @@ raft::Expected<std::vector<scene::VideoFrame>> everything(ExportSource& source, 
 /// Prepends the opening: the title over the run's preview moment.
 void addOpening(ExportSource& source, int rate, scene::Story& video) {
     const raft::EventIndex events = source.preview();
-    const scene::VideoFrame frame{events, source.timeline().timeAfter(events), source.speed(), 1, true};
+    const scene::VideoFrame frame{events, source.timeline().history().timeAfter(events), source.speed(), 1, true};
     video.texts.push_back({source.title()});
     video.frames.insert(video.frames.begin(), framesIn(scene::readingTime(source.title()), rate), frame);
 }

@@ -167,7 +167,7 @@ void LessonEditor::begin(const QString& title) {
     lesson.title = title.isEmpty() ? tr("A lesson of my own").toStdString() : title.toStdString();
     lesson.aim = tr("After this you can …").toStdString();
     lesson.parts.push_back({runName_, session_.timeline().configuration().seed});
-    for (const raft::Bookmark* bookmark : session_.timeline().captions()) {
+    for (const raft::Bookmark* bookmark : session_.timeline().tree().captions()) {
         raft::LessonStep step;
         step.moment = raft::placement::AtEvent{bookmark->events, {}};
         step.text = bookmark->caption;
@@ -198,7 +198,7 @@ void LessonEditor::edit(const raft::PlayedLesson& played) {
 /// The name of the window's run in the lesson. Empty if the run is not part of the lesson; then there can be no
 /// questions about its moments.
 std::string LessonEditor::nameOfRun() const {
-    const auto& actions = session_.timeline().actions();
+    const auto& actions = session_.timeline().history().actions();
     for (const auto& [name, text] : runs_) {
         const auto run = raft::readScenario(text);
         if (!run || run->cluster != session_.timeline().configuration())
@@ -244,7 +244,7 @@ void LessonEditor::adoptRun() {
 void LessonEditor::playRun(const raft::Scenario& run) {
     run_.emplace(run.cluster);
     raft::run(run, *run_, raft::WhenRefuted::keepRunning);
-    run_->seek(session_.timeline().known(), Session::kLookAhead);
+    run_->seek(session_.timeline().history().known(), Session::kLookAhead);
 }
 
 /// The question as entered in the form.
@@ -264,7 +264,7 @@ raft::Question LessonEditor::question() const {
 bool LessonEditor::isAtMomentOfRun() {
     const raft::EventIndex now = session_.events();
     return run_ && run_->seek(now, Session::kLookAhead) &&
-           run_->stateAfter(now).hash() == session_.timeline().stateAfter(now).hash();
+           run_->history().stateAfter(now).hash() == session_.timeline().history().stateAfter(now).hash();
 }
 
 /// Finding the answer can mean computing the run far ahead. While the moment keeps changing, do it only for the first

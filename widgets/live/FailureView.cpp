@@ -46,12 +46,12 @@ std::vector<raft::EventIndex> storyboardOf(const raft::Trial& trial) {
     constexpr std::size_t kFrames = 6;
     const raft::Timeline& timeline = *trial.timeline;
     const raft::Failure& failure = *trial.failure;
-    const raft::ServerId culprit = timeline.record(failure.event).server;
+    const raft::ServerId culprit = timeline.history().record(failure.event).server;
     std::vector<raft::EventIndex> events{failure.event};
     if (failure.broken != raft::kNoEvent && failure.broken > failure.event)
         events.push_back(failure.broken);
     const auto tells = [&](raft::EventIndex index) {
-        const raft::EventRecord record = timeline.record(index);
+        const raft::EventRecord record = timeline.history().record(index);
         constexpr std::uint16_t kTurns =
             raft::mark::kLeader | raft::mark::kElection | raft::mark::kStop | raft::mark::kStart | raft::mark::kClient;
         if ((record.marks & kTurns) != 0)

@@ -12,10 +12,10 @@ namespace raftarium {
 
 void LiveNotes::follow(const raft::Timeline& timeline) {
     const raft::EventIndex events = timeline.moment().events;
-    if (course_ != timeline.course() || events < events_)
+    if (version_ != timeline.version() || events < events_)
         *this = {};
-    course_ = timeline.course();
-    const auto& actions = timeline.actions();
+    version_ = timeline.version();
+    const auto& actions = timeline.history().actions();
     if (timeline.configuration().isLive) {
         for (auto each = raft::firstActionFrom(actions, events_); each != actions.end() && each->event < events; ++each)
             take(*each);

@@ -46,7 +46,7 @@ public:
 private:
     void take(const raft::PlacedAction& placed);
 
-    raft::Course course_;
+    raft::BranchVersion version_;
     raft::EventIndex events_ = 0;
     std::map<raft::ServerId, Server> servers_;
     std::deque<Print> prints_;

@@ -88,7 +88,7 @@ void OwnServerPanel::refresh() {
     notes_.follow(timeline);
     raft::ServerId id = view_.selectedServer();
     if (id == 0 && session_.events() > 0)
-        id = timeline.record(session_.events() - 1).server;
+        id = timeline.history().record(session_.events() - 1).server;
     if (!session_.cluster().findHost(id))
         id = session_.cluster().hosts().front().id();
     const LiveNotes::Server& server = notes_.of(id);

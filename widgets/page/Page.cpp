@@ -28,13 +28,13 @@ Page::Page(const raft::Scenario& scenario, PageSettings settings, const TextMeas
     raft::run(scenario, timeline_, raft::WhenRefuted::keepRunning);
     told_ = branchNamed(timeline_, settings_.branch).value_or(raft::kMainBranch);
     // A recording ends with its last action; its author may have seen more.
-    timeline_.go({told_, timeline_.knownOf(told_), 0});
-    end_ = settings_.to.value_or(timeline_.known());
+    timeline_.go({told_, timeline_.history(told_).known(), 0});
+    end_ = settings_.to.value_or(timeline_.history().known());
     timeline_.seek(end_, static_cast<std::size_t>(raft::maximumEvents(scenario.cluster)));
-    end_ = std::min(end_, timeline_.known());
+    end_ = std::min(end_, timeline_.history().known());
     goesOn_ = settings_.isOwn;
     lookAhead_ = settings_.watchOnly ? 0 : kLookAhead;
-    for (const raft::BranchInfo& info : timeline_.branches()) {
+    for (const raft::BranchInfo& info : timeline_.tree().branches()) {
         if (!settings_.isOwn)
             kept_.push_back(info.id);
     }
@@ -48,7 +48,7 @@ Page::Page(const raft::Scenario& scenario, PageSettings settings, const TextMeas
     // A lesson advances through its own buttons.
     if (settings_.hidesFuture)
         said_.beginning = words_.say(QT_TRANSLATE_NOOP("text", "Nothing has happened yet."));
-    isPreview_ = settings_.preview.has_value() && *settings_.preview <= timeline_.knownOf(told_);
+    isPreview_ = settings_.preview.has_value() && *settings_.preview <= timeline_.history(told_).known();
 }
 
 void Page::setLook(SheetLook look) {
@@ -110,9 +110,9 @@ const Sheet& Page::sheet() {
 std::optional<Stretch> Page::span() const {
     if (!settings_.from && !settings_.to)
         return std::nullopt;
-    Stretch span{timeline_.timeAfter(std::min(settings_.from.value_or(0), end_), told_),
-                 timeline_.timeAfter(end_, told_)};
-    for (const raft::BranchInfo& info : timeline_.branches()) {
+    Stretch span{timeline_.history(told_).timeAfter(std::min(settings_.from.value_or(0), end_)),
+                 timeline_.history(told_).timeAfter(end_)};
+    for (const raft::BranchInfo& info : timeline_.tree().branches()) {
         if (goesOn_ || !isKept(info.id))
             span.to = std::max(span.to, info.knownTime);
     }
@@ -135,7 +135,7 @@ void Page::changeStructure() {
 raft::EventIndex Page::limit() const {
     if (timeline_.branch() == told_ && (settings_.watchOnly || !goesOn_))
         return end_;
-    return settings_.watchOnly ? timeline_.known() : raft::kNoEvent;
+    return settings_.watchOnly ? timeline_.history().known() : raft::kNoEvent;
 }
 
 void Page::play() {
@@ -266,7 +266,7 @@ bool Page::seekFound(raft::EventIndex events) {
 
 void Page::toStart() { seek(timeline_.branch() == told_ ? std::min(settings_.from.value_or(0), end_) : 0); }
 
-void Page::toEnd() { seek(std::min(limit(), timeline_.known())); }
+void Page::toEnd() { seek(std::min(limit(), timeline_.history().known())); }
 
 void Page::switchTo(raft::BranchId branch) {
     pause();
@@ -287,7 +287,7 @@ std::string Page::act(const raft::Action& action) {
     if (settings_.watchOnly)
         return words_.say(QT_TRANSLATE_NOOP("text", "This page can only be watched."));
     const raft::BranchId before = timeline_.branch();
-    const std::string left = branchName(timeline_.nameOf(before), words_);
+    const std::string left = branchName(timeline_.tree().nameOf(before), words_);
     if (const auto done = append(action); !done) {
         tell(capitalized(words_.refusal(done.error(), timeline_.present())));
         return news_;
@@ -298,12 +298,12 @@ std::string Page::act(const raft::Action& action) {
     if (timeline_.branch() != before && timeline_.has(before) && !settings_.hidesFuture)
         tell(maker_.told(false).sentence + " " +
              words_.say({QT_TRANSLATE_NOOP("text", "You are on “%2” now; the old future is kept in “%1”."),
-                         {left, branchName(timeline_.nameOf(timeline_.branch()), words_)}}));
+                         {left, branchName(timeline_.tree().nameOf(timeline_.branch()), words_)}}));
     return {};
 }
 
 bool Page::undo() {
-    if (!timeline_.undo())
+    if (!timeline_.editor().undo())
         return false;
     changeStructure();
     tell(words_.say(QT_TRANSLATE_NOOP("text", "Undone.")));
@@ -311,12 +311,12 @@ bool Page::undo() {
 }
 
 std::string Page::sentence() {
-    const Told told = maker_.told(isPlaying_);
+    const Narration told = maker_.told(isPlaying_);
     return told.caption.empty() ? told.sentence : told.caption + ". " + told.sentence;
 }
 
 std::optional<RuleNote> Page::rule() {
-    const Told told = maker_.told(isPlaying_);
+    const Narration told = maker_.told(isPlaying_);
     if (!told.followed)
         return std::nullopt;
     return RuleNote{told.rule, words_.translated(raft::ruleText(*told.followed).sentence)};
@@ -372,7 +372,7 @@ std::optional<Id> Page::press(const Sheet::Hit& hit, Point place) {
         else
             step(control == Control::forward ? 1 : -1);
     } else if (hit.id.subject == Subject::caption) {
-        const auto all = timeline_.captions();
+        const auto all = timeline_.tree().captions();
         if (hit.id.number < all.size())
             seek(all[static_cast<std::size_t>(hit.id.number)]->events);
     } else if (hit.part == Part::strip) {
@@ -405,7 +405,7 @@ Point Page::corner(Part part) {
 
 void Page::scrub(double x) {
     const double inside = x - corner(Part::strip).x;
-    const raft::Time latest = std::max(timeline_.knownTime(), timeline_.moment().time);
+    const raft::Time latest = std::max(timeline_.history().knownTime(), timeline_.moment().time);
     const raft::Time wanted = std::min(maker_.timeAt(inside), latest);
     pause();
     news_.clear();

@@ -67,7 +67,7 @@ public:
     [[nodiscard]] const PageSettings& settings() const { return settings_; }
     [[nodiscard]] bool isPlaying() const { return isPlaying_; }
     /// How many events can be seen now.
-    [[nodiscard]] raft::EventIndex events() const { return std::min(limit(), timeline_.known()); }
+    [[nodiscard]] raft::EventIndex events() const { return std::min(limit(), timeline_.history().known()); }
     [[nodiscard]] double speed() const { return playback_.pace().speed(); }
     [[nodiscard]] const std::optional<Id>& selected() const { return selected_; }
     /// The answer to what the reader did last; empty after the next step.

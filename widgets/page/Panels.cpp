@@ -119,13 +119,13 @@ Json linesJson(const raft::Timeline& timeline, const std::string& summary) {
     if (!raft::isLogged(timeline))
         return nullptr;
     const raft::EventIndex events = timeline.moment().events;
-    const std::vector<const raft::Bookmark*> captions = timeline.captions();
+    const std::vector<const raft::Bookmark*> captions = timeline.tree().captions();
     const std::vector<const raft::Bookmark*> wrong = raft::wrongSteps(timeline);
     Json lines = Json::array();
     raft::EventIndex event = events > kLinesAround ? events - kLinesAround : 0;
     std::uint64_t last = 0;
-    for (; event < timeline.known() && lines.size() < 2 * kLinesAround; ++event) {
-        const raft::Observation* said = raft::saidOf(timeline.actions(), event);
+    for (; event < timeline.history().known() && lines.size() < 2 * kLinesAround; ++event) {
+        const raft::Observation* said = raft::saidOf(timeline.history().actions(), event);
         const bool isMarked = std::any_of(wrong.begin(), wrong.end(),
                                           [event](const auto* caption) { return caption->events == event + 1; });
         // One line can describe several events, and an event without a line has no text.

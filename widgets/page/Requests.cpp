@@ -516,7 +516,7 @@ struct Answering {
         answer["event"] = timeline.moment().events;
         answer["events"] = page().events();
         answer["time"] = timeline.moment().time;
-        answer["branch"] = timeline.nameOf(timeline.branch());
+        answer["branch"] = timeline.tree().nameOf(timeline.branch());
         answer["isPlaying"] = page().isPlaying();
         answer["speed"] = page().speed();
         const auto& selected = page().selected();

@@ -50,7 +50,7 @@ std::string withMoment(const std::string& json, const raft::Timeline& timeline) 
     if (!view.is_object())
         view = nlohmann::json::object();
     const raft::Moment now = timeline.moment();
-    view[kMoment] = {{"branch", timeline.nameOf(now.branch)},
+    view[kMoment] = {{"branch", timeline.tree().nameOf(now.branch)},
                      {"event", now.events},
                      {"time", static_cast<double>(now.time) / kMillisecond}};
     return view.dump();

@@ -214,7 +214,7 @@ void Player::goToStart() {
 
 void Player::goToEnd() {
     pause();
-    session_.seek(session_.timeline().known());
+    session_.seek(session_.timeline().history().known());
 }
 
 } // namespace raftarium

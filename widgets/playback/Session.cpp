@@ -7,7 +7,7 @@
 #include "raftcore/live/LiveRun.h"
 #include "widgets/scene/words/Differences.h"
 #include "widgets/text/Catalogue.h"
-#include "widgets/text/DeedWords.h"
+#include "widgets/text/EditWords.h"
 
 #include <QElapsedTimer>
 
@@ -26,7 +26,7 @@ Session::Session(raft::ClusterConfiguration configuration, QObject* parent)
     , Controller(std::move(configuration)) {}
 
 QString Session::whyNot(const raft::Action& action) const {
-    if (live_ && live_->traits().isRealTime && events() < timeline_.known())
+    if (live_ && live_->traits().isRealTime && events() < timeline_.history().known())
         return tr("These servers keep their own time; go to the end of the run to act.");
     const auto possible = live_ ? live_->check(cluster(), action) : cluster().check(action);
     return possible ? QString() : errorText(possible.error(), cluster());
@@ -55,48 +55,49 @@ bool Session::act(const raft::Action& action) {
     return why.isEmpty();
 }
 
-const raft::Deed* Session::undoable() const {
-    const raft::Deed* last = timeline_.undoable();
+const raft::Edit* Session::undoable() const {
+    const raft::Edit* last = timeline_.undoStack().undoable();
     const auto place = last ? raft::placeOf(*last) : std::nullopt;
     // While the future is hidden, nothing in it can be undone.
-    const bool isShown =
-        !place || !hidesFuture_ || (place->events <= events() && timeline_.includes(place->branch, place->events));
+    const bool isShown = !place || !hidesFuture_ ||
+                         (place->events <= events() && timeline_.tree().includes(place->branch, place->events));
     return isShown ? last : nullptr;
 }
 
 bool Session::undo() {
-    const raft::Deed* last = undoable();
+    const raft::Edit* last = undoable();
     if (!last)
         return false;
-    const QString what = deedWords(*last, timeline_);
-    timeline_.undo();
+    const QString what = editWords(*last, timeline_);
+    timeline_.editor().undo();
     emit statusMessage(tr("Undone: %1.").arg(what));
     changeStructure();
     return true;
 }
 
 bool Session::redo() {
-    const raft::Deed* next = timeline_.redoable();
+    const raft::Edit* next = timeline_.undoStack().redoable();
     if (!next)
         return false;
-    const QString what = deedWords(*next, timeline_);
-    timeline_.redo();
+    const QString what = editWords(*next, timeline_);
+    timeline_.editor().redo();
     emit statusMessage(tr("Redone: %1.").arg(what));
     changeStructure();
     return true;
 }
 
-void Session::note(raft::deed::Elsewhere deed) {
-    timeline_.note(std::move(deed));
+void Session::note(raft::edit::Elsewhere edit) {
+    timeline_.editor().note(std::move(edit));
     changeStructure();
 }
 
 void Session::startAgain() {
-    if (timeline_.actions().empty()) {
+    if (timeline_.history().actions().empty()) {
         timeline_.seek(0);
     } else {
         int number = 1;
-        while (!timeline_.startBranch(tr("rerun %1").arg(number).toStdString(), {timeline_.branch(), 0, 0}))
+        while (
+            !timeline_.editor().startBranch(tr("rerun %1").arg(number).toStdString(), Moment{timeline_.branch(), 0, 0}))
             ++number;
     }
     changeStructure();
@@ -115,11 +116,11 @@ void Session::replace(raft::Timeline timeline, std::shared_ptr<raft::LiveRun> li
 }
 
 void Session::followLive() {
-    const raft::EventIndex known = timeline_.known();
+    const raft::EventIndex known = timeline_.history().known();
     const bool wasAtEnd = events() == known;
     timeline_.extendTo(timeline_.branch(), raft::kNever - 1, scene::Playback::kChunk);
-    if (wasAtEnd && timeline_.known() > known)
-        seek(timeline_.known());
+    if (wasAtEnd && timeline_.history().known() > known)
+        seek(timeline_.history().known());
 }
 
 bool Session::seek(raft::EventIndex events) {
@@ -153,7 +154,7 @@ bool Session::seekEither(bool forward) {
     const raft::BranchId here = timeline_.branch();
     const raft::Time time =
         forward ? std::min(timeline_.nextTimeOf(here, now), timeline_.nextTimeOf(*compared_, now))
-                : std::max(timeline_.previousTimeOf(here, now), timeline_.previousTimeOf(*compared_, now));
+                : std::max(timeline_.history(here).previousTime(now), timeline_.history(*compared_).previousTime(now));
     if (time == raft::kNever)
         return false;
     timeline_.seekTime(time, kLookAhead);
@@ -164,14 +165,14 @@ bool Session::seekEither(bool forward) {
 const raft::Cluster& Session::clusterOf(raft::BranchId branch) const {
     if (branch == timeline_.branch())
         return cluster();
-    if (!visit_)
-        visit_ = timeline_.visit();
-    timeline_.moveTo(*visit_, branch, cluster().now());
-    return visit_->cluster;
+    if (!cursor_)
+        cursor_.emplace(timeline_);
+    cursor_->seekTime(branch, cluster().now());
+    return cursor_->cluster();
 }
 
 void Session::compareWith(std::optional<raft::BranchId> branch) {
-    compared_ = branch && timeline_.has(*branch) ? branch : std::nullopt;
+    compared_ = branch && timeline_.tree().has(*branch) ? branch : std::nullopt;
     if (compared_)
         timeline_.extendTo(*branch, cluster().now(), kLookAhead);
     changeStructure();
@@ -181,7 +182,7 @@ std::optional<raft::BranchId> Session::otherFuture() const {
     const std::vector<raft::BranchInfo> all = branches();
     const raft::BranchId here = timeline_.branch();
     if (here != raft::kMainBranch)
-        return timeline_.branchInfo(here).parent;
+        return timeline_.tree().branchInfo(here).parent;
     const auto latest = std::find_if(all.rbegin(), all.rend(),
                                      [here](const auto& info) { return info.parent == here && info.id != here; });
     return latest == all.rend() ? std::nullopt : std::optional(latest->id);
@@ -238,16 +239,17 @@ static constexpr raft::EventFilter kLeadership{raft::mark::kLeader | raft::mark:
 
 /// The first or last event from `from` up to but excluding `to` that changes the leader. Visits the events in one
 /// forward pass: looking at each separately would replay thousands of events for each.
-std::optional<raft::EventIndex> Session::leaderChange(raft::Timeline::Visit& visit, raft::EventIndex from,
+std::optional<raft::EventIndex> Session::leaderChange(raft::TimelineCursor& cursor, raft::EventIndex from,
                                                       raft::EventIndex to, bool first) const {
     std::optional<raft::EventIndex> found;
     for (raft::EventIndex event = from; event < to && !(first && found); ++event) {
-        if (!raft::isAmong(timeline_.record(event).marks, timeline_.record(event).kind, kLeadership))
+        if (!raft::isAmong(timeline_.history().record(event).marks, timeline_.history().record(event).kind,
+                           kLeadership))
             continue;
-        timeline_.move(visit, timeline_.branch(), event);
-        const raft::ServerId before = visit.cluster.leader();
-        timeline_.move(visit, timeline_.branch(), event + 1);
-        if (visit.cluster.leader() != before)
+        cursor.seek(timeline_.branch(), event);
+        const raft::ServerId before = cursor.cluster().leader();
+        cursor.seek(timeline_.branch(), event + 1);
+        if (cursor.cluster().leader() != before)
             found = event;
     }
     return found;
@@ -292,15 +294,15 @@ bool Session::seekNextRule(raft::Rule rule) {
 
 bool Session::seekNextLeader() {
     const raft::EventIndex last = events() + lookAhead_;
-    raft::Timeline::Visit visit = timeline_.visit();
+    raft::TimelineCursor cursor(timeline_);
     for (raft::EventIndex from = events(); from < last;) {
         const auto next = timeline_.next(from, kLeadership, static_cast<std::size_t>(last - from));
         if (!next)
             return false;
         // Cover everything known so far; events computed later are covered with the next one that may change the
         // leader.
-        const raft::EventIndex known = std::min(timeline_.known(), last);
-        if (const auto change = leaderChange(visit, *next, known, true))
+        const raft::EventIndex known = std::min(timeline_.history().known(), last);
+        if (const auto change = leaderChange(cursor, *next, known, true))
             return seek(*change + 1);
         from = known;
     }
@@ -309,10 +311,10 @@ bool Session::seekNextLeader() {
 
 bool Session::seekPreviousLeader() {
     raft::EventIndex to = events() == 0 ? 0 : events() - 1;
-    raft::Timeline::Visit visit = timeline_.visit();
+    raft::TimelineCursor cursor(timeline_);
     while (to > 0) {
-        const raft::EventIndex from = to - std::min(to, raft::Timeline::kKeyframeEvery);
-        if (const auto change = leaderChange(visit, from, to, false))
+        const raft::EventIndex from = to - std::min(to, raft::BranchHistory::kKeyframeEvery);
+        if (const auto change = leaderChange(cursor, from, to, false))
             return seek(*change + 1);
         to = from;
     }
@@ -342,10 +344,10 @@ void Session::setHidesFuture(bool hides) {
     changeStructure();
 }
 
-std::vector<raft::BranchInfo> Session::branches() const { return timeline_.branches({hidesFuture_}); }
+std::vector<raft::BranchInfo> Session::branches() const { return timeline_.tree().branches({hidesFuture_}); }
 
 void Session::switchTo(raft::BranchId branch) {
-    if (!timeline_.has(branch))
+    if (!timeline_.tree().has(branch))
         return;
     timeline_.switchTo(branch);
     emit statusMessage(tr("You are on “%1” now.").arg(branchWords(timeline_, branch)));
@@ -353,9 +355,9 @@ void Session::switchTo(raft::BranchId branch) {
 }
 
 QString Session::rename(raft::BranchId branch, const QString& name) {
-    if (!timeline_.has(branch))
+    if (!timeline_.tree().has(branch))
         return {};
-    const auto renamed = timeline_.rename(branch, name.trimmed().toStdString());
+    const auto renamed = timeline_.editor().rename(branch, name.trimmed().toStdString());
     if (!renamed)
         return errorText(renamed.error(), cluster());
     changeStructure();
@@ -363,15 +365,15 @@ QString Session::rename(raft::BranchId branch, const QString& name) {
 }
 
 void Session::nameServer(raft::ServerId server, const QString& name) {
-    timeline_.nameServer(server, name.trimmed().toStdString());
+    timeline_.editor().nameServer(server, name.trimmed().toStdString());
     changeStructure();
 }
 
 bool Session::remove(raft::BranchId branch) {
-    if (!timeline_.has(branch))
+    if (!timeline_.tree().has(branch))
         return false;
     const QString name = branchWords(timeline_, branch);
-    if (!timeline_.remove(branch)) {
+    if (!timeline_.editor().remove(branch)) {
         emit statusMessage(tr("“%1” is the first branch; it cannot be removed.").arg(name));
         return false;
     }
@@ -381,7 +383,7 @@ bool Session::remove(raft::BranchId branch) {
 }
 
 bool Session::bringBack() {
-    if (!timeline_.bringBack())
+    if (!timeline_.editor().bringBack())
         return false;
     emit statusMessage(tr("“%1” is restored.").arg(branchWords(timeline_, timeline_.branch())));
     changeStructure();
@@ -390,7 +392,7 @@ bool Session::bringBack() {
 
 bool Session::isExcursion() const {
     const raft::BranchId here = timeline_.branch();
-    const std::vector<raft::Bookmark>& all = timeline_.bookmarks();
+    const std::vector<raft::Bookmark>& all = timeline_.tree().bookmarks();
     return here != raft::kMainBranch &&
            std::none_of(all.begin(), all.end(), [here](const auto& each) { return each.branch == here; });
 }
@@ -398,41 +400,41 @@ bool Session::isExcursion() const {
 bool Session::returnToStory() {
     if (timeline_.branch() == raft::kMainBranch)
         return false;
-    go(timeline_.storyLeft());
+    go(timeline_.lastMomentOnMain());
     emit statusMessage(tr("You are back where you left the main branch."));
     return true;
 }
 
 void Session::makeStory(raft::BranchId branch) {
     // A lesson needs its run unchanged.
-    if (!timeline_.has(branch) || branch == raft::kMainBranch || isKept(raft::kMainBranch))
+    if (!timeline_.tree().has(branch) || branch == raft::kMainBranch || isKept(raft::kMainBranch))
         return;
-    timeline_.makeStory(branch);
+    timeline_.editor().makeMain(branch);
     emit statusMessage(
         tr("This is the main branch now; the previous one is kept in “%1”.").arg(branchWords(timeline_, branch)));
     changeStructure();
 }
 
 void Session::setBookmark(const QString& caption, const QString& notes) {
-    timeline_.setCaption(caption.toStdString(), notes.toStdString());
+    timeline_.editor().setCaption(caption.toStdString(), notes.toStdString());
     changeStructure();
 }
 
 void Session::changeCaptions(const std::function<void(std::string& caption)>& change) {
-    const raft::Timeline::Unnoted unnoted(timeline_);
-    const std::vector<raft::Bookmark> before = timeline_.bookmarks();
+    const raft::UndoBlocker blocker(timeline_);
+    const std::vector<raft::Bookmark> before = timeline_.tree().bookmarks();
     for (raft::Bookmark bookmark : before) {
         change(bookmark.caption);
-        timeline_.setBookmark(std::move(bookmark));
+        timeline_.editor().setBookmark(std::move(bookmark));
     }
     changeStructure();
 }
 
 bool Session::removeBookmark() {
-    const raft::Bookmark* shown = timeline_.bookmarkAt(timeline_.moment());
+    const raft::Bookmark* shown = timeline_.tree().bookmarkAt(timeline_.moment());
     if (!shown || shown->events != events())
         return false;
-    timeline_.removeBookmark(shown->branch, shown->events);
+    timeline_.editor().removeBookmark(shown->branch, shown->events);
     changeStructure();
     return true;
 }
@@ -448,7 +450,7 @@ void Session::changeStructure() {
         // The other future is the branch that was just left, unless it is gone.
         if (*compared_ == timeline_.branch())
             compared_ = wasOn_;
-        if (!timeline_.has(*compared_) || *compared_ == timeline_.branch())
+        if (!timeline_.tree().has(*compared_) || *compared_ == timeline_.branch())
             compared_ = otherFuture();
     }
     wasOn_ = timeline_.branch();

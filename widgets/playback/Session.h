@@ -42,12 +42,12 @@ public:
     /// The number of events up to the present moment.
     [[nodiscard]] raft::EventIndex events() const { return cluster().eventCount(); }
     /// How many events may be shown: all known ones or, while the future is hidden, those up to the present moment.
-    [[nodiscard]] raft::EventIndex shown() const { return hidesFuture_ ? events() : timeline_.known(); }
+    [[nodiscard]] raft::EventIndex shown() const { return hidesFuture_ ? events() : timeline_.history().known(); }
     /// The cluster at the last moment that may be shown.
-    [[nodiscard]] const raft::Cluster& shownEnd() const { return hidesFuture_ ? cluster() : timeline_.end(); }
+    [[nodiscard]] const raft::Cluster& shownEnd() const { return hidesFuture_ ? cluster() : timeline_.history().end(); }
     /// That moment's time.
     [[nodiscard]] raft::Time shownTime() const {
-        return hidesFuture_ ? cluster().now() : std::max(timeline_.knownTime(), cluster().now());
+        return hidesFuture_ ? cluster().now() : std::max(timeline_.history().knownTime(), cluster().now());
     }
     [[nodiscard]] bool hidesFuture() const { return hidesFuture_; }
     /// Why the action is impossible now, in words; empty if it is possible.
@@ -59,13 +59,13 @@ public:
     /// Like tryToAct, for callers that cannot show the reason: returns false and emits `refused` with it.
     bool act(const raft::Action& action);
     /// The edit that undo would revert; null if there is none, or if it must not be shown.
-    [[nodiscard]] const raft::Deed* undoable() const;
+    [[nodiscard]] const raft::Edit* undoable() const;
     /// Undoes the last edit, of any kind; false if there is none.
     bool undo();
     /// Redoes the last undone edit; false if there is none.
     bool redo();
     /// Records an edit that is undone elsewhere, such as moving a server on the stage.
-    void note(raft::deed::Elsewhere deed);
+    void note(raft::edit::Elsewhere edit);
     /// Returns to the beginning of the run, with no actions. The old actions stay in their branch.
     void startAgain();
     /// Replaces this run with a new one. The configuration must be valid.
@@ -155,7 +155,7 @@ public:
 
     /// The branch that a view was asked to show; the current one if none was given, or if that branch or its run is
     /// gone.
-    [[nodiscard]] raft::BranchId branchFor(const std::optional<raft::Course>& wanted) const {
+    [[nodiscard]] raft::BranchId branchFor(const std::optional<raft::BranchVersion>& wanted) const {
         return wanted && timeline_.has(*wanted) ? wanted->branch : timeline_.branch();
     }
 
@@ -195,14 +195,14 @@ private:
     void changeStructure();
     void move();
     bool seekEither(bool forward);
-    std::optional<raft::EventIndex> leaderChange(raft::Timeline::Visit& visit, raft::EventIndex from,
+    std::optional<raft::EventIndex> leaderChange(raft::TimelineCursor& cursor, raft::EventIndex from,
                                                  raft::EventIndex to, bool first) const;
 
     bool hidesFuture_ = false;
     std::optional<raft::BranchId> compared_;
     /// The branch that was shown before the last change.
     raft::BranchId wasOn_ = raft::kMainBranch;
-    mutable std::optional<raft::Timeline::Visit> visit_;
+    mutable std::optional<raft::TimelineCursor> cursor_;
     mutable scene::Captions captions_;
     bool isPassing_ = false;
     std::shared_ptr<raft::LiveRun> live_;

@@ -229,8 +229,8 @@ Expected<LogRun> readEventLines(std::string_view text, ClusterConfiguration clus
         // The last line is cut off if the program was killed.
         const bool isLast = content.data() + content.size() == text.data() + text.size();
         if (!lines.add(content, line) && !content.empty() && !isLast) {
-            std::vector<Error> twice;
-            const auto json = readJson(content, twice);
+            std::vector<Error> duplicateKeys;
+            const auto json = readJson(content, duplicateKeys);
             error = json ? Error{{}, QT_TRANSLATE_NOOP("text", "allowed: an object"), {}} : json.error();
             error->where.clear();
         } else if (!lines.problems().empty()) {

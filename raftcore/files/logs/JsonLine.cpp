@@ -31,8 +31,8 @@ bool isSameName(std::string_view written, std::string_view name) {
 }
 
 Expected<Json> treeOf(std::string_view text) {
-    std::vector<Error> twice;
-    return readJson(text, twice);
+    std::vector<Error> duplicateKeys;
+    return readJson(text, duplicateKeys);
 }
 
 /// The configuration in a value, as an entry has it.

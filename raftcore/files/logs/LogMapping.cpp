@@ -62,12 +62,12 @@ MappedLine lineIn(const JsonValue& value, const std::map<std::string, std::strin
 } // namespace
 
 tl::expected<LogMapping, std::vector<Error>> readMapping(std::string_view text) {
-    std::vector<Error> twice;
-    const auto json = readJson(inUtf8(text), twice);
+    std::vector<Error> duplicateKeys;
+    const auto json = readJson(inUtf8(text), duplicateKeys);
     if (!json)
         return tl::unexpected(std::vector<Error>{json.error()});
     Findings findings;
-    findings.problems = std::move(twice);
+    findings.problems = std::move(duplicateKeys);
     JsonObject fields(JsonValue(*json, {}, findings));
     LogMapping mapping;
     const auto format = fields.require("format");

@@ -266,8 +266,8 @@ Expected<TesterPage> readTesterPage(std::string_view text) {
             data = line.substr(kData.size(), line.find_last_not_of("; ") + 1 - kData.size());
         return true;
     });
-    std::vector<Error> twice;
-    const auto json = data.empty() ? Expected<Json>(Json::array()) : readJson(data, twice);
+    std::vector<Error> duplicateKeys;
+    const auto json = data.empty() ? Expected<Json>(Json::array()) : readJson(data, duplicateKeys);
     return json ? PageReader().read(*json) : failure({}, json.error().problem, json.error().allowed);
 }
 

@@ -41,9 +41,9 @@ Found compare(ReadMode mode, bool sessions) {
     for (std::uint64_t seed = 1; seed <= 12; ++seed) {
         Timeline timeline(busy(seed, mode, sessions));
         timeline.seekTime(4'000'000);
-        Safety safety = timeline.safety();
-        safety.conclude(timeline.end());
-        const Verdict verdict = checkLinearizability(timeline.end()).verdict;
+        Safety safety = timeline.history().safety();
+        safety.conclude(timeline.history().end());
+        const Verdict verdict = checkLinearizability(timeline.history().end()).verdict;
         EXPECT_EQ(safety.holds(), verdict != Verdict::violated) << "seed " << seed;
         ++(verdict == Verdict::violated ? found.violated : found.good);
     }
@@ -72,13 +72,13 @@ TEST(Answers, OfAStaleReadNameTheRequestItsEventAndItsServer) {
     ASSERT_TRUE(timeline.act(action::Partition{{{other}}}));
     ASSERT_TRUE(timeline.act(action::Submit{*Command::parse("set x 1"), leader}));
     timeline.seekTime(1'200'000);
-    ASSERT_TRUE(timeline.safety().holds());
+    ASSERT_TRUE(timeline.history().safety().holds());
 
     const auto read = timeline.act(action::Read{"x", other, ReadMode::local});
 
     ASSERT_TRUE(read);
-    ASSERT_EQ(timeline.safety().violations().size(), 1U);
-    const Violation& violation = timeline.safety().violations()[0];
+    ASSERT_EQ(timeline.history().safety().violations().size(), 1U);
+    const Violation& violation = timeline.history().safety().violations()[0];
     EXPECT_EQ(violation.property, Property::linearizability);
     EXPECT_EQ(violation.event, read->index);
     EXPECT_EQ(violation.witness.server, other);
@@ -98,7 +98,8 @@ TEST(Answers, OfAServerThatHasAppliedNothingYetCanBeStale) {
     timeline.seekTime(6'000'000);
     timeline.conclude();
 
-    EXPECT_EQ(timeline.safety().holds(), checkLinearizability(timeline.end()).verdict != Verdict::violated);
+    EXPECT_EQ(timeline.history().safety().holds(),
+              checkLinearizability(timeline.history().end()).verdict != Verdict::violated);
 }
 
 TEST(Answers, BeforeAForkBelongToBothBranches) {
@@ -109,8 +110,8 @@ TEST(Answers, BeforeAForkBelongToBothBranches) {
     ASSERT_TRUE(timeline.act(action::AlignTimers{}));
     timeline.seekTime(3'000'000);
 
-    EXPECT_TRUE(timeline.safety().holds());
-    EXPECT_GT(timeline.safety().committedIndex(), 0U);
+    EXPECT_TRUE(timeline.history().safety().holds());
+    EXPECT_GT(timeline.history().safety().committedIndex(), 0U);
 }
 
 } // namespace raft

@@ -71,7 +71,7 @@ TEST_P(EachMistake, CostsInItsScenarioWhatTheCatalogueSays) {
 
     ASSERT_EQ(result.status, RunStatus::good) << result.problems.front().message();
     timeline.conclude();
-    const auto broken = timeline.safety().firstViolations(timeline.known());
+    const auto broken = timeline.history().safety().firstViolations(timeline.history().known());
     if (mistake().breaks) {
         const bool isBroken = std::any_of(broken.begin(), broken.end(),
                                           [this](const Violation& each) { return each.property == *mistake().breaks; });
@@ -79,8 +79,8 @@ TEST_P(EachMistake, CostsInItsScenarioWhatTheCatalogueSays) {
     } else {
         EXPECT_TRUE(broken.empty()) << broken.front().text.english();
     }
-    ASSERT_FALSE(timeline.captions().empty());
-    EXPECT_TRUE(GetParam() >= kDefects || timeline.captions().back()->events + 3 >= timeline.known());
+    ASSERT_FALSE(timeline.tree().captions().empty());
+    EXPECT_TRUE(GetParam() >= kDefects || timeline.tree().captions().back()->events + 3 >= timeline.history().known());
 }
 
 /// The event in which the rule is skipped says so, and names the rule.
@@ -91,7 +91,7 @@ TEST_P(EachMistake, IsToldWhereItIsMade) {
     Timeline timeline(scenario.cluster);
     run(scenario, timeline);
     bool isTold = false;
-    for (EventIndex index = 0; index < timeline.known() && !isTold; ++index) {
+    for (EventIndex index = 0; index < timeline.history().known() && !isTold; ++index) {
         const Event event = timeline.event(index);
         for (const Because& because : event.reasons)
             isTold = isTold || (because.reason == Reason::ruleLeftOut && because.values[0] == GetParam());

@@ -21,7 +21,7 @@ TEST(Story, OfACommitmentBeginsWithTheEntryAndEndsWithWhoLearnsOfIt) {
     ASSERT_TRUE(commits);
     timeline.seek(*commits + 1);
 
-    const std::vector<StoryLink> story = storyOf(timeline, timeline.event(*commits), timeline.known());
+    const std::vector<StoryLink> story = storyOf(timeline, timeline.event(*commits), timeline.history().known());
 
     ASSERT_EQ(story.size(), 6U) << "the entry, the leader, and four followers";
     EXPECT_EQ(story[0].event, appended);
@@ -39,7 +39,7 @@ TEST(Story, OfOtherEventsIsEmpty) {
     Timeline timeline(ClusterConfiguration::ofSize(3, 7));
     timeline.seek(4);
 
-    EXPECT_TRUE(storyOf(timeline, timeline.event(3), timeline.known()).empty());
+    EXPECT_TRUE(storyOf(timeline, timeline.event(3), timeline.history().known()).empty());
 }
 
 } // namespace raft

@@ -69,9 +69,9 @@ TEST(EventCsv, TextIsNeverComputed) {
     timeline.seek(60);
     timeline.seek(0);
     std::string table;
-    Timeline::Visit visit = timeline.visit();
+    TimelineCursor cursor(timeline);
     for (EventIndex event = 0; event < 60; ++event)
-        table += eventCsv(timeline.eventOf(visit, timeline.branch(), event), visit.cluster);
+        table += eventCsv(cursor.event(timeline.branch(), event), cursor.cluster());
 
     EXPECT_NE(table.find(",'=1+1,"), std::string::npos) << "the server in its column";
     EXPECT_EQ(table.find(",=1+1"), std::string::npos);

@@ -51,7 +51,7 @@ TEST(FileLimits, AFileHoldsSoManyBranchesAndTheyRun) {
     ASSERT_TRUE(read.has_value()) << read.error()[0].message();
     Timeline timeline(read->cluster);
     EXPECT_EQ(run(*read, timeline).status, RunStatus::good);
-    EXPECT_EQ(timeline.branches().size(), kMaximumBranches);
+    EXPECT_EQ(timeline.tree().branches().size(), kMaximumBranches);
 
     recording.branches.push_back({"one more", BranchOrigin{"main", 1, {}}, {}});
 
@@ -138,7 +138,7 @@ TEST(RunLimits, EventsForAllStepsBranchesAndBookmarksAreCountedTogether) {
     };
     Timeline whole(recording.cluster);
     ASSERT_EQ(run(recording, whole, WhenRefuted::end, {std::nullopt, count}).status, RunStatus::good);
-    const EventIndex needed = whole.branches()[0].known + whole.branches()[1].known - 20;
+    const EventIndex needed = whole.tree().branches()[0].known + whole.tree().branches()[1].known - 20;
 
     Timeline fits(recording.cluster);
     EXPECT_EQ(run(recording, fits, WhenRefuted::end, {needed, {}}).status, RunStatus::good);
@@ -162,7 +162,7 @@ TEST(RunLimits, WhoStopsARunIsToldHowFarItCame) {
     EXPECT_EQ(result.status, RunStatus::notReached);
     ASSERT_EQ(result.problems.size(), 1U);
     EXPECT_EQ(result.problems[0].message(), "/actions/0: it was stopped after 12288 events");
-    EXPECT_EQ(timeline.known(), 12'288U);
+    EXPECT_EQ(timeline.history().known(), 12'288U);
 }
 
 TEST(RunLimits, BookmarksInAnyOrderAreReachedInOnePass) {
@@ -178,8 +178,8 @@ TEST(RunLimits, BookmarksInAnyOrderAreReachedInOnePass) {
                                                                          }});
 
     EXPECT_EQ(result.status, RunStatus::good);
-    EXPECT_EQ(timeline.bookmarks().size(), 2U);
-    EXPECT_EQ(timeline.known(), 15'999U);
+    EXPECT_EQ(timeline.tree().bookmarks().size(), 2U);
+    EXPECT_EQ(timeline.history().known(), 15'999U);
     EXPECT_LT(asked, 10U);
 }
 
@@ -194,7 +194,7 @@ TEST(RunLimits, ABookmarkThatIsNotReachedIsToldOnceForAllBehindIt) {
     EXPECT_EQ(result.status, RunStatus::notReached);
     ASSERT_EQ(result.problems.size(), 1U);
     EXPECT_EQ(result.problems[0].message(), "/bookmarks/2: branch \"main\" does not reach event 7");
-    EXPECT_EQ(timeline.bookmarks().size(), 1U);
+    EXPECT_EQ(timeline.tree().bookmarks().size(), 1U);
 }
 
 } // namespace

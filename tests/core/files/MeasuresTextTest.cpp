@@ -34,7 +34,7 @@ TEST(MeasuresText, HasANameForEachFieldAndALineForEachColumnInWhichSomethingHapp
     while (!measures.read(2'000'000, 10'000)) {
     }
 
-    std::istringstream text(measuresCsv(measures, timeline.end()));
+    std::istringstream text(measuresCsv(measures, timeline.history().end()));
 
     std::string line;
     std::getline(text, line);

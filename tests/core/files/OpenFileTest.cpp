@@ -106,7 +106,7 @@ TEST_F(OpenFileTest, ALogComesWithItsRunComputed) {
     Timeline again(opened->logged->cluster);
     EXPECT_EQ(run(*opened->logged, again).status, RunStatus::good);
     EXPECT_EQ((*opened->computed)->known(), 2U);
-    EXPECT_EQ((*opened->computed)->present().hash(), again.stateAfter(2).hash());
+    EXPECT_EQ((*opened->computed)->present().hash(), again.history().stateAfter(2).hash());
 }
 
 TEST_F(OpenFileTest, WhatCannotBeReadIsNamed) {

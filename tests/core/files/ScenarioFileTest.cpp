@@ -355,7 +355,7 @@ TEST(ScenarioFile, WhatANewerVersionSaysOfAnActionFollowsItWhereverItIsWritten) 
     // The user acts in the past, which adds a branch, and removes the other one.
     timeline.go({kMainBranch, 1, 0});
     ASSERT_TRUE(timeline.act(action::Stop{3}).has_value());
-    ASSERT_TRUE(timeline.remove(1).has_value());
+    ASSERT_TRUE(timeline.editor().remove(1).has_value());
     Scenario recording = recordingOf(timeline);
     recording.minorVersion = std::max(recording.minorVersion, scenario->minorVersion);
     recording.unknownFields = scenario->unknownFields;

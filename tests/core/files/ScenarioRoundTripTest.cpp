@@ -40,7 +40,7 @@ TEST(ScenarioRoundTrip, ARecordingWithBranchesRunsToTheSameEnd) {
     ASSERT_TRUE(original.act(action::Stop{original.present().leader()}).has_value());
     original.seekTime(900'000);
     ASSERT_TRUE(original.act(action::Partition{{{1, 2}}}).has_value());
-    original.setBookmark({kMainBranch, 20, "an early moment"});
+    original.editor().setBookmark({kMainBranch, 20, "an early moment"});
     original.seek(30);
     ASSERT_TRUE(original.act(action::Stop{1}).has_value());
     const Scenario recording = recordingOf(original);

@@ -26,7 +26,7 @@ std::vector<VectorClock> clocksOf(const Timeline& timeline) {
     std::vector<VectorClock> all;
     std::map<ServerId, VectorClock> own;
     std::map<std::uint64_t, VectorClock> carried;
-    for (EventIndex i = 0; i < timeline.known(); ++i) {
+    for (EventIndex i = 0; i < timeline.history().known(); ++i) {
         const Event event = timeline.event(i);
         const ServerId party = partyOf(event.record);
         VectorClock clock = party == 0 ? VectorClock() : own[party];
@@ -71,16 +71,16 @@ TEST(Causality, IsWhatVectorClocksTellInRandomRuns) {
         for (int i = 0; i < 3; ++i) {
             timeline.act(action::Duplicate{{0, MessageKind::appendEntries, 0, 0}});
             timeline.act(action::Deliver{{0, MessageKind::appendEntries, 0, 0}});
-            timeline.seek(timeline.known() + 20);
+            timeline.seek(timeline.history().known() + 20);
         }
         timeline.seek(900);
         const std::vector<VectorClock> clocks = clocksOf(timeline);
 
         for (EventIndex chosen = 100; chosen < 900; chosen += 97) {
-            const Causality causality(timeline, kMainBranch, chosen, 0, timeline.known());
-            const EventRecord own = timeline.record(chosen);
-            for (EventIndex i = 0; i < timeline.known(); ++i) {
-                const EventRecord record = timeline.record(i);
+            const Causality causality(timeline, kMainBranch, chosen, 0, timeline.history().known());
+            const EventRecord own = timeline.history().record(chosen);
+            for (EventIndex i = 0; i < timeline.history().known(); ++i) {
+                const EventRecord record = timeline.history().record(i);
                 EXPECT_EQ(causality.isPast(record), i < chosen && isBefore(record, clocks[i], clocks[chosen]))
                     << "seed " << seed << ": " << i << " and " << chosen;
                 EXPECT_EQ(causality.isFuture(record), i > chosen && isBefore(own, clocks[chosen], clocks[i]))
@@ -98,8 +98,8 @@ TEST(Causality, OfAVoteIsItsRequestAndTheTimeout) {
     const std::vector<EventIndex> causes = causesOf(timeline, kMainBranch, *elected, 10);
 
     ASSERT_EQ(causes.size(), 2U) << "the vote, and the timeout of the candidate, which asked for it";
-    EXPECT_EQ(timeline.record(causes[0]).kind, EventKind::deliver);
-    EXPECT_EQ(timeline.record(causes[1]).kind, EventKind::timeout);
+    EXPECT_EQ(timeline.history().record(causes[0]).kind, EventKind::deliver);
+    EXPECT_EQ(timeline.history().record(causes[1]).kind, EventKind::timeout);
 }
 
 } // namespace raft

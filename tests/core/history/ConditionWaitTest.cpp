@@ -31,7 +31,7 @@ TEST(ConditionWait, EndsWithTheFirstEventAfterWhichTheConditionHolds) {
     ASSERT_EQ(wait.keepRunning(timeline, kMany), WaitState::came);
 
     EXPECT_NE(timeline.present().leader(), 0U);
-    EXPECT_EQ(timeline.stateAfter(timeline.moment().events - 1).leader(), 0U);
+    EXPECT_EQ(timeline.history().stateAfter(timeline.moment().events - 1).leader(), 0U);
 }
 
 TEST(ConditionWait, InSlicesItEndsWhereItEndsAtOnce) {
@@ -98,7 +98,7 @@ TEST(ConditionWait, GoesThroughTheActionsThatTheBranchHas) {
     EXPECT_EQ(timeline.moment().time, 1'000'000);
     EXPECT_TRUE(timeline.seek(stop));
     EXPECT_TRUE(timeline.present().findHost(leader)->stopped);
-    EXPECT_EQ(timeline.branches().size(), 1U);
+    EXPECT_EQ(timeline.tree().branches().size(), 1U);
 }
 
 } // namespace

@@ -37,8 +37,8 @@ Scenario quietRecording() {
     Timeline timeline(configuration);
     EXPECT_TRUE(timeline.act(action::Timeout{1}).has_value());
     timeline.seek(100);
-    for (EventIndex event = 5; event <= timeline.known(); ++event)
-        timeline.setBookmark({kMainBranch, event, "after " + number(event)});
+    for (EventIndex event = 5; event <= timeline.history().known(); ++event)
+        timeline.editor().setBookmark({kMainBranch, event, "after " + number(event)});
     return recordingOf(timeline);
 }
 
@@ -55,17 +55,17 @@ TEST(DifferingReplay, AnActionWhoseEventNeverComesIsTakenAtItsTime) {
     const std::string message = result.problems[0].message();
     EXPECT_EQ(message.rfind("/actions/4: the run differs from the recording from event ", 0), 0U) << message;
     EXPECT_NE(message.find("; event 44 was not reached; the run is at event "), std::string::npos) << message;
-    ASSERT_EQ(timeline.actions().size(), actionsIn(recording.branches.front()));
+    ASSERT_EQ(timeline.history().actions().size(), actionsIn(recording.branches.front()));
     std::size_t position = 0;
     for (const ScenarioStep& step : recording.branches.front().steps) {
         const auto* action = std::get_if<Action>(&step.what);
         if (!action)
             continue;
-        const PlacedAction& placed = timeline.actions()[position++];
+        const PlacedAction& placed = timeline.history().actions()[position++];
         EXPECT_TRUE(placed.action == *action) << position;
         EXPECT_EQ(placed.time, std::get<placement::AtEvent>(step.placement).time) << position;
     }
-    EXPECT_EQ(timeline.bookmarks().size(), recording.bookmarks.size());
+    EXPECT_EQ(timeline.tree().bookmarks().size(), recording.bookmarks.size());
     EXPECT_EQ(timeline.present().findHost(2)->store.find("x") != nullptr, true);
 }
 
@@ -76,7 +76,7 @@ TEST(DifferingReplay, AnActionThatHasBecomeImpossibleIsLeftOutAndTheRestOpens) {
     original.seek(400);
     ASSERT_TRUE(original.act(action::Stop{2}).has_value());
     original.seek(350);
-    ASSERT_TRUE(original.startBranch("two of three").has_value());
+    ASSERT_TRUE(original.editor().startBranch("two of three").has_value());
     ASSERT_TRUE(original.act(action::Timeout{3}).has_value());
     Scenario recording = recordingOf(original);
     recording.branches[0].steps.insert(recording.branches[0].steps.begin(),
@@ -96,7 +96,7 @@ TEST(DifferingReplay, AnActionThatHasBecomeImpossibleIsLeftOutAndTheRestOpens) {
               0U)
         << message;
     EXPECT_EQ(result.problems[1].message(), "/branches: actions left out because they are impossible now: 1");
-    const auto branches = replayed.branches();
+    const auto branches = replayed.tree().branches();
     ASSERT_EQ(branches.size(), 2U);
     EXPECT_EQ(branches[1].name, "two of three");
     EXPECT_EQ(branches[0].ownActions, 2U);
@@ -129,12 +129,12 @@ TEST(DifferingReplay, BranchesAndCaptionsBehindTheEndStandAtTheEnd) {
 
     EXPECT_EQ(result.status, RunStatus::refuted);
     EXPECT_TRUE(result.isWhole);
-    ASSERT_EQ(timeline.branches().size(), 2U);
-    EXPECT_EQ(timeline.branches()[1].fork, 2U);
-    EXPECT_EQ(timeline.actionsOf(1)[2].time, 90'000);
-    ASSERT_EQ(timeline.bookmarks().size(), 1U);
+    ASSERT_EQ(timeline.tree().branches().size(), 2U);
+    EXPECT_EQ(timeline.tree().branches()[1].fork, 2U);
+    EXPECT_EQ(timeline.history(1).actions()[2].time, 90'000);
+    ASSERT_EQ(timeline.tree().bookmarks().size(), 1U);
     for (const ScenarioBookmark& bookmark : recording.bookmarks)
-        EXPECT_NE(timeline.bookmarks()[0].caption.find(bookmark.caption), std::string::npos) << bookmark.caption;
+        EXPECT_NE(timeline.tree().bookmarks()[0].caption.find(bookmark.caption), std::string::npos) << bookmark.caption;
 }
 
 /// Two messages arrive at once, and the file counts only one of them before the next microsecond.
@@ -153,10 +153,10 @@ TEST(DifferingReplay, NoActionOvertakesWhatIsDueBeforeItsTime) {
     const RunResult result = run(recording, timeline);
 
     EXPECT_TRUE(result.isWhole);
-    ASSERT_EQ(timeline.actions().size(), 3U);
-    EXPECT_EQ(timeline.actions()[1].event, 2U);
-    EXPECT_EQ(timeline.actions()[2].event, 4U) << "the second vote request comes first";
-    EXPECT_EQ(timeline.actions()[2].time, 11);
+    ASSERT_EQ(timeline.history().actions().size(), 3U);
+    EXPECT_EQ(timeline.history().actions()[1].event, 2U);
+    EXPECT_EQ(timeline.history().actions()[2].event, 4U) << "the second vote request comes first";
+    EXPECT_EQ(timeline.history().actions()[2].time, 11);
 }
 
 TEST(DifferingReplay, OneMessageTellsOfTheFirstBranchThatDiffers) {
@@ -176,7 +176,7 @@ TEST(DifferingReplay, OneMessageTellsOfTheFirstBranchThatDiffers) {
     EXPECT_EQ(result.status, RunStatus::refuted);
     EXPECT_EQ(linesOf(result.problems),
               "/outcome/main: the run differs from the recording: another state after event 50\n");
-    EXPECT_EQ(timeline.branches().size(), 2U);
+    EXPECT_EQ(timeline.tree().branches().size(), 2U);
 }
 
 TEST(ReplayPlaces, StayWhereTheyWereAsLongAsNothingMoves) {

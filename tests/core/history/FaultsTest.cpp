@@ -29,7 +29,7 @@ ClusterConfiguration inStorm(std::uint64_t seed = 7) { return inWeather(weatherA
 
 template <typename Kind>
 std::ptrdiff_t countOf(const Timeline& timeline) {
-    const auto& actions = timeline.actions();
+    const auto& actions = timeline.history().actions();
     return std::count_if(actions.begin(), actions.end(),
                          [](const PlacedAction& placed) { return placed.action.is<Kind>(); });
 }
@@ -44,8 +44,8 @@ TEST(Faults, NoneComeInCalmWeather) {
     ASSERT_TRUE(later.act(action::SetWeather{}).has_value());
     later.seekTime(20 * kSecond);
 
-    EXPECT_TRUE(calm.actions().empty());
-    EXPECT_EQ(later.actions().size(), 1U);
+    EXPECT_TRUE(calm.history().actions().empty());
+    EXPECT_EQ(later.history().actions().size(), 1U);
 }
 
 TEST(Faults, ComeAboutAsOftenAsTheirRatesSay) {
@@ -74,11 +74,11 @@ TEST(Faults, EndWhenTheWeatherTurnsCalm) {
     Timeline timeline(inStorm());
     timeline.seekTime(5 * kSecond);
     ASSERT_TRUE(timeline.act(action::SetWeather{}).has_value());
-    const std::size_t actions = timeline.actions().size();
+    const std::size_t actions = timeline.history().actions().size();
     timeline.seekTime(20 * kSecond);
 
     EXPECT_GT(actions, 20U);
-    EXPECT_EQ(timeline.actions().size(), actions);
+    EXPECT_EQ(timeline.history().actions().size(), actions);
 }
 
 TEST(Faults, ComeInAClusterInWhichNothingElseIsDue) {
@@ -88,7 +88,7 @@ TEST(Faults, ComeInAClusterInWhichNothingElseIsDue) {
 
     EXPECT_LT(timeline.nextTime(), 10 * kSecond);
     EXPECT_TRUE(timeline.seek(20));
-    EXPECT_EQ(timeline.actions().size(), 20U);
+    EXPECT_EQ(timeline.history().actions().size(), 20U);
 }
 
 TEST(Faults, NextTimeKnowsOfThemBeforeTheyCome) {
@@ -96,9 +96,9 @@ TEST(Faults, NextTimeKnowsOfThemBeforeTheyCome) {
     for (EventIndex i = 0; i < 3'000; ++i) {
         const Time expected = timeline.nextTime();
         timeline.seek(i + 1);
-        ASSERT_EQ(timeline.record(i).time, expected) << i;
+        ASSERT_EQ(timeline.history().record(i).time, expected) << i;
     }
-    EXPECT_FALSE(timeline.actions().empty());
+    EXPECT_FALSE(timeline.history().actions().empty());
 }
 
 TEST(Faults, DoNotDependOnHowTimePasses) {
@@ -112,7 +112,7 @@ TEST(Faults, DoNotDependOnHowTimePasses) {
     }
     steps.seekTime(10 * kSecond);
 
-    EXPECT_EQ(steps.actions(), leaps.actions());
+    EXPECT_EQ(steps.history().actions(), leaps.history().actions());
     EXPECT_EQ(steps.present().hash(), leaps.present().hash());
 }
 
@@ -141,30 +141,30 @@ TEST(Faults, AreRecordedAsActionsAndReplayWithoutComingTwice) {
         Timeline again(opened->cluster);
         ASSERT_EQ(run(*opened, again).status, RunStatus::good);
 
-        EXPECT_EQ(again.actions(), original.actions());
+        EXPECT_EQ(again.history().actions(), original.history().actions());
         original.seekTime(16 * kSecond);
         again.seekTime(16 * kSecond);
         EXPECT_EQ(again.present().hash(), original.present().hash()) << "after its end the weather goes on as it did";
     }
 }
 
-TEST(Faults, AreNoDeedsOfAPersonSoUndoPassesOverThem) {
+TEST(Faults, AreNoEditsOfAPersonSoUndoPassesOverThem) {
     Timeline timeline(inStorm());
     timeline.seekTime(2 * kSecond);
-    EXPECT_FALSE(timeline.undo());
-    const std::size_t faults = timeline.actions().size();
+    EXPECT_FALSE(timeline.editor().undo());
+    const std::size_t faults = timeline.history().actions().size();
     action::SetTiming slower;
     slower.heartbeat = 60'000;
     ASSERT_TRUE(timeline.act(slower).has_value());
     timeline.seekTime(5 * kSecond);
-    ASSERT_GT(timeline.actions().size(), faults + 1);
+    ASSERT_GT(timeline.history().actions().size(), faults + 1);
 
-    ASSERT_TRUE(timeline.undo());
+    ASSERT_TRUE(timeline.editor().undo());
 
     EXPECT_EQ(timeline.moment().time, 2 * kSecond);
-    EXPECT_EQ(timeline.actions().size(), faults);
+    EXPECT_EQ(timeline.history().actions().size(), faults);
     timeline.seekTime(5 * kSecond);
-    EXPECT_GT(timeline.actions().size(), faults) << "the weather goes on";
+    EXPECT_GT(timeline.history().actions().size(), faults) << "the weather goes on";
 }
 
 TEST(Faults, ComeInAScenarioWhoseActionsArePlacedByTime) {
@@ -179,7 +179,7 @@ TEST(Faults, ComeInAScenarioWhoseActionsArePlacedByTime) {
 
     EXPECT_EQ(result.status, RunStatus::good);
     EXPECT_EQ(timeline.present().now(), 6 * kSecond);
-    EXPECT_GT(timeline.actions().size(), 20U);
+    EXPECT_GT(timeline.history().actions().size(), 20U);
 }
 
 TEST(Weather, IsPartOfWhatAClusterIs) {

@@ -62,7 +62,7 @@ TEST_P(Gallery, TheScenarioIsReadAndEndsAsItSays) {
     EXPECT_EQ(result.status, RunStatus::good) << linesOf(result.problems);
     EXPECT_FALSE(scenario->title.empty());
     EXPECT_FALSE(scenario->description.empty());
-    EXPECT_FALSE(timeline.bookmarks().empty()) << "nothing to step through";
+    EXPECT_FALSE(timeline.tree().bookmarks().empty()) << "nothing to step through";
     EXPECT_TRUE(expectsSomething(*scenario)) << "it could end anyhow";
 }
 
@@ -165,9 +165,9 @@ TEST(GalleryOfRules, EachRuleActsInSomeScenario) {
         ASSERT_TRUE(scenario.has_value()) << file;
         Timeline timeline(scenario->cluster);
         run(*scenario, timeline);
-        Timeline::Visit visit = timeline.visit();
-        for (EventIndex i = 0; i < timeline.known(); ++i) {
-            for (const Rule rule : rulesOf(timeline.eventOf(visit, timeline.branch(), i, Extent::withoutChanges)))
+        TimelineCursor cursor(timeline);
+        for (EventIndex i = 0; i < timeline.history().known(); ++i) {
+            for (const Rule rule : rulesOf(cursor.event(timeline.branch(), i, Extent::withoutChanges)))
                 acted.insert(rule);
         }
     }

@@ -39,7 +39,7 @@ std::uint64_t sumOf(const Columns& columns, const Value& value) {
 /// The user looks at a range beyond the end of the run, and the run then continues.
 TEST(Measures, OfAStretchThatTheRunReachesLaterAreThoseOfAnyOther) {
     Timeline timeline = storm(200);
-    const Time from = timeline.knownTime() + 500'000;
+    const Time from = timeline.history().knownTime() + 500'000;
     Measures early(timeline, from, from + 300'000);
     early.read(from, 1'000);
     timeline.seekTime(from - 200'000);
@@ -65,7 +65,7 @@ TEST(Measures, CountEveryElectionCommitAndMessage) {
     const Timeline timeline = storm(9'000);
     std::uint64_t elections = 0;
     std::uint64_t appended = 0;
-    for (EventIndex i = 0; i < timeline.known(); ++i) {
+    for (EventIndex i = 0; i < timeline.history().known(); ++i) {
         const Event event = timeline.event(i);
         elections += (event.record.marks & mark::kLeader) != 0 ? 1 : 0;
         for (const InFlight& message : event.sent)
@@ -73,28 +73,29 @@ TEST(Measures, CountEveryElectionCommitAndMessage) {
     }
 
     Measures measures(timeline, 0, 300'000);
-    while (!measures.read(timeline.knownTime(), 1'000)) {
+    while (!measures.read(timeline.history().knownTime(), 1'000)) {
     }
 
     EXPECT_EQ(sumOf(measures.elections(), [](const Spread& each) { return each.count; }), elections);
     EXPECT_EQ(sumOf(measures.messages(MessageKind::appendEntries), [](std::uint32_t each) { return each; }), appended);
-    EXPECT_GE(measures.from() + measures.width() * static_cast<Time>(Measures::kColumns), timeline.knownTime());
+    EXPECT_GE(measures.from() + measures.width() * static_cast<Time>(Measures::kColumns),
+              timeline.history().knownTime());
     ASSERT_EQ(measures.servers().size(), 5U);
     for (const ServerMeasures& server : measures.servers()) {
         const auto last =
             std::find_if(server.term.rbegin(), server.term.rend(), [](const Spread& each) { return each.count > 0; });
-        EXPECT_EQ(last->last, timeline.end().server(server.server).persistent.currentTerm);
+        EXPECT_EQ(last->last, timeline.history().end().server(server.server).persistent.currentTerm);
     }
 }
 
 TEST(Measures, OfAStretchBeginWithWhatIsTheCaseThere) {
     const Timeline timeline = storm(5'000);
-    const Time middle = timeline.knownTime() / 2;
+    const Time middle = timeline.history().knownTime() / 2;
 
-    Measures measures(timeline, middle, timeline.knownTime());
-    measures.read(timeline.knownTime(), 1);
+    Measures measures(timeline, middle, timeline.history().knownTime());
+    measures.read(timeline.history().knownTime(), 1);
 
-    const Cluster there = timeline.stateAfter(timeline.eventsAt(middle - 1));
+    const Cluster there = timeline.history().stateAfter(timeline.history().eventsAt(middle - 1));
     EXPECT_EQ(measures.servers()[2].commitIndex[0].least, there.server(3).commitIndex);
 }
 
@@ -104,7 +105,7 @@ TEST(Measures, TellOfAnElectionOnlyWhereItsBeginningIsKnown) {
     Timeline timeline(configuration);
     ASSERT_TRUE(timeline.act(action::Timeout{1}));
     timeline.seekTime(500'000);
-    const Time elected = timeline.record(*timeline.next(0, EventFilter{mark::kLeader})).time;
+    const Time elected = timeline.history().record(*timeline.next(0, EventFilter{mark::kLeader})).time;
 
     Measures whole(timeline, 0, 500'000);
     Measures part(timeline, elected / 2, 500'000);
@@ -144,7 +145,7 @@ TEST(RuleCounts, AreThoseOfEachEventInBothDirections) {
     RuleCounts counts(timeline);
     RuleCounts::Counts expected{};
     std::vector<RuleCounts::Counts> all;
-    for (EventIndex i = 0; i < timeline.known(); ++i) {
+    for (EventIndex i = 0; i < timeline.history().known(); ++i) {
         all.push_back(expected);
         for (const Rule rule : rulesOf(timeline.event(i)))
             ++expected[static_cast<std::size_t>(rule)];

@@ -58,7 +58,7 @@ TEST(Origin, OfAnEntryIsWhenThatServerAppendedIt) {
     EXPECT_EQ(originOf(timeline, {leader, Field::log, 0, 1, {}}), submitted->index);
     const auto committed = originOf(timeline, {0, Field::log, 0, 1, {}});
     ASSERT_TRUE(committed);
-    EXPECT_NE(timeline.record(*committed).marks & mark::kCommit, 0);
+    EXPECT_NE(timeline.history().record(*committed).marks & mark::kCommit, 0);
     EXPECT_EQ(originOf(timeline, {leader, Field::log, 0, 2, {}}), std::nullopt) << "there is none";
 }
 

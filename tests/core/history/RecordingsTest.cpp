@@ -39,20 +39,20 @@ Timeline runWithBranches(std::uint64_t seed, int moves) {
     for (int i = 0; i < moves; ++i) {
         switch (random.below(12)) {
         case 0:
-            timeline.seek(random.below(timeline.known() + 1));
+            timeline.seek(random.below(timeline.history().known() + 1));
             break;
         case 1:
-            timeline.undo();
+            timeline.editor().undo();
             break;
         case 2:
-            timeline.redo();
+            timeline.editor().redo();
             break;
         case 3:
-            timeline.setBookmark(
+            timeline.editor().setBookmark(
                 {timeline.branch(), timeline.present().eventCount(), "move " + number(std::int64_t{i})});
             break;
         case 4: {
-            const auto branches = timeline.branches();
+            const auto branches = timeline.tree().branches();
             timeline.switchTo(branches[static_cast<std::size_t>(random.below(branches.size()))].id);
             break;
         }
@@ -145,11 +145,11 @@ TEST_P(Recordings, WithBranchesAreSavedOpenedAndSavedByteForByte) {
 TEST(RecordedBranches, KeepTheFutureThatAnotherStoryReplaced) {
     Timeline timeline(ClusterConfiguration::ofSize(3, 7));
     timeline.seek(80);
-    timeline.setCaption("had nothing happened");
+    timeline.editor().setCaption("had nothing happened");
     timeline.seek(50);
     ASSERT_TRUE(timeline.act(action::Stop{1}).has_value());
     const BranchId old = timeline.branch();
-    timeline.makeStory(old);
+    timeline.editor().makeMain(old);
     timeline.switchTo(old);
     timeline.seek(60);
     ASSERT_TRUE(timeline.act(action::Stop{2}).has_value());
@@ -185,12 +185,12 @@ TEST(LongRecordings, AreSavedAndOpenedWithTheSameHashInEveryBranch) {
         configuration.behaviour = seed % 2 == 0 ? kPresentBehaviour : Behaviour::first;
         Timeline timeline(configuration);
         for (EventIndex events = 5'000; events <= 40'000; events += 5'000) {
-            timeline.go({kMainBranch, timeline.branchInfo(kMainBranch).known, 0});
+            timeline.go({kMainBranch, timeline.tree().branchInfo(kMainBranch).known, 0});
             timeline.seek(events);
-            timeline.setBookmark({kMainBranch, events, "after " + number(events)});
+            timeline.editor().setBookmark({kMainBranch, events, "after " + number(events)});
             timeline.seek(events - random.below(4'000));
             timeline.act(action::Timeout{static_cast<ServerId>(1 + random.below(3))});
-            timeline.seek(timeline.known() + 300);
+            timeline.seek(timeline.history().known() + 300);
             timeline.act(action::HealAll{});
         }
         const Scenario recording = recordingOf(timeline);
@@ -203,9 +203,9 @@ TEST(LongRecordings, AreSavedAndOpenedWithTheSameHashInEveryBranch) {
 
         EXPECT_EQ(result.status, RunStatus::good) << result.problems.front().message();
         EXPECT_TRUE(recordingOf(again) == recording);
-        for (const BranchInfo& branch : timeline.branches())
-            EXPECT_EQ(again.stateOf(branch.id, again.branchInfo(branch.id).known).hash(),
-                      timeline.stateOf(branch.id, again.branchInfo(branch.id).known).hash())
+        for (const BranchInfo& branch : timeline.tree().branches())
+            EXPECT_EQ(again.history(branch.id).stateAfter(again.tree().branchInfo(branch.id).known).hash(),
+                      timeline.history(branch.id).stateAfter(again.tree().branchInfo(branch.id).known).hash())
                 << branch.name;
     }
 }

@@ -82,7 +82,7 @@ Scenario expectReplay(const Scenario& run, const json& outcome) {
 
     EXPECT_TRUE(recording.branches == run.branches) << "actions, their events and times, or names have changed";
     EXPECT_TRUE(recording.bookmarks == run.bookmarks);
-    const std::vector<BranchInfo> branches = timeline.branches();
+    const std::vector<BranchInfo> branches = timeline.tree().branches();
     EXPECT_EQ(branches.size(), outcome.size());
     for (const BranchInfo& branch : branches) {
         EXPECT_TRUE(outcome.contains(branch.name)) << branch.name;
@@ -137,12 +137,12 @@ protected:
         EXPECT_TRUE(scenario.has_value());
         Timeline timeline(scenario->cluster);
         EXPECT_EQ(run(*scenario, timeline).status, RunStatus::good);
-        timeline.seek(timeline.known() / 2);
-        EXPECT_TRUE(timeline.startBranch("what if?").has_value());
+        timeline.seek(timeline.history().known() / 2);
+        EXPECT_TRUE(timeline.editor().startBranch("what if?").has_value());
         for (const Action& action : {Action(action::HealAll{}), Action(action::Timeout{2}), Action(action::Stop{1})})
             timeline.act(action);
-        timeline.seek(timeline.known() + 200, 200);
-        timeline.setBookmark({timeline.branch(), timeline.known(), "What became of it"});
+        timeline.seek(timeline.history().known() + 200, 200);
+        timeline.editor().setBookmark({timeline.branch(), timeline.history().known(), "What became of it"});
         return timeline;
     }
 };
@@ -150,8 +150,8 @@ protected:
 TEST_P(RunsOfThisVersion, ReplayEventByEventAndComeToTheSame) {
     Timeline timeline = played();
     json outcome;
-    for (const BranchInfo& branch : timeline.branches())
-        outcome[branch.name] = outcomeOf(timeline.stateOf(branch.id, branch.known));
+    for (const BranchInfo& branch : timeline.tree().branches())
+        outcome[branch.name] = outcomeOf(timeline.history(branch.id).stateAfter(branch.known));
     const auto text = writeRecording(recordingOf(timeline));
     ASSERT_TRUE(text.has_value()) << text.error().message();
     if (const char* folder = std::getenv("RAFTARIUM_SAVE_RUNS")) {

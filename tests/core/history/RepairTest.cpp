@@ -23,19 +23,20 @@ TEST(Repair, OfEachScenarioWithoutARuleKeepsEveryPromise) {
             continue;
         Timeline timeline(scenario->cluster);
         run(*scenario, timeline);
-        if (timeline.safety().holds())
+        if (timeline.history().safety().holds())
             continue;
         ++broken;
-        const EventIndex event = timeline.safety().violations()[0].event;
+        const EventIndex event = timeline.history().safety().violations()[0].event;
         const BranchId before = timeline.branch();
 
         const auto branch = followRules(timeline, event, "with the rule");
 
         ASSERT_TRUE(branch) << file;
-        EXPECT_TRUE(timeline.safety().holds()) << file;
+        EXPECT_TRUE(timeline.history().safety().holds()) << file;
         EXPECT_TRUE(timeline.present().defects().empty());
-        EXPECT_LE(timeline.branchInfo(*branch).fork, event);
-        EXPECT_GT(timeline.branchInfo(*branch).knownTime, timeline.recordOf(before, event).time - 1'000'000);
+        EXPECT_LE(timeline.tree().branchInfo(*branch).fork, event);
+        EXPECT_GT(timeline.tree().branchInfo(*branch).knownTime,
+                  timeline.history(before).record(event).time - 1'000'000);
         EXPECT_FALSE(followRules(timeline, event, "with the rule")) << "the name is taken";
     }
     EXPECT_GE(broken, 39);

@@ -93,8 +93,8 @@ TEST(ScenarioRun, WhoWantsToLookGoesOnPastAnExpectationThatIsNotMet) {
 
     EXPECT_EQ(result.status, RunStatus::refuted);
     ASSERT_EQ(result.problems.size(), 1U);
-    EXPECT_EQ(timeline.actions().size(), 2U);
-    EXPECT_EQ(timeline.bookmarks().size(), 1U);
+    EXPECT_EQ(timeline.history().actions().size(), 2U);
+    EXPECT_EQ(timeline.tree().bookmarks().size(), 1U);
 }
 
 TEST(ScenarioRun, AnImpossibleActionEndsTheRunWithItsPointer) {
@@ -129,8 +129,8 @@ TEST(ScenarioRun, AnActionAtATimePrecedesWhatIsDueAtThatTime) {
                                        {placement::AtTime{10'000}, action::Stop{2}}};
     const Timeline timeline = timelineOf(scenario);
 
-    EXPECT_EQ(timeline.actions()[1].event, 1U);
-    EXPECT_EQ(timeline.actions()[1].time, 10'000);
+    EXPECT_EQ(timeline.history().actions()[1].event, 1U);
+    EXPECT_EQ(timeline.history().actions()[1].time, 10'000);
 }
 
 TEST(ScenarioRun, ATimeInThePastMeansNow) {
@@ -139,7 +139,7 @@ TEST(ScenarioRun, ATimeInThePastMeansNow) {
                                        {placement::AtTime{1'000}, action::Stop{3}}};
     const Timeline timeline = timelineOf(scenario);
 
-    EXPECT_EQ(timeline.actions()[1].time, 20'000);
+    EXPECT_EQ(timeline.history().actions()[1].time, 20'000);
 }
 
 TEST(ScenarioRun, ElapsedTimeAndEventsCountFromTheActionBefore) {
@@ -150,8 +150,8 @@ TEST(ScenarioRun, ElapsedTimeAndEventsCountFromTheActionBefore) {
                                        when(condition::Events{2}, action::Restart{3})};
     const Timeline timeline = timelineOf(scenario);
 
-    EXPECT_EQ(timeline.actions()[1].time, 205'000);
-    EXPECT_EQ(timeline.actions()[3].event, timeline.actions()[2].event + 3);
+    EXPECT_EQ(timeline.history().actions()[1].time, 205'000);
+    EXPECT_EQ(timeline.history().actions()[3].event, timeline.history().actions()[2].event + 3);
 }
 
 TEST(ScenarioRun, AStepCanBeTakenJustBeforeAMessageArrives) {
@@ -161,9 +161,9 @@ TEST(ScenarioRun, AStepCanBeTakenJustBeforeAMessageArrives) {
     vote.to = 3;
     scenario.branches.front().steps = {next(action::Timeout{1}), when(condition::Before{vote}, action::Stop{3})};
     Timeline timeline = timelineOf(scenario);
-    timeline.seek(timeline.known() + 1);
+    timeline.seek(timeline.history().known() + 1);
 
-    const Event event = timeline.event(timeline.known() - 1);
+    const Event event = timeline.event(timeline.history().known() - 1);
     EXPECT_EQ(event.record.kind, EventKind::lose);
     EXPECT_EQ(event.message->message->kind(), MessageKind::requestVote);
     EXPECT_EQ(event.record.server, 3U);
@@ -183,7 +183,7 @@ TEST(ScenarioRun, ADifferingHashIsFound) {
     ASSERT_EQ(result.problems.size(), 1U);
     EXPECT_EQ(result.problems[0].where, "/outcome/main");
     EXPECT_TRUE(result.problems[0].problem.arguments.back() ==
-                number(recording.branches[0].steps.size() + original.actions()[0].event - 1));
+                number(recording.branches[0].steps.size() + original.history().actions()[0].event - 1));
 }
 
 TEST(ScenarioRun, AReplayThatDiffersSaysBetweenWhichEventsItFirstDoes) {
@@ -217,7 +217,7 @@ TEST(ScenarioRun, TheWaypointsOfALongRunAreFewAndCheap) {
     const Scenario recording = recordingOf(original);
 
     EXPECT_EQ(recording.waypoints.at("main").size(), 13U);
-    EXPECT_EQ(recording.waypoints.at("main").begin()->first % Timeline::kKeyframeEvery, 0U);
+    EXPECT_EQ(recording.waypoints.at("main").begin()->first % BranchHistory::kKeyframeEvery, 0U);
 }
 
 /// A recording keeps a scenario's expectations, each at the event before which it was found true.
@@ -240,7 +240,7 @@ TEST(ScenarioRun, ARecordingKeepsWhatWasExpectedAtItsEventsAndChecksItAgain) {
     for (const std::size_t i : expectations)
         EXPECT_TRUE(std::holds_alternative<Expectation>(steps[i].what)) << i;
     EXPECT_EQ(steps[0].placement, Placement(placement::AtEvent{0, std::nullopt}));
-    EXPECT_EQ(steps[4].placement, Placement(placement::AtEvent{timeline.known(), std::nullopt}));
+    EXPECT_EQ(steps[4].placement, Placement(placement::AtEvent{timeline.history().known(), std::nullopt}));
     EXPECT_EQ(recordingOf(timelineOf(recording)), recording);
     std::get<Expectation>(recording.branches[0].steps[4].what).role = Role::candidate;
     Timeline refuted(recording.cluster);
@@ -253,7 +253,7 @@ TEST(ScenarioRun, ExpectationsStayWithTheBranchInWhichTheyWereSaid) {
     Scenario scenario = manualScenario(3);
     scenario.branches.front().steps = {next(action::Timeout{1}), expect(leader)};
     Timeline timeline = timelineOf(scenario);
-    const EventIndex end = timeline.known();
+    const EventIndex end = timeline.history().known();
     // Acting before the expectation starts a branch without it. Acting after it continues the same future.
     timeline.seek(1);
     ASSERT_TRUE(timeline.act(action::Stop{1}).has_value());
@@ -278,7 +278,7 @@ TEST(ScenarioRun, WhatWasExpectedInARemovedBranchStaysWithThoseThatGrewFromIt) {
                          {"parent", BranchOrigin{"main", 1, {}}, {next(action::Stop{1}), {placement::Next{}, stopped}}},
                          {"child", BranchOrigin{"parent", 2, {}}, {next(action::Stop{2})}}};
     Timeline timeline = timelineOf(scenario);
-    ASSERT_TRUE(timeline.remove(1).has_value());
+    ASSERT_TRUE(timeline.editor().remove(1).has_value());
 
     const Scenario recording = recordingOf(timeline);
 

@@ -39,7 +39,7 @@ public:
         /// Those that other branches keep for it.
         std::vector<Place> lent;
     };
-    struct Deed {
+    struct Edit {
         enum class Kind : std::uint8_t { act, begin, mark, name, remove, bringBack, story } kind;
         BranchId branch;
         Moment before;
@@ -69,57 +69,57 @@ public:
         branch().events.push_back(event_++);
         branch().endTime = now_.time;
         ++now_.events;
-        note({Deed::Kind::act, now_.branch, before, {}, {}, false, false, before.events, before.time});
+        note({Edit::Kind::act, now_.branch, before, {}, {}, false, false, before.events, before.time});
         return true;
     }
 
     bool undo() {
         if (done_.empty())
             return false;
-        const Deed deed = done_.back();
+        const Edit edit = done_.back();
         done_.pop_back();
-        undone_.push_back({deed, now_, {}, state_.bookmarks, gone_});
-        switch (deed.kind) {
-        case Deed::Kind::act:
-            undone_.back().branch = state_.branches[deed.branch];
-            if (deed.branch == deed.before.branch) {
-                NaiveBranch& branch = state_.branches[deed.branch];
-                branch.events.resize(static_cast<std::size_t>(deed.event));
+        undone_.push_back({edit, now_, {}, state_.bookmarks, gone_});
+        switch (edit.kind) {
+        case Edit::Kind::act:
+            undone_.back().branch = state_.branches[edit.branch];
+            if (edit.branch == edit.before.branch) {
+                NaiveBranch& branch = state_.branches[edit.branch];
+                branch.events.resize(static_cast<std::size_t>(edit.event));
                 branch.actions.pop_back();
-                branch.endTime = deed.time;
-                now_ = {deed.branch, deed.event, deed.time};
+                branch.endTime = edit.time;
+                now_ = {edit.branch, edit.event, edit.time};
                 break;
             }
             [[fallthrough]];
-        case Deed::Kind::begin:
-            undone_.back().branch = state_.branches[deed.branch];
-            state_.branches.erase(deed.branch);
-            now_ = deed.before;
+        case Edit::Kind::begin:
+            undone_.back().branch = state_.branches[edit.branch];
+            state_.branches.erase(edit.branch);
+            now_ = edit.before;
             break;
-        case Deed::Kind::mark:
-            set({deed.branch, deed.event}, deed.wasThere, deed.old);
-            stand(deed.branch, deed.event);
+        case Edit::Kind::mark:
+            set({edit.branch, edit.event}, edit.wasThere, edit.old);
+            stand(edit.branch, edit.event);
             break;
-        case Deed::Kind::name:
-            state_.branches[deed.branch].name = deed.old;
-            state_.branches[deed.branch].named = deed.wasThere;
+        case Edit::Kind::name:
+            state_.branches[edit.branch].name = edit.old;
+            state_.branches[edit.branch].named = edit.wasThere;
             break;
-        case Deed::Kind::remove:
+        case Edit::Kind::remove:
             putBack();
-            now_ = deed.before;
-            state_.bookmarks = deed.bookmarks;
+            now_ = edit.before;
+            state_.bookmarks = edit.bookmarks;
             break;
-        case Deed::Kind::bringBack:
-            now_ = deed.before;
-            gone_.push_back(deed.gone.back());
-            gone_.back().branch = at(deed.branch);
-            gone_.back().branch.name = deed.gone.back().branch.name;
-            state_.branches.erase(deed.branch);
-            state_.bookmarks = deed.bookmarks;
+        case Edit::Kind::bringBack:
+            now_ = edit.before;
+            gone_.push_back(edit.gone.back());
+            gone_.back().branch = at(edit.branch);
+            gone_.back().branch.name = edit.gone.back().branch.name;
+            state_.branches.erase(edit.branch);
+            state_.bookmarks = edit.bookmarks;
             break;
-        case Deed::Kind::story:
-            change(deed.branch);
-            state_.bookmarks = deed.bookmarks;
+        case Edit::Kind::story:
+            change(edit.branch);
+            state_.bookmarks = edit.bookmarks;
         }
         return true;
     }
@@ -129,38 +129,38 @@ public:
             return false;
         const Undone last = undone_.back();
         undone_.pop_back();
-        const Deed& deed = last.deed;
+        const Edit& edit = last.edit;
         // Names have no position in the run, so the present moment does not move.
-        if (deed.kind != Deed::Kind::name && deed.kind != Deed::Kind::story)
+        if (edit.kind != Edit::Kind::name && edit.kind != Edit::Kind::story)
             now_ = last.left;
-        switch (deed.kind) {
-        case Deed::Kind::act:
-        case Deed::Kind::begin:
-            state_.branches[deed.branch] = last.branch;
+        switch (edit.kind) {
+        case Edit::Kind::act:
+        case Edit::Kind::begin:
+            state_.branches[edit.branch] = last.branch;
             break;
-        case Deed::Kind::mark:
-            set({deed.branch, deed.event}, deed.isThere, deed.now);
+        case Edit::Kind::mark:
+            set({edit.branch, edit.event}, edit.isThere, edit.now);
             break;
-        case Deed::Kind::name:
-            state_.branches[deed.branch].name = deed.now;
-            state_.branches[deed.branch].named = true;
+        case Edit::Kind::name:
+            state_.branches[edit.branch].name = edit.now;
+            state_.branches[edit.branch].named = true;
             break;
-        case Deed::Kind::remove:
-            takeOut(deed.branch);
+        case Edit::Kind::remove:
+            takeOut(edit.branch);
             gone_.back().bookmarks = last.gone.back().bookmarks;
             gone_.back().lent = last.gone.back().lent;
             state_.bookmarks = last.bookmarks;
             now_ = last.left;
             break;
-        case Deed::Kind::bringBack:
+        case Edit::Kind::bringBack:
             putBack();
             state_.bookmarks = last.bookmarks;
             break;
-        case Deed::Kind::story:
-            change(deed.branch);
+        case Edit::Kind::story:
+            change(edit.branch);
             state_.bookmarks = last.bookmarks;
         }
-        done_.push_back(deed);
+        done_.push_back(edit);
         return true;
     }
 
@@ -193,7 +193,7 @@ public:
         const Moment before = now_;
         begin(name);
         branch().named = true;
-        note({Deed::Kind::begin, now_.branch, before, {}, {}});
+        note({Edit::Kind::begin, now_.branch, before, {}, {}});
         return true;
     }
 
@@ -203,38 +203,38 @@ public:
             return true;
         if (!isFree(name))
             return false;
-        const Deed deed{Deed::Kind::name, id, {}, branch.name, name, branch.named, true};
+        const Edit edit{Edit::Kind::name, id, {}, branch.name, name, branch.named, true};
         branch.name = name;
         branch.named = true;
-        note(deed);
+        note(edit);
         return true;
     }
 
     bool remove(BranchId id) {
         if (id == kMainBranch)
             return false;
-        const Deed deed{Deed::Kind::remove, id, now_, {}, {}, false, false, 0, 0, state_.bookmarks, gone_};
+        const Edit edit{Edit::Kind::remove, id, now_, {}, {}, false, false, 0, 0, state_.bookmarks, gone_};
         takeOut(id);
-        note(deed);
+        note(edit);
         return true;
     }
 
     bool bringBack() {
         if (gone_.empty())
             return false;
-        Deed deed{Deed::Kind::bringBack, 0, now_, {}, {}, false, false, 0, 0, state_.bookmarks, gone_};
-        deed.branch = putBack();
-        switchTo(deed.branch);
-        note(deed);
+        Edit edit{Edit::Kind::bringBack, 0, now_, {}, {}, false, false, 0, 0, state_.bookmarks, gone_};
+        edit.branch = putBack();
+        switchTo(edit.branch);
+        note(edit);
         return true;
     }
 
     void makeStory(BranchId id) {
         if (id == kMainBranch)
             return;
-        const Deed deed{Deed::Kind::story, id, {}, {}, {}, false, false, 0, 0, state_.bookmarks, gone_};
+        const Edit edit{Edit::Kind::story, id, {}, {}, {}, false, false, 0, 0, state_.bookmarks, gone_};
         change(id);
-        note(deed);
+        note(edit);
     }
 
     void mark(const std::string& caption) {
@@ -250,18 +250,18 @@ public:
         const bool wasThere = old != state_.bookmarks.end();
         if (wasThere && old->second == caption)
             return;
-        const Deed deed{Deed::Kind::mark, there, {}, wasThere ? old->second : "", caption, wasThere, true, now_.events};
+        const Edit edit{Edit::Kind::mark, there, {}, wasThere ? old->second : "", caption, wasThere, true, now_.events};
         state_.bookmarks[place] = caption;
-        note(deed);
+        note(edit);
     }
 
     bool unmark() {
         const auto old = state_.bookmarks.find({now_.branch, now_.events});
         if (old == state_.bookmarks.end())
             return false;
-        const Deed deed{Deed::Kind::mark, now_.branch, {}, old->second, {}, true, false, now_.events};
+        const Edit edit{Edit::Kind::mark, now_.branch, {}, old->second, {}, true, false, now_.events};
         state_.bookmarks.erase(old);
-        note(deed);
+        note(edit);
         return true;
     }
 
@@ -288,7 +288,7 @@ public:
 
 private:
     struct Undone {
-        Deed deed;
+        Edit edit;
         Moment left;
         NaiveBranch branch;
         std::map<Place, std::string> bookmarks;
@@ -354,9 +354,9 @@ private:
             state_.bookmarks.erase(place);
     }
 
-    void note(Deed deed) {
+    void note(Edit edit) {
         undone_.clear();
-        done_.push_back(std::move(deed));
+        done_.push_back(std::move(edit));
     }
 
     void takeOut(BranchId id) {
@@ -456,7 +456,7 @@ private:
     BranchId next_ = 1;
     int event_ = 0;
     Moment now_;
-    std::vector<Deed> done_;
+    std::vector<Edit> done_;
     std::vector<Undone> undone_;
     std::vector<Gone> gone_;
 };
@@ -479,11 +479,11 @@ public:
         case 3:
         case 4:
         case 5:
-            ASSERT_EQ(timeline.undo(), model.undo());
+            ASSERT_EQ(timeline.editor().undo(), model.undo());
             break;
         case 6:
         case 7:
-            ASSERT_EQ(timeline.redo(), model.redo());
+            ASSERT_EQ(timeline.editor().redo(), model.redo());
             break;
         case 8: {
             const BranchId id = someBranch();
@@ -493,22 +493,22 @@ public:
         }
         case 9: {
             const std::string name = someName();
-            ASSERT_EQ(timeline.startBranch(name).has_value(), model.startBranch(name));
+            ASSERT_EQ(timeline.editor().startBranch(name).has_value(), model.startBranch(name));
             break;
         }
         case 10: {
             const BranchId id = someBranch();
             const std::string name = someName();
-            ASSERT_EQ(timeline.rename(id, name).has_value(), model.rename(id, name));
+            ASSERT_EQ(timeline.editor().rename(id, name).has_value(), model.rename(id, name));
             break;
         }
         case 11: {
             const BranchId id = someBranch();
-            ASSERT_EQ(timeline.remove(id).has_value(), model.remove(id));
+            ASSERT_EQ(timeline.editor().remove(id).has_value(), model.remove(id));
             break;
         }
         case 12:
-            ASSERT_EQ(timeline.bringBack(), model.bringBack());
+            ASSERT_EQ(timeline.editor().bringBack(), model.bringBack());
             break;
         case 13:
         case 14:
@@ -516,7 +516,7 @@ public:
             break;
         case 15: {
             const BranchId id = someBranch();
-            timeline.makeStory(id);
+            timeline.editor().makeMain(id);
             model.makeStory(id);
             break;
         }
@@ -539,7 +539,7 @@ public:
         ASSERT_EQ(timeline.moment(), model.moment());
         ASSERT_EQ(timeline.present().hash(), model.present().hash());
         std::vector<BranchId> ids;
-        for (const BranchInfo& info : timeline.branches()) {
+        for (const BranchInfo& info : timeline.tree().branches()) {
             const auto& expected = model.at(info.id);
             ids.push_back(info.id);
             ASSERT_EQ(info.name, expected.name);
@@ -553,16 +553,16 @@ public:
                 for (const BranchId other : ids)
                     ASSERT_TRUE(other == info.id || model.shared(other, info.id) <= info.fork);
             }
-            const auto& actions = timeline.actionsOf(info.id);
+            const auto& actions = timeline.history(info.id).actions();
             ASSERT_EQ(std::vector<PlacedAction>(actions.begin(), actions.end()), expected.actions);
         }
         ASSERT_EQ(ids, model.ids());
         std::map<std::pair<BranchId, EventIndex>, std::string> bookmarks;
-        for (const Bookmark& bookmark : timeline.bookmarks())
+        for (const Bookmark& bookmark : timeline.tree().bookmarks())
             bookmarks[{bookmark.branch, bookmark.events}] = bookmark.caption;
         ASSERT_EQ(bookmarks, model.bookmarks());
-        ASSERT_EQ(bookmarks.size(), timeline.bookmarks().size());
-        ASSERT_EQ(timeline.lastRemoved() ? *timeline.lastRemoved() : "", model.lastRemoved());
+        ASSERT_EQ(bookmarks.size(), timeline.tree().bookmarks().size());
+        ASSERT_EQ(timeline.tree().lastRemoved() ? *timeline.tree().lastRemoved() : "", model.lastRemoved());
     }
 
     Timeline timeline;
@@ -579,11 +579,11 @@ private:
 
     void mark() {
         if (random_.below(4) == 0) {
-            ASSERT_EQ(timeline.removeBookmark(timeline.branch(), timeline.moment().events), model.unmark());
+            ASSERT_EQ(timeline.editor().removeBookmark(timeline.branch(), timeline.moment().events), model.unmark());
             return;
         }
         const std::string caption = someName();
-        timeline.setCaption(caption);
+        timeline.editor().setCaption(caption);
         model.mark(caption);
     }
 
@@ -617,29 +617,29 @@ TEST(TimelineModel, AnySequenceOfMovesLeavesWhatANaiveModelHas) {
 }
 
 /// Whatever was done, undo leads back through all of it to the beginning, and redo to the end.
-TEST(TimelineModel, UndoLeadsThroughEveryDeedAndRedoBack) {
+TEST(TimelineModel, UndoLeadsThroughEveryEditAndRedoBack) {
     for (std::uint64_t seed = 100; seed < 120; ++seed) {
         SCOPED_TRACE(seed);
         Hands hands(seed, ClusterConfiguration::ofSize(3, seed));
         for (int i = 0; i < 60 && !testing::Test::HasFatalFailure(); ++i)
             hands.move();
-        while (hands.timeline.redo()) {
+        while (hands.timeline.editor().redo()) {
         }
         const std::uint64_t hash = hands.timeline.present().hash();
-        const std::vector<Bookmark> bookmarks = hands.timeline.bookmarks();
-        std::size_t deeds = 0;
-        while (hands.timeline.undo())
-            ++deeds;
-        EXPECT_TRUE(hands.timeline.actionsOf(kMainBranch).empty());
-        EXPECT_TRUE(hands.timeline.bookmarks().empty());
-        EXPECT_EQ(hands.timeline.nameOf(kMainBranch), "main");
+        const std::vector<Bookmark> bookmarks = hands.timeline.tree().bookmarks();
+        std::size_t edits = 0;
+        while (hands.timeline.editor().undo())
+            ++edits;
+        EXPECT_TRUE(hands.timeline.history(kMainBranch).actions().empty());
+        EXPECT_TRUE(hands.timeline.tree().bookmarks().empty());
+        EXPECT_EQ(hands.timeline.tree().nameOf(kMainBranch), "main");
 
-        for (; deeds > 0; --deeds)
-            ASSERT_TRUE(hands.timeline.redo());
+        for (; edits > 0; --edits)
+            ASSERT_TRUE(hands.timeline.editor().redo());
 
-        EXPECT_FALSE(hands.timeline.redo());
+        EXPECT_FALSE(hands.timeline.editor().redo());
         EXPECT_EQ(hands.timeline.present().hash(), hash);
-        EXPECT_TRUE(hands.timeline.bookmarks() == bookmarks);
+        EXPECT_TRUE(hands.timeline.tree().bookmarks() == bookmarks);
     }
 }
 

@@ -42,7 +42,7 @@ Cluster replayed(const ClusterConfiguration& configuration, const PersistentVect
 }
 
 void expectPresentIsReplay(const Timeline& timeline) {
-    Cluster expected = replayed(timeline.configuration(), timeline.actions(), timeline.moment().events);
+    Cluster expected = replayed(timeline.configuration(), timeline.history().actions(), timeline.moment().events);
     expected.advanceTo(timeline.moment().time);
     ASSERT_EQ(timeline.present().hash(), expected.hash());
     ASSERT_TRUE(timeline.present() == expected);
@@ -73,21 +73,21 @@ void move(Timeline& timeline, Generator& generator) {
         ASSERT_TRUE(timeline.act(someAction(timeline.present(), generator)).has_value());
         break;
     case 2:
-        timeline.undo();
+        timeline.editor().undo();
         break;
     case 3:
-        timeline.redo();
+        timeline.editor().redo();
         break;
     case 4: {
-        const auto branches = timeline.branches();
+        const auto branches = timeline.tree().branches();
         timeline.switchTo(branches[static_cast<std::size_t>(generator.below(branches.size()))].id);
         break;
     }
     case 5:
-        timeline.seekTime(generator.between(0, timeline.knownTime() + 300'000));
+        timeline.seekTime(generator.between(0, timeline.history().knownTime() + 300'000));
         break;
     default:
-        timeline.seek(generator.below(timeline.known() + 400));
+        timeline.seek(generator.below(timeline.history().known() + 400));
     }
 }
 
@@ -116,7 +116,7 @@ TEST(Timeline, SeeksAcrossManyKeyframesInBothDirections) {
 
         expectPresentIsReplay(timeline);
     }
-    EXPECT_EQ(timeline.known(), 30'000U);
+    EXPECT_EQ(timeline.history().known(), 30'000U);
 }
 
 TEST(Timeline, ActingWhereAFutureIsKnownStartsABranchAndKeepsTheOldFuture) {
@@ -127,9 +127,9 @@ TEST(Timeline, ActingWhereAFutureIsKnownStartsABranchAndKeepsTheOldFuture) {
 
     ASSERT_TRUE(timeline.act(action::Stop{1}).has_value());
 
-    ASSERT_EQ(timeline.branches().size(), 2U);
+    ASSERT_EQ(timeline.tree().branches().size(), 2U);
     EXPECT_NE(timeline.branch(), kMainBranch);
-    EXPECT_EQ(timeline.branchInfo(timeline.branch()).fork, 200U);
+    EXPECT_EQ(timeline.tree().branchInfo(timeline.branch()).fork, 200U);
     EXPECT_TRUE(timeline.present().findHost(1)->stopped);
     timeline.go({kMainBranch, 500, 0});
     EXPECT_TRUE(timeline.present() == oldFuture);
@@ -141,8 +141,8 @@ TEST(Timeline, ActingAtTheEndOfWhatIsKnownGoesOnInTheSameBranch) {
 
     ASSERT_TRUE(timeline.act(action::Stop{1}).has_value());
 
-    EXPECT_EQ(timeline.branches().size(), 1U);
-    EXPECT_EQ(timeline.known(), 301U);
+    EXPECT_EQ(timeline.tree().branches().size(), 1U);
+    EXPECT_EQ(timeline.history().known(), 301U);
 }
 
 TEST(Timeline, ABranchCanBeLeftAsItIsEvenAtItsEnd) {
@@ -151,9 +151,9 @@ TEST(Timeline, ABranchCanBeLeftAsItIsEvenAtItsEnd) {
 
     ASSERT_TRUE(timeline.act(action::Stop{1}, Timeline::AtEnd::branches).has_value());
 
-    ASSERT_EQ(timeline.branches().size(), 2U);
-    EXPECT_EQ(timeline.branchInfo(kMainBranch).known, 300U);
-    EXPECT_EQ(timeline.known(), 301U);
+    ASSERT_EQ(timeline.tree().branches().size(), 2U);
+    EXPECT_EQ(timeline.tree().branchInfo(kMainBranch).known, 300U);
+    EXPECT_EQ(timeline.history().known(), 301U);
 }
 
 TEST(Timeline, AnActionBetweenTwoEventsKeepsItsTime) {
@@ -164,7 +164,7 @@ TEST(Timeline, AnActionBetweenTwoEventsKeepsItsTime) {
 
     ASSERT_TRUE(record.has_value());
     EXPECT_EQ(record->time, 77'123);
-    EXPECT_EQ(timeline.actions().front().time, 77'123);
+    EXPECT_EQ(timeline.history().actions().front().time, 77'123);
 }
 
 TEST(Timeline, AnImpossibleActionChangesNothing) {
@@ -175,7 +175,7 @@ TEST(Timeline, AnImpossibleActionChangesNothing) {
     const auto record = timeline.act(action::Restart{1});
 
     ASSERT_FALSE(record.has_value());
-    EXPECT_EQ(timeline.branches().size(), 1U);
+    EXPECT_EQ(timeline.tree().branches().size(), 1U);
     EXPECT_EQ(timeline.moment().events, 20U);
 }
 
@@ -186,13 +186,13 @@ TEST(Timeline, UndoGoesToJustBeforeTheLastActionAndRedoReturnsToTheMomentLeft) {
     timeline.seek(180);
     const Moment left = timeline.moment();
 
-    ASSERT_TRUE(timeline.undo());
+    ASSERT_TRUE(timeline.editor().undo());
     EXPECT_EQ(timeline.moment().events, 100U);
     EXPECT_FALSE(timeline.present().findHost(1)->stopped);
-    ASSERT_TRUE(timeline.redo());
+    ASSERT_TRUE(timeline.editor().redo());
 
     EXPECT_EQ(timeline.moment(), left);
-    EXPECT_EQ(timeline.branches().size(), 1U) << "the branch in which nothing was done vanishes";
+    EXPECT_EQ(timeline.tree().branches().size(), 1U) << "the branch in which nothing was done vanishes";
 }
 
 TEST(Timeline, UndoAfterUndoTakesBackTheActionBefore) {
@@ -201,18 +201,18 @@ TEST(Timeline, UndoAfterUndoTakesBackTheActionBefore) {
     ASSERT_TRUE(timeline.act(action::Stop{1}).has_value());
     ASSERT_TRUE(timeline.act(action::Stop{2}).has_value());
 
-    timeline.undo();
+    timeline.editor().undo();
     EXPECT_TRUE(timeline.present().findHost(1)->stopped);
-    timeline.undo();
+    timeline.editor().undo();
     EXPECT_FALSE(timeline.present().findHost(1)->stopped);
-    EXPECT_FALSE(timeline.undo());
+    EXPECT_FALSE(timeline.editor().undo());
 
-    timeline.redo();
+    timeline.editor().redo();
     EXPECT_TRUE(timeline.present().findHost(1)->stopped);
     EXPECT_FALSE(timeline.present().findHost(2)->stopped);
-    timeline.redo();
+    timeline.editor().redo();
     EXPECT_TRUE(timeline.present().findHost(2)->stopped);
-    EXPECT_EQ(timeline.branches().size(), 1U);
+    EXPECT_EQ(timeline.tree().branches().size(), 1U);
 }
 
 TEST(Timeline, WhatUndoTookBackExistsOnlyForRedo) {
@@ -222,18 +222,18 @@ TEST(Timeline, WhatUndoTookBackExistsOnlyForRedo) {
     timeline.seek(70);
     timeline.seek(60);
     ASSERT_TRUE(timeline.act(action::Stop{3}).has_value());
-    ASSERT_EQ(timeline.branches().size(), 2U);
+    ASSERT_EQ(timeline.tree().branches().size(), 2U);
 
-    timeline.undo();
-    EXPECT_EQ(timeline.branches().size(), 1U);
-    timeline.undo();
-    EXPECT_EQ(timeline.branches().size(), 1U);
+    timeline.editor().undo();
+    EXPECT_EQ(timeline.tree().branches().size(), 1U);
+    timeline.editor().undo();
+    EXPECT_EQ(timeline.tree().branches().size(), 1U);
     EXPECT_EQ(recordingOf(timeline).branches.size(), 1U);
     EXPECT_TRUE(recordingOf(timeline).branches[0].steps.empty());
 
-    ASSERT_TRUE(timeline.redo());
-    ASSERT_TRUE(timeline.redo());
-    EXPECT_EQ(timeline.branches().size(), 2U);
+    ASSERT_TRUE(timeline.editor().redo());
+    ASSERT_TRUE(timeline.editor().redo());
+    EXPECT_EQ(timeline.tree().branches().size(), 2U);
     EXPECT_TRUE(timeline.present().findHost(3)->stopped);
 }
 
@@ -241,12 +241,12 @@ TEST(Timeline, AfterUndoAndAnotherActionOnlyThatOneIsLeft) {
     Timeline timeline(busyConfiguration(2));
     timeline.seek(50);
     ASSERT_TRUE(timeline.act(action::Stop{1}).has_value());
-    timeline.undo();
+    timeline.editor().undo();
 
     ASSERT_TRUE(timeline.act(action::Stop{2}).has_value());
 
-    EXPECT_EQ(timeline.redoable(), nullptr);
-    ASSERT_EQ(timeline.branches().size(), 1U);
+    EXPECT_EQ(timeline.undoStack().redoable(), nullptr);
+    ASSERT_EQ(timeline.tree().branches().size(), 1U);
     const Scenario recording = recordingOf(timeline);
     ASSERT_EQ(recording.branches.size(), 1U);
     EXPECT_EQ(recording.branches[0].steps.size(), 1U);
@@ -258,18 +258,18 @@ TEST(Timeline, UndoKeepsWhatWasNotUndoneInABranch) {
     ASSERT_TRUE(timeline.act(action::Stop{1}).has_value());
     timeline.seek(70);
     {
-        const Timeline::Unnoted unnoted(timeline);
-        timeline.setCaption("not undone");
+        const UndoBlocker blocker(timeline);
+        timeline.editor().setCaption("not undone");
     }
     const Scenario before = recordingOf(timeline);
 
-    timeline.undo();
+    timeline.editor().undo();
 
-    ASSERT_EQ(timeline.branches().size(), 2U);
-    EXPECT_EQ(timeline.branches()[1].name, "branch 1");
-    EXPECT_EQ(timeline.bookmarkAt({timeline.branches()[1].id, 70, 0})->caption, "not undone");
-    EXPECT_EQ(timeline.bookmarkAt({kMainBranch, 50, 0}), nullptr);
-    timeline.redo();
+    ASSERT_EQ(timeline.tree().branches().size(), 2U);
+    EXPECT_EQ(timeline.tree().branches()[1].name, "branch 1");
+    EXPECT_EQ(timeline.tree().bookmarkAt({timeline.tree().branches()[1].id, 70, 0})->caption, "not undone");
+    EXPECT_EQ(timeline.tree().bookmarkAt({kMainBranch, 50, 0}), nullptr);
+    timeline.editor().redo();
     EXPECT_TRUE(recordingOf(timeline) == before);
 }
 
@@ -288,51 +288,51 @@ TEST(Timeline, ARunWithABranchThatAnEarlierVersionKeptAfterUndoOpensWithIt) {
 
     EXPECT_EQ(run(recording, again).status, RunStatus::good);
 
-    ASSERT_EQ(again.branches().size(), 2U);
-    EXPECT_EQ(again.branches()[1].name, "undone 1");
-    EXPECT_EQ(again.undoable(), nullptr) << "what a file tells is no deed of who opened it";
+    ASSERT_EQ(again.tree().branches().size(), 2U);
+    EXPECT_EQ(again.tree().branches()[1].name, "undone 1");
+    EXPECT_EQ(again.undoStack().undoable(), nullptr) << "what a file tells is no edit of who opened it";
 }
 
 TEST(Timeline, UndoTakesBackCaptionsAndNamesInTheirOrder) {
     Timeline timeline(busyConfiguration(2));
     timeline.seek(30);
-    timeline.setCaption("one");
-    timeline.setCaption("two");
-    ASSERT_TRUE(timeline.rename(kMainBranch, "the story").has_value());
-    timeline.nameServer(1, "Ada");
+    timeline.editor().setCaption("one");
+    timeline.editor().setCaption("two");
+    ASSERT_TRUE(timeline.editor().rename(kMainBranch, "the story").has_value());
+    timeline.editor().nameServer(1, "Ada");
     timeline.seek(60);
-    ASSERT_TRUE(timeline.removeBookmark(kMainBranch, 30));
+    ASSERT_TRUE(timeline.editor().removeBookmark(kMainBranch, 30));
     EXPECT_EQ(timeline.present().nameOf(1), "Ada");
 
-    timeline.undo();
-    ASSERT_EQ(timeline.bookmarks().size(), 1U);
-    EXPECT_EQ(timeline.bookmarks()[0].caption, "two");
-    EXPECT_EQ(timeline.moment().events, 30U) << "undo goes to where the deed was done";
-    timeline.undo();
+    timeline.editor().undo();
+    ASSERT_EQ(timeline.tree().bookmarks().size(), 1U);
+    EXPECT_EQ(timeline.tree().bookmarks()[0].caption, "two");
+    EXPECT_EQ(timeline.moment().events, 30U) << "undo goes to where the edit was done";
+    timeline.editor().undo();
     EXPECT_EQ(timeline.present().nameOf(1), "S1");
-    EXPECT_EQ(timeline.stateAfter(0).nameOf(1), "S1");
-    timeline.undo();
-    EXPECT_EQ(timeline.nameOf(kMainBranch), "main");
-    timeline.undo();
-    EXPECT_EQ(timeline.bookmarks()[0].caption, "one");
-    timeline.undo();
-    EXPECT_TRUE(timeline.bookmarks().empty());
-    EXPECT_FALSE(timeline.undo());
+    EXPECT_EQ(timeline.history().stateAfter(0).nameOf(1), "S1");
+    timeline.editor().undo();
+    EXPECT_EQ(timeline.tree().nameOf(kMainBranch), "main");
+    timeline.editor().undo();
+    EXPECT_EQ(timeline.tree().bookmarks()[0].caption, "one");
+    timeline.editor().undo();
+    EXPECT_TRUE(timeline.tree().bookmarks().empty());
+    EXPECT_FALSE(timeline.editor().undo());
 
-    while (timeline.redo()) {
+    while (timeline.editor().redo()) {
     }
-    EXPECT_EQ(timeline.stateAfter(0).nameOf(1), "Ada");
-    EXPECT_TRUE(timeline.bookmarks().empty());
+    EXPECT_EQ(timeline.history().stateAfter(0).nameOf(1), "Ada");
+    EXPECT_TRUE(timeline.tree().bookmarks().empty());
 }
 
 TEST(Timeline, WhatOthersKeepIsTakenBackByThem) {
     Timeline timeline(busyConfiguration(2));
     int place = 2;
-    timeline.note({"moving S1", [&place] { place = 1; }, [&place] { place = 2; }});
+    timeline.editor().note({"moving S1", [&place] { place = 1; }, [&place] { place = 2; }});
 
-    ASSERT_TRUE(timeline.undo());
+    ASSERT_TRUE(timeline.editor().undo());
     EXPECT_EQ(place, 1);
-    ASSERT_TRUE(timeline.redo());
+    ASSERT_TRUE(timeline.editor().redo());
     EXPECT_EQ(place, 2);
 }
 
@@ -342,39 +342,39 @@ TEST(Timeline, ThePlaceWhereTheStoryWasLeftIsKnownInEveryBranch) {
     timeline.seek(120);
     const Moment left = timeline.moment();
     ASSERT_TRUE(timeline.act(action::Stop{1}).has_value());
-    EXPECT_EQ(timeline.storyLeft(), left);
+    EXPECT_EQ(timeline.lastMomentOnMain(), left);
     timeline.seek(150);
     timeline.seek(130);
     ASSERT_TRUE(timeline.act(action::Stop{2}).has_value());
 
-    EXPECT_EQ(timeline.storyLeft(), left) << "from an excursion that began in another one, too";
+    EXPECT_EQ(timeline.lastMomentOnMain(), left) << "from an excursion that began in another one, too";
 
-    timeline.go(timeline.storyLeft());
+    timeline.go(timeline.lastMomentOnMain());
     EXPECT_EQ(timeline.moment(), left);
-    EXPECT_EQ(timeline.storyLeft(), left);
+    EXPECT_EQ(timeline.lastMomentOnMain(), left);
 }
 
 TEST(Timeline, AnotherBranchCanBecomeTheStoryAndTakesItsCaptionsAlong) {
     Timeline timeline(busyConfiguration(2));
     timeline.seek(100);
-    timeline.setCaption("old end");
+    timeline.editor().setCaption("old end");
     timeline.seek(40);
-    timeline.setCaption("both");
+    timeline.editor().setCaption("both");
     timeline.seek(60);
     ASSERT_TRUE(timeline.act(action::Stop{1}).has_value());
     const BranchId other = timeline.branch();
-    timeline.setCaption("new end");
+    timeline.editor().setCaption("new end");
 
-    timeline.makeStory(other);
+    timeline.editor().makeMain(other);
 
     EXPECT_EQ(timeline.branch(), kMainBranch);
     EXPECT_TRUE(timeline.present().findHost(1)->stopped);
-    const auto captionAt = [&](const Moment& moment) { return timeline.bookmarkAt(moment)->caption; };
+    const auto captionAt = [&](const Moment& moment) { return timeline.tree().bookmarkAt(moment)->caption; };
     EXPECT_EQ(captionAt({kMainBranch, 61, 0}), "new end");
     EXPECT_EQ(captionAt({kMainBranch, 50, 0}), "both");
     EXPECT_EQ(captionAt({other, 100, 0}), "old end");
     EXPECT_EQ(captionAt({other, 50, 0}), "both");
-    timeline.undo();
+    timeline.editor().undo();
     EXPECT_EQ(timeline.branch(), other);
     EXPECT_EQ(captionAt({kMainBranch, 100, 0}), "old end");
 }
@@ -382,83 +382,83 @@ TEST(Timeline, AnotherBranchCanBecomeTheStoryAndTakesItsCaptionsAlong) {
 TEST(Timeline, ABranchCanBeNamedAndRemovedButNotTheMainOne) {
     Timeline timeline(busyConfiguration(3));
     timeline.seek(60);
-    const auto started = timeline.startBranch("without the crash");
+    const auto started = timeline.editor().startBranch("without the crash");
     ASSERT_TRUE(started.has_value());
 
-    EXPECT_FALSE(timeline.startBranch("without the crash").has_value());
-    EXPECT_FALSE(timeline.rename(*started, "").has_value());
-    EXPECT_TRUE(timeline.rename(*started, "calm").has_value());
-    EXPECT_FALSE(timeline.remove(kMainBranch).has_value());
-    ASSERT_TRUE(timeline.remove(*started).has_value());
+    EXPECT_FALSE(timeline.editor().startBranch("without the crash").has_value());
+    EXPECT_FALSE(timeline.editor().rename(*started, "").has_value());
+    EXPECT_TRUE(timeline.editor().rename(*started, "calm").has_value());
+    EXPECT_FALSE(timeline.editor().remove(kMainBranch).has_value());
+    ASSERT_TRUE(timeline.editor().remove(*started).has_value());
 
     EXPECT_EQ(timeline.branch(), kMainBranch);
-    EXPECT_EQ(timeline.branches().size(), 1U);
+    EXPECT_EQ(timeline.tree().branches().size(), 1U);
 }
 
 TEST(Timeline, RemovingABranchKeepsThoseThatGrewFromIt) {
     Timeline timeline(busyConfiguration(3));
     timeline.seek(60);
-    const BranchId first = *timeline.startBranch("first");
+    const BranchId first = *timeline.editor().startBranch("first");
     timeline.seek(150);
-    const BranchId second = *timeline.startBranch("second");
+    const BranchId second = *timeline.editor().startBranch("second");
     timeline.seek(200);
     const Cluster before = timeline.present();
 
-    ASSERT_TRUE(timeline.remove(first).has_value());
+    ASSERT_TRUE(timeline.editor().remove(first).has_value());
 
     timeline.seek(10);
     timeline.seek(200);
     EXPECT_EQ(timeline.branch(), second);
     EXPECT_TRUE(timeline.present() == before);
-    EXPECT_EQ(timeline.branchInfo(second).parent, kMainBranch);
-    EXPECT_EQ(timeline.branchInfo(second).fork, 60U);
+    EXPECT_EQ(timeline.tree().branchInfo(second).parent, kMainBranch);
+    EXPECT_EQ(timeline.tree().branchInfo(second).fork, 60U);
 }
 
 TEST(Timeline, RemovingABranchTakesNoCaptionFromThoseThatGrewFromIt) {
     Timeline timeline(busyConfiguration(3));
     timeline.seek(60);
-    const BranchId first = *timeline.startBranch("first");
+    const BranchId first = *timeline.editor().startBranch("first");
     timeline.seek(100);
-    timeline.setCaption("shared");
+    timeline.editor().setCaption("shared");
     timeline.seek(150);
-    const BranchId second = *timeline.startBranch("second");
+    const BranchId second = *timeline.editor().startBranch("second");
     timeline.switchTo(first);
     timeline.seek(200);
-    timeline.setCaption("only in the first");
+    timeline.editor().setCaption("only in the first");
 
-    ASSERT_TRUE(timeline.remove(first).has_value());
+    ASSERT_TRUE(timeline.editor().remove(first).has_value());
 
-    ASSERT_EQ(timeline.bookmarks().size(), 1U);
-    ASSERT_NE(timeline.bookmarkAt({second, 150, 0}), nullptr);
-    EXPECT_EQ(timeline.bookmarkAt({second, 150, 0})->caption, "shared");
-    ASSERT_TRUE(timeline.bringBack());
-    EXPECT_EQ(timeline.bookmarkAt({first, 150, 0})->caption, "shared");
-    EXPECT_EQ(timeline.bookmarkAt({first, 200, 0})->caption, "only in the first");
+    ASSERT_EQ(timeline.tree().bookmarks().size(), 1U);
+    ASSERT_NE(timeline.tree().bookmarkAt({second, 150, 0}), nullptr);
+    EXPECT_EQ(timeline.tree().bookmarkAt({second, 150, 0})->caption, "shared");
+    ASSERT_TRUE(timeline.editor().bringBack());
+    EXPECT_EQ(timeline.tree().bookmarkAt({first, 150, 0})->caption, "shared");
+    EXPECT_EQ(timeline.tree().bookmarkAt({first, 200, 0})->caption, "only in the first");
 }
 
 TEST(Timeline, ARemovedBranchComesBackWithItsBookmarks) {
     Timeline timeline(busyConfiguration(3));
     timeline.seek(60);
-    const BranchId branch = *timeline.startBranch("calm");
+    const BranchId branch = *timeline.editor().startBranch("calm");
     ASSERT_TRUE(timeline.act(action::Stop{1}).has_value());
-    timeline.setBookmark({branch, 61, "S1 is stopped"});
+    timeline.editor().setBookmark({branch, 61, "S1 is stopped"});
     timeline.seek(200);
     const Cluster before = timeline.present();
-    ASSERT_TRUE(timeline.remove(branch).has_value());
-    ASSERT_NE(timeline.lastRemoved(), nullptr);
-    EXPECT_EQ(*timeline.lastRemoved(), "calm");
-    EXPECT_TRUE(timeline.bookmarks().empty());
-    ASSERT_TRUE(timeline.startBranch("calm").has_value());
+    ASSERT_TRUE(timeline.editor().remove(branch).has_value());
+    ASSERT_NE(timeline.tree().lastRemoved(), nullptr);
+    EXPECT_EQ(*timeline.tree().lastRemoved(), "calm");
+    EXPECT_TRUE(timeline.tree().bookmarks().empty());
+    ASSERT_TRUE(timeline.editor().startBranch("calm").has_value());
 
-    ASSERT_TRUE(timeline.bringBack());
+    ASSERT_TRUE(timeline.editor().bringBack());
 
     EXPECT_EQ(timeline.branch(), branch);
-    EXPECT_EQ(timeline.branchInfo(branch).name, "branch 1") << "its own name is taken";
-    EXPECT_EQ(timeline.bookmarks().size(), 1U);
+    EXPECT_EQ(timeline.tree().branchInfo(branch).name, "branch 1") << "its own name is taken";
+    EXPECT_EQ(timeline.tree().bookmarks().size(), 1U);
     timeline.seek(200);
     EXPECT_TRUE(timeline.present() == before);
-    EXPECT_EQ(timeline.lastRemoved(), nullptr);
-    EXPECT_FALSE(timeline.bringBack());
+    EXPECT_EQ(timeline.tree().lastRemoved(), nullptr);
+    EXPECT_FALSE(timeline.editor().bringBack());
 }
 
 TEST(Timeline, EventsOfABranchThatIsNotShownAreToldInFull) {
@@ -469,12 +469,12 @@ TEST(Timeline, EventsOfABranchThatIsNotShownAreToldInFull) {
     const BranchId other = timeline.branch();
     timeline.switchTo(kMainBranch);
 
-    Timeline::Visit visit = timeline.visit();
-    const Event event = timeline.eventOf(visit, other, 120);
+    TimelineCursor cursor(timeline);
+    const Event event = cursor.event(other, 120);
 
     EXPECT_TRUE(event.action.has_value());
-    EXPECT_EQ(event.record, timeline.recordOf(other, 120));
-    EXPECT_TRUE(visit.cluster.findHost(1)->stopped);
+    EXPECT_EQ(event.record, timeline.history(other).record(120));
+    EXPECT_TRUE(cursor.cluster().findHost(1)->stopped);
     EXPECT_EQ(timeline.branch(), kMainBranch);
 }
 
@@ -489,18 +489,18 @@ TEST(Timeline, AnotherBranchIsVisitedAtTheSameTimeAndComputedUpToIt) {
     Cluster wanted = timeline.present();
     timeline.switchTo(kMainBranch);
 
-    Timeline::Visit visit = timeline.visit();
+    TimelineCursor cursor(timeline);
     for (Time at = time / 2; at < time; at += time / 50) {
-        timeline.moveTo(visit, other, at);
-        EXPECT_LE(visit.cluster.now(), at);
+        cursor.seekTime(other, at);
+        EXPECT_LE(cursor.cluster().now(), at);
         EXPECT_GT(timeline.nextTimeOf(other, at), at);
-        EXPECT_LE(timeline.previousTimeOf(other, at), at);
+        EXPECT_LE(timeline.history(other).previousTime(at), at);
     }
-    timeline.moveTo(visit, other, time);
+    cursor.seekTime(other, time);
 
-    EXPECT_TRUE(visit.cluster == wanted);
+    EXPECT_TRUE(cursor.cluster() == wanted);
     EXPECT_TRUE(timeline.extendTo(other, time + 100'000, Timeline::kNoLimit));
-    EXPECT_GT(timeline.branchInfo(other).known, 400U);
+    EXPECT_GT(timeline.tree().branchInfo(other).known, 400U);
     EXPECT_EQ(timeline.branch(), kMainBranch) << "the present stays where it is";
 }
 
@@ -533,9 +533,9 @@ TEST(Timeline, ComparingBranchesFindsTheFirstEventInWhichTheyDiffer) {
     const BranchId other = timeline.branch();
     timeline.seek(300);
 
-    EXPECT_EQ(timeline.firstDifference(kMainBranch, other), EventIndex{120});
-    EXPECT_EQ(timeline.firstDifference(other, kMainBranch), EventIndex{120});
-    EXPECT_EQ(timeline.firstDifference(other, other), std::nullopt);
+    EXPECT_EQ(timeline.tree().firstDifference(kMainBranch, other), EventIndex{120});
+    EXPECT_EQ(timeline.tree().firstDifference(other, kMainBranch), EventIndex{120});
+    EXPECT_EQ(timeline.tree().firstDifference(other, other), std::nullopt);
 }
 
 TEST(Timeline, FullEventsAgreeWithTheirRecords) {
@@ -545,7 +545,7 @@ TEST(Timeline, FullEventsAgreeWithTheirRecords) {
     timeline.seek(800);
 
     for (const EventIndex index : {EventIndex{799}, EventIndex{0}, EventIndex{400}, EventIndex{401}, EventIndex{17}})
-        EXPECT_EQ(timeline.event(index).record, timeline.record(index));
+        EXPECT_EQ(timeline.event(index).record, timeline.history().record(index));
     EXPECT_TRUE(timeline.event(400).action.has_value());
 }
 
@@ -555,18 +555,18 @@ TEST(Timeline, EventsAreFoundByTimeAndByMark) {
 
     const auto leader = timeline.next(0, {mark::kLeader});
     ASSERT_TRUE(leader.has_value());
-    const Time time = timeline.record(*leader).time;
-    EXPECT_EQ(timeline.previous(*leader + 1, {mark::kLeader}), leader);
+    const Time time = timeline.history().record(*leader).time;
+    EXPECT_EQ(timeline.history().previous(*leader + 1, {mark::kLeader}), leader);
     constexpr std::uint16_t kDeliveries = kindBit(EventKind::deliver);
     const auto delivery = timeline.next(*leader + 1, {0, kDeliveries});
     ASSERT_TRUE(delivery.has_value());
-    EXPECT_EQ(timeline.record(*delivery).kind, EventKind::deliver);
+    EXPECT_EQ(timeline.history().record(*delivery).kind, EventKind::deliver);
     for (EventIndex i = *leader + 1; i < *delivery; ++i)
-        EXPECT_NE(timeline.record(i).kind, EventKind::deliver);
-    const EventIndex until = timeline.eventsAt(time);
+        EXPECT_NE(timeline.history().record(i).kind, EventKind::deliver);
+    const EventIndex until = timeline.history().eventsAt(time);
     EXPECT_GT(until, *leader);
-    EXPECT_LE(timeline.record(until - 1).time, time);
-    EXPECT_GT(timeline.record(until).time, time);
+    EXPECT_LE(timeline.history().record(until - 1).time, time);
+    EXPECT_GT(timeline.history().record(until).time, time);
 }
 
 TEST(Timeline, ASearchInVainLeavesNothingBehind) {
@@ -575,42 +575,43 @@ TEST(Timeline, ASearchInVainLeavesNothingBehind) {
 
     EXPECT_EQ(timeline.next(200, {mark::kAnswer}, 5'000), std::nullopt);
 
-    EXPECT_EQ(timeline.known(), 200U);
+    EXPECT_EQ(timeline.history().known(), 200U);
     const auto later = timeline.next(1'000, {mark::kInteresting | mark::kStop, 0xffff}, 5'000);
     EXPECT_EQ(later, EventIndex{1'000});
-    EXPECT_EQ(timeline.known(), 1'001U);
+    EXPECT_EQ(timeline.history().known(), 1'001U);
 }
 
 TEST(Timeline, TheBookmarkShownIsTheLastThatTheBranchHasReached) {
     Timeline timeline(busyConfiguration(5));
     timeline.seek(300);
-    timeline.setBookmark({kMainBranch, 100, "S1 leads"});
-    timeline.setBookmark({kMainBranch, 250, "S1 stops"});
+    timeline.editor().setBookmark({kMainBranch, 100, "S1 leads"});
+    timeline.editor().setBookmark({kMainBranch, 250, "S1 stops"});
     timeline.seek(200);
     ASSERT_TRUE(timeline.act(action::Stop{1}).has_value());
 
-    ASSERT_NE(timeline.bookmarkAt(timeline.moment()), nullptr);
-    EXPECT_EQ(timeline.bookmarkAt(timeline.moment())->caption, "S1 leads");
-    EXPECT_EQ(timeline.bookmarkAt({kMainBranch, 99, 0}), nullptr);
-    EXPECT_EQ(timeline.bookmarkAt({kMainBranch, 300, 0})->caption, "S1 stops");
+    ASSERT_NE(timeline.tree().bookmarkAt(timeline.moment()), nullptr);
+    EXPECT_EQ(timeline.tree().bookmarkAt(timeline.moment())->caption, "S1 leads");
+    EXPECT_EQ(timeline.tree().bookmarkAt({kMainBranch, 99, 0}), nullptr);
+    EXPECT_EQ(timeline.tree().bookmarkAt({kMainBranch, 300, 0})->caption, "S1 stops");
     timeline.seek(260);
-    EXPECT_EQ(timeline.bookmarkAt(timeline.moment())->caption, "S1 leads") << "the other one is not in this branch";
+    EXPECT_EQ(timeline.tree().bookmarkAt(timeline.moment())->caption, "S1 leads")
+        << "the other one is not in this branch";
 }
 
 TEST(Timeline, AVisitFindsItsWayInARunThatHasTakenThePlaceOfItsOwn) {
     Timeline timeline(busyConfiguration(5));
     timeline.seek(300);
-    Timeline::Visit visit = timeline.visit();
-    const Course before = timeline.course();
-    timeline.move(visit, kMainBranch, 200);
+    TimelineCursor cursor(timeline);
+    const BranchVersion before = timeline.version();
+    cursor.seek(kMainBranch, 200);
 
     timeline = Timeline(busyConfiguration(6));
     timeline.seek(400);
 
-    EXPECT_NE(timeline.course(), before) << "both are the main branch, but of different runs";
+    EXPECT_NE(timeline.version(), before) << "both are the main branch, but of different runs";
     EXPECT_FALSE(timeline.has(before));
-    timeline.move(visit, kMainBranch, 250, timeline.record(249).time);
-    EXPECT_TRUE(visit.cluster == timeline.stateAfter(250));
+    cursor.seek(kMainBranch, 250, timeline.history().record(249).time);
+    EXPECT_TRUE(cursor.cluster() == timeline.history().stateAfter(250));
 }
 
 TEST(Timeline, WhatWasReadOfABranchIsReadAgainFromTheUndoneActionOn) {
@@ -618,13 +619,13 @@ TEST(Timeline, WhatWasReadOfABranchIsReadAgainFromTheUndoneActionOn) {
     timeline.seek(50);
     ASSERT_TRUE(timeline.act(action::Stop{1}).has_value());
     timeline.seek(80);
-    const Course before = timeline.course();
+    const BranchVersion before = timeline.version();
     EXPECT_EQ(timeline.sharedWith(before), 80U);
 
-    timeline.undo();
+    timeline.editor().undo();
     timeline.seek(90);
 
-    EXPECT_NE(timeline.course(), before);
+    EXPECT_NE(timeline.version(), before);
     EXPECT_TRUE(timeline.has(before)) << "it is still the same branch";
     EXPECT_EQ(timeline.sharedWith(before), 50U);
     expectPresentIsReplay(timeline);

@@ -65,13 +65,13 @@ TEST(Course, EveryGoalHasAHintAndEndsWithOneSentence) {
 /// How many servers crash, come back or are elected between two moments, and how often the network is cut.
 static std::size_t newThings(const Timeline& timeline, EventIndex from, EventIndex to) {
     std::size_t count = 0;
-    for (const PlacedAction& placed : timeline.actions()) {
+    for (const PlacedAction& placed : timeline.history().actions()) {
         if (placed.event >= from && placed.event < to)
             count += placed.action.is<action::Stop, action::Restart, action::Partition, action::Cut>() ? 1 : 0;
     }
-    ServerId leader = timeline.stateAfter(from).leader();
+    ServerId leader = timeline.history().stateAfter(from).leader();
     for (EventIndex event = from + 1; event <= to; ++event) {
-        const ServerId now = timeline.stateAfter(event).leader();
+        const ServerId now = timeline.history().stateAfter(event).leader();
         count += now != 0 && now != leader ? 1 : 0;
         leader = now;
     }

@@ -29,7 +29,7 @@ protected:
     void wait(Time time) {
         timeline_.seekTime(timeline_.present().now() + time);
         while (time == 0 && timeline_.present().leader() == 0)
-            timeline_.seek(timeline_.known() + 1);
+            timeline_.seek(timeline_.history().known() + 1);
     }
     [[nodiscard]] std::string valueOf(const char* expression) const {
         const RunFacts facts(timeline_, since_, timeline_.present().eventCount());

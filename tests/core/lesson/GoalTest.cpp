@@ -72,7 +72,7 @@ public:
         , timeline_(guide_.part().scenario->cluster) {
         run(*guide_.part().scenario, timeline_);
         timeline_.go({kMainBranch, guide_.place(), 0});
-        EXPECT_TRUE(timeline_.startBranch("mine"));
+        EXPECT_TRUE(timeline_.editor().startBranch("mine"));
     }
 
     void take(const Way& way) {
@@ -163,10 +163,10 @@ TEST(Goals, AreSetInARunThatDoesNotShowTheirSolution) {
         Timeline shown(part.shown->cluster);
         run(*part.scenario, whole);
         run(*part.shown, shown);
-        shown.seek(std::max(at, shown.known()));
+        shown.seek(std::max(at, shown.history().known()));
 
-        EXPECT_EQ(firstActionFrom(shown.actions(), at), shown.actions().end()) << lesson;
-        EXPECT_EQ(shown.stateAfter(at).hash(), whole.stateAfter(at).hash()) << lesson;
+        EXPECT_EQ(firstActionFrom(shown.history().actions(), at), shown.history().actions().end()) << lesson;
+        EXPECT_EQ(shown.history().stateAfter(at).hash(), whole.history().stateAfter(at).hash()) << lesson;
     }
 }
 

@@ -28,9 +28,9 @@ public:
         , found_(found)
         , timeline_(played.scenario->cluster) {
         run(*played.scenario, timeline_, raft::WhenRefuted::keepRunning);
-        timeline_.go({raft::kMainBranch, timeline_.knownOf(raft::kMainBranch), 0});
+        timeline_.go({raft::kMainBranch, timeline_.history(raft::kMainBranch).known(), 0});
         for (std::size_t i = 0; i < said.steps.size(); ++i)
-            timeline_.seek(std::max(timeline_.known(), shownBy(i)));
+            timeline_.seek(std::max(timeline_.history().known(), shownBy(i)));
     }
 
     void read() {
@@ -55,7 +55,7 @@ private:
         for (const raft::Highlight& each : step.highlights) {
             if (each.kind == raft::Highlight::Kind::entry)
                 meant_.entry = {"", each.index,
-                                timeline_.stateAfter(at).server(each.from).persistent.log.termAt(each.index)};
+                                timeline_.history().stateAfter(at).server(each.from).persistent.log.termAt(each.index)};
         }
         meant_.entry = note(place, text.before, {timeline_, at, at, at, shownBy(i)}, meant_).entry;
         if (const auto* sent = step.action ? step.action->as<raft::action::Submit>() : nullptr)
@@ -83,7 +83,7 @@ private:
     /// "It" initially means the server in the answer, or else the first one that the question mentions.
     [[nodiscard]] Meant meantBy(const Question& question, const raft::PlayedQuestion& played,
                                 const raft::Choice& choice) const {
-        const Cluster now = timeline_.stateAfter(played.shown);
+        const Cluster now = timeline_.history().stateAfter(played.shown);
         const bool isServer = question.kind == raft::QuestionKind::server;
         std::string names = isServer && choice.values.empty() ? "S" + raft::valueText(played.answer) : choice.label;
         for (const std::string& value : choice.values)

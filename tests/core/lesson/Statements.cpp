@@ -42,7 +42,7 @@ class Reader {
 public:
     Reader(const Spoken& moments, const Meant& meant)
         : moments_(moments)
-        , now_(moments.timeline.stateAfter(moments.now))
+        , now_(moments.timeline.history().stateAfter(moments.now))
         , patterns_(Patterns::of(now_))
         , entry_(meant.entry) {
         subject_.servers = meant.servers;
@@ -368,7 +368,7 @@ private:
         const bool isEvent = form.lasting == Lasting::event;
         const std::string rest = match.suffix().str().substr(0, 5);
         if (tense_ == Tense::future || rest == " then" || rest == " next")
-            return {moments_.now, moments_.timeline.known()};
+            return {moments_.now, moments_.timeline.history().known()};
         if (tense_ == Tense::perfect)
             return {isEvent ? 0 : moments_.since, moments_.now};
         if (tense_ == Tense::past || isPast(match.str()))
@@ -405,17 +405,17 @@ private:
                               const std::pair<EventIndex, EventIndex>& range, bool isOfServers) const {
         ServerSet ever;
         bool isOnce = false;
-        raft::Timeline::Visit visit = moments_.timeline.visit();
+        raft::TimelineCursor cursor(moments_.timeline);
         for (EventIndex event = range.first; event <= range.second; ++event) {
-            moments_.timeline.move(visit, moments_.timeline.branch(), event);
+            cursor.seek(moments_.timeline.branch(), event);
             if (!isOfServers) {
-                isOnce =
-                    isOnce || form.isTrue({visit.cluster, nullptr, subject_.servers, before_, words, number, entry_});
+                isOnce = isOnce ||
+                         form.isTrue({cursor.cluster(), nullptr, subject_.servers, before_, words, number, entry_});
                 continue;
             }
             ServerSet who;
-            for (const raft::Host& host : visit.cluster.hosts()) {
-                if (form.isTrue({visit.cluster, &host, subject_.servers, before_, words, number, entry_}))
+            for (const raft::Host& host : cursor.cluster().hosts()) {
+                if (form.isTrue({cursor.cluster(), &host, subject_.servers, before_, words, number, entry_}))
                     who.insert(host.id());
             }
             ever = ever.united(who);

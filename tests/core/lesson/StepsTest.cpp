@@ -40,8 +40,9 @@ Timeline runOf(const PlayedPart& part) {
 int newsBetween(const Timeline& timeline, EventIndex from, EventIndex to) {
     unsigned marks = 0;
     for (EventIndex event = from; event < to; ++event)
-        marks |= timeline.record(event).marks;
-    const bool hasJoined = timeline.stateAfter(from).hosts().size() != timeline.stateAfter(to).hosts().size();
+        marks |= timeline.history().record(event).marks;
+    const bool hasJoined =
+        timeline.history().stateAfter(from).hosts().size() != timeline.history().stateAfter(to).hosts().size();
     return std::popcount(marks & (mark::kLeader | mark::kStop)) + (hasJoined ? 1 : 0);
 }
 
@@ -99,7 +100,7 @@ TEST(Steps, StateTheRuleOfReadsWhileTheRequestIsInSight) {
 
     EXPECT_NE(asking->text.find("a majority must confirm"), std::string::npos) << asking->text;
     const EventIndex at = played.parts[0].steps[static_cast<std::size_t>(asking - steps.begin())].at;
-    const Cluster cluster = runOf(played.parts[0]).stateAfter(at);
+    const Cluster cluster = runOf(played.parts[0]).history().stateAfter(at);
     EXPECT_TRUE(std::any_of(cluster.inFlight().begin(), cluster.inFlight().end(), [](const InFlight& flight) {
         return std::holds_alternative<ClientRequest>(flight.message->body);
     }));

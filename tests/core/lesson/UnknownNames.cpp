@@ -64,10 +64,11 @@ std::string unknownNameIn(const std::string& text, const Spoken& moments) {
     static const std::regex later("\\b(?:will|about to|sends|sent|appends|then|[Nn]ext|[Ss]oon|arrives?)\\b");
     static const std::regex unreal("\\b(?:would|could|If|Had)\\b|\\?$");
     static const std::regex commands("`(set [^`]+)`");
-    const Cluster before = moments.timeline.stateAfter(std::min(moments.begun, moments.since));
-    const Cluster soon = moments.timeline.stateAfter(std::max(moments.now, moments.soon));
+    const Cluster before = moments.timeline.history().stateAfter(std::min(moments.begun, moments.since));
+    const Cluster soon = moments.timeline.history().stateAfter(std::max(moments.now, moments.soon));
     for (const std::string& sentence : grammar::sentencesOf(text)) {
-        const Cluster after = std::regex_search(sentence, later) ? soon : moments.timeline.stateAfter(moments.now);
+        const Cluster after =
+            std::regex_search(sentence, later) ? soon : moments.timeline.history().stateAfter(moments.now);
         raft::Event event;
         event.sent = after.inFlight();
         // Hypothetical sentences can name any terms and indexes.

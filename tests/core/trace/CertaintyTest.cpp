@@ -226,7 +226,7 @@ TEST(Certainty, EveryStyleShowsEveryLeader) {
             tests::StudentLog log(style, seed);
             std::string leaders;
             Cluster after = timeline.present();
-            for (EventIndex i = 0; i < timeline.known(); ++i) {
+            for (EventIndex i = 0; i < timeline.history().known(); ++i) {
                 const Event event = timeline.event(i, &after);
                 log.add(event, after);
                 if ((event.record.marks & mark::kLeader) != 0)

@@ -130,7 +130,7 @@ TEST(ClientLogs, AreNotHeldAgainstServersThatGoOnFromThem) {
     timeline.seekTime(timeline.present().now() + 1'000'000);
     timeline.conclude();
     EXPECT_EQ(timeline.present().requests().size(), 3U);
-    EXPECT_TRUE(timeline.safety().violations().empty());
+    EXPECT_TRUE(timeline.history().safety().violations().empty());
 }
 
 // A log can have more clients than the stage.
@@ -140,7 +140,7 @@ TEST(ClientLogs, KeepTheLinesOfClientsWithoutARoom) {
         log += "{:process " + std::to_string(i) + ", :type :invoke, :f :read, :value nil}\n";
     const auto timeline = judged(log).first;
     EXPECT_EQ(timeline.present().clients().size(), kMaximumClients);
-    EXPECT_EQ(timeline.known(), kMaximumClients + 1U);
+    EXPECT_EQ(timeline.history().known(), kMaximumClients + 1U);
 }
 
 } // namespace

@@ -22,9 +22,9 @@ namespace {
 
 Expected<std::string> etcdTraceOf(const Timeline& timeline) {
     EtcdTrace trace;
-    Cluster after = timeline.stateAfter(0);
+    Cluster after = timeline.history().stateAfter(0);
     auto text = trace.head(after);
-    for (EventIndex event = 0; text && event < timeline.known(); ++event) {
+    for (EventIndex event = 0; text && event < timeline.history().known(); ++event) {
         const Event told = timeline.event(event, &after);
         const auto lines = trace.lines(told, after);
         if (!lines)

@@ -82,8 +82,8 @@ TEST(JsonLine, ReadsWhatTheReaderOfFilesReads) {
             JsonLine line;
             std::string_view rest = text;
             const bool isWhole = line.take(rest) && line.object().text.size() == text.size();
-            std::vector<Error> twice;
-            const auto tree = readJson(text, twice);
+            std::vector<Error> duplicateKeys;
+            const auto tree = readJson(text, duplicateKeys);
             ASSERT_EQ(isWhole, tree.has_value()) << text;
             EXPECT_TRUE(!isWhole || line.object().json() == *tree) << text;
         }

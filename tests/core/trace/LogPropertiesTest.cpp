@@ -105,7 +105,7 @@ TEST(LogProperties, TheWindowShowsTheLogsThatWereSaidThoughStepsHoldOnlyWhatIsNe
     std::optional<Timeline> timeline;
     judge(content->runs.front(), {}, &timeline);
 
-    EXPECT_EQ(*saidOf(timeline->actions(), 1)->log, (LogEnding{2, {{3, {}}, {3, {}}}}));
+    EXPECT_EQ(*saidOf(timeline->history().actions(), 1)->log, (LogEnding{2, {{3, {}}, {3, {}}}}));
     EXPECT_TRUE(
         (LogEnding{0, {{1, {}}, {1, {}}, {3, {}}, {3, {}}}}.agreesWith(timeline->present().server(1).persistent.log)));
 }
@@ -142,7 +142,7 @@ TEST(LogProperties, TheLineOfTheManualShowsWhateverAMistakeBreaks) {
             cluster.defects.insert(defect);
             Timeline timeline(cluster);
             timeline.seekTime(4'000'000);
-            const auto violations = timeline.safety().firstViolations(timeline.known());
+            const auto violations = timeline.history().safety().firstViolations(timeline.history().known());
             if (violations.empty() || violations.front().property == Property::linearizability)
                 continue;
             ++broken;

@@ -40,8 +40,8 @@ Timeline eventful(std::uint64_t seed) {
 std::string logOf(const Timeline& timeline, LogStyle style) {
     LogWriter writer(style);
     std::string text = writer.head();
-    Cluster after = timeline.stateAfter(0);
-    for (EventIndex event = 0; event < timeline.known(); ++event) {
+    Cluster after = timeline.history().stateAfter(0);
+    for (EventIndex event = 0; event < timeline.history().known(); ++event) {
         const Event told = timeline.event(event, &after);
         text += writer.lines(told, after);
     }
@@ -50,8 +50,8 @@ std::string logOf(const Timeline& timeline, LogStyle style) {
 
 std::set<std::pair<ServerId, Term>> leadersOf(const Timeline& timeline) {
     std::set<std::pair<ServerId, Term>> leaders;
-    for (EventIndex events = 1; events <= timeline.known(); ++events) {
-        const Cluster cluster = timeline.stateAfter(events);
+    for (EventIndex events = 1; events <= timeline.history().known(); ++events) {
+        const Cluster cluster = timeline.history().stateAfter(events);
         for (const Host& host : cluster.hosts()) {
             const ServerState& state = host.server.state();
             if (!host.stopped && state.role == Role::leader)

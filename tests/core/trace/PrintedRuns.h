@@ -15,7 +15,7 @@ namespace tests {
 inline std::string printedEvents(const raft::Timeline& timeline) {
     std::string lines;
     raft::Cluster after = timeline.present();
-    for (raft::EventIndex i = 0; i < timeline.known(); ++i)
+    for (raft::EventIndex i = 0; i < timeline.history().known(); ++i)
         lines += raft::eventJson(timeline.event(i, &after), after) + "\n";
     return lines;
 }
@@ -25,7 +25,7 @@ inline std::string printedEvents(const raft::Timeline& timeline) {
 inline std::string printedStates(const raft::Timeline& timeline) {
     std::string lines;
     raft::Cluster after = timeline.present();
-    for (raft::EventIndex i = 0; i < timeline.known(); ++i) {
+    for (raft::EventIndex i = 0; i < timeline.history().known(); ++i) {
         const raft::Event event = timeline.event(i, &after);
         const raft::Host* host = after.findHost(event.record.server);
         if (!host || host->stopped)

@@ -58,13 +58,15 @@ Timeline guestsOf(const Timeline& original) {
     EXPECT_TRUE(run) << run.error().message();
     Timeline guests(run->trace.cluster);
     guests.setNextAction(stepsOf(std::make_shared<Trace>(run->trace)));
-    guests.seek(original.known());
-    EXPECT_EQ(guests.known(), original.known());
+    guests.seek(original.history().known());
+    EXPECT_EQ(guests.history().known(), original.history().known());
     return guests;
 }
 
 /// Messages still in flight when the lines end were never logged as sent.
-EventIndex endOf(const Timeline& original) { return original.eventsAt(original.knownTime() - 20'000); }
+EventIndex endOf(const Timeline& original) {
+    return original.history().eventsAt(original.history().knownTime() - 20'000);
+}
 
 constexpr std::uint64_t kSeeds = tests::runsHere(12);
 
@@ -85,8 +87,8 @@ TEST(Road, TellsWhatIsPrintedOfARunAsTheRunItself) {
             EXPECT_EQ(explainBriefly(seen, afterGuests).english(), explainBriefly(event, after).english()) << i;
             expectSameServers(after, afterGuests, i);
         }
-        EXPECT_EQ(guests.safety().committedHash(), original.safety().committedHash());
-        EXPECT_TRUE(guests.safety().holds());
+        EXPECT_EQ(guests.history().safety().committedHash(), original.history().safety().committedHash());
+        EXPECT_TRUE(guests.history().safety().holds());
     }
 }
 
@@ -96,9 +98,9 @@ TEST(Road, HoldsForRunsWithClientsThatSendMessages) {
         const Timeline original = someRun(seed, presetAt(1), 3);
         const Timeline guests = guestsOf(original);
         for (EventIndex i = 1; i < endOf(original) && !testing::Test::HasFailure(); i += 7)
-            expectSameServers(original.stateAfter(i), guests.stateAfter(i), i);
-        EXPECT_EQ(guests.safety().committedIndex(), original.safety().committedIndex());
-        EXPECT_TRUE(guests.safety().holds());
+            expectSameServers(original.history().stateAfter(i), guests.history().stateAfter(i), i);
+        EXPECT_EQ(guests.history().safety().committedIndex(), original.history().safety().committedIndex());
+        EXPECT_TRUE(guests.history().safety().holds());
     }
 }
 
@@ -109,9 +111,9 @@ TEST(Road, FindsInWhatIsPrintedWhatABrokenRunBreaks) {
     broken.load.rate = 30;
     broken.weather = {.crashes = 200, .cuts = 400, .losses = 0, .pauses = 0, .repair = 300'000};
     Timeline original(broken);
-    while (original.safety().holds() && original.knownTime() < 60'000'000)
-        original.seek(original.known() + 100);
-    ASSERT_FALSE(original.safety().holds());
+    while (original.history().safety().holds() && original.history().knownTime() < 60'000'000)
+        original.seek(original.history().known() + 100);
+    ASSERT_FALSE(original.history().safety().holds());
     // The reader of the lines does not know that a rule is left out.
     ClusterConfiguration correct = broken;
     correct.defects = {};
@@ -119,19 +121,20 @@ TEST(Road, FindsInWhatIsPrintedWhatABrokenRunBreaks) {
     ASSERT_TRUE(run) << run.error().message();
     Timeline guests(run->trace.cluster);
     guests.setNextAction(stepsOf(std::make_shared<Trace>(run->trace)));
-    guests.seek(original.known());
+    guests.seek(original.history().known());
 
-    ASSERT_FALSE(guests.safety().holds());
-    EXPECT_EQ(guests.safety().violations()[0].property, original.safety().violations()[0].property);
-    EXPECT_EQ(guests.safety().violations()[0].event, original.safety().violations()[0].event);
-    EXPECT_EQ(guests.safety().violations()[0].text.english(), original.safety().violations()[0].text.english());
+    ASSERT_FALSE(guests.history().safety().holds());
+    EXPECT_EQ(guests.history().safety().violations()[0].property, original.history().safety().violations()[0].property);
+    EXPECT_EQ(guests.history().safety().violations()[0].event, original.history().safety().violations()[0].event);
+    EXPECT_EQ(guests.history().safety().violations()[0].text.english(),
+              original.history().safety().violations()[0].text.english());
 }
 
 /// Guests continue as our own servers from the state where the lines end.
 TEST(Road, LeadsOnAsARunOfOurOwn) {
     const Timeline original = someRun(3, presetAt(0), 3);
     Timeline guests = guestsOf(original);
-    const EventIndex middle = original.known() / 2;
+    const EventIndex middle = original.history().known() / 2;
     guests.seek(middle);
     EXPECT_FALSE(guests.act(action::Stop{1})) << "nobody can act on servers that run elsewhere";
     ASSERT_TRUE(guests.act(action::TakeOver{}));
@@ -144,8 +147,8 @@ TEST(Road, LeadsOnAsARunOfOurOwn) {
     guests.seekTime(guests.present().now() + 500'000);
 
     EXPECT_GT(guests.present().committed().lastIndex(), committed);
-    EXPECT_TRUE(guests.safety().holds());
-    EXPECT_EQ(guests.branches().size(), 2U) << "what was said stays as it is";
+    EXPECT_TRUE(guests.history().safety().holds());
+    EXPECT_EQ(guests.tree().branches().size(), 2U) << "what was said stays as it is";
 }
 
 } // namespace

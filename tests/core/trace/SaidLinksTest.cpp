@@ -21,7 +21,7 @@ std::string cutsAfter(const std::string& lines) {
     const LogRun& run = content->runs.front();
     std::optional<Timeline> timeline;
     EXPECT_TRUE(judge(run, {}, &timeline).wrong.empty());
-    EXPECT_EQ(timeline->known(), run.trace.steps.size());
+    EXPECT_EQ(timeline->history().known(), run.trace.steps.size());
     std::string cuts;
     for (ServerId from = 1; from <= run.names.size(); ++from) {
         for (ServerId to = 1; to <= run.names.size(); ++to) {

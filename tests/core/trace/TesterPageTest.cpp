@@ -137,8 +137,8 @@ TEST(TesterPages, ShowLeadersPartitionsAndCrashes) {
     EXPECT_TRUE(verdict.wrong.empty());
     ASSERT_EQ(verdict.tests.size(), 1U);
     EXPECT_EQ(verdict.tests.front().text, "agreement of 104 failed: failed after 10-second timeout");
-    EXPECT_TRUE(timeline->stateAfter(3).network().isCut(1, 2));
-    EXPECT_TRUE(timeline->stateAfter(6).findHost(2)->stopped);
+    EXPECT_TRUE(timeline->history().stateAfter(3).network().isCut(1, 2));
+    EXPECT_TRUE(timeline->history().stateAfter(6).findHost(2)->stopped);
 }
 
 TEST(TesterPages, KeepTheirOrderWhereTheyHaveNoTimes) {

@@ -137,7 +137,7 @@ TEST(TextReading, ForgetsATermWhenACampaignNamesNone) {
         readLog({{"out.log", "S1 became follower at term 3\nS1 became candidate\nS1 became leader\n"}});
     std::optional<Timeline> timeline;
     EXPECT_EQ(judge(content->runs.front(), {}, &timeline).leaders.front().second, kUnknownTerm);
-    EXPECT_TRUE(timeline->stateAfter(1).findHost(1)->knowledge->has(part::kCurrentTerm));
+    EXPECT_TRUE(timeline->history().stateAfter(1).findHost(1)->knowledge->has(part::kCurrentTerm));
     EXPECT_FALSE(timeline->present().findHost(1)->knowledge->has(part::kCurrentTerm));
 }
 

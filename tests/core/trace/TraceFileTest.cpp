@@ -301,10 +301,10 @@ TEST(TraceFile, ShowsTheEventsOfARunOfOursAsLinesToo) {
     ASSERT_EQ(run(log->recording, timeline).status, RunStatus::good);
 
     EXPECT_TRUE(isJudgedByLines(timeline));
-    const Observation* first = saidOf(timeline.actions(), 0);
+    const Observation* first = saidOf(timeline.history().actions(), 0);
     ASSERT_TRUE(first);
     EXPECT_EQ(first->line, 2U) << "the first line is empty";
-    EXPECT_EQ(first->text.text(), explainBriefly(original.event(0), original.stateAfter(1)).english());
+    EXPECT_EQ(first->text.text(), explainBriefly(original.event(0), original.history().stateAfter(1)).english());
 }
 
 /// Rules left out, and what their mistakes look like in the log.

@@ -92,8 +92,8 @@ TEST_F(FigureTest, ASpaceTimeDiagramShowsExactlyTheStretch) {
     ASSERT_GT(marked.size(), 4U);
     const raft::Timeline& timeline = source->timeline();
     for (const std::uint64_t event : marked) {
-        EXPECT_GE(timeline.record(event).time, timeline.timeAfter(20)) << event;
-        EXPECT_LE(timeline.record(event).time, timeline.timeAfter(40)) << event;
+        EXPECT_GE(timeline.history().record(event).time, timeline.history().timeAfter(20)) << event;
+        EXPECT_LE(timeline.history().record(event).time, timeline.history().timeAfter(40)) << event;
     }
     EXPECT_LT(first, 80) << "it begins after the names";
     EXPECT_GT(last, picture.size.width - 20) << "and goes on to the edge";
@@ -140,7 +140,7 @@ TEST_F(FigureTest, ASeriesHasOneLayoutAndItsOwnTitles) {
         ASSERT_TRUE(std::regex_search(svg, found, std::regex("viewBox=\"[^\"]*\"")));
         sizes.insert(found.str());
         EXPECT_EQ(svg.find("id=\"loss"), std::string::npos) << caption;
-        const bool isStopped = source->timeline().stateOf(moment.branch, moment.events).findHost(1)->stopped;
+        const bool isStopped = source->timeline().history(moment.branch).stateAfter(moment.events).findHost(1)->stopped;
         EXPECT_FALSE(isStopped && svg.find("id=\"conditions-S1") != std::string::npos)
             << "what was blocked in the step before: " << caption;
         const scene::Sheet sheet = source->picture(moment, series.look, true);

@@ -4,7 +4,7 @@
 #include "tests/scene/PictureChecks.h"
 #include "widgets/export/StoryboardFile.h"
 #include "widgets/lessons/Shipped.h"
-#include "widgets/scene/stage/ToldCommands.h"
+#include "widgets/scene/stage/MentionedCommands.h"
 
 #include <gtest/gtest.h>
 
@@ -118,11 +118,11 @@ TEST_F(FramesTest, CommandsThatACaptionSpeaksOfAreShown) {
     std::size_t told = 0;
     forEachRun([&told](const scene::Sheet& sheet, raft::Timeline& timeline, const std::string& where) {
         // In a narrow video there is no room for them.
-        const raft::Bookmark* caption = timeline.bookmarkAt(timeline.moment());
+        const raft::Bookmark* caption = timeline.tree().bookmarkAt(timeline.moment());
         if (where.find("video") != std::string::npos || caption == nullptr ||
             caption->events != timeline.moment().events)
             return;
-        const scene::ToldCommands commands(caption->caption);
+        const scene::MentionedCommands commands(caption->caption);
         std::vector<std::string> shown = textsOf(sheet, Part::logs);
         for (const std::string& text : textsOf(sheet, Part::stage))
             shown.push_back(text);

@@ -90,7 +90,7 @@ TEST_F(StoryTest, TextsOfOtherPeopleHaveTheirTime) {
 
 TEST_F(StoryTest, ItBeginsWithALeaderUnlessTheElectionIsItsSubject) {
     open("minority-leader");
-    EXPECT_EQ(source->timeline().stateAfter(video.from).leader(), 1U);
+    EXPECT_EQ(source->timeline().history().stateAfter(video.from).leader(), 1U);
     EXPECT_EQ(video.texts[1].main, "S1 leads term 1");
     for (const char* name : {"first-election", "split-vote"}) {
         open(name);
@@ -104,7 +104,8 @@ TEST_F(StoryTest, ItBeginsWithALeaderUnlessTheElectionIsItsSubject) {
 
 TEST_F(StoryTest, WhatRepeatsItselfIsLeftOut) {
     open("deaf-leader");
-    const raft::Time told = source->timeline().timeAfter(video.to) - source->timeline().timeAfter(video.from);
+    const raft::Time told =
+        source->timeline().history().timeAfter(video.to) - source->timeline().history().timeAfter(video.from);
     ASSERT_GT(told, 1'900'000) << "two seconds, with a heartbeat every 50 ms";
     ASSERT_GT(video.hidden.size(), 50U);
     const scene::SheetLook look = source->look({960, 540}, {scene::Part::stage});
@@ -151,7 +152,7 @@ TEST_F(StoryTest, ItOpensWithItsTitleOverTheMostTellingMoment) {
     const scene::VideoFrame& first = video.frames.front();
     EXPECT_EQ(video.texts[first.text - 1].main, run.title);
     EXPECT_TRUE(first.isSettled) << "without messages that were just lost";
-    const raft::Cluster shown = source->timeline().stateAfter(first.events);
+    const raft::Cluster shown = source->timeline().history().stateAfter(first.events);
     EXPECT_TRUE(shown.network().hasCuts());
     EXPECT_EQ(shown.server(1).role, raft::Role::leader);
     EXPECT_EQ(shown.server(3).role, raft::Role::leader);

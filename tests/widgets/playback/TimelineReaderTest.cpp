@@ -26,7 +26,8 @@ protected:
     }
     /// The leader at a moment, according to a fresh replay.
     [[nodiscard]] std::string leaderAt(raft::Time time) const {
-        const raft::Cluster then = session_.timeline().stateAfter(session_.timeline().eventsAt(time));
+        const raft::Cluster then =
+            session_.timeline().history().stateAfter(session_.timeline().history().eventsAt(time));
         return then.leader() == 0 ? std::string() : then.nameOf(then.leader());
     }
     static std::string bandAt(const scene::TimelineBranch& branch, raft::Time time) {
@@ -154,7 +155,7 @@ TEST_F(TimelineReaderTest, ALongRunPutsLossesTogetherButForgetsNone) {
     constexpr std::uint16_t kRemarkable = raft::mark::kLoss | raft::mark::kInteresting;
     std::size_t lost = 0;
     for (raft::EventIndex event = 0; event < session_.events(); ++event)
-        lost += (session_.timeline().record(event).marks & kRemarkable) == kRemarkable ? 1U : 0U;
+        lost += (session_.timeline().history().record(event).marks & kRemarkable) == kRemarkable ? 1U : 0U;
 
     EXPECT_LE(told(0).facts->losses.size(), scene::TimelineReader::kMostLosses);
     EXPECT_GT(lost, scene::TimelineReader::kMostLosses);

@@ -6,7 +6,7 @@
 namespace scene {
 
 std::optional<raft::BranchId> branchNamed(const raft::Timeline& timeline, const std::string& name) {
-    for (const raft::BranchInfo& info : timeline.branches()) {
+    for (const raft::BranchInfo& info : timeline.tree().branches()) {
         if (info.name == name)
             return info.id;
     }
@@ -21,7 +21,7 @@ bool Controller::seekNext(raft::EventFilter filter) {
 /// The last event that matches, except for the one that has just happened.
 std::optional<raft::EventIndex> Controller::previous(raft::EventFilter filter) const {
     const raft::EventIndex now = timeline_.moment().events;
-    return now == 0 ? std::nullopt : timeline_.previous(now - 1, filter);
+    return now == 0 ? std::nullopt : timeline_.history().previous(now - 1, filter);
 }
 
 bool Controller::seekPrevious(raft::EventFilter filter) {
@@ -36,7 +36,7 @@ bool Controller::seekPreviousInteresting() {
 
 const raft::Bookmark* Controller::nextBookmark() const {
     const raft::EventIndex now = timeline_.moment().events;
-    const auto all = timeline_.captions();
+    const auto all = timeline_.tree().captions();
     const auto found = std::find_if(all.begin(), all.end(), [now](const auto* each) { return each->events > now; });
     return found == all.end() ? nullptr : *found;
 }
@@ -48,7 +48,7 @@ bool Controller::seekNextBookmark() {
 
 bool Controller::seekPreviousBookmark() {
     const raft::EventIndex now = timeline_.moment().events;
-    const auto all = timeline_.captions();
+    const auto all = timeline_.tree().captions();
     const auto found = std::find_if(all.rbegin(), all.rend(), [now](const auto* each) { return each->events < now; });
     return found != all.rend() && seek((*found)->events);
 }

@@ -42,7 +42,7 @@ public:
 
     // ---- Switching.
     /// The branches to show.
-    [[nodiscard]] virtual std::vector<raft::BranchInfo> branches() const { return timeline_.branches(); }
+    [[nodiscard]] virtual std::vector<raft::BranchInfo> branches() const { return timeline_.tree().branches(); }
     virtual void switchTo(raft::BranchId branch) = 0;
     /// Switches to the branch this many places further down the list; false if there is none.
     bool switchBy(int places);

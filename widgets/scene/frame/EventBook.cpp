@@ -9,22 +9,22 @@ namespace scene {
 static constexpr std::size_t kMostEvents = 2000;
 
 const ExplainedEvent& EventBook::at(raft::BranchId branch, raft::EventIndex index) {
-    const raft::Course course = timeline_.courseOf(branch);
-    if (course.run != course_.run || course.names != course_.names)
+    const raft::BranchVersion version = timeline_.version(branch);
+    if (version.run != version_.run || version.names != version_.names)
         events_.clear();
-    course_ = course;
-    const std::pair key(course.strand, index);
+    version_ = version;
+    const std::pair key(version.strand, index);
     const auto known = events_.find(key);
     if (known != events_.end())
         return known->second;
     if (events_.size() >= kMostEvents)
         events_.clear();
-    if (!visit_)
-        visit_ = timeline_.visit();
+    if (!cursor_)
+        cursor_.emplace(timeline_);
     ExplainedEvent explained;
-    explained.event = timeline_.eventOf(*visit_, branch, index);
-    explained.headline = raft::headline(explained.event, visit_->cluster);
-    explained.explanation = raft::explain(explained.event, visit_->cluster);
+    explained.event = cursor_->event(branch, index);
+    explained.headline = raft::headline(explained.event, cursor_->cluster());
+    explained.explanation = raft::explain(explained.event, cursor_->cluster());
     return events_.insert_or_assign(key, std::move(explained)).first->second;
 }
 

@@ -23,10 +23,10 @@ Frame FrameMaker::frame() const { return withPast(timeline_.present(), timeline_
 Frame FrameMaker::frameOf(raft::BranchId branch) const {
     if (branch == timeline_.branch())
         return frame();
-    if (!visit_)
-        visit_ = timeline_.visit();
-    timeline_.moveTo(*visit_, branch, timeline_.present().now());
-    return withPast(visit_->cluster, branch);
+    if (!cursor_)
+        cursor_.emplace(timeline_);
+    cursor_->seekTime(branch, timeline_.present().now());
+    return withPast(cursor_->cluster(), branch);
 }
 
 Frame FrameMaker::withPast(const raft::Cluster& cluster, raft::BranchId branch) const {
@@ -36,7 +36,7 @@ Frame FrameMaker::withPast(const raft::Cluster& cluster, raft::BranchId branch) 
     const raft::EventIndex events = cluster.eventCount();
     bool hasActed = false;
     for (raft::EventIndex back = 1; back <= std::min(events, kFarthestLost); ++back) {
-        const raft::EventRecord record = timeline_.recordOf(branch, events - back);
+        const raft::EventRecord record = timeline_.history(branch).record(events - back);
         const double age = static_cast<double>(frame.time - record.time) * secondsAMicrosecond;
         const bool isRecent = back <= kFarthest && age < longest;
         // Lost entries stay visible until the next action.
@@ -53,11 +53,11 @@ Frame FrameMaker::withPast(const raft::Cluster& cluster, raft::BranchId branch) 
     }
     if (const auto broken = raft::brokenIn(timeline_, branch, events); !broken.empty())
         frame.witnesses = witnessesOf(broken.back());
-    const raft::Bookmark* wrong = timeline_.bookmarkAt({branch, events, cluster.now()});
+    const raft::Bookmark* wrong = timeline_.tree().bookmarkAt({branch, events, cluster.now()});
     if (wrong && wrong->breach && wrong->events == events) {
         frame.witnesses.clear();
         for (const raft::EventIndex event : {wrong->breach->witness, events - 1}) {
-            const raft::ServerId server = event < events ? timeline_.recordOf(branch, event).server : 0;
+            const raft::ServerId server = event < events ? timeline_.history(branch).record(event).server : 0;
             if (server != 0)
                 frame.witnesses.push_back({server, 0, event});
         }

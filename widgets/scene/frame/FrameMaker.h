@@ -34,7 +34,7 @@ private:
     const raft::Timeline& timeline_;
     const Pace& pace_;
     EventBook& book_;
-    mutable std::optional<raft::Timeline::Visit> visit_;
+    mutable std::optional<raft::TimelineCursor> cursor_;
 };
 
 } // namespace scene

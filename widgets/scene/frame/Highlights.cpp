@@ -77,7 +77,7 @@ std::string fatesOf(const raft::Timeline& timeline, raft::EventIndex from, Event
     waiting.remove(committed);
     Commands lost;
     for (raft::EventIndex event = from; event < cluster.eventCount(); ++event) {
-        if ((timeline.record(event).marks & raft::mark::kDeleted) == 0)
+        if ((timeline.history().record(event).marks & raft::mark::kDeleted) == 0)
             continue;
         for (const raft::LostEntry& each : book.at(event).event.lost)
             lost.add(each.entry);
@@ -91,7 +91,7 @@ std::string fatesOf(const raft::Timeline& timeline, raft::EventIndex from, Event
 
 /// How much a moment has to show.
 int weightOf(const raft::Timeline& timeline, raft::EventIndex events) {
-    const raft::Cluster cluster = timeline.stateAfter(events);
+    const raft::Cluster cluster = timeline.history().stateAfter(events);
     const StageFacts facts = factsOf(Frame{cluster, cluster.now()});
     int weight = raft::brokenIn(timeline, timeline.branch(), events).empty() ? 0 : 9;
     weight += 3 * static_cast<int>(std::min<std::size_t>(2, runningLeaders(cluster).size()));

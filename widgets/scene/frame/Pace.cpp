@@ -39,7 +39,7 @@ double Pace::at(const raft::Timeline& timeline) const {
     if (!skipsIdle_ || next == raft::kNever || !cluster.isQuiet())
         return busy;
     const raft::EventIndex events = cluster.eventCount();
-    const raft::Time last = timeline.timeAfter(events);
+    const raft::Time last = timeline.history().timeAfter(events);
     return std::max(busy, static_cast<double>(next - last) / kMicroseconds / kIdlePasses);
 }
 

@@ -50,7 +50,7 @@ static std::vector<raft::TimeRange> busyTimes(raft::Timeline& timeline, raft::Ev
     const raft::EventFilter filter{raft::mark::kInteresting};
     raft::EventIndex from = timeline.moment().events;
     for (auto next = timeline.next(from, filter, 0); next && *next < events; next = timeline.next(from, filter, 0)) {
-        const raft::Time end = timeline.timeAfter(*next + 1);
+        const raft::Time end = timeline.history().timeAfter(*next + 1);
         const raft::Time begin = std::max(timeline.moment().time, end - kLeadUp);
         if (!all.empty() && begin <= all.back().high)
             all.back().high = end;
@@ -62,11 +62,11 @@ static std::vector<raft::TimeRange> busyTimes(raft::Timeline& timeline, raft::Ev
 }
 
 void Playback::playTo(raft::EventIndex events, double longest, double slower) {
-    Goal goal{timeline_.course(), events, busyTimes(timeline_, events)};
+    Goal goal{timeline_.version(), events, busyTimes(timeline_, events)};
     raft::Time busy = 0;
     for (const raft::TimeRange& each : goal.busy)
         busy += each.high - each.low;
-    const raft::Time way = timeline_.timeAfter(events) - timeline_.moment().time;
+    const raft::Time way = timeline_.history().timeAfter(events) - timeline_.moment().time;
     const double usual = static_cast<double>(busy) / kSecond / pace_.speed();
     if (usual > 0)
         slower = std::max(slower, std::min(kSlowestGoal, kShortest / usual));
@@ -97,13 +97,13 @@ void Playback::endGoal() {
 
 /// Advances towards the goal; nothing if there is no goal.
 std::optional<Progress> Playback::approachGoal(double seconds, const HasTime& hasTime) {
-    if (!goal_ || timeline_.course() != goal_->course || timeline_.moment().events > goal_->events) {
+    if (!goal_ || timeline_.version() != goal_->version || timeline_.moment().events > goal_->events) {
         endGoal();
         return std::nullopt;
     }
     const raft::Time start = timeline_.moment().time;
     const raft::Time target = std::max(pace_.after(seconds, timeline_), least(seconds));
-    if (target < timeline_.timeAfter(goal_->events)) {
+    if (target < timeline_.history().timeAfter(goal_->events)) {
         seekTime(target, hasTime);
         return Progress{Halt::none, {}, target - start};
     }

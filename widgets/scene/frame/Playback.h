@@ -56,7 +56,7 @@ public:
 private:
     struct Goal {
         /// The run can be replaced before the goal is reached.
-        raft::Course course;
+        raft::BranchVersion version;
         raft::EventIndex events = 0;
         /// The periods with more than heartbeats, in time order.
         std::vector<raft::TimeRange> busy{};

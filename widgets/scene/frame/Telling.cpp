@@ -21,11 +21,11 @@ static constexpr std::uint16_t kCaptionEnds = raft::mark::kLeader | raft::mark::
                                               raft::mark::kStart | raft::mark::kCut | raft::mark::kHeal;
 
 const raft::Bookmark* Captions::shown(const raft::Timeline& timeline) {
-    const raft::Bookmark* bookmark = timeline.bookmarkAt(timeline.moment());
+    const raft::Bookmark* bookmark = timeline.tree().bookmarkAt(timeline.moment());
     if (bookmark == nullptr)
         return nullptr;
-    if (known_.course != timeline.course() || known_.from != bookmark->events)
-        known_ = {timeline.course(), bookmark->events, bookmark->events, {}};
+    if (known_.version != timeline.version() || known_.from != bookmark->events)
+        known_ = {timeline.version(), bookmark->events, bookmark->events, {}};
     searchEnd(timeline, *bookmark);
     const bool hasEnded = known_.end && *known_.end < timeline.moment().events;
     return hasEnded ? nullptr : bookmark;
@@ -36,7 +36,7 @@ void Captions::searchEnd(const raft::Timeline& timeline, const raft::Bookmark& b
     const raft::EventIndex events = timeline.moment().events;
     if (!bookmark.until) {
         for (; !known_.end && known_.searched < events; ++known_.searched) {
-            const raft::EventRecord record = timeline.record(known_.searched);
+            const raft::EventRecord record = timeline.history().record(known_.searched);
             if ((record.marks & kCaptionEnds) != 0 && !announces(bookmark.caption, record, timeline.present()))
                 known_.end = known_.searched;
         }
@@ -45,12 +45,12 @@ void Captions::searchEnd(const raft::Timeline& timeline, const raft::Bookmark& b
     const raft::EventIndex last = std::min(events, bookmark.events + kLongestCaption);
     if (known_.end || known_.searched >= last)
         return;
-    raft::Timeline::Visit visit = timeline.visit();
-    const raft::Time began = timeline.timeAfter(bookmark.events);
+    raft::TimelineCursor cursor(timeline);
+    const raft::Time began = timeline.history().timeAfter(bookmark.events);
     const raft::Moment since{timeline.branch(), bookmark.events, began};
     for (; !known_.end && known_.searched < last; ++known_.searched) {
-        timeline.move(visit, timeline.branch(), known_.searched + 1);
-        if (raft::holds(*bookmark.until, visit.cluster, since))
+        cursor.seek(timeline.branch(), known_.searched + 1);
+        if (raft::holds(*bookmark.until, cursor.cluster(), since))
             known_.end = known_.searched;
     }
 }
@@ -59,15 +59,15 @@ void Captions::searchEnd(const raft::Timeline& timeline, const raft::Bookmark& b
 static raft::EventIndex toldEvent(const raft::Timeline& timeline, raft::BranchId branch, raft::EventIndex events,
                                   bool isPlaying) {
     for (raft::EventIndex back = 1; isPlaying && back <= std::min(events, kFarthestBack); ++back) {
-        if ((timeline.recordOf(branch, events - back).marks & raft::mark::kInteresting) != 0)
+        if ((timeline.history(branch).record(events - back).marks & raft::mark::kInteresting) != 0)
             return events - back;
     }
     return events - 1;
 }
 
-Told toldOf(const raft::Timeline& timeline, raft::BranchId branch, raft::EventIndex events, bool isPlaying,
-            EventBook& book, const Words& words) {
-    Told told;
+Narration narrationOf(const raft::Timeline& timeline, raft::BranchId branch, raft::EventIndex events, bool isPlaying,
+                      EventBook& book, const Words& words) {
+    Narration told;
     if (events == 0) {
         told.sentence = words.say(QT_TRANSLATE_NOOP("text", "Nothing has happened yet. Press Space to play, or the "
                                                             "right arrow key for the first event."));
@@ -79,7 +79,7 @@ Told toldOf(const raft::Timeline& timeline, raft::BranchId branch, raft::EventIn
     told.sentence = words.say(explained.explanation.sentence);
     told.brief = words.headline(explained.headline);
     // If a log line says nothing about Raft, only its own text can be shown.
-    const raft::Observation* said = raft::saidOf(timeline.actionsOf(branch), last);
+    const raft::Observation* said = raft::saidOf(timeline.history(branch).actions(), last);
     if (said && explained.event.reasons.size() == 0 && explained.event.record.kind == raft::EventKind::report)
         told.sentence = told.brief =
             words.say({QT_TRANSLATE_NOOP("text", "Line %1 says: %2"), {std::to_string(said->line), said->text.text()}});
@@ -94,7 +94,7 @@ Told toldOf(const raft::Timeline& timeline, raft::BranchId branch, raft::EventIn
     if (!explained.explanation.rules.empty())
         told.followed = explained.explanation.rules.front();
     // At a wrong step, the rule that it breaks matters more than those that were followed.
-    const raft::Bookmark* wrong = timeline.bookmarkAt({branch, events, 0});
+    const raft::Bookmark* wrong = timeline.tree().bookmarkAt({branch, events, 0});
     if (wrong && wrong->breach && wrong->events == events) {
         if (const auto rule = raft::ruleNamed(wrong->breach->breaks))
             told.followed = *rule;

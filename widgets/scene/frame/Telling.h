@@ -11,7 +11,7 @@
 namespace scene {
 
 /// The texts under the stage, in the user's language; each can be empty.
-struct Told {
+struct Narration {
     std::string caption;
     /// What just happened and why; `brief` says the same in a few words, where `sentence` does not fit.
     std::string sentence;
@@ -23,7 +23,7 @@ struct Told {
     /// The rule itself.
     std::optional<raft::Rule> followed{};
 
-    friend bool operator==(const Told&, const Told&) = default;
+    friend bool operator==(const Narration&, const Narration&) = default;
 };
 
 /// Finds the bookmark whose caption is shown: the last one reached on the present branch. Its caption ends when the
@@ -41,7 +41,7 @@ private:
 
     /// The last bookmark asked for, how far the run was searched for the end of its caption, and the end if found.
     struct Known {
-        raft::Course course{};
+        raft::BranchVersion version{};
         raft::EventIndex from = 0;
         raft::EventIndex searched = 0;
         std::optional<raft::EventIndex> end{};
@@ -52,7 +52,7 @@ private:
 /// Narrates what just happened after the first `events` events of a branch, and the rule behind it; leaves the caption
 /// empty. The branch and the events must exist. During playback, heartbeats that change nothing do not replace the
 /// previous text.
-Told toldOf(const raft::Timeline& timeline, raft::BranchId branch, raft::EventIndex events, bool isPlaying,
-            EventBook& book, const Words& words);
+Narration narrationOf(const raft::Timeline& timeline, raft::BranchId branch, raft::EventIndex events, bool isPlaying,
+                      EventBook& book, const Words& words);
 
 } // namespace scene

@@ -14,18 +14,19 @@ namespace {
 /// How long before a time span its operations may have begun, in microseconds; the search goes no further back.
 constexpr raft::Time kLongest = 20'000'000;
 
-Instant instantAt(const raft::Timeline& timeline, raft::Time time) { return {time, timeline.eventsAt(time)}; }
+Instant instantAt(const raft::Timeline& timeline, raft::Time time) { return {time, timeline.history().eventsAt(time)}; }
 
 /// When an answered operation took effect. For a command, when its entry was committed; for a read, when the last entry
 /// that it saw was committed or when the read began, whichever is later.
 std::optional<Instant> effectOf(const raft::Timeline& timeline, const raft::Request& request) {
     if (request.status != raft::RequestStatus::answered || request.isObserved)
         return std::nullopt;
-    const raft::EventIndex event = timeline.safety().committedBy(request.index);
+    const raft::EventIndex event = timeline.history().safety().committedBy(request.index);
     const bool isDirect = request.index == 0 && request.client == 0;
-    const raft::Time committed = isDirect                                               ? request.ended
-                                 : event == raft::kNoEvent || event >= timeline.known() ? request.submitted
-                                                                                        : timeline.record(event).time;
+    const raft::Time committed = isDirect ? request.ended
+                                 : event == raft::kNoEvent || event >= timeline.history().known()
+                                     ? request.submitted
+                                     : timeline.history().record(event).time;
     return instantAt(timeline, std::clamp(committed, request.submitted, request.ended));
 }
 
@@ -64,13 +65,13 @@ void addCommitted(const raft::Cluster& known, std::vector<OperationFact>& facts)
 /// If no order explains all answers so far, numbers the operations in an order that explains the answers before the
 /// first unexplained one.
 void OperationReader::addExplanation(const raft::Cluster& known, std::vector<OperationFact>& facts) {
-    const auto& violations = timeline_.safety().violations();
+    const auto& violations = timeline_.history().safety().violations();
     const bool isBroken = std::any_of(violations.begin(), violations.end(), [&](const raft::Violation& each) {
         return each.property == raft::Property::linearizability && each.event < known.eventCount();
     });
     if (!isBroken)
         return;
-    if (std::exchange(course_, timeline_.course()) != course_ || !explanation_)
+    if (std::exchange(version_, timeline_.version()) != version_ || !explanation_)
         explanation_ = raft::checkLinearizability(known);
     const raft::LinearizabilityResult& result = *explanation_;
     for (OperationFact& fact : facts) {

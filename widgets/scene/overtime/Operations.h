@@ -53,7 +53,7 @@ private:
     /// The order that explains the answers before the first unexplained one. Later requests do not change it.
     std::optional<raft::LinearizabilityResult> explanation_;
     /// The BranchVersion that it explains.
-    raft::Course course_;
+    raft::BranchVersion version_;
 };
 
 /// The outcome of an operation, in a few words: "done", "= 5", "no answer yet".

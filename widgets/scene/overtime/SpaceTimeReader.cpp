@@ -75,30 +75,30 @@ bool isSplitAt(const std::vector<raft::ServerId>& order, std::size_t place, cons
 } // namespace
 
 /// Starts over for another branch or run.
-void SpaceTimeReader::begin(const raft::Course& course) {
-    course_ = course;
+void SpaceTimeReader::begin(const raft::BranchVersion& version) {
+    version_ = version;
     read_ = 0;
-    visit_.reset();
-    gistVisit_.reset();
+    cursor_.reset();
+    gistCursor_.reset();
     lives_.clear();
     linkChanges_.clear();
     gists_.clear();
 }
 
 bool SpaceTimeReader::readLives(raft::EventIndex until) {
-    if (!visit_) {
-        visit_ = timeline_.visit();
-        timeline_.move(*visit_, course_.branch, 0);
-        noteLives(visit_->cluster, {});
+    if (!cursor_) {
+        cursor_.emplace(timeline_);
+        cursor_->seek(version_.branch, 0);
+        noteLives(cursor_->cluster(), {});
     }
     const raft::EventIndex end = std::min(until, read_ + kAtOnce);
     for (; read_ < end; ++read_) {
-        const raft::EventRecord record = timeline_.recordOf(course_.branch, read_);
+        const raft::EventRecord record = timeline_.history(version_.branch).record(read_);
         const bool canTurn = record.kind == raft::EventKind::timeout || isCandidate(record.server);
         if ((record.marks & (kLifeTurns | kLinks)) == 0 && !canTurn)
             continue;
-        timeline_.move(*visit_, course_.branch, read_ + 1);
-        noteLives(visit_->cluster, record);
+        cursor_->seek(version_.branch, read_ + 1);
+        noteLives(cursor_->cluster(), record);
     }
     return read_ >= until;
 }
@@ -184,7 +184,7 @@ SpaceTimeReader::Gloss SpaceTimeReader::glossOf(const raft::Because& because, co
     case raft::Reason::commitFollowed:
         return {3, QT_TRANSLATE_NOOP("text", "commits, too")};
     case raft::Reason::entriesDeleted: {
-        const auto& lost = book_.at(course_.branch, event.record.index).event.lost;
+        const auto& lost = book_.at(version_.branch, event.record.index).event.lost;
         return lost.empty() ? Gloss{}
                             : Gloss{9, {QT_TRANSLATE_NOOP("text", "loses %1"), {shortCommand(lost.front().entry)}}};
     }
@@ -223,7 +223,7 @@ std::optional<Happening> SpaceTimeReader::happeningOf(const raft::Event& event, 
 std::optional<Arrow> SpaceTimeReader::toldArrow(const raft::EventRecord& record) const {
     if (record.kind != raft::EventKind::report || record.cause == raft::kNoEvent || record.cause >= record.index)
         return std::nullopt;
-    const raft::EventRecord cause = timeline_.recordOf(course_.branch, record.cause);
+    const raft::EventRecord cause = timeline_.history(version_.branch).record(record.cause);
     if (record.server == 0 || cause.server == 0 || cause.server == record.server)
         return std::nullopt;
     MessageFact fact;
@@ -238,16 +238,16 @@ const SpaceTimeReader::Gist& SpaceTimeReader::gistOf(raft::EventIndex index, con
         return known->second;
     if (gists_.size() >= kMostGists)
         gists_.clear();
-    if (!gistVisit_)
-        gistVisit_ = timeline_.visit();
-    const raft::Event event = timeline_.eventOf(*gistVisit_, course_.branch, index, raft::Extent::withoutChanges);
-    const raft::Cluster& after = gistVisit_->cluster;
+    if (!gistCursor_)
+        gistCursor_.emplace(timeline_);
+    const raft::Event event = gistCursor_->event(version_.branch, index, raft::Extent::withoutChanges);
+    const raft::Cluster& after = gistCursor_->cluster();
     Gist gist;
     std::string text = " " + (event.record.server == 0 ? std::string() : after.nameOf(event.record.server));
     const bool isEnd = event.record.kind == raft::EventKind::deliver || event.record.kind == raft::EventKind::lose;
     if (isEnd && event.message && !event.message->message->isClients() && event.record.cause != raft::kNoEvent) {
         const raft::Message& message = *event.message->message;
-        const raft::EventRecord cause = timeline_.recordOf(course_.branch, event.record.cause);
+        const raft::EventRecord cause = timeline_.history(version_.branch).record(event.record.cause);
         const bool isLost = event.record.kind == raft::EventKind::lose;
         gist.arrow = Arrow{messageFact(*event.message, event.record.time),
                            {event.message->sent, cause.index + 1},
@@ -268,10 +268,10 @@ const SpaceTimeReader::Gist& SpaceTimeReader::gistOf(raft::EventIndex index, con
 
 void SpaceTimeReader::addEvents(SpaceTimeFrame& frame, const SpaceTimeWish& wish, Window window, const Words& words) {
     const std::vector<std::string> wanted = filterWords(wish.filter);
-    const raft::EventIndex shown = wish.hidesFuture ? timeline_.present().eventCount() : timeline_.known();
+    const raft::EventIndex shown = wish.hidesFuture ? timeline_.present().eventCount() : timeline_.history().known();
     const raft::EventIndex end = std::min(shown, window.end + kBehind);
     for (raft::EventIndex i = window.first; i < end; ++i) {
-        const raft::EventRecord record = timeline_.recordOf(course_.branch, i);
+        const raft::EventRecord record = timeline_.history(version_.branch).record(i);
         const bool isBehind = i >= window.end;
         if (isBehind && (record.cause == raft::kNoEvent || record.cause >= window.end))
             continue;
@@ -307,20 +307,20 @@ void SpaceTimeReader::addRelations(SpaceTimeFrame& frame, Window window, raft::E
     if (end - first > kFarthestRead)
         return;
     frame.chosen = chosen;
-    const raft::Causality causality(timeline_, course_.branch, chosen, first, end);
-    std::vector<raft::EventIndex> causes = raft::causesOf(timeline_, course_.branch, chosen, 40);
+    const raft::Causality causality(timeline_, version_.branch, chosen, first, end);
+    std::vector<raft::EventIndex> causes = raft::causesOf(timeline_, version_.branch, chosen, 40);
     causes.push_back(chosen);
     const auto instant = [&](raft::EventIndex event) -> std::optional<Instant> {
         if (event == raft::kNoEvent)
             return std::nullopt;
-        return Instant{timeline_.recordOf(course_.branch, event).time, event + 1};
+        return Instant{timeline_.history(version_.branch).record(event).time, event + 1};
     };
     for (LifeLine& line : frame.lines) {
         line.past = instant(causality.lastBefore(line.server));
         line.future = instant(causality.firstAfter(line.server));
     }
     const auto relationOf = [&](raft::EventIndex event) {
-        const raft::EventRecord record = timeline_.recordOf(course_.branch, event);
+        const raft::EventRecord record = timeline_.history(version_.branch).record(event);
         if (std::find(causes.begin(), causes.end(), event) != causes.end())
             return Relation::cause;
         return causality.isPast(record) || causality.isFuture(record) ? Relation::related : Relation::apart;
@@ -353,24 +353,24 @@ void SpaceTimeReader::addSteps(SpaceTimeFrame& frame, Window window) const {
     std::sort(steps.begin(), steps.end());
     steps.erase(std::unique(steps.begin(), steps.end()), steps.end());
     for (const raft::EventIndex events : steps)
-        frame.axis.times.push_back(timeline_.recordOf(course_.branch, events - 1).time);
+        frame.axis.times.push_back(timeline_.history(version_.branch).record(events - 1).time);
 }
 
 SpaceTimeFrame SpaceTimeReader::frame(const SpaceTimeWish& wish, const Words& words) {
-    if (course_ != timeline_.course())
-        begin(timeline_.course());
+    if (version_ != timeline_.version())
+        begin(timeline_.version());
     SpaceTimeFrame frame;
     frame.options = wish.options;
     frame.axis.stretch = wish.stretch;
     const raft::Cluster& present = timeline_.present();
     frame.present = {present.now(), present.eventCount()};
-    const raft::EventIndex shown = wish.hidesFuture ? present.eventCount() : timeline_.known();
+    const raft::EventIndex shown = wish.hidesFuture ? present.eventCount() : timeline_.history().known();
     frame.isComplete = readLives(shown);
     addLines(frame);
-    const Window window{wish.stretch.from > 0 ? timeline_.eventsAt(wish.stretch.from - 1) : 0,
-                        std::min(shown, timeline_.eventsAt(wish.stretch.to))};
+    const Window window{wish.stretch.from > 0 ? timeline_.history().eventsAt(wish.stretch.from - 1) : 0,
+                        std::min(shown, timeline_.history().eventsAt(wish.stretch.to))};
     frame.isCrowded = window.end > window.first + kMostEvents;
-    const raft::Cluster& known = wish.hidesFuture ? present : timeline_.end();
+    const raft::Cluster& known = wish.hidesFuture ? present : timeline_.history().end();
     frame.end = {std::max(known.now(), present.now()), std::max(known.eventCount(), present.eventCount())};
     if (!frame.isCrowded) {
         addEvents(frame, wish, window, words);

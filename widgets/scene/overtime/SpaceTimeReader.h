@@ -58,7 +58,7 @@ private:
         raft::EventIndex end = 0;
     };
 
-    void begin(const raft::Course& course);
+    void begin(const raft::BranchVersion& version);
     bool readLives(raft::EventIndex until);
     [[nodiscard]] bool isCandidate(raft::ServerId server) const;
     void noteLives(const raft::Cluster& after, const raft::EventRecord& record);
@@ -75,15 +75,15 @@ private:
     const raft::Timeline& timeline_;
     EventBook& book_;
     /// The BranchVersion that was read.
-    raft::Course course_;
+    raft::BranchVersion version_;
     raft::EventIndex read_ = 0;
-    std::optional<raft::Timeline::Visit> visit_;
+    std::optional<raft::TimelineCursor> cursor_;
     std::map<raft::ServerId, std::shared_ptr<std::vector<Life>>> lives_;
     /// When links were cut or healed.
     std::vector<Instant> linkChanges_;
     OperationReader operations_;
     std::map<raft::EventIndex, Gist> gists_;
-    std::optional<raft::Timeline::Visit> gistVisit_;
+    std::optional<raft::TimelineCursor> gistCursor_;
 };
 
 } // namespace scene

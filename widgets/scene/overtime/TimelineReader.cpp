@@ -20,9 +20,9 @@ std::vector<ViolationMark> violationMarks(const raft::Timeline& timeline, raft::
 
 TimelineFrame TimelineReader::frame(bool hidesFuture, raft::EventIndex captionsUntil) {
     TimelineFrame frame;
-    if (std::exchange(run_, timeline_.course().run) != run_)
+    if (std::exchange(run_, timeline_.version().run) != run_)
         tracks_.clear();
-    const std::vector<raft::BranchInfo> infos = timeline_.branches({hidesFuture});
+    const std::vector<raft::BranchInfo> infos = timeline_.tree().branches({hidesFuture});
     order_.clear();
     for (const raft::BranchInfo& info : infos)
         order_.push_back(info.id);
@@ -34,7 +34,7 @@ TimelineFrame TimelineReader::frame(bool hidesFuture, raft::EventIndex captionsU
         if (info.id != raft::kMainBranch) {
             const auto parent = std::find(order_.begin(), order_.end(), info.parent);
             branch.parent = static_cast<std::size_t>(parent - order_.begin());
-            branch.begin = timeline_.timeAfter(info.fork, info.id);
+            branch.begin = timeline_.history(info.id).timeAfter(info.fork);
         }
         const bool present = info.id == timeline_.branch();
         branch.end = std::max({branch.begin, info.knownTime, present ? timeline_.present().now() : 0});
@@ -57,8 +57,9 @@ const raft::Bookmark* TimelineReader::bookmarkAt(const Id& mark) const {
         return nullptr;
     const raft::BranchId branch = order_[mark.server];
     std::uint64_t number = 0;
-    for (const raft::Bookmark& bookmark : timeline_.bookmarks()) {
-        if (bookmark.branch == branch && bookmark.events <= timeline_.knownOf(branch) && number++ == mark.number)
+    for (const raft::Bookmark& bookmark : timeline_.tree().bookmarks()) {
+        if (bookmark.branch == branch && bookmark.events <= timeline_.history(branch).known() &&
+            number++ == mark.number)
             return &bookmark;
     }
     return nullptr;
@@ -68,14 +69,14 @@ const raft::Bookmark* TimelineReader::bookmarkAt(const Id& mark) const {
 TimelineReader::Track& TimelineReader::trackOf(const raft::BranchInfo& info) {
     const auto [place, isNew] = tracks_.try_emplace(info.id);
     Track& track = place->second;
-    const raft::Course course = timeline_.courseOf(info.id);
-    if (!isNew && track.fork == info.fork && track.course == course)
+    const raft::BranchVersion version = timeline_.version(info.id);
+    if (!isNew && track.fork == info.fork && track.version == version)
         return track;
     track = {};
-    track.course = course;
+    track.version = version;
     track.fork = track.read = info.fork;
     track.facts = std::make_shared<TrackFacts>();
-    const raft::Cluster start = timeline_.stateOf(info.id, info.fork);
+    const raft::Cluster start = timeline_.history(info.id).stateAfter(info.fork);
     note(track, start, start.now());
     return track;
 }
@@ -89,16 +90,16 @@ void TimelineReader::read(Track& track, const raft::BranchInfo& info) {
     const bool isLog = info.id == raft::kMainBranch && raft::isLogged(timeline_);
     if (isLog && track.facts->times.empty())
         track.facts->times.push_back(0);
-    std::optional<raft::Timeline::Visit> visit;
+    std::optional<raft::TimelineCursor> cursor;
     for (; track.read < info.known; ++track.read) {
-        const raft::EventRecord record = timeline_.recordOf(info.id, track.read);
+        const raft::EventRecord record = timeline_.history(info.id).record(track.read);
         if (isLog && record.time > track.facts->times.back())
             track.facts->times.push_back(record.time);
         if ((record.marks & kStatusChanges) != 0) {
-            if (!visit)
-                visit = timeline_.visit();
-            timeline_.move(*visit, info.id, track.read + 1);
-            note(track, visit->cluster, record.time);
+            if (!cursor)
+                cursor.emplace(timeline_);
+            cursor->seek(info.id, track.read + 1);
+            note(track, cursor->cluster(), record.time);
         }
         // While something is broken, losses are part of that trouble and get no marks of their own.
         constexpr std::uint16_t kRemarkable = raft::mark::kLoss | raft::mark::kInteresting;
@@ -175,17 +176,18 @@ void TimelineReader::noteLoss(Track& track, raft::Time time) {
 }
 
 void TimelineReader::addBookmarks(TimelineFrame& frame, raft::EventIndex mainUntil) const {
-    for (const raft::Bookmark& bookmark : timeline_.bookmarks()) {
+    for (const raft::Bookmark& bookmark : timeline_.tree().bookmarks()) {
         const auto place = std::find(order_.begin(), order_.end(), bookmark.branch);
         // On a branch that the current one forked from, everything after the fork counts as future, whatever its time.
-        const bool isReached =
-            bookmark.events <= timeline_.present().eventCount() && timeline_.includes(bookmark.branch, bookmark.events);
+        const bool isReached = bookmark.events <= timeline_.present().eventCount() &&
+                               timeline_.tree().includes(bookmark.branch, bookmark.events);
         const bool isHidden =
             (frame.hideFuture && !isReached) || (bookmark.branch == raft::kMainBranch && bookmark.events > mainUntil);
-        if (place == order_.end() || isHidden || bookmark.events > timeline_.knownOf(bookmark.branch))
+        if (place == order_.end() || isHidden || bookmark.events > timeline_.history(bookmark.branch).known())
             continue;
         frame.branches[static_cast<std::size_t>(place - order_.begin())].bookmarks.push_back(
-            {timeline_.timeAfter(bookmark.events, bookmark.branch), bookmark.caption, bookmark.breach.has_value()});
+            {timeline_.history(bookmark.branch).timeAfter(bookmark.events), bookmark.caption,
+             bookmark.breach.has_value()});
     }
 }
 

@@ -38,7 +38,7 @@ private:
     /// What is known about a branch's own events.
     struct Track {
         /// The BranchVersion that was read; undo gives the branch a new one.
-        raft::Course course{};
+        raft::BranchVersion version{};
         /// The event at which the branch begins; an earlier one once its parent has been removed.
         raft::EventIndex fork = 0;
         raft::EventIndex read = 0;

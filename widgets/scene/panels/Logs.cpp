@@ -4,7 +4,7 @@
 #include "raftcore/trace/Trace.h"
 #include "widgets/scene/picture/Sketch.h"
 #include "widgets/scene/stage/EntryCell.h"
-#include "widgets/scene/stage/ToldCommands.h"
+#include "widgets/scene/stage/MentionedCommands.h"
 
 #include <algorithm>
 #include <array>

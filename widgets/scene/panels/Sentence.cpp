@@ -23,7 +23,7 @@ constexpr double kLeading = 1.32;
 
 class FootPainter {
 public:
-    FootPainter(const Told& told, const FootStyle& style, const Canvas& canvas)
+    FootPainter(const Narration& told, const FootStyle& style, const Canvas& canvas)
         : told_(told)
         , style_(style)
         , canvas_(canvas)
@@ -254,7 +254,7 @@ private:
         hits_.push_back({hitArea(place), kPartRank, id});
     }
 
-    const Told& told_;
+    const Narration& told_;
     const FootStyle& style_;
     const Canvas& canvas_;
     Sketch words_;
@@ -289,7 +289,7 @@ std::vector<std::string> wrapped(const TextMeasure& measure, const std::string& 
     return lines;
 }
 
-Picture foot(const Told& told, const FootStyle& style, const Canvas& canvas) {
+Picture foot(const Narration& told, const FootStyle& style, const Canvas& canvas) {
     return FootPainter(told, style, canvas).picture();
 }
 

@@ -16,7 +16,7 @@ static constexpr double kAroundLabel = 13;
 
 /// The width of the widest label at the ends of the logs: of all entries, or only of those whose commands are
 /// mentioned.
-static double widestLabel(const Frame& frame, const TextMeasure& measure, Font font, const ToldCommands* told) {
+static double widestLabel(const Frame& frame, const TextMeasure& measure, Font font, const MentionedCommands* told) {
     double widest = 0;
     for (const raft::Host& host : frame.cluster.hosts()) {
         const raft::Log& log = host.server.state().persistent.log;
@@ -29,7 +29,8 @@ static double widestLabel(const Frame& frame, const TextMeasure& measure, Font f
     return widest;
 }
 
-LogGeometry sheetLogGeometry(const Frame& frame, LogScroll scroll, const Canvas& canvas, const ToldCommands& told) {
+LogGeometry sheetLogGeometry(const Frame& frame, LogScroll scroll, const Canvas& canvas,
+                             const MentionedCommands& told) {
     LogGeometry geometry = logGeometry(frame, scroll, canvas);
     const Font font{geometry.texts.least, Weight::semiBold};
     const double needed = told.isEmpty() ? 0 : widestLabel(frame, canvas.measure, font, &told) + kAroundLabel;
@@ -55,7 +56,7 @@ LogGeometry sheetLogGeometry(const Frame& frame, LogScroll scroll, const Canvas&
     return geometry;
 }
 
-Picture sheetLogs(const Frame& frame, const Canvas& canvas, const ToldCommands& told, std::size_t chosen) {
+Picture sheetLogs(const Frame& frame, const Canvas& canvas, const MentionedCommands& told, std::size_t chosen) {
     const LogGeometry whole = sheetLogGeometry(frame, {}, canvas, told);
     const double columns = std::floor(whole.farthest().x / whole.columnStep);
     const auto seen = static_cast<std::size_t>((whole.cells.height + 4) / whole.rowStep);

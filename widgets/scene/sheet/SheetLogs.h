@@ -2,16 +2,16 @@
 #pragma once
 
 #include "widgets/scene/panels/Logs.h"
-#include "widgets/scene/stage/ToldCommands.h"
+#include "widgets/scene/stage/MentionedCommands.h"
 
 /// The table of logs on a sheet, which cannot scroll.
 namespace scene {
 
 /// The positions of rows and columns. Columns are wide enough for the commands that the sheet's texts mention, even if
 /// fewer columns then fit.
-LogGeometry sheetLogGeometry(const Frame& frame, LogScroll scroll, const Canvas& canvas, const ToldCommands& told);
+LogGeometry sheetLogGeometry(const Frame& frame, LogScroll scroll, const Canvas& canvas, const MentionedCommands& told);
 
 /// The end of the logs, beginning with a whole column. If not all rows fit, row `chosen` (from 0) is visible.
-Picture sheetLogs(const Frame& frame, const Canvas& canvas, const ToldCommands& told, std::size_t chosen);
+Picture sheetLogs(const Frame& frame, const Canvas& canvas, const MentionedCommands& told, std::size_t chosen);
 
 } // namespace scene

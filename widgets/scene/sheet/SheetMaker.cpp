@@ -32,8 +32,8 @@ std::optional<raft::BranchId> SheetMaker::branchAt(double y) const {
     return row ? std::optional(strip_.branchAt(*row)) : std::nullopt;
 }
 
-Told SheetMaker::told(bool isPlaying) {
-    Told told = toldOf(timeline_, timeline_.branch(), timeline_.moment().events, isPlaying, book_, words_);
+Narration SheetMaker::told(bool isPlaying) {
+    Narration told = narrationOf(timeline_, timeline_.branch(), timeline_.moment().events, isPlaying, book_, words_);
     if (timeline_.moment().events == 0)
         told.sentence = told.brief = said_.beginning;
     if (const raft::Bookmark* shown = captions_.shown(timeline_))
@@ -67,7 +67,7 @@ SheetNeeds SheetMaker::greatestNeeds(const SheetLook& look) const {
     for (raft::EventIndex i = 0; i <= std::min(kMoments, length); ++i) {
         const raft::EventIndex events =
             kept_->first + length * i / std::max<raft::EventIndex>(1, std::min(kMoments, length));
-        Frame frame{timeline_.stateAfter(std::min(events, timeline_.known()))};
+        Frame frame{timeline_.history().stateAfter(std::min(events, timeline_.history().known()))};
         frame.options = look.options;
         const SheetNeeds now = needsNow(look, frame);
         greatest.logsWidth = std::max(greatest.logsWidth, now.logsWidth);
@@ -79,9 +79,12 @@ SheetNeeds SheetMaker::greatestNeeds(const SheetLook& look) const {
 SheetNeeds SheetMaker::needsNow(const SheetLook& look, const Frame& frame) const {
     const Canvas wide{{look.size.width, 4000}, look.theme, measure_, words_};
     const LogGeometry geometry = sheetLogGeometry(frame, {}, wide, commands_);
-    return {wide.size.height - geometry.cells.height,        geometry.rowStep,
-            geometry.cells.x + geometry.content().width,     geometry.rows,
-            timeline_.branches({state_.hidesFuture}).size(), timeline_.captions().size()};
+    return {wide.size.height - geometry.cells.height,
+            geometry.rowStep,
+            geometry.cells.x + geometry.content().width,
+            geometry.rows,
+            timeline_.tree().branches({state_.hidesFuture}).size(),
+            timeline_.tree().captions().size()};
 }
 
 /// If the logs are the only part, the sheet grows, with the same proportions, until all rows fit.
@@ -101,7 +104,7 @@ Sheet SheetMaker::sheet(const SheetLook& wanted, const SheetWords& said, const S
     said_ = said;
     state_ = state;
     leaveOut(*frame_);
-    commands_ = toldCommands(look);
+    commands_ = mentionedCommands(look);
     const SheetNeeds needs = this->needs(look, *frame_);
     look.size = roomFor(look, needs);
     Sheet sheet{look.size, look.theme.stage, {}};
@@ -142,7 +145,8 @@ void SheetMaker::leaveOut(Frame& frame) const {
         frame.flashes.clear();
     if (state_.isStill) {
         // The latest loss comes first. If a text describes what happened, the loss would only be in the way.
-        const bool isLoss = !said_.text && events > 0 && (timeline_.record(events - 1).marks & raft::mark::kLoss) != 0;
+        const bool isLoss =
+            !said_.text && events > 0 && (timeline_.history().record(events - 1).marks & raft::mark::kLoss) != 0;
         const std::size_t kept = std::min<std::size_t>(frame.losses.size(), isLoss ? 1 : 0);
         frame.losses.erase(frame.losses.begin() + static_cast<std::ptrdiff_t>(kept), frame.losses.end());
     }
@@ -170,7 +174,7 @@ Picture SheetMaker::picture(Part part, const SheetLook& look, Size size) {
         return stage(*frame_, canvas, surroundings_);
     case Part::sentence: {
         if (said_.text) {
-            Told told;
+            Narration told;
             told.caption = said_.text->main;
             told.sentence = told.brief = said_.text->below;
             const double main = state_.isPlaying ? kLoneText : kUsualText;
@@ -179,11 +183,11 @@ Picture SheetMaker::picture(Part part, const SheetLook& look, Size size) {
                          FootForm::stacked},
                         canvas);
         }
-        Told told = this->told(state_.isPlaying);
+        Narration told = this->told(state_.isPlaying);
         told.news = said_.news;
         const FootForm form = size.height < kRoomForLines * scale ? FootForm::line : FootForm::stacked;
         // If only one of them fits, a user who steps through the run wants to know what happened.
-        const raft::Bookmark* bookmark = timeline_.bookmarkAt(timeline_.moment());
+        const raft::Bookmark* bookmark = timeline_.tree().bookmarkAt(timeline_.moment());
         if (form == FootForm::line && !state_.isPlaying && bookmark && bookmark->events < timeline_.moment().events)
             told.caption.clear();
         return foot(told, {kUsualText * scale, kQuietText * scale, kSmallestText * scale, form}, canvas);
@@ -204,13 +208,13 @@ Picture SheetMaker::picture(Part part, const SheetLook& look, Size size) {
 
 /// The commands that captions mention. For a still picture, the sentence about its moment counts too. In a video,
 /// labels that come and go with the sentence would only distract.
-ToldCommands SheetMaker::toldCommands(const SheetLook& look) {
+MentionedCommands SheetMaker::mentionedCommands(const SheetLook& look) {
     std::string texts;
-    for (const raft::Bookmark* bookmark : timeline_.captions())
+    for (const raft::Bookmark* bookmark : timeline_.tree().captions())
         texts += bookmark->caption + "\n";
     if (!state_.isPlaying && !said_.text && look.parts.count(Part::sentence) != 0)
         texts += told(false).sentence;
-    return ToldCommands(texts);
+    return MentionedCommands(texts);
 }
 
 /// The row of the selected server in the logs, else that of the leader.
@@ -226,10 +230,10 @@ std::size_t SheetMaker::chosenRow() const {
 Picture SheetMaker::captionPicture(const Canvas& canvas, const ViewOptions& options) const {
     std::vector<TimelineBookmark> facts;
     std::optional<std::size_t> present;
-    for (const raft::Bookmark* bookmark : timeline_.captions()) {
+    for (const raft::Bookmark* bookmark : timeline_.tree().captions()) {
         if (bookmark->events <= timeline_.moment().events)
             present = facts.size();
-        facts.push_back({timeline_.timeAfter(bookmark->events, bookmark->branch), bookmark->caption});
+        facts.push_back({timeline_.history(bookmark->branch).timeAfter(bookmark->events), bookmark->caption});
     }
     return captionList(facts, present, said_.hint, options.textScale, canvas);
 }
@@ -242,7 +246,7 @@ Picture SheetMaker::stripPicture(const Canvas& canvas, const ViewOptions& option
     stripFrame_.captions = false;
     stripFrame_.options = options;
     stripFrame_.violations =
-        violationMarks(timeline_, state_.hidesFuture ? timeline_.moment().events : timeline_.known(), words_);
+        violationMarks(timeline_, state_.hidesFuture ? timeline_.moment().events : timeline_.history().known(), words_);
     geometry_ = timelineGeometry(stripFrame_, canvas);
     return timeline(stripFrame_, geometry_, canvas);
 }
@@ -268,7 +272,7 @@ std::string SheetMaker::nameOf(const Sheet::Hit& hit) const {
 }
 
 std::string SheetMaker::describe(const Sheet::Hit& hit, const SheetState& state) {
-    const std::vector<const raft::Bookmark*> all = timeline_.captions();
+    const std::vector<const raft::Bookmark*> all = timeline_.tree().captions();
     if (hit.id.subject == Subject::control)
         return controlWords(static_cast<Control>(hit.id.number), {state.isPlaying, logsInstead_}, words_);
     if (hit.id.subject == Subject::caption)

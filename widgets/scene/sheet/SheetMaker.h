@@ -101,7 +101,7 @@ public:
     [[nodiscard]] bool isTime(double x) const { return x >= geometry_.strip.left(); }
     [[nodiscard]] EventBook& book() { return book_; }
     /// The caption, the last event and its rule.
-    [[nodiscard]] Told told(bool isPlaying);
+    [[nodiscard]] Narration told(bool isPlaying);
 
 private:
     void leaveOut(Frame& frame) const;
@@ -109,7 +109,7 @@ private:
     [[nodiscard]] SheetNeeds needsNow(const SheetLook& look, const Frame& frame) const;
     [[nodiscard]] SheetNeeds greatestNeeds(const SheetLook& look) const;
     [[nodiscard]] Picture picture(Part part, const SheetLook& look, Size size);
-    [[nodiscard]] ToldCommands toldCommands(const SheetLook& look);
+    [[nodiscard]] MentionedCommands mentionedCommands(const SheetLook& look);
     [[nodiscard]] std::size_t chosenRow() const;
     [[nodiscard]] Picture stripPicture(const Canvas& canvas, const ViewOptions& options);
     [[nodiscard]] Picture spaceTimePicture(const Canvas& canvas, const ViewOptions& options);
@@ -131,7 +131,7 @@ private:
     // What the present sheet is made of.
     std::optional<Frame> frame_;
     std::optional<StageFacts> facts_;
-    ToldCommands commands_;
+    MentionedCommands commands_;
     StageSurroundings surroundings_;
     SheetWords said_;
     SheetState state_;

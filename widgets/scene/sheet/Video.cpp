@@ -78,7 +78,7 @@ private:
         double done = 0;
         for (raft::EventIndex event = plan_.from; event < plan_.to && !isFull(); ++event) {
             const raft::Time begin = timeline_.moment().time;
-            const raft::Time end = timeline_.record(event).time;
+            const raft::Time end = timeline_.history().record(event).time;
             const double speed = static_cast<double>(end - begin) / 1e6 / plan_.eventTakes;
             for (; done < each && !isFull(); ++done) {
                 timeline_.advanceTo(begin + static_cast<raft::Time>(done / each * static_cast<double>(end - begin)));

@@ -5,8 +5,8 @@
 #include "widgets/scene/picture/Sketch.h"
 #include "widgets/scene/picture/Words.h"
 #include "widgets/scene/stage/Badges.h"
+#include "widgets/scene/stage/MentionedCommands.h"
 #include "widgets/scene/stage/StageLayout.h"
-#include "widgets/scene/stage/ToldCommands.h"
 
 #include <string_view>
 #include <utility>

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "widgets/scene/frame/StageFacts.h"
+#include "widgets/scene/stage/MentionedCommands.h"
 #include "widgets/scene/stage/StageSizes.h"
-#include "widgets/scene/stage/ToldCommands.h"
 
 #include <optional>
 #include <vector>

@@ -11,25 +11,25 @@ namespace raftarium {
 /// The interesting events of the shown BranchVersion, as far as it is known.
 const std::vector<raft::EventIndex>& EventRows::interesting() const {
     const raft::Timeline& timeline = session_.timeline();
-    if (course_ != timeline.course())
-        changeCourse();
-    for (; scanned_ < timeline.known(); ++scanned_) {
-        if ((timeline.record(scanned_).marks & raft::mark::kInteresting) != 0)
+    if (version_ != timeline.version())
+        changeVersion();
+    for (; scanned_ < timeline.history().known(); ++scanned_) {
+        if ((timeline.history().record(scanned_).marks & raft::mark::kInteresting) != 0)
             interesting_.push_back(scanned_);
     }
     return interesting_;
 }
 
 /// Keeps the events that this BranchVersion shares with the previous one; all others are read again.
-void EventRows::changeCourse() const {
+void EventRows::changeVersion() const {
     const raft::Timeline& timeline = session_.timeline();
-    scanned_ = std::min(scanned_, timeline.sharedWith(course_));
+    scanned_ = std::min(scanned_, timeline.sharedWith(version_));
     interesting_.erase(std::lower_bound(interesting_.begin(), interesting_.end(), scanned_), interesting_.end());
-    course_ = timeline.course();
+    version_ = timeline.version();
 }
 
 bool EventRows::setExtraEvent(std::optional<raft::EventIndex> event) {
-    if (event && (session_.timeline().record(*event).marks & raft::mark::kInteresting) != 0)
+    if (event && (session_.timeline().history().record(*event).marks & raft::mark::kInteresting) != 0)
         event.reset();
     return std::exchange(extra_, event) != event && interestingOnly_;
 }

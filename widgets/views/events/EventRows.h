@@ -32,7 +32,7 @@ public:
 
 private:
     [[nodiscard]] const std::vector<raft::EventIndex>& interesting() const;
-    void changeCourse() const;
+    void changeVersion() const;
     [[nodiscard]] std::size_t firstRowFrom(raft::EventIndex event) const;
 
     [[nodiscard]] std::size_t listedBefore(raft::EventIndex event) const;
@@ -42,7 +42,7 @@ private:
     /// An event that is listed without being interesting.
     std::optional<raft::EventIndex> extra_;
     /// The BranchVersion whose events were read.
-    mutable raft::Course course_;
+    mutable raft::BranchVersion version_;
     /// The interesting events among its first `scanned_` events.
     mutable std::vector<raft::EventIndex> interesting_;
     mutable raft::EventIndex scanned_ = 0;

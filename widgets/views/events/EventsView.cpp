@@ -183,7 +183,7 @@ void EventsView::showLines() {
 }
 
 const raft::Observation* EventsView::lineOf(std::size_t row) const {
-    return showsLines_ ? raft::saidOf(session_.timeline().actions(), rows_.eventAt(row)) : nullptr;
+    return showsLines_ ? raft::saidOf(session_.timeline().history().actions(), rows_.eventAt(row)) : nullptr;
 }
 
 QString EventsView::rowText(std::size_t row) const {
@@ -227,7 +227,7 @@ void EventsView::paintEvent(QPaintEvent* /*event*/) {
     Columns columns{};
     columns.time = kMargin - 6;
     columns.server =
-        columns.time + metrics.horizontalAdvance(timeWords(session_.timeline().knownTime())) + kColumnGap + 2;
+        columns.time + metrics.horizontalAdvance(timeWords(session_.timeline().history().knownTime())) + kColumnGap + 2;
     columns.text = columns.server + metrics.horizontalAdvance(QStringLiteral("S88")) + kColumnGap;
     columns.right = viewport()->width() - kMargin + 4;
     const auto first = static_cast<std::size_t>(verticalScrollBar()->value());

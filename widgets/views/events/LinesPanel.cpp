@@ -80,7 +80,8 @@ void LinesPanel::find() { find_->open(); }
 void LinesPanel::showWholeLine() {
     constexpr int kRows = 3;
     const raft::EventIndex events = session_.events();
-    const raft::Observation* said = events == 0 ? nullptr : raft::saidOf(session_.timeline().actions(), events - 1);
+    const raft::Observation* said =
+        events == 0 ? nullptr : raft::saidOf(session_.timeline().history().actions(), events - 1);
     const QString text = said ? QString::fromStdString(said->text.text()) : QString();
     whole_->setVisible(list_->fontMetrics().horizontalAdvance(text) > list_->width() * 3 / 4);
     // Below the last row there is only the margin of the style.
@@ -91,7 +92,7 @@ void LinesPanel::showWholeLine() {
 }
 
 void LinesPanel::refresh() {
-    next_->setVisible(!session_.timeline().captions().empty());
+    next_->setVisible(!session_.timeline().tree().captions().empty());
     next_->setEnabled(session_.nextBookmark() != nullptr);
     if (!raft::isLogged(session_.timeline()))
         return;

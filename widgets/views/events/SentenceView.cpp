@@ -40,7 +40,7 @@ SentenceView::SentenceView(const Session& session, const Player& player, scene::
 }
 
 void SentenceView::setBranch(std::optional<raft::BranchId> branch) {
-    course_ = branch ? std::optional(session_.timeline().courseOf(*branch)) : std::nullopt;
+    version_ = branch ? std::optional(session_.timeline().version(*branch)) : std::nullopt;
     updater_->ask();
 }
 
@@ -71,15 +71,15 @@ bool SentenceView::isWhole() const {
 }
 
 void SentenceView::refresh() {
-    const raft::BranchId branch = session_.branchFor(course_);
-    scene::Told texts = scene::toldOf(session_.timeline(), branch, session_.clusterOf(branch).eventCount(),
-                                      player_.isPlaying(), book_, pictureWords());
+    const raft::BranchId branch = session_.branchFor(version_);
+    scene::Narration texts = scene::narrationOf(session_.timeline(), branch, session_.clusterOf(branch).eventCount(),
+                                                player_.isPlaying(), book_, pictureWords());
     if (!showsRule_ || isBrief_)
         texts.rule.clear();
     if (isBrief_)
         texts.sentence = texts.brief;
-    const raft::Bookmark* last = session_.timeline().bookmarkAt(session_.timeline().moment());
-    if (!course_ && last != nullptr && view_.shows(*last))
+    const raft::Bookmark* last = session_.timeline().tree().bookmarkAt(session_.timeline().moment());
+    if (!version_ && last != nullptr && view_.shows(*last))
         texts.caption = session_.caption().toStdString();
     texts.news = (news_.isEmpty() ? note_ : news_).toStdString();
     if (texts == texts_)
@@ -102,7 +102,7 @@ scene::FootStyle SentenceView::style() const {
 }
 
 /// The presenter's note, cut to the room beside the other text; uncut if there is hardly any room.
-static std::string noteBeside(const scene::Told& texts, const scene::FootStyle& style, double width) {
+static std::string noteBeside(const scene::Narration& texts, const scene::FootStyle& style, double width) {
     constexpr double kGap = 16;
     constexpr double kLeastLetters = 8;
     const scene::Font small{style.least, scene::Weight::medium};
@@ -112,7 +112,7 @@ static std::string noteBeside(const scene::Told& texts, const scene::FootStyle& 
 }
 
 void SentenceView::paintEvent(QPaintEvent* /*event*/) {
-    scene::Told texts = texts_;
+    scene::Narration texts = texts_;
     if (news_.isEmpty() && !note_.isEmpty())
         texts.news = noteBeside(texts, style(), width());
     picture_ = scene::foot(texts, style(), view_.canvasFor(*this));

@@ -62,13 +62,13 @@ private:
     const Player& player_;
     scene::EventBook& book_;
     const ViewState& view_;
-    std::optional<raft::Course> course_;
+    std::optional<raft::BranchVersion> version_;
     bool showsRule_ = false;
     bool isBrief_ = false;
     QString news_;
     QString note_;
     QTimer newsTimer_;
-    scene::Told texts_;
+    scene::Narration texts_;
     scene::Picture picture_;
     PicturePainter painter_;
     ThrottledUpdate* updater_;

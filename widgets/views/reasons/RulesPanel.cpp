@@ -87,7 +87,8 @@ raft::ServerId RulesPanel::shownServer() const {
     const raft::Cluster& cluster = session_.cluster();
     if (cluster.findHost(view_.selectedServer()))
         return view_.selectedServer();
-    const raft::ServerId last = session_.events() == 0 ? 0 : session_.timeline().record(session_.events() - 1).server;
+    const raft::ServerId last =
+        session_.events() == 0 ? 0 : session_.timeline().history().record(session_.events() - 1).server;
     if (cluster.findHost(last))
         return last;
     return cluster.leader() != 0 ? cluster.leader() : cluster.hosts().front().id();

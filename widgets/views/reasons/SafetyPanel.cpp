@@ -121,7 +121,7 @@ void SafetyPanel::refresh() {
     // A user who has just turned off a rule has scrolled far down: show the result.
     if (!broken.empty() && card_->isHidden())
         showVerdict();
-    heading_->setText((session_.timeline().safety().isUnknown()
+    heading_->setText((session_.timeline().history().safety().isUnknown()
                            ? tr("No violation found in %L1 events, but not all answers could be checked")
                            : tr("All hold after each of %L1 events"))
                           .arg(session_.events()));
@@ -175,8 +175,8 @@ void SafetyPanel::showProperties(const std::vector<raft::Violation>& broken) {
         const raft::PropertyText& text = raft::propertyText(property);
         const bool isBroken =
             std::any_of(broken.begin(), broken.end(), [=](const auto& each) { return each.property == property; });
-        const bool isUnknown =
-            !isBroken && property == raft::Property::linearizability && session_.timeline().safety().isUnknown();
+        const bool isUnknown = !isBroken && property == raft::Property::linearizability &&
+                               session_.timeline().history().safety().isUnknown();
         const QString mark = isBroken ? QStringLiteral("×") : isUnknown ? QStringLiteral("?") : QStringLiteral("✓");
         const QString state = isUnknown        ? tr("Unknown: there are too many possible orders to try.")
                               : isBroken       ? tr("broken")

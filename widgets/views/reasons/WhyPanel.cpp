@@ -206,7 +206,7 @@ QString WhyPanel::link(std::uint64_t target, const QString& words) const {
 }
 
 QString WhyPanel::linkTo(raft::EventIndex event, const QString& pattern, const QString& words) const {
-    const QString time = timeWords(session_.timeline().record(event).time);
+    const QString time = timeWords(session_.timeline().history().record(event).time);
     return QStringLiteral("<p style='margin:2px 0'>%1</p>").arg(link(event, pattern.arg(words, time)));
 }
 
@@ -221,7 +221,7 @@ QString WhyPanel::effectLines(const raft::EventRecord& record) const {
     QString lines;
     int found = 0;
     for (raft::EventIndex next = record.index + 1; next < end && found < kMostEffects; ++next) {
-        if (session_.timeline().record(next).cause != record.index)
+        if (session_.timeline().history().record(next).cause != record.index)
             continue;
         lines += linkTo(next, tr("→ leads to %1, at %2"), headlineWords(book_.at(next).headline));
         ++found;

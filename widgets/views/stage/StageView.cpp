@@ -64,7 +64,7 @@ std::vector<AccessibleItem> StageView::findItems() {
 }
 
 scene::Frame StageView::frame() const {
-    scene::Frame frame = frames_.frameOf(session_.branchFor(course_));
+    scene::Frame frame = frames_.frameOf(session_.branchFor(version_));
     frame.selected = view_.selected();
     frame.hovered = card_->thing();
     frame.options = view_.options();
@@ -78,7 +78,7 @@ scene::Frame StageView::frame() const {
 }
 
 void StageView::setBranch(std::optional<raft::BranchId> branch) {
-    course_ = branch ? std::optional(session_.timeline().courseOf(*branch)) : std::nullopt;
+    version_ = branch ? std::optional(session_.timeline().version(*branch)) : std::nullopt;
     refresh();
 }
 
@@ -89,7 +89,7 @@ void StageView::setDiffering(const raft::ServerSet& servers) {
 
 /// Switches to this stage's branch, since the user's actions here are meant for that branch.
 void StageView::goToBranch() {
-    if (const raft::BranchId wanted = session_.branchFor(course_); wanted != session_.timeline().branch())
+    if (const raft::BranchId wanted = session_.branchFor(version_); wanted != session_.timeline().branch())
         session_.switchTo(wanted);
 }
 

@@ -113,7 +113,7 @@ private:
     bool partitionTool_ = false;
     /// The line being drawn; empty if there is none.
     std::vector<scene::Point> line_;
-    std::optional<raft::Course> course_;
+    std::optional<raft::BranchVersion> version_;
     raft::ServerSet differing_;
 };
 

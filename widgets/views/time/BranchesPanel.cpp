@@ -8,7 +8,7 @@
 #include "widgets/controls/Setup.h"
 #include "widgets/controls/ThrottledUpdate.h"
 #include "widgets/text/Catalogue.h"
-#include "widgets/text/DeedWords.h"
+#include "widgets/text/EditWords.h"
 #include "widgets/text/TimeWords.h"
 #include "widgets/views/reasons/Link.h"
 
@@ -32,7 +32,7 @@ namespace raftarium {
 static int ownActions(const raft::Timeline& timeline, const raft::BranchInfo& info) {
     if (!timeline.configuration().isLive)
         return static_cast<int>(info.ownActions);
-    const auto& all = timeline.actionsOf(info.id);
+    const auto& all = timeline.history(info.id).actions();
     return static_cast<int>(
         std::count_if(raft::firstActionFrom(all, info.fork), all.end(),
                       [](const raft::PlacedAction& each) { return !raft::isServersOwn(each.action); }));
@@ -64,7 +64,7 @@ BranchesPanel::BranchesPanel(Session& session, const ViewState& view, QWidget* p
             [this](const QString& event) { session_.seek(event.toULongLong()); });
     connect(&session, &Session::structureChanged, this, [this] {
         // Do not interrupt the user while they edit a name: the list is refilled when the editor closes.
-        const bool isWriting = nameField() && run_ == session_.timeline().course().run;
+        const bool isWriting = nameField() && run_ == session_.timeline().version().run;
         if (!renaming_ && !isWriting)
             fill();
     });
@@ -126,9 +126,9 @@ QWidget* BranchesPanel::makeButtons() {
 
 std::optional<raft::BranchId> BranchesPanel::chosen() const {
     const QTreeWidgetItem* item = list_->currentItem();
-    const raft::Course course{run_, item ? item->data(0, kBranchRole).toUInt() : raft::kMainBranch};
+    const raft::BranchVersion version{run_, item ? item->data(0, kBranchRole).toUInt() : raft::kMainBranch};
     // The list can be out of date for a moment.
-    return item && session_.timeline().has(course) ? std::optional(course.branch) : std::nullopt;
+    return item && session_.timeline().has(version) ? std::optional(version.branch) : std::nullopt;
 }
 
 QWidget* BranchesPanel::nameField() const {
@@ -143,13 +143,13 @@ void BranchesPanel::fill() {
         emit list_->itemDelegate()->closeEditor(field, QAbstractItemDelegate::RevertModelCache);
     const std::optional<raft::BranchId> before = chosen();
     const raft::BranchId present = session_.timeline().branch();
-    run_ = session_.timeline().course().run;
+    run_ = session_.timeline().version().run;
     list_->clear();
     std::map<raft::BranchId, QTreeWidgetItem*> items;
     for (const raft::BranchInfo& info : session_.branches()) {
         auto* item = new QTreeWidgetItem;
         item->setText(0, branchWords(session_.timeline(), info.id));
-        const raft::Time begin = session_.timeline().timeAfter(info.fork, info.id);
+        const raft::Time begin = session_.timeline().history(info.id).timeAfter(info.fork);
         item->setText(1, timeWords(begin));
         item->setText(2,
                       session_.hidesFuture() ? QString() : QLocale().toString(ownActions(session_.timeline(), info)));
@@ -206,7 +206,7 @@ void BranchesPanel::finishRename(const QTreeWidgetItem& item) {
     const QScopedValueRollback<bool> renaming(renaming_, true);
     const raft::BranchId branch = item.data(0, kBranchRole).toUInt();
     // The branch may have been removed while its name was being edited.
-    const QString why = session_.timeline().has(branch) ? session_.rename(branch, item.text(0)) : QString();
+    const QString why = session_.timeline().tree().has(branch) ? session_.rename(branch, item.text(0)) : QString();
     QMetaObject::invokeMethod(this, &BranchesPanel::fill, Qt::QueuedConnection);
     if (!why.isEmpty())
         emit statusMessage(why);
@@ -229,18 +229,18 @@ void BranchesPanel::refreshButtons() {
     rename_->setEnabled(branch.has_value());
     const bool removable = branch && *branch != raft::kMainBranch;
     enableUnless(*remove_, removable ? QString() : tr("This is the first branch; it cannot be removed."));
-    const std::string* removed = session_.timeline().lastRemoved();
+    const std::string* removed = session_.timeline().tree().lastRemoved();
     back_->setVisible(removed != nullptr && !session_.hidesFuture());
     if (removed)
         back_->setText(tr("Restore “%1”").arg(QString::fromStdString(*removed)));
 }
 
 QString BranchesPanel::eventLine(raft::BranchId branch, raft::EventIndex event) const {
-    raft::Timeline::Visit visit = session_.timeline().visit();
-    const raft::Event shown = session_.timeline().eventOf(visit, branch, event);
+    raft::TimelineCursor cursor(session_.timeline());
+    const raft::Event shown = cursor.event(branch, event);
     return tr("<p style='margin:2px 0'>“%1”: <b>%2</b>, at %3</p>")
         .arg(branchWords(session_.timeline(), branch).toHtmlEscaped(),
-             headlineWords(raft::headline(shown, visit.cluster)).toHtmlEscaped(),
+             headlineWords(raft::headline(shown, cursor.cluster())).toHtmlEscaped(),
              timeWords(shown.record.time).toHtmlEscaped());
 }
 
@@ -257,7 +257,7 @@ void BranchesPanel::compare() {
         comparison_->setText(tr("Select another branch to see where it diverges from the one that is shown."));
         return;
     }
-    const auto event = session_.timeline().firstDifference(present, *other);
+    const auto event = session_.timeline().tree().firstDifference(present, *other);
     if (!event) {
         comparison_->setText(tr("So far, nothing differs."));
         return;

@@ -6,7 +6,7 @@
 #include "widgets/controls/Setup.h"
 #include "widgets/text/ActionWords.h"
 #include "widgets/text/Catalogue.h"
-#include "widgets/text/DeedWords.h"
+#include "widgets/text/EditWords.h"
 #include "widgets/text/TimeWords.h"
 
 #include <QGridLayout>
@@ -86,14 +86,14 @@ void ComparisonView::assignSides() {
     if (!compared)
         return;
     const raft::Timeline& timeline = session_.timeline();
-    const raft::Course present = timeline.course();
-    const raft::Course other = timeline.courseOf(*compared);
-    const bool isSame = (sides_[0].course == present && sides_[1].course == other) ||
-                        (sides_[1].course == present && sides_[0].course == other);
+    const raft::BranchVersion present = timeline.version();
+    const raft::BranchVersion other = timeline.version(*compared);
+    const bool isSame = (sides_[0].version == present && sides_[1].version == other) ||
+                        (sides_[1].version == present && sides_[0].version == other);
     if (!isSame) {
         // The older branch is on the left.
-        sides_[0].course = timeline.courseOf(std::min(present.branch, other.branch));
-        sides_[1].course = timeline.courseOf(std::max(present.branch, other.branch));
+        sides_[0].version = timeline.version(std::min(present.branch, other.branch));
+        sides_[1].version = timeline.version(std::max(present.branch, other.branch));
     }
     for (Side& side : sides_) {
         const raft::BranchId branch = branchOf(side);
@@ -108,8 +108,8 @@ void ComparisonView::assignSides() {
 /// What makes a branch different: the first action in it after the split.
 QString ComparisonView::firstOwnAction(raft::BranchId branch) const {
     const raft::Timeline& timeline = session_.timeline();
-    const auto split = timeline.firstDifference(branchOf(sides_[0]), branchOf(sides_[1]));
-    for (const raft::PlacedAction& placed : timeline.actionsOf(branch)) {
+    const auto split = timeline.tree().firstDifference(branchOf(sides_[0]), branchOf(sides_[1]));
+    for (const raft::PlacedAction& placed : timeline.history(branch).actions()) {
         if (split && placed.event >= *split && !raft::isServersOwn(placed.action))
             return tr("%1 at %2").arg(actionWords(placed.action, session_.cluster()), timeWords(placed.time));
     }
@@ -117,7 +117,7 @@ QString ComparisonView::firstOwnAction(raft::BranchId branch) const {
 }
 
 StageView& ComparisonView::activeStage() {
-    return *sides_[sides_[1].course == session_.timeline().course() ? 1 : 0].stage;
+    return *sides_[sides_[1].version == session_.timeline().version() ? 1 : 0].stage;
 }
 
 void ComparisonView::refresh() {
@@ -155,7 +155,7 @@ void ComparisonView::paintEvent(QPaintEvent* /*event*/) {
         painter.drawRoundedRect(QRectF(place).adjusted(1, 1, -1, -1), 9, 9);
     };
     for (const Side& side : sides_)
-        draw(side.frame->geometry(), theme.stage, side.course == session_.timeline().course());
+        draw(side.frame->geometry(), theme.stage, side.version == session_.timeline().version());
     draw(list_->geometry(), theme.panel, false);
 }
 

@@ -41,7 +41,7 @@ protected:
 
 private:
     struct Side {
-        raft::Course course;
+        raft::BranchVersion version;
         QWidget* frame = nullptr;
         QLabel* name = nullptr;
         QLabel* firstAction = nullptr;
@@ -52,7 +52,7 @@ private:
     QWidget* makeSide(Side& side, scene::EventBook& book, const scene::FrameMaker& frames);
     void assignSides();
     void refresh();
-    [[nodiscard]] raft::BranchId branchOf(const Side& side) const { return session_.branchFor(side.course); }
+    [[nodiscard]] raft::BranchId branchOf(const Side& side) const { return session_.branchFor(side.version); }
     [[nodiscard]] QString firstOwnAction(raft::BranchId branch) const;
 
     Session& session_;

@@ -43,7 +43,7 @@ OverTimeView::Drawn SpaceTimeView::draw(const scene::Stretch& stretch) {
 }
 
 QString SpaceTimeView::describe(const scene::Id& id) {
-    if (id.subject == scene::Subject::event && id.number < session().timeline().known()) {
+    if (id.subject == scene::Subject::event && id.number < session().timeline().history().known()) {
         const scene::ExplainedEvent& event = book_.at(id.number);
         //: A time, and what happened then
         return tr("%1: %2").arg(timeWords(event.event.record.time), sayText(event.explanation.sentence));

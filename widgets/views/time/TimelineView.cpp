@@ -167,7 +167,7 @@ void TimelineView::mouseDoubleClickEvent(QMouseEvent* /*event*/) { showAll(); }
 void TimelineView::scrub(double x) {
     session_.setPassing(true);
     restTimer_.start(kRestTime);
-    const raft::Time latest = std::max(session_.timeline().knownTime(), session_.cluster().now());
+    const raft::Time latest = std::max(session_.timeline().history().knownTime(), session_.cluster().now());
     session_.seekTime(std::min(geometry().xToTime(x), latest), kScrubPatience);
 }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "widgets/scene/stage/ToldCommands.h"
+#include "widgets/scene/stage/MentionedCommands.h"
 
 #include "widgets/scene/frame/StageFacts.h"
 
@@ -15,7 +15,7 @@ std::string entryLabel(const raft::Entry& entry) {
     return std::to_string(entry.term) + (command.empty() ? "" : " " + command);
 }
 
-ToldCommands::ToldCommands(const std::string& text) : text_(text) {
+MentionedCommands::MentionedCommands(const std::string& text) : text_(text) {
     for (const std::string_view sign : std::array<std::string_view, 2>{" = ", " is "}) {
         for (std::size_t at = text_.find(sign); at != std::string::npos; at = text_.find(sign, at))
             text_.replace(at, sign.size(), "=");
@@ -34,7 +34,7 @@ static bool hasWords(const std::string& text, const std::string& words) {
     return false;
 }
 
-bool ToldCommands::has(const raft::Entry& entry) const {
+bool MentionedCommands::has(const raft::Entry& entry) const {
     const std::string command = text_.empty() ? std::string() : shortCommand(entry);
     return command.size() > 1 && (hasWords(text_, command) || hasWords(text_, entry.command()->text()));
 }
@@ -50,7 +50,7 @@ static void forEachShownEntry(const raft::Cluster& cluster, const Use& use) {
     }
 }
 
-EntryLabels labelsOf(const raft::Cluster& cluster, const ToldCommands& told) {
+EntryLabels labelsOf(const raft::Cluster& cluster, const MentionedCommands& told) {
     EntryLabels labels;
     if (told.isEmpty())
         return labels;

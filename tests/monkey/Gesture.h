@@ -11,7 +11,7 @@
 namespace monkey {
 
 /// A gesture as a value: it can be written as a line, read back, and replayed.
-struct Deed {
+struct Gesture {
     enum class Kind : std::uint8_t {
         start,       ///< starts the program with the command line `text`
         press,       ///< presses a key
@@ -45,8 +45,8 @@ struct Deed {
 };
 
 /// The gesture as a line.
-QString lineOf(const Deed& deed);
+QString lineOf(const Gesture& gesture);
 /// Parses a line as a gesture; none if it is invalid.
-std::optional<Deed> deedIn(const QString& line);
+std::optional<Gesture> gestureIn(const QString& line);
 
 } // namespace monkey

@@ -14,10 +14,10 @@ namespace scene {
 std::string entryLabel(const raft::Entry& entry);
 
 /// The commands in a text, in the forms in which people write them: "x=1", "x = 1", "x is 1", "set x 1".
-class ToldCommands {
+class MentionedCommands {
 public:
-    ToldCommands() = default;
-    explicit ToldCommands(const std::string& text);
+    MentionedCommands() = default;
+    explicit MentionedCommands(const std::string& text);
 
     [[nodiscard]] bool has(const raft::Entry& entry) const;
     [[nodiscard]] bool isEmpty() const { return text_.empty(); }
@@ -38,7 +38,7 @@ struct EntryLabel {
 using EntryLabels = std::map<std::pair<raft::ServerId, raft::Index>, EntryLabel>;
 
 /// The labels of all commands at the ends of logs; none if no text mentions any of them.
-EntryLabels labelsOf(const raft::Cluster& cluster, const ToldCommands& told);
+EntryLabels labelsOf(const raft::Cluster& cluster, const MentionedCommands& told);
 
 /// The commands of all entries at the ends of logs, without their terms.
 EntryLabels commandLabels(const raft::Cluster& cluster);

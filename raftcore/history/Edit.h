@@ -8,16 +8,16 @@
 #include <string>
 #include <variant>
 
-// The user's edits to a run, recorded so that they can be undone and redone.
+// The user's changes to a run, each with what is needed to undo and redo it.
 
 namespace raft {
 
-namespace deed {
+namespace edit {
 
 /// Took an action.
 struct Act {
     PlacedAction placed;
-    /// The branch that holds it; differs from `before.branch` if the action started the branch.
+    /// The branch that contains it; differs from `before.branch` if the action started a branch.
     BranchId branch = kMainBranch;
     Moment before;
 };
@@ -50,16 +50,16 @@ struct RemoveBranch {
     BranchId branch = kMainBranch;
     Moment before;
 };
-/// Restored a removed branch.
+/// Brought a removed branch back.
 struct BringBack {
     BranchId branch = kMainBranch;
     Moment before;
 };
 /// Made a branch the main branch.
-struct MakeStory {
+struct MakeMain {
     BranchId branch = kMainBranch;
 };
-/// Changed something that belongs to the run but is stored elsewhere, such as the place of a server on the stage.
+/// Changed something that is stored outside the timeline, such as a server's position on the stage.
 struct Elsewhere {
     /// What was done: "moving S1".
     Text what;
@@ -67,13 +67,13 @@ struct Elsewhere {
     std::function<void()> redo;
 };
 
-} // namespace deed
+} // namespace edit
 
-/// An undoable edit by the user.
-using Deed = std::variant<deed::Act, deed::Mark, deed::NameBranch, deed::NameServer, deed::StartBranch,
-                          deed::RemoveBranch, deed::BringBack, deed::MakeStory, deed::Elsewhere>;
+/// One entry of the undo stack.
+using Edit = std::variant<edit::Act, edit::Mark, edit::NameBranch, edit::NameServer, edit::StartBranch,
+                          edit::RemoveBranch, edit::BringBack, edit::MakeMain, edit::Elsewhere>;
 
-/// The moment just after an edit that has a place in the run; nothing for other edits, such as renaming.
-std::optional<Moment> placeOf(const Deed& deed);
+/// The moment just after an edit that has a place in the run; nothing for others, such as names.
+std::optional<Moment> placeOf(const Edit& edit);
 
 } // namespace raft

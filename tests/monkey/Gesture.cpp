@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/monkey/Deed.h"
+#include "tests/monkey/Gesture.h"
 
 #include <QRegularExpression>
 
@@ -13,26 +13,26 @@ namespace {
 
 /// A kind of gesture, and the format of its line: `<text>` and so on stand for the fields.
 struct Form {
-    Deed::Kind kind;
+    Gesture::Kind kind;
     const char* line;
 };
 
 constexpr std::array kForms{
-    Form{Deed::Kind::start, "start <text>"},
-    Form{Deed::Kind::press, "press <text>"},
-    Form{Deed::Kind::write, "write \"<text>\" into <place>"},
-    Form{Deed::Kind::click, "<modifiers>click <place> at <at>"},
-    Form{Deed::Kind::rightClick, "<modifiers>right-click <place> at <at>"},
-    Form{Deed::Kind::doubleClick, "<modifiers>double-click <place> at <at>"},
-    Form{Deed::Kind::drag, "<modifiers>drag <place> from <at> to <to>"},
-    Form{Deed::Kind::wheel, "<modifiers>turn the wheel by <number> over <place> at <at>"},
-    Form{Deed::Kind::point, "point to <place> at <at>"},
-    Form{Deed::Kind::choose, "choose <text>"},
-    Form{Deed::Kind::fillIn, "name the file \"<text>\""},
-    Form{Deed::Kind::drop, "drop the file \"<text>\" on the window"},
-    Form{Deed::Kind::resize, "resize the window to <to>"},
-    Form{Deed::Kind::close, "close the window in front"},
-    Form{Deed::Kind::wait, "wait <number> ms"},
+    Form{Gesture::Kind::start, "start <text>"},
+    Form{Gesture::Kind::press, "press <text>"},
+    Form{Gesture::Kind::write, "write \"<text>\" into <place>"},
+    Form{Gesture::Kind::click, "<modifiers>click <place> at <at>"},
+    Form{Gesture::Kind::rightClick, "<modifiers>right-click <place> at <at>"},
+    Form{Gesture::Kind::doubleClick, "<modifiers>double-click <place> at <at>"},
+    Form{Gesture::Kind::drag, "<modifiers>drag <place> from <at> to <to>"},
+    Form{Gesture::Kind::wheel, "<modifiers>turn the wheel by <number> over <place> at <at>"},
+    Form{Gesture::Kind::point, "point to <place> at <at>"},
+    Form{Gesture::Kind::choose, "choose <text>"},
+    Form{Gesture::Kind::fillIn, "name the file \"<text>\""},
+    Form{Gesture::Kind::drop, "drop the file \"<text>\" on the window"},
+    Form{Gesture::Kind::resize, "resize the window to <to>"},
+    Form{Gesture::Kind::close, "close the window in front"},
+    Form{Gesture::Kind::wait, "wait <number> ms"},
 };
 
 const QString kAtOnce = QStringLiteral("at once: ");
@@ -85,23 +85,23 @@ QString patternOf(const char* line) {
 
 } // namespace
 
-QString lineOf(const Deed& deed) {
+QString lineOf(const Gesture& gesture) {
     QString line;
     for (const Form& form : kForms) {
-        if (form.kind == deed.kind)
+        if (form.kind == gesture.kind)
             line = QString::fromLatin1(form.line);
     }
-    line.replace(QStringLiteral("<modifiers>"), wordsOf(deed.modifiers));
-    line.replace(QStringLiteral("<number>"), QString::number(deed.number));
-    line.replace(QStringLiteral("<at>"), wordsOf(deed.at));
-    line.replace(QStringLiteral("<to>"), wordsOf(deed.to));
-    line.replace(QStringLiteral("<place>"), escaped(deed.place));
+    line.replace(QStringLiteral("<modifiers>"), wordsOf(gesture.modifiers));
+    line.replace(QStringLiteral("<number>"), QString::number(gesture.number));
+    line.replace(QStringLiteral("<at>"), wordsOf(gesture.at));
+    line.replace(QStringLiteral("<to>"), wordsOf(gesture.to));
+    line.replace(QStringLiteral("<place>"), escaped(gesture.place));
     // Last, since a text can contain anything.
-    line.replace(QStringLiteral("<text>"), escaped(deed.text));
-    return (deed.atOnce ? kAtOnce : QString()) + line;
+    line.replace(QStringLiteral("<text>"), escaped(gesture.text));
+    return (gesture.atOnce ? kAtOnce : QString()) + line;
 }
 
-std::optional<Deed> deedIn(const QString& line) {
+std::optional<Gesture> gestureIn(const QString& line) {
     const bool atOnce = line.startsWith(kAtOnce);
     const QString rest = atOnce ? line.mid(kAtOnce.size()) : line;
     for (const Form& form : kForms) {
@@ -115,14 +115,14 @@ std::optional<Deed> deedIn(const QString& line) {
             const qsizetype group = names.indexOf(QLatin1String(name));
             return group < 0 ? QString() : found.captured(static_cast<int>(group));
         };
-        return Deed{form.kind,
-                    plain(field("place")),
-                    pointIn(field("at")),
-                    pointIn(field("to")),
-                    plain(field("text")),
-                    field("number").toInt(),
-                    modifiersIn(field("modifiers")),
-                    atOnce};
+        return Gesture{form.kind,
+                       plain(field("place")),
+                       pointIn(field("at")),
+                       pointIn(field("to")),
+                       plain(field("text")),
+                       field("number").toInt(),
+                       modifiersIn(field("modifiers")),
+                       atOnce};
     }
     return {};
 }

@@ -12,6 +12,6 @@ namespace raftarium {
 QString branchWords(const raft::Timeline& timeline, raft::BranchId branch);
 
 /// What was done, in a few words, as menus show it after "Undo:": "stop S2", "the caption “S1 leads”".
-QString deedWords(const raft::Deed& deed, const raft::Timeline& timeline);
+QString editWords(const raft::Edit& edit, const raft::Timeline& timeline);
 
 } // namespace raftarium
