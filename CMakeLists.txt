@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Raftarium: one target a storey (raftcore <- scene <- page <- widgets <- app), then the tests.
+# Raftarium: the five layers of docs/architecture.md from the bottom up, then the tests.
 cmake_minimum_required(VERSION 3.25)
 project(Raftarium VERSION 0.1.0 LANGUAGES CXX
   DESCRIPTION "Watch, steer and rewind a whole Raft cluster")

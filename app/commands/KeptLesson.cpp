@@ -12,7 +12,7 @@ namespace raftarium {
 
 static std::size_t countIn(const QJsonValue& value) { return static_cast<std::size_t>(std::max(0, value.toInt())); }
 
-static QJsonObject jsonOf(const raft::Standing& standing) {
+static QJsonObject jsonOf(const raft::LessonPosition& standing) {
     QJsonArray given;
     for (const auto& each : standing.given)
         given.append(each ? QJsonValue(QString::fromStdString(*each)) : QJsonValue());
@@ -28,8 +28,8 @@ static QJsonObject jsonOf(const raft::Standing& standing) {
             {QStringLiteral("scores"), scores}};
 }
 
-static raft::Standing standingIn(const QJsonObject& json) {
-    raft::Standing standing;
+static raft::LessonPosition standingIn(const QJsonObject& json) {
+    raft::LessonPosition standing;
     standing.at = countIn(json[QStringLiteral("at")]);
     for (const auto& each : json[QStringLiteral("given")].toArray())
         standing.given.push_back(each.isString() ? std::optional(each.toString().toStdString()) : std::nullopt);

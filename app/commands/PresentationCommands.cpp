@@ -95,7 +95,8 @@ void PresentationCommands::toNextBookmark() {
         return lessons_.next();
     player_.pause();
     // During an excursion, the first press returns to the point where the main branch was left.
-    if (session_.isExcursion() ? session_.returnToStory() : session_.seekNextBookmark() || session_.returnToStory())
+    if (session_.isExcursion() ? session_.returnToMainBranch()
+                               : session_.seekNextBookmark() || session_.returnToMainBranch())
         return;
     commands_.say(tr("There is no later bookmark."));
 }

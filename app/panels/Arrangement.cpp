@@ -47,7 +47,9 @@ bool isStageLargest(const Arrangement& places) {
 }
 
 /// The default width of the column.
-int usualColumn(const Wishes& wishes) { return scaled(kRooms[static_cast<int>(wishes.room)].column, wishes.textScale); }
+int usualColumn(const LayoutNeeds& wishes) {
+    return scaled(kRooms[static_cast<int>(wishes.room)].column, wishes.textScale);
+}
 
 /// The widest column that keeps the stage larger than the footer and each card in the column.
 int widestColumn(const Arrangement& places) {
@@ -59,7 +61,7 @@ int widestColumn(const Arrangement& places) {
 }
 
 /// Divides the area, with a column of at most this width.
-Arrangement divide(QSize area, const Wishes& wishes, int mostColumn) {
+Arrangement divide(QSize area, const LayoutNeeds& wishes, int mostColumn) {
     Arrangement places;
     QRect rest = QRect({}, area).adjusted(kCardGap, kCardGap, -kCardGap, -kCardGap);
     places.foot = {rest.left(), rest.bottom() + 1 - wishes.foot, rest.width(), wishes.foot};
@@ -119,11 +121,11 @@ bool hasRoomBeside(QSize window, double textScale, std::size_t servers) {
            (servers <= kManyServers || roomOf(window, textScale) >= Room::usual);
 }
 
-Arrangement arrange(QSize area, const Wishes& wishes) {
+Arrangement arrange(QSize area, const LayoutNeeds& wishes) {
     const Arrangement places = divide(area, wishes, area.width());
     if (wishes.hasBig || isStageLargest(places))
         return places;
-    Wishes modest = wishes;
+    LayoutNeeds modest = wishes;
     modest.above =
         wishes.above && places.above.height() < places.big.height() && widestColumn(places) >= usualColumn(wishes);
     return divide(area, modest, widestColumn(divide(area, modest, area.width())));

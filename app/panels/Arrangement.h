@@ -25,7 +25,7 @@ double largestText(QSize window);
 bool hasRoomBeside(QSize window, double textScale, std::size_t servers);
 
 /// What the layout must make room for.
-struct Wishes {
+struct LayoutNeeds {
     Room room = Room::usual;
     double textScale = 1;
     /// The heights of the timeline strip with its buttons, and of the sentence under the stage.
@@ -61,6 +61,6 @@ inline constexpr int kCardGap = 8;
 
 /// Lays out an area of this size. The stage always stays the largest part, unless a panel is in the main area: first a
 /// wide column shrinks, then the card above the strip gives way, then the rest of the column.
-Arrangement arrange(QSize area, const Wishes& wishes);
+Arrangement arrange(QSize area, const LayoutNeeds& wishes);
 
 } // namespace raftarium

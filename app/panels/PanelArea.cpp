@@ -100,12 +100,12 @@ void PanelArea::setServerCount(std::size_t servers) {
 }
 
 /// In a window of the usual size, panels that belong above the strip fit only in the main area.
-bool PanelArea::needsBigPlace(const Panel* panel) const {
+bool PanelArea::needsMainArea(const Panel* panel) const {
     return panel->info().home == PanelHome::aboveStrip && room_ == Room::usual;
 }
 
 bool PanelArea::isOpen(const Panel* panel) const {
-    if (needsBigPlace(panel))
+    if (needsMainArea(panel))
         return panel == big_;
     return panel->info().home == PanelHome::window ? panel->isVisible() : !closed_.contains(panel);
 }
@@ -190,7 +190,7 @@ void PanelArea::setOpen(Panel* panel, bool open) {
     }
     if (!open && big_ == panel)
         big_ = nullptr;
-    if (needsBigPlace(panel)) {
+    if (needsMainArea(panel)) {
         big_ = open ? panel : big_;
     } else if (isSmall() && !panel->info().isTemporary) {
         if (open && !hasRoomBeside(window()->size(), view_.options().textScale, servers_))
@@ -251,9 +251,9 @@ void PanelArea::setOpenPanels(const QList<Panel*>& open) {
             continue;
         const bool isOpen = open.contains(panel);
         // In a window of the usual size, a panel that belongs above the strip was closed for lack of room.
-        if (isOpen || !needsBigPlace(panel))
+        if (isOpen || !needsMainArea(panel))
             closed_.removeAll(panel);
-        if (!isOpen && !needsBigPlace(panel))
+        if (!isOpen && !needsMainArea(panel))
             closed_.append(panel);
     }
     rearrange();
@@ -349,7 +349,7 @@ void PanelArea::rearrange() {
         return !panel->isWindow() && panel->isAncestorOf(typing);
     });
     fillCards();
-    Wishes wishes;
+    LayoutNeeds wishes;
     wishes.room = room_;
     wishes.textScale = scale;
     wishes.foot = foot_->sizeHint().height();

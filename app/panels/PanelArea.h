@@ -93,7 +93,7 @@ private:
     [[nodiscard]] bool isSmall() const { return room_ < Room::usual; }
     /// Whether a panel is in the main area.
     [[nodiscard]] bool hasBig() const { return big_ && !replacement_; }
-    [[nodiscard]] bool needsBigPlace(const Panel* panel) const;
+    [[nodiscard]] bool needsMainArea(const Panel* panel) const;
     [[nodiscard]] QList<Panel*> openIn(PanelHome home) const;
     [[nodiscard]] Panel* temporaryPanel() const;
     [[nodiscard]] Panel* besideStage() const;

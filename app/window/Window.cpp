@@ -26,7 +26,7 @@ static QString awaitedFile;
 /// Replaces Qt's message handler while the application is created. Without a display, Qt prints several lines and
 /// aborts. This prints one line that says what to do, or what is wrong with the file, which would not be reported
 /// otherwise.
-static void tellThereIsNoDisplay(QtMsgType type, const QMessageLogContext&, const QString&) {
+static void reportNoDisplay(QtMsgType type, const QMessageLogContext&, const QString&) {
     if (type != QtFatalMsg)
         return;
     if (const auto content = loadContent(awaitedFile); !awaitedFile.isEmpty() && !content)
@@ -52,7 +52,7 @@ void startWith(MainWindow& window, const WindowArguments& arguments) {
 
 int openWindow(const WindowArguments& arguments, int& argc, char** argv) {
     awaitedFile = arguments.files.value(0);
-    const QtMessageHandler usual = qInstallMessageHandler(tellThereIsNoDisplay);
+    const QtMessageHandler usual = qInstallMessageHandler(reportNoDisplay);
     const QApplication application(argc, argv);
     qInstallMessageHandler(usual);
     QApplication::setOrganizationName(QStringLiteral("Raftarium"));

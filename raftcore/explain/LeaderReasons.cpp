@@ -15,7 +15,7 @@ std::string holders(const ServerState& leader, Index index) {
 }
 
 /// A voter that the leader counts for the entry at `index` but that does not hold it; 0 when there is none.
-ServerId loserOf(const Explainer& explainer, Index index) {
+ServerId missingHolderOf(const Explainer& explainer, Index index) {
     const ServerState& leader = explainer.state();
     for (const ServerId voter : leader.configuration.allVoters()) {
         const Progress* peer = leader.progressOf(voter);
@@ -97,7 +97,7 @@ static constexpr ReasonRow kLeaderRows[]{
          const Term term = leader.persistent.log.termAt(index);
          const std::uint64_t voters = leader.configuration.voters.size();
          const char* brief = QT_TRANSLATE_NOOP("text", "commits up to index %4");
-         if (const ServerId loser = loserOf(explainer, index)) {
+         if (const ServerId loser = missingHolderOf(explainer, index)) {
              return {QT_TRANSLATE_NOOP("text", "%1 commits up to index %4, because it counts on a majority to hold "
                                                "that entry. But %7 does not hold it."),
                      brief,

@@ -18,7 +18,7 @@ namespace raft {
 namespace {
 
 /// The peak memory use while reading, in bytes per byte of log.
-constexpr std::size_t kBytesForOne = 5;
+constexpr std::size_t kMemoryPerLogByte = 5;
 
 /// The names of the files in a folder, sorted, without those that begin with a dot.
 std::vector<std::string> filesIn(const std::string& folder) {
@@ -65,25 +65,25 @@ Expected<std::vector<LogFile>> loadLogs(const std::vector<std::string>& paths) {
         files.insert(files.end(), inside.begin(), inside.end());
     }
     const std::size_t most = freeMemory() / 2;
-    if (most != 0 && size * kBytesForOne > most) {
+    if (most != 0 && size * kMemoryPerLogByte > most) {
         constexpr std::size_t kMegabyte = 1'000'000;
         return failure(
             paths.front(),
             {QT_TRANSLATE_NOOP("text", "reading this log takes %1 MB of memory"),
-             {number(size * kBytesForOne / kMegabyte)}},
+             {number(size * kMemoryPerLogByte / kMegabyte)}},
             {QT_TRANSLATE_NOOP("text", "allowed: half of the free memory, %1 MB"), {number(most / kMegabyte)}});
     }
     std::vector<LogFile> logs;
     for (const std::string& path : files) {
         auto text = loadFile(path, kMaximumLogBytes);
         if (text && isPacked(*text)) {
-            text = unpacked(*text, most == 0 ? kMaximumLogBytes : most / kBytesForOne);
+            text = unpacked(*text, most == 0 ? kMaximumLogBytes : most / kMemoryPerLogByte);
             if (!text)
                 return failure(path, text.error().problem);
         }
         if (!text)
             return tl::unexpected(text.error());
-        logs.push_back({path, isOtherText(*text) ? inUtf8(*text) : std::move(*text)});
+        logs.push_back({path, needsDecoding(*text) ? inUtf8(*text) : std::move(*text)});
     }
     if (logs.empty())
         return failure(paths.front(), QT_TRANSLATE_NOOP("text", "there is no file in this folder"));

@@ -80,7 +80,7 @@ std::string inUtf8(std::string_view file) {
     return std::string(file);
 }
 
-bool isOtherText(std::string_view file) {
+bool needsDecoding(std::string_view file) {
     constexpr std::size_t kBeginning = 1'000;
     return file.starts_with(kMark) || file.starts_with("\xFF\xFE") || file.starts_with("\xFE\xFF") ||
            file.substr(0, kBeginning).find('\0') != std::string_view::npos;

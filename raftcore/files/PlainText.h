@@ -16,7 +16,7 @@ namespace raft {
 std::string inUtf8(std::string_view file);
 
 /// True if `inUtf8` would change a file, judging by its beginning.
-bool isOtherText(std::string_view file);
+bool needsDecoding(std::string_view file);
 
 /// The offset of the first byte that is not valid UTF-8; nothing if all bytes are valid.
 std::optional<std::size_t> firstWrongByte(std::string_view text);

@@ -15,7 +15,7 @@ namespace raft {
 namespace {
 
 /// The objects and lists that have unknown fields from a newer version, by their places in the file.
-using SaidPlaces = std::set<std::string>;
+using UnknownFieldPlaces = std::set<std::string>;
 
 Json startingSnapshotJson(const StartingSnapshot& snapshot) {
     Json json{{"lastIncludedIndex", snapshot.lastIncludedIndex}, {"lastIncludedTerm", snapshot.lastIncludedTerm}};
@@ -25,7 +25,7 @@ Json startingSnapshotJson(const StartingSnapshot& snapshot) {
 }
 
 /// A server's starting state; `place` is its place in the file.
-Json startingServerJson(const StartingServer& server, const std::string& place, const SaidPlaces& said) {
+Json startingServerJson(const StartingServer& server, const std::string& place, const UnknownFieldPlaces& said) {
     // An entry with unknown fields must be written as an object to hold them.
     const auto isSaidOf = [&](std::size_t entry) {
         return !said.empty() && said.count(place + "/log/" + number(entry)) != 0;
@@ -54,7 +54,7 @@ Json startingServerJson(const StartingServer& server, const std::string& place, 
     return json;
 }
 
-Json startingServersJson(const std::vector<StartingServer>& servers, const SaidPlaces& said) {
+Json startingServersJson(const std::vector<StartingServer>& servers, const UnknownFieldPlaces& said) {
     const std::string place = "/cluster/servers/";
     const auto first = said.lower_bound(place);
     const bool isSaid = first != said.end() && first->rfind(place, 0) == 0;
@@ -166,7 +166,7 @@ Json conditionJson(const Condition& condition) {
 }
 
 Json clusterJson(const ClusterConfiguration& cluster, const std::vector<UnknownField>& said) {
-    SaidPlaces places;
+    UnknownFieldPlaces places;
     for (const UnknownField& field : said)
         places.insert(field.parent);
     // If the preset is one that only a newer version knows, the options are written relative to the first preset, as

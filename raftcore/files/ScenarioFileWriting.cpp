@@ -161,7 +161,7 @@ Time lastTime(const Scenario& recording) {
 }
 
 /// An error if a recording exceeds a limit of the reader, with its size and that limit. Checked before it is written.
-Expected<void> checkMeasure(const Scenario& recording) {
+Expected<void> checkSizeLimits(const Scenario& recording) {
     std::size_t steps = 0;
     for (const ScenarioBranch& branch : recording.branches)
         steps += branch.steps.size();
@@ -194,7 +194,7 @@ Expected<void> checkMeasure(const Scenario& recording) {
 std::string writeScenario(const Scenario& scenario) { return textOf(fileJson(scenario)); }
 
 Expected<std::string> writeRecording(const Scenario& recording) {
-    if (auto fits = checkMeasure(recording); !fits)
+    if (auto fits = checkSizeLimits(recording); !fits)
         return tl::unexpected(fits.error());
     const Json json = fileJson(recording);
     std::string text = textOf(json);

@@ -142,7 +142,7 @@ tl::expected<LogContent, std::vector<Error>> readLog(std::vector<LogFile> files,
     if (std::any_of(files.begin(), files.end(), [](const LogFile& file) { return isTesterPage(file.text); }))
         return readWithTesterPages(std::move(files), how);
     for (LogFile& file : files) {
-        if (isOtherText(file.text))
+        if (needsDecoding(file.text))
             file.text = inUtf8(file.text);
     }
     LogContent content;

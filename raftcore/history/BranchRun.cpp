@@ -50,7 +50,7 @@ void BranchRun::run(const std::vector<ScenarioStep>& steps) {
     for (std::size_t i = 0; i < steps.size() && mayGoOn(result_, whenRefuted_); ++i) {
         where_ = pointer_ + "/" + number(i);
         // A recording already contains the faults that happened while it was made.
-        timeline_.setSheltered(i < recorded);
+        timeline_.setInputsSuspended(i < recorded);
         if (computing_.isStopped()) {
             fail(RunStatus::notReached, computing_.reason());
             break;
@@ -65,7 +65,7 @@ void BranchRun::run(const std::vector<ScenarioStep>& steps) {
         const std::vector<UnknownField> said = lastingFields(steps[i]);
         std::visit([&](const auto& what) { take(what, said); }, steps[i].what);
     }
-    timeline_.setSheltered(false);
+    timeline_.setInputsSuspended(false);
 }
 
 bool BranchRun::reach(const placement::AtTime& at) {

@@ -75,7 +75,7 @@ Expected<BranchId> followRules(Timeline& timeline, EventIndex event, const std::
         return branch;
     const UndoBlocker blocker(timeline);
     // Earlier random faults are already among the actions.
-    timeline.setSheltered(true);
+    timeline.setInputsSuspended(true);
     timeline.act(action::SetDefects{});
     const Moment start = timeline.moment();
     for (const auto& [placed, isAfter] : later) {
@@ -86,7 +86,7 @@ Expected<BranchId> followRules(Timeline& timeline, EventIndex event, const std::
             timeline.advanceTo(placed.time);
         timeline.act(placed.action);
     }
-    timeline.setSheltered(false);
+    timeline.setInputsSuspended(false);
     timeline.go(start);
     return branch;
 }

@@ -222,7 +222,7 @@ bool Timeline::extend(BranchHistory& history, Time latest) {
 
 /// The action from outside, if any, that comes before the cluster's next event.
 NextStep Timeline::nextStep(const Cluster& cluster) const {
-    if (isSheltered_)
+    if (areInputsSuspended_)
         return {};
     if (nextAction_)
         return nextAction_(cluster);

@@ -79,8 +79,8 @@ public:
     Expected<EventRecord> act(const Action& action, AtEnd atEnd = AtEnd::continues);
     /// Sets the source of the actions among new events. By default, that is the cluster's random faults.
     void setNextAction(NextAction next) { nextAction_ = std::move(next); }
-    /// While sheltered, that source is ignored: a recording contains its own faults.
-    void setSheltered(bool sheltered) { isSheltered_ = sheltered; }
+    /// While suspended, that source is ignored: a recording contains its own faults.
+    void setInputsSuspended(bool suspended) { areInputsSuspended_ = suspended; }
     /// Called with an event in full; `after` is the cluster just after it.
     using Listener = std::function<void(const Event& event, const Cluster& after)>;
     /// From now on, calls the listener for every event that is computed for the first time, in that order.
@@ -116,7 +116,7 @@ private:
     /// The last moment on the main branch before a different one was shown.
     Moment mainLeft_;
     NextAction nextAction_;
-    bool isSheltered_ = false;
+    bool areInputsSuspended_ = false;
     Listener listener_;
     /// Where `event` was last, so that the next call needs little replay.
     mutable std::optional<TimelineCursor> lastEvent_;

@@ -23,7 +23,7 @@ std::vector<Stop> stopsOf(const std::shared_ptr<const PlayedLesson>& lesson) {
     return stops;
 }
 
-Guide::Guide(std::vector<Stop> stops, const Standing& from) : stops_(std::move(stops)) {
+Guide::Guide(std::vector<Stop> stops, const LessonPosition& from) : stops_(std::move(stops)) {
     go(from.at);
     // The actions that reached a goal are gone, so only an action counts as done.
     isDone_ = from.isDone && step().action.has_value();
@@ -37,7 +37,7 @@ Guide::Guide(std::vector<Stop> stops, const Standing& from) : stops_(std::move(s
     scores_ = from.scores;
 }
 
-Standing Guide::standing() const { return {at_, given_, isDone_, place_, {}, scores_}; }
+LessonPosition Guide::standing() const { return {at_, given_, isDone_, place_, {}, scores_}; }
 
 void Guide::go(std::size_t stop) {
     at_ = std::min(stop, stops_.size() - 1);

@@ -55,7 +55,7 @@ struct Score {
 };
 
 /// A learner's position, so that a lesson can be left and resumed.
-struct Standing {
+struct LessonPosition {
     /// The stop's number, from 0.
     std::size_t at = 0;
     /// The answers to its questions so far; nothing for "I don't know".
@@ -68,7 +68,7 @@ struct Standing {
     std::string picked{};
     /// The scores, by stop.
     std::map<std::size_t, Score> scores{};
-    bool operator==(const Standing&) const = default;
+    bool operator==(const LessonPosition&) const = default;
 };
 
 /// A learner's position in a lesson. Every function leaves it at a moment of a run, `place()`; the view jumps or plays
@@ -77,7 +77,7 @@ class Guide {
 public:
     /// Resumes from a saved position in these stops; there is at least one. Answers that don't fit the stops are
     /// dropped.
-    explicit Guide(std::vector<Stop> stops, const Standing& from = {});
+    explicit Guide(std::vector<Stop> stops, const LessonPosition& from = {});
 
     /// What the guide waits for.
     enum class Phase : std::uint8_t {
@@ -101,7 +101,7 @@ public:
     /// Where the run was before it played on to the last answer.
     [[nodiscard]] EventIndex shownFrom() const { return shownFrom_; }
     /// The whole position, except for an answer that is not submitted yet.
-    [[nodiscard]] Standing standing() const;
+    [[nodiscard]] LessonPosition standing() const;
     /// True if the step's action was taken, or its goal reached.
     [[nodiscard]] bool isDone() const { return isDone_; }
     /// Why a goal that was reached does not count; otherwise null.

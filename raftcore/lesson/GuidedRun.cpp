@@ -16,7 +16,7 @@ static constexpr Tempo kToNextIdea{5};
 static constexpr Tempo kToAnswer{6};
 static constexpr Tempo kOnceMore{24, 5};
 
-GuidedRun::GuidedRun(ShownRun& shown, std::vector<Stop> stops, const Standing& from)
+GuidedRun::GuidedRun(ShownRun& shown, std::vector<Stop> stops, const LessonPosition& from)
     : shown_(shown)
     , guide_(std::move(stops), from) {
     follow(Way::jump);
@@ -74,8 +74,8 @@ bool GuidedRun::isThere() const {
 
 bool GuidedRun::isComing() const { return isComing_ && !isAtPlace(); }
 
-Standing GuidedRun::standing() const {
-    Standing now = guide_.standing();
+LessonPosition GuidedRun::standing() const {
+    LessonPosition now = guide_.standing();
     now.picked = picked_;
     return now;
 }

@@ -50,7 +50,7 @@ enum class EnterKey : std::uint8_t {
 class GuidedRun {
 public:
     /// Resumes from a saved position in these stops; there is at least one. The shown run must outlive this object.
-    GuidedRun(ShownRun& shown, std::vector<Stop> stops, const Standing& from = {});
+    GuidedRun(ShownRun& shown, std::vector<Stop> stops, const LessonPosition& from = {});
 
     [[nodiscard]] const Guide& guide() const { return guide_; }
     /// True while the run is at the lesson's moment, or on its way there; otherwise the learner is exploring.
@@ -58,7 +58,7 @@ public:
     /// True until the run has reached the moment of a new step: the text must not get ahead of the stage.
     [[nodiscard]] bool isComing() const;
     /// The learner's position, for saving.
-    [[nodiscard]] Standing standing() const;
+    [[nodiscard]] LessonPosition standing() const;
     /// The answer that is picked or typed, as Guide takes it; empty if there is none.
     [[nodiscard]] const std::string& picked() const { return picked_; }
     /// What the step points at, while the run is there.

@@ -138,18 +138,18 @@ void Director::recover() {
     }
     if (failure_ || !goesOn())
         return;
-    const Foul foul = whyStalled(first);
+    const RuleViolation foul = whyStalled(first);
     failure_ = Failure{foul.rule, {}, foul.text.in(setting_.say), now().eventCount() - 1, kNoEvent, true};
 }
 
 /// Finds the first stage at which the last command got stuck.
-Foul Director::whyStalled(const std::optional<Command>& command) const {
+RuleViolation Director::whyStalled(const std::optional<Command>& command) const {
     const std::string seconds = number(kRecovery / 1'000'000);
     const ServerId leader = now().leader();
     const auto foul = [&](Rule rule, const char* what, ServerId server = 0) {
         Text text{QT_TRANSLATE_NOOP("text", "All servers and links have worked for %1 s."), {seconds}};
         text.next.push_back({what, {server == 0 ? std::string() : now().nameOf(server), now().nameOf(leader)}});
-        return Foul{rule, std::move(text)};
+        return RuleViolation{rule, std::move(text)};
     };
     const auto lacks = [this](const auto& has) {
         const auto found = std::find_if(now().hosts().begin(), now().hosts().end(),

@@ -32,7 +32,7 @@ public:
 private:
     void look();
     [[nodiscard]] bool isAppliedEverywhere(const Command& command) const;
-    [[nodiscard]] Foul whyStalled(const std::optional<Command>& command) const;
+    [[nodiscard]] RuleViolation whyStalled(const std::optional<Command>& command) const;
 
     const TrialSetting& setting_;
     std::shared_ptr<LiveRun> live_;

@@ -62,9 +62,9 @@ private:
         CompactString disk{};
         Shared<std::vector<OwnVariable>> variables{};
         /// The calls that will never be answered, and when the server will learn of that.
-        std::vector<std::pair<Time, const Letter*>> lost{};
+        std::vector<std::pair<Time, const SentMessage*>> lost{};
         /// The calls that it has yet to answer.
-        std::vector<const Letter*> open{};
+        std::vector<const SentMessage*> open{};
         Promises promises{};
         /// The last index that it has applied, which can be more than the cluster has heard of.
         Index applied = 0;
@@ -82,7 +82,7 @@ private:
     Lives lives_;
     /// Indexed by the tokens of observations and of messages, from 1.
     std::deque<Guests> states_;
-    std::deque<Letter> letters_;
+    std::deque<SentMessage> letters_;
     /// Caches the next step by token, number of events and time. It is requested at every frame, and has to stay the
     /// same.
     std::map<std::tuple<std::uint32_t, EventIndex, Time>, NextStep> known_;

@@ -16,7 +16,7 @@ static Log withBeginning(const Log& log, const Log& committed) {
     return whole;
 }
 
-const Letter* LiveRun::Turn::letterOf(const InFlight& flight) const {
+const SentMessage* LiveRun::Turn::letterOf(const InFlight& flight) const {
     return flight.token == 0 ? nullptr : &run_.letters_[flight.token - 1];
 }
 
@@ -71,7 +71,7 @@ void LiveRun::Turn::tellState(LiveDetails& details) {
     if (covered > 0)
         output.log = withBeginning(*output.log, cluster_.committed());
     const LiveStep step{cluster_, server_, output, arrived_, post(), isStart_, covered, run_.traits_};
-    if (const std::optional<Foul> foul = refereed(step, own.promises)) {
+    if (const std::optional<RuleViolation> foul = refereed(step, own.promises)) {
         details.remark = foul->text.in(run_.say_);
         details.breaks = ruleText(foul->rule).id;
     }
@@ -124,10 +124,10 @@ void LiveRun::Turn::tellVariables(LiveDetails& details) {
 }
 
 /// Keeps what was sent, and hands it to the network.
-std::vector<const Letter*> LiveRun::Turn::post() {
-    std::vector<const Letter*> sent;
+std::vector<const SentMessage*> LiveRun::Turn::post() {
+    std::vector<const SentMessage*> sent;
     for (const LiveMessage& each : output_->sent) {
-        Letter& letter = run_.letters_.emplace_back(Letter{each, output_->log, requestOf(each)});
+        SentMessage& letter = run_.letters_.emplace_back(SentMessage{each, output_->log, requestOf(each)});
         // Some programs omit the term in a positive reply.
         if (letter.request && each.message.term == 0 && !each.message.isDenial())
             letter.sent.message.term = letter.request->sent.message.term;
@@ -144,19 +144,19 @@ std::vector<const Letter*> LiveRun::Turn::post() {
     return sent;
 }
 
-const Letter* LiveRun::Turn::requestOf(const LiveMessage& reply) {
-    const auto isAnswered = [&reply](const Letter* each) {
+const SentMessage* LiveRun::Turn::requestOf(const LiveMessage& reply) {
+    const auto isAnswered = [&reply](const SentMessage* each) {
         const Message& request = each->sent.message;
         return request.from == reply.message.to && each->sent.call == reply.call && !request.isReply() &&
                request.body.index() + 1 == reply.message.body.index();
     };
     if (!reply.message.isReply())
         return nullptr;
-    std::vector<const Letter*>& open = guest(server_).open;
+    std::vector<const SentMessage*>& open = guest(server_).open;
     const auto found = std::find_if(open.begin(), open.end(), isAnswered);
     if (found == open.end())
         return arrived_ && isAnswered(arrived_) && !run_.traits_.isRealTime ? arrived_ : nullptr;
-    const Letter* request = *found;
+    const SentMessage* request = *found;
     open.erase(found);
     return request;
 }

@@ -17,7 +17,7 @@ bool holds(const Log& log, const LogEnd& entry) {
 bool isOurs(const Command* command) { return command && command->kind != CommandKind::unnamed; }
 
 /// The entries of a request, if its numbers follow the paper's meaning, so that they match its sender's log.
-const AppendEntries* appendOf(const Letter* letter) {
+const AppendEntries* appendOf(const SentMessage* letter) {
     const auto* append = letter ? std::get_if<AppendEntries>(&letter->sent.message.body) : nullptr;
     if (!append || !letter->sent.isExact || !letter->log ||
         !holds(*letter->log, {append->prevLogIndex, append->prevLogTerm}))
@@ -37,7 +37,7 @@ public:
         , log_(step.output.log ? &*step.output.log : nullptr)
         , self_(step.cluster.nameOf(step.server)) {}
 
-    std::optional<Foul> judge() && {
+    std::optional<RuleViolation> judge() && {
         if (step_.isStart)
             lookAtStart();
         else if (after_.currentTerm && *after_.currentTerm < term())
@@ -45,7 +45,7 @@ public:
                  {number(term()), number(*after_.currentTerm)});
         countVote();
         lookAtDeleted();
-        for (const Letter* each : step_.sent)
+        for (const SentMessage* each : step_.sent)
             lookAtSent(*each);
         if (!step_.isStart) {
             lookAtRole();
@@ -70,7 +70,7 @@ private:
             return;
         promises_.broken[static_cast<std::size_t>(rule)] = true;
         more.insert(more.begin(), self_);
-        foul_ = Foul{rule, {text, std::move(more)}};
+        foul_ = RuleViolation{rule, {text, std::move(more)}};
     }
 
     void foulOldLeader(const Message& request) {
@@ -98,7 +98,7 @@ private:
     }
 
     void countVote() {
-        const Letter* reply = step_.arrived;
+        const SentMessage* reply = step_.arrived;
         if (!reply || reply->sent.message.kind() != MessageKind::requestVoteReply || reply->sent.message.isDenial())
             return;
         const Term asked = (reply->request ? reply->request : reply)->sent.message.term;
@@ -109,7 +109,7 @@ private:
             promises_.voters.insert(reply->sent.message.from);
     }
 
-    void lookAtSent(const Letter& letter) {
+    void lookAtSent(const SentMessage& letter) {
         const Message& message = letter.sent.message;
         if (message.provesTerm())
             promises_.term = std::max(promises_.term, std::min(message.term, after_.currentTerm.value_or(0)));
@@ -118,7 +118,7 @@ private:
         if (!letter.request || !letter.sent.isExact)
             return;
         // If other requests were waiting, the state reflects all of them.
-        const auto isAnswer = [](const Letter* each) { return each->sent.message.isReply(); };
+        const auto isAnswer = [](const SentMessage* each) { return each->sent.message.isReply(); };
         const bool isAtOnce = letter.request == step_.arrived && isInStep() &&
                               std::count_if(step_.sent.begin(), step_.sent.end(), isAnswer) == 1;
         if (message.kind() == MessageKind::requestVoteReply && !message.isDenial())
@@ -138,7 +138,7 @@ private:
         }
     }
 
-    void lookAtVote(const Letter& letter, bool isAtOnce) {
+    void lookAtVote(const SentMessage& letter, bool isAtOnce) {
         const Message& request = letter.sent.message;
         if (request.kind() != MessageKind::requestVote || !letter.sent.isExact)
             return;
@@ -167,7 +167,7 @@ private:
                  {nameOf(request.from), number(request.term), number(*after_.currentTerm)});
     }
 
-    void lookAtAnswer(const Letter& letter, bool isYes) {
+    void lookAtAnswer(const SentMessage& letter, bool isYes) {
         const Message& request = letter.sent.message;
         if (!isYes || request.kind() != MessageKind::appendEntries)
             return;
@@ -253,7 +253,7 @@ private:
         const Index last = leads ? commit : std::min(commit, log_->lastIndex());
         if (last == 0 || (log_->has(last) && holds(step_.cluster.committed(), {last, log_->termAt(last)})))
             return;
-        const Letter* request = step_.arrived;
+        const SentMessage* request = step_.arrived;
         if (request && request->sent.message.kind() == MessageKind::appendEntries) {
             // Blame the leader that commits wrongly, not the follower that believes it.
             if (request->log && log_->has(last) && !holds(*request->log, {last, log_->termAt(last)}))
@@ -331,11 +331,13 @@ private:
     const KnownState& after_;
     const Log* log_;
     std::string self_;
-    std::optional<Foul> foul_;
+    std::optional<RuleViolation> foul_;
 };
 
 } // namespace
 
-std::optional<Foul> refereed(const LiveStep& step, Promises& promises) { return Referee(step, promises).judge(); }
+std::optional<RuleViolation> refereed(const LiveStep& step, Promises& promises) {
+    return Referee(step, promises).judge();
+}
 
 } // namespace raft

@@ -15,12 +15,12 @@
 namespace raft {
 
 /// A message, and its context when it was sent.
-struct Letter {
+struct SentMessage {
     LiveMessage sent;
     /// Its sender's log, if that is known.
     std::optional<Log> log{};
     /// The request that it answers; null if it is not a reply, or the request is unknown.
-    const Letter* request = nullptr;
+    const SentMessage* request = nullptr;
 };
 
 /// What a server has told others or heard from them, in all of its lives.
@@ -49,8 +49,8 @@ struct LiveStep {
     /// Includes the whole log, even if a snapshot has replaced its beginning.
     const LiveOutput& output;
     /// The message that arrived; null if none did.
-    const Letter* arrived = nullptr;
-    std::vector<const Letter*> sent{};
+    const SentMessage* arrived = nullptr;
+    std::vector<const SentMessage*> sent{};
     /// The process has just started.
     bool isStart = false;
     /// The last entry that its own snapshot covers.
@@ -59,12 +59,12 @@ struct LiveStep {
 };
 
 /// A rule that a step breaks, and how.
-struct Foul {
+struct RuleViolation {
     Rule rule{};
     Text text{};
 };
 
 /// Judges a step, and notes what the server has promised in it.
-std::optional<Foul> refereed(const LiveStep& step, Promises& promises);
+std::optional<RuleViolation> refereed(const LiveStep& step, Promises& promises);
 
 } // namespace raft

@@ -19,8 +19,8 @@ static ScriptPlace placeAt(const Timeline& timeline, BranchId branch, EventIndex
 }
 
 /// The user's action; nothing for a server's own event or a random fault.
-static std::optional<Action> personsAction(const PlacedAction& placed, const Timeline& timeline, BranchId branch,
-                                           TimelineCursor& cursor) {
+static std::optional<Action> userAction(const PlacedAction& placed, const Timeline& timeline, BranchId branch,
+                                        TimelineCursor& cursor) {
     if (isServersOwn(placed.action))
         return std::nullopt;
     const Observation* seen = liveObservation(placed.action);
@@ -40,7 +40,7 @@ static std::vector<ScriptStep> stepsOf(const Timeline& timeline, const BranchInf
     std::vector<ScriptStep> steps;
     TimelineCursor cursor(timeline);
     for (const PlacedAction& placed : timeline.history(info.id).actions()) {
-        if (auto action = placed.event < info.fork ? std::nullopt : personsAction(placed, timeline, info.id, cursor))
+        if (auto action = placed.event < info.fork ? std::nullopt : userAction(placed, timeline, info.id, cursor))
             steps.push_back({placeAt(timeline, info.id, placed.event, placed.time), std::move(*action)});
     }
     for (const Bookmark& each : timeline.tree().bookmarks()) {

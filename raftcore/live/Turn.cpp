@@ -176,7 +176,7 @@ std::optional<NextStep> LiveRun::Turn::carry(const InFlight& flight) {
 }
 
 void LiveRun::Turn::noteLoss(const InFlight& flight) {
-    const Letter* letter = letterOf(flight);
+    const SentMessage* letter = letterOf(flight);
     if (!letter || letter->sent.call == 0)
         return;
     const Message& message = *flight.message;
@@ -339,7 +339,7 @@ bool LiveRun::Turn::catchUp() {
     if ((leads() ? timing.heartbeats : timing.electionTimers) == TimerMode::automatic)
         return true;
     const Message* message = arrived_ ? &arrived_->sent.message : nullptr;
-    const Letter* request = message && !message->isDenial() ? arrived_->request : nullptr;
+    const SentMessage* request = message && !message->isDenial() ? arrived_->request : nullptr;
     const ServerState& before = cluster_.server(server_);
     const bool mayWin =
         request && output.state.role == Role::candidate &&

@@ -55,10 +55,10 @@ private:
     void tellState(LiveDetails& details);
     void tellLog();
     void tellVariables(LiveDetails& details);
-    std::vector<const Letter*> post();
-    [[nodiscard]] const Letter* requestOf(const LiveMessage& reply);
+    std::vector<const SentMessage*> post();
+    [[nodiscard]] const SentMessage* requestOf(const LiveMessage& reply);
     [[nodiscard]] EventKind kindOfWaking() const;
-    [[nodiscard]] const Letter* letterOf(const InFlight& flight) const;
+    [[nodiscard]] const SentMessage* letterOf(const InFlight& flight) const;
 
     LiveRun& run_;
     const Cluster& cluster_;
@@ -68,7 +68,7 @@ private:
     /// The server that the event is about, and all its output in the event.
     ServerId server_ = 0;
     std::optional<LiveOutput> output_;
-    const Letter* arrived_ = nullptr;
+    const SentMessage* arrived_ = nullptr;
     bool isStart_ = false;
     Observation seen_;
 };

@@ -50,7 +50,7 @@ void Log::discardUpTo(Index index) {
     entries_ = std::move(kept);
 }
 
-void Log::startBehind(Index index, Term term, std::uint64_t hashUpTo) {
+void Log::startAfter(Index index, Term term, std::uint64_t hashUpTo) {
     entries_ = {};
     baseIndex_ = index;
     baseTerm_ = term;

@@ -85,7 +85,7 @@ public:
     void discardUpTo(Index index);
     /// Discards all entries: a snapshot that ends with the entry at `index` of `term` replaces them. `hashUpTo` is what
     /// `hashUpTo(index)` was for them.
-    void startBehind(Index index, Term term, std::uint64_t hashUpTo);
+    void startAfter(Index index, Term term, std::uint64_t hashUpTo);
 
     bool operator==(const Log&) const = default;
     /// A hash of all entries, including discarded ones, updated with each change. A compacted log has the same hash as

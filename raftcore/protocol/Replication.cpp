@@ -64,13 +64,13 @@ void Server::roomChanged(bool full, Effects& effects) {
     }
     if (full || state_.role != Role::leader)
         return;
-    doPutOff(effects);
+    doDeferred(effects);
     issueWrite(effects);
 }
 
 /// A leader whose disk was full, or that was transferring its leadership, may have no no-op in its term, may not have
 /// left a joint configuration, and may not have added a server that caught up. It does so now.
-void Server::doPutOff(Effects& effects) {
+void Server::doDeferred(Effects& effects) {
     if (state_.diskFull || state_.transferTarget != 0)
         return;
     if (options_.noOp && state_.persistent.log.lastTerm() != state_.persistent.currentTerm) {

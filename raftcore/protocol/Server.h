@@ -221,7 +221,7 @@ private:
     [[nodiscard]] Index heldBy(ServerId id) const;
     [[nodiscard]] Index replicatedIndex(const Configuration& configuration) const;
     void roomChanged(bool full, Effects& effects);
-    void doPutOff(Effects& effects);
+    void doDeferred(Effects& effects);
 
     // Several messages in flight, and limits (Pipelining.cpp).
     [[nodiscard]] bool isBusy(const Progress& peer) const;

@@ -111,7 +111,7 @@ void Server::installSnapshot(const InstallSnapshot& request, Effects& effects) {
         state_.durableIndex = std::min(state_.durableIndex, state_.commitIndex);
         for (PendingWrite& write : state_.pendingWrites)
             write.lastIndex = std::min(write.lastIndex, state_.commitIndex);
-        log.startBehind(last, request.lastIncludedTerm, request.logHash);
+        log.startAfter(last, request.lastIncludedTerm, request.logHash);
         state_.earlierConfigurations.clear();
         state_.nextConfiguration.reset();
         state_.configurationIndex = 0;

@@ -40,7 +40,7 @@ void Server::transferTimeout(Effects& effects) {
     if (hasDefects() && waitsForTransfer(effects))
         return;
     endTransfer(effects);
-    doPutOff(effects);
+    doDeferred(effects);
     issueWrite(effects);
 }
 

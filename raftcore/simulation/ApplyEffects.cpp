@@ -33,7 +33,7 @@ void Cluster::noteCommitted(const ServerState& state) {
     if (state.commitIndex <= committed_.lastIndex())
         return;
     if (log.baseIndex() > committed_.lastIndex())
-        committed_.startBehind(log.baseIndex(), log.baseTerm(), log.hashUpTo(log.baseIndex()));
+        committed_.startAfter(log.baseIndex(), log.baseTerm(), log.hashUpTo(log.baseIndex()));
     for (Index index = committed_.lastIndex() + 1; index <= state.committedEnd(); ++index)
         committed_.append(log.at(index));
 }

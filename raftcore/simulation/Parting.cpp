@@ -44,7 +44,7 @@ Sides divided(const Sides& one, const Sides& other) {
     return parts;
 }
 
-action::Partition partedFurther(const Cluster& cluster, action::Partition wanted) {
+action::Partition refinedPartition(const Cluster& cluster, action::Partition wanted) {
     const Sides present = sidesOf(cluster.network(), cluster.servers());
     if (present.size() < 2 || !cluster.check(wanted))
         return wanted;

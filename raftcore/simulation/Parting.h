@@ -22,6 +22,6 @@ Sides divided(const Sides& one, const Sides& other);
 
 /// The same partition, refined so that servers that are already separated stay separated. An impossible partition is
 /// unchanged.
-action::Partition partedFurther(const Cluster& cluster, action::Partition wanted);
+action::Partition refinedPartition(const Cluster& cluster, action::Partition wanted);
 
 } // namespace raft

@@ -31,7 +31,7 @@ PersistentState diskOf(const StartingServer& start, const Configuration& members
         // If no server holds the entries any more, any hash will do.
         const std::uint64_t hash =
             prefixes.try_emplace({index, term}, Hasher().add(index).add(term).value()).first->second;
-        state.log.startBehind(index, term, hash);
+        state.log.startAfter(index, term, hash);
         state.snapshot = Shared(Snapshot{index, term, members, hash, bytesOf(*start.snapshot)});
     }
     const Shared<Command> unnamed(Command{CommandKind::unnamed, {}, {}, {}});

@@ -58,7 +58,7 @@ std::optional<LogProperties::Mismatch> LogProperties::mismatchOf(ServerId one, S
     const SaidLog& theirs = servers_[other].log;
     const Index both = std::min(own.size(), theirs.size());
     Pair& pair = compared_[std::min(one, other)].pairs[std::max(one, other)];
-    const Index index = own.firstWhere(theirs, pair.same + 1, areOtherEntries);
+    const Index index = own.firstWhere(theirs, pair.same + 1, areDifferentEntries);
     pair.same = index != 0 ? index - 1 : both;
     if (index == 0)
         return std::nullopt;
@@ -114,7 +114,7 @@ void LogProperties::checkCompleteness(ServerId leader, Index from) {
         std::find_if(claims.rbegin(), claims.rend(), [&server](const Claim& each) { return each.term < server.led(); });
     if (last == claims.rend() || !holds(Property::leaderCompleteness))
         return;
-    const Index other = server.log.firstWhere(byLeaders_.log, from, areOtherEntries);
+    const Index other = server.log.firstWhere(byLeaders_.log, from, areDifferentEntries);
     const Index index = other != 0 ? other : server.log.size() + 1;
     if (index > last->last)
         return;
@@ -145,7 +145,7 @@ void LogProperties::checkCommitted() {
     Index& compared = compared_[id_].committed;
     if (last <= compared || !holds(Property::stateMachineSafety))
         return;
-    const Index index = server.log.firstWhere(byAnybody_.log, compared + 1, areOtherEntries);
+    const Index index = server.log.firstWhere(byAnybody_.log, compared + 1, areDifferentEntries);
     compared = last;
     if (index == 0 || index > last)
         return byAnybody_.add(server.log, {last, id_, server.led(), step_});

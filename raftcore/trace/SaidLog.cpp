@@ -5,7 +5,7 @@
 
 namespace raft {
 
-bool areOtherEntries(const Entry& one, const Entry& other) {
+bool areDifferentEntries(const Entry& one, const Entry& other) {
     const auto isTold = [](const Entry& entry) {
         return entry.configuration() || (entry.command() && entry.command()->isNamed());
     };
@@ -71,7 +71,7 @@ SaidLog::Change SaidLog::follow(const LogEnding& ending, bool isAlone) {
         ++index;
     const Index kept = std::min(index, size());
     for (Index each = std::min(last, size()); each > index; --each) {
-        if (areOtherEntries(at(each), ending.entries[static_cast<std::size_t>(each - before - 1)]))
+        if (areDifferentEntries(at(each), ending.entries[static_cast<std::size_t>(each - before - 1)]))
             lost = each;
     }
     resize(index);

@@ -11,7 +11,7 @@
 namespace raft {
 
 /// True if two entries are known to differ. Where only a term was reported, any entry of that term matches.
-bool areOtherEntries(const Entry& one, const Entry& other);
+bool areDifferentEntries(const Entry& one, const Entry& other);
 
 /// True if one of these entries changes the membership.
 inline bool hasConfiguration(const std::vector<Entry>& entries) {

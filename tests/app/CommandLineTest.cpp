@@ -12,7 +12,7 @@
 
 // The command line, through the real program: what it prints, where, and its exit status.
 
-using tests::Ran;
+using tests::ProcessResult;
 using tests::run;
 
 namespace {
@@ -48,12 +48,13 @@ TEST(CommandLine, OptionsOneByOneOverrideThePresetAndTheLaterTheEarlier) {
 }
 
 TEST(CommandLine, ARuleIsLeftOutAndTheCheckNamesWhatBreaks) {
-    const Ran broken = run("simulate -n 5 --seed 1 --weather storm --until 60s --quiet --check --defect halfIsEnough "
-                           "--defect voteAgain");
+    const ProcessResult broken =
+        run("simulate -n 5 --seed 1 --weather storm --until 60s --quiet --check --defect halfIsEnough "
+            "--defect voteAgain");
     EXPECT_EQ(broken.status, 1);
     EXPECT_TRUE(broken.errors.contains("Election Safety")) << broken.errors.constData();
 
-    const Ran wrong = run("simulate --defect voteTwice");
+    const ProcessResult wrong = run("simulate --defect voteTwice");
 
     EXPECT_EQ(wrong.status, 2);
     EXPECT_TRUE(wrong.errors.startsWith("raftarium: --defect: \"voteTwice\"; allowed: ignorePrevLogTerm, "))
@@ -69,7 +70,7 @@ TEST(CommandLine, ChecksTheLogOfAnotherRaft) {
                                                    "{\"server\": 1, \"votedFor\": 0, \"currentTerm\": 2}\n"
                                                    "{\"server\": 1, \"votedFor\": 2, \"currentTerm\": 2}\n"));
 
-    const Ran ran = run({"check", "--trace", path, "--junit", junit});
+    const ProcessResult ran = run({"check", "--trace", path, "--junit", junit});
 
     EXPECT_EQ(ran.status, 1);
     EXPECT_EQ(ran.errors.toStdString(), path.toStdString() +
@@ -95,7 +96,7 @@ TEST(CommandLine, CallsNoUnknownTermZero) {
 }
 
 TEST(CommandLine, OptionsThatNeedOthersSaySo) {
-    const Ran ran = run("simulate --option leaseReads");
+    const ProcessResult ran = run("simulate --option leaseReads");
     EXPECT_EQ(ran.status, 2);
     EXPECT_TRUE(ran.errors.startsWith("raftarium: --option leaseReads: leaseReads needs checkQuorum and "
                                       "leaderStickiness"))
@@ -168,7 +169,7 @@ TEST(CommandLine, RefusesBadArgumentsOnOneLineThatNamesThemAndWhatIsAllowed) {
         {"--option", "raftarium: --option: the value is missing; allowed: a name, or NAME=VALUE\n"},
     };
     for (const auto& [arguments, error] : rows) {
-        const Ran ran = run(arguments);
+        const ProcessResult ran = run(arguments);
         EXPECT_EQ(ran.status, 2) << arguments;
         EXPECT_EQ(ran.errors.toStdString(), error);
         EXPECT_EQ(ran.results.toStdString(), "") << arguments;
@@ -176,15 +177,15 @@ TEST(CommandLine, RefusesBadArgumentsOnOneLineThatNamesThemAndWhatIsAllowed) {
 }
 
 TEST(CommandLine, ErrorsStayOnOneLineWhateverTheArgumentsAre) {
-    const Ran ran = run(QStringList{"simulate", "--preset", QStringLiteral("a\n\x1b[31mb\u009b")});
+    const ProcessResult ran = run(QStringList{"simulate", "--preset", QStringLiteral("a\n\x1b[31mb\u009b")});
 
     EXPECT_EQ(ran.errors.toStdString(), "raftarium: --preset: \"a??[31mb?\" is not available; allowed: paper-basic, "
                                         "paper-complete, dissertation, production\n");
 }
 
 TEST(CommandLine, TheWeatherOfANewClusterBreaksThingsAsThatOfAFileDoes) {
-    const Ran calm = run("simulate -n 3 --seed 5 --until 20s --weather calm");
-    const Ran storm = run("simulate -n 3 --seed 5 --until 20s --weather storm");
+    const ProcessResult calm = run("simulate -n 3 --seed 5 --until 20s --weather calm");
+    const ProcessResult storm = run("simulate -n 3 --seed 5 --until 20s --weather storm");
 
     EXPECT_EQ(calm.results, run("simulate -n 3 --seed 5 --until 20s").results);
     EXPECT_EQ(storm.status, 0);
@@ -208,7 +209,7 @@ TEST(CommandLine, MakesTheSameLoadForTheWindowAsForASimulation) {
 }
 
 TEST(CommandLine, WithoutADisplayOneLineSaysWhatToDo) {
-    const Ran ran = run("-n 5");
+    const ProcessResult ran = run("-n 5");
 
     EXPECT_EQ(ran.status, 2);
     EXPECT_EQ(ran.results.toStdString(), "");
@@ -224,7 +225,7 @@ TEST(CommandLine, RefusesEmptyArguments) {
 }
 
 TEST(CommandLine, TellsHelpAndVersion) {
-    const Ran help = run("--help");
+    const ProcessResult help = run("--help");
     EXPECT_EQ(help.status, 0);
     EXPECT_TRUE(help.errors.isEmpty());
     for (const char* option :
@@ -256,7 +257,7 @@ TEST(CommandLine, OpensTheWindowOnTheClusterThatIsAskedFor) {
 }
 
 TEST(Simulate, PrintsAnEventALineAndThenASummary) {
-    const Ran ran = run("simulate -n 3 --seed 7 --until 1s");
+    const ProcessResult ran = run("simulate -n 3 --seed 7 --until 1s");
 
     EXPECT_EQ(ran.status, 0);
     EXPECT_TRUE(ran.errors.isEmpty());
@@ -280,7 +281,7 @@ TEST(Simulate, PrintsAnEventALineAndThenASummary) {
 }
 
 TEST(Simulate, RunsTenSecondsOfThreeServersWhenNothingIsSaid) {
-    const Ran ran = run("simulate --quiet");
+    const ProcessResult ran = run("simulate --quiet");
 
     EXPECT_EQ(ran.errors, "");
     EXPECT_EQ(ran.lines().size(), 7);
@@ -290,7 +291,7 @@ TEST(Simulate, RunsTenSecondsOfThreeServersWhenNothingIsSaid) {
 
 TEST(Simulate, GivesTheSameRunForTheSameArgumentsAndAnotherForAnotherSeed) {
     const char* arguments = "simulate -n 5 --seed 42 --load 50 --until 2s";
-    const Ran first = run(arguments);
+    const ProcessResult first = run(arguments);
 
     EXPECT_EQ(first.results, run(arguments).results);
     EXPECT_NE(first.summary("hash"), run("simulate -n 5 --seed 43 --load 50 --until 2s").summary("hash"));
@@ -304,7 +305,7 @@ TEST(Simulate, EndsAfterSoManyEvents) {
 }
 
 TEST(Simulate, PrintsAJsonObjectAnEvent) {
-    const Ran ran = run("simulate -n 5 --seed 3 --load 20 --until 2s --json");
+    const ProcessResult ran = run("simulate -n 5 --seed 3 --load 20 --until 2s --json");
 
     const QList<QByteArray> lines = ran.lines();
     ASSERT_GT(lines.size(), 100);
@@ -319,7 +320,7 @@ TEST(Simulate, PrintsAJsonObjectAnEvent) {
 TEST(CommandLine, ClientsAskByMessagesInTheMixThatIsWanted) {
     const char* arguments = "simulate -n 3 --seed 4 --preset paper-complete --clients 3 --think-time 20 --reads 50 "
                             "--compares 20 --read-mode readIndex --keys 2 --until 3s --check";
-    const Ran ran = run(arguments);
+    const ProcessResult ran = run(arguments);
 
     EXPECT_EQ(ran.status, 0);
     for (const char* words : {"C3 asks ", "“get k1”", "“cas k0 ", "C1 has S1's answer to "})
@@ -329,7 +330,7 @@ TEST(CommandLine, ClientsAskByMessagesInTheMixThatIsWanted) {
 }
 
 TEST(Simulate, PrintsTheFinalStateAsOneJsonObject) {
-    const Ran ran = run("simulate -n 3 --seed 7 --load 5 --until 3s --state");
+    const ProcessResult ran = run("simulate -n 3 --seed 7 --load 5 --until 3s --state");
 
     ASSERT_EQ(ran.lines().size(), 1);
     const QJsonObject state = object(ran.results);
@@ -356,14 +357,14 @@ TEST(Simulate, PrintsTheFinalStateAsOneJsonObject) {
 
 TEST(Simulate, RunsClustersOfEverySizeThatIsAllowed) {
     for (const char* size : {"1", "2", "101"}) {
-        const Ran ran = run(QStringList{"simulate", "-n", size, "--until", "2s", "--state"});
+        const ProcessResult ran = run(QStringList{"simulate", "-n", size, "--until", "2s", "--state"});
         EXPECT_EQ(ran.status, 0);
         EXPECT_EQ(object(ran.results)["servers"].toArray().size(), QByteArray(size).toInt());
     }
 }
 
 TEST(Simulate, ChecksSafetyWhenAskedTo) {
-    const Ran ran = run("simulate -n 5 --seed 9 --load 100 --until 5s --quiet --check");
+    const ProcessResult ran = run("simulate -n 5 --seed 9 --load 100 --until 5s --quiet --check");
 
     EXPECT_EQ(ran.status, 0);
     EXPECT_TRUE(ran.errors.isEmpty());

@@ -16,7 +16,7 @@
 
 namespace {
 
-using tests::Ran;
+using tests::ProcessResult;
 
 class ExportTest : public testing::Test {
 protected:
@@ -26,12 +26,12 @@ protected:
     }
     [[nodiscard]] QString path(const char* name) const { return folder.filePath(QLatin1String(name)); }
     /// Exports the usual scenario under this name.
-    Ran write(const char* name, const char* options = "") const {
+    ProcessResult write(const char* name, const char* options = "") const {
         return tests::run(QStringList{QStringLiteral("export"), file, QStringLiteral("-o"), path(name)} +
                           QString::fromLatin1(options).split(QLatin1Char(' '), Qt::SkipEmptyParts));
     }
     void expectWritten(const char* name, const char* options = "") const {
-        const Ran ran = write(name, options);
+        const ProcessResult ran = write(name, options);
         EXPECT_EQ(ran.status, 0) << ran.errors.constData();
         EXPECT_EQ(ran.results, path(name).toLocal8Bit() + '\n');
         EXPECT_GT(QFileInfo(path(name)).size(), 0);
@@ -84,7 +84,7 @@ TEST_F(ExportTest, aPageIsOneSmallFileThatAsksForNothing) {
 }
 
 TEST_F(ExportTest, pagesAndStoryboardsCanBeOpenedAgain) {
-    const Ran original = tests::run(QStringList{"simulate", file, "--quiet"});
+    const ProcessResult original = tests::run(QStringList{"simulate", file, "--quiet"});
     for (const char* name : {"a.html", "a.pdf"}) {
         expectWritten(name);
         EXPECT_EQ(tests::run({"simulate", path(name), "--quiet"}).results, original.results) << name;
@@ -94,7 +94,7 @@ TEST_F(ExportTest, pagesAndStoryboardsCanBeOpenedAgain) {
     ASSERT_TRUE(other.open(QIODevice::WriteOnly));
     other.write("%PDF-1.4\nstream\nnothing\nendstream\n");
     other.close();
-    const Ran none = tests::run({"check", path("other.pdf")});
+    const ProcessResult none = tests::run({"check", path("other.pdf")});
     EXPECT_EQ(none.status, 2);
     EXPECT_TRUE(none.errors.contains("there is no run in this file")) << none.errors.constData();
 }
@@ -103,7 +103,7 @@ TEST_F(ExportTest, aStoryboardCanBeOpenedAfterAnotherProgramAddedPages) {
     expectWritten("a.pdf");
     expectWritten("cover.pdf", "--from #0 --to #0");
     told("pdfunite", {path("cover.pdf"), path("a.pdf"), path("both.pdf")});
-    const Ran ran = tests::run({"simulate", path("both.pdf"), "--quiet"});
+    const ProcessResult ran = tests::run({"simulate", path("both.pdf"), "--quiet"});
     EXPECT_EQ(ran.results, tests::run(QStringList{"simulate", file, "--quiet"}).results) << ran.errors.constData();
 }
 
@@ -239,14 +239,14 @@ TEST_F(ExportTest, aVideoTakesAsLongAsOneWishes) {
     EXPECT_NEAR(secondsOf("a.mp4"), 15, 0.01);
     expectWritten("b.mp4", "--length 20 --event-time 1 --to #40 --size 320x180 --fps 10");
     EXPECT_NEAR(secondsOf("b.mp4"), 20, 0.01);
-    const Ran ran = write("c.mp4", "--length 1 --size 320x180");
+    const ProcessResult ran = write("c.mp4", "--length 1 --size 320x180");
     EXPECT_EQ(ran.status, 2);
     EXPECT_TRUE(ran.errors.contains("--length: this stretch cannot have that length; allowed: "))
         << ran.errors.constData();
 }
 
 TEST_F(ExportTest, aSeriesHasAPictureForEachBookmarkOrEvent) {
-    const Ran ran = write("step-%d.png", "--every event --from #3 --to #13 --size 320x180");
+    const ProcessResult ran = write("step-%d.png", "--every event --from #3 --to #13 --size 320x180");
     EXPECT_EQ(ran.status, 0) << ran.errors.constData();
     EXPECT_EQ(ran.lines().size(), 11);
     EXPECT_EQ(left().size(), 11);
@@ -265,7 +265,7 @@ TEST_F(ExportTest, aStoryboardTellsTheStoryOnPaper) {
 
 TEST_F(ExportTest, dataIsWhatTheCommandLinePrints) {
     expectWritten("a.jsonl");
-    const Ran printed = tests::run(QStringList{"simulate", file, "--json"});
+    const ProcessResult printed = tests::run(QStringList{"simulate", file, "--json"});
     QFile lines(path("a.jsonl"));
     ASSERT_TRUE(lines.open(QIODevice::ReadOnly));
     EXPECT_EQ(lines.readAll(), printed.results);
@@ -312,7 +312,7 @@ TEST_F(ExportTest, badArgumentsAreNamedAndNothingIsLeft) {
         {"a.png", "--size 100", "--size: 100 is not a valid picture size; allowed: 160 to 16384 pixels wide"},
     };
     for (const auto& [name, options, expected] : rows) {
-        const Ran ran = write(name, options);
+        const ProcessResult ran = write(name, options);
         EXPECT_EQ(ran.status, 2) << name << options;
         EXPECT_TRUE(ran.errors.contains(expected)) << ran.errors.constData();
         EXPECT_EQ(ran.errors.count('\n'), 1);
@@ -332,9 +332,9 @@ TEST_F(ExportTest, ARunOfAMillionEventsIsWrittenOrRefusedWithAReason) {
     expectWritten("a.html");
     expectWritten("a.png", "--from #1000000");
     expectWritten("a.csv", "--from #999900");
-    const Ran video = write("a.mp4", "--content everything");
+    const ProcessResult video = write("a.mp4", "--content everything");
     EXPECT_TRUE(video.errors.contains("more than 432000 frames; allowed: a higher speed")) << video.errors.constData();
-    const Ran storyboard = write("a.pdf", "--every event");
+    const ProcessResult storyboard = write("a.pdf", "--every event");
     EXPECT_TRUE(storyboard.errors.contains("allowed: at most 2000; show a shorter stretch"))
         << storyboard.errors.constData();
     EXPECT_EQ(left(), QStringList({"a.csv", "a.html", "a.png", "long.raft"}));
@@ -343,7 +343,7 @@ TEST_F(ExportTest, ARunOfAMillionEventsIsWrittenOrRefusedWithAReason) {
 TEST_F(ExportTest, WhatIsThereStaysUnlessEverythingIsWritten) {
     QFile::copy(file, path("run.json"));
     file = path("run.json");
-    const Ran itself = write("run.json");
+    const ProcessResult itself = write("run.json");
     EXPECT_EQ(itself.status, 2);
     EXPECT_TRUE(itself.errors.contains("this is the file that holds the run itself")) << itself.errors.constData();
     EXPECT_EQ(tests::run({"check", file}).status, 0);
@@ -352,7 +352,7 @@ TEST_F(ExportTest, WhatIsThereStaysUnlessEverythingIsWritten) {
     first.write("precious");
     first.close();
     ASSERT_TRUE(QDir(folder.path()).mkdir("s-2.png"));
-    const Ran series = write("s-%d.png", "--size 320x180");
+    const ProcessResult series = write("s-%d.png", "--size 320x180");
     EXPECT_EQ(series.status, 2);
     EXPECT_TRUE(series.errors.contains("s-2.png: this is a folder")) << series.errors.constData();
     ASSERT_TRUE(first.open(QIODevice::ReadOnly));
@@ -375,18 +375,18 @@ TEST_F(ExportTest, ChartsShowTheRunUpToTheMoment) {
 }
 
 /// A stand-in for ffmpeg.
-class OtherEncoder {
+class FakeEncoder {
 public:
-    explicit OtherEncoder(const QByteArray& script) {
+    explicit FakeEncoder(const QByteArray& script) {
         QFile file(folder_.filePath("ffmpeg"));
         EXPECT_TRUE(file.open(QIODevice::WriteOnly));
         file.write(script);
         file.setPermissions(QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
         qputenv("PATH", folder_.path().toLocal8Bit() + ":" + before_);
     }
-    ~OtherEncoder() { qputenv("PATH", before_); }
-    OtherEncoder(const OtherEncoder&) = delete;
-    OtherEncoder& operator=(const OtherEncoder&) = delete;
+    ~FakeEncoder() { qputenv("PATH", before_); }
+    FakeEncoder(const FakeEncoder&) = delete;
+    FakeEncoder& operator=(const FakeEncoder&) = delete;
 
 private:
     QTemporaryDir folder_;
@@ -401,9 +401,9 @@ TEST_F(ExportTest, aVideoSaysWhichColoursItHasWithoutAWishToConvertThem) {
                   .trimmed(),
               "tv,bt709,bt709,bt709");
     // Newer versions of ffmpeg treat output options as a request to convert.
-    const OtherEncoder writing(("#!/bin/sh\ncat >/dev/null\necho \"$@\" >" + path("arguments") +
-                                "\nfor last; do :; done\necho video >\"$last\"\n")
-                                   .toLocal8Bit());
+    const FakeEncoder writing(("#!/bin/sh\ncat >/dev/null\necho \"$@\" >" + path("arguments") +
+                               "\nfor last; do :; done\necho video >\"$last\"\n")
+                                  .toLocal8Bit());
     for (const char* name : {"b.mp4", "b.webm"}) {
         expectWritten(name, "--to #5 --size 320x180 --fps 10");
         QFile arguments(path("arguments"));
@@ -415,7 +415,7 @@ TEST_F(ExportTest, aVideoSaysWhichColoursItHasWithoutAWishToConvertThem) {
 }
 
 TEST_F(ExportTest, anFfmpegWithoutX264TakesAnotherEncoder) {
-    const OtherEncoder other(
+    const FakeEncoder other(
         "#!/bin/sh\ncase \"$*\" in *libx264*) echo \"Unknown encoder 'libx264'\" >&2; exit 1;; esac\n"
         "cat >/dev/null\nfor last; do :; done\necho \"$@\" >\"$last\"\n");
     expectWritten("a.mp4", "--to #5 --size 320x180 --fps 10");
@@ -425,9 +425,8 @@ TEST_F(ExportTest, anFfmpegWithoutX264TakesAnotherEncoder) {
 }
 
 TEST_F(ExportTest, anFfmpegWithoutH264PointsToWebm) {
-    const OtherEncoder other(
-        "#!/bin/sh\necho \"Unknown encoder\" >&2\necho 'Error opening output files' >&2\nexit 1\n");
-    const Ran ran = write("a.mp4", "--to #5 --size 320x180 --fps 10");
+    const FakeEncoder other("#!/bin/sh\necho \"Unknown encoder\" >&2\necho 'Error opening output files' >&2\nexit 1\n");
+    const ProcessResult ran = write("a.mp4", "--to #5 --size 320x180 --fps 10");
     EXPECT_EQ(ran.status, 2);
     EXPECT_TRUE(ran.errors.contains("no encoder for H.264; export a .webm")) << ran.errors.constData();
     EXPECT_EQ(left(), QStringList());
@@ -452,7 +451,7 @@ TEST_F(ExportTest, theClocksOfAStretchForShivizBeginAtOne) {
 }
 
 TEST_F(ExportTest, aTraceForEtcdBeginsWhereTheRunBegins) {
-    const Ran ran = write("a.jsonl", "--content etcd --from #30");
+    const ProcessResult ran = write("a.jsonl", "--content etcd --from #30");
     EXPECT_EQ(ran.status, 2);
     EXPECT_TRUE(ran.errors.contains("has to begin where the run begins")) << ran.errors.constData();
     EXPECT_EQ(left(), QStringList());
@@ -465,8 +464,8 @@ TEST_F(ExportTest, anEncoderThatDiesLeavesNothingBehind) {
     old.write("an older video");
     old.close();
     {
-        const OtherEncoder dying("#!/bin/sh\nhead -c 3000000 >/dev/null\necho 'no more room' >&2\nkill -9 $$\n");
-        const Ran ran = write("a.mp4");
+        const FakeEncoder dying("#!/bin/sh\nhead -c 3000000 >/dev/null\necho 'no more room' >&2\nkill -9 $$\n");
+        const ProcessResult ran = write("a.mp4");
         EXPECT_EQ(ran.status, 2);
         EXPECT_TRUE(ran.errors.contains("no more room")) << ran.errors.constData();
     }
@@ -475,7 +474,7 @@ TEST_F(ExportTest, anEncoderThatDiesLeavesNothingBehind) {
     EXPECT_EQ(old.readAll(), "an older video");
     const QByteArray before = qgetenv("PATH");
     qputenv("PATH", folder.path().toLocal8Bit());
-    const Ran missing = write("b.mp4");
+    const ProcessResult missing = write("b.mp4");
     qputenv("PATH", before);
     EXPECT_TRUE(missing.errors.contains("apt install ffmpeg")) << missing.errors.constData();
 }
@@ -564,7 +563,7 @@ TEST_F(ExportTest, AWriteProtectedFileIsNotReplaced) {
     mine.close();
     ASSERT_TRUE(mine.setPermissions(QFile::ReadOwner));
 
-    const Ran ran = write("a.csv");
+    const ProcessResult ran = write("a.csv");
 
     EXPECT_EQ(ran.status, 2);
     EXPECT_EQ(ran.errors, "raftarium: " + path("a.csv").toLocal8Bit() + ": permission denied\n");
@@ -583,7 +582,7 @@ TEST_F(ExportTest, aFullDiskIsNamedAndNothingIsLeft) {
         const std::pair<const char*, const char*> exports[] = {
             {"a.html", ""}, {"a.png", ""}, {"a.csv", ""}, {"a.jsonl", ""}, {"a.mp4", "--to #300 --size 640x360"}};
         for (const auto& [name, options] : exports) {
-            const Ran ran = write(name, options);
+            const ProcessResult ran = write(name, options);
             const QByteArray told = "raftarium: " + path(name).toLocal8Bit() + ": the disk is full\n";
             if (ran.status != 2 || ran.errors != told || !left().isEmpty()) {
                 std::fprintf(stderr, "%s: status %d, %s", name, ran.status, ran.errors.constData());

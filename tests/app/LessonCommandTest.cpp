@@ -11,7 +11,7 @@
 
 // `lesson FILE` and `check LESSON…`, through the real program.
 
-using tests::Ran;
+using tests::ProcessResult;
 using tests::run;
 
 namespace {
@@ -55,7 +55,7 @@ private:
 } // namespace
 
 TEST_F(LessonCommand, PrintsEachQuestionWithItsAnswer) {
-    const Ran ran = run({"lesson", write()});
+    const ProcessResult ran = run({"lesson", write()});
 
     EXPECT_EQ(ran.status, 0) << ran.errors.toStdString();
     EXPECT_EQ(ran.results.toStdString(), "Q1 two-terms-two-leaders 11→12: 2\n"
@@ -89,7 +89,7 @@ TEST_F(LessonCommand, FindsTheWholeCourseValid) {
         files += file.filePath();
     ASSERT_EQ(files.size(), 30);
 
-    const Ran ran = run(files);
+    const ProcessResult ran = run(files);
 
     EXPECT_EQ(ran.status, 0) << ran.errors.toStdString();
 }
@@ -110,7 +110,7 @@ TEST_F(LessonCommand, NamesTheLineOfEachMistake) {
         {"leaders==1", "leaders==2", "line 10: several answers of Q2 are right: "},
     };
     for (const auto& [before, after, error] : rows) {
-        const Ran ran = run({"check", write(before, after)});
+        const ProcessResult ran = run({"check", write(before, after)});
         EXPECT_NE(ran.status, 0) << after;
         EXPECT_TRUE(ran.errors.contains(error)) << ran.errors.toStdString() << "instead of " << error;
     }

@@ -11,7 +11,7 @@
 namespace tests {
 
 /// The output of a run of the program, and how it ended.
-struct Ran {
+struct ProcessResult {
     int status = -1;
     QByteArray results;
     QByteArray errors;
@@ -35,7 +35,7 @@ struct Ran {
 };
 
 /// Runs the program to its end without a display; the status is −1 if it crashed or hung.
-inline Ran run(const QStringList& arguments) {
+inline ProcessResult run(const QStringList& arguments) {
     QProcess process;
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
     environment.remove(QStringLiteral("DISPLAY"));
@@ -44,7 +44,7 @@ inline Ran run(const QStringList& arguments) {
     environment.insert(QStringLiteral("QT_QPA_PLATFORM"), QStringLiteral("none-such"));
     process.setProcessEnvironment(environment);
     process.start(QString::fromLocal8Bit(program()), arguments, QIODevice::ReadOnly);
-    Ran ran;
+    ProcessResult ran;
     if (!process.waitForFinished(600'000)) {
         process.kill();
         process.waitForFinished();
@@ -58,6 +58,8 @@ inline Ran run(const QStringList& arguments) {
 }
 
 /// The same, with all arguments in one string, separated by spaces.
-inline Ran run(const char* arguments) { return run(QString::fromUtf8(arguments).split(u' ', Qt::SkipEmptyParts)); }
+inline ProcessResult run(const char* arguments) {
+    return run(QString::fromUtf8(arguments).split(u' ', Qt::SkipEmptyParts));
+}
 
 } // namespace tests

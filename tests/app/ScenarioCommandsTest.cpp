@@ -10,7 +10,7 @@
 
 // `simulate FILE` and `check FILE…`, through the real program.
 
-using tests::Ran;
+using tests::ProcessResult;
 using tests::run;
 
 namespace {
@@ -70,7 +70,7 @@ TEST_F(SimulateFile, MeetsEveryExpectationOfTheGallerySafely) {
     const QStringList names = gallery().entryList({QStringLiteral("*.raft")}, QDir::Files);
     ASSERT_GE(names.size(), 20);
     for (const QString& name : names) {
-        const Ran ran = run(QStringList{"simulate", gallery().filePath(name), "--quiet", "--check"});
+        const ProcessResult ran = run(QStringList{"simulate", gallery().filePath(name), "--quiet", "--check"});
         if (const QByteArray broken = breaks(name); !broken.isEmpty()) {
             EXPECT_EQ(ran.status, 1) << name.toStdString();
             EXPECT_TRUE(ran.errors.contains(": " + broken + ": "))
@@ -90,7 +90,7 @@ TEST_F(SimulateFile, PrintsTheActionsAmongTheEventsAndEndsWithTheLast) {
         {"when": {"quiet": true}, "do": "submit", "server": 2, "command": "set x 1"},
         {"when": {"committed": 1}, "do": "stop", "server": 2})"));
 
-    const Ran ran = run({"simulate", file});
+    const ProcessResult ran = run({"simulate", file});
 
     EXPECT_EQ(ran.status, 0);
     const QList<QByteArray> lines = ran.lines();
@@ -107,7 +107,7 @@ TEST_F(SimulateFile, GoesOnToWhereItIsToldTo) {
         {"at": 3000, "do": "expect", "server": 1, "stopped": false}]})");
 
     EXPECT_EQ(run({"simulate", file, "--quiet", "--until", "1s"}).summary("time"), "1.000000 s");
-    const Ran later = run({"simulate", file, "--quiet", "--until", "5s"});
+    const ProcessResult later = run({"simulate", file, "--quiet", "--until", "5s"});
     EXPECT_EQ(later.status, 1);
     EXPECT_EQ(later.summary("time"), "3.000000 s") << "an expectation that is not met ends the run";
     const QString met = write("b.raft", R"({"format": "raftarium", "version": "1.0",
@@ -116,7 +116,7 @@ TEST_F(SimulateFile, GoesOnToWhereItIsToldTo) {
     EXPECT_EQ(run({"simulate", met, "--quiet", "--until", "5s"}).summary("time"), "5.000000 s");
     EXPECT_EQ(run({"simulate", file, "--quiet", "--until-event", "30"}).summary("events"), "30");
 
-    const Ran before = run({"simulate", file, "--quiet", "--until", "2500ms"});
+    const ProcessResult before = run({"simulate", file, "--quiet", "--until", "2500ms"});
     EXPECT_EQ(before.status, 0) << "what is expected later is not asked for yet";
     EXPECT_TRUE(before.errors.isEmpty());
 }
@@ -125,7 +125,7 @@ TEST_F(SimulateFile, EndsWithOneAndALineADifference) {
     const QString file = write("a.raft", manual(R"({"do": "timeout", "server": 2},
         {"when": {"quiet": true}, "do": "expect", "server": 1, "role": "leader", "currentTerm": 4})"));
 
-    const Ran ran = run({"simulate", file, "--quiet"});
+    const ProcessResult ran = run({"simulate", file, "--quiet"});
 
     EXPECT_EQ(ran.status, 1);
     const QList<QByteArray> lines = ran.errors.trimmed().split('\n');
@@ -138,7 +138,7 @@ TEST_F(SimulateFile, EndsWithOneAndALineADifference) {
 TEST_F(SimulateFile, EndsWithTwoAndThePointerOfAnImpossibleAction) {
     const QString file = write("a.raft", manual(R"({"do": "restart", "server": 2})"));
 
-    const Ran ran = run({"simulate", file, "--quiet"});
+    const ProcessResult ran = run({"simulate", file, "--quiet"});
 
     EXPECT_EQ(ran.status, 2);
     EXPECT_EQ(ran.errors.toStdString(),
@@ -150,7 +150,7 @@ TEST_F(SimulateFile, AnUnblockWithoutFieldsEndsEveryBlock) {
         {"do": "unblock"}, {"do": "timeout", "server": 1}, {"when": {"quiet": true}, "do": "expect", "server": 1,
         "role": "leader"})"));
 
-    const Ran ran = run({"simulate", file, "--quiet"});
+    const ProcessResult ran = run({"simulate", file, "--quiet"});
 
     EXPECT_EQ(ran.status, 0) << ran.errors.toStdString();
 }
@@ -161,7 +161,7 @@ TEST_F(SimulateFile, TheFinalStateHasWhatWasAnsweredLast) {
         {"when": {"quiet": true}, "do": "submit", "server": 1, "command": "get x"},
         {"when": {"quiet": true}, "do": "expect", "server": 1, "lastAnswer": "7"})"));
 
-    const Ran ran = run({"simulate", file, "--state"});
+    const ProcessResult ran = run({"simulate", file, "--state"});
 
     EXPECT_EQ(ran.status, 0) << ran.errors.toStdString();
     EXPECT_EQ(ran.results.count(R"("lastAnswer":"7")"), 1) << ran.results.toStdString();
@@ -172,7 +172,7 @@ TEST_F(SimulateFile, EndsWithThreeWhenAConditionIsNotReached) {
     const QString file =
         write("a.raft", manual(R"({"when": {"role": "leader"}, "within": 200, "do": "stop", "server": 1})"));
 
-    const Ran ran = run({"simulate", file, "--quiet"});
+    const ProcessResult ran = run({"simulate", file, "--quiet"});
 
     EXPECT_EQ(ran.status, 3);
     EXPECT_TRUE(ran.errors.startsWith(file.toUtf8() + ": /actions/0: ")) << ran.errors.constData();
@@ -188,7 +188,7 @@ TEST_F(SimulateFile, ComparesTheRecordedHash) {
 
     EXPECT_EQ(run({"simulate", write("good.raft", withHash(hash)), "--quiet"}).status, 0);
     const QString file = write("bad.raft", withHash("0123456789abcdef"));
-    const Ran bad = run({"simulate", file, "--quiet"});
+    const ProcessResult bad = run({"simulate", file, "--quiet"});
     EXPECT_EQ(bad.status, 1);
     EXPECT_TRUE(bad.errors.startsWith(file.toUtf8() + ": /outcome/main: ")) << bad.errors.constData();
     EXPECT_EQ(run({"simulate", file, "--quiet", "--load", "5", "--until", "1s"}).status, 0);
@@ -202,7 +202,7 @@ TEST_F(SimulateFile, RunsTheBranchThatIsNamed) {
 
     EXPECT_EQ(run({"simulate", file, "--quiet"}).summary("events"), "6");
     EXPECT_EQ(run({"simulate", file, "--quiet", "--branch", "main"}).summary("events"), "6");
-    const Ran other = run({"simulate", file, "--branch", "other"});
+    const ProcessResult other = run({"simulate", file, "--branch", "other"});
     EXPECT_EQ(other.summary("events"), "5");
     EXPECT_TRUE(other.lines()[4].contains("S3 stops"));
 
@@ -214,7 +214,7 @@ TEST_F(SimulateFile, RunsTheBranchThatIsNamed) {
     EXPECT_EQ(run({"simulate", file, "--quiet", "--branch", "other", "--until-event", "4"}).summary("events"), "4");
     EXPECT_EQ(run({"simulate", file, "--json", "--branch", "other", "--until-event", "2"}).lines().size(), 2);
 
-    const Ran unknown = run({"simulate", file, "--branch", "third"});
+    const ProcessResult unknown = run({"simulate", file, "--branch", "third"});
     EXPECT_EQ(unknown.status, 2);
     EXPECT_EQ(unknown.errors.toStdString(),
               "raftarium: --branch: \"third\" is not a branch of the file; allowed: main, other\n");
@@ -227,7 +227,7 @@ TEST_F(SimulateFile, TellsTheEventsOfABranchThatGrewFromOneWithoutEventsOfItsOwn
         {"name": "B", "from": {"branch": "main", "event": 20}, "actions": []},
         {"name": "C", "from": {"branch": "B", "event": 20}, "actions": [{"event": 40, "do": "stop", "server": 3}]}]})");
 
-    const Ran ran = run({"simulate", file, "--branch", "C", "--json"});
+    const ProcessResult ran = run({"simulate", file, "--branch", "C", "--json"});
 
     EXPECT_EQ(ran.errors.toStdString(), "");
     EXPECT_EQ(ran.lines().size(), 41);
@@ -238,7 +238,7 @@ TEST_F(SimulateFile, EndsAtItsLimitAlsoWhenABookmarkLiesBehindIt) {
         "actions": [{"event": 5, "do": "stop", "server": 1}],
         "bookmarks": [{"branch": "main", "event": 9000, "caption": "far"}]})");
 
-    const Ran ran = run({"simulate", file, "--until-event", "10"});
+    const ProcessResult ran = run({"simulate", file, "--until-event", "10"});
 
     EXPECT_EQ(ran.errors.toStdString(), "");
     EXPECT_EQ(ran.status, 0);
@@ -255,7 +255,7 @@ TEST_F(SimulateFile, PrintsOfABranchsForebearsNoMoreThanTheBranchHasOfThem) {
         {"name": "A", "from": {"branch": "main", "event": 10}, "actions": [{"event": 12, "do": "stop", "server": 2}]},
         {"name": "B", "from": {"branch": "A", "event": 2}, "actions": [{"event": 4, "do": "stop", "server": 3}]}]})");
 
-    const Ran ran = run({"simulate", file, "--branch", "B", "--json", "--until-event", "6"});
+    const ProcessResult ran = run({"simulate", file, "--branch", "B", "--json", "--until-event", "6"});
 
     ASSERT_EQ(ran.lines().size(), 6);
     for (int event = 0; event < 6; ++event)
@@ -272,7 +272,7 @@ TEST_F(SimulateFile, TheWeatherGoesOnAfterTheLastAction) {
     const QString early = stormy("early.raft", R"({"at": 1000, "do": "bookmark", "caption": "b"})");
     const QString late = stormy("late.raft", R"({"at": 60000, "do": "bookmark", "caption": "b"})");
 
-    const Ran ran = run({"simulate", late, "--until", "60s"});
+    const ProcessResult ran = run({"simulate", late, "--until", "60s"});
 
     EXPECT_TRUE(ran.results.contains(" stops"));
     EXPECT_EQ(run({"simulate", none, "--until", "60s"}).results, ran.results);
@@ -288,14 +288,14 @@ TEST_F(SimulateFile, EndsWhereAStepHasFailed) {
     const QString inVain = write("b.raft", R"({"format": "raftarium", "version": "1.0",
         "cluster": {"servers": 3}, "actions": [{"when": {"term": 1000, "server": 1}, "do": "stop", "server": 1}]})");
 
-    const Ran refused = run({"simulate", impossible, "--quiet", "--until", "1s"});
-    const Ran waited = run({"simulate", inVain, "--quiet", "--until", "20s"});
+    const ProcessResult refused = run({"simulate", impossible, "--quiet", "--until", "1s"});
+    const ProcessResult waited = run({"simulate", inVain, "--quiet", "--until", "20s"});
 
     EXPECT_EQ(refused.status, 2);
     EXPECT_EQ(refused.summary("time"), "0.100000 s");
     EXPECT_EQ(waited.status, 3);
     EXPECT_EQ(waited.summary("time").left(2), "9.") << "it waits for ten seconds";
-    const Ran before = run({"simulate", inVain, "--quiet", "--until", "5s"});
+    const ProcessResult before = run({"simulate", inVain, "--quiet", "--until", "5s"});
     EXPECT_EQ(before.status, 0);
     EXPECT_EQ(before.summary("time"), "5.000000 s");
 }
@@ -306,7 +306,7 @@ TEST_F(SimulateFile, NamesFromFilesBreakNoLineAndSteerNoTerminal) {
         "timing": {"electionTimers": "manual", "heartbeats": "manual"}}, "actions": [{"do": "timeout", "server": 1},
         {"when": {"quiet": true}, "do": "expect", "server": 1, "currentTerm": 7, "keys": {"k\n\u001b": "v\n"}}]})");
 
-    const Ran ran = run({"simulate", file});
+    const ProcessResult ran = run({"simulate", file});
 
     EXPECT_EQ(ran.status, 1);
     for (const QByteArray& text : {ran.results, ran.errors}) {
@@ -340,9 +340,9 @@ TEST_F(SimulateFile, ARecordingThatGoesOtherwiseRunsToItsEndAndSaysFromWhichEven
     const QString changed =
         write("changed.raft", QByteArray(text).replace("\"cluster\": {", "\"cluster\": {\"behaviour\": 2,"));
 
-    const Ran same = run({"simulate", old, "--quiet"});
-    const Ran other = run({"simulate", changed, "--quiet"});
-    const Ran on = run({"simulate", changed, "--quiet", "--until", "1s"});
+    const ProcessResult same = run({"simulate", old, "--quiet"});
+    const ProcessResult other = run({"simulate", changed, "--quiet"});
+    const ProcessResult on = run({"simulate", changed, "--quiet", "--until", "1s"});
 
     EXPECT_EQ(same.status, 0) << same.errors.constData();
     EXPECT_EQ(same.summary("events"), "85");
@@ -366,7 +366,7 @@ TEST_F(SimulateFile, FindsThatALeftOutRuleBreaksSafety) {
         {"when": {"quiet": true}, "do": "timeout", "server": 3},
         {"when": {"quiet": true}, "do": "bookmark", "caption": "S3 leads"}]})");
 
-    const Ran ran = run({"simulate", file, "--quiet", "--check"});
+    const ProcessResult ran = run({"simulate", file, "--quiet", "--check"});
 
     EXPECT_EQ(ran.status, 1);
     EXPECT_TRUE(ran.errors.contains(": Leader Completeness: S3 leads term ")) << ran.errors.constData();
@@ -380,13 +380,13 @@ TEST_F(SimulateFile, RefusesWhatTheFileSaysItself) {
               "--option, --defect\n");
     EXPECT_EQ(run("simulate --branch main").errors.toStdString(),
               "raftarium: --branch: only a file has branches; allowed: simulate FILE --branch B\n");
-    const Ran two = run({"simulate", file, file});
+    const ProcessResult two = run({"simulate", file, file});
     EXPECT_EQ(two.status, 2);
     EXPECT_TRUE(two.errors.endsWith("--help, --version\n"));
 }
 
 TEST_F(SimulateFile, TellsOfAViolationItsPropertyItsEventAndItsWitnesses) {
-    const Ran ran =
+    const ProcessResult ran =
         run(QStringList{"simulate", gallery().filePath("without-the-vote-on-disk.raft"), "--quiet", "--check"});
 
     EXPECT_EQ(ran.status, 1);
@@ -396,7 +396,7 @@ TEST_F(SimulateFile, TellsOfAViolationItsPropertyItsEventAndItsWitnesses) {
 }
 
 TEST_F(SimulateFile, PrintsWhatTheClientsAskedForAndWhatBecameOfIt) {
-    const Ran ran = run(QStringList{"simulate", gallery().filePath("stale-read.raft"), "--client-history"});
+    const ProcessResult ran = run(QStringList{"simulate", gallery().filePath("stale-read.raft"), "--client-history"});
 
     EXPECT_EQ(ran.status, 0) << ran.errors.toStdString();
     const QList<QByteArray> lines = ran.lines();
@@ -412,7 +412,7 @@ TEST_F(Check, TellsOfEachFileWhetherItIsValid) {
     const QString bad = write("bad.raft", R"({"format": "raftarium", "version": "1.0", "colour": 1,
         "cluster": {"servers": [{"id": 1, "log": [2, 1]}]}, "actions": [{"do": "dance"}]})");
 
-    const Ran ran = run({"check", good, bad, good});
+    const ProcessResult ran = run({"check", good, bad, good});
 
     EXPECT_EQ(ran.status, 2);
     EXPECT_EQ(ran.results.toStdString(), good.toStdString() + ": valid\n" + good.toStdString() + ": valid\n");
@@ -430,14 +430,14 @@ TEST_F(Check, TellsOfEachFileWhetherItIsValid) {
 }
 
 TEST_F(Check, SaysWhyAFileCannotBeRead) {
-    const Ran missing = run({"check", path("none.raft")});
+    const ProcessResult missing = run({"check", path("none.raft")});
     EXPECT_EQ(missing.status, 2);
     EXPECT_TRUE(missing.errors.startsWith(path("none.raft").toUtf8() + ": ")) << missing.errors.constData();
     EXPECT_EQ(missing.errors.count('\n'), 1);
     EXPECT_EQ(missing.errors.count("none.raft"), 1) << missing.errors.constData();
     EXPECT_EQ(run({"check", path("")}).status, 2);
     EXPECT_EQ(run({"simulate", path("none.raft")}).status, 2);
-    const Ran nothing = run("check");
+    const ProcessResult nothing = run("check");
     EXPECT_EQ(nothing.status, 2);
     EXPECT_EQ(nothing.errors.toStdString(), "raftarium: check: no file is given; allowed: check FILE...\n");
 }
@@ -445,7 +445,7 @@ TEST_F(Check, SaysWhyAFileCannotBeRead) {
 TEST_F(Check, WithoutADisplayABadFileIsToldInTheTerminal) {
     const QString file = write("bad.raft", "{");
 
-    const Ran ran = run({file});
+    const ProcessResult ran = run({file});
 
     EXPECT_EQ(ran.status, 2);
     EXPECT_EQ(ran.errors, run({"check", file}).errors);
@@ -457,7 +457,7 @@ TEST_F(Check, FindsTheWholeGalleryValid) {
     for (const QString& name : gallery().entryList({QStringLiteral("*.raft")}, QDir::Files))
         arguments << gallery().filePath(name);
 
-    const Ran ran = run(arguments);
+    const ProcessResult ran = run(arguments);
 
     EXPECT_EQ(ran.status, 0);
     EXPECT_EQ(ran.lines().size(), arguments.size() - 1);
@@ -469,7 +469,7 @@ TEST_F(SimulateFile, RunsTheExampleOfTheManual) {
     const QByteArray page = manual.readAll();
     const qsizetype begin = page.indexOf("```json\n") + 8;
 
-    const Ran ran =
+    const ProcessResult ran =
         run({"simulate", write("example.raft", page.mid(begin, page.indexOf("```", begin) - begin)), "--quiet"});
 
     EXPECT_EQ(ran.status, 0) << ran.errors.toStdString();

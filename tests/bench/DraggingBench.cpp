@@ -19,7 +19,7 @@ namespace {
 constexpr raft::EventIndex kEvents = 1'000'000;
 
 /// Counts how often a widget was painted.
-class Paintings : public QObject {
+class PaintCounter : public QObject {
 public:
     [[nodiscard]] int count() const { return count_; }
     bool eventFilter(QObject* watched, QEvent* event) override {
@@ -41,7 +41,7 @@ void dragThroughTheRun(benchmark::State& state) {
     window.show();
     window.session().seek(kEvents);
     auto* strip = window.findChild<raftarium::TimelineView*>();
-    Paintings paintings;
+    PaintCounter paintings;
     window.stage().installEventFilter(&paintings);
     const auto move = [strip](QEvent::Type type, double x) {
         const QPointF place(x, strip->height() / 2.0);

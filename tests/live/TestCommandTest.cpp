@@ -10,13 +10,13 @@
 namespace tests {
 namespace {
 
-QJsonObject resultOf(const Ran& ran) { return QJsonDocument::fromJson(ran.results).object(); }
+QJsonObject resultOf(const ProcessResult& ran) { return QJsonDocument::fromJson(ran.results).object(); }
 
 TEST(TestCommand, ACorrectLabPassesAndNoFileOfItChanges) {
     for (const char* year : {"2021", "2026"}) {
         const LabCopy lab(year);
         const auto before = filesIn(lab.folder());
-        const Ran ran = run({"test", lab.folder(), "--json", "--minutes", "0.02"});
+        const ProcessResult ran = run({"test", lab.folder(), "--json", "--minutes", "0.02"});
         EXPECT_EQ(ran.status, 0) << ran.results.toStdString() << ran.errors.toStdString();
         EXPECT_GE(resultOf(ran)["played"].toInt(), 62);
         EXPECT_GT(resultOf(ran)["left"].toInt(), 0);
@@ -31,7 +31,7 @@ TEST(TestCommand, EachMistakeInALabIsNamedByItsRule) {
         SCOPED_TRACE((mistake["lab"].toString() + " " + mistake["name"].toString()).toStdString());
         const LabCopy lab(mistake["lab"].toString());
         lab.replace(mistake["from"].toString(), mistake["to"].toString());
-        const Ran ran = run({"test", "--json", "--junit", lab.path("out.xml"), lab.path("src")});
+        const ProcessResult ran = run({"test", "--json", "--junit", lab.path("out.xml"), lab.path("src")});
         EXPECT_EQ(ran.status, 1);
         const QJsonArray failed = resultOf(ran)["failed"].toArray();
         EXPECT_EQ(failed.at(0)["rule"], mistake["rule"]) << ran.results.toStdString();
@@ -46,7 +46,7 @@ TEST(TestCommand, EachMistakeInALabIsNamedByItsRule) {
 
 TEST(TestCommand, WhatCannotBeBuiltOrStartedEndsWith2) {
     const auto expectRefusal = [](const QStringList& arguments, const char* words) {
-        const Ran ran = run(QStringList("test") + arguments);
+        const ProcessResult ran = run(QStringList("test") + arguments);
         EXPECT_EQ(ran.status, 2) << words;
         EXPECT_TRUE(ran.errors.contains(words)) << ran.errors.toStdString();
     };
@@ -64,7 +64,8 @@ TEST(TestCommand, WhatCannotBeBuiltOrStartedEndsWith2) {
 }
 
 TEST(TestCommand, ARaftThatDoesNothingDoesNotPass) {
-    const Ran ran = run({"test", "--", "/bin/sh", "-c", "while read -r line; do echo '{\"done\": true}'; done"});
+    const ProcessResult ran =
+        run({"test", "--", "/bin/sh", "-c", "while read -r line; do echo '{\"done\": true}'; done"});
     EXPECT_EQ(ran.status, 1);
     EXPECT_TRUE(ran.results.contains("No server has started an election. (followers.2)")) << ran.results.toStdString();
 }

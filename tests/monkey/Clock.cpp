@@ -12,7 +12,7 @@ namespace monkey {
 using std::chrono::nanoseconds;
 
 /// How long a clock read takes while an event is handled.
-static constexpr nanoseconds kGlance = std::chrono::microseconds(500);
+static constexpr nanoseconds kClockReadTime = std::chrono::microseconds(500);
 /// Earlier than any real clock; otherwise other threads would wait for the real clock to catch up.
 static constexpr nanoseconds kBeginning = std::chrono::seconds(1);
 
@@ -42,7 +42,7 @@ extern "C" int clock_gettime(clockid_t clock, timespec* time) noexcept {
     if (!own.isTaken || clock != CLOCK_MONOTONIC)
         return static_cast<int>(::syscall(SYS_clock_gettime, clock, time));
     if (own.handled > 0)
-        own.now += monkey::kGlance;
+        own.now += monkey::kClockReadTime;
     static constexpr std::chrono::nanoseconds::rep kSecond = 1'000'000'000;
     time->tv_sec = own.now.count() / kSecond;
     time->tv_nsec = own.now.count() % kSecond;

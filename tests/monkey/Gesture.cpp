@@ -101,7 +101,7 @@ QString lineOf(const Gesture& gesture) {
     return (gesture.atOnce ? kAtOnce : QString()) + line;
 }
 
-std::optional<Gesture> gestureIn(const QString& line) {
+std::optional<Gesture> parseGesture(const QString& line) {
     const bool atOnce = line.startsWith(kAtOnce);
     const QString rest = atOnce ? line.mid(kAtOnce.size()) : line;
     for (const Form& form : kForms) {

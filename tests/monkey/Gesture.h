@@ -47,6 +47,6 @@ struct Gesture {
 /// The gesture as a line.
 QString lineOf(const Gesture& gesture);
 /// Parses a line as a gesture; none if it is invalid.
-std::optional<Gesture> gestureIn(const QString& line);
+std::optional<Gesture> parseGesture(const QString& line);
 
 } // namespace monkey

@@ -31,7 +31,7 @@ namespace monkey {
 namespace {
 
 /// Longer than the double-click interval, in milliseconds.
-constexpr int kApart = 1'000;
+constexpr int kClickGap = 1'000;
 /// The timestamp that the window system puts on mouse events.
 int mouseTime = 0;
 
@@ -167,7 +167,7 @@ bool Hands::write(const Gesture& gesture) {
     Mouse mouse(*field, {});
     mouse.moveTo({0.5, 0.5});
     mouse.click(Qt::LeftButton);
-    mouseTime += kApart;
+    mouseTime += kClickGap;
     // Keys go elsewhere until the window system has brought the window to the front.
     if (!field || field->window()->windowHandle() != QGuiApplication::focusWindow())
         return true;
@@ -214,7 +214,7 @@ bool Hands::useMouse(const Gesture& gesture) {
         if (gesture.kind == Gesture::Kind::doubleClick)
             mouse.click(button);
     }
-    mouseTime += kApart;
+    mouseTime += kClickGap;
     return true;
 }
 
@@ -229,7 +229,7 @@ QMenu* Hands::menuOfBar(const QString& title) {
         Mouse mouse(*bar, {});
         mouse.moveTo(partsOf(*bar, bar->actionGeometry(entry).center()));
         mouse.click(Qt::LeftButton);
-        mouseTime += kApart;
+        mouseTime += kClickGap;
     }
     // In a small window, a button lists the menus.
     if (!entry->menu()->isVisible())
@@ -269,7 +269,7 @@ bool Hands::fillIn(const Gesture& gesture) {
     Mouse mouse(*button, {});
     mouse.moveTo({0.5, 0.5});
     mouse.click(Qt::LeftButton);
-    mouseTime += kApart;
+    mouseTime += kClickGap;
     return true;
 }
 

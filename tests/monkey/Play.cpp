@@ -20,7 +20,7 @@
 namespace monkey {
 
 /// Prints a stack trace.
-static void tellPlaces() {
+static void printStackTrace() {
     std::array<void*, 60> places{};
     ::backtrace_symbols_fd(places.data(), ::backtrace(places.data(), static_cast<int>(places.size())), STDERR_FILENO);
 }
@@ -33,15 +33,15 @@ static void failOnWarnings(QtMsgType type, const QMessageLogContext& /*context*/
                         message.endsWith(u"called with an editor that does not belong to this view");
     if (type == QtDebugMsg || type == QtInfoMsg || isOfQt)
         return;
-    tellPlaces();
+    printStackTrace();
     fail(QStringLiteral("warning: ") + message);
 }
 
 /// Prints where the program was when it ended.
-static void tellWhere(int signal) {
+static void reportSignal(int signal) {
     static constexpr char kWords[] = "monkey: ended by a signal\n";
     [[maybe_unused]] const auto written = ::write(STDERR_FILENO, kWords, sizeof kWords - 1);
-    tellPlaces();
+    printStackTrace();
     std::signal(signal, SIG_DFL);
     std::raise(signal);
 }
@@ -55,7 +55,7 @@ static Monkey::Source gesturesOf(const QString& path) {
     for (const QString& line : QString::fromUtf8(file.readAll()).split(u'\n', Qt::SkipEmptyParts)) {
         if (line.startsWith(u'#'))
             continue;
-        const auto gesture = gestureIn(line);
+        const auto gesture = parseGesture(line);
         if (!gesture)
             fail(QStringLiteral("this is no deed: ") + line);
         gestures->append(*gesture);
@@ -68,7 +68,7 @@ static Monkey::Source gesturesOf(const QString& path) {
 }
 
 /// `count` random gestures.
-static Monkey::Source gesturesBy(std::uint64_t seed, int count) {
+static Monkey::Source randomGestures(std::uint64_t seed, int count) {
     return [choice = std::shared_ptr<Choice>(), seed, left = count](const Program& program,
                                                                     bool atOnce) mutable -> std::optional<Gesture> {
         if (!choice)
@@ -78,13 +78,13 @@ static Monkey::Source gesturesBy(std::uint64_t seed, int count) {
         const auto gesture = choice->next(atOnce);
         left -= gesture ? 1 : 0;
         // Round it as a replay would: a line has fewer digits.
-        return gesture ? gestureIn(lineOf(*gesture)) : gesture;
+        return gesture ? parseGesture(lineOf(*gesture)) : gesture;
     };
 }
 
 int play(int argc, char** argv) {
     for (const int signal : {SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGABRT})
-        std::signal(signal, tellWhere);
+        std::signal(signal, reportSignal);
     Clock::take();
     const Application application(argc, argv);
     QApplication::setOrganizationName(QStringLiteral("Raftarium"));
@@ -99,7 +99,7 @@ int play(int argc, char** argv) {
     };
     const bool isReplay = arguments.contains(QStringLiteral("--replay"));
     Monkey monkey(isReplay ? gesturesOf(valueOf("--replay"))
-                           : gesturesBy(valueOf("--seed").toULongLong(), valueOf("--deeds").toInt()));
+                           : randomGestures(valueOf("--seed").toULongLong(), valueOf("--deeds").toInt()));
     // No link leads out of the program.
     static constexpr std::array kSchemes{"http", "https", "mailto", "file"};
     for (const char* scheme : kSchemes)

@@ -67,7 +67,7 @@ static QString failureIn(const QString& report) {
 }
 
 /// The CPU time that a process has used, in seconds.
-static std::time_t workOf(const QProcess& process) {
+static std::time_t cpuTimeOf(const QProcess& process) {
     clockid_t clock = 0;
     timespec spent{};
     const bool isKnown = ::clock_getcpuclockid(static_cast<pid_t>(process.processId()), &clock) == 0 &&
@@ -96,7 +96,7 @@ Outcome tryOut(const QStringList& arguments) {
         while (process.canReadLine()) {
             const QString line = QString::fromUtf8(process.readLine()).chopped(1);
             quiet.restart();
-            work = workOf(process);
+            work = cpuTimeOf(process);
             if (line.startsWith(kEnd))
                 outcome.state = line.mid(kEnd.size());
             else
@@ -105,7 +105,7 @@ Outcome tryOut(const QStringList& arguments) {
     };
     while (!process.waitForFinished(50) && process.state() != QProcess::NotRunning) {
         read();
-        if (!hangs && (workOf(process) - work > kLongestWork || quiet.elapsed() > kLongestSilence)) {
+        if (!hangs && (cpuTimeOf(process) - work > kLongestWork || quiet.elapsed() > kLongestSilence)) {
             hangs = true;
             // This makes the process print its stack trace.
             ::kill(static_cast<pid_t>(process.processId()), SIGABRT);

@@ -33,7 +33,7 @@ constexpr const char* kHelp =
     "It ends with status 0 when nothing went wrong, 1 when something did, 2 when the arguments are wrong.\n";
 
 /// After this many gestures, the program restarts with a new seed: short lists shrink faster.
-constexpr int kGesturesOfASeed = 400;
+constexpr int kGesturesPerSeed = 400;
 /// How long to look for a shorter list, in milliseconds.
 constexpr qint64 kSearch = 150'000;
 
@@ -108,10 +108,10 @@ int playOn(const Arguments& arguments) {
     std::uint64_t seed = arguments.seed;
     QSet<QString> failures;
     for (; goesOn(gestures); ++seed) {
-        const qint64 left = arguments.minutes > 0 ? kGesturesOfASeed : arguments.gestures - gestures;
+        const qint64 left = arguments.minutes > 0 ? kGesturesPerSeed : arguments.gestures - gestures;
         const monkey::Outcome outcome =
             monkey::tryOut({QStringLiteral("--seed"), QString::number(seed), QStringLiteral("--deeds"),
-                            QString::number(std::min<qint64>(left, kGesturesOfASeed))});
+                            QString::number(std::min<qint64>(left, kGesturesPerSeed))});
         gestures += std::max<qint64>(1, outcome.gestures.size());
         if (outcome.failure.isEmpty())
             continue;

@@ -26,7 +26,7 @@ protected:
         timeline.emplace(configuration);
         timeline->seekTime(900'000);
     }
-    SpaceTimeFrame read(const SpaceTimeWish& wish) {
+    SpaceTimeFrame read(const SpaceTimeQuery& wish) {
         EventBook book(*timeline);
         SpaceTimeReader reader(*timeline, book);
         SpaceTimeFrame shown = reader.frame(wish, words);
@@ -65,7 +65,7 @@ TEST_F(OverTimeTest, WhoeverReadsARunNoticesThatAnotherHasTakenItsPlace) {
     EventBook book(*timeline);
     SpaceTimeReader reader(*timeline, book);
     OperationReader operations(*timeline);
-    const SpaceTimeWish wish{{0, 300'000}};
+    const SpaceTimeQuery wish{{0, 300'000}};
     while (!reader.frame(wish, words).isComplete) {
     }
     operations.read(timeline->history().end(), wish.stretch, 10);

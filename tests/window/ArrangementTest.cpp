@@ -14,8 +14,8 @@ namespace raftarium {
 namespace {
 
 /// What a window of this size asks for when its column is open.
-Wishes wishesFor(Room room, double text) {
-    Wishes wishes;
+LayoutNeeds wishesFor(Room room, double text) {
+    LayoutNeeds wishes;
     wishes.room = room;
     wishes.textScale = text;
     wishes.foot = static_cast<int>(100 * text);
@@ -79,7 +79,7 @@ TEST(Arrangement, TheStageIsTheLargestPartWhateverIsWished) {
     for (int i = 0; i < 20'000; ++i) {
         const QSize window(1024 + below(2000), 640 + below(1200));
         const double text = 1 + below(100) / 100.0 * (std::min(3.0, largestText(window)) - 1);
-        Wishes wishes = wishesFor(roomOf(window, text), text);
+        LayoutNeeds wishes = wishesFor(roomOf(window, text), text);
         wishes.upper = below(2) * static_cast<int>((100 + below(900)) * text);
         wishes.lower = below(4) > 0;
         wishes.column = below(2) * below(4000);

@@ -20,7 +20,7 @@ protected:
         lessons().begin({[lesson] { return lessonStops(lesson); }, lesson}, {lessonStops(lesson).size() - 1});
         ASSERT_TRUE(guide().step().goal);
         EXPECT_FALSE(guide().isDone());
-        EXPECT_FALSE(isLearnedTold()) << "it would give the solution away";
+        EXPECT_FALSE(isTakeawayShown()) << "it would give the solution away";
     }
     /// Whether a text of the panel ends with these words.
     bool isTold(const QString& words) {
@@ -30,11 +30,11 @@ protected:
         });
     }
     /// Whether the panel shows what the goal teaches.
-    bool isLearnedTold() { return isTold(QString::fromStdString(scene::learnedFrom(guide().step()))); }
+    bool isTakeawayShown() { return isTold(QString::fromStdString(scene::learnedFrom(guide().step()))); }
     void act(const raft::Action& action) { ASSERT_EQ(session().tryToAct(action).toStdString(), ""); }
     void expectReached() {
         EXPECT_TRUE(guide().isDone());
-        EXPECT_TRUE(isLearnedTold());
+        EXPECT_TRUE(isTakeawayShown());
         ASSERT_NE(panel().findChild<QPushButton*>("saveResult"), nullptr);
     }
 };
@@ -75,7 +75,7 @@ TEST_F(LessonGoal, ASkippedChallengeEndsWithWhatItShowsAndIsNotMet) {
     lessons().next();
 
     ASSERT_TRUE(guide().isOver());
-    EXPECT_TRUE(isLearnedTold());
+    EXPECT_TRUE(isTakeawayShown());
     EXPECT_FALSE(guide().isPassed());
 }
 

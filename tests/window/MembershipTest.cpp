@@ -9,7 +9,7 @@ namespace raftarium {
 class MembershipTest : public WindowTest {
 protected:
     /// Opens the background's menu with the right mouse button.
-    QMenu* groundMenu() {
+    QMenu* backgroundMenu() {
         stage().repaint();
         const QPoint place(stage().width() - 12, stage().height() - 12);
         EXPECT_FALSE(stage().picture().hitTest(place.x(), place.y())) << "something is there";
@@ -25,7 +25,7 @@ TEST_F(MembershipTest, TheGroundsMenuAddsAServer) {
     const raft::ServerId leader = openLed(3, false);
     ASSERT_NE(leader, 0U);
 
-    choose(groundMenu(), {"Membership", QStringLiteral("Add server S4")});
+    choose(backgroundMenu(), {"Membership", QStringLiteral("Add server S4")});
 
     pass(500'000);
     EXPECT_TRUE(configurationOf(leader).isVoter(4));
@@ -36,7 +36,7 @@ TEST_F(MembershipTest, TheGroundsMenuAddsALearnerWhichItsOwnMenuPromotesAndRemov
     const raft::ServerId leader = openLed(3, false);
     ASSERT_NE(leader, 0U);
 
-    choose(groundMenu(), {"Membership", QStringLiteral("Add server S4 as a learner")});
+    choose(backgroundMenu(), {"Membership", QStringLiteral("Add server S4 as a learner")});
     pass(500'000);
     EXPECT_TRUE(configurationOf(leader).learners.contains(4));
     EXPECT_TRUE(wordsOf(stage().picture(), scene::Subject::server).contains(QStringLiteral("learner")));
@@ -54,7 +54,7 @@ TEST_F(MembershipTest, TheGroundsMenuAddsALearnerWhichItsOwnMenuPromotesAndRemov
 TEST_F(MembershipTest, WithoutTheOptionsTheGroundsMenuSaysWhyNobodyIsAdded) {
     ASSERT_NE(electLeader(), 0U);
 
-    const QMenu* menu = groundMenu();
+    const QMenu* menu = backgroundMenu();
     ASSERT_NE(menu, nullptr);
     const QAction* entry = entryAt(*menu, {"Membership", "Add server S6"});
 

@@ -39,7 +39,7 @@ protected:
         waitForRefresh();
     }
     /// Goes to just after an event that is followed by at least `least` microseconds without events.
-    void goToACalm(raft::Time least) {
+    void goToIdleGap(raft::Time least) {
         electLeader();
         while (session().timeline().nextTime() - cluster().now() <= least)
             session().seek(session().events() + 1);
@@ -48,7 +48,7 @@ protected:
 };
 
 TEST_F(PaintingTest, BetweenTwoEventsOnlyWhatMovesIsPaintedAgain) {
-    goToACalm(8'000);
+    goToIdleGap(8'000);
 
     const PaintWatch watch;
     passCalmly(6'000);
@@ -62,7 +62,7 @@ TEST_F(PaintingTest, BetweenTwoEventsOnlyWhatMovesIsPaintedAgain) {
 }
 
 TEST_F(PaintingTest, TheStripIsPaintedAgainOnceItHasMovedNoticeably) {
-    goToACalm(8'000);
+    goToIdleGap(8'000);
     QWidget* strip = find<QWidget>("timeline");
 
     {

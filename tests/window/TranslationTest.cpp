@@ -12,9 +12,9 @@
 namespace raftarium {
 
 /// Forwards requests to another translator, and records which texts of shipped files that one lacks.
-class Overseer : public QTranslator {
+class RecordingTranslator : public QTranslator {
 public:
-    explicit Overseer(const QTranslator& overseen) : overseen_(overseen) {}
+    explicit RecordingTranslator(const QTranslator& overseen) : overseen_(overseen) {}
     QString translate(const char* context, const char* text, const char* comment, int number) const override {
         const QString translated = overseen_.translate(context, text, comment, number);
         const bool isOfFile = qstrcmp(context, "lessons") == 0 || qstrcmp(context, "scenarios") == 0;
@@ -36,7 +36,7 @@ TEST(Translations, EveryTextOfAShippedLessonScenarioAndPlanIsTranslated) {
             continue;
         QTranslator translator;
         ASSERT_TRUE(translator.load(":/translations/raftarium_" + language));
-        Overseer overseer(translator);
+        RecordingTranslator overseer(translator);
         QCoreApplication::installTranslator(&overseer);
         shippedLessons();
         shippedPlans();

@@ -134,7 +134,8 @@ void ActionMenus::fillServer(QMenu& menu, raft::ServerId server) {
     const bool leads = host.server.state().role == raft::Role::leader;
     add(menu, withKey(tr("Trigger election timeout"), "T"), raft::action::Timeout{server},
         leads ? tr("%1 leads: it has no election timer").arg(who) : QString());
-    add(menu, tr("Isolate %1").arg(who), raft::partedFurther(session_.cluster(), raft::action::Partition{{{server}}}));
+    add(menu, tr("Isolate %1").arg(who),
+        raft::refinedPartition(session_.cluster(), raft::action::Partition{{{server}}}));
     menu.addAction(tr("Submit a command to %1…").arg(who), this, [this, server] { emit submitWanted(server); });
     addReads(*menu.addMenu(tr("Read from %1").arg(who)), host);
     menu.addSeparator();

@@ -58,7 +58,7 @@ raft::Action PartitionDialog::partition() const {
         if (box->isChecked())
             group.push_back(id);
     }
-    return raft::partedFurther(session_.cluster(), raft::action::Partition{{group}});
+    return raft::refinedPartition(session_.cluster(), raft::action::Partition{{group}});
 }
 
 void PartitionDialog::preview() {

@@ -23,8 +23,8 @@ constexpr raft::EventIndex kPiece = 1'000;
 using LinesOf = std::function<raft::Expected<std::string>(const raft::Event&, const raft::Cluster&)>;
 
 /// Writes `head`, and the lines of each event.
-raft::Expected<void> putEvents(GrowingFile& file, ExportSource& source, const std::string& head, const LinesOf& linesOf,
-                               const ExportProgress& progress) {
+raft::Expected<void> putEvents(StreamedFile& file, ExportSource& source, const std::string& head,
+                               const LinesOf& linesOf, const ExportProgress& progress) {
     const raft::Timeline& timeline = source.timeline();
     raft::TimelineCursor cursor(timeline);
     bool isGood = file.add(head);
@@ -41,13 +41,13 @@ raft::Expected<void> putEvents(GrowingFile& file, ExportSource& source, const st
     return file.finish();
 }
 
-raft::Expected<void> putLog(GrowingFile& file, ExportSource& source, raft::LogStyle style,
+raft::Expected<void> putLog(StreamedFile& file, ExportSource& source, raft::LogStyle style,
                             const ExportProgress& progress) {
     raft::LogWriter writer(style);
     return putEvents(file, source, writer.head(), std::bind_front(&raft::LogWriter::lines, &writer), progress);
 }
 
-raft::Expected<void> putEtcdTrace(GrowingFile& file, ExportSource& source, const ExportProgress& progress) {
+raft::Expected<void> putEtcdTrace(StreamedFile& file, ExportSource& source, const ExportProgress& progress) {
     if (source.from() != 0)
         return raft::failure({},
                              QT_TRANSLATE_NOOP("text", "a trace for etcd's model has to begin where the run begins"));
@@ -70,7 +70,7 @@ std::string clientLines(const raft::Cluster& end, bool isTable) {
 
 raft::Expected<void> writeData(ExportSource& source, const ExportSettings& settings, const ExportFormat& format,
                                const QString& path, const QString& shown, const ExportProgress& progress) {
-    GrowingFile file(path, shown);
+    StreamedFile file(path, shown);
     const std::string ending = format.ending;
     source.go(source.moment(source.to()));
     const raft::Cluster& end = source.timeline().present();

@@ -18,7 +18,7 @@ class QThread;
 namespace raftarium {
 
 /// The error without the name of a command-line option, which means nothing to users of the window.
-raft::Error forPeople(raft::Error error);
+raft::Error withoutOptionName(raft::Error error);
 
 /// Exports a run on a thread of its own, so that the window stays responsive. Destroying it cancels the export.
 class ExportJob : public QObject {

@@ -46,7 +46,7 @@ scene::Sheet pageIn(const PlannedExport& plan) {
 
 /// Computes the plan; returns the error, if any.
 QString complete(PlannedExport& plan, const ExportProgress& goesOn) {
-    const auto words = [](const raft::Error& error) { return errorText(forPeople(error)); };
+    const auto words = [](const raft::Error& error) { return errorText(withoutOptionName(error)); };
     auto source = ExportSource::make(plan.run, plan.settings, goesOn);
     if (!source)
         return words(source.error());

@@ -144,7 +144,7 @@ raft::EventIndex ExportSource::preview() const {
     std::vector<raft::EventIndex> some;
     for (std::size_t i = 0; i < moments.size(); i += moments.size() / kMost + 1)
         some.push_back(moments[i]);
-    return some.empty() ? from_ : scene::tellingMoment(timeline_, some);
+    return some.empty() ? from_ : scene::mostInformativeMoment(timeline_, some);
 }
 
 std::string ExportSource::title() const {

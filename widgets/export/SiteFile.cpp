@@ -217,7 +217,7 @@ QByteArray wordsOf(const QJsonObject& entry) {
 }
 
 /// A page that search engines can index, and that links to the program.
-QByteArray signpost(const QJsonObject& entry, const QString& address) {
+QByteArray landingPage(const QJsonObject& entry, const QString& address) {
     const auto escaped = [&entry](const char* field) {
         return htmlText(entry[QLatin1String(field)].toString().toStdString());
     };
@@ -266,15 +266,15 @@ raft::Expected<QStringList> writeSite(const QString& folder) {
     std::vector<std::pair<QString, QByteArray>> files{{QStringLiteral("raftarium.html"), page},
                                                       {QStringLiteral("raftarium-site/index.html"), page}};
     files.emplace_back(QStringLiteral("raftarium-site/lessons/five-minutes.html"),
-                       signpost(introduction, QStringLiteral("five-minutes")));
+                       landingPage(introduction, QStringLiteral("five-minutes")));
     for (const QJsonValue& each : lessons) {
         const int number = each[QStringLiteral("number")].toInt();
         files.emplace_back(QStringLiteral("raftarium-site/lessons/%1.html").arg(number),
-                           signpost(each.toObject(), QStringLiteral("lesson=%1").arg(number)));
+                           landingPage(each.toObject(), QStringLiteral("lesson=%1").arg(number)));
     }
     for (const QString& name : runs.keys())
         files.emplace_back(QStringLiteral("raftarium-site/scenarios/%1.html").arg(name),
-                           signpost(runs[name].toObject(), QStringLiteral("scenario=") + name));
+                           landingPage(runs[name].toObject(), QStringLiteral("scenario=") + name));
     for (const auto& [name, content] : files) {
         if (auto saved = save(name, content); !saved)
             return tl::unexpected(saved.error());

@@ -130,18 +130,18 @@ QString Workshop::place(const QString& path) {
     return made;
 }
 
-GrowingFile::GrowingFile(const QString& path, QString target)
+StreamedFile::StreamedFile(const QString& path, QString target)
     : file_(std::fopen(systemName(path).c_str(), "wbe"), &std::fclose)
     , target_(std::move(target))
     , failure_(file_ ? 0 : errno) {}
 
-bool GrowingFile::add(std::string_view text) {
+bool StreamedFile::add(std::string_view text) {
     if (failure_ == 0 && std::fwrite(text.data(), 1, text.size(), file_.get()) != text.size())
         failure_ = errno;
     return failure_ == 0;
 }
 
-raft::Expected<void> GrowingFile::finish() {
+raft::Expected<void> StreamedFile::finish() {
     // Some systems report a full disk only when the file is closed.
     if (file_ && std::fclose(file_.release()) != 0 && failure_ == 0)
         failure_ = errno;
@@ -151,7 +151,7 @@ raft::Expected<void> GrowingFile::finish() {
 }
 
 raft::Expected<void> Workshop::write(const QString& path, const QByteArray& content) {
-    GrowingFile file(place(path), path);
+    StreamedFile file(place(path), path);
     file.add({content.constData(), static_cast<std::size_t>(content.size())});
     return file.finish();
 }

@@ -58,10 +58,10 @@ private:
 };
 
 /// A file that is written piece by piece. Errors name the file that it will become, and the reason.
-class GrowingFile {
+class StreamedFile {
 public:
     /// Opens the file at `path`, which will be `target`.
-    GrowingFile(const QString& path, QString target);
+    StreamedFile(const QString& path, QString target);
 
     /// False after the first write error, which makes the whole file useless.
     bool add(std::string_view text);

@@ -14,7 +14,7 @@
 namespace raftarium {
 
 /// How long a user needs to notice that playback has arrived and hold back a key press, in milliseconds.
-static constexpr qint64 kTakenIn = 600;
+static constexpr qint64 kReactionTime = 600;
 
 LessonPlayer::LessonPlayer(Session& session, Player& player, ViewState& view, Opener open, QObject* parent)
     : QObject(parent)
@@ -83,7 +83,7 @@ void LessonPlayer::take(const scene::Id& thing) {
         show();
 }
 
-void LessonPlayer::begin(LessonSource source, const raft::Standing& from) {
+void LessonPlayer::begin(LessonSource source, const raft::LessonPosition& from) {
     std::vector<raft::Stop> stops = source.stops ? source.stops() : std::vector<raft::Stop>();
     if (stops.empty())
         return;
@@ -154,7 +154,7 @@ void LessonPlayer::playTo(raft::EventIndex events, raft::Tempo tempo) {
 bool LessonPlayer::isUnseen() const {
     // An introduction shows all its text during playback.
     return lesson_ && !isIntroduction() && lesson_->picked().empty() && arrived_.isValid() &&
-           !arrived_.hasExpired(kTakenIn);
+           !arrived_.hasExpired(kReactionTime);
 }
 
 /// Highlights what the step names, opens its panels, and signals the change.

@@ -45,10 +45,10 @@ public:
     /// The source of the open lesson; it has no stops while there is no lesson.
     [[nodiscard]] const LessonSource& source() const { return source_; }
     /// The learner's progress. There must be a lesson.
-    [[nodiscard]] raft::Standing standing() const { return lesson_->standing(); }
+    [[nodiscard]] raft::LessonPosition standing() const { return lesson_->standing(); }
 
     /// Opens a lesson with the progress `from`, and replaces the present run. Does nothing if the source has no stops.
-    void begin(LessonSource source, const raft::Standing& from = {});
+    void begin(LessonSource source, const raft::LessonPosition& from = {});
     /// Switches the lesson to the present language. Everything else stays as it is.
     void translate();
     /// Passes a digit to the open question. False if the question does not accept it.

@@ -72,7 +72,7 @@ int spawn(int& id, const Launch& launch, const std::array<int, 3>& standard) {
 
 /// Notifies the keeper, a shell, of processes that started (+) or ended (-) and of folders that are ours (/). When its
 /// input closes, which happens however we exit, it kills the remaining processes and removes the folders.
-void tellKeeper(char sign, const std::string& what) {
+void notifyKeeper(char sign, const std::string& what) {
     static constexpr const char* kKeeper = R"(all=' '
 while read -r sign id; do
     case $sign$all in
@@ -111,12 +111,12 @@ void readFrom(int& descriptor, std::string& into) {
 void removeAtEnd(const std::string& folder) {
     // The keeper reads lines and trims their spaces.
     if (folder.starts_with('/') && folder.find('\n') == std::string::npos && !folder.ends_with(' '))
-        tellKeeper('/', folder);
+        notifyKeeper('/', folder);
 }
 
 ChildProcess::ChildProcess(const Launch& launch) {
     // Start the keeper before the first process.
-    tellKeeper('.', {});
+    notifyKeeper('.', {});
     std::array<std::array<int, 2>, 3> pipes{{{-1, -1}, {-1, -1}, {-1, -1}}};
     int problem = 0;
     for (std::array<int, 2>& ends : pipes)
@@ -132,7 +132,7 @@ ChildProcess::ChildProcess(const Launch& launch) {
     for (const int ours : {input_, output_, errors_})
         fcntl(ours, F_SETFL, O_NONBLOCK);
     if (problem == 0) {
-        tellKeeper('+', std::to_string(id_));
+        notifyKeeper('+', std::to_string(id_));
         return;
     }
     id_ = -1;
@@ -225,7 +225,7 @@ raft::Text ChildProcess::end() {
                 std::this_thread::sleep_for(std::chrono::milliseconds(1));
         }
         kill(-id_, SIGKILL);
-        tellKeeper('-', std::to_string(id_));
+        notifyKeeper('-', std::to_string(id_));
         int status = 0;
         while (waitpid(id_, &status, 0) < 0 && errno == EINTR) {
         }

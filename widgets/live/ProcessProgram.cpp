@@ -44,7 +44,7 @@ std::string lastWords(const std::string& printed) {
 }
 
 /// What all servers of a program share.
-struct Ways {
+struct ProgramSetup {
     Launch launch;
     AnswerLimits limits;
     std::shared_ptr<void> kept;
@@ -55,7 +55,7 @@ class ProcessServer final : public raft::LiveServer {
 public:
     using Clock = ChildProcess::Clock;
 
-    explicit ProcessServer(std::shared_ptr<Ways> ways)
+    explicit ProcessServer(std::shared_ptr<ProgramSetup> ways)
         : ways_(std::move(ways))
         , process_(ways_->launch)
         , lines_(ways_->dialect) {}
@@ -185,7 +185,7 @@ private:
         return true;
     }
 
-    std::shared_ptr<Ways> ways_;
+    std::shared_ptr<ProgramSetup> ways_;
     ChildProcess process_;
     raft::ServerLines lines_;
     /// The inputs still waiting for output, oldest first.
@@ -203,7 +203,7 @@ private:
 
 class ProcessProgram final : public raft::LiveProgram {
 public:
-    explicit ProcessProgram(std::shared_ptr<Ways> ways) : ways_(std::move(ways)) {}
+    explicit ProcessProgram(std::shared_ptr<ProgramSetup> ways) : ways_(std::move(ways)) {}
 
     [[nodiscard]] raft::LiveTraits traits() const override { return ways_->dialect.traits; }
     [[nodiscard]] std::unique_ptr<raft::LiveServer> start() const override {
@@ -214,11 +214,11 @@ public:
     }
 
 private:
-    std::shared_ptr<Ways> ways_;
+    std::shared_ptr<ProgramSetup> ways_;
 };
 
 /// Starts the first of three servers; returns the error, if any.
-raft::Text tryToStart(const std::shared_ptr<Ways>& ways) {
+raft::Text tryToStart(const std::shared_ptr<ProgramSetup>& ways) {
     const auto begin = ChildProcess::Clock::now();
     ProcessServer server(ways);
     server.give({raft::LiveInput::Kind::start, 0, {}, 1, 3, 1});
@@ -232,7 +232,7 @@ raft::Text tryToStart(const std::shared_ptr<Ways>& ways) {
 
 raft::Expected<std::shared_ptr<const raft::LiveProgram>> startProgram(const Launch& launch, const AnswerLimits& limits,
                                                                       std::shared_ptr<void> kept) {
-    const auto ways = std::make_shared<Ways>(Ways{launch, limits, std::move(kept)});
+    const auto ways = std::make_shared<ProgramSetup>(ProgramSetup{launch, limits, std::move(kept)});
     const auto begin = ChildProcess::Clock::now();
     if (raft::Text trouble = tryToStart(ways); !trouble.empty()) {
         // Some implementations, such as etcd, use 0 for "no server".

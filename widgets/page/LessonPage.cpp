@@ -118,7 +118,7 @@ void LessonPage::arrange() {
 }
 
 void LessonPage::watch() {
-    const bool isPlayWished = page_->takeWish();
+    const bool isPlayWished = page_->takePlayRequest();
     tell([](raft::GuidedRun& run) { run.watch(); });
     bool isTaken = false;
     if (isPlayWished)

@@ -90,7 +90,7 @@ private:
         if (host.server.state().role != raft::Role::leader)
             add(Timeout{id});
         const Partition alone{{{id}}};
-        add(raft::partedFurther(cluster_, alone), orderWords(alone, cluster_, words_));
+        add(raft::refinedPartition(cluster_, alone), orderWords(alone, cluster_, words_));
         if (!host.stopped && !host.isGuest())
             offers_.push_back(
                 {words_.say({QT_TRANSLATE_NOOP("text", "Submit a command to %1…"), {cluster_.nameOf(id)}}),

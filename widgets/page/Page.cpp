@@ -352,7 +352,7 @@ std::string Page::partition(std::vector<Point> line) {
         return news_;
     }
     look_.options.partingLines.push_back(asShares(line, size));
-    return act(raft::partedFurther(timeline_.present(), raft::action::Partition{{sides[0], sides[1]}}));
+    return act(raft::refinedPartition(timeline_.present(), raft::action::Partition{{sides[0], sides[1]}}));
 }
 
 std::optional<Id> Page::press(const Sheet::Hit& hit, Point place) {

@@ -93,7 +93,7 @@ public:
     void toggle();
     void setOnlyWishes(bool only) { onlyWishes_ = only; }
     /// Returns true once after such a request.
-    bool takeWish() { return std::exchange(isPlayWished_, false); }
+    bool takePlayRequest() { return std::exchange(isPlayWished_, false); }
     /// Advances by this many seconds of wall time; false if nothing moves.
     bool tick(double seconds);
     void setSpeed(double speed) { playback_.pace().setSpeed(speed); }

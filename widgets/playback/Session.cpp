@@ -397,7 +397,7 @@ bool Session::isExcursion() const {
            std::none_of(all.begin(), all.end(), [here](const auto& each) { return each.branch == here; });
 }
 
-bool Session::returnToStory() {
+bool Session::returnToMainBranch() {
     if (timeline_.branch() == raft::kMainBranch)
         return false;
     go(timeline_.lastMomentOnMain());

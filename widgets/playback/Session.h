@@ -111,7 +111,7 @@ public:
     /// Whether the current branch is an excursion: not the main branch, and without bookmarks of its own.
     [[nodiscard]] bool isExcursion() const;
     /// Returns to where the main branch was left; false if the main branch is already shown.
-    bool returnToStory();
+    bool returnToMainBranch();
     /// Makes a branch the main branch; the old one stays as a branch.
     void makeStory(raft::BranchId branch);
 

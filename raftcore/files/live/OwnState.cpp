@@ -182,7 +182,7 @@ void StateReader::readLog(const std::vector<OwnEntry>& entries, std::int64_t bas
         log_ = Log();
         entries_.clear();
         if (first > 0)
-            log_->startBehind(first, notNegative(baseTerm), first);
+            log_->startAfter(first, notNegative(baseTerm), first);
     }
     const auto same = static_cast<std::size_t>(
         std::mismatch(real.begin(), real.end(), entries_.begin(), entries_.end()).first - real.begin());

@@ -37,7 +37,7 @@ void addWordsOf(std::string_view line, std::size_t begin, std::size_t end, std::
             ++last;
         if (last > begin)
             words.push_back({begin, last, true, {}});
-        begin = line[begin] == '\x1b' ? behindColour(line, begin) : std::max(last, begin + 1);
+        begin = line[begin] == '\x1b' ? endOfColour(line, begin) : std::max(last, begin + 1);
     }
 }
 
@@ -51,7 +51,7 @@ std::string literally(std::string_view text) {
     for (std::size_t i = 0; i < text.size(); ++i) {
         if (text[i] == '\x1b') {
             expression += R"((?:\x1b\[[\d;]*m)*)";
-            i = behindColour(text, i) - 1;
+            i = endOfColour(text, i) - 1;
             continue;
         }
         if (kSpecial.find(text[i]) != std::string_view::npos)

@@ -115,7 +115,7 @@ std::vector<LinePiece> piecesOfExample(const LineTemplate& kind, bool isWhole, c
         for (; done < end && signs.size() <= 4 * kMostSigns; ++done) {
             const char c = kind.example[done] == '\t' ? ' ' : kind.example[done];
             if (c == '\x1b')
-                done = behindColour(kind.example, done) - 1;
+                done = endOfColour(kind.example, done) - 1;
             else if (c != ' ' || !(signs.empty() ? pieces.empty() : signs.ends_with(' ')))
                 signs += c;
         }

@@ -37,7 +37,7 @@ void LogBook::add(LogLine line) {
     if (keepsText && line.text.empty()) {
         std::string text(content.substr(0, kMostBytes));
         for (std::size_t at = 0; (at = text.find('\x1b', at)) != std::string::npos;)
-            text.erase(at, behindColour(text, at) - at);
+            text.erase(at, endOfColour(text, at) - at);
         std::replace(text.begin(), text.end(), '\t', ' ');
         const bool isPlain = std::count_if(text.begin(), text.end(), [](char c) { return c < ' ' || c > '~'; }) == 0;
         line.text = isPlain && text.size() <= kMostShown ? std::move(text) : shortened(printable(text), kMostShown);

@@ -16,7 +16,7 @@ namespace {
 
 /// A leader of term 3 that knows something of two followers.
 ServerState leaderState() {
-    ServerInHand server({.log = {1, 2}});
+    TestServer server({.log = {1, 2}});
     server.becomeLeader();
     server.propose("set x 1");
     server.receive(2, 3, acceptedUpTo(3));
@@ -26,14 +26,14 @@ ServerState leaderState() {
 }
 
 ServerState candidateState() {
-    ServerInHand server({.servers = 5, .log = {1, 2}});
+    TestServer server({.servers = 5, .log = {1, 2}});
     server.electionTimeout();
     server.receive(2, 3, RequestVoteReply{true});
     return server.state();
 }
 
 ServerState followerState() {
-    ServerInHand server({.log = {1, 2}});
+    TestServer server({.log = {1, 2}});
     server.receive(2, 3, appendAfter(2, 2, {3}, 2));
     server.applied();
     return server.state();
@@ -200,7 +200,7 @@ const std::vector<BreakRow> kSteps{
      "the log's terms decrease at index 4"},
     {"ALeaderDeletes",
      [] {
-         ServerInHand server;
+         TestServer server;
          server.becomeLeader();
          server.propose("set x 1");
          server.propose("set x 2");
@@ -236,7 +236,7 @@ const std::vector<BreakRow> kSteps{
 INSTANTIATE_TEST_SUITE_P(Of, BrokenStep, testing::ValuesIn(kSteps), ByName());
 
 TEST(Invariants, ALeaderMayLoseEntriesWithTheMessageThatDeposesIt) {
-    ServerInHand server({.log = {1}});
+    TestServer server({.log = {1}});
     server.becomeLeader();
     server.propose("set x 1");
     const ServerState before = server.state();

@@ -251,17 +251,17 @@ TEST(Section55, B4_B46_ARestartKeepsTermVoteAndLogAndLosesEverythingElse) {
 
 // §5.5, persistent state: the vote is lost with the disk.
 TEST(Section55, B47_AServerWhoseDiskWasLostWouldVoteTwiceUnderItsOldIdentity) {
-    ServerInHand first;
+    TestServer first;
     first.receive(2, 1, RequestVote{0, 0});
     ASSERT_TRUE(first.answer<RequestVoteReply>().voteGranted);
 
-    ServerInHand withEmptyDisk;
+    TestServer withEmptyDisk;
     withEmptyDisk.receive(3, 1, RequestVote{0, 0});
     EXPECT_TRUE(withEmptyDisk.answer<RequestVoteReply>().voteGranted) << "a second vote in term 1, for another";
 }
 
 TEST(Section55, B47_UnderANewIdentityItsVoteAndItsAnswersCountNowhere) {
-    ServerInHand candidate;
+    TestServer candidate;
     candidate.electionTimeout();
     candidate.receive(4, 1, RequestVoteReply{true});
     EXPECT_EQ(candidate->role, Role::candidate);

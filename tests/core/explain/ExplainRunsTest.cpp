@@ -15,7 +15,7 @@ namespace raft {
 namespace {
 
 /// The explanation of each event of a run, and how the run ended.
-struct ToldRun {
+struct ExplainedRun {
     std::vector<Explanation> events;
     std::string state;
 
@@ -33,8 +33,8 @@ struct ToldRun {
     }
 };
 
-ToldRun toldScenario(const std::string& content) {
-    ToldRun told;
+ExplainedRun toldScenario(const std::string& content) {
+    ExplainedRun told;
     const auto end = play(
         content, [&told](const Event& event, const Cluster& after) { told.events.push_back(explain(event, after)); });
     if (end)
@@ -43,12 +43,12 @@ ToldRun toldScenario(const std::string& content) {
 }
 
 /// A scenario of the gallery.
-ToldRun toldGallery(const char* name) {
+ExplainedRun explainedGallery(const char* name) {
     return toldScenario(contentOf(std::string(tests::resourcesFolder()) + "/scenarios/" + name + ".raft"));
 }
 
 /// Servers whose timers run out by actions only, with these options and actions.
-ToldRun toldActions(const std::string& servers, const std::string& options, const std::string& actions) {
+ExplainedRun explainedActions(const std::string& servers, const std::string& options, const std::string& actions) {
     return toldScenario(R"({"format": "raftarium", "version": "1.0", "cluster": {"servers": )" + servers +
                         R"(, "seed": 7, "options": {)" + options +
                         R"(}, "timing": {"electionTimers": "manual", "heartbeats": "manual", "latency": [10, 10]}},
@@ -57,8 +57,8 @@ ToldRun toldActions(const std::string& servers, const std::string& options, cons
 }
 
 /// The first events of a cluster that nobody acts on.
-ToldRun toldAlone(const ClusterConfiguration& configuration, std::size_t events) {
-    ToldRun told;
+ExplainedRun explainedAlone(const ClusterConfiguration& configuration, std::size_t events) {
+    ExplainedRun told;
     Cluster cluster(configuration);
     while (told.events.size() < events) {
         Event event;
@@ -72,26 +72,26 @@ ToldRun toldAlone(const ClusterConfiguration& configuration, std::size_t events)
 
 // Dissertation, section 9.6: a majority has granted pre-votes, so the election has only just begun.
 TEST(ExplainedRuns, AnAnswerToPreVoteThatComesLateEndsNoElection) {
-    const ToldRun told = toldGallery("pre-vote");
+    const ExplainedRun told = explainedGallery("pre-vote");
 
     EXPECT_EQ(told.at(4),
               "S1 ignores S2's answer: it no longer asks whether it could win; its election in term 1 is in progress.");
     ClusterConfiguration production = ClusterConfiguration::ofSize(3, 1);
     production.options = presetAt(3);
-    EXPECT_EQ(toldAlone(production, 8).at(7),
+    EXPECT_EQ(explainedAlone(production, 8).at(7),
               "S2 ignores S3's answer: it no longer asks whether it could win; its election in term 1 is in progress.");
 }
 
 // Dissertation, section 9.6: it is the pre-vote round that is over, whatever role the asking server has by now.
 TEST(ExplainedRuns, AnAnswerToPreVoteIsIgnoredForWhatItsReceiverIsByNow) {
-    const ToldRun leads = toldActions("3", R"("preVote": true)", R"(
+    const ExplainedRun leads = explainedActions("3", R"("preVote": true)", R"(
         {"do": "timeout", "server": 1},
         {"when": {"before": {"message": "PreVoteReply", "from": 3}}, "do": "delay", "message": "PreVoteReply",
          "from": 3, "to": 1, "by": 100},
         {"when": {"quiet": true}, "do": "expect", "server": 1, "role": "leader"})");
     EXPECT_EQ(leads.count("S1 ignores S3's answer: it no longer asks whether it could win; it leads term 1."), 1U);
 
-    const ToldRun follows = toldActions("3", R"("preVote": true)", R"(
+    const ExplainedRun follows = explainedActions("3", R"("preVote": true)", R"(
         {"do": "timeout", "server": 1},
         {"when": {"quiet": true}, "do": "timeout", "server": 3},
         {"when": {"before": {"message": "PreVoteReply", "from": 2}}, "do": "delay", "message": "PreVoteReply",
@@ -100,7 +100,7 @@ TEST(ExplainedRuns, AnAnswerToPreVoteIsIgnoredForWhatItsReceiverIsByNow) {
         {"when": {"quiet": true}, "do": "expect", "server": 3, "role": "follower"})");
     EXPECT_EQ(follows.count("S3 ignores S2's answer: it no longer asks whether it could win."), 1U);
 
-    const ToldRun asksAgain = toldActions("3", R"("preVote": true)", R"(
+    const ExplainedRun asksAgain = explainedActions("3", R"("preVote": true)", R"(
         {"do": "block", "from": 2, "to": 1, "message": "PreVoteReply"},
         {"do": "block", "from": 2, "to": 1, "message": "AppendEntries"},
         {"do": "timeout", "server": 1},
@@ -116,7 +116,7 @@ TEST(ExplainedRuns, AnAnswerToPreVoteIsIgnoredForWhatItsReceiverIsByNow) {
 }
 
 TEST(ExplainedRuns, WhoOnlyAskedGivesUpNoElection) {
-    const ToldRun told = toldGallery("pre-vote");
+    const ExplainedRun told = explainedGallery("pre-vote");
 
     EXPECT_EQ(told.at(36),
               "S3 no longer asks whether it could win an election, since it hears from S1 as the leader of "
@@ -126,7 +126,7 @@ TEST(ExplainedRuns, WhoOnlyAskedGivesUpNoElection) {
 
 // §5.1: the answer that shows a newer term is not ignored; it is what ends the election.
 TEST(ExplainedRuns, AnAnswerThatShowsANewerTermIsNotCalledIgnored) {
-    const ToldRun told = toldActions(R"([{"id": 1}, {"id": 2, "currentTerm": 5}, {"id": 3}])", "", R"(
+    const ExplainedRun told = explainedActions(R"([{"id": 1}, {"id": 2, "currentTerm": 5}, {"id": 3}])", "", R"(
         {"do": "timeout", "server": 1},
         {"when": {"quiet": true}, "do": "expect", "server": 1, "role": "follower", "currentTerm": 5})");
 
@@ -139,7 +139,7 @@ TEST(ExplainedRuns, AnAnswerThatShowsANewerTermIsNotCalledIgnored) {
 
 // §6: a learner does not campaign, and votes when it is asked.
 TEST(ExplainedRuns, ALearnerThatDoesNotCampaignIsNotSaidNotToVote) {
-    const ToldRun told = toldGallery("learner-votes-when-asked");
+    const ExplainedRun told = explainedGallery("learner-votes-when-asked");
 
     EXPECT_EQ(
         told.at(31),
@@ -149,12 +149,12 @@ TEST(ExplainedRuns, ALearnerThatDoesNotCampaignIsNotSaidNotToVote) {
 
 // Figure 2, persistent state: currentTerm, votedFor and the log.
 TEST(ExplainedRuns, WhatADiskHoldsIsToldWithTheVote) {
-    const ToldRun told = toldGallery("vote-survives");
+    const ExplainedRun told = explainedGallery("vote-survives");
 
     EXPECT_EQ(told.at(9), "S2 restarts as a follower with what its disk holds: term 1, its vote for S1 and an empty "
                           "log.");
 
-    const ToldRun slow = toldActions("3", "", R"(
+    const ExplainedRun slow = explainedActions("3", "", R"(
         {"do": "setTiming", "diskWrite": [5, 5]},
         {"do": "timeout", "server": 1},
         {"when": {"quiet": true}, "do": "expect", "server": 1, "role": "leader"})");
@@ -169,7 +169,7 @@ TEST(ExplainedRuns, AForgottenVoteIsNotSaidToBeOnDisk) {
     configuration.defects.insert(Defect::forgetVote);
     configuration.timing.diskWrite = {1'000, 1'000};
 
-    const ToldRun told = toldAlone(configuration, 30);
+    const ExplainedRun told = explainedAlone(configuration, 30);
 
     EXPECT_GT(told.count("finishes a write to disk, which now holds term 1, no vote and an empty log."), 1U);
     EXPECT_EQ(told.count("its vote for"), 0U);
@@ -189,7 +189,7 @@ TEST(ExplainedRuns, ALateMessageFromBelowTheSnapshotIsComparedWithNothing) {
         {"when": {"quiet": true}, "do": "heartbeat", "server": 1},
         {"when": {"quiet": true}, "do": "expect", "server": 2, "commitIndex": 2})";
 
-    const ToldRun told = toldActions("3", R"("snapshots": {"everyEntries": 0, "chunkBytes": 100})", late);
+    const ExplainedRun told = explainedActions("3", R"("snapshots": {"everyEntries": 0, "chunkBytes": 100})", late);
 
     EXPECT_EQ(told.count("S2 accepts S1's heartbeat: S2's snapshot covers prevLogIndex 1; what is committed is the "
                          "same in both logs."),
@@ -202,7 +202,7 @@ TEST(ExplainedRuns, EntriesAreRepeatedForWantOfAnswersNotOfEntries) {
     ClusterConfiguration configuration = ClusterConfiguration::ofSize(3, 6);
     configuration.load = 30;
 
-    const ToldRun told = toldAlone(configuration, 23);
+    const ExplainedRun told = explainedAlone(configuration, 23);
 
     EXPECT_EQ(told.at(22), "S1 sends AppendEntries to S2, S3: its heartbeat timer ran out, and it does not know yet "
                            "that all logs hold all entries.");
@@ -210,7 +210,7 @@ TEST(ExplainedRuns, EntriesAreRepeatedForWantOfAnswersNotOfEntries) {
 
 // Dissertation, section 3.10: the transfer had not timed out when the target stopped being a voter.
 TEST(ExplainedRuns, ATransferToAServerThatIsRemovedEndsForThatReason) {
-    const ToldRun told = toldActions(
+    const ExplainedRun told = explainedActions(
         "3", R"("noOp": true, "leadershipTransfer": true, "singleServerChanges": true, "applyTimeConfiguration": true)",
         R"(
         {"do": "timeout", "server": 1},
@@ -228,7 +228,7 @@ TEST(ExplainedRuns, ATransferToAServerThatIsRemovedEndsForThatReason) {
 
 // Figure 7: the boxes are entries with commands; the one no-op is what the leader of term 8 appends (§8).
 TEST(ExplainedRuns, EntriesThatAScenarioBeginsWithAreCommands) {
-    const ToldRun told = toldGallery("figure-7");
+    const ExplainedRun told = explainedGallery("figure-7");
 
     EXPECT_EQ(told.count("b appends a command at index 5, an entry of term 4."), 1U);
     EXPECT_EQ(told.count("a no-op at index 11"), 7U) << "the leader's, and a copy on each follower";
@@ -244,7 +244,7 @@ TEST(ExplainedRuns, EntriesThatAScenarioBeginsWithAreCommands) {
 }
 
 TEST(ExplainedRuns, NoOpsAndConfigurationsHaveTheirArticle) {
-    const ToldRun told = toldActions("3", R"("noOp": true, "singleServerChanges": true)", R"(
+    const ExplainedRun told = explainedActions("3", R"("noOp": true, "singleServerChanges": true)", R"(
         {"do": "timeout", "server": 1},
         {"when": {"server": 1, "applied": 1}, "do": "removeServer", "server": 3},
         {"when": {"server": 1, "applied": 2}, "do": "expect", "server": 1, "voters": [1, 2]})");
@@ -256,7 +256,7 @@ TEST(ExplainedRuns, NoOpsAndConfigurationsHaveTheirArticle) {
 
 // §5.3, accelerated back-off.
 TEST(ExplainedRuns, LogsWithoutACommonEntryAgreeOnNone) {
-    const ToldRun told = toldActions(
+    const ExplainedRun told = explainedActions(
         R"([{"id": 1, "currentTerm": 2, "log": [1]}, {"id": 2, "log": [2]}, {"id": 3}, {"id": 4}, {"id": 5}])",
         R"("acceleratedBackoff": true)", R"(
         {"do": "timeout", "server": 1},
@@ -277,14 +277,14 @@ TEST(ExplainedRuns, ALostDiskIsToldAsLostAcknowledgements) {
         {"when": {"quiet": true}, "do": "expect", "server": 2, "log": []})";
     const std::string options = R"("noOp": true, "singleServerChanges": true, "entriesPerMessage": 10)";
 
-    const ToldRun told = toldActions("3", options, lost);
+    const ExplainedRun told = explainedActions("3", options, lost);
     EXPECT_EQ(
         told.count("S1 ignores S2's refusal at index 2: S2 acknowledged that entry in this term, so S1 does not send "
                    "it again. But S2 has lost it since; a server that lost its disk may rejoin only as a new one."),
         1U);
     EXPECT_EQ(told.count("late refusal"), 0U);
 
-    const ToldRun anew = toldActions("3", options, lost + R"(,
+    const ExplainedRun anew = explainedActions("3", options, lost + R"(,
         {"do": "removeServer", "server": 2},
         {"when": {"quiet": true}, "do": "addServer", "server": 2},
         {"when": {"quiet": true}, "do": "heartbeat", "server": 1},
@@ -293,7 +293,7 @@ TEST(ExplainedRuns, ALostDiskIsToldAsLostAcknowledgements) {
 }
 
 TEST(ExplainedRuns, WhoLostAnEntryIsNotSaidToHoldItWhenItIsCommitted) {
-    const ToldRun told = toldActions("5", "", R"(
+    const ExplainedRun told = explainedActions("5", "", R"(
         {"do": "timeout", "server": 1},
         {"when": {"quiet": true}, "do": "partition", "groups": [[1, 2], [3, 4, 5]]},
         {"do": "submit", "server": 1, "command": "set x 1"},
@@ -311,7 +311,8 @@ TEST(ExplainedRuns, WhoLostAnEntryIsNotSaidToHoldItWhenItIsCommitted) {
 
 // §5.5: a refusal that was duplicated in flight, and a refusal of an older probe.
 TEST(ExplainedRuns, ARefusalIsLateWhenItsSenderHoldsTheEntryByNow) {
-    const ToldRun told = toldActions(R"([{"id": 1, "log": [1, 1]}, {"id": 2}, {"id": 3, "log": [1, 1]}])", "", R"(
+    const ExplainedRun told =
+        explainedActions(R"([{"id": 1, "log": [1, 1]}, {"id": 2}, {"id": 3, "log": [1, 1]}])", "", R"(
         {"do": "timeout", "server": 1},
         {"when": {"before": {"message": "AppendEntriesReply", "from": 2}}, "do": "duplicate",
          "message": "AppendEntriesReply", "from": 2, "to": 1},

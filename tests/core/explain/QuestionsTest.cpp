@@ -19,9 +19,9 @@ namespace raft {
 namespace {
 
 /// Generates random clusters and faults; all times are the paper's, so anything that can happen happens soon.
-class Turmoil {
+class RandomDriver {
 public:
-    explicit Turmoil(std::uint64_t seed, const Defects& defects = {})
+    explicit RandomDriver(std::uint64_t seed, const Defects& defects = {})
         : generator_(seed)
         , cluster_(configurationOf(seed, generator_, defects)) {}
 
@@ -131,7 +131,7 @@ void askEverything(const Cluster& now, const std::string& place) {
 
 TEST(Questions, AreAnsweredByWhatIsSoNow) {
     for (std::uint64_t seed = 1; seed <= tests::runsHere(150) && !testing::Test::HasFailure(); ++seed) {
-        Turmoil turmoil(seed);
+        RandomDriver turmoil(seed);
         for (int moment = 0; moment < 40; ++moment) {
             turmoil.goOn();
             askEverything(turmoil.cluster(), "seed " + number(seed) + ", moment " + std::to_string(moment));
@@ -143,7 +143,7 @@ TEST(Questions, AreAnsweredByWhatIsSoNow) {
 TEST(Questions, AreAnsweredByWhatIsSoNowWhateverRuleIsLeftOut) {
     for (std::size_t defect = 0; defect < kDefects; ++defect) {
         for (std::uint64_t seed = 1; seed <= 6 && !testing::Test::HasFailure(); ++seed) {
-            Turmoil turmoil(seed, Defects(static_cast<Defect>(defect)));
+            RandomDriver turmoil(seed, Defects(static_cast<Defect>(defect)));
             for (int moment = 0; moment < 40; ++moment) {
                 turmoil.goOn();
                 askEverything(turmoil.cluster(), "defect " + std::to_string(defect) + ", seed " + number(seed) +

@@ -13,7 +13,7 @@ namespace raft {
 namespace {
 
 /// The last event that reports a change of the variable.
-std::optional<EventIndex> toldBy(const Timeline& timeline, const Variable& wanted) {
+std::optional<EventIndex> lastChangeOf(const Timeline& timeline, const Variable& wanted) {
     std::optional<EventIndex> found;
     for (EventIndex i = 0; i < timeline.moment().events; ++i) {
         for (const Change& change : timeline.event(i).changes) {
@@ -39,11 +39,11 @@ TEST(Origin, IsTheLastEventThatTellsAChange) {
         for (const ServerId server : {1U, 2U, 3U}) {
             for (const Field field : {Field::currentTerm, Field::commitIndex, Field::lastApplied, Field::leader}) {
                 const Variable variable{server, field, 0, 0, {}};
-                EXPECT_EQ(originOf(timeline, variable), toldBy(timeline, variable))
+                EXPECT_EQ(originOf(timeline, variable), lastChangeOf(timeline, variable))
                     << "S" << server << " " << fieldName(field) << " at " << moment;
             }
             const Variable key{server, Field::key, 0, 0, "k3"};
-            EXPECT_EQ(originOf(timeline, key), toldBy(timeline, key)) << "S" << server << " k3 at " << moment;
+            EXPECT_EQ(originOf(timeline, key), lastChangeOf(timeline, key)) << "S" << server << " k3 at " << moment;
         }
     }
 }

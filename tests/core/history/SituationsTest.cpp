@@ -146,7 +146,7 @@ TEST(SituationOfAcknowledgements, S12_CommitIndexFollowsFromWhatEachHasAcknowled
             combinations *= 4;
         for (std::size_t combination = 0; combination < combinations; ++combination) {
             // Index 1 is of term 1, index 2 a no-op and index 3 a command of term 2.
-            ServerInHand leader({.servers = servers, .log = {1}, .options = withNoOp()});
+            TestServer leader({.servers = servers, .log = {1}, .options = withNoOp()});
             leader.becomeLeader();
             leader.propose("set x 1");
             std::vector<Index> held{3};

@@ -68,7 +68,7 @@ std::shared_ptr<const PlayedLesson> playedLesson(std::uint32_t number) {
 class Learner {
 public:
     explicit Learner(std::uint32_t lesson)
-        : guide_(stopsOf(playedLesson(lesson)), Standing{stopsOf(playedLesson(lesson)).size() - 1})
+        : guide_(stopsOf(playedLesson(lesson)), LessonPosition{stopsOf(playedLesson(lesson)).size() - 1})
         , timeline_(guide_.part().scenario->cluster) {
         run(*guide_.part().scenario, timeline_);
         timeline_.go({kMainBranch, guide_.place(), 0});

@@ -165,7 +165,7 @@ TEST_F(Guides, GoOnWhereSomebodyHasLeftThem) {
     for (std::uint32_t number = 1; number <= lessonFiles().size(); ++number) {
         Guide guide = guideOf(number);
         for (int i = 0; i < 200 && !guide.isOver(); ++i) {
-            const Standing left = guide.standing();
+            const LessonPosition left = guide.standing();
 
             Guide again(guide.stops(), left);
             if (guide.phase() == Guide::Phase::explains)
@@ -184,7 +184,7 @@ TEST_F(Guides, GoOnWhereSomebodyHasLeftThem) {
 
 TEST_F(Guides, LeaveOutAnswersThatDoNotFit) {
     Guide guide = guideOf(4);
-    Standing changed;
+    LessonPosition changed;
     changed.at = 1;
     changed.given = {"many", "1", "2", "3"};
     changed.place = 1'000'000;

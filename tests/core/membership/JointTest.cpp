@@ -16,8 +16,8 @@ namespace {
 Configuration jointly() { return configurationOf({1, 2, 5}, {2, 3, 4}); }
 
 /// S1 of five; it knows the joint configuration from S2, S3 and S4 to S1, S2 and S5 to be committed.
-ServerInHand inJoint() {
-    ServerInHand server({.servers = 5, .log = {1}});
+TestServer inJoint() {
+    TestServer server({.servers = 5, .log = {1}});
     server.receive(2, 1, carrying(1, 1, {configured(1, jointly())}, 2));
     EXPECT_EQ(server->commitIndex, 2U);
     return server;
@@ -36,7 +36,7 @@ TestCluster ledOnRequest() {
 
 TEST(Joint, B53_ANewLeaderLeavesAJointConfigurationThatItKnowsToBeCommitted) {
     // Without a no-op it commits nothing of its own before a client comes.
-    ServerInHand server = inJoint();
+    TestServer server = inJoint();
 
     server.becomeLeader();
 
@@ -45,7 +45,7 @@ TEST(Joint, B53_ANewLeaderLeavesAJointConfigurationThatItKnowsToBeCommitted) {
 }
 
 TEST(Joint, B53_ANewLeaderStaysInAJointConfigurationThatMayNotBeCommitted) {
-    ServerInHand server({.servers = 5, .log = {1}});
+    TestServer server({.servers = 5, .log = {1}});
     server.receive(2, 1, carrying(1, 1, {configured(1, jointly())}, 1));
 
     server.becomeLeader();
@@ -130,7 +130,7 @@ TEST(Joint, B71_ALearnerAloneNeedsNoJointConfigurationAndLeavesNone) {
 }
 
 TEST(Joint, B50_VotesAreToldOfBothMajorities) {
-    ServerInHand server = inJoint();
+    TestServer server = inJoint();
     const auto told = [&server](Reason reason) {
         for (const Because& because : server.effects().reasons) {
             if (because.reason == reason)

@@ -10,7 +10,7 @@
 namespace raft {
 
 TEST(Membership, B50_AConfigurationIsInForceOnAServerAsSoonAsItIsInItsLog) {
-    ServerInHand server({.log = {1}});
+    TestServer server({.log = {1}});
 
     server.receive(2, 1, carrying(1, 1, {configured(1, configurationOf({1, 2, 4}, {1, 2, 3}))}));
 
@@ -19,7 +19,7 @@ TEST(Membership, B50_AConfigurationIsInForceOnAServerAsSoonAsItIsInItsLog) {
 }
 
 TEST(Membership, B50_ElectionsNeedBothMajoritiesInTheJointConfiguration) {
-    ServerInHand server({.servers = 3, .log = {1}});
+    TestServer server({.servers = 3, .log = {1}});
     server.receive(2, 1, carrying(1, 1, {configured(1, configurationOf({1, 4, 5}, {1, 2, 3}))}));
     server.electionTimeout();
     EXPECT_EQ(server.sent<RequestVote>().size(), 4U) << "to the voters of both";
@@ -108,7 +108,7 @@ TEST(Membership, B53_TheNextLeaderCompletesAJointChange) {
 }
 
 TEST(Membership, B59_DeletingAConfigurationPutsTheOneBeforeItInForce) {
-    ServerInHand server({.log = {1}});
+    TestServer server({.log = {1}});
     server.receive(2, 1, carrying(1, 1, {configured(1, configurationOf({1, 2})), configured(1, configurationOf({1}))}));
     ASSERT_EQ(server->configuration, configurationOf({1}));
 
@@ -120,7 +120,7 @@ TEST(Membership, B59_DeletingAConfigurationPutsTheOneBeforeItInForce) {
 }
 
 TEST(Membership, B46_ARestartFindsTheConfigurationInTheLog) {
-    ServerInHand server({.log = {1}});
+    TestServer server({.log = {1}});
     server.receive(2, 1, carrying(1, 1, {configured(1, configurationOf({1, 2}))}));
 
     server.restart();
@@ -171,7 +171,7 @@ TEST(Membership, B58_ALeaderChangesNothingBeforeItHasCommittedAnEntryOfItsOwnTer
 }
 
 TEST(Membership, B60_AppendEntriesIsAcceptedFromALeaderThatTheReceiverDoesNotKnow) {
-    ServerInHand server({.servers = 2, .log = {1}});
+    TestServer server({.servers = 2, .log = {1}});
 
     server.receive(9, 3, appendAfter(1, 1, {3}));
 
@@ -179,7 +179,7 @@ TEST(Membership, B60_AppendEntriesIsAcceptedFromALeaderThatTheReceiverDoesNotKno
 }
 
 TEST(Membership, S29_B61_VotesAreGrantedToCandidatesThatTheVoterDoesNotKnow) {
-    ServerInHand server({.servers = 2, .log = {1}});
+    TestServer server({.servers = 2, .log = {1}});
 
     server.receive(9, 3, RequestVote{1, 1, false});
 
@@ -187,7 +187,7 @@ TEST(Membership, S29_B61_VotesAreGrantedToCandidatesThatTheVoterDoesNotKnow) {
 }
 
 TEST(Membership, B62_AServerThatIsBeingRemovedCampaignsUntilThatIsCommittedAndDoesNotCountItself) {
-    ServerInHand server({.servers = 3, .log = {1}});
+    TestServer server({.servers = 3, .log = {1}});
     server.receive(2, 1, carrying(1, 1, {configured(1, configurationOf({2, 3, 4}))}));
 
     server.electionTimeout();
@@ -199,7 +199,7 @@ TEST(Membership, B62_AServerThatIsBeingRemovedCampaignsUntilThatIsCommittedAndDo
 }
 
 TEST(Membership, B62_OnceThatIsCommittedItCampaignsNoMore) {
-    ServerInHand server({.servers = 3, .log = {1}});
+    TestServer server({.servers = 3, .log = {1}});
     server.receive(2, 1, carrying(1, 1, {configured(1, configurationOf({2, 3}))}, 2));
     server.applied();
 
@@ -241,7 +241,7 @@ TEST(Membership, B67_LearnersNeverCampaignAndCountNowhereButVoteWhenAsked) {
     settle(cluster, 1);
     EXPECT_EQ(cluster.key(1, "x"), "(none)") << "S1 and S4 hold it";
 
-    ServerInHand learner({.servers = 3, .log = {1}});
+    TestServer learner({.servers = 3, .log = {1}});
     learner.receive(2, 1, carrying(1, 1, {configured(1, configurationOf({2, 3}, {}, {1}))}));
     learner.receive(3, 4, RequestVote{2, 1, false});
     EXPECT_TRUE(learner.answer<RequestVoteReply>().voteGranted);

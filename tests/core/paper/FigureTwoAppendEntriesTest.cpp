@@ -13,11 +13,11 @@ namespace raft {
 namespace {
 
 /// A follower in term 2 that has this log.
-ServerInHand follower(const Terms& log) { return ServerInHand({.log = log, .currentTerm = 2}); }
+TestServer follower(const Terms& log) { return TestServer({.log = log, .currentTerm = 2}); }
 
 // Receiver 1: reply false if term < currentTerm (§5.1).
 TEST(Figure2AppendEntries, B8_ATermBelowItsOwnIsRefusedAndNothingChanges) {
-    ServerInHand server({.log = {1, 2}, .currentTerm = 5});
+    TestServer server({.log = {1, 2}, .currentTerm = 5});
     server.receive(3, 5, appendAfter(2, 2, {}, 1));
     const ServerState before = server.state();
 
@@ -34,7 +34,7 @@ TEST(Figure2AppendEntries, B8_ATermBelowItsOwnIsRefusedAndNothingChanges) {
 
 // Receiver 2: reply false if the log does not contain an entry at prevLogIndex whose term matches prevLogTerm (§5.3).
 TEST(Figure2AppendEntries, B9_WithoutAnEntryAtPrevLogIndexItRefusesAndStillHearsTheLeader) {
-    ServerInHand server = follower({1, 2});
+    TestServer server = follower({1, 2});
 
     server.receive(2, 4, appendAfter(3, 3, {4}, 3));
 
@@ -49,7 +49,7 @@ TEST(Figure2AppendEntries, B9_WithoutAnEntryAtPrevLogIndexItRefusesAndStillHears
 }
 
 TEST(Figure2AppendEntries, B9_WithAnotherTermAtPrevLogIndexItRefusesAndKeepsItsEntry) {
-    ServerInHand server = follower({1, 2});
+    TestServer server = follower({1, 2});
 
     server.receive(2, 4, appendAfter(2, 1, {4}, 2));
 
@@ -61,7 +61,7 @@ TEST(Figure2AppendEntries, B9_WithAnotherTermAtPrevLogIndexItRefusesAndKeepsItsE
 
 // Receiver 3: if an existing entry conflicts with a new one, delete it and all that follow it (§5.3).
 TEST(Figure2AppendEntries, B10_TruncationStartsAtTheFirstConflictingEntry) {
-    ServerInHand server({.log = {1, 1, 2, 2, 2}, .currentTerm = 2});
+    TestServer server({.log = {1, 1, 2, 2, 2}, .currentTerm = 2});
 
     server.receive(2, 4, appendAfter(0, 0, {1, 1, 2, 4}));
 
@@ -73,7 +73,7 @@ TEST(Figure2AppendEntries, B10_TruncationStartsAtTheFirstConflictingEntry) {
 // A late duplicate carries fewer entries than have been acknowledged since. Truncating there would lose entries that
 // the leader has counted.
 TEST(Figure2AppendEntries, B10_ALateDuplicateCutsNothing) {
-    ServerInHand server;
+    TestServer server;
     server.receive(2, 1, appendAfter(0, 0, {1}));
     server.receive(2, 1, appendAfter(1, 1, {1, 1}, 3));
     ASSERT_EQ(server.terms(), (Terms{1, 1, 1}));
@@ -87,7 +87,7 @@ TEST(Figure2AppendEntries, B10_ALateDuplicateCutsNothing) {
 
 // Receiver 4: append any new entries not already in the log.
 TEST(Figure2AppendEntries, B11_OnlyMissingEntriesAreAppended) {
-    ServerInHand server = follower({1, 2});
+    TestServer server = follower({1, 2});
 
     server.receive(2, 4, appendAfter(1, 1, {2, 3, 4}));
 
@@ -98,7 +98,7 @@ TEST(Figure2AppendEntries, B11_OnlyMissingEntriesAreAppended) {
 }
 
 TEST(Figure2AppendEntries, B11_ADuplicateChangesNothingAndIsAnsweredAlike) {
-    ServerInHand server;
+    TestServer server;
     server.receive(2, 1, appendAfter(0, 0, {1, 1}, 1));
     const AppendEntriesReply first = server.answer<AppendEntriesReply>();
     const ServerState before = server.state();
@@ -113,7 +113,7 @@ TEST(Figure2AppendEntries, B11_ADuplicateChangesNothingAndIsAnsweredAlike) {
 // Receiver 5: commitIndex = min(leaderCommit, index of last new entry).
 TEST(Figure2AppendEntries, B12_CommitIndexNeverGoesBeyondWhatTheMessageVouchesFor) {
     // Index 3 is left over from another leader; the new one has something else there and has committed it.
-    ServerInHand server({.log = {1, 1, 2}, .currentTerm = 3});
+    TestServer server({.log = {1, 1, 2}, .currentTerm = 3});
 
     server.receive(2, 3, appendAfter(1, 1, {1}, 3));
 
@@ -123,7 +123,7 @@ TEST(Figure2AppendEntries, B12_CommitIndexNeverGoesBeyondWhatTheMessageVouchesFo
 
 // §5.3: a success reply tells the leader how far the logs match.
 TEST(Figure2AppendEntries, B13_SuccessReportsTheIndexUpToWhichTheLogsMatch) {
-    ServerInHand server = follower({1, 2, 2, 2});
+    TestServer server = follower({1, 2, 2, 2});
 
     server.receive(2, 4, appendAfter(1, 1, {2}));
     EXPECT_EQ(server.answer<AppendEntriesReply>(), (AppendEntriesReply{true, 1, 2, 0, 0}));
@@ -152,7 +152,7 @@ class FollowerAndAppendEntries : public testing::TestWithParam<AppendRow> {};
 // Figure 2, AppendEntries, receiver 2 to 5.
 TEST_P(FollowerAndAppendEntries, AnswersAndChangesItsLogAsTheTableSays) {
     const AppendRow& row = GetParam();
-    ServerInHand server = follower({1, 2});
+    TestServer server = follower({1, 2});
 
     server.receive(3, 4, appendAfter(row.prevLogIndex, row.prevLogTerm, row.entries, row.leaderCommit));
 

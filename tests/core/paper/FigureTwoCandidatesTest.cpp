@@ -14,7 +14,7 @@ namespace {
 
 // Candidates 1: on conversion to candidate, start election (§5.2).
 TEST(Figure2Candidates, B23_ANewCandidateEntersTheNextTermVotesForItselfAndAsksAllOthers) {
-    ServerInHand server({.servers = 5, .log = {1, 1, 3}, .currentTerm = 4, .votedFor = 2});
+    TestServer server({.servers = 5, .log = {1, 1, 3}, .currentTerm = 4, .votedFor = 2});
 
     server.electionTimeout();
 
@@ -41,7 +41,7 @@ TEST(Figure2Candidates, B23_LearnersAreNotAsked) {
 
 // Candidates 2: votes from a majority of servers.
 TEST(Figure2Candidates, B24_VotesOfAMajorityOfDistinctVotersMakeALeader) {
-    ServerInHand server({.servers = 5});
+    TestServer server({.servers = 5});
     server.electionTimeout();
     server.receive(2, 1, RequestVoteReply{true});
     EXPECT_EQ(server->role, Role::candidate);
@@ -56,7 +56,7 @@ TEST(Figure2Candidates, B24_VotesOfAMajorityOfDistinctVotersMakeALeader) {
 }
 
 TEST(Figure2Candidates, B24_ADuplicatedGrantCountsOnce) {
-    ServerInHand server({.servers = 5});
+    TestServer server({.servers = 5});
     server.electionTimeout();
 
     for (int i = 0; i < 5; ++i)
@@ -67,7 +67,7 @@ TEST(Figure2Candidates, B24_ADuplicatedGrantCountsOnce) {
 }
 
 TEST(Figure2Candidates, B24_DenialsAndStrangersDoNotCount) {
-    ServerInHand server({.servers = 3});
+    TestServer server({.servers = 3});
     server.electionTimeout();
 
     server.receive(2, 1, RequestVoteReply{false});
@@ -81,7 +81,7 @@ TEST(Figure2Candidates, B24_DenialsAndStrangersDoNotCount) {
 
 // Candidates 3: if AppendEntries is received from the new leader, convert to follower.
 TEST(Figure2Candidates, B25_AppendEntriesOfItsOwnTermMakesItAFollower) {
-    ServerInHand server;
+    TestServer server;
     server.electionTimeout();
 
     server.receive(2, 1, appendAfter(0, 0, {1}, 1));
@@ -97,7 +97,7 @@ TEST(Figure2Candidates, B25_AppendEntriesOfItsOwnTermMakesItAFollower) {
 }
 
 TEST(Figure2Candidates, B25_AppendEntriesOfALowerTermIsRefusedAndItRemainsCandidate) {
-    ServerInHand server({.currentTerm = 1});
+    TestServer server({.currentTerm = 1});
     server.electionTimeout();
 
     server.receive(2, 1, appendAfter(0, 0, {1}, 1));
@@ -110,7 +110,7 @@ TEST(Figure2Candidates, B25_AppendEntriesOfALowerTermIsRefusedAndItRemainsCandid
 
 // Candidates 4: if the election timeout elapses, start a new election.
 TEST(Figure2Candidates, B26_WhenItsTimerRunsOutACandidateStartsANewElection) {
-    ServerInHand server;
+    TestServer server;
     server.electionTimeout();
 
     server.electionTimeout();
@@ -139,7 +139,7 @@ class ElectionRound : public testing::TestWithParam<RoundRow> {};
 // §5.2: the candidate wins, another wins, or nobody does.
 TEST_P(ElectionRound, B24_EndsAsTheTableSays) {
     const RoundRow& row = GetParam();
-    ServerInHand server({.servers = row.servers});
+    TestServer server({.servers = row.servers});
 
     server.electionTimeout();
     for (const ServerId voter : row.denials)

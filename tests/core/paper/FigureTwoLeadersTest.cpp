@@ -14,7 +14,7 @@ namespace {
 
 // Leaders 1: upon election, initial empty AppendEntries; repeat during idle periods (§5.2).
 TEST(Figure2Leaders, B27_ANewLeaderSendsEveryoneAnEmptyAppendEntriesAtOnce) {
-    ServerInHand server({.servers = 5, .log = {1, 1}});
+    TestServer server({.servers = 5, .log = {1, 1}});
 
     server.becomeLeader();
 
@@ -28,7 +28,7 @@ TEST(Figure2Leaders, B27_ANewLeaderSendsEveryoneAnEmptyAppendEntriesAtOnce) {
 
 // Figure 7 probes from index 10: the no-op is appended after nextIndex is set, so it travels in the first message.
 TEST(Figure2Leaders, B6_B27_WithTheOptionItsFirstMessageCarriesANoOp) {
-    ServerInHand server({.log = {1, 1}, .options = withNoOp()});
+    TestServer server({.log = {1, 1}, .options = withNoOp()});
 
     server.becomeLeader();
 
@@ -62,7 +62,7 @@ TEST(Figure2Leaders, B27_HeartbeatsAreRepeatedWhileItIsIdle) {
 }
 
 TEST(Figure2Leaders, B27_AHeartbeatRestartsTheTimerAndIsNothingToOthers) {
-    ServerInHand server;
+    TestServer server;
     server.heartbeatTimeout();
     EXPECT_TRUE(server.because(Reason::heartbeatWithoutEffect));
     EXPECT_TRUE(server.effects().messages.empty());
@@ -75,7 +75,7 @@ TEST(Figure2Leaders, B27_AHeartbeatRestartsTheTimerAndIsNothingToOthers) {
 
 // Leaders 2: append the entry to the local log, respond after the entry is applied (§5.3).
 TEST(Figure2Leaders, B28_B29_ACommandIsAppendedToTheOwnLogAndSentFromNextIndexOn) {
-    ServerInHand server;
+    TestServer server;
     server.becomeLeader();
 
     EXPECT_EQ(server.propose("set x 1"), 1U) << "the log is numbered from one";
@@ -108,7 +108,7 @@ TEST(Figure2Leaders, B28_TheClientIsAnsweredAfterTheEntryIsApplied) {
 
 // Leaders 3: if last log index >= nextIndex, send AppendEntries with entries starting at nextIndex (§5.3).
 TEST(Figure2Leaders, B29_SuccessMovesNextIndexAndMatchIndexAndSendsWhatRemains) {
-    ServerInHand server;
+    TestServer server;
     server.becomeLeader();
     server.propose("set x 1");
     server.propose("set x 2");
@@ -126,7 +126,7 @@ TEST(Figure2Leaders, B29_SuccessMovesNextIndexAndMatchIndexAndSendsWhatRemains) 
 }
 
 TEST(Figure2Leaders, B29_RefusalMovesNextIndexBackByOneAndRetriesAtOnce) {
-    ServerInHand server({.log = {1, 1, 2}});
+    TestServer server({.log = {1, 1, 2}});
     server.becomeLeader();
 
     server.receive(2, 3, refusedAt(3));
@@ -141,7 +141,7 @@ TEST(Figure2Leaders, B29_AMessageCarriesAsManyEntriesAsTheOptionAllows) {
     for (const std::uint32_t limit : {1U, 2U, 3U, 100U}) {
         Options options;
         options.entriesPerMessage = limit;
-        ServerInHand server({.log = {1, 1, 1, 1, 1}, .options = options});
+        TestServer server({.log = {1, 1, 1, 1, 1}, .options = options});
         server.becomeLeader();
         for (Index prev = 5; prev > 0; --prev)
             server.receive(2, 2, refusedAt(prev));
@@ -155,7 +155,7 @@ TEST(Figure2Leaders, B29_AMessageCarriesAsManyEntriesAsTheOptionAllows) {
 
 // A heartbeat sends from nextIndex, with entries if there are any, and ends any wait for an earlier answer.
 TEST(Figure2Leaders, B29_AHeartbeatRepeatsWhatWasNotAnswered) {
-    ServerInHand server;
+    TestServer server;
     server.becomeLeader();
     server.propose("set x 1");
 
@@ -173,7 +173,7 @@ TEST(Figure2Leaders, B29_AHeartbeatRepeatsWhatWasNotAnswered) {
 }
 
 TEST(Figure2Leaders, B29_AnswersOfStrangersMoveNothing) {
-    ServerInHand server({.log = {1}});
+    TestServer server({.log = {1}});
     server.becomeLeader();
     const ServerState before = server.state();
 
@@ -184,7 +184,7 @@ TEST(Figure2Leaders, B29_AnswersOfStrangersMoveNothing) {
 
 // Leaders 4: N > commitIndex, a majority of matchIndex >= N, and log[N].term == currentTerm (§5.3, §5.4).
 TEST(Figure2Leaders, B30_AnEntryOfItsOwnTermOnAMajorityIsCommitted) {
-    ServerInHand server({.servers = 5});
+    TestServer server({.servers = 5});
     server.becomeLeader();
     server.propose("set x 1");
 
@@ -199,7 +199,7 @@ TEST(Figure2Leaders, B30_AnEntryOfItsOwnTermOnAMajorityIsCommitted) {
 }
 
 TEST(Figure2Leaders, B30_AnAdvancedCommitIndexTravelsWithTheNextAppendEntries) {
-    ServerInHand server;
+    TestServer server;
     server.becomeLeader();
     server.propose("set x 1");
     server.receive(2, 1, acceptedUpTo(1));
@@ -226,7 +226,7 @@ class Acknowledgements : public testing::TestWithParam<AcknowledgementRow> {};
 
 // §5.3: the leader counts itself.
 TEST_P(Acknowledgements, B30_CommitWhenTheyAreAMajorityWithTheLeader) {
-    ServerInHand server({.servers = GetParam().servers});
+    TestServer server({.servers = GetParam().servers});
     server.becomeLeader();
 
     server.propose("set x 1");
@@ -256,7 +256,7 @@ class CommitByCounting : public testing::TestWithParam<CountingRow> {};
 
 // §5.4.2: only entries of the leader's own term are committed by counting.
 TEST_P(CommitByCounting, B30_CountsOnlyEntriesOfTheOwnTerm) {
-    ServerInHand server({.servers = 2, .log = {1, 2}});
+    TestServer server({.servers = 2, .log = {1, 2}});
     server.becomeLeader();
     ASSERT_EQ(server.propose("set x 1"), 3U);
     ASSERT_EQ(server.terms(), (Terms{1, 2, 3}));

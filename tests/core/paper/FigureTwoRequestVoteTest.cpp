@@ -14,7 +14,7 @@ namespace {
 
 // Receiver 1: reply false if term < currentTerm (§5.1).
 TEST(Figure2RequestVote, B14_ATermBelowItsOwnIsDenied) {
-    ServerInHand server({.currentTerm = 3});
+    TestServer server({.currentTerm = 3});
     const ServerState before = server.state();
 
     server.receive(2, 2, RequestVote{9, 2});
@@ -28,7 +28,7 @@ TEST(Figure2RequestVote, B14_ATermBelowItsOwnIsDenied) {
 
 // Receiver 2: votedFor is null or candidateId, and the candidate's log is at least as up to date (§5.2, §5.4).
 TEST(Figure2RequestVote, B15_AFreeVoteGoesToACandidateWhoseLogIsUpToDate) {
-    ServerInHand server({.log = {1}});
+    TestServer server({.log = {1}});
 
     server.receive(2, 2, RequestVote{1, 1});
 
@@ -39,7 +39,7 @@ TEST(Figure2RequestVote, B15_AFreeVoteGoesToACandidateWhoseLogIsUpToDate) {
 }
 
 TEST(Figure2RequestVote, B15_AVoteGivenToAnotherIsNotGivenAgain) {
-    ServerInHand server({.log = {1}, .currentTerm = 2, .votedFor = 3});
+    TestServer server({.log = {1}, .currentTerm = 2, .votedFor = 3});
 
     server.receive(2, 2, RequestVote{5, 2});
 
@@ -50,7 +50,7 @@ TEST(Figure2RequestVote, B15_AVoteGivenToAnotherIsNotGivenAgain) {
 }
 
 TEST(Figure2RequestVote, B15_ADenialForTheLogLeavesTheVoteForTheNext) {
-    ServerInHand server({.log = {1, 1}});
+    TestServer server({.log = {1, 1}});
 
     server.receive(2, 2, RequestVote{1, 1});
     EXPECT_FALSE(server.answer<RequestVoteReply>().voteGranted);
@@ -63,7 +63,7 @@ TEST(Figure2RequestVote, B15_ADenialForTheLogLeavesTheVoteForTheNext) {
 }
 
 TEST(Figure2RequestVote, B15_CandidatesAndLeadersHaveVotedForThemselves) {
-    ServerInHand server;
+    TestServer server;
     server.electionTimeout();
     server.receive(2, 1, RequestVote{9, 1});
     EXPECT_FALSE(server.answer<RequestVoteReply>().voteGranted);
@@ -77,7 +77,7 @@ TEST(Figure2RequestVote, B15_CandidatesAndLeadersHaveVotedForThemselves) {
 
 // The first reply may have been lost.
 TEST(Figure2RequestVote, B16_TheSameCandidateAskingAgainInTheSameTermGetsTheSameYes) {
-    ServerInHand server({.log = {1}});
+    TestServer server({.log = {1}});
     server.receive(2, 2, RequestVote{1, 1});
     const ServerState before = server.state();
 
@@ -121,7 +121,7 @@ class Votes : public testing::TestWithParam<VoteRow> {};
 // §5.4.1: the later last term wins; with equal last terms, the longer log.
 TEST_P(Votes, B41_AreGivenToLogsThatAreAtLeastAsUpToDate) {
     const VoteRow& row = GetParam();
-    ServerInHand server({.log = row.log});
+    TestServer server({.log = row.log});
 
     server.receive(2, 9, RequestVote{row.lastLogIndex, row.lastLogTerm});
 

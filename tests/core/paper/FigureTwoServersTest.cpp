@@ -63,7 +63,7 @@ class HigherTerm : public testing::TestWithParam<KindRow> {};
 
 // All servers 2: a request or a reply with a higher term (§5.1).
 TEST_P(HigherTerm, B18_IsAdoptedByAFollowerWhichForgetsItsVoteAndItsLeader) {
-    ServerInHand server({.log = {1}, .currentTerm = 2, .votedFor = 3});
+    TestServer server({.log = {1}, .currentTerm = 2, .votedFor = 3});
     server.receive(3, 2, appendAfter(1, 1, {}));
     ASSERT_EQ(server->leader, 3U);
 
@@ -77,7 +77,7 @@ TEST_P(HigherTerm, B18_IsAdoptedByAFollowerWhichForgetsItsVoteAndItsLeader) {
 }
 
 TEST_P(HigherTerm, B32_MakesACandidateAFollower) {
-    ServerInHand server({.log = {1}, .currentTerm = 1});
+    TestServer server({.log = {1}, .currentTerm = 1});
     server.electionTimeout();
 
     server.receive(2, 3, GetParam().body);
@@ -88,7 +88,7 @@ TEST_P(HigherTerm, B32_MakesACandidateAFollower) {
 }
 
 TEST_P(HigherTerm, B32_MakesALeaderAFollowerThatStartsItsElectionTimer) {
-    ServerInHand server({.log = {1}, .currentTerm = 1});
+    TestServer server({.log = {1}, .currentTerm = 1});
     server.becomeLeader();
 
     server.receive(2, 3, GetParam().body);
@@ -103,7 +103,7 @@ TEST_P(HigherTerm, B32_MakesALeaderAFollowerThatStartsItsElectionTimer) {
 INSTANTIATE_TEST_SUITE_P(Of, HigherTerm, testing::ValuesIn(kKinds), ByName());
 
 TEST(Figure2AllServers, B18_AfterAdoptingTheTermItGoesOnWithTheMessage) {
-    ServerInHand server({.log = {1}, .currentTerm = 1});
+    TestServer server({.log = {1}, .currentTerm = 1});
     server.becomeLeader();
 
     server.receive(2, 3, RequestVote{9, 2});
@@ -118,7 +118,7 @@ TEST(Figure2AllServers, B18_AfterAdoptingTheTermItGoesOnWithTheMessage) {
 
 // §5.1, §5.5: replies from older terms belong to obsolete requests.
 TEST(Figure2AllServers, B19_B24_RepliesOfOlderTermsAreIgnored) {
-    ServerInHand server({.servers = 5});
+    TestServer server({.servers = 5});
     server.electionTimeout();
     server.receive(2, 1, RequestVoteReply{true});
     server.electionTimeout();
@@ -136,7 +136,7 @@ TEST(Figure2AllServers, B19_B24_RepliesOfOlderTermsAreIgnored) {
 }
 
 TEST(Figure2AllServers, B19_ALeaderIgnoresAnswersToItsEarlierReign) {
-    ServerInHand server({.log = {1, 1}});
+    TestServer server({.log = {1, 1}});
     server.becomeLeader();
     server.receive(2, 3, RequestVoteReply{false});
     server.becomeLeader();
@@ -148,7 +148,7 @@ TEST(Figure2AllServers, B19_ALeaderIgnoresAnswersToItsEarlierReign) {
 }
 
 TEST(Figure2AllServers, B19_ALateOrDuplicatedRefusalMovesNothing) {
-    ServerInHand server({.log = {1, 1, 1, 1}});
+    TestServer server({.log = {1, 1, 1, 1}});
     server.becomeLeader();
     server.receive(2, 2, refusedAt(4));
     ASSERT_EQ(server.peer(2).nextIndex, 4U);
@@ -165,12 +165,12 @@ TEST(Figure2AllServers, B19_ALateOrDuplicatedRefusalMovesNothing) {
 }
 
 TEST(Figure2AllServers, B19_VoteRepliesToWhoIsNoCandidateAreIgnored) {
-    ServerInHand follower({.currentTerm = 1});
+    TestServer follower({.currentTerm = 1});
     follower.receive(2, 1, RequestVoteReply{true});
     EXPECT_EQ(follower->role, Role::follower);
     EXPECT_TRUE(follower.because(Reason::voteReplyUnneeded));
 
-    ServerInHand leader({.servers = 5});
+    TestServer leader({.servers = 5});
     leader.becomeLeader();
     const ServerState before = leader.state();
     leader.receive(4, 1, RequestVoteReply{true});
@@ -180,7 +180,7 @@ TEST(Figure2AllServers, B19_VoteRepliesToWhoIsNoCandidateAreIgnored) {
 
 // A server that restarts in its term has forgotten that it led.
 TEST(Figure2AllServers, B19_AnswersToWhoDoesNotLeadAnyMoreAreIgnored) {
-    ServerInHand server;
+    TestServer server;
     server.becomeLeader();
     server.restart();
     const ServerState before = server.state();
@@ -194,7 +194,7 @@ TEST(Figure2AllServers, B19_AnswersToWhoDoesNotLeadAnyMoreAreIgnored) {
 
 // Followers 1: respond to RPCs from candidates and leaders (§5.2).
 TEST(Figure2Followers, B20_AFollowerAsksNothingOfOthers) {
-    ServerInHand server({.log = {1}});
+    TestServer server({.log = {1}});
     for (const KindRow& kind : kKinds) {
         server.receive(2, server.term() + 1, kind.body);
         ASSERT_EQ(server->role, Role::follower);
@@ -223,7 +223,7 @@ class ElectionTimerOfAFollower : public testing::TestWithParam<TimerRow> {};
 
 // Followers 2: without receiving AppendEntries from the current leader or granting a vote (§5.2).
 TEST_P(ElectionTimerOfAFollower, B21_RestartsOnWordFromTheLeaderAndOnGrantingAVoteAlone) {
-    ServerInHand server({.log = {1}, .currentTerm = 2});
+    TestServer server({.log = {1}, .currentTerm = 2});
 
     server.receive(GetParam().from, GetParam().term, GetParam().body);
 
@@ -245,7 +245,7 @@ const std::vector<TimerRow> kTimerRows{
 INSTANTIATE_TEST_SUITE_P(On, ElectionTimerOfAFollower, testing::ValuesIn(kTimerRows), ByName());
 
 TEST(Figure2Followers, B21_ACandidateThatAdoptsATermLetsItsTimerRunOn) {
-    ServerInHand server;
+    TestServer server;
     server.electionTimeout();
 
     server.receive(2, 2, RequestVoteReply{false});

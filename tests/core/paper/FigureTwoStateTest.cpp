@@ -27,7 +27,7 @@ std::vector<Terms> disks(const TestCluster& cluster) {
 
 // Figure 2, persistent state: currentTerm.
 TEST(Figure2State, B1_CurrentTermStartsAtZeroAndNeverDecreases) {
-    ServerInHand server;
+    TestServer server;
     EXPECT_EQ(server.term(), 0U);
 
     server.receive(2, 5, RequestVote{0, 0});
@@ -75,7 +75,7 @@ TEST(Figure2State, B1_ACrashBeforeTheWriteEndsForgetsTheTermThatNobodyWasShown) 
 
 // Figure 2, persistent state: votedFor; §5.2.
 TEST(Figure2State, B2_AServerVotesForOneCandidateATerm) {
-    ServerInHand server;
+    TestServer server;
 
     server.receive(2, 1, RequestVote{0, 0});
     EXPECT_TRUE(server.answer<RequestVoteReply>().voteGranted);
@@ -89,7 +89,7 @@ TEST(Figure2State, B2_AServerVotesForOneCandidateATerm) {
 }
 
 TEST(Figure2State, B2_AVoteSurvivesARestart) {
-    ServerInHand server;
+    TestServer server;
     server.receive(2, 1, RequestVote{0, 0});
 
     server.restart();
@@ -117,7 +117,7 @@ TEST(Figure2State, B2_AVoteIsOnDiskBeforeTheGrantLeaves) {
 }
 
 TEST(Figure2State, B2_ACandidatesOwnVoteCountsOnceItIsOnDisk) {
-    ServerInHand server({.servers = 1, .slowDisk = true});
+    TestServer server({.servers = 1, .slowDisk = true});
     server.electionTimeout();
     EXPECT_EQ(server->role, Role::candidate);
     EXPECT_TRUE(server->votesGranted.empty());
@@ -146,7 +146,7 @@ TEST(Figure2State, B3_AnEntryIsOnDiskBeforeItIsAcknowledged) {
 }
 
 TEST(Figure2State, B3_ALeaderCountsItsOwnCopyOnceItIsOnDisk) {
-    ServerInHand server({.log = {1}, .slowDisk = true});
+    TestServer server({.log = {1}, .slowDisk = true});
     server.electionTimeout();
     server.persisted(1);
     server.receive(2, 2, RequestVoteReply{true});
@@ -160,7 +160,7 @@ TEST(Figure2State, B3_ALeaderCountsItsOwnCopyOnceItIsOnDisk) {
 }
 
 TEST(Figure2State, B3_AMajorityOfFollowersCommitsBeforeTheLeadersOwnDisk) {
-    ServerInHand server({.slowDisk = true});
+    TestServer server({.slowDisk = true});
     server.electionTimeout();
     server.persisted(1);
     server.receive(2, 1, RequestVoteReply{true});
@@ -209,7 +209,7 @@ TEST(Figure2State, B3_NoMessageLeavesThatShowsWhatTheDiskDoesNotHold) {
 
 // Figure 2, volatile state: commitIndex, initialized to 0, increases monotonically.
 TEST(Figure2State, B4_CommitIndexNeverDecreasesWhileAServerRuns) {
-    ServerInHand server({.log = {1, 1, 1}});
+    TestServer server({.log = {1, 1, 1}});
     EXPECT_EQ(server->commitIndex, 0U);
     server.receive(2, 1, appendAfter(3, 1, {}, 3));
     EXPECT_EQ(server->commitIndex, 3U);
@@ -250,7 +250,7 @@ TEST(Figure2State, B5_EntriesAreAppliedInOrderEachOnceAndNeverBeforeTheyAreCommi
 
 // Figure 2, volatile state on leaders: nextIndex, initialized to leader last log index + 1.
 TEST(Figure2State, B6_OnElectionNextIndexOfEveryPeerIsTheLastIndexPlusOne) {
-    ServerInHand server({.servers = 5, .log = {1, 1, 2}});
+    TestServer server({.servers = 5, .log = {1, 1, 2}});
     server.becomeLeader();
 
     ASSERT_EQ(server->peers.size(), 4U);
@@ -260,7 +260,7 @@ TEST(Figure2State, B6_OnElectionNextIndexOfEveryPeerIsTheLastIndexPlusOne) {
 
 // Figure 2, volatile state on leaders: matchIndex, initialized to 0, increases monotonically.
 TEST(Figure2State, B7_MatchIndexStartsAtZeroAndNeverDecreasesWithinATerm) {
-    ServerInHand server({.log = {1, 1, 1}});
+    TestServer server({.log = {1, 1, 1}});
     server.becomeLeader();
     EXPECT_EQ(server.peer(2).matchIndex, 0U);
 
@@ -275,7 +275,7 @@ TEST(Figure2State, B7_MatchIndexStartsAtZeroAndNeverDecreasesWithinATerm) {
 }
 
 TEST(Figure2State, B7_ANewTermBeginsWithMatchIndexZero) {
-    ServerInHand server({.log = {1, 1}});
+    TestServer server({.log = {1, 1}});
     server.becomeLeader();
     server.receive(2, 2, acceptedUpTo(2));
     server.receive(2, 3, RequestVote{2, 1});

@@ -51,7 +51,7 @@ TEST(Section53, B35_NothingIsSentAgainByTimeAloneWithoutAHeartbeat) {
 
 // §5.3: a leader never overwrites or deletes entries in its log; it only appends (Leader Append-Only, Figure 3).
 TEST(Section53, B36_ALeaderNeverOverwritesOrDeletesInItsLog) {
-    ServerInHand server({.log = {1, 1, 2}});
+    TestServer server({.log = {1, 1, 2}});
     server.becomeLeader();
     server.propose("set x 1");
     const Terms before = server.terms();
@@ -117,7 +117,7 @@ TEST(Section53, B38_TermsInALogNeverDecreaseNorExceedCurrentTerm) {
 
 // §5.3, last paragraphs: the optimized protocol.
 TEST(Section53, B39_ARefusalNamesTheLastPlaceWhereTheLogsMayAgree) {
-    ServerInHand server({.log = {1, 1, 3, 3, 3}, .options = withAcceleratedBackoff()});
+    TestServer server({.log = {1, 1, 3, 3, 3}, .options = withAcceleratedBackoff()});
 
     server.receive(2, 4, appendAfter(4, 2, {}));
     EXPECT_EQ(server.answer<AppendEntriesReply>(), refusedAt(4, 2, 1));
@@ -128,29 +128,29 @@ TEST(Section53, B39_ARefusalNamesTheLastPlaceWhereTheLogsMayAgree) {
 }
 
 TEST(Section53, B39_WhereNothingCanAgreeARefusalNamesTheBeginning) {
-    ServerInHand empty({.options = withAcceleratedBackoff()});
+    TestServer empty({.options = withAcceleratedBackoff()});
     empty.receive(2, 4, appendAfter(3, 2, {}));
     EXPECT_EQ(empty.answer<AppendEntriesReply>(), refusedAt(3, 0, 0));
 
-    ServerInHand later({.log = {3, 3}, .options = withAcceleratedBackoff()});
+    TestServer later({.log = {3, 3}, .options = withAcceleratedBackoff()});
     later.receive(2, 4, appendAfter(1, 2, {}));
     EXPECT_EQ(later.answer<AppendEntriesReply>(), refusedAt(1, 0, 0));
 }
 
 TEST(Section53, B39_WithoutTheOptionNextIndexFallsByOneWhateverTheRefusalSays) {
-    ServerInHand server({.log = {1, 1, 1, 1}});
+    TestServer server({.log = {1, 1, 1, 1}});
     server.becomeLeader();
 
     server.receive(2, 2, refusedAt(4, 1, 1));
 
     EXPECT_EQ(server.peer(2).nextIndex, 4U);
-    ServerInHand follower({.log = {1}});
+    TestServer follower({.log = {1}});
     follower.receive(2, 2, appendAfter(3, 1, {}));
     EXPECT_EQ(follower.answer<AppendEntriesReply>(), refusedAt(3));
 }
 
 TEST(Section53, B39_NextIndexNeverFallsToWhatIsKnownToMatch) {
-    ServerInHand server({.log = {1, 1, 1, 1}, .options = withAcceleratedBackoff()});
+    TestServer server({.log = {1, 1, 1, 1}, .options = withAcceleratedBackoff()});
     server.becomeLeader();
     server.propose("set x 1");
     // A reply to an earlier message acknowledges two entries; the follower then loses its disk and refuses.

@@ -58,7 +58,7 @@ TEST(ApplyTime, B63_AChangeIsRefusedWhileOneIsNotApplied) {
 }
 
 TEST(ApplyTime, B63_ATruncatedConfigurationWasNeverInForce) {
-    ServerInHand server({.log = {1}, .options = whenApplied()});
+    TestServer server({.log = {1}, .options = whenApplied()});
     server.receive(2, 1, carrying(1, 1, {configured(1, configurationOf({1, 2, 3, 4}))}));
     EXPECT_EQ(server->configuration, votersUpTo(3));
 
@@ -73,7 +73,7 @@ TEST(ApplyTime, B63_ATruncatedConfigurationWasNeverInForce) {
 // changes, its majority might not overlap with a majority of the second. A leader had applied the first when it
 // appended the second.
 TEST(ApplyTime, B63_AServerIsNeverMoreThanOneConfigurationBehindItsLog) {
-    ServerInHand server({.log = {1}, .options = whenApplied(false)});
+    TestServer server({.log = {1}, .options = whenApplied(false)});
     const Configuration four = configurationOf({1, 2, 3, 4});
     const Configuration five = configurationOf({1, 2, 3, 4, 5});
 
@@ -103,7 +103,7 @@ TEST(ApplyTime, B63_WhatWasAppliedIsInForceAfterARestart) {
 }
 
 TEST(ApplyTime, B63_NobodyCampaignsWhileACommittedConfigurationIsNotApplied) {
-    ServerInHand server({.log = {1}, .options = whenApplied()});
+    TestServer server({.log = {1}, .options = whenApplied()});
     server.receive(2, 1, carrying(1, 1, {configured(1, configurationOf({1, 2, 3, 4}))}, 2));
     ASSERT_EQ(server->commitIndex, 2U);
 
@@ -197,7 +197,7 @@ TEST(ApplyTime, IsSwitchedOnlyWhileTheConfigurationHasNotChanged) {
 // S1 removes itself from {S1, S2} and steps down before S2 has heard that this is committed. In its old configuration
 // S2 needs S1's vote, which it cannot get.
 TEST(ApplyTime, B63_ARemovedServerLeadsOnceMoreWhenAVoterLacksWhatItHolds) {
-    ServerInHand removed({.log = {1}, .options = whenApplied(false)});
+    TestServer removed({.log = {1}, .options = whenApplied(false)});
     removed.receive(2, 1, carrying(1, 1, {configured(1, configurationOf({2, 3}))}, 2));
     removed.applied();
     removed.electionTimeout();

@@ -13,12 +13,12 @@ namespace {
 
 Options checking() { return plus(withNoOp(), {&Options::checkQuorum}); }
 
-InHandStart checkingLeader() { return {.servers = 5, .options = plus({}, {&Options::checkQuorum})}; }
+TestServerStart checkingLeader() { return {.servers = 5, .options = plus({}, {&Options::checkQuorum})}; }
 
 } // namespace
 
 TEST(CheckQuorum, B95_ANewLeaderHasOneShortestTimeoutToHearAMajority) {
-    ServerInHand server(checkingLeader());
+    TestServer server(checkingLeader());
     server.pass(40 * kMillisecond);
 
     server.becomeLeader();
@@ -28,7 +28,7 @@ TEST(CheckQuorum, B95_ANewLeaderHasOneShortestTimeoutToHearAMajority) {
 }
 
 TEST(CheckQuorum, B95_TheLimitMovesOnWithTheAnswersOfAMajority) {
-    ServerInHand server(checkingLeader());
+    TestServer server(checkingLeader());
     server.becomeLeader();
     server.pass(50 * kMillisecond);
     server.receive(2, 1, acceptedUpTo(0));
@@ -42,7 +42,7 @@ TEST(CheckQuorum, B95_TheLimitMovesOnWithTheAnswersOfAMajority) {
 }
 
 TEST(CheckQuorum, B95_ALeaderWhoseLimitIsReachedStepsDownInItsTerm) {
-    ServerInHand server(checkingLeader());
+    TestServer server(checkingLeader());
     server.becomeLeader();
     server.pass(kShortestTimeout);
 
@@ -58,7 +58,7 @@ TEST(CheckQuorum, B95_ALeaderWhoseLimitIsReachedStepsDownInItsTerm) {
 }
 
 TEST(CheckQuorum, B95_WithoutTheOptionNoLimitIsSet) {
-    ServerInHand server({.servers = 5});
+    TestServer server({.servers = 5});
 
     server.becomeLeader();
     EXPECT_EQ(server.effects().quorumLimit.order, TimerOrder::keep);

@@ -216,7 +216,7 @@ TEST(Compaction, TheWatcherFindsAForgedSnapshot) {
     Forged states(cluster);
     states.forged.id = 3;
     states.forged.persistent.currentTerm = 1;
-    states.forged.persistent.log.startBehind(5, 1, 12345);
+    states.forged.persistent.log.startAfter(5, 1, 12345);
     states.forged.persistent.snapshot = Shared(Snapshot{5, 1, {}, 12345, {}});
     states.forged.commitIndex = states.forged.lastApplied = 5;
 

@@ -66,7 +66,7 @@ TEST(Log, WhatIsDiscardedLeavesItsIndexTermAndHash) {
 
 TEST(Log, ASnapshotFromElsewhereStandsForAllThatWasThere) {
     Log log = logOf({1, 1});
-    log.startBehind(7, 3, logOf({1, 1, 2, 2, 2, 3, 3}).hash());
+    log.startAfter(7, 3, logOf({1, 1, 2, 2, 2, 3, 3}).hash());
 
     EXPECT_EQ(log.lastIndex(), 7U);
     EXPECT_EQ(log.lastTerm(), 3U);

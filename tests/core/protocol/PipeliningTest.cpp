@@ -20,8 +20,8 @@ Options pipelined(std::uint32_t window) {
 Options asynchronous() { return plus(withNoOp(), {&Options::asyncWrites}); }
 
 /// S1 leads three servers, and S2 is known to hold its no-op.
-ServerInHand leaderWithPipelineToS2(const Options& options) {
-    ServerInHand server({.options = options});
+TestServer leaderWithPipelineToS2(const Options& options) {
+    TestServer server({.options = options});
     server.becomeLeader();
     server.receive(2, 1, acceptedUpTo(1));
     return server;
@@ -30,7 +30,7 @@ ServerInHand leaderWithPipelineToS2(const Options& options) {
 /// The messages sent to one server: the prevLogIndex and number of entries of each.
 using Sent = std::vector<std::pair<Index, std::size_t>>;
 
-Sent sentTo(ServerId to, const ServerInHand& server) {
+Sent sentTo(ServerId to, const TestServer& server) {
     Sent sent;
     for (const Message& message : server.sent<AppendEntries>()) {
         const auto& request = std::get<AppendEntries>(message.body);
@@ -49,7 +49,7 @@ ClusterConfiguration withDisks(std::size_t servers, TimeRange diskWrite, const O
 } // namespace
 
 TEST(Pipelining, B102_NextIndexMovesOnWithWhatIsSentAndNoAnswerIsWaitedFor) {
-    ServerInHand server = leaderWithPipelineToS2(pipelined(3));
+    TestServer server = leaderWithPipelineToS2(pipelined(3));
     EXPECT_TRUE(server.because(Reason::pipelineOpened));
 
     server.propose("set x 1");
@@ -63,7 +63,7 @@ TEST(Pipelining, B102_NextIndexMovesOnWithWhatIsSentAndNoAnswerIsWaitedFor) {
 }
 
 TEST(Pipelining, B102_NoMoreThanTheWindowIsUnderWay) {
-    ServerInHand server = leaderWithPipelineToS2(pipelined(2));
+    TestServer server = leaderWithPipelineToS2(pipelined(2));
     server.propose("set x 1");
     server.propose("set x 2");
     server.propose("set x 3");
@@ -79,7 +79,7 @@ TEST(Pipelining, B102_NoMoreThanTheWindowIsUnderWay) {
 }
 
 TEST(Pipelining, B102_UntilAFollowerHasAgreedItIsProbedOneMessageAtATime) {
-    ServerInHand server({.options = pipelined(5)});
+    TestServer server({.options = pipelined(5)});
     server.becomeLeader();
 
     server.propose("set x 1");
@@ -90,7 +90,7 @@ TEST(Pipelining, B102_UntilAFollowerHasAgreedItIsProbedOneMessageAtATime) {
 }
 
 TEST(Pipelining, B102_ARefusalLeadsBackToOneMessageAtATimeUntilOneSucceeds) {
-    ServerInHand server = leaderWithPipelineToS2(pipelined(4));
+    TestServer server = leaderWithPipelineToS2(pipelined(4));
     server.propose("set x 1");
     server.propose("set x 2");
     server.propose("set x 3");
@@ -109,7 +109,7 @@ TEST(Pipelining, B102_ARefusalLeadsBackToOneMessageAtATimeUntilOneSucceeds) {
 }
 
 TEST(Pipelining, B102_AHeartbeatFindsWhatWasLost) {
-    ServerInHand server = leaderWithPipelineToS2(pipelined(2));
+    TestServer server = leaderWithPipelineToS2(pipelined(2));
     server.propose("set x 1");
     server.propose("set x 2");
 
@@ -123,7 +123,7 @@ TEST(Pipelining, B102_AHeartbeatFindsWhatWasLost) {
 }
 
 TEST(Pipelining, B102_AHeartbeatIsAnsweredForAllThatCameBeforeIt) {
-    ServerInHand server = leaderWithPipelineToS2(pipelined(2));
+    TestServer server = leaderWithPipelineToS2(pipelined(2));
     server.propose("set x 1");
     server.propose("set x 2");
     server.heartbeatTimeout();
@@ -135,7 +135,7 @@ TEST(Pipelining, B102_AHeartbeatIsAnsweredForAllThatCameBeforeIt) {
 }
 
 TEST(Pipelining, B19_ALateRefusalDoesNotBreakThePipeline) {
-    ServerInHand server = leaderWithPipelineToS2(pipelined(4));
+    TestServer server = leaderWithPipelineToS2(pipelined(4));
     server.propose("set x 1");
     server.propose("set x 2");
     server.receive(2, 1, acceptedUpTo(2));
@@ -207,7 +207,7 @@ TEST(Pipelining, ASnapshotEndsIt) {
 TEST(Batching, B103_WhatHasGatheredTravelsTogetherWhateverEntriesPerMessageSays) {
     Options options = withNoOp();
     options.batching = 3;
-    ServerInHand server = leaderWithPipelineToS2(options);
+    TestServer server = leaderWithPipelineToS2(options);
     for (int i = 0; i < 5; ++i)
         server.propose("set x 1");
 
@@ -221,7 +221,7 @@ TEST(Batching, B103_AMessageHoldsNoMoreBytesThanItMayButAlwaysOneEntry) {
     Options options = withNoOp();
     options.batching = 10;
     options.bytesPerMessage = 20; // each of these commands takes 8 bytes and its key and value
-    ServerInHand server = leaderWithPipelineToS2(options);
+    TestServer server = leaderWithPipelineToS2(options);
     for (const char* line : {"set x 1", "set x 2", "set x 3", "set x 12345678901234567890", "set x 4"})
         server.propose(line);
 
@@ -288,7 +288,7 @@ TEST(AsyncWrites, B104_ALeaderSendsBeforeItsOwnWriteEndsAndCountsItselfAfterIt) 
 }
 
 TEST(AsyncWrites, B104_TheOwnCopyOfAnEntryDoesNotCountBeforeItIsDurable) {
-    ServerInHand server({.options = asynchronous(), .slowDisk = true});
+    TestServer server({.options = asynchronous(), .slowDisk = true});
     server.electionTimeout();
     server.persisted(1);
     server.receive(2, 1, RequestVoteReply{true});
@@ -325,7 +325,7 @@ TEST(AsyncWrites, B104_WhatAServerAnswersStillWaitsForItsDisk) {
 
 // A write that ends after its entries were replaced must not vouch for those that took their place at the same indices.
 TEST(AsyncWrites, B105_AWriteOfReplacedEntriesDoesNotVouchForThoseInTheirPlace) {
-    ServerInHand server({.options = asynchronous(), .slowDisk = true});
+    TestServer server({.options = asynchronous(), .slowDisk = true});
     server.receive(2, 1, appendAfter(0, 0, {1, 1, 1}));
     server.receive(3, 2, appendAfter(1, 1, {2, 2}));
     server.receive(2, 3, appendAfter(0, 0, {1, 3, 3}));
@@ -341,7 +341,7 @@ TEST(AsyncWrites, B105_AWriteOfReplacedEntriesDoesNotVouchForThoseInTheirPlace) 
 TEST(FlowControl, B106_AFollowerToWhichTooMuchIsUnderWayGetsNoMoreForNow) {
     Options options = pipelined(10);
     options.inFlightBytes = 20;
-    ServerInHand server = leaderWithPipelineToS2(options);
+    TestServer server = leaderWithPipelineToS2(options);
     server.propose("set x 1");
     server.propose("set x 2");
     EXPECT_EQ(sentTo(2, server).size(), 1U) << "10 of 20 bytes were under way";
@@ -375,7 +375,7 @@ TEST(FlowControl, B106_ALeaderWithTooManyUncommittedEntriesRefusesAndSaysWhy) {
 TEST(FlowControl, B106_WhatOlderTermsLeftUncommittedDoesNotCount) {
     Options options;
     options.uncommittedEntries = 2;
-    ServerInHand server({.log = {1, 1, 1}, .options = options});
+    TestServer server({.log = {1, 1, 1}, .options = options});
     server.becomeLeader();
 
     EXPECT_EQ(server.propose("set x 1"), 4U) << "nothing else could commit the three";

@@ -12,7 +12,7 @@ namespace raft {
 
 namespace {
 
-InHandStart asking(const Terms& log, Term currentTerm) {
+TestServerStart asking(const Terms& log, Term currentTerm) {
     return {.log = log, .currentTerm = currentTerm, .options = plus({}, {&Options::preVote})};
 }
 
@@ -21,7 +21,7 @@ Options askingOptions() { return plus(withNoOp(), {&Options::preVote}); }
 } // namespace
 
 TEST(PreVote, B100_AsksForTheNextTermWithoutEnteringIt) {
-    ServerInHand server(asking({1, 2}, 4));
+    TestServer server(asking({1, 2}, 4));
 
     server.electionTimeout();
 
@@ -37,7 +37,7 @@ TEST(PreVote, B100_AsksForTheNextTermWithoutEnteringIt) {
 }
 
 TEST(PreVote, B100_AMajorityOfYesesStartsTheElection) {
-    ServerInHand server(asking({}, 4));
+    TestServer server(asking({}, 4));
     server.electionTimeout();
 
     server.receive(2, 5, PreVoteReply{true});
@@ -50,7 +50,7 @@ TEST(PreVote, B100_AMajorityOfYesesStartsTheElection) {
 }
 
 TEST(PreVote, B100_NoYesNoElectionHoweverOftenTheTimerRunsOut) {
-    ServerInHand server(asking({}, 4));
+    TestServer server(asking({}, 4));
     for (int i = 0; i < 3; ++i)
         server.electionTimeout();
     server.receive(2, 4, PreVoteReply{false});
@@ -61,7 +61,7 @@ TEST(PreVote, B100_NoYesNoElectionHoweverOftenTheTimerRunsOut) {
 }
 
 TEST(PreVote, B24_ADuplicatedYesCountsOnce) {
-    ServerInHand server({.servers = 5, .options = plus({}, {&Options::preVote})});
+    TestServer server({.servers = 5, .options = plus({}, {&Options::preVote})});
     server.electionTimeout();
 
     server.receive(2, 1, PreVoteReply{true});
@@ -71,7 +71,7 @@ TEST(PreVote, B24_ADuplicatedYesCountsOnce) {
 }
 
 TEST(PreVote, B19_AYesForAnotherTermIsIgnored) {
-    ServerInHand server(asking({}, 4));
+    TestServer server(asking({}, 4));
     server.electionTimeout();
 
     server.receive(2, 4, PreVoteReply{true});
@@ -81,7 +81,7 @@ TEST(PreVote, B19_AYesForAnotherTermIsIgnored) {
 }
 
 TEST(PreVote, B44b_ASingleVoterAsksNobodyAndLeads) {
-    ServerInHand server({.servers = 1, .options = plus({}, {&Options::preVote})});
+    TestServer server({.servers = 1, .options = plus({}, {&Options::preVote})});
 
     server.electionTimeout();
 
@@ -90,7 +90,7 @@ TEST(PreVote, B44b_ASingleVoterAsksNobodyAndLeads) {
 }
 
 TEST(PreVote, B100_ALeaderThatWasHeardIsOneAlsoWhenItsTermIsOver) {
-    ServerInHand server(asking({1, 2}, 3));
+    TestServer server(asking({1, 2}, 3));
     server.receive(2, 3, appendAfter(2, 2, {}));
     server.receive(2, 4, AppendEntriesReply{}); // shows that term 4 has begun
 
@@ -128,9 +128,9 @@ INSTANTIATE_TEST_SUITE_P(B100, PreVoteAsked, testing::ValuesIn(kQuestions), ByNa
 // Granted iff a RequestVote of that term would be, and no leader was heard; the server replies but changes no state.
 TEST_P(PreVoteAsked, B100_IsAnsweredAndChangesNothing) {
     const AskedPreVote& question = GetParam();
-    InHandStart start = asking({1, 2}, 3);
+    TestServerStart start = asking({1, 2}, 3);
     start.votedFor = 2;
-    ServerInHand server(start);
+    TestServer server(start);
     if (question.silence) {
         server.receive(2, 3, appendAfter(2, 2, {}));
         server.pass(*question.silence);
@@ -149,7 +149,7 @@ TEST_P(PreVoteAsked, B100_IsAnsweredAndChangesNothing) {
 }
 
 TEST(PreVote, B100_InTheOwnTermAFreeVoteSaysYes) {
-    ServerInHand server(asking({1, 2}, 3));
+    TestServer server(asking({1, 2}, 3));
 
     server.receive(3, 3, PreVote{2, 2});
 
@@ -157,7 +157,7 @@ TEST(PreVote, B100_InTheOwnTermAFreeVoteSaysYes) {
 }
 
 TEST(PreVote, B100_ALeaderSaysNo) {
-    ServerInHand server; // a server that doesn't use PreVote itself still answers
+    TestServer server; // a server that doesn't use PreVote itself still answers
     server.becomeLeader();
     server.pass(400'000);
 
@@ -168,7 +168,7 @@ TEST(PreVote, B100_ALeaderSaysNo) {
 }
 
 TEST(PreVote, B101_ARefusalOfAHigherTermIsAdopted) {
-    ServerInHand server(asking({}, 4));
+    TestServer server(asking({}, 4));
     server.electionTimeout();
 
     server.receive(2, 7, PreVoteReply{false});
@@ -178,7 +178,7 @@ TEST(PreVote, B101_ARefusalOfAHigherTermIsAdopted) {
 }
 
 TEST(PreVote, B18_RequestsAndYesesChangeNoTerm) {
-    ServerInHand server(asking({}, 4));
+    TestServer server(asking({}, 4));
 
     server.receive(2, 9, PreVote{0, 0});
     server.receive(2, 9, PreVoteReply{true});
@@ -187,7 +187,7 @@ TEST(PreVote, B18_RequestsAndYesesChangeNoTerm) {
 }
 
 TEST(PreVote, B25_APreCandidateFollowsTheLeaderOfItsTerm) {
-    ServerInHand server(asking({}, 4));
+    TestServer server(asking({}, 4));
     server.electionTimeout();
 
     server.receive(3, 4, appendAfter(0, 0, {}));
@@ -200,9 +200,9 @@ TEST(PreVote, B25_APreCandidateFollowsTheLeaderOfItsTerm) {
 TEST(PreVote, B66_PreVoteAloneDoesNotHoldARequestVoteOff) {
     // Dissertation, figure 4.7: the candidate got its pre-votes before this leader was elected.
     for (const bool isSticky : {false, true}) {
-        InHandStart start = asking({}, 1);
+        TestServerStart start = asking({}, 1);
         start.options.leaderStickiness = isSticky;
-        ServerInHand server(start);
+        TestServer server(start);
         server.receive(2, 1, appendAfter(0, 0, {}));
 
         server.receive(3, 2, RequestVote{0, 0});

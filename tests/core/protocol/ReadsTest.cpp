@@ -124,7 +124,7 @@ TEST(Reads, B86_ALeadersFirstEntryIsANoOpWithoutWhichReadsWaitForACommand) {
 
 // Replies to messages sent before the read prove nothing about the time after it.
 TEST(Reads, B91_AnswersToEarlierMessagesDoNotConfirmTheLeadership) {
-    ServerInHand server({.options = reading()});
+    TestServer server({.options = reading()});
     server.becomeLeader();
     server.receive(2, 1, acceptedUpTo(1));
     server.applied();
@@ -141,7 +141,7 @@ TEST(Reads, B91_AnswersToEarlierMessagesDoNotConfirmTheLeadership) {
 }
 
 TEST(Reads, B91_ItWaitsUntilWhatWasCommittedWhenItWasAskedIsApplied) {
-    ServerInHand server({.options = reading()});
+    TestServer server({.options = reading()});
     server.becomeLeader();
     server.receive(2, 1, acceptedUpTo(1));
     ASSERT_EQ(server->commitIndex, 1U);

@@ -77,7 +77,7 @@ std::string nameOfTerms(const Terms& terms) {
     return name.empty() ? "empty" : name;
 }
 
-ServerInHand::ServerInHand(const InHandStart& start) : start_(start) {
+TestServer::TestServer(const TestServerStart& start) : start_(start) {
     PersistentState disk;
     disk.log = logOf(start.log);
     disk.currentTerm = start.currentTerm.value_or(disk.log.lastTerm());
@@ -86,7 +86,7 @@ ServerInHand::ServerInHand(const InHandStart& start) : start_(start) {
 }
 
 template <typename Input>
-const Effects& ServerInHand::take(const Input& input) {
+const Effects& TestServer::take(const Input& input) {
     const ServerState before = server_.state();
     writesBefore_ = before.writesIssued;
     effects_.clear();
@@ -99,64 +99,64 @@ const Effects& ServerInHand::take(const Input& input) {
     return effects_;
 }
 
-const Effects& ServerInHand::receive(ServerId from, Term term, Message::Body body) {
+const Effects& TestServer::receive(ServerId from, Term term, Message::Body body) {
     const Message message{from, 1, term, std::move(body)};
     return take([&] { server_.receive(message, effects_); });
 }
 
-const Effects& ServerInHand::electionTimeout() {
+const Effects& TestServer::electionTimeout() {
     return take([&] { server_.electionTimeout(effects_); });
 }
 
-const Effects& ServerInHand::heartbeatTimeout() {
+const Effects& TestServer::heartbeatTimeout() {
     return take([&] { server_.heartbeatTimeout(effects_); });
 }
 
-const Effects& ServerInHand::quorumTimeout() {
+const Effects& TestServer::quorumTimeout() {
     return take([&] { server_.quorumTimeout(effects_); });
 }
 
-Index ServerInHand::propose(const char* line) {
+Index TestServer::propose(const char* line) {
     Index index = 0;
     take([&] { index = server_.propose(commandOf(line), effects_); });
     return index;
 }
 
-const Effects& ServerInHand::persisted(std::uint64_t write) {
+const Effects& TestServer::persisted(std::uint64_t write) {
     return take([&] { server_.persisted(write, effects_); });
 }
 
-const Effects& ServerInHand::applied() {
+const Effects& TestServer::applied() {
     return take([&] { server_.applied(effects_); });
 }
 
-const Effects& ServerInHand::takeSnapshot(const char* data) {
+const Effects& TestServer::takeSnapshot(const char* data) {
     return take([&] { server_.takeSnapshot(data, effects_); });
 }
 
-const Effects& ServerInHand::read(std::uint64_t number) {
+const Effects& TestServer::read(std::uint64_t number) {
     return take([&] { server_.read(number, ReadMode::readIndex, effects_); });
 }
 
-void ServerInHand::restart() {
+void TestServer::restart() {
     EXPECT_TRUE(server_.state().pendingWrites.empty()) << "what is durable is the cluster's to know";
     server_ = Server(1, server_.state().persistent, server_.state().configuration, start_.options, start_.defects);
     effects_.clear();
 }
 
-void ServerInHand::becomeLeader() {
+void TestServer::becomeLeader() {
     electionTimeout();
     for (ServerId voter = 2; voter <= start_.servers && server_.state().role == Role::candidate; ++voter)
         receive(voter, term(), RequestVoteReply{true});
     EXPECT_EQ(server_.state().role, Role::leader);
 }
 
-bool ServerInHand::because(Reason reason) const {
+bool TestServer::because(Reason reason) const {
     return std::any_of(effects_.reasons.begin(), effects_.reasons.end(),
                        [reason](const Because& because) { return because.reason == reason; });
 }
 
-bool ServerInHand::wrote(std::uint32_t bits) const {
+bool TestServer::wrote(std::uint32_t bits) const {
     return server_.state().writesIssued > writesBefore_ && (effects_.changed & bits) == bits;
 }
 

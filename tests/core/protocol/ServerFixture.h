@@ -52,8 +52,8 @@ struct ByName {
     }
 };
 
-/// The starting state of a ServerInHand.
-struct InHandStart {
+/// The starting state of a TestServer.
+struct TestServerStart {
     std::size_t servers = 3;
     Terms log = {};
     /// Defaults to the term of the last log entry.
@@ -66,9 +66,9 @@ struct InHandStart {
 };
 
 /// Server 1 of a cluster whose other servers do not exist. The invariants are checked after every input.
-class ServerInHand {
+class TestServer {
 public:
-    explicit ServerInHand(const InHandStart& start = {});
+    explicit TestServer(const TestServerStart& start = {});
 
     /// Each of these calls is one input; the effects of the last one are kept.
     const Effects& receive(ServerId from, Term term, Message::Body body);
@@ -125,7 +125,7 @@ private:
     template <typename Input>
     const Effects& take(const Input& input);
 
-    InHandStart start_;
+    TestServerStart start_;
     Server server_;
     Effects effects_;
     Time now_ = 0;

@@ -29,16 +29,16 @@ InstallSnapshot chunk(std::uint64_t offset, const char* data, bool done, Index l
 }
 
 /// A follower whose log has all of its entries committed and applied.
-ServerInHand appliedFollower(const Terms& log, Index commit, const Options& options = withSnapshots()) {
-    ServerInHand server({.log = log, .options = options});
+TestServer appliedFollower(const Terms& log, Index commit, const Options& options = withSnapshots()) {
+    TestServer server({.log = log, .options = options});
     server.receive(2, server.term(), appendAfter(log.size(), log.back(), {}, commit));
     server.applied();
     return server;
 }
 
 /// A leader of term 3 that has applied three entries, and discarded them: its snapshot "abcdefgh" is two chunks long.
-ServerInHand compactedLeader() {
-    ServerInHand server({.log = {1, 2}, .options = withSnapshots()});
+TestServer compactedLeader() {
+    TestServer server({.log = {1, 2}, .options = withSnapshots()});
     server.becomeLeader();
     server.propose("set x 1");
     server.receive(2, 3, acceptedUpTo(3));
@@ -51,7 +51,7 @@ ServerInHand compactedLeader() {
 
 // §7: the applied entries, and nothing more.
 TEST(Snapshot, B73_CoversWhatIsAppliedWithItsIndexTermAndConfiguration) {
-    ServerInHand server = appliedFollower({1, 1, 2, 2}, 3);
+    TestServer server = appliedFollower({1, 1, 2, 2}, 3);
 
     server.takeSnapshot("state");
 
@@ -73,20 +73,20 @@ TEST(Snapshot, B73_IsWantedAfterSoManyEntriesOrWhenToldTo) {
 }
 
 TEST(Snapshot, B74_TheCheckAtItsLastIndexComparesItsTerm) {
-    ServerInHand server = appliedFollower({1, 1, 2}, 3);
+    TestServer server = appliedFollower({1, 1, 2}, 3);
     server.takeSnapshot("");
 
     server.receive(2, 2, appendAfter(3, 2, {2}));
     EXPECT_TRUE(server.answer<AppendEntriesReply>().success);
 
-    ServerInHand other = appliedFollower({1, 1, 2}, 3);
+    TestServer other = appliedFollower({1, 1, 2}, 3);
     other.takeSnapshot("");
     other.receive(2, 2, appendAfter(3, 1, {2}));
     EXPECT_FALSE(other.answer<AppendEntriesReply>().success);
 }
 
 TEST(Snapshot, B74_EntriesThatItCoversCountAsMatchingAndAreSkipped) {
-    ServerInHand server = appliedFollower({1, 1, 2}, 3);
+    TestServer server = appliedFollower({1, 1, 2}, 3);
     server.takeSnapshot("");
 
     server.receive(2, 2, appendAfter(1, 1, {1, 2, 2, 2}));
@@ -100,7 +100,7 @@ TEST(Snapshot, B74_EntriesThatItCoversCountAsMatchingAndAreSkipped) {
 }
 
 TEST(Snapshot, B75_AFollowerThatNeedsDiscardedEntriesIsSentIt) {
-    ServerInHand server = compactedLeader();
+    TestServer server = compactedLeader();
 
     server.receive(3, 3, refusedAt(2));
 
@@ -117,7 +117,7 @@ TEST(Snapshot, B75_AFollowerThatNeedsDiscardedEntriesIsSentIt) {
 }
 
 TEST(Snapshot, B76_ALeaderOfAnOlderTermIsRefusedWithTheOwnTerm) {
-    ServerInHand server({.log = {1}, .currentTerm = 5, .options = withSnapshots()});
+    TestServer server({.log = {1}, .currentTerm = 5, .options = withSnapshots()});
 
     server.receive(2, 4, chunk(0, "abcd", true));
 
@@ -128,7 +128,7 @@ TEST(Snapshot, B76_ALeaderOfAnOlderTermIsRefusedWithTheOwnTerm) {
 }
 
 TEST(Snapshot, B76_TheLeaderOfTheTermRestartsTheTimerAndEndsACandidacy) {
-    ServerInHand server({.log = {1}, .options = withSnapshots()});
+    TestServer server({.log = {1}, .options = withSnapshots()});
     server.electionTimeout();
 
     server.receive(2, server.term(), chunk(0, "abcd", false));
@@ -140,7 +140,7 @@ TEST(Snapshot, B76_TheLeaderOfTheTermRestartsTheTimerAndEndsACandidacy) {
 
 // Figure 13, receiver 2 to 5.
 TEST(Snapshot, B77_ChunksFollowEachOtherAndTheLastOneInstalls) {
-    ServerInHand server({.log = {1}, .options = withSnapshots()});
+    TestServer server({.log = {1}, .options = withSnapshots()});
 
     server.receive(2, 3, chunk(0, "abcd", false));
     EXPECT_EQ(server.answer<InstallSnapshotReply>().nextOffset, 4U);
@@ -156,7 +156,7 @@ TEST(Snapshot, B77_ChunksFollowEachOtherAndTheLastOneInstalls) {
 }
 
 TEST(Snapshot, B77_AGapIsNotAcceptedAndTheAnswerSaysWhereToGoOn) {
-    ServerInHand server({.log = {1}, .options = withSnapshots()});
+    TestServer server({.log = {1}, .options = withSnapshots()});
     server.receive(2, 3, chunk(0, "abcd", false));
 
     server.receive(2, 3, chunk(8, "ij", true));
@@ -168,7 +168,7 @@ TEST(Snapshot, B77_AGapIsNotAcceptedAndTheAnswerSaysWhereToGoOn) {
 }
 
 TEST(Snapshot, B77_ARepeatedChunkIsNotWrittenTwice) {
-    ServerInHand server({.log = {1}, .options = withSnapshots()});
+    TestServer server({.log = {1}, .options = withSnapshots()});
     server.receive(2, 3, chunk(0, "abcd", false));
     server.receive(2, 3, chunk(4, "efgh", false));
 
@@ -179,7 +179,7 @@ TEST(Snapshot, B77_ARepeatedChunkIsNotWrittenTwice) {
 }
 
 TEST(Snapshot, B77_OffsetZeroBeginsANewFile) {
-    ServerInHand server({.log = {1}, .options = withSnapshots()});
+    TestServer server({.log = {1}, .options = withSnapshots()});
     server.receive(2, 3, chunk(0, "abcd", false));
 
     server.receive(2, 3, chunk(0, "wxyz", false, 7));
@@ -191,7 +191,7 @@ TEST(Snapshot, B77_OffsetZeroBeginsANewFile) {
 }
 
 TEST(Snapshot, B78_OneThatIsNotNewerThanCommitIndexChangesNothingAndIsAnsweredWithSuccess) {
-    ServerInHand server = appliedFollower({1, 1, 2, 3, 3, 3}, 6);
+    TestServer server = appliedFollower({1, 1, 2, 3, 3, 3}, 6);
     const PersistentState before = server->persistent;
 
     server.receive(2, 3, chunk(0, "abcd", true));
@@ -201,7 +201,7 @@ TEST(Snapshot, B78_OneThatIsNotNewerThanCommitIndexChangesNothingAndIsAnsweredWi
 }
 
 TEST(Snapshot, B79_AnEntryOfItsLastIndexAndTermKeepsWhatFollowsIt) {
-    ServerInHand server = appliedFollower({1, 1, 2, 3, 3, 3, 3}, 2);
+    TestServer server = appliedFollower({1, 1, 2, 3, 3, 3, 3}, 2);
 
     server.receive(2, 3, chunk(0, "abcd", true));
 
@@ -210,7 +210,7 @@ TEST(Snapshot, B79_AnEntryOfItsLastIndexAndTermKeepsWhatFollowsIt) {
 }
 
 TEST(Snapshot, B80_OtherwiseTheWholeLogGoesAndTheConfigurationIsTaken) {
-    ServerInHand server = appliedFollower({1, 1, 2, 2, 2, 2, 2}, 2);
+    TestServer server = appliedFollower({1, 1, 2, 2, 2, 2, 2}, 2);
     InstallSnapshot request = chunk(0, "abcd", true);
     request.configuration = Shared(votersUpTo(5));
 
@@ -224,7 +224,7 @@ TEST(Snapshot, B80_OtherwiseTheWholeLogGoesAndTheConfigurationIsTaken) {
 }
 
 TEST(Snapshot, B80_TheStateMachineIsResetFromIt) {
-    ServerInHand server = appliedFollower({1, 1, 2}, 2);
+    TestServer server = appliedFollower({1, 1, 2}, 2);
     server.receive(2, 3, chunk(0, "abcd", true));
     EXPECT_EQ(server->lastApplied, 2U);
 
@@ -236,7 +236,7 @@ TEST(Snapshot, B80_TheStateMachineIsResetFromIt) {
 }
 
 TEST(Snapshot, B81_ReplicationResumesBehindTheIndexThatTheAnswerCarries) {
-    ServerInHand server = compactedLeader();
+    TestServer server = compactedLeader();
     server.receive(3, 3, refusedAt(2));
     server.receive(3, 3, InstallSnapshotReply{3, 0, 4, 0});
     server.propose("set x 2");
@@ -253,7 +253,7 @@ TEST(Snapshot, B81_ReplicationResumesBehindTheIndexThatTheAnswerCarries) {
 }
 
 TEST(Snapshot, B82_NoCampaignWhileAReceivedOneIsNotApplied) {
-    ServerInHand server = appliedFollower({1, 1, 2}, 2);
+    TestServer server = appliedFollower({1, 1, 2}, 2);
     server.receive(2, 3, chunk(0, "abcd", true));
 
     server.electionTimeout();
@@ -269,7 +269,7 @@ TEST(Snapshot, B82_NoCampaignWhileAReceivedOneIsNotApplied) {
 
 TEST(Snapshot, B83_AVoterWithAnEmptyLogComparesTheSnapshotsIndexAndTerm) {
     const auto voted = [](Index lastIndex, Term lastTerm) {
-        ServerInHand server = appliedFollower({1, 2, 2}, 3);
+        TestServer server = appliedFollower({1, 2, 2}, 3);
         server.takeSnapshot("");
         server.receive(3, 9, RequestVote{lastIndex, lastTerm, false});
         return server.answer<RequestVoteReply>().voteGranted;
@@ -282,7 +282,7 @@ TEST(Snapshot, B83_AVoterWithAnEmptyLogComparesTheSnapshotsIndexAndTerm) {
 }
 
 TEST(Snapshot, B84_TheOneUnderWayIsPinnedHoweverOftenTheLeaderCompacts) {
-    ServerInHand server = compactedLeader();
+    TestServer server = compactedLeader();
     server.receive(3, 3, refusedAt(2));
     server.propose("set x 2");
     server.receive(2, 3, acceptedUpTo(4));
@@ -301,7 +301,7 @@ TEST(Snapshot, B84_TheOneUnderWayIsPinnedHoweverOftenTheLeaderCompacts) {
 }
 
 TEST(Snapshot, AHeartbeatRepeatsTheChunkWhoseAnswerIsAwaited) {
-    ServerInHand server = compactedLeader();
+    TestServer server = compactedLeader();
     server.receive(3, 3, refusedAt(2));
     server.receive(3, 3, InstallSnapshotReply{3, 0, 4, 0});
 
@@ -313,7 +313,7 @@ TEST(Snapshot, AHeartbeatRepeatsTheChunkWhoseAnswerIsAwaited) {
 }
 
 TEST(Snapshot, B19_ALateAnswerToAnEarlierChunkSendsNothing) {
-    ServerInHand server = compactedLeader();
+    TestServer server = compactedLeader();
     server.receive(3, 3, refusedAt(2));
     server.receive(3, 3, InstallSnapshotReply{3, 0, 4, 0});
 
@@ -324,7 +324,7 @@ TEST(Snapshot, B19_ALateAnswerToAnEarlierChunkSendsNothing) {
 }
 
 TEST(Snapshot, AFollowerThatLostItsPartGetsItFromTheBeginning) {
-    ServerInHand server = compactedLeader();
+    TestServer server = compactedLeader();
     server.receive(3, 3, refusedAt(2));
     server.receive(3, 3, InstallSnapshotReply{3, 0, 4, 0});
 
@@ -335,7 +335,7 @@ TEST(Snapshot, AFollowerThatLostItsPartGetsItFromTheBeginning) {
 
 // B4, B46: what the snapshot covers is committed and applied.
 TEST(Snapshot, B46_ARestartKeepsItAndBeginsWithWhatItCovers) {
-    ServerInHand server = appliedFollower({1, 1, 2, 2}, 3);
+    TestServer server = appliedFollower({1, 1, 2, 2}, 3);
     server.takeSnapshot("state");
 
     server.restart();
@@ -347,7 +347,7 @@ TEST(Snapshot, B46_ARestartKeepsItAndBeginsWithWhatItCovers) {
 }
 
 TEST(Snapshot, B39_ARefusalNamesNoPlaceBelowTheSnapshot) {
-    ServerInHand server = appliedFollower({1, 1, 2, 3}, 2, plus(withSnapshots(), {&Options::acceleratedBackoff}));
+    TestServer server = appliedFollower({1, 1, 2, 3}, 2, plus(withSnapshots(), {&Options::acceleratedBackoff}));
     server.takeSnapshot("");
 
     server.receive(2, 5, appendAfter(4, 1, {}));

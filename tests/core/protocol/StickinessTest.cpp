@@ -11,7 +11,7 @@ namespace raft {
 
 namespace {
 
-InHandStart sticky() { return {.currentTerm = 1, .options = plus({}, {&Options::leaderStickiness})}; }
+TestServerStart sticky() { return {.currentTerm = 1, .options = plus({}, {&Options::leaderStickiness})}; }
 
 Options stickyOptions() { return plus(withNoOp(), {&Options::leaderStickiness}); }
 
@@ -19,7 +19,7 @@ Options stickyOptions() { return plus(withNoOp(), {&Options::leaderStickiness});
 
 TEST(Stickiness, B64_RequestVoteIsIgnoredUntilTheShortestTimeoutAfterHearingFromALeader) {
     // §6: "ignores RequestVote RPCs when a current leader exists"
-    ServerInHand server(sticky());
+    TestServer server(sticky());
     server.receive(2, 1, appendAfter(0, 0, {}));
     server.pass(149'999);
 
@@ -36,7 +36,7 @@ TEST(Stickiness, B64_RequestVoteIsIgnoredUntilTheShortestTimeoutAfterHearingFrom
 }
 
 TEST(Stickiness, B64_EveryWordOfTheLeaderHoldsCandidatesOffAnew) {
-    ServerInHand server(sticky());
+    TestServer server(sticky());
     server.receive(2, 1, appendAfter(0, 0, {}));
     server.pass(100'000);
     server.receive(2, 1, appendAfter(3, 1, {})); // refused, but still counts as hearing the leader
@@ -48,7 +48,7 @@ TEST(Stickiness, B64_EveryWordOfTheLeaderHoldsCandidatesOffAnew) {
 }
 
 TEST(Stickiness, B64_ALeaderIgnoresRequestVoteItself) {
-    ServerInHand server(sticky());
+    TestServer server(sticky());
     server.becomeLeader();
     server.pass(400'000);
 
@@ -59,7 +59,7 @@ TEST(Stickiness, B64_ALeaderIgnoresRequestVoteItself) {
 }
 
 TEST(Stickiness, B64_ACandidateOfAnOlderTermIsDeniedAndLearnsTheTerm) {
-    ServerInHand server(sticky());
+    TestServer server(sticky());
     server.receive(2, 3, appendAfter(0, 0, {}));
 
     server.receive(3, 2, RequestVote{0, 0});
@@ -70,7 +70,7 @@ TEST(Stickiness, B64_ACandidateOfAnOlderTermIsDeniedAndLearnsTheTerm) {
 
 TEST(Stickiness, B64_ALeaderHoldsCandidatesOffAlsoWhenItsTermIsOver) {
     // S1's reply may have given S2 its lease; a late reply that shows term 2 does not end that lease.
-    ServerInHand server(sticky());
+    TestServer server(sticky());
     server.receive(2, 1, appendAfter(0, 0, {}));
     server.pass(1'000);
     server.receive(2, 2, AppendEntriesReply{});
@@ -89,7 +89,7 @@ TEST(Stickiness, B64_ALeaderHoldsCandidatesOffAlsoWhenItsTermIsOver) {
 
 TEST(Stickiness, B64_WordsOfALeaderOfAnOlderTermHoldNobodyOff) {
     // Otherwise a deposed leader that doesn't know it could block elections forever.
-    ServerInHand server(sticky());
+    TestServer server(sticky());
     server.receive(2, 1, appendAfter(0, 0, {}));
     server.receive(2, 2, AppendEntriesReply{});
     server.pass(149'000);
@@ -102,7 +102,7 @@ TEST(Stickiness, B64_WordsOfALeaderOfAnOlderTermHoldNobodyOff) {
 }
 
 TEST(Stickiness, B64_AServerThatCeasedToLeadIsNotHeldOffByItsOwnLeadership) {
-    ServerInHand server(sticky());
+    TestServer server(sticky());
     server.becomeLeader();
     server.receive(2, 3, AppendEntriesReply{});
     ASSERT_EQ(server->role, Role::follower);
@@ -113,7 +113,7 @@ TEST(Stickiness, B64_AServerThatCeasedToLeadIsNotHeldOffByItsOwnLeadership) {
 }
 
 TEST(Stickiness, B64_ARestartForgetsThatALeaderWasHeard) {
-    ServerInHand server(sticky());
+    TestServer server(sticky());
     server.receive(2, 1, appendAfter(0, 0, {}));
     server.restart();
 

@@ -151,7 +151,7 @@ TEST(Transfer, B98_AHigherTermEndsIt) {
 }
 
 TEST(Transfer, B99_TimeoutNowAtANonVoterDoesNothing) {
-    ServerInHand voter;
+    TestServer voter;
     voter.receive(2, 1, TimeoutNow{});
     EXPECT_EQ(voter->role, Role::candidate);
     EXPECT_EQ(voter.term(), 2U);
@@ -169,7 +169,7 @@ TEST(Transfer, B99_TimeoutNowAtANonVoterDoesNothing) {
 }
 
 TEST(Transfer, B99_TimeoutNowOfAnOlderTermDoesNothing) {
-    ServerInHand server({.currentTerm = 3});
+    TestServer server({.currentTerm = 3});
 
     server.receive(2, 2, TimeoutNow{});
 

@@ -64,7 +64,7 @@ TEST(Fields, OfOptionsAndTimesAreAllVisited) {
 class HashOfAServer : public testing::TestWithParam<PartRow<ServerState>> {};
 
 TEST_P(HashOfAServer, SeesEveryPart) {
-    ServerInHand server({.log = {1}});
+    TestServer server({.log = {1}});
     server.becomeLeader();
     ServerState other = server.state();
     EXPECT_EQ(other.hash(), server.state().hash());

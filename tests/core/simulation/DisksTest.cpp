@@ -132,7 +132,7 @@ TEST(Disks, TwoCandidaciesInARowCountTheOwnVoteOfTheSecondOnly) {
 
 // A write that ends after its entries were replaced must not vouch for those that took their place.
 TEST(Disks, AWriteDoesNotVouchForEntriesThatReplacedThoseItWrote) {
-    ServerInHand server({.slowDisk = true});
+    TestServer server({.slowDisk = true});
     server.receive(2, 1, appendAfter(0, 0, {1, 1, 1}));
     server.receive(3, 2, appendAfter(1, 1, {2, 2}));
     ASSERT_EQ(server->pendingWrites.size(), 2U);
@@ -144,7 +144,7 @@ TEST(Disks, AWriteDoesNotVouchForEntriesThatReplacedThoseItWrote) {
 }
 
 TEST(Disks, SeveralWritesMayEndAtOnce) {
-    ServerInHand server({.slowDisk = true});
+    TestServer server({.slowDisk = true});
     server.receive(2, 1, appendAfter(0, 0, {1}));
     server.receive(2, 1, appendAfter(1, 1, {1}));
     server.receive(2, 1, appendAfter(2, 1, {1}));

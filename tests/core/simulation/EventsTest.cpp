@@ -329,7 +329,7 @@ TEST(EventRules, EveryRuleOfTheCatalogueIsObeyedBySomeEvent) {
     const auto chunk = [](Index last, Term term) {
         return InstallSnapshot{last, term, Shared(votersUpTo(3)), 0, 0, "", true};
     };
-    ServerInHand follower({.log = {1, 1}, .options = compacting});
+    TestServer follower({.log = {1, 1}, .options = compacting});
     follower.receive(2, 1, chunk(2, 1));
     compacted.restart(3);
     compacted.heartbeatAndSettle(1);

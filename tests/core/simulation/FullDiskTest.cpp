@@ -96,7 +96,7 @@ TEST(FullDisk, APipelineClosesUntilThereIsRoom) {
 TEST(FullDisk, ALateWordOfItDoesNotCloseAPipelineThatIsInUse) {
     Options options;
     options.pipelining = 4;
-    ServerInHand server({.options = options});
+    TestServer server({.options = options});
     server.becomeLeader();
     server.propose("set x 1");
     server.receive(2, 1, acceptedUpTo(1));

@@ -9,10 +9,10 @@ namespace raft {
 
 TEST(Parting, isolatingASecondServerKeepsTheFirstOneIsolated) {
     TestCluster cluster(manual(5));
-    EXPECT_EQ(partedFurther(*cluster, action::Partition{{{2}}}), (action::Partition{{{2}}}));
+    EXPECT_EQ(refinedPartition(*cluster, action::Partition{{{2}}}), (action::Partition{{{2}}}));
     cluster.isolate(2);
 
-    const action::Partition second = partedFurther(*cluster, action::Partition{{{4}}});
+    const action::Partition second = refinedPartition(*cluster, action::Partition{{{4}}});
 
     EXPECT_EQ(second, (action::Partition{{{1, 3, 5}, {2}, {4}}}));
 }
@@ -21,7 +21,7 @@ TEST(Parting, aSecondLineDividesBothSidesThatItCrosses) {
     TestCluster cluster(manual(5));
     cluster.partition({{1, 2, 3}, {4, 5}});
 
-    EXPECT_EQ(partedFurther(*cluster, action::Partition{{{1, 5}, {2, 3, 4}}}),
+    EXPECT_EQ(refinedPartition(*cluster, action::Partition{{{1, 5}, {2, 3, 4}}}),
               (action::Partition{{{1}, {2, 3}, {4}, {5}}}));
 }
 
@@ -30,14 +30,14 @@ TEST(Parting, whatIsImpossibleStaysSo) {
     cluster.isolate(1);
 
     for (const action::Partition& nothing : {action::Partition{{{}}}, action::Partition{{{1, 2, 3}}}})
-        EXPECT_EQ(partedFurther(*cluster, nothing), nothing);
+        EXPECT_EQ(refinedPartition(*cluster, nothing), nothing);
 }
 
 TEST(Parting, aLinkThatIsCutAloneMakesNoSides) {
     TestCluster cluster(manual(3));
     cluster.cut(1, 2);
 
-    EXPECT_EQ(partedFurther(*cluster, action::Partition{{{3}}}), (action::Partition{{{3}}}));
+    EXPECT_EQ(refinedPartition(*cluster, action::Partition{{{3}}}), (action::Partition{{{3}}}));
 }
 
 } // namespace raft

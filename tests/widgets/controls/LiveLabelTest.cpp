@@ -16,7 +16,7 @@ namespace raftarium {
 namespace {
 
 /// Counts layout requests.
-class Laid : public QWidget {
+class LayoutCounter : public QWidget {
 public:
     int requests = 0;
 
@@ -30,7 +30,7 @@ protected:
 } // namespace
 
 TEST(LiveLabel, asksForALayoutOnlyWhenItsTextNeedsAnotherSize) {
-    Laid around;
+    LayoutCounter around;
     around.setFont(widgetFont({20, scene::Weight::bold}));
     auto* row = new QHBoxLayout(&around);
     auto* label = new LiveLabel;

@@ -62,7 +62,8 @@ private:
 };
 
 /// The outcomes of the commands that clients have sent.
-std::string fatesOf(const raft::Timeline& timeline, raft::EventIndex from, EventBook& book, const Words& words) {
+std::string commandOutcomes(const raft::Timeline& timeline, raft::EventIndex from, EventBook& book,
+                            const Words& words) {
     const raft::Cluster& cluster = timeline.present();
     const raft::Log& log = cluster.committed();
     Commands committed;
@@ -134,11 +135,11 @@ std::string outcomeOf(const raft::Timeline& timeline, raft::EventIndex from, Eve
         return words.say({QT_TRANSLATE_NOOP("text", "%1 is broken"), {title}}) + ".";
     }
     const std::string leaders = leadersOf(cluster, words);
-    const std::string fates = fatesOf(timeline, from, book, words);
+    const std::string fates = commandOutcomes(timeline, from, book, words);
     return leaders.empty() ? fates.substr(fates.empty() ? 0 : 1) : leaders + "." + fates;
 }
 
-raft::EventIndex tellingMoment(const raft::Timeline& timeline, const std::vector<raft::EventIndex>& moments) {
+raft::EventIndex mostInformativeMoment(const raft::Timeline& timeline, const std::vector<raft::EventIndex>& moments) {
     raft::EventIndex best = 0;
     int most = -1;
     for (const raft::EventIndex events : moments) {

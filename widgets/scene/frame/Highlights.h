@@ -19,6 +19,6 @@ std::string leadersOf(const raft::Cluster& cluster, const Words& words);
 std::string outcomeOf(const raft::Timeline& timeline, raft::EventIndex from, EventBook& book, const Words& words);
 
 /// Of these event counts, the one at which the cluster shows the most at a glance; 0 if there are none.
-raft::EventIndex tellingMoment(const raft::Timeline& timeline, const std::vector<raft::EventIndex>& moments);
+raft::EventIndex mostInformativeMoment(const raft::Timeline& timeline, const std::vector<raft::EventIndex>& moments);
 
 } // namespace scene

@@ -56,8 +56,8 @@ void Captions::searchEnd(const raft::Timeline& timeline, const raft::Bookmark& b
 }
 
 /// The event to narrate, out of the first `events` (at least 1) of a branch.
-static raft::EventIndex toldEvent(const raft::Timeline& timeline, raft::BranchId branch, raft::EventIndex events,
-                                  bool isPlaying) {
+static raft::EventIndex narratedEvent(const raft::Timeline& timeline, raft::BranchId branch, raft::EventIndex events,
+                                      bool isPlaying) {
     for (raft::EventIndex back = 1; isPlaying && back <= std::min(events, kFarthestBack); ++back) {
         if ((timeline.history(branch).record(events - back).marks & raft::mark::kInteresting) != 0)
             return events - back;
@@ -74,7 +74,7 @@ Narration narrationOf(const raft::Timeline& timeline, raft::BranchId branch, raf
         told.brief = words.say(QT_TRANSLATE_NOOP("text", "Press Space to play"));
         return told;
     }
-    const raft::EventIndex last = toldEvent(timeline, branch, events, isPlaying);
+    const raft::EventIndex last = narratedEvent(timeline, branch, events, isPlaying);
     const ExplainedEvent& explained = book.at(branch, last);
     told.sentence = words.say(explained.explanation.sentence);
     told.brief = words.headline(explained.headline);

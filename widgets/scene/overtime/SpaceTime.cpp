@@ -202,7 +202,7 @@ private:
     std::optional<double> freePlace(double y, double left, double right, double width) const {
         const double reach = std::min(5 * unit_, step_ * 0.3) + 3 * unit_;
         double place = left;
-        for (const Happening& each : frame_.happenings) {
+        for (const EventMarker& each : frame_.happenings) {
             const auto row = rowOf(each.server);
             const double x = axis_.x(each.instant);
             if (row && rowY(*row) == y && x + reach > place && x - reach < place + width)
@@ -311,27 +311,27 @@ private:
 
     // ---- Events.
     void drawHappenings() {
-        std::vector<const Happening*> all;
-        for (const Happening& happening : frame_.happenings) {
+        std::vector<const EventMarker*> all;
+        for (const EventMarker& happening : frame_.happenings) {
             if (rowOf(happening.server) && isSeen(happening.instant))
                 all.push_back(&happening);
         }
-        for (const Happening* happening : all)
+        for (const EventMarker* happening : all)
             drawMark(*happening);
         // The most important events, and those related to the chosen one, are labelled first.
-        const auto rank = [](const Happening* each) {
+        const auto rank = [](const EventMarker* each) {
             return each->weight + (each->relation == Relation::cause     ? 20
                                    : each->relation == Relation::related ? 4
                                                                          : 0);
         };
         std::stable_sort(all.begin(), all.end(),
-                         [&](const Happening* a, const Happening* b) { return rank(a) > rank(b); });
+                         [&](const EventMarker* a, const EventMarker* b) { return rank(a) > rank(b); });
         std::vector<Rect> taken;
-        for (const Happening* happening : all)
+        for (const EventMarker* happening : all)
             placeWords(*happening, taken);
     }
 
-    void drawMark(const Happening& happening) {
+    void drawMark(const EventMarker& happening) {
         const Theme& theme = canvas_.theme;
         const Point place{axis_.x(happening.instant), rowY(*rowOf(happening.server))};
         const double radius = std::min(5 * unit_, step_ * 0.3);
@@ -349,7 +349,7 @@ private:
         hits_.push_back({hitArea(around(place, 2 * radius, 2 * radius)), kMessageRank, id});
     }
 
-    void placeWords(const Happening& happening, std::vector<Rect>& taken) {
+    void placeWords(const EventMarker& happening, std::vector<Rect>& taken) {
         const bool isChosen = frame_.chosen == happening.event;
         const Font font{font_.size, isChosen ? Weight::bold : Weight::regular};
         // Without a present moment, nothing is related to it.

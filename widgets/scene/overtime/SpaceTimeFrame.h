@@ -59,7 +59,7 @@ struct Arrow {
 enum class EventSign : std::uint8_t { dot, broken, mended };
 
 /// An event worth a mark, with a few words.
-struct Happening {
+struct EventMarker {
     raft::EventIndex event = 0;
     Instant instant;
     raft::ServerId server = 0;
@@ -74,7 +74,7 @@ struct Happening {
 struct SpaceTimeFrame {
     std::vector<LifeLine> lines; ///< in the order in which they are drawn
     std::vector<Arrow> arrows;
-    std::vector<Happening> happenings;
+    std::vector<EventMarker> happenings;
     std::vector<OperationFact> operations;
     /// During a complete partition, the number of lines above the split; otherwise 0.
     std::size_t splitAfter = 0;

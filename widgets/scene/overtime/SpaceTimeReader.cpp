@@ -160,8 +160,8 @@ void SpaceTimeReader::addLines(SpaceTimeFrame& frame) const {
 }
 
 /// The words for an event with this reason, and their weight; none for most reasons.
-SpaceTimeReader::Gloss SpaceTimeReader::glossOf(const raft::Because& because, const raft::Event& event,
-                                                const raft::Cluster& after) {
+SpaceTimeReader::EventLabel SpaceTimeReader::glossOf(const raft::Because& because, const raft::Event& event,
+                                                     const raft::Cluster& after) {
     const auto entry = [&](std::size_t value) {
         return nameOfEntry(after, event.record.server, because.values[value]);
     };
@@ -185,21 +185,22 @@ SpaceTimeReader::Gloss SpaceTimeReader::glossOf(const raft::Because& because, co
         return {3, QT_TRANSLATE_NOOP("text", "commits, too")};
     case raft::Reason::entriesDeleted: {
         const auto& lost = book_.at(version_.branch, event.record.index).event.lost;
-        return lost.empty() ? Gloss{}
-                            : Gloss{9, {QT_TRANSLATE_NOOP("text", "loses %1"), {shortCommand(lost.front().entry)}}};
+        return lost.empty()
+                   ? EventLabel{}
+                   : EventLabel{9, {QT_TRANSLATE_NOOP("text", "loses %1"), {shortCommand(lost.front().entry)}}};
     }
     default:
         return {};
     }
 }
 
-std::optional<Happening> SpaceTimeReader::happeningOf(const raft::Event& event, const raft::Cluster& after,
-                                                      const Words& words) {
+std::optional<EventMarker> SpaceTimeReader::happeningOf(const raft::Event& event, const raft::Cluster& after,
+                                                        const Words& words) {
     const raft::ServerId server = event.record.server;
     if (server == 0)
         return std::nullopt;
-    Happening happening{event.record.index, {event.record.time, event.record.index + 1}, server};
-    const auto tell = [&](const Gloss& gloss) {
+    EventMarker happening{event.record.index, {event.record.time, event.record.index + 1}, server};
+    const auto tell = [&](const EventLabel& gloss) {
         if (gloss.weight <= happening.weight)
             return;
         happening.weight = gloss.weight;
@@ -220,7 +221,7 @@ std::optional<Happening> SpaceTimeReader::happeningOf(const raft::Event& event, 
 }
 
 /// The arrow from the cause of an external server's event, when a log names the cause but not the message.
-std::optional<Arrow> SpaceTimeReader::toldArrow(const raft::EventRecord& record) const {
+std::optional<Arrow> SpaceTimeReader::inferredArrow(const raft::EventRecord& record) const {
     if (record.kind != raft::EventKind::report || record.cause == raft::kNoEvent || record.cause >= record.index)
         return std::nullopt;
     const raft::EventRecord cause = timeline_.history(version_.branch).record(record.cause);
@@ -256,7 +257,7 @@ const SpaceTimeReader::Gist& SpaceTimeReader::gistOf(raft::EventIndex index, con
                            isLost};
         text += " " + after.nameOf(message.from) + " " + after.nameOf(message.to) + " " +
                 raft::messageKindName(message.kind()) + " term " + std::to_string(message.term) + " ";
-    } else if (const auto told = toldArrow(event.record)) {
+    } else if (const auto told = inferredArrow(event.record)) {
         gist.arrow = told;
     } else if (event.record.server != 0) {
         text += " term " + std::to_string(after.server(event.record.server).persistent.currentTerm) + " ";
@@ -266,7 +267,7 @@ const SpaceTimeReader::Gist& SpaceTimeReader::gistOf(raft::EventIndex index, con
     return gists_.insert_or_assign(index, std::move(gist)).first->second;
 }
 
-void SpaceTimeReader::addEvents(SpaceTimeFrame& frame, const SpaceTimeWish& wish, Window window, const Words& words) {
+void SpaceTimeReader::addEvents(SpaceTimeFrame& frame, const SpaceTimeQuery& wish, Window window, const Words& words) {
     const std::vector<std::string> wanted = filterWords(wish.filter);
     const raft::EventIndex shown = wish.hidesFuture ? timeline_.present().eventCount() : timeline_.history().known();
     const raft::EventIndex end = std::min(shown, window.end + kBehind);
@@ -333,7 +334,7 @@ void SpaceTimeReader::addRelations(SpaceTimeFrame& frame, Window window, raft::E
         else if (ending != Relation::apart || arrow.sent.events == events)
             arrow.relation = Relation::related;
     }
-    for (Happening& happening : frame.happenings)
+    for (EventMarker& happening : frame.happenings)
         happening.relation = relationOf(happening.event);
 }
 
@@ -348,7 +349,7 @@ void SpaceTimeReader::addSteps(SpaceTimeFrame& frame, Window window) const {
         add(arrow.sent.events);
         add(arrow.ended.events);
     }
-    for (const Happening& happening : frame.happenings)
+    for (const EventMarker& happening : frame.happenings)
         add(happening.instant.events);
     std::sort(steps.begin(), steps.end());
     steps.erase(std::unique(steps.begin(), steps.end()), steps.end());
@@ -356,7 +357,7 @@ void SpaceTimeReader::addSteps(SpaceTimeFrame& frame, Window window) const {
         frame.axis.times.push_back(timeline_.history(version_.branch).record(events - 1).time);
 }
 
-SpaceTimeFrame SpaceTimeReader::frame(const SpaceTimeWish& wish, const Words& words) {
+SpaceTimeFrame SpaceTimeReader::frame(const SpaceTimeQuery& wish, const Words& words) {
     if (version_ != timeline_.version())
         begin(timeline_.version());
     SpaceTimeFrame frame;
@@ -376,7 +377,7 @@ SpaceTimeFrame SpaceTimeReader::frame(const SpaceTimeWish& wish, const Words& wo
         addEvents(frame, wish, window, words);
         if (wish.filter.empty() && known.now() <= wish.stretch.to)
             addInFlight(frame, known);
-        if (wish.tellsRelations)
+        if (wish.showsRelations)
             addRelations(frame, window, shown);
         if (wish.byOrder)
             addSteps(frame, window);

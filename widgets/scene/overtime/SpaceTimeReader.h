@@ -12,7 +12,7 @@
 namespace scene {
 
 /// What to show.
-struct SpaceTimeWish {
+struct SpaceTimeQuery {
     Stretch stretch;
     /// Whether moments are placed in causal order, in which idle stretches take no room.
     bool byOrder = false;
@@ -21,7 +21,7 @@ struct SpaceTimeWish {
     std::string filter{};
     bool hidesFuture = false;
     /// Whether to show what could have influenced the last event, and what it could influence.
-    bool tellsRelations = true;
+    bool showsRelations = true;
     ViewOptions options{};
 };
 
@@ -35,7 +35,7 @@ public:
         , book_(book)
         , operations_(timeline) {}
 
-    [[nodiscard]] SpaceTimeFrame frame(const SpaceTimeWish& wish, const Words& words);
+    [[nodiscard]] SpaceTimeFrame frame(const SpaceTimeQuery& wish, const Words& words);
 
     /// With more events than this in the stretch, single messages are left out.
     static constexpr std::size_t kMostEvents = 800;
@@ -44,11 +44,11 @@ private:
     /// What is shown of one event, if anything.
     struct Gist {
         std::optional<Arrow> arrow;
-        std::optional<Happening> happening;
+        std::optional<EventMarker> happening;
         std::string words; ///< in lower case, for the filter
     };
     /// The label beside an event, and its priority.
-    struct Gloss {
+    struct EventLabel {
         int weight = 0;
         raft::Text text{};
     };
@@ -63,14 +63,14 @@ private:
     [[nodiscard]] bool isCandidate(raft::ServerId server) const;
     void noteLives(const raft::Cluster& after, const raft::EventRecord& record);
     void addLines(SpaceTimeFrame& frame) const;
-    void addEvents(SpaceTimeFrame& frame, const SpaceTimeWish& wish, Window window, const Words& words);
+    void addEvents(SpaceTimeFrame& frame, const SpaceTimeQuery& wish, Window window, const Words& words);
     void addInFlight(SpaceTimeFrame& frame, const raft::Cluster& known) const;
     void addRelations(SpaceTimeFrame& frame, Window window, raft::EventIndex shown) const;
     void addSteps(SpaceTimeFrame& frame, Window window) const;
-    [[nodiscard]] std::optional<Arrow> toldArrow(const raft::EventRecord& record) const;
+    [[nodiscard]] std::optional<Arrow> inferredArrow(const raft::EventRecord& record) const;
     const Gist& gistOf(raft::EventIndex event, const Words& words);
-    Gloss glossOf(const raft::Because& because, const raft::Event& event, const raft::Cluster& after);
-    std::optional<Happening> happeningOf(const raft::Event& event, const raft::Cluster& after, const Words& words);
+    EventLabel glossOf(const raft::Because& because, const raft::Event& event, const raft::Cluster& after);
+    std::optional<EventMarker> happeningOf(const raft::Event& event, const raft::Cluster& after, const Words& words);
 
     const raft::Timeline& timeline_;
     EventBook& book_;

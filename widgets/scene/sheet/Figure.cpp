@@ -47,7 +47,7 @@ Sheet cropped(Sheet sheet, const Rect& part) {
 
 /// How much a sheet shows: its texts, except placeholders for omitted content and entries that also appear in a table
 /// of logs.
-static std::size_t toldOn(const Sheet& sheet) {
+static std::size_t informationOn(const Sheet& sheet) {
     const PlacedPicture* logs = sheet.find(Part::logs);
     std::size_t texts = 0;
     for (const PlacedPicture& placed : sheet.parts) {
@@ -71,7 +71,7 @@ double fittingHeight(double width, const std::function<Sheet(Size size)>& sheetO
     double most = 0;
     for (double share = kLowest; share <= kHighest; share += kStep) {
         const Sheet sheet = sheetOf({width, width * share});
-        const auto told = static_cast<double>(toldOn(sheet));
+        const auto told = static_cast<double>(informationOn(sheet));
         const bool isTwice = sheet.find(Part::logs) != nullptr && sheet.parts.size() > 1;
         tries.emplace_back(width * share, isTwice ? told / kEnough : told);
         most = std::max(most, told);

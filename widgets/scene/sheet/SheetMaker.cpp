@@ -255,10 +255,10 @@ Picture SheetMaker::spaceTimePicture(const Canvas& canvas, const ViewOptions& op
     const double shown = kCloseUp * canvas.size.width;
     const raft::Time from =
         std::max<raft::Time>(0, timeline_.moment().time - static_cast<raft::Time>(kPastShare * shown));
-    SpaceTimeWish wish;
+    SpaceTimeQuery wish;
     wish.stretch = state_.range.value_or(Stretch{from, from + static_cast<raft::Time>(shown)});
     // During playback, the viewer follows the current moment, not what could have influenced it.
-    wish.tellsRelations = !state_.range && !state_.isPlaying;
+    wish.showsRelations = !state_.range && !state_.isPlaying;
     wish.options = options;
     SpaceTimeFrame frame = spaceTime_.frame(wish, words_);
     frame.hasPresent = !state_.range;

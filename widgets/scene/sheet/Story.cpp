@@ -190,7 +190,7 @@ private:
 
     // ---- Narration.
     void addCaptions() {
-        if (captions_.empty() || !isToldSoon(news_.begin())) {
+        if (captions_.empty() || !isCaptionedSoon(news_.begin())) {
             timeline_.seek(begin_);
             if (const std::string leaders = leadersOf(timeline_.present(), words_); !leaders.empty())
                 beats_.push_back({begin_, {leaders, {}}});
@@ -208,7 +208,7 @@ private:
         for (auto news = news_.begin(); news != news_.end(); ++news) {
             const int weight = weightOf(timeline_.history().record(news->event));
             const raft::EventIndex events = news->event + 1;
-            if (weight == 0 || isToldSoon(news))
+            if (weight == 0 || isCaptionedSoon(news))
                 continue;
             timeline_.seek(events);
             if (!captionNow(shown).empty())
@@ -263,7 +263,7 @@ private:
         return weight;
     }
     /// Whether a caption follows so soon that it covers this event too.
-    [[nodiscard]] bool isToldSoon(std::vector<News>::const_iterator news) const {
+    [[nodiscard]] bool isCaptionedSoon(std::vector<News>::const_iterator news) const {
         const auto next = std::find_if(captions_.begin(), captions_.end(),
                                        [&](const raft::Bookmark* each) { return each->events > news->event; });
         if (next == captions_.end())

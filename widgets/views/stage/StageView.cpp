@@ -343,7 +343,7 @@ void StageView::finishLine() {
     }
     setTool(false);
     view_.addPartingLine(scene::asShares(line, pictureSize()));
-    session_.act(raft::partedFurther(session_.cluster(), raft::action::Partition{{sides[0], sides[1]}}));
+    session_.act(raft::refinedPartition(session_.cluster(), raft::action::Partition{{sides[0], sides[1]}}));
 }
 
 } // namespace raftarium

@@ -181,7 +181,7 @@ private:
             return std::nullopt;
         if (either(&Clue::isSpeakerGuessed))
             return Excuse::guessedWho;
-        const bool isHaunted = term >= run_.firstHaunted && term <= run_.lastHaunted && !confirmed_.contains(term);
+        const bool isHaunted = term >= run_.firstStaleTerm && term <= run_.lastStaleTerm && !confirmed_.contains(term);
         if (hasNamesakes_ || either(&Clue::isStraggler) || isHaunted)
             return Excuse::sameName;
         if (either(&Clue::isTermGuessed))
@@ -297,7 +297,7 @@ private:
         // new term before its new role.
         const bool isDeposed =
             server.role == Role::leader && server.termLine && server.termLine->state.currentTerm < term;
-        const bool isOld = *term >= run_.firstHaunted && *term <= run_.lastHaunted && claim < strongest_;
+        const bool isOld = *term >= run_.firstStaleTerm && *term <= run_.lastStaleTerm && claim < strongest_;
         const bool isBlank = !server.hasTakenPart || (server.campaigns.empty() && claim == strongest_);
         return (isBlank || line.clue->isMapped) && !isDeposed && !isOld;
     }

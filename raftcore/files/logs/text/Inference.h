@@ -21,8 +21,8 @@ struct RunOfText {
     /// As in `LogBook`.
     bool hasUnnamedGroups = false;
     /// Servers of an earlier run may have printed lines in these terms, under the same names.
-    Term firstHaunted = 1;
-    Term lastHaunted = 0;
+    Term firstStaleTerm = 1;
+    Term lastStaleTerm = 0;
 };
 
 /// Splits the ordered lines of one cluster into runs, infers what they omit, and removes what is uncertain. The first

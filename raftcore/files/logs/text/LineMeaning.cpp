@@ -49,7 +49,7 @@ public:
         // A pre-vote is not binding, and no server is in its term yet.
         const bool isPre = has(" pre ");
         if (!readChange() && !isPre)
-            readDeed();
+            readImpliedRole();
         if (!isPre) {
             readVote();
             readOther();
@@ -221,7 +221,7 @@ private:
     }
 
     /// A server that asks for votes is a candidate, and one that sends heartbeats leads.
-    void readDeed() {
+    void readImpliedRole() {
         const bool isSending = !has("^ (?:[^ ]+ )*?(?:get|reply|grant|from) (?:[^ ]+ )*?(?:voterpc|beat|entry|vote) ");
         if (isSending && asksForVotes())
             claim(Role::candidate, Claim::acts);

@@ -37,14 +37,14 @@ std::size_t behindAll(std::string_view text, std::size_t at, std::uint8_t bits) 
 }
 
 /// The end of the parts that follow `at`, each after a `sign`: ".0.0.1".
-std::size_t behindParts(std::string_view text, std::size_t at, char sign, std::uint8_t bits) {
+std::size_t endOfParts(std::string_view text, std::size_t at, char sign, std::uint8_t bits) {
     while ((bitsAt(text, at + 1) & bits) != 0 && text[at] == sign)
         at = behindAll(text, at + 1, bits);
     return at;
 }
 
 /// The end of the list that opens at `at`; `at` if none does. One number in brackets is not a list.
-std::size_t behindList(std::string_view text, std::size_t at) {
+std::size_t endOfList(std::string_view text, std::size_t at) {
     if (text.substr(0, at).ends_with("map") && text.find(']', at) != std::string_view::npos)
         return text.find(']', at) + 1;
     const std::size_t plain = std::min(text.find_first_not_of("0123456789-, ", at + 1), text.size());
@@ -67,7 +67,7 @@ std::size_t behindList(std::string_view text, std::size_t at) {
 
 /// The end of the random string that begins at `at`, such as a key, a command or a node's identifier; `at` for any
 /// other word.
-std::size_t behindRandomWord(std::string_view text, std::size_t at) {
+std::size_t endOfRandomWord(std::string_view text, std::size_t at) {
     constexpr std::size_t kShortest = 16;
     if (bitsAt(text, at + kShortest / 2) == 0 || bitsAt(text, at + kShortest - 1) == 0)
         return at;
@@ -92,7 +92,7 @@ std::string_view containerIn(std::string_view line) {
 
 } // namespace
 
-std::size_t behindColour(std::string_view line, std::size_t at) {
+std::size_t endOfColour(std::string_view line, std::size_t at) {
     return std::min(line.find_first_not_of("[0123456789;", at + 1), line.size() - 1) + 1;
 }
 
@@ -111,8 +111,8 @@ std::size_t LineShape::scanWord(std::size_t at) {
     const bool isWhole = at == 0 || bitsAt(text_, at - 1) == 0;
     if (hexadecimal - at >= kShortestName && isWhole && bitsAt(text_, hexadecimal) == 0 &&
         behindAll(text_, at, kDigitBit) != hexadecimal && behindAll(text_, at, kHexBit) != hexadecimal)
-        return add(at, behindParts(text_, hexadecimal, '-', kDigitBit | kHexBit), LineValue::Kind::name);
-    if (const std::size_t end = isWhole ? behindRandomWord(text_, at) : at;
+        return add(at, endOfParts(text_, hexadecimal, '-', kDigitBit | kHexBit), LineValue::Kind::name);
+    if (const std::size_t end = isWhole ? endOfRandomWord(text_, at) : at;
         end > at && (!time_ || end <= time_->begin || at >= time_->end))
         return add(at, end, LineValue::Kind::name);
     if (bitsAt(text_, at) != kDigitBit) {
@@ -120,15 +120,15 @@ std::size_t LineShape::scanWord(std::size_t at) {
         const std::size_t last = time_ && time_->begin > at ? time_->begin : text_.size();
         for (; at < last && bitsAt(text_, at) > kDigitBit; ++at)
             mix(text_[at]);
-        const std::size_t port = text_.substr(begin, at - begin) == kHost ? behindParts(text_, at, ':', kDigitBit) : at;
+        const std::size_t port = text_.substr(begin, at - begin) == kHost ? endOfParts(text_, at, ':', kDigitBit) : at;
         return port > at ? add(begin, port, LineValue::Kind::name) : at;
     }
     if (text_.substr(at, 2) == "0x")
         return add(at, behindAll(text_, at + 2, kDigitBit | kHexBit), LineValue::Kind::number);
     const std::size_t digits = behindAll(text_, at, kDigitBit);
-    const std::size_t end = behindParts(text_, digits, '.', kDigitBit);
+    const std::size_t end = endOfParts(text_, digits, '.', kDigitBit);
     if (end > digits && std::count(text_.begin() + digits, text_.begin() + end, '.') == 3)
-        return add(at, behindParts(text_, end, ':', kDigitBit), LineValue::Kind::name);
+        return add(at, endOfParts(text_, end, ':', kDigitBit), LineValue::Kind::name);
     return add(at, end, LineValue::Kind::number);
 }
 
@@ -147,7 +147,7 @@ void LineShape::scan(std::string_view line, bool hasShortCounts) {
     for (std::size_t pieces = 0; at < text_.size() && pieces < kMostPieces && size_ < kMostValues;) {
         const char c = text_[at];
         if (c == ' ' || c == '\t' || c == '\x1b') {
-            at = c == '\x1b' ? behindColour(text_, at) : at + 1;
+            at = c == '\x1b' ? endOfColour(text_, at) : at + 1;
             continue;
         }
         // Separator lines such as "-----" count the same at any length.
@@ -162,7 +162,7 @@ void LineShape::scan(std::string_view line, bool hasShortCounts) {
                    (at == 0 || bitsAt(text_, at - 1) == 0)) {
             at = add(at, behindAll(text_, at + 1, kDigitBit), LineValue::Kind::number);
             sign = 0;
-        } else if (const std::size_t end = c == '[' ? behindList(text_, at) : at; end > at) {
+        } else if (const std::size_t end = c == '[' ? endOfList(text_, at) : at; end > at) {
             at = add(at, end, LineValue::Kind::list);
             sign = 0;
         } else {

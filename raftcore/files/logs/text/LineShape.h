@@ -64,6 +64,6 @@ private:
 };
 
 /// The end of the terminal colour code that begins at `at`.
-std::size_t behindColour(std::string_view line, std::size_t at);
+std::size_t endOfColour(std::string_view line, std::size_t at);
 
 } // namespace raft

@@ -71,7 +71,7 @@ private:
                 ++end;
             if (end > at)
                 row_.words.push_back({at, end, at >= value});
-            at = row_.example[at] == '\x1b' ? behindColour(row_.example, at) : std::max(end, at + 1);
+            at = row_.example[at] == '\x1b' ? endOfColour(row_.example, at) : std::max(end, at + 1);
         }
     }
 

@@ -165,8 +165,8 @@ LogLines takeStragglers(RunOfText& run, std::map<std::string, Term> old) {
         nextElection[i] = term && isElection(run.lines[i]) ? std::min(*term, nextElection[i + 1]) : nextElection[i + 1];
     }
     for (const auto& [server, term] : old) {
-        run.firstHaunted = run.lastHaunted == 0 ? term : std::min(run.firstHaunted, term);
-        run.lastHaunted = std::max(run.lastHaunted, term + 1);
+        run.firstStaleTerm = run.lastStaleTerm == 0 ? term : std::min(run.firstStaleTerm, term);
+        run.lastStaleTerm = std::max(run.lastStaleTerm, term + 1);
     }
     // A log that shows candidates only now and then skips terms.
     const auto showsCampaigns = [&run](Claim claim) {
@@ -188,8 +188,8 @@ LogLines takeStragglers(RunOfText& run, std::map<std::string, Term> old) {
         if (isOld && term) {
             straggling.insert(line.server);
             old[line.server] = *term;
-            run.firstHaunted = run.lastHaunted == 0 ? *term : std::min(run.firstHaunted, *term);
-            run.lastHaunted = std::max(run.lastHaunted, *term + 1);
+            run.firstStaleTerm = run.lastStaleTerm == 0 ? *term : std::min(run.firstStaleTerm, *term);
+            run.lastStaleTerm = std::max(run.lastStaleTerm, *term + 1);
         } else if (!isOld && line.clue) {
             straggling.erase(line.server);
             highest = std::max(highest, term.value_or(0));

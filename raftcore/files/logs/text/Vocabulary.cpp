@@ -199,7 +199,7 @@ public:
                 tokens_.back().slot = slot;
                 at = line_[slot++].end;
             } else if (c == ' ' || c == '\t' || c == '\x1b') {
-                at = c == '\x1b' ? behindColour(text_, at) : at + 1;
+                at = c == '\x1b' ? endOfColour(text_, at) : at + 1;
                 isJoined_ = false;
             } else {
                 at = take(text_.substr(0, value), at);
@@ -213,7 +213,7 @@ private:
     std::size_t take(std::string_view text, std::size_t at) {
         const char c = text[at];
         if (at >= noise_ && !isInPath_)
-            noise_ = behindPath(at);
+            noise_ = endOfPath(at);
         std::size_t end = at + 1;
         if (isAsciiLetter(c)) {
             while (end < text.size() && isAsciiLetter(text[end]) &&
@@ -231,7 +231,7 @@ private:
     }
 
     /// The end of the source file or class name at `at`: "raft/vote.go:12", "io.raft.FollowerRole".
-    [[nodiscard]] std::size_t behindPath(std::size_t at) const {
+    [[nodiscard]] std::size_t endOfPath(std::size_t at) const {
         std::size_t end = at;
         while (end < text_.size() && (isAsciiLetter(text_[end]) || isDigit(text_[end]) ||
                                       std::string_view("_./-@").find(text_[end]) != std::string_view::npos))
@@ -246,14 +246,14 @@ private:
             return at;
         const LogToken ending{path.substr(point + 1)};
         if (ending.isAmong(" go cc cpp cxx c h hpp rs py java scala ex erl js ts kt cs "))
-            return behindFunction(std::min(text_.find_first_not_of(":0123456789", end), text_.size()));
+            return endOfFunction(std::min(text_.find_first_not_of(":0123456789", end), text_.size()));
         const bool isClass = isCapital(path[point + 1]) && path.find('.') < point && !isCapital(path[0]) &&
                              path.find("..") == std::string_view::npos && !path.starts_with("rf.");
         return isClass ? end : at;
     }
 
     /// A function can follow the source file: ", become_leader()", " in exit()".
-    [[nodiscard]] std::size_t behindFunction(std::size_t at) const {
+    [[nodiscard]] std::size_t endOfFunction(std::size_t at) const {
         const std::size_t name = std::min(at + (text_.substr(at, 4) == " in " ? 4 : 2), text_.size());
         const std::size_t end = std::min(text_.find_first_of(" (", name), text_.size());
         return text_.substr(end, 2) == "()" && (name == at + 4 || text_.substr(at, 2) == ", ") ? end + 2 : at;
