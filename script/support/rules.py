@@ -39,6 +39,8 @@ ALLOWED = {
     # When the program ends by a mistake, only the system's own calls can be relied on.
     "app/": (("raftcore/", "widgets/", "app/"), ("tl/expected.hpp", "poll.h", "unistd.h")),
 }
+# The folders of the scene, each of which may include only those before it.
+SCENE = ("picture", "frame", "stage", "words", "overtime", "panels", "sheet")
 WITHOUT_QT = ("raftcore/", "widgets/scene/", "widgets/page/", "tests/core/", "tests/scene/", "tests/web/", "tests/fuzz/", "tests/soak/")
 
 # The same run everywhere, byte for byte, and in the browser: what would break that in the core and the scene.
@@ -62,6 +64,8 @@ UNFINISHED = re.compile(r"\b(TODO|FIXME|XXX|HACK)\b|^\s*#\s*if\s+0\b")
 DEAD = re.compile(r"^\s*//\s*(return\b.*;|(if|for|while|switch) \(.*\)( \{)?$|[\w.:>\-]+\(.*\);$|(const )?[\w:<>&*]+ \w+ = .*;$|#include)")
 UNRUN = re.compile(r"\b(DISABLED_\w+|GTEST_SKIP|QSKIP)\b")
 LOCAL = re.compile(r"(?<![\w:/.])/(home|Users|root)/\w")
+TEST_NAME = re.compile(r"^(?:TEST(?:_[FP])?|RC_GTEST_\w*PROP)\(\w+,\s*(?:[A-Z]\d+[a-z]?_)*(\w+)", re.MULTILINE)
+MAX_TEST_NAME = 60
 INCLUDE = re.compile(r'\s*#\s*include\s*(<([^>]+)>|"([^"]+)")')
 
 
@@ -89,6 +93,11 @@ def first_lines(name: str, lines: list[str]) -> Breaches:
         yield 2, "'#pragma once' stands right after the SPDX line of a header"
 
 
+def scene_rank(name: str) -> int:
+    """The position of a file's folder among those of the scene; -1 for other files."""
+    return next((rank for rank, folder in enumerate(SCENE) if name.startswith(f"widgets/scene/{folder}/")), -1)
+
+
 def includes(name: str, lines: list[str], root: pathlib.Path) -> Breaches:
     """An include only ever points down, and is rooted at the repository."""
     storey = max((folder for folder in ALLOWED if name.startswith(folder)), key=len, default=None)
@@ -108,6 +117,8 @@ def includes(name: str, lines: list[str], root: pathlib.Path) -> Breaches:
             yield number, f'"{own}": {storey} may not include this; includes only point down'
         if name.startswith("raftcore/") and own and own.startswith("raftcore/files/") and storey != "raftcore/files/":
             yield number, f'"{own}": only the files part knows JSON'
+        if own and 0 <= scene_rank(name) < scene_rank(own):
+            yield number, f'"{own}": a folder of the scene includes only those before it in {", ".join(SCENE)}'
 
 
 def words(name: str, lines: list[str], code: list[str]) -> Breaches:
@@ -126,6 +137,15 @@ def words(name: str, lines: list[str], code: list[str]) -> Breaches:
             for pattern, why in UNPORTABLE:
                 if pattern.search(line) and not (name.startswith(WITH_EXCEPTIONS) and "exceptions" in why):
                     yield number, why
+
+
+def test_names(lines: list[str]) -> Breaches:
+    """A test's name is a short sentence in one capitalization, after the number of a rule if it has one."""
+    text = "\n".join(lines)
+    for match in TEST_NAME.finditer(text):
+        if not match[1][0].isupper() or len(match[1]) > MAX_TEST_NAME:
+            yield (text.count("\n", 0, match.start()) + 1,
+                   f"a test's name begins with a capital and has at most {MAX_TEST_NAME} letters")
 
 
 def place(name: str, lines: list[str]) -> Breaches:
@@ -158,6 +178,7 @@ def breaches(root: pathlib.Path) -> collections.abc.Iterator[tuple[str, int, str
             found += includes(name, lines, root)
             found += words(name, lines, without_comments(text).splitlines())
             found += place(name, lines)
+            found += test_names(lines)
         for number, what in found:
             yield name, number, what
 

@@ -55,6 +55,18 @@ class RulesTest(unittest.TestCase):
         self.assertEqual(len(self.breaches(
             raftcore__A_DOT_cpp=SPDX + '#include "raftcore/files/F.h"\n', raftcore__files__F_DOT_h=HEADER)), 1)
 
+    def test_the_folders_of_the_scene_include_each_other_in_one_direction(self):
+        def found(folder, included):
+            return self.breaches(**{f"widgets__scene__{folder}__A_DOT_cpp": SPDX + f'#include "widgets/scene/{included}/B.h"\n',
+                                    f"widgets__scene__{included}__B_DOT_h": HEADER})
+        self.assertEqual(found("stage", "frame"), [])
+        self.assertEqual(len(found("frame", "stage")), 1)
+
+    def test_names_of_tests_are_short_and_begin_with_a_capital(self):
+        self.assert_caught("tests__core__A_DOT_cpp", SPDX + "TEST(Log, grows) {}\n", "capital")
+        self.assert_caught("tests__core__A_DOT_cpp", SPDX + f"TEST_F(Log,\n       {'A' * 61}) {{}}\n", "60 letters")
+        self.assertEqual(self.breaches(tests__core__A_DOT_cpp=SPDX + f"TEST(Log, B12_{'A' * 60}) {{}}\n"), [])
+
     def test_what_is_not_portable_is_caught_in_core_and_scene(self):
         for code in ("std::mt19937 r;", "std::unordered_map<int, int> m;", "auto t = std::chrono::steady_clock::now();",
                      "std::uniform_int_distribution<int> d;", "auto h = std::hash<int>{}(1);", "throw 1;", "int r = rand();",

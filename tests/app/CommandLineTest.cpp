@@ -26,7 +26,7 @@ QJsonObject object(const QByteArray& line) {
 
 } // namespace
 
-TEST(CommandLine, OptionsOneByOneOverrideThePresetAndTheLaterTheEarlier) {
+TEST(CommandLine, SingleOptionsOverrideThePresetAndTheLastOneWins) {
     const auto optionsOf = [](const QStringList& arguments) {
         const auto command = raftarium::parseCommandLine(arguments);
         EXPECT_TRUE(command.has_value()) << command.error().message();
@@ -87,7 +87,7 @@ TEST(CommandLine, ChecksTheLogOfAnotherRaft) {
     QFile::remove(junit);
 }
 
-TEST(CommandLine, CallsNoUnknownTermZero) {
+TEST(CommandLine, DoesNotReportAnUnknownTermAsZero) {
     const QString path = QDir::temp().filePath(QStringLiteral("raftarium-no-term.log"));
     ASSERT_TRUE(raft::saveFile(path.toStdString(), "S1 becomes candidate\nS1 becomes leader\n"));
 
@@ -183,7 +183,7 @@ TEST(CommandLine, ErrorsStayOnOneLineWhateverTheArgumentsAre) {
                                         "paper-complete, dissertation, production\n");
 }
 
-TEST(CommandLine, TheWeatherOfANewClusterBreaksThingsAsThatOfAFileDoes) {
+TEST(CommandLine, RandomFaultsWorkTheSameInANewClusterAsInAFile) {
     const ProcessResult calm = run("simulate -n 3 --seed 5 --until 20s --weather calm");
     const ProcessResult storm = run("simulate -n 3 --seed 5 --until 20s --weather storm");
 
@@ -224,7 +224,7 @@ TEST(CommandLine, RefusesEmptyArguments) {
     EXPECT_EQ(run(QStringList{""}).status, 2);
 }
 
-TEST(CommandLine, TellsHelpAndVersion) {
+TEST(CommandLine, PrintsHelpAndVersion) {
     const ProcessResult help = run("--help");
     EXPECT_EQ(help.status, 0);
     EXPECT_TRUE(help.errors.isEmpty());
@@ -256,7 +256,7 @@ TEST(CommandLine, OpensTheWindowOnTheClusterThatIsAskedFor) {
     EXPECT_EQ(std::get<raftarium::WindowArguments>(*nothing).configuration, raft::ClusterConfiguration::ofSize(3, 0));
 }
 
-TEST(Simulate, PrintsAnEventALineAndThenASummary) {
+TEST(Simulate, PrintsOneEventPerLineAndThenASummary) {
     const ProcessResult ran = run("simulate -n 3 --seed 7 --until 1s");
 
     EXPECT_EQ(ran.status, 0);
@@ -280,7 +280,7 @@ TEST(Simulate, PrintsAnEventALineAndThenASummary) {
     EXPECT_EQ(ran.summary("hash").size(), 16);
 }
 
-TEST(Simulate, RunsTenSecondsOfThreeServersWhenNothingIsSaid) {
+TEST(Simulate, RunsThreeServersForTenSecondsByDefault) {
     const ProcessResult ran = run("simulate --quiet");
 
     EXPECT_EQ(ran.errors, "");
@@ -289,7 +289,7 @@ TEST(Simulate, RunsTenSecondsOfThreeServersWhenNothingIsSaid) {
     EXPECT_EQ(ran.results, run("simulate --quiet -n 3 --seed 0 --preset paper-basic --load 0 --until 10s").results);
 }
 
-TEST(Simulate, GivesTheSameRunForTheSameArgumentsAndAnotherForAnotherSeed) {
+TEST(Simulate, GivesTheSameRunForTheSameArgumentsButNotForANewSeed) {
     const char* arguments = "simulate -n 5 --seed 42 --load 50 --until 2s";
     const ProcessResult first = run(arguments);
 
@@ -298,13 +298,13 @@ TEST(Simulate, GivesTheSameRunForTheSameArgumentsAndAnotherForAnotherSeed) {
     EXPECT_EQ(first.summary("hash"), run("simulate -n 5 --seed 42 --load 50 --until 2s --quiet").summary("hash"));
 }
 
-TEST(Simulate, EndsAfterSoManyEvents) {
+TEST(Simulate, EndsAfterTheGivenNumberOfEvents) {
     EXPECT_EQ(run("simulate --json --until-event 25").lines().size(), 25);
     EXPECT_EQ(run("simulate --json --until-event 0").lines().size(), 0);
     EXPECT_EQ(run("simulate --quiet --until-event 25").summary("events"), "25");
 }
 
-TEST(Simulate, PrintsAJsonObjectAnEvent) {
+TEST(Simulate, PrintsOneJsonObjectPerEvent) {
     const ProcessResult ran = run("simulate -n 5 --seed 3 --load 20 --until 2s --json");
 
     const QList<QByteArray> lines = ran.lines();
@@ -317,7 +317,7 @@ TEST(Simulate, PrintsAJsonObjectAnEvent) {
     }
 }
 
-TEST(CommandLine, ClientsAskByMessagesInTheMixThatIsWanted) {
+TEST(CommandLine, ClientsSendRequestsAsMessagesInTheRequestedMix) {
     const char* arguments = "simulate -n 3 --seed 4 --preset paper-complete --clients 3 --think-time 20 --reads 50 "
                             "--compares 20 --read-mode readIndex --keys 2 --until 3s --check";
     const ProcessResult ran = run(arguments);
@@ -371,7 +371,7 @@ TEST(Simulate, ChecksSafetyWhenAskedTo) {
     EXPECT_EQ(ran.results, run("simulate -n 5 --seed 9 --load 100 --until 5s --quiet").results);
 }
 
-TEST(Simulate, NamesEachViolationOnALineAndEndsWithOne) {
+TEST(Simulate, PrintsOneLinePerViolationAndExitsWithOne) {
     raftarium::SimulateArguments arguments;
     arguments.configuration = raft::ClusterConfiguration::ofSize(3, 1);
     // Two logs that no correct run can produce: both have index 1 of term 1, but the entries differ.

@@ -28,7 +28,7 @@ TEST(Duration, IsExactlyWhatWasWritten) {
         EXPECT_EQ(parseDuration(text), time) << text;
 }
 
-TEST(Duration, IsRefusedWhenItIsNoneOrCannotBeExact) {
+TEST(Duration, IsRefusedWhenItIsInvalidOrCannotBeExact) {
     for (const char* text : {"",
                              "s",
                              "10",

@@ -67,7 +67,7 @@ protected:
     QString file = scenario("minority-leader");
 };
 
-TEST_F(ExportTest, aPageIsOneSmallFileThatAsksForNothing) {
+TEST_F(ExportTest, APageIsOneSmallFileThatMakesNoRequests) {
     expectWritten("a.html");
     QFile page(path("a.html"));
     ASSERT_TRUE(page.open(QIODevice::ReadOnly));
@@ -83,7 +83,7 @@ TEST_F(ExportTest, aPageIsOneSmallFileThatAsksForNothing) {
     EXPECT_FALSE(text.contains("{{")) << "a place that nothing was put in";
 }
 
-TEST_F(ExportTest, pagesAndStoryboardsCanBeOpenedAgain) {
+TEST_F(ExportTest, PagesAndStoryboardsCanBeOpenedAgain) {
     const ProcessResult original = tests::run(QStringList{"simulate", file, "--quiet"});
     for (const char* name : {"a.html", "a.pdf"}) {
         expectWritten(name);
@@ -99,7 +99,7 @@ TEST_F(ExportTest, pagesAndStoryboardsCanBeOpenedAgain) {
     EXPECT_TRUE(none.errors.contains("there is no run in this file")) << none.errors.constData();
 }
 
-TEST_F(ExportTest, aStoryboardCanBeOpenedAfterAnotherProgramAddedPages) {
+TEST_F(ExportTest, AStoryboardCanBeOpenedAfterAnotherProgramAddedPages) {
     expectWritten("a.pdf");
     expectWritten("cover.pdf", "--from #0 --to #0");
     told("pdfunite", {path("cover.pdf"), path("a.pdf"), path("both.pdf")});
@@ -107,7 +107,7 @@ TEST_F(ExportTest, aStoryboardCanBeOpenedAfterAnotherProgramAddedPages) {
     EXPECT_EQ(ran.results, tests::run(QStringList{"simulate", file, "--quiet"}).results) << ran.errors.constData();
 }
 
-TEST_F(ExportTest, aPageReadsTheSameWhateverEncodingAServerNames) {
+TEST_F(ExportTest, APageReadsTheSameWhateverEncodingAServerDeclares) {
     expectWritten("a.html", "--language de");
     QFile page(path("a.html"));
     ASSERT_TRUE(page.open(QIODevice::ReadOnly));
@@ -125,7 +125,7 @@ TEST_F(ExportTest, CaptionsOfShippedScenariosAreTranslated) {
     EXPECT_FALSE(text.contains("x=9 is on two of five servers"));
 }
 
-TEST_F(ExportTest, aSymbolicLinkIsFollowed) {
+TEST_F(ExportTest, ASymbolicLinkIsFollowed) {
     ASSERT_TRUE(QDir(folder.path()).mkdir("site"));
     QFile old(path("site/old.csv"));
     ASSERT_TRUE(old.open(QIODevice::WriteOnly));
@@ -142,7 +142,7 @@ TEST_F(ExportTest, aSymbolicLinkIsFollowed) {
     EXPECT_EQ(QDir(path("site")).entryList(QDir::AllEntries | QDir::Hidden | QDir::NoDotAndDotDot).size(), 2);
 }
 
-TEST_F(ExportTest, aVideoHasItsFramesAndShowsWhatThePainterDraws) {
+TEST_F(ExportTest, AVideoHasItsFramesAndShowsWhatThePainterDraws) {
     expectWritten("a.mp4", "--to #40 --size 640x360 --fps 20 --event-time 0.1 --pause 0 --panels stage");
     const QList<QByteArray> stream =
         told("ffprobe", {"-v", "error", "-count_frames", "-show_entries",
@@ -163,7 +163,7 @@ TEST_F(ExportTest, aVideoHasItsFramesAndShowsWhatThePainterDraws) {
     EXPECT_TRUE(told("ffprobe", {"-v", "error", "-show_entries", "stream=codec_name", path("a.webm")}).contains("vp9"));
 }
 
-TEST_F(ExportTest, aVideoBecomesSmallerUntilItFits) {
+TEST_F(ExportTest, AVideoBecomesSmallerUntilItFits) {
     file = scenario("stormy-minute");
     expectWritten("large.gif", "--to 3s --size 960x540 --fps 10 --speed 1/4");
     ASSERT_GT(QFileInfo(path("large.gif")).size(), 1'000'000);
@@ -173,7 +173,7 @@ TEST_F(ExportTest, aVideoBecomesSmallerUntilItFits) {
     EXPECT_LE(QFileInfo(path("small.gif")).size(), 1'000'000);
 }
 
-TEST_F(ExportTest, vectorsLookTheSameElsewhereAndTheirTextIsText) {
+TEST_F(ExportTest, VectorsLookTheSameElsewhereAndTheirTextIsText) {
     expectWritten("a.png", "--size 960x540 --from #30 --to #30");
     expectWritten("a.pdf", "--size 960x540 --from #30 --to #30");
     expectWritten("a.svg", "--size 960x540 --from #30 --to #30");
@@ -190,7 +190,7 @@ TEST_F(ExportTest, vectorsLookTheSameElsewhereAndTheirTextIsText) {
     EXPECT_LT(difference(png, QImage(path("svg.png"))), 6) << "without the font, too";
 }
 
-TEST_F(ExportTest, anSvgLooksTheSameInProgramsThatLackTheFont) {
+TEST_F(ExportTest, AnSvgLooksTheSameInProgramsThatLackTheFont) {
     expectWritten("a.png", "--size 960x540 --from #30 --to #30");
     expectWritten("a.svg", "--size 960x540 --from #30 --to #30");
     QFile svg(path("a.svg"));
@@ -211,7 +211,7 @@ TEST_F(ExportTest, anSvgLooksTheSameInProgramsThatLackTheFont) {
     EXPECT_FALSE(charts.readAll().contains("<text"));
 }
 
-TEST_F(ExportTest, aPictureForPaperIsGreyAndMeasuredInMillimetres) {
+TEST_F(ExportTest, APictureForPaperIsGreyAndMeasuredInMillimetres) {
     const char* options = "--size 160x90mm --theme paper --panels stage,sentence,logs --from #60 --to #60";
     for (const char* name : {"a.png", "a.svg", "a.pdf"})
         expectWritten(name, options);
@@ -229,7 +229,7 @@ TEST_F(ExportTest, aPictureForPaperIsGreyAndMeasuredInMillimetres) {
     expectWritten("story.pdf", "--theme paper");
 }
 
-TEST_F(ExportTest, aVideoTakesAsLongAsOneWishes) {
+TEST_F(ExportTest, AVideoHasTheRequestedDuration) {
     const auto secondsOf = [this](const char* name) {
         return told("ffprobe", {"-v", "error", "-show_entries", "format=duration", "-of", "csv=p=0", path(name)})
             .trimmed()
@@ -245,7 +245,7 @@ TEST_F(ExportTest, aVideoTakesAsLongAsOneWishes) {
         << ran.errors.constData();
 }
 
-TEST_F(ExportTest, aSeriesHasAPictureForEachBookmarkOrEvent) {
+TEST_F(ExportTest, ASeriesHasAPictureForEachBookmarkOrEvent) {
     const ProcessResult ran = write("step-%d.png", "--every event --from #3 --to #13 --size 320x180");
     EXPECT_EQ(ran.status, 0) << ran.errors.constData();
     EXPECT_EQ(ran.lines().size(), 11);
@@ -254,7 +254,7 @@ TEST_F(ExportTest, aSeriesHasAPictureForEachBookmarkOrEvent) {
     EXPECT_NE(QImage(path("step-01.png")), QImage(path("step-11.png")));
 }
 
-TEST_F(ExportTest, aStoryboardTellsTheStoryOnPaper) {
+TEST_F(ExportTest, AStoryboardTellsTheStoryOnPaper) {
     expectWritten("a.pdf");
     const QByteArray text = told("pdftotext", {"-layout", path("a.pdf"), "-"});
     EXPECT_TRUE(text.contains("A leader without a majority"));
@@ -263,7 +263,7 @@ TEST_F(ExportTest, aStoryboardTellsTheStoryOnPaper) {
         EXPECT_TRUE(text.contains(part)) << part << text.constData();
 }
 
-TEST_F(ExportTest, dataIsWhatTheCommandLinePrints) {
+TEST_F(ExportTest, DataIsWhatTheCommandLinePrints) {
     expectWritten("a.jsonl");
     const ProcessResult printed = tests::run(QStringList{"simulate", file, "--json"});
     QFile lines(path("a.jsonl"));
@@ -280,7 +280,7 @@ TEST_F(ExportTest, dataIsWhatTheCommandLinePrints) {
     EXPECT_EQ(state.readAll(), tests::run(QStringList{"simulate", file, "--check", "--state"}).results);
 }
 
-TEST_F(ExportTest, badArgumentsAreNamedAndNothingIsLeft) {
+TEST_F(ExportTest, BadArgumentsAreReportedAndNoFileIsLeftBehind) {
     const std::tuple<const char*, const char*, const char*> rows[] = {
         {"a.doc", "", "allowed endings: .html, .mp4"},
         {"a.mp4", "--size 641x360", "--size: 641x360 is not a valid video size; allowed: even numbers"},
@@ -340,7 +340,7 @@ TEST_F(ExportTest, ARunOfAMillionEventsIsWrittenOrRefusedWithAReason) {
     EXPECT_EQ(left(), QStringList({"a.csv", "a.html", "a.png", "long.raft"}));
 }
 
-TEST_F(ExportTest, WhatIsThereStaysUnlessEverythingIsWritten) {
+TEST_F(ExportTest, ExistingFilesStayUnlessEverythingIsWritten) {
     QFile::copy(file, path("run.json"));
     file = path("run.json");
     const ProcessResult itself = write("run.json");
@@ -393,7 +393,7 @@ private:
     QByteArray before_ = qgetenv("PATH");
 };
 
-TEST_F(ExportTest, aVideoSaysWhichColoursItHasWithoutAWishToConvertThem) {
+TEST_F(ExportTest, AVideoDeclaresItsColoursWithoutRequestingConversion) {
     expectWritten("a.mp4", "--to #5 --size 320x180 --fps 10");
     EXPECT_EQ(told("ffprobe",
                    {"-v", "error", "-show_entries", "stream=color_range,color_space,color_transfer,color_primaries",
@@ -414,7 +414,7 @@ TEST_F(ExportTest, aVideoSaysWhichColoursItHasWithoutAWishToConvertThem) {
     }
 }
 
-TEST_F(ExportTest, anFfmpegWithoutX264TakesAnotherEncoder) {
+TEST_F(ExportTest, AnFfmpegWithoutX264TakesAnotherEncoder) {
     const FakeEncoder other(
         "#!/bin/sh\ncase \"$*\" in *libx264*) echo \"Unknown encoder 'libx264'\" >&2; exit 1;; esac\n"
         "cat >/dev/null\nfor last; do :; done\necho \"$@\" >\"$last\"\n");
@@ -424,7 +424,7 @@ TEST_F(ExportTest, anFfmpegWithoutX264TakesAnotherEncoder) {
     EXPECT_TRUE(video.readAll().contains("libopenh264"));
 }
 
-TEST_F(ExportTest, anFfmpegWithoutH264PointsToWebm) {
+TEST_F(ExportTest, AnFfmpegWithoutH264PointsToWebm) {
     const FakeEncoder other("#!/bin/sh\necho \"Unknown encoder\" >&2\necho 'Error opening output files' >&2\nexit 1\n");
     const ProcessResult ran = write("a.mp4", "--to #5 --size 320x180 --fps 10");
     EXPECT_EQ(ran.status, 2);
@@ -433,7 +433,7 @@ TEST_F(ExportTest, anFfmpegWithoutH264PointsToWebm) {
 }
 
 // ShiViz refuses a host whose own clock does not begin at 1 and rise by 1, or a clock that is ahead of its host.
-TEST_F(ExportTest, theClocksOfAStretchForShivizBeginAtOne) {
+TEST_F(ExportTest, ShivizClocksOfAnExportedRangeBeginAtOne) {
     expectWritten("a.log", "--from #30");
     QFile log(path("a.log"));
     ASSERT_TRUE(log.open(QIODevice::ReadOnly));
@@ -450,7 +450,7 @@ TEST_F(ExportTest, theClocksOfAStretchForShivizBeginAtOne) {
     EXPECT_EQ(counts.size(), 5);
 }
 
-TEST_F(ExportTest, aTraceForEtcdBeginsWhereTheRunBegins) {
+TEST_F(ExportTest, ATraceForEtcdBeginsWhereTheRunBegins) {
     const ProcessResult ran = write("a.jsonl", "--content etcd --from #30");
     EXPECT_EQ(ran.status, 2);
     EXPECT_TRUE(ran.errors.contains("has to begin where the run begins")) << ran.errors.constData();
@@ -458,7 +458,7 @@ TEST_F(ExportTest, aTraceForEtcdBeginsWhereTheRunBegins) {
     expectWritten("a.jsonl", "--content etcd");
 }
 
-TEST_F(ExportTest, anEncoderThatDiesLeavesNothingBehind) {
+TEST_F(ExportTest, AnEncoderThatDiesLeavesNothingBehind) {
     QFile old(path("a.mp4"));
     ASSERT_TRUE(old.open(QIODevice::WriteOnly));
     old.write("an older video");
@@ -479,7 +479,7 @@ TEST_F(ExportTest, anEncoderThatDiesLeavesNothingBehind) {
     EXPECT_TRUE(missing.errors.contains("apt install ffmpeg")) << missing.errors.constData();
 }
 
-TEST_F(ExportTest, anInterruptedExportLeavesNothingBehind) {
+TEST_F(ExportTest, AnInterruptedExportLeavesNothingBehind) {
     for (const int milliseconds : {50, 400, 1'500}) {
         QProcess process;
         process.start(QString::fromLocal8Bit(tests::program()),
@@ -525,7 +525,7 @@ private:
     QProcess process_;
 };
 
-TEST_F(ExportTest, WhatAKilledExportLeftIsRemovedByTheNextOne) {
+TEST_F(ExportTest, LeftoversOfAKilledExportAreRemovedByTheNextOne) {
     LongExport(folder.path()).kill();
     ASSERT_EQ(left().size(), 2) << "a hidden folder beside the run: " << left().join(' ').toStdString();
 
@@ -534,7 +534,7 @@ TEST_F(ExportTest, WhatAKilledExportLeftIsRemovedByTheNextOne) {
     EXPECT_EQ(left(), QStringList({"a.json", "long.raft"}));
 }
 
-TEST_F(ExportTest, AnExportThatStillRunsKeepsWhatItHasMade) {
+TEST_F(ExportTest, ARunningExportKeepsItsTemporaryFiles) {
     {
         const LongExport running(folder.path());
 
@@ -545,7 +545,7 @@ TEST_F(ExportTest, AnExportThatStillRunsKeepsWhatItHasMade) {
     EXPECT_EQ(left(), QStringList({"a.json", "long.raft"}));
 }
 
-TEST_F(ExportTest, FoldersThatEarlierVersionsLeftAreRemovedOnceTheyAreIdleForAnHour) {
+TEST_F(ExportTest, FoldersLeftByEarlierVersionsAreRemovedAfterAnIdleHour) {
     for (const char* name : {".raftarium-abcdef", ".raftarium-ghijkl", "raftarium-mnopqr"})
         ASSERT_TRUE(QDir(folder.path()).mkdir(name));
     for (const char* name : {".raftarium-abcdef", "raftarium-mnopqr"})
@@ -572,7 +572,7 @@ TEST_F(ExportTest, AWriteProtectedFileIsNotReplaced) {
     EXPECT_EQ(left(), QStringList("a.csv"));
 }
 
-TEST_F(ExportTest, aFullDiskIsNamedAndNothingIsLeft) {
+TEST_F(ExportTest, AFullDiskIsReportedAndNoFileIsLeftBehind) {
     const pid_t child = ::fork();
     ASSERT_GE(child, 0);
     if (child == 0) {

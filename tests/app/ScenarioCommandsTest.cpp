@@ -101,7 +101,7 @@ TEST_F(SimulateFile, PrintsTheActionsAmongTheEventsAndEndsWithTheLast) {
     EXPECT_EQ(ran.summary("leader"), "none");
 }
 
-TEST_F(SimulateFile, GoesOnToWhereItIsToldTo) {
+TEST_F(SimulateFile, ContinuesToTheRequestedEnd) {
     const QString file = write("a.raft", R"({"format": "raftarium", "version": "1.0",
         "cluster": {"servers": 3, "seed": 7}, "actions": [{"at": 2000, "do": "stop", "server": 1},
         {"at": 3000, "do": "expect", "server": 1, "stopped": false}]})");
@@ -121,7 +121,7 @@ TEST_F(SimulateFile, GoesOnToWhereItIsToldTo) {
     EXPECT_TRUE(before.errors.isEmpty());
 }
 
-TEST_F(SimulateFile, EndsWithOneAndALineADifference) {
+TEST_F(SimulateFile, ExitsWithOneAndPrintsOneLinePerDifference) {
     const QString file = write("a.raft", manual(R"({"do": "timeout", "server": 2},
         {"when": {"quiet": true}, "do": "expect", "server": 1, "role": "leader", "currentTerm": 4})"));
 
@@ -135,7 +135,7 @@ TEST_F(SimulateFile, EndsWithOneAndALineADifference) {
     EXPECT_EQ(ran.lines().size(), 7);
 }
 
-TEST_F(SimulateFile, EndsWithTwoAndThePointerOfAnImpossibleAction) {
+TEST_F(SimulateFile, ExitsWithTwoAndThePointerOfAnImpossibleAction) {
     const QString file = write("a.raft", manual(R"({"do": "restart", "server": 2})"));
 
     const ProcessResult ran = run({"simulate", file, "--quiet"});
@@ -155,7 +155,7 @@ TEST_F(SimulateFile, AnUnblockWithoutFieldsEndsEveryBlock) {
     EXPECT_EQ(ran.status, 0) << ran.errors.toStdString();
 }
 
-TEST_F(SimulateFile, TheFinalStateHasWhatWasAnsweredLast) {
+TEST_F(SimulateFile, TheFinalStateIncludesTheLatestAnswers) {
     const QString file = write("a.raft", manual(R"({"do": "timeout", "server": 1},
         {"when": {"quiet": true}, "do": "submit", "server": 1, "command": "set x 7"},
         {"when": {"quiet": true}, "do": "submit", "server": 1, "command": "get x"},
@@ -168,7 +168,7 @@ TEST_F(SimulateFile, TheFinalStateHasWhatWasAnsweredLast) {
     EXPECT_EQ(ran.results.count(R"("lastAnswer":null)"), 2);
 }
 
-TEST_F(SimulateFile, EndsWithThreeWhenAConditionIsNotReached) {
+TEST_F(SimulateFile, ExitsWithThreeWhenAConditionIsNotReached) {
     const QString file =
         write("a.raft", manual(R"({"when": {"role": "leader"}, "within": 200, "do": "stop", "server": 1})"));
 
@@ -220,7 +220,7 @@ TEST_F(SimulateFile, RunsTheBranchThatIsNamed) {
               "raftarium: --branch: \"third\" is not a branch of the file; allowed: main, other\n");
 }
 
-TEST_F(SimulateFile, TellsTheEventsOfABranchThatGrewFromOneWithoutEventsOfItsOwn) {
+TEST_F(SimulateFile, PrintsTheEventsOfABranchWhoseParentHasNoneOfItsOwn) {
     const QString file =
         write("empty-between.raft", R"({"format": "raftarium", "version": "1.0", "cluster": {"servers": 3},
         "branches": [{"name": "main", "actions": [{"event": 30, "do": "stop", "server": 1}]},
@@ -233,7 +233,7 @@ TEST_F(SimulateFile, TellsTheEventsOfABranchThatGrewFromOneWithoutEventsOfItsOwn
     EXPECT_EQ(ran.lines().size(), 41);
 }
 
-TEST_F(SimulateFile, EndsAtItsLimitAlsoWhenABookmarkLiesBehindIt) {
+TEST_F(SimulateFile, EndsAtItsLimitEvenWhenABookmarkLiesBeyondIt) {
     const QString file = write("bookmark.raft", R"({"format": "raftarium", "version": "1.0", "cluster": {"servers": 3},
         "actions": [{"event": 5, "do": "stop", "server": 1}],
         "bookmarks": [{"branch": "main", "event": 9000, "caption": "far"}]})");
@@ -248,7 +248,7 @@ TEST_F(SimulateFile, EndsAtItsLimitAlsoWhenABookmarkLiesBehindIt) {
         << "each event is told once";
 }
 
-TEST_F(SimulateFile, PrintsOfABranchsForebearsNoMoreThanTheBranchHasOfThem) {
+TEST_F(SimulateFile, PrintsOnlyTheAncestorEventsThatTheBranchInherits) {
     // B forked from A at a point before A itself forked from the main branch.
     const QString file = write("a.raft", R"({"format": "raftarium", "version": "1.0", "cluster": {"servers": 3},
         "branches": [{"name": "main", "actions": [{"event": 20, "do": "stop", "server": 1}]},
@@ -262,7 +262,7 @@ TEST_F(SimulateFile, PrintsOfABranchsForebearsNoMoreThanTheBranchHasOfThem) {
         EXPECT_TRUE(ran.lines()[event].startsWith("{\"event\":" + QByteArray::number(event) + ","));
 }
 
-TEST_F(SimulateFile, TheWeatherGoesOnAfterTheLastAction) {
+TEST_F(SimulateFile, RandomFaultsContinueAfterTheLastAction) {
     const auto stormy = [&](const QString& name, const QByteArray& actions) {
         return write(name, R"({"format": "raftarium", "version": "1.0",
             "cluster": {"servers": 3, "seed": 5, "weather": "storm"}, "actions": [)" +
@@ -300,7 +300,7 @@ TEST_F(SimulateFile, EndsWhereAStepHasFailed) {
     EXPECT_EQ(before.summary("time"), "5.000000 s");
 }
 
-TEST_F(SimulateFile, NamesFromFilesBreakNoLineAndSteerNoTerminal) {
+TEST_F(SimulateFile, NamesFromFilesCannotBreakLinesOrControlTheTerminal) {
     const QString file = write("a.raft", R"({"format": "raftarium", "version": "1.0", "cluster": {"servers":
         [{"id": 1, "name": "A\nB\u001b[31m\u009b"}, {"id": 2}, {"id": 3}],
         "timing": {"electionTimers": "manual", "heartbeats": "manual"}}, "actions": [{"do": "timeout", "server": 1},
@@ -321,7 +321,7 @@ TEST_F(SimulateFile, NamesFromFilesBreakNoLineAndSteerNoTerminal) {
         EXPECT_EQ(ran.lines()[event].left(6).trimmed(), QByteArray::number(event));
 }
 
-TEST_F(SimulateFile, ADifferingEndIsToldWithThePointerOfItsBranch) {
+TEST_F(SimulateFile, ADifferingEndIsReportedWithThePointerOfItsBranch) {
     const QString file = write("a.raft", R"({"format": "raftarium", "version": "1.1", "cluster": {"servers": 3},
         "branches": [{"name": "a/b~c", "actions": [{"event": 5, "do": "stop", "server": 1}]}],
         "outcome": {"a/b~c": "0000000000000000"}})");
@@ -332,7 +332,7 @@ TEST_F(SimulateFile, ADifferingEndIsToldWithThePointerOfItsBranch) {
 }
 
 /// Followers asked the leader twice for each read when this run was saved.
-TEST_F(SimulateFile, ARecordingThatGoesOtherwiseRunsToItsEndAndSaysFromWhichEventOn) {
+TEST_F(SimulateFile, ADivergingRecordingRunsToItsEndAndSaysWhereItDiverged) {
     QFile saved(QString::fromUtf8(tests::dataFolder()) + QStringLiteral("/released/1.0-fb50241/read-index.raft"));
     ASSERT_TRUE(saved.open(QIODevice::ReadOnly));
     const QByteArray text = saved.readAll();
@@ -373,7 +373,7 @@ TEST_F(SimulateFile, FindsThatALeftOutRuleBreaksSafety) {
     EXPECT_EQ(run({"simulate", file, "--quiet"}).status, 0);
 }
 
-TEST_F(SimulateFile, RefusesWhatTheFileSaysItself) {
+TEST_F(SimulateFile, RefusesOptionsThatTheFileItselfSets) {
     const QString file = write("a.raft", manual(""));
     EXPECT_EQ(run({"simulate", file, "-n", "5"}).errors.toStdString(),
               "raftarium: -n: the file already sets this; allowed: a file, or -n, --seed, --preset, --weather, "
@@ -385,7 +385,7 @@ TEST_F(SimulateFile, RefusesWhatTheFileSaysItself) {
     EXPECT_TRUE(two.errors.endsWith("--help, --version\n"));
 }
 
-TEST_F(SimulateFile, TellsOfAViolationItsPropertyItsEventAndItsWitnesses) {
+TEST_F(SimulateFile, ReportsThePropertyEventAndWitnessesOfAViolation) {
     const ProcessResult ran =
         run(QStringList{"simulate", gallery().filePath("without-the-vote-on-disk.raft"), "--quiet", "--check"});
 
@@ -395,7 +395,7 @@ TEST_F(SimulateFile, TellsOfAViolationItsPropertyItsEventAndItsWitnesses) {
     EXPECT_TRUE(ran.errors.contains("S1")) << ran.errors.toStdString();
 }
 
-TEST_F(SimulateFile, PrintsWhatTheClientsAskedForAndWhatBecameOfIt) {
+TEST_F(SimulateFile, PrintsClientRequestsAndTheirOutcomes) {
     const ProcessResult ran = run(QStringList{"simulate", gallery().filePath("stale-read.raft"), "--client-history"});
 
     EXPECT_EQ(ran.status, 0) << ran.errors.toStdString();
@@ -407,7 +407,7 @@ TEST_F(SimulateFile, PrintsWhatTheClientsAskedForAndWhatBecameOfIt) {
     EXPECT_FALSE(ran.summary("requests").isEmpty()) << "the summary follows";
 }
 
-TEST_F(Check, TellsOfEachFileWhetherItIsValid) {
+TEST_F(Check, ReportsWhetherEachFileIsValid) {
     const QString good = write("good.raft", manual(R"({"do": "timeout", "server": 2})"));
     const QString bad = write("bad.raft", R"({"format": "raftarium", "version": "1.0", "colour": 1,
         "cluster": {"servers": [{"id": 1, "log": [2, 1]}]}, "actions": [{"do": "dance"}]})");
@@ -442,7 +442,7 @@ TEST_F(Check, SaysWhyAFileCannotBeRead) {
     EXPECT_EQ(nothing.errors.toStdString(), "raftarium: check: no file is given; allowed: check FILE...\n");
 }
 
-TEST_F(Check, WithoutADisplayABadFileIsToldInTheTerminal) {
+TEST_F(Check, WithoutADisplayABadFileIsReportedInTheTerminal) {
     const QString file = write("bad.raft", "{");
 
     const ProcessResult ran = run({file});

@@ -71,7 +71,7 @@ TEST_F(LiveServers, ATimeoutRunsOneClockAlone) {
     EXPECT_EQ(bench.now().server(other).persistent.currentTerm, term + 1);
 }
 
-TEST_F(LiveServers, ServeTheClientsOfALoadInRoughWeather) {
+TEST_F(LiveServers, ServeTheClientsOfALoadUnderHeavyRandomFaults) {
     ClusterConfiguration cluster = ClusterConfiguration::ofSize(3, 5);
     cluster.load.clients = 2;
     cluster.load.reads = 50;
@@ -142,7 +142,7 @@ TEST_F(LiveServers, RandomActionsGiveTheSameEventsAgain) {
     }
 }
 
-TEST_F(LiveServers, AProgramThatIgnoresTheSeedGoesOnButCannotGoBack) {
+TEST_F(LiveServers, AProgramThatIgnoresTheSeedContinuesButCannotGoBack) {
     program->ignoresSeed = true;
     bench.actAtRandom(3, 30);
     EXPECT_EQ(bench.remarks(), "");

@@ -67,7 +67,7 @@ protected:
     }
 };
 
-TEST_F(LiveWindow, ADroppedLabRunsOnlyAfterAYesWhichIsAskedOnce) {
+TEST_F(LiveWindow, ADroppedLabRunsOnlyAfterAOneTimeConfirmation) {
     const tests::LabCopy lab("2026");
     QMimeData dropped;
     dropped.setUrls({QUrl::fromLocalFile(lab.folder())});
@@ -137,7 +137,7 @@ TEST_F(LiveWindow, AStudentFindsAMistakeFixesItAndSeesItPass) {
     EXPECT_TRUE(find<QLabel>("testHeading")->text().startsWith("All "));
 }
 
-TEST_F(LiveWindow, ASavedRunOpensAsARecordingAndGoesOnLiveOnlyAfterAYes) {
+TEST_F(LiveWindow, ASavedRunOpensAsARecordingAndGoesLiveOnlyIfConfirmed) {
     const QTemporaryDir place;
     const QString mark = place.filePath("started");
     startCommand(QStringList{"/bin/sh", "-c", "touch \"$0\"; exec \"$@\"", mark} + tests::pythonExample());

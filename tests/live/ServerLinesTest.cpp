@@ -47,7 +47,7 @@ TEST_F(OwnLines, TermsAndCommandsCanStandInTwoLists) {
     EXPECT_EQ(said(R"({"state": {"log": [null, "get x"], "logTerm": [0, 4]}})").log->lastTerm(), 4U);
 }
 
-TEST_F(OwnLines, WhatStandsBehindTheEndOfALogIsDeleted) {
+TEST_F(OwnLines, EntriesPastTheEndOfALogAreDeleted) {
     said(R"({"state": {"log": {"Entries": [], "LastLogIndex": 0}}})");
     said(R"({"state": {"log": {"Entries": [{"Term": 1}], "LastLogIndex": 1}}})");
     dialect.isLearning = false;

@@ -44,7 +44,7 @@ TEST(TestCommand, EachMistakeInALabIsNamedByItsRule) {
     }
 }
 
-TEST(TestCommand, WhatCannotBeBuiltOrStartedEndsWith2) {
+TEST(TestCommand, AFailureToBuildOrStartExitsWithTwo) {
     const auto expectRefusal = [](const QStringList& arguments, const char* words) {
         const ProcessResult ran = run(QStringList("test") + arguments);
         EXPECT_EQ(ran.status, 2) << words;
@@ -70,7 +70,7 @@ TEST(TestCommand, ARaftThatDoesNothingDoesNotPass) {
     EXPECT_TRUE(ran.results.contains("No server has started an election. (followers.2)")) << ran.results.toStdString();
 }
 
-TEST(TestCommand, ALabOrACommandGoesWithTheOptionsOfANewCluster) {
+TEST(TestCommand, ALabOrACommandWorksWithTheOptionsOfANewCluster) {
     const QString lab = QString(dataFolder()) + "/labs/2026";
     const auto window = [](const QStringList& arguments) {
         return std::get<raftarium::WindowArguments>(raftarium::parseCommandLine(arguments).value());

@@ -30,7 +30,7 @@ TEST(Trials, ACorrectRaftPassesAllThatCanBePlayed) {
     EXPECT_FALSE(tryBasics(setting).failure);
 }
 
-TEST(Trials, ACorrectRaftPassesRandomWeather) {
+TEST(Trials, ACorrectRaftPassesUnderRandomFaults) {
     for (std::uint64_t seed = 1; seed <= tests::runsHere(100); ++seed) {
         const Trial trial = tryWeather(settingWith(), seed);
         ASSERT_FALSE(trial.failure) << "tryWeather with seed " << seed << ": " << trial.failure->text;

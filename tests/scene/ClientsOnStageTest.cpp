@@ -45,7 +45,7 @@ protected:
 
 } // namespace
 
-TEST_F(ClientsOnStage, areSentNeitherYesNorNoWhenALeaderIsDeposedThatHadAppendedTheirCommand) {
+TEST_F(ClientsOnStage, GetNoVerdictWhenTheLeaderHoldingTheirCommandIsDeposed) {
     raft::ClusterConfiguration clients = configuration(3);
     clients.load.clients = 1;
     begin(clients);
@@ -63,7 +63,7 @@ TEST_F(ClientsOnStage, areSentNeitherYesNorNoWhenALeaderIsDeposedThatHadAppended
     EXPECT_EQ(describe(frame, messageId(reply.id), words), "reply to a client, from S1 to C1, outcome unknown");
 }
 
-TEST_F(ClientsOnStage, haveTheirPlaceBesideTheServersAndNothingLiesOverAnything) {
+TEST_F(ClientsOnStage, ArePlacedBesideTheServersAndNothingOverlaps) {
     for (const std::size_t servers : {1U, 3U, 5U, 9U}) {
         for (const std::uint32_t clients : {1U, 4U, 16U, 40U}) {
             beginWith(servers, clients);
@@ -92,13 +92,13 @@ TEST_F(ClientsOnStage, haveTheirPlaceBesideTheServersAndNothingLiesOverAnything)
     }
 }
 
-TEST_F(ClientsOnStage, aRunWithoutClientsKeepsTheWholeStage) {
+TEST_F(ClientsOnStage, ARunWithoutClientsKeepsTheWholeStage) {
     begin(configuration(3));
     EXPECT_TRUE(stageLayout(frame, {968, 480}).clients.empty());
     EXPECT_EQ(stageLayout(frame, {968, 480}).area.x, 8);
 }
 
-TEST_F(ClientsOnStage, becomeOneGroupWhereTheyAreTooMany) {
+TEST_F(ClientsOnStage, BecomeOneGroupWhenThereAreTooMany) {
     beginWith(3, 40);
     const Picture picture = draw({652, 388});
 
@@ -109,7 +109,7 @@ TEST_F(ClientsOnStage, becomeOneGroupWhereTheyAreTooMany) {
     EXPECT_NE(describe(frame, clientsId(), words).find("40 clients, of which"), std::string::npos);
 }
 
-TEST_F(ClientsOnStage, tellTheirNamesTheirSessionsAndWhatTheyWaitFor) {
+TEST_F(ClientsOnStage, ShowTheirNamesTheirSessionsAndWhatTheyWaitFor) {
     beginWith(3, 2);
     ASSERT_TRUE(stepUntil(raft::MessageKind::clientRequest));
     const raft::Client& client =
@@ -125,7 +125,7 @@ TEST_F(ClientsOnStage, tellTheirNamesTheirSessionsAndWhatTheyWaitFor) {
     EXPECT_NE(spoken.find("waits for the answer to " + command + ", attempt 1"), std::string::npos) << spoken;
 }
 
-TEST_F(ClientsOnStage, requestsAndRepliesTravelBetweenClientAndServerPastTheOthers) {
+TEST_F(ClientsOnStage, RequestsAndRepliesTravelBetweenClientAndServerPastTheOthers) {
     for (const std::size_t servers : {1U, 2U, 3U, 5U, 9U}) {
         beginWith(servers, 4);
         const StageLayout layout = stageLayout(frame, {968, 480});
@@ -146,7 +146,7 @@ TEST_F(ClientsOnStage, requestsAndRepliesTravelBetweenClientAndServerPastTheOthe
     }
 }
 
-TEST_F(ClientsOnStage, requestsDoNotStartUnderTheNamesOfSides) {
+TEST_F(ClientsOnStage, RequestsDoNotStartUnderTheNamesOfSides) {
     beginWith(3, 1);
     act(raft::action::Partition{{{1}, {2, 3}}});
     for (const Size size : {Size{1008, 700}, Size{968, 480}, Size{700, 500}}) {
@@ -162,7 +162,7 @@ TEST_F(ClientsOnStage, requestsDoNotStartUnderTheNamesOfSides) {
     }
 }
 
-TEST_F(ClientsOnStage, messagesOfClientsCanBeHitAndDescribed) {
+TEST_F(ClientsOnStage, MessagesOfClientsCanBeHitAndDescribed) {
     beginWith(3, 1);
     ASSERT_TRUE(stepUntil(raft::MessageKind::clientReply));
     std::uint64_t reply = 0;

@@ -25,7 +25,7 @@ protected:
     }
 };
 
-TEST_F(CrampedStageTest, noMessageCoversALogThatALessonPointsAt) {
+TEST_F(CrampedStageTest, NoMessageCoversALogThatALessonPointsAt) {
     begin(configuration(5));
     frame.options.inWindow = false;
     elect(1);

@@ -17,7 +17,7 @@ protected:
     std::string said(const Id& id) const { return describe(frame, id, words); }
 };
 
-TEST_F(DescribeTest, aServerSaysWhatItsGlyphShows) {
+TEST_F(DescribeTest, AServerSaysWhatItsGlyphShows) {
     elect(1);
     submit("set x 1");
     settle();
@@ -28,7 +28,7 @@ TEST_F(DescribeTest, aServerSaysWhatItsGlyphShows) {
     EXPECT_EQ(said(serverId(9)), "");
 }
 
-TEST_F(DescribeTest, stoppedAndPausedServersSaySo) {
+TEST_F(DescribeTest, StoppedAndPausedServersSaySo) {
     elect(1);
     act(raft::action::Pause{1});
     act(raft::action::Stop{2});
@@ -37,7 +37,7 @@ TEST_F(DescribeTest, stoppedAndPausedServersSaySo) {
     EXPECT_EQ(said(serverId(2)), "S2, stopped, term 1, voted for S1, log up to 0");
 }
 
-TEST_F(DescribeTest, anIntroductionIsToldInTheWordsThatItHasRevealed) {
+TEST_F(DescribeTest, AnIntroductionIsDescribedInTheWordsThatItHasRevealed) {
     elect(1);
     submit("set x 1");
     settle();
@@ -53,7 +53,7 @@ TEST_F(DescribeTest, anIntroductionIsToldInTheWordsThatItHasRevealed) {
     EXPECT_EQ(spokenIds(frame).size(), frame.cluster.hosts().size());
 }
 
-TEST_F(DescribeTest, messagesSayKindWayTermAndLoad) {
+TEST_F(DescribeTest, MessagesGiveTheirKindDirectionTermAndPayload) {
     elect(1);
     submit("set x 1");
     const auto first = [&] { return messageId(factsOf(frame).messages[0].id); };
@@ -65,14 +65,14 @@ TEST_F(DescribeTest, messagesSayKindWayTermAndLoad) {
     EXPECT_EQ(said(messageId(999)), "");
 }
 
-TEST_F(DescribeTest, heartbeatsAreCalledSo) {
+TEST_F(DescribeTest, HeartbeatsAreCalledHeartbeats) {
     elect(1);
     act(raft::action::Heartbeat{1});
     EXPECT_EQ(said(messageId(factsOf(frame).messages[0].id)),
               "heartbeat (AppendEntries without entries), from S1 to S2, term 1");
 }
 
-TEST_F(DescribeTest, waitingMessagesSayWhereTheyWait) {
+TEST_F(DescribeTest, WaitingMessagesSayWhereTheyWait) {
     elect(1);
     act(raft::action::Pause{2});
     act(raft::action::Heartbeat{1});
@@ -80,7 +80,7 @@ TEST_F(DescribeTest, waitingMessagesSayWhereTheyWait) {
     EXPECT_NE(said(messageId(factsOf(frame).messages[0].id)).find("waits at the paused server"), std::string::npos);
 }
 
-TEST_F(DescribeTest, linksSayWhetherTheyAreCutAndWhichWay) {
+TEST_F(DescribeTest, LinksSayWhetherTheyAreCutAndWhichWay) {
     EXPECT_EQ(said(linkId(1, 2)), "link between S1 and S2");
     act(raft::action::Cut{1, 2, false});
     EXPECT_EQ(said(linkId(1, 2)), "link between S1 and S2, cut");
@@ -88,7 +88,7 @@ TEST_F(DescribeTest, linksSayWhetherTheyAreCutAndWhichWay) {
     EXPECT_EQ(said(linkId(1, 2)), "link between S1 and S2, cut from S2 to S1");
 }
 
-TEST_F(DescribeTest, entriesVotesTimersAndProgress) {
+TEST_F(DescribeTest, EntriesVotesTimersAndProgress) {
     elect(1);
     submit("set x 1");
 
@@ -105,7 +105,7 @@ TEST_F(DescribeTest, entriesVotesTimersAndProgress) {
     EXPECT_EQ(said(timerId(3)), "election timer manual");
 }
 
-TEST_F(DescribeTest, everythingThatIsSpokenHasWords) {
+TEST_F(DescribeTest, EverythingThatIsSpokenHasWords) {
     act(raft::action::Timeout{1});
     act(raft::action::Cut{2, 3, false});
     const auto ids = spokenIds(frame);

@@ -24,7 +24,7 @@ protected:
     EventBook book{timeline};
 };
 
-TEST_F(EventBookTest, TellsAfterUndoWhatWasDoneInstead) {
+TEST_F(EventBookTest, DescribesWhatWasDoneInsteadAfterUndo) {
     timeline.seek(20);
     act(raft::action::Stop{1});
     expectSame();

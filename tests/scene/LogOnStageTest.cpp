@@ -54,7 +54,7 @@ TEST(LogOnStage, NumbersTheServersThatShowWhatIsWrong) {
     EXPECT_EQ(told.followed, raft::Rule::requestVoteReceiver2) << "the rule that was broken";
 }
 
-TEST(LogOnStage, SaysNothingOfAServerThatNoLineSays) {
+TEST(LogOnStage, SaysNothingAboutAServerBeyondWhatTheLinesSay) {
     const auto timeline = runOf("{\"server\": 1, \"role\": \"candidate\", \"currentTerm\": 2}\n"
                                 "{\"server\": 2, \"commitIndex\": 3}\n");
     timeline->seek(2);
@@ -92,7 +92,7 @@ TEST(LogOnStage, ShowsWhatClientsAskedWithoutAServer) {
     EXPECT_FALSE(operations[1].effect) << "nobody says when it took effect";
 }
 
-TEST(LogOnStage, CountsLinesOnTheStripUntilCorrectServersGoOn) {
+TEST(LogOnStage, CountsLinesOnTheStripUntilCorrectServersTakeOver) {
     const auto timeline = runOf("{\"time\": 0, \"server\": 1, \"role\": \"candidate\", \"currentTerm\": 2, "
                                 "\"votedFor\": 1, \"commitIndex\": 0, \"log\": []}\n"
                                 "{\"time\": 10000, \"server\": 2, \"role\": \"follower\", \"currentTerm\": 2, "

@@ -27,7 +27,7 @@ protected:
     }
 };
 
-TEST_F(LogsTest, indexAndPlaceAreInverse) {
+TEST_F(LogsTest, IndexAndPlaceAreInverse) {
     beginWithEntries(500);
     for (const double x : {0.0, 13.5, 4000.0, 1e9}) {
         const LogGeometry geometry = geometryAt({x, 0});
@@ -40,7 +40,7 @@ TEST_F(LogsTest, indexAndPlaceAreInverse) {
     }
 }
 
-TEST_F(LogsTest, rowsAreFoundByTheirPlace) {
+TEST_F(LogsTest, RowsAreFoundByTheirPlace) {
     elect(1);
     submit("set x 1");
     const LogGeometry geometry = geometryAt({});
@@ -51,7 +51,7 @@ TEST_F(LogsTest, rowsAreFoundByTheirPlace) {
     EXPECT_EQ(geometry.yToRow(geometry.rowToY(3) + 2), std::nullopt);
 }
 
-TEST_F(LogsTest, aSnapshotIsOneBlockInThePlaceOfTheEntriesThatItCovers) {
+TEST_F(LogsTest, ASnapshotIsOneBlockInThePlaceOfTheEntriesThatItCovers) {
     // §7
     raft::ClusterConfiguration compacting = configuration(1);
     compacting.options.snapshots.on = true;
@@ -74,7 +74,7 @@ TEST_F(LogsTest, aSnapshotIsOneBlockInThePlaceOfTheEntriesThatItCovers) {
     EXPECT_NE(picture.hitShape(entryId(1, 4)), nullptr);
 }
 
-TEST_F(LogsTest, scrollingEndsAtTheEnd) {
+TEST_F(LogsTest, ScrollingEndsAtTheEnd) {
     beginWithEntries(100'000);
     const LogGeometry end = geometryAt({1e12, 1e12});
 
@@ -83,7 +83,7 @@ TEST_F(LogsTest, scrollingEndsAtTheEnd) {
     EXPECT_EQ(geometryAt({-5, -5}).scroll, LogScroll{});
 }
 
-TEST_F(LogsTest, inAPresentationTextsGrowAsFarAsEveryRowIsSeen) {
+TEST_F(LogsTest, InAPresentationTextGrowsAsLongAsEveryRowStaysVisible) {
     for (const std::size_t servers : {1U, 3U, 5U, 7U, 9U}) {
         begin(configuration(servers));
         frame.options.presentation = true;
@@ -97,7 +97,7 @@ TEST_F(LogsTest, inAPresentationTextsGrowAsFarAsEveryRowIsSeen) {
     }
 }
 
-TEST_F(LogsTest, onlyWhatIsSeenIsDrawn) {
+TEST_F(LogsTest, OnlyVisiblePartsAreDrawn) {
     beginWithEntries(100);
     const std::size_t few = countPrimitives(table());
     beginWithEntries(100'000);
@@ -106,13 +106,13 @@ TEST_F(LogsTest, onlyWhatIsSeenIsDrawn) {
         EXPECT_LE(countPrimitives(table({x, 0})), few * 2) << x;
 }
 
-TEST_F(LogsTest, theEndOfAHundredThousandEntriesIsReadByItsIndex) {
+TEST_F(LogsTest, TheEndOfAHundredThousandEntriesIsReadByItsIndex) {
     beginWithEntries(100'000);
     EXPECT_NE(allTexts(table({1e12, 0})).find("|100000|"), std::string::npos);
     EXPECT_NE(allTexts(table()).find("|1|"), std::string::npos);
 }
 
-TEST_F(LogsTest, inANarrowTableTheCommitIndexesGiveWayToWholeLogs) {
+TEST_F(LogsTest, InANarrowTableTheCommitIndexesGiveWayToWholeLogs) {
     raft::ClusterConfiguration figure7 = configuration(7);
     figure7.servers[0].log.assign(12, raft::Entry{7, {}});
     begin(figure7);
@@ -133,7 +133,7 @@ TEST_F(LogsTest, inANarrowTableTheCommitIndexesGiveWayToWholeLogs) {
     }
 }
 
-TEST_F(LogsTest, theCommitIndexesStayWhileAClientSendsCommands) {
+TEST_F(LogsTest, TheCommitIndexesStayWhileAClientSendsCommands) {
     elect(1);
     for (int i = 0; i < 12; ++i) {
         submit("set x 1");
@@ -141,7 +141,7 @@ TEST_F(LogsTest, theCommitIndexesStayWhileAClientSendsCommands) {
     }
 }
 
-TEST_F(LogsTest, cellsSayTermAndCommandWhereThereIsRoom) {
+TEST_F(LogsTest, CellsSayTermAndCommandWhereThereIsRoom) {
     elect(1);
     submit("set x 1");
     submit("cas x 1 2");
@@ -153,7 +153,7 @@ TEST_F(LogsTest, cellsSayTermAndCommandWhereThereIsRoom) {
         EXPECT_NE(texts.find(label), std::string::npos) << label << " in " << texts;
 }
 
-TEST_F(LogsTest, longCommandsAreCutAndTheTermIsKept) {
+TEST_F(LogsTest, LongCommandsAreCutAndTheTermIsKept) {
     elect(1);
     submit("set " + std::string(60, 'k') + " 1");
     const std::string texts = allTexts(table());
@@ -163,7 +163,7 @@ TEST_F(LogsTest, longCommandsAreCutAndTheTermIsKept) {
     EXPECT_EQ(joined(whatOverlaps(table())), "");
 }
 
-TEST_F(LogsTest, theFirstRowIsWhatTheClusterHasCommitted) {
+TEST_F(LogsTest, TheFirstRowIsWhatTheClusterHasCommitted) {
     elect(1);
     submit("set x 1");
     settle();
@@ -178,7 +178,7 @@ TEST_F(LogsTest, theFirstRowIsWhatTheClusterHasCommitted) {
     EXPECT_NE(table().hitShape({Subject::committed, 0, 0, 1}), nullptr) << "no crash undoes it";
 }
 
-TEST_F(LogsTest, aLostEntryStandsAfterTheEndOfItsRow) {
+TEST_F(LogsTest, ALostEntryAppearsAfterTheEndOfItsRow) {
     elect(1);
     submit("set x 1");
     frame.lost = {{1, 1, raft::Entry{1, raft::Shared<raft::Command>(*raft::Command::parse("set x 3"))}, 1}};
@@ -190,7 +190,7 @@ TEST_F(LogsTest, aLostEntryStandsAfterTheEndOfItsRow) {
     EXPECT_NE(allTexts(picture).find("|lost, never answered|"), std::string::npos) << allTexts(picture);
 }
 
-TEST_F(LogsTest, whatOtherEntriesHaveReplacedIsNotReadAsTheEndOfTheLog) {
+TEST_F(LogsTest, ReplacedEntriesAreNotReadAsTheEndOfTheLog) {
     elect(1);
     submit("set x 1");
     const raft::Entry old{1, raft::Shared<raft::Command>(*raft::Command::parse("set x 3"))};
@@ -207,7 +207,7 @@ TEST_F(LogsTest, whatOtherEntriesHaveReplacedIsNotReadAsTheEndOfTheLog) {
     EXPECT_LT(allTexts(table()).find("|lost, never answered|"), allTexts(table()).find("|1 x=3|"));
 }
 
-TEST_F(LogsTest, theChosenLeadersViewIsShownIfThereAreTwo) {
+TEST_F(LogsTest, TheChosenLeadersViewIsShownIfThereAreTwo) {
     begin(configuration(5));
     elect(3);
     act(raft::action::Partition{{{3, 4}, {1, 2, 5}}});
@@ -220,7 +220,7 @@ TEST_F(LogsTest, theChosenLeadersViewIsShownIfThereAreTwo) {
     EXPECT_EQ(progressNote(frame, words), "▲ next and ] match of S3");
 }
 
-TEST_F(LogsTest, committedAppliedAndOpenEntriesDiffer) {
+TEST_F(LogsTest, CommittedAppliedAndOpenEntriesDiffer) {
     elect(1);
     submit("set x 1");
     settle();
@@ -235,7 +235,7 @@ TEST_F(LogsTest, committedAppliedAndOpenEntriesDiffer) {
     EXPECT_GT(open[0].stroke.dash[0], 0);
 }
 
-TEST_F(LogsTest, theLeadersViewStandsOnTheFollowersRows) {
+TEST_F(LogsTest, TheLeadersViewAppearsOnTheFollowersRows) {
     elect(1);
     submit("set x 1");
     settle();
@@ -248,7 +248,7 @@ TEST_F(LogsTest, theLeadersViewStandsOnTheFollowersRows) {
     EXPECT_GT(bounds(*hit).center().x, geometryAt({}).indexToX(2));
 }
 
-TEST_F(LogsTest, withoutALeaderThereIsNoView) {
+TEST_F(LogsTest, WithoutALeaderThereIsNoView) {
     elect(1);
     submit("set x 1");
     settle();
@@ -261,12 +261,12 @@ TEST_F(LogsTest, withoutALeaderThereIsNoView) {
     EXPECT_NE(allTexts(table()).find("|stopped|"), std::string::npos);
 }
 
-TEST_F(LogsTest, anEmptyTableSaysWhatToDo) {
+TEST_F(LogsTest, AnEmptyTableSaysWhatToDo) {
     EXPECT_NE(allTexts(table()).find("No entries yet"), std::string::npos);
     EXPECT_NE(allTexts(table()).find("|S3|"), std::string::npos);
 }
 
-TEST_F(LogsTest, picturesKeepTheRulesAtEverySizeAndScroll) {
+TEST_F(LogsTest, PicturesKeepTheRulesAtEverySizeAndScroll) {
     elect(1);
     for (int i = 0; i < 30; ++i)
         submit("set key" + std::to_string(i) + " value");
@@ -293,7 +293,7 @@ TEST_F(LogsTest, picturesKeepTheRulesAtEverySizeAndScroll) {
     }
 }
 
-TEST_F(LogsTest, equalFramesGiveEqualPictures) {
+TEST_F(LogsTest, EqualFramesGiveEqualPictures) {
     elect(1);
     submit("set x 1");
     EXPECT_EQ(table(), table());

@@ -115,7 +115,7 @@ TEST_P(MajorityRings, HaveTheirPlaceBesideThreeToNineServers) {
     }
 }
 
-TEST_P(MajorityRings, AreReadInEveryTheme) {
+TEST_P(MajorityRings, AreLegibleInEveryTheme) {
     for (const ThemeKind kind :
          {ThemeKind::light, ThemeKind::dark, ThemeKind::highContrastLight, ThemeKind::highContrastDark}) {
         for (std::size_t servers = 3; servers <= 9; ++servers) {
@@ -136,7 +136,7 @@ TEST_P(MajorityRings, AreReadInEveryTheme) {
 INSTANTIATE_TEST_SUITE_P(Stages, MajorityRings, testing::ValuesIn(kStages),
                          [](const testing::TestParamInfo<Stagecraft>& row) { return row.param.name; });
 
-TEST_F(JointStage, ShowsWhoCountsInTheOldAndInTheNewAndWhoHoldsTheEntryAtHand) {
+TEST_F(JointStage, ShowsOldAndNewVotersAndWhichHoldTheCurrentEntry) {
     beginWithLearners();
     EXPECT_FALSE(factsOf(frame).joint) << "no joint configuration yet";
     act(raft::action::Block{{raft::MessageKind::appendEntriesReply, 3, 0}});
@@ -214,7 +214,7 @@ TEST_F(JointStage, LearnersCountInNoRing) {
     EXPECT_EQ(facts.find(5)->membership, Membership::learner);
 }
 
-TEST_F(JointStage, StandsAsideOfTheMessagesWhereThereIsRoom) {
+TEST_F(JointStage, StaysClearOfTheMessagesWhereThereIsRoom) {
     for (const std::size_t servers : {3U, 5U, 7U}) {
         const StageFacts facts = jointFacts(servers);
         const StageLayout places = stageLayout(facts, {}, {968, 480});
@@ -248,7 +248,7 @@ TEST_F(JointStage, ACandidateGathersBothMajoritiesOfVotes) {
     EXPECT_EQ(majorityLines(facts, words), (std::vector<std::string>{"votes for S4", "old: 1 of 3", "new: 1 of 3"}));
 }
 
-TEST_F(JointStage, APreCandidateGathersYesesAndNoVotes) {
+TEST_F(JointStage, APreCandidateGathersPreVotesAndNotVotes) {
     // Dissertation, section 9.6
     beginWithLearners();
     act(raft::action::ChangeConfiguration{{3, 4, 5}, {}, true});
@@ -265,7 +265,7 @@ TEST_F(JointStage, APreCandidateGathersYesesAndNoVotes) {
               (std::vector<std::string>{"pre-votes for S4", "old: 0 of 3", "new: 1 of 3"}));
 }
 
-TEST_F(JointStage, TheLeadersCountsUntilThereIsNoneAndThenTheChosenServers) {
+TEST_F(JointStage, TheLeadersCountsAreShownOrElseTheSelectedServers) {
     beginWithLearners();
     act(raft::action::ChangeConfiguration{{3, 4, 5}, {}, true});
     act(raft::action::Block{{raft::MessageKind::appendEntriesReply, 0, 1}});

@@ -53,7 +53,7 @@ protected:
     Membership membershipOf(raft::ServerId id) { return factsOf(frame).find(id)->membership; }
 };
 
-TEST_F(MembershipScene, aLeaderThatLeftTheClusterIsCalledRemovedAndNotALearner) {
+TEST_F(MembershipScene, ALeaderThatLeftTheClusterIsCalledRemovedAndNotALearner) {
     open("joint-consensus");
 
     EXPECT_NE(wordsOn(1).find("|removed|"), std::string::npos) << wordsOn(1);
@@ -62,7 +62,7 @@ TEST_F(MembershipScene, aLeaderThatLeftTheClusterIsCalledRemovedAndNotALearner) 
     EXPECT_EQ(membershipOf(4), Membership::voter);
 }
 
-TEST_F(MembershipScene, aLeaderThatIsNotInItsConfigurationStillLeads) {
+TEST_F(MembershipScene, ALeaderThatIsNotInItsConfigurationStillLeads) {
     openWhere("joint-consensus", [](const raft::Timeline& timeline) {
         return !timeline.present().server(1).configuration.members().contains(1);
     });
@@ -73,7 +73,7 @@ TEST_F(MembershipScene, aLeaderThatIsNotInItsConfigurationStillLeads) {
     EXPECT_EQ(describe(frame, serverId(1), words).find("S1, leader, term 1, removed"), 0U);
 }
 
-TEST_F(MembershipScene, aServerThatHasNotHeardOfItsRemovalIsShownAsRemoved) {
+TEST_F(MembershipScene, AServerThatHasNotHeardOfItsRemovalIsShownAsRemoved) {
     open("removed-server", "S3 is removed and has not heard of it");
     EXPECT_NE(wordsOn(3).find("|removed|"), std::string::npos) << wordsOn(3);
 
@@ -83,7 +83,7 @@ TEST_F(MembershipScene, aServerThatHasNotHeardOfItsRemovalIsShownAsRemoved) {
     EXPECT_NE(describe(frame, serverId(3), words).find("removed"), std::string::npos);
 }
 
-TEST_F(MembershipScene, aNewServerIsALearnerBeforeItHasHeardAnything) {
+TEST_F(MembershipScene, ANewServerIsALearnerBeforeItHasHeardAnything) {
     open("joint-consensus", "S4 is new");
     EXPECT_EQ(membershipOf(4), Membership::learner);
 
@@ -93,7 +93,7 @@ TEST_F(MembershipScene, aNewServerIsALearnerBeforeItHasHeardAnything) {
     EXPECT_EQ(membershipOf(3), Membership::learner);
 }
 
-TEST_F(MembershipScene, aServerThatWasNeverAddedIsNotAMember) {
+TEST_F(MembershipScene, AServerThatWasNeverAddedIsNotAMember) {
     raft::ClusterConfiguration start = configuration(3);
     start.options.singleServerChanges = true;
     begin(start);
@@ -109,7 +109,7 @@ TEST_F(MembershipScene, aServerThatWasNeverAddedIsNotAMember) {
     EXPECT_NE(wordsOn(5).find("|not a member|"), std::string::npos) << wordsOn(5);
 }
 
-TEST_F(MembershipScene, aRemovedServerIsDrawnUnlikeALearner) {
+TEST_F(MembershipScene, ARemovedServerIsDrawnUnlikeALearner) {
     open("joint-consensus");
     const StageLayout places = stageLayout(frame, {968, 480});
 

@@ -34,7 +34,7 @@ TEST(OrderWords, SayWhatIsToBeDoneAndToWhom) {
     EXPECT_EQ(order(SetLoad{load}), "Set the load to 40 commands per second, 1 client");
 }
 
-TEST(OrderWords, ASideOfOneIsIsolatedAndLargerOnesAreParted) {
+TEST(OrderWords, ASideOfOneIsIsolatedAndLargerOnesArePartitioned) {
     EXPECT_EQ(order(raft::action::Partition{{{3}}}), "Isolate S3");
     EXPECT_EQ(order(raft::action::Partition{{{1, 2}}}), "Partition S1 S2 | S3 S4 S5");
     EXPECT_EQ(order(raft::action::Partition{{{1, 2}, {3}}}), "Partition S1 S2 | S3 | S4 S5");

@@ -60,7 +60,7 @@ TEST_F(OverTimeTest, EachServerHasALineAndEachMessageAnArrow) {
     EXPECT_EQ(static_cast<std::size_t>(ended), arrived);
 }
 
-TEST_F(OverTimeTest, WhoeverReadsARunNoticesThatAnotherHasTakenItsPlace) {
+TEST_F(OverTimeTest, ReadersNoticeWhenTheirRunIsReplaced) {
     play();
     EventBook book(*timeline);
     SpaceTimeReader reader(*timeline, book);
@@ -146,7 +146,7 @@ TEST_F(OverTimeTest, InCausalOrderIdleStretchesTakeNoRoom) {
     EXPECT_EQ(axis.timeAt(axis.x({0, axis.steps[4]})), axis.times[3]);
 }
 
-TEST_F(OverTimeTest, WhatHappensApartFromTheChosenEventIsDimmed) {
+TEST_F(OverTimeTest, EventsUnrelatedToTheSelectedOneAreDimmed) {
     play();
     const auto commit = timeline->next(0, raft::EventFilter{raft::mark::kCommit});
     ASSERT_TRUE(commit);
@@ -175,7 +175,7 @@ TEST_F(OverTimeTest, AWholeLongRunIsShownWithoutSingleMessages) {
     EXPECT_NE(allTexts(spaceTime(shown, canvas({1200, 600}))).find("Zoom in"), std::string::npos);
 }
 
-TEST_F(OverTimeTest, AnOperationEndsWithItsResultAndTellsWhereItTookEffect) {
+TEST_F(OverTimeTest, AnOperationEndsWithItsResultAndShowsWhereItTookEffect) {
     play();
     ASSERT_TRUE(timeline->act(raft::action::Submit{*raft::Command::parse("set x 7"), 0}));
     const raft::Time submitted = timeline->moment().time;
@@ -222,7 +222,7 @@ TEST_F(OverTimeTest, ACommittedCommandWithoutAnAnswerIsNotCalledUnknown) {
     EXPECT_EQ(outcome(), "committed, without an answer");
 }
 
-TEST_F(OverTimeTest, WhereNoOrderExplainsAllTheLongestThatDoesIsNumbered) {
+TEST_F(OverTimeTest, IfNoOrderExplainsEverythingTheLongestPrefixIsNumbered) {
     timeline.emplace(raft::ClusterConfiguration::ofSize(3, 1));
     timeline->seekTime(1'000'000);
     const raft::ServerId leader = timeline->present().leader();

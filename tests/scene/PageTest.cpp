@@ -50,7 +50,7 @@ protected:
     std::unique_ptr<Page> page;
 };
 
-TEST_F(PageTest, aStoryEndsWhereItsAuthorSaysAndGoesOnIfTheReaderWants) {
+TEST_F(PageTest, AStoryEndsWhereItsAuthorSaysAndTheReaderCanContinue) {
     open({.from = 5, .to = 20});
     EXPECT_EQ(events(), 5U);
     playToTheEnd();
@@ -62,7 +62,7 @@ TEST_F(PageTest, aStoryEndsWhereItsAuthorSaysAndGoesOnIfTheReaderWants) {
     EXPECT_GT(events(), 20U);
 }
 
-TEST_F(PageTest, whoCanOnlyWatchBeginsAgainAndChangesNothing) {
+TEST_F(PageTest, AViewOnlyReaderCanRestartButChangeNothing) {
     open({.to = 20, .watchOnly = true});
     playToTheEnd();
     page->play();
@@ -75,7 +75,7 @@ TEST_F(PageTest, whoCanOnlyWatchBeginsAgainAndChangesNothing) {
     EXPECT_EQ(page->timeline().tree().branches().size(), 1U);
 }
 
-TEST_F(PageTest, actingInThePastBeginsAFutureOfTheReadersOwn) {
+TEST_F(PageTest, ActingInThePastBeginsAFutureOfTheReadersOwn) {
     open();
     page->seek(20);
     const std::size_t known = page->timeline().history().known();
@@ -92,7 +92,7 @@ TEST_F(PageTest, actingInThePastBeginsAFutureOfTheReadersOwn) {
     EXPECT_EQ(page->timeline().history().known(), known);
 }
 
-TEST_F(PageTest, actingAtTheEndLeavesTheStoryAsItWas) {
+TEST_F(PageTest, ActingAtTheEndLeavesTheMainBranchAsItWas) {
     open();
     page->toEnd();
     const raft::EventIndex end = events();
@@ -103,7 +103,7 @@ TEST_F(PageTest, actingAtTheEndLeavesTheStoryAsItWas) {
     EXPECT_EQ(page->timeline().moment(), (raft::Moment{raft::kMainBranch, end, page->timeline().moment().time}));
 }
 
-TEST_F(PageTest, undoLeadsBackToTheAuthorsRun) {
+TEST_F(PageTest, UndoLeadsBackToTheAuthorsRun) {
     open();
     page->seek(20);
     const raft::EventIndex known = page->timeline().history().known();
@@ -117,7 +117,7 @@ TEST_F(PageTest, undoLeadsBackToTheAuthorsRun) {
     EXPECT_EQ(events(), 20U);
 }
 
-TEST_F(PageTest, theOutcomeOfAnActionIsSaid) {
+TEST_F(PageTest, TheOutcomeOfAnActionIsShown) {
     open();
     page->seek(20);
     EXPECT_EQ(page->act(raft::action::Submit{raft::Command::parse("set y 5").value(), 2}), "");
@@ -125,7 +125,7 @@ TEST_F(PageTest, theOutcomeOfAnActionIsSaid) {
     EXPECT_NE(page->news().find("main"), std::string::npos) << page->news();
 }
 
-TEST_F(PageTest, whyNothingMoreHappensIsSaid) {
+TEST_F(PageTest, ExplainsWhyNothingMoreHappens) {
     open();
     page->seek(20);
     page->act(raft::action::Stop{1});
@@ -138,7 +138,7 @@ TEST_F(PageTest, whyNothingMoreHappensIsSaid) {
     EXPECT_EQ(page->news(), "Nothing more happens until you act.") << "S1 leads still";
 }
 
-TEST_F(PageTest, aPressOnARowChoosesItsBranch) {
+TEST_F(PageTest, APressOnARowChoosesItsBranch) {
     open();
     page->setLook({{914, 621}, makeTheme(ThemeKind::light), {}, {}});
     page->seek(20);
@@ -158,7 +158,7 @@ TEST_F(PageTest, aPressOnARowChoosesItsBranch) {
     EXPECT_EQ(page->timeline().moment().time, time) << "at the same time";
 }
 
-TEST_F(PageTest, onlyWhatIsPossibleIsOffered) {
+TEST_F(PageTest, OnlyPossibleActionsAreOffered) {
     open();
     page->seek(20);
     const auto labels = [this](const Id& id) {
@@ -210,7 +210,7 @@ protected:
     Requests requests{measure};
 };
 
-TEST_F(ChallengeOnPage, anOldValueIsReadByTheMenus) {
+TEST_F(ChallengeOnPage, AnOldValueIsReadByTheMenus) {
     open("23-an-old-answer.md");
     choose(1, "Isolate S1");
     choose(2, "Trigger the election timeout of S2");
@@ -220,7 +220,7 @@ TEST_F(ChallengeOnPage, anOldValueIsReadByTheMenus) {
     EXPECT_NE(card().find("Goal reached."), std::string::npos) << card();
 }
 
-TEST_F(PageTest, whatTheRunOfAShippedLessonSaysIsTranslated) {
+TEST_F(PageTest, TheTextsOfAShippedLessonsRunAreTranslated) {
     const std::string folder = std::string(tests::resourcesFolder()) + "/";
     raft::Lesson lesson = raft::readLessons(*raft::loadFile(folder + "lessons/13-reading-without-lying.md"))->front();
     lesson.parts.resize(1);
@@ -237,7 +237,7 @@ TEST_F(PageTest, whatTheRunOfAShippedLessonSaysIsTranslated) {
     EXPECT_EQ(captionWith({{caption, "In another language"}}), "In another language");
 }
 
-TEST_F(ChallengeOnPage, theOldServersAreReplacedByTheMenus) {
+TEST_F(ChallengeOnPage, TheOldServersAreReplacedByTheMenus) {
     open("26-two-majorities.md");
     choose(2, "Isolate S2");
     choose(3, "Isolate S3");
@@ -247,7 +247,7 @@ TEST_F(ChallengeOnPage, theOldServersAreReplacedByTheMenus) {
     EXPECT_NE(card().find("Goal reached."), std::string::npos) << card();
 }
 
-TEST_F(PageTest, isolatingASecondServerKeepsTheFirstOneIsolated) {
+TEST_F(PageTest, IsolatingASecondServerKeepsTheFirstOneIsolated) {
     open();
     page->seek(20);
     for (const raft::ServerId id : {1U, 2U}) {
@@ -264,7 +264,7 @@ TEST_F(PageTest, isolatingASecondServerKeepsTheFirstOneIsolated) {
     EXPECT_FALSE(page->timeline().present().network().hasCuts());
 }
 
-TEST_F(PageTest, questionsAreOfferedFirstAndAnswered) {
+TEST_F(PageTest, QuestionsAreOfferedFirstAndAnswered) {
     open();
     page->seek(20);
     const raft::ServerId follower = page->timeline().present().leader() == 1 ? 2 : 1;
@@ -280,7 +280,7 @@ TEST_F(PageTest, questionsAreOfferedFirstAndAnswered) {
     EXPECT_FALSE(page->news().empty());
 }
 
-TEST_F(PageTest, whatIsSeldomWantedIsOfferedLast) {
+TEST_F(PageTest, RarelyUsedActionsAreOfferedLast) {
     open({.offersAll = true});
     page->seek(20);
     for (const Id& id : {serverId(1), Id()}) {
@@ -290,7 +290,7 @@ TEST_F(PageTest, whatIsSeldomWantedIsOfferedLast) {
     }
 }
 
-TEST_F(PageTest, buttonsCaptionsAndTheStripLeadThroughTime) {
+TEST_F(PageTest, ButtonsCaptionsAndTheStripLeadThroughTime) {
     open();
     page->setLook({{914, 621}, makeTheme(ThemeKind::light), {}, {}});
     press(Part::controls, controlId(Control::forward));
@@ -308,7 +308,7 @@ TEST_F(PageTest, buttonsCaptionsAndTheStripLeadThroughTime) {
     EXPECT_EQ(press(Part::stage, serverId(2)), serverId(2));
 }
 
-TEST_F(PageTest, aPageOpensWithItsPreviewAndPlaysFromTheBeginning) {
+TEST_F(PageTest, APageOpensWithItsPreviewAndPlaysFromTheBeginning) {
     open({.preview = 20});
     page->setLook({{914, 621}, makeTheme(ThemeKind::light), {}, {}});
     const auto says = [this](const std::string& text) {
@@ -336,7 +336,7 @@ TEST_F(PageTest, aPageOpensWithItsPreviewAndPlaysFromTheBeginning) {
     EXPECT_FALSE(hasEntries());
 }
 
-TEST_F(PageTest, onAPhoneAButtonShowsTheLogs) {
+TEST_F(PageTest, OnAPhoneAButtonShowsTheLogs) {
     page = std::make_unique<Page>(
         *raft::readScenario(
             R"({"format": "raftarium", "version": "1.0", "cluster": {"servers": 5, "seed": 7, "load": 9},
@@ -358,7 +358,7 @@ TEST_F(PageTest, onAPhoneAButtonShowsTheLogs) {
     }
 }
 
-TEST_F(PageTest, aServerWithoutRoomForItsNameShowsItWhenTouched) {
+TEST_F(PageTest, AServerWithoutRoomForItsNameShowsItWhenTouched) {
     page = std::make_unique<Page>(
         *raft::readScenario(R"({"format": "raftarium", "version": "1.0", "cluster": {"servers": 25, "seed": 3}})"),
         PageSettings(), measure, words);
@@ -379,7 +379,7 @@ TEST_F(PageTest, aServerWithoutRoomForItsNameShowsItWhenTouched) {
     }
 }
 
-TEST_F(PageTest, dotsSayThatALogBeginsEarlier) {
+TEST_F(PageTest, DotsSayThatALogBeginsEarlier) {
     page = std::make_unique<Page>(
         *raft::readScenario(
             R"({"format": "raftarium", "version": "1.0", "cluster": {"servers": 3, "seed": 3, "load": 20}, "actions": [
@@ -396,7 +396,7 @@ TEST_F(PageTest, dotsSayThatALogBeginsEarlier) {
     }));
 }
 
-TEST_F(PageTest, everythingOnTheStageHasAName) {
+TEST_F(PageTest, EverythingOnTheStageHasAName) {
     open();
     page->seek(20);
     std::string names;
@@ -408,7 +408,7 @@ TEST_F(PageTest, everythingOnTheStageHasAName) {
         EXPECT_NE(names.find(expected), std::string::npos) << expected << " in " << names;
 }
 
-TEST_F(PageTest, requestsAreAnsweredAndBadOnesSayWhy) {
+TEST_F(PageTest, RequestsAreAnsweredAndBadOnesSayWhy) {
     Requests requests(measure);
     const auto ask = [&requests](const nlohmann::json& request) {
         return nlohmann::json::parse(requests.answer(request.dump()));
@@ -449,7 +449,7 @@ std::string problemsOfStep(Page& page) {
     return problems;
 }
 
-TEST_F(PageTest, onPhonesAndInFramesLessonsShowAllServersAndTheEntriesInQuestion) {
+TEST_F(PageTest, OnPhonesAndInFramesLessonsShowAllServersAndKeyEntries) {
     const std::string folder = std::string(tests::resourcesFolder()) + "/";
     std::set<std::string> withoutStage;
     for (const auto& file : std::filesystem::directory_iterator(folder + "lessons")) {
@@ -482,7 +482,7 @@ TEST_F(PageTest, onPhonesAndInFramesLessonsShowAllServersAndTheEntriesInQuestion
     EXPECT_EQ(withoutStage, (std::set<std::string>{"Changing the cluster", "Repairing Figure 7"}));
 }
 
-TEST_F(PageTest, theCommandThatALessonAsksForIsSentByItsMenuEntry) {
+TEST_F(PageTest, TheCommandThatALessonAsksForIsSentByItsMenuEntry) {
     const std::string folder = std::string(tests::resourcesFolder()) + "/";
     raft::Lesson lesson = raft::readLessons(*raft::loadFile(folder + "lessons/04-from-one-log-to-five.md"))->front();
     for (raft::LessonPart& part : lesson.parts)
@@ -502,7 +502,7 @@ TEST_F(PageTest, theCommandThatALessonAsksForIsSentByItsMenuEntry) {
     EXPECT_EQ(ask({{"do", "lesson"}})["card"]["next"], "Next") << "the step is done";
 }
 
-TEST_F(PageTest, theSpeedOfALessonLastsUntilItsEndAndNotLonger) {
+TEST_F(PageTest, TheSpeedOfALessonLastsUntilItsEndAndNotLonger) {
     const std::string folder = std::string(tests::resourcesFolder()) + "/";
     raft::Lesson lesson = raft::readLessons(*raft::loadFile(folder + "lessons/10-changing-the-cluster.md"))->front();
     for (raft::LessonPart& part : lesson.parts)
@@ -529,7 +529,7 @@ TEST_F(PageTest, theSpeedOfALessonLastsUntilItsEndAndNotLonger) {
     EXPECT_EQ(requests.page()->speed(), kOpeningSpeed);
 }
 
-TEST_F(PageTest, lessonsGiveHintsAndSayWhyAGoalDoesNotCount) {
+TEST_F(PageTest, LessonsGiveHintsAndSayWhyAGoalDoesNotCount) {
     const std::string folder = std::string(tests::resourcesFolder()) + "/";
     auto lessons = raft::readLessons(*raft::loadFile(folder + "lessons/18-a-vote-for-everybody.md"));
     ASSERT_TRUE(lessons);
@@ -554,7 +554,7 @@ TEST_F(PageTest, lessonsGiveHintsAndSayWhyAGoalDoesNotCount) {
     EXPECT_NE(ask({{"do", "lesson"}})["card"]["lines"].dump().find("Not yet"), std::string::npos);
 }
 
-TEST_F(PageTest, settingsComeBackAsTheyWere) {
+TEST_F(PageTest, SettingsComeBackAsTheyWere) {
     const PageSettings settings{"main", 3, 9, 0.25, true, {Part::stage, Part::strip}, false};
     Requests requests(measure);
     nlohmann::json request{{"do", "open"}, {"run", run()}};
@@ -564,7 +564,7 @@ TEST_F(PageTest, settingsComeBackAsTheyWere) {
     EXPECT_EQ(requests.page()->settings(), settings);
 }
 
-TEST_F(PageTest, theDrawListCountsTextAsBrowsersDo) {
+TEST_F(PageTest, TheDrawListCountsTextAsBrowsersDo) {
     Sheet sheet{{100, 50}, {}, {}};
     Picture picture;
     picture.size = {100, 50};

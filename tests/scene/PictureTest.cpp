@@ -18,7 +18,7 @@ static Picture pictureWithEverythingAtTheMiddle() {
     return picture;
 }
 
-TEST(HitTest, findsMessagesOverServersOverLinks) {
+TEST(HitTest, FindsMessagesOverServersOverLinks) {
     const Picture picture = pictureWithEverythingAtTheMiddle();
 
     EXPECT_EQ(picture.hitTest(40, 50), messageId(7));
@@ -27,14 +27,14 @@ TEST(HitTest, findsMessagesOverServersOverLinks) {
     EXPECT_EQ(picture.hitTest(5, 95), std::nullopt);
 }
 
-TEST(HitTest, prefersTheNearerOfTwoThatLieOverEachOther) {
+TEST(HitTest, PrefersTheNearerOfTwoOverlappingThings) {
     const Picture picture = pictureWithEverythingAtTheMiddle();
 
     EXPECT_EQ(picture.hitTest(48, 50), messageId(7));
     EXPECT_EQ(picture.hitTest(52, 50), messageId(8));
 }
 
-TEST(HitTest, knowsTheShapeOfAThing) {
+TEST(HitTest, KnowsTheShapeOfAThing) {
     const Picture picture = pictureWithEverythingAtTheMiddle();
 
     ASSERT_NE(picture.hitShape(serverId(1)), nullptr);
@@ -43,7 +43,7 @@ TEST(HitTest, knowsTheShapeOfAThing) {
     EXPECT_EQ(picture.hitShape(serverId(2)), nullptr);
 }
 
-TEST(Bounds, holdTheOutline) {
+TEST(Bounds, HoldTheOutline) {
     const Primitive disc{Disc{{50, 50}, 10}, {}, {rgb(0), 4, {0, 0}}, {}};
     EXPECT_EQ(bounds(disc), (Rect{38, 38, 24, 24}));
 
@@ -51,7 +51,7 @@ TEST(Bounds, holdTheOutline) {
     EXPECT_EQ(bounds(plain), (Rect{40, 40, 20, 20}));
 }
 
-TEST(Bounds, ofATurnedBoxHoldItsCorners) {
+TEST(Bounds, OfATurnedBoxHoldItsCorners) {
     const Primitive box{Box{{-20, -10, 40, 20}, 4, std::numbers::pi / 2}, rgb(0), {}, {}};
     const Rect upright = bounds(box);
 
@@ -60,7 +60,7 @@ TEST(Bounds, ofATurnedBoxHoldItsCorners) {
     EXPECT_NEAR(upright.center().x, 0, 1e-9);
 }
 
-TEST(Bounds, ofLinesAndTexts) {
+TEST(Bounds, OfLinesAndTexts) {
     const Primitive line{Polyline{{{3, 4}, {-1, 9}, {5, 5}}, false}, {}, {}, {}};
     EXPECT_EQ(bounds(line), (Rect{-1, 4, 6, 5}));
 
@@ -71,7 +71,7 @@ TEST(Bounds, ofLinesAndTexts) {
     EXPECT_GT(bounds(text).bottom(), 104);
 }
 
-TEST(LayerKey, tellsApartWhateverLooksDifferent) {
+TEST(LayerKey, DistinguishesWhateverLooksDifferent) {
     const Primitive disc{Disc{{50, 50}, 10}, rgb(0x112233), {rgb(0), 4, {3, 2}}, serverId(1)};
     const Primitive text{Text{{10, 100}, "S1", {20, Weight::bold}, 27}, rgb(0), {}, serverId(1)};
     const std::uint64_t key = layerKey({disc, text});

@@ -32,7 +32,7 @@ Watched watch(Playback& playback, const raft::Timeline& timeline, raft::Time fro
 
 } // namespace
 
-TEST(PlaybackTest, rushesThroughHeartbeatsAndNotThroughWhatHappens) {
+TEST(PlaybackTest, RushesThroughHeartbeatsAndNotThroughWhatHappens) {
     // A leader has nothing to do for five seconds. Then a client sends a command.
     raft::Timeline timeline(raft::ClusterConfiguration::ofSize(3, 1));
     timeline.seekTime(5'000'000);
@@ -51,7 +51,7 @@ TEST(PlaybackTest, rushesThroughHeartbeatsAndNotThroughWhatHappens) {
     EXPECT_GT(time.late, 0.5) << "two messages, at a fiftieth of the real speed, take longer than half a second";
 }
 
-TEST(PlaybackTest, showsWhatIsOverAtOnceSlowly) {
+TEST(PlaybackTest, ShowsInstantaneousEventsSlowly) {
     raft::Timeline timeline(raft::ClusterConfiguration::ofSize(3, 1));
     const raft::EventIndex candidate = *timeline.next(0, raft::EventFilter{raft::mark::kElection}) + 1;
     timeline.seek(candidate + 1);

@@ -25,14 +25,14 @@ protected:
     double height = 44;
 };
 
-TEST_F(SentenceTest, aSentenceIsNeverCut) {
+TEST_F(SentenceTest, ASentenceIsNeverCut) {
     EXPECT_EQ(texts(1000), "|" + told.rule + "|" + told.sentence + "|") << "all";
     EXPECT_EQ(texts(780), "|" + told.sentence + "|") << "the rule gives way";
     EXPECT_NE(texts(600).find("|" + told.brief + "|"), std::string::npos) << "the long form gives way";
     EXPECT_EQ(texts(150), "|S1 commits up to|index 3|");
 }
 
-TEST_F(SentenceTest, aCaptionHasUpToTwoLinesOfWholeWords) {
+TEST_F(SentenceTest, ACaptionHasUpToTwoLinesOfWholeWords) {
     told.caption = "The old leader is back. x=3 never reached a majority: it is lost.";
     style = {44, 30, 27, FootForm::centred};
     height = 200;
@@ -43,14 +43,14 @@ TEST_F(SentenceTest, aCaptionHasUpToTwoLinesOfWholeWords) {
     EXPECT_EQ(joined(whatOverlaps(picture(1000))), "");
 }
 
-TEST_F(SentenceTest, anAnswerStandsBesideTheSentenceOrInItsPlace) {
+TEST_F(SentenceTest, AnAnswerAppearsBesideTheSentenceOrInItsPlace) {
     told.news = "There is no later bookmark.";
     EXPECT_NE(texts(1000).find("S1 commits"), std::string::npos);
     EXPECT_NE(texts(1000).find(told.news), std::string::npos);
     EXPECT_EQ(texts(260), "|" + told.news + "|");
 }
 
-TEST_F(SentenceTest, theLegendIsReadAtEverySizeAndInEveryTheme) {
+TEST_F(SentenceTest, TheLegendIsLegibleAtEverySizeAndInEveryTheme) {
     const std::vector<KeyHint> keys{{"Space", "play, pause"}, {"→", "next event"}, {"P", "partition"}};
     for (const ThemeKind kind :
          {ThemeKind::light, ThemeKind::dark, ThemeKind::highContrastLight, ThemeKind::highContrastDark}) {
@@ -71,7 +71,7 @@ TEST_F(SentenceTest, theLegendIsReadAtEverySizeAndInEveryTheme) {
     EXPECT_EQ(legend(keys, 1, canvas({1440, 900})).size, (Size{1440, 900})) << "no scrolling in a usual window";
 }
 
-TEST_F(SentenceTest, twoFuturesDifferByWhatTheirServersShow) {
+TEST_F(SentenceTest, TwoFuturesDifferByWhatTheirServersShow) {
     elect(1);
     const raft::Cluster before = frame.cluster;
     EXPECT_TRUE(differencesOf(before, frame.cluster, words).empty());

@@ -70,7 +70,7 @@ protected:
     SheetLook look;
 };
 
-TEST_F(SheetTest, everyPartIsLegibleWhateverTheProportions) {
+TEST_F(SheetTest, EveryPartIsLegibleWhateverTheProportions) {
     look.parts = {Part::title, Part::stage, Part::sentence, Part::captions, Part::logs, Part::strip, Part::controls};
     for (const char* name : {"log-replication", "minority-leader"}) {
         open(name);
@@ -88,7 +88,7 @@ TEST_F(SheetTest, everyPartIsLegibleWhateverTheProportions) {
     }
 }
 
-TEST_F(SheetTest, theStageWins) {
+TEST_F(SheetTest, TheStageWins) {
     const Parts page{Part::title, Part::stage, Part::sentence, Part::captions, Part::logs, Part::strip, Part::controls};
     const Parts video{Part::stage, Part::sentence, Part::logs, Part::strip, Part::spaceTime};
     open("minority-leader");
@@ -113,7 +113,7 @@ TEST_F(SheetTest, theStageWins) {
     }
 }
 
-TEST_F(SheetTest, allLogsOfFigure7FitAPhone) {
+TEST_F(SheetTest, AllLogsOfFigure7FitAPhone) {
     open("figure-7");
     look.parts = {Part::logs, Part::sentence, Part::strip, Part::controls};
     const Sheet phone = sheet({390, 422});
@@ -123,7 +123,7 @@ TEST_F(SheetTest, allLogsOfFigure7FitAPhone) {
     EXPECT_NE(sheet({390, 700}).find(Part::sentence), nullptr);
 }
 
-TEST_F(SheetTest, aLongTitleBecomesSmallerBeforeItIsCutShort) {
+TEST_F(SheetTest, ALongTitleBecomesSmallerBeforeItIsCutShort) {
     look.parts = {Part::title, Part::stage};
     open("minority-leader");
     const std::string title = "A leader without a majority commits nothing";
@@ -138,7 +138,7 @@ TEST_F(SheetTest, aLongTitleBecomesSmallerBeforeItIsCutShort) {
     EXPECT_GE(shown(200).font.size, 14);
 }
 
-TEST_F(SheetTest, aPartThatIsAloneFillsTheSheet) {
+TEST_F(SheetTest, APartThatIsAloneFillsTheSheet) {
     open("log-replication");
     for (const Part part : {Part::stage, Part::logs, Part::spaceTime}) {
         look.parts = {part};
@@ -149,7 +149,7 @@ TEST_F(SheetTest, aPartThatIsAloneFillsTheSheet) {
     }
 }
 
-TEST_F(SheetTest, aThingIsFoundWhereItIsDrawn) {
+TEST_F(SheetTest, AThingIsFoundWhereItIsDrawn) {
     open("log-replication");
     look.parts = {Part::stage, Part::strip, Part::controls};
     const Sheet shown = sheet({900, 600});
@@ -164,7 +164,7 @@ TEST_F(SheetTest, aThingIsFoundWhereItIsDrawn) {
     EXPECT_FALSE(shown.hitTest({-5, 10}).has_value());
 }
 
-TEST_F(SheetTest, aVideoLastsAsLongAsItsSpeedSays) {
+TEST_F(SheetTest, AVideoLastsAsLongAsItsSpeedSays) {
     open("log-replication");
     const raft::EventIndex last = timeline->history().known();
     const double seconds = static_cast<double>(timeline->history().knownTime()) / 1e6;
@@ -178,7 +178,7 @@ TEST_F(SheetTest, aVideoLastsAsLongAsItsSpeedSays) {
     EXPECT_EQ(framesOf(*timeline, plan), frames) << "the same video every time";
 }
 
-TEST_F(SheetTest, eachEventCanTakeTheSameTime) {
+TEST_F(SheetTest, EachEventCanTakeTheSameTime) {
     open("log-replication");
     const std::vector<VideoFrame> frames = framesOf(*timeline, {10, 30, 10, 0.02, true, 0.5, 0, {}});
     EXPECT_EQ(frames.size(), 1 + 20 * 5 + 1U);
@@ -188,7 +188,7 @@ TEST_F(SheetTest, eachEventCanTakeTheSameTime) {
             << event;
 }
 
-TEST_F(SheetTest, aVideoStandsStillWhereACaptionBegins) {
+TEST_F(SheetTest, AVideoPausesWhereACaptionBegins) {
     open("log-replication");
     VideoPlan plan{0, timeline->history().known(), 20, 0.05, true, 0, 0, {}};
     const std::size_t without = framesOf(*timeline, plan).size();
@@ -202,7 +202,7 @@ TEST_F(SheetTest, aVideoStandsStillWhereACaptionBegins) {
                   30);
 }
 
-TEST_F(SheetTest, aVideoHasTheLengthThatIsWishedFor) {
+TEST_F(SheetTest, AVideoHasTheRequestedLength) {
     open("log-replication");
     VideoPlan plan;
     plan.to = timeline->history().known();
@@ -221,7 +221,7 @@ TEST_F(SheetTest, aVideoHasTheLengthThatIsWishedFor) {
     }
 }
 
-TEST_F(SheetTest, partsKeepTheirSizeWhileLogsGrow) {
+TEST_F(SheetTest, PartsKeepTheirSizeWhileLogsGrow) {
     raft::ClusterConfiguration configuration = raft::ClusterConfiguration::ofSize(5, 7);
     configuration.load = 20;
     timeline.emplace(configuration);
@@ -257,7 +257,7 @@ static bool hasEmptyRow(const Picture& picture) {
     return hasName && !hasEntry;
 }
 
-TEST_F(SheetTest, whatIsCommittedIsToldHoweverLongItsCommandsAre) {
+TEST_F(SheetTest, CommittedEntriesAreShownHoweverLongTheirCommandsAre) {
     std::string actions;
     for (int i = 1; i <= 14; ++i)
         actions +=
@@ -285,7 +285,7 @@ TEST_F(SheetTest, whatIsCommittedIsToldHoweverLongItsCommandsAre) {
     }
 }
 
-TEST_F(SheetTest, aLeaderThatAppendsInVainHidesNothingThatIsCommitted) {
+TEST_F(SheetTest, ALeaderThatAppendsInVainHidesNothingThatIsCommitted) {
     std::string appends;
     for (int i = 0; i < 40; ++i)
         appends += R"(, {"do": "submit", "server": 1, "command": "set x 2"})";
@@ -311,7 +311,7 @@ TEST_F(SheetTest, aLeaderThatAppendsInVainHidesNothingThatIsCommitted) {
     EXPECT_FALSE(hasEmptyRow(shown.find(Part::logs)->picture));
 }
 
-TEST_F(SheetTest, onPaperTermsAreToldApartWithoutColours) {
+TEST_F(SheetTest, OnPaperTermsAreDistinguishableWithoutColours) {
     look.theme = makeTheme(ThemeKind::paper);
     for (const Color text : {look.theme.ink, look.theme.soft, look.theme.danger, look.theme.accent})
         EXPECT_GE(contrast(text, look.theme.stage), 4.5);
@@ -364,7 +364,7 @@ TEST_F(SheetTest, onPaperTermsAreToldApartWithoutColours) {
     }
 }
 
-TEST_F(SheetTest, svgHasRealTextAndTheNamesOfThings) {
+TEST_F(SheetTest, SvgHasRealTextAndTheNamesOfThings) {
     open("log-replication");
     look.parts = {Part::stage};
     const Sheet shown = sheet({640, 400});
@@ -376,7 +376,7 @@ TEST_F(SheetTest, svgHasRealTextAndTheNamesOfThings) {
     EXPECT_EQ(text.find("nan"), std::string::npos);
 }
 
-TEST_F(SheetTest, anSvgCanBeEdited) {
+TEST_F(SheetTest, AnSvgCanBeEdited) {
     open("log-replication");
     timeline->seek(12);
     look.parts = {Part::stage};

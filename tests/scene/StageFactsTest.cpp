@@ -14,7 +14,7 @@ namespace scene {
 
 using StageFactsTest = SceneTest;
 
-TEST_F(StageFactsTest, freshServersFollowWithoutTermAndLog) {
+TEST_F(StageFactsTest, FreshServersFollowWithoutTermAndLog) {
     const StageFacts facts = factsOf(frame);
 
     ASSERT_EQ(facts.servers.size(), 3U);
@@ -28,7 +28,7 @@ TEST_F(StageFactsTest, freshServersFollowWithoutTermAndLog) {
     EXPECT_EQ(facts.find(4), nullptr);
 }
 
-TEST_F(StageFactsTest, aCandidateHasAnAnswerForEveryVoter) {
+TEST_F(StageFactsTest, ACandidateHasAnAnswerForEveryVoter) {
     act(raft::action::Stop{3});
     act(raft::action::Timeout{1});
 
@@ -39,7 +39,7 @@ TEST_F(StageFactsTest, aCandidateHasAnAnswerForEveryVoter) {
     EXPECT_EQ(candidate.votes, expected);
 }
 
-TEST_F(StageFactsTest, aPreCandidateHasAnAnswerForEveryVoterAndItsOwnGlyphs) {
+TEST_F(StageFactsTest, APreCandidateHasAnAnswerForEveryVoterAndItsOwnGlyphs) {
     // Dissertation, section 9.6
     raft::ClusterConfiguration asking = configuration(3);
     asking.options.preVote = true;
@@ -61,7 +61,7 @@ TEST_F(StageFactsTest, aPreCandidateHasAnAnswerForEveryVoterAndItsOwnGlyphs) {
     EXPECT_EQ(factsOf(frame).messages.back().shape, MessageShape::granted);
 }
 
-TEST_F(StageFactsTest, aCompactedLogShowsWhatIsLeftAndItsSnapshotTravelsAsAStack) {
+TEST_F(StageFactsTest, ACompactedLogShowsWhatIsLeftAndItsSnapshotTravelsAsAStack) {
     // §7
     raft::ClusterConfiguration compacting = configuration(2);
     compacting.options.snapshots = {true, 0, 100};
@@ -91,7 +91,7 @@ TEST_F(StageFactsTest, aCompactedLogShowsWhatIsLeftAndItsSnapshotTravelsAsAStack
     EXPECT_EQ(factsOf(frame).messages[0].to, 2U);
 }
 
-TEST_F(StageFactsTest, messagesStandWhereTheyAreAtTheFramesTime) {
+TEST_F(StageFactsTest, MessagesArePlacedAccordingToTheFramesTime) {
     act(raft::action::Timeout{1});
     frame.time = frame.cluster.now() + 2'500;
 
@@ -104,7 +104,7 @@ TEST_F(StageFactsTest, messagesStandWhereTheyAreAtTheFramesTime) {
     EXPECT_DOUBLE_EQ(facts.messages[0].part, 0.25);
 }
 
-TEST_F(StageFactsTest, reducedMotionKeepsMessagesWhereTheLastEventLeftThem) {
+TEST_F(StageFactsTest, ReducedMotionKeepsMessagesWhereTheLastEventLeftThem) {
     act(raft::action::Timeout{1});
     frame.options.reducedMotion = true;
     const StageFacts before = factsOf(frame);
@@ -113,7 +113,7 @@ TEST_F(StageFactsTest, reducedMotionKeepsMessagesWhereTheLastEventLeftThem) {
     EXPECT_EQ(factsOf(frame), before);
 }
 
-TEST_F(StageFactsTest, anEntryIsCommittedInTheClusterBeforeAllServersKnowIt) {
+TEST_F(StageFactsTest, AnEntryIsCommittedInTheClusterBeforeAllServersKnowIt) {
     const auto stateOn = [this](raft::ServerId server) { return factsOf(frame).find(server)->tail.at(0).state; };
     elect(1);
     submit("set x 1");
@@ -131,7 +131,7 @@ TEST_F(StageFactsTest, anEntryIsCommittedInTheClusterBeforeAllServersKnowIt) {
     EXPECT_EQ(factsOf(frame).committed.size(), 1U);
 }
 
-TEST_F(StageFactsTest, aLostEntryKeepsItsCommandAndWhatItsClientKnows) {
+TEST_F(StageFactsTest, ALostEntryKeepsItsCommandAndWhatItsClientKnows) {
     // §5.3
     elect(1);
     act(raft::action::Partition{{{1}, {2, 3}}});
@@ -157,7 +157,7 @@ TEST_F(StageFactsTest, aLostEntryKeepsItsCommandAndWhatItsClientKnows) {
               "S1 has lost its entry 1, term 1, x=3, its client knows that the outcome is unknown");
 }
 
-TEST_F(StageFactsTest, aPartitionHasSidesOfWhichOneMayDecide) {
+TEST_F(StageFactsTest, APartitionHasSidesOfWhichOneMayDecide) {
     begin(configuration(5));
     act(raft::action::Partition{{{3, 4}, {1, 2, 5}}});
     const StageFacts parted = factsOf(frame);
@@ -178,7 +178,7 @@ TEST_F(StageFactsTest, aPartitionHasSidesOfWhichOneMayDecide) {
     EXPECT_TRUE(factsOf(frame).sides.empty()) << "both still reach each other through others";
 }
 
-TEST_F(StageFactsTest, aPausedServerIsNoPartOfARunningMajority) {
+TEST_F(StageFactsTest, APausedServerIsNotPartOfARunningMajority) {
     begin(configuration(5));
     act(raft::action::Partition{{{3, 4}, {1, 2, 5}}});
 
@@ -188,7 +188,7 @@ TEST_F(StageFactsTest, aPausedServerIsNoPartOfARunningMajority) {
     EXPECT_EQ(factsOf(frame).sides[0].running, 2U);
 }
 
-TEST_F(StageFactsTest, lastingConditionsBelongToTheirServer) {
+TEST_F(StageFactsTest, LastingConditionsBelongToTheirServer) {
     act(raft::action::Clock{1, raft::kTrueSpeed / 2, 0});
     act(raft::action::Disk{2, raft::DiskState::full});
     act(raft::action::Disk{3, raft::DiskState::slow});
@@ -208,7 +208,7 @@ TEST_F(StageFactsTest, lastingConditionsBelongToTheirServer) {
     EXPECT_EQ(describe(frame, {Subject::condition, 1, 0, 0}, words), "S1, clock at 0.5 times the speed");
 }
 
-TEST_F(StageFactsTest, onlyTheEndOfALongLogIsRead) {
+TEST_F(StageFactsTest, OnlyTheEndOfALongLogIsRead) {
     elect(1);
     for (int i = 0; i < 12; ++i)
         submit("set x 1");
@@ -219,7 +219,7 @@ TEST_F(StageFactsTest, onlyTheEndOfALongLogIsRead) {
     EXPECT_TRUE(facts.find(1)->hasMore);
 }
 
-TEST_F(StageFactsTest, heartbeatsAndTheirNodsCanBeHidden) {
+TEST_F(StageFactsTest, HeartbeatsAndTheirRepliesCanBeHidden) {
     elect(1);
     act(raft::action::Heartbeat{1});
     EXPECT_EQ(factsOf(frame).messages.size(), 2U);
@@ -234,7 +234,7 @@ TEST_F(StageFactsTest, heartbeatsAndTheirNodsCanBeHidden) {
     EXPECT_EQ(factsOf(frame).messages.size(), 2U);
 }
 
-TEST_F(StageFactsTest, messagesQueueAtAPausedServer) {
+TEST_F(StageFactsTest, MessagesQueueAtAPausedServer) {
     elect(1);
     act(raft::action::Pause{2});
     act(raft::action::Heartbeat{1});
@@ -250,7 +250,7 @@ TEST_F(StageFactsTest, messagesQueueAtAPausedServer) {
     EXPECT_EQ(facts.messages[1].part, 1);
 }
 
-TEST_F(StageFactsTest, onlyRemarkableLinksAreListed) {
+TEST_F(StageFactsTest, OnlyUnusualLinksAreListed) {
     EXPECT_TRUE(factsOf(frame).links.empty());
 
     act(raft::action::Cut{3, 1, true});
@@ -262,7 +262,7 @@ TEST_F(StageFactsTest, onlyRemarkableLinksAreListed) {
     EXPECT_TRUE(facts.links[0].down.cut);
 }
 
-TEST_F(StageFactsTest, blockedAndSlowLinksAreRemarkable) {
+TEST_F(StageFactsTest, BlockedAndSlowLinksAreUnusual) {
     act(raft::action::Block{{raft::MessageKind::appendEntries, 1, 2}});
     raft::action::SetTiming timing;
     timing.latency = raft::TimeRange{80'000, 90'000};
@@ -279,7 +279,7 @@ TEST_F(StageFactsTest, blockedAndSlowLinksAreRemarkable) {
     EXPECT_EQ(facts.links[1].down.latency, 0);
 }
 
-TEST_F(StageFactsTest, lossesFadeWithTheirAge) {
+TEST_F(StageFactsTest, LossesFadeWithTheirAge) {
     act(raft::action::Timeout{1});
     const raft::InFlight lost = frame.cluster.inFlight().front();
     frame.losses = {{lost, lost.sent + 5'000, raft::LossReason::dropped, kLossFades / 2},
@@ -292,7 +292,7 @@ TEST_F(StageFactsTest, lossesFadeWithTheirAge) {
     EXPECT_DOUBLE_EQ(facts.losses[0].message.part, 0.5);
 }
 
-TEST_F(StageFactsTest, anElectionTimerShowsWhatIsLeftOfIt) {
+TEST_F(StageFactsTest, AnElectionTimerShowsWhatIsLeftOfIt) {
     raft::ClusterConfiguration automatic = configuration(3);
     automatic.timing.electionTimers = raft::TimerMode::automatic;
     automatic.timing.electionTimeout = {200'000, 200'000};

@@ -72,7 +72,7 @@ protected:
     Words words_;
 };
 
-TEST_P(StageGeometry, nothingLeavesThePictureOrIsTooSmall) {
+TEST_P(StageGeometry, NothingLeavesThePictureOrIsTooSmall) {
     const double least =
         GetParam().presentation ? std::max(13.0, GetParam().size.height / 40) : 13 * GetParam().textScale;
     for (const StageFacts& facts : samples()) {
@@ -83,7 +83,7 @@ TEST_P(StageGeometry, nothingLeavesThePictureOrIsTooSmall) {
     }
 }
 
-TEST_P(StageGeometry, theNumbersOfAWrongStepCoverNoName) {
+TEST_P(StageGeometry, TheNumbersOfAWrongStepCoverNoName) {
     StageFacts facts = electionFacts(GetParam().servers, 1);
     for (ServerFact& server : facts.servers)
         server.witnesses = {1, 2};
@@ -96,7 +96,7 @@ TEST_P(StageGeometry, theNumbersOfAWrongStepCoverNoName) {
     }
 }
 
-TEST_P(StageGeometry, noRingCrossesTheVotesForACandidate) {
+TEST_P(StageGeometry, NoRingCrossesTheVotesForACandidate) {
     const std::size_t servers = GetParam().servers;
     for (std::size_t candidate = 1; candidate <= std::min<std::size_t>(servers, 7); ++candidate) {
         const StageFacts facts = electionFacts(servers, static_cast<raft::ServerId>(candidate));
@@ -108,7 +108,7 @@ TEST_P(StageGeometry, noRingCrossesTheVotesForACandidate) {
     }
 }
 
-TEST_P(StageGeometry, discsWordsTailsAndAnswersStayApart) {
+TEST_P(StageGeometry, DiscsWordsTailsAndAnswersStayApart) {
     for (const StageFacts& facts : samples()) {
         const Picture picture = draw(facts);
         EXPECT_EQ(joined(whatOverlaps(picture)), "");
@@ -116,12 +116,12 @@ TEST_P(StageGeometry, discsWordsTailsAndAnswersStayApart) {
     }
 }
 
-TEST_P(StageGeometry, everyTextIsReadOnWhatLiesUnderIt) {
+TEST_P(StageGeometry, EveryTextIsLegibleOnItsBackground) {
     for (const StageFacts& facts : samples())
         EXPECT_EQ(joined(whatIsHardToRead(draw(facts))), "");
 }
 
-TEST_P(StageGeometry, messagesNeverCoverAName) {
+TEST_P(StageGeometry, MessagesNeverCoverAName) {
     if (GetParam().servers < 2)
         return;
     for (const double part : {0.0, 0.1, 0.3, 0.5, 0.8, 1.0}) {
@@ -131,7 +131,7 @@ TEST_P(StageGeometry, messagesNeverCoverAName) {
     }
 }
 
-TEST_P(StageGeometry, equalFramesGiveEqualPictures) {
+TEST_P(StageGeometry, EqualFramesGiveEqualPictures) {
     const StageFacts facts = crowdFacts(GetParam().servers, 20);
     EXPECT_EQ(draw(facts), draw(facts));
 }

@@ -28,7 +28,7 @@ protected:
     }
 };
 
-TEST_F(StageTest, seatsGoClockwiseFromNoon) {
+TEST_F(StageTest, SeatsGoClockwiseFromNoon) {
     const StageLayout five = layout(5, {968, 480});
 
     EXPECT_NEAR(five.seats[0].center.x, five.middle.x, 0.5);
@@ -40,7 +40,7 @@ TEST_F(StageTest, seatsGoClockwiseFromNoon) {
     EXPECT_NEAR(five.seats[1].center.y, five.seats[4].center.y, 0.5);
 }
 
-TEST_F(StageTest, detailFollowsThePixels) {
+TEST_F(StageTest, DetailFollowsThePixels) {
     EXPECT_EQ(layout(5, {968, 480}).sizes.detail, Detail::full);
     EXPECT_GE(layout(5, {968, 480}).tailCells, 3U);
     EXPECT_EQ(layout(25, {1920, 1080}).sizes.detail, Detail::full);
@@ -49,7 +49,7 @@ TEST_F(StageTest, detailFollowsThePixels) {
     EXPECT_GE(layout(101, {1920, 1080}).sizes.detail, Detail::name);
 }
 
-TEST_F(StageTest, placesDependOnWhoIsThereAndNotOnWhatTheyDo) {
+TEST_F(StageTest, PlacesDependOnWhoIsThereAndNotOnWhatTheyDo) {
     const StageFacts calm = crowdFacts(7, 0);
     const StageFacts election = electionFacts(7, 3);
     const StageLayout a = stageLayout(calm, {}, {968, 480});
@@ -59,7 +59,7 @@ TEST_F(StageTest, placesDependOnWhoIsThereAndNotOnWhatTheyDo) {
         EXPECT_EQ(a.seats[i].center, b.seats[i].center);
 }
 
-TEST_F(StageTest, serversThatDoNotVoteAreSmaller) {
+TEST_F(StageTest, ServersThatDoNotVoteAreSmaller) {
     StageFacts facts = crowdFacts(4, 0);
     facts.servers[2].membership = Membership::learner;
     const StageLayout places = stageLayout(facts, {}, {968, 480});
@@ -68,7 +68,7 @@ TEST_F(StageTest, serversThatDoNotVoteAreSmaller) {
     EXPECT_NE(allTexts(drawn(facts, plainFrame(4))).find("|learner|"), std::string::npos);
 }
 
-TEST_F(StageTest, longNamesAreSmallerRatherThanCutWhereTheyDiffer) {
+TEST_F(StageTest, LongNamesAreSmallerRatherThanCutWhereTheyDiffer) {
     StageFacts facts = crowdFacts(3, 0);
     for (ServerFact& server : facts.servers) {
         server.name = "server-" + std::to_string(server.id);
@@ -83,7 +83,7 @@ TEST_F(StageTest, longNamesAreSmallerRatherThanCutWhereTheyDiffer) {
     }
 }
 
-TEST_F(StageTest, aLeaderIsFilledAndWearsACrown) {
+TEST_F(StageTest, ALeaderIsFilledAndWearsACrown) {
     elect(1);
     const Picture picture = draw();
     const auto leader = shown(picture, LayerKind::bodies, serverId(1));
@@ -106,7 +106,7 @@ TEST_F(StageTest, aLeaderIsFilledAndWearsACrown) {
     EXPECT_NE(allTexts(picture).find("|✓ S1|"), std::string::npos);
 }
 
-TEST_F(StageTest, aCandidateHasADashedRimAndAPipForEveryVoter) {
+TEST_F(StageTest, ACandidateHasADashedRimAndAPipForEveryVoter) {
     act(raft::action::Timeout{2});
     const Picture picture = draw();
     const auto body = shown(picture, LayerKind::bodies, serverId(2));
@@ -117,14 +117,14 @@ TEST_F(StageTest, aCandidateHasADashedRimAndAPipForEveryVoter) {
     EXPECT_EQ(shown(picture, LayerKind::bodies, voteId(2, 2)).size(), 2U) << "a ring and a tick";
 }
 
-TEST_F(StageTest, fromEightVotersOnAnswersAreCounted) {
+TEST_F(StageTest, WithEightOrMoreVotersAnswersAreCounted) {
     const Picture nine = drawn(electionFacts(9, 4), plainFrame(9));
 
     EXPECT_NE(allTexts(nine).find("|4 of 9 ✓|"), std::string::npos);
     EXPECT_TRUE(shown(nine, LayerKind::bodies, voteId(4, 1)).empty());
 }
 
-TEST_F(StageTest, stoppedAndPausedServersLookIt) {
+TEST_F(StageTest, StoppedAndPausedServersLookIt) {
     act(raft::action::Stop{2});
     act(raft::action::Pause{3});
     const Picture picture = draw();
@@ -140,7 +140,7 @@ TEST_F(StageTest, stoppedAndPausedServersLookIt) {
     EXPECT_NE(allTexts(picture).find("|paused|"), std::string::npos);
 }
 
-TEST_F(StageTest, aTimersFarEndRecedesTowardsNoon) {
+TEST_F(StageTest, ATimersFarEndRecedesTowardsNoon) {
     StageFacts facts = crowdFacts(5, 0);
     const auto sweep = [&](double left) {
         facts.servers[1].timerLeft = left;
@@ -153,7 +153,7 @@ TEST_F(StageTest, aTimersFarEndRecedesTowardsNoon) {
     EXPECT_EQ(sweep(0), 0);
 }
 
-TEST_F(StageTest, timePassingChangesOnlyLayersThatMove) {
+TEST_F(StageTest, TimePassingChangesOnlyLayersThatMove) {
     act(raft::action::Timeout{1});
     const Picture before = draw();
     frame.time += 3'000;
@@ -168,7 +168,7 @@ TEST_F(StageTest, timePassingChangesOnlyLayersThatMove) {
     EXPECT_NE(layerOf(before, LayerKind::messages).key, layerOf(after, LayerKind::messages).key);
 }
 
-TEST_F(StageTest, aMessageTravelsFromSenderToReceiver) {
+TEST_F(StageTest, AMessageTravelsFromSenderToReceiver) {
     act(raft::action::Timeout{1});
     const StageLayout places = stageLayout(frame, {968, 480});
     const std::uint64_t toTwo = factsOf(frame).messages[0].id;
@@ -183,7 +183,7 @@ TEST_F(StageTest, aMessageTravelsFromSenderToReceiver) {
     EXPECT_NEAR(distance(at(2'500), at(5'000)), whole / 4, 0.01);
 }
 
-TEST_F(StageTest, repliesRunBesideRequests) {
+TEST_F(StageTest, RepliesRunBesideRequests) {
     const StageLayout places = layout(5, {968, 480});
     const Route request = places.route(1, 2, false, 14);
     const Route reply = places.route(2, 1, true, 14);
@@ -193,7 +193,7 @@ TEST_F(StageTest, repliesRunBesideRequests) {
     EXPECT_LT(apart, places.sizes.glyph);
 }
 
-TEST_F(StageTest, aDenialIsRedWithACrossAndAGrantIsNot) {
+TEST_F(StageTest, ADenialIsRedWithACrossAndAGrantIsNot) {
     StageFacts facts = crowdFacts(3, 0);
     facts.messages = {{1, 2, 1, MessageShape::granted, 1, {}, 0.5, 0}, {2, 3, 1, MessageShape::denied, 1, {}, 0.5, 0}};
     const Picture picture = drawn(facts, plainFrame(3));
@@ -208,7 +208,7 @@ TEST_F(StageTest, aDenialIsRedWithACrossAndAGrantIsNot) {
         EXPECT_NE(primitive.stroke.color, theme.danger);
 }
 
-TEST_F(StageTest, appendEntriesCarriesACellForEachEntryInItsTermsColor) {
+TEST_F(StageTest, AppendEntriesCarriesACellForEachEntryInItsTermsColor) {
     StageFacts facts = crowdFacts(3, 0);
     facts.messages = {{1, 1, 2, MessageShape::appendEntries, 4, {2, 4}, 0.5, 0}};
     const auto glyph = shown(drawn(facts, plainFrame(3)), LayerKind::messages, messageId(1));
@@ -223,7 +223,7 @@ TEST_F(StageTest, appendEntriesCarriesACellForEachEntryInItsTermsColor) {
     EXPECT_EQ(cells(3), 0);
 }
 
-TEST_F(StageTest, selectionIsADoubleRingAndHoverASingleOne) {
+TEST_F(StageTest, SelectionIsADoubleRingAndHoverASingleOne) {
     frame.selected = serverId(2);
     frame.hovered = serverId(3);
     const Picture picture = draw();
@@ -233,7 +233,7 @@ TEST_F(StageTest, selectionIsADoubleRingAndHoverASingleOne) {
     EXPECT_EQ(circles(shown(picture, LayerKind::selection, serverId(1)), theme.accent), 0U);
 }
 
-TEST_F(StageTest, selectedMessagesLinksAndEntriesAreMarkedToo) {
+TEST_F(StageTest, SelectedMessagesLinksAndEntriesAreMarkedToo) {
     elect(1);
     submit("set x 1");
     const std::uint64_t message = factsOf(frame).messages[0].id;
@@ -247,7 +247,7 @@ TEST_F(StageTest, selectedMessagesLinksAndEntriesAreMarkedToo) {
     EXPECT_EQ(shown(draw(), LayerKind::bodies, entryId(1, 1)).size(), before + 2);
 }
 
-TEST_F(StageTest, thePointerFindsServersMessagesEntriesAndLinks) {
+TEST_F(StageTest, ThePointerFindsServersMessagesEntriesAndLinks) {
     elect(1);
     submit("set x 1");
     frame.time += 5'000;
@@ -265,7 +265,7 @@ TEST_F(StageTest, thePointerFindsServersMessagesEntriesAndLinks) {
     EXPECT_EQ(picture.hitTest(2, 478), std::nullopt);
 }
 
-TEST_F(StageTest, cutLinksAreBrokenInRed) {
+TEST_F(StageTest, CutLinksAreBrokenInRed) {
     act(raft::action::Cut{1, 2, false});
     const auto link = shown(draw(), LayerKind::ground, linkId(1, 2));
     const auto whole = shown(draw(), LayerKind::ground, linkId(1, 3));
@@ -276,7 +276,7 @@ TEST_F(StageTest, cutLinksAreBrokenInRed) {
     EXPECT_EQ(whole[0].stroke.color, theme.line);
 }
 
-TEST_F(StageTest, aLostMessageLeavesACrossThatFades) {
+TEST_F(StageTest, ALostMessageLeavesACrossThatFades) {
     act(raft::action::Timeout{1});
     const raft::InFlight lost = frame.cluster.inFlight().front();
     const auto cross = [&](double age) {
@@ -290,7 +290,7 @@ TEST_F(StageTest, aLostMessageLeavesACrossThatFades) {
     EXPECT_EQ(cross(kLossFades), Color{});
 }
 
-TEST_F(StageTest, theLineBeingDrawnNamesBothSides) {
+TEST_F(StageTest, TheLineBeingDrawnNamesBothSides) {
     const Size size{968, 480};
     const StageLayout places = stageLayout(frame, size);
     const Point one = places.find(1)->center;
@@ -305,7 +305,7 @@ TEST_F(StageTest, theLineBeingDrawnNamesBothSides) {
     EXPECT_EQ(joined(whatLeaves(draw())), "");
 }
 
-TEST_F(StageTest, aLoopPartsTheServersInsideFromThoseOutside) {
+TEST_F(StageTest, ALoopSeparatesTheServersInsideFromThoseOutside) {
     const Size size{968, 480};
     begin(configuration(5));
     const StageLayout places = stageLayout(frame, size);
@@ -321,7 +321,7 @@ TEST_F(StageTest, aLoopPartsTheServersInsideFromThoseOutside) {
     EXPECT_EQ(sides[1], (std::vector<raft::ServerId>{3}));
 }
 
-TEST_F(StageTest, aCurvePartsTheServersOnItsTwoSides) {
+TEST_F(StageTest, ACurveSeparatesTheServersOnItsTwoSides) {
     const Size size{968, 480};
     begin(configuration(5));
     const StageLayout places = stageLayout(frame, size);
@@ -336,7 +336,7 @@ TEST_F(StageTest, aCurvePartsTheServersOnItsTwoSides) {
     EXPECT_EQ(partedBy(places, curve, size)[1], (std::vector<raft::ServerId>{2}));
 }
 
-TEST_F(StageTest, aPartitionKeepsItsLineAndTheNamesOfItsSides) {
+TEST_F(StageTest, APartitionKeepsItsLineAndTheNamesOfItsSides) {
     begin(configuration(5));
     act(raft::action::Partition{{{3, 4}, {1, 2, 5}}});
     const Size size{968, 480};
@@ -354,7 +354,7 @@ TEST_F(StageTest, aPartitionKeepsItsLineAndTheNamesOfItsSides) {
     EXPECT_EQ(allTexts(draw()).find("majority"), std::string::npos);
 }
 
-TEST_F(StageTest, theLineThatWasDrawnIsShownAsLongAsItPartsTheClusterSo) {
+TEST_F(StageTest, ADrawnLineIsShownAsLongAsItMatchesThePartition) {
     begin(configuration(5));
     const Size size{968, 480};
     const StageLayout places = stageLayout(frame, size);
@@ -374,7 +374,7 @@ TEST_F(StageTest, theLineThatWasDrawnIsShownAsLongAsItPartsTheClusterSo) {
     EXPECT_FALSE(holdsDrawn()) << "it does not part the servers as they are parted now";
 }
 
-TEST_F(StageTest, anyPartitionIsDrawnFromItsLinks) {
+TEST_F(StageTest, AnyPartitionIsDrawnFromItsLinks) {
     // Servers that no straight line can separate, and three sides.
     for (const std::vector<std::vector<raft::ServerId>>& groups :
          {std::vector<std::vector<raft::ServerId>>{{1, 3, 5, 7}, {2, 4, 6}},
@@ -394,7 +394,7 @@ TEST_F(StageTest, anyPartitionIsDrawnFromItsLinks) {
     }
 }
 
-TEST_F(StageTest, theNameOfEachOfThreeSidesStandsBesideItsServers) {
+TEST_F(StageTest, TheNameOfEachOfThreeSidesAppearsBesideItsServers) {
     begin(configuration(5));
     act(raft::action::Partition{{{1}, {2}, {3, 4, 5}}});
     const StageFacts facts = factsOf(frame);
@@ -429,7 +429,7 @@ TEST_F(StageTest, theNameOfEachOfThreeSidesStandsBesideItsServers) {
     }
 }
 
-TEST_F(StageTest, likeMessagesOnOneWayAreDrawnOnce) {
+TEST_F(StageTest, SimilarMessagesOnOnePathAreDrawnOnce) {
     StageFacts facts = crowdFacts(3, 0);
     for (std::uint64_t id = 1; id <= 6; ++id)
         facts.messages.push_back({id, 1, 2, MessageShape::heartbeat, 1, {}, 0.002 * static_cast<double>(id), false, 0});
@@ -441,7 +441,7 @@ TEST_F(StageTest, likeMessagesOnOneWayAreDrawnOnce) {
     EXPECT_FALSE(shown(picture, LayerKind::messages, messageId(7)).empty());
 }
 
-TEST_F(StageTest, whatIsCommittedStandsInTheCorner) {
+TEST_F(StageTest, CommittedEntriesAppearInTheCorner) {
     elect(1);
     EXPECT_EQ(allTexts(draw()).find("Committed"), std::string::npos);
     submit("set x 1");
@@ -458,7 +458,7 @@ TEST_F(StageTest, whatIsCommittedStandsInTheCorner) {
     EXPECT_EQ(joined(whatOverlaps(draw())), "");
 }
 
-TEST_F(StageTest, lastingConditionsHangAtTheRim) {
+TEST_F(StageTest, LastingConditionsHangAtTheRim) {
     begin(configuration(5));
     act(raft::action::Clock{2, raft::kTrueSpeed / 2, 0});
     act(raft::action::Disk{3, raft::DiskState::full});
@@ -474,7 +474,7 @@ TEST_F(StageTest, lastingConditionsHangAtTheRim) {
     EXPECT_EQ(joined(whatOverlaps(picture)), "");
 }
 
-TEST_F(StageTest, noMessageCoversWhatIsWrongWithAServer) {
+TEST_F(StageTest, NoMessageCoversWhatIsWrongWithAServer) {
     begin(configuration(5));
     act(raft::action::Disk{3, raft::DiskState::full});
     act(raft::action::Timeout{1});
@@ -491,7 +491,7 @@ TEST_F(StageTest, noMessageCoversWhatIsWrongWithAServer) {
     EXPECT_GT(layerWith(Subject::condition), layerWith(Subject::message));
 }
 
-TEST_F(StageTest, noHeartbeatCoversARequestForAVote) {
+TEST_F(StageTest, NoHeartbeatCoversARequestForAVote) {
     const StageFacts facts = crossfireFacts(5, 0.5);
     const Picture picture = stage(facts, plainFrame(5), canvas());
     const std::vector<Primitive>& drawn = layerOf(picture, LayerKind::messages).primitives;
@@ -513,7 +513,7 @@ TEST_F(StageTest, noHeartbeatCoversARequestForAVote) {
     EXPECT_LT(firstRequest, std::ssize(drawn));
 }
 
-TEST_F(StageTest, amongManyServersACandidateDoesNotLookLikeTheLeader) {
+TEST_F(StageTest, AmongManyServersACandidateDoesNotLookLikeTheLeader) {
     StageFacts facts = crowdFacts(101, 0);
     for (ServerFact& fact : facts.servers)
         fact.health = Health::running;
@@ -536,7 +536,7 @@ TEST_F(StageTest, amongManyServersACandidateDoesNotLookLikeTheLeader) {
     EXPECT_NE(candidate.back(), follower.back()) << "its core";
 }
 
-TEST_F(StageTest, aLostEntryStaysStruckThroughUnderTheLog) {
+TEST_F(StageTest, ALostEntryStaysStruckThroughUnderTheLog) {
     begin(configuration(5));
     elect(1);
     submit("set x 1");
@@ -550,12 +550,12 @@ TEST_F(StageTest, aLostEntryStaysStruckThroughUnderTheLog) {
     EXPECT_NE(allTexts(picture).find("|x=3|lost|"), std::string::npos) << allTexts(picture);
 }
 
-TEST_F(StageTest, aServerThatDiffersFromAnotherFutureIsMarked) {
+TEST_F(StageTest, AServerThatDiffersFromAnotherFutureIsMarked) {
     frame.differing.insert(2);
     EXPECT_NE(allTexts(draw()).find("|≠|"), std::string::npos);
 }
 
-TEST_F(StageTest, amongDotsOnlyTheLeaderAndTheSelectedServerAreNamed) {
+TEST_F(StageTest, AmongDotsOnlyTheLeaderAndTheSelectedServerAreNamed) {
     frame = plainFrame(101);
     frame.selected = serverId(40);
     const std::string texts = allTexts(stage(crowdFacts(101, 0), frame, canvas({640, 400})));
@@ -563,7 +563,7 @@ TEST_F(StageTest, amongDotsOnlyTheLeaderAndTheSelectedServerAreNamed) {
     EXPECT_EQ(texts, "|S1|S40|");
 }
 
-TEST_F(StageTest, aPlacedServerStandsWhereItWasPut) {
+TEST_F(StageTest, APlacedServerStaysWhereItWasPut) {
     const Size size{968, 480};
     frame.options.places[2] = asShare({300, 250}, size);
     const StageLayout places = stageLayout(frame, size);
@@ -574,7 +574,7 @@ TEST_F(StageTest, aPlacedServerStandsWhereItWasPut) {
     EXPECT_EQ(joined(whatLeaves(draw())), "");
 }
 
-TEST_F(StageTest, whileARuleIsLeftOutTheStageSaysWhichAndWhoseMistakeItIs) {
+TEST_F(StageTest, WhileARuleIsLeftOutTheStageSaysWhichAndWhoseMistakeItIs) {
     const char* mistake = "× Every server: It votes for everybody who asks";
     EXPECT_EQ(allTexts(draw()).find(mistake), std::string::npos);
     act(raft::action::SetDefects{raft::Defects(raft::Defect::voteAgain)});
@@ -591,7 +591,7 @@ TEST_F(StageTest, whileARuleIsLeftOutTheStageSaysWhichAndWhoseMistakeItIs) {
     EXPECT_NE(allTexts(draw()).find("× S2: A crash makes it forget its vote"), std::string::npos);
 }
 
-TEST_F(StageTest, theStageSaysWhatToDoWhenNothingHappensByItself) {
+TEST_F(StageTest, TheStageSaysWhatToDoWhenNothingHappensByItself) {
     EXPECT_NE(allTexts(draw()).find("press T"), std::string::npos);
     frame.options.presentation = true;
     EXPECT_EQ(allTexts(draw()).find("press T"), std::string::npos) << "an audience has no keys";
@@ -604,7 +604,7 @@ TEST_F(StageTest, theStageSaysWhatToDoWhenNothingHappensByItself) {
     EXPECT_NE(allTexts(draw()).find("Every server is stopped"), std::string::npos);
 }
 
-TEST_F(StageTest, aHintGoesOnInASecondLineWhereAServerIsInTheWay) {
+TEST_F(StageTest, AHintWrapsToASecondLineWhereAServerIsInTheWay) {
     const Picture narrow = draw({900, 480});
     const Picture wide = draw({2400, 480});
 
@@ -617,7 +617,7 @@ TEST_F(StageTest, aHintGoesOnInASecondLineWhereAServerIsInTheWay) {
     EXPECT_EQ(joined(whatOverlaps(narrow)), "");
 }
 
-TEST_F(StageTest, wordsComeFromTheCatalogue) {
+TEST_F(StageTest, WordsComeFromTheCatalogue) {
     class Shouting final : public Words {
     public:
         std::string translated(const std::string& source) const override {
@@ -631,7 +631,7 @@ TEST_F(StageTest, wordsComeFromTheCatalogue) {
     EXPECT_EQ(allTexts(picture).find("|follower|"), std::string::npos);
 }
 
-TEST_F(StageTest, presentationHasLargeNamesAndTerms) {
+TEST_F(StageTest, PresentationHasLargeNamesAndTerms) {
     frame.options.presentation = true;
     elect(1);
     const Picture picture = draw({1920, 1080});
@@ -644,7 +644,7 @@ TEST_F(StageTest, presentationHasLargeNamesAndTerms) {
     }
 }
 
-TEST_F(StageTest, aStageTooSmallForAnythingIsDrawnAllTheSame) {
+TEST_F(StageTest, AStageTooSmallForAnythingIsStillDrawn) {
     for (const Size size : {Size{1, 1}, Size{30, 20}, Size{0, 0}, Size{100, 20}}) {
         const Picture picture = drawn(crowdFacts(101, 20), plainFrame(101));
         EXPECT_EQ(stage(crowdFacts(101, 20), plainFrame(101), canvas(size)).size, size);

@@ -15,7 +15,7 @@ public:
     double width(std::string_view, Font) const override { return 1000; }
 };
 
-TEST(InterMeasure, widthIsTheSumOfAdvances) {
+TEST(InterMeasure, WidthIsTheSumOfAdvances) {
     const InterMeasure measure;
 
     const double s = measure.width("S", {100, Weight::bold});
@@ -28,7 +28,7 @@ TEST(InterMeasure, widthIsTheSumOfAdvances) {
     EXPECT_EQ(measure.width("", {100, Weight::bold}), 0);
 }
 
-TEST(InterMeasure, figuresAreTabularInEveryWeight) {
+TEST(InterMeasure, FiguresAreTabularInEveryWeight) {
     const InterMeasure measure;
     for (const Weight weight : {Weight::regular, Weight::medium, Weight::semiBold, Weight::bold}) {
         for (char digit = '0'; digit <= '9'; ++digit)
@@ -36,7 +36,7 @@ TEST(InterMeasure, figuresAreTabularInEveryWeight) {
     }
 }
 
-TEST(InterMeasure, widthGrowsWithTheSizeAndTheWeight) {
+TEST(InterMeasure, WidthGrowsWithTheSizeAndTheWeight) {
     const InterMeasure measure;
 
     EXPECT_DOUBLE_EQ(measure.width("follower", {26, Weight::medium}),
@@ -44,11 +44,11 @@ TEST(InterMeasure, widthGrowsWithTheSizeAndTheWeight) {
     EXPECT_LT(measure.width("follower", {13, Weight::regular}), measure.width("follower", {13, Weight::bold}));
 }
 
-TEST(InterMeasure, signsOfPicturesAreInTheTable) {
+TEST(InterMeasure, SymbolsUsedInPicturesAreInTheTable) {
     EXPECT_TRUE(InterMeasure::covers("S1 leader, term 4: “x=2” … ✓ ✗ ▲ → ← § · | ≥ ∅ é ß ж λ"));
 }
 
-TEST(InterMeasure, charactersBeginWhereTheWidthBeforeThemEnds) {
+TEST(InterMeasure, CharactersBeginWhereTheWidthBeforeThemEnds) {
     const InterMeasure measure;
     const Font font{20, Weight::semiBold};
 
@@ -60,7 +60,7 @@ TEST(InterMeasure, charactersBeginWhereTheWidthBeforeThemEnds) {
     EXPECT_DOUBLE_EQ(places[5], measure.width("S1 → ", font));
 }
 
-TEST(InterMeasure, otherScriptsAreLeftToTheBackEnd) {
+TEST(InterMeasure, OtherScriptsAreLeftToTheBackEnd) {
     const WideMeasure wide;
 
     EXPECT_FALSE(InterMeasure::covers("领导者"));
@@ -69,7 +69,7 @@ TEST(InterMeasure, otherScriptsAreLeftToTheBackEnd) {
     EXPECT_LT(InterMeasure(&wide).width("leader", {13, Weight::regular}), 1000);
 }
 
-TEST(InterMeasure, brokenTextIsMeasuredAllTheSame) {
+TEST(InterMeasure, MalformedTextIsStillMeasured) {
     const InterMeasure measure;
 
     EXPECT_EQ(measure.width("\xFF", {10, Weight::regular}), 10);
@@ -78,7 +78,7 @@ TEST(InterMeasure, brokenTextIsMeasuredAllTheSame) {
     EXPECT_GT(measure.width("\xF0\x9F\x98\x80", {10, Weight::regular}), 0);
 }
 
-TEST(InterMeasure, tableIsSortedAndSane) {
+TEST(InterMeasure, TableIsSortedAndSane) {
     char32_t before = 0;
     for (const InterAdvance& row : interAdvances()) {
         EXPECT_GT(row.character, before);
@@ -88,7 +88,7 @@ TEST(InterMeasure, tableIsSortedAndSane) {
     }
 }
 
-TEST(Elided, cutsAtTheEndAndNeverExceedsTheRoom) {
+TEST(Elided, CutsAtTheEndAndNeverExceedsTheRoom) {
     const InterMeasure measure;
     const Font font{13, Weight::regular};
 

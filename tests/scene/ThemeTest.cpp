@@ -14,13 +14,13 @@ namespace scene {
 static constexpr std::array kKinds{ThemeKind::light, ThemeKind::dark, ThemeKind::highContrastLight,
                                    ThemeKind::highContrastDark};
 
-TEST(ColorVision, distancesAreThoseOfThePublishedValues) {
+TEST(ColorVision, DistancesAreThoseOfThePublishedValues) {
     EXPECT_NEAR(colorDistance(rgb(0xFFFFFF), rgb(0x000000)), 1, 0.0001);
     // Red is at (0.628, 0.225, 0.126), blue at (0.452, -0.032, -0.312).
     EXPECT_NEAR(colorDistance(rgb(0xFF0000), rgb(0x0000FF)), 0.537, 0.001);
 }
 
-TEST(ColorVision, redAndGreenMeetForDeuteranopesButNotForTritanopes) {
+TEST(ColorVision, RedAndGreenMeetForDeuteranopesButNotForTritanopes) {
     const Color red = rgb(0xB05A2C);
     const Color green = rgb(0x7D7A1E);
     const auto seen = [&](Dichromacy kind) { return colorDistance(simulated(red, kind), simulated(green, kind)); };
@@ -40,7 +40,7 @@ static double leastDistance(const Theme& theme, Color TermColors::*part, const S
     return least;
 }
 
-TEST(Theme, anyTwelveTermsInARowDifferAlsoForColorBlindPeople) {
+TEST(Theme, AnyTwelveTermsInARowDifferAlsoForColorBlindPeople) {
     const auto by = [](Dichromacy kind) { return [kind](Color color) { return simulated(color, kind); }; };
     const auto plain = [](Color color) { return color; };
     EXPECT_GE(kTermColors, 12U);
@@ -57,7 +57,7 @@ TEST(Theme, anyTwelveTermsInARowDifferAlsoForColorBlindPeople) {
     }
 }
 
-TEST(Theme, termsKeepTheirFillsInEveryTheme) {
+TEST(Theme, TermsKeepTheirFillsInEveryTheme) {
     const Theme light = makeTheme(ThemeKind::light);
     for (const ThemeKind kind : kKinds) {
         const Theme theme = makeTheme(kind);
@@ -66,7 +66,7 @@ TEST(Theme, termsKeepTheirFillsInEveryTheme) {
     }
 }
 
-TEST(Theme, colorsRepeatAfterTwelveTermsAndTermZeroHasItsOwn) {
+TEST(Theme, ColorsRepeatAfterTwelveTermsAndTermZeroHasItsOwn) {
     const Theme theme = makeTheme(ThemeKind::dark);
 
     EXPECT_EQ(theme.term(1), theme.term(13));
@@ -75,7 +75,7 @@ TEST(Theme, colorsRepeatAfterTwelveTermsAndTermZeroHasItsOwn) {
         EXPECT_NE(theme.term(0), theme.term(term));
 }
 
-TEST(Theme, inkIsReadOnEveryFillOfATermAndItsLineIsSeenOnTheStage) {
+TEST(Theme, TextAndLinesAreLegibleForEveryTermColor) {
     for (const ThemeKind kind : kKinds) {
         const Theme theme = makeTheme(kind);
         for (std::uint64_t term = 0; term <= kTermColors; ++term) {
@@ -86,7 +86,7 @@ TEST(Theme, inkIsReadOnEveryFillOfATermAndItsLineIsSeenOnTheStage) {
     }
 }
 
-TEST(Theme, textsAreReadOnEveryGround) {
+TEST(Theme, TextIsLegibleOnEveryBackground) {
     for (const ThemeKind kind : kKinds) {
         const Theme theme = makeTheme(kind);
         for (const Color ground : {theme.window, theme.panel, theme.stage}) {
@@ -97,7 +97,7 @@ TEST(Theme, textsAreReadOnEveryGround) {
     }
 }
 
-TEST(Theme, highContrastGroundsAreBlackOrWhiteAndNothingIsFaint) {
+TEST(Theme, HighContrastBackgroundsAreBlackOrWhiteAndNothingIsFaint) {
     for (const ThemeKind kind : {ThemeKind::highContrastLight, ThemeKind::highContrastDark}) {
         const Theme theme = makeTheme(kind);
         EXPECT_EQ(theme.stage, kind == ThemeKind::highContrastLight ? rgb(0xFFFFFF) : rgb(0x000000));
@@ -110,7 +110,7 @@ TEST(Theme, highContrastGroundsAreBlackOrWhiteAndNothingIsFaint) {
     }
 }
 
-TEST(Theme, aProjectorStillShowsTracksAndLinks) {
+TEST(Theme, AProjectorStillShowsTracksAndLinks) {
     for (const ThemeKind kind : kKinds) {
         const Theme theme = presented(makeTheme(kind));
         for (const Color quiet : {theme.line, theme.track, theme.faint})
@@ -119,7 +119,7 @@ TEST(Theme, aProjectorStillShowsTracksAndLinks) {
     }
 }
 
-TEST(Color, fadingAndBlendingKeepTheirBounds) {
+TEST(Color, FadingAndBlendingKeepTheirBounds) {
     EXPECT_EQ(faded(rgb(0x123456), 0).alpha, 0);
     EXPECT_EQ(faded(rgb(0x123456), 2).alpha, 255);
     EXPECT_EQ(blended(rgb(0x123456), rgb(0xFFFFFF)), rgb(0x123456));

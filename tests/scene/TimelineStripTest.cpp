@@ -38,7 +38,7 @@ protected:
     TimelineFrame line;
 };
 
-TEST_F(TimelineStripTest, timeAndPlaceAreInverse) {
+TEST_F(TimelineStripTest, TimeAndPlaceAreInverse) {
     line.from = 300'000;
     const TimelineGeometry places = geometry();
 
@@ -50,7 +50,7 @@ TEST_F(TimelineStripTest, timeAndPlaceAreInverse) {
     EXPECT_EQ(places.xToTime(1e6), 2'000'000);
 }
 
-TEST_F(TimelineStripTest, theLinesOfALogHaveTheSameRoomHoweverLongItWasIdle) {
+TEST_F(TimelineStripTest, TheLinesOfALogHaveTheSameRoomHoweverLongItWasIdle) {
     line.spacing = Spacing(std::make_shared<std::vector<raft::Time>>(
         std::vector<raft::Time>{0, 10'000, 20'000, 1'980'000, 1'990'000, 2'000'000}));
     line.to = 2'000'000;
@@ -68,7 +68,7 @@ TEST_F(TimelineStripTest, theLinesOfALogHaveTheSameRoomHoweverLongItWasIdle) {
     EXPECT_NEAR(geometry().timeToX(1'000'000), places.strip.left() + places.strip.width / 2, 0.01);
 }
 
-TEST_F(TimelineStripTest, aShortLogFillsTheStrip) {
+TEST_F(TimelineStripTest, AShortLogFillsTheStrip) {
     line.branches.resize(1);
     line.branches[0].end = 40'000;
     EXPECT_GT(wholeRun(line).to, 100'000) << "a run of ours has room to grow";
@@ -77,7 +77,7 @@ TEST_F(TimelineStripTest, aShortLogFillsTheStrip) {
     EXPECT_LT(wholeRun(line).to, 42'000);
 }
 
-TEST_F(TimelineStripTest, theMainBranchAndThePresentOneStayInViewAmongMany) {
+TEST_F(TimelineStripTest, TheMainBranchAndThePresentOneStayInViewAmongMany) {
     for (int i = 2; i < 12; ++i)
         addBranch(("branch " + std::to_string(i)).c_str(), 0, 100'000 * i, {});
     line.branch = 8;
@@ -87,7 +87,7 @@ TEST_F(TimelineStripTest, theMainBranchAndThePresentOneStayInViewAmongMany) {
     EXPECT_EQ(geometry({1416, timelineHeight(12, true, 1)}).rows.size(), 12U);
 }
 
-TEST_F(TimelineStripTest, aSingleBranchNeedsNoName) {
+TEST_F(TimelineStripTest, ASingleBranchNeedsNoName) {
     EXPECT_NE(allTexts(strip()).find("|main|"), std::string::npos);
     line.branches.pop_back();
     line.branch = 0;
@@ -95,7 +95,7 @@ TEST_F(TimelineStripTest, aSingleBranchNeedsNoName) {
     EXPECT_EQ(geometry().strip.left(), 12);
 }
 
-TEST_F(TimelineStripTest, bandsSayWhoLeadsAndTheirTerm) {
+TEST_F(TimelineStripTest, BandsSayWhoLeadsAndTheirTerm) {
     const std::string texts = allTexts(strip());
 
     EXPECT_NE(texts.find("|S3 leads, term 1|"), std::string::npos) << texts;
@@ -106,7 +106,7 @@ TEST_F(TimelineStripTest, bandsSayWhoLeadsAndTheirTerm) {
     EXPECT_NEAR(bounds(band[0]).left(), geometry().timeToX(800'000), 0.01);
 }
 
-TEST_F(TimelineStripTest, thePointerFindsBandsBookmarksTroubleBranchesAndThePresent) {
+TEST_F(TimelineStripTest, ThePointerFindsBandsBookmarksTroubleBranchesAndThePresent) {
     const Picture picture = strip();
     const TimelineGeometry places = geometry();
     const auto at = [&](raft::Time time, double y) { return picture.hitTest(places.timeToX(time), y); };
@@ -120,7 +120,7 @@ TEST_F(TimelineStripTest, thePointerFindsBandsBookmarksTroubleBranchesAndThePres
     EXPECT_EQ(joined(whatIsHardToHit(picture)), "");
 }
 
-TEST_F(TimelineStripTest, captionsStandOverThePresentBranchAndFlagsAtTheOthers) {
+TEST_F(TimelineStripTest, CaptionsAppearOverTheCurrentBranchAndFlagsAtTheOthers) {
     const std::string texts = allTexts(strip());
     EXPECT_NE(texts.find("|look here|"), std::string::npos) << "it was reached before the branches parted";
     EXPECT_NE(texts.find("|and here|"), std::string::npos);
@@ -135,7 +135,7 @@ TEST_F(TimelineStripTest, captionsStandOverThePresentBranchAndFlagsAtTheOthers) 
     EXPECT_NE(strip().hitShape(bookmarkId(0, 0)), nullptr);
 }
 
-TEST_F(TimelineStripTest, theHiddenFutureLeavesNoTrace) {
+TEST_F(TimelineStripTest, TheHiddenFutureLeavesNoTrace) {
     line.hideFuture = true;
     const Picture picture = strip();
     const std::string texts = allTexts(picture);
@@ -155,7 +155,7 @@ TEST_F(TimelineStripTest, theHiddenFutureLeavesNoTrace) {
     EXPECT_LE(bounds(common[0]).right(), geometry().timeToX(1'160'000));
 }
 
-TEST_F(TimelineStripTest, aLongRunIsDrawnInAsManyPiecesAsThereArePixels) {
+TEST_F(TimelineStripTest, ALongRunIsDrawnInAsManyPiecesAsThereArePixels) {
     TrackFacts facts;
     line.to = line.branches[0].end = 200'000'000'000;
     for (raft::Time i = 0; i < 200'000; ++i) {
@@ -172,7 +172,7 @@ TEST_F(TimelineStripTest, aLongRunIsDrawnInAsManyPiecesAsThereArePixels) {
     EXPECT_NE(allTexts(strip()).find("|S1 leads, term 100001|"), std::string::npos);
 }
 
-TEST_F(TimelineStripTest, picturesKeepTheRulesAtEverySize) {
+TEST_F(TimelineStripTest, PicturesKeepTheRulesAtEverySize) {
     for (const ThemeKind kind :
          {ThemeKind::light, ThemeKind::dark, ThemeKind::highContrastLight, ThemeKind::highContrastDark}) {
         theme = makeTheme(kind);
@@ -190,7 +190,7 @@ TEST_F(TimelineStripTest, picturesKeepTheRulesAtEverySize) {
     }
 }
 
-TEST_F(TimelineStripTest, everyPartHasWords) {
+TEST_F(TimelineStripTest, EveryPartHasWords) {
     EXPECT_EQ(describe(line, bookmarkId(0, 0), words), "bookmark: look here");
     EXPECT_EQ(describe(line, troubleId(0, 0), words), "S3 is not running, from 720 to 1000 ms");
     EXPECT_EQ(describe(line, troubleId(0, 1), words), "links are cut or messages blocked, from 1700 ms on");
@@ -200,12 +200,12 @@ TEST_F(TimelineStripTest, everyPartHasWords) {
     EXPECT_EQ(describe(line, bookmarkId(0, 99), words), "");
 }
 
-TEST_F(TimelineStripTest, nothingAtAllIsDrawnAllTheSame) {
+TEST_F(TimelineStripTest, AnEmptyStripIsStillDrawn) {
     line = {};
     EXPECT_EQ(joined(whatLeaves(strip())), "");
 }
 
-TEST_F(TimelineStripTest, aRunIsReadWithItsDeposedLeadersAndItsTroubles) {
+TEST_F(TimelineStripTest, ARunIsReadWithItsDeposedLeadersAndItsTroubles) {
     raft::Timeline timeline(configuration(5));
     ASSERT_TRUE(timeline.act(raft::action::Timeout{3}));
     timeline.seekTime(100'000);

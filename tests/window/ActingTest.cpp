@@ -44,7 +44,7 @@ TEST_F(WindowTest, ALeadersMenuSendsAHeartbeat) {
     EXPECT_EQ(cluster().inFlight().size(), before + 4);
 }
 
-TEST_F(WindowTest, AServersMenuPartsItFromAllOthersAndHHealsThat) {
+TEST_F(WindowTest, AServersMenuIsolatesItAndHHealsThat) {
     electLeader();
 
     chooseFromStage(serverId(4), {"Isolate S4"});
@@ -57,7 +57,7 @@ TEST_F(WindowTest, AServersMenuPartsItFromAllOthersAndHHealsThat) {
     EXPECT_FALSE(cluster().network().hasCuts());
 }
 
-TEST_F(WindowTest, WhatIsImpossibleIsDisabledAndSaysWhy) {
+TEST_F(WindowTest, ImpossibleActionsAreDisabledAndSayWhy) {
     electLeader();
     ASSERT_TRUE(session().act(raft::action::Stop{1}));
 
@@ -146,7 +146,7 @@ TEST_F(WindowTest, TheToolBarStopsTheLeader) {
     EXPECT_TRUE(host(leader).stopped);
 }
 
-TEST_F(WindowTest, ThePartitionToolIsTakenUpWithPAndPutDownWithEscape) {
+TEST_F(WindowTest, ThePartitionToolIsActivatedWithPAndLeftWithEscape) {
     key(Qt::Key_P);
     EXPECT_TRUE(stage().isPartitioning());
 

@@ -44,7 +44,7 @@ TEST(Arrangement, HasTheRowsOfTheTableAndCountsByTheTextSize) {
     EXPECT_TRUE(hasRoomBeside({1280, 720}, 1, 10));
 }
 
-TEST(Arrangement, TextStopsGrowingWhereTheWindowWouldCountAsLessThanTheSmallest) {
+TEST(Arrangement, TextStopsGrowingBeforeTheWindowCountsAsTooSmall) {
     EXPECT_DOUBLE_EQ(largestText({640, 400}), 1);
     EXPECT_DOUBLE_EQ(largestText({1280, 720}), 1.8);
     EXPECT_DOUBLE_EQ(largestText({1920, 1080}), 2.7);
@@ -73,7 +73,7 @@ TEST(Arrangement, TheStageWinsAndNothingOverlapsInAnyWindow) {
     }
 }
 
-TEST(Arrangement, TheStageIsTheLargestPartWhateverIsWished) {
+TEST(Arrangement, TheStageIsTheLargestPartWhateverIsRequested) {
     std::mt19937 random(20140619);
     const auto below = [&random](int limit) { return static_cast<int>(random() % static_cast<unsigned>(limit)); };
     for (int i = 0; i < 20'000; ++i) {
@@ -128,7 +128,7 @@ TEST_F(ArrangementTest, ASmallWindowHasNoColumnAndANameOpensOnePanel) {
     EXPECT_TRUE(panel("whyPanel")->isVisible()) << "the larger window is as it was";
 }
 
-TEST_F(ArrangementTest, ADoubleClickOnANameGivesThePanelTheBigPlaceAndTheStageStaysAlive) {
+TEST_F(ArrangementTest, DoubleClickingANameMovesThePanelToTheMainArea) {
     const int area = stage().width() * stage().height();
 
     QTest::mouseDClick(&tabsOf("upperCard"), Qt::LeftButton, {}, tabsOf("upperCard").tabRect(0).center());
@@ -152,7 +152,7 @@ TEST_F(ArrangementTest, ShiftWithThePanelsKeyDoesTheSame) {
     EXPECT_EQ(window().panels().big(), nullptr);
 }
 
-TEST_F(ArrangementTest, BelowTheTableAPanelOpensAsAWindowOfItsOwnThatEscCloses) {
+TEST_F(ArrangementTest, InATinyWindowAPanelOpensAsItsOwnWindowThatEscCloses) {
     resize(800, 460);
 
     key(Qt::Key_1, Qt::ControlModifier);
@@ -244,7 +244,7 @@ TEST_F(ArrangementTest, TheStageIsTheLargestPartWhateverSettingsAndFilesWant) {
     window().view().setTextScale(1);
 }
 
-TEST_F(ArrangementTest, ARunThatWasSavedInALargeWindowOpensInASmallOneWithTheStageInItsPlace) {
+TEST_F(ArrangementTest, ARunSavedInALargeWindowShowsTheStageInASmallOne) {
     resize(1800, 1000);
     for (const char* each : {"spaceTimePanel", "clientsPanel", "chartsPanel"})
         ASSERT_TRUE(window().panels().isOpen(panel(each)));

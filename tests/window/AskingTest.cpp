@@ -30,7 +30,7 @@ protected:
     }
 };
 
-TEST_F(AskingTest, anEntrySaysWhyItIsNotCommitted) {
+TEST_F(AskingTest, AnEntrySaysWhyItIsNotCommitted) {
     open(raft::ClusterConfiguration::ofSize(3, 7));
     const raft::ServerId leader = electLeader();
     ASSERT_TRUE(session().act(raft::action::Stop{leader % 3 + 1}));
@@ -49,7 +49,7 @@ TEST_F(AskingTest, anEntrySaysWhyItIsNotCommitted) {
     EXPECT_TRUE(logs->describe(entry).contains(QStringLiteral("It is held by 1 of the 3 voters")));
 }
 
-TEST_F(AskingTest, anEntrySaysThatItIsCommittedWhereNobodyKnowsItYet) {
+TEST_F(AskingTest, AnEntrySaysThatItIsCommittedWhereNobodyKnowsItYet) {
     open(raft::ClusterConfiguration::ofSize(3, 7));
     const raft::ServerId leader = electLeader();
     ASSERT_TRUE(session().act(raft::action::Submit{*raft::Command::parse("set x 1"), 0}));
@@ -64,7 +64,7 @@ TEST_F(AskingTest, anEntrySaysThatItIsCommittedWhereNobodyKnowsItYet) {
     EXPECT_EQ(status(), QStringLiteral("It is committed, but S%1 does not know that yet.").arg(follower));
 }
 
-TEST_F(AskingTest, theStageSaysWhyNobodyLeads) {
+TEST_F(AskingTest, TheStageSaysWhyNobodyLeads) {
     open(raft::ClusterConfiguration::ofSize(3, 7));
     ASSERT_TRUE(session().act(raft::action::Stop{2}));
     ASSERT_TRUE(session().act(raft::action::Stop{3}));
@@ -76,7 +76,7 @@ TEST_F(AskingTest, theStageSaysWhyNobodyLeads) {
         << status().toStdString();
 }
 
-TEST_F(AskingTest, aServerSaysWhyItDoesNotCampaign) {
+TEST_F(AskingTest, AServerSaysWhyItDoesNotCampaign) {
     const raft::ServerId leader = electLeader();
     const raft::ServerId follower = leader == 1 ? 2 : 1;
 
@@ -85,7 +85,7 @@ TEST_F(AskingTest, aServerSaysWhyItDoesNotCampaign) {
     EXPECT_TRUE(status().contains(QStringLiteral("each message from S%1").arg(leader))) << status().toStdString();
 }
 
-TEST_F(AskingTest, aMessageCanBeMadeUpAndItsAnswerIsForetold) {
+TEST_F(AskingTest, AMessageCanBeMadeUpAndItsAnswerIsPredicted) {
     chooseFromStage(linkId(1, 2), {"S1 → S2", "Inject a message…"});
     auto* dialog = find<QDialog>("messageDialog");
     ASSERT_NE(dialog, nullptr);
@@ -106,7 +106,7 @@ TEST_F(AskingTest, aMessageCanBeMadeUpAndItsAnswerIsForetold) {
     EXPECT_EQ(host(2).server.state().persistent.votedFor, 1U);
 }
 
-TEST_F(AskingTest, aMadeUpMessageCanCarryEntries) {
+TEST_F(AskingTest, AMadeUpMessageCanCarryEntries) {
     chooseFromStage(linkId(1, 2), {"S1 → S2", "Inject a message…"});
     auto* dialog = find<QDialog>("messageDialog");
     ASSERT_NE(dialog, nullptr);
@@ -127,7 +127,7 @@ TEST_F(AskingTest, aMadeUpMessageCanCarryEntries) {
     EXPECT_EQ(log.at(2).command()->text(), "set x 7");
 }
 
-TEST_F(AskingTest, aServerCanHaveOptionsOfItsOwn) {
+TEST_F(AskingTest, AServerCanHaveOptionsOfItsOwn) {
     chooseFromStage(serverId(2), {"Snapshot, name and options", "Options for S2 only…"});
     auto* dialog = find<QDialog>("ownOptions");
     ASSERT_NE(dialog, nullptr);
@@ -139,7 +139,7 @@ TEST_F(AskingTest, aServerCanHaveOptionsOfItsOwn) {
     EXPECT_FALSE(host(1).server.options().preVote);
 }
 
-TEST_F(AskingTest, aCrashCanLoseWhatWasWritten) {
+TEST_F(AskingTest, ACrashCanLoseWhatWasWritten) {
     speak({}); // English has a singular form for one entry.
     electLeader();
     ASSERT_TRUE(session().act(raft::action::Submit{*raft::Command::parse("set x 1"), 0}));
@@ -154,7 +154,7 @@ TEST_F(AskingTest, aCrashCanLoseWhatWasWritten) {
     EXPECT_EQ(host(follower).durable().log.lastIndex(), 0U);
 }
 
-TEST_F(AskingTest, theStageShowsKeysAndValuesOnDemand) {
+TEST_F(AskingTest, TheStageShowsKeysAndValuesOnDemand) {
     electLeader();
     ASSERT_TRUE(session().act(raft::action::Submit{*raft::Command::parse("set balance 90"), 0}));
     pass(200'000);

@@ -115,7 +115,7 @@ TEST_F(BranchTest, ABranchIsRenamedInTheListAndATakenNameIsRefused) {
     EXPECT_EQ(list().topLevelItem(0)->child(0)->text(0), "without S2");
 }
 
-TEST_F(BranchTest, ANameThatIsBeingWrittenStaysWhateverElseIsDone) {
+TEST_F(BranchTest, ANameBeingTypedStaysWhateverElseIsDone) {
     panel().rename(branch_);
     const QPointer<QLineEdit> field = list().viewport()->findChildren<QLineEdit*>().last();
     QTest::keyClicks(field, "without");
@@ -133,7 +133,7 @@ TEST_F(BranchTest, ANameThatIsBeingWrittenStaysWhateverElseIsDone) {
     EXPECT_EQ(list().topLevelItemCount(), 1);
 }
 
-TEST_F(BranchTest, ComparingTellsTheFirstEventsThatDifferAndGoesThere) {
+TEST_F(BranchTest, ComparingShowsTheFirstEventsThatDifferAndGoesThere) {
     choose(trackMenu(0), {"Compare with the current branch"});
     waitForRefresh();
 
@@ -160,7 +160,7 @@ TEST_F(BranchTest, ARemovedBranchComesBack) {
     EXPECT_EQ(cluster().hash(), hash);
 }
 
-TEST_F(BranchTest, AfterUndoOneCanGoToTheBeginningAndActThere) {
+TEST_F(BranchTest, AfterUndoTheUserCanGoToTheBeginningAndActThere) {
     open(raft::ClusterConfiguration::ofSize(5, 7));
     for (const Qt::Key each : {Qt::Key_Right, Qt::Key_Right, Qt::Key_Right, Qt::Key_1, Qt::Key_S})
         key(each);
@@ -175,7 +175,7 @@ TEST_F(BranchTest, AfterUndoOneCanGoToTheBeginningAndActThere) {
     EXPECT_EQ(session().branches().size(), 2U) << "what was undone is no branch";
 }
 
-TEST_F(BranchTest, AfterUndoTheWindowTellsWhatIsDoneInstead) {
+TEST_F(BranchTest, AfterUndoTheWindowShowsWhatIsDoneInstead) {
     open(raft::ClusterConfiguration::ofSize(5, 0));
     key(Qt::Key_N);
     key(Qt::Key_Colon);
@@ -241,7 +241,7 @@ TEST_F(BranchTest, TheMainBranchCannotBeRemoved) {
     EXPECT_EQ(session().timeline().tree().branches().size(), 2U);
 }
 
-TEST_F(BranchTest, WhileTheFutureIsHiddenNothingTellsOfIt) {
+TEST_F(BranchTest, WhileTheFutureIsHiddenNothingRevealsIt) {
     ASSERT_NE(fateOfSomeMessage(), QString());
     window().panels().bringUp("branchesPanel");
     session().seek(forked_ + 1);

@@ -32,7 +32,7 @@ protected:
     }
 };
 
-TEST_F(ClientsTest, AnotherRunHasTheLoadThatWasWritten) {
+TEST_F(ClientsTest, ANewRunHasTheLoadThatWasEntered) {
     key(Qt::Key_N, Qt::ControlModifier);
     auto* dialog = find<NewRunDialog>("newRunDialog");
     ASSERT_NE(dialog, nullptr);
@@ -65,7 +65,7 @@ TEST_F(ClientsTest, AnotherRunHasTheLoadThatWasWritten) {
     EXPECT_EQ(cluster().clients().size(), 4U);
 }
 
-TEST_F(ClientsTest, AClientIsClickedAndItsFieldsTellSessionLeaderAndLastAnswer) {
+TEST_F(ClientsTest, ClickingAClientShowsItsSessionLeaderAndLastAnswer) {
     openWithClients(2);
     electLeader();
 
@@ -80,7 +80,7 @@ TEST_F(ClientsTest, AClientIsClickedAndItsFieldsTellSessionLeaderAndLastAnswer) 
     EXPECT_EQ(titleOf(cluster(), scene::clientId(2)), QStringLiteral("Client C2"));
 }
 
-TEST_F(ClientsTest, AServersFieldsTellItsSessionsAndTheirAnswers) {
+TEST_F(ClientsTest, AServersFieldsShowItsSessionsAndTheirAnswers) {
     openWithClients(1);
     const raft::ServerId leader = electLeader();
     const raft::Client& client = cluster().clients()[0];
@@ -108,7 +108,7 @@ TEST_F(ClientsTest, TheInspectorSaysThatTheOutcomeOfACommandIsUnknown) {
               QStringLiteral("unknown: it may have been executed"));
 }
 
-TEST_F(ClientsTest, ACommandStandsInTheClientsHistoryAsSoonAsItIsGiven) {
+TEST_F(ClientsTest, ACommandAppearsInTheClientsHistoryAsSoonAsItIsGiven) {
     electLeader();
     window().panels().bringUp(QStringLiteral("clientsPanel"));
     auto* history = find<ClientsView>("clientHistory");

@@ -38,7 +38,7 @@ TEST_F(ComparisonTest, BothBranchesAreShownAtTheSameTimeWithWhatDiffers) {
                             [&name](const scene::Difference& each) { return each.what.starts_with(name); }));
 }
 
-TEST_F(ComparisonTest, BothGoOnInStep) {
+TEST_F(ComparisonTest, BothAdvanceInStep) {
     key(Qt::Key_Right);
     key(Qt::Key_Right);
 

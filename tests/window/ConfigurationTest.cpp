@@ -151,7 +151,7 @@ TEST_F(ConfigurationTest, AVoterIsDemotedOneAtATimeAndPromotedAgain) {
     EXPECT_EQ(votersAfter(500'000).size(), 2U);
 }
 
-TEST_F(ConfigurationTest, WhatCannotBeIsRefusedWithTheReason) {
+TEST_F(ConfigurationTest, ImpossibleChangesAreRefusedWithTheReason) {
     const raft::ServerId leader = openLed(3);
     ConfigurationDialog* dialog = openDialog();
     EXPECT_TRUE(isRefused(*dialog, "Nothing would change"));
@@ -231,7 +231,7 @@ TEST_F(ConfigurationTest, WithoutALeaderTheMenuAndTheKeySayWhyNot) {
     EXPECT_TRUE(status().contains("no running server leads")) << status().toStdString();
 }
 
-TEST_F(ConfigurationTest, ItIsReachedByTheClustersMenuAndByAServersAndHoldsPlayback) {
+TEST_F(ConfigurationTest, OpensFromTheClusterAndServerMenusAndHoldsPlayback) {
     ASSERT_NE(openLed(3), 0U);
     window().player().play();
     chooseFromBar("Cluster", {"Membership", "Change configuration…"});
@@ -288,7 +288,7 @@ TEST_F(ConfigurationTest, TheLeaderRemovesItselfByItsMenuAndAClusterShrinksBelow
     menu->close();
 }
 
-TEST_F(ConfigurationTest, TheLowestFreeNumberIsAddedAndWhoWasRemovedComesBack) {
+TEST_F(ConfigurationTest, TheLowestFreeNumberIsAddedAndARemovedServerComesBack) {
     raft::ClusterConfiguration configuration = raft::ClusterConfiguration::ofSize(3, 7);
     configuration.servers[1].id = 3;
     configuration.servers[2].id = raft::kMaximumServerId;
@@ -309,7 +309,7 @@ TEST_F(ConfigurationTest, TheLowestFreeNumberIsAddedAndWhoWasRemovedComesBack) {
     EXPECT_EQ(votersAfter(500'000), (Servers{1, 2, 3, raft::kMaximumServerId}));
 }
 
-TEST_F(ConfigurationTest, WhereNoMoreServersCanBeThoseThatWereRemovedCanComeBack) {
+TEST_F(ConfigurationTest, AtTheServerLimitRemovedServersCanStillComeBack) {
     raft::ClusterConfiguration configuration = raft::ClusterConfiguration::ofSize(raft::kMaximumServers, 7);
     configuration.options.jointConsensus = true;
     for (std::size_t learner = 3; learner < configuration.servers.size(); ++learner)

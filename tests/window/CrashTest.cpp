@@ -78,7 +78,7 @@ TEST_F(CrashTest, WhereverAProgramIsKilledTheFileIsWholeAndTheCopyIsRecovered) {
     EXPECT_GT(recovered, 4);
 }
 
-TEST_F(CrashTest, TheNextStartOffersWhatWasNotSaved) {
+TEST_F(CrashTest, TheNextStartOffersUnsavedWork) {
     do {
         workAndKill(20);
         if (HasFatalFailure())
@@ -94,7 +94,7 @@ TEST_F(CrashTest, TheNextStartOffersWhatWasNotSaved) {
 }
 
 /// A program that crashes notifies the user, and its message is accurate.
-TEST_F(CrashTest, BeforeTheWindowGoesThePersonReadsThatTheRunIsKept) {
+TEST_F(CrashTest, BeforeTheWindowClosesTheUserIsToldThatTheRunIsKept) {
     for (const char* end : {"assertion", "signal"}) {
         QProcess victim;
         victim.setProcessChannelMode(QProcess::MergedChannels);

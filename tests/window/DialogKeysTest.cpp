@@ -63,7 +63,7 @@ TEST_F(DialogKeysTest, ACaptionIsTypedWithoutAClick) {
 }
 
 // The window system takes a while to give a new dialog the keyboard focus.
-TEST_F(DialogKeysTest, WhatIsTypedWhileADialogOpensIsForTheDialog) {
+TEST_F(DialogKeysTest, KeysTypedWhileADialogOpensGoToTheDialog) {
     key(Qt::Key_B);
     ASSERT_EQ(QApplication::activeWindow(), &window());
     for (const char letter : QByteArray("S3 "))
@@ -128,7 +128,7 @@ TEST_F(DialogKeysTest, TheRestOfAWordThatClosedADialogDoesNotReachTheStage) {
     EXPECT_GT(session().timeline().history().actions().size(), done) << "a new key acts again";
 }
 
-TEST_F(DialogKeysTest, AHeldKeyActsOnTheClusterOnceButStepsOnAndOn) {
+TEST_F(DialogKeysTest, AHeldKeyActsOnTheClusterOnceButKeepsStepping) {
     const auto repeats = [this](Qt::Key key) {
         for (const QAction* action : window().actions()) {
             if (action->shortcuts().contains(QKeySequence(key)))
@@ -148,7 +148,7 @@ TEST_F(DialogKeysTest, AHeldKeyActsOnTheClusterOnceButStepsOnAndOn) {
     EXPECT_TRUE(held.isAccepted()) << "it became a shortcut";
 }
 
-TEST_F(DialogKeysTest, EnterPressesTheButtonThatHasTheFocusAndCtrlEnterConfirmsNotes) {
+TEST_F(DialogKeysTest, EnterPressesTheFocusedButtonAndCtrlEnterConfirmsNotes) {
     key(Qt::Key_B);
     auto* dialog = opened<QDialog>("captionDialog");
     type("a");

@@ -76,7 +76,7 @@ protected:
     QTemporaryDir folder_;
 };
 
-TEST_F(DocumentTest, WhatWasSavedIsThereAgainWhenItIsOpened) {
+TEST_F(DocumentTest, ASavedRunIsRestoredWhenItIsOpened) {
     act();
     const std::uint64_t hash = cluster().hash();
     const raft::EventIndex events = session().events();
@@ -125,7 +125,7 @@ TEST_F(DocumentTest, TheLogOfAnotherRaftOpensAtItsFirstWrongStepAndStaysAsItIs) 
     EXPECT_EQ(scene::roleWord(facts.servers[3], pictureWords()), "?");
 }
 
-TEST_F(DocumentTest, ADamagedFileOnTheCommandLineIsToldInTheWindow) {
+TEST_F(DocumentTest, ADamagedFileOnTheCommandLineIsReportedInTheWindow) {
     write("bad.raft", "{");
 
     startWith(window(), {raft::ClusterConfiguration::ofSize(3, 1), {path("bad.raft")}});
@@ -155,7 +155,7 @@ TEST_F(DocumentTest, TheFileKeepsHowTheRunWasShown) {
     EXPECT_EQ(contentOf("a.raft"), contentOf("b.raft"));
 }
 
-TEST_F(DocumentTest, AViewThatSaysNonsenseIsPassedOverAndWhatIsForeignInItStays) {
+TEST_F(DocumentTest, AnInvalidViewIsIgnoredAndItsUnknownFieldsAreKept) {
     write("odd.raft", R"({"format": "raftarium", "version": "1.0", "cluster": {"servers": 3}, "actions": [],
         "view": {"servers": {"1": [7, "x"], "2": [9, -1], "99": [0, 0]}, "speed": "fast", "panels": 3, "zoom": 2}})");
 
@@ -169,7 +169,7 @@ TEST_F(DocumentTest, AViewThatSaysNonsenseIsPassedOverAndWhatIsForeignInItStays)
     EXPECT_TRUE(contentOf("b.raft").contains("\"zoom\": 2"));
 }
 
-TEST_F(DocumentTest, WhatComesOutOtherwiseThanTheFileSaysIsToldAndTheRestIsThere) {
+TEST_F(DocumentTest, DifferencesFromTheFileAreReportedAndTheRestIsLoaded) {
     write("wrong.raft", R"({"format": "raftarium", "version": "1.0", "cluster": {"servers": 3}, "actions": [
         {"do": "timeout", "server": 1}, {"do": "expect", "server": 1, "role": "leader"},
         {"at": 50, "do": "stop", "server": 3}]})");
@@ -200,7 +200,7 @@ TEST_F(DocumentTest, ARunThatLacksActionsNowIsOpenAndItsFileStaysAsItIs) {
     EXPECT_EQ(window().document().path(), QString()) << "saving asks for another file";
 }
 
-TEST_F(DocumentTest, AFolderThatCannotBeWrittenToIsToldAndTheOldFileStays) {
+TEST_F(DocumentTest, AnUnwritableFolderIsReportedAndTheOldFileStays) {
     act();
     ASSERT_EQ(window().document().save(path("run.raft")), QString());
     const QByteArray before = contentOf("run.raft");
@@ -241,7 +241,7 @@ TEST_F(DocumentTest, ClosingAChangedRunAsksFirst) {
     EXPECT_FALSE(window().isVisible());
 }
 
-TEST_F(DocumentTest, WhatChangesWhileANewClusterIsChosenIsNotLostWithoutAQuestion) {
+TEST_F(DocumentTest, ChangesMadeWhileChoosingANewClusterAreNotSilentlyLost) {
     key(Qt::Key_N, Qt::ControlModifier);
     // Like a name that was being typed when the dialog took the focus.
     ASSERT_EQ(session().rename(raft::kMainBranch, "mine"), QString());
@@ -255,7 +255,7 @@ TEST_F(DocumentTest, WhatChangesWhileANewClusterIsChosenIsNotLostWithoutAQuestio
     EXPECT_EQ(session().timeline().tree().nameOf(raft::kMainBranch), "main");
 }
 
-TEST_F(DocumentTest, AnUnchangedRunClosesWithoutAQuestion) {
+TEST_F(DocumentTest, AnUnchangedRunClosesWithoutAsking) {
     electLeader();
 
     window().close();
@@ -297,7 +297,7 @@ TEST_F(DocumentTest, ARunIsSavedUnderANameAndOpenedByTheDialogs) {
     EXPECT_EQ(cluster().hash(), hash);
 }
 
-TEST_F(DocumentTest, RecentFilesAreInTheMenuTheLastFirst) {
+TEST_F(DocumentTest, RecentFilesAreInTheMenuNewestFirst) {
     act();
     for (const char* name : {"first.raft", "second.raft"}) {
         activate();
@@ -311,7 +311,7 @@ TEST_F(DocumentTest, RecentFilesAreInTheMenuTheLastFirst) {
     EXPECT_EQ(window().document().path(), path("first.raft"));
 }
 
-TEST_F(DocumentTest, SaveInTheQuestionSavesAndThenGoesOn) {
+TEST_F(DocumentTest, SaveInThePromptSavesAndThenContinues) {
     act();
     ASSERT_TRUE(session().act(raft::action::Cut{1, 2, true}));
     window().close();
@@ -349,7 +349,7 @@ TEST_F(DocumentTest, TheRunOfAKilledProgramIsOfferedAtTheNextStart) {
     EXPECT_TRUE(Document::leftBehind().isEmpty());
 }
 
-TEST_F(DocumentTest, ARunThatCannotBeSavedStaysUnsavedAndThePersonIsTold) {
+TEST_F(DocumentTest, ARunThatCannotBeSavedStaysUnsavedAndTheUserIsNotified) {
     QTemporaryDir gone;
     act();
     ASSERT_EQ(window().document().save(gone.filePath("run.raft")), QString());
@@ -365,7 +365,7 @@ TEST_F(DocumentTest, ARunThatCannotBeSavedStaysUnsavedAndThePersonIsTold) {
     EXPECT_TRUE(window().document().isChanged());
 }
 
-TEST_F(DocumentTest, WhatAnotherWindowHasSavedIsNotReplacedWithoutAQuestion) {
+TEST_F(DocumentTest, AFileSavedByAnotherWindowIsNotReplacedWithoutAsking) {
     saveAndOpen("run.raft");
     changeElsewhere("run.raft", "from the other window");
     const QByteArray theirs = contentOf("run.raft");
@@ -386,7 +386,7 @@ TEST_F(DocumentTest, WhatAnotherWindowHasSavedIsNotReplacedWithoutAQuestion) {
     EXPECT_FALSE(window().document().isChanged());
 }
 
-TEST_F(DocumentTest, AFileThatWasChangedElsewhereIsReplacedWhenThePersonSaysSoAndIsThenKnown) {
+TEST_F(DocumentTest, AFileChangedElsewhereIsReplacedOnRequestAndThenTracked) {
     saveAndOpen("run.raft");
     changeElsewhere("run.raft", "from the other window");
     ASSERT_TRUE(session().act(raft::action::SpreadTimers{}));
@@ -430,7 +430,7 @@ TEST_F(DocumentTest, AChangeInAnEditorIsNoticedWhateverTheFilesTimeAndSize) {
     EXPECT_EQ(contentOf("run.raft"), edited);
 }
 
-TEST_F(DocumentTest, AFileThatWasRemovedIsSavedAgainWithoutAQuestion) {
+TEST_F(DocumentTest, AFileThatWasRemovedIsSavedAgainWithoutAsking) {
     saveAndOpen("run.raft");
     session().setBookmark("another");
     ASSERT_TRUE(QFile::remove(path("run.raft")));
@@ -441,7 +441,7 @@ TEST_F(DocumentTest, AFileThatWasRemovedIsSavedAgainWithoutAQuestion) {
     EXPECT_TRUE(contentOf("run.raft").contains("another"));
 }
 
-TEST_F(DocumentTest, OfAFileWhoseFolderIsGoneNothingIsSaidToBeStillThere) {
+TEST_F(DocumentTest, AFileWhoseFolderIsGoneIsNotSaidToBeStillThere) {
     ASSERT_TRUE(QDir(folder_.path()).mkdir("talk"));
     saveAndOpen("talk/run.raft");
     session().setBookmark("another");
@@ -456,7 +456,7 @@ TEST_F(DocumentTest, OfAFileWhoseFolderIsGoneNothingIsSaidToBeStillThere) {
     expectProblem("there is no such file or folder");
 }
 
-TEST_F(DocumentTest, AWriteProtectedFileStaysAndThePersonIsTold) {
+TEST_F(DocumentTest, AWriteProtectedFileStaysAndTheUserIsNotified) {
     saveAndOpen("run.raft");
     const QByteArray before = contentOf("run.raft");
     ASSERT_TRUE(QFile::setPermissions(path("run.raft"), QFile::ReadOwner));
@@ -550,7 +550,7 @@ TEST_F(DocumentTest, ACopyIsNotRemovedBeforeItIsKeptElsewhere) {
     EXPECT_FALSE(QFile::exists(path("copy.raft")));
 }
 
-TEST_F(DocumentTest, OpeningThatTakesLongCanBeStoppedAndSaysHowFarItCame) {
+TEST_F(DocumentTest, SlowOpeningCanBeCancelledAndSaysHowFarItGot) {
     write("far.raft", R"({"format": "raftarium", "version": "1.0", "cluster": {"servers": 5, "load": 100},
         "actions": [{"at": 10000000000, "do": "stop", "server": 1}]})");
     const std::uint64_t hash = cluster().hash();
@@ -569,7 +569,7 @@ TEST_F(DocumentTest, OpeningThatTakesLongCanBeStoppedAndSaysHowFarItCame) {
     box->close();
 }
 
-TEST_F(DocumentTest, ARunThatIsMoreThanAFileHoldsStaysUnsavedAndThePersonIsTold) {
+TEST_F(DocumentTest, ARunTooLargeForAFileStaysUnsavedAndTheUserIsNotified) {
     const QByteArray before =
         QByteArray(R"({"format": "raftarium", "version": "1.0", "cluster": {"servers": 3}, "license": ")") +
         QByteArray(64 * 1024 * 1024 - 200, 'x') + "\"}";
@@ -588,7 +588,7 @@ TEST_F(DocumentTest, ARunThatIsMoreThanAFileHoldsStaysUnsavedAndThePersonIsTold)
 }
 
 /// In a second process, which runs the test up to here, the folder is a full disk.
-TEST_F(DocumentTest, OnAFullDiskTheRunStaysUnsavedAndThePersonIsTold) {
+TEST_F(DocumentTest, OnAFullDiskTheRunStaysUnsavedAndTheUserIsNotified) {
     GTEST_FLAG_SET(death_test_style, "threadsafe");
     int status = -1;
     act();

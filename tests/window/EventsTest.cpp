@@ -101,7 +101,7 @@ TEST_F(EventsTest, TheListReachesThePresentWhateverIsDone) {
     }
 }
 
-TEST_F(EventsTest, TheLastEventIsListedWithoutHeartbeatsTooAndGoesWithTheNext) {
+TEST_F(EventsTest, TheLastEventIsListedEvenIfItIsAHiddenHeartbeat) {
     electLeader();
     ASSERT_TRUE(events().rows().interestingOnly());
     std::size_t beats = 0;

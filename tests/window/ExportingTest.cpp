@@ -131,7 +131,7 @@ TEST_F(ExportingTest, TheNameFollowsWhatIsChosen) {
     EXPECT_EQ(left(), QStringList());
 }
 
-TEST_F(ExportingTest, AVideoIsForAPlaceAndCanBeChanged) {
+TEST_F(ExportingTest, AVideoHasATargetPresetThatCanBeChanged) {
     const QPointer<QDialog> dialog = openDialog("a.html");
     chooseKind(*dialog, 1);
     const auto press = [&dialog](const char* name, Qt::Key key) {
@@ -155,7 +155,7 @@ TEST_F(ExportingTest, AVideoIsForAPlaceAndCanBeChanged) {
     EXPECT_EQ(settings().captionPause, std::nullopt) << "without captions there is nothing to choose";
 }
 
-TEST_F(ExportingTest, TheDialogSaysHowLongAVideoWillBeAndTakesAWish) {
+TEST_F(ExportingTest, TheDialogShowsAVideosDurationAndAcceptsAnother) {
     electLeader();
     const QPointer<QDialog> dialog = openDialog("a.html");
     chooseKind(*dialog, 1);
@@ -178,7 +178,7 @@ TEST_F(ExportingTest, TheDialogSaysHowLongAVideoWillBeAndTakesAWish) {
     EXPECT_TRUE(news->text().contains("this stretch cannot have that length")) << news->text().toStdString();
 }
 
-TEST_F(ExportingTest, VectorsAreMeasuredInMillimetresAndPicturesForPaperAreTheSameFromBoth) {
+TEST_F(ExportingTest, VectorsUseMillimetresAndPrintPicturesMatchTheCommandLine) {
     electLeader();
     chooseFromStage(scene::serverId(2), {"Stop S2"});
     activate();
@@ -238,7 +238,7 @@ TEST_F(ExportingTest, NoListIsCutThroughItsLastLine) {
     }
 }
 
-TEST_F(ExportingTest, EverythingHasItsPlaceInASmallWindowWithLargeText) {
+TEST_F(ExportingTest, EverythingFitsInASmallWindowWithLargeText) {
     window().resize(1024, 640);
     window().view().setTextScale(1.5);
     const QPointer<QDialog> dialog = openDialog("a.html");
@@ -287,7 +287,7 @@ TEST_F(ExportingTest, AnExportCanBeCancelledAndLeavesNothing) {
     EXPECT_EQ(left(), QStringList());
 }
 
-TEST_F(ExportingTest, AFileIsReplacedOnlyWhenThePersonAgrees) {
+TEST_F(ExportingTest, AFileIsReplacedOnlyWhenTheUserAgrees) {
     QFile old(path("a.html"));
     ASSERT_TRUE(old.open(QIODevice::WriteOnly));
     old.write("old");
@@ -392,7 +392,7 @@ TEST_F(ExportingTest, ThePreviewOfAVideoCanBeDraggedThrough) {
     EXPECT_EQ(stage(), first);
 }
 
-TEST_F(ExportingTest, WhatGoesWrongIsSaidInTheDialog) {
+TEST_F(ExportingTest, ErrorsAreShownInTheDialog) {
     const QPointer<QDialog> dialog = openDialog("none/a.html");
     pressExport(*dialog);
     auto* news = dialog->findChild<QLabel*>(QStringLiteral("news"));

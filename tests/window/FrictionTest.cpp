@@ -24,7 +24,7 @@ protected:
     void newRun() { key(Qt::Key_N, Qt::ControlModifier); }
 };
 
-TEST_F(FrictionTest, OnlyARunInWhichNothingWasDoneIsGivenUpWithoutAQuestion) {
+TEST_F(FrictionTest, OnlyAnUntouchedRunIsDiscardedWithoutAsking) {
     newRun();
     EXPECT_EQ(find<QMessageBox>("unsavedQuestion"), nullptr);
     auto* form = find<QDialog>("newRunDialog");
@@ -39,7 +39,7 @@ TEST_F(FrictionTest, OnlyARunInWhichNothingWasDoneIsGivenUpWithoutAQuestion) {
     EXPECT_NE(find<QMessageBox>("unsavedQuestion"), nullptr);
 }
 
-TEST_F(FrictionTest, TheQuestionAboutUnsavedWorkComesBeforeTheFormAndWhatIsEnteredStays) {
+TEST_F(FrictionTest, TheUnsavedWorkPromptPrecedesTheFormAndInputIsKept) {
     work(3);
     newRun();
     ASSERT_NE(find<QMessageBox>("unsavedQuestion"), nullptr);
@@ -110,7 +110,7 @@ TEST_F(FrictionTest, TheLogsShowAllTheirServersAfterNewAndAfterResizing) {
     }
 }
 
-TEST_F(FrictionTest, TheTextsOfWhyNeverLieOverEachOther) {
+TEST_F(FrictionTest, TheTextsOfWhyNeverOverlap) {
     electLeader();
     ASSERT_TRUE(session().act(raft::action::Submit{raft::Command::parse("set x 1").value(), 0}));
     const auto* why = find<QScrollArea>("why");

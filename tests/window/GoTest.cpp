@@ -32,7 +32,7 @@ protected:
     static QString said(const UntilDialog& dialog) { return dialog.findChild<QLabel*>("untilPreview")->text(); }
 };
 
-TEST_F(GoTest, WhereNobodyCanLeadTheNextLeaderIsNotAwaitedButExplained) {
+TEST_F(GoTest, WhenNobodyCanLeadItExplainsInsteadOfWaitingForALeader) {
     open(raft::ClusterConfiguration::ofSize(3, 7));
     ASSERT_TRUE(session().act(raft::action::Stop{2}));
     ASSERT_TRUE(session().act(raft::action::Stop{3}));
@@ -96,7 +96,7 @@ TEST_F(GoTest, NGoesToChangesOfTheLeaderThroughACrash) {
     EXPECT_EQ(session().events(), stopped);
 }
 
-TEST_F(GoTest, CGoesToCommitsEGoesToElectionsAndWhatDoesNotComeIsSaid) {
+TEST_F(GoTest, CGoesToCommitsAndEToElectionsAndAMissIsReported) {
     electLeader();
     ASSERT_TRUE(session().act(raft::action::Submit{raft::Command{raft::CommandKind::set, "x", "1", {}}, 0}));
     session().seekTime(1'200'000, 1000);
@@ -111,7 +111,7 @@ TEST_F(GoTest, CGoesToCommitsEGoesToElectionsAndWhatDoesNotComeIsSaid) {
     EXPECT_TRUE(status().contains("no earlier event"));
 }
 
-TEST_F(GoTest, ThatNothingWasFoundIsSaidUntilTheNextSearchFindsSomething) {
+TEST_F(GoTest, NothingFoundIsShownUntilTheNextSearchFindsSomething) {
     electLeader();
 
     key(Qt::Key_F);
@@ -126,7 +126,7 @@ TEST_F(GoTest, ThatNothingWasFoundIsSaidUntilTheNextSearchFindsSomething) {
     EXPECT_EQ(status(), QString());
 }
 
-TEST_F(GoTest, ThatNothingMoreHappensIsSaid) {
+TEST_F(GoTest, ReportsThatNothingMoreHappens) {
     for (const raft::ServerId id : {1U, 2U, 3U, 4U, 5U})
         ASSERT_TRUE(session().act(raft::action::Stop{id}));
 
@@ -160,7 +160,7 @@ TEST_F(GoTest, WFOAndAGoToCommandsCrashesLossesAndActionsInBothDirections) {
     }
 }
 
-TEST_F(GoTest, TheRunGoesOnUntilThereIsALeader) {
+TEST_F(GoTest, TheRunContinuesUntilThereIsALeader) {
     UntilDialog* dialog = askUntil(1);
 
     run(*dialog);
@@ -170,7 +170,7 @@ TEST_F(GoTest, TheRunGoesOnUntilThereIsALeader) {
     EXPECT_TRUE(status().contains("is leader")) << status().toStdString();
 }
 
-TEST_F(GoTest, WhatIsSoAlreadyIsWaitedForAgain) {
+TEST_F(GoTest, AConditionThatAlreadyHoldsIsWaitedForAgain) {
     electLeader();
     run(*askUntil(0));
     ASSERT_TRUE(cluster().isQuiet());
@@ -208,7 +208,7 @@ TEST_F(GoTest, EveryConditionOfTheFileFormatCanBeAskedFor) {
     EXPECT_EQ(next->message->to, follower);
 }
 
-TEST_F(GoTest, ANumberToWaitForIsCalledWhatItIs) {
+TEST_F(GoTest, ANumberToWaitForIsLabelledByItsMeaning) {
     UntilDialog* dialog = askUntil(0);
     const auto* number = dialog->findChild<QSpinBox*>("untilNumber");
     const auto* kinds = dialog->findChild<QComboBox*>("untilKind");
@@ -224,7 +224,7 @@ TEST_F(GoTest, ANumberToWaitForIsCalledWhatItIs) {
     EXPECT_EQ(names.join(' ').toStdString(), "Term Index Index Events Leaders Index Index");
 }
 
-TEST_F(GoTest, WhatDoesNotComeAboutIsSaidAndTheRunStandsWhereItWas) {
+TEST_F(GoTest, AnUnreachedConditionIsReportedAndTheRunStaysWhereItWas) {
     electLeader();
     const raft::Moment before = session().timeline().moment();
     UntilDialog* dialog = askUntil(2);
@@ -238,7 +238,7 @@ TEST_F(GoTest, WhatDoesNotComeAboutIsSaidAndTheRunStandsWhereItWas) {
     EXPECT_EQ(session().timeline().moment(), before);
 }
 
-TEST_F(GoTest, WaitingCanBeGivenUpWhileItComputes) {
+TEST_F(GoTest, WaitingCanBeCancelledWhileItComputes) {
     electLeader();
     const raft::Moment before = session().timeline().moment();
     UntilDialog* dialog = askUntil(2);

@@ -63,7 +63,7 @@ TEST_F(IntroductionWindow, IsActedUponOnTheStage) {
     EXPECT_TRUE(words().contains("no longer hear from S2"));
 }
 
-TEST_F(IntroductionWindow, WhatIsToBeClickedPulsesAfterAWhile) {
+TEST_F(IntroductionWindow, TheClickTargetPulsesAfterAWhile) {
     goOnUntil("What if it breaks?");
     auto* ring = page().findChild<QWidget*>("pulse");
     EXPECT_FALSE(ring->isVisible());

@@ -246,7 +246,7 @@ TEST_F(LanguageTest, EveryPanelIsTranslatedAndHasRoom) {
     }
 }
 
-TEST_F(LanguageTest, EveryEventIsToldInWholeTexts) {
+TEST_F(LanguageTest, EveryEventIsDescribedInWholeTexts) {
     const auto after = [this](const raft::Action& action) {
         EXPECT_TRUE(session().act(action));
         session().seekTime(cluster().now() + 300'000, 1000);
@@ -318,7 +318,7 @@ TEST_F(LanguageTest, EveryDialogIsTranslatedAndHasRoom) {
     EXPECT_GE(opened, 10);
 }
 
-TEST_F(LanguageTest, QuestionsAndComplaintsAreTranslated) {
+TEST_F(LanguageTest, QuestionsAndErrorsAreTranslated) {
     for (const raft::ServerId server : {1U, 2U, 3U})
         session().act(raft::action::Stop{server});
     window().close();

@@ -79,7 +79,7 @@ TEST_F(LessonGoal, ASkippedChallengeEndsWithWhatItShowsAndIsNotMet) {
     EXPECT_FALSE(guide().isPassed());
 }
 
-TEST_F(LessonGoal, AHintIsShownToWhoeverAsksForIt) {
+TEST_F(LessonGoal, AHintIsShownOnRequest) {
     openGoal(18);
     const QString hint = QString::fromStdString(guide().step().hint);
     act(raft::action::Timeout{1});
@@ -95,7 +95,7 @@ TEST_F(LessonGoal, AHintIsShownToWhoeverAsksForIt) {
     EXPECT_TRUE(guide().isPassed());
 }
 
-TEST_F(LessonGoal, WhoeverStopsTooManyServersIsToldSoAndCanRestartOne) {
+TEST_F(LessonGoal, StoppingTooManyServersIsExplainedAndOneCanBeRestarted) {
     openGoal(4);
     for (const raft::ServerId server : {1U, 2U, 3U, 4U})
         act(raft::action::Stop{server});
@@ -110,7 +110,7 @@ TEST_F(LessonGoal, WhoeverStopsTooManyServersIsToldSoAndCanRestartOne) {
     expectReached();
 }
 
-TEST_F(LessonGoal, StartingAgainTakesBackWhyItDidNotCount) {
+TEST_F(LessonGoal, StartingAgainClearsTheReasonWhyItDidNotCount) {
     openGoal(4);
     for (const raft::ServerId server : {1U, 2U, 3U, 4U})
         act(raft::action::Stop{server});
@@ -124,7 +124,7 @@ TEST_F(LessonGoal, StartingAgainTakesBackWhyItDidNotCount) {
     EXPECT_FALSE(isTold(why));
 }
 
-TEST_F(LessonGoal, WhoeverLetsTheRunPlaySeesNoSolution) {
+TEST_F(LessonGoal, PlayingTheRunDoesNotRevealTheSolution) {
     openGoal(17);
     window().player().play();
     QTest::qWait(500);

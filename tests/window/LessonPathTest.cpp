@@ -111,7 +111,7 @@ protected:
 
 class EveryPath : public LessonPath, public testing::WithParamInterface<int> {};
 
-TEST_P(EveryPath, IsGoneByEnterWhereverTheKeyboardIs) {
+TEST_P(EveryPath, CanBeCompletedWithEnterWhereverTheFocusIs) {
     choose(static_cast<std::uint32_t>(GetParam()));
     goOnByEnter([this](int press) {
         clickSomewhere(press);
@@ -119,7 +119,7 @@ TEST_P(EveryPath, IsGoneByEnterWhereverTheKeyboardIs) {
     });
 }
 
-TEST_P(EveryPath, IsGoneByEnterAfterEachButtonOfThePanel) {
+TEST_P(EveryPath, CanBeCompletedWithEnterAfterEachButtonOfThePanel) {
     choose(static_cast<std::uint32_t>(GetParam()));
     goOnByEnter([this](int press) {
         const char* name = press % 3 == 0 ? "lessonNext" : press % 3 == 1 ? "dontKnow" : "confirm";
@@ -136,7 +136,7 @@ INSTANTIATE_TEST_SUITE_P(OfTheCourse, EveryPath, testing::Range(1, 17, kLessonSt
 
 class EveryPlan : public LessonPath, public testing::WithParamInterface<int> {};
 
-TEST_P(EveryPlan, IsGoneByEnterOnTheProjector) {
+TEST_P(EveryPlan, CanBeCompletedWithEnterOnTheProjector) {
     emit window().welcome().planWanted(static_cast<std::size_t>(GetParam()));
     window().view().setReducedMotion(true);
     key(Qt::Key_F5);
@@ -163,7 +163,7 @@ TEST_F(LessonPath, EnterInTheFieldGivesOneAnswer) {
     EXPECT_EQ(guide().question()->number, 61U);
 }
 
-TEST_F(LessonPath, WhoseTurnItIsCanChooseFromAMenuByEnter) {
+TEST_F(LessonPath, OnTheLearnersTurnEnterChoosesFromAMenu) {
     // Lesson 1 begins with a cut that the learner makes.
     choose(1);
     ASSERT_EQ(guide().phase(), raft::Guide::Phase::acts);
@@ -228,7 +228,7 @@ TEST_F(LessonPath, CtrlLEndsAComparisonAndTheWelcomePage) {
     EXPECT_TRUE(lessons().isThere());
 }
 
-TEST_F(LessonPath, ALessonOpensAtItsTopWithWhatWasMissedBeforeInSight) {
+TEST_F(LessonPath, ALessonOpensAtItsTopWithMissedQuestionsVisible) {
     Settings().setMissedQuestions({5});
     window().resize(1024, 640);
     window().view().setTextScale(1.5);
@@ -243,7 +243,7 @@ TEST_F(LessonPath, ALessonOpensAtItsTopWithWhatWasMissedBeforeInSight) {
 
 // ---- A lesson stays where it was.
 
-TEST_F(LessonPath, AnotherLanguageLeavesQuestionAndHalfTypedAnswer) {
+TEST_F(LessonPath, SwitchingLanguageKeepsTheQuestionAndAHalfTypedAnswer) {
     choose(12);
     goToQuestion(60);
     key(Qt::Key_2);
@@ -261,7 +261,7 @@ TEST_F(LessonPath, AnotherLanguageLeavesQuestionAndHalfTypedAnswer) {
     speak({});
 }
 
-TEST_F(LessonPath, AnotherLanguageLeavesWhatWasExplained) {
+TEST_F(LessonPath, SwitchingLanguageKeepsTheExplanation) {
     choose(4);
     goToQuestion(15);
     key(Qt::Key_1);
@@ -280,7 +280,7 @@ TEST_F(LessonPath, AnotherLanguageLeavesWhatWasExplained) {
     speak({});
 }
 
-TEST_F(LessonPath, TheTextStaysInSightWhileTheWindowGrowsAndShrinks) {
+TEST_F(LessonPath, TheTextStaysVisibleWhileTheWindowGrowsAndShrinks) {
     window().resize(1024, 640);
     choose(4);
     goToQuestion(15);
@@ -295,7 +295,7 @@ TEST_F(LessonPath, TheTextStaysInSightWhileTheWindowGrowsAndShrinks) {
     EXPECT_TRUE(isInSight(panel().findChild<QLabel*>("questionText"))) << "maximised";
 }
 
-TEST_F(LessonPath, ARestartLeavesQuestionAndHalfTypedAnswer) {
+TEST_F(LessonPath, ARestartKeepsTheQuestionAndAHalfTypedAnswer) {
     choose(12);
     goToQuestion(60);
     key(Qt::Key_2);
@@ -332,7 +332,7 @@ TEST_F(LessonPath, EnterAtTheEndOpensTheNextLesson) {
     EXPECT_TRUE(status().startsWith("This is the end")) << status().toStdString();
 }
 
-TEST_F(LessonPath, ARestartLeavesAPlanAndWhatWasAskedAgain) {
+TEST_F(LessonPath, ARestartKeepsAPlanAndTheRepeatedQuestions) {
     emit window().welcome().planWanted(1);
     window().view().setReducedMotion(true);
     goToQuestion(11);
@@ -373,7 +373,7 @@ TEST_F(LessonPath, NothingFloatsOverStageAndMenusInASmallWindowWithLargeText) {
 
 // ---- Off the path.
 
-TEST_F(LessonPath, WhoLeavesItIsToldWhatTheLessonWaitsFor) {
+TEST_F(LessonPath, LeavingItShowsWhatTheLessonIsWaitingFor) {
     choose(1);
     const auto waits = [this] { return textOf("lessonWaits"); };
     EXPECT_EQ(waits(), "");

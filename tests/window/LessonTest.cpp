@@ -120,7 +120,7 @@ void LessonTest::goThrough(std::uint32_t number, std::size_t round) {
 
 class EveryLesson : public LessonTest, public testing::WithParamInterface<int> {};
 
-TEST_P(EveryLesson, IsGoneThroughByKeysRightAndInEachWrongWay) {
+TEST_P(EveryLesson, CanBeCompletedByKeysWithRightAndWithAllWrongAnswers) {
     window().resize(1280, 800);
     constexpr std::size_t kRounds = 5;
     for (std::size_t round = 0; round < kRounds; ++round)
@@ -184,7 +184,7 @@ TEST_F(LessonTest, NoTextOfAButtonIsCutOff) {
 
 INSTANTIATE_TEST_SUITE_P(OfTheCourse, EveryLesson, testing::Range(1, 17, kLessonStep));
 
-TEST_F(LessonTest, TheLearnersOwnActionIsTakenInWhateverWayItIsDone) {
+TEST_F(LessonTest, TheLearnersOwnActionIsAcceptedHoweverItIsDone) {
     openLesson(1);
     ASSERT_EQ(guide().phase(), raft::Guide::Phase::acts);
     const raft::EventIndex place = guide().place();
@@ -207,7 +207,7 @@ TEST_F(LessonTest, TheHintNamesTheMenuEntryThatCutsAServerOff) {
     EXPECT_TRUE(guide().isDone());
 }
 
-TEST_F(LessonTest, ACommandThatTheLeaderIsToGetIsTyped) {
+TEST_F(LessonTest, ACommandForTheLeaderIsTyped) {
     openLesson(4);
     EXPECT_TRUE(isNoted("Press : and type the command."));
 
@@ -363,7 +363,7 @@ TEST_F(LessonTest, AnEventLeadsToTheLessonAboutItsRule) {
     EXPECT_TRUE(text.contains(QString::fromStdString(guide().lesson().title)));
 }
 
-TEST_F(LessonTest, WhatTheStepNamesIsHighlightedWhileTheRunIsThere) {
+TEST_F(LessonTest, ThingsTheStepNamesAreHighlightedWhileTheRunIsThere) {
     openLesson(1);
     EXPECT_TRUE(window().view().options().pointsAt(scene::serverId(1)));
     key(Qt::Key_Right);
@@ -372,7 +372,7 @@ TEST_F(LessonTest, WhatTheStepNamesIsHighlightedWhileTheRunIsThere) {
     EXPECT_TRUE(window().view().options().pointsAt(scene::serverId(1)));
 }
 
-TEST_F(LessonTest, WhatWasWrongIsAskedAgainInTheNextLesson) {
+TEST_F(LessonTest, WronglyAnsweredQuestionsAreAskedAgainInTheNextLesson) {
     Settings().setMissedQuestions({5});
     key(Qt::Key_G, Qt::ControlModifier);
     window().welcome().openLessons();
@@ -393,7 +393,7 @@ TEST_F(LessonTest, WhatWasWrongIsAskedAgainInTheNextLesson) {
     EXPECT_EQ(guide().question()->number, 9U);
 }
 
-TEST_F(LessonTest, GoesOnInAnotherLanguage) {
+TEST_F(LessonTest, ContinuesInAnotherLanguage) {
     openLesson(2);
     for (int i = 0; i < 3; ++i)
         key(Qt::Key_PageDown);
@@ -437,7 +437,7 @@ TEST_F(LessonTest, AClassSeesTheQuestionAloneAndTheAnswerByAKey) {
 }
 
 /// With a different main branch, the way back used to lead to moments that the run did not have.
-TEST_F(LessonTest, KeepsItsOwnRunWhateverIsMadeTheStory) {
+TEST_F(LessonTest, KeepsItsOwnRunWhicheverBranchBecomesTheMainOne) {
     emit window().welcome().lessonWanted(7);
     lessons().next();
     const std::size_t actions = session().timeline().history(raft::kMainBranch).actions().size();
@@ -530,7 +530,7 @@ TEST_F(LessonTest, ALessonThatIsNotSavedIsNotLost) {
     EXPECT_EQ(find<LessonEditor>("lessonEditor"), nullptr);
 }
 
-TEST_F(LessonTest, ALessonThatWasChangedInAnotherEditorIsNotReplacedWithoutAQuestion) {
+TEST_F(LessonTest, ALessonChangedInAnotherEditorIsNotReplacedWithoutAsking) {
     QTemporaryDir folder;
     const QString path = folder.filePath("lesson.md");
     electLeader();
@@ -551,7 +551,7 @@ TEST_F(LessonTest, ALessonThatWasChangedInAnotherEditorIsNotReplacedWithoutAQues
     editor->close();
 }
 
-TEST_F(LessonTest, WhoActsElsewhereThanInTheLessonsRunCannotAskAboutIt) {
+TEST_F(LessonTest, QuestionsCannotBeAskedAboutActionsOutsideTheLessonsRun) {
     raft::ClusterConfiguration quiet = raft::ClusterConfiguration::ofSize(3, 1);
     quiet.timing.electionTimers = raft::TimerMode::manual;
     open(quiet);
@@ -568,7 +568,7 @@ TEST_F(LessonTest, WhoActsElsewhereThanInTheLessonsRunCannotAskAboutIt) {
     closeUnsaved(*editor);
 }
 
-TEST_F(LessonTest, ALessonThatIsWrittenDoesNotHoldPlaybackUp) {
+TEST_F(LessonTest, ALessonBeingWrittenDoesNotHoldUpPlayback) {
     electLeader();
     chooseFromBar("File", {"New lesson from this run…"});
     auto* editor = find<LessonEditor>("lessonEditor");
@@ -584,7 +584,7 @@ TEST_F(LessonTest, ALessonThatIsWrittenDoesNotHoldPlaybackUp) {
     closeUnsaved(*editor);
 }
 
-TEST_F(LessonTest, AMistakeInALessonIsToldWhileItIsWritten) {
+TEST_F(LessonTest, AMistakeInALessonIsReportedWhileItIsWritten) {
     electLeader();
     chooseFromBar("File", {"New lesson from this run…"});
     auto* editor = find<LessonEditor>("lessonEditor");
@@ -600,7 +600,7 @@ TEST_F(LessonTest, AMistakeInALessonIsToldWhileItIsWritten) {
     closeUnsaved(*editor);
 }
 
-TEST_F(LessonTest, AFileWithMistakesIsNotOpenedAndTheirLinesAreTold) {
+TEST_F(LessonTest, AFileWithMistakesIsNotOpenedAndTheirLinesAreReported) {
     const QString path = QDir::temp().filePath("raftarium-wrong-lesson.md");
     ASSERT_TRUE(raft::saveFile(path.toStdString(), "# A\nScenario **`first-election`** (seed 7)\n1. Text\n"));
     window().files().open(path);

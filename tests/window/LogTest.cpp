@@ -50,7 +50,7 @@ private:
     QTemporaryDir folder_;
 };
 
-TEST_F(LogTest, StandsBesideTheStageInStepWithItBothWays) {
+TEST_F(LogTest, AppearsBesideTheStageAndStaysInSyncBothWays) {
     EXPECT_FALSE(lines().isVisible());
     window().files().open(write("out.log", kLog));
     waitForRefresh();
@@ -70,7 +70,7 @@ TEST_F(LogTest, StandsBesideTheStageInStepWithItBothWays) {
     EXPECT_FALSE(lines().isVisible());
 }
 
-TEST_F(LogTest, CutsNoWordsInTwoWhereItsPanelIsLow) {
+TEST_F(LogTest, CutsNoWordsInTwoWhenItsPanelIsShort) {
     std::string log;
     for (int server = 0; server < 5; ++server)
         log += "{\"server\": " + std::to_string(server) + ", \"currentTerm\": 2, \"log\": [1, 1]}\n";
@@ -86,7 +86,7 @@ TEST_F(LogTest, CutsNoWordsInTwoWhereItsPanelIsLow) {
     }
 }
 
-TEST_F(LogTest, ReadingThatTakesLongCanBeStopped) {
+TEST_F(LogTest, SlowReadingCanBeCancelled) {
     std::string log = kLog;
     constexpr std::size_t kBytes = 60'000'000;
     const std::string idle = "{\"server\": 1, \"currentTerm\": 2, \"commitIndex\": 0}\n";
@@ -135,7 +135,7 @@ TEST_F(LogTest, ListsItsWrongSteps) {
     EXPECT_EQ(caption(), "Line 7: S2 leads term 2: S0 has led it since line 4.");
 }
 
-TEST_F(LogTest, LeavesOpenInTheInspectorWhatNoLineSays) {
+TEST_F(LogTest, LeavesUnloggedValuesOpenInTheInspector) {
     window().files().open(write("out.log", "{\"server\": 1, \"role\": \"leader\", \"currentTerm\": 2}\n"
                                            "{\"server\": 2, \"role\": \"follower\", \"log\": [1, 1]}\n"));
     session().seek(2);
@@ -151,7 +151,7 @@ TEST_F(LogTest, LeavesOpenInTheInspectorWhatNoLineSays) {
     EXPECT_EQ(value(2, "election timer") + value(2, "disk"), "nonenone") << "no log tells of them";
 }
 
-TEST_F(LogTest, HasOtherToolsThanACluster) {
+TEST_F(LogTest, HasDifferentToolsFromACluster) {
     const auto isShown = [this](const QString& text) {
         const QList<QToolButton*> buttons = window().findChildren<QToolButton*>();
         return std::any_of(buttons.begin(), buttons.end(),
@@ -175,7 +175,7 @@ TEST_F(LogTest, HasOtherToolsThanACluster) {
     EXPECT_TRUE(isShown("Stop leader"));
 }
 
-TEST_F(LogTest, HasRoomForEachLineOnTheTimelineUnlessTimeIsWanted) {
+TEST_F(LogTest, HasRoomForEachLineOnTheTimelineUnlessTimeIsRequested) {
     auto* evenTime = window().findChild<QAction*>("evenTime");
     EXPECT_FALSE(evenTime->isVisible());
     window().files().open(write("out.log", "2026-12-20 17:20:01 node 1 became candidate at term 1\n"
@@ -280,7 +280,7 @@ TEST_F(LogTest, InventsNothingAboutTheNetwork) {
     EXPECT_EQ(fieldOf(scene::linkId(1, 2), "latency"), QString());
 }
 
-TEST_F(LogTest, GoesOnWithCorrectServersFromAMomentThatIsKnown) {
+TEST_F(LogTest, ContinuesWithCorrectServersFromAKnownState) {
     window().files().open(write("out.log", kLog));
     auto* goOn = window().findChild<QToolButton*>("goOn");
     waitForRefresh();

@@ -148,7 +148,7 @@ TEST_F(MappingTest, OpensByItselfOnceWhereNoElectionWasUnderstood) {
     EXPECT_EQ(dialog(), nullptr);
 }
 
-TEST_F(MappingTest, BeginsAtItsFirstRowAndSaysWhatCannotBeTold) {
+TEST_F(MappingTest, BeginsAtItsFirstRowAndSaysWhatCannotBeDetermined) {
     explain("squeak\nsqueak\nsqueak\nvoted for 1 in term 5\nvoted for 2 in term 5\n");
     EXPECT_EQ(kinds().visualItemRect(kinds().item(0)).top(), 0);
     EXPECT_TRUE(find<QLabel>("firstUnsureStep")->isVisible());
@@ -177,7 +177,7 @@ TEST_F(MappingTest, IsCorrectedByKeysAlone) {
     EXPECT_TRUE(raft::isLogged(session().timeline()));
 }
 
-TEST_F(MappingTest, HasAnExpressionForThoseWhoAskForIt) {
+TEST_F(MappingTest, ShowsAnExpressionOnRequest) {
     explain("boss of crew 7: rat 1\n");
     auto* expression = find<QLineEdit>("expression");
     EXPECT_FALSE(expression->isVisible());
@@ -215,7 +215,7 @@ TEST_F(MappingTest, LeadsFromRunToRun) {
     EXPECT_EQ(textOf("runTitle") + " " + textOf("runPlace"), "Run 2 of 2 at line 7");
 }
 
-TEST_F(MappingTest, HasAllAnswersInSightOnASmallScreenAndWithLargeText) {
+TEST_F(MappingTest, KeepsAllAnswersVisibleOnASmallScreenAndWithLargeText) {
     for (const auto& [size, scale] : {std::pair(QSize(1024, 640), 1.0), std::pair(QSize(1280, 720), 1.5)}) {
         window().resize(size);
         window().view().setTextScale(scale);

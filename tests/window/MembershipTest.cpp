@@ -21,7 +21,7 @@ protected:
     }
 };
 
-TEST_F(MembershipTest, TheGroundsMenuAddsAServer) {
+TEST_F(MembershipTest, TheBackgroundMenuAddsAServer) {
     const raft::ServerId leader = openLed(3, false);
     ASSERT_NE(leader, 0U);
 
@@ -32,7 +32,7 @@ TEST_F(MembershipTest, TheGroundsMenuAddsAServer) {
     EXPECT_TRUE(stage().placeOf(scene::serverId(4)).isValid());
 }
 
-TEST_F(MembershipTest, TheGroundsMenuAddsALearnerWhichItsOwnMenuPromotesAndRemoves) {
+TEST_F(MembershipTest, TheBackgroundMenuAddsALearnerThatCanBePromotedAndRemoved) {
     const raft::ServerId leader = openLed(3, false);
     ASSERT_NE(leader, 0U);
 
@@ -51,7 +51,7 @@ TEST_F(MembershipTest, TheGroundsMenuAddsALearnerWhichItsOwnMenuPromotesAndRemov
     EXPECT_FALSE(configurationOf(leader).members().contains(4));
 }
 
-TEST_F(MembershipTest, WithoutTheOptionsTheGroundsMenuSaysWhyNobodyIsAdded) {
+TEST_F(MembershipTest, WithoutTheOptionsTheBackgroundMenuSaysWhyNobodyIsAdded) {
     ASSERT_NE(electLeader(), 0U);
 
     const QMenu* menu = backgroundMenu();

@@ -82,7 +82,7 @@ TEST_F(MenuTest, AnEntrysMenuHasItsServersMenuInsideIt) {
     EXPECT_TRUE(host(leader_).stopped);
 }
 
-TEST_F(MenuTest, WhatIsDrawnAtAServerHasItsMenu) {
+TEST_F(MenuTest, ThingsDrawnAtAServerOpenItsMenu) {
     ASSERT_TRUE(session().act(raft::action::Clock{leader_, raft::kTrueSpeed / 2, 0}));
     stage().repaint();
     const std::vector<scene::Id> signs = stage().things(scene::Subject::condition);

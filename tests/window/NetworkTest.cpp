@@ -98,7 +98,7 @@ TEST_F(NetworkTest, TheClusterMenuBlocksAKindEverywhereSoThatNobodyIsElected) {
     EXPECT_NE(cluster().leader(), 0U);
 }
 
-TEST_F(NetworkTest, ABlockadeIsTickedInTheMenu) {
+TEST_F(NetworkTest, ABlockIsTickedInTheMenu) {
     chooseFromStage(serverId(1), {"Faults", "Block messages from S1", "RequestVote"});
 
     QMenu* menu = menuOf(serverId(1));
@@ -208,7 +208,7 @@ TEST_F(NetworkTest, HealAllInTheToolBarIsDisabledAndSaysWhyWhileNothingIsCut) {
     EXPECT_FALSE(network().hasCuts());
 }
 
-TEST_F(NetworkTest, IsolatingASecondServerKeepsTheFirstOneIsolatedUntilOneKeyHealsAll) {
+TEST_F(NetworkTest, IsolatingASecondServerKeepsTheFirstIsolatedUntilHealAll) {
     chooseFromStage(serverId(1), {"Isolate S1"});
     chooseFromStage(serverId(2), {"Isolate S2"});
 
@@ -221,7 +221,7 @@ TEST_F(NetworkTest, IsolatingASecondServerKeepsTheFirstOneIsolatedUntilOneKeyHea
     EXPECT_FALSE(network().hasCuts());
 }
 
-TEST_F(NetworkTest, ThePartitionDialogPartsTheTickedServers) {
+TEST_F(NetworkTest, ThePartitionDialogSplitsOffTheTickedServers) {
     chooseFromBar("Cluster", {"Partition from a list…"});
     auto* dialog = find<QDialog>("partitionDialog");
     ASSERT_NE(dialog, nullptr);

@@ -178,7 +178,7 @@ TEST_F(PanelsTest, TheLogsScrollThroughAHundredThousandEntriesWithoutSlowing) {
     EXPECT_FALSE(logs().placeOf(scene::entryId(1, 1)).isEmpty());
 }
 
-TEST_F(PanelsTest, TheLogsFollowTheEndUnlessSomebodyScrolledAway) {
+TEST_F(PanelsTest, TheLogsFollowTheEndUnlessTheUserScrolledAway) {
     raft::ClusterConfiguration configuration = raft::ClusterConfiguration::ofSize(3, 7);
     for (raft::StartingServer& server : configuration.servers)
         server.log.assign(200, raft::Entry{1, {}});
@@ -441,7 +441,7 @@ TEST_F(PanelsTest, EveryKeyIsListedOnF1) {
         EXPECT_TRUE(listed.contains(QString(" %1 ").arg(expected))) << expected << " in " << listed.toStdString();
 }
 
-TEST_F(PanelsTest, AClosedPanelIsANameBesideThePlayButtons) {
+TEST_F(PanelsTest, AClosedPanelIsShownAsANameBesideThePlayButtons) {
     Panel* logs = window().panels().panel("logsPanel");
     ASSERT_TRUE(logs->isVisible());
     const auto named = [this](const QString& text) -> QToolButton* {

@@ -72,7 +72,7 @@ TEST_F(PresentationTest, AColonOpensACommandLineInWhichLettersAreLetters) {
     EXPECT_TRUE(shown().isVisible()) << "Esc closes the line first";
 }
 
-TEST_F(PresentationTest, ACaptionStandsOverTheSentenceAndEndsWhenItIsNoLongerTrue) {
+TEST_F(PresentationTest, ACaptionAppearsOverTheSentenceAndEndsWhenNoLongerTrue) {
     session().setBookmark("A leader is there");
     session().seek(session().events());
     EXPECT_TRUE(told().contains("A leader is there")) << told().toStdString();
@@ -84,7 +84,7 @@ TEST_F(PresentationTest, ACaptionStandsOverTheSentenceAndEndsWhenItIsNoLongerTru
     EXPECT_FALSE(told().contains("A leader is there")) << told().toStdString();
 }
 
-TEST_F(PresentationTest, ACaptionThatTellsOfACrashStaysWhenItHappens) {
+TEST_F(PresentationTest, ACaptionAboutACrashStaysWhenItHappens) {
     const raft::ServerId leader = cluster().leader();
     const QString caption = QStringLiteral("S%1 crashes").arg(leader);
     session().setBookmark(caption);
@@ -98,7 +98,7 @@ TEST_F(PresentationTest, ACaptionThatTellsOfACrashStaysWhenItHappens) {
     EXPECT_FALSE(told().contains(caption)) << told().toStdString();
 }
 
-TEST_F(PresentationTest, ACaptionThatTellsOfAnotherServersCrashEnds) {
+TEST_F(PresentationTest, ACaptionAboutAnotherServersCrashEnds) {
     const raft::ServerId leader = cluster().leader();
     const QString caption = QStringLiteral("S%1 crashes").arg(leader == 1 ? 2 : 1);
     session().setBookmark(caption);
@@ -124,7 +124,7 @@ TEST_F(PresentationTest, ThePresenterSeesWhatTheAudienceDoesNotAndTheTime) {
     EXPECT_FALSE(note().contains("hidden")) << note().toStdString();
 }
 
-TEST_F(PresentationTest, ThePresentersNoteLeavesTheSentenceItsPlace) {
+TEST_F(PresentationTest, ThePresentersNoteLeavesRoomForTheSentence) {
     session().setBookmark("A caption which is so long that it would take the whole line under the stage, and more");
     session().seek(1);
     for (const int width : {1440, 1280, 1024}) {
@@ -134,7 +134,7 @@ TEST_F(PresentationTest, ThePresentersNoteLeavesTheSentenceItsPlace) {
     }
 }
 
-TEST_F(PresentationTest, TheLegendIsReadFromTheLastRowAndScrollsWithoutMovingTheRun) {
+TEST_F(PresentationTest, TheLegendIsLegibleFromAfarAndScrollsWithoutMovingTheRun) {
     shown().resize(1920, 1080);
     key(Qt::Key_Question);
     auto* legend = shown().findChild<LegendView*>();
@@ -216,7 +216,7 @@ TEST_F(PresentationTest, TheMenuKeyAsksWhyAndTheClassReadsTheAnswer) {
     EXPECT_EQ(shown().sentence().news(), "") << "the next event is told again";
 }
 
-TEST_F(PresentationTest, ItsMenusAreReadFromTheLastRow) {
+TEST_F(PresentationTest, ItsMenusAreLegibleFromTheBackRow) {
     QMenu* menu = menuOnStage(scene::serverId(1));
     ASSERT_NE(menu, nullptr);
 
@@ -285,7 +285,7 @@ TEST_F(PresentationTest, WithOneScreenAKeyThatFindsNothingSaysSoOnTheStage) {
     EXPECT_TRUE(told().contains("There is no later bookmark")) << told().toStdString();
 }
 
-TEST_F(PresentationTest, ShortNotesAreInSightAtOnce) {
+TEST_F(PresentationTest, ShortNotesAreVisibleAtOnce) {
     session().setBookmark("A leader is there", "Ask who voted for it.\nThen press Space.");
     for (const QSize size : {QSize(1024, 640), QSize(1440, 900)}) {
         window().resize(size);
@@ -297,7 +297,7 @@ TEST_F(PresentationTest, ShortNotesAreInSightAtOnce) {
     }
 }
 
-TEST_F(PresentationTest, NotesAreReadAtArmsLengthHoweverLongTheyAre) {
+TEST_F(PresentationTest, NotesAreLegibleAtArmsLengthHoweverLongTheyAre) {
     session().setBookmark("A leader is there", QStringLiteral("Ask who voted for it, and why. ").repeated(60));
     session().seek(session().events());
     for (const QSize size : {QSize(1024, 640), QSize(1440, 900)}) {

@@ -56,7 +56,7 @@ protected:
     [[nodiscard]] const raft::Action& lastAction() { return session().timeline().history().actions().back().action; }
 };
 
-TEST_F(ProtocolTest, AnotherRunHasTheOptionsThatWereChosen) {
+TEST_F(ProtocolTest, ANewRunHasTheOptionsThatWereChosen) {
     auto* dialog = openForm("Protocol");
     for (const char* name : {"noOp", "preVote", "checkQuorum", "leadershipTransfer", "snapshots"}) {
         auto* box = dialog->findChild<QCheckBox*>(QLatin1String(name));
@@ -79,7 +79,7 @@ TEST_F(ProtocolTest, AnotherRunHasTheOptionsThatWereChosen) {
     EXPECT_EQ(options.snapshots, (raft::SnapshotOptions{true, 12, 1'000}));
 }
 
-TEST_F(ProtocolTest, EveryPresetCanBeChosenForAnotherRun) {
+TEST_F(ProtocolTest, EveryPresetCanBeChosenForANewRun) {
     const auto& names = raft::presetNames();
     ASSERT_EQ(names.size(), 4U);
     for (std::size_t position = names.size(); position-- > 0;) {
@@ -98,7 +98,7 @@ TEST_F(ProtocolTest, EveryPresetCanBeChosenForAnotherRun) {
     }
 }
 
-TEST_F(ProtocolTest, AnotherRunHasTheWeatherThatWasChosen) {
+TEST_F(ProtocolTest, ANewRunHasTheRandomFaultsThatWereChosen) {
     auto* dialog = openForm("Random faults");
     auto* weather = dialog->findChild<QComboBox*>(QStringLiteral("weather"));
     weather->setFocus();
@@ -115,7 +115,7 @@ TEST_F(ProtocolTest, AnotherRunHasTheWeatherThatWasChosen) {
     EXPECT_EQ(session().timeline().configuration().weather, expected);
 }
 
-TEST_F(ProtocolTest, AnotherRunHasTheTimesThatWereWrittenAndTheNextTheUsualOnesAgain) {
+TEST_F(ProtocolTest, ANewRunHasTheEnteredTimesAndTheNextHasTheDefaults) {
     auto* dialog = openForm("Timing");
     EXPECT_TRUE(summaryOf(*dialog).contains(QLatin1String("default timing")));
     const auto field = [dialog](const char* name) { return dialog->findChild<QDoubleSpinBox*>(QLatin1String(name)); };
@@ -138,7 +138,7 @@ TEST_F(ProtocolTest, AnotherRunHasTheTimesThatWereWrittenAndTheNextTheUsualOnesA
     EXPECT_EQ(cluster().timing(), raft::Timing());
 }
 
-TEST_F(ProtocolTest, TheLastServersOfAnotherRunLearnOnly) {
+TEST_F(ProtocolTest, TheLastServersOfANewRunAreLearners) {
     auto* dialog = openForm("Servers");
     auto* learners = dialog->findChild<QSpinBox*>(QStringLiteral("learners"));
 
@@ -170,7 +170,7 @@ TEST_F(ProtocolTest, ThePagesOfTheFormFitASmallScreenAndNothingIsWiderThanItsPag
     }
 }
 
-TEST_F(ProtocolTest, ThePriorityOfAServerIsChosenFromItsMenuOrWrittenInTheInspector) {
+TEST_F(ProtocolTest, AServersPriorityIsSetFromItsMenuOrInTheInspector) {
     raft::ClusterConfiguration configuration = raft::ClusterConfiguration::ofSize(3, 7);
     configuration.options.electionPriority = true;
     open(configuration);
@@ -191,7 +191,7 @@ TEST_F(ProtocolTest, ThePriorityOfAServerIsChosenFromItsMenuOrWrittenInTheInspec
     EXPECT_EQ(host(2).server.priority(), 5U);
 }
 
-TEST_F(ProtocolTest, APriorityThatIsBeingTypedStaysWhileTheRunGoesOnAndIsNobodysOnceNothingIsSelected) {
+TEST_F(ProtocolTest, APriorityBeingTypedSurvivesPlaybackButNotDeselection) {
     raft::ClusterConfiguration configuration = raft::ClusterConfiguration::ofSize(3, 7);
     configuration.options.electionPriority = true;
     open(configuration);
@@ -243,7 +243,7 @@ TEST_F(ProtocolTest, LeasesBringTheOptionsThatTheyNeedAndGoWithThem) {
     EXPECT_TRUE(box("leaderStickiness")->isChecked());
 }
 
-TEST_F(ProtocolTest, LimitsAreOffAtTheirLowestAndAFollowersPipelineIsShownAtItsLeader) {
+TEST_F(ProtocolTest, LimitsAreOffAtTheirMinimumAndTheLeaderShowsPipelines) {
     auto* dialog = openForm("Protocol");
     auto* window = dialog->findChild<QSpinBox*>(QStringLiteral("pipelining"));
     ASSERT_NE(window, nullptr);
@@ -341,7 +341,7 @@ TEST_F(ProtocolTest, LeadershipIsHandedOverByTheMenuOfTheSuccessor) {
     EXPECT_EQ(cluster().leader(), other);
 }
 
-TEST_F(ProtocolTest, ADiskIsSlowedPutInOrderFilledAndLostByMenuAndTheFieldsSaySo) {
+TEST_F(ProtocolTest, ADiskIsSlowedRepairedFilledAndLostByMenuAsFieldsShow) {
     electLeader();
 
     chooseFromStage(scene::serverId(1), {"Faults", "Disk", "Slow"});

@@ -52,7 +52,7 @@ TEST_F(SpeakingTest, TheLanguageIsChosenFromTheMenuAndRemembered) {
     EXPECT_EQ(Settings().language(), QString());
 }
 
-TEST_F(SpeakingTest, AnotherLanguageIsSpokenAtOnceAndTheRunStays) {
+TEST_F(SpeakingTest, TheLanguageChangesAtOnceAndTheRunStays) {
     electLeader();
     session().act(raft::action::Stop{1});
     session().seek(session().events() - 3);
@@ -87,7 +87,7 @@ TEST_F(SpeakingTest, AnotherLanguageIsSpokenAtOnceAndTheRunStays) {
     EXPECT_TRUE(session().undo());
 }
 
-TEST_F(SpeakingTest, AScenarioOfTheGalleryIsToldInTheNewLanguageAndThePresentationGoesOn) {
+TEST_F(SpeakingTest, AGalleryScenarioSwitchesLanguageAndKeepsPresenting) {
     speak(QStringLiteral("en"));
     ASSERT_TRUE(window().document().openShipped(QStringLiteral("minority-leader")).isEmpty());
     key(Qt::Key_PageDown);
@@ -114,7 +114,7 @@ TEST_F(SpeakingTest, AScenarioOfTheGalleryIsToldInTheNewLanguageAndThePresentati
     ASSERT_TRUE(QTest::qWaitFor([&] { return window().document().title() == title; }));
 }
 
-TEST_F(SpeakingTest, EnglishTellsOneFromMany) {
+TEST_F(SpeakingTest, EnglishDistinguishesSingularFromPlural) {
     speak({});
     open(raft::ClusterConfiguration::ofSize(1, 7));
     EXPECT_TRUE(window().windowTitle().startsWith("1 server,"));
@@ -125,7 +125,7 @@ TEST_F(SpeakingTest, EnglishTellsOneFromMany) {
 }
 
 /// For example, the card that explains what is under the pointer.
-TEST_F(SpeakingTest, TheWindowMayGoWhileSomethingInItHoldsPlayback) {
+TEST_F(SpeakingTest, TheWindowMayCloseWhileSomethingInItHoldsPlayback) {
     auto* card = new QWidget(&stage());
     window().player().play();
     window().player().hold(card);

@@ -30,7 +30,7 @@ protected:
     }
 };
 
-TEST_F(StageHandsTest, ThePartitionToolParts) {
+TEST_F(StageHandsTest, ThePartitionToolSplitsTheCluster) {
     key(Qt::Key_P);
 
     beginLine({});
@@ -42,7 +42,7 @@ TEST_F(StageHandsTest, ThePartitionToolParts) {
     EXPECT_FALSE(stage().isPartitioning());
 }
 
-TEST_F(StageHandsTest, TheToolBarTakesThePartitionToolUpAndShowsIt) {
+TEST_F(StageHandsTest, TheToolBarActivatesThePartitionToolAndShowsIt) {
     auto* tool = window().findChild<QAction*>("partition");
 
     clickTool("partition");
@@ -52,7 +52,7 @@ TEST_F(StageHandsTest, TheToolBarTakesThePartitionToolUpAndShowsIt) {
     EXPECT_FALSE(wordsOf(stage().picture(), scene::Subject::hint).isEmpty());
 }
 
-TEST_F(StageHandsTest, ALineShowsWhoWouldBePartedBeforeItIsLetGo) {
+TEST_F(StageHandsTest, ALinePreviewsThePartitionBeforeItIsReleased) {
     beginLine(Qt::ShiftModifier);
 
     EXPECT_EQ(wordsOf(stage().picture(), scene::Subject::partition).join(" "), "S1 S2 S3 | S4 S5");
@@ -62,7 +62,7 @@ TEST_F(StageHandsTest, ALineShowsWhoWouldBePartedBeforeItIsLetGo) {
     EXPECT_FALSE(cluster().network().isCut(1, 2));
 }
 
-TEST_F(StageHandsTest, ASecondLinePartsTheSidesOfTheFirst) {
+TEST_F(StageHandsTest, ASecondLineSplitsTheSidesOfTheFirst) {
     ASSERT_TRUE(session().act(raft::action::Partition{{{1}}}));
 
     beginLine(Qt::ShiftModifier);
@@ -116,7 +116,7 @@ TEST_F(StageHandsTest, ADraggedServerStaysWhereItWasPutUntilTheViewMenuPutsItBac
     EXPECT_EQ(middleOf(serverId(2)), from);
 }
 
-TEST_F(StageHandsTest, AHoverCardTellsAndHoldsPlayback) {
+TEST_F(StageHandsTest, AHoverCardShowsDetailsAndHoldsPlayback) {
     key(Qt::Key_Space);
 
     moveMouse(stage(), middleOf(serverId(1)));
@@ -142,7 +142,7 @@ TEST_F(StageHandsTest, EverythingOnTheStageHasAHoverCard) {
     }
 }
 
-TEST_F(StageHandsTest, AContextMenuHoldsPlaybackAndLetsItGoOn) {
+TEST_F(StageHandsTest, AContextMenuHoldsPlaybackAndThenResumesIt) {
     key(Qt::Key_Space);
 
     QMenu* menu = menuOf(serverId(1));
@@ -164,7 +164,7 @@ TEST_F(StageHandsTest, ADoubleClickOnAServerShowsItsFields) {
     EXPECT_TRUE(QTest::qWaitFor([this] { return find<QLabel>("inspectorTitle")->isVisible(); }));
 }
 
-TEST_F(StageHandsTest, AClickChoosesAServerAndOneOnTheGroundOrEscapeChoosesNothing) {
+TEST_F(StageHandsTest, AClickSelectsAServerAndTheBackgroundOrEscapeDeselects) {
     click(serverId(5));
     ASSERT_EQ(window().view().selectedServer(), 5U);
     QTest::mouseClick(&stage(), Qt::LeftButton, {}, {6, stage().height() - 6});
@@ -232,7 +232,7 @@ TEST_F(StageHandsTest, ALeadersMenuByKeysSendsAHeartbeat) {
     EXPECT_EQ(cluster().inFlight().size(), before + 4);
 }
 
-TEST_F(StageHandsTest, WhatWouldChangeNothingIsDisabled) {
+TEST_F(StageHandsTest, ActionsThatWouldChangeNothingAreDisabled) {
     const raft::ServerId leader = electLeader();
     QMenu* menu = menuOf(serverId(leader));
     ASSERT_NE(menu, nullptr);

@@ -85,7 +85,7 @@ TEST_F(StartKeysTest, EnterOpensTheChosenLessonWhileAnotherOneIsOpen) {
     EXPECT_EQ(window().lessons().guide()->lesson().number, 3U);
 }
 
-TEST_F(StartKeysTest, EnterThatIsHeldOpensALessonAndDoesNotAnswerInIt) {
+TEST_F(StartKeysTest, HoldingEnterOpensALessonAndDoesNotAnswerInIt) {
     goTo("Lessons");
     key(Qt::Key_Return);
     const QString opened = standing();

@@ -50,7 +50,7 @@ protected:
     [[nodiscard]] raft::BranchId branch() { return session().timeline().branch(); }
 };
 
-TEST_F(StoryTest, PageDownLeadsBackToWhereTheStoryWasLeftAndThenToTheNextCaption) {
+TEST_F(StoryTest, PageDownReturnsToTheMainBranchAndThenToTheNextCaption) {
     key(Qt::Key_PageUp);
     key(Qt::Key_PageUp);
     ASSERT_EQ(session().caption(), "one");
@@ -87,7 +87,7 @@ TEST_F(StoryTest, PageDownLeadsBackWhilePresenting) {
     EXPECT_EQ(session().timeline().moment(), left);
 }
 
-TEST_F(StoryTest, ASlipThatWasUndoneIsNoPartOfTheStoryThatAFileOpensWith) {
+TEST_F(StoryTest, AnUndoneSlipIsNotInTheMainBranchThatAFileOpensWith) {
     key(Qt::Key_1);
     key(Qt::Key_S);
     pass(200'000);
@@ -182,7 +182,7 @@ TEST_F(StoryTest, EachChangeIsAskedAboutOnce) {
     EXPECT_FALSE(window().document().isChanged()) << "all of it was taken back";
 }
 
-TEST_F(StoryTest, LettersTypedElsewhereThanOnTheStageNeverActOnTheCluster) {
+TEST_F(StoryTest, LettersTypedOutsideTheStageNeverActOnTheCluster) {
     key(Qt::Key_1);
     key(Qt::Key_B, Qt::ControlModifier);
     auto* list = find<QTreeWidget>("branchList");

@@ -72,7 +72,7 @@ TEST_F(WindowTest, AClickOnTheStripGoesBackInTime) {
     EXPECT_NEAR(static_cast<double>(cluster().now()), 500'000, 5'000);
 }
 
-TEST_F(WindowTest, AClickOnABookmarkGoesToItsVeryEvent) {
+TEST_F(WindowTest, AClickOnABookmarkGoesToItsExactEvent) {
     electLeader();
     const raft::EventIndex marked = session().events() - 4;
     session().seek(marked);
@@ -116,7 +116,7 @@ TEST_F(WindowTest, TheStageFollowsWhileTheStripIsDragged) {
     EXPECT_EQ(session().events(), events) << "let go, it stays";
 }
 
-TEST_F(WindowTest, ActingInThePastKeepsBothFuturesAndTheStripSwitchesBetweenThem) {
+TEST_F(WindowTest, ActingInThePastKeepsBothFuturesAndTheStripSwitchesThem) {
     electLeader();
     const std::uint64_t old = cluster().hash();
     session().seekTime(400'000, 1000);
@@ -202,7 +202,7 @@ TEST_F(WindowTest, WhilePresentingTheCursorHidesUntilTheMouseMoves) {
     QTest::keyClick(&presentation->stage(), Qt::Key_Escape);
 }
 
-TEST_F(WindowTest, ThePresenterReadsTheNextCaptionAndTheLogsArePresentedIfWished) {
+TEST_F(WindowTest, ThePresenterSeesTheNextCaptionAndLogsAreShownOnRequest) {
     electLeader();
     session().setBookmark("there is a leader");
     session().seek(0);
@@ -234,7 +234,7 @@ TEST_F(WindowTest, ThePresenterReadsTheNextCaptionAndTheLogsArePresentedIfWished
     EXPECT_EQ(prompt(), "");
 }
 
-TEST_F(WindowTest, WhileTheFutureIsHiddenUndoAndRedoTellNothingOfIt) {
+TEST_F(WindowTest, WhileTheFutureIsHiddenUndoAndRedoDoNotRevealIt) {
     electLeader();
     key(Qt::Key_2);
     key(Qt::Key_S);
@@ -273,7 +273,7 @@ TEST_F(WindowTest, StartAgainBringsTheRunBackToItsBeginning) {
 }
 
 /// Playback's target event belongs to the replaced run.
-TEST_F(WindowTest, PlaybackToAnEventDoesNotGoOnInAnotherRun) {
+TEST_F(WindowTest, PlaybackToAnEventDoesNotContinueInAnotherRun) {
     session().seekTime(1'000'000, 1000);
     const raft::EventIndex goal = session().events();
     session().seek(0);
@@ -298,7 +298,7 @@ protected:
     }
 };
 
-TEST_F(StandingStill, PlaySaysThatNothingIsDueAndGoesOnWhenSomebodyActs) {
+TEST_F(StandingStill, PlaySaysThatNothingIsDueAndResumesWhenTheUserActs) {
     key(Qt::Key_Space);
     EXPECT_FALSE(window().player().isPlaying());
     EXPECT_TRUE(status().startsWith("Nothing is scheduled")) << status().toStdString();

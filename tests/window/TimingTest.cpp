@@ -30,7 +30,7 @@ protected:
     }
 };
 
-TEST_F(TimingTest, EveryTimeAndTheChancesOfLinksAreSet) {
+TEST_F(TimingTest, EveryTimeAndLinkProbabilityCanBeSet) {
     const std::pair<const char*, const char*> fields[]{
         {"electionHigh", "400"}, {"electionLow", "200.5"}, {"heartbeat", "20"},
         {"latencyHigh", "40"},   {"latencyLow", "30"},     {"loss", "12.5"},
@@ -46,7 +46,7 @@ TEST_F(TimingTest, EveryTimeAndTheChancesOfLinksAreSet) {
     EXPECT_EQ(timing().diskWrite, (raft::TimeRange{4'000, 9'000}));
 }
 
-TEST_F(TimingTest, AnEndOfARangeTakesTheOtherAlong) {
+TEST_F(TimingTest, OneEndOfARangePushesTheOtherAlong) {
     write(find<QWidget>("electionLow"), "700");
 
     EXPECT_EQ(timing().electionTimeout, (raft::TimeRange{700'000, 700'000}));
@@ -76,7 +76,7 @@ TEST_F(TimingTest, TheButtonsAlignAndSpreadTheTimers) {
     EXPECT_LT(host(4).electionTimer.time, host(5).electionTimer.time);
 }
 
-TEST_F(TimingTest, TheWeatherIsChosenByNameAndItsRatesOneByOne) {
+TEST_F(TimingTest, RandomFaultsAreChosenByNameAndTheirRatesOneByOne) {
     turn("weather", Qt::Key_Down);
     turn("weather", Qt::Key_Down);
     EXPECT_EQ(cluster().weather(), raft::weatherAt(2)) << "heavy";
@@ -91,7 +91,7 @@ TEST_F(TimingTest, TheWeatherIsChosenByNameAndItsRatesOneByOne) {
     EXPECT_EQ(find<QComboBox>("weather")->currentText(), QStringLiteral("custom"));
 }
 
-TEST_F(TimingTest, TheMenuSetsTheWeatherAndFaultsComeWhileTheRunPlays) {
+TEST_F(TimingTest, TheMenuSetsRandomFaultsAndTheyOccurWhileTheRunPlays) {
     chooseFromBar("Cluster", {"Random faults", "heavy"});
     EXPECT_EQ(cluster().weather(), raft::weatherAt(2));
     EXPECT_TRUE(QTest::qWaitFor([this] { return find<QSpinBox>("crashes")->value() == 60; }));
@@ -107,7 +107,7 @@ TEST_F(TimingTest, TheMenuSetsTheWeatherAndFaultsComeWhileTheRunPlays) {
         << "nothing came but the change of the weather";
 }
 
-TEST_F(TimingTest, TheLoadIsWrittenFieldByField) {
+TEST_F(TimingTest, TheLoadIsEnteredFieldByField) {
     write(find<QWidget>("clients"), "3");
     EXPECT_EQ(cluster().load().clients, 3U);
     EXPECT_EQ(cluster().clients().size(), 3U);
@@ -150,7 +150,7 @@ TEST_F(TimingTest, TheMenuBeginsAndStopsALoadAndKeepsItsMix) {
     EXPECT_EQ(cluster().requests().size(), requests);
 }
 
-TEST_F(TimingTest, APresetSetsAllOptionsOfARunThatGoesOn) {
+TEST_F(TimingTest, APresetSetsAllOptionsOfARunInProgress) {
     for (int i = 0; i < 3; ++i)
         turn("preset", Qt::Key_Down);
     EXPECT_EQ(cluster().options(), raft::presetAt(3)) << "production";
@@ -162,7 +162,7 @@ TEST_F(TimingTest, APresetSetsAllOptionsOfARunThatGoesOn) {
     EXPECT_TRUE(QTest::qWaitFor([this] { return find<QComboBox>("preset")->currentText() == "custom"; }));
 }
 
-TEST_F(TimingTest, APresetThatTheClusterCannotTakeIsNotShownAsIfItHad) {
+TEST_F(TimingTest, APresetThatTheClusterRejectsIsNotShownAsApplied) {
     raft::action::SetOptions set;
     set.preset = 2;
     ASSERT_TRUE(session().act(set));
@@ -245,7 +245,7 @@ TEST_F(TimingTest, EveryRateOfFaultsIsSet) {
     EXPECT_EQ(cluster().weather(), expected);
 }
 
-TEST_F(TimingTest, TheEntriesOfAMessageAreSet) {
+TEST_F(TimingTest, EntriesPerMessageCanBeSet) {
     write(find<QWidget>("entriesPerMessage"), "8");
 
     EXPECT_EQ(cluster().options().entriesPerMessage, 8U);
@@ -260,7 +260,7 @@ TEST_F(TimingTest, TheFieldsFollowTheMoment) {
     EXPECT_TRUE(QTest::qWaitFor([this] { return find<QDoubleSpinBox>("heartbeat")->value() == 50; }));
 }
 
-TEST_F(TimingTest, TheWordsOfASwitchSwitchIt) {
+TEST_F(TimingTest, ClickingTheLabelOfASwitchTogglesIt) {
     auto* box = find<QCheckBox>("preVote");
     auto* words = box->parentWidget()->childAt(box->geometry().right() + 30, box->geometry().center().y());
     ASSERT_NE(qobject_cast<QLabel*>(words), nullptr);

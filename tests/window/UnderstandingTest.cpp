@@ -114,7 +114,7 @@ TEST_F(UnderstandingTest, PlaybackStopsWhereAPromiseOfRaftIsBroken) {
         << "it goes on when asked to";
 }
 
-TEST_F(UnderstandingTest, ABrokenPromiseIsExplainedInSightAndTakesTheMenusFromNobody) {
+TEST_F(UnderstandingTest, ABrokenPromiseIsExplainedVisiblyWithoutBlockingTheMenus) {
     openScenario("without-the-vote-on-disk");
     clickTool("safe");
     auto* safety = find<QScrollArea>("safety");
@@ -203,7 +203,7 @@ TEST_F(UnderstandingTest, OneServerAloneLeavesARuleOut) {
         [this] { return textsIn(window().stage().picture()).join(' ').contains("S3: A heartbeat clears its vote"); }));
 }
 
-TEST_F(UnderstandingTest, AMistakeOpensTheScenarioThatShowsItsCostAndRunsAgainWithTheRule) {
+TEST_F(UnderstandingTest, AMistakeOpensAScenarioOfItsCostAndRerunsWithTheRule) {
     auto* breaking = openBreakIt();
     const scene::Picture& page = breaking->page().picture();
     const auto line = std::find_if(page.hits.begin(), page.hits.end(), [](const scene::HitShape& hit) {
@@ -254,7 +254,7 @@ TEST_F(UnderstandingTest, OneSelectionIsSharedByTheDiagramTheStageAndTheLogs) {
     EXPECT_EQ(window().view().selected(), scene::serverId(2));
 }
 
-TEST_F(UnderstandingTest, AClickInTheDiagramGoesToTheEventAndDimsWhatIsApart) {
+TEST_F(UnderstandingTest, AClickInTheDiagramGoesToTheEventAndDimsUnrelatedOnes) {
     playCommands();
     openPanel(Qt::Key_7, "spaceTimePanel");
     auto* diagram = find<SpaceTimeView>("spaceTime");
@@ -268,7 +268,7 @@ TEST_F(UnderstandingTest, AClickInTheDiagramGoesToTheEventAndDimsWhatIsApart) {
     EXPECT_EQ(session().events(), event->id.number + 1);
 }
 
-TEST_F(UnderstandingTest, TheDiagramZoomsByWheelShiftsByMouseAndFollows) {
+TEST_F(UnderstandingTest, TheDiagramZoomsByWheelPansByMouseAndFollows) {
     playCommands();
     openPanel(Qt::Key_7, "spaceTimePanel");
     auto* diagram = find<SpaceTimeView>("spaceTime");
@@ -313,7 +313,7 @@ TEST_F(UnderstandingTest, TheDiagramIsFilteredAndPutIntoCausalOrder) {
 
 // ---- Why.
 
-TEST_F(UnderstandingTest, TheChosenMessageTellsWhatItWouldDoNow) {
+TEST_F(UnderstandingTest, TheSelectedMessageShowsWhatItWouldDoNow) {
     const std::uint64_t message = messageOnItsWay();
 
     window().view().select(scene::messageId(message));
@@ -494,7 +494,7 @@ TEST_F(UnderstandingTest, ALargeWindowBringsThePanelOfAKeyToTheFrontAboveTheStri
     EXPECT_TRUE(find<QWidget>("charts")->isVisible()) << "it stays in front";
 }
 
-TEST_F(UnderstandingTest, NoPanelTellsAHiddenFuture) {
+TEST_F(UnderstandingTest, NoPanelRevealsAHiddenFuture) {
     playCommands();
     openPanel(Qt::Key_9, "chartsPanel");
     const ChartsPage& page = *find<ChartsPage>("charts");

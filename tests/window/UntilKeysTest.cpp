@@ -42,7 +42,7 @@ TEST_F(UntilKeysTest, EnterRunsAgainAfterARunHasEnded) {
     EXPECT_GT(session().events(), elected);
 }
 
-TEST_F(UntilKeysTest, WhatStaysTrueIsReachedAtThePresentMoment) {
+TEST_F(UntilKeysTest, AConditionThatStaysTrueIsReachedAtThePresentMoment) {
     runUntil(titleOf(1));
     const raft::Moment elected = session().timeline().moment();
 
@@ -52,7 +52,7 @@ TEST_F(UntilKeysTest, WhatStaysTrueIsReachedAtThePresentMoment) {
     EXPECT_TRUE(status().contains("is leader")) << status().toStdString();
 }
 
-TEST_F(UntilKeysTest, WhatEndsAndComesAgainIsReachedWhenItBeginsAgain) {
+TEST_F(UntilKeysTest, ARecurringConditionIsReachedWhenItBeginsAgain) {
     runUntil(titleOf(1));
     runUntil(titleOf(0));
     const raft::EventIndex first = session().events();

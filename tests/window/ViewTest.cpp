@@ -60,7 +60,7 @@ TEST_F(WindowTest, AClosedPanelComesBackWithResetLayout) {
     EXPECT_TRUE(logs->isVisible());
 }
 
-TEST_F(WindowTest, AllKeysAreReadInASmallWindowWithoutScrollingSideways) {
+TEST_F(WindowTest, AllKeysAreLegibleInASmallWindowWithoutScrollingSideways) {
     window().resize(1024, 640);
     key(Qt::Key_F1);
     auto* dialog = find<KeysDialog>("keysDialog");

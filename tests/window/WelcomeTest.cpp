@@ -45,7 +45,7 @@ TEST(Chapters, HaveEachScenarioOnce) {
     EXPECT_EQ(named.join(' ').toStdString(), shipped.join(' ').toStdString());
 }
 
-TEST_F(WelcomeTest, BeginsWithTheFirstLessonThatWasNotGoneThrough) {
+TEST_F(WelcomeTest, BeginsWithTheFirstUnfinishedLesson) {
     EXPECT_EQ(list().count(), 17);
     EXPECT_EQ(list().currentRow(), 0);
     key(Qt::Key_Escape);
@@ -73,7 +73,7 @@ TEST_F(WelcomeTest, ShowsAllScenariosAndOpensTheChosenOneByEnter) {
     EXPECT_FALSE(session().timeline().tree().bookmarks().empty());
 }
 
-TEST_F(WelcomeTest, CardsAreAsHighAsTheirWordsInEveryWidth) {
+TEST_F(WelcomeTest, CardsAreAsTallAsTheirTextAtEveryWidth) {
     const auto cutCard = [this] {
         QCoreApplication::processEvents();
         QStyleOptionViewItem option;
@@ -175,7 +175,7 @@ TEST_F(WelcomeTest, ThePictureOfAChallengeDoesNotShowItsSolution) {
     }
 }
 
-TEST_F(WelcomeTest, PartsScenariosIntoChapters) {
+TEST_F(WelcomeTest, GroupsScenariosIntoChapters) {
     chooseSide("Snapshots");
 
     EXPECT_EQ(list().count(), 3);

@@ -56,13 +56,13 @@ TEST(Answers, AreExplainedByTheLogWithSessionsAndReadIndex) {
     EXPECT_EQ(compare(ReadMode::readIndex, true).violated, 0);
 }
 
-TEST(Answers, AreJudgedAsBySearchingAllOrdersWhereReadsMayBeStale) {
+TEST(Answers, MatchAnExhaustiveSearchWhenReadsMayBeStale) {
     const Found found = compare(ReadMode::local, true);
 
     EXPECT_GT(found.violated, 0);
 }
 
-TEST(Answers, AreJudgedAsBySearchingAllOrdersWhereCommandsMayBeExecutedTwice) { compare(ReadMode::readIndex, false); }
+TEST(Answers, MatchAnExhaustiveSearchWhenCommandsMayBeExecutedTwice) { compare(ReadMode::readIndex, false); }
 
 TEST(Answers, OfAStaleReadNameTheRequestItsEventAndItsServer) {
     Timeline timeline(ClusterConfiguration::ofSize(3, 1));

@@ -53,7 +53,7 @@ TEST(BrokenRaft, ALeaderWithoutItsCommittedEntriesTakesAReadAndACommand) {
     EXPECT_EQ(cluster.key(2, "z"), "1") << "behind what it had applied it goes on";
 }
 
-TEST(BrokenRaft, AServerWithoutItsAppliedEntriesTakesASnapshotOfWhatIsThere) {
+TEST(BrokenRaft, AServerMissingAppliedEntriesSnapshotsWhatItHas) {
     TestCluster cluster = withDeletedEntries();
 
     cluster.act(action::TakeSnapshot{2});

@@ -39,7 +39,7 @@ ServerState followerState() {
     return server.state();
 }
 
-TEST(Invariants, HoldOfEveryRole) {
+TEST(Invariants, HoldForEveryRole) {
     for (const ServerState& state : {leaderState(), candidateState(), followerState()}) {
         EXPECT_TRUE(brokenInvariants(state).empty());
         EXPECT_TRUE(brokenInvariants(state, state).empty());
@@ -65,7 +65,7 @@ std::string joined(const std::vector<Text>& sentences) {
 
 class BrokenState : public testing::TestWithParam<BreakRow> {};
 
-TEST_P(BrokenState, IsTold) {
+TEST_P(BrokenState, IsReported) {
     ServerState state = GetParam().start();
     GetParam().change(state);
 
@@ -145,7 +145,7 @@ INSTANTIATE_TEST_SUITE_P(Of, BrokenState, testing::ValuesIn(kStates), ByName());
 
 class BrokenStep : public testing::TestWithParam<BreakRow> {};
 
-TEST_P(BrokenStep, IsTold) {
+TEST_P(BrokenStep, IsReported) {
     const ServerState before = GetParam().start();
     ServerState after = before;
     GetParam().change(after);

@@ -74,7 +74,7 @@ public:
 
 } // namespace
 
-TEST(Linearizability, requestsOneAfterTheOtherMustFindWhatWasLeft) {
+TEST(Linearizability, SequentialRequestsMustSeeEarlierResults) {
     History history;
     history.answered(0, 10, "get x", kNothing);
     history.answered(11, 20, "set x 1", kDone);
@@ -89,7 +89,7 @@ TEST(Linearizability, requestsOneAfterTheOtherMustFindWhatWasLeft) {
     EXPECT_TRUE(history.check().text.empty());
 }
 
-TEST(Linearizability, aStaleReadIsFoundWithItsWitness) {
+TEST(Linearizability, AStaleReadIsFoundWithItsWitness) {
     History history;
     history.answered(0, 10, "set x 1", kDone);
     history.answered(20, 30, "set x 2", kDone);
@@ -105,7 +105,7 @@ TEST(Linearizability, aStaleReadIsFoundWithItsWitness) {
     EXPECT_EQ(result.text.english(), "No order of the requests for x explains that request 3, get x, found 1");
 }
 
-TEST(Linearizability, requestsAtOneTimeMayTakeEffectInEitherOrder) {
+TEST(Linearizability, ConcurrentRequestsMayTakeEffectInEitherOrder) {
     for (const char* last : {"1", "2"}) {
         History history;
         history.answered(0, 30, "set x 1", kDone);
@@ -116,7 +116,7 @@ TEST(Linearizability, requestsAtOneTimeMayTakeEffectInEitherOrder) {
     }
 }
 
-TEST(Linearizability, twoReadsOneAfterTheOtherAgreeOnTheOrderOfWrites) {
+TEST(Linearizability, TwoSequentialReadsAgreeOnTheOrderOfWrites) {
     History history;
     history.answered(0, 100, "set x 1", kDone);
     history.answered(0, 100, "set x 2", kDone);
@@ -129,7 +129,7 @@ TEST(Linearizability, twoReadsOneAfterTheOtherAgreeOnTheOrderOfWrites) {
     EXPECT_EQ(history.check().request, 5U);
 }
 
-TEST(Linearizability, anAnswerAndASubmissionAtOneMomentMayBeInEitherOrder) {
+TEST(Linearizability, AnAnswerAndASubmissionAtOneMomentMayBeInEitherOrder) {
     History history;
     history.answered(0, 10, "set x 1", kDone);
     history.answered(10, 20, "get x", kNothing);
@@ -137,7 +137,7 @@ TEST(Linearizability, anAnswerAndASubmissionAtOneMomentMayBeInEitherOrder) {
     EXPECT_EQ(history.verdict(), Verdict::linearizable);
 }
 
-TEST(Linearizability, aRequestOfUnknownFateMayTakeEffectLateOrNever) {
+TEST(Linearizability, ARequestWithAnUnknownOutcomeMayTakeEffectLateOrNever) {
     History never;
     never.unknown(0, 5, "set x 1");
     never.answered(10, 20, "get x", kNothing);
@@ -153,7 +153,7 @@ TEST(Linearizability, aRequestOfUnknownFateMayTakeEffectLateOrNever) {
     EXPECT_EQ(twice.check().request, 5U) << "but it takes effect only once";
 }
 
-TEST(Linearizability, aRequestTakesNoEffectBeforeItIsSubmitted) {
+TEST(Linearizability, ARequestTakesNoEffectBeforeItIsSubmitted) {
     History history;
     history.answered(0, 10, "get x", value("1"));
     history.unknown(20, 30, "set x 1");
@@ -161,7 +161,7 @@ TEST(Linearizability, aRequestTakesNoEffectBeforeItIsSubmitted) {
     EXPECT_EQ(history.check().request, 1U);
 }
 
-TEST(Linearizability, aWaitingRequestMayHaveTakenEffect) {
+TEST(Linearizability, AWaitingRequestMayHaveTakenEffect) {
     History history;
     history.add(0, 0, "set x 1", RequestStatus::waiting, {});
     history.answered(10, 20, "get x", value("1"));
@@ -169,7 +169,7 @@ TEST(Linearizability, aWaitingRequestMayHaveTakenEffect) {
     EXPECT_EQ(history.verdict(), Verdict::linearizable);
 }
 
-TEST(Linearizability, aRefusedRequestTookNoEffect) {
+TEST(Linearizability, ARefusedRequestTookNoEffect) {
     History history;
     history.add(0, 5, "set x 1", RequestStatus::refused, {});
     history.answered(10, 20, "get x", value("1"));
@@ -177,7 +177,7 @@ TEST(Linearizability, aRefusedRequestTookNoEffect) {
     EXPECT_EQ(history.verdict(), Verdict::violated);
 }
 
-TEST(Linearizability, openRequestsCanPrepareOneAnother) {
+TEST(Linearizability, PendingRequestsCanEnableOneAnother) {
     History history;
     history.unknown(0, 5, "cas x 2 3");
     history.unknown(0, 5, "cas x 1 2");
@@ -193,7 +193,7 @@ TEST(Linearizability, openRequestsCanPrepareOneAnother) {
     EXPECT_EQ(history.check().order, (std::vector<std::uint64_t>{3, 2, 1, 4, 5, 6}));
 }
 
-TEST(Linearizability, aDeletionThatWasDoneFoundSomeValue) {
+TEST(Linearizability, ASuccessfulDeletionImpliesThatAValueExisted) {
     History history;
     history.answered(10, 20, "del x", kDone);
     EXPECT_EQ(history.verdict(), Verdict::violated);
@@ -203,7 +203,7 @@ TEST(Linearizability, aDeletionThatWasDoneFoundSomeValue) {
     EXPECT_EQ(history.verdict(), Verdict::linearizable);
 }
 
-TEST(Linearizability, aLostUpdateIsFound) {
+TEST(Linearizability, ALostUpdateIsFound) {
     History history;
     history.answered(0, 10, "set x 0", kDone);
     history.answered(20, 40, "cas x 0 1", kDone);
@@ -212,7 +212,7 @@ TEST(Linearizability, aLostUpdateIsFound) {
     EXPECT_EQ(history.verdict(), Verdict::violated);
 }
 
-TEST(Linearizability, anAnswerThatNoStoreGivesIsFound) {
+TEST(Linearizability, AnAnswerThatNoStoreGivesIsFound) {
     History set;
     set.answered(0, 10, "set x 1", kNothing);
     EXPECT_EQ(set.verdict(), Verdict::violated);
@@ -227,7 +227,7 @@ TEST(Linearizability, anAnswerThatNoStoreGivesIsFound) {
     EXPECT_EQ(get.verdict(), Verdict::violated);
 }
 
-TEST(Linearizability, keysDoNotConcernEachOther) {
+TEST(Linearizability, KeysAreIndependent) {
     History history;
     history.answered(0, 10, "set x 1", kDone);
     history.answered(0, 10, "set y 2", kDone);
@@ -241,7 +241,7 @@ TEST(Linearizability, keysDoNotConcernEachOther) {
     EXPECT_EQ(history.check().key, "y");
 }
 
-TEST(Linearizability, commandsOfStartingLogsMayTakeEffectAtAnyTime) {
+TEST(Linearizability, CommandsOfStartingLogsMayTakeEffectAtAnyTime) {
     auto configuration = raft::ClusterConfiguration::ofSize(1, 1);
     const raft::Entry entry{1, raft::Shared(*Command::parse("set x 7"))};
     configuration.servers[0].log = {entry};
@@ -259,7 +259,7 @@ TEST(Linearizability, commandsOfStartingLogsMayTakeEffectAtAnyTime) {
     EXPECT_EQ(checkLinearizability(cluster.requests(), {}).verdict, Verdict::violated);
 }
 
-TEST(Linearizability, manyRequestsOfUnknownFateCostLittle) {
+TEST(Linearizability, ManyRequestsWithUnknownOutcomesAreCheapToCheck) {
     History history;
     for (int i = 0; i < 2'000; ++i)
         history.unknown(i, i, ("set x " + std::to_string(i)).c_str());
@@ -272,7 +272,7 @@ TEST(Linearizability, manyRequestsOfUnknownFateCostLittle) {
     EXPECT_EQ(history.check({1'000}).request, 2'501U);
 }
 
-TEST(Linearizability, longHistoriesNeedNoMemoryOfDeadEnds) {
+TEST(Linearizability, LongHistoriesNeedNoMemoryOfDeadEnds) {
     History history;
     for (int i = 0; i < 20'000; ++i) {
         history.answered(20 * i, 20 * i + 30, ("set x " + std::to_string(i)).c_str(), kDone);
@@ -282,7 +282,7 @@ TEST(Linearizability, longHistoriesNeedNoMemoryOfDeadEnds) {
     EXPECT_EQ(history.check({100}).verdict, Verdict::linearizable);
 }
 
-TEST(Linearizability, aSearchThatTakesTooLongGivesUp) {
+TEST(Linearizability, ASearchThatTakesTooLongGivesUp) {
     History history;
     for (int i = 0; i < 30; ++i)
         history.answered(0, 100, ("set x " + std::to_string(i)).c_str(), kDone);
@@ -386,7 +386,7 @@ PersistentVector<Request> asHistory(const std::vector<Request>& requests) {
 
 } // namespace
 
-RC_GTEST_PROP(Linearizability, isJudgedAsByTryingAllOrders, ()) {
+RC_GTEST_PROP(Linearizability, MatchesAnExhaustiveSearchOfAllOrders, ()) {
     const std::vector<Request> requests = *histories();
 
     const bool good = Naive(requests).explains({});
@@ -396,7 +396,7 @@ RC_GTEST_PROP(Linearizability, isJudgedAsByTryingAllOrders, ()) {
     RC_ASSERT(result.verdict == (good ? Verdict::linearizable : Verdict::violated));
 }
 
-RC_GTEST_PROP(Linearizability, theWitnessExplainsAllAnswersBeforeTheWrongOne, ()) {
+RC_GTEST_PROP(Linearizability, TheWitnessExplainsAllAnswersBeforeTheWrongOne, ()) {
     const std::vector<Request> requests = *histories();
     const auto result = checkLinearizability(asHistory(requests), {});
     RC_PRE(result.verdict == Verdict::violated);

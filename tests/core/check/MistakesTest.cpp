@@ -84,7 +84,7 @@ TEST_P(EachMistake, CostsInItsScenarioWhatTheCatalogueSays) {
 }
 
 /// The event in which the rule is skipped says so, and names the rule.
-TEST_P(EachMistake, IsToldWhereItIsMade) {
+TEST_P(EachMistake, IsReportedWhereItIsMade) {
     if (GetParam() >= kDefects)
         return;
     const Scenario scenario = scenarioOf(mistake());
@@ -104,7 +104,7 @@ TEST_P(EachMistake, IsToldWhereItIsMade) {
 INSTANTIATE_TEST_SUITE_P(Catalogue, EachMistake, testing::Range(std::size_t{0}, kMistakes),
                          [](const auto& each) { return std::string(mistakeAt(each.param).name); });
 
-TEST(Mistakes, OneServerAmongGoodOnesCanMakeThem) {
+TEST(Mistakes, CanBeMadeByOneServerAmongCorrectOnes) {
     TestCluster cluster(manual(3));
     cluster.act(action::SetDefects{Defects(Defect::voteAgain), 2});
     EXPECT_TRUE(cluster->defects().empty());

@@ -33,7 +33,7 @@ TEST(TimingRequirement, IsMetByTheUsualTimes) {
     EXPECT_FALSE(found.betweenFailures);
 }
 
-TEST(TimingRequirement, NamesEachReasonWhyNoStableLeaderIsToBeExpected) {
+TEST(TimingRequirement, NamesEachReasonWhyAStableLeaderIsUnlikely) {
     const std::pair<const char*, std::function<void(ClusterConfiguration&)>> cases[]{
         {"Election timers are manual", [](auto& each) { each.timing.electionTimers = TimerMode::manual; }},
         {"Heartbeats are manual", [](auto& each) { each.timing.heartbeats = TimerMode::manual; }},
@@ -54,7 +54,7 @@ TEST(TimingRequirement, NamesEachReasonWhyNoStableLeaderIsToBeExpected) {
     }
 }
 
-TEST(TimingRequirement, IsBrokenWhereNoLeaderStays) {
+TEST(TimingRequirement, IsViolatedWhenNoLeaderLasts) {
     ClusterConfiguration configuration = ClusterConfiguration::ofSize(5, 7);
     configuration.timing.heartbeat = 900'000;
     ASSERT_FALSE(timingRequirement(Cluster(configuration)).warnings.empty());

@@ -80,7 +80,7 @@ TEST(Section54, B44_ALeaderHoldsEveryEntryCommittedInALowerTerm) {
 }
 
 // Votes of an older term can arrive late, so leaders of different terms may coexist.
-TEST(Section54, B44_LateVotesMayElectALeaderOfAnOlderTermBesideTheNew) {
+TEST(Section54, B44_LateVotesMayElectAnOlderTermsLeaderAlongsideTheNewOne) {
     TestCluster cluster(manual(5));
     cluster.timeout(1);
     for (const ServerId voter : {2U, 3U}) {
@@ -105,7 +105,7 @@ TEST(Section54, B44_LateVotesMayElectALeaderOfAnOlderTermBesideTheNew) {
 }
 
 // §5.2: a majority of one is one.
-TEST(Section54, B44b_ASingleVoterLeadsAndCommitsItsOwnDurableEntriesWithoutMessages) {
+TEST(Section54, B44b_ASingleVoterLeadsAndCommitsDurableEntriesWithoutMessages) {
     ClusterConfiguration configuration = manual(1);
     configuration.timing.diskWrite = {20'000, 20'000};
     TestCluster cluster(configuration);
@@ -303,7 +303,7 @@ TEST(Section56, B48_SafetyHoldsWhateverTheTiming) {
 }
 
 // §5.6: broadcastTime << electionTimeout << MTBF.
-TEST(Section56, B49_AClusterMakesProgressWhenTimeoutsExceedTheBroadcastTimeByFar) {
+TEST(Section56, B49_AClusterMakesProgressWhenTimeoutsFarExceedBroadcastTime) {
     for (std::uint64_t seed = 1; seed <= 10; ++seed) {
         ClusterConfiguration configuration = automatic(5, seed);
         configuration.load = 20;

@@ -96,7 +96,7 @@ private:
 
 } // namespace
 
-TEST(ElectionSafety, isBrokenByTwoLeadersOfOneTerm) {
+TEST(ElectionSafety, IsBrokenByTwoLeadersOfOneTerm) {
     // Figure 3, §5.2
     Group group;
     group.lead(1, 4);
@@ -112,7 +112,7 @@ TEST(ElectionSafety, isBrokenByTwoLeadersOfOneTerm) {
     EXPECT_EQ(violation.text.english(), "S1 and S3 were both elected leader of term 4");
 }
 
-TEST(ElectionSafety, isBrokenEvenIfTheFirstLeaderIsGone) {
+TEST(ElectionSafety, IsBrokenEvenIfTheFirstLeaderIsGone) {
     Group group;
     group.lead(1, 4);
     group.follow(1, 5);
@@ -122,7 +122,7 @@ TEST(ElectionSafety, isBrokenEvenIfTheFirstLeaderIsGone) {
     EXPECT_EQ(group.violation().property, Property::electionSafety);
 }
 
-TEST(ElectionSafety, B44_allowsLeadersOfDifferentTermsAtOneTime) {
+TEST(ElectionSafety, B44_AllowsLeadersOfDifferentTermsAtOneTime) {
     Group group;
     group.lead(1, 4);
 
@@ -132,7 +132,7 @@ TEST(ElectionSafety, B44_allowsLeadersOfDifferentTermsAtOneTime) {
     EXPECT_TRUE(group.safety.holds());
 }
 
-TEST(LeaderAppendOnly, isBrokenByALeaderThatReplacesAnEntry) {
+TEST(LeaderAppendOnly, IsBrokenByALeaderThatReplacesAnEntry) {
     // Figure 3, §5.3
     Group group;
     group.appendEach(1, {set(1, "x", "1"), set(1, "x", "2")});
@@ -148,7 +148,7 @@ TEST(LeaderAppendOnly, isBrokenByALeaderThatReplacesAnEntry) {
     EXPECT_EQ(violation.text.english(), "S1 replaced index 2 of its log while it led term 2");
 }
 
-TEST(LeaderAppendOnly, isBrokenByALeaderThatDeletesEntries) {
+TEST(LeaderAppendOnly, IsBrokenByALeaderThatDeletesEntries) {
     Group group;
     for (int i = 0; i < 100; ++i)
         group.append(1, set(1, "x", "1"));
@@ -160,7 +160,7 @@ TEST(LeaderAppendOnly, isBrokenByALeaderThatDeletesEntries) {
     EXPECT_EQ(group.violation().text.english(), "S1 deleted index 40 of its log while it led term 2");
 }
 
-TEST(LeaderAppendOnly, allowsOthersToDelete) {
+TEST(LeaderAppendOnly, AllowsOthersToDelete) {
     Group group;
     for (int i = 0; i < 3; ++i)
         group.append(1, set(1, "x", "1"));
@@ -176,7 +176,7 @@ TEST(LeaderAppendOnly, allowsOthersToDelete) {
     EXPECT_TRUE(group.safety.holds());
 }
 
-TEST(LogMatching, isBrokenByDifferentEntriesBeforeACommonOne) {
+TEST(LogMatching, IsBrokenByDifferentEntriesBeforeACommonOne) {
     // Figure 3, §5.3
     Group group;
     group.appendEach(1, {set(1, "x", "1"), set(2, "x", "2"), set(4, "x", "4")});
@@ -195,7 +195,7 @@ TEST(LogMatching, isBrokenByDifferentEntriesBeforeACommonOne) {
                                         "term 3 (set x 3) and term 2 (set x 2)");
 }
 
-TEST(LogMatching, isBrokenByDifferentCommandsOfOneIndexAndTerm) {
+TEST(LogMatching, IsBrokenByDifferentCommandsOfOneIndexAndTerm) {
     Group group;
     group.append(1, set(1, "x", "1"));
 
@@ -207,7 +207,7 @@ TEST(LogMatching, isBrokenByDifferentCommandsOfOneIndexAndTerm) {
               "S3 and S1 both hold an entry of term 1 at index 1, but with different commands: noop and set x 1");
 }
 
-TEST(LogMatching, tellsConfigurationsByTheirServers) {
+TEST(LogMatching, DistinguishesConfigurationsByTheirServers) {
     Group group;
     const auto configuration = [](std::initializer_list<ServerId> voters, std::initializer_list<ServerId> outgoing) {
         raft::Configuration made;
@@ -227,7 +227,7 @@ TEST(LogMatching, tellsConfigurationsByTheirServers) {
         "S2 S3 and configuration S1 S2");
 }
 
-TEST(LogMatching, isSeenInTheMiddleOfSeveralNewEntries) {
+TEST(LogMatching, IsSeenInTheMiddleOfSeveralNewEntries) {
     Group group;
     group.appendEach(1, {set(1, "x", "1"), set(2, "x", "2"), set(3, "x", "3")});
 
@@ -242,7 +242,7 @@ TEST(LogMatching, isSeenInTheMiddleOfSeveralNewEntries) {
     EXPECT_EQ(group.violation().index, 1U);
 }
 
-TEST(LogMatching, allowsLogsThatDifferWhereTheirTermsDo) {
+TEST(LogMatching, AllowsLogsThatDifferWhereTheirTermsDo) {
     Group group;
     group.appendEach(1, {set(1, "x", "1"), set(2, "x", "2"), set(2, "x", "3")});
     group.appendEach(2, {set(1, "x", "1"), set(3, "x", "4"), set(3, "x", "5")});
@@ -253,7 +253,7 @@ TEST(LogMatching, allowsLogsThatDifferWhereTheirTermsDo) {
     EXPECT_TRUE(group.safety.holds());
 }
 
-TEST(LeaderCompleteness, isBrokenByALeaderWhoseLogIsTooShort) {
+TEST(LeaderCompleteness, IsBrokenByALeaderWhoseLogIsTooShort) {
     // Figure 3, §5.4
     Group group;
     group.lead(1, 2);
@@ -274,7 +274,7 @@ TEST(LeaderCompleteness, isBrokenByALeaderWhoseLogIsTooShort) {
               "S3 leads term 3 without index 2, where S1 committed an entry of term 2 (set x 2) in term 2");
 }
 
-TEST(LeaderCompleteness, isBrokenByALeaderWithAnotherEntry) {
+TEST(LeaderCompleteness, IsBrokenByALeaderWithADifferentEntry) {
     // Figure 8: an entry of term 2 is committed in term 4 by counting, and S3 leads term 5 without it.
     Group group;
     group.append(1, set(2, "x", "2"));
@@ -291,7 +291,7 @@ TEST(LeaderCompleteness, isBrokenByALeaderWithAnotherEntry) {
               "committed one of term 2 (set x 2) in term 4");
 }
 
-TEST(LeaderCompleteness, isBrokenByALeaderThatExistsWhenAnEarlierTermCommits) {
+TEST(LeaderCompleteness, IsBrokenByALeaderThatExistsWhenAnEarlierTermCommits) {
     Group group;
     group.append(1, set(2, "x", "2"));
     group.lead(1, 2);
@@ -304,7 +304,7 @@ TEST(LeaderCompleteness, isBrokenByALeaderThatExistsWhenAnEarlierTermCommits) {
     EXPECT_EQ(group.violation().other, (raft::Witness{1, 2, set(2, "x", "2"), 3}));
 }
 
-TEST(LeaderCompleteness, isBrokenByAnotherEntryCommittedInALaterTermBefore) {
+TEST(LeaderCompleteness, IsBrokenByADifferentEntryAlreadyCommittedInALaterTerm) {
     Group group;
     group.append(1, set(2, "x", "2"));
     group.append(3, set(3, "x", "3"));
@@ -319,7 +319,7 @@ TEST(LeaderCompleteness, isBrokenByAnotherEntryCommittedInALaterTermBefore) {
     EXPECT_EQ(group.violation().other, (raft::Witness{1, 2, set(2, "x", "2"), 6}));
 }
 
-TEST(LeaderCompleteness, B44_asksNothingOfLeadersOfEarlierTerms) {
+TEST(LeaderCompleteness, B44_RequiresNothingOfLeadersOfEarlierTerms) {
     Group group;
     group.append(1, set(3, "x", "3"));
     group.lead(1, 3);
@@ -331,7 +331,7 @@ TEST(LeaderCompleteness, B44_asksNothingOfLeadersOfEarlierTerms) {
     EXPECT_TRUE(group.safety.holds());
 }
 
-TEST(LeaderCompleteness, asksForNothingThatIsNotCommitted) {
+TEST(LeaderCompleteness, DoesNotRequireUncommittedEntries) {
     Group group;
     group.lead(1, 2);
     group.append(1, set(2, "x", "1"));
@@ -346,7 +346,7 @@ TEST(LeaderCompleteness, asksForNothingThatIsNotCommitted) {
     EXPECT_TRUE(group.safety.holds());
 }
 
-TEST(StateMachineSafety, isBrokenByDifferentEntriesAppliedAtOneIndex) {
+TEST(StateMachineSafety, IsBrokenByDifferentEntriesAppliedAtOneIndex) {
     // Figure 3, §5.4.3
     Group group;
     group.append(1, set(1, "x", "1"));
@@ -364,7 +364,7 @@ TEST(StateMachineSafety, isBrokenByDifferentEntriesAppliedAtOneIndex) {
                                         "term 1 (set x 1)");
 }
 
-TEST(StateMachineSafety, isBrokenByWhatARestartedServerAppliesAnew) {
+TEST(StateMachineSafety, IsBrokenByEntriesThatARestartedServerReapplies) {
     Group group;
     group.append(1, set(1, "x", "1"));
     group.apply(1, 1);
@@ -377,7 +377,7 @@ TEST(StateMachineSafety, isBrokenByWhatARestartedServerAppliesAnew) {
     EXPECT_EQ(group.violation().other.server, 1U);
 }
 
-TEST(StateMachineSafety, allowsTheSameEntriesAgain) {
+TEST(StateMachineSafety, AllowsTheSameEntriesAgain) {
     Group group;
     group.appendToAll(set(1, "x", "1"));
     group.appendToAll({1, {}});
@@ -390,7 +390,7 @@ TEST(StateMachineSafety, allowsTheSameEntriesAgain) {
     EXPECT_TRUE(group.safety.holds());
 }
 
-TEST(Safety, isAValueThatCanBeWoundBack) {
+TEST(Safety, IsAValueThatCanBeRewound) {
     Group group;
     group.lead(1, 4);
     const Safety before = group.safety;
@@ -403,7 +403,7 @@ TEST(Safety, isAValueThatCanBeWoundBack) {
     EXPECT_FALSE(before == group.safety);
 }
 
-TEST(Safety, keepsABoundedNumberOfViolations) {
+TEST(Safety, KeepsABoundedNumberOfViolations) {
     Group group;
     for (Term term = 1; term <= 200; ++term) {
         group.lead(1, term);
@@ -419,7 +419,7 @@ TEST(Safety, keepsABoundedNumberOfViolations) {
     EXPECT_EQ(group.safety.violations().back().property, raft::Property::leaderAppendOnly);
 }
 
-TEST(Safety, holdsThroughoutTheGoldenRun) {
+TEST(Safety, HoldsThroughoutTheGoldenRun) {
     raft::Cluster cluster(goldenConfiguration());
     Safety safety(cluster);
     Safety late;
@@ -436,7 +436,7 @@ TEST(Safety, holdsThroughoutTheGoldenRun) {
     EXPECT_TRUE(late.holds()) << late.violations()[0].text.english();
 }
 
-TEST(Safety, everyPropertyHasATextOfItsOwn) {
+TEST(Safety, EveryPropertyHasATextOfItsOwn) {
     std::set<std::string> ids;
     for (std::size_t i = 0; i < raft::kProperties; ++i) {
         const raft::PropertyText& text = raft::propertyText(static_cast<Property>(i));

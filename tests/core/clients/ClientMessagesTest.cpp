@@ -109,7 +109,7 @@ TEST(ClientMessages, B85_AServerThatDoesNotLeadRefusesAndNamesTheLeader) {
         EXPECT_EQ(client.server, 1U) << "every client has found the leader: C" << client.id;
 }
 
-TEST(ClientMessages, B88_WhenTheAnswerIsLostTheClientSendsAgainAndItIsExecutedOnce) {
+TEST(ClientMessages, B88_AfterALostAnswerTheClientRetriesAndItIsExecutedOnce) {
     OneClient cluster;
     ASSERT_TRUE(cluster.answer(1));
     cluster.block(MessageKind::clientReply, 0, kFirst);
@@ -160,7 +160,7 @@ TEST(ClientMessages, B88_ARequestThatArrivesTwiceIsExecutedOnce) {
     EXPECT_EQ(cluster.count(Reason::clientIgnores), 1U) << "the second answer";
 }
 
-TEST(ClientMessages, ADroppedRequestIsSentAgainWhenThePatienceIsOver) {
+TEST(ClientMessages, ADroppedRequestIsResentAfterTheClientTimeout) {
     OneClient cluster;
     ASSERT_TRUE(cluster.answer(1));
     ASSERT_TRUE(cluster.untilInFlight(MessageKind::clientRequest));
@@ -207,7 +207,7 @@ TEST(ClientMessages, ARequestWaitsAtAPausedServerAndIsLostAtAStoppedOne) {
     EXPECT_EQ(cluster.request(3).status, RequestStatus::waiting);
 }
 
-TEST(ClientMessages, B44c_AClientCannotKnowWhatBecomesOfACommandThatADeposedLeaderHadAppended) {
+TEST(ClientMessages, B44c_ACommandAppendedByADeposedLeaderHasAnUnknownOutcome) {
     OneClient cluster;
     ASSERT_TRUE(cluster.answer(1));
     ASSERT_TRUE(cluster.untilInFlight(MessageKind::clientRequest));
@@ -261,7 +261,7 @@ TEST(ClientMessages, ACommandThatNoServerTookIsRefusedAndNotUnknown) {
     EXPECT_EQ(cluster.count(Reason::outcomeUnknown), 0U);
 }
 
-TEST(ClientMessages, B44c_ADeposedLeaderSendsTheClientsThatWaitToAnother) {
+TEST(ClientMessages, B44c_ADeposedLeaderRedirectsWaitingClients) {
     OneClient cluster;
     ASSERT_TRUE(cluster.answer(1));
     cluster.isolate(1);
@@ -295,7 +295,7 @@ TEST(ClientMessages, B89_AClientWhoseSessionIsUnknownOpensAnother) {
     EXPECT_GT(cluster.client().session, first);
 }
 
-TEST(ClientMessages, B96_AServerBehindWhatTheClientHasSeenLetsItsReadWait) {
+TEST(ClientMessages, B96_AServerThatIsBehindTheClientDelaysItsRead) {
     Options options = withSessions();
     options.readIndex = true;
     OneClient cluster(options, kWhole, ReadMode::readIndex);
@@ -321,7 +321,7 @@ TEST(ClientMessages, B96_AServerBehindWhatTheClientHasSeenLetsItsReadWait) {
     EXPECT_EQ(cluster.request(request).server, 3U);
 }
 
-TEST(ClientMessages, B96_TheIndexThatAClientHasSeenNeverFalls) {
+TEST(ClientMessages, B96_TheIndexThatAClientHasSeenNeverDecreases) {
     Options options = withSessions();
     options.readIndex = true;
     options.acceleratedBackoff = true;
@@ -370,7 +370,7 @@ TEST(ClientMessages, AReadThatIsSentAgainIsTheSameRead) {
     EXPECT_TRUE(cluster.answer(2));
 }
 
-TEST(ClientMessages, AClientIsNoEndOfALink) {
+TEST(ClientMessages, AClientIsNotAnEndpointOfALink) {
     OneClient cluster;
     EXPECT_EQ(cluster.refusal(action::Cut{kFirst, 1, false}).where, "server");
     EXPECT_EQ(cluster.refusal(action::Stop{kFirst}).where, "server");
@@ -378,7 +378,7 @@ TEST(ClientMessages, AClientIsNoEndOfALink) {
     EXPECT_EQ(cluster->nameOf(clientParty(12)), "C12");
 }
 
-TEST(ClientMessages, APartitionOfTheServersDoesNotPartThemFromClients) {
+TEST(ClientMessages, APartitionOfTheServersDoesNotCutThemOffFromClients) {
     OneClient cluster;
     ASSERT_TRUE(cluster.answer(1));
     cluster.partition({{1}, {2}, {3}});

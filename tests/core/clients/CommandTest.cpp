@@ -83,7 +83,7 @@ const std::vector<BadLine> kBadLines{
 
 INSTANTIATE_TEST_SUITE_P(Lines, BadCommandLine, testing::ValuesIn(kBadLines), ByName());
 
-TEST(Command, AnyLineIsUnderstoodOrRefusedAndWhatIsUnderstoodIsWrittenBackAlike) {
+TEST(Command, AnyLineIsEitherRefusedOrSurvivesARoundTrip) {
     EXPECT_TRUE(rc::check("any bytes", [](const std::string& bytes, int verb) {
         const std::vector<std::string> verbs{"", "set ", "get ", "del ", "cas ", "noop "};
         const std::string line = verbs[static_cast<std::size_t>(verb & 0xff) % verbs.size()] + bytes;

@@ -22,7 +22,7 @@ ClusterConfiguration underLoad(std::size_t servers, std::uint32_t load) {
     return configuration;
 }
 
-TEST(Load, SubmitsSoManyCommandsInEverySecondOfLogicalTime) {
+TEST(Load, SubmitsTheGivenNumberOfCommandsPerLogicalSecond) {
     for (const std::uint32_t load : {1U, 3U, 40U, 70'000U}) {
         Cluster cluster(underLoad(1, load));
         for (Time second = 1; second <= 3; ++second) {
@@ -33,7 +33,7 @@ TEST(Load, SubmitsSoManyCommandsInEverySecondOfLogicalTime) {
     }
 }
 
-TEST(Load, EachCommandIsAnEventOfItsOwnThatNamesTheLeaderAndThePreviousOne) {
+TEST(Load, EachCommandIsAnEventNamingTheLeaderAndThePreviousOne) {
     TestCluster cluster(underLoad(3, 40));
     cluster.runUntil([&] { return cluster->leader() != 0; });
     const std::size_t first = cluster.events().size();
@@ -57,7 +57,7 @@ TEST(Load, EachCommandIsAnEventOfItsOwnThatNamesTheLeaderAndThePreviousOne) {
     EXPECT_NE(previous, kNoEvent);
 }
 
-TEST(Load, WithoutALeaderThatRunsTheClientIsRefusedAndAsksAgainLater) {
+TEST(Load, WithoutARunningLeaderTheClientIsRefusedAndRetriesLater) {
     ClusterConfiguration configuration = underLoad(3, 10);
     configuration.timing.electionTimers = TimerMode::manual;
     TestCluster cluster(configuration);
@@ -99,7 +99,7 @@ ClusterConfiguration closed(std::uint32_t clients, Time thinkTime) {
     return configuration;
 }
 
-TEST(Load, AClientOfAClosedLoadHasOneCommandUnderWayAndThinksAfterTheAnswer) {
+TEST(Load, AClosedLoadClientWaitsForItsAnswerAndThenThinks) {
     TestCluster cluster(closed(3, 200 * kMillisecond));
     std::vector<Time> ended(3, -1);
     std::vector<bool> isUnderWay(3, false);
@@ -121,7 +121,7 @@ TEST(Load, AClientOfAClosedLoadHasOneCommandUnderWayAndThinksAfterTheAnswer) {
     EXPECT_GT(cluster->requests().size(), 30U);
 }
 
-TEST(Load, AMixReadsAndComparesAsManyInAHundredAsItIsTold) {
+TEST(Load, AMixHasTheGivenPercentagesOfReadsAndCompares) {
     ClusterConfiguration configuration = closed(8, 5 * kMillisecond);
     configuration.load.reads = 50;
     configuration.load.compares = 20;
@@ -149,7 +149,7 @@ TEST(Load, AMixReadsAndComparesAsManyInAHundredAsItIsTold) {
     EXPECT_EQ(checkLinearizability(*cluster).verdict, Verdict::linearizable);
 }
 
-TEST(Load, ReadsGoByTheModeThatItNamesWhileTheOptionIsOn) {
+TEST(Load, ReadsUseTheConfiguredModeWhileTheOptionIsOn) {
     for (const ReadMode mode : {ReadMode::log, ReadMode::readIndex, ReadMode::lease}) {
         ClusterConfiguration configuration = closed(2, 20 * kMillisecond);
         configuration.options.readIndex = configuration.options.leaseReads = true;
@@ -173,7 +173,7 @@ TEST(Load, ReadsGoByTheModeThatItNamesWhileTheOptionIsOn) {
 }
 
 // §8: nothing ensures that the server's applied state is up to date.
-TEST(Load, LocalReadsNeedNoOptionAndAnyServerAnswersThemAsItIs) {
+TEST(Load, LocalReadsNeedNoOptionAndAnyServerAnswersFromItsState) {
     ClusterConfiguration configuration = closed(2, 20 * kMillisecond);
     configuration.load.reads = 50;
     configuration.load.keys = 1;

@@ -13,7 +13,7 @@ namespace raft {
 
 namespace {
 
-TEST(Requests, AreNumberedAndKeptWithAllThatBecameOfThem) {
+TEST(Requests, AreNumberedAndKeptWithTheirOutcomes) {
     TestCluster cluster = ledByS1(manual(3));
     cluster.runFor(30 * kMillisecond);
     const Time asked = cluster->now();
@@ -37,7 +37,7 @@ TEST(Requests, AreNumberedAndKeptWithAllThatBecameOfThem) {
     EXPECT_GE(request.ended, asked + 10 * kMillisecond) << "two messages later";
 }
 
-TEST(Requests, AreToldByTheEventsInWhichTheyWereMadeAndEnded) {
+TEST(Requests, AreReportedByTheEventsThatBeginAndEndThem) {
     TestCluster cluster = ledByS1(manual(1));
     const Event made = cluster.act(action::Submit{*commandOf("set x 1"), 1});
     const Event ended = cluster.step();
@@ -84,7 +84,7 @@ TEST(Requests, ToTheLeaderGoToTheRunningLeaderOfTheHighestTerm) {
     EXPECT_EQ(cluster.request(2).server, 1U);
 }
 
-TEST(Requests, ToWhoDoesNotLeadAreRefusedAtOnceWithAHint) {
+TEST(Requests, ToANonLeaderAreRefusedAtOnceWithAHint) {
     TestCluster cluster = ledByS1(manual(3));
     const Event event = cluster.act(action::Submit{*commandOf("set x 1"), 3});
 
@@ -109,7 +109,7 @@ TEST(Requests, ToACandidateAreRefusedWithoutAHint) {
     EXPECT_EQ(cluster.request(1).hint, 0U);
 }
 
-TEST(Requests, OfAServerThatStopsEndInUncertainty) {
+TEST(Requests, ToAServerThatStopsHaveAnUnknownOutcome) {
     TestCluster cluster = ledByS1(manual(3));
     cluster.submit(1, "set x 1");
     cluster.submit(1, "set x 2");
@@ -127,7 +127,7 @@ TEST(Requests, OfAServerThatStopsEndInUncertainty) {
     EXPECT_EQ(cluster.key(1, "x"), "2") << "and yet the commands took effect";
 }
 
-TEST(Requests, OfALeaderThatStepsDownEndInUncertainty) {
+TEST(Requests, ToALeaderThatStepsDownHaveAnUnknownOutcome) {
     TestCluster cluster = ledByS1(manual(3));
     cluster.block(MessageKind::appendEntries);
     cluster.submit(1, "set x 1");
@@ -140,7 +140,7 @@ TEST(Requests, OfALeaderThatStepsDownEndInUncertainty) {
     EXPECT_TRUE(cluster.last().record.marks & mark::kAnswer);
 }
 
-TEST(Requests, AreAnsweredEachOnceInTheOrderOfTheirEntries) {
+TEST(Requests, AreEachAnsweredOnceInLogOrder) {
     TestCluster cluster = ledByS1(manual(3));
     for (int i = 0; i < 5; ++i)
         cluster.submit(1, "set x 1");

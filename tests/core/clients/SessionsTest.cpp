@@ -46,7 +46,7 @@ std::size_t answered(const TestCluster& cluster) {
 
 } // namespace
 
-TEST(Sessions, B87_AnOpenedSessionHasTheIndexOfItsEntryForANumber) {
+TEST(Sessions, B87_ASessionIsNumberedByTheIndexOfItsEntry) {
     Store store;
 
     EXPECT_EQ(store.apply(opening(), 7), (Result{ResultKind::opened, "7"}));
@@ -66,7 +66,7 @@ TEST(Sessions, B88_ARepeatedNumberReturnsTheStoredAnswerAndExecutesNothing) {
     EXPECT_FALSE(store.knows(numbered("cas x 1 2", 1, 2)));
 }
 
-TEST(Sessions, B88_AllAnswersAreKeptThatTheClientMayStillWaitFor) {
+TEST(Sessions, B88_AnswersAreKeptWhileTheClientMayStillBeWaitingForThem) {
     Store store;
     store.apply(opening(), 1);
     store.apply(*commandOf("set x 1"), 2);
@@ -102,7 +102,7 @@ TEST(Sessions, B89_AnUnknownSessionGetsSessionExpired) {
     EXPECT_EQ(store.find("x"), nullptr);
 }
 
-TEST(Sessions, B90_TheOneThatWasNotUsedForLongestEndsWhenThereAreTooMany) {
+TEST(Sessions, B90_TheLeastRecentlyUsedExpiresWhenThereAreTooMany) {
     Store store;
     for (Index index = 1; index <= kMaximumSessions; ++index)
         store.apply(opening(), index);
@@ -159,7 +159,7 @@ TEST(Sessions, B85_AClientThatAsksTheWrongServerFollowsItsHint) {
     EXPECT_EQ(cluster.request(2).server, leader);
 }
 
-TEST(Sessions, ACommandWhoseLeaderStopsBeforeItsAnswerIsSentAgainAndExecutedOnce) {
+TEST(Sessions, ACommandWhoseLeaderStopsIsResentAndExecutedOnce) {
     TestCluster cluster(withClients(5));
     ASSERT_TRUE(cluster.runUntil([&] { return answered(cluster) >= 2; }));
     const ServerId leader = cluster->leader();
@@ -182,7 +182,7 @@ TEST(Sessions, ACommandWhoseLeaderStopsBeforeItsAnswerIsSentAgainAndExecutedOnce
               cluster->clients().front().serial - (cluster->clients().front().request != 0 ? 1 : 0));
 }
 
-TEST(Sessions, AClientThatIsNotHeardAsksAnotherServerWhenItsPatienceIsOver) {
+TEST(Sessions, AnUnansweredClientTriesAnotherServerAfterItsTimeout) {
     TestCluster cluster(withClients(5));
     ASSERT_TRUE(cluster.runUntil([&] { return answered(cluster) >= 1; }));
     const ServerId leader = cluster->leader();
@@ -195,7 +195,7 @@ TEST(Sessions, AClientThatIsNotHeardAsksAnotherServerWhenItsPatienceIsOver) {
     EXPECT_NE(cluster->clients().front().server, leader);
 }
 
-TEST(Sessions, ALoadIsDividedAmongClientsSinceEachHasOneCommandUnderWay) {
+TEST(Sessions, ALoadIsDividedAmongClientsSinceEachHasOneOpenCommand) {
     TestCluster cluster(withClients(40));
     cluster.runFor(4 * kSecond);
 

@@ -57,7 +57,7 @@ TEST(SetLoad, BeginsALoadWhereThereWasNone) {
     EXPECT_EQ(event.record.server, 0U);
 }
 
-TEST(SetLoad, ChangesTheRateFromThePresentMomentOn) {
+TEST(SetLoad, ChangesTheRateFromNowOn) {
     TestCluster cluster(withLoad(10));
     cluster.runFor(kSecond + 50 * kMillisecond);
     ASSERT_EQ(cluster->requests().size(), 10U);
@@ -72,7 +72,7 @@ TEST(SetLoad, ChangesTheRateFromThePresentMomentOn) {
     EXPECT_EQ(cluster->requests().size(), 111U);
 }
 
-TEST(SetLoad, OfTheSameRateLeavesTheNextCommandWhenItIsDue) {
+TEST(SetLoad, WithTheSameRateDoesNotRescheduleTheNextCommand) {
     TestCluster cluster(withLoad(10));
     cluster.runFor(kSecond + 50 * kMillisecond);
     Load reads = 10;
@@ -95,7 +95,7 @@ TEST(SetLoad, StopsALoad) {
     EXPECT_EQ(cluster->requests().size(), 40U);
 }
 
-TEST(SetLoad, ClientsThatAreNotWantedFinishTheirCommandAndAreSilent) {
+TEST(SetLoad, SurplusClientsFinishTheirCommandAndGoIdle) {
     TestCluster cluster(withLoad(closedLoad(5)));
     cluster.runFor(2 * kSecond);
     ASSERT_TRUE(cluster.runUntil([&] { return cluster->clients()[4].request != 0; }));
@@ -110,7 +110,7 @@ TEST(SetLoad, ClientsThatAreNotWantedFinishTheirCommandAndAreSilent) {
     EXPECT_TRUE(cluster->clients()[4].isIdle());
 }
 
-TEST(SetLoad, MoreClientsComeAndSilentOnesGoOnEachAtATimeOfItsOwn) {
+TEST(SetLoad, NewClientsStartAndIdleOnesResumeAtStaggeredTimes) {
     TestCluster cluster(withLoad(closedLoad(3)));
     cluster.runFor(kSecond);
     cluster.act(action::SetLoad{closedLoad(1)});
@@ -138,7 +138,7 @@ TEST(SetLoad, NoClientThinksLongerThanTheNewLoadSays) {
     EXPECT_EQ(cluster->clients()[0].timer.time, cluster->now() + 30 * kMillisecond);
 }
 
-TEST(SetLoad, CommandsThatHadComeAreStillAskedWhenTheLoadEnds) {
+TEST(SetLoad, QueuedCommandsAreStillSubmittedWhenTheLoadEnds) {
     TestCluster cluster(withLoad(openLoad(400, 2)));
     cluster.runFor(2 * kSecond);
     ASSERT_FALSE(cluster->clients()[1].backlog.empty());
@@ -211,7 +211,7 @@ TEST(SetLoad, IsPartOfTheClustersValueUntilTheLoadIsAsItWas) {
     EXPECT_EQ(first->hash(), second->hash());
 }
 
-TEST(SetLoad, ARateOfAnotherBeginningIsAnotherCluster) {
+TEST(SetLoad, TheSameRateWithADifferentStartMakesADifferentCluster) {
     TestCluster first(withLoad(Load(10)));
     TestCluster second(withLoad(Load(10)));
     for (TestCluster* each : {&first, &second})

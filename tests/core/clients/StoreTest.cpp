@@ -17,7 +17,7 @@ namespace {
 
 Result apply(Store& store, const char* line) { return store.apply(*commandOf(line)); }
 
-TEST(Store, SetGivesAValueAndGetTellsIt) {
+TEST(Store, SetStoresAValueAndGetReturnsIt) {
     Store store;
 
     EXPECT_EQ(apply(store, "get x"), (Result{ResultKind::absent, {}}));
@@ -27,7 +27,7 @@ TEST(Store, SetGivesAValueAndGetTellsIt) {
     EXPECT_EQ(apply(store, "get x"), (Result{ResultKind::value, "2"}));
 }
 
-TEST(Store, DeleteForgetsAKeyAndTellsWhetherThereWasOne) {
+TEST(Store, DeleteRemovesAKeyAndReturnsWhetherItExisted) {
     Store store;
     apply(store, "set x 1");
 
@@ -37,7 +37,7 @@ TEST(Store, DeleteForgetsAKeyAndTellsWhetherThereWasOne) {
 }
 
 // §7: a snapshot holds the whole state machine.
-TEST(Store, GoesIntoBytesAndComesBackTheSame) {
+TEST(Store, SurvivesARoundTripThroughBytes) {
     EXPECT_TRUE(rc::check("any keys and values", [](const std::map<std::string, std::string>& pairs) {
         Store store;
         for (const auto& [key, value] : pairs)

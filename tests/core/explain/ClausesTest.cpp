@@ -67,7 +67,7 @@ std::uint32_t changed(const ServerState& before, const ServerState& after, const
 
 } // namespace
 
-TEST(Clauses, TellEachChangeThatPeopleAskAboutInLongRandomRuns) {
+TEST(Clauses, ExplainEachChangeThatUsersAskAboutInLongRandomRuns) {
     std::uint32_t seen = 0;
     std::size_t events = 0;
     // A snapshot that keeps the entries after it is rare, so add runs until one occurs.

@@ -68,7 +68,7 @@ TEST(ExplainReasons, AConfigurationIsATemplateOfItsParts) {
     EXPECT_EQ(wordsFor("1 2 3 and 2 3 4, learns 5"), Text("%1 and %2, with %3 learning", {"1 2 3", "2 3 4", "5"}));
 }
 
-TEST(ExplainReasons, LeadWithTheWeightiestAndKeepTheOthersInOrder) {
+TEST(ExplainReasons, LeadWithTheMostImportantAndKeepTheOthersInOrder) {
     Event event = eventOfS2();
     event.reasons.add(Reason::termAdopted, {3, 4});
     event.reasons.add(Reason::leaderHeard, {1, 4});
@@ -90,7 +90,7 @@ TEST(ExplainReasons, LeadWithTheWeightiestAndKeepTheOthersInOrder) {
     EXPECT_EQ(explanation.rules[1], Rule::allServers2);
 }
 
-TEST(ExplainHeartbeats, AreToldByWhatTheyCarryAndToWhom) {
+TEST(ExplainHeartbeats, AreDescribedByTheirContentsAndRecipients) {
     Event event = eventOfS2(EventKind::heartbeat);
     event.message.reset();
     event.reasons.add(Reason::heartbeatsSent, {4});
@@ -138,7 +138,7 @@ TEST(ExplainHeartbeats, AreNotSentByALoneLeader) {
 }
 
 // In this cluster nothing is cut, blocked or stopped any more.
-TEST(ExplainWorld, TellsEveryKindOfLoss) {
+TEST(ExplainWorld, ExplainsEveryKindOfLoss) {
     const std::pair<LossReason, const char*> rows[] = {
         {LossReason::chance, "S1's AppendEntries to S2 is lost: the link from S1 to S2 is lossy."},
         {LossReason::cut, "S1's AppendEntries to S2 is lost: the link from S1 to S2 was cut."},
@@ -156,7 +156,7 @@ TEST(ExplainWorld, TellsEveryKindOfLoss) {
     EXPECT_EQ(briefs.size(), std::size(rows));
 }
 
-TEST(ExplainWorld, TellsEveryKindOfEventThatHasNoReason) {
+TEST(ExplainWorld, ExplainsEveryKindOfEventThatHasNoReason) {
     const std::pair<EventKind, const char*> rows[] = {
         {EventKind::timeout, "S2's timer runs out; nothing changes."},
         {EventKind::heartbeat, "S2's timer runs out; nothing changes."},
@@ -180,7 +180,7 @@ TEST(ExplainWorld, TellsEveryKindOfEventThatHasNoReason) {
     EXPECT_EQ(explain(leaderless, fiveServers()).sentence.english(), "A client finds no leader for “set x 3”.");
 }
 
-TEST(ExplainWorld, TellsWhatLeavesAfterAWrite) {
+TEST(ExplainWorld, DescribesTheMessagesSentAfterAWrite) {
     Event event = eventOfS2(EventKind::persisted);
     event.reasons.add(Reason::stateWritten, {2, 4});
     event.sent = {flight(AppendEntriesReply{true, 2, 3, 0, 0}, 2, 1)};
@@ -302,7 +302,7 @@ TEST(ExplainActions, HaveASentenceEach) {
     EXPECT_EQ(told.size(), allActions().size());
 }
 
-TEST(ExplainActions, TellBlockadesByWhatTheyStop) {
+TEST(ExplainActions, DescribeBlocksByWhatTheyStop) {
     const std::tuple<Blockade, const char*, const char*> rows[] = {
         {{std::nullopt, 0, 2}, "Every message to S2 is lost from now on.", "blocked: … → S2"},
         {{std::nullopt, 1, 0}, "Every message from S1 is lost from now on.", "blocked: S1 → …"},

@@ -83,7 +83,7 @@ TEST(ExplainedRuns, AnAnswerToPreVoteThatComesLateEndsNoElection) {
 }
 
 // Dissertation, section 9.6: it is the pre-vote round that is over, whatever role the asking server has by now.
-TEST(ExplainedRuns, AnAnswerToPreVoteIsIgnoredForWhatItsReceiverIsByNow) {
+TEST(ExplainedRuns, AnIgnoredPreVoteReplyIsExplainedByTheReceiversState) {
     const ExplainedRun leads = explainedActions("3", R"("preVote": true)", R"(
         {"do": "timeout", "server": 1},
         {"when": {"before": {"message": "PreVoteReply", "from": 3}}, "do": "delay", "message": "PreVoteReply",
@@ -115,7 +115,7 @@ TEST(ExplainedRuns, AnAnswerToPreVoteIsIgnoredForWhatItsReceiverIsByNow) {
         1U);
 }
 
-TEST(ExplainedRuns, WhoOnlyAskedGivesUpNoElection) {
+TEST(ExplainedRuns, APreCandidateIsNotSaidToGiveUpAnElection) {
     const ExplainedRun told = explainedGallery("pre-vote");
 
     EXPECT_EQ(told.at(36),
@@ -148,7 +148,7 @@ TEST(ExplainedRuns, ALearnerThatDoesNotCampaignIsNotSaidNotToVote) {
 }
 
 // Figure 2, persistent state: currentTerm, votedFor and the log.
-TEST(ExplainedRuns, WhatADiskHoldsIsToldWithTheVote) {
+TEST(ExplainedRuns, DiskContentsAreDescribedIncludingTheVote) {
     const ExplainedRun told = explainedGallery("vote-survives");
 
     EXPECT_EQ(told.at(9), "S2 restarts as a follower with what its disk holds: term 1, its vote for S1 and an empty "
@@ -198,7 +198,7 @@ TEST(ExplainedRuns, ALateMessageFromBelowTheSnapshotIsComparedWithNothing) {
 }
 
 // §5.3: a leader knows only what was acknowledged.
-TEST(ExplainedRuns, EntriesAreRepeatedForWantOfAnswersNotOfEntries) {
+TEST(ExplainedRuns, ResendingIsAttributedToMissingRepliesNotMissingEntries) {
     ClusterConfiguration configuration = ClusterConfiguration::ofSize(3, 6);
     configuration.load = 30;
 
@@ -267,7 +267,7 @@ TEST(ExplainedRuns, LogsWithoutACommonEntryAgreeOnNone) {
 
 // Figure 2, persistent state: Raft relies on disks keeping acknowledged entries. A server that lost its disk breaks
 // that assumption, and gets the log again only as a new server (B7, B47, B72).
-TEST(ExplainedRuns, ALostDiskIsToldAsLostAcknowledgements) {
+TEST(ExplainedRuns, ALostDiskIsDescribedAsLostAcknowledgements) {
     const std::string lost = R"(
         {"do": "timeout", "server": 1},
         {"when": {"quiet": true}, "do": "submit", "server": 1, "command": "set x 1"},
@@ -292,7 +292,7 @@ TEST(ExplainedRuns, ALostDiskIsToldAsLostAcknowledgements) {
     EXPECT_GT(anew.count("S2 appends"), 0U);
 }
 
-TEST(ExplainedRuns, WhoLostAnEntryIsNotSaidToHoldItWhenItIsCommitted) {
+TEST(ExplainedRuns, AServerThatLostAnEntryIsNotSaidToHoldItOnCommit) {
     const ExplainedRun told = explainedActions("5", "", R"(
         {"do": "timeout", "server": 1},
         {"when": {"quiet": true}, "do": "partition", "groups": [[1, 2], [3, 4, 5]]},

@@ -59,7 +59,7 @@ using Strings = std::vector<std::string>;
 
 } // namespace
 
-TEST(Explain, TellsARefusalByBothEntries) {
+TEST(Explain, ExplainsARefusalWithBothEntries) {
     // §5.3: S1 probes at its own last entry, which S2 does not have.
     ClusterConfiguration configuration = manualInOrder(3);
     configuration.servers[0].log = entriesOf({1, 4});
@@ -82,7 +82,7 @@ TEST(Explain, TellsARefusalByBothEntries) {
                         "counts only entries of its own term 5."));
 }
 
-TEST(Explain, TellsAnElectionFromTimeoutToHeartbeat) {
+TEST(Explain, ExplainsAnElectionFromTimeoutToHeartbeat) {
     // §5.2
     Told run(manualInOrder(3));
 
@@ -121,7 +121,7 @@ TEST(Explain, TellsAnElectionFromTimeoutToHeartbeat) {
     EXPECT_EQ(run.sentences.back(), "S2 accepts S1's heartbeat: prevLogIndex is 0, where all logs agree.");
 }
 
-TEST(Explain, TellsACommandFromClientToAnswer) {
+TEST(Explain, ExplainsACommandFromClientToAnswer) {
     // §5.3
     Told run(manualInOrder(3));
     run.act(action::Timeout{1});
@@ -162,7 +162,7 @@ TEST(Explain, TellsACommandFromClientToAnswer) {
     EXPECT_TRUE(run.more().empty());
 }
 
-TEST(Explain, TellsWhyAVoteIsDenied) {
+TEST(Explain, ExplainsWhyAVoteIsDenied) {
     // §5.4.1 and §5.2
     ClusterConfiguration configuration = manualInOrder(4);
     configuration.servers[0].log = entriesOf({1, 1});
@@ -183,7 +183,7 @@ TEST(Explain, TellsWhyAVoteIsDenied) {
                         "votedFor is null, and its own log is empty, while S1's ends at index 2."));
 }
 
-TEST(Explain, TellsWhereAMessageWasLost) {
+TEST(Explain, ExplainsWhereAMessageWasLost) {
     Told run(manualInOrder(3));
     run.act(action::Cut{1, 2, false});
     EXPECT_EQ(run.sentences.back(), "The link between S1 and S2 is cut.");
@@ -215,7 +215,7 @@ TEST(Explain, UsesTheNamesThatServersWereGiven) {
     EXPECT_EQ(run.sentences.back(), "Bob votes for Ann: its votedFor is null, and both logs are empty.");
 }
 
-TEST(Explain, ShortensLongRowsOfNames) {
+TEST(Explain, ShortensLongListsOfNames) {
     Told run(manualInOrder(25));
 
     run.act(action::Timeout{3});
@@ -235,7 +235,7 @@ TEST(Explain, RoundsWhatIsLeftOfTimers) {
     EXPECT_EQ(run.changes().back(), "S1 election timer run out → 200 ms");
 }
 
-TEST(Explain, SaysNothingThatARuleLeftOutWouldBelie) {
+TEST(Explain, SaysNothingThatALeftOutRuleWouldMakeFalse) {
     ClusterConfiguration configuration = manualInOrder(3);
     configuration.servers[0].log = entriesOf({1, 3});
     configuration.servers[1].log = entriesOf({1, 4});

@@ -80,7 +80,7 @@ ServerId serverIn(std::istringstream& words) {
 
 } // namespace
 
-TEST(Faults, SayWhatPeopleAskAbout) {
+TEST(Faults, ExplanationsCoverWhatUsersAskAbout) {
     const std::size_t asked = review("told.txt", [](std::istringstream& words) {
         std::string name;
         std::size_t event = 0;
@@ -91,7 +91,7 @@ TEST(Faults, SayWhatPeopleAskAbout) {
     EXPECT_GE(asked, 25U);
 }
 
-TEST(Faults, AnswerWhatIsSoAtTheMoment) {
+TEST(Faults, AnswersReflectTheCurrentState) {
     const std::size_t asked = review("answered.txt", [](std::istringstream& words) {
         std::string name;
         std::string question;

@@ -129,7 +129,7 @@ void askEverything(const Cluster& now, const std::string& place) {
 
 } // namespace
 
-TEST(Questions, AreAnsweredByWhatIsSoNow) {
+TEST(Questions, AreAnsweredFromTheCurrentState) {
     for (std::uint64_t seed = 1; seed <= tests::runsHere(150) && !testing::Test::HasFailure(); ++seed) {
         RandomDriver turmoil(seed);
         for (int moment = 0; moment < 40; ++moment) {
@@ -140,7 +140,7 @@ TEST(Questions, AreAnsweredByWhatIsSoNow) {
 }
 
 /// A server that leaves out a rule reaches states that correct ones never do, and that is when users ask the most.
-TEST(Questions, AreAnsweredByWhatIsSoNowWhateverRuleIsLeftOut) {
+TEST(Questions, AreAnsweredFromTheCurrentStateWhateverRuleIsLeftOut) {
     for (std::size_t defect = 0; defect < kDefects; ++defect) {
         for (std::uint64_t seed = 1; seed <= 6 && !testing::Test::HasFailure(); ++seed) {
             RandomDriver turmoil(seed, Defects(static_cast<Defect>(defect)));
@@ -153,7 +153,7 @@ TEST(Questions, AreAnsweredByWhatIsSoNowWhateverRuleIsLeftOut) {
     }
 }
 
-TEST(Questions, AreAnsweredByWhatIsSoNowInEveryShippedRun) {
+TEST(Questions, AreAnsweredFromTheCurrentStateInEveryShippedRun) {
     for (const auto& file : filesIn(std::string(tests::resourcesFolder()) + "/scenarios")) {
         SCOPED_TRACE(file.stem().string());
         play(contentOf(file), [](const Event& event, const Cluster& after) {
@@ -163,7 +163,7 @@ TEST(Questions, AreAnsweredByWhatIsSoNowInEveryShippedRun) {
     }
 }
 
-TEST(WhyNotCommitted, TellsANewLeaderFromTheOneThatCounted) {
+TEST(WhyNotCommitted, DistinguishesANewLeaderFromTheOneThatCounted) {
     // §5.4.2: the client has its answer, and nobody else knows.
     TestCluster cluster(manualInOrder(3));
     cluster.campaign(1);
@@ -178,7 +178,7 @@ TEST(WhyNotCommitted, TellsANewLeaderFromTheOneThatCounted) {
               "It is committed, but S2 does not know that yet: it has not committed an entry of its own term 2.");
 }
 
-TEST(WhyNobodyLeads, NamesWhoIsRunningButDoesNotCount) {
+TEST(WhyNobodyLeads, NamesServersThatAreRunningButDoNotCount) {
     // §6: S2 was removed while it was stopped, then the leader stopped.
     Options options = presetWith({&Options::noOp, &Options::singleServerChanges});
     TestCluster cluster(manual(3, options));
@@ -194,7 +194,7 @@ TEST(WhyNobodyLeads, NamesWhoIsRunningButDoesNotCount) {
               "majority is 2. S2 is running, but has no vote in S3's configuration.");
 }
 
-TEST(WhyNobodyLeads, TellsWhoSaidNoAndWhoCannotAnswer) {
+TEST(WhyNobodyLeads, NamesServersThatRefusedAndThoseThatCannotAnswer) {
     // §5.4.1: S3 lacks an entry.
     TestCluster cluster(manualInOrder(5));
     cluster.campaign(1);
@@ -214,7 +214,7 @@ TEST(WhyNobodyLeads, TellsWhoSaidNoAndWhoCannotAnswer) {
               "stopped. S4 is paused. No message passes between S3 and S5.");
 }
 
-TEST(WhyNobodyLeads, SaysOfAVoteUnderWayThatItHasNotArrived) {
+TEST(WhyNobodyLeads, SaysThatAVoteInFlightHasNotArrived) {
     TestCluster cluster(manualInOrder(3));
     cluster.act(action::Timeout{1});
     ASSERT_TRUE(cluster.runUntil([&cluster] { return cluster->server(2).persistent.votedFor == 1; }));
@@ -225,7 +225,7 @@ TEST(WhyNobodyLeads, SaysOfAVoteUnderWayThatItHasNotArrived) {
               "have not arrived.");
 }
 
-TEST(WhyNotCampaigning, TellsWhatHoldsAServerBack) {
+TEST(WhyNotCampaigning, ExplainsWhatHoldsAServerBack) {
     TestCluster cluster = ledByS1(automatic(3, 4));
     ASSERT_NE(cluster->leader(), 0U);
     const ServerId follower = cluster->leader() == 1 ? 2 : 1;
@@ -236,7 +236,7 @@ TEST(WhyNotCampaigning, TellsWhatHoldsAServerBack) {
     EXPECT_EQ(whyNotCampaigning(*cluster, follower).text.english(), cluster->nameOf(follower) + " is stopped.");
 }
 
-TEST(WhyNotCampaigning, SpeaksOfALeaderThatIsGoneAsGone) {
+TEST(WhyNotCampaigning, DescribesADepartedLeaderAsGone) {
     for (const Action& loss : {Action(action::Stop{1}), Action(action::Pause{1}), Action(action::Partition{{{1}}}),
                                Action(action::Block{{MessageKind::appendEntries, 1, 0}})}) {
         TestCluster cluster = ledByS1(automatic(3, 4));

@@ -46,7 +46,7 @@ TestCluster withoutS3(const Options& options) {
 
 } // namespace
 
-TEST(ReasonRules, AChangeByOneServerIsNoJointConsensus) {
+TEST(ReasonRules, ASingleServerChangeDoesNotCiteJointConsensus) {
     // Dissertation, section 4.1
     const TestCluster cluster = withoutS3(presetWith({&Options::noOp, &Options::singleServerChanges}));
 
@@ -54,7 +54,7 @@ TEST(ReasonRules, AChangeByOneServerIsNoJointConsensus) {
     EXPECT_EQ(obeying(cluster, Rule::singleServerChange), 1U);
 }
 
-TEST(ReasonRules, AChangeByJointConsensusIsNoneByOneServerAlsoWhereOneServerLeaves) {
+TEST(ReasonRules, AJointChangeIsNotASingleServerChangeEvenIfOneLeaves) {
     // §6; dissertation, section 4.3
     const TestCluster cluster = withoutS3(presetWith({&Options::noOp, &Options::jointConsensus}));
 
@@ -63,7 +63,7 @@ TEST(ReasonRules, AChangeByJointConsensusIsNoneByOneServerAlsoWhereOneServerLeav
     EXPECT_GE(obeying(cluster, Rule::jointConsensus), 2U);
 }
 
-TEST(ReasonRules, LearnersComeByNeither) {
+TEST(ReasonRules, AddingLearnersCitesNeitherKindOfChange) {
     const auto learners = static_cast<std::uint64_t>(ChangeStep::learners);
 
     EXPECT_EQ(rulesOf(Reason::configurationAppended, {7, 0, learners}), Rules{Rule::configurationInForce});
@@ -88,7 +88,7 @@ TEST(ReasonRules, ClientsWithoutSessionsCiteNone) {
     }
 }
 
-TEST(ReasonRules, AReadIsAnsweredByTheRuleThatLetIt) {
+TEST(ReasonRules, AReadCitesTheRuleThatAllowedIt) {
     // §8; dissertation, section 6.4
     Options options = withNoOp();
     options.readIndex = options.leaseReads = options.leaderStickiness = options.checkQuorum = true;
@@ -119,7 +119,7 @@ TEST(ReasonRules, ARefusedChangeCitesWhatForbidsIt) {
     EXPECT_EQ(refused(ChangeRefusal::noRoom), Rules{Rule::statePersistent});
 }
 
-TEST(ReasonRules, OtherValuesDecideToo) {
+TEST(ReasonRules, OtherValuesAlsoDetermineTheRules) {
     EXPECT_EQ(rulesOf(Reason::electionWon, {4, 2, 2, 3}), (Rules{Rule::candidates2, Rule::jointConsensus}));
     EXPECT_EQ(rulesOf(Reason::electionWon, {4, 2}), (Rules{Rule::candidates2, Rule::stateNextIndex}));
     EXPECT_EQ(rulesOf(Reason::commitAdvanced, {4, 5, 2, 3}), (Rules{Rule::leaders4, Rule::jointConsensus}));
@@ -133,7 +133,7 @@ TEST(ReasonRules, OtherValuesDecideToo) {
     EXPECT_EQ(rulesOf(Reason::roundConfirmed, {3, 1}), Rules{Rule::leaseReads});
 }
 
-TEST(RuleSections, AreWhereTheRulesStand) {
+TEST(RuleSections, PointToWhereTheRulesAppear) {
     EXPECT_EQ(sectionOf(Rule::jointConsensus), "§6, D 4.3");
     EXPECT_EQ(sectionOf(Rule::singleServerChange), "D 4.1");
     EXPECT_EQ(sectionOf(Rule::configurationInForce), "§6, D 4.1");

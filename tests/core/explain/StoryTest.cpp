@@ -10,7 +10,7 @@
 
 namespace raft {
 
-TEST(Story, OfACommitmentBeginsWithTheEntryAndEndsWithWhoLearnsOfIt) {
+TEST(Story, OfACommitRunsFromTheEntryToTheServersThatLearnOfIt) {
     Timeline timeline(ClusterConfiguration::ofSize(5, 7));
     timeline.seekTime(1'000'000);
     const ServerId leader = timeline.present().leader();

@@ -62,21 +62,21 @@ std::size_t readRun(std::uint64_t seed, const Defects& defects, const std::strin
 
 } // namespace
 
-TEST(Truth, IsInEverySentenceOfStormyRuns) {
+TEST(Truth, HoldsForEverySentenceOfRunsWithManyFaults) {
     std::size_t events = 0;
     for (std::uint64_t seed = 1; seed <= tests::runsHere(60) && !testing::Test::HasFailure(); ++seed)
         events += readRun(seed, {}, "") + readRun(tests::Weather::kFirstNewSeed + seed, {}, "");
     EXPECT_GT(events, tests::runsHere(50'000));
 }
 
-TEST(Truth, IsInEverySentenceWhateverRuleIsLeftOut) {
+TEST(Truth, HoldsForEverySentenceWhateverRuleIsLeftOut) {
     for (std::size_t i = 0; i < kDefects; ++i) {
         for (std::uint64_t seed = 1; seed <= tests::runsHere(3) && !testing::Test::HasFailure(); ++seed)
             readRun(seed * kDefects + i, Defects(static_cast<Defect>(i)), "defect " + std::to_string(i) + ", ");
     }
 }
 
-TEST(Truth, IsInEverySentenceOfEveryShippedRun) {
+TEST(Truth, HoldsForEverySentenceOfEveryShippedRun) {
     for (const auto& file : filesIn(std::string(tests::resourcesFolder()) + "/scenarios")) {
         SCOPED_TRACE(file.stem().string());
         SentenceReader reader(file.stem().string());
@@ -84,7 +84,7 @@ TEST(Truth, IsInEverySentenceOfEveryShippedRun) {
     }
 }
 
-TEST(Truth, IsInEverySentenceOfEveryPreset) {
+TEST(Truth, HoldsForEverySentenceOfEveryPreset) {
     for (std::size_t preset = 0; preset < presetNames().size(); ++preset) {
         for (std::uint64_t seed = 1; seed <= 6 && !testing::Test::HasFailure(); ++seed) {
             ClusterConfiguration configuration = ClusterConfiguration::ofSize(2 + seed % 4, seed);

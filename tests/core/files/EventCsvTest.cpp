@@ -33,7 +33,7 @@ bool isDigits(const std::string& text) {
 
 } // namespace
 
-TEST(EventCsv, TimesAreWholeMicrosecondsSinceAPointWouldGroupThousandsElsewhere) {
+TEST(EventCsv, TimesAreWholeMicrosecondsToAvoidLocaleAmbiguity) {
     Timeline timeline(ClusterConfiguration::ofSize(3, 7));
     std::vector<std::pair<std::string, Time>> lines;
     timeline.setListener([&](const Event& event, const Cluster& after) {
@@ -46,7 +46,7 @@ TEST(EventCsv, TimesAreWholeMicrosecondsSinceAPointWouldGroupThousandsElsewhere)
         EXPECT_EQ(rowsOf(line)[0][1], std::to_string(time));
 }
 
-TEST(EventCsv, WhatClientsDidHasItsTimesInMicrosecondsToo) {
+TEST(EventCsv, ClientHistoryTimesAreInMicrosecondsToo) {
     ClusterConfiguration configuration = ClusterConfiguration::ofSize(3, 7);
     configuration.load = 20;
     Timeline timeline(configuration);
@@ -62,7 +62,7 @@ TEST(EventCsv, WhatClientsDidHasItsTimesInMicrosecondsToo) {
     }
 }
 
-TEST(EventCsv, TextIsNeverComputed) {
+TEST(EventCsv, TextIsNeverTreatedAsAFormula) {
     ClusterConfiguration configuration = ClusterConfiguration::ofSize(3, 7);
     configuration.servers[0].name = "=1+1";
     Timeline timeline(configuration);
@@ -81,7 +81,7 @@ TEST(EventCsv, TextIsNeverComputed) {
     EXPECT_EQ(csvLine({"set x 1=2"}), "set x 1=2\r\n");
 }
 
-TEST(EventCsv, ATableBeginsWithTheMarkByWhichExcelKnowsItsEncoding) {
+TEST(EventCsv, ATableBeginsWithAByteOrderMarkForExcel) {
     const Cluster cluster(ClusterConfiguration::ofSize(3, 7));
 
     EXPECT_EQ(eventCsvHead().substr(0, 9), "\xEF\xBB\xBF"

@@ -48,7 +48,7 @@ Json eventWith(Cluster& cluster, const char* kind, ServerId server, const char* 
 
 } // namespace
 
-TEST(EventJson, IsWrittenAsTheContractHasIt) {
+TEST(EventJson, IsWrittenAsTheContractSpecifies) {
     Cluster cluster = sample();
     Event event;
     ASSERT_TRUE(cluster.act(action::Timeout{1}, &event));
@@ -104,7 +104,7 @@ TEST(EventJson, HasThePapersFieldsOfEachMessage) {
         R"([{"server":2,"field":"log","peer":null,"key":null,"from":{"index":2,"term":2},"to":{"index":2,"term":4}}])");
 }
 
-TEST(EventJson, TellsKeysTimersAndTruthsByTheirOwnTypes) {
+TEST(EventJson, GivesKeysTimersAndBooleansTheirOwnTypes) {
     Cluster cluster(1, 7);
     Event event;
     cluster.step(&event);
@@ -142,7 +142,7 @@ TEST(EventJson, HasAnActionAsInFilesAndTheEntryThatACommandBecame) {
     EXPECT_EQ(Json::parse(eventJson(event, cluster))["action"], nullptr);
 }
 
-TEST(EventJson, NamesClientsAsEndsOfTheirMessages) {
+TEST(EventJson, NamesClientsAsEndpointsOfTheirMessages) {
     ClusterConfiguration configuration = ClusterConfiguration::ofSize(1, 3);
     configuration.options.sessions = true;
     configuration.load.clients = 1;
@@ -199,7 +199,7 @@ TEST(EventJson, IsOneLineOfJsonWithTheSameKeysForAllThatHappens) {
     }
 }
 
-TEST(EventJson, ReplacesBytesThatAreNoUtf8) {
+TEST(EventJson, ReplacesInvalidUtf8Bytes) {
     Cluster cluster(1, 1);
     cluster.step();
     Event event;

@@ -25,7 +25,7 @@ std::string refusal(const Scenario& recording) {
     return text ? "written" : text.error().message();
 }
 
-TEST(FileLimits, AFileHoldsSoManyActionsAndSavingMoreIsRefusedInWords) {
+TEST(FileLimits, ActionsAreLimitedAndSavingMoreIsRefusedWithAReason) {
     Scenario recording = recordingOfThree();
     auto& steps = recording.branches.front().steps;
     for (std::size_t i = 0; i < kMaximumSteps; ++i)
@@ -41,7 +41,7 @@ TEST(FileLimits, AFileHoldsSoManyActionsAndSavingMoreIsRefusedInWords) {
     EXPECT_EQ(refusal(recording), "the run has 500001 actions, including random faults; a file holds at most 500000");
 }
 
-TEST(FileLimits, AFileHoldsSoManyBranchesAndTheyRun) {
+TEST(FileLimits, TheMaximumNumberOfBranchesFitsInAFileAndRuns) {
     Scenario recording = recordingOfThree();
     for (std::size_t i = 1; i < kMaximumBranches; ++i)
         recording.branches.push_back({"b" + number(std::uint64_t{i}), BranchOrigin{"main", 5'000, {}}, {}});
@@ -58,7 +58,7 @@ TEST(FileLimits, AFileHoldsSoManyBranchesAndTheyRun) {
     EXPECT_EQ(refusal(recording), "the run has 5001 branches; a file holds at most 5000");
 }
 
-TEST(FileLimits, AFileHoldsSoManyBookmarks) {
+TEST(FileLimits, TheNumberOfBookmarksIsLimited) {
     Scenario recording = recordingOfThree();
     for (std::size_t i = 0; i < kMaximumBookmarks; ++i)
         recording.bookmarks.push_back({"main", i, ""});
@@ -71,7 +71,7 @@ TEST(FileLimits, AFileHoldsSoManyBookmarks) {
     EXPECT_EQ(refusal(recording), "the run has 100001 bookmarks; a file holds at most 100000");
 }
 
-TEST(FileLimits, ARunReachesSoManyEventsFarAndSavingALongerOneIsRefusedInWords) {
+TEST(FileLimits, EventsAreLimitedAndSavingALongerRunIsRefused) {
     Scenario recording = recordingOfThree();
     const EventIndex most = maximumEvents(recording.cluster);
     EXPECT_EQ(most, 50'000'000U);
@@ -86,7 +86,7 @@ TEST(FileLimits, ARunReachesSoManyEventsFarAndSavingALongerOneIsRefusedInWords) 
     EXPECT_LT(maximumEvents(ClusterConfiguration::ofSize(101, 1)), 8'000'000U) << "each event is larger";
 }
 
-TEST(FileLimits, AFileReachesSoFarInLogicalTime) {
+TEST(FileLimits, LogicalTimeIsLimited) {
     Scenario recording = recordingOfThree();
     constexpr Time kMost = 10'000'000'000'000;
     recording.branches.front().steps = {{placement::AtEvent{7, kMost}, action::HealAll{}}};
@@ -100,7 +100,7 @@ TEST(FileLimits, AFileReachesSoFarInLogicalTime) {
               "the last action was taken at 10000000000.001 ms; a file can hold runs up to 10000000000 ms");
 }
 
-TEST(FileLimits, AFileHasSoManyBytesAndAFullOneIsReadAndTravelsAsText) {
+TEST(FileLimits, FileSizeIsLimitedAndAFullFileIsReadAndTravelsAsText) {
     Scenario recording = recordingOfThree();
     recording.description = "x";
     const std::size_t rest = writeRecording(recording)->size() - 1;
@@ -116,7 +116,7 @@ TEST(FileLimits, AFileHasSoManyBytesAndAFullOneIsReadAndTravelsAsText) {
               "the run's file would have 67108865 bytes; allowed: at most 67108864 bytes, and 5000000 values");
 }
 
-TEST(FileLimits, AFileHasSoManyValues) {
+TEST(FileLimits, TheNumberOfValuesIsLimited) {
     Scenario recording = recordingOfThree();
     Expectation expected;
     expected.servers = {1};
@@ -151,7 +151,7 @@ TEST(RunLimits, EventsForAllStepsBranchesAndBookmarksAreCountedTogether) {
                                                 " events would have to be computed; the run is at event 899");
 }
 
-TEST(RunLimits, WhoStopsARunIsToldHowFarItCame) {
+TEST(RunLimits, ACancelledRunReportsHowFarItGot) {
     Scenario scenario = recordingOfThree();
     scenario.branches.front().steps = {{placement::AtTime{10'000'000'000}, action::Stop{1}}};
     Timeline timeline(scenario.cluster);
@@ -183,7 +183,7 @@ TEST(RunLimits, BookmarksInAnyOrderAreReachedInOnePass) {
     EXPECT_LT(asked, 10U);
 }
 
-TEST(RunLimits, ABookmarkThatIsNotReachedIsToldOnceForAllBehindIt) {
+TEST(RunLimits, AnUnreachedBookmarkIsReportedOnceForAllLaterOnes) {
     Scenario recording = recordingOfThree();
     recording.cluster.timing.electionTimers = TimerMode::manual;
     recording.bookmarks = {{"main", 9, "far"}, {"main", 0, "here"}, {"main", 7, "near"}};

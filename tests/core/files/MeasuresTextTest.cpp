@@ -25,7 +25,7 @@ std::vector<std::string> fieldsOf(const std::string& line) {
 
 } // namespace
 
-TEST(MeasuresText, HasANameForEachFieldAndALineForEachColumnInWhichSomethingHappened) {
+TEST(MeasuresText, HasANamePerFieldAndALinePerColumnWithActivity) {
     ClusterConfiguration configuration = ClusterConfiguration::ofSize(3, 7);
     configuration.load = 20;
     Timeline timeline(configuration);

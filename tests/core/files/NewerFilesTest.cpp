@@ -48,14 +48,14 @@ TEST(NewerFiles, EveryFileThatTheFuzzerKnowsComesBackEqual) {
     EXPECT_GE(read, 4U);
 }
 
-TEST(NewerFiles, WhatIsSaidOfTheOnlyBranchStays) {
+TEST(NewerFiles, UnknownFieldsOfTheOnlyBranchAreKept) {
     const std::string written =
         writtenAgain(newerFile("\"servers\": 2", R"("branches": [{"name": "main", "colour": "red"}])"));
 
     EXPECT_NE(written.find(R"("colour": "red")"), std::string::npos) << written;
 }
 
-TEST(NewerFiles, WhatIsSaidOfAnEntryStays) {
+TEST(NewerFiles, UnknownFieldsOfAnEntryAreKept) {
     const std::string written =
         writtenAgain(newerFile(R"("servers": [{"id": 1, "log": [1, {"term": 2, "size": 9}]}])"));
 
@@ -74,7 +74,7 @@ TEST(NewerFiles, OptionsBesideAnUnknownPresetStay) {
     EXPECT_NE(written.find(R"("preset": "paper-sane")"), std::string::npos) << written;
 }
 
-TEST(NewerFiles, AnUnknownDefectStandsBehindTheKnownOnes) {
+TEST(NewerFiles, AnUnknownDefectIsListedAfterTheKnownOnes) {
     const std::string written = writtenAgain(
         newerFile(R"("servers": 3, "defects": ["forgetAll", "forgetVote", "forgetVote", "ignorePrevLogTerm"])"));
 

@@ -43,7 +43,7 @@ private:
     std::filesystem::path folder_;
 };
 
-TEST_F(OpenFileTest, ARunAndALessonAreToldApartWhateverTheirNames) {
+TEST_F(OpenFileTest, ARunAndALessonAreDistinguishedWhateverTheirNames) {
     const std::string run = shipped("scenarios/minority-leader.raft");
     const auto opened = open(run);
     ASSERT_TRUE(opened);
@@ -54,7 +54,7 @@ TEST_F(OpenFileTest, ARunAndALessonAreToldApartWhateverTheirNames) {
     EXPECT_EQ(open(shipped("lessons/07-figure-8-both-ways.md"))->kind, FileKind::lessons);
 }
 
-TEST_F(OpenFileTest, APageIsOpenedForTheRunInIt) {
+TEST_F(OpenFileTest, OpeningAPageLoadsTheRunInIt) {
     const std::string run = R"({"format": "raftarium", "version": "1.0"})";
 
     const auto opened = open("<!DOCTYPE html><script type=\"application/json\" id=\"run\">" + run + "</script>");
@@ -77,7 +77,7 @@ TEST_F(OpenFileTest, ARunThatIsTooLargeIsNotTakenForALog) {
     EXPECT_TRUE(openLarge("{\"server\": 1, \"currentTerm\": 1}\n")->logged) << "a log may be longer";
 }
 
-TEST_F(OpenFileTest, AMistakeInAMappingIsToldWithItsFileAndItsPlaceInThere) {
+TEST_F(OpenFileTest, AMistakeInAMappingIsReportedWithItsFileAndPosition) {
     ASSERT_TRUE(saveFile(path(), R"({"format": "raftarium-mapping", "version": "1.0", "lines": [{},]})"));
 
     const auto reading = readingOf("out.log", path());
@@ -87,7 +87,7 @@ TEST_F(OpenFileTest, AMistakeInAMappingIsToldWithItsFileAndItsPlaceInThere) {
         << reading.error().front().message();
 }
 
-TEST_F(OpenFileTest, ATextThatIsNothingOfOursIsALogThatSaysNothingYet) {
+TEST_F(OpenFileTest, UnrecognizedTextOpensAsALogWithNothingUnderstoodYet) {
     for (const char* text : {"boss A of round 3\n", "{A} is the boss\n", "{\"msg\": \"boss A\"}\n{\"msg\": \"B\"}\n"}) {
         const auto opened = open(text);
 
@@ -109,7 +109,7 @@ TEST_F(OpenFileTest, ALogComesWithItsRunComputed) {
     EXPECT_EQ((*opened->computed)->present().hash(), again.history().stateAfter(2).hash());
 }
 
-TEST_F(OpenFileTest, WhatCannotBeReadIsNamed) {
+TEST_F(OpenFileTest, AnUnreadableFileIsNamedInTheError) {
     EXPECT_EQ(openFile("/nowhere/run.raft").error().message(), "/nowhere/run.raft: there is no such file or folder");
     EXPECT_EQ(open("<!DOCTYPE html><p>News").error().problem.english(), "there is no run in this file");
 }

@@ -45,7 +45,7 @@ TEST(PlainText, ARunIsReadWhateverEncodingAnEditorSavedItIn) {
     EXPECT_EQ(titleOf("\xEF\xBB\xBF" + inUtf8(inUtf16(kFile, 0))), "Größe 𝄞");
 }
 
-TEST(PlainText, ALessonIsReadInThemToo) {
+TEST(PlainText, ALessonIsReadInThoseEncodingsToo) {
     const std::u16string lesson =
         u"# Größe\r\nScenario **`first-election`** (seed 7)\r\n1. `{\"quiet\":true}` [S1] Text\r\n";
     for (const std::string& text : {"\xFF\xFE" + inUtf16(lesson, 0), inUtf16(lesson, 1)}) {
@@ -61,7 +61,7 @@ TEST(PlainText, HalfACharacterOfUtf16IsReplaced) {
     EXPECT_EQ(inUtf8(std::string_view("a\0b", 3)), "a") << "a file that was cut";
 }
 
-TEST(PlainText, AnOlderEncodingIsNamedAndWhatHelps) {
+TEST(PlainText, ALegacyEncodingIsReportedWithARemedy) {
     const std::string said = "this character is not valid UTF-8; save the file as UTF-8";
     EXPECT_EQ(titleOf("{\"title\":\n\"Gr\xF6\xDF"
                       "e\"}"),
@@ -72,7 +72,7 @@ TEST(PlainText, AnOlderEncodingIsNamedAndWhatHelps) {
     EXPECT_EQ(linesOf(lessons.error()), "line 1, column 5: " + said + "\n");
 }
 
-TEST(PlainText, OnlySoundUtf8IsTakenForIt) {
+TEST(PlainText, OnlyValidUtf8IsTreatedAsUtf8) {
     for (const char* sound : {"", "a", "ß", "€", "𝄞", "\xED\x9F\xBF", "\xF4\x8F\xBF\xBF"})
         EXPECT_EQ(firstWrongByte(sound), std::nullopt) << sound;
     for (const char* wrong :
@@ -80,7 +80,7 @@ TEST(PlainText, OnlySoundUtf8IsTakenForIt) {
         EXPECT_EQ(firstWrongByte(wrong), 1U) << wrong;
 }
 
-TEST(PlainText, AWholeNumberCanHaveAPoint) {
+TEST(PlainText, AWholeNumberCanHaveADecimalPoint) {
     const auto written = [](const std::string& servers, const std::string& seed, const std::string& stop) {
         const auto scenario =
             readScenario(R"({"format": "raftarium", "version": "1.0", "cluster": {"servers": )" + servers +

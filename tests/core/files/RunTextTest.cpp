@@ -72,7 +72,7 @@ TEST(RunText, IsFoundInAPageThatABrowserOrAnEditorSavedAgain) {
         EXPECT_EQ(runInFile(text), kFile) << text;
 }
 
-TEST(RunText, NoDamageOfASingleCharacterIsMissed) {
+TEST(RunText, AnySingleDamagedCharacterIsDetected) {
     const std::string text = toRunText(kFile);
 
     for (std::size_t i = std::string("raftarium-run:").size(); i + 5 < text.size(); ++i) {

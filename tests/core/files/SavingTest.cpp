@@ -71,7 +71,7 @@ std::string savedByChild(const std::string& path, const std::string& content, co
     });
 }
 
-TEST_F(Saving, WhatWasSavedIsLoaded) {
+TEST_F(Saving, ASavedFileLoadsAgain) {
     std::string content(200'000, 'x');
     content[1] = '\0';
     content[2] = '\n';
@@ -110,7 +110,7 @@ TEST_F(Saving, AMissingFolderIsNamed) {
               file("nowhere/run.raft") + ": there is no such file or folder");
 }
 
-TEST_F(Saving, AFolderInThePlaceOfTheFileStays) {
+TEST_F(Saving, AFolderAtTheFilesPathIsNotReplaced) {
     std::filesystem::create_directory(file("run.raft"));
 
     EXPECT_EQ(saveFile(file("run.raft"), "new").error().message(), file("run.raft") + ": this is a folder");
@@ -197,7 +197,7 @@ TEST_F(Saving, AProcessKilledWhileSavingLeavesTheOldOrTheNewFileWhole) {
 }
 
 /// A disk that is really full, not simulated.
-TEST_F(Saving, OnAFullDiskTheOldFileStaysAndThePersonIsTold) {
+TEST_F(Saving, OnAFullDiskTheOldFileStaysAndTheUserIsNotified) {
     const std::string path = file("run.raft");
     const std::string old(40'000, 'o');
     const std::string kept = "the old file is whole";
@@ -219,7 +219,7 @@ TEST_F(Saving, OnAFullDiskTheOldFileStaysAndThePersonIsTold) {
     EXPECT_EQ(told, path + ": the disk is full; " + kept);
 }
 
-TEST_F(Saving, WhatAProgramKilledWhileSavingLeftIsRemovedWhenItIsAnHourOld) {
+TEST_F(Saving, LeftoversOfAKilledSaveAreRemovedAfterAnHour) {
     for (const char* name : {".raftarium-1-0.part", ".raftarium-2-0.part", "notes.part", ".raftarium-3.raft"})
         std::ofstream(file(name)) << "half";
     const auto hoursAgo = std::filesystem::last_write_time(file("notes.part")) - std::chrono::hours(2);
@@ -234,7 +234,7 @@ TEST_F(Saving, WhatAProgramKilledWhileSavingLeftIsRemovedWhenItIsAnHourOld) {
     EXPECT_TRUE(std::filesystem::exists(file(".raftarium-3.raft"))) << "it is not ours";
 }
 
-TEST_F(Saving, WhatIsNoFileIsNotReplaced) {
+TEST_F(Saving, OnlyRegularFilesAreReplaced) {
     ASSERT_EQ(::mkfifo(file("pipe").c_str(), 0600), 0);
 
     EXPECT_EQ(saveFile(file("pipe"), "new").error().message(), file("pipe") + ": this is not a file");
@@ -242,7 +242,7 @@ TEST_F(Saving, WhatIsNoFileIsNotReplaced) {
     EXPECT_EQ(filesInFolder(), 1U);
 }
 
-TEST_F(Saving, WhatIsNoFileIsNotRead) {
+TEST_F(Saving, OnlyRegularFilesAreRead) {
     ASSERT_EQ(::mkfifo(file("pipe").c_str(), 0600), 0);
 
     EXPECT_EQ(loadFile(file("pipe")).error().message(), file("pipe") + ": this is not a file");

@@ -50,7 +50,7 @@ std::string conditionNames() {
 
 class WrongFile : public testing::TestWithParam<Wrong> {};
 
-TEST_P(WrongFile, IsRefusedInTheseWords) { EXPECT_EQ(problemsIn(GetParam().file), GetParam().lines); }
+TEST_P(WrongFile, IsRefusedWithTheExpectedMessage) { EXPECT_EQ(problemsIn(GetParam().file), GetParam().lines); }
 
 const auto named = [](const auto& each) { return std::string(each.param.name); };
 
@@ -290,7 +290,7 @@ TEST(ScenarioFile, NoLineIsLongerThanTwoHundredCharacters) {
         EXPECT_LE(line.size(), 202U) << line;
 }
 
-TEST(ScenarioFile, ManyProblemsEndWithAWordOfIt) {
+TEST(ScenarioFile, ALongListOfProblemsIsCutOffWithANote) {
     std::string items = "7";
     for (int i = 0; i < 5000; ++i)
         items += ", 7";
@@ -301,7 +301,7 @@ TEST(ScenarioFile, ManyProblemsEndWithAWordOfIt) {
     EXPECT_EQ(lines.back(), "there are more problems than are listed");
 }
 
-TEST(ScenarioFile, WhatANewerMinorVersionAddsIsKeptAndWrittenAgain) {
+TEST(ScenarioFile, FieldsFromANewerMinorVersionAreKeptAndWrittenAgain) {
     const std::string file = R"({
   "format": "raftarium",
   "version": "1.7",
@@ -347,7 +347,7 @@ const char* const kNewerRun = R"({"format": "raftarium", "version": "1.7",
         {"do": "stop", "server": 2, "mood": "grim"}]}],
     "future": {"a": 1}})";
 
-TEST(ScenarioFile, WhatANewerVersionSaysOfAnActionFollowsItWhereverItIsWritten) {
+TEST(ScenarioFile, NewerFieldsOfAnActionFollowItWhereverItIsWritten) {
     const auto scenario = readScenario(kNewerRun);
     ASSERT_TRUE(scenario.has_value()) << scenario.error()[0].message();
     Timeline timeline(scenario->cluster);
@@ -378,7 +378,7 @@ TEST(ScenarioFile, WhatANewerVersionSaysOfAnActionFollowsItWhereverItIsWritten) 
     EXPECT_EQ(written.find("moon"), std::string::npos) << "a wait that is over says nothing any more";
 }
 
-TEST(ScenarioFile, WhatANewerVersionSaysOfTheLoadAndTheWeatherHasAnObjectToStandIn) {
+TEST(ScenarioFile, NewerFieldsOfTheLoadAndRandomFaultsKeepTheirObject) {
     const auto scenario = readScenario(R"({"format": "raftarium", "version": "1.7", "cluster": {"servers": 3,
             "load": {"rate": 40, "bursts": 2}, "weather": {"hail": 3, "repair": 2000}}})");
     ASSERT_TRUE(scenario.has_value()) << scenario.error()[0].message();
@@ -390,7 +390,7 @@ TEST(ScenarioFile, WhatANewerVersionSaysOfTheLoadAndTheWeatherHasAnObjectToStand
     EXPECT_EQ(readScenario(written), scenario);
 }
 
-TEST(ScenarioFile, WhatANewerVersionSaysOfABranchAndItsBeginningStays) {
+TEST(ScenarioFile, NewerFieldsOfABranchAndItsStartAreKept) {
     const auto scenario = readScenario(kNewerRun);
     ASSERT_TRUE(scenario.has_value());
     Timeline timeline(scenario->cluster);
@@ -407,7 +407,7 @@ TEST(ScenarioFile, WhatANewerVersionSaysOfABranchAndItsBeginningStays) {
     EXPECT_EQ(*again, recording);
 }
 
-TEST(ScenarioFile, AllProblemsComeAtOnce) {
+TEST(ScenarioFile, AllProblemsAreReportedAtOnce) {
     EXPECT_EQ(problemsIn(R"({"format": "raftarium", "version": "1.0", "cluster": {"servers": 3, "seed": -1},
                   "actions": [{"do": "stop", "server": 7, "server": 1}, {"do": "expect", "server": 9, "server": 2}]})"),
               (std::vector<std::string>{"/actions/0: the field \"server\" appears twice",
@@ -417,7 +417,7 @@ TEST(ScenarioFile, AllProblemsComeAtOnce) {
                                         "/actions/1/server: there is no server 9; allowed: 1, 2, 3"}));
 }
 
-TEST(ScenarioFile, ATimeThatALinkHasNotIsNoReasonToRefuseARecording) {
+TEST(ScenarioFile, ALinkTimeThatDoesNotExistIsToleratedInARecording) {
     EXPECT_EQ(problemsIn(step(R"("event": 5, "do": "setTiming", "from": 1, "to": 2, "heartbeat": 40)")),
               std::vector<std::string>());
 }
@@ -453,7 +453,7 @@ TEST(ScenarioFile, ATypoInAFileThatTheProgramWroteIsFound) {
     EXPECT_TRUE(lines[0].starts_with("/cluster/sead: unknown field; allowed: ")) << lines[0];
 }
 
-TEST(ScenarioFile, OnlyAVersionAfterThePresentOneMayHaveUnknownWords) {
+TEST(ScenarioFile, OnlyANewerVersionMayHaveUnknownWords) {
     const auto withTypos = [](std::uint32_t minor) {
         return problemsIn(R"({"format": "raftarium", "version": "1.)" + number(minor) +
                           R"(", "cluster": {"servers": 3}, "actoins": [], "actions": [{"do": "Stop", "server": 1}]})");
@@ -568,7 +568,7 @@ TEST(ScenarioFile, ALoadChangesByTheFieldsThatALoadHas) {
                   "/actions/0/thinkTime: 0 ms from an answer to the next command; allowed: 0.001 to 3600000 ms"}));
 }
 
-TEST(ScenarioFile, APresetSetsAllOptionsOfARunningClusterAndThoseBesideItOverride) {
+TEST(ScenarioFile, APresetSetsAllOptionsMidRunAndSingleOptionsOverrideIt) {
     const auto scenario = readScenario(step(R"("do": "setOptions", "preset": "production", "preVote": false)"));
     ASSERT_TRUE(scenario.has_value());
     const auto& set = *std::get<Action>(scenario->branches[0].steps[0].what).as<action::SetOptions>();
@@ -582,7 +582,7 @@ TEST(ScenarioFile, APresetSetsAllOptionsOfARunningClusterAndThoseBesideItOverrid
               std::string::npos);
 }
 
-TEST(ScenarioFile, AClientIsAnEndOfMessages) {
+TEST(ScenarioFile, AClientCanBeAnEndpointOfMessages) {
     const auto scenario = readScenario(step(R"("do": "block", "message": "ClientReply", "from": 2, "to": "C3")"));
     ASSERT_TRUE(scenario.has_value());
     const auto& block = *std::get<Action>(scenario->branches[0].steps[0].what).as<action::Block>();
@@ -605,7 +605,7 @@ TEST(ScenarioFile, APresetSetsAllOptionsAndIsWrittenAgain) {
     }
 }
 
-TEST(ScenarioFile, AFileCutAtAnyByteIsRefusedInWords) {
+TEST(ScenarioFile, AFileTruncatedAtAnyByteIsRefusedWithAReason) {
     Scenario scenario;
     scenario.title = "ä€𝄞";
     scenario.cluster = ClusterConfiguration::ofSize(3, 1);

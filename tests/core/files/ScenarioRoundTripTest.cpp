@@ -16,7 +16,7 @@ namespace {
 
 using namespace raft;
 
-RC_GTEST_PROP(ScenarioRoundTrip, WhatIsWrittenIsReadAgain, ()) {
+RC_GTEST_PROP(ScenarioRoundTrip, AWrittenScenarioIsReadBack, ()) {
     const Scenario scenario = someScenario();
 
     const std::string file = writeScenario(scenario);
@@ -28,7 +28,7 @@ RC_GTEST_PROP(ScenarioRoundTrip, WhatIsWrittenIsReadAgain, ()) {
     RC_ASSERT(writeScenario(*read) == file);
 }
 
-RC_GTEST_PROP(ScenarioRoundTrip, ARunGoesThroughAChat, ()) {
+RC_GTEST_PROP(ScenarioRoundTrip, ARunSurvivesBeingPastedIntoAChat, ()) {
     const std::string file = writeScenario(someScenario());
 
     RC_ASSERT(fromRunText("Look at this:\n" + toRunText(file) + "\nIs it not odd?") == file);

@@ -58,7 +58,7 @@ bool isBefore(const EventRecord& record, const VectorClock& earlier, const Vecto
 
 } // namespace
 
-TEST(Causality, IsWhatVectorClocksTellInRandomRuns) {
+TEST(Causality, MatchesVectorClocksInRandomRuns) {
     for (std::uint64_t seed = 1; seed <= 6; ++seed) {
         ClusterConfiguration configuration = ClusterConfiguration::ofSize(5, seed);
         configuration.load.clients = 3;

@@ -34,7 +34,7 @@ TEST(ConditionWait, EndsWithTheFirstEventAfterWhichTheConditionHolds) {
     EXPECT_EQ(timeline.history().stateAfter(timeline.moment().events - 1).leader(), 0U);
 }
 
-TEST(ConditionWait, InSlicesItEndsWhereItEndsAtOnce) {
+TEST(ConditionWait, EndsAtTheSameEventWhetherRunInSlicesOrAtOnce) {
     Timeline atOnce(three(20));
     Timeline inSlices(three(20));
     const ConditionWait wait = waitFor(atOnce, condition::Committed{5, 0});
@@ -49,7 +49,7 @@ TEST(ConditionWait, InSlicesItEndsWhereItEndsAtOnce) {
 }
 
 // §5.2: at most one leader per term, yet two at once: one does not know that a newer term has begun.
-TEST(ConditionWait, TwoLeadersAreThereOnceOneIsCutOffAndTheOthersElectAnother) {
+TEST(ConditionWait, TwoLeadersExistOnceOneIsCutOffAndTheOthersElectAnew) {
     Timeline timeline(three());
     ASSERT_EQ(waitFor(timeline, condition::Leaders{1}).keepRunning(timeline, kMany), WaitState::came);
     const ServerId old = timeline.present().leader();

@@ -114,7 +114,7 @@ TEST(DifferingReplay, AScenarioStillEndsWithWhatIsImpossible) {
     EXPECT_FALSE(result.isWhole);
 }
 
-TEST(DifferingReplay, BranchesAndCaptionsBehindTheEndStandAtTheEnd) {
+TEST(DifferingReplay, BranchesAndCaptionsPastTheEndMoveToTheEnd) {
     Scenario recording = quietRecording();
     const std::size_t captions = recording.bookmarks.size();
     ASSERT_GT(captions, 3U);
@@ -159,7 +159,7 @@ TEST(DifferingReplay, NoActionOvertakesWhatIsDueBeforeItsTime) {
     EXPECT_EQ(timeline.history().actions()[2].time, 11);
 }
 
-TEST(DifferingReplay, OneMessageTellsOfTheFirstBranchThatDiffers) {
+TEST(DifferingReplay, OneMessageReportsTheFirstBranchThatDiffers) {
     Timeline original(ClusterConfiguration::ofSize(3, 3));
     original.seek(50);
     ASSERT_TRUE(original.act(action::Stop{1}).has_value());

@@ -36,7 +36,7 @@ std::ptrdiff_t countOf(const Timeline& timeline) {
 
 } // namespace
 
-TEST(Faults, NoneComeInCalmWeather) {
+TEST(Faults, NoneOccurWhenRandomFaultsAreOff) {
     Timeline calm(inWeather({}));
     Timeline later(inWeather({}));
     calm.seekTime(20 * kSecond);
@@ -48,7 +48,7 @@ TEST(Faults, NoneComeInCalmWeather) {
     EXPECT_EQ(later.history().actions().size(), 1U);
 }
 
-TEST(Faults, ComeAboutAsOftenAsTheirRatesSay) {
+TEST(Faults, OccurAboutAsOftenAsTheirRatesSay) {
     Timeline timeline(inWeather({60, 120, 300, 30, 200'000}));
     timeline.seekTime(60 * kSecond);
 
@@ -58,7 +58,7 @@ TEST(Faults, ComeAboutAsOftenAsTheirRatesSay) {
     EXPECT_NEAR(static_cast<double>(countOf<action::Pause>(timeline)), 30, 15);
 }
 
-TEST(Faults, AreMendedAfterAWhileWhoeverBroughtThem) {
+TEST(Faults, AreRepairedAfterAWhileWhateverCausedThem) {
     Timeline timeline(inWeather({0, 0, 1, 0, 100'000}));
     ASSERT_TRUE(timeline.act(action::Stop{1}).has_value());
     ASSERT_TRUE(timeline.act(action::Pause{2}).has_value());
@@ -70,7 +70,7 @@ TEST(Faults, AreMendedAfterAWhileWhoeverBroughtThem) {
     EXPECT_FALSE(timeline.present().network().hasCuts());
 }
 
-TEST(Faults, EndWhenTheWeatherTurnsCalm) {
+TEST(Faults, EndWhenRandomFaultsAreSwitchedOff) {
     Timeline timeline(inStorm());
     timeline.seekTime(5 * kSecond);
     ASSERT_TRUE(timeline.act(action::SetWeather{}).has_value());
@@ -81,7 +81,7 @@ TEST(Faults, EndWhenTheWeatherTurnsCalm) {
     EXPECT_EQ(timeline.history().actions().size(), actions);
 }
 
-TEST(Faults, ComeInAClusterInWhichNothingElseIsDue) {
+TEST(Faults, OccurInAClusterInWhichNothingElseIsDue) {
     ClusterConfiguration configuration = manual(3);
     configuration.weather = weatherAt(2);
     Timeline timeline(configuration);
@@ -91,7 +91,7 @@ TEST(Faults, ComeInAClusterInWhichNothingElseIsDue) {
     EXPECT_EQ(timeline.history().actions().size(), 20U);
 }
 
-TEST(Faults, NextTimeKnowsOfThemBeforeTheyCome) {
+TEST(Faults, NextTimeIncludesThemBeforeTheyOccur) {
     Timeline timeline(inStorm());
     for (EventIndex i = 0; i < 3'000; ++i) {
         const Time expected = timeline.nextTime();
@@ -129,7 +129,7 @@ TEST(Faults, AreFoundAgainWhenTimeGoesBack) {
     }
 }
 
-TEST(Faults, AreRecordedAsActionsAndReplayWithoutComingTwice) {
+TEST(Faults, AreRecordedAsActionsAndReplayWithoutOccurringTwice) {
     for (std::uint64_t seed = 0; seed < 5; ++seed) {
         Timeline original(inStorm(seed));
         original.seekTime(8 * kSecond);
@@ -167,7 +167,7 @@ TEST(Faults, AreNoEditsOfAPersonSoUndoPassesOverThem) {
     EXPECT_GT(timeline.history().actions().size(), faults) << "the weather goes on";
 }
 
-TEST(Faults, ComeInAScenarioWhoseActionsArePlacedByTime) {
+TEST(Faults, OccurInAScenarioWhoseActionsArePlacedByTime) {
     Scenario scenario;
     scenario.cluster = inStorm();
     action::SetTiming slower;
@@ -182,7 +182,7 @@ TEST(Faults, ComeInAScenarioWhoseActionsArePlacedByTime) {
     EXPECT_GT(timeline.history().actions().size(), 20U);
 }
 
-TEST(Weather, IsPartOfWhatAClusterIs) {
+TEST(Weather, IsPartOfTheClustersValue) {
     Cluster calm(inWeather({}));
     Cluster other(inWeather({}));
     EXPECT_EQ(calm.hash(), other.hash());
@@ -193,7 +193,7 @@ TEST(Weather, IsPartOfWhatAClusterIs) {
     EXPECT_FALSE(calm == other);
 }
 
-TEST(Weather, OfEveryNameIsAllowedAndFoundAgain) {
+TEST(Weather, EveryNamedLevelIsValidAndCanBeLookedUp) {
     for (std::size_t i = 0; i < weatherNames().size(); ++i) {
         EXPECT_TRUE(validate(weatherAt(i)).has_value());
         EXPECT_EQ(positionOf(weatherAt(i)), i);
@@ -201,7 +201,7 @@ TEST(Weather, OfEveryNameIsAllowedAndFoundAgain) {
     EXPECT_EQ(positionOf({1, 2, 3, 4, 5'000}), std::nullopt);
 }
 
-TEST(Weather, BeyondItsRangesIsRefusedByName) {
+TEST(Weather, OutOfRangeValuesAreRefusedByName) {
     EXPECT_EQ(validate(Weather{6'001, 0, 0, 0, 1'000}).error().message(),
               "crashes: 6001 per minute; allowed: 0 to 6000");
     EXPECT_EQ(validate(Weather{0, 0, 0, 0, 999}).error().message(), "repair: 0.999 ms; allowed: 1 to 3600000 ms");

@@ -96,7 +96,7 @@ TEST_P(ScenarioLayout, OpeningAndSavingChangesNoByte) {
         EXPECT_EQ(written, content);
 }
 
-TEST_P(Gallery, ARecordingOfItEndsAlike) {
+TEST_P(Gallery, ItsRecordingEndsTheSameWay) {
     const auto scenario = readScenario(contentOf(GetParam()));
     ASSERT_TRUE(scenario.has_value());
     Timeline original(scenario->cluster);

@@ -37,7 +37,7 @@ std::uint64_t sumOf(const Columns& columns, const Value& value) {
 } // namespace
 
 /// The user looks at a range beyond the end of the run, and the run then continues.
-TEST(Measures, OfAStretchThatTheRunReachesLaterAreThoseOfAnyOther) {
+TEST(Measures, OfARangeReachedLaterAreTheSameAsForAnyOther) {
     Timeline timeline = storm(200);
     const Time from = timeline.history().knownTime() + 500'000;
     Measures early(timeline, from, from + 300'000);
@@ -88,7 +88,7 @@ TEST(Measures, CountEveryElectionCommitAndMessage) {
     }
 }
 
-TEST(Measures, OfAStretchBeginWithWhatIsTheCaseThere) {
+TEST(Measures, OfARangeBeginWithTheStateAtItsStart) {
     const Timeline timeline = storm(5'000);
     const Time middle = timeline.history().knownTime() / 2;
 
@@ -99,7 +99,7 @@ TEST(Measures, OfAStretchBeginWithWhatIsTheCaseThere) {
     EXPECT_EQ(measures.servers()[2].commitIndex[0].least, there.server(3).commitIndex);
 }
 
-TEST(Measures, TellOfAnElectionOnlyWhereItsBeginningIsKnown) {
+TEST(Measures, ReportAnElectionOnlyIfItsStartIsKnown) {
     ClusterConfiguration configuration = ClusterConfiguration::ofSize(3, 7);
     configuration.timing.electionTimers = TimerMode::manual;
     Timeline timeline(configuration);
@@ -158,7 +158,7 @@ TEST(RuleCounts, AreThoseOfEachEventInBothDirections) {
     }
 }
 
-TEST(RuleCounts, BeginAnewWithAnotherRun) {
+TEST(RuleCounts, RestartForADifferentRun) {
     Timeline timeline = storm(5'000);
     RuleCounts counts(timeline);
     while (!counts.countTo(5'000, 500)) {

@@ -27,7 +27,7 @@ std::optional<EventIndex> lastChangeOf(const Timeline& timeline, const Variable&
 
 } // namespace
 
-TEST(Origin, IsTheLastEventThatTellsAChange) {
+TEST(Origin, IsTheLastEventThatReportsAChange) {
     ClusterConfiguration configuration = ClusterConfiguration::ofSize(3, 5);
     configuration.load = 40;
     configuration.weather = weatherAt(2);

@@ -142,7 +142,7 @@ TEST_P(Recordings, WithBranchesAreSavedOpenedAndSavedByteForByte) {
     EXPECT_GT(branches, 5U);
 }
 
-TEST(RecordedBranches, KeepTheFutureThatAnotherStoryReplaced) {
+TEST(RecordedBranches, KeepTheFutureThatANewMainBranchReplaced) {
     Timeline timeline(ClusterConfiguration::ofSize(3, 7));
     timeline.seek(80);
     timeline.editor().setCaption("had nothing happened");
@@ -210,7 +210,7 @@ TEST(LongRecordings, AreSavedAndOpenedWithTheSameHashInEveryBranch) {
     }
 }
 
-TEST(RecordingSize, OfAHundredThousandEventsWithAHundredActionsIsBelowFiftyKilobytes) {
+TEST(RecordingSize, OfAHundredThousandEventsAndAHundredActionsIsUnder50KB) {
     ClusterConfiguration configuration = ClusterConfiguration::ofSize(5, 7);
     configuration.load = 40;
     Timeline timeline(configuration);

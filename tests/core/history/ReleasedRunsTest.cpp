@@ -105,9 +105,9 @@ protected:
     }
 };
 
-TEST_P(ReleasedRuns, ReplayEventByEventAndComeToTheSame) { expectReplay(run(), outcome()); }
+TEST_P(ReleasedRuns, ReplayEventByEventWithTheSameResult) { expectReplay(run(), outcome()); }
 
-TEST_P(ReleasedRuns, AreSavedAgainAndComeToTheSameOnceMore) {
+TEST_P(ReleasedRuns, GiveTheSameResultAfterBeingSavedAgain) {
     const Scenario recording = expectReplay(run(), outcome());
 
     const auto text = writeRecording(recording);
@@ -147,7 +147,7 @@ protected:
     }
 };
 
-TEST_P(RunsOfThisVersion, ReplayEventByEventAndComeToTheSame) {
+TEST_P(RunsOfThisVersion, ReplayEventByEventWithTheSameResult) {
     Timeline timeline = played();
     json outcome;
     for (const BranchInfo& branch : timeline.tree().branches())

@@ -68,7 +68,7 @@ TEST(ScenarioRun, AnElectionAndACommandEndAsExpected) {
     EXPECT_EQ(result.status, RunStatus::good) << (result.problems.empty() ? "" : result.problems[0].message());
 }
 
-TEST(ScenarioRun, AnExpectationThatIsNotMetGivesALineADifference) {
+TEST(ScenarioRun, AnUnmetExpectationGivesOneLinePerDifference) {
     Expectation wrong = hasRole(2, Role::leader);
     wrong.currentTerm = 5;
 
@@ -80,7 +80,7 @@ TEST(ScenarioRun, AnExpectationThatIsNotMetGivesALineADifference) {
     EXPECT_EQ(result.problems[1].message(), "/actions/1: S2 currentTerm: expected 5, found 1");
 }
 
-TEST(ScenarioRun, WhoWantsToLookGoesOnPastAnExpectationThatIsNotMet) {
+TEST(ScenarioRun, ARunCanContinuePastAnUnmetExpectationForViewing) {
     Expectation wrong;
     wrong.servers = {2};
     wrong.currentTerm = 5;
@@ -105,7 +105,7 @@ TEST(ScenarioRun, AnImpossibleActionEndsTheRunWithItsPointer) {
     EXPECT_EQ(result.problems[0].message(), "/actions/0: S2: is running; only a stopped server can be restarted");
 }
 
-TEST(ScenarioRun, AConditionThatIsNotReachedInItsTimeSaysWhatWasWaitedFor) {
+TEST(ScenarioRun, AConditionThatTimesOutSaysWhatItWasWaitingFor) {
     Scenario scenario = manualScenario(3);
     scenario.cluster.load = 10;
 
@@ -248,7 +248,7 @@ TEST(ScenarioRun, ARecordingKeepsWhatWasExpectedAtItsEventsAndChecksItAgain) {
               "/actions/4: S1 role: expected candidate, found leader");
 }
 
-TEST(ScenarioRun, ExpectationsStayWithTheBranchInWhichTheyWereSaid) {
+TEST(ScenarioRun, ExpectationsStayWithTheBranchInWhichTheyWereStated) {
     const Expectation leader = hasRole(1, Role::leader);
     Scenario scenario = manualScenario(3);
     scenario.branches.front().steps = {next(action::Timeout{1}), expect(leader)};
@@ -269,7 +269,7 @@ TEST(ScenarioRun, ExpectationsStayWithTheBranchInWhichTheyWereSaid) {
     EXPECT_EQ(recordingOf(timelineOf(recording)), recording);
 }
 
-TEST(ScenarioRun, WhatWasExpectedInARemovedBranchStaysWithThoseThatGrewFromIt) {
+TEST(ScenarioRun, ExpectationsOfARemovedBranchStayWithItsChildren) {
     Expectation stopped;
     stopped.servers = {1};
     stopped.stopped = true;

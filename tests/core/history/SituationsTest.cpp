@@ -82,7 +82,7 @@ TEST_F(Situation, S03_ServersThatCampaignInTurnLeadInTurn) {
 }
 
 // §5.3.
-TEST_F(Situation, S05_ASecondLeaderGoesOnWithTheLogOfTheFirst) {
+TEST_F(Situation, S05_ASecondLeaderContinuesWithTheLogOfTheFirst) {
     cluster_.campaign(1);
     command(1, "set x 1");
     EXPECT_EQ(cluster_.commit(1), 2U);

@@ -135,7 +135,7 @@ TEST(Timeline, ActingWhereAFutureIsKnownStartsABranchAndKeepsTheOldFuture) {
     EXPECT_TRUE(timeline.present() == oldFuture);
 }
 
-TEST(Timeline, ActingAtTheEndOfWhatIsKnownGoesOnInTheSameBranch) {
+TEST(Timeline, ActingAtTheEndOfKnownHistoryContinuesTheSameBranch) {
     Timeline timeline(busyConfiguration(1));
     timeline.seek(300);
 
@@ -179,7 +179,7 @@ TEST(Timeline, AnImpossibleActionChangesNothing) {
     EXPECT_EQ(timeline.moment().events, 20U);
 }
 
-TEST(Timeline, UndoGoesToJustBeforeTheLastActionAndRedoReturnsToTheMomentLeft) {
+TEST(Timeline, UndoGoesToBeforeTheLastActionAndRedoReturnsFromThere) {
     Timeline timeline(busyConfiguration(2));
     timeline.seek(100);
     ASSERT_TRUE(timeline.act(action::Stop{1}).has_value());
@@ -215,7 +215,7 @@ TEST(Timeline, UndoAfterUndoTakesBackTheActionBefore) {
     EXPECT_EQ(timeline.tree().branches().size(), 1U);
 }
 
-TEST(Timeline, WhatUndoTookBackExistsOnlyForRedo) {
+TEST(Timeline, UndoneActionsExistOnlyForRedo) {
     Timeline timeline(busyConfiguration(2));
     timeline.seek(50);
     ASSERT_TRUE(timeline.act(action::Stop{1}).has_value());
@@ -325,7 +325,7 @@ TEST(Timeline, UndoTakesBackCaptionsAndNamesInTheirOrder) {
     EXPECT_TRUE(timeline.tree().bookmarks().empty());
 }
 
-TEST(Timeline, WhatOthersKeepIsTakenBackByThem) {
+TEST(Timeline, ExternalEditsAreUndoneByTheirOwners) {
     Timeline timeline(busyConfiguration(2));
     int place = 2;
     timeline.editor().note({"moving S1", [&place] { place = 1; }, [&place] { place = 2; }});
@@ -336,7 +336,7 @@ TEST(Timeline, WhatOthersKeepIsTakenBackByThem) {
     EXPECT_EQ(place, 2);
 }
 
-TEST(Timeline, ThePlaceWhereTheStoryWasLeftIsKnownInEveryBranch) {
+TEST(Timeline, EveryBranchKnowsWhereItLeftTheMainBranch) {
     Timeline timeline(busyConfiguration(2));
     timeline.seek(200);
     timeline.seek(120);
@@ -354,7 +354,7 @@ TEST(Timeline, ThePlaceWhereTheStoryWasLeftIsKnownInEveryBranch) {
     EXPECT_EQ(timeline.lastMomentOnMain(), left);
 }
 
-TEST(Timeline, AnotherBranchCanBecomeTheStoryAndTakesItsCaptionsAlong) {
+TEST(Timeline, AnotherBranchCanBecomeTheMainOneAndKeepsItsCaptions) {
     Timeline timeline(busyConfiguration(2));
     timeline.seek(100);
     timeline.editor().setCaption("old end");
@@ -461,7 +461,7 @@ TEST(Timeline, ARemovedBranchComesBackWithItsBookmarks) {
     EXPECT_FALSE(timeline.editor().bringBack());
 }
 
-TEST(Timeline, EventsOfABranchThatIsNotShownAreToldInFull) {
+TEST(Timeline, EventsOfABranchThatIsNotShownAreAvailableInFull) {
     Timeline timeline(busyConfiguration(3));
     timeline.seek(300);
     timeline.seek(120);
@@ -504,7 +504,7 @@ TEST(Timeline, AnotherBranchIsVisitedAtTheSameTimeAndComputedUpToIt) {
     EXPECT_EQ(timeline.branch(), kMainBranch) << "the present stays where it is";
 }
 
-TEST(Timeline, AListenerIsToldEveryEventOnceInOrder) {
+TEST(Timeline, AListenerReceivesEveryEventOnceInOrder) {
     Timeline timeline(busyConfiguration(3));
     std::vector<EventIndex> told;
     std::uint64_t hash = 0;
@@ -569,7 +569,7 @@ TEST(Timeline, EventsAreFoundByTimeAndByMark) {
     EXPECT_GT(timeline.history().record(until).time, time);
 }
 
-TEST(Timeline, ASearchInVainLeavesNothingBehind) {
+TEST(Timeline, AFailedSearchLeavesNothingBehind) {
     Timeline timeline(ClusterConfiguration::ofSize(3, 7));
     timeline.seek(200);
 
@@ -598,7 +598,7 @@ TEST(Timeline, TheBookmarkShownIsTheLastThatTheBranchHasReached) {
         << "the other one is not in this branch";
 }
 
-TEST(Timeline, AVisitFindsItsWayInARunThatHasTakenThePlaceOfItsOwn) {
+TEST(Timeline, AVisitStillWorksAfterItsRunIsReplaced) {
     Timeline timeline(busyConfiguration(5));
     timeline.seek(300);
     TimelineCursor cursor(timeline);
@@ -614,7 +614,7 @@ TEST(Timeline, AVisitFindsItsWayInARunThatHasTakenThePlaceOfItsOwn) {
     EXPECT_TRUE(cursor.cluster() == timeline.history().stateAfter(250));
 }
 
-TEST(Timeline, WhatWasReadOfABranchIsReadAgainFromTheUndoneActionOn) {
+TEST(Timeline, ABranchIsRereadFromTheUndoneActionOn) {
     Timeline timeline(busyConfiguration(3));
     timeline.seek(50);
     ASSERT_TRUE(timeline.act(action::Stop{1}).has_value());

@@ -27,7 +27,7 @@ static std::string linesOf(const PlayedLesson& played) {
     return lines.str();
 }
 
-TEST(Course, EveryAnswerIsTheOneThatWasConfirmedFromTheProgramsOutput) {
+TEST(Course, EveryAnswerMatchesTheOneConfirmedFromTheProgramsOutput) {
     std::string lines;
     for (const auto& file : lessonFiles()) {
         const auto lessons = readLessons(contentOf(file));
@@ -101,7 +101,7 @@ TEST(Course, NextHidesNoMoreThanOneNewThingOnTheWayToFigure8) {
     }
 }
 
-TEST(Course, AsksAboutOneFollowerOfFigure7AfterTheOther) {
+TEST(Course, AsksAboutEachFollowerOfFigure7InTurn) {
     const auto lesson = readLessons(contentOf(lessonFiles().at(4)));
     ASSERT_TRUE(lesson);
     for (const LessonStep& step : lesson->front().parts[0].steps)

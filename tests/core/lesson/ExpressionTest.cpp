@@ -49,7 +49,7 @@ TEST_F(Expressions, CompareAddAndJoinValues) {
     EXPECT_EQ(valueOf("null==0"), "false");
 }
 
-TEST_F(Expressions, KnowTheServersNowAndThen) {
+TEST_F(Expressions, KnowCurrentAndEarlierServerStates) {
     EXPECT_EQ(valueOf("S2.term"), "2");
     EXPECT_EQ(valueOf("was.S2.term"), "1");
     EXPECT_EQ(valueOf("S1.keys.x"), "1");
@@ -94,7 +94,7 @@ TEST_F(Expressions, KnowWhoCanReachAMajority) {
     EXPECT_EQ(valueOf("down"), "1");
 }
 
-TEST_F(Expressions, CountOnHowManyServersALostEntryWas) {
+TEST_F(Expressions, CountHowManyServersHeldALostEntry) {
     act(action::HealAll{});
     act(action::Stop{3, 1});
     EXPECT_EQ(valueOf("cut(3)"), "1");

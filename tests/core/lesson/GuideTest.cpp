@@ -33,7 +33,7 @@ protected:
     std::shared_ptr<const PlayedLesson> lesson_;
 };
 
-TEST_F(Guides, WaitForTheLearnersActionInWhateverWayItIsDone) {
+TEST_F(Guides, WaitForTheLearnersActionHoweverItIsDone) {
     // Lesson 2: "You: cut it off", which the scenario does by a partition.
     Guide guide = guideOf(2);
     guide.next();
@@ -79,7 +79,7 @@ TEST_F(Guides, AskAllQuestionsOfAStepBeforeTheRunShowsAnything) {
     EXPECT_EQ(guide.score().right, 1U);
 }
 
-TEST_F(Guides, TakeAnActionThatComesBeforeTheAnswerInHand) {
+TEST_F(Guides, HandleAnActionThatComesBeforeTheAnswer) {
     // Lesson 8: "You: restart S1. What is S1's commitIndex right after?"
     Guide guide = guideOf(8);
     while (guide.stop().step != 2 || guide.phase() != Guide::Phase::asks)
@@ -96,7 +96,7 @@ TEST_F(Guides, TakeAnActionThatComesBeforeTheAnswerInHand) {
     EXPECT_EQ(guide.phase(), Guide::Phase::shows);
 }
 
-TEST_F(Guides, ExplainTheRightAnswerToWhoeverDoesNotKnow) {
+TEST_F(Guides, ExplainTheRightAnswerWhenTheLearnerDoesNotKnow) {
     Guide guide = guideOf(1);
     guide.next();
     guide.next();
@@ -161,7 +161,7 @@ TEST_F(Guides, LeadThroughEveryLessonToItsEnd) {
     }
 }
 
-TEST_F(Guides, GoOnWhereSomebodyHasLeftThem) {
+TEST_F(Guides, ResumeWhereTheLearnerLeftOff) {
     for (std::uint32_t number = 1; number <= lessonFiles().size(); ++number) {
         Guide guide = guideOf(number);
         for (int i = 0; i < 200 && !guide.isOver(); ++i) {
@@ -266,7 +266,7 @@ protected:
     }
 };
 
-TEST_P(Challenges, AreMetByTheRunThatBelongsToThemAndNotBeforeAnybodyActs) {
+TEST_P(Challenges, AreMetByTheirOwnRunAndNotBeforeTheUserActs) {
     Attempt solved = attempt(false);
     EXPECT_TRUE(solved.isMet()) << lesson_->lesson.title;
 
@@ -285,7 +285,7 @@ TEST_P(Challenges, AreMetOnlyBecauseARuleIsLeftOut) {
 // Lesson 20 has no run that reaches its goal; a window test covers it.
 INSTANTIATE_TEST_SUITE_P(OfTheCourse, Challenges, testing::Values(17, 18, 19, 21, 22, 23, 24, 25, 26, 27, 28));
 
-TEST_F(Guides, TakeASkippedChallengeForNoneThatWasMet) {
+TEST_F(Guides, DoNotCountASkippedChallengeAsMet) {
     Guide guide = guideOf(17);
     guide.next();
     EXPECT_TRUE(guide.isOver());

@@ -96,7 +96,7 @@ TEST_F(Introduction, AClickOnTheServerDoesWhatTheStepAsksFor) {
     EXPECT_TRUE(guide().isDone()) << "the step says what came of it";
 }
 
-TEST_F(Introduction, AnActionWithoutACommentLeadsStraightToWhatComesOfIt) {
+TEST_F(Introduction, AnActionWithoutACommentLeadsStraightToItsResult) {
     goToAction("submit");
     const std::size_t before = guide().at();
 
@@ -106,7 +106,7 @@ TEST_F(Introduction, AnActionWithoutACommentLeadsStraightToWhatComesOfIt) {
     EXPECT_EQ(cluster().server(2).persistent.log.lastIndex(), 1U);
 }
 
-TEST_F(Introduction, ALineThatPartsTheServersOtherwiseIsNotTaken) {
+TEST_F(Introduction, ALineThatSplitsTheServersDifferentlyIsNotAccepted) {
     goToAction("partition");
 
     ASSERT_TRUE(shown_.run().act(action::Partition{{{1}, {2, 3, 4, 5}}}));
@@ -162,7 +162,7 @@ TEST(LessonFiles, AnUnknownRevealIsAnErrorThatNamesTheOthers) {
               "line 3: “+crown” reveals nothing; allowed: +leader, +timers, +messages, +log, +terms");
 }
 
-TEST(LessonFiles, WhatAStepRevealsIsWritten) {
+TEST(LessonFiles, AStepsRevealsAreWritten) {
     const std::string text = "# A\n\nScenario **`a`** (seed 1)\n1. `{\"quiet\":true}` [S1 +timers +log] Text\n";
     const auto lessons = readLessons(text);
 

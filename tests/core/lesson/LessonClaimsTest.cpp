@@ -98,7 +98,7 @@ std::string lessonOf(const std::string& scenario, const std::string& moment, con
 
 } // namespace
 
-TEST(LessonClaims, AreTrueOfTheRunBesideThem) {
+TEST(LessonClaims, AreTrueOfTheirRun) {
     const Allowed known = allowed();
     std::set<std::string> wrong;
     std::map<std::string, std::size_t> unread;

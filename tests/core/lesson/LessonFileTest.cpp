@@ -74,7 +74,7 @@ TEST(LessonFiles, AreReadWhole) {
     EXPECT_TRUE(lesson.parts[0].steps[2].goal);
 }
 
-TEST(LessonFiles, PartTheRequestFromTheText) {
+TEST(LessonFiles, SeparateTheRequestFromTheText) {
     const auto lessons = readLessons(kLesson);
     const StepText text = partsOf(lessons->front().parts[0].steps[0]);
 
@@ -96,7 +96,7 @@ TEST(LessonFiles, MayBreakTheirLines) {
         "line 20: this text does not belong to a step; allowed: text in the line of its step, or right below it\n");
 }
 
-TEST(LessonFiles, MayWriteTheArrowWithTwoSigns) {
+TEST(LessonFiles, MayWriteTheArrowAsTwoCharacters) {
     EXPECT_EQ(writeLesson(readLessons(with(" → `S2.term`", " -> `S2.term`"))->front()), kLesson);
 }
 
@@ -107,7 +107,7 @@ static std::string respelt(std::string text, std::string_view before, std::strin
     return text;
 }
 
-TEST(LessonFiles, AreTheSameInWhateverEditorTheyWereWritten) {
+TEST(LessonFiles, AreTheSameWhateverEditorTheyWereWrittenIn) {
     const std::pair<const char*, std::string> texts[] = {
         {"a byte-order mark", "\xEF\xBB\xBF" + kLesson},
         {"lines of Windows", respelt(kLesson, "\n", "\r\n")},
@@ -134,7 +134,7 @@ TEST(LessonFiles, AreTheSameInWhateverEditorTheyWereWritten) {
     }
 }
 
-TEST(LessonFiles, KeepNoBreakSpacesBetweenWords) {
+TEST(LessonFiles, KeepNonBreakingSpacesBetweenWords) {
     const std::string text = with("Then wait.", "Then wait 5\u00A0ms.");
     EXPECT_EQ(writeLesson(readLessons(text)->front()), text);
 }
@@ -197,7 +197,7 @@ TEST(LessonFiles, NameEveryMistakeByItsLine) {
     EXPECT_NE(problemsOf(with("\"server\":1}`", "\"server\":1`")).find("line 7: "), std::string::npos);
 }
 
-TEST(LessonFiles, TellWhatTheRunDoesNotConfirm) {
+TEST(LessonFiles, ReportClaimsThatTheRunDoesNotConfirm) {
     const auto problemsWhenPlayed = [](const std::string& text) {
         const auto lessons = readLessons(text);
         std::vector<Error> problems;

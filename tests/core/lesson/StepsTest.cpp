@@ -91,7 +91,7 @@ TEST(Steps, SayThatServersHaveABugBeforeAskingWhatTheyWillDoWrong) {
     EXPECT_GE(asked, 3U);
 }
 
-TEST(Steps, StateTheRuleOfReadsWhileTheRequestIsInSight) {
+TEST(Steps, StateTheRuleOfReadsWhileTheRequestIsVisible) {
     const PlayedLesson played = playedCourse().at(12);
     const std::vector<LessonStep>& steps = played.lesson.parts[0].steps;
     const auto asking =

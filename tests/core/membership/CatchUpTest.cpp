@@ -50,7 +50,7 @@ Because only(const TestCluster& cluster, Reason reason) {
 
 } // namespace
 
-TEST(CatchUp, B68_AServerThatDoesNotCatchUpIsGivenUp) {
+TEST(CatchUp, B68_AServerThatDoesNotCatchUpIsAbandoned) {
     TestCluster cluster = withDeafS4();
     const Time began = cluster.server(1).pendingChange->roundBegan;
 
@@ -62,7 +62,7 @@ TEST(CatchUp, B68_AServerThatDoesNotCatchUpIsGivenUp) {
     EXPECT_FALSE(cluster.server(1).configuration.voters.contains(4));
 }
 
-TEST(CatchUp, B68_WhoJoinedForAChangeThatIsGivenUpLeavesAgain) {
+TEST(CatchUp, B68_AServerThatJoinedForAnAbortedChangeLeavesAgain) {
     TestCluster cluster = withDeafS4();
     cluster.runFor(2 * kSecond);
     settle(cluster, 1);
@@ -73,7 +73,7 @@ TEST(CatchUp, B68_WhoJoinedForAChangeThatIsGivenUpLeavesAgain) {
     EXPECT_FALSE(tells(cluster.last(), Reason::changeRefused)) << "the way is free for other changes";
 }
 
-TEST(CatchUp, B68_WhoLearnedBeforeTheChangeStaysALearner) {
+TEST(CatchUp, B68_ALearnerFromBeforeTheChangeStaysALearner) {
     TestCluster cluster = ledByS1(3, single());
     cluster.act(action::AddServer{4, false});
     settle(cluster, 1);
@@ -87,7 +87,7 @@ TEST(CatchUp, B68_WhoLearnedBeforeTheChangeStaysALearner) {
     EXPECT_EQ(cluster.server(1).configuration, configurationOf({1, 2, 3}, {}, {4}));
 }
 
-TEST(CatchUp, B68_WhoJoinedLeavesOnceItsJoiningIsCommitted) {
+TEST(CatchUp, B68_AJoinedServerLeavesOnlyOnceItsAdditionIsCommitted) {
     TestCluster cluster = ledByS1(3, single());
     cluster.block(MessageKind::appendEntriesReply, 0, 1);
     cluster.act(action::AddServer{4, true});
@@ -104,7 +104,7 @@ TEST(CatchUp, B68_WhoJoinedLeavesOnceItsJoiningIsCommitted) {
     EXPECT_FALSE(cluster.server(1).pendingChange);
 }
 
-TEST(CatchUp, B68_TheChangeIsGivenUpWhenTheLastOfTenRoundsTookLongerThanAnElectionTimeout) {
+TEST(CatchUp, B68_AChangeIsAbortedIfRoundTenExceedsAnElectionTimeout) {
     // Messages to and from S4 are so slow that the log has grown again by the end of each round.
     Options options = single();
     options.entriesPerMessage = 100;
@@ -143,7 +143,7 @@ TEST(CatchUp, B68_ARoundThatEndsWithinAnElectionTimeoutIsTheLast) {
     EXPECT_EQ(cluster.server(1).configuration, votersUpTo(4));
 }
 
-TEST(CatchUp, B97_ItsEndWaitsForATransferToEndInVain) {
+TEST(CatchUp, B97_ItsEndWaitsUntilATransferHasFailed) {
     TestCluster cluster = ledByS1(3, singleWithTransfer());
     cluster.act(action::AddServer{4, true});
     slow(cluster, 1, 4, 20 * kMillisecond);
@@ -174,7 +174,7 @@ TEST(CatchUp, B97_AJointConfigurationIsNotLeftWhileLeadershipIsHandedOver) {
     EXPECT_EQ(cluster.server(1).configuration, votersUpTo(2));
 }
 
-TEST(CatchUp, B97_WhoJoinedForAChangeThatIsGivenUpLeavesAfterTheTransfer) {
+TEST(CatchUp, B97_AServerAddedForAnAbortedChangeLeavesAfterTheTransfer) {
     TestCluster cluster = withDeafS4(singleWithTransfer());
     const Time end = cluster.server(1).pendingChange->roundBegan + kPatience;
     cluster.block(MessageKind::timeoutNow);

@@ -53,7 +53,7 @@ TEST(Joint, B53_ANewLeaderStaysInAJointConfigurationThatMayNotBeCommitted) {
     EXPECT_EQ(server->configuration, jointly());
 }
 
-TEST(Joint, B71_OnRequestItIsLeftWhenSomebodyWantsIt) {
+TEST(Joint, B71_InOnRequestModeItIsLeftWhenRequested) {
     TestCluster cluster = ledOnRequest();
     ASSERT_EQ(cluster.commit(2), 2U);
     EXPECT_FALSE(cluster.server(1).configuration.outgoing.empty()) << "although it is committed";
@@ -79,7 +79,7 @@ TEST(Joint, B71_ANewLeaderKnowsThatItIsLeftOnRequest) {
     EXPECT_EQ(cluster.server(1).configuration, votersUpTo(3));
 }
 
-TEST(Joint, B71_ItIsNotLeftBeforeItIsCommittedNorWhereThereIsNone) {
+TEST(Joint, B71_ItIsNotLeftWhenUncommittedOrAbsent) {
     const auto refusal = [](const TestCluster& cluster) {
         const Because& because = *cluster.last().reasons.begin();
         EXPECT_EQ(because.reason, Reason::changeRefused);
@@ -108,7 +108,7 @@ TEST(Joint, B71_OnlyAJointConfigurationIsLeft) {
     EXPECT_EQ(cluster.refusal(action::LeaveJoint{}).where, "jointConsensus");
 }
 
-TEST(Joint, B71_ItCanBeLeftAlsoWhenTheOptionWasSwitchedOffSince) {
+TEST(Joint, B71_ItCanBeLeftEvenAfterTheOptionWasSwitchedOff) {
     TestCluster cluster = ledOnRequest();
     action::SetOptions set;
     set.jointConsensus = false;
@@ -129,7 +129,7 @@ TEST(Joint, B71_ALearnerAloneNeedsNoJointConfigurationAndLeavesNone) {
     EXPECT_EQ(cluster.server(1).configuration, configurationOf({1, 2, 3}, {}, {4}));
 }
 
-TEST(Joint, B50_VotesAreToldOfBothMajorities) {
+TEST(Joint, B50_VotesAreReportedForBothMajorities) {
     TestServer server = inJoint();
     const auto told = [&server](Reason reason) {
         for (const Because& because : server.effects().reasons) {
@@ -151,7 +151,7 @@ TEST(Joint, B50_VotesAreToldOfBothMajorities) {
     EXPECT_EQ(told(Reason::electionWon), (Values{2, 2, 2, 3}));
 }
 
-TEST(Joint, B50_CommitmentIsToldOfBothMajorities) {
+TEST(Joint, B50_CommitmentIsReportedForBothMajorities) {
     TestCluster cluster = ledByS1(5, changing());
     cluster.act(action::ChangeConfiguration{{1, 2, 3}, {}, true});
 

@@ -114,7 +114,7 @@ TEST(Section6, B51_AnyServerOfEitherConfigurationMayLead) {
 }
 
 // §8 and §6: the majority that confirms a leader is needed in both configurations, too.
-TEST(Section6, B91_InAJointConfigurationBothMajoritiesConfirmThatALeaderLeads) {
+TEST(Section6, B91_InAJointConfigurationBothMajoritiesConfirmLeadership) {
     TestCluster cluster = withLearners();
     for (const ServerId id : {4U, 5U})
         cluster.block(MessageKind::appendEntriesReply, id, 1);
@@ -165,7 +165,7 @@ TEST(Section6, B69_AnEmptyFourthVoterStallsTheClusterWhenAnotherFails) {
     EXPECT_LT(asLearner, 61 * kMillisecond) << "twice there and back: who learns first keeps nobody waiting";
 }
 
-TEST(Section6, B69_WithoutAFailureTheEmptyFourthVoterIsNotFelt) {
+TEST(Section6, B69_WithoutAFailureTheEmptyFourthVoterDoesNoHarm) {
     EXPECT_LT(timeToCommit(true, false), 61 * kMillisecond);
 }
 
@@ -203,7 +203,7 @@ protected:
 
 } // namespace
 
-TEST_P(ServerAddedAgain, B72_LateAnswersToItsEarlierLifeMoveNothing) {
+TEST_P(ServerAddedAgain, B72_LateRepliesFromItsEarlierMembershipChangeNothing) {
     const Progress before = known();
     ASSERT_EQ(before.matchIndex, 0U);
 
@@ -214,7 +214,7 @@ TEST_P(ServerAddedAgain, B72_LateAnswersToItsEarlierLifeMoveNothing) {
     EXPECT_EQ(cluster_.commit(1), cluster_.server(1).persistent.log.lastIndex());
 }
 
-TEST_P(ServerAddedAgain, B72_ItsNewLifeIsServed) {
+TEST_P(ServerAddedAgain, B72_IsReplicatedToAfterRejoining) {
     deliver(cluster_, MessageKind::appendEntriesReply, 3, 1);
     cluster_.unblock(MessageKind::appendEntries, 1, 3);
     cluster_.submit(1, "set x 2");

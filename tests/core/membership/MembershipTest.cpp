@@ -140,7 +140,7 @@ TEST(Membership, B56_ChangesByOneServerDifferByOneVoterAtMost) {
     EXPECT_EQ(cluster.server(1).configuration, votersUpTo(4));
 }
 
-TEST(Membership, S34_B57_ASecondChangeIsRefusedWhileOneIsPendingAndTheFirstCompletes) {
+TEST(Membership, S34_B57_ASecondChangeIsRefusedWhileTheFirstIsPending) {
     TestCluster cluster = ledByS1(4, single());
     cluster.act(action::RemoveServer{4});
 
@@ -155,7 +155,7 @@ TEST(Membership, S34_B57_ASecondChangeIsRefusedWhileOneIsPendingAndTheFirstCompl
 }
 
 // The correction of 2015.
-TEST(Membership, B58_ALeaderChangesNothingBeforeItHasCommittedAnEntryOfItsOwnTerm) {
+TEST(Membership, B58_ALeaderChangesNothingUntilItCommitsAnEntryOfItsTerm) {
     Options options = single();
     options.noOp = false;
     TestCluster cluster(manual(4, options));
@@ -186,7 +186,7 @@ TEST(Membership, S29_B61_VotesAreGrantedToCandidatesThatTheVoterDoesNotKnow) {
     EXPECT_TRUE(server.answer<RequestVoteReply>().voteGranted);
 }
 
-TEST(Membership, B62_AServerThatIsBeingRemovedCampaignsUntilThatIsCommittedAndDoesNotCountItself) {
+TEST(Membership, B62_AnOutgoingServerCampaignsUntilCommitWithoutItsOwnVote) {
     TestServer server({.servers = 3, .log = {1}});
     server.receive(2, 1, carrying(1, 1, {configured(1, configurationOf({2, 3, 4}))}));
 
@@ -198,7 +198,7 @@ TEST(Membership, B62_AServerThatIsBeingRemovedCampaignsUntilThatIsCommittedAndDo
     EXPECT_EQ(server->role, Role::leader);
 }
 
-TEST(Membership, B62_OnceThatIsCommittedItCampaignsNoMore) {
+TEST(Membership, B62_OnceItsRemovalIsCommittedItNoLongerCampaigns) {
     TestServer server({.servers = 3, .log = {1}});
     server.receive(2, 1, carrying(1, 1, {configured(1, configurationOf({2, 3}))}, 2));
     server.applied();
@@ -258,7 +258,7 @@ TEST(Membership, B70_TheInitialConfigurationTakesNoLogEntry) {
     EXPECT_EQ(cluster.server(1).persistent.log.lastIndex(), 0U);
 }
 
-TEST(Membership, B71_RepeatedOperationsAreIdempotentAndNobodyIsTheLastToLeave) {
+TEST(Membership, B71_RepeatedOperationsAreIdempotentAndTheVotersCannotBeEmpty) {
     TestCluster cluster = ledByS1(3, changing());
     const Index last = cluster.server(1).persistent.log.lastIndex();
     cluster.act(action::AddServer{2, true});
@@ -316,13 +316,13 @@ TEST(Membership, AServerThatIsAddedLateGetsTheSnapshot) {
     EXPECT_EQ(cluster->findHost(4)->store, cluster->findHost(1)->store);
 }
 
-TEST(Membership, B98_ATransferIsGivenUpWhenItsTargetLeaves) {
+TEST(Membership, B98_ATransferIsAbortedWhenItsTargetLeaves) {
     TestCluster cluster = ledByS1(3, plus(single(), {&Options::leadershipTransfer}));
     cluster.act(action::RemoveServer{3});
     EXPECT_EQ(cluster.refusal(action::Transfer{3}).problem.english(), "is not a voter, so it cannot lead");
 }
 
-TEST(Membership, ImpossibleChangesAreRefusedInWords) {
+TEST(Membership, ImpossibleChangesAreRefusedWithAReason) {
     TestCluster off = ledByS1(3, withNoOp());
     EXPECT_EQ(off.refusal(action::AddServer{4, true}).where, "jointConsensus");
     EXPECT_EQ(off.refusal(action::ChangeConfiguration{{1, 2}, {}, false}).where, "singleServerChanges");
@@ -349,7 +349,7 @@ TEST(Membership, AServerIsRemovedAndAddedAgain) {
     EXPECT_EQ(cluster.key(3, "x"), "1");
 }
 
-TEST(Membership, AChangeCannotBringMoreServersThanAClusterCanHave) {
+TEST(Membership, AChangeCannotExceedTheMaximumClusterSize) {
     ClusterConfiguration configuration = ClusterConfiguration::ofSize(kMaximumServers - 1, 1);
     configuration.options = changing();
     const Cluster cluster(configuration);

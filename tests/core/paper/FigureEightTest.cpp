@@ -74,7 +74,7 @@ protected:
     bool failedInTerm4_ = false;
 };
 
-TEST_F(Figure8, B42_MomentA_S1LeadsTermTwoAndItsEntryIsOnS1AndS2) {
+TEST_F(Figure8, B42_MomentAS1LeadsTermTwoAndItsEntryIsOnS1AndS2) {
     momentA();
 
     EXPECT_EQ(cluster_.role(1), Role::leader);
@@ -83,7 +83,7 @@ TEST_F(Figure8, B42_MomentA_S1LeadsTermTwoAndItsEntryIsOnS1AndS2) {
     EXPECT_EQ(cluster_.commit(1), 0U) << "two of five";
 }
 
-TEST_F(Figure8, B42_MomentB_S5WinsTermThreeWithS3AndS4AndHasItsOwnEntryAtIndexTwo) {
+TEST_F(Figure8, B42_MomentBS5WinsTermThreeWithS3AndS4AndAppendsAtIndexTwo) {
     momentB();
 
     EXPECT_EQ(cluster_.role(5), Role::leader);
@@ -94,7 +94,7 @@ TEST_F(Figure8, B42_MomentB_S5WinsTermThreeWithS3AndS4AndHasItsOwnEntryAtIndexTw
     EXPECT_EQ(cluster_.allLogTerms(), (std::vector<Terms>{{1, 2}, {1, 2}, {1}, {1}, {1, 3}}));
 }
 
-TEST_F(Figure8, B42_MomentC_TheOldEntryIsOnAMajorityAndNowhereCommitted) {
+TEST_F(Figure8, B42_MomentCTheOldEntryIsOnAMajorityAndNowhereCommitted) {
     momentC();
 
     EXPECT_TRUE(failedInTerm3_);
@@ -107,7 +107,7 @@ TEST_F(Figure8, B42_MomentC_TheOldEntryIsOnAMajorityAndNowhereCommitted) {
     EXPECT_GE(cluster_.count(Reason::commitHeldBack, 1), 1U);
 }
 
-TEST_F(Figure8, S42_B42_MomentD_S5OverwritesTheOldEntry) {
+TEST_F(Figure8, S42_B42_MomentDS5OverwritesTheOldEntry) {
     momentC();
 
     s5ComesBack();
@@ -128,7 +128,7 @@ TEST_F(Figure8, S42_B42_MomentD_S5OverwritesTheOldEntry) {
     EXPECT_EQ(cluster_.logTerms(1), (Terms{1, 3, 5}));
 }
 
-TEST_F(Figure8, S42_B42_MomentE_OnceAnEntryOfItsOwnTermIsOnAMajorityS5CannotWin) {
+TEST_F(Figure8, S42_B42_MomentEOnceAnEntryOfItsOwnTermIsOnAMajorityS5CannotWin) {
     momentC();
     cluster_.heartbeatAndSettle(1);
     EXPECT_EQ(cluster_.allLogTerms(), (std::vector<Terms>{{1, 2, 4}, {1, 2, 4}, {1, 2, 4}, {1}, {1, 3}}));

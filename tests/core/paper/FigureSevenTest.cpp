@@ -84,7 +84,7 @@ TEST(Figure7, ProbingBeginsAtIndexTen) {
 
 class Figure7Repair : public testing::TestWithParam<bool> {};
 
-TEST_P(Figure7Repair, S41_AfterTheRefusalsOfTheTableAllSevenLogsAreTheLeadersAndCommitted) {
+TEST_P(Figure7Repair, S41_AfterTheTabledRefusalsAllSevenLogsMatchAndAreCommitted) {
     Options options = withNoOp();
     options.acceleratedBackoff = GetParam();
     TestCluster cluster(figure7(options));
@@ -130,7 +130,7 @@ INSTANTIATE_TEST_SUITE_P(BackOff, Figure7Repair, testing::Bool(), [](const testi
 class Figure7Logs : public testing::TestWithParam<Figure7Follower> {};
 
 // The figure's followers one by one, each with the leader and one server that always agrees.
-TEST_P(Figure7Logs, AreRepairedWhateverTheLimitOfEntriesAMessage) {
+TEST_P(Figure7Logs, AreRepairedWhateverTheLimitOfEntriesPerMessage) {
     for (const std::uint32_t entries : {1U, 3U, 100U}) {
         Options options = withNoOp();
         options.entriesPerMessage = entries;

@@ -48,7 +48,7 @@ TEST(Figure2AppendEntries, B9_WithoutAnEntryAtPrevLogIndexItRefusesAndStillHears
     EXPECT_EQ(server.effects().electionTimer, TimerOrder::restart);
 }
 
-TEST(Figure2AppendEntries, B9_WithAnotherTermAtPrevLogIndexItRefusesAndKeepsItsEntry) {
+TEST(Figure2AppendEntries, B9_WithADifferentTermAtPrevLogIndexItRefusesAndKeepsItsEntry) {
     TestServer server = follower({1, 2});
 
     server.receive(2, 4, appendAfter(2, 1, {4}, 2));
@@ -72,7 +72,7 @@ TEST(Figure2AppendEntries, B10_TruncationStartsAtTheFirstConflictingEntry) {
 
 // A late duplicate carries fewer entries than have been acknowledged since. Truncating there would lose entries that
 // the leader has counted.
-TEST(Figure2AppendEntries, B10_ALateDuplicateCutsNothing) {
+TEST(Figure2AppendEntries, B10_ALateDuplicateTruncatesNothing) {
     TestServer server;
     server.receive(2, 1, appendAfter(0, 0, {1}));
     server.receive(2, 1, appendAfter(1, 1, {1, 1}, 3));
@@ -97,7 +97,7 @@ TEST(Figure2AppendEntries, B11_OnlyMissingEntriesAreAppended) {
     EXPECT_FALSE(server.because(Reason::entriesDeleted));
 }
 
-TEST(Figure2AppendEntries, B11_ADuplicateChangesNothingAndIsAnsweredAlike) {
+TEST(Figure2AppendEntries, B11_ADuplicateChangesNothingAndGetsTheSameAnswer) {
     TestServer server;
     server.receive(2, 1, appendAfter(0, 0, {1, 1}, 1));
     const AppendEntriesReply first = server.answer<AppendEntriesReply>();

@@ -66,7 +66,7 @@ TEST(Figure2Candidates, B24_ADuplicatedGrantCountsOnce) {
     EXPECT_EQ(server->votesGranted.size(), 2U);
 }
 
-TEST(Figure2Candidates, B24_DenialsAndStrangersDoNotCount) {
+TEST(Figure2Candidates, B24_DenialsAndVotesFromNonMembersDoNotCount) {
     TestServer server({.servers = 3});
     server.electionTimeout();
 

@@ -61,7 +61,7 @@ TEST(Figure2Leaders, B27_HeartbeatsAreRepeatedWhileItIsIdle) {
         EXPECT_EQ(times[i], static_cast<Time>(i + 1) * 50 * kMillisecond);
 }
 
-TEST(Figure2Leaders, B27_AHeartbeatRestartsTheTimerAndIsNothingToOthers) {
+TEST(Figure2Leaders, B27_AHeartbeatRestartsTheTimerAndDoesNothingOnNonLeaders) {
     TestServer server;
     server.heartbeatTimeout();
     EXPECT_TRUE(server.because(Reason::heartbeatWithoutEffect));
@@ -74,7 +74,7 @@ TEST(Figure2Leaders, B27_AHeartbeatRestartsTheTimerAndIsNothingToOthers) {
 }
 
 // Leaders 2: append the entry to the local log, respond after the entry is applied (§5.3).
-TEST(Figure2Leaders, B28_B29_ACommandIsAppendedToTheOwnLogAndSentFromNextIndexOn) {
+TEST(Figure2Leaders, B28_B29_ACommandIsAppendedToTheLeadersLogAndSentFromNextIndex) {
     TestServer server;
     server.becomeLeader();
 
@@ -172,7 +172,7 @@ TEST(Figure2Leaders, B29_AHeartbeatRepeatsWhatWasNotAnswered) {
     EXPECT_EQ(server.peer(2).nextIndex, 2U);
 }
 
-TEST(Figure2Leaders, B29_AnswersOfStrangersMoveNothing) {
+TEST(Figure2Leaders, B29_RepliesFromNonMembersChangeNothing) {
     TestServer server({.log = {1}});
     server.becomeLeader();
     const ServerState before = server.state();
@@ -255,7 +255,7 @@ std::ostream& operator<<(std::ostream& out, const CountingRow& row) { return out
 class CommitByCounting : public testing::TestWithParam<CountingRow> {};
 
 // §5.4.2: only entries of the leader's own term are committed by counting.
-TEST_P(CommitByCounting, B30_CountsOnlyEntriesOfTheOwnTerm) {
+TEST_P(CommitByCounting, B30_CountsOnlyEntriesOfTheLeadersTerm) {
     TestServer server({.servers = 2, .log = {1, 2}});
     server.becomeLeader();
     ASSERT_EQ(server.propose("set x 1"), 3U);

@@ -27,7 +27,7 @@ TEST(Figure2RequestVote, B14_ATermBelowItsOwnIsDenied) {
 }
 
 // Receiver 2: votedFor is null or candidateId, and the candidate's log is at least as up to date (§5.2, §5.4).
-TEST(Figure2RequestVote, B15_AFreeVoteGoesToACandidateWhoseLogIsUpToDate) {
+TEST(Figure2RequestVote, B15_AnUncastVoteGoesToACandidateWhoseLogIsUpToDate) {
     TestServer server({.log = {1}});
 
     server.receive(2, 2, RequestVote{1, 1});
@@ -49,7 +49,7 @@ TEST(Figure2RequestVote, B15_AVoteGivenToAnotherIsNotGivenAgain) {
     EXPECT_TRUE(server.because(Reason::voteRefusedGiven));
 }
 
-TEST(Figure2RequestVote, B15_ADenialForTheLogLeavesTheVoteForTheNext) {
+TEST(Figure2RequestVote, B15_DenyingAnOutdatedLogKeepsTheVoteForTheNextCandidate) {
     TestServer server({.log = {1, 1}});
 
     server.receive(2, 2, RequestVote{1, 1});
@@ -76,7 +76,7 @@ TEST(Figure2RequestVote, B15_CandidatesAndLeadersHaveVotedForThemselves) {
 }
 
 // The first reply may have been lost.
-TEST(Figure2RequestVote, B16_TheSameCandidateAskingAgainInTheSameTermGetsTheSameYes) {
+TEST(Figure2RequestVote, B16_ACandidateAskingAgainInTheSameTermIsGrantedAgain) {
     TestServer server({.log = {1}});
     server.receive(2, 2, RequestVote{1, 1});
     const ServerState before = server.state();

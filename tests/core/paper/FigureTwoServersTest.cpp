@@ -26,7 +26,7 @@ const std::vector<KindRow> kKinds{{"RequestVote", RequestVote{9, 3}},
                                   {"AppendEntriesReply", refusedAt(1)}};
 
 // All servers 1: if commitIndex > lastApplied, apply log[lastApplied] (§5.3).
-TEST(Figure2AllServers, B17_WhateverIsCommittedAndNotYetAppliedIsApplied) {
+TEST(Figure2AllServers, B17_CommittedEntriesThatAreNotYetAppliedAreApplied) {
     TestCluster cluster(manual(3));
     cluster.campaign(1);
     cluster.submit(1, "set x 1");
@@ -102,7 +102,7 @@ TEST_P(HigherTerm, B32_MakesALeaderAFollowerThatStartsItsElectionTimer) {
 
 INSTANTIATE_TEST_SUITE_P(Of, HigherTerm, testing::ValuesIn(kKinds), ByName());
 
-TEST(Figure2AllServers, B18_AfterAdoptingTheTermItGoesOnWithTheMessage) {
+TEST(Figure2AllServers, B18_AfterAdoptingTheTermItProcessesTheMessage) {
     TestServer server({.log = {1}, .currentTerm = 1});
     server.becomeLeader();
 
@@ -135,7 +135,7 @@ TEST(Figure2AllServers, B19_B24_RepliesOfOlderTermsAreIgnored) {
     EXPECT_TRUE(server.effects().messages.empty());
 }
 
-TEST(Figure2AllServers, B19_ALeaderIgnoresAnswersToItsEarlierReign) {
+TEST(Figure2AllServers, B19_ALeaderIgnoresRepliesFromItsEarlierTerm) {
     TestServer server({.log = {1, 1}});
     server.becomeLeader();
     server.receive(2, 3, RequestVoteReply{false});
@@ -147,7 +147,7 @@ TEST(Figure2AllServers, B19_ALeaderIgnoresAnswersToItsEarlierReign) {
     EXPECT_EQ(server.peer(3).matchIndex, 0U);
 }
 
-TEST(Figure2AllServers, B19_ALateOrDuplicatedRefusalMovesNothing) {
+TEST(Figure2AllServers, B19_ALateOrDuplicatedRefusalChangesNothing) {
     TestServer server({.log = {1, 1, 1, 1}});
     server.becomeLeader();
     server.receive(2, 2, refusedAt(4));
@@ -164,7 +164,7 @@ TEST(Figure2AllServers, B19_ALateOrDuplicatedRefusalMovesNothing) {
     EXPECT_EQ(server.peer(2).nextIndex, 4U) << "it would push nextIndex below what is known to match";
 }
 
-TEST(Figure2AllServers, B19_VoteRepliesToWhoIsNoCandidateAreIgnored) {
+TEST(Figure2AllServers, B19_ANonCandidateIgnoresVoteReplies) {
     TestServer follower({.currentTerm = 1});
     follower.receive(2, 1, RequestVoteReply{true});
     EXPECT_EQ(follower->role, Role::follower);
@@ -179,7 +179,7 @@ TEST(Figure2AllServers, B19_VoteRepliesToWhoIsNoCandidateAreIgnored) {
 }
 
 // A server that restarts in its term has forgotten that it led.
-TEST(Figure2AllServers, B19_AnswersToWhoDoesNotLeadAnyMoreAreIgnored) {
+TEST(Figure2AllServers, B19_AFormerLeaderIgnoresReplies) {
     TestServer server;
     server.becomeLeader();
     server.restart();
@@ -193,7 +193,7 @@ TEST(Figure2AllServers, B19_AnswersToWhoDoesNotLeadAnyMoreAreIgnored) {
 }
 
 // Followers 1: respond to RPCs from candidates and leaders (§5.2).
-TEST(Figure2Followers, B20_AFollowerAsksNothingOfOthers) {
+TEST(Figure2Followers, B20_AFollowerSendsNoRequests) {
     TestServer server({.log = {1}});
     for (const KindRow& kind : kKinds) {
         server.receive(2, server.term() + 1, kind.body);
@@ -222,7 +222,7 @@ std::ostream& operator<<(std::ostream& out, const TimerRow& row) { return out <<
 class ElectionTimerOfAFollower : public testing::TestWithParam<TimerRow> {};
 
 // Followers 2: without receiving AppendEntries from the current leader or granting a vote (§5.2).
-TEST_P(ElectionTimerOfAFollower, B21_RestartsOnWordFromTheLeaderAndOnGrantingAVoteAlone) {
+TEST_P(ElectionTimerOfAFollower, B21_RestartsOnlyOnHearingFromTheLeaderOrGrantingAVote) {
     TestServer server({.log = {1}, .currentTerm = 2});
 
     server.receive(GetParam().from, GetParam().term, GetParam().body);
@@ -244,7 +244,7 @@ const std::vector<TimerRow> kTimerRows{
 };
 INSTANTIATE_TEST_SUITE_P(On, ElectionTimerOfAFollower, testing::ValuesIn(kTimerRows), ByName());
 
-TEST(Figure2Followers, B21_ACandidateThatAdoptsATermLetsItsTimerRunOn) {
+TEST(Figure2Followers, B21_ACandidateThatAdoptsATermKeepsItsTimerRunning) {
     TestServer server;
     server.electionTimeout();
 
@@ -272,7 +272,7 @@ TEST(Figure2Followers, B21_ARestartedServerAndALeaderThatStepsDownStartATimer) {
     EXPECT_FALSE(cluster->findHost(leader)->heartbeatTimer.isSet());
 }
 
-TEST(Figure2Followers, B22_B23_WhenItsTimerRunsOutAFollowerBecomesACandidateAndDrawsAFreshTimeout) {
+TEST(Figure2Followers, B22_B23_OnTimeoutAFollowerBecomesACandidateWithAFreshTimeout) {
     TestCluster cluster(automatic(3, 9));
     const Event event = cluster.step();
     const Host& candidate = *cluster->findHost(event.record.server);
@@ -288,7 +288,7 @@ TEST(Figure2Followers, B22_B23_WhenItsTimerRunsOutAFollowerBecomesACandidateAndD
     EXPECT_LE(candidate.electionTimer.time - cluster->now(), 300 * kMillisecond);
 }
 
-TEST(Figure2Followers, B22_WordFromTheLeaderKeepsItAFollower) {
+TEST(Figure2Followers, B22_HearingFromTheLeaderKeepsItAFollower) {
     TestCluster cluster(automatic(5, 9));
     ASSERT_TRUE(cluster.runUntil([&] { return cluster->leader() != 0; }));
     const ServerId leader = cluster->leader();

@@ -74,7 +74,7 @@ TEST(Figure2State, B1_ACrashBeforeTheWriteEndsForgetsTheTermThatNobodyWasShown) 
 }
 
 // Figure 2, persistent state: votedFor; §5.2.
-TEST(Figure2State, B2_AServerVotesForOneCandidateATerm) {
+TEST(Figure2State, B2_AServerVotesForOneCandidatePerTerm) {
     TestServer server;
 
     server.receive(2, 1, RequestVote{0, 0});
@@ -174,7 +174,7 @@ TEST(Figure2State, B3_AMajorityOfFollowersCommitsBeforeTheLeadersOwnDisk) {
 }
 
 // B1 to B3 together, whatever happens: no message reveals state that is not on its sender's disk.
-TEST(Figure2State, B3_NoMessageLeavesThatShowsWhatTheDiskDoesNotHold) {
+TEST(Figure2State, B3_NoMessageRevealsStateThatIsNotYetOnDisk) {
     ClusterConfiguration configuration = automatic(5, 11, withNoOp());
     configuration.timing.diskWrite = {100, 30'000};
     configuration.load = 30;
@@ -222,7 +222,7 @@ TEST(Figure2State, B4_CommitIndexNeverDecreasesWhileAServerRuns) {
 }
 
 // Figure 2, volatile state: lastApplied; All servers 1.
-TEST(Figure2State, B5_EntriesAreAppliedInOrderEachOnceAndNeverBeforeTheyAreCommitted) {
+TEST(Figure2State, B5_EntriesAreAppliedInOrderOnceAndOnlyAfterBeingCommitted) {
     ClusterConfiguration configuration = automatic(3, 4);
     configuration.load = 60;
     configuration.timing.link.loss = 100'000;

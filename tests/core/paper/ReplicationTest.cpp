@@ -14,7 +14,7 @@ namespace raft {
 namespace {
 
 // §5.3: the leader retries AppendEntries indefinitely, even after it has responded to the client.
-TEST(Section53, B35_EntriesAreRepeatedForEverAlsoAfterTheClientWasAnswered) {
+TEST(Section53, B35_EntriesAreRetriedForeverEvenAfterTheClientWasAnswered) {
     TestCluster cluster(manual(3));
     cluster.campaign(1);
     cluster.stop(3);
@@ -149,7 +149,7 @@ TEST(Section53, B39_WithoutTheOptionNextIndexFallsByOneWhateverTheRefusalSays) {
     EXPECT_EQ(follower.answer<AppendEntriesReply>(), refusedAt(3));
 }
 
-TEST(Section53, B39_NextIndexNeverFallsToWhatIsKnownToMatch) {
+TEST(Section53, B39_NextIndexNeverDropsToAnIndexThatIsKnownToMatch) {
     TestServer server({.log = {1, 1, 1, 1}, .options = withAcceleratedBackoff()});
     server.becomeLeader();
     server.propose("set x 1");

@@ -88,7 +88,7 @@ TEST(ApplyTime, B63_AServerIsNeverMoreThanOneConfigurationBehindItsLog) {
 }
 
 // The removed servers may be gone for good: a server that applied their removal must be able to lead without them.
-TEST(ApplyTime, B63_WhatWasAppliedIsInForceAfterARestart) {
+TEST(ApplyTime, B63_AnAppliedConfigurationIsInForceAfterARestart) {
     TestCluster cluster = ledByS1(2, whenApplied(false));
     cluster.act(action::RemoveServer{2});
     settle(cluster, 1);
@@ -217,7 +217,7 @@ TEST(ApplyTime, B63_ARemovedServerLeadsOnceMoreWhenAVoterLacksWhatItHolds) {
     EXPECT_EQ(removed->role, Role::leader);
 }
 
-TEST(Presets, ProductionHasWhatItPromisesAndNothingElse) {
+TEST(Presets, ProductionHasExactlyTheOptionsItPromises) {
     ASSERT_STREQ(presetNames()[3], "production");
     Options expected;
     expected.noOp = expected.acceleratedBackoff = expected.leaderStickiness = expected.preVote = true;

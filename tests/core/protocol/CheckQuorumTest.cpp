@@ -17,7 +17,7 @@ TestServerStart checkingLeader() { return {.servers = 5, .options = plus({}, {&O
 
 } // namespace
 
-TEST(CheckQuorum, B95_ANewLeaderHasOneShortestTimeoutToHearAMajority) {
+TEST(CheckQuorum, B95_ANewLeaderHasOneMinimumTimeoutToHearFromAMajority) {
     TestServer server(checkingLeader());
     server.pass(40 * kMillisecond);
 
@@ -27,7 +27,7 @@ TEST(CheckQuorum, B95_ANewLeaderHasOneShortestTimeoutToHearAMajority) {
     EXPECT_EQ(server.effects().quorumLimit.time, 40 * kMillisecond + kShortestTimeout);
 }
 
-TEST(CheckQuorum, B95_TheLimitMovesOnWithTheAnswersOfAMajority) {
+TEST(CheckQuorum, B95_TheDeadlineAdvancesWithRepliesFromAMajority) {
     TestServer server(checkingLeader());
     server.becomeLeader();
     server.pass(50 * kMillisecond);
@@ -41,7 +41,7 @@ TEST(CheckQuorum, B95_TheLimitMovesOnWithTheAnswersOfAMajority) {
         << "S1 itself, S2 and S3 were heard since then; a refusal is an answer too";
 }
 
-TEST(CheckQuorum, B95_ALeaderWhoseLimitIsReachedStepsDownInItsTerm) {
+TEST(CheckQuorum, B95_ALeaderWhoseDeadlinePassesStepsDownInItsTerm) {
     TestServer server(checkingLeader());
     server.becomeLeader();
     server.pass(kShortestTimeout);
@@ -57,7 +57,7 @@ TEST(CheckQuorum, B95_ALeaderWhoseLimitIsReachedStepsDownInItsTerm) {
     EXPECT_TRUE(server.because(Reason::quorumLost));
 }
 
-TEST(CheckQuorum, B95_WithoutTheOptionNoLimitIsSet) {
+TEST(CheckQuorum, B95_WithoutTheOptionNoDeadlineIsSet) {
     TestServer server({.servers = 5});
 
     server.becomeLeader();
@@ -77,7 +77,7 @@ TEST(CheckQuorum, B44b_ASingleVoterIsItsOwnMajority) {
     EXPECT_EQ(cluster->nextEventTime(), kNever);
 }
 
-TEST(CheckQuorum, B44b_AVoterThatIsLeftAloneGoesOnLeading) {
+TEST(CheckQuorum, B44b_TheOnlyRemainingVoterKeepsLeading) {
     TestCluster cluster(manual(2, plus(checking(), {&Options::singleServerChanges})));
     cluster.campaign(1);
     cluster.act(action::RemoveServer{2});
@@ -106,7 +106,7 @@ TEST(CheckQuorum, S15_ALeaderThatLosesItsMajorityStepsDown) {
     EXPECT_EQ(cluster.term(leader), term);
 }
 
-TEST(CheckQuorum, B95_ALeaderThatHearsAMajorityStaysWithoutAnEventForIt) {
+TEST(CheckQuorum, B95_ALeaderThatHearsFromAMajorityStaysWithoutAnExtraEvent) {
     TestCluster cluster(automatic(5, 5, checking()));
     ASSERT_TRUE(cluster.runUntil([&] { return cluster->leader() != 0; }));
     const ServerId leader = cluster->leader();

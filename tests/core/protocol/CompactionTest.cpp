@@ -77,7 +77,7 @@ TEST(Compaction, B73_EachServerCompactsItsOwnLogBySize) {
     }
 }
 
-TEST(Compaction, B73_OneServerCompactsItsLogWhenToldTo) {
+TEST(Compaction, B73_OneServerCompactsItsLogOnRequest) {
     TestCluster cluster(manual(3, compacting(0)));
     cluster.campaign(1);
     submitMany(cluster, 3);
@@ -93,7 +93,7 @@ TEST(Compaction, B73_OneServerCompactsItsLogWhenToldTo) {
     EXPECT_EQ(change->to, (FieldValue{LogEnd{4, 1}}));
 }
 
-TEST(Compaction, ImpossibleSnapshotsAreRefusedInWords) {
+TEST(Compaction, ImpossibleSnapshotsAreRefusedWithAReason) {
     TestCluster without(manual(3, withNoOp()));
     EXPECT_EQ(without.refusal(action::TakeSnapshot{1}).problem.english(), "this option is off");
 
@@ -108,7 +108,7 @@ TEST(Compaction, ImpossibleSnapshotsAreRefusedInWords) {
     EXPECT_EQ(cluster.refusal(set).where, "snapshots/everyEntries");
 }
 
-TEST(Compaction, B46_ARestartBeginsWithTheSnapshotAndAppliesTheLogBehindIt) {
+TEST(Compaction, B46_ARestartBeginsWithTheSnapshotAndAppliesTheLogAfterIt) {
     TestCluster cluster(manual(3, compacting(0)));
     cluster.campaign(1);
     submitMany(cluster, 3);
@@ -175,7 +175,7 @@ TEST(Compaction, AFollowerThatCrashesInTheMiddleOfATransferGetsItAnew) {
     EXPECT_EQ(cluster->findHost(3)->store, cluster->findHost(1)->store);
 }
 
-TEST(Compaction, B84_UnderLoadALateServerCatchesUpAlthoughTheLeaderCompactsAfterEveryFewEntries) {
+TEST(Compaction, B84_UnderLoadALateServerCatchesUpDespiteFrequentCompaction) {
     ClusterConfiguration configuration = automatic(3, 5, compacting(3, 5));
     configuration.load = 50;
     TestCluster cluster(configuration);

@@ -42,7 +42,7 @@ TEST(Log, TruncationDeletesAnEntryAndAllThatFollowIt) {
 }
 
 // §7.
-TEST(Log, WhatIsDiscardedLeavesItsIndexTermAndHash) {
+TEST(Log, ADiscardedPrefixLeavesItsIndexTermAndHash) {
     const Log whole = logOf({1, 1, 2, 3});
     Log log = whole;
     log.discardUpTo(3);
@@ -64,7 +64,7 @@ TEST(Log, WhatIsDiscardedLeavesItsIndexTermAndHash) {
     EXPECT_EQ(log.hash(), whole.hash());
 }
 
-TEST(Log, ASnapshotFromElsewhereStandsForAllThatWasThere) {
+TEST(Log, AReceivedSnapshotReplacesTheWholeLog) {
     Log log = logOf({1, 1});
     log.startAfter(7, 3, logOf({1, 1, 2, 2, 2, 3, 3}).hash());
 
@@ -75,7 +75,7 @@ TEST(Log, ASnapshotFromElsewhereStandsForAllThatWasThere) {
 }
 
 // §5.3, last paragraphs.
-TEST(Log, TheLastIndexOfATermIsNotSoughtAmongWhatIsDiscarded) {
+TEST(Log, TheSearchForATermsLastIndexSkipsDiscardedEntries) {
     Log log = logOf({1, 1, 2, 3, 3});
     log.discardUpTo(3);
 
@@ -161,7 +161,7 @@ TEST(Configuration, AMajorityIsMoreThanHalfOfTheVoters) {
     }
 }
 
-TEST(Configuration, LearnersAndStrangersCountInNoMajority) {
+TEST(Configuration, LearnersAndNonMembersNeverCountTowardAMajority) {
     Configuration configuration = votersUpTo(3);
     configuration.learners.insert(4);
 

@@ -48,7 +48,7 @@ ClusterConfiguration withDisks(std::size_t servers, TimeRange diskWrite, const O
 
 } // namespace
 
-TEST(Pipelining, B102_NextIndexMovesOnWithWhatIsSentAndNoAnswerIsWaitedFor) {
+TEST(Pipelining, B102_NextIndexAdvancesOnSendingWithoutWaitingForAReply) {
     TestServer server = leaderWithPipelineToS2(pipelined(3));
     EXPECT_TRUE(server.because(Reason::pipelineOpened));
 
@@ -62,7 +62,7 @@ TEST(Pipelining, B102_NextIndexMovesOnWithWhatIsSentAndNoAnswerIsWaitedFor) {
     EXPECT_EQ(server.peer(2).underWay.size(), 2U);
 }
 
-TEST(Pipelining, B102_NoMoreThanTheWindowIsUnderWay) {
+TEST(Pipelining, B102_NoMoreThanTheWindowIsInFlight) {
     TestServer server = leaderWithPipelineToS2(pipelined(2));
     server.propose("set x 1");
     server.propose("set x 2");
@@ -108,7 +108,7 @@ TEST(Pipelining, B102_ARefusalLeadsBackToOneMessageAtATimeUntilOneSucceeds) {
     EXPECT_EQ(sentTo(2, server), (Sent{{2, 1}, {3, 1}, {4, 1}})) << "the pipeline again";
 }
 
-TEST(Pipelining, B102_AHeartbeatFindsWhatWasLost) {
+TEST(Pipelining, B102_AHeartbeatDetectsLostMessages) {
     TestServer server = leaderWithPipelineToS2(pipelined(2));
     server.propose("set x 1");
     server.propose("set x 2");
@@ -122,7 +122,7 @@ TEST(Pipelining, B102_AHeartbeatFindsWhatWasLost) {
     EXPECT_EQ(sentTo(2, server), (Sent{{1, 1}}));
 }
 
-TEST(Pipelining, B102_AHeartbeatIsAnsweredForAllThatCameBeforeIt) {
+TEST(Pipelining, B102_AHeartbeatReplyAcknowledgesEverythingBeforeIt) {
     TestServer server = leaderWithPipelineToS2(pipelined(2));
     server.propose("set x 1");
     server.propose("set x 2");
@@ -149,7 +149,7 @@ TEST(Pipelining, B19_ALateRefusalDoesNotBreakThePipeline) {
     EXPECT_EQ(server.peer(2).nextIndex, 4U);
 }
 
-TEST(Pipelining, MessagesThatOvertakeEachOtherAndLossesAreMendedWithoutATimer) {
+TEST(Pipelining, ReorderingAndLossAreRepairedWithoutATimer) {
     TestCluster cluster(manual(3, pipelined(8)));
     cluster.campaign(1);
     for (int i = 0; i < 20; ++i)
@@ -163,7 +163,7 @@ TEST(Pipelining, MessagesThatOvertakeEachOtherAndLossesAreMendedWithoutATimer) {
     EXPECT_GT(cluster.count(Reason::pipelineOpened), 0U);
 }
 
-TEST(Pipelining, SwitchingItOffGoesBackToWhatIsKnown) {
+TEST(Pipelining, SwitchingItOffFallsBackToWhatIsKnownToMatch) {
     TestCluster cluster(manual(3, pipelined(4)));
     cluster.campaign(1);
     cluster.block(MessageKind::appendEntries, 1, 2);
@@ -204,7 +204,7 @@ TEST(Pipelining, ASnapshotEndsIt) {
     EXPECT_TRUE(cluster.server(1).progressOf(2)->isPipelined);
 }
 
-TEST(Batching, B103_WhatHasGatheredTravelsTogetherWhateverEntriesPerMessageSays) {
+TEST(Batching, B103_QueuedEntriesAreSentTogetherDespiteEntriesPerMessage) {
     Options options = withNoOp();
     options.batching = 3;
     TestServer server = leaderWithPipelineToS2(options);
@@ -217,7 +217,7 @@ TEST(Batching, B103_WhatHasGatheredTravelsTogetherWhateverEntriesPerMessageSays)
     EXPECT_EQ(sentTo(2, server), (Sent{{5, 1}}));
 }
 
-TEST(Batching, B103_AMessageHoldsNoMoreBytesThanItMayButAlwaysOneEntry) {
+TEST(Batching, B103_AMessageObeysTheByteLimitButHoldsAtLeastOneEntry) {
     Options options = withNoOp();
     options.batching = 10;
     options.bytesPerMessage = 20; // each of these commands takes 8 bytes and its key and value
@@ -233,7 +233,7 @@ TEST(Batching, B103_AMessageHoldsNoMoreBytesThanItMayButAlwaysOneEntry) {
     EXPECT_EQ(sentTo(2, server), (Sent{{5, 1}}));
 }
 
-TEST(Batching, B103_WhatGathersWhileTheDiskIsWritingSharesTheNextWrite) {
+TEST(Batching, B103_EntriesQueuedDuringAWriteShareTheNextWrite) {
     Options options = withNoOp();
     options.batching = 10;
     TestCluster cluster(withDisks(1, {20'000, 20'000}, options));
@@ -250,7 +250,7 @@ TEST(Batching, B103_WhatGathersWhileTheDiskIsWritingSharesTheNextWrite) {
     EXPECT_EQ(cluster.commit(1), 6U);
 }
 
-TEST(Batching, ACrashLosesWhatHadGathered) {
+TEST(Batching, ACrashLosesTheQueuedEntries) {
     Options options = withNoOp();
     options.batching = 10;
     TestCluster cluster(withDisks(1, {20'000, 20'000}, options));
@@ -287,7 +287,7 @@ TEST(AsyncWrites, B104_ALeaderSendsBeforeItsOwnWriteEndsAndCountsItselfAfterIt) 
     EXPECT_EQ(cluster.commit(1), 2U) << "its own write, begun before S2's, has ended too";
 }
 
-TEST(AsyncWrites, B104_TheOwnCopyOfAnEntryDoesNotCountBeforeItIsDurable) {
+TEST(AsyncWrites, B104_TheLeadersCopyOfAnEntryDoesNotCountUntilItIsDurable) {
     TestServer server({.options = asynchronous(), .slowDisk = true});
     server.electionTimeout();
     server.persisted(1);
@@ -301,7 +301,7 @@ TEST(AsyncWrites, B104_TheOwnCopyOfAnEntryDoesNotCountBeforeItIsDurable) {
     EXPECT_EQ(server->durableIndex, 0U);
 }
 
-TEST(AsyncWrites, B104_SeveralWritesMayBeUnderWay) {
+TEST(AsyncWrites, B104_SeveralWritesMayBeInProgress) {
     Options options = asynchronous();
     options.batching = 10;
     TestCluster cluster(withDisks(2, {20'000, 20'000}, options));
@@ -314,7 +314,7 @@ TEST(AsyncWrites, B104_SeveralWritesMayBeUnderWay) {
     EXPECT_EQ(cluster->findHost(1)->writes.size(), before + 2);
 }
 
-TEST(AsyncWrites, B104_WhatAServerAnswersStillWaitsForItsDisk) {
+TEST(AsyncWrites, B104_RepliesStillWaitForTheDisk) {
     TestCluster cluster(withDisks(3, {20'000, 20'000}, asynchronous()));
 
     cluster.timeout(1);
@@ -338,7 +338,7 @@ TEST(AsyncWrites, B105_AWriteOfReplacedEntriesDoesNotVouchForThoseInTheirPlace) 
     EXPECT_EQ(server->durableIndex, 3U);
 }
 
-TEST(FlowControl, B106_AFollowerToWhichTooMuchIsUnderWayGetsNoMoreForNow) {
+TEST(FlowControl, B106_AFollowerWithTooMuchInFlightGetsNoMoreForNow) {
     Options options = pipelined(10);
     options.inFlightBytes = 20;
     TestServer server = leaderWithPipelineToS2(options);
@@ -372,7 +372,7 @@ TEST(FlowControl, B106_ALeaderWithTooManyUncommittedEntriesRefusesAndSaysWhy) {
     EXPECT_EQ(cluster.request(taken).status, RequestStatus::answered);
 }
 
-TEST(FlowControl, B106_WhatOlderTermsLeftUncommittedDoesNotCount) {
+TEST(FlowControl, B106_UncommittedEntriesOfOlderTermsDoNotCount) {
     Options options;
     options.uncommittedEntries = 2;
     TestServer server({.log = {1, 1, 1}, .options = options});

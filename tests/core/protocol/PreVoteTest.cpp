@@ -36,7 +36,7 @@ TEST(PreVote, B100_AsksForTheNextTermWithoutEnteringIt) {
     EXPECT_EQ(sent[1], (Message{1, 3, 5, PreVote{2, 2}}));
 }
 
-TEST(PreVote, B100_AMajorityOfYesesStartsTheElection) {
+TEST(PreVote, B100_AMajorityOfPreVotesStartsTheElection) {
     TestServer server(asking({}, 4));
     server.electionTimeout();
 
@@ -49,7 +49,7 @@ TEST(PreVote, B100_AMajorityOfYesesStartsTheElection) {
     EXPECT_TRUE(server.because(Reason::electionAfterPreVote));
 }
 
-TEST(PreVote, B100_NoYesNoElectionHoweverOftenTheTimerRunsOut) {
+TEST(PreVote, B100_NoElectionWithoutPreVotesHoweverOftenTheTimerRunsOut) {
     TestServer server(asking({}, 4));
     for (int i = 0; i < 3; ++i)
         server.electionTimeout();
@@ -60,7 +60,7 @@ TEST(PreVote, B100_NoYesNoElectionHoweverOftenTheTimerRunsOut) {
     EXPECT_TRUE(server.because(Reason::preVoteDenied));
 }
 
-TEST(PreVote, B24_ADuplicatedYesCountsOnce) {
+TEST(PreVote, B24_ADuplicatedPreVoteCountsOnce) {
     TestServer server({.servers = 5, .options = plus({}, {&Options::preVote})});
     server.electionTimeout();
 
@@ -70,7 +70,7 @@ TEST(PreVote, B24_ADuplicatedYesCountsOnce) {
     EXPECT_EQ(server->role, Role::preCandidate);
 }
 
-TEST(PreVote, B19_AYesForAnotherTermIsIgnored) {
+TEST(PreVote, B19_APreVoteForADifferentTermIsIgnored) {
     TestServer server(asking({}, 4));
     server.electionTimeout();
 
@@ -89,7 +89,7 @@ TEST(PreVote, B44b_ASingleVoterAsksNobodyAndLeads) {
     EXPECT_EQ(server.term(), 1U);
 }
 
-TEST(PreVote, B100_ALeaderThatWasHeardIsOneAlsoWhenItsTermIsOver) {
+TEST(PreVote, B100_ARecentlyHeardLeaderCountsEvenAfterItsTermIsOver) {
     TestServer server(asking({1, 2}, 3));
     server.receive(2, 3, appendAfter(2, 2, {}));
     server.receive(2, 4, AppendEntriesReply{}); // shows that term 4 has begun
@@ -148,7 +148,7 @@ TEST_P(PreVoteAsked, B100_IsAnsweredAndChangesNothing) {
     EXPECT_EQ(server.effects().electionTimer, TimerOrder::keep);
 }
 
-TEST(PreVote, B100_InTheOwnTermAFreeVoteSaysYes) {
+TEST(PreVote, B100_IsGrantedInTheCurrentTermIfTheServerHasNotVoted) {
     TestServer server(asking({1, 2}, 3));
 
     server.receive(3, 3, PreVote{2, 2});
@@ -156,7 +156,7 @@ TEST(PreVote, B100_InTheOwnTermAFreeVoteSaysYes) {
     EXPECT_TRUE(server.answer<PreVoteReply>().voteGranted);
 }
 
-TEST(PreVote, B100_ALeaderSaysNo) {
+TEST(PreVote, B100_ALeaderRefuses) {
     TestServer server; // a server that doesn't use PreVote itself still answers
     server.becomeLeader();
     server.pass(400'000);
@@ -177,7 +177,7 @@ TEST(PreVote, B101_ARefusalOfAHigherTermIsAdopted) {
     EXPECT_EQ(server->role, Role::follower);
 }
 
-TEST(PreVote, B18_RequestsAndYesesChangeNoTerm) {
+TEST(PreVote, B18_RequestsAndGrantedPreVotesChangeNoTerm) {
     TestServer server(asking({}, 4));
 
     server.receive(2, 9, PreVote{0, 0});
@@ -197,7 +197,7 @@ TEST(PreVote, B25_APreCandidateFollowsTheLeaderOfItsTerm) {
     EXPECT_TRUE(server->votesGranted.empty());
 }
 
-TEST(PreVote, B66_PreVoteAloneDoesNotHoldARequestVoteOff) {
+TEST(PreVote, B66_PreVoteAloneDoesNotBlockARequestVote) {
     // Dissertation, figure 4.7: the candidate got its pre-votes before this leader was elected.
     for (const bool isSticky : {false, true}) {
         TestServerStart start = asking({}, 1);

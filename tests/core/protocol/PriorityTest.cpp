@@ -57,7 +57,7 @@ TEST(Priority, B106_AfterALeaderWasHeardItWaitsForTheHighestAgain) {
     EXPECT_EQ(cluster.role(1), Role::follower);
 }
 
-TEST(Priority, B106_WhoIsMadeToCampaignByItsLeaderWaitsForNobody) {
+TEST(Priority, B106_AServerToldToCampaignByItsLeaderWaitsForNobody) {
     ClusterConfiguration configuration = ranked({5, 0, 0});
     configuration.options.leadershipTransfer = true;
     TestCluster cluster(configuration);
@@ -69,7 +69,7 @@ TEST(Priority, B106_WhoIsMadeToCampaignByItsLeaderWaitsForNobody) {
     EXPECT_EQ(cluster.role(2), Role::leader);
 }
 
-TEST(Priority, B106_IsChangedWhileARunGoesOnAndSurvivesARestart) {
+TEST(Priority, B106_CanBeChangedDuringARunAndSurvivesARestart) {
     TestCluster cluster(ranked({0, 0, 5}));
     cluster.timeout(1);
     ASSERT_EQ(cluster.server(1).targetPriority, 0U);
@@ -99,7 +99,7 @@ TEST(Priority, AServerThatIsAddedIsGivenOne) {
     EXPECT_EQ(cluster->findHost(3)->server.priority(), 5U);
 }
 
-TEST(Priority, ChangedInAnyOrderIsTheSameCluster) {
+TEST(Priority, TheOrderOfChangesDoesNotAffectTheClustersValue) {
     TestCluster first(ranked({0, 0, 5}));
     TestCluster second(ranked({0, 0, 5}));
     for (const ServerId server : {1U, 2U}) {

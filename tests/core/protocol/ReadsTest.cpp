@@ -52,7 +52,7 @@ Result one() { return {ResultKind::value, "1"}; }
 
 } // namespace
 
-TEST(Reads, S24_ALeaderAnswersAtTheCommitIndexOfTheTimeOfAskingWithoutALogEntry) {
+TEST(Reads, S24_ALeaderAnswersAtTheCommitIndexOnArrivalWithoutLogging) {
     TestCluster cluster = ledByS1(reading());
     const Index last = cluster.server(1).persistent.log.lastIndex();
 
@@ -65,7 +65,7 @@ TEST(Reads, S24_ALeaderAnswersAtTheCommitIndexOfTheTimeOfAskingWithoutALogEntry)
     EXPECT_EQ(cluster.server(1).persistent.log.lastIndex(), last);
 }
 
-TEST(Reads, S24_B93_AFollowerAsksTheLeaderForTheIndexAndWaitsUntilItHasAppliedThat) {
+TEST(Reads, S24_B93_AFollowerAsksForTheReadIndexAndWaitsUntilItIsApplied) {
     TestCluster cluster = ledByS1(reading());
     cluster.block(MessageKind::appendEntries, 1, 3);
     cluster.submit(1, "set x 2");
@@ -140,7 +140,7 @@ TEST(Reads, B91_AnswersToEarlierMessagesDoNotConfirmTheLeadership) {
     EXPECT_TRUE(server.effects().reads.front().ready);
 }
 
-TEST(Reads, B91_ItWaitsUntilWhatWasCommittedWhenItWasAskedIsApplied) {
+TEST(Reads, B91_AReadWaitsUntilItsReadIndexIsApplied) {
     TestServer server({.options = reading()});
     server.becomeLeader();
     server.receive(2, 1, acceptedUpTo(1));
@@ -172,7 +172,7 @@ TEST(Reads, B92_OneRoundServesAllReadsThatWait) {
         EXPECT_EQ(cluster.request(read).status, RequestStatus::answered);
 }
 
-TEST(Reads, B92_ARoundThatTheVotersThatAreLeftHaveAnsweredIsConfirmed) {
+TEST(Reads, B92_ARoundAnsweredByAllRemainingVotersIsConfirmed) {
     TestCluster cluster(manual(4, plus(reading(), {&Options::singleServerChanges})));
     cluster.campaign(1);
     cluster.heartbeatAndSettle(1);
@@ -187,7 +187,7 @@ TEST(Reads, B92_ARoundThatTheVotersThatAreLeftHaveAnsweredIsConfirmed) {
     EXPECT_EQ(cluster.request(read).status, RequestStatus::answered) << "and two of three";
 }
 
-TEST(Reads, B92_AVoterThatIsLeftAloneAnswersWhatWaited) {
+TEST(Reads, B92_TheOnlyRemainingVoterAnswersWaitingReads) {
     TestCluster cluster(manual(2, plus(reading(), {&Options::singleServerChanges})));
     cluster.campaign(1);
     cluster.block(MessageKind::appendEntriesReply, 2);
@@ -199,7 +199,7 @@ TEST(Reads, B92_AVoterThatIsLeftAloneAnswersWhatWaited) {
     EXPECT_EQ(cluster.request(ask(cluster, 1)).status, RequestStatus::answered);
 }
 
-TEST(Reads, B94_AVoterThatIsLeftAloneRenewsItsLease) {
+TEST(Reads, B94_TheOnlyRemainingVoterRenewsItsLease) {
     TestCluster cluster(manual(2, plus(leasing(), {&Options::singleServerChanges})));
     cluster.campaign(1);
     cluster.heartbeat(1);
@@ -228,7 +228,7 @@ TEST(Reads, B44c_ADeposedLeaderAnswersNoRead) {
     EXPECT_EQ(cluster.request(read).status, RequestStatus::unknown);
 }
 
-TEST(Reads, B93_WhenTheQuestionOrItsAnswerIsLostAFollowerAsksAgainAfterAnElectionTimeout) {
+TEST(Reads, B93_AfterALostMessageAFollowerRetriesAfterAnElectionTimeout) {
     for (const MessageKind lost : {MessageKind::readIndex, MessageKind::readIndexReply}) {
         TestCluster cluster = ledByS1(reading());
         cluster.block(lost);
@@ -247,7 +247,7 @@ TEST(Reads, B93_WhenTheQuestionOrItsAnswerIsLostAFollowerAsksAgainAfterAnElectio
     }
 }
 
-TEST(Reads, B93_AFollowerAsksAgainAlsoWhenItHearsNothingButEntriesAndWhenItsClockWasSetBack) {
+TEST(Reads, B93_AFollowerRetriesEvenIfItHearsOnlyEntriesOrItsClockIsSetBack) {
     TestCluster cluster = ledByS1(reading());
     cluster.runFor(kSecond);
     cluster.block(MessageKind::readIndex);
@@ -275,7 +275,7 @@ static std::size_t questions(const TestCluster& cluster) {
     return sum;
 }
 
-TEST(Reads, InRunsOfVersionOneZeroAFollowerAsksAgainWhenTheRoundOfItsReadReachesIt) {
+TEST(Reads, InVersionOneZeroAFollowerRetriesOnTheRoundOfItsRead) {
     for (const Behaviour behaviour : {Behaviour::first, Behaviour::second}) {
         TestCluster cluster = ledByS1(reading(), behaviour);
         // Setting all options again does not affect this.
@@ -304,7 +304,7 @@ TEST(Reads, B93_WhereNothingIsLostAFollowerAsksOnceForEachRead) {
     EXPECT_EQ(questions(cluster), cluster.count(Reason::readForwarded));
 }
 
-TEST(Reads, B93_AnAnswerThatComesTwiceIsNeededOnce) {
+TEST(Reads, B93_ADuplicatedAnswerIsUsedOnce) {
     TestCluster cluster = ledByS1(reading());
     const std::uint64_t read = ask(cluster, 2);
     ASSERT_TRUE(cluster.runUntil([&] { return cluster.count(Reason::readIndexTold, 1) == 1; }));
@@ -317,7 +317,7 @@ TEST(Reads, B93_AnAnswerThatComesTwiceIsNeededOnce) {
     EXPECT_EQ(cluster.count(Reason::replyLate, 2), 0U);
 }
 
-TEST(Reads, B93_AFollowerGivesAReadUpWhenWhomItAskedDoesNotLeadAnyMore) {
+TEST(Reads, B93_AFollowerDropsAReadWhenTheServerItAskedNoLongerLeads) {
     TestCluster cluster = ledByS1(reading());
     const std::uint64_t read = ask(cluster, 2);
     cluster.stop(1);
@@ -330,7 +330,7 @@ TEST(Reads, B93_AFollowerGivesAReadUpWhenWhomItAskedDoesNotLeadAnyMore) {
     EXPECT_EQ(cluster.request(read).status, RequestStatus::unknown);
 }
 
-TEST(Reads, B93_WhoKnowsNoLeaderAndWhoStopsAnswerNone) {
+TEST(Reads, B93_AServerThatKnowsNoLeaderOrStopsAnswersNoRead) {
     TestCluster fresh(manual(3, reading()));
     EXPECT_EQ(fresh.request(ask(fresh, 2)).status, RequestStatus::refused);
 
@@ -354,7 +354,7 @@ TEST(Reads, B93_AFollowerThatCampaignsDropsItsReads) {
     EXPECT_TRUE(tells(cluster.last(), Reason::readsFailed));
 }
 
-TEST(Reads, ThroughTheLogTheyAreCommands) {
+TEST(Reads, ReadsThroughTheLogAreCommands) {
     TestCluster cluster = ledByS1(withNoOp());
     const std::uint64_t read = ask(cluster, 1, ReadMode::log);
     cluster.runUntilQuiet();
@@ -420,7 +420,7 @@ TEST(Reads, B94_TheLeaseEndsOnTransferForTheRestOfTheTerm) {
         << "other election timeouts bring no lease back";
 }
 
-TEST(Reads, B94_ARestartedVoterGrantsNothingForAShortestElectionTimeout) {
+TEST(Reads, B94_ARestartedVoterGrantsNothingForAMinimumElectionTimeout) {
     TestCluster cluster = ledByS1(leasing());
     cluster.stop(3);
     cluster.restart(3);
@@ -449,7 +449,7 @@ TEST(Reads, B94_LeasesNeedStickinessAndCheckQuorum) {
     EXPECT_EQ(cluster.refusal(action::Read{"", 1, ReadMode::log}).where, "key");
 }
 
-TEST(Reads, B94_OtherElectionTimeoutsGiveNoLeaseBeforeTheNextRound) {
+TEST(Reads, B94_ChangedElectionTimeoutsGiveNoLeaseBeforeTheNextRound) {
     TestCluster cluster = ledByS1(leasing());
     action::SetTiming set;
     set.electionTimeout = TimeRange{200 * kMillisecond, 300 * kMillisecond};
@@ -461,7 +461,7 @@ TEST(Reads, B94_OtherElectionTimeoutsGiveNoLeaseBeforeTheNextRound) {
 }
 
 // §8: a leader may have been replaced without knowing it.
-TEST(Reads, ADeposedLeaderAnswersALocalReadWithTheOldValueWhichIsNotLinearizable) {
+TEST(Reads, ADeposedLeadersStaleLocalReadIsNotLinearizable) {
     TestCluster cluster = ledByS1(withNoOp());
     cluster.isolate(1);
     cluster.campaign(2);
@@ -479,7 +479,7 @@ TEST(Reads, ADeposedLeaderAnswersALocalReadWithTheOldValueWhichIsNotLinearizable
     EXPECT_EQ(checkLinearizability(*cluster).verdict, Verdict::violated);
 }
 
-TEST(Reads, WhoeverRunsAnswersALocalReadFromWhatItHasApplied) {
+TEST(Reads, AnyRunningServerAnswersALocalReadFromItsAppliedState) {
     TestCluster cluster(manual(3, withNoOp()));
     EXPECT_EQ(cluster.request(ask(cluster, 2, ReadMode::local)).result.kind, ResultKind::absent)
         << "nothing is applied";

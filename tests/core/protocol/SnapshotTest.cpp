@@ -65,7 +65,7 @@ TEST(Snapshot, B73_CoversWhatIsAppliedWithItsIndexTermAndConfiguration) {
     EXPECT_TRUE(server.wrote(change::kSnapshot));
 }
 
-TEST(Snapshot, B73_IsWantedAfterSoManyEntriesOrWhenToldTo) {
+TEST(Snapshot, B73_IsDueAfterTheGivenNumberOfEntriesOrOnRequest) {
     EXPECT_TRUE(appliedFollower({1, 1, 1}, 3, withSnapshots(3)).wantsSnapshot());
     EXPECT_FALSE(appliedFollower({1, 1, 1}, 2, withSnapshots(3)).wantsSnapshot());
     EXPECT_FALSE(appliedFollower({1, 1, 1}, 3, withSnapshots(0)).wantsSnapshot());
@@ -116,7 +116,7 @@ TEST(Snapshot, B75_AFollowerThatNeedsDiscardedEntriesIsSentIt) {
     EXPECT_FALSE(request.done);
 }
 
-TEST(Snapshot, B76_ALeaderOfAnOlderTermIsRefusedWithTheOwnTerm) {
+TEST(Snapshot, B76_ALeaderOfAnOlderTermIsRefusedWithTheCurrentTerm) {
     TestServer server({.log = {1}, .currentTerm = 5, .options = withSnapshots()});
 
     server.receive(2, 4, chunk(0, "abcd", true));
@@ -155,7 +155,7 @@ TEST(Snapshot, B77_ChunksFollowEachOtherAndTheLastOneInstalls) {
     EXPECT_TRUE(server.wrote(change::kSnapshot | change::kLog)) << "on disk before the answer leaves";
 }
 
-TEST(Snapshot, B77_AGapIsNotAcceptedAndTheAnswerSaysWhereToGoOn) {
+TEST(Snapshot, B77_AGapIsNotAcceptedAndTheReplySaysWhereToResume) {
     TestServer server({.log = {1}, .options = withSnapshots()});
     server.receive(2, 3, chunk(0, "abcd", false));
 
@@ -190,7 +190,7 @@ TEST(Snapshot, B77_OffsetZeroBeginsANewFile) {
     EXPECT_FALSE(server->persistent.snapshot) << "the chunk is of another snapshot";
 }
 
-TEST(Snapshot, B78_OneThatIsNotNewerThanCommitIndexChangesNothingAndIsAnsweredWithSuccess) {
+TEST(Snapshot, B78_OneNotNewerThanCommitIndexSucceedsAndChangesNothing) {
     TestServer server = appliedFollower({1, 1, 2, 3, 3, 3}, 6);
     const PersistentState before = server->persistent;
 
@@ -209,7 +209,7 @@ TEST(Snapshot, B79_AnEntryOfItsLastIndexAndTermKeepsWhatFollowsIt) {
     EXPECT_TRUE(server.because(Reason::suffixKept));
 }
 
-TEST(Snapshot, B80_OtherwiseTheWholeLogGoesAndTheConfigurationIsTaken) {
+TEST(Snapshot, B80_OtherwiseTheLogIsDiscardedAndTheConfigurationIsAdopted) {
     TestServer server = appliedFollower({1, 1, 2, 2, 2, 2, 2}, 2);
     InstallSnapshot request = chunk(0, "abcd", true);
     request.configuration = Shared(votersUpTo(5));
@@ -235,7 +235,7 @@ TEST(Snapshot, B80_TheStateMachineIsResetFromIt) {
     EXPECT_FALSE(server.because(Reason::entriesApplied));
 }
 
-TEST(Snapshot, B81_ReplicationResumesBehindTheIndexThatTheAnswerCarries) {
+TEST(Snapshot, B81_ReplicationResumesAfterTheIndexInTheReply) {
     TestServer server = compactedLeader();
     server.receive(3, 3, refusedAt(2));
     server.receive(3, 3, InstallSnapshotReply{3, 0, 4, 0});
@@ -281,7 +281,7 @@ TEST(Snapshot, B83_AVoterWithAnEmptyLogComparesTheSnapshotsIndexAndTerm) {
     EXPECT_TRUE(voted(1, 3));
 }
 
-TEST(Snapshot, B84_TheOneUnderWayIsPinnedHoweverOftenTheLeaderCompacts) {
+TEST(Snapshot, B84_TheOneInTransitIsPinnedHoweverOftenTheLeaderCompacts) {
     TestServer server = compactedLeader();
     server.receive(3, 3, refusedAt(2));
     server.propose("set x 2");

@@ -17,7 +17,7 @@ Options stickyOptions() { return plus(withNoOp(), {&Options::leaderStickiness});
 
 } // namespace
 
-TEST(Stickiness, B64_RequestVoteIsIgnoredUntilTheShortestTimeoutAfterHearingFromALeader) {
+TEST(Stickiness, B64_RequestVoteIsIgnoredForAMinimumTimeoutAfterLeaderContact) {
     // §6: "ignores RequestVote RPCs when a current leader exists"
     TestServer server(sticky());
     server.receive(2, 1, appendAfter(0, 0, {}));
@@ -35,7 +35,7 @@ TEST(Stickiness, B64_RequestVoteIsIgnoredUntilTheShortestTimeoutAfterHearingFrom
     EXPECT_EQ(server.term(), 7U);
 }
 
-TEST(Stickiness, B64_EveryWordOfTheLeaderHoldsCandidatesOffAnew) {
+TEST(Stickiness, B64_EveryMessageFromTheLeaderRestartsTheProtection) {
     TestServer server(sticky());
     server.receive(2, 1, appendAfter(0, 0, {}));
     server.pass(100'000);
@@ -68,7 +68,7 @@ TEST(Stickiness, B64_ACandidateOfAnOlderTermIsDeniedAndLearnsTheTerm) {
     EXPECT_EQ(server.effects().messages.front().term, 3U);
 }
 
-TEST(Stickiness, B64_ALeaderHoldsCandidatesOffAlsoWhenItsTermIsOver) {
+TEST(Stickiness, B64_ALeaderHoldsCandidatesOffEvenWhenItsTermIsOver) {
     // S1's reply may have given S2 its lease; a late reply that shows term 2 does not end that lease.
     TestServer server(sticky());
     server.receive(2, 1, appendAfter(0, 0, {}));
@@ -87,7 +87,7 @@ TEST(Stickiness, B64_ALeaderHoldsCandidatesOffAlsoWhenItsTermIsOver) {
     EXPECT_TRUE(server.answer<RequestVoteReply>().voteGranted);
 }
 
-TEST(Stickiness, B64_WordsOfALeaderOfAnOlderTermHoldNobodyOff) {
+TEST(Stickiness, B64_MessagesFromALeaderOfAnOlderTermHoldNobodyOff) {
     // Otherwise a deposed leader that doesn't know it could block elections forever.
     TestServer server(sticky());
     server.receive(2, 1, appendAfter(0, 0, {}));
@@ -101,7 +101,7 @@ TEST(Stickiness, B64_WordsOfALeaderOfAnOlderTermHoldNobodyOff) {
     EXPECT_TRUE(server.answer<RequestVoteReply>().voteGranted);
 }
 
-TEST(Stickiness, B64_AServerThatCeasedToLeadIsNotHeldOffByItsOwnLeadership) {
+TEST(Stickiness, B64_AFormerLeaderIsNotHeldOffByItsOwnLeadership) {
     TestServer server(sticky());
     server.becomeLeader();
     server.receive(2, 3, AppendEntriesReply{});
@@ -122,7 +122,7 @@ TEST(Stickiness, B64_ARestartForgetsThatALeaderWasHeard) {
     EXPECT_TRUE(server.answer<RequestVoteReply>().voteGranted);
 }
 
-TEST(Stickiness, B64_AServerThatIsCutOffFromTheLeaderAloneDoesNotDisturb) {
+TEST(Stickiness, B64_AServerCutOffFromOnlyTheLeaderCausesNoDisruption) {
     // §6: S3 hears no heartbeat and campaigns over and over; S2 and S4, S5 hear S1.
     for (const bool isSticky : {true, false}) {
         Options options = stickyOptions();

@@ -56,7 +56,7 @@ TEST(Transfer, S28_ToASlowServerThatCatchesUpFirst) {
     EXPECT_EQ(cluster.logTerms(3), (Terms{1, 1, 1, 2}));
 }
 
-TEST(Transfer, S28_ToADeadServerIsGivenUpAfterAnElectionTimeout) {
+TEST(Transfer, S28_ToADeadServerIsAbortedAfterAnElectionTimeout) {
     TestCluster cluster = readyToTransfer();
     cluster.stop(3);
     cluster.act(action::Transfer{3});

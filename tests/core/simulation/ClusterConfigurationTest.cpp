@@ -89,7 +89,7 @@ TEST(ClusterConfiguration, ServersMayBeListedInAnyOrderAndWithGaps) {
     EXPECT_NE(cluster.leader(), 0U);
 }
 
-TEST(ClusterConfiguration, AServerIsCalledByItsNameElseByItsNumber) {
+TEST(ClusterConfiguration, AServerIsCalledByItsNameOrElseItsNumber) {
     ClusterConfiguration configuration = threeServers();
     configuration.servers[1].name = "Ann";
 
@@ -99,7 +99,7 @@ TEST(ClusterConfiguration, AServerIsCalledByItsNameElseByItsNumber) {
     EXPECT_EQ(cluster.nameOf(2), "Ann");
 }
 
-TEST(ClusterConfiguration, AnUnsoundTimingIsNamedByItsField) {
+TEST(ClusterConfiguration, InvalidTimingIsReportedByItsField) {
     Timing timing;
     timing.electionTimeout = {300'000, 150'000};
     ASSERT_FALSE(validate(timing));
@@ -206,7 +206,7 @@ const std::vector<Mistake> kMistakes{
 
 INSTANTIATE_TEST_SUITE_P(Mistakes, ProblemsOf, testing::ValuesIn(kMistakes), ByName());
 
-TEST(ClusterConfiguration, AllProblemsAreToldAtOnce) {
+TEST(ClusterConfiguration, AllProblemsAreReportedAtOnce) {
     ClusterConfiguration configuration = threeServers();
     configuration.servers[0].id = 0;
     configuration.servers[1].log = entriesOf({2, 1});
@@ -217,7 +217,7 @@ TEST(ClusterConfiguration, AllProblemsAreToldAtOnce) {
     EXPECT_EQ(problemsOf(configuration).size(), 5U);
 }
 
-TEST(ClusterConfiguration, LogsThatShareAPrefixAndThenDifferAreSound) {
+TEST(ClusterConfiguration, LogsThatShareAPrefixAndThenDifferAreValid) {
     ClusterConfiguration configuration = threeServers();
     configuration.servers[0].log = entriesOf({1, 1, 2});
     configuration.servers[1].log = entriesOf({1, 1, 3, 3});

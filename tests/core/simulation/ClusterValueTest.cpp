@@ -176,7 +176,7 @@ const std::vector<PartRow<Host>> kHostRows{
 };
 INSTANTIATE_TEST_SUITE_P(Part, HashOfAHost, testing::ValuesIn(kHostRows), ByName());
 
-TEST(HashOfTheNetwork, SeesCutsPartitionsBlockadesAndTimings) {
+TEST(HashOfTheNetwork, SeesCutsPartitionsBlocksAndTimings) {
     const Network empty;
     const auto changed = [&empty](const std::function<void(Network&)>& change) {
         Network other;
@@ -290,7 +290,7 @@ TEST(ClusterValue, RequestsArePartOfIt) {
     EXPECT_NE(first->hash(), second->hash());
 }
 
-TEST(ClusterValue, WhatHappensToACopyLeavesTheOriginalAlone) {
+TEST(ClusterValue, ChangingACopyLeavesTheOriginalAlone) {
     TestCluster cluster(automatic(3, 1, withNoOp()));
     cluster.runFor(kSecond);
     const Cluster original = *cluster;

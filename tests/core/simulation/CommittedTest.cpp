@@ -10,7 +10,7 @@
 
 namespace raft {
 
-TEST(Committed, beginsWhenALeaderHasCountedAMajority) {
+TEST(Committed, BeginsWhenALeaderHasCountedAMajority) {
     TestCluster cluster(manualInOrder(3));
     cluster.act(action::Timeout{1});
     cluster.runUntilQuiet();
@@ -23,7 +23,7 @@ TEST(Committed, beginsWhenALeaderHasCountedAMajority) {
     EXPECT_EQ(cluster->server(2).commitIndex, 0U) << "S2 has not heard of it yet";
 }
 
-TEST(Committed, staysWhenTheLeaderStopsBeforeItCouldTell) {
+TEST(Committed, StaysWhenTheLeaderStopsBeforeAnnouncingIt) {
     TestCluster cluster(manualInOrder(3));
     cluster.act(action::Timeout{2});
     cluster.runUntilQuiet();
@@ -37,7 +37,7 @@ TEST(Committed, staysWhenTheLeaderStopsBeforeItCouldTell) {
     EXPECT_EQ(termsOf(cluster->committed()), Terms{1});
 }
 
-TEST(Committed, needsBothMajoritiesOfAJointConfiguration) {
+TEST(Committed, NeedsBothMajoritiesOfAJointConfiguration) {
     // §6
     ClusterConfiguration start = manualInOrder(5);
     start.servers[3].voting = start.servers[4].voting = false;
@@ -56,7 +56,7 @@ TEST(Committed, needsBothMajoritiesOfAJointConfiguration) {
     EXPECT_EQ(cluster->committed().lastIndex(), before) << "S1, S2 and S3 are a majority of the old voters alone";
 }
 
-TEST(Committed, beginsBehindWhatEveryServerHasCompacted) {
+TEST(Committed, BeginsAfterWhatEveryServerHasCompacted) {
     // §7
     ClusterConfiguration start = manualInOrder(1);
     start.options.snapshots.on = true;
@@ -73,7 +73,7 @@ TEST(Committed, beginsBehindWhatEveryServerHasCompacted) {
     EXPECT_EQ(cluster->committed().hash(), cluster->server(1).persistent.log.hash());
 }
 
-TEST(Committed, anEntryThatALaterLeaderReplacesIsLostWithItsRequest) {
+TEST(Committed, AnEntryThatALaterLeaderReplacesIsLostWithItsRequest) {
     // §5.3: S1 leads term 1 and appends alone; S2 and S3 continue without it.
     TestCluster cluster(manualInOrder(3));
     cluster.act(action::Timeout{1});

@@ -27,14 +27,14 @@ std::string asSource(const std::array<std::uint64_t, kGoldenHashes.size()>& hash
 
 } // namespace
 
-TEST(Determinism, theGoldenRunHasTheSameHashesInEveryBuild) {
+TEST(Determinism, TheGoldenRunHasTheSameHashesInEveryBuild) {
     const auto hashes = goldenHashes();
 
     EXPECT_EQ(hashes, kGoldenHashes) << "if what happens in a run was meant to change, kGoldenHashes becomes\n{"
                                      << asSource(hashes) << "}";
 }
 
-TEST(Determinism, theGoldenRunShowsEveryKindOfEventAndAction) {
+TEST(Determinism, TheGoldenRunShowsEveryKindOfEventAndAction) {
     std::set<EventKind> kinds;
     std::set<std::string> actions;
     std::uint32_t marks = 0;
@@ -52,7 +52,7 @@ TEST(Determinism, theGoldenRunShowsEveryKindOfEventAndAction) {
     EXPECT_EQ(actions.size(), 36U) << "all that there were when it was recorded, but those for guests";
 }
 
-TEST(Determinism, twoRunsHaveEqualEventsAndHashesAtEveryStep) {
+TEST(Determinism, TwoRunsHaveEqualEventsAndHashesAtEveryStep) {
     std::vector<std::pair<EventRecord, std::uint64_t>> first;
     Cluster one(goldenConfiguration());
     playGolden(one, [&](const Cluster& after, const EventRecord& record, const raft::Action*) {
@@ -72,7 +72,7 @@ TEST(Determinism, twoRunsHaveEqualEventsAndHashesAtEveryStep) {
     EXPECT_TRUE(one == two);
 }
 
-TEST(Determinism, aCopyGoesOnAsTheOriginalDoes) {
+TEST(Determinism, ACopyContinuesLikeTheOriginal) {
     Cluster cluster(goldenConfiguration());
     playGolden(cluster, [](const Cluster& after, const EventRecord& record, const raft::Action*) {
         if (record.index % 200 != 0 || after.nextEventTime() == raft::kNever)
@@ -89,7 +89,7 @@ TEST(Determinism, aCopyGoesOnAsTheOriginalDoes) {
     });
 }
 
-TEST(Determinism, tellingAnEventInFullChangesNothing) {
+TEST(Determinism, RecordingAnEventInFullChangesNothing) {
     Cluster quiet(goldenConfiguration());
     Cluster told(goldenConfiguration());
 
@@ -104,7 +104,7 @@ TEST(Determinism, tellingAnEventInFullChangesNothing) {
     EXPECT_TRUE(told == quiet);
 }
 
-TEST(Determinism, anotherSeedGivesAnotherRun) {
+TEST(Determinism, ADifferentSeedGivesADifferentRun) {
     auto configuration = goldenConfiguration();
     ++configuration.seed;
     Cluster other(configuration);

@@ -59,7 +59,7 @@ TEST(Disks, AWriteNeverEndsBeforeAnEarlierOne) {
     EXPECT_EQ(durable, 20U);
 }
 
-TEST(Disks, MessagesLeaveInTheirOrderAlsoThoseThatNeedNoWrite) {
+TEST(Disks, MessagesLeaveInOrderEvenThoseThatNeedNoWrite) {
     TestCluster cluster = ledByS1(withDisks(2, {20'000, 20'000}));
     ASSERT_EQ(cluster.role(1), Role::leader);
     cluster.submit(1, "set x 1");
@@ -73,7 +73,7 @@ TEST(Disks, MessagesLeaveInTheirOrderAlsoThoseThatNeedNoWrite) {
     EXPECT_LT(written.sent[0].id, written.sent[1].id);
 }
 
-TEST(Disks, MessagesThatNeedNoWriteLeaveAtOnceWhenNoneIsUnderWay) {
+TEST(Disks, MessagesThatNeedNoWriteLeaveAtOnceWhenNoneIsPending) {
     TestCluster cluster = ledByS1(withDisks(2, {20'000, 20'000}));
 
     cluster.heartbeat(1);
@@ -117,7 +117,7 @@ TEST(Disks, AServerThatCrashesBetweenTwoWritesHoldsTheFirstWhole) {
     EXPECT_EQ(cluster.server(1).persistent.votedFor, 1U);
 }
 
-TEST(Disks, TwoCandidaciesInARowCountTheOwnVoteOfTheSecondOnly) {
+TEST(Disks, OfTwoCandidaciesInARowOnlyTheSecondSelfVoteCounts) {
     TestCluster cluster(withDisks(1, {20'000, 20'000}));
     cluster.timeout(1);
     cluster.runFor(15 * kMillisecond);
@@ -167,7 +167,7 @@ TEST(Disks, MayBecomeSlowWhileTheClusterRuns) {
     EXPECT_EQ(cluster.logTerms(1), (Terms{1}));
 }
 
-TEST(Disks, MayBecomeFastWhileWritesAreUnderWay) {
+TEST(Disks, MayBecomeFastWhileWritesAreInProgress) {
     TestCluster cluster = ledByS1(withDisks(2, {20'000, 20'000}));
     cluster.submit(1, "set x 1");
     cluster.act(diskWrite({0, 0}));
@@ -182,7 +182,7 @@ TEST(Disks, MayBecomeFastWhileWritesAreUnderWay) {
     EXPECT_EQ(cluster.last().sent.size(), 1U) << "from now on everything is durable at once";
 }
 
-TEST(Disks, AStoppedServerKeepsItsDiskWhateverBecomesOfTheSpeed) {
+TEST(Disks, AStoppedServerKeepsItsDiskHoweverTheSpeedChanges) {
     TestCluster cluster = ledByS1(withDisks(3, {20'000, 20'000}));
     cluster.submit(1, "set x 1");
     cluster.stop(1);

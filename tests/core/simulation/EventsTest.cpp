@@ -44,7 +44,7 @@ const TestCluster& busyRun() {
     return run;
 }
 
-TEST(EventOrder, IsThatOfTimeAndAtOneMomentThatOfSequence) {
+TEST(EventOrder, IsByTimeAndThenBySequence) {
     TestCluster cluster(manualInOrder(5));
     cluster.timeout(3);
     cluster.timeout(1);
@@ -183,7 +183,7 @@ TEST(EventMarks, FollowFromWhatTheEventChanged) {
     EXPECT_EQ(seen & kJudged, kJudged);
 }
 
-TEST(EventMarks, TellElectionsCommitmentsAndTheEndOfReigns) {
+TEST(EventMarks, ShowElectionsCommitsAndTheEndOfLeadership) {
     for (const Event& event : busyRun().events()) {
         const std::uint16_t marks = event.record.marks;
         const bool campaigned = tells(event, Reason::electionStarted) || tells(event, Reason::electionRestarted);
@@ -199,7 +199,7 @@ TEST(EventMarks, TellElectionsCommitmentsAndTheEndOfReigns) {
 }
 
 // An event is interesting unless it is a heartbeat or an answer to one that changes nothing but timers.
-TEST(EventMarks, AreUninterestingOnlyOfHeartbeatsThatChangeNothingButTimers) {
+TEST(EventMarks, AreUninterestingOnlyForHeartbeatsThatChangeOnlyTimers) {
     std::size_t uninteresting = 0;
     for (const Event& event : busyRun().events()) {
         if (event.record.marks & mark::kInteresting)
@@ -421,7 +421,7 @@ TEST(EventRules, HaveIdentifiersThatNameThem) {
               "rule: unknown rule \"append-entries.receiver.9\"");
 }
 
-TEST(Reasons, PastTheRoomsEndTheEarlierOnesStandForAll) {
+TEST(Reasons, OnOverflowOnlyTheEarliestAreKept) {
     ReasonList list;
     for (std::uint64_t i = 0; i < 40; ++i)
         list.add(Reason::termAdopted, {i});

@@ -52,7 +52,7 @@ TEST(FullDisk, AFollowerRefusesAndSaysSo) {
     EXPECT_EQ(cluster.logTerms(2), cluster.logTerms(1));
 }
 
-TEST(FullDisk, B30_WhatAFollowerHoldsCountsAlthoughItHasNoRoomForMore) {
+TEST(FullDisk, B30_AFollowersEntriesCountEvenWhenItHasNoRoomForMore) {
     Options options;
     options.entriesPerMessage = 10;
     TestCluster cluster = ledByS1(manual(3, options));
@@ -93,7 +93,7 @@ TEST(FullDisk, APipelineClosesUntilThereIsRoom) {
     EXPECT_TRUE(cluster.server(1).progressOf(2)->isPipelined);
 }
 
-TEST(FullDisk, ALateWordOfItDoesNotCloseAPipelineThatIsInUse) {
+TEST(FullDisk, ALateDiskFullReplyDoesNotCloseAPipelineInUse) {
     Options options;
     options.pipelining = 4;
     TestServer server({.options = options});

@@ -183,7 +183,7 @@ TEST(ImpossibleNow, HealAllWhenNothingIsCut) {
     EXPECT_EQ(cluster.refusal(action::HealAll{}).message(), "no link is cut");
 }
 
-TEST(ImpossibleNow, APriorityTooHighOrAsItIs) {
+TEST(ImpossibleNow, APriorityThatIsTooHighOrUnchanged) {
     TestCluster cluster(manual(3, presetWith({&Options::electionPriority})));
 
     EXPECT_EQ(cluster.refusal(action::SetPriority{2, kMaximumPriority + 1}).message(),

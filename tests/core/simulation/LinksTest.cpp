@@ -40,7 +40,7 @@ TEST(Links, LatencyIsDrawnUniformlyFromItsRangeBothEndsIncluded) {
         EXPECT_NEAR(count, 600, 120) << "five standard deviations";
 }
 
-TEST(Links, WithoutLatencyAMessageArrivesAtTheSameMomentAndYetLater) {
+TEST(Links, WithoutLatencyAMessageArrivesAtTheSameTimeButLaterInOrder) {
     ClusterConfiguration configuration = manual(3);
     configuration.timing.link.latency = {0, 0};
     TestCluster cluster(configuration);
@@ -52,7 +52,7 @@ TEST(Links, WithoutLatencyAMessageArrivesAtTheSameMomentAndYetLater) {
     EXPECT_GT(cluster->eventCount(), 8U);
 }
 
-TEST(Links, LoseSoManyMessagesInAMillion) {
+TEST(Links, LoseTheGivenNumberOfMessagesPerMillion) {
     std::size_t lost = 0;
     const auto sent = sentOver({{5'000, 15'000}, 200'000, 0}, 5'000);
     for (const InFlight& flight : sent) {
@@ -71,7 +71,7 @@ TEST(Links, LoseSoManyMessagesInAMillion) {
     EXPECT_NEAR(static_cast<double>(lost), 1'000, 145);
 }
 
-TEST(Links, AMessageLostByChanceIsAnEventOnItsWay) {
+TEST(Links, ARandomlyLostMessageCausesAnEventOnItsWay) {
     ClusterConfiguration configuration = manual(2);
     configuration.timing.link = {{10'000, 10'000}, kCertain, 0};
     TestCluster cluster(configuration);
@@ -87,7 +87,7 @@ TEST(Links, AMessageLostByChanceIsAnEventOnItsWay) {
     EXPECT_EQ(cluster.term(2), 0U);
 }
 
-TEST(Links, RepeatSoManyMessagesInAMillionWithALatencyOfTheirOwn) {
+TEST(Links, DuplicateMessagesAtTheGivenRateWithTheirOwnLatency) {
     const auto sent = sentOver({{5'000, 15'000}, 0, 250'000}, 4'000);
     std::set<std::uint64_t> ids;
     std::size_t together = 0;
@@ -134,7 +134,7 @@ TEST(InFlight, MovesEvenlyFromWhereItWasToItsEnd) {
     EXPECT_EQ(flight.partAt(2'001), 600'000U);
 }
 
-TEST(InFlight, HasAHashOfAllOfIt) {
+TEST(InFlight, HasAHashThatCoversAllOfIt) {
     InFlight flight;
     flight.message = Shared<Message>(Message{1, 2, 3, RequestVote{4, 5}});
     const auto changed = [&flight](auto change) {

@@ -49,7 +49,7 @@ TEST(LostWrites, NoMoreCanBeLostThanIsThere) {
     EXPECT_EQ(cluster.refusal(action::Stop{2, 0, true}).where, "lostVote");
 }
 
-TEST(SlowDisk, CanBeAsSlowAsOneLikes) {
+TEST(SlowDisk, CanBeArbitrarilySlow) {
     TestCluster cluster = ledByS1(manual(3));
     cluster.act(action::Disk{2, DiskState::slow, TimeRange{400'000, 400'000}});
 

@@ -46,7 +46,7 @@ TEST(LocalClock, RunsAtItsSpeedFromTheMomentItIsSet) {
     EXPECT_EQ(clock.at(4'010), 7'505);
 }
 
-TEST(LocalClock, ThatIsSetBackFurtherThanItHasComeShowsLessThanZero) {
+TEST(LocalClock, GoesNegativeWhenSetBackPastItsStart) {
     LocalClock clock;
     clock.set(1'000, kTrueSpeed, -5'000);
 
@@ -87,7 +87,7 @@ TEST(Clocks, AFastClockMakesTheElectionTimerRunOutSooner) {
     EXPECT_EQ(leftOfElectionTimer(cluster, 3), cluster->findHost(3)->electionTimer.time) << "only its own timers";
 }
 
-TEST(Clocks, ALeaderWithASlowClockBeatsMoreRarelyAndIsDeposed) {
+TEST(Clocks, ALeaderWithASlowClockSendsFewerHeartbeatsAndIsDeposed) {
     TestCluster cluster(automatic(3, 1));
     ASSERT_TRUE(cluster.runUntil([&] { return cluster->leader() != 0; }));
     const ServerId leader = cluster->leader();
@@ -99,7 +99,7 @@ TEST(Clocks, ALeaderWithASlowClockBeatsMoreRarelyAndIsDeposed) {
     EXPECT_GT(cluster.term(cluster->leader()), term);
 }
 
-TEST(Clocks, AJumpAheadMakesTimersRunOutSoMuchEarlierAndOneBackLater) {
+TEST(Clocks, AJumpMakesTimersRunOutEarlierOrLaterByThatAmount) {
     TestCluster cluster(automatic(3, 1));
     const Time left = leftOfElectionTimer(cluster, 2);
 
@@ -135,7 +135,7 @@ TEST(Clocks, StickinessAndCheckQuorumFollowTheServersOwnClock) {
     EXPECT_TRUE(tells(cluster.last(), Reason::quorumLost));
 }
 
-TEST(Clocks, ARunWithTrueClocksHasTheHashThatItAlwaysHad) {
+TEST(Clocks, ARunWithAccurateClocksKeepsItsOriginalHash) {
     Cluster cluster(3, 7);
     const std::uint64_t before = cluster.findHost(1)->hash();
     Host host = *cluster.findHost(1);
@@ -166,7 +166,7 @@ TEST(DiskStates, ASlowDiskTakesLongerForEachWriteAndWhatDependsOnItWaits) {
     EXPECT_GE(written->record.time, kSlowDisk.low);
 }
 
-TEST(DiskStates, OnceMendedWritesAreDurableAtOnceAgain) {
+TEST(DiskStates, OnceRepairedWritesAreDurableAtOnceAgain) {
     TestCluster cluster(manual(1));
     cluster.act(disk(1, DiskState::slow));
     cluster.timeout(1);
@@ -212,7 +212,7 @@ TEST(DiskStates, AFollowerWithAFullDiskAcknowledgesNothingNewUntilThereIsRoom) {
     EXPECT_EQ(cluster.logTerms(2), Terms{1});
 }
 
-TEST(DiskStates, WithAFullDiskTermAndVoteStillFindTheirPlace) {
+TEST(DiskStates, WithAFullDiskTermAndVoteAreStillSaved) {
     TestCluster cluster(manual(3));
     cluster.stop(3);
     cluster.act(disk(2, DiskState::full));
@@ -250,7 +250,7 @@ TEST(DiskStates, ALeaderWithAFullDiskRefusesToChangeTheConfiguration) {
     EXPECT_EQ(cluster.server(1).configurationIndex, 0U);
 }
 
-TEST(DiskStates, ALeaderWithAFullDiskLeavesTheJointConfigurationOnceThereIsRoom) {
+TEST(DiskStates, ALeaderWithAFullDiskLeavesJointConsensusOnceThereIsRoom) {
     TestCluster cluster = ledByS1(manual(3, joint()));
     cluster.act(action::ChangeConfiguration{{1, 2}, {}, true});
     cluster.act(disk(1, DiskState::full));
@@ -316,7 +316,7 @@ TEST(DiskStates, B47_AServerThatForgotItsVoteMakesTwoLeadersOfOneTermPossible) {
     EXPECT_EQ(cluster.server(3).persistent.currentTerm, cluster.server(1).persistent.currentTerm);
 }
 
-TEST(DiskStates, ALostDiskIsReplacedByAnEmptyOneInOrder) {
+TEST(DiskStates, ALostDiskIsReplacedByAnEmptyWorkingOne) {
     Cluster cluster(manualWithLogs({{1, 1}, {1, 1}, {1}}));
     ASSERT_TRUE(cluster.act(action::Disk{1, DiskState::slow}));
     ASSERT_TRUE(cluster.act(action::Stop{1}));
@@ -329,7 +329,7 @@ TEST(DiskStates, ALostDiskIsReplacedByAnEmptyOneInOrder) {
     EXPECT_EQ(cluster.server(1).persistent.currentTerm, 0U);
 }
 
-TEST(DiskStates, AreToldWithTheirChange) {
+TEST(DiskStates, AreReportedWithTheirChange) {
     TestCluster cluster(manual(3));
 
     const Event event = cluster.act(disk(2, DiskState::full));

@@ -87,7 +87,7 @@ TEST(MadeUpMessage, CarriesASnapshotOfItsSender) {
     EXPECT_EQ(cluster.key(3, "x"), "1");
 }
 
-TEST(MadeUpMessage, IsRefusedWhereNoLogCouldBeSo) {
+TEST(MadeUpMessage, IsRefusedIfItImpliesAnImpossibleLog) {
     TestCluster cluster(manualWithLogs({{1, 1}, {1, 1}, {1, 1}}));
     AppendEntries falling{.prevLogIndex = 2, .prevLogTerm = 1, .entries = entriesOf({3, 2})};
     InstallSnapshot tooFar;
@@ -101,7 +101,7 @@ TEST(MadeUpMessage, IsRefusedWhereNoLogCouldBeSo) {
     EXPECT_FALSE(cluster.refusal(madeUp(1, 9, 3, TimeoutNow{})).message().empty());
 }
 
-TEST(MadeUpMessage, NeverEndsTheProgram) {
+TEST(MadeUpMessage, NeverCrashesTheProgram) {
     // Such a message may break a promise of Raft, but nothing else.
     std::size_t sent = 0;
     for (std::uint64_t seed = 1; seed <= 400; ++seed) {

@@ -66,7 +66,7 @@ TEST(Cut, AMessageIsLostWhenItIsSentOverACutLink) {
     EXPECT_TRUE(lost.changes.empty());
 }
 
-TEST(Cut, AMessageThatWasSentOverACutLinkIsLostEvenIfTheLinkIsHealedAtOnce) {
+TEST(Cut, AMessageSentOverACutLinkIsLostEvenIfItHealsAtOnce) {
     TestCluster cluster(manual(2));
     cluster.cut(1, 2);
     cluster.timeout(1);
@@ -134,7 +134,7 @@ TEST(Partition, ReplacesAnEarlierOneAndLeavesCutsAlone) {
     EXPECT_EQ(cutLinks(cluster), (Links{{1, 3}, {2, 3}, {3, 1}, {3, 2}}));
 }
 
-TEST(HealAll, EndsCutsAndThePartitionAndNotBlockades) {
+TEST(HealAll, EndsCutsAndThePartitionButNotBlocks) {
     TestCluster cluster(manual(3));
     cluster.cut(2, 3);
     cluster.partition({{1}});
@@ -159,7 +159,7 @@ TEST(Block, LosesEveryMessageOfAKindUntilItIsUnblocked) {
     EXPECT_EQ(cluster.role(1), Role::leader);
 }
 
-TEST(Block, InRunsOfVersionOneZeroAnUnblockWithoutFieldsEndsOnlyABlockWithoutFields) {
+TEST(Block, InVersionOneZeroABareUnblockEndsOnlyABareBlock) {
     for (const Behaviour behaviour : {Behaviour::first, Behaviour::second}) {
         ClusterConfiguration configuration = manual(3);
         configuration.behaviour = behaviour;
@@ -190,7 +190,7 @@ TEST(Block, HoldsForTheFieldsThatAreGiven) {
     EXPECT_TRUE(network.isBlocked(MessageKind::requestVoteReply, 2, 1));
 }
 
-TEST(Block, EndsWhereTheGivenFieldsFitAndWithoutAnyAltogether) {
+TEST(Block, EndsWhereTheGivenFieldsMatchOrEntirelyWithoutFields) {
     TestCluster cluster(manual(4));
     const Blockade votes{MessageKind::requestVote, 1, 2};
     const Blockade fromS3{std::nullopt, 3, 0};
@@ -239,7 +239,7 @@ TEST(Drop, LosesAMessageInFlightNow) {
     EXPECT_EQ(cluster.server(3).persistent.votedFor, 1U);
 }
 
-TEST(MessageChoice, MeansTheOldestThatFits) {
+TEST(MessageChoice, MeansTheOldestThatMatches) {
     TestCluster cluster(manual(3));
     cluster.timeout(1);
     cluster.timeout(1);
@@ -337,7 +337,7 @@ TEST(Deliver, MakesAMessageArriveNow) {
     EXPECT_EQ(cluster->findMessage(message.id), nullptr);
 }
 
-TEST(Deliver, OfAMessageThatWaitedAtAPausedServerAsksNoLink) {
+TEST(Deliver, OfAMessageWaitingAtAPausedServerIgnoresTheLink) {
     TestCluster cluster(manual(3));
     cluster.pause(2);
     cluster.timeout(1);

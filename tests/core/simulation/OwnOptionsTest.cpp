@@ -20,7 +20,7 @@ action::SetOptions preVoteOf(ServerId server, bool on) {
 
 } // namespace
 
-TEST(OwnOptions, HoldForOneServerAlsoAfterARestart) {
+TEST(OwnOptions, HoldForOneServerEvenAfterARestart) {
     // Dissertation, section 9.6
     TestCluster cluster = ledByS1(manual(3, presetWith({&Options::preVote})));
     cluster.act(preVoteOf(3, false));
@@ -63,7 +63,7 @@ TEST(OwnOptions, AreLostWhenAllServersGetTheSame) {
     EXPECT_EQ(cluster->findHost(3)->hash(), before);
 }
 
-TEST(OwnOptions, CannotBeWhatTheWholeClusterReliesOn) {
+TEST(OwnOptions, CannotChangeWhatTheWholeClusterReliesOn) {
     TestCluster cluster(manual(3));
     action::SetOptions set;
     set.server = 2;

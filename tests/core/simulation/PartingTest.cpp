@@ -7,7 +7,7 @@
 
 namespace raft {
 
-TEST(Parting, isolatingASecondServerKeepsTheFirstOneIsolated) {
+TEST(Parting, IsolatingASecondServerKeepsTheFirstOneIsolated) {
     TestCluster cluster(manual(5));
     EXPECT_EQ(refinedPartition(*cluster, action::Partition{{{2}}}), (action::Partition{{{2}}}));
     cluster.isolate(2);
@@ -17,7 +17,7 @@ TEST(Parting, isolatingASecondServerKeepsTheFirstOneIsolated) {
     EXPECT_EQ(second, (action::Partition{{{1, 3, 5}, {2}, {4}}}));
 }
 
-TEST(Parting, aSecondLineDividesBothSidesThatItCrosses) {
+TEST(Parting, ASecondLineDividesBothSidesThatItCrosses) {
     TestCluster cluster(manual(5));
     cluster.partition({{1, 2, 3}, {4, 5}});
 
@@ -25,7 +25,7 @@ TEST(Parting, aSecondLineDividesBothSidesThatItCrosses) {
               (action::Partition{{{1}, {2, 3}, {4}, {5}}}));
 }
 
-TEST(Parting, whatIsImpossibleStaysSo) {
+TEST(Parting, AnImpossibleActionStaysImpossible) {
     TestCluster cluster(manual(3));
     cluster.isolate(1);
 
@@ -33,7 +33,7 @@ TEST(Parting, whatIsImpossibleStaysSo) {
         EXPECT_EQ(refinedPartition(*cluster, nothing), nothing);
 }
 
-TEST(Parting, aLinkThatIsCutAloneMakesNoSides) {
+TEST(Parting, ASingleCutLinkCreatesNoSides) {
     TestCluster cluster(manual(3));
     cluster.cut(1, 2);
 

@@ -78,7 +78,7 @@ TEST(Pause, TimersThatRanOutMeanwhileRunOutOnResume) {
     EXPECT_EQ(cluster.role(1), Role::leader);
 }
 
-TEST(Pause, TimersAndMessagesThatAreOverdueComeInTheOrderInWhichTheyWereDue) {
+TEST(Pause, OverdueTimersAndMessagesComeInTheOrderTheyWereDue) {
     ClusterConfiguration configuration = automatic(2, 3);
     configuration.timing.electionTimeout = {150'000, 150'000};
     TestCluster cluster(configuration);

@@ -43,7 +43,7 @@ constexpr std::uint64_t kParts = 8;
 
 class PropertyRuns : public testing::TestWithParam<std::uint64_t> {};
 
-TEST_P(PropertyRuns, keepThePromisesOfRaftAndRecover) {
+TEST_P(PropertyRuns, KeepThePromisesOfRaftAndRecover) {
     const std::uint64_t part = GetParam();
     const std::uint64_t begin = firstSeed() + runs() * part / kParts;
     const std::uint64_t end = firstSeed() + runs() * (part + 1) / kParts;
@@ -61,7 +61,7 @@ TEST_P(PropertyRuns, keepThePromisesOfRaftAndRecover) {
 
 INSTANTIATE_TEST_SUITE_P(Seeds, PropertyRuns, testing::Range(std::uint64_t{0}, kParts));
 
-TEST(PropertyRun, isTheSameForTheSameSeed) {
+TEST(PropertyRun, IsTheSameForTheSameSeed) {
     for (std::uint64_t seed = 1; seed <= 20; ++seed) {
         std::uint64_t hash = 0;
         RunSettings settings;
@@ -77,7 +77,7 @@ TEST(PropertyRun, isTheSameForTheSameSeed) {
     }
 }
 
-TEST(PropertyRun, canBePlayedAgainFromItsRecording) {
+TEST(PropertyRun, CanBePlayedAgainFromItsRecording) {
     RunSettings settings;
     settings.defects.insert(Defect::ignoreLogComparison);
     for (std::uint64_t seed = 1; seed <= 20; ++seed) {
@@ -96,7 +96,7 @@ TEST(PropertyRun, canBePlayedAgainFromItsRecording) {
     }
 }
 
-TEST(PropertyRun, knowsAtEveryEventWhatIsDueFirst) {
+TEST(PropertyRun, KnowsAtEveryEventWhatIsDueFirst) {
     std::size_t missed = 0;
     RunSettings settings;
     settings.listener = [&](const raft::Event&, const raft::Cluster& after) {
@@ -112,7 +112,7 @@ TEST(PropertyRun, knowsAtEveryEventWhatIsDueFirst) {
     EXPECT_EQ(missed, 0U);
 }
 
-TEST(PropertyRun, seesEveryKindOfEventAndAction) {
+TEST(PropertyRun, SeesEveryKindOfEventAndAction) {
     std::map<raft::EventKind, int> kinds;
     std::set<std::string> actions;
     RunSettings settings;
@@ -146,7 +146,7 @@ std::uint64_t firstSeedOf(Defect defect) {
 
 class DefectRuns : public testing::TestWithParam<std::size_t> {};
 
-TEST_P(DefectRuns, breakThePromiseThatTheRuleIsFor) {
+TEST_P(DefectRuns, BreakThePromiseThatTheRuleIsFor) {
     const auto defect = static_cast<Defect>(GetParam());
     if (!raft::mistakeOf(defect).breaks)
         return;
@@ -165,7 +165,7 @@ INSTANTIATE_TEST_SUITE_P(EachRule, DefectRuns, testing::Range(std::size_t{0}, ra
 /// running.
 class BrokenRuns : public testing::TestWithParam<std::uint64_t> {};
 
-TEST_P(BrokenRuns, goOnWithEachPairOfMistakes) {
+TEST_P(BrokenRuns, KeepRunningWithEachPairOfMistakes) {
     std::size_t violations = 0;
     std::uint64_t pair = 0;
     for (std::size_t one = 0; one < raft::kDefects; ++one) {
@@ -183,7 +183,7 @@ TEST_P(BrokenRuns, goOnWithEachPairOfMistakes) {
     EXPECT_TRUE(violations > 0 || kIsSlow) << "nothing is broken";
 }
 
-TEST_P(BrokenRuns, goOnWithAllMistakesAtOnce) {
+TEST_P(BrokenRuns, KeepRunningWithAllMistakesAtOnce) {
     RunSettings settings;
     settings.afterwards = 1'000;
     for (std::size_t i = 0; i < raft::kDefects; ++i)
@@ -196,7 +196,7 @@ TEST_P(BrokenRuns, goOnWithAllMistakesAtOnce) {
 
 INSTANTIATE_TEST_SUITE_P(Parts, BrokenRuns, testing::Range(std::uint64_t{0}, kParts));
 
-RC_GTEST_PROP(PropertySchedule, keepsThePromisesOfRaft, ()) {
+RC_GTEST_PROP(PropertySchedule, KeepsThePromisesOfRaft, ()) {
     // Each step draws its action from a seed of its own, so that a failing schedule shrinks to few steps.
     const auto steps = *rc::gen::container<std::vector<std::pair<std::uint32_t, std::uint32_t>>>(
         rc::gen::pair(rc::gen::inRange<std::uint32_t>(0, 60'000), rc::gen::arbitrary<std::uint32_t>()));

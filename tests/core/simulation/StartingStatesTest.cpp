@@ -47,7 +47,7 @@ TEST(StartingState, HasASnapshotAndWhatIsCommitted) {
     EXPECT_EQ(cluster->committed().lastIndex(), 5U);
 }
 
-TEST(StartingState, GoesOnLikeARunThatCameToIt) {
+TEST(StartingState, ContinuesLikeARunThatReachedIt) {
     TestCluster cluster(compacted());
     Safety safety(*cluster);
     cluster.campaign(1);
@@ -64,7 +64,7 @@ TEST(StartingState, GoesOnLikeARunThatCameToIt) {
     EXPECT_TRUE(safety.violations().empty());
 }
 
-TEST(StartingState, IsCheckedForSense) {
+TEST(StartingState, IsValidated) {
     ClusterConfiguration configuration = compacted();
     EXPECT_EQ(problemOf(configuration), "");
 

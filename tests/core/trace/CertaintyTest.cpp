@@ -71,23 +71,23 @@ TEST(Certainty, GroupsAreNeverMixed) {
     }
 }
 
-TEST(Certainty, ALateLineIsNoFallingTerm) {
+TEST(Certainty, ALateLineIsNotAFallingTerm) {
     EXPECT_EQ(
         outcomeOf(election(0, 4) + election(1, 5) + "S0 sends heartbeats in term 4\nS2 becomes follower in term 4\n"),
         "0 1 2: 0=4 1=5; ");
 }
 
-TEST(Certainty, ALeaderThatTellsItsNewTermFirstDoesNotLeadIt) {
+TEST(Certainty, ALeaderThatLogsItsNewTermFirstDoesNotLeadThatTerm) {
     EXPECT_EQ(outcomeOf(election(0, 4) + "S0 role=leader term=5\nS0 role=follower term=5\n" + election(1, 5)),
               "0 1 2: 0=4 1=5; ");
 }
 
-TEST(Certainty, TwoServersWithOneNameCannotBeTold) {
+TEST(Certainty, TwoServersWithOneNameAreInconclusive) {
     EXPECT_EQ(outcomeOf(election(0, 5) + election(1, 5)), "0 1 2: 0=5 1=5 !6 !8; ");
     EXPECT_EQ(outcomeOf(election(0, 5) + election(0, 5) + election(1, 5)), "0 1 2: 0=5 ?10 ?12; ");
 }
 
-TEST(Certainty, ShardsWhoseRaftsNameNoGroupCannotBeTold) {
+TEST(Certainty, ShardsWhoseRaftsNameNoGroupAreInconclusive) {
     EXPECT_EQ(outcomeOf("moving shard 3\n" + election(0, 5) + election(1, 5)), "0 1 2: 0=5 ?7 ?9; ");
 }
 
@@ -97,11 +97,11 @@ TEST(Certainty, AVoteWithoutATermIsWrongOnlyIfOneTermFits) {
     EXPECT_EQ(outcomeOf("S1 starts election in term 5\nS1 starts election in term 6\n" + votes), "0 1 2: ?5; ");
 }
 
-TEST(Certainty, LinesWithoutAServerCannotBeTold) {
+TEST(Certainty, LinesWithoutAServerAreInconclusive) {
     EXPECT_EQ(outcomeOf("voted for 1 in term 5\nvoted for 2 in term 5\n"), "1 out: ?2; ");
 }
 
-TEST(Certainty, AnEarlyTermThatIsWonMuchLaterCannotBeTold) {
+TEST(Certainty, AnEarlyTermThatIsWonMuchLaterIsInconclusive) {
     EXPECT_EQ(outcomeOf("10:00:00 S0 becomes leader in term 1\n10:00:00 S1 becomes leader in term 1\n"),
               "0 1: 0=1 1=1 !2; ");
     EXPECT_EQ(outcomeOf("10:00:00 S0 becomes leader in term 1\n10:05:00 S1 becomes leader in term 1\n"),
@@ -126,7 +126,7 @@ TEST(Certainty, AVoteCanNameTheTermThatItsVoterLeaves) {
               "0 1 2: 0=5 1=6 1=7 1=8 ?18; ");
 }
 
-TEST(Certainty, AVoteForAnEarlierCampaignWitnessesNoLaterOne) {
+TEST(Certainty, AVoteForAnEarlierCampaignIsNotEvidenceOfALaterOne) {
     EXPECT_EQ(outcomeOf("S1 starts an election in term 5\nS1 starts an election in term 6\n"
                         "S2 votes for S1 in term 5\nS1 restarted with term 5\n"),
               "1 2: ?4; ");
@@ -171,14 +171,14 @@ TEST(Certainty, ARaftThatAlwaysHasTwoLeadersIsOneCluster) {
     EXPECT_EQ(outcomeOf(log), "0 1: 0=3 1=3 0=4 1=4 0=5 1=5 0=6 1=6 !2; ");
 }
 
-TEST(Certainty, TwoLeadersThatTheTesterHasSeenAreNoStragglers) {
+TEST(Certainty, TwoLeadersThatTheTesterHasSeenAreNotStragglers) {
     const std::string log = "Test (3A): one ...\n" + election(0, 1) + "Test (3A): two ...\n" +
                             "S1 becomes leader in term 1\nS2 becomes leader in term 1\n";
     EXPECT_EQ(outcomeOf(log), "0 1 2: 0=1; 1 2: 1=1 ?8; ");
     EXPECT_EQ(outcomeOf(log + "config.go:397: term 1 has 2 (>1) leaders\n"), "0 1 2: 0=1; 1 2: 1=1 2=1 !8 !9; ");
 }
 
-TEST(Certainty, WhatTheTesterSaysWasAppliedWronglyIsAWrongStep) {
+TEST(Certainty, AWrongApplyReportedByTheTesterIsAWrongStep) {
     for (const char* verdict :
          {"apply error: server 2 apply out of order 3", "config.go:460: committed values do not match: index 2, 5, 7"})
         EXPECT_EQ(outcomeOf(election(0, 1) + verdict), "0 1 2: 0=1 !5; ") << verdict;
@@ -194,7 +194,7 @@ TEST(Certainty, ACorrectedLineOfStatesAnnouncesNoCampaign) {
               "1 2: 1=5 2=5 !5; ");
 }
 
-TEST(Certainty, WhatCannotBeToldSaysWhatToPrint) {
+TEST(Certainty, AnInconclusiveResultSaysWhatToPrint) {
     const auto log = computeLog({{"out.log", "voted for 1 in term 5\nvoted for 2 in term 5\n"}},
                                 [](const std::string& it) { return it; });
     const auto& bookmarks = log.value().recording.bookmarks;
@@ -260,7 +260,7 @@ std::string retold(const std::string& states, std::size_t style) {
     return log.text();
 }
 
-TEST(Certainty, TheClassicMistakesAreFoundOrCannotBeTold) {
+TEST(Certainty, TheClassicMistakesAreFoundOrInconclusive) {
     const auto files = loadLogs({tests::sourceFolder() + std::string("/docs/logs")});
     ASSERT_TRUE(files && files->size() == 12);
     std::size_t found = 0;

@@ -117,7 +117,7 @@ TEST(ClientLogs, CanBeLinesOfTheProgramsOwnForm) {
 }
 
 /// The logged answers say nothing about the store with which our own servers continue.
-TEST(ClientLogs, AreNotHeldAgainstServersThatGoOnFromThem) {
+TEST(ClientLogs, AreNotHeldAgainstServersThatContinueFromThem) {
     auto timeline = judged("{\"server\": 1, \"role\": \"leader\", \"currentTerm\": 1, \"votedFor\": 1, \"log\": [], "
                            "\"commitIndex\": 0, \"lastApplied\": 0}\n"
                            "{\"client\": 1, \"command\": \"get y\"}\n"
@@ -134,7 +134,7 @@ TEST(ClientLogs, AreNotHeldAgainstServersThatGoOnFromThem) {
 }
 
 // A log can have more clients than the stage.
-TEST(ClientLogs, KeepTheLinesOfClientsWithoutARoom) {
+TEST(ClientLogs, KeepTheLinesOfClientsBeyondTheLimit) {
     std::string log;
     for (std::uint32_t i = 0; i <= kMaximumClients; ++i)
         log += "{:process " + std::to_string(i) + ", :type :invoke, :f :read, :value nil}\n";

@@ -38,7 +38,7 @@ Observation said(KnownState state) {
 
 TEST(Guests, DoNothingByThemselves) { EXPECT_EQ(Cluster(strangers()).nextEventTime(), kNever); }
 
-TEST(Guests, AreToldByWhatChanged) {
+TEST(Guests, AreDescribedByWhatChanged) {
     Cluster cluster(strangers());
 
     EXPECT_EQ(told(cluster, 1, said({.role = Role::candidate, .currentTerm = 3})), "S1 is a candidate in term 3.");
@@ -48,7 +48,7 @@ TEST(Guests, AreToldByWhatChanged) {
     EXPECT_EQ(told(cluster, 1, said({.role = Role::leader})), "Nothing new about S1.");
 }
 
-TEST(Guests, RestartWithoutAWordOnADiskThatNobodyKnows) {
+TEST(Guests, RestartSilentlyWithUnknownDiskContents) {
     Cluster cluster(strangers());
     told(cluster, 1, said({.currentTerm = 3}));
     Observation seen;
@@ -66,7 +66,7 @@ TEST(Guests, AreNotNamedForALineAboutNoneOfThem) {
     EXPECT_EQ(told(cluster, 0, {}), "This line is about no server.");
 }
 
-TEST(Guests, HaveNoValueThatNobodySaid) {
+TEST(Guests, HaveOnlyValuesThatWereLogged) {
     Cluster cluster(strangers());
     told(cluster, 2, said({.currentTerm = 3}));
 
@@ -91,7 +91,7 @@ TEST(Guests, LoseEntriesOnlyWhereOthersTakeTheirPlace) {
     EXPECT_EQ(told(cluster, 1, seen), "S1 has lost its entry at index 3.");
 }
 
-TEST(Guests, GoOnOnlyFromAStateThatIsKnown) {
+TEST(Guests, ContinueOnlyFromAKnownState) {
     Cluster cluster(strangers());
     told(cluster, 1, said({.role = Role::follower, .currentTerm = 3}));
 

@@ -56,7 +56,7 @@ TEST(JsonLine, NamesThePlaceOfAWrongValueDeepInside) {
               "line 1/log/2/term: found -2; allowed: an integer from 0 to 9007199254740991");
 }
 
-TEST(JsonLine, EventsCanEndInHalfALineButNotHaveOne) {
+TEST(JsonLine, OnlyTheLastLineOfEventsCanBeIncomplete) {
     Timeline timeline(ClusterConfiguration::ofSize(3, 1));
     timeline.seek(5);
     const std::string events = tests::printedEvents(timeline);
@@ -73,7 +73,7 @@ TEST(JsonLine, AnEventCanVoteForAServerThatNeverActs) {
 }
 
 /// Every character of a line is replaced, in turn, by each special character of JSON.
-TEST(JsonLine, ReadsWhatTheReaderOfFilesReads) {
+TEST(JsonLine, ReadsTheSameAsTheFileReader) {
     const std::string sound = R"({"a\n":[1,-20,0.5e1,{"b":null},[]],"é":"x\"\u00e9", "c":true,"d":{}})";
     for (std::size_t at = 1; at < sound.size(); ++at) {
         for (const char c : std::string_view("{}[],:\"\\ 0-.ex\xff")) {

@@ -63,7 +63,7 @@ TEST(KnownSystems, NomadsIndentedLinesHaveTimes) {
     EXPECT_TRUE(verdict.silence->text.english().starts_with("No leader for 4 s"));
 }
 
-TEST(KnownSystems, EtcdsOnlyServerBeginsARunWhenItIsMadeAnew) {
+TEST(KnownSystems, EtcdsOnlyServerBeginsANewRunWhenItIsRecreated) {
     const std::string made = "INFO: 7 became follower at term 0\nINFO: newRaft 7 [peers: [7], term: 0, commit: 0, "
                              "applied: 0, lastindex: 0, lastterm: 0]\n";
     EXPECT_EQ(outcomeOf(made + "INFO: 7 became candidate at term 1\nINFO: 7 became leader at term 1\n" + made),
@@ -114,7 +114,7 @@ TEST(KnownSystems, KafkasStatesHaveTheirEpochAnywhere) {
     EXPECT_EQ(tests::verdictOn({{"a.log", follows}}).leader, 2U);
 }
 
-TEST(KnownSystems, ZeebesBrokersStandInTheThreadsName) {
+TEST(KnownSystems, ZeebesBrokersAppearInTheThreadName) {
     const auto line = [](const std::string& broker, const std::string& partition, const std::string& words) {
         return "09:15:01.000 [] [raft-server-" + broker + "-p-" + partition +
                "] INFO  io.atomix.raft.Role - RaftServer{p-" + partition + "} - " + words + "\n";

@@ -9,7 +9,7 @@
 
 namespace raft {
 
-TEST(LineText, BeginsWithWhatItSays) {
+TEST(LineText, BeginsWithItsMessage) {
     for (const auto& [line, shown] : {
              std::pair("S1 votes for S2", "S1 votes for S2"),
              std::pair("2026-12-20 17:21:07,665 raft: S1 leads", "raft: S1 leads"),
@@ -27,7 +27,7 @@ TEST(LineText, BeginsWithWhatItSays) {
         EXPECT_EQ(messageIn(line), shown);
 }
 
-TEST(LineText, NamesItsTermOnlyWhereItCallsItSo) {
+TEST(LineText, NamesATermOnlyWhereItIsLabelledAsOne) {
     const auto before = [](std::string_view line, Term term) {
         const std::string_view found = termIn(line, term);
         return found.empty() ? std::string("-")

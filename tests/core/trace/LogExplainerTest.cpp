@@ -98,7 +98,7 @@ TEST(LogExplainer, AsksForTheServerOfARowThatNamesNone) {
 constexpr const char* kUsual =
     "S1 became candidate at term 1\nS1 became leader at term 1\nS2 became leader at term 1\n";
 
-TEST(LogExplainer, ShowsWhatTheGeneralReadingMakesOfARow) {
+TEST(LogExplainer, ShowsHowTheGenericParserReadsARow) {
     const LogExplainer log({{"lab.log", kUsual}}, {});
     EXPECT_EQ(shownBy(log).rows[0].sentence, "S1 leads term 1");
     EXPECT_EQ(rowWith(log, "candidate").sentence, "S1 is a candidate in term 1");
@@ -128,7 +128,7 @@ TEST(LogExplainer, CorrectsNoRowThatHasFurtherWords) {
     EXPECT_TRUE(shownBy(log).summary.starts_with("2 of 4 lines")) << shownBy(log).expression;
 }
 
-TEST(LogExplainer, CallsAServerAsTheOtherRowsDo) {
+TEST(LogExplainer, NamesAServerAsTheOtherRowsDo) {
     LogExplainer log(
         {{"lab.log", "S1 became candidate at term 1\nS2 became candidate at term 1\nboss rat1 of crew c01\n"}}, {});
     mark(log, "boss", "rat", "server");
@@ -137,7 +137,7 @@ TEST(LogExplainer, CallsAServerAsTheOtherRowsDo) {
     EXPECT_EQ(shownBy(log).summary, "3 of 3 lines understood · 2 servers, 1 leader");
 }
 
-TEST(LogExplainer, LooksThroughTheColoursOfATerminal) {
+TEST(LogExplainer, IgnoresTerminalColours) {
     LogExplainer log({{"lab.log", "boss of crew 7: \x1b[31mrat 1\x1b[0m\nboss of crew 8: \x1b[32mrat 2\x1b[0m\n"}}, {});
     explainLeaders(log);
     EXPECT_EQ(markedText(shownBy(log).rows[0]), "boss of crew 7<term>: rat 1<server>");
@@ -152,7 +152,7 @@ TEST(LogExplainer, KnowsNamesInEveryAlphabet) {
     EXPECT_EQ(shownBy(log).summary, "2 of 2 lines understood · 2 servers, 2 leaders");
 }
 
-TEST(LogExplainer, AsksWhatEachNumberForARoleMeans) {
+TEST(LogExplainer, AsksWhatEachRoleNumberMeans) {
     LogExplainer log({{"lab.log", "rat 4 has mood 0 in crew 6\nrat 4 has mood 2 in crew 7\n"}}, {});
     mark(log, "mood", "4", "server");
     mark(log, "mood", "6", "currentTerm");
@@ -166,7 +166,7 @@ TEST(LogExplainer, AsksWhatEachNumberForARoleMeans) {
     EXPECT_EQ(log.mapping().roles, (std::map<std::string, std::string>{{"0", "follower"}, {"2", "leader"}}));
 }
 
-TEST(LogExplainer, KeepsWhatNumbersForRolesWereFoundToMean) {
+TEST(LogExplainer, KeepsTheInferredMeaningsOfRoleNumbers) {
     LogExplainer log({{"lab.log", "S1 becomes leader in term 4\nme=1 state=7 crew=4\n"
                                   "S2 becomes follower in term 4\nme=2 state=5 crew=4\n"}},
                      {});
@@ -175,7 +175,7 @@ TEST(LogExplainer, KeepsWhatNumbersForRolesWereFoundToMean) {
     EXPECT_EQ(shownBy(log).rows[0].sentence, "S1 leads term 4");
 }
 
-TEST(LogExplainer, SaysWhatCannotBeTold) {
+TEST(LogExplainer, SaysWhatCannotBeDetermined) {
     const LogExplainer log({{"lab.log", "voted for 1 in term 5\nvoted for 2 in term 5\n"}}, {});
     EXPECT_EQ(shownBy(log).wrong, "");
     EXPECT_TRUE(shownBy(log).unsure.starts_with("Line 2: Cannot be told: lab seems to vote twice in term 5"));
@@ -217,7 +217,7 @@ TEST(LogExplainer, TakesOnlyAnExpressionThatFindsTheExample) {
     EXPECT_EQ(shownBy(log).rows[0].sentence, "S1 is in term 7");
 }
 
-TEST(LogExplainer, KeepsWhatSomebodyWroteIntoAMapping) {
+TEST(LogExplainer, KeepsManualEditsToAMapping) {
     const LogMapping written{.title = "Mine",
                              .run = "^---",
                              .lines = {{"oss of crew (?<currentTerm>.): rat (?<server>.)", {{"role", "candidate"}}},
@@ -232,7 +232,7 @@ TEST(LogExplainer, KeepsWhatSomebodyWroteIntoAMapping) {
     EXPECT_EQ(rest, written);
 }
 
-TEST(LogExplainer, GoesOnWithTheCorrectionsOfASavedMapping) {
+TEST(LogExplainer, ContinuesWithTheCorrectionsOfASavedMapping) {
     LogExplainer first({{"lab.log", kLab}}, {});
     explainLeaders(first);
     LogExplainer log({{"lab.log", kLab}}, {{}, *readMapping(writeMapping(first.mapping())), {}});
@@ -249,7 +249,7 @@ TEST(LogExplainer, ShowsWhatABuiltInMappingMakesOfARow) {
     EXPECT_TRUE(shownBy(log).rows[0].sentence.starts_with("S3 is a follower in term 4"));
 }
 
-TEST(LogExplainer, TellsWhatLinesOfJsonSayWithoutMarks) {
+TEST(LogExplainer, DescribesJsonLinesWithoutMarks) {
     const std::string line = R"({"server": 1, "role": "leader", "currentTerm": 2, "commitIndex": 3})";
     const LogExplainer log({{"out.jsonl", line + "\n"}}, {});
     EXPECT_EQ(markedText(shownBy(log).rows[0]), line);
@@ -281,11 +281,11 @@ std::string serverFoundIn(std::string_view line, std::string_view example, std::
     return pattern && pattern->find(line, groups) != std::string_view::npos ? std::string(groups.at(0)) : "no match";
 }
 
-TEST(LineExpression, FindsAWordBeforeTheMessageByItsSigns) {
+TEST(LineExpression, FindsAWordBeforeTheMessageByItsDelimiters) {
     EXPECT_EQ(serverFoundIn("9:00 more words WARN <bo> boss", "12:30 INFO <al> boss", "al"), "bo");
 }
 
-TEST(LineExpression, FindsAWordBeforeTheMessageByItsPlaceWhereSignsRepeat) {
+TEST(LineExpression, FindsAWordBeforeTheMessageByPositionIfDelimitersRepeat) {
     EXPECT_EQ(serverFoundIn("9:00 [WARN] [bo] boss", "12:30 [INFO] [al] boss", "al"), "bo");
 }
 

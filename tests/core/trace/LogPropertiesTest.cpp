@@ -23,7 +23,7 @@ std::string stateLine(int server, const char* role, int term, const std::string&
            rest + "}\n";
 }
 
-TEST(LogProperties, OtherEntriesCommittedAtOneIndexBreakStateMachineSafety) {
+TEST(LogProperties, DifferentCommitsAtOneIndexBreakStateMachineSafety) {
     const std::string log = stateLine(1, "leader", 4, R"("log": [1, 1, 4], "commitIndex": 3)") +
                             stateLine(2, "follower", 4, R"("log": [1, 1, 2], "commitIndex": 2)");
     EXPECT_EQ(wrongIn(log), "");
@@ -46,7 +46,7 @@ TEST(LogProperties, CommandsTellEntriesOfOneTermApart) {
               "and term 1 (20).\n");
 }
 
-TEST(LogProperties, ALogThatIsCutBelowItsCommitIndexIsWrong) {
+TEST(LogProperties, ALogThatIsTruncatedBelowItsCommitIndexIsWrong) {
     EXPECT_EQ(wrongIn(stateLine(1, "follower", 1, R"("log": [1, 1], "commitIndex": 2)") +
                       stateLine(1, "follower", 1, R"("log": [1], "commitIndex": 2)")),
               "2 append-entries.receiver.5: S1 has committed up to index 2: its log ends at index 1.\n");
@@ -59,7 +59,7 @@ TEST(LogProperties, OnlyALeaderCanComeBackWithAShorterLog) {
     EXPECT_EQ(wrongIn(stateLine(1, "leader", 2, R"("log": [1, 2])") + back), "");
 }
 
-TEST(LogProperties, TheEndOfALogSaysNothingOfWhatStandsBeforeIt) {
+TEST(LogProperties, TheEndOfALogSaysNothingAboutEarlierEntries) {
     const auto ends = [](int index, int term) {
         return "\"lastLogIndex\": " + number(index) + ", \"lastLogTerm\": " + number(term);
     };
@@ -98,7 +98,7 @@ TEST(LogProperties, AreJudgedAtIndexesOfBillions) {
     EXPECT_EQ(shown->timeline.present().server(2).commitIndex, 6'000'000'000U);
 }
 
-TEST(LogProperties, TheWindowShowsTheLogsThatWereSaidThoughStepsHoldOnlyWhatIsNew) {
+TEST(LogProperties, TheWindowShowsWholeLogsThoughStepsHoldOnlyWhatIsNew) {
     const auto content = readLog({{"out.log", stateLine(1, "follower", 2, R"("log": [1, 1, 2])") +
                                                   stateLine(1, "follower", 3, R"("log": [1, 1, 3, 3])")}});
     ASSERT_TRUE(content);
@@ -111,7 +111,7 @@ TEST(LogProperties, TheWindowShowsTheLogsThatWereSaidThoughStepsHoldOnlyWhatIsNe
 }
 
 /// There can be millions of steps, so each must be small.
-TEST(LogProperties, AStepThatIsOnlyJudgedHoldsNeitherItsLineNorALogWithoutNews) {
+TEST(LogProperties, AStepThatIsOnlyCheckedHoldsNoLineAndNoUnchangedLog) {
     const std::string line = stateLine(1, "follower", 2, R"("log": [1, 1, 2])");
     const auto content = readLog({{"out.log", line + line}}, {.keepsText = false});
     ASSERT_TRUE(content);

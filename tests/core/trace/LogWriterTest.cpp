@@ -91,7 +91,7 @@ std::map<ServerId, std::vector<Term>> logsIn(const LogRun& run) {
     return logs;
 }
 
-TEST(LongLogs, AreToldOnceWholeAndThenByWhatIsNew) {
+TEST(LongLogs, ArePrintedWholeOnceAndThenIncrementally) {
     ClusterConfiguration configuration = ClusterConfiguration::ofSize(3, 7);
     configuration.load = 50;
     for (StartingServer& server : configuration.servers)
@@ -166,7 +166,7 @@ TEST(ShivizLog, CountsWhatEachEventHasSeen) {
 }
 
 /// Vector clocks say which event of another host came first, and so which message arrived.
-TEST(ShivizLog, TellsWhatLedToWhat) {
+TEST(ShivizLog, ShowsWhatLedToWhat) {
     const std::string log = "(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)\n\n"
                             "a {\"a\":1}\nasks b\n"
                             "b {\"a\":1, \"b\":1}\nhears a\n"

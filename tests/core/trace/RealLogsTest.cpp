@@ -103,7 +103,7 @@ INSTANTIATE_TEST_SUITE_P(
         RealLog{"history/etcd-register.log", 0, "| ", 0, -1, "70:linearizability "},
         RealLog{"history/lab-kv.edn", 0, "| ", 0, -1, "60:linearizability "}));
 
-TEST(Logs, OfSeveralClustersShowTheOneThatIsWanted) {
+TEST(Logs, OfSeveralClustersShowTheRequestedOne) {
     const auto files = loadLogs({tests::sourceFolder() + std::string("/tests/data/logs/nats")});
     ASSERT_TRUE(files);
     const auto content = readLog(*files, {.group = "S-R3F-SxrnH7xY"});

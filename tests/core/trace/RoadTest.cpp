@@ -70,7 +70,7 @@ EventIndex endOf(const Timeline& original) {
 
 constexpr std::uint64_t kSeeds = tests::runsHere(12);
 
-TEST(Road, TellsWhatIsPrintedOfARunAsTheRunItself) {
+TEST(Road, DescribesARunsPrintedOutputLikeTheRunItself) {
     for (std::uint64_t seed = 1; seed <= kSeeds && !testing::Test::HasFailure(); ++seed) {
         SCOPED_TRACE("seed " + number(seed));
         Options options = presetAt(seed % presetNames().size());
@@ -105,7 +105,7 @@ TEST(Road, HoldsForRunsWithClientsThatSendMessages) {
 }
 
 /// A defect shows as a step that no correct server takes, and the checks find what it breaks.
-TEST(Road, FindsInWhatIsPrintedWhatABrokenRunBreaks) {
+TEST(Road, FindsABrokenRunsViolationsInItsPrintedOutput) {
     ClusterConfiguration broken = ClusterConfiguration::ofSize(3, 5);
     broken.defects.insert(Defect::ignoreLogComparison);
     broken.load.rate = 30;
@@ -131,7 +131,7 @@ TEST(Road, FindsInWhatIsPrintedWhatABrokenRunBreaks) {
 }
 
 /// Guests continue as our own servers from the state where the lines end.
-TEST(Road, LeadsOnAsARunOfOurOwn) {
+TEST(Road, ContinuesAsASimulatedRun) {
     const Timeline original = someRun(3, presetAt(0), 3);
     Timeline guests = guestsOf(original);
     const EventIndex middle = original.history().known() / 2;

@@ -32,7 +32,7 @@ std::string cutsAfter(const std::string& lines) {
     return cuts;
 }
 
-TEST(SaidLinks, PartTheClusterUntilAllAreHealed) {
+TEST(SaidLinks, PartitionTheClusterUntilAllAreHealed) {
     const std::string apart = R"({"kind": "partition", "groups": [[0], [1, 2]]})"
                               "\n";
     EXPECT_EQ(cutsAfter(apart), "0>1 0>2 1>0 2>0 ");
@@ -46,7 +46,7 @@ TEST(SaidLinks, AreCutAndHealedOneByOne) {
     EXPECT_EQ(cutsAfter(cut + R"({"kind": "heal", "from": 0, "to": 1, "oneWay": true})"), "1>0 ");
 }
 
-TEST(SaidLinks, DoNotKeepBackAMessageThatIsSaidToArrive) {
+TEST(SaidLinks, DoNotBlockAMessageThatIsLoggedAsArriving) {
     const std::string message =
         R"("message": {"type": "RequestVoteReply", "from": 0, "to": 1, "term": 1, "voteGranted": false}})"
         "\n";

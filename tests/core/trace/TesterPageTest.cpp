@@ -153,7 +153,7 @@ TEST(TesterPages, DoNotHealWhatLastsToTheEnd) {
     EXPECT_EQ(faultsOf(contentOfPage({page.file()}).runs.front()), "apart@10, ");
 }
 
-TEST(TesterPages, TellWhichPropertyTheTesterFoundBroken) {
+TEST(TesterPages, ReportWhichPropertyTheTesterFoundBroken) {
     const auto brokenBy = [](const char* text, const char* details) {
         const auto wrong = judge(contentOfPage({PorcupinePage().fails(900, text, details).file()}).runs.front()).wrong;
         return wrong.empty() ? std::nullopt : wrong.back().property;
@@ -189,7 +189,7 @@ TEST(TesterPages, HaveTheCallsOfClients) {
     EXPECT_TRUE(wrongIn("get('k') -> ('b', '2', 'OK')", 5).empty()) << "Porcupine knows its model better";
 }
 
-TEST(TesterPages, GoIntoALogInAnyTimeZoneOrWithTimesSinceItsStart) {
+TEST(TesterPages, MergeIntoALogInAnyTimeZoneOrWithRelativeTimes) {
     constexpr std::int64_t kHour = 3'600'000;
     for (const std::int64_t noon : {kNoon, kNoon + 11 * kHour / 2, 4 * kHour, std::int64_t{0}}) {
         const LogContent content = contentOfPage({rejoining().file(), rejoiningLog(noon)});

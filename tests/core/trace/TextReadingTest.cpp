@@ -58,7 +58,7 @@ TEST(TextReading, FindsAVictoryInAnyWords) {
         EXPECT_EQ(outcomeOf(std::string(line) + "\n"), "1: 1=7; ") << line;
 }
 
-TEST(TextReading, TakesNoWishOrDenialForAVictory) {
+TEST(TextReading, DoesNotMistakeAWishOrDenialForAVictory) {
     for (const char* line :
          {"S1 is not leader, term 7", "S1 is no longer leader, term 7", "S1 tries to become leader in term 7",
           "S1 failed to win the election in term 7", "S1 T7 not enough votes to become leader",
@@ -80,7 +80,7 @@ TEST(TextReading, FindsASecondVoteInAnyWords) {
             << form;
 }
 
-TEST(TextReading, TakesNoRequestOrRefusalForAVote) {
+TEST(TextReading, DoesNotMistakeARequestOrRefusalForAVote) {
     for (const char* line :
          {"S0 T7 rejects vote for S2", "S0 T7 did not vote for S2", "S0 T7 received vote request from S2",
           "S0 T7 got vote from S2", "S0 T7 grants pre-vote to S2", "S0 voted for S2: false, term 7",
@@ -92,7 +92,7 @@ TEST(TextReading, TakesNoRequestOrRefusalForAVote) {
             << line;
 }
 
-TEST(TextReading, TellsBareServersFromBareTermsByTheirValues) {
+TEST(TextReading, DistinguishesBareServersFromBareTermsByTheirValues) {
     for (const char* head : {"[$1][$2] ", "$2: $1 ", "Idx:$1 at $2 "}) {
         std::string log;
         for (const char* term : {"1", "2", "3"}) {
@@ -152,7 +152,7 @@ TEST(TextReading, TakesTheServerFromItsFileOrContainer) {
         "blue-1 red-1: red-1=2; ");
 }
 
-TEST(TextReading, SaysWhenNobodyComesToLead) {
+TEST(TextReading, SaysWhenNobodyBecomesLeader) {
     const LogVerdict verdict = tests::verdictOn(
         {{"out.log", "00:00.200 S1 becomes leader in term 1\n00:02.000 S0 starts election in term 2\n"
                      "00:03.000 S0 starts election in term 3\n00:07.000 S0 starts election in term 4\n"}});
@@ -175,7 +175,7 @@ TEST(TextReading, FindsCommittedEntriesThatAreDeleted) {
     EXPECT_EQ(outcomeOf(log + "9, truncating its log\n"), "1:; ") << "one of the two can count from 0";
 }
 
-TEST(TextReading, TakesNoOtherTextForALog) {
+TEST(TextReading, DoesNotMistakeOtherTextForALog) {
     EXPECT_TRUE(
         saysNothing(readLog({{"notes.txt", "Milk, 2 eggs\nWho becomes leader of the choir?\n"}}).error().front()));
 }
@@ -258,7 +258,7 @@ TEST(TextReading, FindsOutWhichNumberIsWhichRole) {
     } while (std::next_permutation(numbers.begin(), numbers.end()));
 }
 
-TEST(TextReading, ReadsChangesBetweenNumbersForRoles) {
+TEST(TextReading, ReadsChangesBetweenRoleNumbers) {
     std::string log;
     for (const std::string_view line : {"202", "213", "412", "221", "423", "122", "431", "133"}) {
         log += filled("peer $1 convert state to $3 at term $2", {{line[0]}, {line[1]}, {line[2]}});
@@ -268,7 +268,7 @@ TEST(TextReading, ReadsChangesBetweenNumbersForRoles) {
     EXPECT_EQ(outcomeOf(log), "1 2 4: 2=1 4=2 1=3; ");
 }
 
-TEST(TextReading, TakesNoNumberForARoleThatCouldBeAnother) {
+TEST(TextReading, DoesNotGuessTheRoleOfAnAmbiguousNumber) {
     EXPECT_EQ(outcomeOf("S0 votes for S1 in term 4\nme=1 term=4 state=1\nme=0 term=4 state=2\n"), "0 1:; ");
 }
 
@@ -283,7 +283,7 @@ TEST(TextReading, FindsALeaderByMisspelledHeartbeats) {
         EXPECT_EQ(outcomeOf(filled("S1 sends $1 in term 7", {word})), "1: 1=7; ") << word;
 }
 
-TEST(TextReading, FindsATermBehindItsServerOrASpace) {
+TEST(TextReading, FindsATermAfterItsServerOrASpace) {
     for (const char* line : {"ID: 1 become a leader. term of ID: 1 : 7", "1: T 7 becomes leader"})
         EXPECT_EQ(outcomeOf(line), "1: 1=7; ") << line;
 }
@@ -299,14 +299,14 @@ TEST(TextReading, ReadsATermInFrontOfEachServer) {
     EXPECT_EQ(outcomeOf(log), "0 1 2: 1=4 2=5 0=6; ");
 }
 
-TEST(TextReading, TakesNothingInARandomWordForAServer) {
+TEST(TextReading, DoesNotMistakePartOfARandomWordForAServer) {
     const std::string log = "[2] becomes leader at term 1\n[2] receives command vI5cZXkS5Fu5hkL9T9HiKf3Rd\n"
                             "[2] receives command 1HEg1S7x4KVh4nOL8MN5FD2tGm\n";
     EXPECT_EQ(outcomeOf(log), "2: 2=1; ");
     EXPECT_EQ(templatesIn({{"out.log", log}}).size(), 2U);
 }
 
-TEST(TextReading, TakesNoCountOfVotesForAServer) {
+TEST(TextReading, DoesNotMistakeAVoteCountForAServer) {
     EXPECT_EQ(outcomeOf("S0 starts election in term 4\nS0 grant 3 votes\nS0 becomes leader\n"), "0: 0=4; ");
 }
 

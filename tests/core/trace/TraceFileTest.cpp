@@ -80,7 +80,7 @@ TEST(TraceFile, NamesTheLineOfAFieldThatIsWrong) {
               "no line gives the state of a server; allowed: lines with {\"server\": 1, \"currentTerm\": 3, …}");
 }
 
-TEST(TraceFile, ReadsTheWordsThatPeoplePrint) {
+TEST(TraceFile, ReadsTheWordsThatProgramsCommonlyPrint) {
     const std::string words = R"(000001 INFO Server 0 started with term 23
 000002 VOTE S2 T23 converts to candidate at term 24
 000003 VOTE S1 -> S2 vote granted, T: 24
@@ -98,7 +98,7 @@ TEST(TraceFile, ReadsTheWordsThatPeoplePrint) {
     EXPECT_FALSE(isTraceText("The leader of a term is elected.\nServer 1 was bought in term 2.\n"));
 }
 
-TEST(Traces, TellHowLongElectionsAndCommitsTook) {
+TEST(Traces, ReportHowLongElectionsAndCommitsTook) {
     const LogRun run = runsIn(R"({"server": 1, "time": 0, "role": "candidate", "currentTerm": 1, "log": []}
 {"server": 1, "time": 20000, "role": "leader", "currentTerm": 1}
 {"server": 1, "time": 30000, "log": [1]}
@@ -122,7 +122,7 @@ TEST(Traces, TellHowLongElectionsAndCommitsTook) {
     EXPECT_EQ(commits.last, 15'000U);
 }
 
-TEST(Traces, TellOnceThatAServerStops) {
+TEST(Traces, ReportOnceThatAServerStops) {
     const LogRun run = runsIn(R"({"server": 1, "role": "leader", "currentTerm": 1}
 {"server": 1, "kind": "stop"}
 {"server": 1, "kind": "stop"}
@@ -158,7 +158,7 @@ TEST(Traces, BlameNoLeaderForWhatItCanHaveLearnedAsAFollower) {
 }
 
 // A false alarm is worse than a missed fault: most people print their log only occasionally.
-TEST(Traces, TakeNoLogForThePresentOneThatWasPrintedEarlier) {
+TEST(Traces, DoNotMistakeAnEarlierPrintedLogForTheCurrentOne) {
     const std::string log = "0000170 [S0] [T1] election timeout, became candidate\n"
                             "0000172 [S1] [T1] voted for S0\n"
                             "0000178 [S0] [T1] became leader, log []\n"
@@ -175,7 +175,7 @@ TEST(Traces, TakeNoLogForThePresentOneThatWasPrintedEarlier) {
               "8 append-entries.receiver.5: S1 has committed up to index 3: its log ends at index 0.\n");
 }
 
-TEST(TraceFile, ClaimsNothingOfWhatCanBeReadInTwoWays) {
+TEST(TraceFile, ClaimsNothingAboutAmbiguousLines) {
     EXPECT_EQ(wrongIn("S1 become leader, term 3\n"
                       "S1 started log replicator for S2\n"
                       "S2 T3 already voted for S1, reject S3\n"
@@ -186,7 +186,7 @@ TEST(TraceFile, ClaimsNothingOfWhatCanBeReadInTwoWays) {
               "");
 }
 
-TEST(TraceFile, IsNoScenarioAndNoLesson) {
+TEST(TraceFile, IsNeitherAScenarioNorALesson) {
     EXPECT_TRUE(isTraceText(kTwoVotes));
     EXPECT_FALSE(isTraceText(R"({"format": "raftarium", "version": "1.0", "cluster": {"servers": 3}, "actions": []})"));
     EXPECT_FALSE(isTraceText(writeScenario(Scenario())));
@@ -224,7 +224,7 @@ TEST(TraceFile, FindsWhatACrashMadeAServerForget) {
               "3 restart-from-disk: a leads as soon as it is back: every server begins as a follower.\n");
 }
 
-TEST(TraceFile, PartsTestsWhoseServersAllBeginAnew) {
+TEST(TraceFile, SeparatesTestsWhoseServersAllStartAfresh) {
     std::string tests;
     for (const char* title : {"Test (3A): initial election ...", "Test (3B): basic agreement ..."}) {
         for (const char* server : {"0", "1", "2"})
@@ -291,7 +291,7 @@ TEST(TraceFile, FindsNothingInTheEventsOfACorrectRun) {
     }
 }
 
-TEST(TraceFile, ShowsTheEventsOfARunOfOursAsLinesToo) {
+TEST(TraceFile, ShowsTheEventsOfASimulatedRunAsLinesToo) {
     Timeline original(ClusterConfiguration::ofSize(3, 1));
     original.seek(20);
     const auto log =

@@ -16,7 +16,7 @@ namespace {
 
 using Either = EitherShared<std::string, std::uint64_t>;
 
-TEST(CompactString, HoldsAStringInTheRoomOfAPointer) {
+TEST(CompactString, HoldsAStringInTheSizeOfAPointer) {
     const CompactString word("value");
 
     EXPECT_EQ(sizeof(CompactString), sizeof(void*));
@@ -36,7 +36,7 @@ TEST(CompactString, AnEmptyOneIsLikeOneThatWasNeverSet) {
     EXPECT_EQ(CompactString().size(), 0U);
 }
 
-TEST(EitherShared, TellsWhichOfTheTwoItHolds) {
+TEST(EitherShared, ReportsWhichOfTheTwoItHolds) {
     const Either first{Shared<std::string>(std::string("command"))};
     const Either second{Shared<std::uint64_t>(7)};
     const Either none;
@@ -51,7 +51,7 @@ TEST(EitherShared, TellsWhichOfTheTwoItHolds) {
     EXPECT_FALSE(none.first() || none.second());
 }
 
-TEST(EitherShared, ASharedNothingIsNothing) {
+TEST(EitherShared, ASharedEmptyValueIsEmpty) {
     EXPECT_EQ(Either{Shared<std::string>()}, Either());
     EXPECT_EQ(Either{Shared<std::uint64_t>()}, Either());
 }

@@ -30,7 +30,7 @@ TEST(Generator, GivesTheNumbersOfTheReference) {
                                           13574082168775316473ULL}));
 }
 
-TEST(Generator, WorksWhileCompiling) {
+TEST(Generator, WorksAtCompileTime) {
     constexpr auto first = [] {
         Generator generator(7);
         return generator.next();
@@ -40,7 +40,7 @@ TEST(Generator, WorksWhileCompiling) {
     EXPECT_EQ(first, firstFour(7).front());
 }
 
-TEST(Generator, ACopyGoesOnAlikeAndEqualityIsThatOfTheFuture) {
+TEST(Generator, ACopyContinuesIdenticallyAndEqualityMeansTheSameFuture) {
     Generator generator(5);
     generator.next();
     Generator copy = generator;
@@ -53,7 +53,7 @@ TEST(Generator, ACopyGoesOnAlikeAndEqualityIsThatOfTheFuture) {
     EXPECT_NE(copy.hash(), generator.hash());
 }
 
-TEST(Generator, BelowIsEvenAndNeverReachesItsBound) {
+TEST(Generator, BelowIsUniformAndNeverReachesItsBound) {
     Generator generator(1);
     for (const std::uint64_t bound : {2U, 3U, 7U, 10U}) {
         std::vector<int> counts(bound);
@@ -66,7 +66,7 @@ TEST(Generator, BelowIsEvenAndNeverReachesItsBound) {
     }
 }
 
-TEST(Generator, BelowIsEvenWhereTheBoundDoesNotDivideAllDraws) {
+TEST(Generator, BelowIsUniformWhenTheBoundDoesNotDivideTheRange) {
     // Without rejection sampling, four draws would map to three values here, and every third value would get two.
     const std::uint64_t bound = 3'221'225'472ULL;
     Generator generator(2);
@@ -99,7 +99,7 @@ TEST(Generator, ARangeOfOneValueDrawsNothing) {
     EXPECT_EQ(generator, before);
 }
 
-TEST(Generator, ChanceHappensSoManyTimesInAMillion) {
+TEST(Generator, ChanceOccursAtTheGivenRatePerMillion) {
     Generator generator(6);
     int quarter = 0;
     for (int i = 0; i < 40'000; ++i) {

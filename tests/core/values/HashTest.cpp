@@ -33,7 +33,7 @@ struct Twins {
     std::uint64_t second = 0;
 };
 
-TEST(Hash, AFieldThatCameLaterCountsOnlyWhereItDiffersFromItsDefault) {
+TEST(Hash, AFieldAddedLaterCountsOnlyWhenItDiffersFromItsDefault) {
     EXPECT_EQ(hashOf(Later()), hashOf(AtFirst()));
     EXPECT_EQ(hashOf(Later{4, "S2"}), hashOf(AtFirst{4, "S2"}));
     EXPECT_NE(hashOf(Later{4, "S2"}), hashOf(Later{}));
@@ -42,6 +42,6 @@ TEST(Hash, AFieldThatCameLaterCountsOnlyWhereItDiffersFromItsDefault) {
     EXPECT_NE(hashOf(Later{3, "S1", 7, 0}), hashOf(AtFirst()));
 }
 
-TEST(Hash, TellsWhichOfTheLaterFieldsDiffers) { EXPECT_NE(hashOf(Twins{0, 5, 0}), hashOf(Twins{0, 0, 5})); }
+TEST(Hash, DistinguishesWhichOfTheLaterFieldsDiffers) { EXPECT_NE(hashOf(Twins{0, 5, 0}), hashOf(Twins{0, 0, 5})); }
 
 } // namespace

@@ -89,7 +89,7 @@ TEST(PersistentMap, IsEqualWhateverTheOrderOfInsertionAndWhateverWasErased) {
     }));
 }
 
-TEST(PersistentMap, FindsNothingWhereNothingIs) {
+TEST(PersistentMap, DoesNotFindMissingKeys) {
     Map map;
     EXPECT_EQ(map.find("x"), nullptr);
     EXPECT_FALSE(map.erase("x"));

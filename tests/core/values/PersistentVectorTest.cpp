@@ -133,7 +133,7 @@ TEST(PersistentVector, IsEqualExactlyWhenItsElementsAre) {
     EXPECT_FALSE(Sequence() == sequenceOf(1));
 }
 
-TEST(PersistentVector, OfACopyOnlyTheChangedPartsAreCopied) {
+TEST(PersistentVector, ACopyDuplicatesOnlyTheChangedParts) {
     /// Counts how often a value is copied.
     struct Counted {
         explicit Counted(int* counter) : copies(counter) {}
@@ -207,7 +207,7 @@ TEST(PersistentVectorDeathTest, ElementsThatDoNotExistAreNeverRead) {
     EXPECT_DEATH(static_cast<void>(Sequence().back()), "assertion failed");
 }
 
-TEST(PersistentVector, IsGoneThroughAndSearchedInOrder) {
+TEST(PersistentVector, IsIteratedAndSearchedInOrder) {
     raft::PersistentVector<int> numbers;
     for (int i = 0; i < 100; ++i)
         numbers.push_back(3 * i);

@@ -24,7 +24,7 @@ TEST(Shared, CopiesShareOneValueAndCompareByValue) {
     EXPECT_FALSE(first == Shared<std::string>(std::string("other")));
 }
 
-TEST(Shared, NothingIsEqualToNothingAlone) {
+TEST(Shared, EmptyEqualsOnlyEmpty) {
     const Shared<std::string> nothing;
 
     EXPECT_FALSE(nothing);

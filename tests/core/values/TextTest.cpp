@@ -60,7 +60,7 @@ TEST(Text, MillisecondsHaveAtMostThreeDecimalsAndNoTrailingZeros) {
     EXPECT_EQ(written(-5), "-0.005");
 }
 
-TEST(Text, OtherLanguagesWriteFiguresInTheirWayAndLeaveNamesAlone) {
+TEST(Text, OtherLanguagesLocalizeNumbersAndLeaveNamesAlone) {
     const auto german = [](const std::string& source) {
         return source == "."                   ? ","
                : source == "a no-op"           ? "ein No-op"
@@ -79,7 +79,7 @@ TEST(Error, IsOneLineOfPlaceProblemAndWhatIsAllowed) {
     EXPECT_EQ((Error{"S2", "is already stopped", {}}).message(), "S2: is already stopped");
 }
 
-TEST(Error, StandsInTheValuesPlace) {
+TEST(Error, TakesThePlaceOfTheValue) {
     const auto half = [](int whole) -> Expected<int> {
         if (whole % 2 != 0)
             return failure("whole", {"%1 is odd", {number(std::int64_t{whole})}});
@@ -93,7 +93,7 @@ TEST(Error, StandsInTheValuesPlace) {
 
 } // namespace
 
-TEST(Text, WhatBreaksALineOrSteersATerminalIsShownAsAQuestionMark) {
+TEST(Text, LineBreaksAndControlCharactersAreShownAsQuestionMarks) {
     EXPECT_EQ(raft::printable("S1\n\x1b[31m\x7f ä € 𝄞"), "S1??[31m? ä € 𝄞");
     EXPECT_EQ(raft::printable("\u0080\u009f\u00a0"), "??\u00a0");
     EXPECT_EQ(raft::printable("\u2028\u2029\u202e\u2066 \u2030"), "???? \u2030");

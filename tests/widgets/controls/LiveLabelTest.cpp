@@ -29,7 +29,7 @@ protected:
 
 } // namespace
 
-TEST(LiveLabel, asksForALayoutOnlyWhenItsTextNeedsAnotherSize) {
+TEST(LiveLabel, AsksForALayoutOnlyWhenItsTextNeedsAnotherSize) {
     LayoutCounter around;
     around.setFont(widgetFont({20, scene::Weight::bold}));
     auto* row = new QHBoxLayout(&around);
@@ -52,7 +52,7 @@ TEST(LiveLabel, asksForALayoutOnlyWhenItsTextNeedsAnotherSize) {
     EXPECT_GT(label->width(), width);
 }
 
-TEST(LiveLabel, growsWithItsFont) {
+TEST(LiveLabel, GrowsWithItsFont) {
     LiveLabel label;
     label.setFont(widgetFont({13, scene::Weight::regular}));
     label.tell("1.234 s");

@@ -66,7 +66,7 @@ TEST_F(FigureTest, APictureIsAsHighAsItsContent) {
     EXPECT_GT(content.bottom(), sheet.size.height - kEdge);
 }
 
-TEST_F(FigureTest, ASpaceTimeDiagramShowsExactlyTheStretch) {
+TEST_F(FigureTest, ASpaceTimeDiagramShowsExactlyTheRange) {
     ExportSettings chosen = column({Part::spaceTime});
     chosen.paper = QSizeF(kPage, 0);
     chosen.from = ExportPlace{20, 0};

@@ -78,7 +78,7 @@ TEST_F(StoryTest, EveryTextStaysUntilItIsRead) {
     }
 }
 
-TEST_F(StoryTest, TextsOfOtherPeopleHaveTheirTime) {
+TEST_F(StoryTest, ForeignTextsGetEnoughReadingTime) {
     EXPECT_GT(scene::readingTime("リーダーは過半数がなければコミットできない"), 3);
     raft::Scenario plain = plainRun();
     plain.branches.front().steps.push_back({{}, raft::BookmarkStep{""}});
@@ -102,7 +102,7 @@ TEST_F(StoryTest, ItBeginsWithALeaderUnlessTheElectionIsItsSubject) {
     EXPECT_EQ(video.from, 2U) << "exactly where the author wants";
 }
 
-TEST_F(StoryTest, WhatRepeatsItselfIsLeftOut) {
+TEST_F(StoryTest, RepetitionIsLeftOut) {
     open("deaf-leader");
     const raft::Time told =
         source->timeline().history().timeAfter(video.to) - source->timeline().history().timeAfter(video.from);
@@ -126,7 +126,7 @@ TEST_F(StoryTest, WhatRepeatsItselfIsLeftOut) {
     EXPECT_GT(most, 0U) << "messages that bring something are shown";
 }
 
-TEST_F(StoryTest, ItEndsWithWhatCameOfIt) {
+TEST_F(StoryTest, ItEndsWithTheOutcome) {
     open("minority-leader");
     EXPECT_EQ(video.texts.back().below, "S3 leads term 2. Committed: x=1, x=2. Lost: x=9.");
     open("deaf-leader");
@@ -138,7 +138,7 @@ TEST_F(StoryTest, ItEndsWithWhatCameOfIt) {
         << video.texts.back().below;
 }
 
-TEST_F(StoryTest, TurningPointsAreToldWhereNoCaptionHolds) {
+TEST_F(StoryTest, TurningPointsAreNarratedWhereNoCaptionApplies) {
     open("minority-leader");
     for (const char* text : {"The cluster is partitioned", "S3 becomes leader of term 2", "All links work again"})
         EXPECT_TRUE(says(text)) << text;
@@ -178,7 +178,7 @@ TEST_F(StoryTest, ItHasExactlyTheLengthThatIsAskedFor) {
     EXPECT_NE(planned.error().message().find("allowed: "), std::string::npos);
 }
 
-TEST_F(StoryTest, ARunWithoutCaptionsIsToldEventByEventUnlessAStoryIsWanted) {
+TEST_F(StoryTest, ARunWithoutCaptionsIsNarratedPerEventUnlessAStoryIsRequested) {
     open(plainRun());
     EXPECT_EQ(video.texts.size(), 1U) << "the title";
     EXPECT_GT(std::count_if(video.frames.begin(), video.frames.end(), [](const auto& each) { return each.text == 0; }),

@@ -52,7 +52,7 @@ QImage drawn(const Sample& sample) {
 
 } // namespace
 
-TEST(Gallery, picturesOfEveryKindAreDrawn) {
+TEST(Gallery, PicturesOfEveryKindAreDrawn) {
     const QTemporaryDir temporary;
     const QString folder = qEnvironmentVariable("RAFTARIUM_GALLERY", temporary.path());
     ASSERT_TRUE(QDir().mkpath(folder));

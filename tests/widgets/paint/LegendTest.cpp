@@ -48,7 +48,7 @@ double differingShare(const QImage& one, const QImage& other) {
 
 class LegendPicture : public testing::TestWithParam<Theme> {};
 
-TEST_P(LegendPicture, LooksAsItDidWhenSomebodyLookedAtIt) {
+TEST_P(LegendPicture, MatchesTheReviewedPicture) {
     const std::vector<scene::KeyHint> keys{{"Space", "play, pause"}, {"→", "next event"}, {"P", "partition"}};
     const QImage drawn = toImage(
         scene::legend(keys, 1, {{1200, 760}, scene::makeTheme(GetParam().kind), pictureMeasure(), pictureWords()}));

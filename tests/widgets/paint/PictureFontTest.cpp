@@ -44,7 +44,7 @@ std::pair<int, int> inkColumns(const std::string& text, scene::Font font) {
 
 } // namespace
 
-TEST(PictureFont, theTableHasTheAdvancesOfTheFont) {
+TEST(PictureFont, TheTableHasTheAdvancesOfTheFont) {
     for (const scene::Weight weight : kWeights) {
         const QRawFont font = QRawFont::fromFont(widgetFont({64, weight}));
         ASSERT_EQ(font.familyName(), "Inter Tabular");
@@ -60,14 +60,14 @@ TEST(PictureFont, theTableHasTheAdvancesOfTheFont) {
     }
 }
 
-TEST(PictureFont, weightsAreDifferentFontsOfTheBundledFamily) {
+TEST(PictureFont, WeightsAreDifferentFontsOfTheBundledFamily) {
     for (const scene::Weight weight : kWeights) {
         EXPECT_EQ(QFontInfo(widgetFont({13, weight})).family(), "Inter Tabular");
         EXPECT_EQ(QFontInfo(widgetFont({13, weight})).weight(), 400 + 100 * static_cast<int>(weight));
     }
 }
 
-TEST(PictureFont, textIsDrawnWithinTheWidthThatWasMeasured) {
+TEST(PictureFont, TextIsDrawnWithinTheWidthThatWasMeasured) {
     for (const char* text : {"S1", "follower", "term 1234", "AppendEntries", "W→✓", "größer"}) {
         for (const scene::Weight weight : kWeights) {
             const scene::Font font{36.5, weight};
@@ -80,7 +80,7 @@ TEST(PictureFont, textIsDrawnWithinTheWidthThatWasMeasured) {
     }
 }
 
-TEST(PictureFont, textsInOtherScriptsAreMeasuredAndDrawnByQt) {
+TEST(PictureFont, TextsInOtherScriptsAreMeasuredAndDrawnByQt) {
     const scene::Font font{30, scene::Weight::medium};
     const std::string text = "Ωλ и 领导";
     ASSERT_FALSE(scene::InterMeasure::covers(text));
@@ -93,7 +93,7 @@ TEST(PictureFont, textsInOtherScriptsAreMeasuredAndDrawnByQt) {
     EXPECT_LE(last, 20 + width + 2);
 }
 
-TEST(PictureFont, theSameTextDrawnAgainLooksTheSame) {
+TEST(PictureFont, TheSameTextDrawnAgainLooksTheSame) {
     QImage one(200, 60, QImage::Format_RGB32);
     QImage two(one);
     one.fill(Qt::white);

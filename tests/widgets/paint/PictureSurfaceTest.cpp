@@ -87,7 +87,7 @@ void letTimePass(StageFacts& facts) {
 
 } // namespace
 
-TEST_F(PictureSurfaceTest, framesPaintedByRegionLookLikeFreshOnes) {
+TEST_F(PictureSurfaceTest, FramesPaintedByRegionLookLikeFreshOnes) {
     for (const double pixelRatio : {1.0, 2.0}) {
         StageFacts facts = scene::crowdFacts(5, 12);
         Screen screen({900, 500}, pixelRatio);
@@ -100,7 +100,7 @@ TEST_F(PictureSurfaceTest, framesPaintedByRegionLookLikeFreshOnes) {
     }
 }
 
-TEST_F(PictureSurfaceTest, everyKindOfChangeReachesTheScreen) {
+TEST_F(PictureSurfaceTest, EveryKindOfChangeReachesTheScreen) {
     Screen screen({900, 500}, 1);
     StageFacts facts = scene::crowdFacts(5, 3);
     screen.show(draw(facts));
@@ -128,7 +128,7 @@ TEST_F(PictureSurfaceTest, everyKindOfChangeReachesTheScreen) {
     }
 }
 
-TEST_F(PictureSurfaceTest, theSamePictureAgainPaintsNothing) {
+TEST_F(PictureSurfaceTest, TheSamePictureAgainPaintsNothing) {
     Screen screen({900, 500}, 1);
     const StageFacts facts = scene::crowdFacts(5, 8);
 
@@ -136,7 +136,7 @@ TEST_F(PictureSurfaceTest, theSamePictureAgainPaintsNothing) {
     EXPECT_TRUE(screen.show(draw(facts)).isEmpty());
 }
 
-TEST_F(PictureSurfaceTest, aMovingMessageTouchesLittleOfTheScreen) {
+TEST_F(PictureSurfaceTest, AMovingMessageTouchesLittleOfTheScreen) {
     Screen screen({900, 500}, 1);
     StageFacts facts = scene::crowdFacts(5, 1);
     screen.show(draw(facts));
@@ -150,7 +150,7 @@ TEST_F(PictureSurfaceTest, aMovingMessageTouchesLittleOfTheScreen) {
     EXPECT_LT(pixels, 900 * 500 / 10);
 }
 
-TEST(PictureSurface, paintsAnArcBitByBitAsInOne) {
+TEST(PictureSurface, PaintsAnArcBitByBitAsInOne) {
     constexpr QSize kSize{300, 300};
     constexpr int kBit = 50;
     const scene::Arc arc{{150, 150}, 110, -1.5, 5.1};
@@ -175,7 +175,7 @@ TEST(PictureSurface, paintsAnArcBitByBitAsInOne) {
     }
 }
 
-TEST_F(PictureSurfaceTest, spritesLookLikeTheGlyphsTheyStandFor) {
+TEST_F(PictureSurfaceTest, SpritesLookLikeTheGlyphsTheyStandFor) {
     const StageFacts facts = scene::crowdFacts(5, 9);
     const QImage painted = toImage(draw(facts));
     const QImage shown = fresh(facts);
@@ -195,7 +195,7 @@ TEST_F(PictureSurfaceTest, spritesLookLikeTheGlyphsTheyStandFor) {
     EXPECT_LT(far, painted.width() * painted.height() / 5000);
 }
 
-TEST_F(PictureSurfaceTest, thePictureOnTheScreenAnswersThePointer) {
+TEST_F(PictureSurfaceTest, ThePictureOnTheScreenAnswersThePointer) {
     Screen screen({900, 500}, 1);
     const StageFacts facts = scene::crowdFacts(5, 0);
     screen.show(draw(facts));
@@ -205,7 +205,7 @@ TEST_F(PictureSurfaceTest, thePictureOnTheScreenAnswersThePointer) {
               scene::serverId(3));
 }
 
-TEST(SpriteCache, knowsAThingAgainElsewhereAndOtherThingsApart) {
+TEST(SpriteCache, RecognizesAMovedThingAndDistinguishesDifferentThings) {
     SpriteCache sprites;
     int drawn = 0;
     QImage image(300, 100, QImage::Format_RGB32);
@@ -224,7 +224,7 @@ TEST(SpriteCache, knowsAThingAgainElsewhereAndOtherThingsApart) {
     EXPECT_EQ(sprites.size(), 3U);
 }
 
-TEST(TileMask, marksSquaresAndGivesThemBack) {
+TEST(TileMask, MarksSquaresAndGivesThemBack) {
     TileMask mask({640, 400});
     EXPECT_TRUE(mask.empty());
     EXPECT_TRUE(mask.region().isEmpty());

@@ -56,7 +56,7 @@ TEST_F(TimelineReaderTest, BandsSayWhoLedAtEveryMoment) {
         ASSERT_EQ(bandAt(branch, time), leaderAt(time)) << time;
 }
 
-TEST_F(TimelineReaderTest, WhatIsBrokenIsTroubleUntilItIsMended) {
+TEST_F(TimelineReaderTest, AFaultIsShownAsTroubleUntilItIsRepaired) {
     session_.seekTime(1'000'000, 1000);
     ASSERT_TRUE(session_.act(raft::action::Stop{2}));
     session_.seekTime(1'100'000, 1000);
@@ -77,7 +77,7 @@ TEST_F(TimelineReaderTest, WhatIsBrokenIsTroubleUntilItIsMended) {
     EXPECT_EQ(branch.bookmarks[0].caption, "look here");
 }
 
-TEST_F(TimelineReaderTest, ADeposedLeaderIsToldUntilItHearsOfTheNewTerm) {
+TEST_F(TimelineReaderTest, ADeposedLeaderIsShownUntilItHearsOfTheNewTerm) {
     session_.seekTime(1'000'000, 1000);
     const raft::ServerId old = session_.cluster().leader();
     ASSERT_TRUE(session_.act(raft::action::Partition{{{old}}}));
@@ -96,7 +96,7 @@ TEST_F(TimelineReaderTest, ADeposedLeaderIsToldUntilItHearsOfTheNewTerm) {
     EXPECT_LT(stale.to, 3'200'000);
 }
 
-TEST_F(TimelineReaderTest, ABranchBeginsWhereItLeftItsParentWithWhoeverLedThere) {
+TEST_F(TimelineReaderTest, ABranchBeginsWhereItLeftItsParentWithTheLeaderThere) {
     session_.seekTime(2'000'000, 1000);
     const raft::ServerId leader = session_.cluster().leader();
     session_.seekTime(1'000'000, 1000);
@@ -128,7 +128,7 @@ TEST_F(TimelineReaderTest, EveryBranchKeepsItsOwnTroubles) {
     EXPECT_EQ(told(1).facts->troubles[0].server, "S3");
 }
 
-TEST_F(TimelineReaderTest, WhileTheFutureIsHiddenOnlyTheBranchesThatLedHereAreTold) {
+TEST_F(TimelineReaderTest, WhileTheFutureIsHiddenOnlyAncestorBranchesAreShown) {
     session_.seekTime(1'000'000, 1000);
     session_.seekTime(500'000, 1000);
     ASSERT_TRUE(session_.act(raft::action::Stop{2}));
@@ -142,7 +142,7 @@ TEST_F(TimelineReaderTest, WhileTheFutureIsHiddenOnlyTheBranchesThatLedHereAreTo
     EXPECT_EQ(reader_.branchAt(1), session_.timeline().branch());
 }
 
-TEST_F(TimelineReaderTest, ALongRunPutsLossesTogetherButForgetsNone) {
+TEST_F(TimelineReaderTest, ALongRunMergesLossesButForgetsNone) {
     raft::ClusterConfiguration lossy = configuration(500);
     lossy.timing.link.loss = 100'000; // one in ten
     session_.replace(lossy);

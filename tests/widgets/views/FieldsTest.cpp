@@ -51,7 +51,7 @@ TEST_F(FieldsTest, AnEntryIsACommandANoOpOrAConfiguration) {
     EXPECT_EQ(valueOf(cluster, scene::serverId(1), "  log[1]"), "term 1, a command");
 }
 
-TEST_F(FieldsTest, APreCandidateHasPromisesAndNoVotes) {
+TEST_F(FieldsTest, APreCandidateHasPreVotesAndNoVotes) {
     // Dissertation, section 9.6
     raft::ClusterConfiguration three = configuration();
     three.options.preVote = true;
