@@ -74,8 +74,8 @@ function(raftarium_sources result folder)
   set(${result} ${found} PARENT_SCOPE)
 endfunction()
 
-# A static library of a storey from its sources and what it stands on.
-function(raftarium_storey name)
+# A static library of a layer from its sources and what it stands on.
+function(raftarium_library name)
   cmake_parse_arguments(PARSE_ARGV 1 arg "" "" "SOURCES;LINKS")
   add_library(${name} STATIC ${arg_SOURCES})
   target_link_libraries(${name} PUBLIC raftarium_flags ${arg_LINKS})

@@ -2,13 +2,13 @@
 # The core: standard C++ alone, and its files part, which also reads and writes JSON.
 
 raftarium_sources(core_sources raftcore raftcore/files/ raftcore/live/)
-raftarium_storey(raftcore SOURCES ${core_sources} LINKS tl::expected)
+raftarium_library(raftcore SOURCES ${core_sources} LINKS tl::expected)
 raftarium_portable(raftcore)
 
 raftarium_sources(files_sources raftcore/files raftcore/files/live/)
-raftarium_storey(raftcore_files SOURCES ${files_sources} LINKS raftcore nlohmann_json::nlohmann_json ZLIB::ZLIB ${RAFTARIUM_PCRE2})
+raftarium_library(raftcore_files SOURCES ${files_sources} LINKS raftcore nlohmann_json::nlohmann_json ZLIB::ZLIB ${RAFTARIUM_PCRE2})
 
 # Somebody's own servers. Pages only show what was recorded of them, so this is not compiled for the browser.
 raftarium_sources(live_sources raftcore/live)
 raftarium_sources(lines_sources raftcore/files/live)
-raftarium_storey(raftcore_live SOURCES ${live_sources} ${lines_sources} LINKS raftcore_files)
+raftarium_library(raftcore_live SOURCES ${live_sources} ${lines_sources} LINKS raftcore_files)

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# A test program a storey, run in shards: a process a shard instead of one a case, since starting a Qt program takes
+# One test program per layer, run in shards: one process per shard instead of one per case, since starting a Qt program takes
 # longer than most cases. Each shard writes what it ran to test-results/, which script/test counts.
 
 # Freed memory is kept for a while, to notice who still uses it. More of it than this, and longer traces, would take a sixth

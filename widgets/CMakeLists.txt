@@ -2,12 +2,12 @@
 # The widgets: painters, views, playback; everything with Qt that is not the program itself.
 
 raftarium_sources(widgets_sources widgets widgets/scene/ widgets/page/ widgets/live/)
-raftarium_storey(widgets SOURCES ${widgets_sources}
+raftarium_library(widgets SOURCES ${widgets_sources}
   LINKS page scene raftcore raftcore_files raftcore_live Qt6::Widgets Qt6::Charts Qt6::Svg Qt6::DBus)
 
 # The only part that starts other people's programs.
 raftarium_sources(live_sources widgets/live)
-raftarium_storey(widgets_live SOURCES ${live_sources} LINKS widgets)
+raftarium_library(widgets_live SOURCES ${live_sources} LINKS widgets)
 
 set_target_properties(widgets widgets_live PROPERTIES AUTOMOC ON)
 

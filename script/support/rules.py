@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Checks the rules that no compiler knows: storeys, banned words, first lines, lengths.
+"""Checks the rules that no compiler knows: layers, banned words, first lines, lengths.
 
 rules.py [ROOT]   prints a line a breach, FILE:LINE: what is wrong; exit 1 if there is one.
 Every rule is shown to catch something by rules_test.py.
@@ -24,7 +24,7 @@ SPDX = "SPDX-License-Identifier: GPL-3.0-or-later"
 SPDX_NAMES = re.compile(r"(\.(cpp|h|cc|cmake|py|sh|js)|CMakeLists\.txt|\.clang-format|\.clang-tidy)$")
 STANDARD_HEADER = re.compile(r"[a-z_]+$")
 
-# What each storey may include. The longest folder that fits a file decides.
+# What each layer may include. The longest folder that fits a file decides.
 QT = re.compile(r"(Qt\w*/)?Q\w+$")
 ALLOWED = {
     "raftcore/": (("raftcore/",), ("tl/expected.hpp",)),
@@ -100,7 +100,7 @@ def scene_rank(name: str) -> int:
 
 def includes(name: str, lines: list[str], root: pathlib.Path) -> Breaches:
     """An include only ever points down, and is rooted at the repository."""
-    storey = max((folder for folder in ALLOWED if name.startswith(folder)), key=len, default=None)
+    layer = max((folder for folder in ALLOWED if name.startswith(folder)), key=len, default=None)
     for number, line in enumerate(lines, 1):
         match = INCLUDE.match(line)
         if not match:
@@ -111,11 +111,11 @@ def includes(name: str, lines: list[str], root: pathlib.Path) -> Breaches:
             continue
         if system and QT.match(system) and name.startswith(WITHOUT_QT):
             yield number, f"<{system}>: Qt is not allowed here"
-        elif storey and system and not (STANDARD_HEADER.match(system) or QT.match(system) or system in ALLOWED[storey][1]):
-            yield number, f"<{system}>: {storey} may not use this library"
-        if storey and own and not own.startswith(ALLOWED[storey][0]) and not own.endswith(".moc"):
-            yield number, f'"{own}": {storey} may not include this; includes only point down'
-        if name.startswith("raftcore/") and own and own.startswith("raftcore/files/") and storey != "raftcore/files/":
+        elif layer and system and not (STANDARD_HEADER.match(system) or QT.match(system) or system in ALLOWED[layer][1]):
+            yield number, f"<{system}>: {layer} may not use this library"
+        if layer and own and not own.startswith(ALLOWED[layer][0]) and not own.endswith(".moc"):
+            yield number, f'"{own}": {layer} may not include this; includes only point down'
+        if name.startswith("raftcore/") and own and own.startswith("raftcore/files/") and layer != "raftcore/files/":
             yield number, f'"{own}": only the files part knows JSON'
         if own and 0 <= scene_rank(name) < scene_rank(own):
             yield number, f'"{own}": a folder of the scene includes only those before it in {", ".join(SCENE)}'
