@@ -508,14 +508,14 @@ const showUntil = () => sheet(element("h2", "", [[say("until"), false]]), ...["e
 
 /** What can be done with the whole cluster: in the bar, or where it is narrow, behind one button.
  * @type {[string, () => any][]} */
-const deeds = [["cluster", () => offer(ask("cluster"), true)], ["partition", () => drawLine(!isDrawing)],
+const runTools = [["cluster", () => offer(ask("cluster"), true)], ["partition", () => drawLine(!isDrawing)],
   ["healAll", () => ask("act", { action: { do: "healAll" } })], ["undo", () => ask("undo")], ["until", showUntil]];
-const showDeeds = () => sheet(...deeds.map(([name, act]) => button(say(name), () => { closeSheet(); act(); }, "wide")));
+const showRunTools = () => sheet(...runTools.map(([name, act]) => button(say(name), () => { closeSheet(); act(); }, "wide")));
 
 function dress() {
   words = library.words[language] ?? {};
   document.documentElement.lang = language;
-  find("deeds").replaceChildren(...deeds.map(([name, act]) => button(say(name), act)));
+  find("runTools").replaceChildren(...runTools.map(([name, act]) => button(say(name), act)));
   find("order").placeholder = "set x 4";
   find("share").textContent = say("share");
   for (const [id, label] of [["more", "more"], ["order", "order"], ["toHome", "home"], ["keys", "keys"]])
@@ -565,7 +565,7 @@ async function run() {
   };
   find("toHome").onclick = () => { history.replaceState(null, "", "#"); showHome(); };
   find("share").onclick = share;
-  find("more").onclick = showDeeds;
+  find("more").onclick = showRunTools;
   find("keys").onclick = showKeys;
   find("safe").onclick = () => showTab("safety");
   find("order").onkeydown = order;

@@ -57,7 +57,7 @@ static Monkey::Source gesturesOf(const QString& path) {
             continue;
         const auto gesture = parseGesture(line);
         if (!gesture)
-            fail(QStringLiteral("this is no deed: ") + line);
+            fail(QStringLiteral("this is not a gesture: ") + line);
         gestures->append(*gesture);
     }
     return [gestures](const Program& /*program*/, bool atOnce) -> std::optional<Gesture> {

@@ -128,7 +128,7 @@ Outcome tryOut(const QStringList& arguments) {
 
 Outcome tryOut(const QStringList& arguments, const QStringList& gestures) {
     QTemporaryDir folder;
-    QFile file(folder.filePath(QStringLiteral("deeds")));
+    QFile file(folder.filePath(QStringLiteral("gestures")));
     if (!file.open(QIODevice::WriteOnly))
         return {};
     file.write(gestures.join(u'\n').toUtf8());

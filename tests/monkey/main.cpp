@@ -23,12 +23,12 @@ constexpr const char* kHelp =
     "clicks,\n"
     "drags, texts, files, lessons, languages and sizes. It fails when the program ends, hangs or warns, and when "
     "something\n"
-    "that a person made is lost. Then it prints the shortest list of deeds that still fails in the same way.\n"
+    "that a person made is lost. Then it prints the shortest list of gestures that still fails in the same way.\n"
     "\n"
     "  --seed S       the first seed; the next start of the program takes the next one. By default 1.\n"
-    "  --deeds N      ends after N deeds; by default 2000\n"
+    "  --deeds N      ends after N gestures; by default 2000\n"
     "  --minutes M    ends after M minutes instead\n"
-    "  --replay FILE  does the deeds in FILE, one a line, as they were printed\n"
+    "  --replay FILE  does the gestures in FILE, one per line, as they were printed\n"
     "\n"
     "It ends with status 0 when nothing went wrong, 1 when something did, 2 when the arguments are wrong.\n";
 
@@ -76,7 +76,7 @@ void print(const QString& text) {
 /// Prints the shortest list that fails as this one did.
 void explain(const monkey::Outcome& outcome, const QString& name) {
     print(QStringLiteral("%1: %2\n%3").arg(name, outcome.failure, outcome.report.trimmed()));
-    print(QStringLiteral("looking for the shortest of its %1 deeds that fail").arg(outcome.gestures.size()));
+    print(QStringLiteral("looking for the shortest of its %1 gestures that fail").arg(outcome.gestures.size()));
     QElapsedTimer spent;
     spent.start();
     const QStringList gestures = monkey::shortest(
@@ -123,7 +123,7 @@ int playOn(const Arguments& arguments) {
             explain(outcome, name);
         failures.insert(outcome.failure);
     }
-    print(QStringLiteral("%1 deeds, seeds %2 to %3, in %4 s: %5 kinds of failure")
+    print(QStringLiteral("%1 gestures, seeds %2 to %3, in %4 s: %5 kinds of failure")
               .arg(gestures)
               .arg(arguments.seed)
               .arg(seed - 1)

@@ -58,7 +58,7 @@ TEST(Faults, OccurAboutAsOftenAsTheirRatesSay) {
     EXPECT_NEAR(static_cast<double>(countOf<action::Pause>(timeline)), 30, 15);
 }
 
-TEST(Faults, AreRepairedAfterAWhileWhateverCausedThem) {
+TEST(Faults, EndAfterAWhileWhateverCausedThem) {
     Timeline timeline(inWeather({0, 0, 1, 0, 100'000}));
     ASSERT_TRUE(timeline.act(action::Stop{1}).has_value());
     ASSERT_TRUE(timeline.act(action::Pause{2}).has_value());

@@ -149,7 +149,7 @@ TEST(Pipelining, B19_ALateRefusalDoesNotBreakThePipeline) {
     EXPECT_EQ(server.peer(2).nextIndex, 4U);
 }
 
-TEST(Pipelining, ReorderingAndLossAreRepairedWithoutATimer) {
+TEST(Pipelining, ReorderingAndLossAreHandledWithoutATimer) {
     TestCluster cluster(manual(3, pipelined(8)));
     cluster.campaign(1);
     for (int i = 0; i < 20; ++i)

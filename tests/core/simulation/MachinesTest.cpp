@@ -166,7 +166,7 @@ TEST(DiskStates, ASlowDiskTakesLongerForEachWriteAndWhatDependsOnItWaits) {
     EXPECT_GE(written->record.time, kSlowDisk.low);
 }
 
-TEST(DiskStates, OnceRepairedWritesAreDurableAtOnceAgain) {
+TEST(DiskStates, OnceFixedWritesAreDurableAtOnceAgain) {
     TestCluster cluster(manual(1));
     cluster.act(disk(1, DiskState::slow));
     cluster.timeout(1);

@@ -58,7 +58,7 @@ TEST(TextReading, FindsAVictoryInAnyWords) {
         EXPECT_EQ(outcomeOf(std::string(line) + "\n"), "1: 1=7; ") << line;
 }
 
-TEST(TextReading, DoesNotMistakeAWishOrDenialForAVictory) {
+TEST(TextReading, DoesNotTakeAWishOrDenialForAVictory) {
     for (const char* line :
          {"S1 is not leader, term 7", "S1 is no longer leader, term 7", "S1 tries to become leader in term 7",
           "S1 failed to win the election in term 7", "S1 T7 not enough votes to become leader",
@@ -80,7 +80,7 @@ TEST(TextReading, FindsASecondVoteInAnyWords) {
             << form;
 }
 
-TEST(TextReading, DoesNotMistakeARequestOrRefusalForAVote) {
+TEST(TextReading, DoesNotTakeARequestOrRefusalForAVote) {
     for (const char* line :
          {"S0 T7 rejects vote for S2", "S0 T7 did not vote for S2", "S0 T7 received vote request from S2",
           "S0 T7 got vote from S2", "S0 T7 grants pre-vote to S2", "S0 voted for S2: false, term 7",
@@ -175,7 +175,7 @@ TEST(TextReading, FindsCommittedEntriesThatAreDeleted) {
     EXPECT_EQ(outcomeOf(log + "9, truncating its log\n"), "1:; ") << "one of the two can count from 0";
 }
 
-TEST(TextReading, DoesNotMistakeOtherTextForALog) {
+TEST(TextReading, DoesNotTakeOtherTextForALog) {
     EXPECT_TRUE(
         saysNothing(readLog({{"notes.txt", "Milk, 2 eggs\nWho becomes leader of the choir?\n"}}).error().front()));
 }
@@ -299,14 +299,14 @@ TEST(TextReading, ReadsATermInFrontOfEachServer) {
     EXPECT_EQ(outcomeOf(log), "0 1 2: 1=4 2=5 0=6; ");
 }
 
-TEST(TextReading, DoesNotMistakePartOfARandomWordForAServer) {
+TEST(TextReading, DoesNotTakePartOfARandomWordForAServer) {
     const std::string log = "[2] becomes leader at term 1\n[2] receives command vI5cZXkS5Fu5hkL9T9HiKf3Rd\n"
                             "[2] receives command 1HEg1S7x4KVh4nOL8MN5FD2tGm\n";
     EXPECT_EQ(outcomeOf(log), "2: 2=1; ");
     EXPECT_EQ(templatesIn({{"out.log", log}}).size(), 2U);
 }
 
-TEST(TextReading, DoesNotMistakeAVoteCountForAServer) {
+TEST(TextReading, DoesNotTakeAVoteCountForAServer) {
     EXPECT_EQ(outcomeOf("S0 starts election in term 4\nS0 grant 3 votes\nS0 becomes leader\n"), "0: 0=4; ");
 }
 

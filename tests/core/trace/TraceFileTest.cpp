@@ -158,7 +158,7 @@ TEST(Traces, BlameNoLeaderForWhatItCanHaveLearnedAsAFollower) {
 }
 
 // A false alarm is worse than a missed fault: most people print their log only occasionally.
-TEST(Traces, DoNotMistakeAnEarlierPrintedLogForTheCurrentOne) {
+TEST(Traces, DoNotTakeAnEarlierPrintedLogForTheCurrentOne) {
     const std::string log = "0000170 [S0] [T1] election timeout, became candidate\n"
                             "0000172 [S1] [T1] voted for S0\n"
                             "0000178 [S0] [T1] became leader, log []\n"
