@@ -97,7 +97,7 @@ void Session::startAgain() {
     } else {
         int number = 1;
         while (
-            !timeline_.editor().startBranch(tr("rerun %1").arg(number).toStdString(), Moment{timeline_.branch(), 0, 0}))
+            !timeline_.editor().startBranch(tr("rerun %1").arg(number).toStdString(), raft::Moment{timeline_.branch(), 0, 0}))
             ++number;
     }
     changeStructure();
