@@ -134,7 +134,7 @@ std::string joinedValues(const std::vector<std::string>& values) {
 }
 
 /// A JSON object in a text, or an error without its place.
-Expected<Json> objectIn(std::string_view text) {
+Expected<Json> parseLessonObject(std::string_view text) {
     std::vector<Error> duplicateKeys;
     auto json = readJson(text, duplicateKeys);
     if (json && !duplicateKeys.empty())
@@ -147,7 +147,7 @@ Expected<Json> objectIn(std::string_view text) {
 /// The result of `read` for a JSON object, or the first problem.
 template <typename Result>
 Expected<Result> readObject(std::string_view text, const std::function<std::optional<Result>(const JsonValue&)>& read) {
-    const auto json = objectIn(text);
+    const auto json = parseLessonObject(text);
     if (!json)
         return tl::unexpected(json.error());
     Findings findings;
@@ -389,7 +389,7 @@ private:
             return;
         const std::size_t end = step.text.find('`', begin + 1);
         const std::string code = step.text.substr(begin + 1, end - begin - 1);
-        const auto json = objectIn(code);
+        const auto json = parseLessonObject(code);
         if (!json)
             return add(json.error());
         if (json->contains("goal") && (*json)["goal"].is_string() && json->size() == 1) {

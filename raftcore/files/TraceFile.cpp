@@ -20,10 +20,10 @@ namespace {
 /// How many lines are searched for an unmistakable log format.
 constexpr std::size_t kFirstLines = 200;
 /// How much of a file is read to see whether it is a log, in bytes.
-constexpr std::size_t kBeginning = 1'000'000;
+constexpr std::size_t kSampleBytes = 1'000'000;
 
 /// How many lines are read between checks of whether to continue.
-constexpr std::size_t kPiece = 10'000;
+constexpr std::size_t kLinesPerProgressCheck = 10'000;
 
 /// Reads a file until `goOn` returns false for a line number. Returns the number of lines.
 std::size_t read(LineReader& reader, const std::string& name, std::size_t file, std::string_view text, LogBook& book,
@@ -56,7 +56,7 @@ bool fits(const LogMapping& mapping, std::string_view text) {
 /// The format of a log. One of several files can be too short to identify it.
 const LogForm& formOf(const std::vector<LogFile>& files) {
     for (const LogFile& file : files) {
-        const std::string_view text = std::string_view(file.text).substr(0, kBeginning);
+        const std::string_view text = std::string_view(file.text).substr(0, kSampleBytes);
         for (const LogForm& form : logForms()) {
             LogBook book;
             if (form.isUnmistakable)
@@ -134,7 +134,7 @@ bool isOneObject(std::string_view text) {
 bool isTraceText(std::string_view text) {
     if (isTesterPage(text))
         return true;
-    const std::string beginning = inUtf8(text.substr(0, kBeginning));
+    const std::string beginning = inUtf8(text.substr(0, kSampleBytes));
     return !isOneObject(beginning) && readLog({{{}, beginning}}).has_value();
 }
 
@@ -163,7 +163,7 @@ tl::expected<LogContent, std::vector<Error>> readLog(std::vector<LogFile> files,
     book.keepsText = how.keepsText;
     bool isStopped = false;
     const auto goOn = [&](std::size_t line) {
-        isStopped = line % kPiece == 0 && how.keepReading && !how.keepReading(content.lines + line);
+        isStopped = line % kLinesPerProgressCheck == 0 && how.keepReading && !how.keepReading(content.lines + line);
         return !isStopped;
     };
     for (std::size_t i = 0; i < files.size() && !isStopped; ++i)
