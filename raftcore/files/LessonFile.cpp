@@ -187,8 +187,6 @@ private:
             return false;
         line_ = following();
         at_ += line_.size() + 1;
-        if (line_.ends_with('\r'))
-            line_.remove_suffix(1);
         number_ += 1 + std::exchange(joinedLines_, 0);
         return true;
     }
@@ -360,8 +358,7 @@ private:
 
     void readHighlights(std::string_view marks, LessonStep& step) {
         while (!marks.empty()) {
-            const std::size_t end = std::min(marks.find(' '), marks.size());
-            const std::string_view word = marks.substr(0, end);
+            const std::string_view word = takeUntil(marks, ' ');
             if (word.starts_with('+'))
                 readReveal(word, step);
             else if (const auto highlight = highlightOf(word))
@@ -369,7 +366,6 @@ private:
             else
                 add(number_, {QT_TRANSLATE_NOOP("text", "“%1” points at nothing"), {printable(word)}},
                     QT_TRANSLATE_NOOP("text", "allowed: S1, S1.log, S1.log[2], S1-S2, S1>S2, C1, or a panel"));
-            marks.remove_prefix(std::min(end + 1, marks.size()));
         }
     }
 

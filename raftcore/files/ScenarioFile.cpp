@@ -4,6 +4,7 @@
 #include "raftcore/files/FieldReader.h"
 #include "raftcore/files/PlainText.h"
 #include "raftcore/files/ScenarioFileParts.h"
+#include "raftcore/values/Letters.h"
 
 #include <algorithm>
 #include <set>
@@ -22,13 +23,9 @@ struct Version {
 
 /// A number of at most `most` digits, without leading zeros.
 std::optional<std::uint64_t> numberOf(std::string_view digits, std::size_t most) {
-    if (digits.empty() || digits.size() > most || (digits.size() > 1 && digits.front() == '0') ||
-        digits.find_first_not_of("0123456789") != std::string_view::npos)
+    if (digits.size() > most || (digits.size() > 1 && digits.front() == '0'))
         return {};
-    std::uint64_t value = 0;
-    for (const char c : digits)
-        value = value * 10 + static_cast<std::uint64_t>(c - '0');
-    return value;
+    return numberIn(digits);
 }
 
 std::optional<Version> versionOf(const JsonValue& value) {

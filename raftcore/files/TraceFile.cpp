@@ -152,8 +152,7 @@ tl::expected<LogContent, std::vector<Error>> readLog(std::vector<LogFile> files,
         content.form = "mapping";
     } else if (files.size() == 1 && hasEvents(files.front().text)) {
         return eventsIn(files.front().text, how);
-    }
-    if (!reader) {
+    } else {
         const LogForm& form = formOf(files);
         reader = form.make();
         content.form = form.id;

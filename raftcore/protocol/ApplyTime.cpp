@@ -6,8 +6,11 @@
 
 namespace raft {
 
-/// The index up to which configurations are decided, so that another change can start.
-Index Server::decidedIndex() const { return options_.applyTimeConfiguration ? state_.lastApplied : state_.commitIndex; }
+/// True once the latest configuration in the log is committed (with the option: applied), so that another can follow.
+bool Server::isConfigurationDecided() const {
+    const Index decided = options_.applyTimeConfiguration ? state_.lastApplied : state_.commitIndex;
+    return !state_.nextConfiguration && state_.configurationIndex <= decided;
+}
 
 /// Called when the entry of a configuration is in the log.
 void Server::noteInLog(Index index, const Configuration& configuration, Effects& effects) {

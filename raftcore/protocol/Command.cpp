@@ -92,9 +92,8 @@ Expected<Command> Command::parse(std::string_view line) {
         return failure("command", QT_TRANSLATE_NOOP("text", "no command"), kForms);
     for (const std::string& word : words) {
         if (word.size() > kMaximumWordLength) {
-            return failure(
-                "command", {QT_TRANSLATE_NOOP("text", "the word \"%1\" is too long"), {shortened(word)}},
-                {QT_TRANSLATE_NOOP("text", "at most %1 bytes"), {number(std::uint64_t{kMaximumWordLength})}});
+            return failure("command", {QT_TRANSLATE_NOOP("text", "the word \"%1\" is too long"), {shortened(word)}},
+                           {QT_TRANSLATE_NOOP("text", "at most %1 bytes"), {number(kMaximumWordLength)}});
         }
     }
     for (const Verb& verb : kVerbs) {
@@ -103,7 +102,7 @@ Expected<Command> Command::parse(std::string_view line) {
         if (words.size() != verb.words) {
             return failure("command",
                            {QT_TRANSLATE_NOOP("text", "\"%1\" takes %2 words, not %3"),
-                            {words[0], number(std::uint64_t{verb.words - 1}), number(std::uint64_t{words.size() - 1})}},
+                            {words[0], number(verb.words - 1), number(words.size() - 1)}},
                            kForms);
         }
         Command command{verb.kind, {}, {}, {}};

@@ -95,13 +95,6 @@ void inspectWrites(const ServerState& state, Sentences& broken) {
     }
 }
 
-void inspectState(const ServerState& state, Sentences& broken) {
-    inspectLog(state, broken);
-    inspectRole(state, broken);
-    inspectPeers(state, broken);
-    inspectWrites(state, broken);
-}
-
 /// The last index up to which both logs hold, or held, the same entries. If two entries have equal index and term, they
 /// and all before them are the same (Log Matching), so only differing entries are visited. If everything that can be
 /// compared differs, only the committed entries agree: a snapshot covers no others.
@@ -184,13 +177,15 @@ void compareReigns(const ServerState& before, const ServerState& after, Sentence
 
 std::vector<Text> brokenInvariants(const ServerState& state) {
     Sentences broken;
-    inspectState(state, broken);
+    inspectLog(state, broken);
+    inspectRole(state, broken);
+    inspectPeers(state, broken);
+    inspectWrites(state, broken);
     return broken;
 }
 
 std::vector<Text> brokenInvariants(const ServerState& before, const ServerState& after) {
-    Sentences broken;
-    inspectState(after, broken);
+    Sentences broken = brokenInvariants(after);
     compareNumbers(before, after, broken);
     compareLogs(before, after, broken);
     compareReigns(before, after, broken);

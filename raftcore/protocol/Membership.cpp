@@ -28,9 +28,7 @@ ChangeRefusal Server::refusalOf(const Configuration& target, bool joint) const {
     if (target.voters.empty())
         return ChangeRefusal::noVoters;
     // Dissertation, section 4.1: two changes at once could have majorities that do not overlap.
-    if ((state_.pendingChange || state_.nextConfiguration || state_.configurationIndex > decidedIndex() ||
-         !now.outgoing.empty()) &&
-        follows(Rule::oneChangeAtATime))
+    if ((state_.pendingChange || !isConfigurationDecided() || !now.outgoing.empty()) && follows(Rule::oneChangeAtATime))
         return ChangeRefusal::pending;
     if (now.voters == target.voters && now.learners == target.learners)
         return ChangeRefusal::unchanged;
@@ -275,8 +273,7 @@ bool Server::mayCampaign() const {
 /// True if a leader can append another configuration now: the previous one is decided, the disk has room, and no
 /// leadership transfer is in progress (dissertation, section 3.10).
 bool Server::mayAppendConfiguration() const {
-    return !state_.nextConfiguration && state_.configurationIndex <= decidedIndex() && !state_.diskFull &&
-           state_.transferTarget == 0;
+    return isConfigurationDecided() && !state_.diskFull && state_.transferTarget == 0;
 }
 
 /// §6: once a joint configuration is decided, append the new one: at once, unless it is to be left on request.
@@ -297,7 +294,7 @@ void Server::appendNew(Effects& effects) {
 ChangeRefusal Server::refusalOfLeaving() const {
     if (const ChangeRefusal refusal = refusalNow(state_); refusal != ChangeRefusal::none)
         return refusal;
-    if (state_.nextConfiguration || state_.configurationIndex > decidedIndex())
+    if (!isConfigurationDecided())
         return ChangeRefusal::pending;
     return state_.configuration.outgoing.empty() ? ChangeRefusal::notJoint : ChangeRefusal::none;
 }
@@ -313,7 +310,7 @@ void Server::leaveJointConfiguration(Effects& effects) {
 /// Called when a leader's commitIndex rose or it applied a configuration: it leaves a joint one that is decided, and
 /// steps down if the new one excludes it.
 void Server::configurationCommitted(Effects& effects) {
-    if (state_.nextConfiguration || state_.configurationIndex > decidedIndex())
+    if (!isConfigurationDecided())
         return;
     if (!state_.configuration.outgoing.empty())
         return leaveJoint(effects);
@@ -325,14 +322,6 @@ void Server::configurationCommitted(Effects& effects) {
         return becomeFollower(effects);
     }
     catchUp(effects);
-}
-
-/// Leaders 3: send to every peer that is not busy with earlier entries.
-void Server::sendToIdle(Effects& effects) {
-    for (Progress& peer : state_.peers) {
-        if (!isBusy(peer))
-            sendEntries(peer, effects);
-    }
 }
 
 } // namespace raft

@@ -46,29 +46,17 @@ static Expected<void> validateLimits(const Options& options) {
 }
 
 Expected<void> validateOwn(const Options& options) {
-    const std::uint32_t entries = options.entriesPerMessage;
-    if (entries < 1 || entries > kMaximumEntriesPerMessage) {
-        return failure("entriesPerMessage", {QT_TRANSLATE_NOOP("text", "%1 entries per message"), {number(entries)}},
-                       {QT_TRANSLATE_NOOP("text", "allowed: 1 to %1"), {number(kMaximumEntriesPerMessage)}});
-    }
     const SnapshotOptions& snapshots = options.snapshots;
-    if (snapshots.everyEntries > kMaximumSnapshotEntries) {
-        return failure("snapshots/everyEntries",
-                       {QT_TRANSLATE_NOOP("text", "a snapshot every %1 entries"), {number(snapshots.everyEntries)}},
-                       {QT_TRANSLATE_NOOP("text", "allowed: 0 to %1"), {number(kMaximumSnapshotEntries)}});
-    }
-    if (snapshots.chunkBytes < 1 || snapshots.chunkBytes > kMaximumChunkBytes) {
-        return failure("snapshots/chunkBytes",
-                       {QT_TRANSLATE_NOOP("text", "%1 bytes per chunk"), {number(snapshots.chunkBytes)}},
-                       {QT_TRANSLATE_NOOP("text", "allowed: 1 to %1"), {number(kMaximumChunkBytes)}});
-    }
-    if (snapshots.keepEntries > kMaximumSnapshotEntries) {
-        return failure(
-            "snapshots/keepEntries",
-            {QT_TRANSLATE_NOOP("text", "%1 old entries kept after a snapshot"), {number(snapshots.keepEntries)}},
-            {QT_TRANSLATE_NOOP("text", "allowed: 0 to %1"), {number(kMaximumSnapshotEntries)}});
-    }
-    return validateLimits(options);
+    return firstFailure(
+        {mustBeWithin("entriesPerMessage", QT_TRANSLATE_NOOP("text", "%1 entries per message"),
+                      options.entriesPerMessage, 1, kMaximumEntriesPerMessage),
+         mustBeWithin("snapshots/everyEntries", QT_TRANSLATE_NOOP("text", "a snapshot every %1 entries"),
+                      snapshots.everyEntries, 0, kMaximumSnapshotEntries),
+         mustBeWithin("snapshots/chunkBytes", QT_TRANSLATE_NOOP("text", "%1 bytes per chunk"), snapshots.chunkBytes, 1,
+                      kMaximumChunkBytes),
+         mustBeWithin("snapshots/keepEntries", QT_TRANSLATE_NOOP("text", "%1 old entries kept after a snapshot"),
+                      snapshots.keepEntries, 0, kMaximumSnapshotEntries),
+         validateLimits(options)});
 }
 
 Expected<void> validate(const Options& options) {

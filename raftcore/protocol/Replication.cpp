@@ -29,6 +29,14 @@ Index Server::propose(Shared<Command> command, Effects& effects) {
     const Index index = state_.persistent.log.lastIndex();
     effects.reasons.add(Reason::commandAppended, {index, state_.persistent.currentTerm});
     // Leaders 3: send to every follower that is not busy with earlier entries; the others get it after they answer.
+    if (sendToIdle(effects))
+        effects.reasons.add(Reason::entriesSent, {0, index, index});
+    issueWrite(effects);
+    return index;
+}
+
+/// Leaders 3: sends to every peer that is not busy with earlier entries. False if all are busy.
+bool Server::sendToIdle(Effects& effects) {
     bool sent = false;
     for (Progress& peer : state_.peers) {
         if (isBusy(peer))
@@ -36,10 +44,7 @@ Index Server::propose(Shared<Command> command, Effects& effects) {
         sendEntries(peer, effects);
         sent = true;
     }
-    if (sent)
-        effects.reasons.add(Reason::entriesSent, {0, index, index});
-    issueWrite(effects);
-    return index;
+    return sent;
 }
 
 /// Appends an entry of the current term; a leader never changes its log in any other way.

@@ -214,6 +214,7 @@ private:
     void findsNoRoom(Progress& peer, const AppendEntriesReply& answer, Effects& effects);
     void appendNoOp(Effects& effects);
     void appendOwn(Shared<Command> command, Effects& effects);
+    bool sendToIdle(Effects& effects);
     void sendEntries(Progress& peer, Effects& effects);
     [[nodiscard]] Index lastOfMessage(Index prevLogIndex) const;
     void sendMore(Progress& peer, Effects& effects);
@@ -275,7 +276,6 @@ private:
     [[nodiscard]] ChangeRefusal refusalOfLeaving() const;
     void appendNew(Effects& effects);
     void configurationCommitted(Effects& effects);
-    void sendToIdle(Effects& effects);
 
     // Configurations that take effect when applied (ApplyTime.cpp).
     void noteInLog(Index index, const Configuration& configuration, Effects& effects);
@@ -283,7 +283,7 @@ private:
     void enforceApplied(Effects& effects);
     void helpOut(ServerId candidate, Effects& effects);
     [[nodiscard]] bool hasUnappliedConfiguration() const;
-    [[nodiscard]] Index decidedIndex() const;
+    [[nodiscard]] bool isConfigurationDecided() const;
 
     // Leadership transfer (Transfer.cpp).
     void handle(const Message& message, const TimeoutNow& order, Effects& effects);

@@ -58,18 +58,17 @@ void Cluster::settleClients() {
 
 /// The load's next command. Each value is unique, so an answer shows which command it saw; keys are used in turn.
 Command Cluster::nextCommand() {
-    const Load& load = load_;
     const std::uint64_t count = ++loadCount_;
-    Command command{CommandKind::set, "k" + number(count % load.keys), number(count), {}};
-    if (load.reads + load.compares == 0)
+    Command command{CommandKind::set, "k" + number(count % load_.keys), number(count), {}};
+    if (load_.reads + load_.compares == 0)
         return command;
     const std::uint64_t drawn = generator_.below(kWhole);
-    if (drawn < load.reads)
+    if (drawn < load_.reads)
         return {CommandKind::get, command.key, {}, {}};
-    if (drawn < std::uint64_t{load.reads} + load.compares) {
+    if (drawn < std::uint64_t{load_.reads} + load_.compares) {
         command.kind = CommandKind::compareAndSet;
         // The value that the last command for this key wrote, if it wrote one.
-        command.expected = number(count > load.keys ? count - load.keys : 0);
+        command.expected = number(count > load_.keys ? count - load_.keys : 0);
     }
     return command;
 }
