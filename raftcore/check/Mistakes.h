@@ -30,7 +30,6 @@ struct Mistake {
     const char* how;
 };
 
-/// The description of a defect.
 const Mistake& mistakeOf(Defect defect);
 
 /// The number of mistakes to explain: all defects, then careless settings, which are not defects.

@@ -10,7 +10,6 @@ namespace raft {
 
 namespace {
 
-/// The servers of a cluster.
 class StatesOf final : public ServerStates {
 public:
     explicit StatesOf(const Cluster& cluster) : cluster_(cluster) {}

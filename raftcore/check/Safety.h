@@ -23,7 +23,6 @@ public:
     [[nodiscard]] virtual bool hasWholeLog(ServerId /*id*/) const { return true; }
     /// True if it is unknown which entries the server's snapshot replaced. Its log is not checked from then on.
     [[nodiscard]] virtual bool hasUnknownSnapshot(ServerId /*id*/) const { return false; }
-    /// The server's display name.
     [[nodiscard]] virtual std::string nameOf(ServerId id) const = 0;
 };
 
@@ -63,7 +62,6 @@ public:
     }
     /// The first violation of each property within the first `events` events, oldest first.
     [[nodiscard]] std::vector<Violation> firstViolations(EventIndex events) const;
-    /// True if there are no violations.
     [[nodiscard]] bool holds() const { return violations_.empty(); }
     /// The last index that a leader has committed; 0 if there is none.
     [[nodiscard]] Index committedIndex() const { return committed_.size(); }

@@ -20,10 +20,8 @@ enum class Property : std::uint8_t {
     linearizability,
 };
 
-/// The number of properties.
 inline constexpr std::size_t kProperties = 6;
 
-/// How to describe a property.
 struct PropertyText {
     /// Its stable identifier, as files and scripts name it: "election-safety".
     const char* id;

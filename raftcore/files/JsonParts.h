@@ -18,7 +18,6 @@ Json messageJson(std::uint64_t id, const Message& message);
 /// The same for a message in flight.
 inline Json messageJson(const InFlight& flight) { return messageJson(flight.id, *flight.message); }
 
-/// An entry of a log.
 Json entryJson(Index index, const Entry& entry);
 
 /// One end of a message: a server's number, or a client as "C" and its number.

@@ -114,7 +114,6 @@ public:
     std::optional<JsonValue> find(const char* name);
     /// The field of this name; a problem when it is missing.
     std::optional<JsonValue> require(const char* name);
-    /// True when the field is there.
     [[nodiscard]] bool has(const char* name) const;
     /// Handles the fields that were never requested: keeps them if the file is newer, otherwise notes problems.
     void finish() const;

@@ -14,7 +14,6 @@
 
 namespace raft {
 
-/// What a file holds.
 enum class FileKind : std::uint8_t { run, lessons };
 
 /// The content of a file that the user opens.

@@ -59,7 +59,6 @@ std::optional<EventIndex> eventOf(std::string_view digits) {
     return events && *events <= kMaximumSeed ? events : std::nullopt;
 }
 
-/// Reads one file.
 class FileReader {
 public:
     FileReader(const Json& json, Findings& findings) : object_(JsonValue(json, "", findings)), findings_(findings) {}

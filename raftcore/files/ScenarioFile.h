@@ -18,10 +18,8 @@ inline constexpr std::uint32_t kFormatMajor = 1;
 inline constexpr std::size_t kMaximumStartEntries = 100'000;
 /// How many steps all branches can have in total.
 inline constexpr std::size_t kMaximumSteps = 500'000;
-/// How many branches a file can have.
 inline constexpr std::size_t kMaximumBranches = 5'000;
 
-/// How many bookmarks a file can have.
 inline constexpr std::size_t kMaximumBookmarks = 100'000;
 /// How many waypoints a branch can have.
 inline constexpr std::size_t kMaximumWaypoints = 64;

@@ -13,7 +13,6 @@ namespace raft {
 
 namespace {
 
-/// Reads one cluster.
 class ClusterReader {
 public:
     explicit ClusterReader(const JsonValue& value) : object_(value) {}

@@ -9,25 +9,17 @@
 
 namespace raft {
 
-/// The names of roles.
 const std::vector<const char*>& roleNames();
-/// The names of kinds of message.
 const std::vector<const char*>& messageNames();
-/// The names of kinds of event.
 const std::vector<const char*>& eventKindNames();
-/// The names of `Heard`, in its order.
 const std::vector<const char*>& heardNames();
 /// The names of the parts of a server's state, in the order of their bits.
 const std::vector<const char*>& statePartNames();
 /// The `id` of each rule, and then of each property.
 const std::vector<const char*>& promiseNames();
-/// The names of defects.
 const std::vector<const char*>& defectNames();
-/// The names of timer modes.
 const std::vector<const char*>& timerModeNames();
-/// The names of read modes.
 const std::vector<const char*>& readModeNames();
-/// The names of disk states.
 const std::vector<const char*>& diskStateNames();
 /// How the configuration changes: "single" or "joint".
 const std::vector<const char*>& methodNames();

@@ -22,7 +22,6 @@ public:
     /// `servers` are those of the cluster; empty when they are not known, and then any number is accepted.
     explicit StepReader(const ServerSet& servers) : servers_(servers) {}
 
-    /// A list of steps.
     std::vector<ScenarioStep> steps(const JsonValue& list);
     /// A condition; nothing if it is invalid.
     [[nodiscard]] std::optional<Condition> condition(const JsonValue& value) const;
@@ -59,7 +58,6 @@ std::map<std::string, std::optional<std::string>> readKeys(const JsonValue& valu
 
 /// Parses JSON that this program wrote itself.
 Json ownJson(const std::string& text);
-/// A condition as a JSON object.
 Json conditionJson(const Condition& condition);
 /// A bookmark's caption, as fields of a JSON object.
 void addCaption(Json& json, const auto& bookmark) {
@@ -76,7 +74,6 @@ void addCaption(Json& json, const auto& bookmark) {
 }
 /// An action as a JSON object, with its name in the field `do`.
 Json actionJson(const Action& action);
-/// A step as a JSON object.
 Json stepJson(const ScenarioStep& step);
 /// The field `cluster`. `said` are its unknown fields; servers, load or random faults that have any are written as
 /// objects.

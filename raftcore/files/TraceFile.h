@@ -34,7 +34,6 @@ struct LogReading {
     bool keepsText = true;
 };
 
-/// What is in a log.
 struct LogContent {
     /// In order; at least one.
     std::vector<LogRun> runs{};

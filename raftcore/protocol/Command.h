@@ -35,7 +35,6 @@ enum class ReadMode : std::uint8_t {
     local,     ///< not at all: any server answers at once from what it has applied, however old that is
 };
 
-/// The number of modes.
 inline constexpr std::size_t kReadModes = 4;
 
 /// The mode's name in files: "log", "readIndex", "lease", "local".
@@ -54,7 +53,6 @@ enum class ResultKind : std::uint8_t {
 /// The result's name in files: "done", "value", …
 const char* resultName(ResultKind kind);
 
-/// A command's result.
 struct Result {
     ResultKind kind = ResultKind::done;
     /// With `value` and `mismatch`, what was found; with `opened`, the session.

@@ -67,22 +67,16 @@ enum class Defect : std::uint8_t {
     end,                       ///< the number of defects
 };
 
-/// The number of defects.
 inline constexpr auto kDefects = static_cast<std::size_t>(Defect::end);
 
 /// A set of defects; the correct protocol has none.
 class Defects {
 public:
     Defects() = default;
-    /// A set with one defect.
     explicit Defects(Defect defect) { insert(defect); }
-    /// Adds a defect.
     void insert(Defect defect) { bits_ |= bit(defect); }
-    /// Removes a defect.
     void erase(Defect defect) { bits_ &= ~bit(defect); }
-    /// True if this mistake is made.
     [[nodiscard]] bool has(Defect defect) const { return (bits_ & bit(defect)) != 0; }
-    /// True if no mistake is made.
     [[nodiscard]] bool empty() const { return bits_ == 0; }
     /// The defects as bits, in the order of the enumeration.
     [[nodiscard]] std::uint64_t bits() const { return bits_; }

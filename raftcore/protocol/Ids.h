@@ -21,7 +21,6 @@ using Index = std::uint64_t;
 /// Logical time in microseconds since the start of the run.
 using Time = std::int64_t;
 
-/// The highest server number.
 inline constexpr ServerId kMaximumServerId = 255;
 
 /// The highest number of clients in a load.
@@ -51,40 +50,33 @@ public:
         words_[id / 64] &= ~bit(id);
         return removed;
     }
-    /// True when the server is in the set.
     [[nodiscard]] bool contains(ServerId id) const {
         RAFT_ASSERT(id <= kMaximumServerId);
         return (words_[id / 64] & bit(id)) != 0;
     }
-    /// The number of servers in the set.
     [[nodiscard]] std::size_t size() const {
         std::size_t sum = 0;
         for (const auto word : words_)
             sum += static_cast<std::size_t>(std::popcount(word));
         return sum;
     }
-    /// True when no server is in the set.
     [[nodiscard]] bool empty() const { return words_ == std::array<std::uint64_t, 4>{}; }
-    /// The servers that are in this set and in `other`.
     [[nodiscard]] ServerSet intersection(const ServerSet& other) const {
         ServerSet both;
         for (std::size_t i = 0; i < words_.size(); ++i)
             both.words_[i] = words_[i] & other.words_[i];
         return both;
     }
-    /// The servers that are in this set or in `other`.
     [[nodiscard]] ServerSet united(const ServerSet& other) const {
         ServerSet either;
         for (std::size_t i = 0; i < words_.size(); ++i)
             either.words_[i] = words_[i] | other.words_[i];
         return either;
     }
-    /// A hash of the set.
     [[nodiscard]] std::uint64_t hash() const { return hashOf(words_); }
 
     bool operator==(const ServerSet&) const = default;
 
-    /// Iterates over the servers in ascending order.
     class Iterator {
     public:
         Iterator(const ServerSet& set, ServerId id) : set_(&set), id_(id) { skip(); }
@@ -111,9 +103,7 @@ public:
         const ServerSet* set_;
         ServerId id_;
     };
-    /// The first server.
     [[nodiscard]] Iterator begin() const { return {*this, 0}; }
-    /// Past the last server.
     [[nodiscard]] Iterator end() const { return {*this, kMaximumServerId + 1}; }
 
 private:

@@ -19,7 +19,6 @@ enum class EntryKind : std::uint8_t {
     configuration, ///< the cluster's configuration from here on (§6)
 };
 
-/// One entry of a log.
 struct Entry {
     /// The term in which a leader appended it.
     Term term = 0;
@@ -32,7 +31,6 @@ struct Entry {
     [[nodiscard]] const Command* command() const { return content.first(); }
     /// The configuration; null in entries of another kind.
     [[nodiscard]] const Configuration* configuration() const { return content.second(); }
-    /// What the entry is for.
     [[nodiscard]] EntryKind kind() const {
         if (configuration())
             return EntryKind::configuration;
@@ -48,7 +46,6 @@ struct Entry {
             sum += 2 * (who->voters.size() + who->outgoing.size() + who->learners.size());
         return sum;
     }
-    /// A hash of the entry at this index.
     [[nodiscard]] std::uint64_t hash(Index index) const { return Hasher().add(index).addFields(*this).value(); }
 };
 
@@ -77,7 +74,6 @@ public:
     /// baseIndex(), or 0. (Accelerated back-off, §5.3.)
     [[nodiscard]] Index lastIndexWithTermAtMost(Term term, Index limit) const;
 
-    /// Appends an entry.
     void append(Entry entry);
     /// Deletes the entry at `index`, which is above baseIndex(), and all that follow it.
     void truncateFrom(Index index);

@@ -109,7 +109,6 @@ struct InstallSnapshot {
     std::uint64_t logHash = 0;
     /// The chunk's offset in the snapshot, in bytes.
     std::uint64_t offset = 0;
-    /// The bytes of the chunk.
     CompactString data;
     /// True for the last chunk.
     bool done = false;
@@ -179,7 +178,6 @@ struct ClientRequest {
 struct ClientReply {
     /// The request's number.
     std::uint64_t request = 0;
-    /// The request's attempt.
     std::uint32_t attempt = 0;
     /// False if the server does not lead, or can no longer answer: the client must ask again. If the server had
     /// appended the command, its fate is unknown; see `appended`.
@@ -213,7 +211,6 @@ enum class MessageKind : std::uint8_t {
     clientReply,
 };
 
-/// The number of kinds of message.
 inline constexpr std::size_t kMessageKinds = 13;
 
 /// A message between two servers, or between a client and a server.
@@ -244,9 +241,7 @@ struct Message {
 
     bool operator==(const Message&) const = default;
 
-    /// Which kind it is.
     [[nodiscard]] MessageKind kind() const { return static_cast<MessageKind>(body.index()); }
-    /// True for an answer to a request.
     [[nodiscard]] bool isReply() const {
         return kind() == MessageKind::requestVoteReply || kind() == MessageKind::appendEntriesReply ||
                kind() == MessageKind::preVoteReply || kind() == MessageKind::installSnapshotReply ||
@@ -276,7 +271,6 @@ struct Message {
     [[nodiscard]] std::uint64_t hash() const;
 };
 
-/// An empty body of this kind.
 Message::Body emptyBody(MessageKind kind);
 
 /// The kind's name in files: "RequestVote", "AppendEntriesReply", …

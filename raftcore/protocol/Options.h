@@ -12,7 +12,6 @@
 
 namespace raft {
 
-/// The highest allowed number of entries per AppendEntries.
 inline constexpr std::uint32_t kMaximumEntriesPerMessage = 1000;
 
 /// The highest allowed number of AppendEntries with entries in flight to one follower.

@@ -12,7 +12,6 @@
 
 namespace raft {
 
-/// The highest allowed priority.
 inline constexpr std::uint32_t kMaximumPriority = 1000;
 
 /// The priorities of a cluster's servers, known to every server.

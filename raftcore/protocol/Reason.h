@@ -160,7 +160,6 @@ enum class Reason : std::uint8_t {
     end,                     ///< the number of reasons
 };
 
-/// The number of reasons.
 inline constexpr auto kReasons = static_cast<std::size_t>(Reason::end);
 
 /// A reason with its deciding values.
@@ -185,18 +184,13 @@ public:
         for (const auto value : values)
             because.values[i++] = value;
     }
-    /// Adds a reason with its values.
     void add(const Because& because) {
         if (size_ < kRoom)
             items_[size_++] = because;
     }
-    /// Removes all reasons.
     void clear() { size_ = 0; }
-    /// The number of reasons.
     [[nodiscard]] std::size_t size() const { return size_; }
-    /// The first reason.
     [[nodiscard]] const Because* begin() const { return items_.data(); }
-    /// Past the last reason.
     [[nodiscard]] const Because* end() const { return items_.data() + size_; }
 
 private:

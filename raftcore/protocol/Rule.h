@@ -86,7 +86,6 @@ enum class Rule : std::uint8_t {
     localReads,
 };
 
-/// The number of rules in the catalogue.
 inline constexpr std::size_t kRules = 71;
 
 /// What the catalogue says about a rule.

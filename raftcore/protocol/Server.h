@@ -33,7 +33,6 @@ public:
     Server(ServerId id, PersistentState disk, Configuration configuration, Options options, Defects defects,
            Shared<Priorities> priorities = {});
 
-    /// The server's state.
     [[nodiscard]] const ServerState& state() const { return state_; }
     /// Its priority in elections (option electionPriority).
     [[nodiscard]] std::uint32_t priority() const { return priorityOf(state_.id); }
@@ -46,9 +45,7 @@ public:
     [[nodiscard]] const Defects& defects() const { return defects_; }
     /// Changes which rules it leaves out from now on.
     void setDefects(Defects defects) { defects_ = defects; }
-    /// The options in use.
     [[nodiscard]] const Options& options() const { return options_; }
-    /// Changes the options.
     void setOptions(const Options& options, Effects& effects);
 
     /// Sets the time on this server's own clock and the shortest possible election timeout, in microseconds, and the

@@ -47,9 +47,7 @@ struct PersistentState {
 
 /// An AppendEntries with entries that is in flight in a leader's pipeline.
 struct SentEntries {
-    /// The index of its last entry.
     Index lastIndex = 0;
-    /// The bytes of its entries.
     std::uint64_t bytes = 0;
     bool operator==(const SentEntries&) const = default;
 };
@@ -244,7 +242,6 @@ struct ServerState {
     [[nodiscard]] Index appliedEnd() const { return std::min(lastApplied, persistent.log.lastIndex()); }
     /// The last entry that a snapshot can cover: applied and committed.
     [[nodiscard]] Index settledEnd() const { return std::min(lastApplied, committedEnd()); }
-    /// A hash of the full state.
     [[nodiscard]] std::uint64_t hash() const;
     /// The servers that a leader knows to hold the entry at `index` on their disks.
     [[nodiscard]] ServerSet holdersOf(Index index) const;

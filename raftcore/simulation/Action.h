@@ -20,7 +20,6 @@ struct ActionFamily {
     };
 };
 
-/// Any action.
 using Action = AnyKind<ActionFamily>;
 
 /// One action of each kind, in the order of the list.

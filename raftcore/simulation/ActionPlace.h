@@ -15,7 +15,6 @@ namespace raft {
 /// The kind of object whose menu offers an action.
 enum class ActionPlace : std::uint8_t { cluster, server, link, message };
 
-/// Where the user finds this action.
 ActionPlace placeOf(const Action& action);
 
 /// The server that an action is about, whose menu offers it; 0 if there is none.

@@ -11,7 +11,6 @@ FieldValue value(std::uint64_t x) { return static_cast<std::int64_t>(x); }
 FieldValue serverValue(ServerId id) { return id == 0 ? FieldValue{} : FieldValue{std::int64_t{id}}; }
 FieldValue timerValue(const Due& due, Time now) { return due.isSet() ? FieldValue{due.time - now} : FieldValue{}; }
 
-/// Compares one host before and after.
 class HostComparison {
 public:
     HostComparison(const Host& before, const Host& after, Time now, std::vector<Change>& changes)

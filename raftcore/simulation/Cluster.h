@@ -36,7 +36,6 @@ public:
     void takeNames(const Shared<ClusterConfiguration>& configuration) { configuration_ = configuration; }
     /// The present logical time: that of the last event, or the one that advanceTo() reached.
     [[nodiscard]] Time now() const { return now_; }
-    /// How many events have happened.
     [[nodiscard]] EventIndex eventCount() const { return events_; }
     /// When the next event happens by itself; kNever when nothing is due.
     [[nodiscard]] Time nextEventTime() const;

@@ -53,7 +53,6 @@ struct StartingServer {
     std::vector<Entry> log;
     /// False for a learner.
     bool voting = true;
-    /// True when it starts stopped.
     bool stopped = false;
     /// From 0 to kMaximumPriority: with the option electionPriority, servers of the highest priority campaign first.
     /// Servers added later start with 0.
@@ -74,7 +73,6 @@ struct StartingServer {
 
     /// The last entry that its snapshot covers; 0 if there is none.
     [[nodiscard]] Index covered() const { return snapshot ? snapshot->lastIncludedIndex : 0; }
-    /// Where its log ends.
     [[nodiscard]] Index lastIndex() const { return covered() + log.size(); }
     /// The term of its entry at `index`, from covered() to lastIndex(); 0 at index 0.
     [[nodiscard]] Term termAt(Index index) const {

@@ -8,7 +8,6 @@
 
 namespace raft {
 
-/// The state of a server's disk.
 enum class DiskState : std::uint8_t {
     ok,
     slow, ///< each write takes kSlowDisk longer
@@ -16,7 +15,6 @@ enum class DiskState : std::uint8_t {
     lost, ///< the disk was replaced by an empty one; a host never stays in this state
 };
 
-/// The number of states of a disk.
 inline constexpr std::size_t kDiskStates = 4;
 /// The state's name in files.
 const char* diskStateName(DiskState state);

@@ -91,7 +91,6 @@ struct InFlight {
 
     /// How far it has come at `time`, in millionths of its way.
     [[nodiscard]] std::uint32_t partAt(Time time) const;
-    /// A hash of the message in flight.
     [[nodiscard]] std::uint64_t hash() const;
 };
 
@@ -146,7 +145,6 @@ struct Change {
     bool operator==(const Change&) const = default;
 };
 
-/// The outcome of a client's request.
 enum class RequestStatus : std::uint8_t {
     waiting,  ///< no answer yet
     answered, ///< the client has the result
@@ -209,9 +207,7 @@ struct Event {
     std::optional<Action> action;
     /// The message that arrived or was lost, or that the action concerned.
     std::optional<InFlight> message;
-    /// Why the message was lost.
     LossReason loss = LossReason::none;
-    /// Messages that were sent.
     std::vector<InFlight> sent;
     /// Changes of the servers' state, with old and new values.
     std::vector<Change> changes;

@@ -13,7 +13,6 @@ using EventIndex = std::uint64_t;
 /// No event: the cause of the first timers and of the user's actions.
 inline constexpr EventIndex kNoEvent = ~EventIndex{0};
 
-/// The kinds of event.
 enum class EventKind : std::uint8_t {
     timeout,   ///< an election timer ran out
     heartbeat, ///< a leader's heartbeat timer ran out
@@ -28,7 +27,6 @@ enum class EventKind : std::uint8_t {
     report,    ///< a guest's state was reported, without its cause
 };
 
-/// The number of kinds of event.
 inline constexpr std::size_t kEventKinds = 11;
 
 /// The kind's name in files.

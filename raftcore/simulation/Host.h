@@ -17,7 +17,6 @@
 
 namespace raft {
 
-/// A time that never comes.
 inline constexpr Time kNever = std::numeric_limits<Time>::max();
 
 /// A moment when something is due, with its order among everything due at that moment.
@@ -30,7 +29,6 @@ struct Due {
     bool operator==(const Due&) const = default;
     /// True when something is due at all.
     [[nodiscard]] bool isSet() const { return time != kNever; }
-    /// True when this comes before the other.
     [[nodiscard]] bool before(const Due& other) const {
         return time != other.time ? time < other.time : sequence < other.sequence;
     }
@@ -144,7 +142,6 @@ struct Host {
     [[nodiscard]] bool isActive() const { return !stopped && !paused; }
     /// The first thing due on this host; not set when it is not running.
     [[nodiscard]] Due nextDue() const;
-    /// A hash of the host.
     [[nodiscard]] std::uint64_t hash() const;
 };
 

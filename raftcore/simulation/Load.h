@@ -15,7 +15,6 @@ namespace raft {
 
 /// The highest rate of a load, in commands per second of logical time.
 inline constexpr std::uint32_t kMaximumLoad = 100'000;
-/// The most keys that a load can use.
 inline constexpr std::uint32_t kMaximumLoadKeys = 1'000;
 /// All of a load's commands, in percent.
 inline constexpr std::uint32_t kWhole = 100;

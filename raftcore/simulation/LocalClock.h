@@ -43,7 +43,6 @@ public:
     }
 
     bool operator==(const LocalClock&) const = default;
-    /// A hash of the clock.
     [[nodiscard]] std::uint64_t hash() const { return Hasher().add(speed_).add(shown_).add(since_).value(); }
 
 private:

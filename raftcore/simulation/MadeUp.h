@@ -9,7 +9,6 @@
 
 namespace raft {
 
-/// The kinds of message that can be made up.
 inline constexpr std::array<MessageKind, 8> kMadeUpKinds{MessageKind::requestVote,   MessageKind::requestVoteReply,
                                                          MessageKind::appendEntries, MessageKind::appendEntriesReply,
                                                          MessageKind::preVote,       MessageKind::preVoteReply,

@@ -43,7 +43,6 @@ public:
     [[nodiscard]] bool isCut(ServerId from, ServerId to) const {
         return cut_[from].contains(to) || apart_[from].contains(to);
     }
-    /// True when such a message is blocked.
     [[nodiscard]] bool isBlocked(MessageKind kind, ServerId from, ServerId to) const;
     /// True when any link is cut, by hand or by a partition.
     [[nodiscard]] bool hasCuts() const;
@@ -59,7 +58,6 @@ public:
     void partition(const std::vector<std::vector<ServerId>>& groups, const ServerSet& all);
     /// Removes all cuts and the partition; blockades stay.
     void healAll();
-    /// Blocks messages.
     void block(const Blockade& blockade);
     /// Removes exactly this blockade; if there is none, every one that `wanted` covers; if `wanted` has no fields, all.
     /// False when nothing was removed.
@@ -73,7 +71,6 @@ public:
     [[nodiscard]] const std::vector<OwnLinkTiming>& ownTimings() const { return ownTimings_; }
 
     bool operator==(const Network&) const = default;
-    /// A hash of all links.
     [[nodiscard]] std::uint64_t hash() const;
 
 private:

@@ -103,7 +103,6 @@ struct Observation {
     Boxed<ClientWord> client;
     /// An action on the guest, or on the network.
     Boxed<Action> action;
-    /// What was sent.
     std::vector<Sending> sent;
     /// What the other program says happened, in its own words; usually empty.
     CompactString text;

@@ -16,7 +16,6 @@ namespace raft {
 template <class Family>
 class AnyKind {
 public:
-    /// Holds `value`.
     template <class Kind>
     requires(Family::template includes<Kind>) AnyKind(Kind value)
         : held_(std::make_unique<Holding<Kind>>(std::move(value))) {}
@@ -75,7 +74,6 @@ private:
     std::unique_ptr<Held> held_;
 };
 
-/// A list of kinds.
 template <class... Kinds>
 struct KindList {};
 

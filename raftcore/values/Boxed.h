@@ -14,7 +14,6 @@ template <typename T>
 class Boxed {
 public:
     Boxed() = default;
-    /// Holds `value`.
     Boxed(T value) : value_(std::make_unique<T>(std::move(value))) {}
     Boxed(const Boxed& other) : value_(other.value_ ? std::make_unique<T>(*other.value_) : nullptr) {}
     Boxed(Boxed&&) noexcept = default;
@@ -24,9 +23,7 @@ public:
     }
     ~Boxed() = default;
 
-    /// True when there is a value.
     [[nodiscard]] bool has_value() const { return value_ != nullptr; }
-    /// True when there is a value.
     explicit operator bool() const { return has_value(); }
     /// The value; there must be one.
     T& operator*() { return *value_; }
@@ -36,7 +33,6 @@ public:
     T* operator->() { return value_.get(); }
     /// The value's members; there must be one.
     const T* operator->() const { return value_.get(); }
-    /// Removes the value.
     void reset() { value_.reset(); }
 
     bool operator==(const Boxed& other) const {

@@ -17,28 +17,22 @@ namespace raft {
 class CompactString {
 public:
     CompactString() = default;
-    /// Holds `text`.
     CompactString(std::string text) {
         if (!text.empty())
             text_ = Shared<std::string>(std::move(text));
     }
-    /// Holds `text`.
     CompactString(const char* text) : CompactString(std::string(text)) {}
 
-    /// The string.
     [[nodiscard]] const std::string& text() const {
         static const std::string kNone;
         return text_ ? *text_ : kNone;
     }
-    /// The string.
     operator const std::string&() const { return text(); }
     /// Its length in bytes.
     [[nodiscard]] std::size_t size() const { return text().size(); }
-    /// True when it is empty.
     [[nodiscard]] bool empty() const { return !text_; }
 
     bool operator==(const CompactString&) const = default;
-    /// A hash of the string.
     [[nodiscard]] std::uint64_t hash() const { return hashOf(text()); }
 
 private:

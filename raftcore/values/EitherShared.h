@@ -41,7 +41,6 @@ public:
             return false;
         return isSecond() ? *second() == *other.second() : *first() == *other.first();
     }
-    /// A hash of the value.
     [[nodiscard]] std::uint64_t hash() const { return Hasher().add(first()).add(second()).value(); }
 
 private:

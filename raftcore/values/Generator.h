@@ -62,7 +62,6 @@ public:
 
     bool operator==(const Generator&) const = default;
 
-    /// A hash of the generator's state.
     [[nodiscard]] constexpr std::uint64_t hash() const { return hashOf(words_); }
 
 private:

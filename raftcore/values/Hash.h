@@ -100,7 +100,6 @@ private:
     std::uint64_t state_ = 0x5261667461726975ULL;
 };
 
-/// The hash of a value.
 constexpr std::uint64_t hashOf(const auto& value) { return Hasher().add(value).value(); }
 
 } // namespace raft

@@ -18,9 +18,7 @@ namespace raft {
 template <typename Key, typename Value>
 class PersistentMap {
 public:
-    /// The number of keys.
     [[nodiscard]] std::size_t size() const { return size_; }
-    /// True when there are no keys.
     [[nodiscard]] bool empty() const { return size_ == 0; }
 
     /// The value of `key`, or null if it has none. Valid until the map changes.

@@ -39,9 +39,7 @@ public:
         releaseLeaf(tail_);
     }
 
-    /// The number of elements.
     [[nodiscard]] std::size_t size() const { return size_; }
-    /// True when there are no elements.
     [[nodiscard]] bool empty() const { return size_ == 0; }
     /// The element at `position`, counted from 0; it must exist.
     const T& operator[](std::size_t position) const {
@@ -91,7 +89,6 @@ public:
     [[nodiscard]] Iterator begin() const { return {*this, 0}; }
     [[nodiscard]] Iterator end() const { return {*this, size_}; }
 
-    /// Appends an element.
     void push_back(T value) {
         if (tail_ && tail_->count == kWidth) {
             pushTail();

@@ -15,9 +15,7 @@ template <typename T>
 class Shared {
 public:
     Shared() = default;
-    /// Takes a copy of `value` to share.
     explicit Shared(const T& value) : cell_(new Cell{{1}, value}) {}
-    /// Takes `value` to share.
     explicit Shared(T&& value) : cell_(new Cell{{1}, std::move(value)}) {}
     Shared(const Shared& other) noexcept : cell_(other.cell_) {
         if (cell_)
@@ -33,7 +31,6 @@ public:
             letGo(cell_);
     }
 
-    /// True when there is a value.
     explicit operator bool() const { return cell_ != nullptr; }
     /// The value, or null.
     [[nodiscard]] const T* get() const { return cell_ ? &cell_->value : nullptr; }

@@ -32,16 +32,13 @@ struct Text {
     std::vector<Text> next;
 
     Text() = default;
-    /// A text without arguments.
     Text(const char* source_) : source(source_) {}
-    /// A text with arguments.
     Text(const char* source_, std::vector<std::string> arguments_)
         : source(source_)
         , arguments(std::move(arguments_)) {}
 
     bool operator==(const Text&) const = default;
 
-    /// True when there is no text.
     [[nodiscard]] bool empty() const { return source.empty(); }
     /// The English sentence, or sentences.
     [[nodiscard]] std::string english() const;
