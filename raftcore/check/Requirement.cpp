@@ -34,12 +34,12 @@ TimingRequirement timingRequirement(const Cluster& cluster) {
         warn(QT_TRANSLATE_NOOP("text", "Up to %1 ms pass between two heartbeats, but a follower may wait only %2 ms: "
                                        "working leaders are deposed."),
              {milliseconds(silence), milliseconds(timeout.low)});
-    const bool standByThemselves = timing.electionTimers == TimerMode::automatic;
-    if (standByThemselves && found.broadcast * kMuchMore > timeout.low)
+    const bool hasElectionTimers = timing.electionTimers == TimerMode::automatic;
+    if (hasElectionTimers && found.broadcast * kMuchMore > timeout.low)
         warn(QT_TRANSLATE_NOOP("text", "An answer takes about %1 ms, and the next server campaigns after %2 ms: "
                                        "elections get in each other's way."),
              {milliseconds(found.broadcast), milliseconds(timeout.low)});
-    if (standByThemselves && timeout.high - timeout.low < timing.link.latency.high && cluster.hosts().size() > 1)
+    if (hasElectionTimers && timeout.high - timeout.low < timing.link.latency.high && cluster.hosts().size() > 1)
         warn(QT_TRANSLATE_NOOP("text", "All timeouts are within %1 ms, less than a message takes: servers campaign "
                                        "together and split the vote."),
              {milliseconds(timeout.high - timeout.low)});

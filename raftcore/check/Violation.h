@@ -33,7 +33,7 @@ struct PropertyText {
     const char* sentence;
 };
 
-/// The property's description. Title and sentence are templates for translation (context "rules").
+/// The property's description. Title and sentence are templates for translation (context "text").
 const PropertyText& propertyText(Property property);
 
 /// One side of a violation: a server, and what it holds or did that contradicts the other side.

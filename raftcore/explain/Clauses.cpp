@@ -27,7 +27,7 @@ bool isResult(const Because& because) {
     case Reason::configurationAppended:
     case Reason::configurationProposed:
     case Reason::readIndexNoted:
-    case Reason::readIndexTold:
+    case Reason::readIndexSent:
         return true;
     default:
         return false;

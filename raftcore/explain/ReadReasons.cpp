@@ -90,7 +90,7 @@ static constexpr ReasonRow kReadRows[]{
      QT_TRANSLATE_NOOP("text", "%1 answers the read: it has applied all that the read must see, up to "
                                "index %3."),
      QT_TRANSLATE_NOOP("text", "answers a read")},
-    {{Reason::readIndexTold, 70, Rule::followerReads, {As::server}},
+    {{Reason::readIndexSent, 70, Rule::followerReads, {As::server}},
      QT_TRANSLATE_NOOP("text", "%1 tells %3 that it may answer its read once index %4 is applied."),
      QT_TRANSLATE_NOOP("text", "gives %3 the read index %4")},
     {{Reason::readsFailed, 20, Rule::readIndex},

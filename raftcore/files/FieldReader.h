@@ -9,8 +9,8 @@
 
 namespace raft {
 
-/// Reads fields into variables; see `fields` in StepFields.h. If a field is missing or wrong, notes a problem and
-/// leaves the variable unchanged.
+/// Reads fields into variables; see `fields` in StepFields.h. Notes a problem if a field is wrong, or is required and
+/// missing.
 class FieldReader {
 public:
     /// `servers` are those that exist; empty when they are not known, and then any number is accepted.

@@ -76,7 +76,7 @@ public:
     bool parse_error(std::size_t position, const std::string&, const nlohmann::detail::exception& exception) {
         const std::size_t place = std::min(position == 0 ? 0 : position - 1, text_.size());
         error_.where = placeAfter(text_.substr(0, place));
-        tellSyntax(exception.what(), place);
+        describeSyntaxError(exception.what(), place);
         return false;
     }
 
@@ -160,7 +160,7 @@ private:
     }
 
     /// Reports the parser's own explanation of what it found at `place`, without its technical names.
-    void tellSyntax(std::string_view what, std::size_t place) {
+    void describeSyntaxError(std::string_view what, std::size_t place) {
         const std::size_t reason = what.rfind(" - ");
         if (reason == std::string_view::npos) {
             error_.problem = QT_TRANSLATE_NOOP("text", "a number is too large");

@@ -520,7 +520,7 @@ private:
     std::size_t at_ = 0;
     std::size_t number_ = 0;
     std::string_view line_;
-    /// The current line joined with its continuation lines, and the number of lines.
+    /// The current line joined with its continuation lines, and how many of those there are.
     std::string joined_;
     std::size_t joinedLines_ = 0;
     std::vector<Lesson> lessons_;

@@ -25,10 +25,10 @@
 //      - **Hint.** How many servers does a commit need?
 //      - **Not if** `load==false`: Nothing is sent, so there is nothing to commit.
 //
-// A step is a moment (a condition of `.raft` files, or an event), what to look at, and the text. A question has the
-// moment at which its answer can be seen; PlayedLesson.h finds the answer, by the names of RunFacts.h. The scenario
-// lies beside the lesson, or follows its line as a block of code. A goal is an expression, or what `expect` takes;
-// "Not if" names a way to reach it that misses its point.
+// A step is a moment (a condition of `.raft` files, or an event), what to highlight, and the text. A question names
+// the moment that shows its answer; PlayedLesson.h computes the answer from the names in RunFacts.h. The scenario is a
+// file next to the lesson, or a code block after the scenario line. A goal is an expression, or the fields of an
+// `expect` step; "Not if" rules out a way to reach the goal that misses the point.
 
 namespace raft {
 

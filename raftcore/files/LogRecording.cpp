@@ -25,7 +25,7 @@ struct ShownRun {
     LogVerdict verdict{};
     std::optional<Timeline> timeline{};
     /// Some run has a campaign, a leader or a step that needs attention.
-    bool isTelling = false;
+    bool hasActivity = false;
 
     [[nodiscard]] const LogRun& log() const { return content.runs[run]; }
     [[nodiscard]] const std::string& title() const { return log().title.empty() ? files.front() : log().title; }
@@ -40,7 +40,7 @@ tl::expected<ShownRun, std::vector<Error>> shownIn(std::vector<LogFile> files, c
         return tl::unexpected(std::move(content.error()));
     shown.content = std::move(*content);
     bool isStopped = false;
-    const GoOn goOn = [&](EventIndex steps) {
+    const GoOn mayContinue = [&](EventIndex steps) {
         isStopped = how.keepReading && !how.keepReading(steps);
         return !isStopped;
     };
@@ -48,12 +48,12 @@ tl::expected<ShownRun, std::vector<Error>> shownIn(std::vector<LogFile> files, c
     const std::size_t runs = shown.content.runs.size();
     for (std::size_t i = 0; i < runs && shown.verdict.wrong.empty() && !isStopped; ++i) {
         shown.run = i;
-        shown.verdict = judge(shown.log(), shown.files, i + 1 == runs ? &shown.timeline : nullptr, goOn);
+        shown.verdict = judge(shown.log(), shown.files, i + 1 == runs ? &shown.timeline : nullptr, mayContinue);
         const LogVerdict& found = shown.verdict;
-        shown.isTelling |= found.elections + found.leaders.size() + found.wrong.size() + found.unsure.size() > 0;
+        shown.hasActivity |= found.elections + found.leaders.size() + found.wrong.size() + found.unsure.size() > 0;
     }
     if (!shown.timeline && !isStopped)
-        follow(shown.timeline.emplace(shown.log().trace.cluster), shown.log().trace, goOn);
+        follow(shown.timeline.emplace(shown.log().trace.cluster), shown.log().trace, mayContinue);
     if (isStopped)
         return tl::unexpected(std::vector<Error>{whatWasStopped(shown.content.lines)});
     return shown;
@@ -148,7 +148,7 @@ tl::expected<ComputedLog, std::vector<Error>> computeLog(std::vector<LogFile> fi
     recording.title = shown->title();
     recording.description = summaryOf(*shown, say);
     return ComputedLog{std::move(recording), std::move(*shown->timeline),
-                       shown->content.form == "words" && !shown->isTelling};
+                       shown->content.form == "words" && !shown->hasActivity};
 }
 
 tl::expected<ComputedLog, std::vector<Error>> runsOfLogs(WholeLog one, WholeLog other, const Text::Wording& say) {

@@ -25,10 +25,10 @@ Json startingSnapshotJson(const StartingSnapshot& snapshot) {
 }
 
 /// A server's starting state; `place` is its place in the file.
-Json startingServerJson(const StartingServer& server, const std::string& place, const UnknownFieldPlaces& said) {
+Json startingServerJson(const StartingServer& server, const std::string& place, const UnknownFieldPlaces& unknown) {
     // An entry with unknown fields must be written as an object to hold them.
-    const auto isSaidOf = [&](std::size_t entry) {
-        return !said.empty() && said.count(place + "/log/" + number(entry)) != 0;
+    const auto hasUnknownFields = [&](std::size_t entry) {
+        return !unknown.empty() && unknown.count(place + "/log/" + number(entry)) != 0;
     };
     Json json{{"id", server.id}};
     const FieldWriter writer(json);
@@ -38,7 +38,7 @@ Json startingServerJson(const StartingServer& server, const std::string& place, 
     if (server.snapshot)
         json["snapshot"] = startingSnapshotJson(*server.snapshot);
     for (std::size_t i = 0; i < server.log.size(); ++i)
-        json["log"].push_back(startEntryJson(server.log[i], isSaidOf(i)));
+        json["log"].push_back(startEntryJson(server.log[i], hasUnknownFields(i)));
     if (!server.voting)
         json["voting"] = false;
     writer.flag("stopped", server.stopped);
@@ -54,15 +54,15 @@ Json startingServerJson(const StartingServer& server, const std::string& place, 
     return json;
 }
 
-Json startingServersJson(const std::vector<StartingServer>& servers, const UnknownFieldPlaces& said) {
+Json startingServersJson(const std::vector<StartingServer>& servers, const UnknownFieldPlaces& unknown) {
     const std::string place = "/cluster/servers/";
-    const auto first = said.lower_bound(place);
-    const bool isSaid = first != said.end() && first->rfind(place, 0) == 0;
-    if (!isSaid && servers == ClusterConfiguration::ofSize(servers.size(), 0).servers)
+    const auto first = unknown.lower_bound(place);
+    const bool hasUnknown = first != unknown.end() && first->rfind(place, 0) == 0;
+    if (!hasUnknown && servers == ClusterConfiguration::ofSize(servers.size(), 0).servers)
         return servers.size();
     Json list = Json::array();
     for (const StartingServer& server : servers)
-        list.push_back(startingServerJson(server, place + number(list.size()), said));
+        list.push_back(startingServerJson(server, place + number(list.size()), unknown));
     return list;
 }
 
@@ -165,16 +165,16 @@ Json conditionJson(const Condition& condition) {
     return visit([](const auto& each) { return fieldsJson(each); }, condition);
 }
 
-Json clusterJson(const ClusterConfiguration& cluster, const std::vector<UnknownField>& said) {
+Json clusterJson(const ClusterConfiguration& cluster, const std::vector<UnknownField>& unknown) {
     UnknownFieldPlaces places;
-    for (const UnknownField& field : said)
+    for (const UnknownField& field : unknown)
         places.insert(field.parent);
     // If the preset is one that only a newer version knows, the options are written relative to the first preset, as
     // they were read.
-    const bool isPresetSaid = std::any_of(said.begin(), said.end(), [](const UnknownField& field) {
+    const bool isPresetUnknown = std::any_of(unknown.begin(), unknown.end(), [](const UnknownField& field) {
         return field.parent == "/cluster" && field.name == "preset";
     });
-    const std::size_t preset = isPresetSaid ? 0 : nearestPreset(cluster.options);
+    const std::size_t preset = isPresetUnknown ? 0 : nearestPreset(cluster.options);
     Json json{{"servers", startingServersJson(cluster.servers, places)},
               {"seed", cluster.seed},
               {"preset", presetNames()[preset]}};
@@ -184,10 +184,10 @@ Json clusterJson(const ClusterConfiguration& cluster, const std::vector<UnknownF
         json["timing"] = std::move(timing);
     if (!cluster.defects.empty())
         json["defects"] = defectsJson(cluster.defects);
-    if (const bool isSaid = places.count("/cluster/load") != 0; isSaid || cluster.load != Load())
-        json["load"] = loadJson(cluster.load, isSaid);
-    if (const bool isSaid = places.count("/cluster/weather") != 0; isSaid || !(cluster.weather == Weather{}))
-        json["weather"] = weatherJson(cluster.weather, isSaid);
+    if (const bool hasUnknown = places.count("/cluster/load") != 0; hasUnknown || cluster.load != Load())
+        json["load"] = loadJson(cluster.load, hasUnknown);
+    if (const bool hasUnknown = places.count("/cluster/weather") != 0; hasUnknown || !(cluster.weather == Weather{}))
+        json["weather"] = weatherJson(cluster.weather, hasUnknown);
     return json;
 }
 

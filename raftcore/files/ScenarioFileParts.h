@@ -75,8 +75,7 @@ void addCaption(Json& json, const auto& bookmark) {
 /// An action as a JSON object, with its name in the field `do`.
 Json actionJson(const Action& action);
 Json stepJson(const ScenarioStep& step);
-/// The field `cluster`. `said` are its unknown fields; servers, load or random faults that have any are written as
-/// objects.
-Json clusterJson(const ClusterConfiguration& cluster, const std::vector<UnknownField>& said);
+/// The field `cluster`. Servers, load or random faults that have fields in `unknown` are written as objects.
+Json clusterJson(const ClusterConfiguration& cluster, const std::vector<UnknownField>& unknown);
 
 } // namespace raft

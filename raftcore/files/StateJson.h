@@ -12,7 +12,7 @@
 
 namespace raft {
 
-/// The state of the cluster and the violations found so far, as a JSON object on one line; `violations` is absent if
+/// The state of the cluster and the violations found so far, as a JSON object on one line; `violations` is null if
 /// they were not checked. Times are in microseconds, absent values null; messages in flight are sorted by number.
 std::string stateJson(const Cluster& cluster, const std::optional<std::vector<Violation>>& violations = {});
 

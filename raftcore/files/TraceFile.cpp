@@ -25,9 +25,9 @@ constexpr std::size_t kSampleBytes = 1'000'000;
 /// How many lines are read between checks of whether to continue.
 constexpr std::size_t kLinesPerProgressCheck = 10'000;
 
-/// Reads a file until `goOn` returns false for a line number. Returns the number of lines.
+/// Reads a file until `mayContinue` returns false for a line number. Returns the number of lines.
 std::size_t read(LineReader& reader, const std::string& name, std::size_t file, std::string_view text, LogBook& book,
-                 const auto& goOn) {
+                 const auto& mayContinue) {
     std::size_t lines = 0;
     reader.begin(name);
     forEachLine(text, [&](std::size_t line, std::string_view content) {
@@ -35,7 +35,7 @@ std::size_t read(LineReader& reader, const std::string& name, std::size_t file, 
         book.place = {file, line};
         book.content = content;
         reader.read(book);
-        return goOn(line) && book.findings.problems.size() < kMaximumProblems;
+        return mayContinue(line) && book.findings.problems.size() < kMaximumProblems;
     });
     reader.end(book);
     return lines;
@@ -161,12 +161,12 @@ tl::expected<LogContent, std::vector<Error>> readLog(std::vector<LogFile> files,
     LogBook book;
     book.keepsText = how.keepsText;
     bool isStopped = false;
-    const auto goOn = [&](std::size_t line) {
+    const auto mayContinue = [&](std::size_t line) {
         isStopped = line % kLinesPerProgressCheck == 0 && how.keepReading && !how.keepReading(content.lines + line);
         return !isStopped;
     };
     for (std::size_t i = 0; i < files.size() && !isStopped; ++i)
-        content.lines += read(*reader, files[i].name, i, files[i].text, book, goOn);
+        content.lines += read(*reader, files[i].name, i, files[i].text, book, mayContinue);
     reader->finish(book);
     reader.reset();
     files.clear();

@@ -9,32 +9,32 @@
 namespace raft {
 
 /// True if the entry that a log holds can be the reported one.
-static bool isSameEntry(const Entry& held, const Entry& said) {
-    const Command* command = said.command();
-    const bool isTermAlone = !said.configuration() && (!command || !command->isNamed());
-    return said.term == 0 || (held.term == said.term && (isTermAlone || held.content == said.content));
+static bool isSameEntry(const Entry& held, const Entry& reported) {
+    const Command* command = reported.command();
+    const bool isTermAlone = !reported.configuration() && (!command || !command->isNamed());
+    return reported.term == 0 || (held.term == reported.term && (isTermAlone || held.content == reported.content));
 }
 
 bool LogEnding::agreesWith(const Log& log) const {
     if (log.lastIndex() != prevLogIndex + entries.size())
         return false;
     Index index = prevLogIndex;
-    return std::all_of(entries.begin(), entries.end(), [&](const Entry& said) {
+    return std::all_of(entries.begin(), entries.end(), [&](const Entry& reported) {
         ++index;
-        return !log.has(index) || isSameEntry(log.at(index), said);
+        return !log.has(index) || isSameEntry(log.at(index), reported);
     });
 }
 
-void Server::adopt(const KnownState& said, const LogEnding* ending, Effects& effects) {
+void Server::adopt(const KnownState& reported, const LogEnding* ending, Effects& effects) {
     PersistentState& own = state_.persistent;
-    const bool isNewTerm = said.currentTerm && *said.currentTerm != own.currentTerm;
+    const bool isNewTerm = reported.currentTerm && *reported.currentTerm != own.currentTerm;
     if (isNewTerm) {
-        effects.reasons.add(Reason::termReported, {own.currentTerm, *said.currentTerm});
-        own.currentTerm = *said.currentTerm;
+        effects.reasons.add(Reason::termReported, {own.currentTerm, *reported.currentTerm});
+        own.currentTerm = *reported.currentTerm;
         own.votedFor = 0;
         effects.changed |= change::kCurrentTerm | change::kVotedFor;
     }
-    const Role role = said.role.value_or(state_.role);
+    const Role role = reported.role.value_or(state_.role);
     if (role != state_.role || (isNewTerm && role != Role::follower)) {
         effects.reasons.add(Reason::roleReported, {static_cast<std::uint64_t>(role), own.currentTerm});
         adoptRole(role, effects);
@@ -42,21 +42,21 @@ void Server::adopt(const KnownState& said, const LogEnding* ending, Effects& eff
         state_.leader = 0;
         effects.changed |= change::kLeader;
     }
-    if (said.votedFor && *said.votedFor != own.votedFor) {
-        own.votedFor = *said.votedFor;
+    if (reported.votedFor && *reported.votedFor != own.votedFor) {
+        own.votedFor = *reported.votedFor;
         effects.reasons.add(Reason::voteReported, {own.votedFor, own.currentTerm});
         effects.changed |= change::kVotedFor;
     }
     if (ending)
         adoptLog(*ending, effects);
-    if (said.commitIndex && *said.commitIndex != state_.commitIndex) {
-        effects.reasons.add(Reason::commitReported, {state_.commitIndex, *said.commitIndex});
-        state_.commitIndex = *said.commitIndex;
+    if (reported.commitIndex && *reported.commitIndex != state_.commitIndex) {
+        effects.reasons.add(Reason::commitReported, {state_.commitIndex, *reported.commitIndex});
+        state_.commitIndex = *reported.commitIndex;
         effects.changed |= change::kCommitIndex;
     }
-    if (said.lastApplied && *said.lastApplied != state_.lastApplied) {
-        effects.reasons.add(Reason::appliedReported, {state_.lastApplied, *said.lastApplied});
-        state_.lastApplied = *said.lastApplied;
+    if (reported.lastApplied && *reported.lastApplied != state_.lastApplied) {
+        effects.reasons.add(Reason::appliedReported, {state_.lastApplied, *reported.lastApplied});
+        state_.lastApplied = *reported.lastApplied;
         effects.changed |= change::kLastApplied;
     }
 }
@@ -119,7 +119,7 @@ void Server::adoptLog(const LogEnding& ending, Effects& effects) {
     effects.changed |= change::kLog;
 }
 
-void Server::goOn(Effects& effects) {
+void Server::startRunning(Effects& effects) {
     const bool leads = state_.role == Role::leader;
     effects.electionTimer = leads ? TimerOrder::stop : TimerOrder::restart;
     effects.heartbeatTimer = leads ? TimerOrder::restart : TimerOrder::stop;

@@ -148,7 +148,7 @@ void compareLogs(const ServerState& before, const ServerState& after, Sentences&
 }
 
 /// What a leader must not do while it leads, or when it steps down.
-void compareReigns(const ServerState& before, const ServerState& after, Sentences& broken) {
+void compareLeaderships(const ServerState& before, const ServerState& after, Sentences& broken) {
     const bool sameTerm = before.persistent.currentTerm == after.persistent.currentTerm;
     // TimeoutNow of a higher term deposes a leader and makes it campaign in one step.
     const bool campaigns =
@@ -188,7 +188,7 @@ std::vector<Text> brokenInvariants(const ServerState& before, const ServerState&
     Sentences broken = brokenInvariants(after);
     compareNumbers(before, after, broken);
     compareLogs(before, after, broken);
-    compareReigns(before, after, broken);
+    compareLeaderships(before, after, broken);
     return broken;
 }
 

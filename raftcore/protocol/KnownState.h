@@ -33,7 +33,7 @@ struct KnownState {
 
     /// True if a state matches every specified value.
     [[nodiscard]] bool agreesWith(const ServerState& state) const {
-        const auto same = [](const auto& said, const auto& value) { return !said || *said == value; };
+        const auto same = [](const auto& reported, const auto& value) { return !reported || *reported == value; };
         return same(role, state.role) && same(currentTerm, state.persistent.currentTerm) &&
                same(votedFor, state.persistent.votedFor) && same(commitIndex, state.commitIndex) &&
                same(lastApplied, state.lastApplied);

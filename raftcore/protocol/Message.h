@@ -48,7 +48,7 @@ struct AppendEntries {
     /// The round with which the leader confirms that it still leads (dissertation, section 6.4); 0 before the first.
     std::uint64_t round = 0;
     /// The index of the configuration with which the receiver joined during this leadership; 0 if it was a member
-    /// before. It distinguishes a server that was removed and added again from its earlier life.
+    /// before. It exposes late replies from before a server was removed and added again.
     Index memberSince = 0;
     bool operator==(const AppendEntries&) const = default;
 };
@@ -67,7 +67,7 @@ struct AppendEntriesReply {
     Term conflictTerm = 0;
     /// The request's round.
     std::uint64_t round = 0;
-    /// The request's memberSince, which exposes answers from an earlier life.
+    /// The request's memberSince, which exposes replies from before the sender was removed and added again.
     Index memberSince = 0;
     /// With a refusal: the logs agree at prevLogIndex, but the follower's disk has no room for the entries.
     bool noRoom = false;

@@ -45,7 +45,7 @@ void Server::read(std::uint64_t number, ReadMode mode, Effects& effects) {
 }
 
 void Server::handle(const Message& message, const ReadIndex& request, Effects& effects) {
-    // The asker may know an earlier leader, or this one from an earlier term; the reply shows it the current term.
+    // The sender may still follow a leader of an earlier term; it learns the current term from the reply.
     if (message.term < state_.persistent.currentTerm || state_.role != Role::leader) {
         effects.reasons.add(Reason::readIndexRefused, {message.term, state_.persistent.currentTerm});
         return reply(message, ReadIndexReply{.read = request.read}, effects);
@@ -179,7 +179,7 @@ void Server::answerReads(Effects& effects) {
                                                                                                : 0U});
         } else {
             send(read.from, ReadIndexReply{.read = read.read, .success = true, .readIndex = read.index}, effects);
-            effects.reasons.add(Reason::readIndexTold, {read.from, read.index});
+            effects.reasons.add(Reason::readIndexSent, {read.from, read.index});
         }
     }
     std::erase_if(state_.reads, isReady);

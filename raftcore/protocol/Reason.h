@@ -100,13 +100,13 @@ enum class Reason : std::uint8_t {
     roundBegun,             ///< round
     roundConfirmed,         ///< round, 1 when it renews a lease
     readAnswered,           ///< index, how (0 after a round, 1 by lease, 2 on a follower)
-    readIndexTold,          ///< follower, readIndex
+    readIndexSent,          ///< follower, readIndex
     readsFailed,            ///< how many
     voteHeldAfterRestart,   ///< asked term, time left
     clientAsks,             ///< server, how it reads (ReadMode), serial, session
     clientRetries,          ///< server, attempt, serial, session
     clientEnqueues,         ///< nothing
-    commandKnown,           ///< index, session, serial, 1 when its answer is kept
+    commandKnown,           ///< index, session, serial, 1 if its answer is kept
     clientAnswered,         ///< server, request, index, how it reads (ReadMode)
     clientRefused,          ///< server, known leader or 0, server that the client tries next or 0 for any
     clientExpired,          ///< server, request, index

@@ -47,7 +47,7 @@ bool Server::sendToIdle(Effects& effects) {
     return sent;
 }
 
-/// Appends an entry of the current term; a leader never changes its log in any other way.
+/// Appends an entry of the current term; a leader only ever appends to its log.
 void Server::appendOwn(Shared<Command> command, Effects& effects) {
     state_.persistent.log.append(Entry{state_.persistent.currentTerm, std::move(command)});
     mustWrite(change::kLog, effects);
@@ -188,8 +188,8 @@ Progress* Server::heardFrom(const Message& message, std::uint64_t round, Index m
     Progress* peer = progressOf(message.from);
     if (!peer)
         return nullptr;
-    // A server that was removed and added again may have lost its disk in between, so what it held in its earlier life
-    // does not count.
+    // A server that was removed and added again may have lost its disk in between, so what it held before does not
+    // count.
     if (peer->memberSince != memberSince) {
         effects.reasons.add(Reason::answerOfEarlierLife, {message.from, peer->memberSince});
         return nullptr;
@@ -279,7 +279,7 @@ void Server::ignoreRefusal(const Progress& peer, Index refused, Effects& effects
 /// The peer's log agrees, but its disk is full. The entries that it holds count, and it gets no more until the next
 /// heartbeat repeats those that did not fit.
 void Server::findsNoRoom(Progress& peer, const AppendEntriesReply& answer, Effects& effects) {
-    // The peer has found room since, or was never sent these entries.
+    // Ignore a late answer: the peer has found room since, or was never sent these entries.
     if (answer.prevLogIndex < peer.matchIndex || answer.prevLogIndex >= peer.nextIndex) {
         effects.reasons.add(Reason::refusalOutdated, {answer.prevLogIndex, peer.nextIndex});
         return;

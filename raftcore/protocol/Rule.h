@@ -101,7 +101,7 @@ struct RuleText {
     const char* sentence;
 };
 
-/// The rule's entry in the catalogue. Title and sentence are templates for translation (context "rules").
+/// The rule's entry in the catalogue. Title and sentence are templates for translation (context "text").
 const RuleText& ruleText(Rule rule);
 
 /// The rule with this identifier, or an error.

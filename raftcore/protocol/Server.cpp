@@ -126,8 +126,8 @@ void Server::receive(const Message& message, Effects& effects) {
 void Server::adoptTerm(Term term, Effects& effects) {
     RAFT_ASSERT(term > state_.persistent.currentTerm);
     effects.reasons.add(Reason::termAdopted, {state_.persistent.currentTerm, term});
-    const bool leadsOn = state_.role == Role::leader && !follows(Rule::allServers2, effects);
-    if (state_.role == Role::leader && !leadsOn)
+    const bool staysLeader = state_.role == Role::leader && !follows(Rule::allServers2, effects);
+    if (state_.role == Role::leader && !staysLeader)
         effects.reasons.add(Reason::leaderSteppedDown, {term});
     if (state_.role == Role::candidate || state_.role == Role::preCandidate)
         effects.reasons.add(Reason::candidateGaveUp, {term, state_.role == Role::preCandidate});
@@ -138,7 +138,7 @@ void Server::adoptTerm(Term term, Effects& effects) {
     state_.persistent.currentTerm = term;
     state_.persistent.votedFor = 0;
     mustWrite(change::kCurrentTerm, effects);
-    if (leadsOn)
+    if (staysLeader)
         return;
     state_.leader = 0;
     if (state_.role != Role::follower)

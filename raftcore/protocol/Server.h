@@ -18,7 +18,7 @@
 
 namespace raft {
 
-/// The entries of a log from `first` on, which it must hold if it has any.
+/// The entries of a log from `first` on; `first` is above its baseIndex().
 std::vector<Entry> entriesFrom(const Log& log, Index first);
 
 /// One server of a cluster. Each input function adds what must be done to `effects`, and does not clear it.
@@ -56,8 +56,7 @@ public:
         shortestTimeout_ = shortestTimeout;
         behaviour_ = behaviour;
     }
-    /// Says whether the disk is full, with no room for new entries. A leader that has room again does what it
-    /// postponed.
+    /// A full disk has no room for new entries. A leader that has room again does what it postponed.
     void setDiskFull(bool full, Effects& effects) {
         if (full != state_.diskFull)
             roomChanged(full, effects);
@@ -124,9 +123,9 @@ public:
 
     /// Adopts an externally computed state, and the log's ending unless that is null. Unspecified values are unchanged.
     /// Each difference is recorded as a reason.
-    void adopt(const KnownState& said, const LogEnding* ending, Effects& effects);
+    void adopt(const KnownState& reported, const LogEnding* ending, Effects& effects);
     /// Starts running on its own from an adopted state.
-    void goOn(Effects& effects);
+    void startRunning(Effects& effects);
 
     bool operator==(const Server&) const = default;
     /// A hash of its state, without options and priorities, which the whole cluster shares.

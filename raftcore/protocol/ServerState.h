@@ -70,7 +70,7 @@ struct Progress {
     /// The highest round that it has answered.
     std::uint64_t ackedRound = 0;
     /// The index of the configuration with which it joined in this term; 0 if it was a member at the election. Answers
-    /// that name a different index come from an earlier life of the server, when its disk may have held more.
+    /// that name a different index are from before it was removed and added again; its disk may have held more.
     Index memberSince = 0;
     /// True while several AppendEntries may be in flight to it: nextIndex then advances when they are sent, and
     /// awaitedIndex is 0 (option pipelining).

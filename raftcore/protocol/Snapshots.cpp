@@ -8,9 +8,9 @@
 namespace raft {
 
 bool Server::wantsSnapshot() const {
-    const SnapshotOptions& wish = options_.snapshots;
-    return wish.on && wish.everyEntries > 0 && !state_.diskFull &&
-           state_.settledEnd() >= state_.persistent.snapshotIndex() + wish.everyEntries;
+    const SnapshotOptions& snapshots = options_.snapshots;
+    return snapshots.on && snapshots.everyEntries > 0 && !state_.diskFull &&
+           state_.settledEnd() >= state_.persistent.snapshotIndex() + snapshots.everyEntries;
 }
 
 void Server::takeSnapshot(std::string data, Effects& effects) {

@@ -265,14 +265,14 @@ public:
         } else {
             target.learners.insert(add.server);
         }
-        changeTo(target, byMethod());
+        changeTo(target, usesJointConsensus());
     }
 
     void operator()(const action::RemoveServer& remove) {
         Configuration target = present();
         target.voters.erase(remove.server);
         target.learners.erase(remove.server);
-        changeTo(target, byMethod());
+        changeTo(target, usesJointConsensus());
     }
 
     void operator()(const action::Promote& promote) { (*this)(action::AddServer{promote.server, true}); }
@@ -320,7 +320,7 @@ public:
         if (seen.action && !(seen.live && isRunning && isInput(*seen.action))) {
             visit(*this, *seen.action);
             if (seen.live && host && !isRunning && !host->stopped)
-                cluster_.believe(*host, seen, context_);
+                cluster_.adoptReported(*host, seen, context_);
         } else if (seen.kind == EventKind::lose) {
             lose(seen.message);
         } else if (seen.client) {
@@ -337,7 +337,7 @@ public:
                 context_.detail->remark = seen.live->remark;
         }
         context_.isObserved = false;
-        cluster_.launchSaid(seen.sent, context_);
+        cluster_.launchReported(seen.sent, context_);
     }
 
     void operator()(const action::TakeOver& over) {
@@ -374,8 +374,8 @@ private:
         return now;
     }
 
-    /// True for joint consensus, which is used when single-server changes are off.
-    [[nodiscard]] bool byMethod() const { return !cluster_.options_.singleServerChanges; }
+    /// Single-server changes are preferred when both methods are on.
+    [[nodiscard]] bool usesJointConsensus() const { return !cluster_.options_.singleServerChanges; }
 
     void changeTo(const Configuration& target, bool joint) {
         for (const ServerId id : target.members())

@@ -180,7 +180,7 @@ void Cluster::begin(EventKind kind, const Due& due, ServerId server, EventContex
     justEnded_.clear();
     // Both values are spelled out: Clang 19 finds `= {}` ambiguous when compiling for browsers.
     justDeleted_ = {0, 0};
-    if (context.tellsChanges)
+    if (context.reportsChanges)
         context.before = hosts_;
     // Anything due while the server was paused is overdue when it wakes up.
     if (due.isSet())
@@ -200,7 +200,7 @@ EventRecord Cluster::finish(EventContext& context) {
         context.record.marks |= mark::kInteresting;
     if (context.detail)
         context.detail->record = context.record;
-    if (context.tellsChanges) {
+    if (context.reportsChanges) {
         context.detail->changes = changesBetween(context.before, hosts_, now_);
         if ((context.record.marks & mark::kDeleted) != 0) {
             const Host* own = findHost(context.record.server);

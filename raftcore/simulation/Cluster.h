@@ -183,10 +183,10 @@ private:
 
     // Guests.cpp: externally computed servers.
     void observe(Host& host, const Observation& seen, EventContext& context);
-    void believe(Host& host, const Observation& seen, EventContext& context);
+    void adoptReported(Host& host, const Observation& seen, EventContext& context);
     void takeCommand(Host& host, const Observation& seen, const Message* message, EventContext& context);
     void hear(const Observation& seen, EventContext& context);
-    void launchSaid(const std::vector<Sending>& sent, EventContext& context);
+    void launchReported(const std::vector<Sending>& sent, EventContext& context);
     void takeOver(Host& host, EventContext& context);
 
     // Clients.cpp: requests and their outcomes.
@@ -207,7 +207,7 @@ private:
     void startClients(EventIndex cause);
     void changeLoad(const Load& load, EventIndex cause);
     void settleClients();
-    [[nodiscard]] bool goesOn(const Client& client) const;
+    [[nodiscard]] bool keepsSending(const Client& client) const;
     Command nextCommand();
     [[nodiscard]] ReadMode readModeNow() const;
     void enqueue(Shared<Command> command, EventIndex cause);
@@ -249,10 +249,10 @@ private:
     std::vector<Due> hostsDue_;
     /// A heap with the earliest message first.
     std::vector<InFlight> inFlight_;
-    /// Follows from the events so far and decides nothing, so it is not part of the hash.
+    /// Derived from the events so far and never affects the run, so it is not part of the hash.
     Log committed_;
     PersistentVector<Request> requests_;
-    /// Like `committed_`, it follows from the last event and decides nothing.
+    /// Like `committed_`, it is derived and never affects the run.
     std::vector<std::uint64_t> justEnded_;
     std::pair<Index, Index> justDeleted_;
     std::uint64_t observations_ = 0;

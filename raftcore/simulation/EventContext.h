@@ -12,7 +12,7 @@ namespace raft {
 /// The event in progress. Part of the implementation of Cluster.
 struct Cluster::EventContext {
     /// If `detail_` is set, the event is reported there.
-    EventContext(Event* detail_, Extent extent) : detail(detail_), tellsChanges(detail_ && extent == Extent::full) {
+    EventContext(Event* detail_, Extent extent) : detail(detail_), reportsChanges(detail_ && extent == Extent::full) {
         if (detail)
             *detail = Event{};
     }
@@ -20,7 +20,7 @@ struct Cluster::EventContext {
     EventRecord record;
     Event* detail;
     /// True when the event is reported in full.
-    bool tellsChanges;
+    bool reportsChanges;
     /// The hosts as they were before; only filled when the event is reported in full.
     std::vector<Host> before;
     /// What changed on servers: bits of `change`.

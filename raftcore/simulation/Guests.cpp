@@ -7,10 +7,10 @@
 #include <functional>
 #include <utility>
 
-// What is said of guests: servers that somebody else computes.
+// Applies reports about guests, which are externally computed servers.
 //
-// While all is known of a guest, a copy of it is given the same input. If the copy then has every value that was said,
-// the guest did what Raft does, and our own server's reasons are the reasons. Otherwise only what was said holds.
+// While a guest's full state is known, a copy of it gets the same input. If the copy then matches every reported value,
+// the guest followed Raft, and our own server's reasons explain the event. Otherwise the reported values are adopted.
 
 namespace raft {
 
@@ -102,7 +102,7 @@ bool isExplainedBy(const Input& input, Server server, const Observation& seen) {
 } // namespace
 
 std::uint8_t Observation::parts() const {
-    const auto bit = [](bool isSaid, std::uint8_t each) { return isSaid ? each : std::uint8_t{0}; };
+    const auto bit = [](bool isReported, std::uint8_t each) { return isReported ? each : std::uint8_t{0}; };
     // The end of a log says little while its beginning is unknown.
     const bool isWhole = log && log->prevLogIndex == 0;
     return static_cast<std::uint8_t>(bit(state.role.has_value(), part::kRole) |
@@ -142,7 +142,7 @@ void Cluster::observe(Host& host, const Observation& seen, EventContext& context
             return settle(host, context);
         }
     }
-    believe(host, seen, context);
+    adoptReported(host, seen, context);
     if (seen.live && seen.command)
         takeCommand(host, seen, message, context);
 }
@@ -167,7 +167,7 @@ void Cluster::takeCommand(Host& host, const Observation& seen, const Message* me
 }
 
 /// Adopts a guest's reported values as its state.
-void Cluster::believe(Host& host, const Observation& seen, EventContext& context) {
+void Cluster::adoptReported(Host& host, const Observation& seen, EventContext& context) {
     const Index applied = host.server.state().lastApplied;
     awake(host).adopt(seen.state, seen.log ? &*seen.log : nullptr, effects_);
     const ServerState& state = host.server.state();
@@ -184,8 +184,8 @@ void Cluster::believe(Host& host, const Observation& seen, EventContext& context
     known.follows = static_cast<std::uint8_t>((known.follows & ~seen.parts()) | seen.follows);
     noteUnknown(state.persistent.log, known.firstUnknown);
     // Nothing can be predicted from a state that no correct server can be in.
-    const bool isToldAll = seen.live && known.parts == part::kAll && known.firstUnknown == 0;
-    known.isComplete = (known.isComplete || isToldAll) && brokenInvariants(state).empty();
+    const bool isAllReported = seen.live && known.parts == part::kAll && known.firstUnknown == 0;
+    known.isComplete = (known.isComplete || isAllReported) && brokenInvariants(state).empty();
     settle(host, context);
 }
 
@@ -216,7 +216,7 @@ void Cluster::hear(const Observation& seen, EventContext& context) {
 }
 
 /// Puts the reported messages in flight. The network decides what happens to a live server's message.
-void Cluster::launchSaid(const std::vector<Sending>& sent, EventContext& context) {
+void Cluster::launchReported(const std::vector<Sending>& sent, EventContext& context) {
     for (const Sending& each : sent) {
         if (configuration_->isLive) {
             send(Message(each.message), context.record.index, context, each.token);
@@ -238,7 +238,7 @@ void Cluster::launchSaid(const std::vector<Sending>& sent, EventContext& context
 /// A guest becomes one of our servers: its timers start, and its waiting messages arrive.
 void Cluster::takeOver(Host& host, EventContext& context) {
     host.knowledge.reset();
-    awake(host).goOn(effects_);
+    awake(host).startRunning(effects_);
     settle(host, context);
     for (InFlight& flight : inFlight_) {
         if (flight.message->to == host.id() && flight.due == kNever)

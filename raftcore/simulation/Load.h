@@ -16,7 +16,7 @@ namespace raft {
 /// The highest rate of a load, in commands per second of logical time.
 inline constexpr std::uint32_t kMaximumLoad = 100'000;
 inline constexpr std::uint32_t kMaximumLoadKeys = 1'000;
-/// All of a load's commands, in percent.
+/// 100 percent of a load's commands.
 inline constexpr std::uint32_t kWhole = 100;
 
 /// What clients ask for. In an open load, commands come at a fixed rate, however long the answers take. In a closed

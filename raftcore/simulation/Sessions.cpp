@@ -19,13 +19,13 @@ void Cluster::ensureClients(std::size_t count) {
 void Cluster::startClients(EventIndex cause) {
     ensureClients(load_.clientCount());
     for (Client& client : clients_) {
-        if (goesOn(client) && client.isIdle())
+        if (keepsSending(client) && client.isIdle())
             client.timer = dueIn(load_.thinkTime * static_cast<Time>(client.id - 1) / load_.clients, cause);
     }
 }
 
 /// True when the client keeps sending by itself, some time after each answer.
-bool Cluster::goesOn(const Client& client) const { return load_.isClosed() && client.id <= load_.clients; }
+bool Cluster::keepsSending(const Client& client) const { return load_.isClosed() && client.id <= load_.clients; }
 
 /// Changes what the clients ask for. A new rate counts from now, not from the start of the run.
 void Cluster::changeLoad(const Load& load, EventIndex cause) {
@@ -49,7 +49,7 @@ void Cluster::settleClients() {
     for (Client& client : clients_) {
         if (client.request != 0 || !client.backlog.empty() || !client.timer.isSet())
             continue;
-        if (!goesOn(client))
+        if (!keepsSending(client))
             client.timer = {};
         else
             client.timer.time = std::min(client.timer.time, now_ + load_.thinkTime);
@@ -242,8 +242,8 @@ void Cluster::takeAnswer(Client& client, ServerId from, const ClientReply& reply
     if (reply.result.kind == ResultKind::expired)
         client.session = client.serial = 0;
     const bool isOpening = request.command->kind == CommandKind::openSession;
-    const Time pause = goesOn(client) && !isOpening ? load_.thinkTime : 0;
-    const bool hasMore = goesOn(client) || !client.backlog.empty();
+    const Time pause = keepsSending(client) && !isOpening ? load_.thinkTime : 0;
+    const bool hasMore = keepsSending(client) || !client.backlog.empty();
     client.timer = hasMore ? dueIn(pause, context.record.index) : Due{};
     request.index = reply.index;
     request.server = from;

@@ -93,7 +93,7 @@ struct SetLoad {
     bool operator==(const SetLoad&) const = default;
 };
 
-/// Changes which rules every server leaves out.
+/// Changes which rules one server, or every server, leaves out.
 struct SetDefects {
     static constexpr const char* kName = "setDefects";
     static constexpr const char* kOrder = QT_TRANSLATE_NOOP("text", "leave a rule out: %1");

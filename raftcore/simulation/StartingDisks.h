@@ -14,8 +14,8 @@ namespace raft {
 /// appended them as no-ops.
 std::vector<PersistentState> startingDisks(const ClusterConfiguration& configuration, const Configuration& members);
 
-/// The positions of a configuration's servers, those with the longest logs first: the others may have snapshots that
-/// cover the same entries.
+/// The positions of a configuration's servers, by where their logs begin, earliest first: the snapshots of later ones
+/// may cover entries that earlier ones hold.
 std::vector<std::size_t> byBeginningOfLog(const std::vector<StartingServer>& servers);
 
 } // namespace raft

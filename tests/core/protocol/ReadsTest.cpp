@@ -307,7 +307,7 @@ TEST(Reads, B93_WhereNothingIsLostAFollowerAsksOnceForEachRead) {
 TEST(Reads, B93_ADuplicatedAnswerIsUsedOnce) {
     TestCluster cluster = ledByS1(reading());
     const std::uint64_t read = ask(cluster, 2);
-    ASSERT_TRUE(cluster.runUntil([&] { return cluster.count(Reason::readIndexTold, 1) == 1; }));
+    ASSERT_TRUE(cluster.runUntil([&] { return cluster.count(Reason::readIndexSent, 1) == 1; }));
     cluster.act(action::Duplicate{{0, MessageKind::readIndexReply, 1, 2}});
 
     cluster.runUntilQuiet();
