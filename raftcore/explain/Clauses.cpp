@@ -118,27 +118,6 @@ std::uint32_t mattersOf(const Because& because) {
     }
 }
 
-} // namespace
-
-bool leavesJoint(const Values& values) {
-    return values[1] == 0 && static_cast<ChangeStep>(values[2]) == ChangeStep::joint;
-}
-
-bool isConfigurationPassed(const Event& event, Index index) {
-    return std::any_of(event.reasons.begin(), event.reasons.end(), [index](const Because& because) {
-        return because.reason == Reason::configurationAdopted && because.values[0] > index;
-    });
-}
-
-const Because* mainReason(const Event& event) {
-    const ReasonList& reasons = event.reasons;
-    return std::max_element(reasons.begin(), reasons.end(), [&event](const Because& a, const Because& b) {
-        return weightOf(a, event) < weightOf(b, event);
-    });
-}
-
-namespace {
-
 /// The reasons to mention besides those that `told` covers, in order.
 std::vector<const Because*> clausesOf(const Event& event, std::uint32_t told, bool hasMain) {
     std::vector<const Because*> byWeight;
@@ -165,6 +144,23 @@ std::vector<const Because*> clausesOf(const Event& event, std::uint32_t told, bo
 }
 
 } // namespace
+
+bool leavesJoint(const Values& values) {
+    return values[1] == 0 && static_cast<ChangeStep>(values[2]) == ChangeStep::joint;
+}
+
+bool isConfigurationPassed(const Event& event, Index index) {
+    return std::any_of(event.reasons.begin(), event.reasons.end(), [index](const Because& because) {
+        return because.reason == Reason::configurationAdopted && because.values[0] > index;
+    });
+}
+
+const Because* mainReason(const Event& event) {
+    const ReasonList& reasons = event.reasons;
+    return std::max_element(reasons.begin(), reasons.end(), [&event](const Because& a, const Because& b) {
+        return weightOf(a, event) < weightOf(b, event);
+    });
+}
 
 Telling tell(const Explainer& explainer) {
     const Event& event = explainer.event;

@@ -90,9 +90,9 @@ private:
             answer.text.next.push_back(
                 {QT_TRANSLATE_NOOP("text", "%1, the leader of term %2, knows this of only %3 of them."),
                  {name(leader.id), number(leader.persistent.currentTerm),
-                  number(std::uint64_t{counted.intersection(leader.configuration.allVoters()).size()})}});
+                  number(counted.intersection(now.allVoters()).size())}});
         }
-        ServerSet silent = explaining::without(leader.configuration.allVoters(), counted);
+        ServerSet silent = explaining::without(now.allVoters(), counted);
         silent.erase(leader.id);
         explaining::addObstacles(cluster_, leader.id, silent, MessageKind::appendEntries, answer.text);
         addLosses(leader, answer.text);

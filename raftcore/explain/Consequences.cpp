@@ -127,8 +127,8 @@ Text halfOfJoint(const Explainer& explainer, Index index) {
     const bool isNew = ofNew >= joint.votesNeeded();
     if (isNew == (ofOld >= joint.outgoingVotesNeeded()))
         return {};
-    const std::vector<std::string> counts{number(std::uint64_t{ofOld}), number(std::uint64_t{joint.outgoing.size()}),
-                                          number(std::uint64_t{ofNew}), number(std::uint64_t{joint.voters.size()})};
+    const std::vector<std::string> counts{number(ofOld), number(joint.outgoing.size()), number(ofNew),
+                                          number(joint.voters.size())};
     return isNew ? Text(QT_TRANSLATE_NOOP("text", "It is not committed: %3 of the %4 new voters hold it, but only "
                                                   "%1 of the %2 old ones."),
                         counts)

@@ -228,14 +228,14 @@ static constexpr ReasonRow kElectionRows[]{
              return {QT_TRANSLATE_NOOP("text", "%1 becomes leader of term %3: it has the votes of %4 of the %7 new "
                                                "voters and of %5 of the %6 old ones, a majority of both."),
                      brief,
-                     {number(std::uint64_t{voters})}};
+                     {number(voters)}};
          }
          if (voters == 1)
              return {QT_TRANSLATE_NOOP("text", "%1 becomes leader of term %3: it is the only voter."), brief};
          return {QT_TRANSLATE_NOOP("text", "%1 becomes leader of term %3: it has the votes of %4 of the %7 "
                                            "voters, a majority."),
                  brief,
-                 {number(std::uint64_t{voters})}};
+                 {number(voters)}};
      }},
     {{Reason::voteHeldOff, 70, Rule::leaderStickiness, {As::number, As::server, As::time, As::time}},
      byServer<1>,

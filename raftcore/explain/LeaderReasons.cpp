@@ -11,7 +11,7 @@ namespace {
 
 /// How many voters are known to hold the entry at `index`; the leader counts itself.
 std::string holders(const ServerState& leader, Index index) {
-    return number(std::uint64_t{leader.holdersOf(index).intersection(leader.configuration.voters).size()});
+    return number(leader.holdersOf(index).intersection(leader.configuration.voters).size());
 }
 
 /// A voter that the leader counts for the entry at `index` but that does not hold it; 0 when there is none.
@@ -57,13 +57,13 @@ static constexpr ReasonRow kLeaderRows[]{
                      QT_TRANSLATE_NOOP("text", "ignores %2's refusal: %2 leads, too"),
                      {number(leader.persistent.currentTerm)}};
          }
-         if (!holdsEntryOf(leader.persistent.log, follower.persistent.log, values[0]) &&
-             !followsEveryRule(explainer.after)) {
+         const bool isHeld = holdsEntryOf(leader.persistent.log, follower.persistent.log, values[0]);
+         if (!isHeld && !followsEveryRule(explainer.after)) {
              return {QT_TRANSLATE_NOOP("text", "%1 ignores %2's refusal at index %3: it counts on %2 to hold the "
                                                "entry there. But %2 does not hold it."),
                      QT_TRANSLATE_NOOP("text", "counts on an entry that %2 does not hold")};
          }
-         if (!holdsEntryOf(leader.persistent.log, follower.persistent.log, values[0])) {
+         if (!isHeld) {
              return {QT_TRANSLATE_NOOP("text", "%1 ignores %2's refusal at index %3: %2 acknowledged that entry in "
                                                "this term, so %1 does not send it again. But %2 has lost it since; a "
                                                "server that lost its disk may rejoin only as a new one."),

@@ -81,7 +81,7 @@ std::string namesOf(const ServerSet& servers, const Cluster& cluster) {
         text += text.empty() ? "" : (count > kShown && position == count ? ", …, " : ", ");
         text += cluster.nameOf(id);
     }
-    return count > kShown ? text + " (" + number(std::uint64_t{count}) + ")" : text;
+    return count > kShown ? text + " (" + number(count) + ")" : text;
 }
 
 ServerSet without(ServerSet all, const ServerSet& others) {
@@ -91,7 +91,7 @@ ServerSet without(ServerSet all, const ServerSet& others) {
 }
 
 std::vector<std::string> majorityCounts(const Configuration& configuration, const ServerSet& agreeing) {
-    const auto count = [](const ServerSet& servers) { return number(std::uint64_t{servers.size()}); };
+    const auto count = [](const ServerSet& servers) { return number(servers.size()); };
     return {count(agreeing.intersection(configuration.voters)), count(configuration.voters),
             number(configuration.votesNeeded()), count(agreeing.intersection(configuration.outgoing)),
             count(configuration.outgoing)};

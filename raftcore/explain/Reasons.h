@@ -3,6 +3,7 @@
 
 #include "raftcore/explain/Explainer.h"
 
+#include <algorithm>
 #include <initializer_list>
 #include <span>
 
@@ -90,9 +91,7 @@ struct ReasonHead {
         : reason(reason_)
         , weight(weight_)
         , rules(rules_) {
-        std::size_t i = 0;
-        for (const As each : values_)
-            values[i++] = each;
+        std::copy(values_.begin(), values_.end(), values.begin());
     }
     /// For a reason whose rules depend on its values.
     constexpr ReasonHead(Reason reason_, int weight_, RulesByValues byValues, std::initializer_list<As> values_ = {})
@@ -125,9 +124,7 @@ struct ReasonRow {
         : head(head_)
         , which(which_)
         , place(place_) {
-        std::size_t i = 0;
-        for (const Case& each : cases_)
-            cases[i++] = each;
+        std::copy(cases_.begin(), cases_.end(), cases.begin());
     }
     /// For a reason whose words depend on more than that.
     constexpr ReasonRow(ReasonHead head_, Choose choose_) : head(head_), choose(choose_) {}

@@ -16,15 +16,15 @@ bool isAboutMessage(const EventRecord& record) {
                                         record.kind == EventKind::lose || record.kind == EventKind::wait);
 }
 
-} // namespace
-
 /// The event that sent the message which `record` is about, even if what arrived is a copy that an action made.
-static EventRecord senderOf(const Timeline& timeline, BranchId branch, const EventRecord& record) {
-    EventRecord sender = timeline.history(branch).record(record.cause);
+EventRecord senderOf(const BranchHistory& history, const EventRecord& record) {
+    EventRecord sender = history.record(record.cause);
     while (partyOf(sender) == 0 && isAboutMessage(sender))
-        sender = timeline.history(branch).record(sender.cause);
+        sender = history.record(sender.cause);
     return sender;
 }
+
+} // namespace
 
 ServerId partyOf(const EventRecord& record) {
     if (record.kind == EventKind::lose || record.kind == EventKind::wait)
@@ -36,21 +36,22 @@ Causality::Causality(const Timeline& timeline, BranchId branch, EventIndex event
     : event_(event)
     , last_(kParties, kNoEvent)
     , first_(kParties, kNoEvent) {
-    const EventRecord chosen = timeline.history(branch).record(event);
+    const BranchHistory& history = timeline.history(branch);
+    const EventRecord chosen = history.record(event);
     last_[partyOf(chosen)] = first_[partyOf(chosen)] = event;
     for (EventIndex i = event + 1; i-- > first;) {
-        const EventRecord record = timeline.history(branch).record(i);
+        const EventRecord record = history.record(i);
         if ((i != event && !isPast(record)) || !isAboutMessage(record))
             continue;
-        const EventRecord sender = senderOf(timeline, branch, record);
+        const EventRecord sender = senderOf(history, record);
         EventIndex& last = last_[partyOf(sender)];
         if (last == kNoEvent || last < sender.index)
             last = sender.index;
     }
     for (EventIndex i = event + 1; i < end; ++i) {
-        const EventRecord record = timeline.history(branch).record(i);
+        const EventRecord record = history.record(i);
         const ServerId party = partyOf(record);
-        const bool isSent = isAboutMessage(record) && isReached(senderOf(timeline, branch, record));
+        const bool isSent = isAboutMessage(record) && isReached(senderOf(history, record));
         if (party == 0 && isSent)
             apart_.insert(i);
         if (party != 0 && isSent && first_[party] == kNoEvent)

@@ -20,10 +20,9 @@ public:
 
     /// Goes to just after the first `events` events of the branch; false when it could not get there.
     bool seek(EventIndex events) {
-        while (timeline_.history().known() < events) {
+        while (known() < events) {
             const std::size_t piece = nextPiece();
-            if (piece == 0 ||
-                !count([&] { timeline_.seek(std::min(events, timeline_.history().known() + piece), piece); }))
+            if (piece == 0 || !count([&] { timeline_.seek(std::min(events, known() + piece), piece); }))
                 return false;
         }
         return timeline_.seek(events);
@@ -70,6 +69,8 @@ public:
     }
 
 private:
+    [[nodiscard]] EventIndex known() const { return timeline_.history().known(); }
+
     /// How many events to compute before the caller is asked again; 0 when the run must stop.
     std::size_t nextPiece() {
         constexpr EventIndex kPiece = 4'096;
@@ -78,10 +79,10 @@ private:
 
     /// Counts the events that `move` computes; false when there were none.
     bool count(const auto& move) {
-        const EventIndex before = timeline_.history().known();
+        const EventIndex before = known();
         move();
-        done_ += timeline_.history().known() - before;
-        return timeline_.history().known() > before;
+        done_ += known() - before;
+        return known() > before;
     }
 
     Timeline& timeline_;

@@ -3,11 +3,16 @@
 
 #include "raftcore/history/Condition.h"
 #include "raftcore/history/Timeline.h"
-#include "raftcore/history/WaitState.h"
 
 // Waiting in a timeline until a condition holds.
 
 namespace raft {
+
+enum class WaitState : std::uint8_t {
+    goesOn, ///< the condition does not hold yet
+    came,   ///< the condition holds at the timeline's present moment
+    over,   ///< the time limit passed, or nothing is due any more
+};
 
 /// The end of a wait: when its condition holds, or when it no longer does.
 enum class Awaited { condition, end };

@@ -51,12 +51,13 @@ void Measures::begin() {
 
 bool Measures::read(Time until, std::size_t most) {
     RAFT_ASSERT(timeline_.has(version_));
-    const EventIndex known = timeline_.history(version_.branch).known();
+    const BranchHistory& history = timeline_.history(version_.branch);
+    const EventIndex known = history.known();
     // The run had not reached the measured interval but has grown since: skip the events before the interval.
-    if (!cursor_ || (next_ < known && timeline_.history(version_.branch).record(next_).time < from_))
+    if (!cursor_ || (next_ < known && history.record(next_).time < from_))
         begin();
     for (std::size_t i = 0; i < most && next_ < known; ++i, ++next_) {
-        if (timeline_.history(version_.branch).record(next_).time > until)
+        if (history.record(next_).time > until)
             return true;
         const Event event = cursor_->event(version_.branch, next_, Extent::withoutChanges);
         note(event, cursor_->cluster());

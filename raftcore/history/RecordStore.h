@@ -34,8 +34,6 @@ public:
     /// An empty store whose first record will be that of event `first`.
     explicit RecordStore(EventIndex first = 0) : first_(first), end_(first) {}
 
-    /// The index of the first event.
-    [[nodiscard]] EventIndex first() const { return first_; }
     /// One past the index of the last event.
     [[nodiscard]] EventIndex end() const { return end_; }
 

@@ -15,11 +15,11 @@ namespace {
 constexpr EventIndex kFarthestMistake = 100'000;
 
 /// Whether an action came after other events at the same time, as happens when the user acts while stepping.
-bool followsItsTime(const Timeline& timeline, const PlacedAction& placed) {
+bool followsItsTime(const BranchHistory& history, const PlacedAction& placed) {
     EventIndex before = placed.event;
-    while (before > 0 && timeline.history().record(before - 1).kind == EventKind::action)
+    while (before > 0 && history.record(before - 1).kind == EventKind::action)
         --before;
-    return before > 0 && timeline.history().record(before - 1).time == placed.time;
+    return before > 0 && history.record(before - 1).time == placed.time;
 }
 
 /// A message number refers to a different message in a different future, so choose the oldest message of its kind
@@ -32,8 +32,8 @@ void chooseAgain(Action& action, const std::optional<InFlight>& message) {
     *choice = {0, content.kind(), content.from, content.to};
 }
 
-} // namespace
-
+/// The first event of this branch, up to `event`, in which the omitted rules make a difference; `event` if there is
+/// none among the last kFarthestMistake.
 EventIndex firstMistake(const Timeline& timeline, EventIndex event) {
     TimelineCursor cursor(timeline);
     const BranchId branch = timeline.branch();
@@ -56,6 +56,8 @@ EventIndex firstMistake(const Timeline& timeline, EventIndex event) {
     return event;
 }
 
+} // namespace
+
 Expected<BranchId> followRules(Timeline& timeline, EventIndex event, const std::string& name) {
     struct Later {
         PlacedAction placed;
@@ -66,7 +68,7 @@ Expected<BranchId> followRules(Timeline& timeline, EventIndex event, const std::
     for (const PlacedAction& placed : timeline.history().actions()) {
         if (placed.event < first)
             continue;
-        later.push_back({placed, followsItsTime(timeline, placed)});
+        later.push_back({placed, followsItsTime(timeline.history(), placed)});
         chooseAgain(later.back().placed.action, timeline.event(placed.event).message);
     }
     const Moment before = timeline.moment();

@@ -43,8 +43,7 @@ bool Timeline::seek(EventIndex events, std::size_t maximumNew) {
 bool Timeline::seekTime(Time time, std::size_t maximumNew) {
     RAFT_ASSERT(time >= 0);
     const bool reached = extendTo(branch(), time, maximumNew);
-    const EventIndex events = history().eventsAt(time);
-    show(branch(), events, reached ? time : 0);
+    show(branch(), history().eventsAt(time), reached ? time : 0);
     return reached;
 }
 

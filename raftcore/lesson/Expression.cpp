@@ -26,7 +26,7 @@ std::string valueText(const LessonValue& value) {
 
 namespace {
 
-bool isLetter(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_'; }
+bool isLetter(char c) { return isAsciiLetter(c) || c == '_'; }
 
 /// Deeper nesting than this is refused.
 constexpr int kMaximumDepth = 32;

@@ -24,12 +24,7 @@ std::optional<Reveal> revealNamed(std::string_view name) {
     return found == kReveals.end() ? std::nullopt : std::optional(static_cast<Reveal>(found - kReveals.begin()));
 }
 
-std::string revealNames() {
-    std::string names;
-    for (const char* each : kReveals)
-        names += (names.empty() ? "+" : ", +") + std::string(each);
-    return names;
-}
+std::string revealNames() { return "+" + listOf(kReveals, ", +"); }
 
 bool looksAtLogs(const LessonStep& step) {
     const auto isLog = [](const Highlight& each) {

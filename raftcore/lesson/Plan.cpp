@@ -49,9 +49,7 @@ std::vector<Plan> readPlans(std::string_view text) {
     static constexpr std::string_view kBetween = " · ";
     std::vector<Plan> plans;
     while (!text.empty()) {
-        const std::size_t end = std::min(text.find('\n'), text.size());
-        std::string_view line = text.substr(0, end);
-        text.remove_prefix(std::min(end + 1, text.size()));
+        std::string_view line = takeUntil(text, '\n');
         const std::size_t title = line.starts_with("**") ? line.find("**", 2) : std::string_view::npos;
         if (title == std::string_view::npos)
             continue;

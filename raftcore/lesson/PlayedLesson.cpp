@@ -27,7 +27,7 @@ Error atLine(std::size_t line, Error error) {
 }
 
 /// The actions that a scenario takes right after the one before.
-std::vector<EventIndex> followUpsOf(const Scenario& scenario, const Timeline& timeline) {
+std::vector<EventIndex> followUpsOf(const Scenario& scenario, const PersistentVector<PlacedAction>& actions) {
     std::vector<bool> follows;
     bool isPlaced = true;
     for (const ScenarioStep& step : scenario.branches.front().steps) {
@@ -39,10 +39,10 @@ std::vector<EventIndex> followUpsOf(const Scenario& scenario, const Timeline& ti
     }
     std::vector<EventIndex> events;
     // Random faults are actions too, and then cannot be told apart from the scenario's.
-    if (follows.size() != timeline.history().actions().size())
+    if (follows.size() != actions.size())
         return events;
     std::size_t position = 0;
-    for (const PlacedAction& placed : timeline.history().actions()) {
+    for (const PlacedAction& placed : actions) {
         if (follows[position++])
             events.push_back(placed.event);
     }
@@ -61,7 +61,7 @@ public:
             add(part.line,
                 {QT_TRANSLATE_NOOP("text", "the scenario does not run as described: %1"), {problem.message()}});
         timeline_.go({kMainBranch, timeline_.history(kMainBranch).known(), 0});
-        followUps_ = followUpsOf(scenario, timeline_);
+        followUps_ = followUpsOf(scenario, timeline_.history().actions());
         if (scenario.cluster.seed != part.seed)
             add(part.line, {QT_TRANSLATE_NOOP("text", "the scenario's seed is %1"), {number(scenario.cluster.seed)}});
     }
@@ -229,12 +229,13 @@ Expected<PlayedQuestion> chosenAnswer(const Question& question, const RunFacts& 
 
 std::optional<EventIndex> findMoment(Timeline& timeline, const LessonMoment& moment, EventIndex since,
                                      EventIndex notBefore, const std::vector<EventIndex>& followUps) {
+    const BranchHistory& history = timeline.history();
     if (const auto* placed = std::get_if<placement::AtEvent>(&moment)) {
         // A recording ends with its last action, and its author may have seen more.
-        while (timeline.history().known() < std::min<EventIndex>(placed->event, kLongestRun) &&
-               timeline.history().end().nextEventTime() != kNever)
-            timeline.extendTo(timeline.branch(), timeline.history().end().nextEventTime(), kLookAhead);
-        return placed->event >= std::max(since, notBefore) && placed->event <= timeline.history().known()
+        while (history.known() < std::min<EventIndex>(placed->event, kLongestRun) &&
+               history.end().nextEventTime() != kNever)
+            timeline.extendTo(timeline.branch(), history.end().nextEventTime(), kLookAhead);
+        return placed->event >= std::max(since, notBefore) && placed->event <= history.known()
                    ? std::optional(placed->event)
                    : std::nullopt;
     }
@@ -244,18 +245,17 @@ std::optional<EventIndex> findMoment(Timeline& timeline, const LessonMoment& mom
     TimelineCursor cursor(timeline);
     cursor.seek(timeline.branch(), since);
     const Moment began{timeline.branch(), since, cursor.cluster().now()};
-    const EventIndex most = timeline.history().known() + kLookAhead;
-    const Time latest = timeline.history().knownTime() + kLongestWait;
-    const auto computeNext = [&timeline, latest] {
-        const Time next = timeline.history().end().nextEventTime();
+    const EventIndex most = history.known() + kLookAhead;
+    const Time latest = history.knownTime() + kLongestWait;
+    const auto computeNext = [&] {
+        const Time next = history.end().nextEventTime();
         return next <= latest && timeline.extendTo(timeline.branch(), next, kLookAhead);
     };
     for (EventIndex events = std::max(notBefore, since + 1); events <= most; ++events) {
-        if (events > timeline.history().known() && !computeNext())
+        if (events > history.known() && !computeNext())
             return std::nullopt;
         cursor.seek(timeline.branch(), events);
-        const Time next = events < timeline.history().known() ? timeline.history().record(events).time
-                                                              : cursor.cluster().nextEventTime();
+        const Time next = events < history.known() ? history.record(events).time : cursor.cluster().nextEventTime();
         if (elapsed != nullptr ? next >= began.time + elapsed->time : holds(condition, cursor.cluster(), began)) {
             if (!isQuiet || !std::binary_search(followUps.begin(), followUps.end(), events))
                 return events;

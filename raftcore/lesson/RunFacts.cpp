@@ -177,6 +177,7 @@ struct Facts {
 
     using Result = Expected<LessonValue>;
 
+    [[nodiscard]] const BranchHistory& history() const { return run.timeline_.history(); }
     [[nodiscard]] EventIndex begin() const { return run.then_.eventCount(); }
     [[nodiscard]] EventIndex end() const { return run.now_.eventCount(); }
 
@@ -230,7 +231,7 @@ struct Facts {
         return LessonValue((run.now_.now() - since) / 1'000);
     }
     [[nodiscard]] std::vector<PlacedAction> actions() const {
-        const auto& all = run.timeline_.history().actions();
+        const auto& all = history().actions();
         return {firstActionFrom(all, begin()), firstActionFrom(all, end())};
     }
     /// How often the user made up a message, made a disk lose its writes, changed which rules the servers leave out, or
@@ -251,13 +252,13 @@ struct Facts {
     [[nodiscard]] Result elected() const {
         std::uint64_t sum = 0;
         for (EventIndex event = begin(); event < end(); ++event)
-            sum += (run.timeline_.history().record(event).marks & mark::kLeader) != 0 ? 1 : 0;
+            sum += (history().record(event).marks & mark::kLeader) != 0 ? 1 : 0;
         return whole(sum);
     }
     static LessonValue nameOf(Property property) { return LessonValue(std::string(propertyText(property).id)); }
     /// The first property of Figure 3 that broke, by its name in files; null if none did.
     [[nodiscard]] Result broken() const {
-        for (const Violation& violation : run.timeline_.history().safety().violations()) {
+        for (const Violation& violation : history().safety().violations()) {
             if (violation.event >= begin() && violation.event < end())
                 return nameOf(violation.property);
         }
@@ -272,8 +273,8 @@ struct Facts {
     [[nodiscard]] Result elapsed() const { return LessonValue((run.now_.now() - run.then_.now()) / 1'000); }
     /// The time since the last commit, in ms.
     [[nodiscard]] Result sinceCommit() const {
-        const auto last = run.timeline_.history().previous(end(), EventFilter{mark::kCommit});
-        const Time since = last && *last >= begin() ? run.timeline_.history().record(*last).time : run.then_.now();
+        const auto last = history().previous(end(), EventFilter{mark::kCommit});
+        const Time since = last && *last >= begin() ? history().record(*last).time : run.then_.now();
         return LessonValue((run.now_.now() - since) / 1'000);
     }
 
@@ -371,11 +372,11 @@ struct Facts {
             return needs("a server's number");
         const auto answeredBy = [&server](const Cluster& cluster) {
             std::uint64_t sum = 0;
-            for (const Request& request : cluster.requests())
-                sum += request.server == *server && request.status == RequestStatus::answered &&
-                               (request.read || request.command->kind == CommandKind::get)
-                           ? 1
-                           : 0;
+            for (const Request& request : cluster.requests()) {
+                if (request.server == *server && request.status == RequestStatus::answered &&
+                    (request.read || request.command->kind == CommandKind::get))
+                    ++sum;
+            }
             return sum;
         };
         return whole(answeredBy(run.now_) - answeredBy(run.then_));
@@ -389,10 +390,10 @@ struct Facts {
         std::uint64_t changes = 0;
         Time longest = 0;
         std::optional<Time> since;
-        auto action = run.timeline_.history().actions().begin();
+        auto action = history().actions().begin();
         for (EventIndex event = 0; event < end(); ++event) {
-            const EventRecord record = run.timeline_.history().record(event);
-            if (action != run.timeline_.history().actions().end() && action->event == event) {
+            const EventRecord record = history().record(event);
+            if (action != history().actions().end() && action->event == event) {
                 changes += action->action.is<action::SetTiming>() ? 1 : 0;
                 if (action->action.is<action::Stop>())
                     since = record.time;

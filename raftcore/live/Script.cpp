@@ -11,16 +11,15 @@
 
 namespace raft {
 
-static ScriptPlace placeAt(const Timeline& timeline, BranchId branch, EventIndex events, Time time) {
-    ScriptPlace place{std::max(time, timeline.history(branch).timeAfter(events))};
-    while (place.after < events && timeline.history(branch).record(events - place.after - 1).time == place.time)
+static ScriptPlace placeAt(const BranchHistory& history, EventIndex events, Time time) {
+    ScriptPlace place{std::max(time, history.timeAfter(events))};
+    while (place.after < events && history.record(events - place.after - 1).time == place.time)
         ++place.after;
     return place;
 }
 
 /// The user's action; nothing for a server's own event or a random fault.
-static std::optional<Action> userAction(const PlacedAction& placed, const Timeline& timeline, BranchId branch,
-                                        TimelineCursor& cursor) {
+static std::optional<Action> userAction(const PlacedAction& placed, BranchId branch, TimelineCursor& cursor) {
     if (isServersOwn(placed.action))
         return std::nullopt;
     const Observation* seen = liveObservation(placed.action);
@@ -38,15 +37,16 @@ static std::optional<Action> userAction(const PlacedAction& placed, const Timeli
 
 static std::vector<ScriptStep> stepsOf(const Timeline& timeline, const BranchInfo& info) {
     std::vector<ScriptStep> steps;
+    const BranchHistory& history = timeline.history(info.id);
     TimelineCursor cursor(timeline);
-    for (const PlacedAction& placed : timeline.history(info.id).actions()) {
-        if (auto action = placed.event < info.fork ? std::nullopt : userAction(placed, timeline, info.id, cursor))
-            steps.push_back({placeAt(timeline, info.id, placed.event, placed.time), std::move(*action)});
+    for (const PlacedAction& placed : history.actions()) {
+        if (auto action = placed.event < info.fork ? std::nullopt : userAction(placed, info.id, cursor))
+            steps.push_back({placeAt(history, placed.event, placed.time), std::move(*action)});
     }
     for (const Bookmark& each : timeline.tree().bookmarks()) {
         if (each.branch != info.id)
             continue;
-        const ScriptPlace place = placeAt(timeline, info.id, each.events, 0);
+        const ScriptPlace place = placeAt(history, each.events, 0);
         const auto later = std::find_if(steps.begin(), steps.end(), [&place](const ScriptStep& step) {
             return std::pair(step.place.time, step.place.after) >= std::pair(place.time, place.after);
         });
@@ -63,14 +63,15 @@ Script scriptOf(const Timeline& timeline) {
             std::find_if(all.begin(), all.end(), [id](const BranchInfo& each) { return each.id == id; }) - all.begin());
     };
     for (const BranchInfo& info : all) {
-        ScriptBranch& branch = script.branches.emplace_back(ScriptBranch{
-            info.name, positionOf(info.parent), placeAt(timeline, info.id, info.fork, 0), stepsOf(timeline, info)});
+        const BranchHistory& history = timeline.history(info.id);
+        ScriptBranch& branch = script.branches.emplace_back(
+            ScriptBranch{info.name, positionOf(info.parent), placeAt(history, info.fork, 0), stepsOf(timeline, info)});
         for (EventIndex event = 0; event < info.known; ++event)
-            branch.events.push_back(timeline.history(info.id).record(event));
+            branch.events.push_back(history.record(event));
     }
     const Moment present = timeline.moment();
     script.branch = positionOf(present.branch);
-    script.present = placeAt(timeline, present.branch, present.events, present.time);
+    script.present = placeAt(timeline.history(), present.events, present.time);
     return script;
 }
 
@@ -79,7 +80,7 @@ void reach(Timeline& timeline, LiveRun& live, const ScriptPlace& place) {
     if (place.time > timeline.moment().time)
         timeline.seekTime(place.time - 1);
     const auto isThere = [&] {
-        return placeAt(timeline, timeline.branch(), timeline.moment().events, place.time).after >= place.after;
+        return placeAt(timeline.history(), timeline.moment().events, place.time).after >= place.after;
     };
     while (!isThere() && timeline.nextTime() <= place.time && timeline.seek(timeline.moment().events + 1)) {
     }

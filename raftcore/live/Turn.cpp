@@ -322,9 +322,8 @@ bool LiveRun::Turn::runOn(Time longest, const std::function<bool()>& isDone) {
         const auto woken = run_.lives_.wait(guestAt(server_).point, own, own, isPatient_);
         if (!woken)
             return false;
-        if (*woken != guestAt(server_).point) {
+        if (*woken != guestAt(server_).point)
             reach(*woken);
-        }
         guest(server_).shown += own - ownTime(server_, time_);
     }
     return true;
