@@ -55,7 +55,6 @@ struct Explainer {
     [[nodiscard]] std::string members(const Configuration& configuration) const;
     /// The servers to which messages were sent.
     [[nodiscard]] ServerSet receivers() const;
-    /// True when the event has such a reason.
     [[nodiscard]] bool has(Reason reason) const;
     /// True when none of the sent messages carries an entry.
     [[nodiscard]] bool sentHeartbeatsAlone() const;

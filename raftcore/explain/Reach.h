@@ -20,7 +20,6 @@ ServerSet without(ServerSet all, const ServerSet& others);
 /// needed; then the first two again for the outgoing voters.
 std::vector<std::string> majorityCounts(const Configuration& configuration, const ServerSet& agreeing);
 
-/// True if no server leaves out a rule now.
 bool followsEveryRule(const Cluster& cluster);
 
 /// True if such a message can get from `from` to `to` now: the link is not cut and does not lose everything, and

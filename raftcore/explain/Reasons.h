@@ -157,9 +157,7 @@ extern const std::span<const ReasonRow> mistakeReasons;
 /// Null where the usual sentence stays true.
 const char* withoutReason(Reason reason);
 
-/// The row for a reason.
 const ReasonRow& rowOf(Reason reason);
-/// The rules behind a reason.
 Rules rulesOf(const Because& because);
 /// A reason in words, with all values filled in.
 Phrase phraseOf(const Because& because, const Explainer& explainer);

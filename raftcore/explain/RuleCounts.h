@@ -25,7 +25,6 @@ public:
     /// Counts the first `events` events of the shown branch, which must be known; reads at most `most` of them. False
     /// if it hasn't finished yet.
     bool countTo(EventIndex events, std::size_t most);
-    /// The counts so far.
     [[nodiscard]] const Counts& counts() const { return counts_; }
 
 private:

@@ -31,7 +31,6 @@ public:
     [[nodiscard]] Time timeAfter(EventIndex events) const { return events == 0 ? 0 : record(events - 1).time; }
     /// How many known events have happened at `time`.
     [[nodiscard]] EventIndex eventsAt(Time time) const;
-    /// The record of a known event.
     [[nodiscard]] EventRecord record(EventIndex index) const;
     /// The last event before `before` that the filter selects.
     [[nodiscard]] std::optional<EventIndex> previous(EventIndex before, EventFilter filter) const;

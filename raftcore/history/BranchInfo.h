@@ -30,7 +30,6 @@ struct BranchVersion {
     bool operator==(const BranchVersion&) const = default;
 };
 
-/// Information about a branch.
 struct BranchInfo {
     BranchId id = kMainBranch;
     /// Unique among the branches.

@@ -14,7 +14,6 @@ namespace raft {
 class Cluster;
 struct Moment;
 
-/// All kinds of condition.
 struct ConditionFamily {
     template <class Kind>
     static constexpr bool includes = requires {

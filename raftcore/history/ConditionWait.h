@@ -33,7 +33,6 @@ public:
 
     /// Advances the timeline by at most `events` events. If the awaited state already holds, the wait ends at once.
     WaitState keepRunning(Timeline& timeline, std::size_t events) const;
-    /// The message for a wait that failed.
     [[nodiscard]] Text failureText(const Cluster& cluster) const;
 
 private:

@@ -14,7 +14,6 @@ namespace raft {
 
 namespace edit {
 
-/// Took an action.
 struct Act {
     PlacedAction placed;
     /// The branch that contains it; differs from `before.branch` if the action started a branch.
@@ -26,7 +25,6 @@ struct Mark {
     std::optional<Bookmark> before;
     std::optional<Bookmark> after;
 };
-/// Named a branch.
 struct NameBranch {
     BranchId branch = kMainBranch;
     std::string before;
@@ -34,28 +32,23 @@ struct NameBranch {
     /// Whether the user had named it before.
     bool wasNamed = false;
 };
-/// Named a server.
 struct NameServer {
     ServerId server = 0;
     std::string before;
     std::string after;
 };
-/// Started a branch.
 struct StartBranch {
     BranchId branch = kMainBranch;
     Moment before;
 };
-/// Removed a branch.
 struct RemoveBranch {
     BranchId branch = kMainBranch;
     Moment before;
 };
-/// Brought a removed branch back.
 struct BringBack {
     BranchId branch = kMainBranch;
     Moment before;
 };
-/// Made a branch the main branch.
 struct MakeMain {
     BranchId branch = kMainBranch;
 };

@@ -19,7 +19,6 @@ struct StateText {
     std::string operator()(const auto& numbers) const { return "[" + listOf(numbers) + "]"; }
 };
 
-/// Compares one server with an expectation.
 void compareServer(const Expectation& expected, const Cluster& cluster, const Host& host, std::vector<Text>& found) {
     const auto compare = [&](const std::string& field, const auto& wanted, const auto& value) {
         if (wanted && StateText()(*wanted) != StateText()(value))

@@ -22,7 +22,6 @@ constexpr std::uint64_t kFurthest = 60'000;
 /// One cut in this many is one-way.
 constexpr std::uint64_t kOneWayIn = 4;
 
-/// Draws what happens at one moment.
 class MomentDraw {
 public:
     MomentDraw(const Cluster& cluster, std::uint64_t seed, std::uint64_t moment)

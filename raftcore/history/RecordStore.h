@@ -18,7 +18,6 @@ struct EventFilter {
     std::uint16_t kinds = 0;
 };
 
-/// A kind of event as a bit.
 constexpr std::uint16_t kindBit(EventKind kind) {
     return static_cast<std::uint16_t>(1U << static_cast<unsigned>(kind));
 }

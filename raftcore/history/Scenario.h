@@ -65,7 +65,6 @@ struct UnknownStep {
     bool operator==(const UnknownStep&) const = default;
 };
 
-/// One step of a scenario.
 struct ScenarioStep {
     Placement placement;
     std::variant<BookmarkStep, Action, Expectation, UnknownStep> what;
@@ -85,7 +84,6 @@ struct BranchOrigin {
     bool operator==(const BranchOrigin&) const = default;
 };
 
-/// The steps of one branch.
 struct ScenarioBranch {
     std::string name = "main";
     /// Absent for a branch that begins at the start of the run.

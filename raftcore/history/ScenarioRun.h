@@ -20,7 +20,6 @@ enum class RunStatus : std::uint8_t {
     notReached = 3, ///< a condition did not hold in time
 };
 
-/// The result of running a scenario.
 struct RunResult {
     RunStatus status = RunStatus::good;
     /// All problems, each with the JSON pointer of its step; empty when there were none.
@@ -39,7 +38,6 @@ EventIndex maximumEvents(const ClusterConfiguration& cluster);
 /// stops.
 using GoOn = std::function<bool(EventIndex events)>;
 
-/// Limits of a scenario's run.
 struct RunLimits {
     /// The most events to compute; absent means maximumEvents.
     std::optional<EventIndex> events = {};

@@ -138,7 +138,6 @@ public:
     void back();
     /// Goes to the beginning of a stop.
     void go(std::size_t stop);
-    /// Shows the step's hint.
     void showHint() { isHintShown_ = !step().hint.empty(); }
     /// Call when the run has reached `place()`.
     void arrive();

@@ -23,7 +23,6 @@ class ShownRun {
 public:
     virtual ~ShownRun() = default;
     [[nodiscard]] virtual const Timeline& timeline() const = 0;
-    /// True while it plays.
     [[nodiscard]] virtual bool isPlaying() const = 0;
     /// Opens a scenario's run at its beginning, with at least `events` events known. The future is hidden, and acting
     /// at the end of the main branch starts a new branch.
@@ -32,7 +31,6 @@ public:
     virtual void go(EventIndex events) = 0;
     /// Plays up to that moment, then pauses; the view then calls `arrive`.
     virtual void playTo(EventIndex events, Tempo tempo) = 0;
-    /// Clears the selection.
     virtual void deselect() = 0;
 };
 
@@ -95,7 +93,6 @@ public:
     void dontKnow();
 
     // ---- Enter and Play.
-    /// What Enter does now.
     [[nodiscard]] EnterKey enterKey() const;
     /// Handles Enter; false if it does nothing now.
     bool enter();
@@ -120,7 +117,6 @@ private:
 
     ShownRun& shown_;
     Guide guide_;
-    /// The run that is open.
     std::shared_ptr<const Scenario> open_;
     std::string picked_;
     /// True if the picked answer was typed rather than clicked, so further digits extend it.

@@ -143,7 +143,6 @@ bool looksAtLogs(const LessonStep& step);
 /// Whether one of the part's steps does.
 bool looksAtLogs(const LessonPart& part);
 
-/// A whole lesson.
 struct Lesson {
     /// Its number in the course; 0 if it has none.
     std::uint32_t number = 0;

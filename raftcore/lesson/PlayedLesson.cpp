@@ -49,7 +49,6 @@ std::vector<EventIndex> followUpsOf(const Scenario& scenario, const PersistentVe
     return events;
 }
 
-/// Plays the steps of one part.
 class PartPlay {
 public:
     PartPlay(const LessonPart& part, const Scenario& scenario, std::vector<Error>& problems)

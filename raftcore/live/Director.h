@@ -26,7 +26,6 @@ public:
     /// Repairs everything, and checks that a command is committed and applied everywhere.
     void recover();
 
-    /// Ends the trial.
     Trial finish(std::string name, std::string title);
 
 private:

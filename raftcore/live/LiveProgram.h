@@ -13,7 +13,6 @@
 
 namespace raft {
 
-/// A message that a live server sent.
 struct LiveMessage {
     /// With the paper's fields, as far as they are understood.
     Message message{};
@@ -25,7 +24,6 @@ struct LiveMessage {
     bool isExact = true;
 };
 
-/// An input to a live server.
 struct LiveInput {
     enum class Kind : std::uint8_t { start, until, deliver, lose, client };
 
@@ -41,7 +39,6 @@ struct LiveInput {
     bool operator==(const LiveInput&) const = default;
 };
 
-/// An entry that a live server has applied.
 struct AppliedEntry {
     Index index = 0;
     /// Null if it has none.
@@ -85,7 +82,6 @@ public:
     virtual std::optional<LiveOutput> take(bool isPatient) = 0;
 };
 
-/// The characteristics of a program.
 struct LiveTraits {
     /// The number of its first server: 0 or 1.
     std::uint32_t first = 0;
