@@ -114,14 +114,14 @@ const BlockadeTemplates kUnblockTemplates{
 };
 
 /// The words for an action; nothing when the reasons of its event say more.
-using Told = std::optional<Phrase>;
+using OptionalPhrase = std::optional<Phrase>;
 
 /// Puts each action into words, with one function per kind.
 class ActionWords {
 public:
     explicit ActionWords(const Explainer& explainer) : explainer_(explainer) {}
 
-    Told operator()(const action::Stop& stop) const {
+    OptionalPhrase operator()(const action::Stop& stop) const {
         const std::vector<std::string> arguments{explainer_.self, number(stop.lostEntries)};
         if (stop.lostEntries > 0 && stop.lostVote) {
             return phrase(QT_TRANSLATE_NOOP("text", "%1 stops, and its disk has lost writes that it had reported as "
@@ -146,20 +146,20 @@ public:
         return phrase(QT_TRANSLATE_NOOP("text", "%1 stops: it loses everything that is not on its disk."),
                       QT_TRANSLATE_NOOP("text", "stops"), arguments);
     }
-    Told operator()(const action::Pause&) const {
+    OptionalPhrase operator()(const action::Pause&) const {
         return phrase(
             QT_TRANSLATE_NOOP("text", "%1 is paused: it keeps everything, and does nothing until it resumes."),
             QT_TRANSLATE_NOOP("text", "is paused"), {explainer_.self});
     }
-    Told operator()(const action::Resume&) const {
+    OptionalPhrase operator()(const action::Resume&) const {
         return phrase(QT_TRANSLATE_NOOP("text", "%1 resumes: messages that arrived meanwhile reach it now, in order."),
                       QT_TRANSLATE_NOOP("text", "resumes"), {explainer_.self});
     }
     /// Restart, Timeout, Heartbeat, Submit, Deliver, Transfer, TakeSnapshot, Read and all membership changes: the
     /// server's own reasons say more. A report about a guest is described as the event itself.
-    Told operator()(const auto&) const { return {}; }
+    OptionalPhrase operator()(const auto&) const { return {}; }
 
-    Told operator()(const action::Cut& cut) const {
+    OptionalPhrase operator()(const action::Cut& cut) const {
         const std::vector<std::string> ends{explainer_.name(cut.from), explainer_.name(cut.to)};
         if (cut.oneWay) {
             return phrase(QT_TRANSLATE_NOOP("text", "The link from %1 to %2 is cut in this direction."),
@@ -168,7 +168,7 @@ public:
         return phrase(QT_TRANSLATE_NOOP("text", "The link between %1 and %2 is cut."),
                       QT_TRANSLATE_NOOP("text", "link %1 – %2 cut"), ends);
     }
-    Told operator()(const action::Heal& heal) const {
+    OptionalPhrase operator()(const action::Heal& heal) const {
         const std::vector<std::string> ends{explainer_.name(heal.from), explainer_.name(heal.to)};
         if (heal.oneWay) {
             return phrase(QT_TRANSLATE_NOOP("text", "The link from %1 to %2 works again in this direction."),
@@ -177,35 +177,35 @@ public:
         return phrase(QT_TRANSLATE_NOOP("text", "The link between %1 and %2 works again."),
                       QT_TRANSLATE_NOOP("text", "link %1 – %2 healed"), ends);
     }
-    Told operator()(const action::Partition& partition) const {
+    OptionalPhrase operator()(const action::Partition& partition) const {
         return phrase(QT_TRANSLATE_NOOP("text", "The cluster is partitioned: nothing passes between %1."),
                       QT_TRANSLATE_NOOP("text", "partition %1"), {sides(partition)});
     }
-    Told operator()(const action::HealAll&) const {
+    OptionalPhrase operator()(const action::HealAll&) const {
         return phrase(QT_TRANSLATE_NOOP("text", "All links work again: every cut and partition is healed."),
                       QT_TRANSLATE_NOOP("text", "all links healed"), {});
     }
-    Told operator()(const action::Block& block) const {
+    OptionalPhrase operator()(const action::Block& block) const {
         return blockade(kBlockTemplates, QT_TRANSLATE_NOOP("text", "blocked: %4"),
                         QT_TRANSLATE_NOOP("text", "all messages blocked"), block.blockade);
     }
-    Told operator()(const action::Unblock& unblock) const {
+    OptionalPhrase operator()(const action::Unblock& unblock) const {
         return blockade(kUnblockTemplates, QT_TRANSLATE_NOOP("text", "unblocked: %4"),
                         QT_TRANSLATE_NOOP("text", "all messages unblocked"), unblock.blockade);
     }
-    Told operator()(const action::Drop&) const {
+    OptionalPhrase operator()(const action::Drop&) const {
         return message(QT_TRANSLATE_NOOP("text", "%1's %3 to %2 is lost: it was dropped."),
                        QT_TRANSLATE_NOOP("text", "misses %1's %3: it was dropped"));
     }
-    Told operator()(const action::Delay& delay) const {
+    OptionalPhrase operator()(const action::Delay& delay) const {
         return message(QT_TRANSLATE_NOOP("text", "%1's %3 to %2 is delayed by %4 ms."),
                        QT_TRANSLATE_NOOP("text", "gets %1's %3 %4 ms later"), milliseconds(delay.by));
     }
-    Told operator()(const action::Duplicate&) const {
+    OptionalPhrase operator()(const action::Duplicate&) const {
         return message(QT_TRANSLATE_NOOP("text", "%1's %3 to %2 is in flight twice."),
                        QT_TRANSLATE_NOOP("text", "is sent %1's %3 twice"));
     }
-    Told operator()(const action::SetTiming& set) const {
+    OptionalPhrase operator()(const action::SetTiming& set) const {
         const std::vector<std::string> arguments{settingsOf(set), explainer_.name(set.from), explainer_.name(set.to)};
         if (set.from != 0) {
             return phrase(QT_TRANSLATE_NOOP("text", "The timing from %2 to %3 changes: %1."),
@@ -214,14 +214,14 @@ public:
         return phrase(QT_TRANSLATE_NOOP("text", "The timing changes: %1."), QT_TRANSLATE_NOOP("text", "timing: %1"),
                       arguments);
     }
-    Told operator()(const action::Send& send) const {
+    OptionalPhrase operator()(const action::Send& send) const {
         const Message& made = send.message;
         return phrase(
             QT_TRANSLATE_NOOP("text", "Injected: a %3 of term %4 from %1 to %2 that %1 never sent."),
             QT_TRANSLATE_NOOP("text", "injected: %3 %1 → %2"),
             {explainer_.name(made.from), explainer_.name(made.to), messageKindName(made.kind()), number(made.term)});
     }
-    Told operator()(const action::SetOptions& set) const {
+    OptionalPhrase operator()(const action::SetOptions& set) const {
         if (set.server != 0) {
             return phrase(QT_TRANSLATE_NOOP("text", "%2 has options of its own from now on: %1."),
                           QT_TRANSLATE_NOOP("text", "options of %2: %1"),
@@ -230,7 +230,7 @@ public:
         return phrase(QT_TRANSLATE_NOOP("text", "The options of all servers change: %1."),
                       QT_TRANSLATE_NOOP("text", "options: %1"), {settingsOf(set)});
     }
-    Told operator()(const action::Clock& set) const {
+    OptionalPhrase operator()(const action::Clock& set) const {
         const std::string speed = speedText(set.speed.value_or(kTrueSpeed));
         const std::vector<std::string> arguments{explainer_.name(set.server), speed,
                                                  milliseconds(set.jump < 0 ? -set.jump : set.jump)};
@@ -255,7 +255,7 @@ public:
         return phrase(QT_TRANSLATE_NOOP("text", "%1's clock jumps %3 ms back: its timers run out that much later."),
                       QT_TRANSLATE_NOOP("text", "clock of %1 jumps %3 ms back"), arguments);
     }
-    Told operator()(const action::SetWeather& set) const {
+    OptionalPhrase operator()(const action::SetWeather& set) const {
         const Weather& weather = set.weather;
         if (weather.isCalm()) {
             return phrase(QT_TRANSLATE_NOOP("text", "Random faults are off: from now on, nothing fails at random."),
@@ -268,7 +268,7 @@ public:
                       {number(weather.crashes), number(weather.cuts), number(weather.losses), number(weather.pauses),
                        milliseconds(weather.repair)});
     }
-    Told operator()(const action::SetLoad& set) const {
+    OptionalPhrase operator()(const action::SetLoad& set) const {
         const Load& load = set.load;
         if (!load.isOn()) {
             return phrase(QT_TRANSLATE_NOOP("text", "The clients send no new commands, and finish those in progress."),
@@ -284,13 +284,13 @@ public:
                               "The load changes; commands come at a fixed rate, however long the answers take: %1."),
             QT_TRANSLATE_NOOP("text", "load: %2 per second"), arguments);
     }
-    Told operator()(const action::SetPriority& set) const {
+    OptionalPhrase operator()(const action::SetPriority& set) const {
         return phrase(QT_TRANSLATE_NOOP("text", "%1 has priority %2 from now on: in an election those of higher "
                                                 "priority campaign first."),
                       QT_TRANSLATE_NOOP("text", "priority of %1: %2"),
                       {explainer_.name(set.server), number(set.priority)});
     }
-    Told operator()(const action::SetDefects& set) const {
+    OptionalPhrase operator()(const action::SetDefects& set) const {
         if (set.server != 0 && set.defects.empty()) {
             return phrase(QT_TRANSLATE_NOOP("text", "From now on %1 follows every rule."),
                           QT_TRANSLATE_NOOP("text", "%1 follows every rule"), {explainer_.name(set.server)});
@@ -311,7 +311,7 @@ public:
         return phrase(QT_TRANSLATE_NOOP("text", "From now on all servers skip part of what the paper requires: %1."),
                       QT_TRANSLATE_NOOP("text", "partly skipped: %1"), {rules});
     }
-    Told operator()(const action::Disk& disk) const {
+    OptionalPhrase operator()(const action::Disk& disk) const {
         const TimeRange slowness = disk.by.value_or(kSlowDisk);
         const std::vector<std::string> arguments{explainer_.name(disk.server), milliseconds(slowness.low),
                                                  milliseconds(slowness.high)};
@@ -334,7 +334,7 @@ public:
         return phrase(QT_TRANSLATE_NOOP("text", "%1's disk is healthy again."),
                       QT_TRANSLATE_NOOP("text", "disk of %1 is healthy"), arguments);
     }
-    Told operator()(const action::TakeOver& over) const {
+    OptionalPhrase operator()(const action::TakeOver& over) const {
         if (over.server == 0) {
             return phrase(QT_TRANSLATE_NOOP("text", "From here on, Raftarium runs all servers by the rules."),
                           QT_TRANSLATE_NOOP("text", "all servers taken over"), {});
@@ -342,12 +342,12 @@ public:
         return phrase(QT_TRANSLATE_NOOP("text", "From here on, Raftarium runs %1 by the rules."),
                       QT_TRANSLATE_NOOP("text", "%1 taken over"), {explainer_.name(over.server)});
     }
-    Told operator()(const action::AlignTimers&) const {
+    OptionalPhrase operator()(const action::AlignTimers&) const {
         return phrase(QT_TRANSLATE_NOOP("text", "All election timers are set to run out at the same moment, in %1 ms."),
                       QT_TRANSLATE_NOOP("text", "election timers aligned"),
                       {milliseconds(explainer_.after.timing().electionTimeout.low)});
     }
-    Told operator()(const action::SpreadTimers&) const {
+    OptionalPhrase operator()(const action::SpreadTimers&) const {
         return phrase(QT_TRANSLATE_NOOP("text", "The election timers are set to run out one after another, in the "
                                                 "order of the servers, from %1 ms to %2 ms from now."),
                       QT_TRANSLATE_NOOP("text", "election timers spread"),

@@ -118,8 +118,8 @@ std::uint32_t mattersOf(const Because& because) {
     }
 }
 
-/// The reasons to mention besides those that `told` covers, in order.
-std::vector<const Because*> clausesOf(const Event& event, std::uint32_t told, bool hasMain) {
+/// The reasons to mention besides those whose changes are already `mentioned`, in order.
+std::vector<const Because*> clausesOf(const Event& event, std::uint32_t mentioned, bool hasMain) {
     std::vector<const Because*> byWeight;
     for (const Because& because : event.reasons)
         byWeight.push_back(&because);
@@ -129,10 +129,10 @@ std::vector<const Because*> clausesOf(const Event& event, std::uint32_t told, bo
     std::vector<const Because*> clauses;
     for (const Because* because : byWeight) {
         const bool isMain = hasMain && because == byWeight.front();
-        if (!isMain && (mattersOf(*because) & ~told) == 0)
+        if (!isMain && (mattersOf(*because) & ~mentioned) == 0)
             continue;
         clauses.push_back(because);
-        told |= mattersOf(*because);
+        mentioned |= mattersOf(*because);
     }
     std::stable_partition(clauses.begin(), clauses.end(), [](const Because* because) { return endsRole(*because); });
     if (std::any_of(clauses.begin(), clauses.end(), [](const Because* because) { return isResult(*because); }))
@@ -162,19 +162,19 @@ const Because* mainReason(const Event& event) {
     });
 }
 
-Telling tell(const Explainer& explainer) {
+Description describeEvent(const Explainer& explainer) {
     const Event& event = explainer.event;
-    Telling telling;
-    const auto say = [&telling](Text text, std::uint32_t tells) {
-        telling.tells |= tells;
-        if (telling.sentence.empty())
-            telling.sentence = std::move(text);
+    Description description;
+    const auto say = [&description](Text text, std::uint32_t mentions) {
+        description.mentions |= mentions;
+        if (description.sentence.empty())
+            description.sentence = std::move(text);
         else
-            telling.sentence.next.push_back(std::move(text));
+            description.sentence.next.push_back(std::move(text));
     };
     if (!event.remark.empty()) {
         say({"%1", {event.remark}}, 0);
-        return telling;
+        return description;
     }
     const auto acted = actionPhrase(explainer);
     if (acted) {
@@ -187,20 +187,20 @@ Telling tell(const Explainer& explainer) {
     }
     // An action that concerns several servers has no state to describe.
     if (event.record.server == 0 && event.record.client == 0 && acted)
-        return telling;
-    telling.reasons = clausesOf(event, telling.tells, !acted);
-    for (std::size_t i = 0; i < telling.reasons.size(); ++i) {
-        const Because& because = *telling.reasons[i];
+        return description;
+    description.reasons = clausesOf(event, description.mentions, !acted);
+    for (std::size_t i = 0; i < description.reasons.size(); ++i) {
+        const Because& because = *description.reasons[i];
         Phrase phrase = phraseOf(because, explainer);
-        const bool goesOn = i + 1 < telling.reasons.size() && !phrase.opening.empty() &&
-                            phraseOf(*telling.reasons[i + 1], explainer).sentence.source.starts_with("%1 ");
+        const bool goesOn = i + 1 < description.reasons.size() && !phrase.opening.empty() &&
+                            phraseOf(*description.reasons[i + 1], explainer).sentence.source.starts_with("%1 ");
         say(goesOn ? std::move(phrase.opening) : std::move(phrase.sentence), mattersOf(because));
         if (Consequence more = consequenceOf(because, explainer); !more.text.empty())
-            say(std::move(more.text), more.tells);
+            say(std::move(more.text), more.mentions);
     }
     if (Text delay = delayedAnswer(explainer); !delay.empty())
         say(std::move(delay), 0);
-    return telling;
+    return description;
 }
 
 } // namespace raft::explaining

@@ -20,23 +20,23 @@ const Because* mainReason(const Event& event);
 bool isConfigurationPassed(const Event& event, Index index);
 
 /// A sentence, or several, about one event.
-struct Telling {
+struct Description {
     Text sentence;
     /// The changes that it describes: bits of `matter`.
-    std::uint32_t tells = 0;
+    std::uint32_t mentions = 0;
     /// The reasons that it mentions.
     std::vector<const Because*> reasons;
 };
 
 /// Describes an event: its main reason, then every other notable change, by descending weight. The end of a role comes
 /// first, since the rest follows from it, and no effect comes before its cause.
-Telling tell(const Explainer& explainer);
+Description describeEvent(const Explainer& explainer);
 
 /// What a clause entails for the cluster, where the server's own reasons cannot know it.
 struct Consequence {
     Text text{};
     /// Bits of `matter`.
-    std::uint32_t tells = 0;
+    std::uint32_t mentions = 0;
 };
 
 /// What one of the event's reasons entails (Consequences.cpp); without text when there is nothing to add.

@@ -24,7 +24,7 @@ Phrase mainPhrase(const Explainer& explainer) {
 }
 
 /// True when the event's own sentence already says what became of the request.
-bool isTold(const Request& request) { return request.isObserved || request.status == RequestStatus::refused; }
+bool isInSentence(const Request& request) { return request.isObserved || request.status == RequestStatus::refused; }
 
 /// Appends an item unless the list already holds it.
 void addNew(auto& list, auto item) {
@@ -58,15 +58,15 @@ std::vector<Rule> rulesOf(const Event& event) {
 Explanation explain(const Event& event, const Cluster& after) {
     const Explainer explainer(event, after);
     Explanation explanation;
-    explaining::Telling telling = explaining::tell(explainer);
-    explanation.sentence = std::move(telling.sentence);
-    explanation.tells = telling.tells;
+    explaining::Description description = explaining::describeEvent(explainer);
+    explanation.sentence = std::move(description.sentence);
+    explanation.mentions = description.mentions;
     for (const Because& because : event.reasons) {
-        if (std::find(telling.reasons.begin(), telling.reasons.end(), &because) == telling.reasons.end())
+        if (std::find(description.reasons.begin(), description.reasons.end(), &because) == description.reasons.end())
             addNew(explanation.more, explaining::phraseOf(because, explainer).sentence);
     }
     for (const Request& request : event.requests) {
-        if (!isTold(request))
+        if (!isInSentence(request))
             addNew(explanation.more, outcome(request, after));
     }
     explaining::addCircumstances(explainer, explanation.more);
@@ -77,7 +77,7 @@ Explanation explain(const Event& event, const Cluster& after) {
 }
 
 Text explainBriefly(const Event& event, const Cluster& after) {
-    return explaining::tell(Explainer(event, after)).sentence;
+    return explaining::describeEvent(Explainer(event, after)).sentence;
 }
 
 Expected<Text> foretell(const Cluster& cluster, std::uint64_t message) {

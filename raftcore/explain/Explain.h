@@ -41,12 +41,12 @@ inline constexpr std::uint32_t kRefusal = 1U << 6;       ///< a request from a s
 inline constexpr std::uint32_t kMistake = 1U << 7;       ///< a rule that it leaves out
 } // namespace matter
 
-/// An event in words. All texts are templates of the translation context "explain".
+/// An event in words. All texts are templates of the translation context "text".
 struct Explanation {
     /// What happened and why, with the deciding values: the event's main reason, then every other notable change.
     Text sentence;
     /// Which of these changes the sentence mentions: bits of `matter`.
-    std::uint32_t tells = 0;
+    std::uint32_t mentions = 0;
     /// What else happened in the same event, one sentence each, in order.
     std::vector<Text> more;
     /// The rules that the event followed, each once; `ruleText` gives title, section and sentence.

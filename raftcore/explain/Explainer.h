@@ -11,7 +11,7 @@
 
 namespace raft::explaining {
 
-/// The same statement twice: as a whole sentence, and in a few words that follow the server's name.
+/// One statement in two forms: as a whole sentence, and in a few words that follow the server's name.
 struct Phrase {
     Text sentence;
     Text brief;
@@ -58,7 +58,7 @@ struct Explainer {
     [[nodiscard]] bool has(Reason reason) const;
     /// True when none of the sent messages carries an entry.
     [[nodiscard]] bool sentHeartbeatsAlone() const;
-    /// The name of the kind of the event's message, which must have one.
+    /// The name of the kind of the event's message; empty if there is no message.
     [[nodiscard]] std::string messageKind() const;
 };
 

@@ -3,7 +3,7 @@
 #include "raftcore/explain/Reasons.h"
 #include "raftcore/simulation/ServerActions.h"
 
-// Words for leaders, their clients, applying and disks (§5.3, §5.4.2, §8).
+// Words for leaders, their clients, and applying (§5.3, §5.4.2, §8).
 
 namespace raft::explaining {
 

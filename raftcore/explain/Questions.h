@@ -18,7 +18,7 @@ enum class Outlook : std::uint8_t {
 
 /// An answer about the present moment.
 struct Diagnosis {
-    /// A sentence or several; templates of the context "explain".
+    /// A sentence or several; templates of the context "text".
     Text text;
     /// The underlying rule, which links to its lesson.
     Rule rule{};

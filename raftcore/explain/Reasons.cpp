@@ -105,10 +105,10 @@ Phrase phraseOf(const Because& because, const Explainer& explainer) {
     for (std::size_t i = 0; i < because.values.size(); ++i)
         places.push_back(written(row.head.values[i], because.values[i], explainer));
     places.insert(places.end(), words.more.begin(), words.more.end());
-    Phrase told = phrase(words.sentence, words.brief, places);
+    Phrase result = phrase(words.sentence, words.brief, places);
     if (words.opening)
-        told.opening = {words.opening, std::move(places)};
-    return told;
+        result.opening = {words.opening, std::move(places)};
+    return result;
 }
 
 } // namespace raft::explaining

@@ -31,12 +31,12 @@ void addBefore(const Timeline& timeline, const Event& event, Index committed, st
 void addAfter(const Timeline& timeline, const Event& event, Index committed, EventIndex end,
               std::vector<StoryLink>& story) {
     TimelineCursor cursor(timeline);
-    ServerSet told;
+    ServerSet informed;
     const EventIndex last = std::min(end, event.record.index + kFarthest);
     std::size_t later = 0;
     for (EventIndex i = event.record.index + 1; i < last && later < kMostLater; ++i) {
         const EventRecord record = timeline.history().record(i);
-        if (record.kind != EventKind::deliver || record.server == 0 || told.contains(record.server))
+        if (record.kind != EventKind::deliver || record.server == 0 || informed.contains(record.server))
             continue;
         const Event next = cursor.event(timeline.branch(), i, Extent::withoutChanges);
         for (const Because& because : next.reasons) {
@@ -49,7 +49,7 @@ void addAfter(const Timeline& timeline, const Event& event, Index committed, Eve
             story.push_back({i, {text, {cursor.cluster().nameOf(record.server)}}, false});
             ++later;
             if (learns)
-                told.insert(record.server);
+                informed.insert(record.server);
             break;
         }
     }

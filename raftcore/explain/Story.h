@@ -12,16 +12,16 @@ namespace raft {
 /// An event related to the one being explained.
 struct StoryLink {
     EventIndex event = 0;
-    /// "S5 learns of it"; a template of the context "explain".
+    /// "S5 learns of it"; a template of the context "text".
     Text text;
     /// Whether it came before.
     bool isCause = true;
     bool operator==(const StoryLink&) const = default;
 };
 
-/// For the last event before the present moment, if a leader commits in it: who appended the entry and when it became
-/// leader; then who learns of the commit and who loses an entry to it, among the known events before `end`. Empty for
-/// other events.
+/// The events related to a leader's commit: its append of the entry and its election, then the known events before
+/// `end` in which a server learns of the commit or loses a conflicting entry. `event` is the last one before the
+/// present moment; the result is empty unless a leader commits in it.
 std::vector<StoryLink> storyOf(const Timeline& timeline, const Event& event, EventIndex end);
 
 } // namespace raft

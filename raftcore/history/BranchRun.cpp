@@ -62,8 +62,8 @@ void BranchRun::run(const std::vector<ScenarioStep>& steps) {
         if (!isThere)
             break;
         recordedEvent_ = recordedAt ? std::optional(recordedAt->event) : std::nullopt;
-        const std::vector<UnknownField> said = lastingFields(steps[i]);
-        std::visit([&](const auto& what) { take(what, said); }, steps[i].what);
+        const std::vector<UnknownField> unknownFields = lastingFields(steps[i]);
+        std::visit([&](const auto& what) { take(what, unknownFields); }, steps[i].what);
     }
     timeline_.setInputsSuspended(false);
 }

@@ -9,8 +9,8 @@ namespace raft {
 
 namespace {
 
-/// A fingerprint of the value: a number that changes when the value does.
-std::uint64_t printOf(const Cluster& cluster, const Variable& variable) {
+/// A number that changes when the value does.
+std::uint64_t fingerprintOf(const Cluster& cluster, const Variable& variable) {
     const Host* host = cluster.findHost(variable.server);
     if (!host)
         return 0;
@@ -78,7 +78,7 @@ public:
 private:
     /// True if the value is the same at both ends, and cannot have changed in between.
     [[nodiscard]] bool isSurelySame(const Cluster& before, const Cluster& after) const {
-        if (printOf(before, variable_) != printOf(after, variable_))
+        if (fingerprintOf(before, variable_) != fingerprintOf(after, variable_))
             return false;
         if (variable_.field == Field::key && !isKeyUntouched(before, after))
             return false;
@@ -86,14 +86,14 @@ private:
             const EventRecord record = timeline_.history().record(i);
             const bool isHere = record.server == variable_.server || record.server == 0;
             const bool mayRun = record.kind == EventKind::timeout && variable_.field == Field::role;
-            if (isHere && ((record.marks & turns()) != 0 || mayRun))
+            if (isHere && ((record.marks & revertingMarks()) != 0 || mayRun))
                 return false;
         }
         return true;
     }
 
     /// The marks of events after which a value can return to an earlier one.
-    [[nodiscard]] std::uint16_t turns() const {
+    [[nodiscard]] std::uint16_t revertingMarks() const {
         constexpr std::uint16_t kRestarts = mark::kStop | mark::kStart;
         switch (variable_.field) {
         case Field::currentTerm:
@@ -132,13 +132,13 @@ private:
         std::optional<EventIndex> found;
         TimelineCursor cursor(timeline_);
         cursor.seek(timeline_.branch(), begin);
-        std::uint64_t value = printOf(cursor.cluster(), variable_);
+        std::uint64_t value = fingerprintOf(cursor.cluster(), variable_);
         for (EventIndex i = begin; i < end; ++i) {
             const ServerId server = timeline_.history().record(i).server;
             if (server != variable_.server && server != 0)
                 continue;
             cursor.seek(timeline_.branch(), i + 1);
-            const std::uint64_t now = printOf(cursor.cluster(), variable_);
+            const std::uint64_t now = fingerprintOf(cursor.cluster(), variable_);
             if (now != value)
                 found = i;
             value = now;

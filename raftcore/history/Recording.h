@@ -9,7 +9,7 @@
 namespace raft {
 
 /// A timeline as a recording: every action at its event, all branches, bookmarks, and the hash of each branch's end.
-/// `title` and the other texts are left empty. Unnamed branches in which nothing was done are left out.
+/// `title` and the other texts are left empty.
 Scenario recordingOf(const Timeline& timeline);
 
 /// The current branch as a recording with one branch: all actions that led to its end, including inherited ones, and

@@ -18,7 +18,7 @@ namespace raft {
 struct Expectation : KnownState {
     /// The servers; empty means all.
     std::vector<ServerId> servers;
-    /// The terms of all entries, from index 1.
+    /// The terms of all entries that the log holds, oldest first.
     std::optional<std::vector<Term>> log;
     /// Values by key; an absent value expects that the key has none.
     std::map<std::string, std::optional<std::string>> keys;

@@ -112,9 +112,9 @@ struct ScenarioBookmark {
 /// The minor version of the format that introduced the present state hashes; those of older files are not compared.
 inline constexpr std::uint32_t kHashesSince = 1;
 
-/// The latest minor version of the format: recordings are written in it, and only files of a later one may hold fields
-/// that the reader does not know. Version 1.2 brought messages made by hand, options of one server, disks that lose
-/// what they had written, and starting states with a snapshot.
+/// The latest minor version of the format, in which recordings are written. Only files of a later version may have
+/// unknown fields. Version 1.2 added injected messages, per-server options, disks that lose writes, and starting states
+/// with a snapshot.
 inline constexpr std::uint32_t kPresentMinor = 2;
 
 /// The user's own Raft program.

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-// Runs the branches of a file, and turns a run into a file.
+// Runs the branches of a file, and compares the result with its recording.
 
 namespace raft {
 
@@ -29,9 +29,9 @@ public:
         if (mayGoOn(result_, whenRefuted_))
             setBookmarks();
         result_.isWhole = mayGoOn(result_, whenRefuted_);
-        if (misfits_.first && !isDifferenceTold_)
-            tellMisfit();
-        if (isDifferenceTold_ && result_.status == RunStatus::good)
+        if (misfits_.first && !isDifferenceReported_)
+            reportMisfit();
+        if (isDifferenceReported_ && result_.status == RunStatus::good)
             result_.status = RunStatus::refuted;
         if (result_.leftOut > 0)
             result_.problems.push_back(
@@ -57,7 +57,7 @@ private:
             running.replay(misfits_, placesBefore(branch));
         running.run(branch.steps);
         places_[branch.name] = running.places();
-        if (mayGoOn(result_, whenRefuted_) && scenario_.isRecorded() && !isDifferenceTold_)
+        if (mayGoOn(result_, whenRefuted_) && scenario_.isRecorded() && !isDifferenceReported_)
             compareOutcome(branch);
     }
 
@@ -125,18 +125,18 @@ private:
         if (misfits_.first)
             other = std::min(other, misfits_.first->event + 1);
         if (hasWaypoints && other > same)
-            return tellDifference(
+            return reportDifference(
                 where,
                 {QT_TRANSLATE_NOOP("text", "the run differs from the recording: first between event %1 and event %2"),
                  {number(same), number(other - 1)}});
         if (misfits_.first)
-            return tellMisfit();
+            return reportMisfit();
         if (other == 0)
-            return tellDifference(where,
-                                  QT_TRANSLATE_NOOP("text", "the run differs from the recording at its beginning"));
-        tellDifference(where,
-                       {QT_TRANSLATE_NOOP("text", "the run differs from the recording: another state after event %1"),
-                        {number(other - 1)}});
+            return reportDifference(where,
+                                    QT_TRANSLATE_NOOP("text", "the run differs from the recording at its beginning"));
+        reportDifference(where,
+                         {QT_TRANSLATE_NOOP("text", "the run differs from the recording: another state after event %1"),
+                          {number(other - 1)}});
     }
 
     /// Compares the states along the current branch with their recorded hashes.
@@ -155,14 +155,14 @@ private:
         }
     }
 
-    void tellMisfit() {
-        tellDifference({}, {QT_TRANSLATE_NOOP("text", "the run differs from the recording from event %1 on"),
-                            {number(misfits_.first->event)}});
+    void reportMisfit() {
+        reportDifference({}, {QT_TRANSLATE_NOOP("text", "the run differs from the recording from event %1 on"),
+                              {number(misfits_.first->event)}});
     }
 
     /// Adds the single message about a difference. If a step did not fit, it says which one, and why.
-    void tellDifference(const std::string& where, Text difference) {
-        isDifferenceTold_ = true;
+    void reportDifference(const std::string& where, Text difference) {
+        isDifferenceReported_ = true;
         const auto& misfit = misfits_.first;
         result_.problems.push_back(
             {misfit ? misfit->where : where, std::move(difference), misfit ? misfit->why : Text()});
@@ -240,7 +240,7 @@ private:
     /// The last bookmark, which may get further captions before it is set.
     std::optional<Bookmark> bookmark_;
     Misfits misfits_;
-    bool isDifferenceTold_ = false;
+    bool isDifferenceReported_ = false;
     std::map<std::string, BranchId> numbers_;
     /// By the branch's name.
     std::map<std::string, ReplayPlaces> places_;

@@ -55,9 +55,9 @@ enum class WhenRefuted : std::uint8_t {
 /// the scenario's cluster. Afterwards it contains every action at its event, all branches and bookmarks, and shows the
 /// end of the last branch.
 ///
-/// A recording whose replay differs is run to its end all the same: where events come otherwise, actions are taken at
-/// their times, and branches begin and bookmarks stand as many events after the action before as they did. One problem
-/// says from which event on the run differs.
+/// A recording runs to its end even if its replay diverges. Actions are then taken at their recorded times, and each
+/// fork and bookmark keeps its distance in events from the preceding action. One problem names the event at which the
+/// replay diverges.
 RunResult run(const Scenario& scenario, Timeline& timeline, WhenRefuted whenRefuted = WhenRefuted::end,
               const RunLimits& limits = {});
 

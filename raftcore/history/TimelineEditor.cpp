@@ -43,18 +43,18 @@ Expected<void> TimelineEditor::rename(BranchId id, const std::string& name) {
 void TimelineEditor::makeMain(BranchId id) {
     if (id == kMainBranch)
         return;
-    auto found = tree_.savedBookmarks();
+    auto saved = tree_.savedBookmarks();
     tree_.swapWithMain(id);
-    undo_.push(edit::MakeMain{id}, std::move(found));
+    undo_.push(edit::MakeMain{id}, std::move(saved));
 }
 
 Expected<void> TimelineEditor::remove(BranchId id) {
     if (id == kMainBranch)
         return failure("main", QT_TRANSLATE_NOOP("text", "the main branch cannot be removed"));
     const Moment left = timeline_.moment();
-    auto found = tree_.savedBookmarks();
+    auto saved = tree_.savedBookmarks();
     takeOut(id);
-    undo_.push(edit::RemoveBranch{id, left}, std::move(found));
+    undo_.push(edit::RemoveBranch{id, left}, std::move(saved));
     return {};
 }
 
@@ -68,10 +68,10 @@ bool TimelineEditor::bringBack() {
     if (tree_.removed_.empty())
         return false;
     const Moment left = timeline_.moment();
-    auto found = tree_.savedBookmarks();
+    auto saved = tree_.savedBookmarks();
     const BranchId id = tree_.putBack();
     timeline_.switchTo(id);
-    undo_.push(edit::BringBack{id, left}, std::move(found));
+    undo_.push(edit::BringBack{id, left}, std::move(saved));
     return true;
 }
 

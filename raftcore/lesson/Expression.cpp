@@ -169,15 +169,15 @@ private:
     }
 
     Result whole() {
-        std::int64_t number_ = 0;
+        std::int64_t parsed = 0;
         const char* end = text_.data() + text_.size();
-        const auto read = std::from_chars(text_.data() + at_, end, number_);
+        const auto read = std::from_chars(text_.data() + at_, end, parsed);
         // Sums of such numbers cannot overflow.
         constexpr std::int64_t kMost = std::int64_t{1} << 53;
-        if (read.ec != std::errc() || number_ > kMost)
+        if (read.ec != std::errc() || parsed > kMost)
             return unexpected(QT_TRANSLATE_NOOP("text", "allowed: a smaller number"));
         at_ = static_cast<std::size_t>(read.ptr - text_.data());
-        return LessonValue(number_);
+        return LessonValue(parsed);
     }
 
     Result quoted() {

@@ -16,7 +16,7 @@ namespace {
 /// How many events are computed after the end of a run to find a moment, and how much time they may take.
 constexpr std::size_t kLookAhead = 20'000;
 constexpr Time kLongestWait = kDefaultWithin;
-/// The most events for which a recording's author may have watched it.
+/// How far a recording is extended to reach a moment that is given as a number of events.
 constexpr EventIndex kLongestRun = 1'000'000;
 
 std::string lineName(std::size_t line) { return "line " + number(line); }
@@ -26,7 +26,7 @@ Error atLine(std::size_t line, Error error) {
     return error;
 }
 
-/// The actions that a scenario takes right after the one before.
+/// The events of the actions that a scenario takes right after the previous action.
 std::vector<EventIndex> followUpsOf(const Scenario& scenario, const PersistentVector<PlacedAction>& actions) {
     std::vector<bool> follows;
     bool isPlaced = true;

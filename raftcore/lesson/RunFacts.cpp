@@ -34,8 +34,8 @@ LessonValue listValue(const auto& numbers) {
 
 /// The first value, if it is a positive number.
 std::optional<std::uint64_t> countIn(const Values& values) {
-    const auto* number_ = values.empty() ? nullptr : std::get_if<std::int64_t>(&values.front());
-    return number_ == nullptr || *number_ < 1 ? std::nullopt : std::optional(static_cast<std::uint64_t>(*number_));
+    const auto* first = values.empty() ? nullptr : std::get_if<std::int64_t>(&values.front());
+    return first == nullptr || *first < 1 ? std::nullopt : std::optional(static_cast<std::uint64_t>(*first));
 }
 
 /// S1.log[2]: the term there, or null.
@@ -290,9 +290,9 @@ struct Facts {
             run.delivered_.emplace();
             TimelineCursor cursor(run.timeline_);
             for (EventIndex event = begin(); event < end(); ++event) {
-                const Event told = cursor.event(run.timeline_.branch(), event, Extent::withoutChanges);
-                if (told.record.kind == EventKind::deliver && told.message)
-                    run.delivered_->push_back(*told.message);
+                const Event replayed = cursor.event(run.timeline_.branch(), event, Extent::withoutChanges);
+                if (replayed.record.kind == EventKind::deliver && replayed.message)
+                    run.delivered_->push_back(*replayed.message);
             }
         }
         std::vector<const Message*> found;

@@ -12,7 +12,7 @@
 namespace raft {
 
 /// The state of a run's present branch after some events, and what has happened since an earlier moment of it:
-/// - S1.commitIndex and every other field of a server that `simulate --state` prints; S1.log[2] is a term; and in short
+/// - S1.commitIndex and every other field of a server that `simulate --state` prints; S1.log[2] is a term; also
 ///   S1.term, S1.last, S1.entries, S1.voters, S1.lastAnswer; was.S1 is the server at the earlier moment;
 /// - leader, leaders, committed (the last index committed in the cluster), down, load, majority;
 /// - since then: elected, broken, brokenAnyway, tampered, elapsed, sinceCommit and sinceAction (ms), and the
@@ -31,7 +31,7 @@ private:
     const Timeline& timeline_;
     Cluster then_;
     Cluster now_;
-    /// What happened in between; loaded on first use.
+    /// The messages delivered in between; loaded on first use.
     mutable std::optional<std::vector<InFlight>> delivered_;
 };
 

@@ -138,15 +138,15 @@ void Director::recover() {
     }
     if (failure_ || !goesOn())
         return;
-    const RuleViolation foul = whyStalled(first);
-    failure_ = Failure{foul.rule, {}, foul.text.in(setting_.say), now().eventCount() - 1, kNoEvent, true};
+    const RuleViolation stall = whyStalled(first);
+    failure_ = Failure{stall.rule, {}, stall.text.in(setting_.say), now().eventCount() - 1, kNoEvent, true};
 }
 
 /// Finds the first stage at which the last command got stuck.
 RuleViolation Director::whyStalled(const std::optional<Command>& command) const {
     const std::string seconds = number(kRecovery / 1'000'000);
     const ServerId leader = now().leader();
-    const auto foul = [&](Rule rule, const char* what, ServerId server = 0) {
+    const auto blame = [&](Rule rule, const char* what, ServerId server = 0) {
         Text text{QT_TRANSLATE_NOOP("text", "All servers and links have worked for %1 s."), {seconds}};
         text.next.push_back({what, {server == 0 ? std::string() : now().nameOf(server), now().nameOf(leader)}});
         return RuleViolation{rule, std::move(text)};
@@ -157,23 +157,23 @@ RuleViolation Director::whyStalled(const std::optional<Command>& command) const 
         return found == now().hosts().end() ? 0 : found->id();
     };
     if (lacks([](const ServerState& each) { return each.persistent.currentTerm == 0; }) == 0)
-        return foul(Rule::followers2, QT_TRANSLATE_NOOP("text", "No server has started an election."));
+        return blame(Rule::followers2, QT_TRANSLATE_NOOP("text", "No server has started an election."));
     if (leader == 0 || !command)
-        return foul(Rule::candidates2, QT_TRANSLATE_NOOP("text", "No server leads."));
+        return blame(Rule::candidates2, QT_TRANSLATE_NOOP("text", "No server leads."));
     const Index index = indexOf(*command, now().server(leader).persistent.log);
     if (index == 0)
-        return foul(Rule::leaders2, QT_TRANSLATE_NOOP("text", "The leader %1 does not have the command in its log."),
-                    leader);
+        return blame(Rule::leaders2, QT_TRANSLATE_NOOP("text", "The leader %1 does not have the command in its log."),
+                     leader);
     if (const ServerId id = lacks([&](const ServerState& each) { return indexOf(*command, each.persistent.log); }))
-        return foul(Rule::leaders3, QT_TRANSLATE_NOOP("text", "%1 has not got the entries of its leader %2."), id);
+        return blame(Rule::leaders3, QT_TRANSLATE_NOOP("text", "%1 has not got the entries of its leader %2."), id);
     if (now().server(leader).commitIndex < index)
-        return foul(Rule::leaders4, QT_TRANSLATE_NOOP("text", "%1 leads, and has not committed what all servers hold."),
-                    leader);
+        return blame(Rule::leaders4,
+                     QT_TRANSLATE_NOOP("text", "%1 leads, and has not committed what all servers hold."), leader);
     if (const ServerId id = lacks([index](const ServerState& each) { return each.commitIndex >= index; }))
-        return foul(Rule::appendEntriesReceiver5,
-                    QT_TRANSLATE_NOOP("text", "%1 has not learned what its leader %2 has committed."), id);
-    return foul(Rule::allServers1, QT_TRANSLATE_NOOP("text", "%1 has not applied what it knows to be committed."),
-                lacks([index](const ServerState& each) { return each.lastApplied >= index; }));
+        return blame(Rule::appendEntriesReceiver5,
+                     QT_TRANSLATE_NOOP("text", "%1 has not learned what its leader %2 has committed."), id);
+    return blame(Rule::allServers1, QT_TRANSLATE_NOOP("text", "%1 has not applied what it knows to be committed."),
+                 lacks([index](const ServerState& each) { return each.lastApplied >= index; }));
 }
 
 Trial Director::finish(std::string name, std::string title) {

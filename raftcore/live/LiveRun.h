@@ -8,10 +8,10 @@
 #include <map>
 #include <tuple>
 
-// Runs somebody's own servers in a cluster of guests.
+// Runs the user's own servers in a cluster of guests.
 //
-// The network, the clients and the weather stay the cluster's. Whatever concerns a server becomes an observation of
-// what it really did, so the run is a recording from its first event on, and only new events need the program.
+// The cluster still simulates the network, the clients and random faults. Each event at a server is stored as an
+// observation of what the server did, so the run is a recording from the start, and only new events need the program.
 
 namespace raft {
 

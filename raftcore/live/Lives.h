@@ -6,10 +6,10 @@
 #include <deque>
 #include <list>
 
-// Everything that live servers were given and have said, as a tree, so that a run can go on from any moment.
+// All inputs and outputs of live servers, as a tree, so that a run can continue from any moment.
 //
-// A process cannot be copied. To go on from an earlier point, a new one gets the inputs that led there, and has to say
-// what the first one said.
+// A process cannot be copied. To continue from an earlier point, a new process gets the inputs that led there, and must
+// produce the same outputs as the first.
 
 namespace raft {
 

@@ -39,7 +39,7 @@ Action LiveRun::Turn::observed(EventKind kind) {
     if (!seen_.live)
         seen_.live = LiveDetails();
     if (output_)
-        tellState(*seen_.live);
+        reportState(*seen_.live);
     // The event can start or stop any clock.
     for (const Host& host : cluster_.hosts()) {
         const ServerId id = host.id();
@@ -53,7 +53,7 @@ Action LiveRun::Turn::observed(EventKind kind) {
     return action::Observe{server_, Shared<Observation>(std::move(seen_))};
 }
 
-void LiveRun::Turn::tellState(LiveDetails& details) {
+void LiveRun::Turn::reportState(LiveDetails& details) {
     LiveOutput& output = *output_;
     Guest& own = guest(server_);
     run_.lives_.setEvent(own.point, cluster_.eventCount());
@@ -71,9 +71,9 @@ void LiveRun::Turn::tellState(LiveDetails& details) {
     if (covered > 0)
         output.log = withBeginning(*output.log, cluster_.committed());
     const LiveStep step{cluster_, server_, output, arrived_, post(), isStart_, covered, run_.traits_};
-    if (const std::optional<RuleViolation> foul = refereed(step, own.promises)) {
-        details.remark = foul->text.in(run_.say_);
-        details.breaks = ruleText(foul->rule).id;
+    if (const std::optional<RuleViolation> violation = refereed(step, own.promises)) {
+        details.remark = violation->text.in(run_.say_);
+        details.breaks = ruleText(violation->rule).id;
     }
     seen_.state = output.state;
     own.applied = run_.traits_.tellsApplied ? own.promises.applied
@@ -83,8 +83,8 @@ void LiveRun::Turn::tellState(LiveDetails& details) {
     // Applying is an event of its own, as with our servers.
     const Index applied = cluster_.server(server_).lastApplied;
     seen_.state.lastApplied = seen_.kind == EventKind::apply ? own.applied : std::min(applied, own.applied);
-    tellLog();
-    tellVariables(details);
+    reportLog();
+    reportVariables(details);
     if (!seen_.command)
         return;
     details.index = output.index;
@@ -97,7 +97,7 @@ void LiveRun::Turn::tellState(LiveDetails& details) {
 }
 
 /// Reports the log from where it differs, or from where our server would change it.
-void LiveRun::Turn::tellLog() {
+void LiveRun::Turn::reportLog() {
     if (!output_->log)
         return;
     const Log& log = *output_->log;
@@ -113,7 +113,7 @@ void LiveRun::Turn::tellLog() {
     seen_.log = LogEnding{same, entriesFrom(log, same + 1)};
 }
 
-void LiveRun::Turn::tellVariables(LiveDetails& details) {
+void LiveRun::Turn::reportVariables(LiveDetails& details) {
     const auto before = std::exchange(guest(server_).variables, output_->variables);
     if (!output_->variables)
         return;

@@ -41,8 +41,8 @@ public:
         if (step_.isStart)
             lookAtStart();
         else if (after_.currentTerm && *after_.currentTerm < term())
-            foul(Rule::allServers2, QT_TRANSLATE_NOOP("text", "%1 goes back from term %2 to term %3."),
-                 {number(term()), number(*after_.currentTerm)});
+            report(Rule::allServers2, QT_TRANSLATE_NOOP("text", "%1 goes back from term %2 to term %3."),
+                   {number(term()), number(*after_.currentTerm)});
         countVote();
         lookAtDeleted();
         for (const SentMessage* each : step_.sent)
@@ -54,7 +54,7 @@ public:
         lookAtApplied();
         if (log_ && !holds(*log_, promises_.acknowledged))
             promises_.acknowledged = {};
-        return std::move(foul_);
+        return std::move(violation_);
     }
 
 private:
@@ -65,34 +65,36 @@ private:
     [[nodiscard]] bool isInStep() const { return !step_.traits.isRealTime; }
 
     /// The server is the text's first argument.
-    void foul(Rule rule, const char* text, std::vector<std::string> more) {
-        if (foul_ || promises_.broken[static_cast<std::size_t>(rule)])
+    void report(Rule rule, const char* text, std::vector<std::string> more) {
+        if (violation_ || promises_.broken[static_cast<std::size_t>(rule)])
             return;
         promises_.broken[static_cast<std::size_t>(rule)] = true;
         more.insert(more.begin(), self_);
-        foul_ = RuleViolation{rule, {text, std::move(more)}};
+        violation_ = RuleViolation{rule, {text, std::move(more)}};
     }
 
-    void foulOldLeader(const Message& request) {
-        foul(Rule::appendEntriesReceiver1,
-             QT_TRANSLATE_NOOP("text", "%1 obeys %2 as leader of term %3, although it is in term %4."),
-             {nameOf(request.from), number(request.term), number(term())});
+    void reportOldLeader(const Message& request) {
+        report(Rule::appendEntriesReceiver1,
+               QT_TRANSLATE_NOOP("text", "%1 obeys %2 as leader of term %3, although it is in term %4."),
+               {nameOf(request.from), number(request.term), number(term())});
     }
 
     void lookAtStart() {
-        const Promises& told = promises_;
-        if (after_.currentTerm && *after_.currentTerm < told.term)
-            foul(Rule::statePersistent,
-                 QT_TRANSLATE_NOOP("text", "%1 comes back in term %2, after it has sent messages in term %3."),
-                 {number(*after_.currentTerm), number(told.term)});
-        const bool hadVote = told.vote != 0 && before_.persistent.votedFor == told.vote;
-        if (hadVote && after_.currentTerm == told.voteTerm && after_.votedFor.value_or(told.vote) != told.vote)
-            foul(Rule::statePersistent, QT_TRANSLATE_NOOP("text", "%1 comes back without its vote for %2 in term %3."),
-                 {nameOf(told.vote), number(told.voteTerm)});
-        if (log_ && !holds(*log_, told.acknowledged))
-            foul(Rule::statePersistent,
-                 QT_TRANSLATE_NOOP("text", "%1 comes back without entry %2, which it has acknowledged."),
-                 {number(told.acknowledged.index)});
+        const Promises& promised = promises_;
+        if (after_.currentTerm && *after_.currentTerm < promised.term)
+            report(Rule::statePersistent,
+                   QT_TRANSLATE_NOOP("text", "%1 comes back in term %2, after it has sent messages in term %3."),
+                   {number(*after_.currentTerm), number(promised.term)});
+        const bool hadVote = promised.vote != 0 && before_.persistent.votedFor == promised.vote;
+        if (hadVote && after_.currentTerm == promised.voteTerm &&
+            after_.votedFor.value_or(promised.vote) != promised.vote)
+            report(Rule::statePersistent,
+                   QT_TRANSLATE_NOOP("text", "%1 comes back without its vote for %2 in term %3."),
+                   {nameOf(promised.vote), number(promised.voteTerm)});
+        if (log_ && !holds(*log_, promised.acknowledged))
+            report(Rule::statePersistent,
+                   QT_TRANSLATE_NOOP("text", "%1 comes back without entry %2, which it has acknowledged."),
+                   {number(promised.acknowledged.index)});
         // The state machine may be on disk, too.
         promises_.applied = step_.output.applied.empty() ? after_.lastApplied.value_or(0) : 0;
     }
@@ -129,9 +131,9 @@ private:
 
     void noteVote(Term voteTerm, ServerId candidate) {
         if (voteTerm == promises_.voteTerm && promises_.vote != 0 && promises_.vote != candidate)
-            foul(Rule::requestVoteReceiver2,
-                 QT_TRANSLATE_NOOP("text", "%1 votes for %2 in term %3, in which it has voted for %4."),
-                 {nameOf(candidate), number(voteTerm), nameOf(promises_.vote)});
+            report(Rule::requestVoteReceiver2,
+                   QT_TRANSLATE_NOOP("text", "%1 votes for %2 in term %3, in which it has voted for %4."),
+                   {nameOf(candidate), number(voteTerm), nameOf(promises_.vote)});
         if (voteTerm >= promises_.voteTerm) {
             promises_.voteTerm = voteTerm;
             promises_.vote = candidate;
@@ -143,9 +145,9 @@ private:
         if (request.kind() != MessageKind::requestVote || !letter.sent.isExact)
             return;
         if (isAtOnce && request.term < term())
-            foul(Rule::requestVoteReceiver1,
-                 QT_TRANSLATE_NOOP("text", "%1 votes for %2 in term %3, although it is in term %4."),
-                 {nameOf(request.from), number(request.term), number(term())});
+            report(Rule::requestVoteReceiver1,
+                   QT_TRANSLATE_NOOP("text", "%1 votes for %2 in term %3, although it is in term %4."),
+                   {nameOf(request.from), number(request.term), number(term())});
         noteVote(request.term, request.from);
         if (!isAtOnce)
             return;
@@ -153,18 +155,18 @@ private:
         const Log& own = before_.persistent.log;
         if (log_ && letter.log &&
             std::pair(letter.log->lastTerm(), letter.log->lastIndex()) < std::pair(own.lastTerm(), own.lastIndex()))
-            foul(Rule::electionRestriction,
-                 QT_TRANSLATE_NOOP("text", "%1 votes for %2, whose log ends at index %3 of term %4. Its own ends at "
-                                           "index %5 of term %6."),
-                 {nameOf(request.from), number(letter.log->lastIndex()), number(letter.log->lastTerm()),
-                  number(own.lastIndex()), number(own.lastTerm())});
+            report(Rule::electionRestriction,
+                   QT_TRANSLATE_NOOP("text", "%1 votes for %2, whose log ends at index %3 of term %4. Its own ends at "
+                                             "index %5 of term %6."),
+                   {nameOf(request.from), number(letter.log->lastIndex()), number(letter.log->lastTerm()),
+                    number(own.lastIndex()), number(own.lastTerm())});
     }
 
     void lookAtTerm(const Message& request) {
         if (after_.currentTerm && *after_.currentTerm < request.term)
-            foul(Rule::allServers2,
-                 QT_TRANSLATE_NOOP("text", "%1 says yes to %2, which is in term %3, and stays in term %4."),
-                 {nameOf(request.from), number(request.term), number(*after_.currentTerm)});
+            report(Rule::allServers2,
+                   QT_TRANSLATE_NOOP("text", "%1 says yes to %2, which is in term %3, and stays in term %4."),
+                   {nameOf(request.from), number(request.term), number(*after_.currentTerm)});
     }
 
     void lookAtAnswer(const SentMessage& letter, bool isYes) {
@@ -172,36 +174,36 @@ private:
         if (!isYes || request.kind() != MessageKind::appendEntries)
             return;
         if (request.term < term())
-            return foulOldLeader(request);
+            return reportOldLeader(request);
         lookAtTerm(request);
         const AppendEntries* append = appendOf(&letter);
         // Some programs answer heartbeats without checking the log, and their leaders infer nothing from that.
         if (!append || !log_ || append->entries.empty())
             return;
         if (!holds(before_.persistent.log, {append->prevLogIndex, append->prevLogTerm}))
-            return foul(Rule::appendEntriesReceiver2,
-                        QT_TRANSLATE_NOOP("text", "%1 accepts entries after index %2, although it has no entry of "
-                                                  "term %3 there."),
-                        {number(append->prevLogIndex), number(append->prevLogTerm)});
+            return report(Rule::appendEntriesReceiver2,
+                          QT_TRANSLATE_NOOP("text", "%1 accepts entries after index %2, although it has no entry of "
+                                                    "term %3 there."),
+                          {number(append->prevLogIndex), number(append->prevLogTerm)});
         LogEnd end{append->prevLogIndex, 0};
         for (const Entry& entry : append->entries) {
             end = {end.index + 1, entry.term};
             if (holds(*log_, end))
                 continue;
             if (log_->has(end.index))
-                return foul(Rule::appendEntriesReceiver3,
-                            QT_TRANSLATE_NOOP("text", "%1 acknowledges entry %2 of term %3, and holds one of term %4 "
-                                                      "there."),
-                            {number(end.index), number(end.term), number(log_->termAt(end.index))});
-            return foul(Rule::appendEntriesReceiver4,
-                        QT_TRANSLATE_NOOP("text", "%1 acknowledges entry %2, which is not in its log."),
-                        {number(end.index)});
+                return report(Rule::appendEntriesReceiver3,
+                              QT_TRANSLATE_NOOP("text", "%1 acknowledges entry %2 of term %3, and holds one of term %4 "
+                                                        "there."),
+                              {number(end.index), number(end.term), number(log_->termAt(end.index))});
+            return report(Rule::appendEntriesReceiver4,
+                          QT_TRANSLATE_NOOP("text", "%1 acknowledges entry %2, which is not in its log."),
+                          {number(end.index)});
         }
         const Log& old = before_.persistent.log;
         if (old.has(end.index) && !holds(old, end) && log_->lastIndex() > end.index)
-            foul(Rule::appendEntriesReceiver3,
-                 QT_TRANSLATE_NOOP("text", "%1 replaces entry %2, and keeps those that follow it."),
-                 {number(end.index)});
+            report(Rule::appendEntriesReceiver3,
+                   QT_TRANSLATE_NOOP("text", "%1 replaces entry %2, and keeps those that follow it."),
+                   {number(end.index)});
         if (end.index >= promises_.acknowledged.index || !holds(*log_, promises_.acknowledged))
             promises_.acknowledged = end;
     }
@@ -215,10 +217,10 @@ private:
         if (2 * votes > all || !step_.traits.tellsVotes)
             return;
         if (before_.role == Role::leader)
-            foul(Rule::allServers2, QT_TRANSLATE_NOOP("text", "%1 enters term %2 and stays leader."), {number(now)});
+            report(Rule::allServers2, QT_TRANSLATE_NOOP("text", "%1 enters term %2 and stays leader."), {number(now)});
         else
-            foul(Rule::candidates2, QT_TRANSLATE_NOOP("text", "%1 leads term %2 with the votes of %3 of %4 servers."),
-                 {number(now), number(votes), number(all)});
+            report(Rule::candidates2, QT_TRANSLATE_NOOP("text", "%1 leads term %2 with the votes of %3 of %4 servers."),
+                   {number(now), number(votes), number(all)});
     }
 
     /// An entry may be deleted if the leader has a different one there, or none.
@@ -234,13 +236,13 @@ private:
             return;
         const ServerState& leader = step_.cluster.server(request->from);
         if (request->term < term())
-            foulOldLeader(*request);
+            reportOldLeader(*request);
         else if (leader.persistent.currentTerm == request->term && gone <= promises_.acknowledged.index &&
                  holds(leader.persistent.log, {gone, old.termAt(gone)}))
-            foul(Rule::appendEntriesReceiver3,
-                 QT_TRANSLATE_NOOP("text", "%1 deletes entry %2, which it has acknowledged and which its leader %3 "
-                                           "holds, too."),
-                 {number(gone), nameOf(request->from)});
+            report(Rule::appendEntriesReceiver3,
+                   QT_TRANSLATE_NOOP("text", "%1 deletes entry %2, which it has acknowledged and which its leader %3 "
+                                             "holds, too."),
+                   {number(gone), nameOf(request->from)});
     }
 
     /// Anything that a leader committed earlier is known to be committed; only a leader can commit more.
@@ -257,7 +259,7 @@ private:
         if (request && request->sent.message.kind() == MessageKind::appendEntries) {
             // Blame the leader that commits wrongly, not the follower that believes it.
             if (request->log && log_->has(last) && !holds(*request->log, {last, log_->termAt(last)}))
-                foul(
+                report(
                     Rule::appendEntriesReceiver5,
                     QT_TRANSLATE_NOOP("text", "%1 commits its entry %2 of term %3, which its leader %4 does not hold."),
                     {number(last), number(log_->termAt(last)), nameOf(request->sent.message.from)});
@@ -279,11 +281,11 @@ private:
         const std::size_t holders = holdersOf({commit, entry});
         const Term led = after_.role == Role::leader ? after_.currentTerm.value_or(0) : term();
         if (2 * holders <= hosts.size())
-            foul(Rule::leaders4, QT_TRANSLATE_NOOP("text", "%1 commits entry %2, which %3 of %4 servers hold."),
-                 {number(commit), number(holders), number(hosts.size())});
+            report(Rule::leaders4, QT_TRANSLATE_NOOP("text", "%1 commits entry %2, which %3 of %4 servers hold."),
+                   {number(commit), number(holders), number(hosts.size())});
         // §5.4.2: an entry that every server holds can never be replaced.
         else if (entry < led && holders < hosts.size())
-            foul(
+            report(
                 Rule::ownTermCommit,
                 QT_TRANSLATE_NOOP("text", "%1 leads term %2 and commits entry %3, of term %4, by counting its copies."),
                 {number(led), number(commit), number(entry)});
@@ -306,12 +308,12 @@ private:
             if (log_->has(next) && isIt(next))
                 lookAtAppliedEntry(promises_.applied = next);
             else if (each.index <= promises_.applied && log_->has(each.index) && isIt(each.index))
-                foul(Rule::allServers1, QT_TRANSLATE_NOOP("text", "%1 applies entry %2 a second time."),
-                     {number(each.index)});
+                report(Rule::allServers1, QT_TRANSLATE_NOOP("text", "%1 applies entry %2 a second time."),
+                       {number(each.index)});
             else if (isOurs(each.command.get()) && isInStep())
-                foul(Rule::allServers1,
-                     QT_TRANSLATE_NOOP("text", "%1 applies “%2”, which does not follow entry %3 in its log."),
-                     {each.command->text(), number(promises_.applied)});
+                report(Rule::allServers1,
+                       QT_TRANSLATE_NOOP("text", "%1 applies “%2”, which does not follow entry %3 in its log."),
+                       {each.command->text(), number(promises_.applied)});
         }
     }
 
@@ -321,8 +323,8 @@ private:
             return;
         if (after_.commitIndex && index > std::max(*after_.commitIndex, step_.cluster.committed().lastIndex()) &&
             isInStep())
-            foul(Rule::allServers1, QT_TRANSLATE_NOOP("text", "%1 applies entry %2, which is not committed."),
-                 {number(index)});
+            report(Rule::allServers1, QT_TRANSLATE_NOOP("text", "%1 applies entry %2, which is not committed."),
+                   {number(index)});
     }
 
     const LiveStep& step_;
@@ -331,7 +333,7 @@ private:
     const KnownState& after_;
     const Log* log_;
     std::string self_;
-    std::optional<RuleViolation> foul_;
+    std::optional<RuleViolation> violation_;
 };
 
 } // namespace

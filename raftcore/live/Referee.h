@@ -9,8 +9,8 @@
 
 // Finds the steps of a live server that no correct Raft could take.
 //
-// A server is held to what it has told others, and never to our way of doing things: it may ignore any message, wait as
-// long as it likes, and keep in memory alone what nobody has heard of.
+// A server is judged by what it has told others, not by how our servers work: it may ignore any message, wait as long
+// as it likes, and need not persist state that it has not revealed.
 
 namespace raft {
 

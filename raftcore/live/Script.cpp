@@ -172,8 +172,8 @@ Repetition repeat(const Script& script, const std::shared_ptr<LiveRun>& live, co
 }
 
 Expected<BranchId> addCorrectBranch(Timeline& timeline, LiveRun& live, const std::string& name) {
-    const BranchInfo story = timeline.tree().branchInfo(kMainBranch);
-    std::vector<ScriptStep> steps = stepsOf(timeline, story);
+    const BranchInfo mainBranch = timeline.tree().branchInfo(kMainBranch);
+    std::vector<ScriptStep> steps = stepsOf(timeline, mainBranch);
     std::erase_if(steps, [](const ScriptStep& each) { return !each.action; });
     const UndoBlocker blocker(timeline);
     auto branch = timeline.editor().startBranch(name, Moment{kMainBranch, 0, 0});
@@ -184,7 +184,7 @@ Expected<BranchId> addCorrectBranch(Timeline& timeline, LiveRun& live, const std
         return tl::unexpected(taken.error());
     }
     take(timeline, live, steps);
-    timeline.seekTime(std::max(story.knownTime, timeline.moment().time));
+    timeline.seekTime(std::max(mainBranch.knownTime, timeline.moment().time));
     live.setHorizon(kNever);
     return branch;
 }

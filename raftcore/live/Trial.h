@@ -3,10 +3,10 @@
 
 #include "raftcore/live/Script.h"
 
-// Puts somebody's own servers into a situation, and says whether all went as in Raft.
+// Puts the user's own servers into a situation, and checks that they behave as Raft requires.
 //
-// A scenario's expectations are about our servers, and are not looked at. Its actions only provoke: where one is
-// impossible because these servers took another course, the play goes on without it.
+// A scenario's expectations describe our servers, so they are ignored. Its actions only serve to provoke mistakes: one
+// that is impossible because these servers behaved differently is skipped.
 
 namespace raft {
 

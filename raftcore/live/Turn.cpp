@@ -8,8 +8,8 @@
 
 // Finds the next input of live servers, and gives it.
 //
-// Nobody knows when a server's timers ring. So all clocks go on in strides no longer than a message takes: nothing that
-// one server sends in a stride can reach another within it.
+// We don't know when a server's timers expire. So all clocks advance in strides no longer than a message's latency:
+// nothing that a server sends during a stride can arrive within the same stride.
 
 namespace raft {
 
@@ -147,13 +147,13 @@ std::optional<LiveRun::Turn::Waking> LiveRun::Turn::wakingOf(ServerId id, Time n
             return Waking{std::min(clusterTime(id, lives.outputAt(*woken).time), until), id, *woken};
         if (loss > needed)
             return Waking();
-        const auto told = lives.give(
+        const auto notified = lives.give(
             each.point, {LiveInput::Kind::lose, ownTime(id, loss), each.lost.front().second->sent.wire}, isPatient_);
-        if (!told)
+        if (!notified)
             return std::nullopt;
-        if (lives.outputAt(*told).isNews(lives.outputAt(each.point)))
-            return Waking{loss, id, *told, true};
-        guest(id).point = *told;
+        if (lives.outputAt(*notified).isNews(lives.outputAt(each.point)))
+            return Waking{loss, id, *notified, true};
+        guest(id).point = *notified;
         guest(id).lost.erase(guest(id).lost.begin());
     }
 }

@@ -52,9 +52,9 @@ private:
 
     // Observing.cpp: what the output becomes.
     Action observed(EventKind kind);
-    void tellState(LiveDetails& details);
-    void tellLog();
-    void tellVariables(LiveDetails& details);
+    void reportState(LiveDetails& details);
+    void reportLog();
+    void reportVariables(LiveDetails& details);
     std::vector<const SentMessage*> post();
     [[nodiscard]] const SentMessage* requestOf(const LiveMessage& reply);
     [[nodiscard]] EventKind kindOfWaking() const;

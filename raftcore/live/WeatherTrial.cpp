@@ -21,7 +21,7 @@ public:
         , cluster_(ClusterConfiguration::ofSize(seed % 2 == 0 ? 5 : 3, seed))
         , generator_(seed) {}
 
-    Trial blow() {
+    Trial run() {
         Director director(setting_, cluster_);
         std::vector<TimedAction> taken;
         for (Time time = 0; time < kStorm && director.goesOn();) {
@@ -121,6 +121,6 @@ private:
 
 } // namespace
 
-Trial tryWeather(const TrialSetting& setting, std::uint64_t seed) { return Storm(setting, seed).blow(); }
+Trial tryWeather(const TrialSetting& setting, std::uint64_t seed) { return Storm(setting, seed).run(); }
 
 } // namespace raft

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "raftcore/history/ConditionWait.h"
 #include "raftcore/history/Origin.h"
 #include "raftcore/history/Timeline.h"
-#include "raftcore/history/WaitState.h"
 #include "raftcore/protocol/Rule.h"
 #include "raftcore/trace/Trace.h"
 #include "widgets/scene/frame/Controller.h"
@@ -19,7 +19,6 @@
 #include <string>
 
 namespace raft {
-class ConditionWait;
 class LiveRun;
 } // namespace raft
 

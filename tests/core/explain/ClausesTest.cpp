@@ -82,10 +82,10 @@ TEST(Clauses, ExplainEachChangeThatUsersAskAboutInLongRandomRuns) {
             if (before.contains(server) && !after.findHost(server)->stopped && !isRestart) {
                 const std::uint32_t wanted = changed(before[server], after.server(server), event);
                 const Explanation words = explain(event, after);
-                EXPECT_EQ(wanted & ~words.tells, 0U)
+                EXPECT_EQ(wanted & ~words.mentions, 0U)
                     << "seed " << seed << ", event " << event.record.index << " does not tell "
-                    << namesOf(wanted & ~words.tells) << ": " << words.sentence.english();
-                const std::uint32_t invented = words.tells & ~wanted & matter::kVote;
+                    << namesOf(wanted & ~words.mentions) << ": " << words.sentence.english();
+                const std::uint32_t invented = words.mentions & ~wanted & matter::kVote;
                 EXPECT_EQ(invented, 0U) << "seed " << seed << ", event " << event.record.index << " invents "
                                         << namesOf(invented) << ": " << words.sentence.english();
                 seen |= wanted;
