@@ -8,7 +8,6 @@
 #include "tests/scene/PictureChecks.h"
 #include "widgets/scene/picture/InterMeasure.h"
 #include "widgets/scene/picture/Sketch.h"
-#include "widgets/scene/sheet/Hatching.h"
 #include "widgets/scene/sheet/Svg.h"
 #include "widgets/scene/sheet/Video.h"
 

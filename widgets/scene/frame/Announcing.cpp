@@ -38,10 +38,7 @@ const std::array<Announcement, 6> kAnnouncements{{
 }};
 
 /// Counts every byte of a non-ASCII character as a letter.
-bool isLetter(char c) {
-    return static_cast<unsigned char>(c) >= 0x80 || (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') ||
-           (c >= 'A' && c <= 'Z');
-}
+bool isLetter(char c) { return raft::isAsciiLetter(c) || raft::isDigit(c) || raft::isBeyondAscii(c); }
 
 /// Whether `text` contains `words`, and not just as parts of longer words.
 bool hasWords(std::string_view text, std::string_view words) {

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/scene/frame/BranchNames.h"
 
+#include "raftcore/values/Letters.h"
+
 #include <algorithm>
-#include <array>
 
 // Recognizes generated names by their form, because files do not record who chose a name.
 
@@ -11,16 +12,13 @@ namespace scene {
 std::string branchName(const std::string& name, const Words& words) {
     if (name == "main")
         return words.say(QT_TRANSLATE_NOOP("text", "main"));
-    static constexpr std::array kNumbered{QT_TRANSLATE_NOOP("text", "branch %1"),
-                                          QT_TRANSLATE_NOOP("text", "undone %1")};
-    const auto space = name.find(' ');
-    const auto isDigit = [](char letter) { return letter >= '0' && letter <= '9'; };
-    if (space == std::string::npos || space + 1 == name.size() ||
-        !std::all_of(name.begin() + static_cast<std::ptrdiff_t>(space) + 1, name.end(), isDigit))
+    std::string_view number = name;
+    const std::string pattern = std::string(raft::takeUntil(number, ' ')) + " %1";
+    if (number.empty() || !std::all_of(number.begin(), number.end(), raft::isDigit))
         return name;
-    for (const char* each : kNumbered) {
-        if (std::string(each) == name.substr(0, space) + " %1")
-            return words.say({each, {name.substr(space + 1)}});
+    for (const char* each : {QT_TRANSLATE_NOOP("text", "branch %1"), QT_TRANSLATE_NOOP("text", "undone %1")}) {
+        if (each == pattern)
+            return words.say({each, {std::string(number)}});
     }
     return name;
 }

@@ -14,8 +14,7 @@ const ExplainedEvent& EventBook::at(raft::BranchId branch, raft::EventIndex inde
         events_.clear();
     version_ = version;
     const std::pair key(version.strand, index);
-    const auto known = events_.find(key);
-    if (known != events_.end())
+    if (const auto known = events_.find(key); known != events_.end())
         return known->second;
     if (events_.size() >= kMostEvents)
         events_.clear();

@@ -38,8 +38,7 @@ double Pace::at(const raft::Timeline& timeline) const {
     const double busy = speed_ / slower_;
     if (!skipsIdle_ || next == raft::kNever || !cluster.isQuiet())
         return busy;
-    const raft::EventIndex events = cluster.eventCount();
-    const raft::Time last = timeline.history().timeAfter(events);
+    const raft::Time last = timeline.history().timeAfter(cluster.eventCount());
     return std::max(busy, static_cast<double>(next - last) / kMicroseconds / kIdlePasses);
 }
 

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "widgets/scene/frame/Revealing.h"
+#include "widgets/scene/frame/StageFacts.h"
 
 #include <algorithm>
+
+// A simplified stage for complete beginners.
 
 namespace scene {
 

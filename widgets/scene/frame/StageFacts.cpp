@@ -3,7 +3,6 @@
 
 #include "raftcore/simulation/Parting.h"
 #include "raftcore/trace/Trace.h"
-#include "widgets/scene/frame/Revealing.h"
 
 #include <algorithm>
 #include <tuple>
@@ -137,7 +136,7 @@ ServerFact serverFact(const Frame& frame, const Members& members, const raft::Ho
     fact.id = host.id();
     fact.name = frame.cluster.nameOf(host.id());
     fact.role = state.role;
-    fact.health = host.stopped ? Health::stopped : host.paused ? Health::paused : Health::running;
+    fact.health = healthOf(host);
     fact.membership = members.of(host);
     fact.term = state.persistent.currentTerm;
     fact.isRoleKnown = host.knows(raft::part::kRole);
@@ -162,14 +161,8 @@ ServerFact serverFact(const Frame& frame, const Members& members, const raft::Ho
 }
 
 ClientFact clientFact(const raft::Cluster& cluster, const raft::Client& client) {
-    ClientFact fact;
-    fact.id = client.id;
-    fact.name = cluster.nameOf(raft::clientParty(client.id));
-    fact.session = client.session;
-    if (client.request != 0)
-        fact.command = cluster.requestAt(client.request).command->text();
-    fact.attempts = client.attempts;
-    return fact;
+    const std::string command = client.request == 0 ? std::string() : cluster.requestAt(client.request).command->text();
+    return {client.id, cluster.nameOf(raft::clientParty(client.id)), client.session, command, client.attempts};
 }
 
 void readMessages(const Frame& frame, raft::Time time, StageFacts& facts) {
@@ -229,8 +222,7 @@ const raft::Configuration& decidingConfiguration(const raft::Cluster& cluster,
 
 SideFact sideFact(const raft::Cluster& cluster, const std::vector<raft::ServerId>& servers) {
     const raft::Configuration& members = decidingConfiguration(cluster, servers);
-    SideFact side;
-    side.servers = servers;
+    SideFact side{servers};
     raft::ServerSet all;
     raft::ServerSet running;
     for (const raft::ServerId id : servers) {
@@ -380,6 +372,10 @@ void readJoint(const Frame& frame, StageFacts& facts) {
 }
 
 } // namespace
+
+Health healthOf(const raft::Host& host) {
+    return host.stopped ? Health::stopped : host.paused ? Health::paused : Health::running;
+}
 
 const ServerFact* StageFacts::find(raft::ServerId id) const {
     const auto place = std::lower_bound(servers.begin(), servers.end(), id,

@@ -16,6 +16,7 @@ using RoleFact = raft::Role;
 
 /// Whether a server's process is running.
 enum class Health : std::uint8_t { running, paused, stopped };
+Health healthOf(const raft::Host& host);
 
 /// The progress of a log entry on its server.
 enum class EntryState : std::uint8_t {
@@ -133,6 +134,8 @@ struct ServerFact {
     bool differs = false;
     /// Its numbers, from 1, among the witnesses of a violation; usually none.
     std::vector<std::size_t> witnesses{};
+
+    bool leads() const { return role == RoleFact::leader && health != Health::stopped; }
 
     friend bool operator==(const ServerFact&, const ServerFact&) = default;
 };
@@ -304,6 +307,10 @@ struct StageFacts {
 
 /// Extracts what the stage shows from a frame.
 StageFacts factsOf(const Frame& frame);
+
+/// Simplifies the stage for complete beginners: removes everything that has not been revealed from the facts. Each
+/// server is shown as its value, and each entry as its command.
+void showOnly(const raft::Reveals& revealed, const raft::Cluster& cluster, StageFacts& facts);
 
 /// The rules that are turned off, starting with those that are off for all servers.
 std::vector<MistakeFact> mistakesIn(const raft::Cluster& cluster);

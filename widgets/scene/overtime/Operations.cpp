@@ -21,12 +21,11 @@ Instant instantAt(const raft::Timeline& timeline, raft::Time time) { return {tim
 std::optional<Instant> effectOf(const raft::Timeline& timeline, const raft::Request& request) {
     if (request.status != raft::RequestStatus::answered || request.isObserved)
         return std::nullopt;
-    const raft::EventIndex event = timeline.history().safety().committedBy(request.index);
+    const raft::BranchHistory& history = timeline.history();
+    const raft::EventIndex event = history.safety().committedBy(request.index);
     const bool isDirect = request.index == 0 && request.client == 0;
-    const raft::Time committed = isDirect ? request.ended
-                                 : event == raft::kNoEvent || event >= timeline.history().known()
-                                     ? request.submitted
-                                     : timeline.history().record(event).time;
+    const bool isKnown = event != raft::kNoEvent && event < history.known();
+    const raft::Time committed = isDirect ? request.ended : isKnown ? history.record(event).time : request.submitted;
     return instantAt(timeline, std::clamp(committed, request.submitted, request.ended));
 }
 

@@ -24,8 +24,7 @@ public:
         , axis_(spaceTimeAxis(frame, canvas))
         , unit_(textSizes(frame.options, canvas.size.height).unit)
         , font_{kSmallestText * unit_, Weight::regular} {
-        const std::size_t rows = operationRows();
-        top_ = (kTimeTop + kOperation * static_cast<double>(rows)) * unit_;
+        top_ = (kTimeTop + kOperation * static_cast<double>(operationRows())) * unit_;
         const double room = canvas.size.height - top_ - 8 * unit_;
         step_ = room / static_cast<double>(std::max<std::size_t>(1, frame.lines.size()));
     }
@@ -110,18 +109,17 @@ private:
     void drawCone(bool isPast) {
         if (!frame_.chosen || frame_.lines.empty())
             return;
+        const double outside = isPast ? axis_.left : axis_.right;
         std::vector<Point> edge;
         for (std::size_t row = 0; row < frame_.lines.size(); ++row) {
             const auto& end = isPast ? frame_.lines[row].past : frame_.lines[row].future;
-            const double outside = isPast ? axis_.left : axis_.right;
             edge.push_back({end ? clampedX(*end) : outside, rowY(row)});
         }
-        std::vector<Point> area{{isPast ? axis_.left : axis_.right, rowY(0) - step_ / 2},
-                                {edge.front().x, rowY(0) - step_ / 2}};
+        std::vector<Point> area{{outside, rowY(0) - step_ / 2}, {edge.front().x, rowY(0) - step_ / 2}};
         area.insert(area.end(), edge.begin(), edge.end());
         const double bottom = rowY(frame_.lines.size() - 1) + step_ / 2;
         area.push_back({edge.back().x, bottom});
-        area.push_back({isPast ? axis_.left : axis_.right, bottom});
+        area.push_back({outside, bottom});
         ground_.show({});
         ground_.polygon(std::move(area), blended(faded(canvas_.theme.accent, 0.08), canvas_.theme.panel));
     }

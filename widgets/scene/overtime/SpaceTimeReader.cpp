@@ -115,11 +115,7 @@ void SpaceTimeReader::noteLives(const raft::Cluster& after, const raft::EventRec
     const Instant now{record.time, after.eventCount()};
     for (const raft::Host& host : after.hosts()) {
         const raft::ServerState& state = host.server.state();
-        const Life life{now, state.role,
-                        host.stopped  ? Health::stopped
-                        : host.paused ? Health::paused
-                                      : Health::running,
-                        state.persistent.currentTerm};
+        const Life life{now, state.role, healthOf(host), state.persistent.currentTerm};
         std::shared_ptr<std::vector<Life>>& lives = lives_[host.id()];
         if (lives && life.continues(lives->back()))
             continue;
@@ -234,8 +230,7 @@ std::optional<Arrow> SpaceTimeReader::inferredArrow(const raft::EventRecord& rec
 }
 
 const SpaceTimeReader::Gist& SpaceTimeReader::gistOf(raft::EventIndex index, const Words& words) {
-    const auto known = gists_.find(index);
-    if (known != gists_.end())
+    if (const auto known = gists_.find(index); known != gists_.end())
         return known->second;
     if (gists_.size() >= kMostGists)
         gists_.clear();
@@ -249,12 +244,11 @@ const SpaceTimeReader::Gist& SpaceTimeReader::gistOf(raft::EventIndex index, con
     if (isEnd && event.message && !event.message->message->isClients() && event.record.cause != raft::kNoEvent) {
         const raft::Message& message = *event.message->message;
         const raft::EventRecord cause = timeline_.history(version_.branch).record(event.record.cause);
-        const bool isLost = event.record.kind == raft::EventKind::lose;
         gist.arrow = Arrow{messageFact(*event.message, event.record.time),
                            {event.message->sent, cause.index + 1},
                            {event.record.time, index + 1},
                            index,
-                           isLost};
+                           event.record.kind == raft::EventKind::lose};
         text += " " + after.nameOf(message.from) + " " + after.nameOf(message.to) + " " +
                 raft::messageKindName(message.kind()) + " term " + std::to_string(message.term) + " ";
     } else if (const auto told = inferredArrow(event.record)) {
@@ -279,7 +273,7 @@ void SpaceTimeReader::addEvents(SpaceTimeFrame& frame, const SpaceTimeQuery& wis
         if (wish.options.hideHeartbeats && (record.marks & raft::mark::kInteresting) == 0)
             continue;
         const Gist& gist = gistOf(i, words);
-        if (!wanted.empty() && !matches(gist.words, wanted))
+        if (!matches(gist.words, wanted))
             continue;
         if (gist.arrow)
             frame.arrows.push_back(*gist.arrow);

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "widgets/scene/panels/IntroductionCard.h"
+#include "widgets/scene/panels/LessonCard.h"
 
 #include "raftcore/simulation/ActionPlace.h"
 #include "raftcore/simulation/ClientActions.h"
 #include "raftcore/simulation/NetworkActions.h"
+
+// The card of a lesson for complete beginners.
 
 namespace scene {
 

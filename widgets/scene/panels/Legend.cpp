@@ -189,10 +189,8 @@ private:
         // Leave out the branch's track, which this sample does not explain.
         if (facts.bands.empty())
             picture.layers.erase(picture.layers.begin());
-        sketch_.picture(picture, place.center() - Point{42 * unit_, (isTrouble        ? 40
-                                                                     : frame.captions ? 8
-                                                                                      : 20) *
-                                                                        unit_});
+        const double above = isTrouble ? 40 : frame.captions ? 8 : 20;
+        sketch_.picture(picture, place.center() - Point{42 * unit_, above * unit_});
     }
 
     Sketch& sketch_;

@@ -6,8 +6,6 @@
 #include "raftcore/simulation/MembershipActions.h"
 #include "raftcore/simulation/NetworkActions.h"
 #include "raftcore/simulation/ServerActions.h"
-
-#include "widgets/scene/panels/IntroductionCard.h"
 #include "widgets/scene/words/OrderWords.h"
 
 #include <algorithm>
@@ -122,12 +120,16 @@ public:
             addQuestion();
             addOutcomes();
         }
-        addWaits();
+        if (!run_.isThere() && !isGoalReached() && !guide_.isOver())
+            card_.waits = words_.say(waits());
         addButtons();
         return std::move(card_);
     }
 
 private:
+    bool isGoalReached() const { return guide_.isDone() && guide_.step().goal; }
+    bool isPending() const { return (guide_.step().action || guide_.step().goal) && !guide_.isDone(); }
+
     void add(Role role, const raft::Text& text) { card_.lines.push_back({role, words_.say(text)}); }
     void addSaid(Role role, const std::string& text) {
         if (!text.empty())
@@ -141,13 +143,6 @@ private:
         if (last.part != guide_.stop().part || last.lesson != guide_.stop().lesson)
             add(Role::text, QT_TRANSLATE_NOOP("text", "Another run starts."));
         add(Role::quiet, QT_TRANSLATE_NOOP("text", "Watch what happens…"));
-    }
-
-    void addWaits() {
-        const bool isReached = guide_.isDone() && guide_.step().goal;
-        if (run_.isThere() || isReached || guide_.isOver())
-            return;
-        card_.waits = words_.say(waits());
     }
 
     raft::Text waits() const {
@@ -193,12 +188,11 @@ private:
 
     /// Explains how to do what the step asks for.
     void addHowTo() {
-        const bool isPending = (guide_.step().action || guide_.step().goal) && !guide_.isDone();
-        if (isPending && guide_.question() != nullptr)
+        if (isPending() && guide_.question() != nullptr)
             add(Role::quiet, QT_TRANSLATE_NOOP("text", "Answer the question first."));
-        else if (isPending && guide_.step().action)
+        else if (isPending() && guide_.step().action)
             add(Role::quiet, howToAct(asOffered(*guide_.step().action, cluster_), cluster_, words_, medium_));
-        else if (isPending)
+        else if (isPending())
             add(Role::quiet,
                 medium_ == Medium::window
                     ? QT_TRANSLATE_NOOP("text", "Click a server: T lets its election timer run out, S stops "
@@ -219,7 +213,7 @@ private:
     }
 
     void addGoalReached() {
-        if (!guide_.isDone() || !guide_.step().goal)
+        if (!isGoalReached())
             return;
         add(Role::heading, QT_TRANSLATE_NOOP("text", "Goal reached."));
         addSaid(Role::text, learnedFrom(guide_.step()));
@@ -236,11 +230,10 @@ private:
                 asked.choices.push_back(choice.label);
         }
         asked.hint = words_.say(hintFor(question->kind));
-        const bool isToAct = (guide_.step().action || guide_.step().goal) && !guide_.isDone();
         asked.confirm =
             words_.say(guide_.questionNumber() < guide_.questionCount() ? QT_TRANSLATE_NOOP("text", "Next question")
-                       : isToAct                                        ? QT_TRANSLATE_NOOP("text", "Next")
-                                 : QT_TRANSLATE_NOOP("text", "Show what happens"));
+                       : isPending()                                    ? QT_TRANSLATE_NOOP("text", "Next")
+                                     : QT_TRANSLATE_NOOP("text", "Show what happens"));
         asked.skip = words_.say(QT_TRANSLATE_NOOP("text", "I don't know"));
         card_.question = std::move(asked);
     }
@@ -269,14 +262,14 @@ private:
     void addButtons() {
         const bool isTask = guide_.phase() == Guide::Phase::acts && guide_.step().goal;
         card_.isTask = isTask;
-        if (!run_.isThere() && !(guide_.isDone() && guide_.step().goal)) {
+        if (!run_.isThere() && !isGoalReached()) {
             card_.isComeBackUsual = !isTask && guide_.question() == nullptr;
             card_.comeBack = words_.say(isTask ? QT_TRANSLATE_NOOP("text", "Start the task again")
                                                : QT_TRANSLATE_NOOP("text", "Back to the lesson"));
             if (!isTask)
                 return;
         }
-        const bool isReached = guide_.isDone() && guide_.step().goal && !guide_.isOver();
+        const bool isReached = isGoalReached() && !guide_.isOver();
         card_.back = words_.say(isReached ? QT_TRANSLATE_NOOP("text", "Start the task again")
                                           : QT_TRANSLATE_NOOP("text", "Back"));
         card_.canGoBack = guide_.at() > 0 || guide_.isDone() || guide_.isOver() || guide_.questionNumber() > 1;

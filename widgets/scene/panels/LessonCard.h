@@ -109,6 +109,8 @@ std::string learnedFrom(const raft::LessonStep& step);
 enum class Medium : std::uint8_t { window, page };
 
 LessonCard lessonCard(const raft::GuidedRun& run, const raft::Cluster& cluster, const Words& words, Medium medium);
+/// The card for complete beginners: one idea in one or two sentences, and one thing to do.
+LessonCard introductionCard(const raft::GuidedRun& run, const Words& words);
 /// Changes whenever the card of this lesson does, apart from the answer that is picked.
 std::string cardKey(const raft::GuidedRun& run);
 

@@ -364,9 +364,9 @@ private:
         if (seen.width < 2 || seen.height < 2)
             return;
         const raft::ServerState& state = host.server.state();
-        if (!state.persistent.log.has(index) && isCutAndEmpty(index))
-            return;
         if (!state.persistent.log.has(index)) {
+            if (isCutAndEmpty(index))
+                return;
             ground_.show({Subject::indexHeader, 0, 0, index});
             ground_.box(seen.grown(-0.5), 4, {}, {canvas_.theme.track, 1, {}});
             return;

@@ -97,15 +97,9 @@ private:
         stack.sentence = wrapped(canvas_.measure, said, stack.small, room, kMostLines);
         const double height = kAboveWords + kLeading * (stack.large.size * static_cast<double>(stack.caption.size()) +
                                                         stack.small.size * static_cast<double>(stack.sentence.size()));
-        const bool isWhole = joined(stack.caption) == told_.caption && joined(stack.sentence) == said;
+        const bool isWhole =
+            raft::listOf(stack.caption, " ") == told_.caption && raft::listOf(stack.sentence, " ") == said;
         return isWhole && height <= canvas_.size.height ? std::optional(std::move(stack)) : std::nullopt;
-    }
-
-    static std::string joined(const std::vector<std::string>& lines) {
-        std::string text;
-        for (const std::string& line : lines)
-            text += (text.empty() ? "" : " ") + line;
-        return text;
     }
 
     /// The first arrangement in which everything fits. Drops the rule, then the long sentence, then shrinks the text,
@@ -113,7 +107,6 @@ private:
     Stack bestStack() const {
         const bool mayHaveRule =
             ruleWidth() > 0 && canvas_.size.width - kFootInset - ruleWidth() > kMinWordsWidth * style_.sentence;
-        const std::string none;
         std::vector<const std::string*> texts{&told_.sentence, &told_.brief};
         if (!told_.news.empty())
             texts = {&told_.news};
@@ -128,7 +121,7 @@ private:
             }
         }
         for (const double share : {1.0, 0.5, 0.0}) {
-            if (auto stack = told_.caption.empty() ? std::nullopt : stacked(none, share, false))
+            if (auto stack = told_.caption.empty() ? std::nullopt : stacked({}, share, false))
                 return std::move(*stack);
         }
         // There is no room for the words: show their beginning.

@@ -352,10 +352,9 @@ private:
         const double unit = frame_.captions ? unit_ : unit_ * 0.6;
         const double top = geometry_.marksY - 6 * unit;
         for (std::size_t i = 0; i < shown.size(); ++i) {
-            const double x = clampedX(shown[i].second->time);
+            const double x = flags[i];
             addFlag(shown[i].first, {x, top}, unit, shown[i].second->isWrong);
-            double end =
-                i + 1 < shown.size() ? clampedX(shown[i + 1].second->time) - 8 * unit_ : geometry_.strip.right();
+            double end = i + 1 < shown.size() ? flags[i + 1] - 8 * unit_ : geometry_.strip.right();
             const double left = x + 8 * unit_;
             for (const Rect& other : taken) {
                 if (other.right() > left)

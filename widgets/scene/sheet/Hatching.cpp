@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "widgets/scene/sheet/Hatching.h"
+#include "widgets/scene/sheet/Sheet.h"
 
 #include <algorithm>
 #include <array>
@@ -7,7 +7,8 @@
 #include <numbers>
 #include <utility>
 
-// Patterns consist of separate lines, because not every format and program supports pattern fills.
+// Makes sheets for monochrome printers and readers. Patterns consist of separate lines, because not every format and
+// program supports pattern fills.
 
 namespace scene {
 

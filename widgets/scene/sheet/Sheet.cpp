@@ -118,7 +118,7 @@ private:
 
     void placeWithoutStage() {
         // On a phone, showing all logs matters more than the words.
-        const bool givesWay = isLow_ && has(Part::logs) && allLogs() > free_.whole().height - kWords * unit_;
+        const bool givesWay = isLow_ && has(Part::logs) && needs_.allLogs() > free_.whole().height - kWords * unit_;
         if (has(Part::sentence) && !givesWay)
             places_[Part::sentence] = free_.bottom(kWords * unit_);
         if (has(Part::spaceTime))
@@ -139,7 +139,7 @@ private:
         const auto below = [&](double share) {
             return isLow_ ? 0 : height - std::min(height * share, free_.whole().width * 0.9) - words;
         };
-        const bool givesWay = !has(Part::spaceTime) && allLogs() <= below(0.45);
+        const bool givesWay = !has(Part::spaceTime) && needs_.allLogs() <= below(0.45);
         const double logs = has(Part::logs) ? logsHeight(below(givesWay ? 0.45 : 0.6)) : 0;
         if (has(Part::captions) && below(0.6) - logs >= kFewCaptions * unit_)
             places_[Part::captions] = free_.bottom(below(0.6) - logs);
@@ -153,7 +153,8 @@ private:
     void placeBeside() {
         const double words = (isLow_ ? kLowWords : kWords) * unit_;
         // If the column has only logs, the space below them goes to the words, which need it more.
-        const bool isWide = !has(Part::captions) && !has(Part::spaceTime) && allLogs() <= free_.whole().height - words;
+        const bool isWide =
+            !has(Part::captions) && !has(Part::spaceTime) && needs_.allLogs() <= free_.whole().height - words;
         if (has(Part::sentence) && isWide)
             places_[Part::sentence] = free_.bottom(words);
         if (hasLists() || has(Part::spaceTime))
@@ -175,12 +176,9 @@ private:
             places_[Part::captions] = column.top(height - logs);
         if (has(Part::logs))
             places_[Part::logs] =
-                hasCaptions || logsHeight(height) == allLogs() ? column.whole() : column.top(logsHeight(height));
+                hasCaptions || logsHeight(height) == needs_.allLogs() ? column.whole() : column.top(logsHeight(height));
     }
 
-    [[nodiscard]] double allLogs() const {
-        return needs_.logsHead + static_cast<double>(needs_.servers) * needs_.logsRow;
-    }
     /// The height of the logs with as many whole rows as fit; 0 if none does.
     [[nodiscard]] double logsHeight(double room) const {
         const double rows = std::floor(std::max(0.0, room - needs_.logsHead) / std::max(1.0, needs_.logsRow));

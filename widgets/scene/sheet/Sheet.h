@@ -53,6 +53,8 @@ struct SheetNeeds {
     std::size_t servers = 1;   ///< how many rows there are
     std::size_t branches = 1;  ///< how many the strip has to show
     std::size_t bookmarks = 0; ///< without any, there is no list of captions
+
+    [[nodiscard]] double allLogs() const { return logsHead + static_cast<double>(servers) * logsRow; }
 };
 
 /// The places of the parts, which never overlap. Parts that don't fit are omitted. On a sheet that is taller than wide,
@@ -89,5 +91,9 @@ struct Sheet {
     /// none.
     [[nodiscard]] std::optional<Hit> hitTest(Point place) const;
 };
+
+/// The sheet with lines or dots over the greys of the terms, so that neighbouring terms can be distinguished; text on
+/// them stays legible. For sheets in the theme `ThemeKind::paper`.
+Sheet hatched(Sheet sheet, const Theme& theme);
 
 } // namespace scene

@@ -2,7 +2,6 @@
 #include "widgets/scene/sheet/SheetMaker.h"
 
 #include "widgets/scene/overtime/SpaceTime.h"
-#include "widgets/scene/sheet/Hatching.h"
 #include "widgets/scene/sheet/SheetLogs.h"
 #include "widgets/scene/sheet/SheetParts.h"
 #include "widgets/scene/words/Describe.h"
@@ -89,8 +88,7 @@ SheetNeeds SheetMaker::needsNow(const SheetLook& look, const Frame& frame) const
 
 /// If the logs are the only part, the sheet grows, with the same proportions, until all rows fit.
 static Size roomFor(const SheetLook& look, const SheetNeeds& needs) {
-    const double wanted = needs.logsHead + static_cast<double>(needs.servers) * needs.logsRow;
-    const double factor = look.parts == Parts{Part::logs} ? std::max(1.0, wanted / look.size.height) : 1;
+    const double factor = look.parts == Parts{Part::logs} ? std::max(1.0, needs.allLogs() / look.size.height) : 1;
     return {look.size.width * factor, look.size.height * factor};
 }
 
@@ -110,8 +108,7 @@ Sheet SheetMaker::sheet(const SheetLook& wanted, const SheetWords& said, const S
     Sheet sheet{look.size, look.theme.stage, {}};
     std::map<Part, Rect> places = arranged(look, needs);
     const auto heightOf = [&places](Part part) { return places.count(part) == 0 ? 0 : places.at(part).height; };
-    const double allLogs = needs.logsHead + static_cast<double>(needs.servers) * needs.logsRow;
-    const bool lacksLogs = heightOf(Part::logs) <= 0 || (isNarrow(look) && heightOf(Part::logs) < allLogs - 1);
+    const bool lacksLogs = heightOf(Part::logs) <= 0 || (isNarrow(look) && heightOf(Part::logs) < needs.allLogs() - 1);
     logsInstead_.reset();
     if (look.parts.count(Part::logs) != 0 && look.parts.count(Part::controls) != 0 && heightOf(Part::stage) > 0 &&
         lacksLogs) {

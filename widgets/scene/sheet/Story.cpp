@@ -96,6 +96,7 @@ public:
     Storyteller(raft::Timeline& timeline, const StoryPlan& plan, const Words& words,
                 const std::function<bool()>& goesOn)
         : timeline_(timeline)
+        , history_(timeline.history())
         , plan_(plan)
         , words_(words)
         , goesOn_(goesOn)
@@ -107,8 +108,7 @@ public:
                 captions_.push_back(each);
         }
         begin_ = beginning();
-        findNews();
-        if (isStopped_)
+        if (!findNews())
             return {};
         end_ = std::max(
             {begin_, news_.empty() ? 0 : news_.back().event + 1, captions_.empty() ? 0 : captions_.back()->events});
@@ -129,10 +129,10 @@ private:
     // ---- What happens.
     /// Where the story begins: with a leader already elected, unless a caption describes the election.
     [[nodiscard]] raft::EventIndex beginning() const {
-        if (plan_.beginsThere || timeline_.history().stateAfter(plan_.from).leader() != 0)
+        if (plan_.beginsThere || history_.stateAfter(plan_.from).leader() != 0)
             return plan_.from;
         for (raft::EventIndex event = plan_.from; event < plan_.to; ++event) {
-            if ((timeline_.history().record(event).marks & raft::mark::kLeader) == 0)
+            if ((history_.record(event).marks & raft::mark::kLeader) == 0)
                 continue;
             const bool isSubject = captions_.empty() ? !hasTurnsAfter(event) : captions_.front()->events <= event + 1;
             return isSubject ? plan_.from : event + 1;
@@ -141,24 +141,21 @@ private:
     }
     [[nodiscard]] bool hasTurnsAfter(raft::EventIndex event) const {
         for (++event; event < plan_.to; ++event) {
-            if ((timeline_.history().record(event).marks &
-                 (raft::mark::kAction | raft::mark::kClient | raft::mark::kLeader)) != 0)
+            if ((history_.record(event).marks & (raft::mark::kAction | raft::mark::kClient | raft::mark::kLeader)) != 0)
                 return true;
         }
         return false;
     }
 
-    /// Finds the events that change something, and those of a kind not shown yet.
-    void findNews() {
+    /// Finds the events that change something, and those of a kind not shown yet. False if it was cancelled.
+    bool findNews() {
         raft::TimelineCursor cursor(timeline_);
         cursor.seek(timeline_.branch(), begin_);
         for (raft::EventIndex event = begin_; event < plan_.to; ++event) {
             constexpr raft::EventIndex kAsked = 1'000;
-            if (event % kAsked == 0 && goesOn_ && !goesOn_()) {
-                isStopped_ = true;
-                return;
-            }
-            const raft::EventRecord record = timeline_.history().record(event);
+            if (event % kAsked == 0 && goesOn_ && !goesOn_())
+                return false;
+            const raft::EventRecord record = history_.record(event);
             const auto looks = [&] {
                 const raft::Host* host = record.server == 0 ? nullptr : cursor.cluster().findHost(record.server);
                 return host == nullptr ? std::nullopt : std::optional(looksOf(*host));
@@ -168,13 +165,14 @@ private:
             note(record, before != looks());
         }
         for (const News& each : news_)
-            story_.hidden.erase(wayOf(timeline_.history().record(each.event)));
+            story_.hidden.erase(wayOf(history_.record(each.event)));
+        return true;
     }
     static MessageWay wayOf(const raft::EventRecord& record) { return {record.cause, record.server}; }
     void note(const raft::EventRecord& record, bool hasChanged) {
         const bool isMessage = (record.kind == raft::EventKind::deliver || record.kind == raft::EventKind::lose) &&
                                record.cause < record.index;
-        const raft::EventRecord sending = isMessage ? timeline_.history().record(record.cause) : record;
+        const raft::EventRecord sending = isMessage ? history_.record(record.cause) : record;
         const bool isAction = record.kind == raft::EventKind::action;
         if (isAction)
             seen_.clear();
@@ -206,7 +204,7 @@ private:
         std::vector<Beat> turns;
         Captions shown;
         for (auto news = news_.begin(); news != news_.end(); ++news) {
-            const int weight = weightOf(timeline_.history().record(news->event));
+            const int weight = weightOf(history_.record(news->event));
             const raft::EventIndex events = news->event + 1;
             if (weight == 0 || isCaptionedSoon(news))
                 continue;
@@ -214,7 +212,7 @@ private:
             if (!captionNow(shown).empty())
                 continue;
             // Of several at the same time, one is enough.
-            if (turns.empty() || timeline_.history().timeAfter(turns.back().events) != news->to)
+            if (turns.empty() || history_.timeAfter(turns.back().events) != news->to)
                 turns.push_back({events, {}, weight});
             else if (weight > turns.back().weight)
                 turns.back() = {events, {}, weight};
@@ -248,9 +246,8 @@ private:
     }
     [[nodiscard]] int weightOf(const raft::EventRecord& record) const {
         // Blocked messages only serve to set up what the captions describe.
-        const raft::PlacedAction* placed = timeline_.history().actionAt(record.index);
-        if (placed != nullptr && (placed->action.as<raft::action::Block>() != nullptr ||
-                                  placed->action.as<raft::action::Unblock>() != nullptr))
+        const raft::PlacedAction* placed = history_.actionAt(record.index);
+        if (placed != nullptr && placed->action.is<raft::action::Block, raft::action::Unblock>())
             return 0;
         int weight = 0;
         const auto weigh = [&](const auto& turns) {
@@ -270,7 +267,7 @@ private:
             return false;
         const auto after = news + std::min<std::ptrdiff_t>(kSoon + 1, news_.end() - news);
         return after == news_.end() || after->event >= (*next)->events ||
-               announces((*next)->caption, timeline_.history().record(news->event), timeline_.present());
+               announces((*next)->caption, history_.record(news->event), timeline_.present());
     }
 
     /// Ends with the outcome, under the last caption if that still holds.
@@ -291,8 +288,8 @@ private:
     // ---- How long it takes.
     /// The stretches between two moments.
     [[nodiscard]] std::vector<Piece> piecesOf(raft::EventIndex from, raft::EventIndex to) const {
-        const raft::Time begin = timeline_.history().timeAfter(from);
-        const raft::Time end = timeline_.history().timeAfter(to);
+        const raft::Time begin = history_.timeAfter(from);
+        const raft::Time end = history_.timeAfter(to);
         std::vector<News> between;
         const auto first =
             std::partition_point(news_.begin(), news_.end(), [from](const News& each) { return each.event < from; });
@@ -459,11 +456,11 @@ private:
     }
 
     raft::Timeline& timeline_;
+    const raft::BranchHistory& history_;
     const StoryPlan& plan_;
     const Words& words_;
     const std::function<bool()>& goesOn_;
     EventBook book_;
-    bool isStopped_ = false;
     std::vector<const raft::Bookmark*> captions_;
     raft::EventIndex begin_ = 0;
     raft::EventIndex end_ = 0;

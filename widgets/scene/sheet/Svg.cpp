@@ -47,7 +47,7 @@ std::string pair(Point point) { return number(point.x) + " " + number(point.y); 
 
 /// A colour as the attribute `name`, with its opacity beside it.
 std::string color(const char* name, Color color) {
-    static constexpr std::array kDigits{'0', '1', '2', '3', '4', '5', '6', '7', '8', '9', 'a', 'b', 'c', 'd', 'e', 'f'};
+    constexpr std::string_view kDigits = "0123456789abcdef";
     std::string text = std::string(" ") + name + "=\"#";
     for (const std::uint8_t part : {color.red, color.green, color.blue}) {
         text += kDigits[part >> 4U];

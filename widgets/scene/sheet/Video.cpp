@@ -18,7 +18,7 @@ public:
         , goesOn_(goesOn) {
         pace_.setSpeed(plan.speed);
         pace_.setSkipsIdle(plan.skipsIdle);
-        nextCaption_ = std::upper_bound(plan.captions.begin(), plan.captions.end(), plan.from) - plan.captions.begin();
+        nextCaption_ = std::upper_bound(plan.captions.begin(), plan.captions.end(), plan.from);
     }
 
     std::vector<VideoFrame> frames() {
@@ -49,16 +49,14 @@ private:
 
     /// Pauses at each caption that was passed, at the caption's own event.
     void stayAtCaptions(raft::EventIndex events) {
-        for (; hasCaption() && plan_.captions[static_cast<std::size_t>(nextCaption_)] <= events; ++nextCaption_) {
+        for (; hasCaption() && *nextCaption_ <= events; ++nextCaption_) {
             const raft::Moment reached = timeline_.moment();
-            timeline_.seek(plan_.captions[static_cast<std::size_t>(nextCaption_)]);
+            timeline_.seek(*nextCaption_);
             stay(plan_.captionPause);
             timeline_.go(reached);
         }
     }
-    [[nodiscard]] bool hasCaption() const {
-        return plan_.captionPause > 0 && nextCaption_ < static_cast<std::ptrdiff_t>(plan_.captions.size());
-    }
+    [[nodiscard]] bool hasCaption() const { return plan_.captionPause > 0 && nextCaption_ != plan_.captions.end(); }
 
     void playByTime() {
         while (timeline_.moment().events < plan_.to && !isFull()) {
@@ -95,7 +93,7 @@ private:
     const std::function<bool()>& goesOn_;
     bool isStopped_ = false;
     Pace pace_;
-    std::ptrdiff_t nextCaption_ = 0;
+    std::vector<raft::EventIndex>::const_iterator nextCaption_;
     std::vector<VideoFrame> frames_;
 };
 

@@ -52,6 +52,7 @@ public:
     void group(const std::vector<ClientFact>& clients) const {
         const auto waiting =
             std::count_if(clients.begin(), clients.end(), [](const auto& each) { return each.waits(); });
+        frame(waiting > 0);
         const double room = place_.width - 2 * kInset;
         line(words_.say({QT_TRANSLATE_NOOP("text", "%1 clients"), {std::to_string(clients.size())}}), Weight::bold,
              place_.left() + kInset, place_.top() + place_.height * 0.3, theme_.ink, room);
@@ -91,9 +92,6 @@ void drawClient(Sketch& sketch, const StageFacts& facts, const ClientSeat& seat,
     const ClientPainter painter(sketch, seat, layout, words);
     if (seat.client == 0) {
         sketch.show(clientsId());
-        const bool anyWaits =
-            std::any_of(facts.clients.begin(), facts.clients.end(), [](const auto& each) { return each.waits(); });
-        painter.frame(anyWaits);
         painter.group(facts.clients);
         return;
     }

@@ -29,16 +29,15 @@ public:
     std::vector<DiscLine> best() const {
         std::vector<std::vector<Choice>> attempts = fact_.value ? plain() : std::vector<std::vector<Choice>>();
         // Drop the vote first, then the word for the role, then the word "term", and a leader's crown last.
-        const bool isCrowned = fact_.role == RoleFact::leader && fact_.health != Health::stopped;
         if (sizes_.detail == Detail::full) {
             attempts.push_back({sign(1), name(), role(), term(true)});
             attempts.push_back({sign(0.7), name(), role(), term(true)});
-            if (!isCrowned)
+            if (!fact_.leads())
                 attempts.push_back({name(), role(), term(true)});
         }
         if (sizes_.detail == Detail::full || sizes_.detail == Detail::term) {
             for (const bool withWord : {true, false}) {
-                if (isCrowned)
+                if (fact_.leads())
                     attempts.push_back({sign(0.7), name(), term(withWord)});
                 else
                     attempts.push_back({name(), term(withWord)});
@@ -79,12 +78,8 @@ private:
     double fontSize(double designSize, double least) const { return std::max(least, designSize * scale_); }
 
     Choice text(DiscPart part, std::string what, Font font, double gap) const {
-        DiscLine line;
-        line.part = part;
-        line.font = font;
-        line.size = {measure_.width(what, font), kCapHeight * font.size};
-        line.text = std::move(what);
-        return {line, gap};
+        const Size size{measure_.width(what, font), kCapHeight * font.size};
+        return {{part, std::move(what), font, size}, gap};
     }
     /// The sign above the name. If it is a shape, or only a reserved space, it is scaled by `share`.
     Choice sign(double share) const {
@@ -96,10 +91,8 @@ private:
             fact_.votedFor != fact_.id)
             return text(DiscPart::sign, "✓ " + fact_.votedForName, {fontSize(12.5, sizes_.texts.least), Weight::medium},
                         0);
-        DiscLine line;
-        line.part = DiscPart::sign;
-        line.size = {34 * scale_ * share, 15 * scale_ * share};
-        return {line, 0};
+        const Size size{34 * scale_ * share, 15 * scale_ * share};
+        return {{DiscPart::sign, {}, {}, size}, 0};
     }
     /// Shrinks the name instead of truncating it: "server-1" and "server-2" differ at the end.
     Choice name(double share = 0.86) const {

@@ -326,10 +326,7 @@ Division dividedBy(std::vector<Point> line, Point shaded, Size size) {
         std::reverse(line.begin(), line.end());
         area = closedAlongBorder(line, size);
     }
-    Division division;
-    division.shaded.push_back(std::move(area));
-    division.lines.push_back(std::move(line));
-    return division;
+    return {{std::move(area)}, {}, {std::move(line)}};
 }
 
 /// The division between the sides, cached while consecutive frames ask for the same one.

@@ -96,12 +96,11 @@ RingsPlace arranged(double radius, bool under, Size words) {
     return place;
 }
 
-RingsPlace movedTo(const RingsPlace& place, Point corner) {
-    RingsPlace moved = place;
-    moved.whole = place.whole.moved(corner);
-    moved.words = place.words.moved(corner);
-    moved.center = moved.center + corner;
-    return moved;
+RingsPlace movedTo(RingsPlace place, Point corner) {
+    place.whole = place.whole.moved(corner);
+    place.words = place.words.moved(corner);
+    place.center = place.center + corner;
+    return place;
 }
 
 bool isFree(const Rect& place, const StageFacts& facts, const StageLayout& layout) {
@@ -209,11 +208,9 @@ private:
         const std::string name = std::to_string(vote.voter);
         const Font font{font_, Weight::semiBold};
         const double room = 2 * (half - apart) * ring_.middle();
+        const Color ink = vote.answer == Answer::denied ? theme.danger : agrees ? theme.stage : theme.ink;
         if (ring_.outer - ring_.inner >= font_ + 2 && room >= sketch_.measure().width(name, font) + 6)
-            sketch_.centeredText(ring_.at(ring_.middle(), angle), name, font,
-                                 agrees                          ? theme.stage
-                                 : vote.answer == Answer::denied ? theme.danger
-                                                                 : theme.ink);
+            sketch_.centeredText(ring_.at(ring_.middle(), angle), name, font, ink);
     }
 
     Sketch& sketch_;

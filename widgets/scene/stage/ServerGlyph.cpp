@@ -102,15 +102,14 @@ void drawWords(Sketch& sketch, const ServerGlyph& glyph, const DiscColors& color
         const Point center = glyph.seat.center + Point{0, line.y};
         if (line.part == DiscPart::term)
             drawPill(sketch, line, center, fact);
-        else if (line.part == DiscPart::sign && fact.role == RoleFact::leader && fact.health != Health::stopped)
+        else if (line.part == DiscPart::sign && fact.leads())
             drawCrown(sketch, center, line.size.height / 15, colors.ink);
         else if (!line.text.empty())
             sketch.centeredText(center, line.text, line.font,
                                 line.part == DiscPart::sign ? sketch.theme().soft : colors.ink);
     }
     const bool isCrowned = !lines.empty() && lines.front().part == DiscPart::sign;
-    if (fact.role != RoleFact::leader || fact.health == Health::stopped || isCrowned ||
-        glyph.layout.sizes.detail == Detail::dot)
+    if (!fact.leads() || isCrowned || glyph.layout.sizes.detail == Detail::dot)
         return;
     // A crown that does not fit into the disc sits on top of it.
     const double scale = std::max(0.42, glyph.seat.radius / 58 * 0.7);

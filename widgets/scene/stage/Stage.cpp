@@ -83,9 +83,7 @@ public:
     }
 
     Picture picture() const {
-        Picture picture;
-        picture.size = canvas_.size;
-        picture.ground = canvas_.theme.stage;
+        Picture picture{canvas_.size, canvas_.theme.stage, {}, {}};
         // Rings around the selection pass behind votes. On a cramped stage, messages pass behind servers, but not
         // behind the ends of logs below them, except for those that a lesson points at.
         picture.layers = {ground(), selection()};
@@ -219,9 +217,7 @@ private:
     bool isNamedBeside(const ServerFact& fact) const {
         constexpr std::size_t kFew = 5;
         const bool isChosen = frame_.selected && frame_.selected->server == fact.id;
-        return layout_.sizes.detail == Detail::dot &&
-               (facts_.servers.size() <= kFew || isChosen ||
-                (fact.role == RoleFact::leader && fact.health != Health::stopped));
+        return layout_.sizes.detail == Detail::dot && (facts_.servers.size() <= kFew || isChosen || fact.leads());
     }
 
     Layer bodies() const {
@@ -393,10 +389,8 @@ private:
             if (frame_.options.pointsAt(id))
                 sketch.disc(drawn.center, drawn.reach + 4, {}, marker(6));
             const bool selected = frame_.selected == id;
-            if (!selected && frame_.hovered != id)
-                continue;
-            sketch.show(id);
-            drawChoice(sketch, drawn.center, drawn.reach, 11, selected);
+            if (selected || frame_.hovered == id)
+                drawChoice(sketch, drawn.center, drawn.reach, 11, selected);
         }
         for (const LossFact& loss : facts_.losses)
             drawLoss(sketch, loss);

@@ -93,10 +93,9 @@ private:
         }
         for (std::size_t i = first; i < facts_.committed.size(); ++i) {
             const NamedEntry& each = facts_.committed[i];
-            const std::string label = labelOf(each);
             const double width = cellWidth(each, font);
             sketch_.show({Subject::committed, 0, 0, each.entry.index});
-            drawEntry(sketch_, {x, line.y, width, height}, each.entry, label, font);
+            drawEntry(sketch_, {x, line.y, width, height}, each.entry, labelOf(each), font);
             x += width + kCellGap;
         }
         return height;
@@ -137,9 +136,8 @@ private:
 
     /// The first of the last entries that fit side by side into `room`.
     std::size_t firstCommitted(double room, Font font) const {
-        const std::size_t count = facts_.committed.size();
         double used = 0;
-        std::size_t first = count;
+        std::size_t first = facts_.committed.size();
         while (first > 0) {
             const NamedEntry& next = facts_.committed[first - 1];
             used += cellWidth(next, font) + kCellGap;
@@ -205,8 +203,9 @@ private:
     /// the nearest place where all of it fits.
     Block blockOf(std::string_view text, Font font, const Rect& line) const {
         const double step = kLineSpacing * font.size;
-        std::vector<std::string> lines = linesOf(
-            text, font, [&](std::size_t i) { return freeWidth(lineBelow(line, step * static_cast<double>(i))); });
+        std::vector<std::string> lines = linesOf(text, font, [&](std::size_t i) {
+            return freeWidth(line.moved({0, step * static_cast<double>(i)}));
+        });
         Point corner{line.x, line.y};
         const bool isUsual = !lines.empty();
         for (double room = canvas_.size.width / 2; lines.empty() && room > 4 * font.size; room *= 0.8) {
@@ -257,8 +256,6 @@ private:
         }
         return false;
     }
-
-    static Rect lineBelow(const Rect& line, double by) { return {line.x, line.y + by, line.width, line.height}; }
 
     /// The text wrapped at word boundaries onto a few lines, each with its own width; none if it needs more lines.
     template <typename Room>
@@ -493,8 +490,7 @@ std::array<std::string, 2> sideWords(const StageFacts& facts, std::size_t number
         return {words.say(QT_TRANSLATE_NOOP("text", "no majority")),
                 words.say({QT_TRANSLATE_NOOP("text", "%1 of %2 running"), {std::to_string(side.running), all}})};
     const bool isHalf = side.voters * 2 == side.all;
-    return {isHalf ? words.say(QT_TRANSLATE_NOOP("text", "no majority"))
-                   : words.say(QT_TRANSLATE_NOOP("text", "minority")),
+    return {words.say(isHalf ? QT_TRANSLATE_NOOP("text", "no majority") : QT_TRANSLATE_NOOP("text", "minority")),
             count};
 }
 

@@ -89,16 +89,8 @@ public:
             line.add({QT_TRANSLATE_NOOP("text", "knows that %1 is committed"), {std::to_string(state.commitIndex)}});
         addConditions(fact, line);
         if (facts.joint && facts.joint->server == id)
-            line.addSpoken(majorities(facts));
+            line.addSpoken(raft::listOf(majorityLines(facts, words_)));
         return line.addSpoken(timer(id)).line();
-    }
-
-    /// The two majorities of the joint configuration that the stage shows.
-    std::string majorities(const StageFacts& facts) const {
-        Clauses line(words_);
-        for (const std::string& each : majorityLines(facts, words_))
-            line.addSpoken(each);
-        return line.line();
     }
 
     std::string snapshot(raft::ServerId id) const {
@@ -246,10 +238,9 @@ public:
             for (const std::string& kind : facts.blocked)
                 line.add(kind.empty() ? raft::Text(QT_TRANSLATE_NOOP("text", "all messages are blocked"))
                                       : raft::Text(QT_TRANSLATE_NOOP("text", "%1 is blocked everywhere"), {kind}));
-            return line.line();
+        } else {
+            addConditions(*fact, line.addSpoken(fact->name));
         }
-        line.addSpoken(fact->name);
-        addConditions(*fact, line);
         return line.line();
     }
 
@@ -448,7 +439,7 @@ std::string describe(const Frame& frame, std::optional<StageFacts>& facts, const
     case Subject::indexHeader:
         return words.say({QT_TRANSLATE_NOOP("text", "index %1"), {std::to_string(id.number)}});
     case Subject::majorities:
-        return speaker.majorities(speaker.facts());
+        return raft::listOf(majorityLines(speaker.facts(), words));
     case Subject::committed:
         return speaker.committed(id.number);
     case Subject::lostEntry:

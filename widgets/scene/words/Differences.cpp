@@ -14,7 +14,7 @@ static std::string stateWord(const raft::Cluster& cluster, raft::ServerId id, co
         return words.say(QT_TRANSLATE_NOOP("text", "is not there"));
     ServerFact fact;
     fact.role = host->server.state().role;
-    fact.health = host->stopped ? Health::stopped : host->paused ? Health::paused : Health::running;
+    fact.health = healthOf(*host);
     fact.membership = Members(cluster).of(*host);
     return roleWord(fact, words);
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/scene/words/Glossary.h"
 
+#include "raftcore/values/Letters.h"
 #include "raftcore/values/Text.h"
 
 #include <array>
@@ -115,16 +116,12 @@ constexpr std::array kWords{
 
 /// True for a letter, a digit or a hyphen. Non-ASCII characters count too, except quotation marks and dashes.
 bool isPartOfWord(std::string_view text, std::size_t position) {
-    const auto codeAt = [text](std::size_t at) { return static_cast<unsigned char>(text[at]); };
-    const unsigned char code = codeAt(position);
-    if (code >= 128) {
-        while (position > 0 && (codeAt(position) & 0xc0U) == 0x80U)
-            --position;
-        return codeAt(position) != 0xe2;
-    }
     const char letter = text[position];
-    return (code >= '0' && code <= '9') || (code >= 'A' && code <= 'Z') || (code >= 'a' && code <= 'z') ||
-           letter == '-';
+    if (!raft::isBeyondAscii(letter))
+        return raft::isAsciiLetter(letter) || raft::isDigit(letter) || letter == '-';
+    while (position > 0 && !raft::beginsCharacter(text[position]))
+        --position;
+    return static_cast<unsigned char>(text[position]) != 0xe2;
 }
 
 } // namespace

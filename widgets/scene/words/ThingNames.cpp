@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/scene/words/ThingNames.h"
 
+#include "raftcore/values/Letters.h"
+
 #include <algorithm>
 #include <array>
 
@@ -19,14 +21,10 @@ static_assert(static_cast<std::size_t>(Subject::mistake) + 1 == kKinds.size());
 
 /// A name without characters that are special to other programs; letters of all languages are kept.
 static std::string simple(std::string name) {
-    std::replace_if(
-        name.begin(), name.end(),
-        [](char c) {
-            const bool isPlain = static_cast<unsigned char>(c) >= 0x80 || (c >= '0' && c <= '9') ||
-                                 (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '.' || c == '_';
-            return !isPlain;
-        },
-        '-');
+    for (char& c : name) {
+        if (!raft::isAsciiLetter(c) && !raft::isDigit(c) && !raft::isBeyondAscii(c) && c != '.' && c != '_')
+            c = '-';
+    }
     return name;
 }
 
