@@ -11,7 +11,6 @@
 /// Events with their explanations; caches the most recently viewed ones.
 namespace scene {
 
-/// An event and its explanation.
 struct ExplainedEvent {
     raft::Event event;
     raft::Headline headline;

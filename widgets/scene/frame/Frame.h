@@ -51,7 +51,6 @@ struct LessonView {
     friend bool operator==(const LessonView&, const LessonView&) = default;
 };
 
-/// Display options.
 struct ViewOptions {
     /// Scale factor for all text, from 1 to 3.
     double textScale = 1;

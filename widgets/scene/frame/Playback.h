@@ -50,7 +50,6 @@ public:
     /// that is, it takes at most `longest` seconds, mostly spent on busy periods, which play `slower` times slower than
     /// the chosen speed. Seeking elsewhere cancels it.
     void playTo(raft::EventIndex events, double longest, double slower);
-    /// True while playback has a goal.
     [[nodiscard]] bool hasGoal() const { return goal_.has_value(); }
 
 private:

@@ -27,12 +27,10 @@ enum class EntryState : std::uint8_t {
     lost,        ///< this server has deleted it in favour of its leader's entry
 };
 
-/// An entry of a log.
 struct EntryFact {
     raft::Index index = 0;
     raft::Term term = 0;
     EntryState state = EntryState::uncommitted;
-    /// Whether it holds a configuration.
     bool isConfiguration = false;
 
     friend bool operator==(const EntryFact&, const EntryFact&) = default;
@@ -75,7 +73,6 @@ struct DiskFact {
 /// A voter's answer to a candidate so far.
 enum class Answer : std::uint8_t { none, granted, denied };
 
-/// A voter and its answer.
 struct VoteFact {
     raft::ServerId voter = 0;
     Answer answer = Answer::none;
@@ -91,7 +88,6 @@ enum class TimerKind : std::uint8_t {
     leading, ///< a leader, which has no election timer
 };
 
-/// A server.
 struct ServerFact {
     raft::ServerId id = 0;
     std::string name;
@@ -143,7 +139,6 @@ struct ServerFact {
 /// The stage shows at most this many entries from the end of a log.
 inline constexpr std::size_t kMostTailEntries = 8;
 
-/// A client.
 struct ClientFact {
     std::uint64_t id = 0;
     std::string name;
@@ -305,7 +300,6 @@ struct StageFacts {
     friend bool operator==(const StageFacts&, const StageFacts&) = default;
 };
 
-/// Extracts what the stage shows from a frame.
 StageFacts factsOf(const Frame& frame);
 
 /// Simplifies the stage for complete beginners: removes everything that has not been revealed from the facts. Each

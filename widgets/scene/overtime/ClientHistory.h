@@ -7,7 +7,6 @@
 /// The clients' history: a row for each client, with its operations as intervals.
 namespace scene {
 
-/// What the picture shows.
 struct ClientHistoryFrame {
     std::vector<OperationFact> operations;
     Stretch stretch;
@@ -17,7 +16,6 @@ struct ClientHistoryFrame {
     std::optional<OperationFact> earlier = std::nullopt;
 };
 
-/// The axis of the picture.
 TimeAxis clientHistoryAxis(const ClientHistoryFrame& frame, const Canvas& canvas);
 
 /// The picture. Pure: equal arguments give equal pictures. Operations that were handed to servers directly share a row

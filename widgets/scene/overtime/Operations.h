@@ -12,7 +12,6 @@
 /// The clients' operations, each from its submission to its answer.
 namespace scene {
 
-/// One operation of a client.
 struct OperationFact {
     std::uint64_t request = 0;
     /// The client that sent it as a message; 0 if it was handed to a server directly.
@@ -36,7 +35,6 @@ struct OperationFact {
     bool isUnexplained = false;
 };
 
-/// Reads the clients' operations from a run.
 class OperationReader {
 public:
     /// The timeline must outlive it.

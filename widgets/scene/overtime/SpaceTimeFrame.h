@@ -25,7 +25,6 @@ struct Life {
     }
 };
 
-/// A server's line.
 struct LifeLine {
     raft::ServerId server = 0;
     std::string name;

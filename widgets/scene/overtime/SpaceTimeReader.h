@@ -11,7 +11,6 @@
 /// Reads a part of a run for the space-time diagram.
 namespace scene {
 
-/// What to show.
 struct SpaceTimeQuery {
     Stretch stretch;
     /// Whether moments are placed in causal order, in which idle stretches take no room.

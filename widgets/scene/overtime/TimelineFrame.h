@@ -64,7 +64,6 @@ struct ViolationMark {
     std::string title;
 };
 
-/// A branch of the run.
 struct TimelineBranch {
     std::string name;
     /// The parent branch, by its position in the frame; none for a root.

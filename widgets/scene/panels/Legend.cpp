@@ -341,7 +341,6 @@ private:
         return y;
     }
 
-    /// The groups in a column.
     static std::vector<std::size_t> groupsIn(std::size_t column, std::size_t columns) {
         static const std::array<std::vector<std::vector<std::size_t>>, 4> kColumns{
             {{{0, 1, 2, 3}}, {{0, 1}, {2, 3}}, {{0}, {1, 2}, {3}}, {{0}, {1}, {2}, {3}}}};

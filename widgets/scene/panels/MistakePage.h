@@ -9,7 +9,6 @@
 /// The rules of the paper, arranged as in Figure 2, each with the classic mistakes that leave it out.
 namespace scene {
 
-/// What the page shows.
 struct MistakePageFrame {
     /// The mistakes that at least one server currently makes.
     raft::Defects made;

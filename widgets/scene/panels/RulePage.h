@@ -14,7 +14,6 @@
 /// that are on follow.
 namespace scene {
 
-/// A group of rules under a heading.
 struct RuleGroup {
     /// The heading; a template for translation (context "scene").
     const char* title;
@@ -50,7 +49,6 @@ struct StateLine {
 std::vector<StateLine> stateLines(const raft::Cluster& cluster, raft::ServerId server,
                                   const std::vector<raft::Change>& changes);
 
-/// What the page shows.
 struct RulePageFrame {
     std::string server;
     std::vector<StateLine> state;

@@ -18,7 +18,6 @@ enum class FootForm : std::uint8_t {
     centred, ///< the same, centred, for an audience
 };
 
-/// The text sizes and the arrangement.
 struct FootStyle {
     double caption = 16;
     double sentence = 16;

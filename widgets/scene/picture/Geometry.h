@@ -22,7 +22,6 @@ struct Point {
 /// The distance of the point from the origin.
 inline double length(Point p) { return std::sqrt(p.x * p.x + p.y * p.y); }
 
-/// The distance between two points.
 inline double distance(Point a, Point b) { return length(b - a); }
 
 /// The unit vector in the direction of `p`; for the origin, the direction of growing x.
@@ -62,7 +61,6 @@ inline bool isInside(const std::vector<Point>& polygon, Point p) {
     return inside;
 }
 
-/// Width and height.
 struct Size {
     double width = 0;
     double height = 0;

@@ -7,7 +7,6 @@
 /// Identifies what a part of a picture shows.
 namespace scene {
 
-/// The kinds of things that pictures show.
 enum class Subject : std::uint8_t {
     nothing,     ///< the background
     server,      ///< server `server`
@@ -63,13 +62,10 @@ struct Id {
     }
 };
 
-/// The id of a server.
 constexpr Id serverId(std::uint32_t server) { return {Subject::server, server, 0, 0}; }
 
-/// The id of a message.
 constexpr Id messageId(std::uint64_t number) { return {Subject::message, 0, 0, number}; }
 
-/// The id of a client.
 constexpr Id clientId(std::uint64_t number) { return {Subject::client, 0, 0, number}; }
 
 /// The id of all clients, when they are shown as one.
@@ -80,13 +76,10 @@ constexpr Id linkId(std::uint32_t a, std::uint32_t b) {
     return a < b ? Id{Subject::link, a, b, 0} : Id{Subject::link, b, a, 0};
 }
 
-/// The id of an entry of a server's log.
 constexpr Id entryId(std::uint32_t server, std::uint64_t index) { return {Subject::entry, server, 0, index}; }
 
-/// The id of a server's snapshot.
 constexpr Id snapshotId(std::uint32_t server) { return {Subject::snapshot, server, 0, 0}; }
 
-/// The id of a server's election timer.
 constexpr Id timerId(std::uint32_t server) { return {Subject::timer, server, 0, 0}; }
 
 /// The id of a voter's answer to a candidate.
@@ -95,7 +88,6 @@ constexpr Id voteId(std::uint32_t candidate, std::uint32_t voter) { return {Subj
 /// The id of the line that a lesson asks the learner to draw between servers.
 constexpr Id wantedLineId() { return {Subject::partition, 0, 0, 1}; }
 
-/// The id of the tail of a server's log.
 constexpr Id tailId(std::uint32_t server) { return {Subject::tail, server, 0, 0}; }
 
 } // namespace scene

@@ -8,7 +8,6 @@
 /// Measures text with the bundled font's table of advances, so that every back end gets the same layout.
 namespace scene {
 
-/// Measures text in the bundled font.
 class InterMeasure final : public TextMeasure {
 public:
     /// `other` measures text with characters that the font lacks (it must outlive this object); without it, each such

@@ -16,7 +16,6 @@
 /// A picture as a value: a flat list of shapes in layers, each with the id of what it shows.
 namespace scene {
 
-/// A full circle.
 struct Disc {
     Point center;
     double radius = 0;
@@ -73,7 +72,6 @@ struct Text {
     friend bool operator==(const Text&, const Text&) = default;
 };
 
-/// One shape of a picture.
 using Shape = std::variant<Disc, Arc, Polyline, Curve, Box, Text>;
 
 /// How a line is drawn; width 0 draws none. `dash` is the length of a dash and of the gap after it, in pixels; both 0
@@ -101,7 +99,6 @@ struct Primitive {
 /// The axis-aligned bounding box of everything drawn, including the outline.
 Rect bounds(const Primitive& primitive);
 
-/// The primitive shifted by `by`.
 Primitive moved(Primitive primitive, Point by);
 
 /// The kinds of layers, back to front.
@@ -176,7 +173,6 @@ struct Picture {
 /// The distance from the shape's middle to the point, or nothing if the point is outside.
 std::optional<double> reach(const HitShape& hit, Point place);
 
-/// The axis-aligned bounding box of a hit shape.
 Rect bounds(const HitShape& hit);
 
 /// The hash of these primitives, used as a layer's key; equal primitives have the same hash on every platform.

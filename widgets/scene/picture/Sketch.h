@@ -49,7 +49,6 @@ public:
     const Theme& theme() const { return *theme_; }
     const TextMeasure& measure() const { return *measure_; }
 
-    /// The finished layer.
     Layer layer(LayerKind kind, bool still) &&;
 
 private:

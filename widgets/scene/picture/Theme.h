@@ -52,7 +52,6 @@ struct Theme {
     friend bool operator==(const Theme&, const Theme&) = default;
 };
 
-/// The shipped theme of this kind.
 Theme makeTheme(ThemeKind kind);
 
 /// The theme adapted for a projector: tracks, links and faint outlines at 3:1 on the stage.

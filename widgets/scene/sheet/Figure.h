@@ -11,7 +11,6 @@ namespace scene {
 /// The part of a sheet that is not empty, with a narrow margin. Links, shades and bands behind everything do not count.
 Rect contentOf(const Sheet& sheet);
 
-/// This part of a sheet.
 Sheet cropped(Sheet sheet, const Rect& part);
 
 /// The smallest height at which a sheet of this width shows everything that a taller one would. `sheetOf` makes a sheet

@@ -13,7 +13,6 @@
 /// A sheet: several pictures of one moment side by side, as an exported page, a video or a printed picture shows them.
 namespace scene {
 
-/// The parts that a sheet can have.
 enum class Part : std::uint8_t {
     title,     ///< the run's title, and a note
     stage,     ///< servers, links and messages
@@ -35,7 +34,6 @@ enum class Control : std::uint8_t { back, play, forward, logs };
 constexpr Id controlId(Control control) { return {Subject::control, 0, 0, static_cast<std::uint64_t>(control)}; }
 constexpr Id captionId(std::size_t number) { return {Subject::caption, 0, 0, number}; }
 
-/// How a sheet looks.
 struct SheetLook {
     Size size{1067, 600};
     Theme theme = makeTheme(ThemeKind::light);
@@ -66,14 +64,12 @@ bool isNarrow(const SheetLook& look);
 /// True if the stage leaves no room for the logs, as on a phone.
 bool isSmall(const SheetLook& look);
 
-/// A picture in its place.
 struct PlacedPicture {
     Part part = Part::stage;
     Rect place;
     Picture picture;
 };
 
-/// The whole sheet.
 struct Sheet {
     Size size;
     Color ground;

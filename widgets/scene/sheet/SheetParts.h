@@ -26,7 +26,6 @@ struct ControlState {
 /// The buttons, side by side: a step back, play or pause, a step forward, and one for the logs if it is needed.
 Picture controls(const ControlState& state, double textScale, const Canvas& canvas);
 
-/// What a button does, in words.
 std::string controlWords(Control control, const ControlState& state, const Words& words);
 
 } // namespace scene

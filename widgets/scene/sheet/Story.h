@@ -17,7 +17,6 @@ namespace scene {
 /// How long it takes to read a text, in seconds.
 double readingTime(const std::string& text);
 
-/// What a story is made of.
 struct StoryPlan {
     /// The event counts at its beginning and end, on the current branch.
     raft::EventIndex from = 0;

@@ -11,7 +11,6 @@
 /// Shows who is cut off from whom: a line between the sides of a partition, and shade over all sides but the first.
 namespace scene {
 
-/// Where the stage is divided.
 struct Division {
     /// The areas in the shade, each a closed polygon.
     std::vector<std::vector<Point>> shaded;

@@ -10,7 +10,6 @@ namespace scene {
 /// Half the length of a message along its path, when messages are `height` high.
 double glyphReach(const MessageFact& message, double height);
 
-/// The position and size of a message.
 struct MessagePose {
     Point center;
     double angle = 0; ///< the direction of travel, in radians
@@ -18,7 +17,6 @@ struct MessagePose {
     double leastText = kSmallestText; ///< a sign with smaller text is left out
 };
 
-/// Draws a message.
 void drawMessage(Sketch& sketch, const MessageFact& message, const MessagePose& pose);
 
 } // namespace scene

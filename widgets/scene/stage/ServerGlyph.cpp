@@ -28,7 +28,6 @@ void drawCrown(Sketch& sketch, Point base, double scale, Color color) {
     sketch.polygon({at(-17, 7.5), at(-17, -5.5), at(-8.5, 1), at(0, -9), at(8.5, 1), at(17, -5.5), at(17, 7.5)}, color);
 }
 
-/// Draws the small disc around a sign.
 void drawSignDisc(Sketch& sketch, Point center, double reach) {
     const Theme& theme = sketch.theme();
     sketch.disc(center, reach, theme.stage, {theme.ink, std::max(1.4, 0.15 * reach), {}});
@@ -41,7 +40,6 @@ void drawPauseSign(Sketch& sketch, Point center, double reach) {
         sketch.box(around(center + Point{side * reach, 0}, 0.26 * reach, 0.9 * reach), 0.1 * reach, sketch.theme().ink);
 }
 
-/// The colours of one server's disc.
 struct DiscColors {
     Color fill;
     Color ink;

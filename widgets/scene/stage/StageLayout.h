@@ -12,7 +12,6 @@
 /// servers do, so that nothing jumps.
 namespace scene {
 
-/// A server's place.
 struct Seat {
     raft::ServerId id = 0;
     Point center;
@@ -22,7 +21,6 @@ struct Seat {
     bool tailOnRight = true;
 };
 
-/// A client's place.
 struct ClientSeat {
     std::uint64_t client = 0; ///< its number; 0 if this is the box for all clients
     Rect place;

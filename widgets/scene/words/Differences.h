@@ -24,7 +24,6 @@ struct Difference {
 /// The differences: first what is committed, then each server with its role, term, log and commit index.
 std::vector<Difference> differencesOf(const raft::Cluster& one, const raft::Cluster& other, const Words& words);
 
-/// The servers that these differences are about.
 raft::ServerSet serversOf(const std::vector<Difference>& differences);
 
 } // namespace scene

@@ -11,7 +11,6 @@
 /// Words with a meaning in Raft.
 namespace scene {
 
-/// A word and what it means.
 struct GlossaryEntry {
     /// The word in its basic form; a template for translation (context "scene"), like the meaning.
     const char* word;

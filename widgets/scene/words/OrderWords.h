@@ -23,7 +23,6 @@ std::string loadWords(const raft::Load& load, const Words& words);
 /// The name of the random fault level at `position` in raft::weatherNames(): "none", "moderate", "heavy".
 std::string weatherWords(std::size_t position, const Words& words);
 
-/// The text with a capital first letter.
 std::string capitalized(std::string text);
 
 } // namespace scene
