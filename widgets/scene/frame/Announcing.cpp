@@ -54,14 +54,14 @@ bool hasWords(std::string_view text, std::string_view words) {
 
 bool announces(std::string_view caption, const raft::EventRecord& record, const raft::Cluster& cluster) {
     const std::string lower = raft::lowerCase(std::string(caption));
-    const bool isTold =
+    const bool isAnnounced =
         std::any_of(kAnnouncements.begin(), kAnnouncements.end(), [&](const Announcement& announcement) {
             return (record.marks & announcement.mark) != 0 &&
                    std::any_of(announcement.words.begin(), announcement.words.end(),
                                [&lower](std::string_view words) { return hasWords(lower, words); });
         });
-    if (!isTold || record.server == 0 || hasWords(caption, cluster.nameOf(record.server)))
-        return isTold;
+    if (!isAnnounced || record.server == 0 || hasWords(caption, cluster.nameOf(record.server)))
+        return isAnnounced;
     return std::none_of(cluster.hosts().begin(), cluster.hosts().end(),
                         [&](const raft::Host& each) { return hasWords(caption, cluster.nameOf(each.id())); });
 }

@@ -6,7 +6,7 @@
 /// What the window and an exported page both do to a run.
 namespace scene {
 
-/// The branch with this name; none if there is none.
+/// The branch with this name, if there is one.
 std::optional<raft::BranchId> branchNamed(const raft::Timeline& timeline, const std::string& name);
 
 /// Owns a run, and finds the moments and branches that a user asks for. A subclass goes there, and updates its views.

@@ -8,7 +8,7 @@
 #include <optional>
 #include <utility>
 
-/// Events with their explanations; caches the most recently viewed ones.
+/// Events with their explanations, cached.
 namespace scene {
 
 struct ExplainedEvent {

@@ -45,7 +45,7 @@ public:
         std::erase_if(names_, [&others](const std::string& name) { return others.known_.contains(name); });
     }
     /// "Committed: x=1, y=2."; empty without commands.
-    [[nodiscard]] std::string told(const char* pattern, const Words& words) const {
+    [[nodiscard]] std::string sentence(const char* pattern, const Words& words) const {
         if (names_.empty())
             return {};
         const std::string all =
@@ -85,12 +85,12 @@ std::string commandOutcomes(const raft::Timeline& timeline, raft::EventIndex fro
     }
     lost.remove(committed);
     lost.remove(waiting);
-    return committed.told(QT_TRANSLATE_NOOP("text", "Committed: %1."), words) +
-           waiting.told(QT_TRANSLATE_NOOP("text", "Not committed: %1."), words) +
-           lost.told(QT_TRANSLATE_NOOP("text", "Lost: %1."), words);
+    return committed.sentence(QT_TRANSLATE_NOOP("text", "Committed: %1."), words) +
+           waiting.sentence(QT_TRANSLATE_NOOP("text", "Not committed: %1."), words) +
+           lost.sentence(QT_TRANSLATE_NOOP("text", "Lost: %1."), words);
 }
 
-/// How much a moment has to show.
+/// A score for how informative a picture of this moment is.
 int weightOf(const raft::Timeline& timeline, raft::EventIndex events) {
     const raft::Cluster cluster = timeline.history().stateAfter(events);
     const StageFacts facts = factsOf(Frame{cluster, cluster.now()});
@@ -135,8 +135,8 @@ std::string outcomeOf(const raft::Timeline& timeline, raft::EventIndex from, Eve
         return words.say({QT_TRANSLATE_NOOP("text", "%1 is broken"), {title}}) + ".";
     }
     const std::string leaders = leadersOf(cluster, words);
-    const std::string fates = commandOutcomes(timeline, from, book, words);
-    return leaders.empty() ? fates.substr(fates.empty() ? 0 : 1) : leaders + "." + fates;
+    const std::string outcomes = commandOutcomes(timeline, from, book, words);
+    return leaders.empty() ? outcomes.substr(outcomes.empty() ? 0 : 1) : leaders + "." + outcomes;
 }
 
 raft::EventIndex mostInformativeMoment(const raft::Timeline& timeline, const std::vector<raft::EventIndex>& moments) {

@@ -34,20 +34,20 @@ Members::Members(const raft::Cluster& cluster) {
 
 Membership Members::of(const raft::Host& host) const {
     const raft::ServerState& state = host.server.state();
-    const bool wasTold = !state.configuration.members().empty();
+    const bool hasConfiguration = !state.configuration.members().empty();
     Dated latest{state.configurationIndex, &state.configuration};
     if (decided_.index > latest.index)
         latest = decided_;
     // A new server learns of its membership with its first entries.
     const bool isJoining = leading_.configuration != nullptr && leading_.configuration->members().contains(host.id()) &&
-                           (leading_.index > latest.index || !wasTold);
+                           (leading_.index > latest.index || !hasConfiguration);
     if (isJoining && !latest.configuration->members().contains(host.id()))
         latest = leading_;
     if (latest.configuration->isVoter(host.id()))
         return Membership::voter;
     if (latest.configuration->learners.contains(host.id()))
         return Membership::learner;
-    return wasTold ? Membership::removed : Membership::none;
+    return hasConfiguration ? Membership::removed : Membership::none;
 }
 
 } // namespace scene

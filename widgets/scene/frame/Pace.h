@@ -8,7 +8,7 @@ namespace scene {
 
 /// The slowest speed, in seconds of logical time per second of wall time.
 inline constexpr double kSlowest = 1.0 / 500;
-/// The fastest speed.
+/// The fastest speed, in the same unit.
 inline constexpr double kFastest = 100;
 /// The speed of a newly opened run.
 inline constexpr double kOpeningSpeed = 1.0 / 50;

@@ -27,7 +27,7 @@ struct Progress {
     raft::Time wanted = 0;
 };
 
-/// The pace of a run, and where it is to stop. It knows no clock and no screen: somebody says how much time has passed.
+/// The pace of a run, and where it is to stop. It has no clock and no screen: the caller says how much time has passed.
 class Playback {
 public:
     /// How many events to compute between clock checks: less than half a millisecond's worth.

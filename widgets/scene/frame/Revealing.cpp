@@ -79,7 +79,7 @@ void showOnly(const raft::Reveals& revealed, const raft::Cluster& cluster, Stage
     facts.committed.clear();
     facts.losses.clear();
     facts.blocked.clear();
-    // The rules that a run turns off for the sake of its story are not the story's subject.
+    // An introduction turns rules off only to set up its run, so they are not shown.
     facts.mistakes.clear();
     facts.joint.reset();
 }

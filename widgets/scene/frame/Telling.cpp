@@ -67,43 +67,43 @@ static raft::EventIndex narratedEvent(const raft::Timeline& timeline, raft::Bran
 
 Narration narrationOf(const raft::Timeline& timeline, raft::BranchId branch, raft::EventIndex events, bool isPlaying,
                       EventBook& book, const Words& words) {
-    Narration told;
+    Narration texts;
     if (events == 0) {
-        told.sentence = words.say(QT_TRANSLATE_NOOP("text", "Nothing has happened yet. Press Space to play, or the "
-                                                            "right arrow key for the first event."));
-        told.brief = words.say(QT_TRANSLATE_NOOP("text", "Press Space to play"));
-        return told;
+        texts.sentence = words.say(QT_TRANSLATE_NOOP("text", "Nothing has happened yet. Press Space to play, or the "
+                                                             "right arrow key for the first event."));
+        texts.brief = words.say(QT_TRANSLATE_NOOP("text", "Press Space to play"));
+        return texts;
     }
     const raft::EventIndex last = narratedEvent(timeline, branch, events, isPlaying);
     const ExplainedEvent& explained = book.at(branch, last);
-    told.sentence = words.say(explained.explanation.sentence);
-    told.brief = words.headline(explained.headline);
+    texts.sentence = words.say(explained.explanation.sentence);
+    texts.brief = words.headline(explained.headline);
     // If a log line says nothing about Raft, only its own text can be shown.
     const raft::Observation* said = raft::saidOf(timeline.history(branch).actions(), last);
     if (said && explained.event.reasons.size() == 0 && explained.event.record.kind == raft::EventKind::report)
-        told.sentence = told.brief =
+        texts.sentence = texts.brief =
             words.say({QT_TRANSLATE_NOOP("text", "Line %1 says: %2"), {std::to_string(said->line), said->text.text()}});
     const auto broken = raft::brokenIn(timeline, branch, last + 1);
     const auto here =
         std::find_if(broken.begin(), broken.end(), [last](const raft::Violation& each) { return each.event == last; });
     if (here != broken.end()) {
-        told.sentence = words.say(here->text) + ".";
-        told.brief = words.say(
+        texts.sentence = words.say(here->text) + ".";
+        texts.brief = words.say(
             {QT_TRANSLATE_NOOP("text", "%1 is broken"), {words.translated(raft::propertyText(here->property).title)}});
     }
     if (!explained.explanation.rules.empty())
-        told.followed = explained.explanation.rules.front();
+        texts.followed = explained.explanation.rules.front();
     // At a wrong step, the rule that it breaks matters more than those that were followed.
     const raft::Bookmark* wrong = timeline.tree().bookmarkAt({branch, events, 0});
     if (wrong && wrong->breach && wrong->events == events) {
         if (const auto rule = raft::ruleNamed(wrong->breach->breaks))
-            told.followed = *rule;
+            texts.followed = *rule;
     }
-    if (told.followed) {
-        const raft::RuleText& rule = raft::ruleText(*told.followed);
-        told.rule = words.translated(rule.title) + " · " + words.section(rule.section);
+    if (texts.followed) {
+        const raft::RuleText& rule = raft::ruleText(*texts.followed);
+        texts.rule = words.translated(rule.title) + " · " + words.section(rule.section);
     }
-    return told;
+    return texts;
 }
 
 } // namespace scene

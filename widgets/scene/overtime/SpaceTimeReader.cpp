@@ -18,7 +18,7 @@ constexpr std::uint16_t kLinks = raft::mark::kCut | raft::mark::kHeal;
 /// How many events to read at a time, so that a long run does not freeze the window.
 constexpr raft::EventIndex kAtOnce = 60'000;
 /// How many events after the stretch can receive a message that was sent in it.
-constexpr raft::EventIndex kBehind = 120;
+constexpr raft::EventIndex kAfter = 120;
 /// The most events over which past and future of the chosen event are computed.
 constexpr raft::EventIndex kFarthestRead = 20'000;
 constexpr std::size_t kMostGists = 6'000;
@@ -156,7 +156,7 @@ void SpaceTimeReader::addLines(SpaceTimeFrame& frame) const {
 }
 
 /// The words for an event with this reason, and their weight; none for most reasons.
-SpaceTimeReader::EventLabel SpaceTimeReader::glossOf(const raft::Because& because, const raft::Event& event,
+SpaceTimeReader::EventLabel SpaceTimeReader::labelOf(const raft::Because& because, const raft::Event& event,
                                                      const raft::Cluster& after) {
     const auto entry = [&](std::size_t value) {
         return nameOfEntry(after, event.record.server, because.values[value]);
@@ -196,22 +196,22 @@ std::optional<EventMarker> SpaceTimeReader::happeningOf(const raft::Event& event
     if (server == 0)
         return std::nullopt;
     EventMarker happening{event.record.index, {event.record.time, event.record.index + 1}, server};
-    const auto tell = [&](const EventLabel& gloss) {
-        if (gloss.weight <= happening.weight)
+    const auto offer = [&](const EventLabel& label) {
+        if (label.weight <= happening.weight)
             return;
-        happening.weight = gloss.weight;
-        happening.words = words.say(gloss.text);
+        happening.weight = label.weight;
+        happening.words = words.say(label.text);
     };
     for (const raft::Because& because : event.reasons)
-        tell(glossOf(because, event, after));
+        offer(labelOf(because, event, after));
     if (event.action && (event.record.marks & raft::mark::kStop) != 0) {
         happening.sign = EventSign::broken;
-        tell({10, after.findHost(server)->stopped ? QT_TRANSLATE_NOOP("text", "stops")
-                                                  : QT_TRANSLATE_NOOP("text", "pauses")});
+        offer({10, after.findHost(server)->stopped ? QT_TRANSLATE_NOOP("text", "stops")
+                                                   : QT_TRANSLATE_NOOP("text", "pauses")});
     }
     if (event.action && (event.record.marks & raft::mark::kStart) != 0) {
         happening.sign = EventSign::mended;
-        tell({10, QT_TRANSLATE_NOOP("text", "runs again")});
+        offer({10, QT_TRANSLATE_NOOP("text", "runs again")});
     }
     return happening.weight == 0 ? std::nullopt : std::optional(happening);
 }
@@ -251,8 +251,8 @@ const SpaceTimeReader::Gist& SpaceTimeReader::gistOf(raft::EventIndex index, con
                            event.record.kind == raft::EventKind::lose};
         text += " " + after.nameOf(message.from) + " " + after.nameOf(message.to) + " " +
                 raft::messageKindName(message.kind()) + " term " + std::to_string(message.term) + " ";
-    } else if (const auto told = inferredArrow(event.record)) {
-        gist.arrow = told;
+    } else if (const auto inferred = inferredArrow(event.record)) {
+        gist.arrow = inferred;
     } else if (event.record.server != 0) {
         text += " term " + std::to_string(after.server(event.record.server).persistent.currentTerm) + " ";
     }
@@ -261,23 +261,23 @@ const SpaceTimeReader::Gist& SpaceTimeReader::gistOf(raft::EventIndex index, con
     return gists_.insert_or_assign(index, std::move(gist)).first->second;
 }
 
-void SpaceTimeReader::addEvents(SpaceTimeFrame& frame, const SpaceTimeQuery& wish, Window window, const Words& words) {
-    const std::vector<std::string> wanted = filterWords(wish.filter);
-    const raft::EventIndex shown = wish.hidesFuture ? timeline_.present().eventCount() : timeline_.history().known();
-    const raft::EventIndex end = std::min(shown, window.end + kBehind);
+void SpaceTimeReader::addEvents(SpaceTimeFrame& frame, const SpaceTimeQuery& query, Window window, const Words& words) {
+    const std::vector<std::string> wanted = filterWords(query.filter);
+    const raft::EventIndex shown = query.hidesFuture ? timeline_.present().eventCount() : timeline_.history().known();
+    const raft::EventIndex end = std::min(shown, window.end + kAfter);
     for (raft::EventIndex i = window.first; i < end; ++i) {
         const raft::EventRecord record = timeline_.history(version_.branch).record(i);
-        const bool isBehind = i >= window.end;
-        if (isBehind && (record.cause == raft::kNoEvent || record.cause >= window.end))
+        const bool isAfter = i >= window.end;
+        if (isAfter && (record.cause == raft::kNoEvent || record.cause >= window.end))
             continue;
-        if (wish.options.hideHeartbeats && (record.marks & raft::mark::kInteresting) == 0)
+        if (query.options.hideHeartbeats && (record.marks & raft::mark::kInteresting) == 0)
             continue;
         const Gist& gist = gistOf(i, words);
         if (!matches(gist.words, wanted))
             continue;
         if (gist.arrow)
             frame.arrows.push_back(*gist.arrow);
-        if (gist.happening && !isBehind)
+        if (gist.happening && !isAfter)
             frame.happenings.push_back(*gist.happening);
     }
 }
@@ -298,7 +298,7 @@ void SpaceTimeReader::addRelations(SpaceTimeFrame& frame, Window window, raft::E
         return;
     const raft::EventIndex chosen = events - 1;
     const raft::EventIndex first = std::min(window.first, chosen);
-    const raft::EventIndex end = std::max(std::min(shown, window.end + kBehind), events);
+    const raft::EventIndex end = std::max(std::min(shown, window.end + kAfter), events);
     if (end - first > kFarthestRead)
         return;
     frame.chosen = chosen;
@@ -351,31 +351,31 @@ void SpaceTimeReader::addSteps(SpaceTimeFrame& frame, Window window) const {
         frame.axis.times.push_back(timeline_.history(version_.branch).record(events - 1).time);
 }
 
-SpaceTimeFrame SpaceTimeReader::frame(const SpaceTimeQuery& wish, const Words& words) {
+SpaceTimeFrame SpaceTimeReader::frame(const SpaceTimeQuery& query, const Words& words) {
     if (version_ != timeline_.version())
         begin(timeline_.version());
     SpaceTimeFrame frame;
-    frame.options = wish.options;
-    frame.axis.stretch = wish.stretch;
+    frame.options = query.options;
+    frame.axis.stretch = query.stretch;
     const raft::Cluster& present = timeline_.present();
     frame.present = {present.now(), present.eventCount()};
-    const raft::EventIndex shown = wish.hidesFuture ? present.eventCount() : timeline_.history().known();
+    const raft::EventIndex shown = query.hidesFuture ? present.eventCount() : timeline_.history().known();
     frame.isComplete = readLives(shown);
     addLines(frame);
-    const Window window{wish.stretch.from > 0 ? timeline_.history().eventsAt(wish.stretch.from - 1) : 0,
-                        std::min(shown, timeline_.history().eventsAt(wish.stretch.to))};
+    const Window window{query.stretch.from > 0 ? timeline_.history().eventsAt(query.stretch.from - 1) : 0,
+                        std::min(shown, timeline_.history().eventsAt(query.stretch.to))};
     frame.isCrowded = window.end > window.first + kMostEvents;
-    const raft::Cluster& known = wish.hidesFuture ? present : timeline_.history().end();
+    const raft::Cluster& known = query.hidesFuture ? present : timeline_.history().end();
     frame.end = {std::max(known.now(), present.now()), std::max(known.eventCount(), present.eventCount())};
     if (!frame.isCrowded) {
-        addEvents(frame, wish, window, words);
-        if (wish.filter.empty() && known.now() <= wish.stretch.to)
+        addEvents(frame, query, window, words);
+        if (query.filter.empty() && known.now() <= query.stretch.to)
             addInFlight(frame, known);
-        if (wish.showsRelations)
+        if (query.showsRelations)
             addRelations(frame, window, shown);
-        if (wish.byOrder)
+        if (query.byOrder)
             addSteps(frame, window);
-        frame.operations = operations_.read(known, wish.stretch, kMostOperations);
+        frame.operations = operations_.read(known, query.stretch, kMostOperations);
     }
     return frame;
 }

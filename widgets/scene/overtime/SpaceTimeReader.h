@@ -34,7 +34,7 @@ public:
         , book_(book)
         , operations_(timeline) {}
 
-    [[nodiscard]] SpaceTimeFrame frame(const SpaceTimeQuery& wish, const Words& words);
+    [[nodiscard]] SpaceTimeFrame frame(const SpaceTimeQuery& query, const Words& words);
 
     /// With more events than this in the stretch, single messages are left out.
     static constexpr std::size_t kMostEvents = 800;
@@ -62,13 +62,13 @@ private:
     [[nodiscard]] bool isCandidate(raft::ServerId server) const;
     void noteLives(const raft::Cluster& after, const raft::EventRecord& record);
     void addLines(SpaceTimeFrame& frame) const;
-    void addEvents(SpaceTimeFrame& frame, const SpaceTimeQuery& wish, Window window, const Words& words);
+    void addEvents(SpaceTimeFrame& frame, const SpaceTimeQuery& query, Window window, const Words& words);
     void addInFlight(SpaceTimeFrame& frame, const raft::Cluster& known) const;
     void addRelations(SpaceTimeFrame& frame, Window window, raft::EventIndex shown) const;
     void addSteps(SpaceTimeFrame& frame, Window window) const;
     [[nodiscard]] std::optional<Arrow> inferredArrow(const raft::EventRecord& record) const;
     const Gist& gistOf(raft::EventIndex event, const Words& words);
-    EventLabel glossOf(const raft::Because& because, const raft::Event& event, const raft::Cluster& after);
+    EventLabel labelOf(const raft::Because& because, const raft::Event& event, const raft::Cluster& after);
     std::optional<EventMarker> happeningOf(const raft::Event& event, const raft::Cluster& after, const Words& words);
 
     const raft::Timeline& timeline_;

@@ -34,7 +34,7 @@ protected:
     [[nodiscard]] double left() const { return kEdge + static_cast<double>(column_) * (width_ + kBetweenColumns); }
     double& y() { return y_[column_]; }
 
-    /// Continues in the column in which Figure 2 has this group, or else in the shorter one.
+    /// Continues in the column where Figure 2 has this group; groups from `ofFigureTwo` on go into the shorter one.
     void beginGroup(std::size_t group, std::size_t ofFigureTwo) {
         // Figure 2 has the receivers on the left and the servers on the right.
         if (columns_ == 2 && group < ofFigureTwo)

@@ -15,7 +15,7 @@
 namespace scene {
 
 struct RuleGroup {
-    /// The heading; a template for translation (context "scene").
+    /// The heading; a template for translation (context "text").
     const char* title;
     /// Their place in the paper: "Figure 2", "§6".
     const char* section;
@@ -37,7 +37,7 @@ bool isInUse(raft::Rule rule, const raft::Options& options);
 struct StateLine {
     std::string name;
     std::string value;
-    /// Where it is kept: "on disk"; a template (context "scene").
+    /// Where it is kept: "on disk"; a template (context "text").
     const char* place = "";
     /// Identifies the value when the user asks which event wrote it; none for nextIndex and matchIndex, which have many
     /// values.

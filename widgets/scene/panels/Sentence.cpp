@@ -23,8 +23,8 @@ constexpr double kLeading = 1.32;
 
 class FootPainter {
 public:
-    FootPainter(const Narration& told, const FootStyle& style, const Canvas& canvas)
-        : told_(told)
+    FootPainter(const Narration& texts, const FootStyle& style, const Canvas& canvas)
+        : texts_(texts)
         , style_(style)
         , canvas_(canvas)
         , words_(canvas.theme, canvas.measure) {}
@@ -50,15 +50,15 @@ private:
         const double room = canvas_.size.width - 2 * kFootInset;
         const Font large{style_.caption, Weight::bold};
         const Font small{style_.sentence, Weight::medium};
-        const std::vector<std::string> caption = wrapped(canvas_.measure, told_.caption, large, room, 2);
+        const std::vector<std::string> caption = wrapped(canvas_.measure, texts_.caption, large, room, 2);
         // Without a caption, there is room for two lines of the long sentence.
         const std::size_t most = caption.empty() ? 2 : 1;
-        std::vector<std::string> sentence = wrapped(canvas_.measure, told_.sentence, small, room, most + 1);
+        std::vector<std::string> sentence = wrapped(canvas_.measure, texts_.sentence, small, room, most + 1);
         if (sentence.size() > most)
-            sentence = wrapped(canvas_.measure, told_.brief, small, room, 2);
-        const bool isAnswer = !told_.news.empty();
+            sentence = wrapped(canvas_.measure, texts_.brief, small, room, 2);
+        const bool isAnswer = !texts_.news.empty();
         if (isAnswer)
-            sentence = wrapped(canvas_.measure, told_.news, small, room, 4 - std::min<std::size_t>(caption.size(), 2));
+            sentence = wrapped(canvas_.measure, texts_.news, small, room, 4 - std::min<std::size_t>(caption.size(), 2));
         const double height = kLeading * (large.size * static_cast<double>(caption.size()) +
                                           small.size * static_cast<double>(sentence.size()));
         double y = std::max(0.0, (canvas_.size.height - height) / 2);
@@ -88,17 +88,17 @@ private:
         constexpr std::size_t kMostLines = 12;
         const auto sized = [&](double size) { return style_.least + (size - style_.least) * share; };
         Stack stack{{sized(style_.caption), Weight::bold},
-                    {sized(style_.sentence), told_.caption.empty() ? Weight::semiBold : Weight::regular},
+                    {sized(style_.sentence), texts_.caption.empty() ? Weight::semiBold : Weight::regular},
                     {},
                     {},
                     hasRule};
         const double room = canvas_.size.width - 2 * kFootInset - (hasRule ? ruleWidth() + kFootInset : 0);
-        stack.caption = wrapped(canvas_.measure, told_.caption, stack.large, room, kMostLines);
+        stack.caption = wrapped(canvas_.measure, texts_.caption, stack.large, room, kMostLines);
         stack.sentence = wrapped(canvas_.measure, said, stack.small, room, kMostLines);
         const double height = kAboveWords + kLeading * (stack.large.size * static_cast<double>(stack.caption.size()) +
                                                         stack.small.size * static_cast<double>(stack.sentence.size()));
         const bool isWhole =
-            raft::listOf(stack.caption, " ") == told_.caption && raft::listOf(stack.sentence, " ") == said;
+            raft::listOf(stack.caption, " ") == texts_.caption && raft::listOf(stack.sentence, " ") == said;
         return isWhole && height <= canvas_.size.height ? std::optional(std::move(stack)) : std::nullopt;
     }
 
@@ -107,11 +107,11 @@ private:
     Stack bestStack() const {
         const bool mayHaveRule =
             ruleWidth() > 0 && canvas_.size.width - kFootInset - ruleWidth() > kMinWordsWidth * style_.sentence;
-        std::vector<const std::string*> texts{&told_.sentence, &told_.brief};
-        if (!told_.news.empty())
-            texts = {&told_.news};
+        std::vector<const std::string*> choices{&texts_.sentence, &texts_.brief};
+        if (!texts_.news.empty())
+            choices = {&texts_.news};
         for (const double share : {1.0, 0.5, 0.0}) {
-            for (const std::string* said : texts) {
+            for (const std::string* said : choices) {
                 for (const bool hasRule : {true, false}) {
                     if (hasRule && !mayHaveRule)
                         continue;
@@ -121,13 +121,13 @@ private:
             }
         }
         for (const double share : {1.0, 0.5, 0.0}) {
-            if (auto stack = told_.caption.empty() ? std::nullopt : stacked({}, share, false))
+            if (auto stack = texts_.caption.empty() ? std::nullopt : stacked({}, share, false))
                 return std::move(*stack);
         }
         // There is no room for the words: show their beginning.
         const Font font{style_.least, Weight::semiBold};
         const double lines = (canvas_.size.height - kAboveWords) / (kLeading * font.size);
-        const std::string& text = told_.caption.empty() ? *texts.back() : told_.caption;
+        const std::string& text = texts_.caption.empty() ? *choices.back() : texts_.caption;
         return {font,
                 font,
                 {},
@@ -150,8 +150,8 @@ private:
                              (kLeading + kCapHeight) / 2 * font.size);
         };
         draw(stack.caption, stack.large, canvas_.theme.ink);
-        const Color quiet = told_.caption.empty() ? canvas_.theme.ink : canvas_.theme.soft;
-        draw(stack.sentence, stack.small, told_.news.empty() ? quiet : canvas_.theme.accent);
+        const Color quiet = texts_.caption.empty() ? canvas_.theme.ink : canvas_.theme.soft;
+        draw(stack.sentence, stack.small, texts_.news.empty() ? quiet : canvas_.theme.accent);
         const double below = y + kAboveWords + ruleHeight();
         if (ruleWidth() > 0 && !stack.hasRule && below <= canvas_.size.height && kFootInset + ruleWidth() <= right)
             drawRuleIn({kFootInset, y + kAboveWords, ruleWidth(), ruleHeight()});
@@ -160,25 +160,25 @@ private:
     void drawLine() {
         const double edge = canvas_.size.width - kFootInset;
         const Font said{style_.sentence, Weight::semiBold};
-        const std::string& brief = told_.caption.empty() ? told_.brief : told_.caption;
+        const std::string& brief = texts_.caption.empty() ? texts_.brief : texts_.caption;
         double right = drawNews(edge, 2 * kFootInset + widthOf(brief, said));
         // Drop the rule if the long sentence then fits.
-        const bool isLong = told_.caption.empty() && fits(told_.sentence, said, edge - kFootInset);
+        const bool isLong = texts_.caption.empty() && fits(texts_.sentence, said, edge - kFootInset);
         if (right == edge)
-            right = drawRule(right, 2 * kFootInset + widthOf(isLong ? told_.sentence : brief, said));
+            right = drawRule(right, 2 * kFootInset + widthOf(isLong ? texts_.sentence : brief, said));
         if (right <= kFootInset)
             return;
         const double room = right - kFootInset;
         words_.show({Subject::sentence, 0, 0, 0});
-        if (told_.caption.empty())
+        if (texts_.caption.empty())
             return drawSentence(room);
-        const double caption = widthOf(told_.caption, said);
+        const double caption = widthOf(texts_.caption, said);
         const double beside = room - caption - kFootInset;
         const Font quiet{style_.sentence, Weight::medium};
         if (caption > room)
-            return drawSmall(told_.caption, room);
-        drawText(kFootInset, told_.caption, said, canvas_.theme.ink);
-        for (const std::string* each : {&told_.sentence, &told_.brief}) {
+            return drawSmall(texts_.caption, room);
+        drawText(kFootInset, texts_.caption, said, canvas_.theme.ink);
+        for (const std::string* each : {&texts_.sentence, &texts_.brief}) {
             if (fits(*each, quiet, beside))
                 return drawText(kFootInset + caption + kFootInset, *each, quiet, canvas_.theme.soft);
         }
@@ -186,11 +186,11 @@ private:
 
     void drawSentence(double room) {
         const Font font{style_.sentence, Weight::semiBold};
-        for (const std::string* each : {&told_.sentence, &told_.brief}) {
+        for (const std::string* each : {&texts_.sentence, &texts_.brief}) {
             if (fits(*each, font, room))
                 return drawText(kFootInset, *each, font, canvas_.theme.ink);
         }
-        drawSmall(told_.brief.empty() ? told_.sentence : told_.brief, room);
+        drawSmall(texts_.brief.empty() ? texts_.sentence : texts_.brief, room);
     }
 
     /// Up to two lines of the smallest text instead of one.
@@ -208,16 +208,16 @@ private:
     /// Draws the answer at the right end if the sentence keeps its room up to `left`, otherwise in place of the
     /// sentence. Returns where the room for the sentence ends.
     double drawNews(double right, double left) {
-        if (told_.news.empty())
+        if (texts_.news.empty())
             return right;
         const Font font{style_.least, Weight::medium};
         words_.show({Subject::hint, 0, 0, 0});
-        const double width = widthOf(told_.news, font);
+        const double width = widthOf(texts_.news, font);
         if (right - width < left) {
-            drawSmall(told_.news, right - kFootInset);
+            drawSmall(texts_.news, right - kFootInset);
             return 0;
         }
-        drawText(right - width, told_.news, font, canvas_.theme.accent);
+        drawText(right - width, texts_.news, font, canvas_.theme.accent);
         return right - width - kFootInset;
     }
 
@@ -225,7 +225,7 @@ private:
     double ruleHeight() const { return 1.85 * ruleFont().size; }
     /// 0 if there is no rule.
     double ruleWidth() const {
-        return told_.rule.empty() ? 0 : widthOf(told_.rule, ruleFont()) + 1.6 * ruleFont().size;
+        return texts_.rule.empty() ? 0 : widthOf(texts_.rule, ruleFont()) + 1.6 * ruleFont().size;
     }
 
     /// Draws the rule at the right end if the words keep their room up to `left`. Returns where the room for words
@@ -243,11 +243,11 @@ private:
         const Id id{Subject::rule, 0, 0, 0};
         words_.show(id);
         words_.box(place, place.height / 2, {}, {canvas_.theme.accent, 1.3, {}});
-        words_.centeredText(place.center(), told_.rule, font, canvas_.theme.accent);
+        words_.centeredText(place.center(), texts_.rule, font, canvas_.theme.accent);
         hits_.push_back({hitArea(place), kPartRank, id});
     }
 
-    const Narration& told_;
+    const Narration& texts_;
     const FootStyle& style_;
     const Canvas& canvas_;
     Sketch words_;
@@ -282,8 +282,8 @@ std::vector<std::string> wrapped(const TextMeasure& measure, const std::string& 
     return lines;
 }
 
-Picture foot(const Narration& told, const FootStyle& style, const Canvas& canvas) {
-    return FootPainter(told, style, canvas).picture();
+Picture foot(const Narration& texts, const FootStyle& style, const Canvas& canvas) {
+    return FootPainter(texts, style, canvas).picture();
 }
 
 } // namespace scene

@@ -27,7 +27,7 @@ struct FootStyle {
 
 /// The picture of these texts. Rather than cutting a long sentence, it uses the short form, then smaller text on two
 /// lines.
-Picture foot(const Narration& told, const FootStyle& style, const Canvas& canvas);
+Picture foot(const Narration& texts, const FootStyle& style, const Canvas& canvas);
 
 /// The text broken between words into at most `most` lines; the last one is cut if the text is longer.
 std::vector<std::string> wrapped(const TextMeasure& measure, const std::string& text, Font font, double room,

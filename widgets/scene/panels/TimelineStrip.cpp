@@ -38,7 +38,7 @@ constexpr std::uint32_t kTallest = 4;
 
 Font nameFont(const TextSizes& texts, bool present) { return {texts.least, present ? Weight::bold : Weight::regular}; }
 
-/// Draws a bookmark's flag with its upper edge at `top`; a cross where a log is wrong.
+/// Draws a bookmark's flag with its upper edge at `top`; a cross instead if it marks a wrong step.
 void drawFlag(Sketch& sketch, Point top, double unit, bool isWrong) {
     if (isWrong)
         return sketch.cross(top + Point{0, 6 * unit}, 4.5 * unit, {sketch.theme().danger, 2.4 * unit, {}});

@@ -18,7 +18,7 @@ public:
 
     /// Sets the id for everything drawn from now on.
     void show(const Id& id) { id_ = id; }
-    /// Multiplies the opacity of everything drawn from now on by `share`.
+    /// Sets the opacity factor (0 to 1) for everything drawn from now on.
     void fade(double share) { opacity_ = share; }
 
     void disc(Point center, double radius, Color fill, Stroke stroke = {});

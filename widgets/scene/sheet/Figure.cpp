@@ -55,9 +55,9 @@ static std::size_t informationOn(const Sheet& sheet) {
             texts += static_cast<std::size_t>(
                 std::count_if(layer.primitives.begin(), layer.primitives.end(), [&](const Primitive& each) {
                     const auto* text = std::get_if<Text>(&each.shape);
-                    const bool isTwice =
+                    const bool isRepeated =
                         logs != nullptr && placed.part == Part::stage && each.id.subject == Subject::entry;
-                    return text != nullptr && !isTwice && !text->text.ends_with("…");
+                    return text != nullptr && !isRepeated && !text->text.ends_with("…");
                 }));
         }
     }
@@ -71,10 +71,10 @@ double fittingHeight(double width, const std::function<Sheet(Size size)>& sheetO
     double most = 0;
     for (double share = kLowest; share <= kHighest; share += kStep) {
         const Sheet sheet = sheetOf({width, width * share});
-        const auto told = static_cast<double>(informationOn(sheet));
-        const bool isTwice = sheet.find(Part::logs) != nullptr && sheet.parts.size() > 1;
-        tries.emplace_back(width * share, isTwice ? told / kEnough : told);
-        most = std::max(most, told);
+        const auto amount = static_cast<double>(informationOn(sheet));
+        const bool isRepeated = sheet.find(Part::logs) != nullptr && sheet.parts.size() > 1;
+        tries.emplace_back(width * share, isRepeated ? amount / kEnough : amount);
+        most = std::max(most, amount);
     }
     const auto best =
         std::find_if(tries.begin(), tries.end(), [most](const auto& each) { return each.second >= most; });

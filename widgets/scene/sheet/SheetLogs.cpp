@@ -16,13 +16,14 @@ static constexpr double kAroundLabel = 13;
 
 /// The width of the widest label at the ends of the logs: of all entries, or only of those whose commands are
 /// mentioned.
-static double widestLabel(const Frame& frame, const TextMeasure& measure, Font font, const MentionedCommands* told) {
+static double widestLabel(const Frame& frame, const TextMeasure& measure, Font font,
+                          const MentionedCommands* commands) {
     double widest = 0;
     for (const raft::Host& host : frame.cluster.hosts()) {
         const raft::Log& log = host.server.state().persistent.log;
         const raft::Index last = log.lastIndex();
         for (raft::Index index = last; index > log.baseIndex() && last - index < kMostTailEntries; --index) {
-            if (told == nullptr || told->has(log.at(index)))
+            if (commands == nullptr || commands->has(log.at(index)))
                 widest = std::max(widest, measure.width(entryLabel(log.at(index)), font));
         }
     }
@@ -30,10 +31,10 @@ static double widestLabel(const Frame& frame, const TextMeasure& measure, Font f
 }
 
 LogGeometry sheetLogGeometry(const Frame& frame, LogScroll scroll, const Canvas& canvas,
-                             const MentionedCommands& told) {
+                             const MentionedCommands& commands) {
     LogGeometry geometry = logGeometry(frame, scroll, canvas);
     const Font font{geometry.texts.least, Weight::semiBold};
-    const double needed = told.isEmpty() ? 0 : widestLabel(frame, canvas.measure, font, &told) + kAroundLabel;
+    const double needed = commands.isEmpty() ? 0 : widestLabel(frame, canvas.measure, font, &commands) + kAroundLabel;
     if (needed <= kAroundLabel || needed <= geometry.cell.width)
         return geometry;
     // The commit indexes beside the names are dropped first: the entries' style shows the same.
@@ -56,13 +57,13 @@ LogGeometry sheetLogGeometry(const Frame& frame, LogScroll scroll, const Canvas&
     return geometry;
 }
 
-Picture sheetLogs(const Frame& frame, const Canvas& canvas, const MentionedCommands& told, std::size_t chosen) {
-    const LogGeometry whole = sheetLogGeometry(frame, {}, canvas, told);
+Picture sheetLogs(const Frame& frame, const Canvas& canvas, const MentionedCommands& commands, std::size_t chosen) {
+    const LogGeometry whole = sheetLogGeometry(frame, {}, canvas, commands);
     const double columns = std::floor(whole.farthest().x / whole.columnStep);
     const auto seen = static_cast<std::size_t>((whole.cells.height + 4) / whole.rowStep);
     const double above = chosen < seen ? 0 : static_cast<double>(chosen + 1 - seen);
     const LogScroll scroll{columns * whole.columnStep, above * whole.rowStep};
-    Picture picture = logs(frame, sheetLogGeometry(frame, scroll, canvas, told), canvas);
+    Picture picture = logs(frame, sheetLogGeometry(frame, scroll, canvas, commands), canvas);
     if (seen >= whole.rows)
         return picture;
     Sketch note(canvas.theme, canvas.measure);

@@ -9,9 +9,10 @@ namespace scene {
 
 /// The positions of rows and columns. Columns are wide enough for the commands that the sheet's texts mention, even if
 /// fewer columns then fit.
-LogGeometry sheetLogGeometry(const Frame& frame, LogScroll scroll, const Canvas& canvas, const MentionedCommands& told);
+LogGeometry sheetLogGeometry(const Frame& frame, LogScroll scroll, const Canvas& canvas,
+                             const MentionedCommands& commands);
 
 /// The end of the logs, beginning with a whole column. If not all rows fit, row `chosen` (from 0) is visible.
-Picture sheetLogs(const Frame& frame, const Canvas& canvas, const MentionedCommands& told, std::size_t chosen);
+Picture sheetLogs(const Frame& frame, const Canvas& canvas, const MentionedCommands& commands, std::size_t chosen);
 
 } // namespace scene

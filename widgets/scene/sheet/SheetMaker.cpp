@@ -32,12 +32,12 @@ std::optional<raft::BranchId> SheetMaker::branchAt(double y) const {
 }
 
 Narration SheetMaker::told(bool isPlaying) {
-    Narration told = narrationOf(timeline_, timeline_.branch(), timeline_.moment().events, isPlaying, book_, words_);
+    Narration texts = narrationOf(timeline_, timeline_.branch(), timeline_.moment().events, isPlaying, book_, words_);
     if (timeline_.moment().events == 0)
-        told.sentence = told.brief = said_.beginning;
+        texts.sentence = texts.brief = said_.beginning;
     if (const raft::Bookmark* shown = captions_.shown(timeline_))
-        told.caption = shown->caption;
-    return told;
+        texts.caption = shown->caption;
+    return texts;
 }
 
 void SheetMaker::keepRoom(raft::EventIndex from, raft::EventIndex to) {
@@ -171,23 +171,23 @@ Picture SheetMaker::picture(Part part, const SheetLook& look, Size size) {
         return stage(*frame_, canvas, surroundings_);
     case Part::sentence: {
         if (said_.text) {
-            Narration told;
-            told.caption = said_.text->main;
-            told.sentence = told.brief = said_.text->below;
+            Narration texts;
+            texts.caption = said_.text->main;
+            texts.sentence = texts.brief = said_.text->below;
             const double main = state_.isPlaying ? kLoneText : kUsualText;
-            return foot(told,
+            return foot(texts,
                         {main * scale, (state_.isPlaying ? kUsualText : kQuietText) * scale, kSmallestText * scale,
                          FootForm::stacked},
                         canvas);
         }
-        Narration told = this->told(state_.isPlaying);
-        told.news = said_.news;
+        Narration texts = told(state_.isPlaying);
+        texts.news = said_.news;
         const FootForm form = size.height < kRoomForLines * scale ? FootForm::line : FootForm::stacked;
         // If only one of them fits, a user who steps through the run wants to know what happened.
         const raft::Bookmark* bookmark = timeline_.tree().bookmarkAt(timeline_.moment());
         if (form == FootForm::line && !state_.isPlaying && bookmark && bookmark->events < timeline_.moment().events)
-            told.caption.clear();
-        return foot(told, {kUsualText * scale, kQuietText * scale, kSmallestText * scale, form}, canvas);
+            texts.caption.clear();
+        return foot(texts, {kUsualText * scale, kQuietText * scale, kSmallestText * scale, form}, canvas);
     }
     case Part::captions:
         return captionPicture(canvas, look.options);
@@ -252,12 +252,12 @@ Picture SheetMaker::spaceTimePicture(const Canvas& canvas, const ViewOptions& op
     const double shown = kCloseUp * canvas.size.width;
     const raft::Time from =
         std::max<raft::Time>(0, timeline_.moment().time - static_cast<raft::Time>(kPastShare * shown));
-    SpaceTimeQuery wish;
-    wish.stretch = state_.range.value_or(Stretch{from, from + static_cast<raft::Time>(shown)});
+    SpaceTimeQuery query;
+    query.stretch = state_.range.value_or(Stretch{from, from + static_cast<raft::Time>(shown)});
     // During playback, the viewer follows the current moment, not what could have influenced it.
-    wish.showsRelations = !state_.range && !state_.isPlaying;
-    wish.options = options;
-    SpaceTimeFrame frame = spaceTime_.frame(wish, words_);
+    query.showsRelations = !state_.range && !state_.isPlaying;
+    query.options = options;
+    SpaceTimeFrame frame = spaceTime_.frame(query, words_);
     frame.hasPresent = !state_.range;
     return spaceTime(frame, canvas);
 }

@@ -91,10 +91,9 @@ double readingTimeOf(const SheetText& text) {
     return std::max(kShortestText, readingTime(text.main) + (text.below.empty() ? 0 : readingTime(text.below)));
 }
 
-class Storyteller {
+class StoryMaker {
 public:
-    Storyteller(raft::Timeline& timeline, const StoryPlan& plan, const Words& words,
-                const std::function<bool()>& goesOn)
+    StoryMaker(raft::Timeline& timeline, const StoryPlan& plan, const Words& words, const std::function<bool()>& goesOn)
         : timeline_(timeline)
         , history_(timeline.history())
         , plan_(plan)
@@ -126,7 +125,7 @@ public:
     }
 
 private:
-    // ---- What happens.
+    // ---- Events.
     /// Where the story begins: with a leader already elected, unless a caption describes the election.
     [[nodiscard]] raft::EventIndex beginning() const {
         if (plan_.beginsThere || history_.stateAfter(plan_.from).leader() != 0)
@@ -285,7 +284,7 @@ private:
             beats_.push_back({end_, {last, outcome}});
     }
 
-    // ---- How long it takes.
+    // ---- Timing.
     /// The stretches between two moments.
     [[nodiscard]] std::vector<Piece> piecesOf(raft::EventIndex from, raft::EventIndex to) const {
         const raft::Time begin = history_.timeAfter(from);
@@ -481,17 +480,17 @@ private:
 } // namespace
 
 double readingTime(const std::string& text) {
-    // Chinese, Japanese and Korean have no spaces.
-    constexpr char32_t kFirstOfThem = 0x2E80;
+    // Chinese, Japanese and Korean pack a word or a syllable into each character.
+    constexpr char32_t kFirstEastAsian = 0x2E80;
     double seconds = kWord * static_cast<double>(std::count(text.begin(), text.end(), ' ') + 1);
     for (std::size_t at = 0; at < text.size();)
-        seconds += nextCharacter(text, at) >= kFirstOfThem ? kCharacter : 0;
+        seconds += nextCharacter(text, at) >= kFirstEastAsian ? kCharacter : 0;
     return std::max(kShortestText, seconds);
 }
 
 Story storyOf(raft::Timeline& timeline, const StoryPlan& plan, const Words& words,
               const std::function<bool()>& goesOn) {
-    return Storyteller(timeline, plan, words, goesOn).story();
+    return StoryMaker(timeline, plan, words, goesOn).story();
 }
 
 } // namespace scene

@@ -50,17 +50,17 @@ static void forEachShownEntry(const raft::Cluster& cluster, const Use& use) {
     }
 }
 
-EntryLabels labelsOf(const raft::Cluster& cluster, const MentionedCommands& told) {
+EntryLabels labelsOf(const raft::Cluster& cluster, const MentionedCommands& commands) {
     EntryLabels labels;
-    if (told.isEmpty())
+    if (commands.isEmpty())
         return labels;
-    bool isAnyTold = false;
+    bool isAnyMentioned = false;
     forEachShownEntry(cluster, [&](const auto& place, const raft::Entry& entry) {
-        const bool isTold = told.has(entry);
-        isAnyTold = isAnyTold || isTold;
-        labels[place] = {entryLabel(entry), isTold};
+        const bool isMentioned = commands.has(entry);
+        isAnyMentioned = isAnyMentioned || isMentioned;
+        labels[place] = {entryLabel(entry), isMentioned};
     });
-    return isAnyTold ? labels : EntryLabels();
+    return isAnyMentioned ? labels : EntryLabels();
 }
 
 EntryLabels commandLabels(const raft::Cluster& cluster) {

@@ -31,14 +31,14 @@ private:
 struct EntryLabel {
     std::string text;
     /// Whether its command is mentioned. Other entries' labels are shown only if all of them fit.
-    bool isTold = false;
+    bool isMentioned = false;
 };
 
 /// Labels by server and index. All other entries show only their term.
 using EntryLabels = std::map<std::pair<raft::ServerId, raft::Index>, EntryLabel>;
 
 /// The labels of all commands at the ends of logs; none if no text mentions any of them.
-EntryLabels labelsOf(const raft::Cluster& cluster, const MentionedCommands& told);
+EntryLabels labelsOf(const raft::Cluster& cluster, const MentionedCommands& commands);
 
 /// The commands of all entries at the ends of logs, without their terms.
 EntryLabels commandLabels(const raft::Cluster& cluster);

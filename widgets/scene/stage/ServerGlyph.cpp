@@ -272,10 +272,10 @@ void ServerGlyph::drawCount(Sketch& sketch) const {
     sketch.centeredText(place.center(), text, {layout.sizes.texts.least, Weight::semiBold}, sketch.theme().ink);
 }
 
-std::string ServerGlyph::labelOf(const EntryFact& entry, bool onlyTold) const {
+std::string ServerGlyph::labelOf(const EntryFact& entry, bool onlyMentioned) const {
     if (labels != nullptr) {
         const auto found = labels->find({fact.id, entry.index});
-        if (found != labels->end() && (found->second.isTold || !onlyTold))
+        if (found != labels->end() && (found->second.isMentioned || !onlyMentioned))
             return found->second.text;
     }
     return std::to_string(entry.term);
@@ -293,9 +293,9 @@ ServerGlyph::Tail ServerGlyph::tail(const TextMeasure& measure) const {
         width = std::max(width, widthFor(std::to_string(entry.term)));
     const double room = width * std::max(1.0, std::floor(seat.tail.width / width + 0.01));
     // The block, the dots and each entry have this width, except for labelled entries if there is room.
-    bool onlyTold = false;
+    bool onlyMentioned = false;
     const auto widthOf = [&](const EntryFact& entry) {
-        const double wanted = widthFor(labelOf(entry, onlyTold));
+        const double wanted = widthFor(labelOf(entry, onlyMentioned));
         return wanted <= room ? std::max(width, wanted) : width;
     };
     const double block = fact.snapshotIndex > 0 ? width : 0;
@@ -305,7 +305,7 @@ ServerGlyph::Tail ServerGlyph::tail(const TextMeasure& measure) const {
             all += widthOf(entry);
         return all;
     };
-    onlyTold = widthOfAll() > room + 0.01;
+    onlyMentioned = widthOfAll() > room + 0.01;
     double dots = fact.hasMore || widthOfAll() > room + 0.01 ? width : 0;
     // Leave room for an entry: dots alone say nothing.
     if (block + dots + (block > 0 || fact.tail.empty() ? 0 : widthOf(fact.tail.back())) > room + 0.01)

@@ -32,7 +32,7 @@ struct ServerGlyph {
 
     /// Draws the disc, its outline, the ring, and the text in the disc.
     void drawBody(Sketch& sketch) const;
-    /// Draws the moving part of the election timer.
+    /// Draws the moving part of the election timer, and the sign of a stopped, paused or removed server.
     void drawTimer(Sketch& sketch) const;
     /// Draws a candidate's votes, one by one.
     void drawPips(Sketch& sketch) const;
@@ -65,7 +65,7 @@ struct ServerGlyph {
     std::pair<Rect, double> badgesPlace(const std::vector<Badge>& badges, const TextMeasure& measure) const;
 
 private:
-    std::string labelOf(const EntryFact& entry, bool onlyTold = false) const;
+    std::string labelOf(const EntryFact& entry, bool onlyMentioned = false) const;
     Rect placeBeside(Size size) const;
     double badgeReach() const { return std::max(9 * layout.sizes.texts.unit, layout.sizes.scaled(7.5)); }
 };

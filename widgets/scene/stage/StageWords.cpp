@@ -451,7 +451,7 @@ private:
     /// Whether committed entries show only their terms.
     bool isBrief_ = false;
     Sketch sketch_{canvas_.theme, canvas_.measure};
-    /// Places that the names of sides have to leave free.
+    /// Places that later texts must leave free.
     std::vector<Rect> taken_;
 };
 

@@ -407,55 +407,55 @@ std::string describe(const Frame& frame, std::optional<StageFacts>& facts, const
     // An introduction has not revealed anything else yet.
     if (frame.options.lesson.reveals && id.subject != Subject::server)
         return {};
-    const Formatter speaker(frame, facts, words);
+    const Formatter formatter(frame, facts, words);
     switch (id.subject) {
     case Subject::server:
     case Subject::tail:
     case Subject::commit:
     case Subject::votes:
     case Subject::difference:
-        return speaker.server(id.server);
+        return formatter.server(id.server);
     case Subject::message:
-        return speaker.message(id.number);
+        return formatter.message(id.number);
     case Subject::loss:
-        return speaker.loss(id.number);
+        return formatter.loss(id.number);
     case Subject::client:
-        return speaker.client(id.number);
+        return formatter.client(id.number);
     case Subject::clients:
-        return speaker.clients();
+        return formatter.clients();
     case Subject::link:
-        return speaker.link(id.server, id.peer);
+        return formatter.link(id.server, id.peer);
     case Subject::entry:
-        return speaker.entry(id.server, id.number);
+        return formatter.entry(id.server, id.number);
     case Subject::snapshot:
-        return speaker.snapshot(id.server);
+        return formatter.snapshot(id.server);
     case Subject::timer:
-        return speaker.timer(id.server);
+        return formatter.timer(id.server);
     case Subject::vote:
-        return speaker.vote(id.server, id.peer);
+        return formatter.vote(id.server, id.peer);
     case Subject::nextIndex:
     case Subject::matchIndex:
-        return speaker.progress(id);
+        return formatter.progress(id);
     case Subject::indexHeader:
         return words.say({QT_TRANSLATE_NOOP("text", "index %1"), {std::to_string(id.number)}});
     case Subject::majorities:
-        return raft::listOf(majorityLines(speaker.facts(), words));
+        return raft::listOf(majorityLines(formatter.facts(), words));
     case Subject::committed:
-        return speaker.committed(id.number);
+        return formatter.committed(id.number);
     case Subject::lostEntry:
-        return speaker.lostEntry(id.server, id.number);
+        return formatter.lostEntry(id.server, id.number);
     case Subject::condition:
-        return speaker.conditions(id.server);
+        return formatter.conditions(id.server);
     case Subject::side:
-        return speaker.side(static_cast<std::size_t>(id.number));
+        return formatter.side(static_cast<std::size_t>(id.number));
     case Subject::mistake: {
         Clauses line(words);
-        for (const MistakeFact& each : speaker.facts().mistakes)
+        for (const MistakeFact& each : formatter.facts().mistakes)
             line.addSpoken(mistakeWords(each, words));
         return words.say({QT_TRANSLATE_NOOP("text", "left out here: %1"), {line.line()}});
     }
     case Subject::hint:
-        return frame.hint.empty() ? words.say(stageHint(speaker.facts())) : frame.hint;
+        return frame.hint.empty() ? words.say(stageHint(formatter.facts())) : frame.hint;
     default:
         return {};
     }

@@ -10,7 +10,7 @@
 /// What differs between two futures of one cluster at the same moment.
 namespace scene {
 
-/// One thing that differs, in words: "S1 knows", "3", "1".
+/// One thing that differs, in words: "S1 is in term", "3", "1".
 struct Difference {
     /// The server that differs; 0 for the cluster.
     raft::ServerId server = 0;

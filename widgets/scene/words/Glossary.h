@@ -12,7 +12,7 @@
 namespace scene {
 
 struct GlossaryEntry {
-    /// The word in its basic form; a template for translation (context "scene"), like the meaning.
+    /// The word in its basic form; a template for translation (context "text"), like the meaning.
     const char* word;
     /// Other forms of it, separated by spaces; a template.
     const char* forms;

@@ -14,10 +14,10 @@ std::string actionWords(raft::Action action, const raft::Cluster& cluster, const
 /// The same as a menu item: "Stop S2", "Isolate S1".
 std::string orderWords(const raft::Action& action, const raft::Cluster& cluster, const Words& words);
 
-/// The groups of a partition: "S1 S2 | S3 S4 S5". Servers that are in no group go into the last one.
+/// The groups of a partition: "S1 S2 | S3 S4 S5". Servers that are in no group form one more group.
 std::string partitionWords(const std::vector<std::vector<raft::ServerId>>& groups, const raft::Cluster& cluster);
 
-/// A load in brief: "no load", "40 commands a second, 3 clients".
+/// A load in brief: "no load", "40 commands per second, 3 clients".
 std::string loadWords(const raft::Load& load, const Words& words);
 
 /// The name of the random fault level at `position` in raft::weatherNames(): "none", "moderate", "heavy".
