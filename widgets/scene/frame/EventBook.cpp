@@ -13,7 +13,7 @@ const ExplainedEvent& EventBook::at(raft::BranchId branch, raft::EventIndex inde
     if (version.run != version_.run || version.names != version_.names)
         events_.clear();
     version_ = version;
-    const std::pair key(version.strand, index);
+    const std::pair key(version.history, index);
     if (const auto known = events_.find(key); known != events_.end())
         return known->second;
     if (events_.size() >= kMostEvents)

@@ -32,7 +32,7 @@ private:
     const raft::Timeline& timeline_;
     /// The BranchVersion that was read last. Events of all other versions with the same run and names are cached too.
     raft::BranchVersion version_;
-    /// Keyed by the segment of their BranchVersion, because undo changes a branch's past.
+    /// Keyed by BranchVersion::history, because undo changes a branch's past.
     std::map<std::pair<std::uint32_t, raft::EventIndex>, ExplainedEvent> events_;
     std::optional<raft::TimelineCursor> cursor_;
 };
