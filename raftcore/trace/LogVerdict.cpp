@@ -11,7 +11,6 @@
 #include <map>
 #include <set>
 #include <tuple>
-#include <utility>
 
 // Follows what is said of each server, and compares each line with the ones before.
 //
@@ -70,7 +69,7 @@ public:
         }
         verdict_.leavesOut = run_.leavesOut;
         if (timeline)
-            hearClients(*timeline);
+            hearClients(timeline->history());
         findLostAppend();
         hearTests();
         for (const auto& [step, doubt] : run_.doubts) {
@@ -457,9 +456,8 @@ private:
         }
         const std::size_t all = run_.trace.cluster.servers.size();
         if (others >= all - all / 2)
-            wrong(Rule::candidates2,
-                  {QT_TRANSLATE_NOOP("text", "%1 leads term %2: %3 of %4 servers voted for others."),
-                   {names_[id_], number(term), number(std::uint64_t{others}), number(std::uint64_t{all})}});
+            wrong(Rule::candidates2, {QT_TRANSLATE_NOOP("text", "%1 leads term %2: %3 of %4 servers voted for others."),
+                                      {names_[id_], number(term), number(others), number(all)}});
     }
 
     void lookAtCommit(const KnownState& said, SaidServer& server, bool leadsOn, bool isCut) {
@@ -498,8 +496,8 @@ private:
         server.lastApplied = said.lastApplied;
     }
 
-    void hearClients(const Timeline& timeline) {
-        for (const Violation& violation : timeline.history().safety().firstViolations(timeline.history().known())) {
+    void hearClients(const BranchHistory& history) {
+        for (const Violation& violation : history.safety().firstViolations(history.known())) {
             if (violation.property != Property::linearizability || violation.event >= run_.places.size())
                 continue;
             WrongStep found{static_cast<std::size_t>(violation.event), std::nullopt, violation.property,
@@ -574,7 +572,7 @@ private:
         const std::vector<std::string> terms{listOf(who), number(first), number(last)};
         if (last == kUnknownTerm)
             return {QT_TRANSLATE_NOOP("text", "No leader for long: %1 campaigned %2 times and won no majority."),
-                    {terms[0], number(std::uint64_t{campaigns.size()})}};
+                    {terms[0], number(campaigns.size())}};
         if (!run_.isTimed)
             return {
                 QT_TRANSLATE_NOOP("text", "No leader for long: %1 campaigned in terms %2 to %3 and won no majority."),

@@ -42,10 +42,10 @@ std::vector<const Bookmark*> wrongSteps(const Timeline& timeline) {
 }
 
 std::vector<Violation> brokenIn(const Timeline& timeline, BranchId branch, EventIndex events) {
-    std::vector<Violation> broken = timeline.history(branch).safety().firstViolations(events);
-    const PersistentVector<PlacedAction>& actions = timeline.history(branch).actions();
+    const BranchHistory& history = timeline.history(branch);
+    std::vector<Violation> broken = history.safety().firstViolations(events);
     std::erase_if(broken, [&](const Violation& violation) {
-        if (!saidOf(actions, violation.event))
+        if (!saidOf(history.actions(), violation.event))
             return false;
         const std::vector<Bookmark>& captions = timeline.tree().bookmarks();
         return std::none_of(captions.begin(), captions.end(), [&violation](const Bookmark& each) {

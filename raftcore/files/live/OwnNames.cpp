@@ -121,21 +121,18 @@ static std::optional<OwnEntry> entryOf(const Json& value) {
     return std::nullopt;
 }
 
-/// The values of a list, or of a map from indexes in their order; nothing for other values.
-static std::optional<std::vector<const Json*>> itemsOf(const Json& value) {
-    std::map<std::int64_t, const Json*> items;
+/// The values of a list, or of a map from indexes, by index; nothing for other values.
+static std::optional<std::map<std::uint64_t, const Json*>> itemsOf(const Json& value) {
+    std::map<std::uint64_t, const Json*> items;
     constexpr std::size_t kMostDigits = 9;
     for (auto each = value.begin(); value.is_structured() && each != value.end(); ++each) {
         const std::string key = value.is_array() ? number(items.size()) : each.key();
-        if (key.empty() || key.size() > kMostDigits || !std::all_of(key.begin(), key.end(), isDigit))
+        const auto index = numberIn(key);
+        if (!index || key.size() > kMostDigits)
             return std::nullopt;
-        items[std::stoll(key)] = &*each;
+        items[*index] = &*each;
     }
-    std::vector<const Json*> list;
-    list.reserve(items.size());
-    for (const auto& [index, item] : items)
-        list.push_back(item);
-    return value.is_structured() ? std::optional(std::move(list)) : std::nullopt;
+    return value.is_structured() ? std::optional(std::move(items)) : std::nullopt;
 }
 
 /// Some programs keep terms and commands in two lists.
@@ -151,7 +148,7 @@ static std::optional<std::vector<OwnEntry>> zipped(const Json& terms, const Json
 std::optional<std::vector<OwnEntry>> entriesOf(const Json& value) {
     std::vector<OwnEntry> entries;
     if (const auto items = itemsOf(value)) {
-        for (const Json* item : *items) {
+        for (const auto& [index, item] : *items) {
             auto entry = entryOf(*item);
             if (!entry)
                 return std::nullopt;

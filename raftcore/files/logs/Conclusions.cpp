@@ -17,8 +17,6 @@ namespace {
 /// The most entries that are made up one by one, so that a large number in a line cannot exhaust memory.
 constexpr Index kLongestStretch = 10'000;
 
-void follows(LogLine& line, std::uint8_t part) { line.follows = static_cast<std::uint8_t>(line.follows | part); }
-
 /// True if a part of the state can be inferred. A message whose sending was not logged only yields parts that its
 /// server never reports itself, and an inferred reply doesn't identify its request.
 bool can(const LogLine& line, const Speaker& known, std::uint8_t part) {
@@ -33,7 +31,7 @@ void setEnding(LogLine& line, const Speaker& known, LogEnding ending) {
         ending.entries.insert(ending.entries.begin(), static_cast<std::size_t>(std::exchange(ending.prevLogIndex, 0)),
                               Entry());
     line.log = std::move(ending);
-    follows(line, part::kLog);
+    line.follows |= part::kLog;
 }
 
 /// The entries of a message, plus the preceding entry if it was not yet known.
@@ -52,7 +50,7 @@ void raiseCommit(LogLine& line, const Speaker& known, Index index) {
         index <= known.commitIndex)
         return;
     line.state.commitIndex = index;
-    follows(line, part::kCommitIndex);
+    line.follows |= part::kCommitIndex;
 }
 
 /// A leader holds what it sends, and has committed what it says is committed.
@@ -108,27 +106,27 @@ void drawFromMessage(LogLine& line, Speaker& known) {
     if (provesTerm && !line.state.currentTerm && can(line, known, part::kCurrentTerm) &&
         said.message.term >= known.term) {
         line.state.currentTerm = said.message.term;
-        follows(line, part::kCurrentTerm);
+        line.follows |= part::kCurrentTerm;
     }
     if (provesTerm && said.message.term != line.state.currentTerm.value_or(known.term))
         return;
     const auto take = [&line, &known](Role role) {
         if (!line.state.role && can(line, known, part::kRole)) {
             line.state.role = role;
-            follows(line, part::kRole);
+            line.follows |= part::kRole;
         }
     };
     if (std::holds_alternative<RequestVote>(said.message.body)) {
         take(Role::candidate);
         if (!line.votedFor && can(line, known, part::kVotedFor)) {
             line.votedFor = line.server;
-            follows(line, part::kVotedFor);
+            line.follows |= part::kVotedFor;
         }
     } else if (const auto* vote = std::get_if<RequestVoteReply>(&said.message.body); vote && vote->voteGranted) {
         // Some programs print the answer before they note whom they voted for.
         if (line.votedFor.value_or("") != said.to && can(line, known, part::kVotedFor)) {
             line.votedFor = said.to;
-            follows(line, part::kVotedFor);
+            line.follows |= part::kVotedFor;
         }
     } else if (auto* append = std::get_if<AppendEntries>(&said.message.body)) {
         take(Role::leader);
@@ -204,7 +202,7 @@ void conclude(LogLine& line, Speaker& known, const Speakers& all, bool countsFro
     // A server that adopts a higher term becomes a follower (Figure 2, all servers).
     if (state.currentTerm.value_or(0) > known.term && !state.role) {
         state.role = Role::follower;
-        follows(line, part::kRole);
+        line.follows |= part::kRole;
     }
     known.leads = state.role ? state.role == Role::leader : known.leads;
     known.term = state.currentTerm.value_or(known.term);

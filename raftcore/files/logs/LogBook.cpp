@@ -5,7 +5,6 @@
 #include "raftcore/trace/TesterLines.h"
 
 #include <algorithm>
-#include <utility>
 
 // Collects lines as they are read.
 
@@ -71,7 +70,7 @@ void LogBook::addTitle(std::string_view title) { titles.emplace_back(place, shor
 
 void LogBook::placeProblems(std::size_t before) {
     for (std::size_t i = before; i < findings.problems.size(); ++i)
-        findings.problems[i].where = "line " + number(std::uint64_t{place.line}) + findings.problems[i].where;
+        findings.problems[i].where = "line " + number(place.line) + findings.problems[i].where;
 }
 
 } // namespace raft

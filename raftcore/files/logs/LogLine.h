@@ -3,9 +3,10 @@
 
 #include "raftcore/files/logs/ClientLines.h"
 #include "raftcore/files/logs/Clue.h"
-#include "raftcore/files/logs/SaidLinks.h"
 #include "raftcore/protocol/KnownState.h"
 #include "raftcore/protocol/Message.h"
+#include "raftcore/simulation/Action.h"
+#include "raftcore/simulation/NetworkActions.h"
 #include "raftcore/trace/LogRun.h"
 #include "raftcore/trace/SaidLog.h"
 #include "raftcore/values/Boxed.h"
@@ -64,6 +65,39 @@ struct SaidMessage {
     Joint joint{};
 };
 
+/// Links that are cut or healed, using the log's own server names.
+struct SaidLinks {
+    enum class Kind : std::uint8_t { partition, cut, heal };
+
+    Kind kind = Kind::partition;
+    /// The sides of a partition, where none means that all links are healed; or one group with the two ends of a link.
+    std::vector<std::vector<std::string>> groups{};
+    bool oneWay = false;
+
+    /// Calls `take` with each name.
+    void forEachServer(const auto& take) const {
+        for (const std::vector<std::string>& group : groups) {
+            for (const std::string& name : group)
+                take(name);
+        }
+    }
+
+    /// The same as an action; `idOf` gives the number for a name.
+    [[nodiscard]] Action asAction(const auto& idOf) const {
+        std::vector<std::vector<ServerId>> sides;
+        for (const std::vector<std::string>& group : groups) {
+            sides.emplace_back();
+            for (const std::string& name : group)
+                sides.back().push_back(idOf(name));
+        }
+        if (kind == Kind::cut)
+            return action::Cut{sides[0][0], sides[0][1], oneWay};
+        if (kind == Kind::heal)
+            return action::Heal{sides[0][0], sides[0][1], oneWay};
+        return sides.empty() ? Action(action::HealAll{}) : Action(action::Partition{std::move(sides)});
+    }
+};
+
 /// A line that reports something about a server. A log can have millions of them, so rare fields are stored out of
 /// line.
 struct LogLine {
@@ -107,5 +141,10 @@ struct LogLine {
 
 /// Lines in order. Each line's memory is freed as it is popped from the front to become a step.
 using LogLines = std::deque<LogLine>;
+
+/// The lines of a run, with messages matched. A message that arrives without a logged send is assumed to have been sent
+/// just before. One that never arrives is lost by the time its sender sends another of its kind, if the log reports
+/// arrivals at all.
+LogLines joinMessages(LogLines lines);
 
 } // namespace raft

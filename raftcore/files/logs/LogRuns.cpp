@@ -2,7 +2,6 @@
 #include "raftcore/files/logs/LogRuns.h"
 
 #include "raftcore/files/logs/Conclusions.h"
-#include "raftcore/files/logs/MessageJoin.h"
 #include "raftcore/files/logs/text/Inference.h"
 #include "raftcore/simulation/GuestActions.h"
 #include "raftcore/simulation/ServerActions.h"

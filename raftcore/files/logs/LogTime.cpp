@@ -9,7 +9,6 @@
 #include <chrono>
 #include <cmath>
 #include <string>
-#include <string_view>
 #include <utility>
 
 // Dates are converted to days, independently of this computer's clock.

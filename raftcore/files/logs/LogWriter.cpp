@@ -2,7 +2,6 @@
 #include "raftcore/files/logs/LogWriter.h"
 
 #include "raftcore/explain/Explain.h"
-#include "raftcore/files/JsonParts.h"
 #include "raftcore/simulation/NetworkActions.h"
 
 #include <algorithm>

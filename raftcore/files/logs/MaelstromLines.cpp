@@ -68,13 +68,13 @@ std::string asJson(std::string_view python) {
 class MaelstromLines final : public LineReader {
 public:
     void begin(const std::string& /*file*/) override {
-        sending_.reset();
+        pending_.reset();
         object_.clear();
     }
 
     void read(LogBook& book) override {
         const std::string_view line = book.content;
-        if (!sending_)
+        if (!pending_)
             return readFirst(book, line);
         // The object has ended where the next line with a time begins.
         object_ += line;
@@ -82,11 +82,10 @@ public:
             object_.size() > kMostObject)
             return;
         const auto message = objectIn(asJson(object_));
-        const bool isSent = *sending_;
-        sending_.reset();
-        object_.clear();
         if (message)
-            take(book, *message, isSent ? LineKind::send : LineKind::deliver, time_);
+            take(book, *message, *pending_, time_);
+        pending_.reset();
+        object_.clear();
     }
 
 private:
@@ -95,14 +94,14 @@ private:
     void readFirst(LogBook& book, std::string_view line) {
         if (const auto event = line.starts_with('{') ? objectIn(line) : std::nullopt)
             return readEvent(book, *event);
-        const auto time = timeIn(Json(std::string(line.substr(0, std::min<std::size_t>(line.size(), 26)))), 1);
+        const auto time = timeIn(Json(std::string(line.substr(0, 26))), 1);
         if (!time)
             return;
         time_ = time;
         if (line.ends_with(" Sent"))
-            sending_ = true;
+            pending_ = LineKind::send;
         else if (line.ends_with(" Received"))
-            sending_ = false;
+            pending_ = LineKind::deliver;
     }
 
     static void readEvent(LogBook& book, const Json& event) {
@@ -137,8 +136,8 @@ private:
                   .message = std::move(each)});
     }
 
-    /// Whether the object that follows was sent; absent if no object follows.
-    std::optional<bool> sending_;
+    /// Whether the object that follows was sent or delivered; absent if no object follows.
+    std::optional<LineKind> pending_;
     std::optional<Time> time_;
     std::string object_;
 };

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "raftcore/files/logs/MessageJoin.h"
+#include "raftcore/files/logs/LogLine.h"
 
 #include <algorithm>
 #include <deque>
@@ -8,7 +8,7 @@
 #include <tuple>
 #include <utility>
 
-// Lines are read twice: only the whole run shows which messages never arrived.
+// Matches the lines about each message, in two passes: only the whole run shows which messages never arrived.
 
 namespace raft {
 

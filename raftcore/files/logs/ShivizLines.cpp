@@ -59,17 +59,15 @@ public:
     void begin(const std::string& /*file*/) override {
         text_.clear();
         isShiviz_ = false;
-        isFirst_ = true;
+        lines_ = 0;
     }
 
     void read(LogBook& book) override {
-        if (std::exchange(isFirst_, false)) {
+        if (++lines_ == 1) {
             expression_ = std::string(book.content);
             isShiviz_ =
                 expression_.find("(?<host>") != std::string::npos && expression_.find("(?<clock>") != std::string::npos;
-            // The second line would be the delimiter between executions.
-            isSecond_ = true;
-        } else if (isShiviz_ && !std::exchange(isSecond_, false)) {
+        } else if (isShiviz_ && lines_ >= kFirstLine) {
             text_.append(book.content).append("\n");
         }
     }
@@ -112,6 +110,7 @@ public:
     }
 
 private:
+    /// Events begin here; the second line is the delimiter between executions.
     static constexpr std::size_t kFirstLine = 3;
 
     /// An event comes after everything that its clock has seen. If clocks contradict each other, the first host goes
@@ -148,8 +147,7 @@ private:
     std::string expression_;
     std::string text_;
     bool isShiviz_ = false;
-    bool isFirst_ = true;
-    bool isSecond_ = false;
+    std::size_t lines_ = 0;
 };
 
 } // namespace

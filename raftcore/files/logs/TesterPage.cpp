@@ -40,10 +40,8 @@ std::vector<std::size_t> numbersIn(std::string_view text) {
     constexpr std::string_view kDigits = "0123456789";
     std::vector<std::size_t> numbers;
     for (std::size_t begin = text.find_first_of(kDigits); begin != std::string_view::npos;) {
-        const std::size_t end = std::min(text.find_first_not_of(kDigits, begin), text.size());
-        numbers.push_back(
-            static_cast<std::size_t>(numberIn(text.substr(begin, std::min<std::size_t>(end - begin, 9))).value_or(0)));
-        begin = text.find_first_of(kDigits, end);
+        numbers.push_back(leadingNumber(text.substr(begin, 9)));
+        begin = text.find_first_of(kDigits, text.find_first_not_of(kDigits, begin));
     }
     return numbers;
 }

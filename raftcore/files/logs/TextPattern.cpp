@@ -56,7 +56,7 @@ Expected<TextPattern> TextPattern::compile(const std::string& expression) {
         std::array<PCRE2_UCHAR, 256> words{};
         pcre2_get_error_message(problem, words.data(), words.size());
         return failure({}, {QT_TRANSLATE_NOOP("text", "not a valid regular expression: %1, at character %2"),
-                            {reinterpret_cast<const char*>(words.data()), number(std::uint64_t{place + 1})}});
+                            {reinterpret_cast<const char*>(words.data()), number(place + 1)}});
     }
     // Without JIT support, the pattern is interpreted.
     pcre2_jit_compile(code, PCRE2_JIT_COMPLETE);

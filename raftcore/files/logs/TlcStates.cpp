@@ -107,7 +107,7 @@ private:
 
     void items(TlaValue& into, std::string_view end, int depth) {
         while (!rest_.empty() && !take(end)) {
-            into.parts.push_back({number(std::uint64_t{into.parts.size() + 1}), value(depth + 1)});
+            into.parts.push_back({number(into.parts.size() + 1), value(depth + 1)});
             take(",");
         }
     }
@@ -122,9 +122,8 @@ TlaValue tlaValueOf(const Json& json, int depth) {
         value.word = json.is_string() ? printable(json.get<std::string>()) : json.dump();
     else if (depth < kMostDepth)
         for (const auto& item : json.items())
-            value.parts.push_back(
-                {json.is_array() ? number(std::uint64_t{value.parts.size() + 1}) : printable(item.key()),
-                 tlaValueOf(item.value(), depth + 1)});
+            value.parts.push_back({json.is_array() ? number(value.parts.size() + 1) : printable(item.key()),
+                                   tlaValueOf(item.value(), depth + 1)});
     return value;
 }
 

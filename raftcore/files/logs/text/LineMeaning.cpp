@@ -25,13 +25,13 @@ public:
         : tokens_(tokens)
         , habits_(habits)
         , book_(book) {
-        chooseSpeaker(habits);
+        chooseSpeaker();
         for (std::size_t i = 0; i < tokens.size(); ++i) {
             const UsedToken& token = tokens[i];
             if (i == speaker_)
                 text_ += "me ";
             else if (token.use == Use::server)
-                text_ += "S" + number(std::uint64_t{i}) + " ";
+                text_ += "S" + number(i) + " ";
             else if (token.use == Use::log)
                 text_ += "list ";
             else if (token.use == Use::word && (token.isWord() || token.is(",")))
@@ -116,9 +116,9 @@ private:
     }
 
     /// How likely a token is to name the line's own server; 0 for not at all.
-    [[nodiscard]] static int rankAsSpeaker(const UsedToken& token, const LogHabits& habits) {
+    [[nodiscard]] int rankAsSpeaker(const UsedToken& token) const {
         if (token.use == Use::bare)
-            return !token.isInHead ? 0 : habits.isBareFirst ? 7 : 4;
+            return !token.isInHead ? 0 : habits_.isBareFirst ? 7 : 4;
         if (token.use != Use::server)
             return 0;
         const bool isTitled = token.noun != "server";
@@ -131,14 +131,14 @@ private:
         return token.isInHead ? 5 : isTitled ? 0 : 3;
     }
 
-    void chooseSpeaker(const LogHabits& habits) {
+    void chooseSpeaker() {
         int best = 0;
         for (std::size_t i = 0; i < tokens_.size(); ++i) {
             const UsedToken& token = tokens_[i];
-            int rank = rankAsSpeaker(token, habits);
+            int rank = rankAsSpeaker(token);
             if (token.use == Use::bare && token.isInHead && token.is("#") && meaning_.bare.size() < 2) {
                 meaning_.bare.push_back(token.slot);
-                best -= habits.isServerSecond && meaning_.bare.size() == 2 && rank == best ? 1 : 0;
+                best -= habits_.isServerSecond && meaning_.bare.size() == 2 && rank == best ? 1 : 0;
             }
             // "Election won by 2", "starting election for server 2", "become leader id=2"
             if (rank == 0 && token.use == Use::server && isOfElection(i))
@@ -154,7 +154,7 @@ private:
         meaning_.isSpeakerFirst = best > 3;
         meaning_.isSpeakerNamed = best > 3 && tokens_[speaker_].use == Use::server;
         // "[2] …", if most lines begin like this.
-        meaning_.isSpeakerNamed |= habits.isBareFirst && best > 3 && speaker_ > 0 &&
+        meaning_.isSpeakerNamed |= habits_.isBareFirst && best > 3 && speaker_ > 0 &&
                                    tokens_[speaker_ - 1].text == "[" && meaning_.bare.size() == 1;
     }
 

@@ -328,8 +328,7 @@ private:
     }
 
     std::string columnOf(const UsedToken& label) const {
-        return (label.isWord() ? lowerCase(std::string(label.text)) : std::string()) + " " +
-               number(std::uint64_t{values_});
+        return (label.isWord() ? lowerCase(std::string(label.text)) : std::string()) + " " + number(values_);
     }
 
     void noteColumn(const UsedToken& label, std::size_t places, LineValue::Kind kind) {

@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <array>
-#include <optional>
 #include <utility>
 
 // The first expression that matches a line wins.
@@ -47,11 +46,14 @@ std::optional<TextPattern> compiled(const std::string& expression) {
     return pattern ? std::optional(std::move(*pattern)) : std::nullopt;
 }
 
-std::optional<MappedField> fieldNamed(const std::string& name) {
-    const std::vector<const char*>& names = mappedFieldNames();
+/// The position of a name in a list; nothing if it is not there.
+template <typename Position>
+std::optional<Position> placeAmong(const std::vector<const char*>& names, std::string_view name) {
     const auto found = std::find(names.begin(), names.end(), name);
-    return found == names.end() ? std::nullopt : std::optional(static_cast<MappedField>(found - names.begin()));
+    return found == names.end() ? std::nullopt : std::optional(static_cast<Position>(found - names.begin()));
 }
+
+auto fieldNamed(std::string_view name) { return placeAmong<MappedField>(mappedFieldNames(), name); }
 
 } // namespace
 
@@ -88,10 +90,8 @@ MappedLines::MappedLines(LogMapping mapping)
                 each.says.emplace_back(*field, value);
         }
     }
-    const std::vector<const char*>& units = timeUnitNames();
-    const auto unit = std::find(units.begin(), units.end(), mapping_.unit);
-    if (unit != units.end())
-        unit_ = nanosecondsOf(static_cast<std::size_t>(unit - units.begin()));
+    if (const auto unit = placeAmong<std::size_t>(timeUnitNames(), mapping_.unit))
+        unit_ = nanosecondsOf(*unit);
 }
 
 MappedLines::~MappedLines() = default;
@@ -156,15 +156,12 @@ std::optional<LogLine> MappedLines::take(LogBook& book, const std::string& sourc
     if (said.has(MappedField::votedFor))
         line.votedFor = serverIn(MappedField::votedFor);
     // The value is the name of the field that holds the server.
-    line.termOf = printable(said[fieldNamed(std::string(said[MappedField::termOf])).value_or(MappedField::termOf)]);
+    line.termOf = printable(said[fieldNamed(said[MappedField::termOf]).value_or(MappedField::termOf)]);
     if (const auto last = said.count(MappedField::lastLogIndex); last && *last > 0 && *last <= kMaximumSeed) {
         line.log = LogEnding{*last - 1, {{said.count(MappedField::lastLogTerm).value_or(0), {}}}};
         line.isSnapshot = true;
     }
-    const std::vector<const char*>& kinds = lineKindNames();
-    const auto kind = std::find(kinds.begin(), kinds.end(), said[MappedField::kind]);
-    if (kind != kinds.end())
-        line.kind = static_cast<LineKind>(kind - kinds.begin());
+    line.kind = placeAmong<LineKind>(lineKindNames(), said[MappedField::kind]).value_or(LineKind::state);
     takeMessage(said, line);
     line.clue = Clue{.kind = ~static_cast<std::uint32_t>(found_),
                      .claim = line.state.role ? Claim::becomes : Claim::none,
@@ -188,14 +185,13 @@ void MappedLines::takeMessage(const Said& said, LogLine& line) {
         return;
     const Term term = said.count(MappedField::term).value_or(line.state.currentTerm.value_or(0));
     const std::string_view type = said[MappedField::type];
-    const bool isGranted = said[MappedField::voteGranted] == "true";
     std::optional<Message> message;
     if (type == "RequestVote")
         message = Message{0, 0, term,
                           RequestVote{said.count(MappedField::lastLogIndex).value_or(0),
                                       said.count(MappedField::lastLogTerm).value_or(0)}};
     else if (type == "RequestVoteReply")
-        message = Message{0, 0, term, RequestVoteReply{isGranted}};
+        message = Message{0, 0, term, RequestVoteReply{said[MappedField::voteGranted] == "true"}};
     else if (type == "AppendEntries")
         message = Message{0, 0, term, AppendEntries{}};
     if (message)

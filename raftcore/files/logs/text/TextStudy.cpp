@@ -6,7 +6,6 @@
 #include "raftcore/values/Letters.h"
 
 #include <algorithm>
-#include <set>
 
 // A server column alternates among a few values. A term column stays constant for each server, and occasionally rises.
 
@@ -288,9 +287,8 @@ void TextStudy::learnTermColumn() {
                 trends[column].add(nameAt(meaning.speaker, shape), shape.numberOf(slot));
                 if (meaning.tells())
                     templates[column].insert(shape.hash());
-                if (!meaning.terms.empty()) {
+                if (!meaning.terms.empty())
                     agreement[column] += shape.numberOf(slot) == shape.numberOf(meaning.terms.front()) ? 2 : -1;
-                }
             }
         }
     });
