@@ -31,7 +31,6 @@ struct ClientCall {
 
 /// A read that lacks what was appended before it.
 struct LostAppend {
-    /// The call that reads, and the one that appended.
     const ClientCall* read = nullptr;
     const ClientCall* append = nullptr;
 };

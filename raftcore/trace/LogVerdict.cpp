@@ -160,7 +160,6 @@ private:
 
     [[nodiscard]] std::string lineOf(std::size_t step) const { return lineText(run_.places[step], files_); }
 
-    /// Whether two steps belong to the same moment.
     [[nodiscard]] bool isSameMoment(std::size_t earlier) const {
         return run_.trace.steps[earlier].time == run_.trace.steps[step_].time;
     }

@@ -53,7 +53,6 @@ struct Silence {
     Text text{};
 };
 
-/// The result of judging a run.
 struct LogVerdict {
     /// The leaders and their terms, in order.
     std::vector<std::pair<ServerId, Term>> leaders{};

@@ -12,7 +12,6 @@
 
 namespace raft {
 
-/// What a line of a test program tells.
 enum class TestLine : std::uint8_t { none, title, end, verdict };
 TestLine testLineOf(std::string_view line);
 

@@ -11,7 +11,6 @@
 
 namespace raft {
 
-/// A message of the model.
 struct EtcdMessage {
     enum class Type : std::uint8_t { vote, voteReply, append, appendReply };
 

@@ -63,7 +63,6 @@ struct JsonPiece {
     }
     /// The position of its word in a list of names, however it is spelled; nothing if it is not in the list.
     [[nodiscard]] std::optional<std::size_t> among(const std::vector<const char*>& names) const;
-    /// The value as a JSON tree.
     [[nodiscard]] Json json() const;
 };
 
@@ -73,7 +72,6 @@ class JsonLine {
 public:
     /// Consumes the first object of a text, and any logger prefix before it. False if there is none.
     bool take(std::string_view& text);
-    /// The object that was taken.
     [[nodiscard]] const JsonPiece& object() const { return pieces_.front(); }
 
     /// Calls `read` with the value as a `JsonValue`: the slow path for rare or invalid values.
@@ -81,7 +79,6 @@ public:
         const Json json = piece.json();
         return read(JsonValue(json, placeOf(piece), *findings));
     }
-    /// A required field.
     const JsonPiece* require(const JsonPiece& object, const char* name);
     /// A whole number from `low` to `high`.
     std::optional<std::uint64_t> count(const JsonPiece* piece, std::uint64_t low = 0,
@@ -94,17 +91,14 @@ public:
     std::optional<std::string> text(const JsonPiece* piece);
     /// The position of a name in `names`.
     std::optional<std::size_t> name(const JsonPiece* piece, const std::vector<const char*>& names);
-    /// True for a list.
     bool isList(const JsonPiece* piece);
     /// An entry of a log: its term, or an object with its term and what it holds.
     Entry entry(const JsonPiece& piece);
-    /// The entries in a list.
     std::vector<Entry> entries(const JsonPiece* list);
     /// A message with the paper's fields, without sender and receiver. Nothing if its type is not a message between
     /// servers.
     std::optional<Message> message(const JsonPiece& object);
 
-    /// Where problems are noted.
     Findings* findings = nullptr;
 
 private:

@@ -41,7 +41,6 @@ public:
 struct LogForm {
     /// Its name in the program's options and in files of mappings: "etcd-trace".
     std::string id;
-    /// Its display name.
     std::string title;
     std::function<std::unique_ptr<LineReader>()> make;
     /// True if no other format has such lines, so that one line is enough.
@@ -74,7 +73,6 @@ std::string plainName(std::string_view name);
 /// The role that a word names, however it is spelled: "Leader", "StateLeader", "pre-candidate".
 std::optional<Role> roleNamedIn(std::string_view word);
 
-// The readers, by what they read.
 std::unique_ptr<LineReader> readerOfStates();
 std::unique_ptr<LineReader> readerOfEtcd();
 std::unique_ptr<LineReader> readerOfCcf();

@@ -10,7 +10,6 @@
 
 namespace raft {
 
-/// How a word is marked.
 enum class WordMark : std::uint8_t { none, server, term, role, peer, other };
 
 /// A word of an example, or the text between two words.
@@ -50,7 +49,6 @@ struct LineQuestion {
     std::vector<LineChoice> choices{};
 };
 
-/// The whole table.
 struct LineTable {
     /// The most frequent first. Only rows that say nothing are left out.
     std::vector<LineRow> rows{};

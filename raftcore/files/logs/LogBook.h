@@ -56,7 +56,6 @@ struct LogBook {
     bool takeTestLine();
     /// True if a test printed its name earlier in the same file.
     [[nodiscard]] bool hasTitleBefore(const LogPlace& later) const;
-    /// Notes the name of a test.
     void addTitle(std::string_view title);
     /// Adds the current line number to all problems after the first `before`.
     void placeProblems(std::size_t before);

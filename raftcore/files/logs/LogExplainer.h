@@ -32,7 +32,6 @@ public:
     /// False while the log is read just as it would be without a mapping.
     [[nodiscard]] bool needsMapping() const { return hadMapping_ || !mapping_.lines.empty(); }
 
-    /// The table to display.
     [[nodiscard]] LineTable table(const Text::Wording& say) const;
     /// The run that is shown, at its moment; null while no line says anything.
     [[nodiscard]] const Timeline* timeline() const { return runs_.empty() ? nullptr : &*runs_[run_].timeline; }

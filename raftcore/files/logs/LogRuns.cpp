@@ -483,7 +483,6 @@ private:
     ClientSeats clients_;
     /// The step of each line that another names as its cause.
     std::map<LogPlace, EventIndex> causes_;
-    /// The time of each line.
     std::vector<Time> times_;
     bool hasMessages_ = false;
     /// The observations of the current line.

@@ -12,7 +12,6 @@
 
 namespace raft {
 
-/// The names of the units in which a log can count.
 const std::vector<const char*>& timeUnitNames();
 /// The nanoseconds per unit, for the unit at this position of `timeUnitNames`.
 Time nanosecondsOf(std::size_t unit);

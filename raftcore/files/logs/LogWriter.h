@@ -13,7 +13,6 @@
 
 namespace raft {
 
-/// The output format of a run.
 enum class LogStyle : std::uint8_t {
     states, ///< our own format: a server's state after each event, one JSON object per line
     shiviz, ///< ShiViz: vector clocks, and a sentence for each event

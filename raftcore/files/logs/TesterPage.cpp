@@ -35,7 +35,6 @@ std::uint64_t stampIn(const Json& object, const char* name) {
     return stamp && stamp->is_number_unsigned() ? stamp->get<std::uint64_t>() : 0;
 }
 
-/// All whole numbers in a text.
 std::vector<std::size_t> numbersIn(std::string_view text) {
     constexpr std::string_view kDigits = "0123456789";
     std::vector<std::size_t> numbers;

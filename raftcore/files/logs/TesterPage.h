@@ -37,7 +37,6 @@ struct PageEntry {
     bool isVerdict = false;
 };
 
-/// The content of a page.
 struct TesterPage {
     /// The name of the test; can be empty.
     std::string title{};
@@ -56,7 +55,6 @@ struct TesterPage {
 /// True for a text that begins like such a page.
 bool isTesterPage(std::string_view text);
 
-/// Reads such a page.
 Expected<TesterPage> readTesterPage(std::string_view text);
 
 } // namespace raft

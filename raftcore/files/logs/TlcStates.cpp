@@ -25,7 +25,6 @@ struct TlaPart {
     TlaValue value;
 };
 
-/// How deeply values can be nested.
 constexpr int kMostDepth = 30;
 
 class TlaText {

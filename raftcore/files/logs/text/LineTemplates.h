@@ -24,7 +24,6 @@ struct TemplateWord {
 
 /// Lines that have the same words but different values.
 struct LineTemplate {
-    /// How many lines there are.
     std::size_t lines = 0;
     /// One of the lines, as a view into its file's text, and its position.
     std::string_view example{};
@@ -40,7 +39,6 @@ struct LineTemplate {
     std::map<std::string, std::string> roles{};
 };
 
-/// A word's text in the example.
 inline std::string_view wordText(const LineTemplate& kind, const TemplateWord& word) {
     return kind.example.substr(word.begin, word.end - word.begin);
 }

@@ -12,7 +12,6 @@
 
 namespace raft {
 
-/// What a token stands for.
 enum class Use : std::uint8_t {
     word,
     /// The label of a value, or irrelevant.

@@ -45,7 +45,6 @@ public:
 
     /// Splits a line into `shape`, and returns its template.
     const KnownTemplate& templateOf(std::string_view line, LineShape& shape);
-    /// Where a line comes from.
     const LogSource& sourceOf(std::size_t file, const LineShape& shape);
     /// The tokens of a line with their uses, as its template has them.
     [[nodiscard]] std::vector<UsedToken> usesOf(const LineShape& shape, const KnownTemplate& known) const {
