@@ -12,7 +12,7 @@
 
 namespace raft {
 
-/// A line of a log.
+/// The position of a line in a log.
 struct LogPlace {
     /// The position of its file among those that were read together, from 0.
     std::size_t file = 0;

@@ -57,15 +57,15 @@ std::string_view withoutTime(std::string_view line) {
 /// What follows `"msg": "` in JSON; the whole line if it has no such message.
 std::string_view messageInJson(std::string_view line) {
     std::string_view rest = line;
-    const auto goBehind = [&rest](std::string_view key) {
+    const auto skipPast = [&rest](std::string_view key) {
         const std::size_t at = rest.find(key);
         rest.remove_prefix(at == std::string_view::npos ? rest.size() : at + key.size());
         skipLeading(rest, " ");
     };
-    goBehind(line.find("\"msg\":") < line.find("\"message\":") ? "\"msg\":" : "\"message\":");
+    skipPast(line.find("\"msg\":") < line.find("\"message\":") ? "\"msg\":" : "\"message\":");
     // Traces of CCF and etcd have an event instead, which begins with its name.
     if (rest.starts_with('{'))
-        goBehind("\"function\":");
+        skipPast("\"function\":");
     if (!take(rest, "\""))
         return line;
     takeOne(rest, {R"(trace","tag":"trace","event":{"name":")", R"(trace","event":{"name":")"});

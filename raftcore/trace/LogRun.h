@@ -40,7 +40,7 @@ struct LogRun {
     /// By step: what looks wrong there but has an excuse, and the first index that a server deletes.
     std::map<std::size_t, Doubt> doubts{};
     std::map<std::size_t, Index> cuts{};
-    /// The clients' requests, in a log that has only clients.
+    /// The clients' requests, with their answers.
     std::vector<ClientCall> calls{};
     /// The cluster's members change.
     bool hasChanges = false;

@@ -12,10 +12,10 @@
 #include <set>
 #include <tuple>
 
-// Follows what is said of each server, and compares each line with the ones before.
+// Tracks what the log reports about each server, and compares each line with the earlier ones.
 //
-// Lines of one moment can stand in any order, since threads print late. A value that seems to go back within one moment
-// did not go back.
+// Lines with the same time (one moment) can be in any order, since threads print late. So a value that decreases within
+// one moment is not an error.
 
 namespace raft {
 
@@ -305,7 +305,7 @@ private:
         return true;
     }
 
-    /// Every ending is applied, since the next one builds on it, but counts only once its line does. Returns the first
+    /// Applies every ending, since the next one builds on it; only `lookAtLog` marks it as reported. Returns the first
     /// entry that the server had reported and no longer holds; 0 for none.
     Index follow(const LogEnding& ending, SaidServer& server) {
         const Index size = server.log.size();
@@ -451,7 +451,7 @@ private:
         std::size_t others = 0;
         for (const SaidServer& server : servers_) {
             const auto vote = server.votes.find(term);
-            others += vote != server.votes.end() && vote->second.candidate != id_ && !vote->second.isTwice ? 1 : 0;
+            others += vote != server.votes.end() && vote->second.candidate != id_ && !vote->second.isAmbiguous ? 1 : 0;
         }
         const std::size_t all = run_.trace.cluster.servers.size();
         if (others >= all - all / 2)
@@ -477,8 +477,8 @@ private:
                        {names_[id_], number(commit), number(server.log.size())}});
             const Term term = server.log.at(commit).term;
             // A server that reports neither its term nor its role here may have stepped down since.
-            const bool isLeaderTold = said.currentTerm || said.role;
-            if (leadsOn && isLeaderTold && isNews && term != 0 && term < server.led() && isLogOfTerm(server))
+            const bool isLeaderSaid = said.currentTerm || said.role;
+            if (leadsOn && isLeaderSaid && isNews && term != 0 && term < server.led() && isLogOfTerm(server))
                 wrong(Rule::ownTermCommit,
                       {QT_TRANSLATE_NOOP("text", "%1 commits index %2: that is of term %3, and it leads term %4."),
                        {names_[id_], number(commit), number(term), number(*server.term)}});
@@ -649,10 +649,10 @@ static std::uint8_t partsFor(Property property, std::uint8_t said) {
 
 std::uint8_t missingFor(Property property, const LogVerdict& verdict) {
     // The leader of a term can be inferred from messages.
-    const bool isTold = property == Property::electionSafety &&
-                        std::any_of(verdict.leaders.begin(), verdict.leaders.end(),
-                                    [](const auto& each) { return each.second != kUnknownTerm; });
-    return isTold || property == Property::linearizability
+    const bool hasLeader = property == Property::electionSafety &&
+                           std::any_of(verdict.leaders.begin(), verdict.leaders.end(),
+                                       [](const auto& each) { return each.second != kUnknownTerm; });
+    return hasLeader || property == Property::linearizability
                ? std::uint8_t{0}
                : static_cast<std::uint8_t>(partsFor(property, verdict.said) &
                                            ~(verdict.leavesOut ? verdict.said & ~part::kLog : verdict.said));

@@ -12,10 +12,9 @@
 #include <utility>
 #include <vector>
 
-// Finds the steps of somebody else's Raft that no correct one could take.
+// Finds the steps in another program's log that no correct Raft could take.
 //
-// Only what the log says is judged. Where a line can be read in two ways, nothing is claimed: a false alarm costs its
-// reader an evening.
+// Judges only what the log says. An ambiguous line is never called wrong, since a false alarm wastes hours.
 
 namespace raft {
 
@@ -32,7 +31,7 @@ struct WrongStep {
     /// The rule that it breaks; absent when a property of Figure 3 broke.
     std::optional<Rule> rule{};
     std::optional<Property> property{};
-    /// What happened, followed by the rule that forbids it.
+    /// What happened, followed by the facts that make it wrong.
     Text text{};
     /// The earlier step that forbids it; absent if no single step does.
     std::optional<std::size_t> witness{};
@@ -69,7 +68,7 @@ struct LogVerdict {
     std::vector<UnsureStep> unsure{};
     /// The longest period without a leader; absent if leaders are elected quickly.
     std::optional<Silence> silence{};
-    /// The verdicts of a test program.
+    /// The verdicts of a test program that name no rule or property; the others are in `wrong`.
     std::vector<TestVerdict> tests{};
     /// The parts of the servers' states that some line reports, rather than implies: bits of `part`.
     std::uint8_t said = 0;

@@ -6,11 +6,11 @@
 namespace raft {
 
 bool areDifferentEntries(const Entry& one, const Entry& other) {
-    const auto isTold = [](const Entry& entry) {
+    const auto hasContent = [](const Entry& entry) {
         return entry.configuration() || (entry.command() && entry.command()->isNamed());
     };
     return one.term != 0 && other.term != 0 &&
-           (one.term != other.term || (isTold(one) && isTold(other) && one.content != other.content));
+           (one.term != other.term || (hasContent(one) && hasContent(other) && one.content != other.content));
 }
 
 std::vector<SaidLog::Stretch>::const_iterator SaidLog::stretchAt(Index index) const {
@@ -28,7 +28,7 @@ Index SaidLog::firstKnown() const {
     return first == 0 ? size() : first;
 }
 
-LogEnding SaidLog::behind(Index before) const {
+LogEnding SaidLog::endingAfter(Index before) const {
     LogEnding ending{before, {}};
     for (auto each = stretchAt(before + 1); each != stretches_.end(); ++each)
         ending.entries.resize(static_cast<std::size_t>(each->last - before), each->entry);

@@ -43,7 +43,7 @@ public:
         return term != 0 && (index > size() ? lastTerm() : at(index).term) == term;
     }
     /// The entries after the first `before`, one by one.
-    [[nodiscard]] LogEnding behind(Index before) const;
+    [[nodiscard]] LogEnding endingAfter(Index before) const;
     /// The first index from `from` on at which both logs have entries for which `isWanted` holds; 0 if there is none.
     [[nodiscard]] Index firstWhere(const SaidLog& other, Index from, const auto& isWanted) const {
         auto own = stretchAt(from);

@@ -16,8 +16,8 @@ namespace raft {
 struct SaidVote {
     ServerId candidate = 0;
     std::size_t step = 0;
-    /// It is unknown for which candidate the vote counted.
-    bool isTwice = false;
+    /// The server voted twice in this term, so it is unknown which vote counted.
+    bool isAmbiguous = false;
 };
 
 /// What the lines so far report about a server.

@@ -76,7 +76,7 @@ NextAction stepsOf(std::shared_ptr<const Trace> trace) {
 void follow(Timeline& timeline, const Trace& trace, const GoOn& keepRunning) {
     constexpr EventIndex kPiece = 50'000;
     const EventIndex end = trace.steps.size();
-    // Avoid copying a long trace; it is no longer needed afterwards.
+    // A non-owning pointer avoids copying a long trace; the timeline drops it before this function returns.
     timeline.setNextAction(stepsOf({std::shared_ptr<const Trace>(), &trace}));
     for (EventIndex done = 0; done < end && (!keepRunning || keepRunning(done)); done += kPiece)
         timeline.seek(std::min(done + kPiece, end));

@@ -16,7 +16,7 @@ struct Dialect {
     /// How many entries its log has before the first real one.
     std::optional<std::size_t> dummies{};
     /// Whether a variable always gives the end of the log. Some programs keep deleted entries after that end.
-    std::optional<bool> tellsEnd{};
+    std::optional<bool> reportsEnd{};
     /// What to add to its commitIndex, and to the indexes in its messages, to get the paper's.
     std::int64_t stateShift = 0;
     std::optional<std::int64_t> messageShift{};

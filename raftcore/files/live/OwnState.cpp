@@ -98,13 +98,13 @@ void StateReader::readCounts(Found& found, const Json& line) {
     const auto atLeast0 = [](std::optional<std::int64_t> value, std::int64_t shift) {
         return value ? std::optional(notNegative(*value + shift)) : std::nullopt;
     };
-    const Json toldTerm = line.value("term", Json(said_.currentTerm ? Json(*said_.currentTerm) : Json()));
+    const Json fallbackTerm = line.value("term", Json(said_.currentTerm ? Json(*said_.currentTerm) : Json()));
     const auto term = found.whole("currentTerm");
     const auto commit = found.whole("commitIndex");
     if (dialect_.isLearning && !dialect_.dummies && commit == -1)
         dialect_.stateShift = 1;
     said_ = {{},
-             atLeast0(term ? term : wholeOf(&toldTerm), 0),
+             atLeast0(term ? term : wholeOf(&fallbackTerm), 0),
              {},
              atLeast0(commit, dialect_.stateShift),
              atLeast0(found.whole("lastApplied"), dialect_.stateShift)};
@@ -137,7 +137,7 @@ Expected<void> StateReader::findLog(Found& found, const Json& state) {
         });
     }
     if (entries && base <= 0)
-        cutBehind(found.whole("lastLogIndex"), *entries);
+        dropDeleted(found.whole("lastLogIndex"), *entries);
     if (entries)
         readLog(*entries, base, found.whole("lastIncludedTerm").value_or(0));
     else if (dialect_.isLearning)
@@ -159,12 +159,12 @@ void StateReader::listVariables(Found& found) {
     variables_ = Shared<std::vector<OwnVariable>>(std::move(variables));
 }
 
-void StateReader::cutBehind(std::optional<std::int64_t> last, std::vector<OwnEntry>& entries) {
+void StateReader::dropDeleted(std::optional<std::int64_t> last, std::vector<OwnEntry>& entries) {
     const std::size_t dummies = dialect_.dummies.value_or(entries.size());
     const auto end = static_cast<std::size_t>(std::max<std::int64_t>(last.value_or(0), 0)) + dummies;
     if (dialect_.isLearning && entries.size() > dummies)
-        dialect_.tellsEnd = dialect_.tellsEnd.value_or(true) && end == entries.size();
-    else if (last && dialect_.tellsEnd.value_or(false) && end < entries.size())
+        dialect_.reportsEnd = dialect_.reportsEnd.value_or(true) && end == entries.size();
+    else if (last && dialect_.reportsEnd.value_or(false) && end < entries.size())
         entries.resize(end);
 }
 
@@ -220,7 +220,7 @@ void StateReader::infer(const Message& message) {
     shownValue_ = roleValue_;
 }
 
-void StateReader::tell(LiveOutput& output) {
+void StateReader::addTo(LiveOutput& output) {
     for (const LiveMessage& each : output.sent)
         infer(each.message);
     output.state = said_;

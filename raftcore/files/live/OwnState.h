@@ -16,7 +16,7 @@ public:
     /// Takes a line with `state`. An error names the field and what is allowed.
     Expected<void> read(const Json& line, std::uint32_t servers);
     /// Adds the state to an output that already has its messages.
-    void tell(LiveOutput& output);
+    void addTo(LiveOutput& output);
 
 private:
     struct Found;
@@ -25,7 +25,7 @@ private:
     void readVoteAndRole(Found& found, const Json& line, std::uint32_t servers);
     Expected<void> findLog(Found& found, const Json& state);
     void listVariables(Found& found);
-    void cutBehind(std::optional<std::int64_t> last, std::vector<OwnEntry>& entries);
+    void dropDeleted(std::optional<std::int64_t> last, std::vector<OwnEntry>& entries);
     void readLog(const std::vector<OwnEntry>& entries, std::int64_t base, std::int64_t baseTerm);
     [[nodiscard]] std::string logText() const;
     void infer(const Message& message);

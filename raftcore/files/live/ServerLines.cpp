@@ -60,8 +60,8 @@ void readResults(const Json& line, Dialect& dialect, LiveOutput& output) {
 
 /// The object in a line, if its fields have the right types.
 Expected<Json> parseLine(std::string_view text) {
-    std::vector<Error> duplicates;
-    Expected<Json> line = readJson(text, duplicates);
+    std::vector<Error> duplicateKeys;
+    Expected<Json> line = readJson(text, duplicateKeys);
     if (!line || !line->is_object()) {
         constexpr std::size_t kLongest = 80;
         return failure({},
@@ -114,7 +114,7 @@ Expected<bool> ServerLines::read(std::string_view text) {
     const Expected<Json> line = parseLine(text);
     if (!line)
         return tl::unexpected(line.error());
-    const std::size_t told = output_.sent.size() + output_.applied.size();
+    const std::size_t outputsBefore = output_.sent.size() + output_.applied.size();
     if (line->contains("state")) {
         if (auto read = state_->read(*line, servers_); !read)
             return tl::unexpected(read.error());
@@ -130,7 +130,7 @@ Expected<bool> ServerLines::read(std::string_view text) {
     readResults(*line, dialect_, output_);
     const Json stamp = line->value("time", Json());
     const std::optional<Time> time = dialect_.traits.isRealTime ? std::nullopt : own::wholeOf(&stamp);
-    if (!acted_ && output_.sent.size() + output_.applied.size() > told)
+    if (!acted_ && output_.sent.size() + output_.applied.size() > outputsBefore)
         acted_ = time;
     if (line->contains("state"))
         changed_ = time;
@@ -145,7 +145,7 @@ LiveOutput ServerLines::finish(Time time) {
     // Messages that threads send in the same instant have no inherent order.
     std::stable_sort(output.sent.begin(), output.sent.end(),
                      [](const LiveMessage& a, const LiveMessage& b) { return a.message.to < b.message.to; });
-    state_->tell(output);
+    state_->addTo(output);
     return output;
 }
 

@@ -36,7 +36,7 @@ private:
     std::uint64_t calls_ = 0;
     CompactString disk_;
     LiveOutput output_;
-    /// The time of the first line that had more than a state, and of the last one with a state.
+    /// The time of the first line that sent or applied something, and of the last line with a state.
     std::optional<Time> acted_;
     std::optional<Time> changed_;
 };

@@ -19,9 +19,9 @@ constexpr Index kLongestStretch = 10'000;
 
 /// True if a part of the state can be inferred. A message whose sending was not logged only yields parts that its
 /// server never reports itself, and an inferred reply doesn't identify its request.
-bool can(const LogLine& line, const Speaker& known, std::uint8_t part) {
+bool canInfer(const LogLine& line, const Speaker& known, std::uint8_t part) {
     const int ofAnswers = line.message->message.isReply() ? part::kLog | part::kCommitIndex : 0;
-    return !line.message->joint.isUntold || ((known.tells | ofAnswers) & part) == 0;
+    return !line.message->joint.isInferred || ((known.reportedParts | ofAnswers) & part) == 0;
 }
 
 /// Sets the log's ending. If this is the first information about a short log, it is padded with unknown entries from
@@ -46,7 +46,7 @@ LogEnding endingIn(const AppendEntries& append, const SaidLog& log) {
 
 /// A lower number can be stale: leaders send the commit index only as far as the receiver holds the entries.
 void raiseCommit(LogLine& line, const Speaker& known, Index index) {
-    if (line.state.commitIndex || known.isCommitSaid || !can(line, known, part::kCommitIndex) ||
+    if (line.state.commitIndex || known.isCommitSaid || !canInfer(line, known, part::kCommitIndex) ||
         index <= known.commitIndex)
         return;
     line.state.commitIndex = index;
@@ -60,7 +60,7 @@ void drawFromSending(LogLine& line, const Speaker& known, AppendEntries& append)
         if (++index <= known.log.size() && entry.term == 0)
             entry = known.log.at(index);
     }
-    if (!line.log && !line.length && index > known.log.size() && can(line, known, part::kLog))
+    if (!line.log && !line.length && index > known.log.size() && canInfer(line, known, part::kLog))
         setEnding(line, known, endingIn(append, known.log));
     raiseCommit(line, known, append.leaderCommit);
 }
@@ -70,7 +70,7 @@ void accept(LogLine& line, const Speaker& known) {
     const auto& append = std::get<AppendEntries>(known.request->message.body);
     const SaidLog& log = known.log;
     const Index last = append.prevLogIndex + append.entries.size();
-    if (!line.log && can(line, known, part::kLog)) {
+    if (!line.log && canInfer(line, known, part::kLog)) {
         LogEnding ending = endingIn(append, log);
         Index held = append.prevLogIndex;
         for (; held < std::min(last, log.size()); ++held) {
@@ -103,7 +103,7 @@ void drawFromMessage(LogLine& line, Speaker& known) {
         return;
     // A long-delayed message can be from a different term.
     const bool provesTerm = said.message.provesTerm() && said.message.term != 0;
-    if (provesTerm && !line.state.currentTerm && can(line, known, part::kCurrentTerm) &&
+    if (provesTerm && !line.state.currentTerm && canInfer(line, known, part::kCurrentTerm) &&
         said.message.term >= known.term) {
         line.state.currentTerm = said.message.term;
         line.follows |= part::kCurrentTerm;
@@ -111,20 +111,20 @@ void drawFromMessage(LogLine& line, Speaker& known) {
     if (provesTerm && said.message.term != line.state.currentTerm.value_or(known.term))
         return;
     const auto take = [&line, &known](Role role) {
-        if (!line.state.role && can(line, known, part::kRole)) {
+        if (!line.state.role && canInfer(line, known, part::kRole)) {
             line.state.role = role;
             line.follows |= part::kRole;
         }
     };
     if (std::holds_alternative<RequestVote>(said.message.body)) {
         take(Role::candidate);
-        if (!line.votedFor && can(line, known, part::kVotedFor)) {
+        if (!line.votedFor && canInfer(line, known, part::kVotedFor)) {
             line.votedFor = line.server;
             line.follows |= part::kVotedFor;
         }
     } else if (const auto* vote = std::get_if<RequestVoteReply>(&said.message.body); vote && vote->voteGranted) {
         // Some programs print the answer before they note whom they voted for.
-        if (line.votedFor.value_or("") != said.to && can(line, known, part::kVotedFor)) {
+        if (line.votedFor.value_or("") != said.to && canInfer(line, known, part::kVotedFor)) {
             line.votedFor = said.to;
             line.follows |= part::kVotedFor;
         }
@@ -145,8 +145,8 @@ void drawFromLength(LogLine& line, const Speaker& known) {
     const bool leads = line.state.role == Role::leader && known.isLogKnown;
     const Entry each{leads ? line.state.currentTerm.value_or(known.term) : 0, {}};
     const Index more = length - std::min(length, known.log.size());
-    const Index told = more > kLongestStretch ? 1 : more;
-    setEnding(line, known, {length - told, std::vector<Entry>(static_cast<std::size_t>(told), each)});
+    const Index listed = more > kLongestStretch ? 1 : more;
+    setEnding(line, known, {length - listed, std::vector<Entry>(static_cast<std::size_t>(listed), each)});
 }
 
 /// Reduces a whole log to its new part. Otherwise a run would grow with the square of its length.
@@ -155,7 +155,7 @@ void takeNews(LogLine& line, const SaidLog& log) {
     const Index first = line.isSnapshot ? whole.firstKnown() : 1;
     const Index other = log.firstWhere(whole, first, std::not_equal_to<>());
     const Index kept = other != 0 ? other - 1 : std::max(first - 1, std::min(log.size(), whole.size()));
-    line.log = whole.behind(kept);
+    line.log = whole.endingAfter(kept);
 }
 
 } // namespace
@@ -184,7 +184,7 @@ void conclude(LogLine& line, Speaker& known, const Speakers& all, bool countsFro
         const Index first = line.wholeLog->firstKnown();
         line.isSnapshot = line.isSnapshot && !leadsOn && !known.log.leadsTo(first, line.wholeLog->at(first).term);
         if (line.isSnapshot)
-            line.log = line.wholeLog->behind(first - 1);
+            line.log = line.wholeLog->endingAfter(first - 1);
     }
     // A leader keeps what it had.
     line.isSnapshot = line.isSnapshot && !leadsOn;

@@ -15,7 +15,7 @@ struct Speaker {
     /// Its number in the run.
     ServerId id = 0;
     /// The parts of its state that any of its own lines reports: bits of `part`.
-    std::uint8_t tells = 0;
+    std::uint8_t reportedParts = 0;
     Term term = 0;
     /// The server has reported that it leads this term.
     bool leads = false;

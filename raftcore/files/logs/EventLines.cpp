@@ -20,7 +20,7 @@ namespace raft {
 namespace {
 
 /// What is known about a server from the events so far.
-struct Told {
+struct KnownServer {
     KnownState state{Role::follower, 0, 0, 0, 0};
     LogEnd end;
 };
@@ -85,8 +85,8 @@ private:
             seen.text = printable(json_.text(event.find("text")).value_or(""));
         seen.kind = static_cast<EventKind>(json_.name(json_.require(event, "kind"), eventKindNames()).value_or(0));
         seen.cause = json_.count(event.given("cause")).value_or(kNoEvent);
-        Told& told = told_[server];
-        const Told before = told;
+        KnownServer& known = known_[server];
+        const KnownServer before = known;
         if (const JsonPiece* changes = event.find("changes"); json_.isList(changes)) {
             for (const JsonPiece& change : *changes)
                 note(change);
@@ -102,12 +102,12 @@ private:
         readRequests(event, seen);
         if (server != 0) {
             servers_.insert(server);
-            seen.state = told.state;
-            seen.log = endingOf(told.end, told.end != before.end, std::move(arrived));
+            seen.state = known.state;
+            seen.log = endingOf(known.end, known.end != before.end, std::move(arrived));
         }
         // A snapshot can replace a follower's whole log.
-        run_.isEndAlone.push_back(seen.log && told.end != before.end && !hasEntries &&
-                                  (before.state.role != Role::leader || told.state.role != Role::leader));
+        run_.isEndAlone.push_back(seen.log && known.end != before.end && !hasEntries &&
+                                  (before.state.role != Role::leader || known.state.role != Role::leader));
     }
 
     /// A log's ending: the entries that just arrived, if they changed it, or else an entry of which only the term is
@@ -129,8 +129,8 @@ private:
         const JsonPiece* to = json_.require(change, "to");
         if (server == 0 || !name || !to)
             return;
-        Told& told = told_[server];
-        KnownState& state = told.state;
+        KnownServer& known = known_[server];
+        KnownState& state = known.state;
         const std::string_view field = name->word();
         const auto whole = [&](std::uint64_t most) { return to->isNull() ? 0 : json_.count(to, 0, most).value_or(0); };
         if (field == "role")
@@ -144,7 +144,7 @@ private:
         else if (field == "lastApplied")
             state.lastApplied = whole(kMaximumSeed);
         else if (field == "log")
-            told.end = {json_.count(to->find("index")).value_or(0), json_.count(to->find("term")).value_or(0)};
+            known.end = {json_.count(to->find("index")).value_or(0), json_.count(to->find("term")).value_or(0)};
         if (state.votedFor != 0U)
             servers_.insert(*state.votedFor);
     }
@@ -214,7 +214,7 @@ private:
     Findings findings_;
     JsonLine json_;
     ServerSet servers_;
-    std::map<ServerId, Told> told_;
+    std::map<ServerId, KnownServer> known_;
     LogRun run_;
     /// The entries that messages carry, by index and term.
     std::map<std::pair<Index, Term>, Entry> entries_;

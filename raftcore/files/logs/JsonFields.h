@@ -34,7 +34,7 @@ inline std::uint64_t countIn(const Json& object, const char* name) {
     return numberIn(textIn(object, name).substr(0, 18)).value_or(0);
 }
 
-/// True if a field is set to true.
+/// True if a field is `true` or "OK".
 inline bool isTrueIn(const Json& object, const char* name) {
     const Json* field = fieldIn(object, name);
     return field && (*field == true || *field == "OK");

@@ -56,7 +56,7 @@ struct JsonPiece {
         return (marks & markOf(wanted)) == 0 ? nullptr : search(wanted);
     }
     [[nodiscard]] const JsonPiece* search(std::string_view wanted) const;
-    /// The same, unless its value is null.
+    /// Like `find`, but a field whose value is null counts as missing.
     [[nodiscard]] const JsonPiece* given(std::string_view wanted) const {
         const JsonPiece* piece = find(wanted);
         return piece && !piece->isNull() ? piece : nullptr;

@@ -24,8 +24,8 @@ bool holdsDigit(std::string_view text) { return std::any_of(text.begin(), text.e
 std::size_t lengthOfTime(std::string_view text) {
     text = text.substr(0, text.find_first_not_of("0123456789-/:.,T"));
     text = text.substr(0, text.find_last_of("0123456789") + 1);
-    const auto isTwice = [text](char sign) { return std::count(text.begin(), text.end(), sign) == 2; };
-    return isTwice(':') || isTwice('-') || isTwice('/') ? text.size() : 0;
+    const auto hasTwo = [text](char sign) { return std::count(text.begin(), text.end(), sign) == 2; };
+    return hasTwo(':') || hasTwo('-') || hasTwo('/') ? text.size() : 0;
 }
 
 /// Adds the words in a part of a line: a time, or a run of letters, digits and "_".
@@ -121,9 +121,9 @@ std::string expressionBySigns(const LineTemplate& kind) {
         if (word.field.empty())
             continue;
         const std::string_view before = kind.example.substr(0, word.begin);
-        const std::string_view behind = kind.example.substr(word.end, word.end < kind.message ? 1 : 0);
+        const std::string_view after = kind.example.substr(word.end, word.end < kind.message ? 1 : 0);
         expression += (before.empty() ? "^" : literally(before.substr(before.size() - 1))) +
-                      expressionOfWord(kind, word) + literally(behind) + ".*?";
+                      expressionOfWord(kind, word) + literally(after) + ".*?";
     }
     return expression + expressionFrom(kind, i);
 }
@@ -179,7 +179,7 @@ LineTemplate withAllWords(LineTemplate kind) {
 
 void markStretch(LineTemplate& kind, std::size_t begin, std::size_t end, const std::string& field) {
     std::vector<TemplateWord> before;
-    std::vector<TemplateWord> behind;
+    std::vector<TemplateWord> after;
     bool varies = false;
     for (const TemplateWord& word : kind.words) {
         const bool isCut = word.begin < end && word.end > begin;
@@ -193,10 +193,10 @@ void markStretch(LineTemplate& kind, std::size_t begin, std::size_t end, const s
         if (word.begin < begin)
             keep(before, {word.begin, std::min(word.end, begin), word.varies, {}});
         if (word.end > end)
-            keep(behind, {std::max(word.begin, end), word.end, word.varies, {}});
+            keep(after, {std::max(word.begin, end), word.end, word.varies, {}});
     }
     before.push_back({begin, end, varies, field});
-    before.insert(before.end(), behind.begin(), behind.end());
+    before.insert(before.end(), after.begin(), after.end());
     kind.words = std::move(before);
 }
 

@@ -200,7 +200,7 @@ std::string LogExplainer::summary(const Text::Wording& say) const {
     std::vector<std::string> parts{Text{
         isCut_ ? QT_TRANSLATE_NOOP("text", "%1 of the first %2 lines understood")
                : QT_TRANSLATE_NOOP("text", "%1 of %2 lines understood"),
-        {number(telling_),
+        {number(understood_),
          number(lines_)}}.in(say)};
     std::size_t servers = 0;
     std::size_t leaders = 0;
@@ -237,14 +237,14 @@ void LogExplainer::describeRun(LineTable& table, const Text::Wording& say) const
             table.runPlace = Text{QT_TRANSLATE_NOOP("text", "at line %1"),
                                   {lineText(log.places[static_cast<std::size_t>(events - 1)], names_)}}
                                  .in(say);
-        const auto tellFirst = [&](const auto& steps, std::string& told) {
-            if (!steps.empty() && (told.empty() || i == run_))
-                told = Text{QT_TRANSLATE_NOOP("text", "Line %1: %2"),
-                            {lineText(log.places[steps.front().step], names_), steps.front().text.in(say)}}
-                           .in(say);
+        const auto describeFirst = [&](const auto& steps, std::string& sentence) {
+            if (!steps.empty() && (sentence.empty() || i == run_))
+                sentence = Text{QT_TRANSLATE_NOOP("text", "Line %1: %2"),
+                                {lineText(log.places[steps.front().step], names_), steps.front().text.in(say)}}
+                               .in(say);
         };
-        tellFirst(verdict.wrong, table.wrong);
-        tellFirst(verdict.unsure, table.unsure);
+        describeFirst(verdict.wrong, table.wrong);
+        describeFirst(verdict.unsure, table.unsure);
         said |= verdict.said;
         isTimed = isTimed || log.isTimed;
         for (const TimedAction& each : log.trace.steps) {

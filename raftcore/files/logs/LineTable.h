@@ -61,7 +61,7 @@ struct LineTable {
     std::vector<LineQuestion> questions{};
     /// The expression that matches the lines of the chosen row.
     std::string expression{};
-    /// "709 of 2833 lines say something · 3 servers · 40 leaders · 10 runs"
+    /// "709 of 2833 lines understood · 3 servers · 40 leaders · 10 runs"
     std::string summary{};
     /// Tells the user what to do.
     std::string hint{};

@@ -27,7 +27,7 @@ struct LogBook {
     bool countsFromZero = false;
     /// Lines report the end of a log only occasionally.
     bool leavesOut = false;
-    /// The lines have clues; and each file is a separate run rather than a server.
+    /// The lines have clues. With `areFilesRuns`, each file holds a separate run instead of one server.
     bool isText = false;
     bool areFilesRuns = false;
     /// The log mentions shards, but the Raft lines don't say which shard they belong to.
@@ -44,7 +44,7 @@ struct LogBook {
     /// The line that is being read.
     LogPlace place{};
     std::string_view content{};
-    /// True until the next run's first meaningful line.
+    /// A run has ended, and the next meaningful line begins a new one.
     bool isRunOver = false;
     /// A test has printed its name but not yet its end; and the previous run was ended only by such a name.
     bool isInTest = false;

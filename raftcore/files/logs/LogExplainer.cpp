@@ -106,7 +106,7 @@ void LogExplainer::readAgain() {
     runs_.clear();
     steps_.clear();
     run_ = 0;
-    telling_ = content ? content->telling : 0;
+    understood_ = content ? content->telling : 0;
     problem_ = content || content.error().front().where.empty() ? std::nullopt : std::optional(content.error().front());
     for (std::size_t i = 0; content && i < content->runs.size(); ++i) {
         Run& run = runs_.emplace_back(Run{std::move(content->runs[i]), {}, {}});
@@ -203,9 +203,9 @@ std::string LogExplainer::roleOf(const std::string& word) const {
 
 /// What the example of a template says, by field; nothing if it says nothing. The server is missing if it is unknown.
 LogExplainer::Fields LogExplainer::fieldsOf(const Kind& kind) const {
-    Fields told = fieldsAt(kind.read.place);
+    Fields reported = fieldsAt(kind.read.place);
     if (hasOwnReader_ && kind.expression.empty())
-        return told;
+        return reported;
     Fields fields = kind.read.says;
     for (const TemplateWord& each : kind.read.words) {
         if (!each.field.empty())
@@ -218,8 +218,8 @@ LogExplainer::Fields LogExplainer::fieldsOf(const Kind& kind) const {
     // The generic reader knows the server of many lines that otherwise say nothing.
     if (!kind.own && fields.size() == fields.count("server") + fields.count("group") + fields.count("time"))
         return {};
-    if (!fields.empty() && told.count("server") != 0)
-        fields.emplace("server", told["server"]);
+    if (!fields.empty() && reported.count("server") != 0)
+        fields.emplace("server", reported["server"]);
     return fields;
 }
 

@@ -97,7 +97,7 @@ private:
     std::optional<std::size_t> word_;
 
     std::size_t lines_ = 0;
-    std::size_t telling_ = 0;
+    std::size_t understood_ = 0;
     /// The error in a line, if that is why there is no run.
     std::optional<Error> problem_;
     std::vector<Run> runs_;

@@ -48,7 +48,7 @@ struct Joint {
     /// For one that arrives or is lost: the position of the line that sent it.
     std::size_t sending = kNone;
     /// No line reports that the message was sent.
-    bool isUntold = false;
+    bool isInferred = false;
     /// The message was sent, but its fate is unknown.
     bool isOpen = false;
 };

@@ -288,7 +288,7 @@ private:
         std::optional<Time> first;
         Time now = 0;
         for (const LogLine& line : lines) {
-            speakers_[line.server].tells |= partsOf(line);
+            speakers_[line.server].reportedParts |= partsOf(line);
             // A vote for 0 means no vote, unless a server has that name.
             if (line.votedFor && *line.votedFor != "0")
                 speakers_.try_emplace(*line.votedFor);
@@ -317,7 +317,7 @@ private:
     /// Adds what the line at this position says to the run.
     void addSteps(LogLine& line, std::size_t at, Speaker& speaker, LogRun& run) {
         // An unlogged send from which nothing is inferred is attached to its server's last step.
-        if (line.message && line.message->joint.isUntold && partsOf(line) == 0 && speaker.lastStep != Joint::kNone)
+        if (line.message && line.message->joint.isInferred && partsOf(line) == 0 && speaker.lastStep != Joint::kNone)
             return addMessage(line, at, observationAt(run, speaker.lastStep));
         if (line.kind == LineKind::verdict)
             run.verdicts.push_back({run.trace.steps.size(), line.text});

@@ -132,10 +132,10 @@ std::string LogWriter::clockLines(const Event& event, const Cluster& after) {
         std::replace(name.begin(), name.end(), ' ', '_');
         return name;
     };
-    Json told = Json::object();
+    Json counts = Json::object();
     for (const auto& [other, count] : clock)
-        told[nameOf(other)] = count;
-    return nameOf(server) + " " + onOneLine(told) + "\n" + printable(explain(event, after).sentence.english()) + "\n";
+        counts[nameOf(other)] = count;
+    return nameOf(server) + " " + onOneLine(counts) + "\n" + printable(explain(event, after).sentence.english()) + "\n";
 }
 
 } // namespace raft

@@ -76,7 +76,7 @@ public:
         const std::string_view line = book.content;
         if (!pending_)
             return readFirst(book, line);
-        // The object has ended where the next line with a time begins.
+        // The object ends when all its braces are closed.
         object_ += line;
         if (std::count(object_.begin(), object_.end(), '{') > std::count(object_.begin(), object_.end(), '}') ||
             object_.size() > kMostObject)

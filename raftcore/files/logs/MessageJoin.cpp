@@ -58,7 +58,7 @@ LogLine sendingOf(const LogLine& end, std::optional<Time> time) {
     LogLine sent{
         .place = end.place, .time = time, .server = end.message->from, .group = end.group, .kind = LineKind::send};
     sent.message = end.message;
-    sent.message->joint.isUntold = true;
+    sent.message->joint.isInferred = true;
     // A vote belongs to the requester's term.
     const auto* vote = std::get_if<RequestVoteReply>(&end.message->message.body);
     if (vote && vote->voteGranted && end.message->message.term == 0)
@@ -101,7 +101,7 @@ LogLines joinMessages(LogLines lines) {
             }
         }
     }
-    const std::multimap<std::size_t, std::size_t> untold = placesOfSendings(lines, sendings);
+    const std::multimap<std::size_t, std::size_t> unlogged = placesOfSendings(lines, sendings);
     LogLines joined;
     const auto join = [&joined](std::size_t sending) {
         joined.back().message->joint.sending = sending;
@@ -111,7 +111,7 @@ LogLines joinMessages(LogLines lines) {
     std::map<Lane, std::size_t> unanswered;
     for (std::size_t i = 0; !lines.empty(); ++i, lines.pop_front()) {
         LogLine& line = lines.front();
-        for (auto [each, last] = untold.equal_range(i); each != last; ++each) {
+        for (auto [each, last] = unlogged.equal_range(i); each != last; ++each) {
             joined.push_back(sendingOf(lines[each->second - i], joined.empty() ? line.time : joined.back().time));
             sendings[each->second] = each->second;
             places[each->second] = joined.size() - 1;

@@ -24,7 +24,7 @@ bool hasWord(const JsonPiece& object, const char* name, std::string_view word) {
     return field && field->word() == word;
 }
 
-bool tellsState(const JsonPiece& object) {
+bool isStateObject(const JsonPiece& object) {
     const JsonPiece* server = object.find("server");
     // An action of a scenario has such fields, too.
     return server && !server->isObject() && !server->isList() && !object.find("do") &&
@@ -33,7 +33,7 @@ bool tellsState(const JsonPiece& object) {
 }
 
 /// True for a client's request or its answer. Events of our own runs have such a field, too.
-bool tellsClient(const JsonPiece& object) {
+bool isClientObject(const JsonPiece& object) {
     return object.given("client") && !object.find("event") && (object.find("command") || object.find("answer"));
 }
 
@@ -80,9 +80,9 @@ private:
             book_->add({.time = timeOf(object),
                         .group = nameIn(object.find("group")).value_or(""),
                         .links = std::move(*links)});
-        } else if (tellsClient(object)) {
+        } else if (isClientObject(object)) {
             readClient(object);
-        } else if (tellsState(object)) {
+        } else if (isStateObject(object)) {
             readLine(object);
         }
     }

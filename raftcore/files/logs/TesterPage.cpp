@@ -231,7 +231,7 @@ private:
         }
     }
 
-    /// Not every failure has a check of its own.
+    /// Adds a verdict for a failure that no check reports.
     void addVerdict() {
         std::vector<PageEntry>& entries = page_.entries;
         if (page_.isIllegal)

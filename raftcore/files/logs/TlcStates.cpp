@@ -182,7 +182,7 @@ private:
         /// The last state, with which such a module begins. It counts only if the others never come.
         std::optional<State> last{};
         /// The last reported state of each server: a TLC state covers all servers, but few change.
-        std::map<std::string, std::string> told{};
+        std::map<std::string, std::string> reported{};
     };
 
     void beginState(LogBook& book, std::string words) {
@@ -229,7 +229,7 @@ private:
             take(variable.name, variable.value, servers);
         for (auto& [name, line] : servers) {
             const std::string now = fingerprintOf(line);
-            if (!line.state.role || std::exchange(file_.told[name], now) == now)
+            if (!line.state.role || std::exchange(file_.reported[name], now) == now)
                 continue;
             line.server = name;
             line.text = words;

@@ -26,7 +26,7 @@ std::size_t weightOf(const LogLine& line) {
     return line.votedFor && !line.clue->isVoteHeld ? 3 : 1;
 }
 
-/// The lines of one server that remain after keeping the heaviest subsequence whose terms never decrease.
+/// The lines of one server that are not in the heaviest subsequence whose terms never decrease.
 std::vector<LogLine*> outOfOrder(const std::vector<LogLine*>& lines) {
     constexpr std::size_t kNone = static_cast<std::size_t>(-1);
     // Keyed by the last term of a chain: its weight and its last line. Both terms and weights increase.
@@ -78,7 +78,7 @@ private:
         const LogLine* termLine = nullptr;
         LogLine* stop = nullptr;
         std::optional<Role> role;
-        Index behindCommitted = 0;
+        Index afterCommitted = 0;
         bool hasTakenPart = false;
         bool speaks = false;
         /// How many lines in each term say that it is the leader; far below 0 if one says that it is not.
@@ -138,7 +138,7 @@ private:
     void survey() {
         std::set<std::tuple<std::string, std::uint32_t, Term>> campaigns;
         std::map<std::string, std::uint32_t> starts;
-        std::set<std::string> startedTwice;
+        std::set<std::string> restarted;
         for (const LogLine& line : run_.lines) {
             if (const auto term = line.kind == LineKind::verdict ? termWithTwoLeaders(line.text.text()) : std::nullopt)
                 confirmed_.insert(*term);
@@ -166,12 +166,12 @@ private:
                 hasNamesakes_ = !campaigns.emplace(line.server, clue.kind, *term).second || hasNamesakes_;
             if (line.kind == LineKind::start && winners_.empty() &&
                 !starts.try_emplace(line.server, clue.kind).second && starts[line.server] == clue.kind)
-                startedTwice.insert(line.server);
+                restarted.insert(line.server);
         }
         // Most terms have two leaders, and the terms of a name go up and down.
         hasNamesakes_ = hasNamesakes_ || (contested_.size() > 2 && 3 * contested_.size() > 2 * winners_.size() &&
                                           lateLines_ >= contested_.size());
-        hasNamesakes_ = hasNamesakes_ || (startedTwice.size() > 1 && startedTwice.size() == starts.size());
+        hasNamesakes_ = hasNamesakes_ || (restarted.size() > 1 && restarted.size() == starts.size());
     }
 
     /// An excuse for a conflict between two lines of a term; nothing if the conflict is real.
@@ -181,8 +181,9 @@ private:
             return std::nullopt;
         if (either(&Clue::isSpeakerGuessed))
             return Excuse::guessedWho;
-        const bool isHaunted = term >= run_.firstStaleTerm && term <= run_.lastStaleTerm && !confirmed_.contains(term);
-        if (hasNamesakes_ || either(&Clue::isStraggler) || isHaunted)
+        const bool isStaleTerm =
+            term >= run_.firstStaleTerm && term <= run_.lastStaleTerm && !confirmed_.contains(term);
+        if (hasNamesakes_ || either(&Clue::isStraggler) || isStaleTerm)
             return Excuse::sameName;
         if (either(&Clue::isTermGuessed))
             return Excuse::guessedTerm;
@@ -204,9 +205,9 @@ private:
         if (line.state.commitIndex && !line.clue->isExact) {
             // Add 1 so that the index before the first sorts lowest.
             const Index next = *line.state.commitIndex + 1;
-            if (next < server.behindCommitted)
+            if (next < server.afterCommitted)
                 line.state.commitIndex.reset();
-            server.behindCommitted = std::max(server.behindCommitted, next);
+            server.afterCommitted = std::max(server.afterCommitted, next);
         }
         if (line.state.role == Role::candidate && !line.state.currentTerm && line.clue->claim != Claim::becomes &&
             hasTerms_) {
@@ -236,7 +237,7 @@ private:
         if (line.kind == LineKind::start) {
             if (line.votedFor == "" && !line.clue->isMapped)
                 line.votedFor.reset();
-            server.behindCommitted = server.isStarting ? server.behindCommitted : 0;
+            server.afterCommitted = server.isStarting ? server.afterCommitted : 0;
             if (hasNamesakes_ || line.clue->isSpeakerGuessed)
                 line.state.role = Role::follower;
         } else if (server.stop && !server.stop->clue->isMapped) {

@@ -6,10 +6,10 @@
 #include <optional>
 #include <vector>
 
-// Makes of what lines of text hint at a run that can be judged. Internal to raftcore/files.
+// Turns the clues in lines of text into runs that can be judged. Internal to raftcore/files.
 //
-// The judge believes every line. So what comes out of here conflicts only where every sensible reading of the log has
-// that conflict; any other one is taken out, and leaves a `Doubt`.
+// The judge trusts every line. So a conflict is kept only if every sensible reading of the log has it; any other
+// conflict is removed and recorded as a `Doubt`.
 
 namespace raft {
 

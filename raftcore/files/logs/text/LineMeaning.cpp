@@ -83,14 +83,14 @@ private:
     /// whole clause; "no heartbeat so start election" is a campaign.
     [[nodiscard]] bool isHedged(bool isStrict) const {
         const std::string_view before = clauseBefore(0);
-        const std::string_view behind(found_[0].data() + found_[0].size());
+        const std::string_view after(found_[0].data() + found_[0].size());
         const auto hedges = [&](std::string_view word, bool isWholeClause) {
             const std::size_t at = before.rfind(word);
             return at != std::string_view::npos &&
                    (isWholeClause || std::count(before.begin() + at, before.end(), ' ') <= (word == " not " ? 2 : 3));
         };
         return hedges(" not ", isStrict) || hedges(" maybe ", isStrict) || hedges(" old ", false) ||
-               behind.starts_with("not ") || behind.starts_with("is not ");
+               after.starts_with("not ") || after.starts_with("is not ");
     }
 
     [[nodiscard]] static Spot spotOf(const UsedToken& token) {
@@ -329,8 +329,8 @@ private:
         meaning_.otherTerm = firstOf(Use::otherTerm);
         if (!meaning_.otherTerm && meaning_.other)
             meaning_.otherTerm = termInArguments();
-        const auto isBehindVerb = [](const UsedToken& each) { return each.use == Use::term && !each.isInHead; };
-        const auto plain = std::find_if(tokens_.begin(), tokens_.end(), isBehindVerb);
+        const auto isAfterVerb = [](const UsedToken& each) { return each.use == Use::term && !each.isInHead; };
+        const auto plain = std::find_if(tokens_.begin(), tokens_.end(), isAfterVerb);
         if (!meaning_.otherTerm && plain != tokens_.end())
             meaning_.otherTerm = spotOf(*plain);
     }

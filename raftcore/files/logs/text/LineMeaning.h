@@ -64,7 +64,7 @@ struct LineMeaning {
     std::vector<std::size_t> bare{};
 
     /// True if the lines say anything about Raft.
-    [[nodiscard]] bool tells() const {
+    [[nodiscard]] bool isAboutRaft() const {
         return claim != Claim::none || kind != LineKind::state || !terms.empty() || vote || other || commit || log ||
                cut;
     }

@@ -30,7 +30,7 @@ std::uint8_t bitsAt(std::string_view text, std::size_t at) {
     return at < text.size() ? kByteKinds[static_cast<unsigned char>(text[at])] : std::uint8_t{0};
 }
 
-std::size_t behindAll(std::string_view text, std::size_t at, std::uint8_t bits) {
+std::size_t skipAll(std::string_view text, std::size_t at, std::uint8_t bits) {
     while ((bitsAt(text, at) & bits) != 0)
         ++at;
     return at;
@@ -39,7 +39,7 @@ std::size_t behindAll(std::string_view text, std::size_t at, std::uint8_t bits) 
 /// The end of the parts that follow `at`, each after a `sign`: ".0.0.1".
 std::size_t endOfParts(std::string_view text, std::size_t at, char sign, std::uint8_t bits) {
     while ((bitsAt(text, at + 1) & bits) != 0 && text[at] == sign)
-        at = behindAll(text, at + 1, bits);
+        at = skipAll(text, at + 1, bits);
     return at;
 }
 
@@ -107,10 +107,10 @@ std::size_t LineShape::add(std::size_t begin, std::size_t end, LineValue::Kind k
 std::size_t LineShape::scanWord(std::size_t at) {
     constexpr std::size_t kShortestName = 7;
     constexpr std::string_view kHost = "localhost";
-    const std::size_t hexadecimal = behindAll(text_, at, kDigitBit | kHexBit);
+    const std::size_t hexadecimal = skipAll(text_, at, kDigitBit | kHexBit);
     const bool isWhole = at == 0 || bitsAt(text_, at - 1) == 0;
     if (hexadecimal - at >= kShortestName && isWhole && bitsAt(text_, hexadecimal) == 0 &&
-        behindAll(text_, at, kDigitBit) != hexadecimal && behindAll(text_, at, kHexBit) != hexadecimal)
+        skipAll(text_, at, kDigitBit) != hexadecimal && skipAll(text_, at, kHexBit) != hexadecimal)
         return add(at, endOfParts(text_, hexadecimal, '-', kDigitBit | kHexBit), LineValue::Kind::name);
     if (const std::size_t end = isWhole ? endOfRandomWord(text_, at) : at;
         end > at && (!time_ || end <= time_->begin || at >= time_->end))
@@ -124,8 +124,8 @@ std::size_t LineShape::scanWord(std::size_t at) {
         return port > at ? add(begin, port, LineValue::Kind::name) : at;
     }
     if (text_.substr(at, 2) == "0x")
-        return add(at, behindAll(text_, at + 2, kDigitBit | kHexBit), LineValue::Kind::number);
-    const std::size_t digits = behindAll(text_, at, kDigitBit);
+        return add(at, skipAll(text_, at + 2, kDigitBit | kHexBit), LineValue::Kind::number);
+    const std::size_t digits = skipAll(text_, at, kDigitBit);
     const std::size_t end = endOfParts(text_, digits, '.', kDigitBit);
     if (end > digits && std::count(text_.begin() + digits, text_.begin() + end, '.') == 3)
         return add(at, endOfParts(text_, end, ':', kDigitBit), LineValue::Kind::name);
@@ -160,7 +160,7 @@ void LineShape::scan(std::string_view line, bool hasShortCounts) {
             sign = 0;
         } else if (c == '-' && !isAgain && bitsAt(text_, at + 1) == kDigitBit &&
                    (at == 0 || bitsAt(text_, at - 1) == 0)) {
-            at = add(at, behindAll(text_, at + 1, kDigitBit), LineValue::Kind::number);
+            at = add(at, skipAll(text_, at + 1, kDigitBit), LineValue::Kind::number);
             sign = 0;
         } else if (const std::size_t end = c == '[' ? endOfList(text_, at) : at; end > at) {
             at = add(at, end, LineValue::Kind::list);

@@ -152,7 +152,7 @@ std::vector<LineTemplate> templatesIn(const std::vector<LogFile>& files) {
             if (isNew) {
                 LineTemplate& row = rows.emplace_back(LineTemplate{.example = text, .place = {file, line}});
                 Describer(row, shape, known.meaning, study.usesOf(shape, known)).describe();
-                if (known.meaning.tells() && !known.meaning.speaker && !study.sourceOf(file, shape).owner.empty())
+                if (known.meaning.isAboutRaft() && !known.meaning.speaker && !study.sourceOf(file, shape).owner.empty())
                     row.says["server"] = "auto";
                 for (const auto& [value, role] : study.habits().roles) {
                     if (known.meaning.roleNumber)

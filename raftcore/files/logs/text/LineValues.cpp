@@ -170,13 +170,13 @@ private:
 
     /// "the 6 term leader", "term of server 2: 6", and "2(6)" if the log uses that convention.
     void takeUnlabelledTerm(UsedToken& value) {
-        const auto behind = [this](std::size_t places, std::string_view senses) {
+        const auto isAhead = [this](std::size_t places, std::string_view senses) {
             return at_ + places < tokens_.size() && tokens_[at_ + places].isAmong(senses);
         };
         if (value.use != Use::none && value.use != Use::bare)
             return;
         const UsedToken server = before(2);
-        if (!isInHead_ && behind(1, " term ") && behind(2, " leader ")) {
+        if (!isInHead_ && isAhead(1, " term ") && isAhead(2, " leader ")) {
             value.use = Use::term;
             tokens_[at_ + 1].use = Use::none;
         } else if (server.use == Use::server && before(1).isAmong(" = is ") && wordBefore(3).is("term")) {
@@ -187,7 +187,7 @@ private:
             value.use = std::exchange(before(2).use, Use::otherTerm);
             value.isObject = server.isObject;
         } else if ((server.use == Use::server || server.use == Use::bare) && before(1).text == "(" &&
-                   before(1).isJoined && behind(1, " ) ")) {
+                   before(1).isJoined && isAhead(1, " ) ")) {
             value.column = " (";
             value.use = habits_.termColumn != value.column ? Use::none
                         : server.isInHead                  ? Use::ownTerm

@@ -34,7 +34,7 @@ enum class Use : std::uint8_t {
     role,
 };
 
-/// What the lines of one log have in common, as `TextLines` learns it from their values.
+/// What the lines of one log have in common, as `TextStudy` learns it from their values.
 struct LogHabits {
     /// A word in capitals comes first and is not part of the sentence.
     bool hasTopics = false;

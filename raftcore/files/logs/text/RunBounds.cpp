@@ -27,7 +27,7 @@ public:
         for (std::size_t i = 0; i < lines_.size(); ++i) {
             const LogLine& line = lines_[i];
             if (i > begins_.back() && line.beginsRun)
-                begin(line.clue && line.clue->followsTitle ? behindStarts(i) : i);
+                begin(line.clue && line.clue->followsTitle ? beforeStarts(i) : i);
             else if (line.clue && beginsAnew(i))
                 begin(i);
             else if (isWonAgain(i))
@@ -62,7 +62,7 @@ private:
     }
 
     /// Servers start before their test prints its name.
-    [[nodiscard]] std::size_t behindStarts(std::size_t i) const {
+    [[nodiscard]] std::size_t beforeStarts(std::size_t i) const {
         while (i > begins_.back() && lines_[i - 1].clue &&
                (lines_[i - 1].kind == LineKind::start || lines_[i - 1].state.currentTerm == 0U))
             --i;
@@ -109,7 +109,7 @@ private:
                *election <= std::min(highest_, std::clamp<Term>(first_.value_or(1), 1, kEarlyTerm));
     }
 
-    /// This is the only sign in logs that report little besides victories.
+    /// True if an early term is won again: the only sign of a new run in logs that report little besides victories.
     bool isWonAgain(std::size_t i) {
         LogLine& line = lines_[i];
         const Term term = line.state.currentTerm.value_or(kEarlyTerm + 1);

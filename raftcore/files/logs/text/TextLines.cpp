@@ -93,8 +93,8 @@ public:
             if (!std::exchange(hasClock_, true))
                 firstClock_ = clock_;
         }
-        book.hasUnnamedGroups = book.hasUnnamedGroups || known.tellsOfShards;
-        hasSnapshots_ = hasSnapshots_ || known.tellsOfSnapshots;
+        book.hasUnnamedGroups = book.hasUnnamedGroups || known.mentionsShards;
+        hasSnapshots_ = hasSnapshots_ || known.mentionsSnapshots;
         if (isMapped)
             takeMapped(book, known.meaning);
         else if (known.mayBeTest && book.takeTestLine())
@@ -124,12 +124,12 @@ public:
     }
 
 private:
-    /// Any text can contain a sentence about leaders.
+    /// False for too little evidence of Raft: any text can contain a sentence about leaders.
     static bool saysEnough(const LogBook& book) {
         std::size_t weight = 0;
         for (auto line = book.lines.begin(); line != book.lines.end() && weight < 2; ++line) {
-            const bool isTelling = line->state.role || line->votedFor || (line->clue && line->clue->otherTerm);
-            weight += line->clue && line->clue->isMapped ? 2 : !isTelling ? 0 : line->clue->isSpeakerGuessed ? 1 : 2;
+            const bool isMeaningful = line->state.role || line->votedFor || (line->clue && line->clue->otherTerm);
+            weight += line->clue && line->clue->isMapped ? 2 : !isMeaningful ? 0 : line->clue->isSpeakerGuessed ? 1 : 2;
         }
         return weight >= 2;
     }
@@ -171,13 +171,14 @@ private:
 
     void takeWords(LogBook& book, const KnownTemplate& known) {
         const LineMeaning& meaning = known.meaning;
-        if (!meaning.tells() && !meaning.isSpeakerNamed)
+        if (!meaning.isAboutRaft() && !meaning.isSpeakerNamed)
             return;
         const LogSource& source = study_->sourceOf(book.place.file, shape_);
         std::string speaker = speakerOf(meaning, source);
         if (speaker.empty() && meaning.doesOtherLead)
             speaker = nameAt(meaning.other, shape_);
-        if (speaker.empty() || (!meaning.tells() && !study_->isServer(speaker)) || isRepeated(known, speaker, book))
+        if (speaker.empty() || (!meaning.isAboutRaft() && !study_->isServer(speaker)) ||
+            isRepeated(known, speaker, book))
             return;
         LogLine line{
             .time = time_, .server = std::move(speaker), .group = nameAt(meaning.group, shape_), .kind = meaning.kind};
@@ -219,7 +220,7 @@ private:
             if (numberIn(line.server) && !numberIn(*other))
                 other->clear();
         }
-        book.silent += meaning.tells() ? 0 : 1;
+        book.silent += meaning.isAboutRaft() ? 0 : 1;
         book.add(std::move(line));
     }
 
@@ -227,7 +228,7 @@ private:
     bool isRepeated(const KnownTemplate& known, const std::string& speaker, LogBook& book) {
         const LineMeaning& meaning = known.meaning;
         const auto [found, isNew] = last_.try_emplace(speaker);
-        if (!meaning.tells())
+        if (!meaning.isAboutRaft())
             return !isNew;
         Hasher hasher;
         hasher.add(known.kind);

@@ -166,8 +166,9 @@ const KnownTemplate& TextStudy::templateOf(std::string_view line, LineShape& sha
         known.meaning = phrases_.meaningOf(usesOf(shape, known), habits_);
         known.mayBeTest = testLineOf(line) != TestLine::none;
         const std::string lower = lowerCase(std::string(shape.text()));
-        known.tellsOfShards = lower.find("shard") != std::string::npos || lower.find("gid") != std::string::npos;
-        known.tellsOfSnapshots = lower.find("snap") != std::string::npos || lower.find("included") != std::string::npos;
+        known.mentionsShards = lower.find("shard") != std::string::npos || lower.find("gid") != std::string::npos;
+        known.mentionsSnapshots =
+            lower.find("snap") != std::string::npos || lower.find("included") != std::string::npos;
     }
     return known;
 }
@@ -212,7 +213,7 @@ void TextStudy::learnPrefixes() {
 void TextStudy::learnColumns() {
     std::size_t named = 0;
     std::size_t bare = 0;
-    std::size_t telling = 0;
+    std::size_t nameless = 0;
     std::set<std::string_view> containers;
     std::set<std::string_view> numbers;
     Trend firsts;
@@ -225,7 +226,7 @@ void TextStudy::learnColumns() {
             containers.insert(shape.container());
             numbers.insert(shape.textOf(meaning.bare.front()));
         }
-        telling += meaning.role || meaning.vote ? (meaning.speaker ? 0 : 1) : 0;
+        nameless += meaning.role || meaning.vote ? (meaning.speaker ? 0 : 1) : 0;
         if (meaning.bare.size() == 2) {
             firsts.add(std::string(shape.textOf(meaning.bare[1])), shape.numberOf(meaning.bare[0]));
             seconds.add(std::string(shape.textOf(meaning.bare[0])), shape.numberOf(meaning.bare[1]));
@@ -251,7 +252,7 @@ void TextStudy::learnColumns() {
             habits_.serverColumn = column;
         }
     }
-    habits_.hasWordNames = habits_.serverColumn.empty() && named + bare < telling && hasWordNames();
+    habits_.hasWordNames = habits_.serverColumn.empty() && named + bare < nameless && hasWordNames();
     forgetMeanings();
 }
 
@@ -285,7 +286,7 @@ void TextStudy::learnTermColumn() {
                 (column != " (" || slot == meaning.speaker.slot + 1) &&
                 (column.starts_with(' ') || column.starts_with("at "))) {
                 trends[column].add(nameAt(meaning.speaker, shape), shape.numberOf(slot));
-                if (meaning.tells())
+                if (meaning.isAboutRaft())
                     templates[column].insert(shape.hash());
                 if (!meaning.terms.empty())
                     agreement[column] += shape.numberOf(slot) == shape.numberOf(meaning.terms.front()) ? 2 : -1;
@@ -316,7 +317,7 @@ const LogSource& TextStudy::sourceOf(std::size_t file, const LineShape& shape) {
 void TextStudy::learnOwners() {
     struct SpeakerCounts {
         /// How many meaningful lines each server begins, how many lines of any kind, and how many have no server.
-        std::map<std::string, std::size_t> telling;
+        std::map<std::string, std::size_t> meaningful;
         std::map<std::string, std::size_t> all;
         std::size_t nameless = 0;
     };
@@ -325,11 +326,11 @@ void TextStudy::learnOwners() {
     std::map<std::string, std::uint64_t> kinds;
     forEachSample([&](const Sample& sample, const LineShape& shape, const LineMeaning& meaning) {
         SpeakerCounts& own = speakers[&sourceOf(sample.file, shape)];
-        const bool isTelling = meaning.role || meaning.vote || !meaning.terms.empty();
+        const bool isMeaningful = meaning.role || meaning.vote || !meaning.terms.empty();
         if (meaning.speaker && (meaning.isSpeakerFirst || meaning.role))
-            ++(isTelling ? own.telling : own.all)[nameAt(meaning.speaker, shape)];
+            ++(isMeaningful ? own.meaningful : own.all)[nameAt(meaning.speaker, shape)];
         else
-            own.nameless += isTelling ? 1 : 0;
+            own.nameless += isMeaningful ? 1 : 0;
         for (const Spot* spot : {&meaning.vote, &meaning.other, &meaning.peer})
             mentioned.insert(nameAt(*spot, shape));
         if (meaning.isSpeakerNamed &&
@@ -337,28 +338,28 @@ void TextStudy::learnOwners() {
             servers_.insert(nameAt(meaning.speaker, shape));
     });
     // If no line about Raft names its server, the names in other lines are not servers.
-    if (std::all_of(speakers.begin(), speakers.end(), [](const auto& each) { return each.second.telling.empty(); }))
+    if (std::all_of(speakers.begin(), speakers.end(), [](const auto& each) { return each.second.meaningful.empty(); }))
         servers_.clear();
     for (auto& [key, source] : sources_) {
         const SpeakerCounts& own = speakers[&source];
-        const auto& counts = own.telling.empty() ? own.all : own.telling;
+        const auto& counts = own.meaningful.empty() ? own.all : own.meaningful;
         const auto most = std::max_element(
             counts.begin(), counts.end(), [](const auto& one, const auto& other) { return one.second < other.second; });
         std::size_t lines = 0;
         for (const auto& [name, count] : counts)
             lines += count;
         const std::string numbered = source.isOwnerGuessed ? std::string() : numberInName(source.name);
-        const bool isMostlyNameless = own.nameless > lines || own.telling.empty();
+        const bool isMostlyNameless = own.nameless > lines || own.meaningful.empty();
         if (!numbered.empty() && isMostlyNameless && (mentioned.contains(numbered) || counts.contains(numbered)))
             source.owner = numbered;
         else if (most != counts.end() && 10 * most->second >= (source.isOwnerGuessed ? 10 : 8) * lines)
             source.owner = most->first;
-        else if (most != counts.end() && (source.isOwnerGuessed ? !own.telling.empty() : !isMostlyNameless))
+        else if (most != counts.end() && (source.isOwnerGuessed ? !own.meaningful.empty() : !isMostlyNameless))
             source.owner.clear();
     }
     areFilesRuns_ = names_.size() > 1 && std::all_of(sources_.begin(), sources_.end(), [&speakers](const auto& each) {
                         return each.second.owner.empty() ||
-                               speakers[&each.second].telling.size() + speakers[&each.second].nameless == 0;
+                               speakers[&each.second].meaningful.size() + speakers[&each.second].nameless == 0;
                     });
 }
 

@@ -24,8 +24,8 @@ struct KnownTemplate {
     LineMeaning meaning{};
     /// Its words may come from a test program.
     bool mayBeTest = false;
-    bool tellsOfSnapshots = false;
-    bool tellsOfShards = false;
+    bool mentionsSnapshots = false;
+    bool mentionsShards = false;
 };
 
 /// A file, or a container within one.
