@@ -93,10 +93,8 @@ Panel* PanelArea::panel(const QString& name) const {
 }
 
 void PanelArea::setServerCount(std::size_t servers) {
-    if (servers_ == servers)
-        return;
-    servers_ = servers;
-    rearrange();
+    if (std::exchange(servers_, servers) != servers)
+        rearrange();
 }
 
 /// In a window of the usual size, panels that belong above the strip fit only in the main area.
@@ -276,11 +274,10 @@ void PanelArea::focusNext() {
         if (parts[i]->isAncestorOf(QApplication::focusWidget()) || parts[i] == QApplication::focusWidget())
             now = i;
     }
-    QWidget* next = parts[(now + 1) % parts.size()];
-    // The first widget in it that Tab can reach.
-    QWidget* target = next;
-    if (next->focusPolicy() == Qt::NoFocus) {
-        for (QWidget* inner : next->findChildren<QWidget*>()) {
+    QWidget* target = parts[(now + 1) % parts.size()];
+    // If the part takes no focus, use the first widget in it that Tab can reach.
+    if (target->focusPolicy() == Qt::NoFocus) {
+        for (QWidget* inner : target->findChildren<QWidget*>()) {
             if (inner->isVisible() && (inner->focusPolicy() & Qt::TabFocus) != 0) {
                 target = inner;
                 break;
@@ -521,10 +518,8 @@ void PanelArea::paintEvent(QPaintEvent* event) {
     const int rim = static_cast<int>(std::ceil(edge)) + blur;
     const int corner = static_cast<int>(std::ceil(kRadius + edge)) + blur;
     const QRect bigPlace = places_.big.united(places_.sentence);
-    const std::pair<QRect, scene::Color> cards[]{{replacement_ ? QRect()
-                                                  : hasBig()   ? places_.upper
-                                                               : bigPlace,
-                                                  theme.stage},
+    const QRect stagePlace = hasBig() ? places_.upper : bigPlace;
+    const std::pair<QRect, scene::Color> cards[]{{replacement_ ? QRect() : stagePlace, theme.stage},
                                                  {hasBig() ? bigPlace : places_.upper, theme.panel},
                                                  {places_.lower, theme.panel},
                                                  {places_.above, theme.panel},

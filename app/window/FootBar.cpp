@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/window/FootBar.h"
 
+#include "widgets/controls/Setup.h"
+
 #include <QEvent>
-#include <QFrame>
 #include <QGridLayout>
-#include <QHBoxLayout>
 #include <QMenu>
-#include <QToolButton>
 
 // Every window has the same parts, in one row or two.
 
@@ -14,18 +13,14 @@ namespace raftarium {
 
 PanelNames::PanelNames(QWidget* parent)
     : QWidget(parent)
-    , row_(new QHBoxLayout(this))
-    , list_(new QToolButton)
-    , divider_(new QFrame) {
+    , row_(makeRow(this, {}, 2))
+    , list_(named("panelList", new QToolButton))
+    , divider_(named("divider", new QFrame)) {
     setObjectName(QStringLiteral("panelNames"));
-    row_->setContentsMargins(0, 0, 0, 0);
-    row_->setSpacing(2);
-    list_->setObjectName(QStringLiteral("panelList"));
     list_->setText(tr("Panels"));
     list_->setPopupMode(QToolButton::InstantPopup);
     list_->setFocusPolicy(Qt::TabFocus);
     list_->setMenu(new QMenu(list_));
-    divider_->setObjectName(QStringLiteral("divider"));
     divider_->setFixedWidth(1);
     row_->addWidget(divider_);
     row_->addSpacing(8);
@@ -39,9 +34,8 @@ void PanelNames::follow(PanelArea& panels) {
     for (Panel* panel : panels.panels()) {
         if (panel->info().home == PanelHome::window)
             continue;
-        auto* name = new QToolButton;
+        auto* name = styled("panelName", new QToolButton);
         name->setText(panel->info().title);
-        name->setProperty("panelName", true);
         name->setCheckable(true);
         name->setFocusPolicy(Qt::TabFocus);
         if (const int number = panel->info().number; number != 0)

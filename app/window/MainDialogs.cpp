@@ -31,8 +31,7 @@ void MainWindow::offerJointConsensus() {
                                     tr("Membership changes are off in this run. Switch joint consensus on?"), this);
     question->setStandardButtons(QMessageBox::Cancel);
     question->setInformativeText(tr("It changes any number of servers at once (§6), from this moment on."));
-    auto* yes = question->addButton(tr("Switch it on"), QMessageBox::AcceptRole);
-    question->setDefaultButton(yes);
+    question->setDefaultButton(question->addButton(tr("Switch it on"), QMessageBox::AcceptRole));
     connect(question, &QMessageBox::accepted, this, [this] {
         raft::action::SetOptions options;
         options.jointConsensus = true;

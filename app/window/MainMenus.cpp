@@ -8,6 +8,7 @@
 #include "raftcore/simulation/NetworkActions.h"
 #include "widgets/actions/PartitionDialog.h"
 #include "widgets/charts/ChartsView.h"
+#include "widgets/controls/Setup.h"
 #include "widgets/export/PictureFile.h"
 #include "widgets/paint/SheetPainter.h"
 #include "widgets/views/events/EventsPanel.h"
@@ -56,10 +57,12 @@ void MainWindow::makeKeys() {
     commands_.command(tr("Window"), tr("Cancel, close, or clear the selection"), {Qt::Key_Escape},
                       [this] { cancel(); });
     commands_.listKey(tr("Window"), tr("Ctrl+wheel"), tr("Zoom the stage"));
-    commands_.command(tr("Window"), tr("Find in events"), {QKeySequence::Find}, [this] {
-        panels_->bringUp(panel_.why);
-        events_->find().open();
-    });
+    commands_.command(tr("Window"), tr("Find in events"), {QKeySequence::Find}, [this] { findInEvents(); });
+}
+
+void MainWindow::findInEvents() {
+    panels_->bringUp(panel_.why);
+    events_->find().open();
 }
 
 void MainWindow::makePanelKeys() {
@@ -119,16 +122,11 @@ void MainWindow::makeEditMenu() {
     const QString group = tr("Window");
     undo_ = commands_.command(group, tr("Undo"), {QKeySequence::Undo}, [this] { session_.undo(); });
     redo_ = commands_.command(group, tr("Redo"), {Qt::CTRL | Qt::SHIFT | Qt::Key_Z}, [this] { session_.redo(); });
-    menu->addAction(undo_);
-    menu->addAction(redo_);
-    menu->addAction(branches_->bringBack());
+    menu->addActions({undo_, redo_, branches_->bringBack()});
     menu->addSeparator();
     menu->addAction(commands_.command(group, tr("Copy picture"), {}, [this] { copyPicture(); }));
     menu->addAction(tr("Copy the sentence"), this, [this] { events_->list().copySentence(); });
-    menu->addAction(tr("Find in events…"), this, [this] {
-        panels_->bringUp(panel_.why);
-        events_->find().open();
-    });
+    menu->addAction(tr("Find in events…"), this, &MainWindow::findInEvents);
 }
 
 /// Copies the stage to the clipboard, as an image sharp enough for a slide and as SVG.
@@ -165,8 +163,7 @@ void MainWindow::makeTimeMenu() {
     menu->addSeparator();
     menu->addActions({transport.nextInteresting, transport.previousInteresting, transport.toStart, transport.toEnd});
     menu->addSeparator();
-    QAction* idle = menu->addAction(tr("Skip idle time"));
-    idle->setObjectName(QStringLiteral("skipIdle"));
+    QAction* idle = named("skipIdle", menu->addAction(tr("Skip idle time")));
     idle->setCheckable(true);
     connect(idle, &QAction::toggled, &player_, &Player::setSkipsIdle);
     connect(&player_, &Player::stateChanged, idle, [this, idle] { idle->setChecked(player_.skipsIdle()); });
@@ -194,8 +191,7 @@ void MainWindow::makeViewMenu() {
     menu->addSeparator();
     const auto addSwitch = [this, menu](const char* name, const QString& text, bool scene::ViewOptions::*option,
                                         void (ViewState::*set)(bool)) {
-        QAction* entry = menu->addAction(text);
-        entry->setObjectName(QLatin1String(name));
+        QAction* entry = named(name, menu->addAction(text));
         entry->setCheckable(true);
         entry->setChecked(view_.options().*option);
         connect(entry, &QAction::toggled, &view_, set);

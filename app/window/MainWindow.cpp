@@ -278,8 +278,7 @@ void MainWindow::makeTopBar() {
     present->setIconText(QStringLiteral("F5"));
     present->setToolTip(tr("Show the stage to an audience"));
     connect(present, &QAction::triggered, &presenting_, &PresentationCommands::togglePresentation);
-    safe_ = new QAction(this);
-    safe_->setObjectName(QStringLiteral("safe"));
+    safe_ = named("safe", new QAction(this));
     connect(safe_, &QAction::triggered, this, [this] {
         if (const auto& wrong = live_->notes().wrongSteps(); !wrong.empty() && session_.violations().empty())
             return goTo(wrong.back());
@@ -452,9 +451,8 @@ void MainWindow::openCommand() {
 }
 
 void MainWindow::showLegend() {
-    QWidget* place = presenting_.presentation() && presenting_.presentation()->isActiveWindow()
-                         ? static_cast<QWidget*>(presenting_.presentation())
-                         : this;
+    PresentationWindow* presentation = presenting_.presentation();
+    QWidget* place = presentation && presentation->isActiveWindow() ? static_cast<QWidget*>(presentation) : this;
     if (auto* open = place->findChild<LegendView*>()) {
         open->close();
         return;
@@ -470,7 +468,7 @@ void MainWindow::showLegend() {
                                            {"B", tr("bookmark").toStdString()},
                                            {"V", tr("two futures").toStdString()},
                                            {"F1", tr("all keys").toStdString()}};
-    new LegendView(keys, place == this ? view_ : presenting_.presentation()->view(), place);
+    new LegendView(keys, place == this ? view_ : presentation->view(), place);
 }
 
 void MainWindow::toggleComparison() {
@@ -492,9 +490,8 @@ void MainWindow::compareWith(std::optional<raft::BranchId> branch) {
     session_.compareWith(branch);
     if (session_.compared() && !comparison_) {
         comparison_ = new ComparisonView(session_, player_, view_, frames_, book_);
-        for (const std::size_t side : {0U, 1U}) {
+        for (const std::size_t side : {0U, 1U})
             connectStage(comparison_->stage(side));
-        }
         connect(comparison_, &ComparisonView::nextWanted, this, &MainWindow::toNextDifference);
         panels_->setReplacement(comparison_);
         stage().setFocus();

@@ -126,6 +126,7 @@ private:
     void refreshUndo();
     void actOnLink();
     void openCommand();
+    void findInEvents();
     void showLegend();
     void toggleComparison();
     void compareWith(std::optional<raft::BranchId> branch);

@@ -67,8 +67,8 @@ static std::optional<raft::Cluster> lastMomentOf(const QString& name) {
         return std::nullopt;
     raft::Timeline timeline(scenario->cluster);
     raft::run(*scenario, timeline);
-    if (!timeline.tree().bookmarks().empty())
-        timeline.go({timeline.tree().bookmarks().back().branch, timeline.tree().bookmarks().back().events, 0});
+    if (const auto& bookmarks = timeline.tree().bookmarks(); !bookmarks.empty())
+        timeline.go({bookmarks.back().branch, bookmarks.back().events, 0});
     return timeline.present();
 }
 

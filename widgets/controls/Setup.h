@@ -4,6 +4,7 @@
 #include <QBoxLayout>
 #include <QLabel>
 #include <QScrollArea>
+#include <QToolButton>
 
 /// Setup helpers shared by many widgets.
 namespace raftarium {
@@ -34,6 +35,14 @@ inline QLabel* makeLinkLabel(const char* name) {
     auto* label = makeParagraph(name);
     label->setTextInteractionFlags(Qt::TextBrowserInteraction | Qt::TextSelectableByKeyboard);
     return label;
+}
+
+/// Makes a button with the "quietButton" look, which takes the focus by Tab but not by a click.
+inline QToolButton* makeQuietButton(const char* name, const QString& text) {
+    auto* button = styled("quietButton", named(name, new QToolButton));
+    button->setText(text);
+    button->setFocusPolicy(Qt::TabFocus);
+    return button;
 }
 
 /// Puts content into an area without a frame, which scrolls it up and down, and sideways only if told to.

@@ -9,8 +9,6 @@
 #include "widgets/scene/stage/Stage.h"
 #include "widgets/text/Catalogue.h"
 
-#include <QVBoxLayout>
-
 #include <algorithm>
 
 // Small stages, each with a few words.
@@ -42,7 +40,9 @@ QString breachOf(const raft::Failure& failure) {
     return failure.property ? words(raft::propertyText(*failure.property)) : QString();
 }
 
-std::vector<raft::EventIndex> storyboardOf(const raft::Trial& trial) {
+/// The events that explain a trial's failure, in order: the actions, the leader changes, and what the faulty server did
+/// beforehand.
+static std::vector<raft::EventIndex> storyboardOf(const raft::Trial& trial) {
     constexpr std::size_t kFrames = 6;
     const raft::Timeline& timeline = *trial.timeline;
     const raft::Failure& failure = *trial.failure;
@@ -71,9 +71,8 @@ std::vector<raft::EventIndex> storyboardOf(const raft::Trial& trial) {
 }
 
 static QLabel* paragraph(const char* name, const QString& text, const char* style = nullptr) {
-    auto* label = named(name, new QLabel(text));
+    auto* label = makeParagraph(name, text);
     label->setTextFormat(Qt::PlainText);
-    label->setWordWrap(true);
     label->setTextInteractionFlags(Qt::TextSelectableByMouse);
     if (style)
         label->setProperty(style, true);
@@ -136,8 +135,7 @@ QWidget* FailureView::makeFrame(const raft::Trial& trial, raft::EventIndex event
     auto* card = named("storyFrame", new QWidget);
     card->setFixedWidth(static_cast<int>(size.width));
     auto* column = makeColumn(card, {}, 3);
-    column->addWidget(picture);
-    column->addWidget(caption);
+    addWidgets(*column, {picture, caption});
     return card;
 }
 

@@ -19,10 +19,6 @@ QString titleOf(const raft::Trial& trial);
 /// exited.
 QString breachOf(const raft::Failure& failure);
 
-/// The events that explain a trial's failure, in order: the actions, the leader changes, and what the faulty server did
-/// beforehand.
-std::vector<raft::EventIndex> storyboardOf(const raft::Trial& trial);
-
 /// What went wrong, the run as a storyboard, and what a correct Raft does.
 class FailureView : public QWidget {
     Q_OBJECT

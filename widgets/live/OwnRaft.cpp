@@ -63,9 +63,8 @@ public:
 
 private:
     Problems build(const std::function<bool()>& keepRunning) {
-        if (!QFile::exists(source_.filePath(QStringLiteral("labrpc/labrpc.go"))))
-            return {tr("%1 is missing: a lab needs its labrpc beside its Raft.")
-                        .arg(source_.filePath(QStringLiteral("labrpc/labrpc.go")))};
+        if (const QString labrpc = source_.filePath(QStringLiteral("labrpc/labrpc.go")); !QFile::exists(labrpc))
+            return {tr("%1 is missing: a lab needs its labrpc beside its Raft.").arg(labrpc)};
         Launch launch{{"go", "build", "-tags", "faketime", "-overlay",
                        systemName(place_->filePath(QStringLiteral("overlay.json"))), "-o",
                        systemName(place_->filePath(QStringLiteral("server"))), "./raftarium"},

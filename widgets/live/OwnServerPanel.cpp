@@ -9,8 +9,6 @@
 #include <QHeaderView>
 #include <QLocale>
 #include <QPlainTextEdit>
-#include <QScrollBar>
-#include <QToolButton>
 #include <QTreeWidget>
 
 // A table whose rows stay in place while their values change.
@@ -18,9 +16,8 @@
 namespace raftarium {
 
 static QLabel* plainLabel(const char* name, const char* style) {
-    auto* label = named(name, new QLabel);
+    auto* label = styled(style, named(name, new QLabel));
     label->setTextFormat(Qt::PlainText);
-    label->setProperty(style, true);
     return label;
 }
 
@@ -33,7 +30,7 @@ OwnServerPanel::OwnServerPanel(const Session& session, const ViewState& view, Li
     , end_(plainLabel("ownServerEnd", "trouble"))
     , variables_(named("ownVariables", new QTreeWidget))
     , printsTitle_(plainLabel("printsTitle", "heading"))
-    , allServers_(named("allServers", new QToolButton))
+    , allServers_(makeQuietButton("allServers", tr("All servers")))
     , prints_(named("prints", new QPlainTextEdit)) {
     end_->setWordWrap(true);
     end_->setTextInteractionFlags(Qt::TextSelectableByMouse);
@@ -49,10 +46,7 @@ OwnServerPanel::OwnServerPanel(const Session& session, const ViewState& view, Li
     variables_->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
     variables_->header()->setSectionResizeMode(1, QHeaderView::Stretch);
     variables_->setAccessibleName(tr("Variables"));
-    allServers_->setText(tr("All servers"));
     allServers_->setCheckable(true);
-    allServers_->setProperty("quietButton", true);
-    allServers_->setFocusPolicy(Qt::TabFocus);
     prints_->setReadOnly(true);
     prints_->setFrameShape(QFrame::NoFrame);
     prints_->setStyleSheet(QStringLiteral("border: none; background: transparent; padding: 0"));

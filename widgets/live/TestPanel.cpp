@@ -11,36 +11,19 @@
 #include <QGuiApplication>
 #include <QListWidget>
 #include <QPushButton>
-#include <QToolButton>
-#include <QVBoxLayout>
 
 // Polls the job for its results a few times a second.
 
 namespace raftarium {
 
-static QToolButton* quietButton(const char* name, const QString& text) {
-    auto* button = named(name, new QToolButton);
-    button->setText(text);
-    button->setProperty("quietButton", true);
-    button->setFocusPolicy(Qt::TabFocus);
-    return button;
-}
-
-static QLabel* wrapping(const char* name, const char* style) {
-    auto* label = named(name, new QLabel);
-    label->setWordWrap(true);
-    label->setProperty(style, true);
-    return label;
-}
-
 TestPanel::TestPanel(const ViewState& view, QWidget* parent)
     : QWidget(parent)
     , view_(view)
-    , heading_(wrapping("testHeading", "heading"))
-    , weather_(wrapping("testWeather", "quiet"))
-    , stop_(quietButton("stopTest", tr("Stop")))
+    , heading_(styled("heading", makeParagraph("testHeading")))
+    , weather_(styled("quiet", makeParagraph("testWeather")))
+    , stop_(makeQuietButton("stopTest", tr("Stop")))
     , list_(named("situations", new QListWidget))
-    , left_(wrapping("situationsLeft", "quiet"))
+    , left_(styled("quiet", makeParagraph("situationsLeft")))
     , details_(new QScrollArea)
     , show_(named("showMe", new QPushButton(tr("Show me on my servers") + QStringLiteral(" ⏎"))))
     , compare_(named("compareWithCorrect", new QPushButton(tr("Compare with a correct Raft"))))
@@ -90,18 +73,15 @@ TestPanel::TestPanel(const ViewState& view, QWidget* parent)
 }
 
 QLayout* TestPanel::makeFoot() {
-    auto* where = new ElidedLabel(tr("In continuous integration"));
-    where->setProperty("quiet", true);
+    auto* where = styled("quiet", new ElidedLabel(tr("In continuous integration")));
     where->setWhole(true);
     command_->setTextFormat(Qt::PlainText);
-    QToolButton* copy = quietButton("copyTestCommand", tr("Copy"));
+    QToolButton* copy = makeQuietButton("copyTestCommand", tr("Copy"));
     connect(copy, &QToolButton::clicked, this, [this] { QGuiApplication::clipboard()->setText(command_->text()); });
-    QToolButton* save = quietButton("saveReport", tr("Save the report…"));
+    QToolButton* save = makeQuietButton("saveReport", tr("Save the report…"));
     connect(save, &QToolButton::clicked, this, &TestPanel::reportWanted);
     auto* foot = new QHBoxLayout;
-    foot->addWidget(where);
-    foot->addWidget(command_);
-    foot->addWidget(copy);
+    addWidgets(*foot, {where, command_, copy});
     foot->addStretch(1);
     foot->addWidget(save);
     return foot;
@@ -144,9 +124,7 @@ void TestPanel::poll() {
 
 void TestPanel::showHeading() {
     const auto played = static_cast<int>(results_.played());
-    const auto failed =
-        static_cast<int>(std::count_if(results_.trials.begin(), results_.trials.end(),
-                                       [](const raft::Trial& each) { return each.failure.has_value(); }));
+    const auto failed = static_cast<int>(results_.failed().size());
     const bool hasWeatherFailed = !results_.trials.empty() && results_.trials.back().isWeather;
     const int wrong = failed - (hasWeatherFailed ? 1 : 0);
     const auto seeds = static_cast<int>(results_.seeds);
@@ -191,12 +169,10 @@ void TestPanel::fillList() {
                 list_->setCurrentItem(item);
         }
         for (const raft::Trial& trial : results_.trials) {
-            if (trial.isPlayed && !trial.failure)
-                (new QListWidgetItem(QStringLiteral("✓ ") + (isAboutMistake(trial)
-                                                                 ? tr("Avoided: %1").arg(titleOf(trial))
-                                                                 : titleOf(trial)),
-                                     list_))
-                    ->setFlags(Qt::ItemIsEnabled);
+            if (!trial.isPlayed || trial.failure)
+                continue;
+            const QString title = isAboutMistake(trial) ? tr("Avoided: %1").arg(titleOf(trial)) : titleOf(trial);
+            (new QListWidgetItem(QStringLiteral("✓ ") + title, list_))->setFlags(Qt::ItemIsEnabled);
         }
     }
     for (int row = 0; row < list_->count(); ++row)
@@ -215,19 +191,17 @@ const raft::Trial* TestPanel::chosen() const {
 
 void TestPanel::showChosen() {
     const raft::Trial* trial = chosen();
-    QWidget* content = nullptr;
     if (trial) {
-        content = new FailureView(*trial, view_);
+        putInto(*details_, new FailureView(*trial, view_));
     } else {
-        QLabel* about = wrapping("aboutTest", "quiet");
+        QLabel* about = styled("quiet", makeParagraph("aboutTest"));
         about->setText(
             tr("Your servers are put into the situations of the paper. A situation fails only at a step that "
                "no correct Raft could take, a broken promise, or a cluster that gets nowhere although all of "
                "it works."));
         about->setAlignment(Qt::AlignTop);
-        content = about;
+        putInto(*details_, about);
     }
-    putInto(*details_, content);
     const bool canGoBack = trial && !trial->live->traits().isRealTime;
     show_->setVisible(trial != nullptr);
     compare_->setVisible(canGoBack && trial->live->traits().parts == raft::part::kAll);

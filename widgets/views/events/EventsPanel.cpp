@@ -3,9 +3,6 @@
 
 #include "widgets/controls/Setup.h"
 
-#include <QLabel>
-#include <QToolButton>
-
 // A heading over the search bar and the list.
 
 namespace raftarium {
@@ -21,24 +18,19 @@ EventsPanel::EventsPanel(const Session& session, const Player& player, scene::Ev
     column->addWidget(line);
     auto* head = makeRow(nullptr, {15, 4, 9, 0}, 0);
     auto* title = styled("heading", new QLabel(tr("Events")));
-    auto* heartbeats = named("withoutHeartbeats", new QToolButton);
+    auto* heartbeats = makeQuietButton("withoutHeartbeats", {});
     heartbeats->setCheckable(true);
     heartbeats->setToolTip(tr("List heartbeats that only reset timers"));
     connect(heartbeats, &QToolButton::toggled, this, [this, heartbeats](bool without) {
         heartbeats->setText(without ? tr("without heartbeats") : tr("with heartbeats"));
         list_->setWithoutHeartbeats(without);
     });
-    auto* search = new QToolButton;
-    search->setText(QKeySequence(QKeySequence::Find).toString(QKeySequence::NativeText));
+    auto* search = makeQuietButton("", QKeySequence(QKeySequence::Find).toString(QKeySequence::NativeText));
     search->setToolTip(tr("Find in events"));
     search->setAccessibleName(tr("Find in events"));
     connect(search, &QToolButton::clicked, find_, &FindBar::open);
     head->addWidget(title, 1);
-    for (QToolButton* button : {heartbeats, search}) {
-        button->setProperty("quietButton", true);
-        button->setFocusPolicy(Qt::TabFocus);
-        head->addWidget(button);
-    }
+    addWidgets(*head, {heartbeats, search});
     column->addLayout(head);
     column->addWidget(find_);
     column->addWidget(list_, 1);

@@ -42,10 +42,7 @@ LinesPanel::LinesPanel(Session& session, const Player& player, scene::EventBook&
     next_->setFocusPolicy(Qt::TabFocus);
     connect(next_, &QPushButton::clicked, this, &LinesPanel::nextWanted);
     buttons->addWidget(next_);
-    goOn_ = named("goOn", new QToolButton);
-    goOn_->setText(tr("What would Raft do?"));
-    goOn_->setProperty("quietButton", true);
-    goOn_->setFocusPolicy(Qt::TabFocus);
+    goOn_ = makeQuietButton("goOn", tr("What would Raft do?"));
     buttons->addWidget(goOn_);
     connect(goOn_, &QToolButton::clicked, this, &LinesPanel::goOnWanted);
     column->addLayout(framed);

@@ -142,17 +142,16 @@ void BranchesPanel::fill() {
     if (QWidget* field = nameField())
         emit list_->itemDelegate()->closeEditor(field, QAbstractItemDelegate::RevertModelCache);
     const std::optional<raft::BranchId> before = chosen();
-    const raft::BranchId present = session_.timeline().branch();
-    run_ = session_.timeline().version().run;
+    const raft::Timeline& timeline = session_.timeline();
+    const raft::BranchId present = timeline.branch();
+    run_ = timeline.version().run;
     list_->clear();
     std::map<raft::BranchId, QTreeWidgetItem*> items;
     for (const raft::BranchInfo& info : session_.branches()) {
         auto* item = new QTreeWidgetItem;
-        item->setText(0, branchWords(session_.timeline(), info.id));
-        const raft::Time begin = session_.timeline().history(info.id).timeAfter(info.fork);
-        item->setText(1, timeWords(begin));
-        item->setText(2,
-                      session_.hidesFuture() ? QString() : QLocale().toString(ownActions(session_.timeline(), info)));
+        item->setText(0, branchWords(timeline, info.id));
+        item->setText(1, timeWords(timeline.history(info.id).timeAfter(info.fork)));
+        item->setText(2, session_.hidesFuture() ? QString() : QLocale().toString(ownActions(timeline, info)));
         item->setTextAlignment(1, Qt::AlignRight | Qt::AlignVCenter);
         item->setTextAlignment(2, Qt::AlignRight | Qt::AlignVCenter);
         item->setData(0, kBranchRole, info.id);

@@ -132,8 +132,7 @@ void ComparisonView::refresh() {
     heading_->setText(differences_.empty() ? tr("Nothing differs at %1").arg(time)
                                            : tr("What differs at %1").arg(time));
     for (std::size_t line = 0; line < kMostLines; ++line) {
-        const bool isUsed = line < differences_.size();
-        const scene::Difference difference = isUsed ? differences_[line] : scene::Difference{};
+        const scene::Difference difference = line < differences_.size() ? differences_[line] : scene::Difference{};
         const std::string* parts[]{&difference.what, &difference.one, &difference.other};
         for (int part = 0; part < 3; ++part) {
             auto* label = static_cast<QLabel*>(lines_->itemAtPosition(static_cast<int>(line), part)->widget());

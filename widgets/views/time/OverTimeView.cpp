@@ -32,12 +32,11 @@ OverTimeView::OverTimeView(Session& session, Player& player, ViewState& view, QW
     setMouseTracking(true);
     setFocusPolicy(Qt::StrongFocus);
     setAttribute(Qt::WA_OpaquePaintEvent);
-    const auto onChange = [this] {
+    connect(&session, &Session::runReplaced, this, [this] { setStretch({0, kFirstStretch}); });
+    connect(&session, &Session::momentChanged, this, [this] {
         if (isVisible())
             follow();
-    };
-    connect(&session, &Session::runReplaced, this, [this] { setStretch({0, kFirstStretch}); });
-    connect(&session, &Session::momentChanged, this, onChange);
+    });
     connect(&player, &Player::stateChanged, this, qOverload<>(&QWidget::update));
     connect(&view, &ViewState::selectionChanged, this, qOverload<>(&QWidget::update));
     connect(&view, &ViewState::optionsChanged, this, qOverload<>(&QWidget::update));

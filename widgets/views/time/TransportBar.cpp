@@ -40,9 +40,7 @@ TransportBar::TransportBar(Session& session, Player& player, const ViewState& vi
     , held_(named("held", new QLabel(tr("on hold"))))
     , speed_(named("speed", new QLabel))
     , slider_(named("speedSlider", new QSlider(Qt::Horizontal)))
-    , row_(new QHBoxLayout(this)) {
-    row_->setContentsMargins(10, 2, 10, 2);
-    row_->setSpacing(6);
+    , row_(makeRow(this, {10, 2, 10, 2}, 6)) {
     for (QAction* action : {actions.toStart, actions.previousInteresting, actions.back, actions.play, actions.forward,
                             actions.nextInteresting, actions.toEnd}) {
         auto* button = named(action == actions.play ? "play" : "", new QToolButton);

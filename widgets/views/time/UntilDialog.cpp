@@ -67,12 +67,11 @@ UntilDialog::UntilDialog(Session& session, QWidget* parent)
     , number_(named("untilNumber", new QSpinBox))
     , time_(makeTime("untilTime", 200))
     , within_(makeTime("untilWithin", static_cast<double>(raft::kDefaultWithin) / kMillisecond))
-    , preview_(named("untilPreview", new QLabel))
+    , preview_(makeParagraph("untilPreview"))
     , progress_(new QProgressBar) {
     setObjectName(QStringLiteral("untilDialog"));
     setWindowTitle(tr("Run until …"));
     makeForm(*form_);
-    preview_->setWordWrap(true);
     preview_->setMinimumHeight(preview_->fontMetrics().lineSpacing() * 5);
     preview_->setAlignment(Qt::AlignLeft | Qt::AlignTop);
     progress_->setRange(0, 1000);
