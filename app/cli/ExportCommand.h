@@ -8,7 +8,6 @@
 /// The program: command line and main window.
 namespace raftarium {
 
-/// The arguments of `raftarium export`.
 struct ExportArguments {
     /// Where to write; the file name extension selects the format.
     QString path;

@@ -8,7 +8,6 @@
 /// The program: command line and main window.
 namespace raftarium {
 
-/// The arguments of `raftarium lesson`.
 struct LessonArguments {
     QString file;
     /// Print a JSON object for each question instead of a line of text.

@@ -19,7 +19,6 @@ namespace raftarium {
 /// Errors that list the allowed options leave out kWritten, which is for the shell and for packages.
 enum Group { kCluster, kLoad, kRun, kLimit, kOutput, kCheck, kTest, kExport, kProgram, kWritten };
 
-/// The value of an option.
 struct Value {
     /// The allowed values, as messages show them; empty for an option without a value.
     std::string allowed;
@@ -37,7 +36,6 @@ struct Value {
     bool isList = false;
 };
 
-/// A command-line option.
 struct Option {
     Group group;
     const char* name;

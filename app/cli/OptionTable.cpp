@@ -105,7 +105,6 @@ static Value featureInto(std::vector<std::string>& features) {
 
 std::string dashed(const std::string& name) { return (name.size() == 1 ? "-" : "--") + name; }
 
-/// The options that configure a new cluster.
 static std::vector<Option> clusterOptions(Given& to) {
     return {
         {kCluster, "n", "N", "number of servers", whole(to.servers, 1, raft::kMaximumServers)},

@@ -53,7 +53,6 @@ std::vector<Option> optionsInto(Given& to);
 /// Whether an option is allowed in this mode.
 bool accepts(Mode mode, const Option& option);
 
-/// The help text's heading for a group of options.
 const char* headingOf(Group group);
 
 /// The option as it is typed: "-n", "--seed".

@@ -20,7 +20,6 @@ enum class Output : std::uint8_t {
     clients, ///< a line for each operation of the clients, then a summary
 };
 
-/// The arguments of `raftarium simulate`.
 struct SimulateArguments {
     /// The starting point, unless a file gives it; must be valid (`raft::problemsOf` finds nothing).
     raft::ClusterConfiguration configuration;

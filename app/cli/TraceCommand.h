@@ -6,7 +6,6 @@
 
 namespace raftarium {
 
-/// The files to check, and how.
 struct CheckArguments {
     QStringList files;
     /// The files form one log of another Raft implementation, one file per server.

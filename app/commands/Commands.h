@@ -61,7 +61,6 @@ public slots:
     void timeOutChosen();
     void selectServer(int number);
 
-    /// Shows a message in the status line.
     void say(const QString& news) { emit statusMessage(news); }
 
 signals:

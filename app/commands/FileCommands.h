@@ -27,7 +27,6 @@ public:
     FileCommands(Session& session, Document& document, Player& player, const ViewState& view, Commands& commands,
                  QWidget* window);
 
-    /// Adds the entries to a menu.
     void fill(QMenu& menu);
 
     /// Asks for a new cluster, or for a file to open.
@@ -68,7 +67,6 @@ signals:
     /// The folder to open is a lab, whose Raft has to be built and run.
     void labWanted(const QString& folder);
 
-    /// The user wants to see the welcome page.
     void welcomeWanted();
 
     /// Two logs are open and should be shown side by side.
@@ -82,7 +80,6 @@ private:
     void save(const std::function<void()>& then);
     /// Asks for a file name, suggesting the current one unless a different one is passed.
     void saveAs(const std::function<void()>& then, const QString& proposal = {});
-    /// Opens the export dialog.
     ExportDialog* openExport();
     void askExport();
     /// Repeats the last export of this run in one step; without one, opens the dialog.

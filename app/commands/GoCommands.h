@@ -20,7 +20,6 @@ public:
     /// The arguments must outlive this object; dialogs belong to `window`.
     GoCommands(Session& session, Player& player, Commands& commands, QWidget* window);
 
-    /// Adds the entries to a menu.
     void fill(QMenu& menu);
 
 private:

@@ -49,9 +49,7 @@ public:
     void start(const raft::ProgramSource& source, const raft::ClusterConfiguration& cluster);
 
 signals:
-    /// The result of `tools` has changed.
     void toolsChanged();
-    /// A test has begun.
     void testBegun();
     /// A failure is shown on the stage; if `other` is set, it should be compared with that branch.
     void failureShown(std::optional<raft::BranchId> other);

@@ -24,17 +24,14 @@ public:
                          scene::EventBook& book, LessonPlayer& lessons, Commands& commands, QWidget* window);
     ~PresentationCommands() override;
 
-    /// Adds the entries to a menu.
     void fill(QMenu& menu);
     /// The open presentation, or null.
     [[nodiscard]] PresentationWindow* presentation() const { return presentation_; }
 
 public slots:
-    /// Opens the presentation, or ends it.
     void togglePresentation();
 
 signals:
-    /// A presentation was opened.
     void opened(raftarium::PresentationWindow& presentation);
     /// The presenter's note. During a presentation: what the audience does not see, the time, and which caption comes
     /// next. Otherwise the way back from an excursion, or nothing.

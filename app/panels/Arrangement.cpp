@@ -46,7 +46,6 @@ bool isStageLargest(const Arrangement& places) {
                        [&](const QRect& other) { return areaOf(other) < areaOf(places.big); });
 }
 
-/// The default width of the column.
 int usualColumn(const LayoutNeeds& wishes) {
     return scaled(kRooms[static_cast<int>(wishes.room)].column, wishes.textScale);
 }

@@ -15,7 +15,6 @@ enum class Room {
     wide,  ///< from 1760×1000: a wider column, and a panel above the strip
 };
 
-/// The size class of a window of this size, with text scaled by `textScale`.
 Room roomOf(QSize window, double textScale);
 
 /// The largest text scale for a window of this size, at least 1: the window must still count as 640×400.
@@ -24,7 +23,6 @@ double largestText(QSize window);
 /// Whether there is room for a panel beside the stage; if not, the panel opens in a window of its own.
 bool hasRoomBeside(QSize window, double textScale, std::size_t servers);
 
-/// What the layout must make room for.
 struct LayoutNeeds {
     Room room = Room::usual;
     double textScale = 1;

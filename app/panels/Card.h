@@ -35,7 +35,6 @@ signals:
     void currentChanged(raftarium::Panel* panel);
     /// The user asked to move a panel into or out of the main area.
     void bigWanted(raftarium::Panel* panel);
-    /// The user asked to close the panels.
     void closeWanted();
 
 private:

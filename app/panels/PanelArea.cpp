@@ -117,7 +117,6 @@ QList<Panel*> PanelArea::openIn(PanelHome home) const {
     return open;
 }
 
-/// The open temporary panel, or null.
 Panel* PanelArea::temporaryPanel() const {
     const auto found = std::find_if(panels_.begin(), panels_.end(),
                                     [this](const Panel* each) { return each->info().isTemporary && isOpen(each); });
@@ -303,7 +302,6 @@ void PanelArea::setReplacement(QWidget* widget) {
     rearrange();
 }
 
-/// Puts each open panel on its card.
 void PanelArea::fillCards() {
     QList<Panel*> column = openIn(PanelHome::column);
     QList<Panel*> first;

@@ -66,7 +66,6 @@ public:
     /// Shows `widget` instead of the stage and the column; null shows those again. The caller still owns the widget.
     void setReplacement(QWidget* widget);
 
-    /// Restores the default layout.
     void resetLayout();
     [[nodiscard]] QByteArray layoutState() const;
     /// Restores a saved layout, or the default one if it is from an older version.

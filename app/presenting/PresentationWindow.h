@@ -68,9 +68,7 @@ public:
     /// How this window shows the run: in large type, in a projector's colours.
     [[nodiscard]] const ViewState& view() const { return own_; }
     [[nodiscard]] bool isBlack() const { return black_->isVisibleTo(this); }
-    /// Turns the screen black, or shows the stage again.
     void toggleBlack();
-    /// Shows or hides the logs below the stage.
     void setShowsLogs(bool shows);
     [[nodiscard]] bool showsLogs() const { return logs_->isVisibleTo(this); }
     /// Opens the command line for a server, or for the leader if `server` is 0; Esc closes it.
@@ -80,7 +78,6 @@ public:
     void showOn(QScreen* screen);
 
 signals:
-    /// The window was closed.
     void ended();
 
 protected:

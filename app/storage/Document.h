@@ -115,7 +115,6 @@ signals:
     void stateChanged();
     /// The opened file has a `view`, which says how to show its run.
     void viewOpened(const QByteArray& json);
-    /// The copy of unsaved work could not be written.
     void copyFailed(const QString& why);
 
 private:

@@ -17,7 +17,6 @@ class QWidget;
 /// Settings that persist between runs of the program.
 namespace raftarium {
 
-/// One value in the settings file.
 template <typename Value>
 class Setting {
 public:

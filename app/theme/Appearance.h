@@ -9,7 +9,6 @@
 /// The look of all windows of the program.
 namespace raftarium {
 
-/// The theme chosen in the menu.
 enum class ThemeChoice { system, light, dark, highContrastLight, highContrastDark };
 
 /// Applies theme and text size to the application (palette, font, style sheet) and to the views.

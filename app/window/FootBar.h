@@ -26,7 +26,6 @@ class PanelNames : public QWidget {
 public:
     explicit PanelNames(QWidget* parent = nullptr);
 
-    /// Shows the panels of this area from now on.
     void follow(PanelArea& panels);
 
     [[nodiscard]] QSize minimumSizeHint() const override;
@@ -56,7 +55,6 @@ public:
 
     [[nodiscard]] TimelineView& strip() { return *strip_; }
     [[nodiscard]] PanelNames& names() { return *names_; }
-    /// Adapts to the window's size class.
     void setRoom(Room room);
 
 private:

@@ -236,7 +236,6 @@ static bool isListed(const WelcomeEntry& entry, const QString& key) {
     return entry.category == key || (key == kAll && entry.kind == WelcomeEntry::Kind::scenario);
 }
 
-/// The searchable texts of an entry.
 static SearchedTexts searchedTexts(const WelcomeEntry& entry) {
     const QString text = (QStringList{entry.text, entry.note} + entry.lines).join(QLatin1Char('\n'));
     if (entry.kind != WelcomeEntry::Kind::lesson)
@@ -363,7 +362,6 @@ void WelcomePage::fillList() {
     showEntry();
 }
 
-/// The row on the left with this key.
 QModelIndex WelcomePage::sideWith(const QString& key) const {
     const QAbstractItemModel& side = *side_->model();
     return side.match(side.index(0, 0), NotedRow::kKey, key, 1, Qt::MatchExactly).value(0);

@@ -48,7 +48,6 @@ public:
 
     /// Shows the page as it was left, brought up to date.
     void open();
-    /// Shows the lessons.
     void openLessons();
 
 signals:

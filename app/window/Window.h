@@ -8,7 +8,6 @@
 /// The program's window.
 namespace raftarium {
 
-/// What to open the window with.
 struct WindowArguments {
     /// The starting point of the run; must be valid (`raft::problemsOf` finds nothing).
     raft::ClusterConfiguration configuration;

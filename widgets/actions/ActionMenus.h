@@ -39,7 +39,6 @@ public:
 signals:
     /// The user wants to enter a command for this server; 0 means the leader.
     void submitWanted(raft::ServerId server);
-    /// The user wants to see every field of an object.
     void detailsWanted(const scene::Id& id);
     /// The user asked why something is the way it is; this is the answer.
     void asked(const QString& answer);

@@ -24,7 +24,6 @@ public:
     void askRead(raft::ServerId server, raft::ReadMode mode);
     /// Asks for the speed of the server's clock.
     void askSpeed(raft::ServerId server);
-    /// Asks for the server's name.
     void askName(raft::ServerId server);
     /// Asks how far the server's clock jumps, forward or back.
     void askJump(raft::ServerId server);

@@ -30,7 +30,6 @@ public:
     /// possible (`whyNoChanges` is empty). The session must outlive the dialog.
     ConfigurationDialog(Session& session, bool joint, QWidget* parent);
 
-    /// The change as entered.
     [[nodiscard]] raft::action::ChangeConfiguration change() const;
 
     void accept() override;
@@ -38,7 +37,6 @@ public:
 signals:
     /// A change was made, and both methods were allowed: `joint` is the one the user chose.
     void methodUsed(bool joint);
-    /// The user wants to change the protocol options.
     void optionsWanted();
 
 private:

@@ -23,7 +23,6 @@ public:
     /// The session must outlive it, and both servers exist.
     MessageDialog(Session& session, raft::ServerId from, raft::ServerId to, QWidget* parent);
 
-    /// The message as entered.
     [[nodiscard]] raft::action::Send message() const;
 
     void accept() override;

@@ -15,7 +15,6 @@ static QFont bold(QFont font) {
     return font;
 }
 
-/// Draws the row without its text.
 static void paintBackground(QPainter* painter, QStyleOptionViewItem item) {
     item.text.clear();
     item.widget->style()->drawControl(QStyle::CE_ItemViewItem, &item, painter, item.widget);

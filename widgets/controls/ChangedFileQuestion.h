@@ -9,7 +9,6 @@
 /// The prompt before overwriting a file that was changed elsewhere.
 namespace raftarium {
 
-/// The possible answers to that prompt.
 struct ChangedFileAnswers {
     /// Saves under the suggested name or a different one.
     std::function<void(const QString& proposal)> saveCopy;

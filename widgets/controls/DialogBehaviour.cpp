@@ -27,7 +27,6 @@ namespace raftarium {
 
 DialogBehaviour::DialogBehaviour(QObject* parent) : QObject(parent) { qApp->installEventFilter(this); }
 
-/// Whether the widget is an input field.
 static bool isField(const QWidget& widget) {
     if (const auto* line = qobject_cast<const QLineEdit*>(&widget))
         return !line->isReadOnly();

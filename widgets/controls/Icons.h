@@ -7,7 +7,6 @@
 /// Icons for buttons, drawn in the theme's colours at any size.
 namespace raftarium {
 
-/// The meaning of an icon.
 enum class Icon { play, pause, forward, back, next, previous, toStart, toEnd, hidden };
 
 /// The icon in `color`, or in `disabled` on a disabled control.

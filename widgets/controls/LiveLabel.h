@@ -12,7 +12,6 @@ class LiveLabel : public QLabel {
     Q_OBJECT
 
 public:
-    /// Shows `text`.
     void tell(const QString& text);
 
 protected:

@@ -21,7 +21,6 @@ public:
     /// Calls `refresh` to update `widget`, which owns this object.
     ThrottledUpdate(QWidget& widget, std::function<void()> refresh);
 
-    /// Requests a run.
     void ask();
 
 protected:

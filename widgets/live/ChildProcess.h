@@ -11,7 +11,6 @@
 /// Runs external programs as child processes.
 namespace raftarium {
 
-/// What to run.
 struct Launch {
     std::vector<std::string> command;
     /// The working directory; empty for our own.

@@ -37,7 +37,6 @@ public:
 signals:
     /// The user wants to see a failure on the stage, alone or beside a correct Raft.
     void showWanted(const raft::Trial& trial, bool isCompared);
-    /// The user wants the results in a file.
     void reportWanted();
 
 private:

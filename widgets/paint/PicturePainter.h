@@ -18,10 +18,8 @@ class QPainter;
 /// Draws pictures on a QPainter: the screen, an image, a page.
 namespace raftarium {
 
-/// Converts a picture's colour to Qt.
 QColor toQColor(scene::Color color);
 
-/// Converts a picture's rectangle to Qt.
 QRectF toQRect(const scene::Rect& rect);
 
 /// Draws the focus frame of a view, or of an object in it.

@@ -25,7 +25,6 @@ public:
     /// the painter may only be translated.
     void paint(QPainter& painter, std::span<const scene::Primitive> group, double pixelRatio, const Draw& draw);
 
-    /// The number of cached images.
     std::size_t size() const { return sprites_.size(); }
 
 private:

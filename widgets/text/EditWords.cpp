@@ -11,7 +11,6 @@ namespace raftarium {
 
 namespace {
 
-/// Describes the edit that it visits.
 struct EditWriter {
     Q_DECLARE_TR_FUNCTIONS(raftarium::EditWriter)
 

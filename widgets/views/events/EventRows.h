@@ -16,7 +16,6 @@ public:
     /// The session must outlive it.
     explicit EventRows(const Session& session) : session_(session) {}
 
-    /// True when only interesting events are listed.
     [[nodiscard]] bool interestingOnly() const { return interestingOnly_; }
     void setInterestingOnly(bool interestingOnly) { interestingOnly_ = interestingOnly; }
 
@@ -27,7 +26,6 @@ public:
     [[nodiscard]] std::size_t count() const;
     /// The event in this row, which must exist.
     [[nodiscard]] raft::EventIndex eventAt(std::size_t row) const;
-    /// The number of rows with events before `event`.
     [[nodiscard]] std::size_t rowsBefore(raft::EventIndex event) const;
 
 private:

@@ -55,7 +55,6 @@ public slots:
 signals:
     /// The user asked to go to just after this event.
     void eventWanted(raft::EventIndex event);
-    /// The user asked to search.
     void findWanted();
     /// The list has different rows now, so search results are invalid.
     void rowsReplaced();

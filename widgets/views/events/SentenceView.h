@@ -46,7 +46,6 @@ public:
     [[nodiscard]] bool isWhole() const;
 
 signals:
-    /// The rule was clicked.
     void ruleWanted();
 
 protected:

@@ -37,9 +37,7 @@ public:
     [[nodiscard]] QSize minimumSizeHint() const override { return {240, 90}; }
 
 signals:
-    /// The user asked for a thing's context menu.
     void menuWanted(const scene::Id& id, const QPoint& globalPlace);
-    /// The user asked to see every field of a thing.
     void detailsWanted(const scene::Id& id);
 
 protected:

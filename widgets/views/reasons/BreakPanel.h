@@ -53,7 +53,6 @@ public:
     void choose(std::size_t position);
 
 signals:
-    /// The user wants to begin a cluster like this.
     void clusterWanted(const raft::ClusterConfiguration& configuration);
     /// The user wants to see a shipped scenario.
     void scenarioWanted(const QString& name, const QString& title);

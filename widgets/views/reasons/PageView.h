@@ -33,7 +33,6 @@ public:
 protected:
     /// The picture at the width of the canvas.
     [[nodiscard]] virtual scene::Picture draw(const scene::Canvas& canvas) const = 0;
-    /// A line in words.
     [[nodiscard]] virtual QString describe(const scene::Id& id) const = 0;
     /// What a tool tip says about the line under the pointer, if there is one.
     [[nodiscard]] virtual QString tipFor(const std::optional<scene::Id>& id) const = 0;

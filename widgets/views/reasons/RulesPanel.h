@@ -14,7 +14,6 @@ namespace raftarium {
 
 class ThrottledUpdate;
 
-/// The page itself.
 class RulePageView : public PageView {
     Q_OBJECT
 

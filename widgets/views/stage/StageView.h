@@ -30,7 +30,6 @@ public:
 
     /// The last picture on the screen; clicks are tested against it.
     [[nodiscard]] const scene::Picture& picture() const { return surface_.picture(); }
-    /// The thing at this point of the widget, if any.
     [[nodiscard]] std::optional<scene::Id> thingAt(QPointF place) const;
     /// The rectangle of a thing in the widget; empty if it is not visible.
     [[nodiscard]] QRect placeOf(const scene::Id& id) const;
@@ -63,9 +62,7 @@ public slots:
 signals:
     /// The user asked for the context menu of a thing, or of the background.
     void menuWanted(const scene::Id& id, const QPoint& globalPlace);
-    /// The user asked to see every field of a thing.
     void detailsWanted(const scene::Id& id);
-    /// The partition tool was turned on or off.
     void partitioningChanged(bool active);
     /// The user drew a line that has all servers on one side.
     void statusMessage(const QString& message);

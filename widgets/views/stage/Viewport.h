@@ -16,11 +16,9 @@ public:
     static constexpr double kLargest = 6;
 
     [[nodiscard]] bool isZoomed() const { return zoom_ > kSmallest; }
-    /// Converts a point in the picture to the view.
     [[nodiscard]] QPointF toView(scene::Point place) const {
         return {place.x * zoom_ + offset_.x(), place.y * zoom_ + offset_.y()};
     }
-    /// Converts a point in the view to the picture.
     [[nodiscard]] scene::Point toPicture(QPointF place) const {
         return {(place.x() - offset_.x()) / zoom_, (place.y() - offset_.y()) / zoom_};
     }

@@ -41,7 +41,6 @@ public slots:
 signals:
     /// Why something failed, in words.
     void statusMessage(const QString& message);
-    /// The user asked for a branch's context menu.
     void menuWanted(raft::BranchId branch, const QPoint& globalPlace);
 
 private:

@@ -33,7 +33,6 @@ public:
     [[nodiscard]] const std::vector<scene::Difference>& differences() const { return differences_; }
 
 signals:
-    /// The user asked for the next difference.
     void nextWanted();
 
 protected:

@@ -26,7 +26,6 @@ public:
 
     /// The last picture on the screen.
     [[nodiscard]] const scene::Picture& picture() const { return picture_; }
-    /// The stretch that is shown.
     [[nodiscard]] scene::Stretch stretch() const { return stretch_; }
     /// Shows a stretch, within the run as far as it is known.
     void setStretch(scene::Stretch stretch);

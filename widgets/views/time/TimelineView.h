@@ -33,7 +33,6 @@ public:
     [[nodiscard]] const scene::Picture& picture() const { return picture_; }
     /// Whether captions have a lane of their own.
     void setShowsCaptions(bool shows);
-    /// True while the whole run is visible.
     [[nodiscard]] bool showsAll() const { return !view_.zoom(); }
     [[nodiscard]] QString describe(const scene::Id& id);
 
@@ -41,11 +40,9 @@ public:
     [[nodiscard]] QSize minimumSizeHint() const override { return {240, sizeHint().height()}; }
 
 signals:
-    /// The user asked for a branch's context menu.
     void branchMenuWanted(raft::BranchId branch, const QPoint& globalPlace);
 
 public slots:
-    /// Zooms out to the whole run.
     void showAll();
 
 protected:

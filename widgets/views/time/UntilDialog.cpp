@@ -156,7 +156,6 @@ public:
     explicit FormReader(const UntilDialog& dialog) : dialog_(dialog) {}
 
     [[nodiscard]] bool uses(const QWidget* row) const { return rows_.contains(row); }
-    /// How many rows it uses.
     [[nodiscard]] qsizetype rows() const { return rows_.size(); }
 
     // ---- The functions that `raft::fields` calls.

@@ -25,7 +25,6 @@ public:
     /// The session must outlive it.
     UntilDialog(Session& session, QWidget* parent);
 
-    /// The condition entered.
     [[nodiscard]] raft::Condition condition() const;
     /// The maximum time to wait, in microseconds of logical time.
     [[nodiscard]] raft::Time within() const;
@@ -37,7 +36,6 @@ public:
     void reject() override;
 
 signals:
-    /// What happened, in words.
     void statusMessage(const QString& message);
 
 private:
