@@ -12,7 +12,7 @@
 #include <QStringList>
 #include <variant>
 
-/// The program: command line and main window.
+/// Parses the command line and runs what it asks for.
 namespace raftarium {
 
 /// Text to print: the help or the version.

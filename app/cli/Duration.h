@@ -6,7 +6,7 @@
 #include <optional>
 #include <string_view>
 
-/// The program: command line and main window.
+/// Durations on the command line.
 namespace raftarium {
 
 /// The accepted ways to write a duration.

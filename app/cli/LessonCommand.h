@@ -5,7 +5,7 @@
 
 #include <QString>
 
-/// The program: command line and main window.
+/// `raftarium lesson`.
 namespace raftarium {
 
 struct LessonArguments {

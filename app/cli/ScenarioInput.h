@@ -9,7 +9,7 @@
 #include <tl/expected.hpp>
 #include <vector>
 
-/// The program: command line and main window.
+/// Opens and checks the files named on the command line.
 namespace raftarium {
 
 /// All problems with a file: it is unreadable, its content is invalid, or a run does not confirm it.

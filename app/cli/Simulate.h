@@ -8,7 +8,7 @@
 #include <optional>
 #include <string>
 
-/// The program: command line and main window.
+/// `raftarium simulate`.
 namespace raftarium {
 
 /// What a simulation prints.

@@ -20,7 +20,7 @@ struct CheckArguments {
     QString group{};
 };
 
-/// Looks for steps in a log that no correct Raft could take. Wrong steps go to stderr, one a line: "out.log:97: …".
+/// Looks for steps in a log that no correct Raft could take. Wrong steps go to stderr, one per line: "out.log:97: …".
 /// Returns the exit status: 0 if there is none, 1 if there is, 2 if the log cannot be read.
 int checkTrace(const CheckArguments& arguments);
 

@@ -46,8 +46,8 @@ bool isStageLargest(const Arrangement& places) {
                        [&](const QRect& other) { return areaOf(other) < areaOf(places.big); });
 }
 
-int usualColumn(const LayoutNeeds& wishes) {
-    return scaled(kRooms[static_cast<int>(wishes.room)].column, wishes.textScale);
+int usualColumn(const LayoutNeeds& needs) {
+    return scaled(kRooms[static_cast<int>(needs.room)].column, needs.textScale);
 }
 
 /// The widest column that keeps the stage larger than the footer and each card in the column.
@@ -60,40 +60,40 @@ int widestColumn(const Arrangement& places) {
 }
 
 /// Divides the area, with a column of at most this width.
-Arrangement divide(QSize area, const LayoutNeeds& wishes, int mostColumn) {
+Arrangement divide(QSize area, const LayoutNeeds& needs, int mostColumn) {
     Arrangement places;
     QRect rest = QRect({}, area).adjusted(kCardGap, kCardGap, -kCardGap, -kCardGap);
-    places.foot = {rest.left(), rest.bottom() + 1 - wishes.foot, rest.width(), wishes.foot};
+    places.foot = {rest.left(), rest.bottom() + 1 - needs.foot, rest.width(), needs.foot};
     rest.setBottom(places.foot.top() - kCardGap - 1);
-    const bool hasColumn = wishes.upper > 0 || wishes.lower || wishes.hasBig;
+    const bool hasColumn = needs.upper > 0 || needs.lower || needs.hasBig;
     QRect column;
     if (hasColumn) {
-        const int usual = usualColumn(wishes);
+        const int usual = usualColumn(needs);
         const int most = std::max(usual, static_cast<int>(rest.width() * (1 - kStageShare)));
-        const int wanted = wishes.column > 0 ? std::clamp(wishes.column, usual / 2, most) : usual;
+        const int wanted = needs.column > 0 ? std::clamp(needs.column, usual / 2, most) : usual;
         const int width = std::min({static_cast<int>(rest.width() * (1 - kStageShare)), mostColumn, wanted});
         column = {rest.right() + 1 - width, rest.top(), width, rest.height()};
         rest.setRight(column.left() - kCardGap - 1);
     }
-    if (wishes.above) {
+    if (needs.above) {
         const int height =
-            std::min(scaled(kAboveStrip, wishes.textScale), static_cast<int>(rest.height() * (1 - kStageShare)));
-        if (height >= scaled(kLeastAboveStrip, wishes.textScale)) {
+            std::min(scaled(kAboveStrip, needs.textScale), static_cast<int>(rest.height() * (1 - kStageShare)));
+        if (height >= scaled(kLeastAboveStrip, needs.textScale)) {
             places.above = {rest.left(), rest.bottom() + 1 - height, rest.width(), height};
             rest.setBottom(places.above.top() - kCardGap - 1);
         }
     }
-    places.sentence = {rest.left(), rest.bottom() + 1 - wishes.sentence, rest.width(), wishes.sentence};
-    places.notes = {rest.left(), places.sentence.top() - wishes.notes, rest.width(), wishes.notes};
-    places.big = rest.adjusted(0, 0, 0, -wishes.sentence - wishes.notes);
-    const bool hasUpper = wishes.upper > 0 || wishes.hasBig;
-    if (hasColumn && !(hasUpper && wishes.lower)) {
+    places.sentence = {rest.left(), rest.bottom() + 1 - needs.sentence, rest.width(), needs.sentence};
+    places.notes = {rest.left(), places.sentence.top() - needs.notes, rest.width(), needs.notes};
+    places.big = rest.adjusted(0, 0, 0, -needs.sentence - needs.notes);
+    const bool hasUpper = needs.upper > 0 || needs.hasBig;
+    if (hasColumn && !(hasUpper && needs.lower)) {
         (hasUpper ? places.upper : places.lower) = column;
     } else if (hasColumn) {
-        const double share = wishes.upperShare > 0 ? wishes.upperShare
-                             : wishes.hasBig
+        const double share = needs.upperShare > 0 ? needs.upperShare
+                             : needs.hasBig
                                  ? kStageInColumn
-                                 : std::min(kMostOfColumn, static_cast<double>(wishes.upper) / column.height());
+                                 : std::min(kMostOfColumn, static_cast<double>(needs.upper) / column.height());
         const int height = static_cast<int>(column.height() * std::clamp(share, 0.2, 0.8));
         places.upper = {column.left(), column.top(), column.width(), height};
         places.lower = column.adjusted(0, height + kCardGap, 0, 0);
@@ -120,13 +120,13 @@ bool hasRoomBeside(QSize window, double textScale, std::size_t servers) {
            (servers <= kManyServers || roomOf(window, textScale) >= Room::usual);
 }
 
-Arrangement arrange(QSize area, const LayoutNeeds& wishes) {
-    const Arrangement places = divide(area, wishes, area.width());
-    if (wishes.hasBig || isStageLargest(places))
+Arrangement arrange(QSize area, const LayoutNeeds& needs) {
+    const Arrangement places = divide(area, needs, area.width());
+    if (needs.hasBig || isStageLargest(places))
         return places;
-    LayoutNeeds modest = wishes;
+    LayoutNeeds modest = needs;
     modest.above =
-        wishes.above && places.above.height() < places.big.height() && widestColumn(places) >= usualColumn(wishes);
+        needs.above && places.above.height() < places.big.height() && widestColumn(places) >= usualColumn(needs);
     return divide(area, modest, widestColumn(divide(area, modest, area.width())));
 }
 

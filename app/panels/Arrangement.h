@@ -59,6 +59,6 @@ inline constexpr int kCardGap = 8;
 
 /// Lays out an area of this size. The stage always stays the largest part, unless a panel is in the main area: first a
 /// wide column shrinks, then the card above the strip gives way, then the rest of the column.
-Arrangement arrange(QSize area, const LayoutNeeds& wishes);
+Arrangement arrange(QSize area, const LayoutNeeds& needs);
 
 } // namespace raftarium

@@ -157,7 +157,7 @@ void PanelArea::addKeys(Panel* panel) {
     panel->addAction(close);
 }
 
-/// Inside the main window, only that window's own Esc may work.
+/// Removes the keys again when the panel is back in the main window, which has its own Esc.
 void PanelArea::removeKeys(Panel* panel) {
     for (QAction* action : panel->actions()) {
         panel->removeAction(action);
@@ -344,26 +344,26 @@ void PanelArea::rearrange() {
         return !panel->isWindow() && panel->isAncestorOf(typing);
     });
     fillCards();
-    LayoutNeeds wishes;
-    wishes.room = room_;
-    wishes.textScale = scale;
-    wishes.foot = foot_->sizeHint().height();
-    wishes.sentence =
+    LayoutNeeds needs;
+    needs.room = room_;
+    needs.textScale = scale;
+    needs.foot = foot_->sizeHint().height();
+    needs.sentence =
         replacement_ ? 0 : static_cast<int>(std::lround((isSmall() ? kSentenceSmall : kSentenceHeight) * scale));
-    wishes.upper = upper_->panels().isEmpty() ? 0 : upper_->wantedHeight();
-    wishes.lower = !lower_->panels().isEmpty();
-    wishes.hasBig = hasBig();
-    wishes.above = !above_->panels().isEmpty();
-    wishes.column = columnWidth_;
-    wishes.upperShare = upperShare_;
+    needs.upper = upper_->panels().isEmpty() ? 0 : upper_->wantedHeight();
+    needs.lower = !lower_->panels().isEmpty();
+    needs.hasBig = hasBig();
+    needs.above = !above_->panels().isEmpty();
+    needs.column = columnWidth_;
+    needs.upperShare = upperShare_;
     notes_->setVisible(!notes_->notes().isEmpty() && !replacement_);
     if (notes_->isVisibleTo(this)) {
         notes_->setLetters(static_cast<int>(std::lround(kNotesLetters * scale)));
-        const QRect stage = arrange(size(), wishes).big.adjusted(3, 0, -3, 0);
+        const QRect stage = arrange(size(), needs).big.adjusted(3, 0, -3, 0);
         // One extra pixel for the line above the notes.
-        wishes.notes = std::min(notes_->heightFor(stage.width()) + 1, static_cast<int>(kMostNotes * stage.height()));
+        needs.notes = std::min(notes_->heightFor(stage.width()) + 1, static_cast<int>(kMostNotes * stage.height()));
     }
-    place(arrange(size(), wishes));
+    place(arrange(size(), needs));
     if (isInPanel && typing && !typing->hasFocus() && typing->isVisible())
         typing->setFocus();
     emit changed();

@@ -22,7 +22,7 @@ class PanelArea : public QWidget {
     Q_OBJECT
 
 public:
-    /// The parts that are always there. The view must outlive this object.
+    /// The widgets are the parts that are always shown. The view must outlive this object.
     PanelArea(QWidget* stage, QWidget* sentence, QWidget* foot, const ViewState& view, QWidget* parent);
 
     /// Adds a panel after the existing ones.
@@ -40,9 +40,9 @@ public:
     /// Shows a panel, in front of those that share its place.
     void bringUp(Panel* panel);
     void bringUp(const QString& name) { bringUp(panel(name)); }
-    /// Adds an entry for each panel to a menu, which shows or closes it.
+    /// Adds one menu entry per panel, which shows or closes that panel.
     void fill(QMenu& menu);
-    /// Shows a panel, or closes it if it is in front already.
+    /// Shows a panel, or closes it if it is already in front.
     void toggle(Panel* panel);
     /// Moves a panel to the main area and the stage to the top of the column, or swaps them back.
     void toggleBig(Panel* panel);

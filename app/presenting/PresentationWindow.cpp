@@ -129,14 +129,14 @@ PresentationWindow::PresentationWindow(Session& session, Player& player, ViewSta
         command_->hide();
         stage_->setFocus();
     });
-    connect(command_, &CommandField::answered, sentence_, &SentenceView::tell);
+    connect(command_, &CommandField::answered, sentence_, &SentenceView::setNews);
     // In a lesson the event's sentence could give the answer away.
     const auto makeRoom = [this] { sentence_->setVisible(question_->isHidden()); };
     connect(&lessons, &LessonPlayer::changed, this, makeRoom);
     makeRoom();
-    connect(stage_, &StageView::statusMessage, sentence_, &SentenceView::tell);
-    connect(&session, &Session::refused, sentence_, &SentenceView::tell);
-    connect(&lessons, &LessonPlayer::kept, sentence_, &SentenceView::tell);
+    connect(stage_, &StageView::statusMessage, sentence_, &SentenceView::setNews);
+    connect(&session, &Session::refused, sentence_, &SentenceView::setNews);
+    connect(&lessons, &LessonPlayer::kept, sentence_, &SentenceView::setNews);
     logs_->setFocusPolicy(Qt::NoFocus);
     black_->setAutoFillBackground(true);
     black_->setPalette(Qt::black);
@@ -148,7 +148,7 @@ PresentationWindow::PresentationWindow(Session& session, Player& player, ViewSta
     // An answer applies to one moment; after a step, the user wants to read what happens.
     connect(&session, &Session::momentChanged, this, [this, &player] {
         if (!player.isPlaying() && !answer_.isEmpty() && sentence_->news() == answer_)
-            sentence_->tell({});
+            sentence_->setNews({});
     });
     for (const auto signal : {&ViewState::selectionChanged, &ViewState::optionsChanged, &ViewState::themeChanged})
         connect(&view_, signal, this, &PresentationWindow::follow);
@@ -177,7 +177,7 @@ void PresentationWindow::connectMenus() {
     connect(logs_, &LogsView::detailsWanted, this, showDetails);
     connect(menus_, &ActionMenus::asked, this, [this](const QString& answer) {
         answer_ = answer;
-        sentence_->tell(answer);
+        sentence_->setNews(answer);
     });
     connect(menus_, &ActionMenus::submitWanted, this, &PresentationWindow::openCommand);
     connect(menus_, &ActionMenus::partitionWanted, stage_, &StageView::startPartition);

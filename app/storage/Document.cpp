@@ -158,7 +158,7 @@ raft::RunResult Document::compute(const raft::Scenario& scenario, raft::Timeline
                      {std::nullopt, goOnMaker_ ? goOnMaker_() : raft::GoOn()});
 }
 
-/// Runs a scenario to its end, unless it is `computed` already, and shows its beginning. Failed expectations are
+/// Runs a scenario to its end, unless it is already `computed`, and shows its beginning. Failed expectations are
 /// reported, but the run is shown anyway.
 QStringList Document::show(const raft::Scenario& scenario, raft::EventIndex events,
                            std::optional<raft::Timeline> computed) {

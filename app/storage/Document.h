@@ -59,7 +59,7 @@ public:
     /// Creates the function that decides, while a file's run is computed, whether to continue. The function is
     /// destroyed afterwards.
     using GoOnMaker = std::function<std::function<bool(raft::EventIndex events)>()>;
-    /// Without one, opening a file cannot be cancelled.
+    /// Without a maker, opening a file cannot be cancelled.
     void setGoOnMaker(GoOnMaker maker) { goOnMaker_ = std::move(maker); }
 
     /// Starts a run without a file. The configuration must be valid.
@@ -67,14 +67,14 @@ public:
     /// Starts a run without a file, on the user's own servers, which `live` runs.
     void beginLive(raft::Timeline timeline, std::shared_ptr<raft::LiveRun> live, const raft::ProgramSource& program,
                    const QString& title);
-    /// Replaces the current run with such a run, keeping the file and the texts.
+    /// Like `beginLive`, but keeps the file and the texts.
     void goOnLive(raft::Timeline timeline, std::shared_ptr<raft::LiveRun> live);
     /// The program that runs as the servers, or did when the run was recorded; empty for the built-in Raft.
     [[nodiscard]] const raft::ProgramSource& program() const;
     /// Opens a file and shows its beginning. Returns the problems, one per line; empty on success. On failure, the
     /// current run stays.
     QStringList open(const QString& path);
-    /// The same for a file that was read already.
+    /// The same for a file that was already read.
     QStringList open(const QString& path, const raft::Expected<raft::OpenedFile>& file);
     /// Like `open`, for text that is not in one of the user's files.
     QStringList openText(const std::string& text);

@@ -59,7 +59,7 @@ LastWordsParts& lastWords = *new LastWordsParts;
 std::atomic<bool> isRunUnsaved = false;
 static_assert(std::atomic<bool>::is_always_lock_free);
 
-void tellOnStderr(std::string_view words) {
+void printOnStderr(std::string_view words) {
     while (!words.empty()) {
         const ssize_t written = ::write(STDERR_FILENO, words.data(), words.size());
         if (written <= 0)
@@ -95,10 +95,10 @@ void sayLastWords(int signal, siginfo_t* information, void* /*context*/) {
     // Two threads can crash at the same time; the first one ends the process.
     while (isSaid.test_and_set())
         ::pause();
-    tellOnStderr("raftarium: a bug has ended the program.\n");
+    printOnStderr("raftarium: a bug has ended the program.\n");
     if (lastWords.hasWindow) {
         if (isRunUnsaved && ::access(lastWords.copy.c_str(), R_OK) == 0)
-            tellOnStderr("raftarium: the unsaved run is kept, and offered at the next start.\n");
+            printOnStderr("raftarium: the unsaved run is kept, and offered at the next start.\n");
         showElsewhere();
     }
     // Restore the previous signal actions, so that the signal does what it would have done without this handler.

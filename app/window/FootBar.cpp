@@ -7,7 +7,7 @@
 #include <QGridLayout>
 #include <QMenu>
 
-// Every window has the same parts, in one row or two.
+// The footer has the same parts at every window size, in one row or two.
 
 namespace raftarium {
 

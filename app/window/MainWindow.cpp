@@ -105,7 +105,7 @@ MainWindow::~MainWindow() {
     }
 }
 
-/// The panels in the order of their numbers, then those with windows of their own.
+/// Creates the panels in the order of their numbers, then those with windows of their own.
 void MainWindow::makePanels() {
     why_ = new WhyPanel(session_, book_, view_);
     events_ = new EventsPanel(session_, player_, book_, view_);
@@ -352,7 +352,7 @@ bool MainWindow::eventFilter(QObject* watched, QEvent* event) {
            (isEnterPress(*event) && toWrongStep(isShifted(*event))) || QMainWindow::eventFilter(watched, event);
 }
 
-/// Wherever the focus is, the lesson gets an Enter that nothing else handles.
+/// Wherever the focus is, an Enter that nothing else handles goes to the lesson, or to the next wrong step.
 void MainWindow::keyPressEvent(QKeyEvent* event) {
     if (!isEnterPress(*event) || !(lessons_.takeEnter() || toWrongStep(isShifted(*event))))
         QMainWindow::keyPressEvent(event);
@@ -531,13 +531,13 @@ void MainWindow::showDetails(const scene::Id& id) {
     panels_->bringUp(panel_.inspector);
 }
 
-void MainWindow::showMessage(const QString& message) { sentence_->tell(message); }
+void MainWindow::showMessage(const QString& message) { sentence_->setNews(message); }
 
 /// Shows the result of a key press. With only one screen, the presenter can read it only on the stage.
 void MainWindow::answerKey(const QString& message) {
     showMessage(message);
     if (PresentationWindow* presentation = presenting_.presentation(); presentation && presentation->coversControls())
-        presentation->sentence().tell(message);
+        presentation->sentence().setNews(message);
 }
 
 void MainWindow::showRun() {

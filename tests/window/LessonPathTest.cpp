@@ -406,7 +406,7 @@ TEST_F(LessonPath, LeavingItRevealsNoComingCaption) {
                         auto* strip = find<TimelineView>("timeline");
                         QCoreApplication::processEvents(QEventLoop::AllEvents, 30);
                         strip->repaint();
-                        window().sentence().tell({}); // refreshes it at once
+                        window().sentence().setNews({}); // refreshes it at once
                         const QString seen = textsIn(strip->picture()).join('\n') + '\n' + window().sentence().text();
                         for (const QString& caption : coming)
                             EXPECT_FALSE(seen.contains(caption)) << standing() << ": " << caption.toStdString();

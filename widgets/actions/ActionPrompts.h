@@ -37,7 +37,7 @@ public:
 private:
     /// Makes a dialog for one value; the title gets the server's name.
     QInputDialog* make(const char* name, const QString& title, raft::ServerId server, const QString& label);
-    /// Opens a dialog, which closes with the run.
+    /// Opens a dialog, which closes when the run is replaced.
     void open(QDialog* dialog);
 
     Session& session_;

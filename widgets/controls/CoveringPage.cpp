@@ -9,7 +9,7 @@ CoveringPage::CoveringPage(const char* name, QWidget* window) : QWidget(window) 
     setObjectName(QString::fromLatin1(name));
     setAttribute(Qt::WA_StyledBackground);
     resizeWithParent(*this);
-    // Keys without Ctrl or Alt are for this page. Only F1 helps here, too.
+    // This page takes Find and all keys without Ctrl or Alt, except F1.
     claimKeys(*this, [](const QKeyEvent& key) {
         const bool isPlain = (key.modifiers() & (Qt::ControlModifier | Qt::AltModifier)) == 0;
         return (isPlain && key.key() != Qt::Key_F1) || key.matches(QKeySequence::Find);

@@ -13,11 +13,11 @@ namespace raftarium {
 
 /// Watches the whole application, so that no dialog has to do this itself:
 /// - The first field of a dialog has the focus when the dialog opens, however often it is opened.
-/// - Enter presses the button that has the focus, or else the default button. In a text of several lines, Ctrl+Enter
+/// - Enter presses the button that has the focus, or else the default button. In a multi-line text field, Ctrl+Enter
 ///   does so.
-/// - A key goes to the window that it was meant for. What is typed while a dialog opens is for the dialog. The rest of
-///   a word that has closed a dialog is for nobody, and neither are the repetitions of a held key that has opened or
-///   closed something.
+/// - Keys typed while a dialog opens go to the dialog.
+/// - If a letter closes a dialog, the rest of the word is dropped. So are the repeats of a held key that has opened or
+///   closed a window.
 class DialogBehaviour : public QObject {
 public:
     explicit DialogBehaviour(QObject* parent = nullptr);

@@ -10,7 +10,7 @@
 /// Handles the events that many views treat alike.
 namespace raftarium {
 
-/// Passes events of one type to a function, for as long as its owner exists. The function returns whether it took one.
+/// Passes events of one type to a function while its owner exists. The function returns true to consume an event.
 class EventHandler : public QObject {
 public:
     EventHandler(QObject& owner, QObject& watched, QEvent::Type type, std::function<bool(QEvent&)> handle)

@@ -5,7 +5,7 @@
 
 namespace raftarium {
 
-void LiveLabel::tell(const QString& text) {
+void LiveLabel::showText(const QString& text) {
     if (text == this->text())
         return;
     setText(text);

@@ -12,7 +12,7 @@ class LiveLabel : public QLabel {
     Q_OBJECT
 
 public:
-    void tell(const QString& text);
+    void showText(const QString& text);
 
 protected:
     void changeEvent(QEvent* event) override;

@@ -45,7 +45,7 @@ inline QToolButton* makeQuietButton(const char* name, const QString& text) {
     return button;
 }
 
-/// Puts content into an area without a frame, which scrolls it up and down, and sideways only if told to.
+/// Puts content into a frameless scroll area. By default it scrolls only vertically.
 inline void putInto(QScrollArea& area, QWidget* content, Qt::ScrollBarPolicy sideways = Qt::ScrollBarAlwaysOff) {
     area.setWidgetResizable(true);
     area.setFrameShape(QFrame::NoFrame);
@@ -53,7 +53,7 @@ inline void putInto(QScrollArea& area, QWidget* content, Qt::ScrollBarPolicy sid
     area.setWidget(content);
 }
 
-/// Makes the layout of `owner`, or with null one to put into another layout.
+/// Makes the layout of `owner`, or a nested layout if `owner` is null.
 inline QHBoxLayout* makeRow(QWidget* owner, const QMargins& margins, int spacing) {
     auto* row = new QHBoxLayout(owner);
     row->setContentsMargins(margins);

@@ -50,7 +50,7 @@ static std::vector<raft::EventIndex> storyboardOf(const raft::Trial& trial) {
     std::vector<raft::EventIndex> events{failure.event};
     if (failure.broken != raft::kNoEvent && failure.broken > failure.event)
         events.push_back(failure.broken);
-    const auto tells = [&](raft::EventIndex index) {
+    const auto isKeyEvent = [&](raft::EventIndex index) {
         const raft::EventRecord record = timeline.history().record(index);
         constexpr std::uint16_t kTurns =
             raft::mark::kLeader | raft::mark::kElection | raft::mark::kStop | raft::mark::kStart | raft::mark::kClient;
@@ -64,7 +64,7 @@ static std::vector<raft::EventIndex> storyboardOf(const raft::Trial& trial) {
         });
     };
     for (raft::EventIndex index = failure.event; index-- > 0 && events.size() < kFrames;) {
-        if (tells(index))
+        if (isKeyEvent(index))
             events.insert(events.begin(), index);
     }
     return events;
@@ -106,7 +106,7 @@ FailureView::FailureView(const raft::Trial& trial, const ViewState& view, QWidge
 QWidget* FailureView::makeFrame(const raft::Trial& trial, raft::EventIndex event, int number, const ViewState& view) {
     const raft::Timeline& timeline = *trial.timeline;
     raft::Cluster after = timeline.present();
-    const raft::Event told = timeline.event(event, &after);
+    const raft::Event shown = timeline.event(event, &after);
     // A moment later, the messages just sent are visible.
     constexpr raft::Time kGlimpse = 3'000;
     scene::Frame frame{after, std::min(after.now() + kGlimpse, after.nextEventTime())};
@@ -122,10 +122,10 @@ QWidget* FailureView::makeFrame(const raft::Trial& trial, raft::EventIndex event
         QPixmap::fromImage(toImage(scene::stage(frame, canvas), devicePixelRatioF())
                                .scaledToWidth(qRound(size.width * devicePixelRatioF()), Qt::SmoothTransformation));
     pixels.setDevicePixelRatio(devicePixelRatioF());
-    const QString words = headlineWords(raft::headline(told, after));
+    const QString words = headlineWords(raft::headline(shown, after));
     auto* picture = new QLabel;
     picture->setPixmap(pixels);
-    picture->setAccessibleName(sayText(raft::explainBriefly(told, after)));
+    picture->setAccessibleName(sayText(raft::explainBriefly(shown, after)));
     picture->setToolTip(Qt::convertFromPlainText(picture->accessibleName()));
     const bool isWrong = event == trial.failure->event || event == trial.failure->broken;
     QLabel* caption =

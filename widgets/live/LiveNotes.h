@@ -39,8 +39,8 @@ public:
     [[nodiscard]] const Server& of(raft::ServerId server) { return servers_[server]; }
     /// The latest output of a server, or of all servers if 0, oldest first.
     [[nodiscard]] std::vector<Print> prints(raft::ServerId server, std::size_t most) const;
-    /// The events that are wrong steps, and the last event that is a wrong step or a process exit.
     [[nodiscard]] const std::vector<raft::EventIndex>& wrongSteps() const { return wrong_; }
+    /// The last event that is a wrong step or a process exit.
     [[nodiscard]] raft::EventIndex lastRemark() const { return lastRemark_; }
 
 private:

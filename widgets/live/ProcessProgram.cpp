@@ -55,10 +55,10 @@ class ProcessServer final : public raft::LiveServer {
 public:
     using Clock = ChildProcess::Clock;
 
-    explicit ProcessServer(std::shared_ptr<ProgramSetup> ways)
-        : ways_(std::move(ways))
-        , process_(ways_->launch)
-        , lines_(ways_->dialect) {}
+    explicit ProcessServer(std::shared_ptr<ProgramSetup> setup)
+        : setup_(std::move(setup))
+        , process_(setup_->launch)
+        , lines_(setup_->dialect) {}
 
     void give(const raft::LiveInput& input) override {
         if (given_.empty())
@@ -90,7 +90,7 @@ private:
         std::string line;
     };
 
-    [[nodiscard]] bool isRealTime() const { return ways_->dialect.traits.isRealTime; }
+    [[nodiscard]] bool isRealTime() const { return setup_->dialect.traits.isRealTime; }
     [[nodiscard]] bool isStart() const { return given_.front().kind == raft::LiveInput::Kind::start; }
 
     void beginWaiting() {
@@ -142,8 +142,8 @@ private:
         if (!queued_)
             queued_ = process_.timeQueued();
         const Clock::time_point now = Clock::now() - (process_.timeQueued() - *queued_);
-        const AnswerLimits& limits = ways_->limits;
-        lacksOnlyDone_ = ways_->dialect.isLearning && isStart() && spoke_ && now - *spoke_ > limits.done;
+        const AnswerLimits& limits = setup_->limits;
+        lacksOnlyDone_ = setup_->dialect.isLearning && isStart() && spoke_ && now - *spoke_ > limits.done;
         const auto limit = isStart() ? limits.start : limits.input;
         if (!lacksOnlyDone_ && now - since_ <= limit)
             return false;
@@ -156,7 +156,7 @@ private:
     bool listen(bool isPatient) {
         const bool isWaiting = given_.front().kind == raft::LiveInput::Kind::until;
         const Clock::time_point end = isWaiting ? born_ + std::chrono::microseconds(given_.front().time)
-                                                : since_ + (isStart() ? ways_->limits.done : kReaction);
+                                                : since_ + (isStart() ? setup_->limits.done : kReaction);
         Clock::time_point deadline = isWaiting && !isPatient ? std::min(end, Clock::now()) : end;
         const Clock::time_point latest = std::max(end, Clock::now()) + kPatience;
         while (const std::optional<std::string> line = process_.readLine(deadline)) {
@@ -185,7 +185,7 @@ private:
         return true;
     }
 
-    std::shared_ptr<ProgramSetup> ways_;
+    std::shared_ptr<ProgramSetup> setup_;
     ChildProcess process_;
     raft::ServerLines lines_;
     /// The inputs still waiting for output, oldest first.
@@ -203,46 +203,46 @@ private:
 
 class ProcessProgram final : public raft::LiveProgram {
 public:
-    explicit ProcessProgram(std::shared_ptr<ProgramSetup> ways) : ways_(std::move(ways)) {}
+    explicit ProcessProgram(std::shared_ptr<ProgramSetup> setup) : setup_(std::move(setup)) {}
 
-    [[nodiscard]] raft::LiveTraits traits() const override { return ways_->dialect.traits; }
+    [[nodiscard]] raft::LiveTraits traits() const override { return setup_->dialect.traits; }
     [[nodiscard]] std::unique_ptr<raft::LiveServer> start() const override {
-        return std::make_unique<ProcessServer>(ways_);
+        return std::make_unique<ProcessServer>(setup_);
     }
     [[nodiscard]] std::optional<raft::LiveMessage> madeUp(const raft::Message& message) const override {
-        return raft::madeUpIn(ways_->dialect, message);
+        return raft::madeUpIn(setup_->dialect, message);
     }
 
 private:
-    std::shared_ptr<ProgramSetup> ways_;
+    std::shared_ptr<ProgramSetup> setup_;
 };
 
 /// Starts the first of three servers; returns the error, if any.
-raft::Text tryToStart(const std::shared_ptr<ProgramSetup>& ways) {
+raft::Text tryToStart(const std::shared_ptr<ProgramSetup>& setup) {
     const auto begin = ChildProcess::Clock::now();
-    ProcessServer server(ways);
+    ProcessServer server(setup);
     server.give({raft::LiveInput::Kind::start, 0, {}, 1, 3, 1});
     raft::Text trouble = server.take(true)->trouble;
-    raft::LiveTraits& traits = ways->dialect.traits;
+    raft::LiveTraits& traits = setup->dialect.traits;
     traits.startsSlowly = ChildProcess::Clock::now() - begin > 250ms;
-    return server.lacksOnlyDone() && !std::exchange(traits.isRealTime, true) ? tryToStart(ways) : trouble;
+    return server.lacksOnlyDone() && !std::exchange(traits.isRealTime, true) ? tryToStart(setup) : trouble;
 }
 
 } // namespace
 
 raft::Expected<std::shared_ptr<const raft::LiveProgram>> startProgram(const Launch& launch, const AnswerLimits& limits,
                                                                       std::shared_ptr<void> kept) {
-    const auto ways = std::make_shared<ProgramSetup>(ProgramSetup{launch, limits, std::move(kept)});
+    const auto setup = std::make_shared<ProgramSetup>(ProgramSetup{launch, limits, std::move(kept)});
     const auto begin = ChildProcess::Clock::now();
-    if (raft::Text trouble = tryToStart(ways); !trouble.empty()) {
+    if (raft::Text trouble = tryToStart(setup); !trouble.empty()) {
         // Some implementations, such as etcd, use 0 for "no server".
-        ways->dialect.traits.first = 1;
-        if (ChildProcess::Clock::now() - begin > limits.start || !tryToStart(ways).empty())
+        setup->dialect.traits.first = 1;
+        if (ChildProcess::Clock::now() - begin > limits.start || !tryToStart(setup).empty())
             return raft::failure({}, std::move(trouble));
     }
-    const auto program = std::make_shared<const ProcessProgram>(ways);
+    const auto program = std::make_shared<const ProcessProgram>(setup);
     raft::tryOneCommand(program);
-    ways->dialect.isLearning = false;
+    setup->dialect.isLearning = false;
     return program;
 }
 

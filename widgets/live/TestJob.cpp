@@ -45,11 +45,11 @@ std::vector<const raft::Trial*> TestResults::failed() const {
             all.push_back(&each);
     }
     std::stable_sort(all.begin(), all.end(), [](const auto* a, const auto* b) { return rankOf(a) < rankOf(b); });
-    std::set<std::optional<raft::Rule>> told;
+    std::set<std::optional<raft::Rule>> listed;
     std::vector<const raft::Trial*> first;
     std::vector<const raft::Trial*> again;
     for (const raft::Trial* each : all)
-        (told.insert(each->failure->rule).second || each->isWeather ? first : again).push_back(each);
+        (listed.insert(each->failure->rule).second || each->isWeather ? first : again).push_back(each);
     first.insert(first.end(), again.begin(), again.end());
     return first;
 }

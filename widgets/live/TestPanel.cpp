@@ -154,12 +154,12 @@ void TestPanel::fillList() {
     {
         const QSignalBlocker quiet(list_);
         list_->clear();
-        QStringList told;
+        QStringList listed;
         for (const raft::Trial* trial : results_.failed()) {
             const QString breach = breachOf(*trial->failure);
             // One mistake shows up in many situations, even in those named after a different mistake.
-            const QString title = told.contains(breach) ? tr("Also in “%1”").arg(titleOf(*trial)) : titleOf(*trial);
-            told += breach;
+            const QString title = listed.contains(breach) ? tr("Also in “%1”").arg(titleOf(*trial)) : titleOf(*trial);
+            listed += breach;
             auto* item = new QListWidgetItem(
                 QStringLiteral("× %1\n%2").arg(title, breach.isEmpty() ? tr("A server's process has ended") : breach),
                 list_);

@@ -23,7 +23,7 @@ class TestPanel : public QWidget {
     Q_OBJECT
 
 public:
-    /// The view must outlive it.
+    /// The view must outlive this object.
     explicit TestPanel(const ViewState& view, QWidget* parent = nullptr);
 
     /// Starts a test, ending the previous one. `command` is the command line that does the same without a window.

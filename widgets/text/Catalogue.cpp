@@ -40,7 +40,7 @@ QString errorText(const raft::Error& error, const raft::Cluster& cluster) {
 
 namespace {
 
-/// Pictures' words, translated by Qt.
+/// Translates the texts in pictures with Qt.
 class QtWords final : public scene::Words {
 public:
     std::string translated(const std::string& source) const override {

@@ -35,18 +35,18 @@ TEST(LiveLabel, AsksForALayoutOnlyWhenItsTextNeedsAnotherSize) {
     auto* row = new QHBoxLayout(&around);
     auto* label = new LiveLabel;
     row->addWidget(label);
-    label->tell("1.234 s");
+    label->showText("1.234 s");
     around.show();
     QCoreApplication::sendPostedEvents();
     around.requests = 0;
     const int width = label->width();
 
-    label->tell("1.389 s");
+    label->showText("1.389 s");
     QCoreApplication::sendPostedEvents();
     EXPECT_EQ(label->text(), "1.389 s");
     EXPECT_EQ(around.requests, 0);
 
-    label->tell("11.389 s");
+    label->showText("11.389 s");
     QCoreApplication::sendPostedEvents();
     EXPECT_GT(around.requests, 0);
     EXPECT_GT(label->width(), width);
@@ -55,7 +55,7 @@ TEST(LiveLabel, AsksForALayoutOnlyWhenItsTextNeedsAnotherSize) {
 TEST(LiveLabel, GrowsWithItsFont) {
     LiveLabel label;
     label.setFont(widgetFont({13, scene::Weight::regular}));
-    label.tell("1.234 s");
+    label.showText("1.234 s");
     const QSize before = label.size();
 
     label.setFont(widgetFont({26, scene::Weight::regular}));

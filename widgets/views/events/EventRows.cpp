@@ -8,7 +8,7 @@
 
 namespace raftarium {
 
-/// The interesting events of the shown BranchVersion, as far as it is known.
+/// The interesting events of the shown branch, as far as it is known.
 const std::vector<raft::EventIndex>& EventRows::interesting() const {
     const raft::Timeline& timeline = session_.timeline();
     if (version_ != timeline.version())
@@ -20,7 +20,7 @@ const std::vector<raft::EventIndex>& EventRows::interesting() const {
     return interesting_;
 }
 
-/// Keeps the events that this BranchVersion shares with the previous one; all others are read again.
+/// Keeps the events that this version of the branch shares with the previous one; all others are read again.
 void EventRows::changeVersion() const {
     const raft::Timeline& timeline = session_.timeline();
     scanned_ = std::min(scanned_, timeline.sharedWith(version_));

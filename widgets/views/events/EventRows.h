@@ -9,8 +9,8 @@
 /// Maps the rows of a list to events.
 namespace raftarium {
 
-/// All known events of the current branch, or only the interesting ones and one more. Fast enough for a run of a
-/// million events.
+/// All known events of the current branch, or only the interesting ones plus one extra event. Fast enough for a run
+/// of a million events.
 class EventRows {
 public:
     /// The session must outlive it.
@@ -39,7 +39,7 @@ private:
     bool interestingOnly_ = false;
     /// An event that is listed without being interesting.
     std::optional<raft::EventIndex> extra_;
-    /// The BranchVersion whose events were read.
+    /// The branch version whose events were read.
     mutable raft::BranchVersion version_;
     /// The interesting events among its first `scanned_` events.
     mutable std::vector<raft::EventIndex> interesting_;

@@ -32,7 +32,7 @@ SentenceView::SentenceView(const Session& session, const Player& player, scene::
     setMouseTracking(true);
     newsTimer_.setSingleShot(true);
     newsTimer_.setInterval(kNewsStays);
-    connect(&newsTimer_, &QTimer::timeout, this, [this] { tell({}); });
+    connect(&newsTimer_, &QTimer::timeout, this, [this] { setNews({}); });
     connect(&session, &Session::momentChanged, updater_, &ThrottledUpdate::ask);
     connect(&player, &Player::stateChanged, updater_, &ThrottledUpdate::ask);
     for (const auto signal : {&ViewState::themeChanged, &ViewState::optionsChanged})
@@ -54,7 +54,7 @@ void SentenceView::setBrief(bool isBrief) {
         updater_->ask();
 }
 
-void SentenceView::tell(const QString& news) {
+void SentenceView::setNews(const QString& news) {
     news_ = news;
     news.isEmpty() ? newsTimer_.stop() : newsTimer_.start();
     refresh();

@@ -35,7 +35,7 @@ public:
     /// Whether to say only what happened, not why: the reason can give away the answer to a question.
     void setBrief(bool isBrief);
     /// Shows a message for some seconds or until the next one; an empty text removes it.
-    void tell(const QString& news);
+    void setNews(const QString& news);
     /// The message that is shown; empty if there is none.
     [[nodiscard]] QString news() const { return news_; }
     /// Sets the text that is shown whenever there is no message.

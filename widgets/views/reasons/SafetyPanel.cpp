@@ -67,7 +67,7 @@ QFrame* SafetyPanel::makeCard() {
 void SafetyPanel::showVerdict() { verticalScrollBar()->setValue(0); }
 
 void SafetyPanel::setSummary(const QString& summary) {
-    told_ = summary;
+    summaryText_ = summary;
     updater_->ask();
 }
 
@@ -85,7 +85,7 @@ void SafetyPanel::showSummary() {
         QStringLiteral("<p>%1</p><p><code>%2</code></p>")
             .arg(tr("A line like this, printed after every change, says everything about a server:").toHtmlEscaped(),
                  line);
-    summary_->setText(told_.toHtmlEscaped() + (isWhole ? QString() : advice));
+    summary_->setText(summaryText_.toHtmlEscaped() + (isWhole ? QString() : advice));
 }
 
 /// Lists the wrong steps, past and future, each as a link.

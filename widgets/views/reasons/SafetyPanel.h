@@ -51,7 +51,7 @@ private:
     QLabel* heading_;
     QLabel* steps_;
     QLabel* summary_;
-    QString told_;
+    QString summaryText_;
     QFrame* card_;
     QLabel* broken_;
     QLabel* witnesses_;

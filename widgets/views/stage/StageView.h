@@ -64,7 +64,7 @@ signals:
     void menuWanted(const scene::Id& id, const QPoint& globalPlace);
     void detailsWanted(const scene::Id& id);
     void partitioningChanged(bool active);
-    /// The user drew a line that has all servers on one side.
+    /// Says why a drawn line made no partition.
     void statusMessage(const QString& message);
 
 protected:

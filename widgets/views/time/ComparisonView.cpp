@@ -80,7 +80,7 @@ QWidget* ComparisonView::makeSide(Side& side, scene::EventBook& book, const scen
     return side.frame;
 }
 
-/// Keeps each branch on its side when the user switches between them; a new branch takes the side of its parent.
+/// Keeps each branch on its side when the user switches between them.
 void ComparisonView::assignSides() {
     const auto compared = session_.compared();
     if (!compared)

@@ -35,9 +35,9 @@ void SpaceTimeView::setByOrder(bool byOrder) {
 OverTimeView::Drawn SpaceTimeView::draw(const scene::Stretch& stretch) {
     // Do not show the relations of the last event during playback: it changes with each frame, and everything would
     // flicker.
-    const scene::SpaceTimeQuery wish{stretch,         byOrder_, filter_, session().hidesFuture(), !player().isPlaying(),
-                                     view().options()};
-    const scene::SpaceTimeFrame frame = reader_.frame(wish, pictureWords());
+    const scene::SpaceTimeQuery query{
+        stretch, byOrder_, filter_, session().hidesFuture(), !player().isPlaying(), view().options()};
+    const scene::SpaceTimeFrame frame = reader_.frame(query, pictureWords());
     return {scene::spaceTime(frame, view().canvasFor(*this)), scene::spaceTimeAxis(frame, view().canvasFor(*this)),
             frame.isComplete};
 }

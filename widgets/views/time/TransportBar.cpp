@@ -124,20 +124,20 @@ QWidget* TransportBar::makeSpeed() {
 }
 
 void TransportBar::showMoment() {
-    clock_->tell(timeWords(session_.cluster().now()));
+    clock_->showText(timeWords(session_.cluster().now()));
     const QLocale locale;
     const auto events = static_cast<qulonglong>(session_.events());
     const auto known = static_cast<qulonglong>(session_.shown());
-    count_->tell(known > events ? tr("event %1 of %2").arg(locale.toString(events), locale.toString(known))
-                                : tr("event %1").arg(locale.toString(events)));
+    count_->showText(known > events ? tr("event %1 of %2").arg(locale.toString(events), locale.toString(known))
+                                    : tr("event %1").arg(locale.toString(events)));
 }
 
 void TransportBar::showState() {
     held_->setVisible(player_.isPlaying() && player_.isHeld());
     const double reached = player_.reachedSpeed();
-    const bool behind = player_.isPlaying() && reached > 0 && reached < kNoticeable * player_.speed();
+    const bool isTooSlow = player_.isPlaying() && reached > 0 && reached < kNoticeable * player_.speed();
     const QString chosen = full_ ? speedWords(player_.speed()) : speedShort(player_.speed());
-    speed_->setText(behind ? tr("%1, actual %2").arg(chosen, speedShort(reached)) : chosen);
+    speed_->setText(isTooSlow ? tr("%1, actual %2").arg(chosen, speedShort(reached)) : chosen);
     const QSignalBlocker quiet(slider_);
     slider_->setValue(scene::stepOf(player_.speed()));
     drawIcons();
