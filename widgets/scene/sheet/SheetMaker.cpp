@@ -2,6 +2,7 @@
 #include "widgets/scene/sheet/SheetMaker.h"
 
 #include "widgets/scene/overtime/SpaceTime.h"
+#include "widgets/scene/panels/Sentence.h"
 #include "widgets/scene/sheet/SheetLogs.h"
 #include "widgets/scene/sheet/SheetParts.h"
 #include "widgets/scene/words/Describe.h"
