@@ -58,16 +58,16 @@ static std::vector<double> heldValues(const std::vector<raft::Spread>& columns) 
     return values;
 }
 
-static std::vector<RowsPlot::Row> rowsOfServers(const raft::Measures& measures, const raft::Cluster& cluster,
-                                                std::vector<raft::Spread> raft::ServerMeasures::*values) {
+template <std::vector<raft::Spread> raft::ServerMeasures::*Values>
+static std::vector<RowsPlot::Row> rowsOfServers(const raft::Measures& measures, const raft::Cluster& cluster) {
     std::vector<RowsPlot::Row> rows;
     std::size_t end = 1;
     for (const raft::ServerMeasures& server : measures.servers()) {
         const auto isEmpty = [](const raft::Spread& column) { return column.count == 0; };
         // This value is unknown for this server.
-        if (std::all_of((server.*values).begin(), (server.*values).end(), isEmpty))
+        if (std::all_of((server.*Values).begin(), (server.*Values).end(), isEmpty))
             continue;
-        rows.push_back({nameOf(cluster, server.server), heldValues(server.*values)});
+        rows.push_back({nameOf(cluster, server.server), heldValues(server.*Values)});
         end = std::max(end, rows.back().values.size());
     }
     for (RowsPlot::Row& row : rows)
@@ -100,20 +100,16 @@ ChartsPage::ChartsPage(Session& session, Player& player, ViewState& view)
     setObjectName(QStringLiteral("charts"));
     setAccessibleName(tr("Charts"));
     setCursor(Qt::PointingHandCursor);
-    plots_.push_back(
-        std::make_unique<RowsPlot>(tr("Commit index, by server"), tr("0 after a crash, until a leader sends it"),
-                                   [](const raft::Measures& measures, const raft::Cluster& cluster) {
-                                       return rowsOfServers(measures, cluster, &raft::ServerMeasures::commitIndex);
-                                   }));
+    plots_.push_back(std::make_unique<RowsPlot>(tr("Commit index, by server"),
+                                                tr("0 after a crash, until a leader sends it"),
+                                                rowsOfServers<&raft::ServerMeasures::commitIndex>));
     plots_.push_back(std::make_unique<TermPlot>(tr("Term")));
     plots_.push_back(std::make_unique<DurationPlot>(tr("Elections: from the first candidate to the leader"),
                                                     DurationPlot::Kind::elections));
     plots_.push_back(std::make_unique<DurationPlot>(tr("Commits: from the leader's log to the majority"),
                                                     DurationPlot::Kind::commits));
-    plots_.push_back(std::make_unique<RowsPlot>(
-        tr("Log length, by server"), QString(), [](const raft::Measures& measures, const raft::Cluster& cluster) {
-            return rowsOfServers(measures, cluster, &raft::ServerMeasures::logLength);
-        }));
+    plots_.push_back(std::make_unique<RowsPlot>(tr("Log length, by server"), QString(),
+                                                rowsOfServers<&raft::ServerMeasures::logLength>));
     plots_.push_back(std::make_unique<RowsPlot>(tr("Messages per second, by kind"), QString(), messageRows));
     for (const auto& plot : plots_)
         scene_.addItem(&plot->chart());
@@ -131,8 +127,6 @@ ChartsPage::ChartsPage(Session& session, Player& player, ViewState& view)
     connect(&view, &ViewState::themeChanged, renewal_, &ThrottledUpdate::ask);
     connect(&view, &ViewState::optionsChanged, renewal_, &ThrottledUpdate::ask);
 }
-
-ChartsPage::~ChartsPage() = default;
 
 scene::Stretch ChartsPage::whole() const {
     return {0, std::max(kShortest, session_.shownTime() + session_.shownTime() / 50)};

@@ -28,7 +28,6 @@ class ChartsPage : public QWidget {
 public:
     /// The arguments must outlive this object.
     ChartsPage(Session& session, Player& player, ViewState& view);
-    ~ChartsPage() override;
 
     /// What the charts show now; null before they are first drawn.
     [[nodiscard]] const raft::Measures* measures() const { return measures_.get(); }

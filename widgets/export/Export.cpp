@@ -172,9 +172,7 @@ raft::Expected<QStringList> exportRun(const raft::Scenario& scenario, const Expo
         return raft::failure(path.toStdString(),
                              QT_TRANSLATE_NOOP("text", "the name does not say what kind of file this is"),
                              {QT_TRANSLATE_NOOP("text", "allowed endings: %1"), {endings()}});
-    if (auto checked = checkSize(settings, *format); !checked)
-        return tl::unexpected(checked.error());
-    for (const auto& check : {checkRate, checkTheme, checkContent}) {
+    for (const auto& check : {checkSize, checkRate, checkTheme, checkContent}) {
         if (auto checked = check(settings, *format); !checked)
             return tl::unexpected(checked.error());
     }

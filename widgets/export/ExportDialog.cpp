@@ -82,7 +82,7 @@ ExportDialog::ExportDialog(Session& session, const ViewState& view, RunMaker run
     , planner_(new ExportPlanner(maker_, this))
     , frame_(named("moment", new QSlider(Qt::Horizontal)))
     , path_(named("path", new QLineEdit(folderFor(file).filePath(fileNameFor(title) + QStringLiteral(".html")))))
-    , news_(named("news", new QLabel))
+    , news_(makeParagraph("news"))
     , progress_(named("progress", new QProgressBar)) {
     setObjectName(QStringLiteral("exportDialog"));
     setAttribute(Qt::WA_DeleteOnClose);
@@ -127,8 +127,6 @@ ExportDialog::ExportDialog(Session& session, const ViewState& view, RunMaker run
     resize(parent ? usual.boundedTo(parent->size()) : usual);
 }
 
-ExportDialog::~ExportDialog() = default;
-
 /// Widens the list of kinds for its descriptions, if that leaves enough room for the preview and the choices.
 void ExportDialog::resizeEvent(QResizeEvent* event) {
     int names = 0;
@@ -148,7 +146,6 @@ QLayout* ExportDialog::makeFoot() {
     path_->setAccessibleName(tr("File"));
     auto* browse = named("browse", new QPushButton(tr("Choose…")));
     browse->setAutoDefault(false);
-    news_->setWordWrap(true);
     news_->setTextFormat(Qt::PlainText);
     progress_->setRange(0, 1000);
     cancel_ = named("cancel", new QPushButton(tr("Cancel")));
@@ -308,11 +305,11 @@ void ExportDialog::end(const QStringList& files, const QString& problem) {
 
 /// During an export, only Cancel is enabled.
 void ExportDialog::setBusy(bool isBusy) {
-    for (QWidget* each : std::initializer_list<QWidget*>{kinds_, choices_, path_,
-                                                         findChild<QWidget*>(QStringLiteral("browse")), export_})
+    auto* browse = findChild<QWidget*>(QStringLiteral("browse"));
+    for (QWidget* each : std::initializer_list<QWidget*>{kinds_, choices_, path_, browse, export_})
         each->setEnabled(!isBusy);
     // Make room for the remaining time.
-    for (QWidget* each : std::initializer_list<QWidget*>{path_, findChild<QWidget*>(QStringLiteral("browse")), export_})
+    for (QWidget* each : std::initializer_list<QWidget*>{path_, browse, export_})
         each->setVisible(!isBusy);
     progress_->setValue(0);
     progress_->setVisible(isBusy);

@@ -41,7 +41,6 @@ public:
     /// outlive the dialog.
     ExportDialog(Session& session, const ViewState& view, RunMaker run, const QString& title, const QString& file,
                  QWidget* parent = nullptr);
-    ~ExportDialog() override;
 
     /// The current settings.
     [[nodiscard]] ExportSettings settings() const;

@@ -18,10 +18,10 @@ static constexpr int kPollInterval = 50;
 /// The time left is shown only after this many milliseconds, when it can be estimated.
 static constexpr qint64 kEstimateAfter = 1'500;
 
-raft::Error withoutOptionName(raft::Error error) {
+QString exportErrorText(raft::Error error) {
     if (error.where.starts_with("--"))
         error.where.clear();
-    return error;
+    return errorText(error);
 }
 
 ExportJob::ExportJob(raft::Scenario run, ExportSettings settings, QString path, QObject* parent)
@@ -49,7 +49,7 @@ void ExportJob::start() {
         if (written)
             files_ = *written;
         else if (!isCancelled(written.error()))
-            problem_ = errorText(withoutOptionName(written.error()));
+            problem_ = exportErrorText(written.error());
     }));
     since_.start();
     thread_->start();

@@ -17,8 +17,8 @@ class QThread;
 /// An export in the background.
 namespace raftarium {
 
-/// The error without the name of a command-line option, which means nothing to users of the window.
-raft::Error withoutOptionName(raft::Error error);
+/// The error in words, without the name of a command-line option, which means nothing to users of the window.
+QString exportErrorText(raft::Error error);
 
 /// Exports a run on a thread of its own, so that the window stays responsive. Destroying it cancels the export.
 class ExportJob : public QObject {

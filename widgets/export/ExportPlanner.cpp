@@ -46,17 +46,16 @@ scene::Sheet pageIn(const PlannedExport& plan) {
 
 /// Computes the plan; returns the error, if any.
 QString complete(PlannedExport& plan, const ExportProgress& goesOn) {
-    const auto words = [](const raft::Error& error) { return errorText(withoutOptionName(error)); };
     auto source = ExportSource::make(plan.run, plan.settings, goesOn);
     if (!source)
-        return words(source.error());
+        return exportErrorText(source.error());
     plan.source = std::move(*source);
     if (plan.format.kind == ExportKind::page) {
         plan.sheet = pageIn(plan);
     } else if (plan.format.kind == ExportKind::video) {
         auto video = videoOf(*plan.source, plan.settings, plan.format, goesOn);
         if (!video)
-            return words(video.error());
+            return exportErrorText(video.error());
         plan.video = std::move(*video);
     } else {
         plan.sheet = pictureIn(plan);

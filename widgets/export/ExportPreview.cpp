@@ -111,9 +111,8 @@ void ExportPreview::showData(const ExportFormat& format, const ExportSettings& s
 }
 
 /// Draws as many whole lines as there is room for.
-static void paintLines(QPainter& painter, const QRectF& place, const QString& text) {
-    QString paragraph = text;
-    QTextLayout layout(paragraph.replace(QLatin1Char('\n'), QChar::LineSeparator), painter.font());
+static void paintLines(QPainter& painter, const QRectF& place, QString text) {
+    QTextLayout layout(text.replace(QLatin1Char('\n'), QChar::LineSeparator), painter.font());
     QTextOption wrapping;
     wrapping.setWrapMode(QTextOption::WrapAnywhere);
     layout.setTextOption(wrapping);

@@ -62,20 +62,14 @@ scene::Size sheetSize(const QSize& pixels) {
     return {pixels.width() / ratio, pixels.height() / ratio};
 }
 
-scene::Size sheetSizeOnPaper(const QSizeF& millimetres) {
+/// The size of the sheet for a picture on paper: no text is smaller than 6 points.
+static scene::Size sheetSizeOnPaper(const QSizeF& millimetres) {
     constexpr double kPoint = 25.4 / 72;
     constexpr double kSmallestPrint = 6;
     const double shorter = shortSide(millimetres);
     const double legible = shorter / kPoint * scene::kSmallestText / kSmallestPrint;
     const double ratio = std::min(kShortSide, legible) / shorter;
     return {millimetres.width() * ratio, millimetres.height() * ratio};
-}
-
-QSize pixelsOnPaper(const QSizeF& millimetres) { return (millimetres * kPrinted / 25.4).toSize(); }
-
-TextForm textFormOf(const ExportSettings& settings, const ExportFormat& format) {
-    const bool isSvg = std::string_view(format.ending) == "svg";
-    return settings.text.value_or(isSvg ? TextForm::outlines : TextForm::letters);
 }
 
 scene::SheetLook lookOf(const ExportSettings& settings, const QSize& pixels, const scene::Parts& usual) {

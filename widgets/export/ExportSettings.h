@@ -119,8 +119,6 @@ inline constexpr QSize kSlide(1920, 1080);
 /// The size of the sheet for a picture with this many pixels. Only the proportions affect the layout; more pixels make
 /// the picture sharper, and text is always equally legible. If `pixels` has no height, the sheet has none either.
 scene::Size sheetSize(const QSize& pixels);
-/// The same for a picture of this size in millimetres: no text is smaller than 6 points.
-scene::Size sheetSizeOnPaper(const QSizeF& millimetres);
 
 /// Whether the settings specify a video's speed or length.
 bool hasOwnPace(const ExportSettings& settings);
@@ -130,11 +128,6 @@ inline constexpr int kSmallestPaper = 40;
 inline constexpr int kLargestPaper = 1'000;
 /// The resolution of a PNG for print, in pixels per inch.
 inline constexpr int kPrinted = 300;
-/// The size in pixels of a picture of this size in millimetres.
-QSize pixelsOnPaper(const QSizeF& millimetres);
-
-/// How a picture file of this format stores its text.
-TextForm textFormOf(const ExportSettings& settings, const ExportFormat& format);
 
 /// The look of sheets with this many pixels; `usual` are the parts to show if none are chosen.
 scene::SheetLook lookOf(const ExportSettings& settings, const QSize& pixels, const scene::Parts& usual);

@@ -93,11 +93,11 @@ raft::Expected<raft::EventIndex> ExportSource::find(const char* option, const st
                                                     raft::EventIndex otherwise, const ExportProgress& progress) {
     if (!place)
         return otherwise;
-    const raft::EventIndex most = timeline_.history().known() + raft::maximumEvents(scenario_.cluster);
+    const auto known = [this] { return timeline_.history().known(); };
+    const raft::EventIndex most = known() + raft::maximumEvents(scenario_.cluster);
     bool isThere = false;
-    for (raft::EventIndex before = raft::kNoEvent;
-         !isThere && timeline_.history().known() < most && timeline_.history().known() != before;) {
-        before = timeline_.history().known();
+    for (raft::EventIndex before = raft::kNoEvent; !isThere && known() < most && known() != before;) {
+        before = known();
         if (!progress(0))
             return cancelled();
         isThere = place->events ? timeline_.seek(*place->events, scene::Controller::kLookAhead)
@@ -108,9 +108,8 @@ raft::Expected<raft::EventIndex> ExportSource::find(const char* option, const st
         exact_[reached.events] = std::max(reached.time, std::min(place->time, timeline_.nextTime()));
         return reached.events;
     }
-    return raft::failure(
-        option, QT_TRANSLATE_NOOP("text", "the run ends before that"),
-        {QT_TRANSLATE_NOOP("text", "allowed: up to #%1"), {raft::number(timeline_.history().known())}});
+    return raft::failure(option, QT_TRANSLATE_NOOP("text", "the run ends before that"),
+                         {QT_TRANSLATE_NOOP("text", "allowed: up to #%1"), {raft::number(known())}});
 }
 
 std::vector<raft::EventIndex> ExportSource::captions() const {

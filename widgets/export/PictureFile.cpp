@@ -167,17 +167,18 @@ PictureLayout layoutOf(ExportSource& source, const ExportSettings& settings, con
     using scene::Part;
     PictureLayout layout;
     layout.isSeries = isSeries;
+    const bool isSvg = std::string_view(format.ending) == "svg";
     layout.form = {QLatin1String(format.ending), settings.size.value_or(format.size), settings.paper,
-                   textFormOf(settings, format)};
+                   settings.text.value_or(isSvg ? TextForm::outlines : TextForm::letters)};
     const bool isFitted = !hasOwnHeight(settings) && !settings.showsCharts;
     if (!hasOwnHeight(settings) && settings.paper)
         layout.form.paper->setHeight(settings.paper->width() * 9 / 16);
     if (!hasOwnHeight(settings))
         layout.form.pixels.setHeight(layout.form.pixels.width() * 9 / 16);
     if (layout.form.paper)
-        layout.form.pixels = pixelsOnPaper(*layout.form.paper);
+        layout.form.pixels = (*layout.form.paper * kPrinted / 25.4).toSize();
     layout.look = source.look(layout.form.pixels,
-                              layout.isSeries ? scene::Parts{Part::stage, Part::sentence} : scene::Parts{Part::stage});
+                              isSeries ? scene::Parts{Part::stage, Part::sentence} : scene::Parts{Part::stage});
     if (!isFitted)
         return layout;
     const double width = layout.look.size.width;

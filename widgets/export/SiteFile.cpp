@@ -255,14 +255,6 @@ raft::Expected<QStringList> writeSite(const QString& folder) {
                               {QStringLiteral("words"), words}};
     const QByteArray page = sitePage(QJsonDocument(library).toJson(QJsonDocument::Compact));
 
-    QStringList written;
-    const auto save = [&](const QString& name, const QByteArray& content) -> raft::Expected<void> {
-        const QString path = QDir(folder).filePath(name);
-        if (!QDir().mkpath(QFileInfo(path).path()))
-            return raft::failure(path.toStdString(), QT_TRANSLATE_NOOP("text", "the folder cannot be created"));
-        written += path;
-        return raft::saveFile(systemName(path), content.toStdString());
-    };
     std::vector<std::pair<QString, QByteArray>> files{{QStringLiteral("raftarium.html"), page},
                                                       {QStringLiteral("raftarium-site/index.html"), page}};
     files.emplace_back(QStringLiteral("raftarium-site/lessons/five-minutes.html"),
@@ -275,9 +267,14 @@ raft::Expected<QStringList> writeSite(const QString& folder) {
     for (const QString& name : runs.keys())
         files.emplace_back(QStringLiteral("raftarium-site/scenarios/%1.html").arg(name),
                            landingPage(runs[name].toObject(), QStringLiteral("scenario=") + name));
+    QStringList written;
     for (const auto& [name, content] : files) {
-        if (auto saved = save(name, content); !saved)
+        const QString path = QDir(folder).filePath(name);
+        if (!QDir().mkpath(QFileInfo(path).path()))
+            return raft::failure(path.toStdString(), QT_TRANSLATE_NOOP("text", "the folder cannot be created"));
+        if (auto saved = raft::saveFile(systemName(path), content.toStdString()); !saved)
             return tl::unexpected(saved.error());
+        written += path;
     }
     return written;
 }

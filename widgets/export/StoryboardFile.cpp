@@ -36,8 +36,6 @@ using scene::Weight;
 
 /// Writes lines of text down a page.
 class Column {
-    Q_DECLARE_TR_FUNCTIONS(Storyboard)
-
 public:
     Column(const scene::Theme& theme, double left, double top, double width)
         : sketch_(theme, pictureMeasure())

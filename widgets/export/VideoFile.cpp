@@ -54,7 +54,6 @@ public:
                                   .arg(size.width())
                                   .arg(size.height())
                                   .arg(rate);
-        process_.setProcessChannelMode(QProcess::SeparateChannels);
         process_.start(encoder(), input.split(QLatin1Char(' ')) + options + QStringList{path});
     }
     ~Encoder() {

@@ -26,14 +26,13 @@ Inspector::Inspector(Session& session, const ViewState& view, QWidget* parent)
     , session_(session)
     , view_(view)
     , title_(named("inspectorTitle", new QLabel))
-    , hint_(named("inspectorHint", new QLabel))
+    , hint_(makeParagraph("inspectorHint"))
     , model_(new FieldsModel(this))
     , table_(makeTable())
     , priority_(makeCount("priority", 0, raft::kMaximumPriority))
     , priorityRow_(makePriority())
     , updater_(new ThrottledUpdate(*this, [this] { refresh(); })) {
     setObjectName(QStringLiteral("inspector"));
-    hint_->setWordWrap(true);
     priorityRow_->hide();
     auto* column = makeColumn(this, {18, 8, 8, 8}, 6);
     addWidgets(*column, {title_, hint_, priorityRow_});
@@ -78,8 +77,7 @@ QWidget* Inspector::makePriority() {
     row->setContentsMargins({});
     auto* label = new QLabel(tr("Priority in elections"));
     label->setBuddy(priority_);
-    row->addWidget(label);
-    row->addWidget(priority_);
+    addWidgets(*row, {label, priority_});
     row->addStretch();
     return line;
 }

@@ -80,9 +80,9 @@ IntroductionPage::IntroductionPage(LessonPlayer& lessons, Session& session, Play
     , stage_(new StageView(session, player, view, frames))
     , ring_(new PulsingRing(view, stage_))
     , bars_(new StepBars(view))
-    , text_(named("introductionText", new QLabel))
-    , request_(named("introductionRequest", new QLabel))
-    , row_(new QHBoxLayout)
+    , text_(makeParagraph("introductionText"))
+    , request_(makeParagraph("introductionRequest"))
+    , row_(makeRow(nullptr, {}, 10))
     , side_(new QHBoxLayout) {
     stage_->setObjectName(QStringLiteral("introductionStage"));
     auto* column = makeColumn(this, {0, 0, 0, 18}, 10);
@@ -90,12 +90,10 @@ IntroductionPage::IntroductionPage(LessonPlayer& lessons, Session& session, Play
     column->addWidget(bars_);
     for (QLabel* each : {text_, request_}) {
         each->setAlignment(Qt::AlignHCenter | Qt::AlignVCenter);
-        each->setWordWrap(true);
         each->setTextFormat(Qt::RichText);
         each->setContentsMargins(24, 0, 24, 0);
         column->addWidget(each);
     }
-    row_->setSpacing(10);
     auto* ways = new QGridLayout;
     ways->setContentsMargins(18, 0, 18, 0);
     ways->addLayout(row_, 0, 1);
@@ -103,7 +101,11 @@ IntroductionPage::IntroductionPage(LessonPlayer& lessons, Session& session, Play
     ways->setColumnStretch(0, 1);
     ways->setColumnStretch(2, 1);
     column->addLayout(ways);
-    stage_->installEventFilter(this);
+    // The stage has the focus after a click on it.
+    new EventHandler(*this, *stage_, QEvent::KeyPress, [this](QEvent& event) {
+        keyPressEvent(static_cast<QKeyEvent*>(&event));
+        return true;
+    });
     connect(&lessons, &LessonPlayer::changed, this, &IntroductionPage::refresh);
     connect(&lessons, &LessonPlayer::opened, this, &IntroductionPage::refresh);
 }
@@ -161,11 +163,9 @@ void IntroductionPage::fill(const scene::LessonCard& card) {
     if (!card.command.empty())
         row_->addWidget(named("introductionCommand", new QLabel(QString::fromStdString(card.command))));
     if (const std::string& forward = card.act.empty() ? card.next : card.act; !forward.empty())
-        addButton(*row_, forward, "introductionNext", [this] { lessons_.next(); })->setProperty("primary", true);
+        styled("primary", addButton(*row_, forward, "introductionNext", [this] { lessons_.next(); }));
     if (card.isLast())
-        addButton(*row_, card.course, "introductionCourse", [this] {
-            emit courseWanted();
-        })->setProperty("primary", true);
+        styled("primary", addButton(*row_, card.course, "introductionCourse", [this] { emit courseWanted(); }));
     addButton(card.isLast() ? *row_ : *side_, card.leave, "introductionLeave", [this] {
         lessons_.leave();
     })->setProperty("quietChoice", !card.isLast());
@@ -180,15 +180,6 @@ void IntroductionPage::followTarget(const scene::LessonCard& card) {
     else if (!isLine && stage_->isPartitioning())
         stage_->cancel();
     ring_->follow(isLine ? std::nullopt : card.target);
-}
-
-/// The stage has the focus after a click on it.
-bool IntroductionPage::eventFilter(QObject* watched, QEvent* event) {
-    if (watched == stage_ && event->type() == QEvent::KeyPress) {
-        keyPressEvent(static_cast<QKeyEvent*>(event));
-        return true;
-    }
-    return CoveringPage::eventFilter(watched, event);
 }
 
 void IntroductionPage::keyPressEvent(QKeyEvent* event) {

@@ -63,23 +63,24 @@ LessonEditor::LessonEditor(Session& session, QWidget* window)
     : QDialog(window)
     , session_(session)
     , lesson_(named("lessonSource", new QPlainTextEdit))
-    , findings_(named("lessonFindings", new QLabel))
-    , news_(named("lessonNews", new QLabel)) {
+    , findings_(makeParagraph("lessonFindings"))
+    , news_(styled("quiet", named("lessonNews", new QLabel))) {
     setObjectName(QStringLiteral("lessonEditor"));
     setWindowTitle(tr("Lesson"));
     setAttribute(Qt::WA_DeleteOnClose);
     lesson_->setAccessibleName(tr("The lesson as text"));
-    lesson_->setLineWrapMode(QPlainTextEdit::WidgetWidth);
-    findings_->setWordWrap(true);
     findings_->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     auto* tryIt = named("tryLesson", new QPushButton(tr("Try it")));
-    connect(tryIt, &QPushButton::clicked, this, &LessonEditor::tryIt);
+    connect(tryIt, &QPushButton::clicked, this, [this] {
+        // If something is wrong, check() says so below the text.
+        if (check())
+            emit tryWanted(text());
+    });
     auto* keep = named("saveLesson", new QPushButton(tr("Save")));
     keep->setShortcut(QKeySequence::Save);
     connect(keep, &QPushButton::clicked, this, [this] { save(); });
     auto* keepAs = new QPushButton(tr("Save as…"));
     connect(keepAs, &QPushButton::clicked, this, [this] { saveAs(); });
-    news_->setProperty("quiet", true);
     auto* row = new QHBoxLayout;
     for (QPushButton* button : {tryIt, keep, keepAs}) {
         button->setAutoDefault(false);
@@ -121,8 +122,7 @@ QWidget* LessonEditor::makeForm() {
         shown_->addItem(say(each.words), QString::fromLatin1(each.expression));
     why_ = named("newWhy", new QLineEdit);
     why_->setPlaceholderText(tr("Why this is the right answer"));
-    answer_ = named("newAnswer", new QLabel);
-    answer_->setWordWrap(true);
+    answer_ = makeParagraph("newAnswer");
     add_ = named("addQuestion", new QPushButton(tr("Add question here")));
     add_->setAutoDefault(false);
     connect(add_, &QPushButton::clicked, this, &LessonEditor::addQuestion);
@@ -352,19 +352,15 @@ void LessonEditor::addQuestion() {
                              .arg(errorText({{}, problems.front().problem, problems.front().allowed})));
         return;
     }
-    replaceText(lesson);
+    // Unlike setPlainText, this can be undone.
+    QTextCursor cursor(lesson_->document());
+    cursor.select(QTextCursor::Document);
+    cursor.insertText(QString::fromStdString(raft::writeLesson(lesson)));
     lesson_->moveCursor(QTextCursor::Start);
     lesson_->find(QStringLiteral("**Q%1 ").arg(asked.number));
     why_->clear();
     question_->setModified(false);
     check();
-}
-
-/// Replaces the whole text in a way that the author can undo.
-void LessonEditor::replaceText(const raft::Lesson& lesson) {
-    QTextCursor cursor(lesson_->document());
-    cursor.select(QTextCursor::Document);
-    cursor.insertText(QString::fromStdString(raft::writeLesson(lesson)));
 }
 
 raft::ScenarioFinder LessonEditor::finder() const {
@@ -423,12 +419,6 @@ std::string LessonEditor::text() const {
             whole += "```json\n" + run->second + "```\n";
     }
     return whole;
-}
-
-void LessonEditor::tryIt() {
-    // If something is wrong, check() says so below the text.
-    if (check())
-        emit tryWanted(text());
 }
 
 void LessonEditor::save(const std::function<void()>& then) {

@@ -62,8 +62,6 @@ private:
     std::optional<raft::PlayedLesson> check();
     void addQuestion();
     [[nodiscard]] raft::LessonStep stepHere() const;
-    void replaceText(const raft::Lesson& lesson);
-    void tryIt();
     void save(const std::function<void()>& then = {});
     void saveAs(const std::function<void()>& then = {}, const QString& proposal = {});
     void saveTo(const QString& path, const std::function<void()>& then);

@@ -3,6 +3,7 @@
 
 #include "widgets/controls/ChoiceButton.h"
 #include "widgets/controls/FlowLayout.h"
+#include "widgets/controls/Handlers.h"
 #include "widgets/controls/Setup.h"
 #include "widgets/controls/WrappingButton.h"
 #include "widgets/paint/PicturePainter.h"
@@ -39,9 +40,8 @@ QString lessonHtml(const std::string& text) {
 static constexpr int kLayoutDelay = 30;
 
 static QLabel* makeText(const std::string& text, const char* name) {
-    auto* label = named(name, new QLabel(lessonHtml(text)));
+    auto* label = makeParagraph(name, lessonHtml(text));
     label->setTextFormat(Qt::RichText);
-    label->setWordWrap(true);
     return label;
 }
 
@@ -70,24 +70,16 @@ LessonPanel::LessonPanel(LessonPlayer& lessons, const ViewState& view, QWidget* 
     : QWidget(parent)
     , lessons_(lessons)
     , view_(view)
-    , title_(named("lessonTitle", new QLabel))
-    , place_(named("lessonPlace", new QLabel))
+    , title_(makeParagraph("lessonTitle"))
+    , place_(styled("quiet", makeParagraph("lessonPlace")))
     , bars_(new StepBars(view))
     , area_(new QScrollArea) {
     setObjectName(QStringLiteral("lesson"));
-    auto* whole = makeColumn(this, {}, 0);
-    whole->addWidget(area_, 1);
+    makeColumn(this, {}, 0)->addWidget(area_, 1);
     auto* inside = new QWidget;
-    column_ = new QVBoxLayout(inside);
-    column_->setContentsMargins(15, 12, 15, 12);
-    column_->setSpacing(8);
-    title_->setWordWrap(true);
-    place_->setProperty("quiet", true);
-    place_->setWordWrap(true);
-    auto* head = new QVBoxLayout;
-    head->setSpacing(1);
-    head->addWidget(title_);
-    head->addWidget(place_);
+    column_ = makeColumn(inside, {15, 12, 15, 12}, 8);
+    auto* head = makeColumn(nullptr, {}, 1);
+    addWidgets(*head, {title_, place_});
     column_->addLayout(head);
     column_->addWidget(bars_);
     column_->addStretch(1);
@@ -116,11 +108,10 @@ void LessonPanel::setFollowing(const QString& title) {
 }
 
 void LessonPanel::keyPressEvent(QKeyEvent* event) {
-    const bool isEnter = event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter;
     // Enter presses a button only if it was focused with Tab. Otherwise Enter goes to the lesson, wherever the focus
     // is.
     auto* button = qobject_cast<QPushButton*>(focusWidget());
-    if (isEnter && button != nullptr && button->hasFocus() && !button->isChecked())
+    if (isEnterPress(*event) && button != nullptr && button->hasFocus() && !button->isChecked())
         button->click();
     else
         QWidget::keyPressEvent(event);
@@ -167,8 +158,7 @@ void LessonPanel::fill(const scene::LessonCard* card) {
     place_->setText(QString::fromStdString(card->place));
     bars_->show(card->at, card->steps);
     const auto addQuiet = [column](QPushButton* button) {
-        button->setProperty("quietChoice", true);
-        column->addWidget(button, 0, Qt::AlignLeft);
+        column->addWidget(styled("quietChoice", button), 0, Qt::AlignLeft);
     };
     for (const scene::LessonLine& line : card->lines) {
         QLabel* label = makeText(line.text, kNames[static_cast<std::size_t>(line.role)]);
@@ -250,12 +240,9 @@ void LessonPanel::fillQuestion(const scene::LessonQuestion& question) {
         fillNumber(question, *column);
     // In a small window with large text, the buttons are one below the other.
     auto* row = new FlowLayout(8);
-    confirm_ = makeButton(question.confirm, "confirm", &LessonPlayer::confirm);
-    confirm_->setProperty("primary", true);
-    QPushButton* skip = makeButton(question.skip, "dontKnow", &LessonPlayer::dontKnow);
-    skip->setProperty("quietChoice", true);
+    confirm_ = styled("primary", makeButton(question.confirm, "confirm", &LessonPlayer::confirm));
     row->addWidget(confirm_);
-    row->addWidget(skip);
+    row->addWidget(styled("quietChoice", makeButton(question.skip, "dontKnow", &LessonPlayer::dontKnow)));
     column->addLayout(row);
     content_->layout()->addWidget(frame);
 }
@@ -267,20 +254,15 @@ void LessonPanel::fillNumber(const scene::LessonQuestion& question, QVBoxLayout&
     number_->setFixedWidth(90);
     number_->setAccessibleName(QString::fromStdString(question.text));
     connect(number_, &QLineEdit::textEdited, &lessons_, &LessonPlayer::pick);
-    QLabel* hint = makeText(question.hint, "answerHint");
-    hint->setProperty("quiet", true);
     row->addWidget(number_);
-    row->addWidget(hint, 1);
+    row->addWidget(styled("quiet", makeText(question.hint, "answerHint")), 1);
     column.addLayout(row);
 }
 
 void LessonPanel::fillOutcome(const scene::LessonOutcome& outcome) {
-    auto* frame = named("outcome", new QFrame);
-    frame->setProperty("explained", true);
+    auto* frame = styled("explained", named("outcome", new QFrame));
     auto* column = makeColumn(frame, {14, 10, 14, 10}, 4);
-    QLabel* question = makeText(outcome.question, "explainedQuestion");
-    question->setProperty("quiet", true);
-    column->addWidget(question);
+    column->addWidget(styled("quiet", makeText(outcome.question, "explainedQuestion")));
     column->addWidget(makeText(outcome.verdict, "explainedAnswer"));
     // The rule comes last, so that it is remembered best.
     if (!outcome.correction.empty())
@@ -293,9 +275,8 @@ void LessonPanel::fillOutcome(const scene::LessonOutcome& outcome) {
 void LessonPanel::fillNavigation(const scene::LessonCard& card) {
     if (card.at == card.steps && !following_.isEmpty()) {
         auto* following = named("followingLesson", new WrappingButton(tr("Next lesson: %1").arg(following_)));
-        following->setProperty("primary", true);
         connect(following, &QPushButton::clicked, this, &LessonPanel::followingWanted, Qt::QueuedConnection);
-        content_->layout()->addWidget(following);
+        content_->layout()->addWidget(styled("primary", following));
     }
     if (!card.save.empty()) {
         auto* keep = named("saveResult", new WrappingButton(QString::fromStdString(card.save)));

@@ -63,7 +63,7 @@ static constexpr std::uint32_t kReads = 13;
 std::uint32_t lessonAbout(raft::Rule rule) {
     const std::string_view id = raft::ruleText(rule).id;
     for (const auto& [beginning, lesson] : kTopics) {
-        if (id.substr(0, beginning.size()) == beginning)
+        if (id.starts_with(beginning))
             return lesson;
     }
     return kReads;

@@ -19,17 +19,14 @@ LineAnswers::LineAnswers(QWidget* parent)
     : QWidget(parent)
     , column_(new QVBoxLayout(this))
     , expression_(named("expression", new QLineEdit))
-    , problem_(named("expressionProblem", new QLabel)) {
+    , problem_(styled("trouble", makeParagraph("expressionProblem"))) {
     setObjectName(QStringLiteral("lineAnswers"));
     setAttribute(Qt::WA_NoMousePropagation);
     column_->setContentsMargins({});
-    column_->addWidget(expression_);
-    column_->addWidget(problem_);
+    addWidgets(*column_, {expression_, problem_});
     expression_->setAccessibleName(tr("Regular expression"));
     expression_->hide();
-    problem_->setProperty("trouble", true);
     problem_->setTextFormat(Qt::PlainText);
-    problem_->setWordWrap(true);
     typing_.setSingleShot(true);
     typing_.setInterval(kTypingPause);
     connect(expression_, &QLineEdit::textEdited, &typing_, qOverload<>(&QTimer::start));
@@ -70,8 +67,7 @@ void LineAnswers::setTable(const raft::LineTable& table) {
         line->setLayout(new FlowLayout(4));
         auto* label = new QLabel(QString::fromStdString(question.label) + QLatin1Char(' '));
         label->setTextFormat(Qt::PlainText);
-        label->setProperty("heading", true);
-        line->layout()->addWidget(label);
+        line->layout()->addWidget(styled("heading", label));
         for (const raft::LineChoice& each : question.choices) {
             auto* button = add(QString::fromStdString(each.id), QString::fromStdString(each.label), each.isChosen);
             button->setAccessibleName(label->text() + button->text());

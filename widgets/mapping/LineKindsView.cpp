@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/mapping/LineKindsView.h"
 
+#include "widgets/controls/Handlers.h"
 #include "widgets/mapping/LineAnswers.h"
 #include "widgets/paint/PicturePainter.h"
 
-#include <QHelpEvent>
 #include <QPainter>
 #include <QScrollBar>
-#include <QToolTip>
 
 #include <algorithm>
 
@@ -31,7 +30,14 @@ LineKindsView::LineKindsView(const scene::Theme& theme, QWidget* parent)
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     setAutoScroll(false);
     setMouseTracking(true);
-    head_->installEventFilter(this);
+    new EventHandler(*this, *head_, QEvent::Paint, [this](QEvent& /*event*/) {
+        paintHead();
+        return true;
+    });
+    showTips(*viewport(), [this](QPoint point) {
+        const raft::LinePiece* piece = wordAt(point);
+        return piece ? QString::fromStdString(piece->meaning) : QString();
+    });
     connect(this, &QListWidget::currentRowChanged, this, [this](int row) { chooseRow(row, {}); });
     connect(answers_, &LineAnswers::heightChanged, this, &LineKindsView::arrange);
 }
@@ -177,24 +183,8 @@ void LineKindsView::keyPressEvent(QKeyEvent* event) {
     chooseRow(open_, next < words ? std::optional(next) : std::nullopt);
 }
 
-bool LineKindsView::viewportEvent(QEvent* event) {
-    if (event->type() != QEvent::ToolTip)
-        return QListWidget::viewportEvent(event);
-    const auto& help = static_cast<const QHelpEvent&>(*event);
-    const raft::LinePiece* piece = wordAt(help.pos());
-    QToolTip::showText(help.globalPos(), piece ? QString::fromStdString(piece->meaning) : QString(), this);
-    return true;
-}
-
-bool LineKindsView::eventFilter(QObject* watched, QEvent* event) {
-    if (watched != head_ || event->type() != QEvent::Paint)
-        return QListWidget::eventFilter(watched, event);
+void LineKindsView::paintHead() const {
     QPainter painter(head_);
-    paintHead(painter);
-    return true;
-}
-
-void LineKindsView::paintHead(QPainter& painter) const {
     const Columns columns = columnsOf(head_->rect());
     painter.setPen(toQColor(theme_.soft));
     painter.drawText(columns.lines, Qt::AlignRight | Qt::AlignVCenter, tr("lines"));

@@ -30,7 +30,6 @@ signals:
     void moreWanted();
 
 protected:
-    bool viewportEvent(QEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
     void mousePressEvent(QMouseEvent* event) override;
@@ -56,8 +55,7 @@ private:
     void arrange();
     void chooseRow(int row, std::optional<std::size_t> word);
     void paintRow(QPainter& painter, int row) const;
-    void paintHead(QPainter& painter) const;
-    bool eventFilter(QObject* watched, QEvent* event) override;
+    void paintHead() const;
 
     const scene::Theme& theme_;
     raft::LineTable table_;

@@ -87,8 +87,7 @@ private:
 /// A label for text from a log, which is never treated as markup.
 template <typename Label = QLabel>
 QLabel* plainLabel(const char* name, const char* look, bool wraps = false) {
-    QLabel* label = named(name, new Label);
-    label->setProperty(look, true);
+    QLabel* label = styled(look, named(name, new Label));
     label->setTextFormat(Qt::PlainText);
     label->setWordWrap(wraps);
     return label;
@@ -109,7 +108,7 @@ MappingDialog::MappingDialog(std::vector<raft::LogFile> files, const raft::LogRe
     , next_(named("nextRun", new QToolButton))
     , wrong_(plainLabel("firstWrongStep", "trouble", true))
     , unsure_(plainLabel("firstUnsureStep", "quiet", true))
-    , missing_(named("stillMissing", new QLabel))
+    , missing_(makeParagraph("stillMissing"))
     , hint_(plainLabel("mappingHint", "quiet", true)) {
     setObjectName(QStringLiteral("mappingDialog"));
     setWindowTitle(tr("What lines mean"));
@@ -124,8 +123,7 @@ MappingDialog::MappingDialog(std::vector<raft::LogFile> files, const raft::LogRe
     summary_->setMinimumHeight(legend->sizeHint().height());
     head->addWidget(summary_);
     head->addWidget(legend);
-    auto* sides = new QHBoxLayout;
-    sides->setSpacing(12);
+    auto* sides = makeRow(nullptr, {}, 12);
     sides->addWidget(kinds_, 7);
     sides->addLayout(makeSide(), 3);
     auto* column = makeColumn(this, {16, 12, 16, 12}, 10);
@@ -154,8 +152,7 @@ MappingDialog::MappingDialog(std::vector<raft::LogFile> files, const raft::LogRe
 
 /// The resulting run, and what it lacks.
 QLayout* MappingDialog::makeSide() {
-    auto* head = new QHBoxLayout;
-    head->setSpacing(6);
+    auto* head = makeRow(nullptr, {}, 6);
     head->addWidget(runTitle_);
     head->addWidget(runPlace_, 1);
     for (QToolButton* button : {previous_, next_}) {
@@ -171,14 +168,10 @@ QLayout* MappingDialog::makeSide() {
         head->addWidget(button);
     }
     picture_ = new ExplainedRunView(log_, view_);
-    missing_->setWordWrap(true);
-    auto* side = new QVBoxLayout;
-    side->setSpacing(6);
+    auto* side = makeColumn(nullptr, {}, 6);
     side->addLayout(head);
     side->addWidget(picture_, 1);
-    side->addWidget(wrong_);
-    side->addWidget(unsure_);
-    side->addWidget(missing_);
+    addWidgets(*side, {wrong_, unsure_, missing_});
     return side;
 }
 

@@ -243,8 +243,8 @@ std::optional<raft::EventIndex> Session::leaderChange(raft::TimelineCursor& curs
                                                       raft::EventIndex to, bool first) const {
     std::optional<raft::EventIndex> found;
     for (raft::EventIndex event = from; event < to && !(first && found); ++event) {
-        if (!raft::isAmong(timeline_.history().record(event).marks, timeline_.history().record(event).kind,
-                           kLeadership))
+        const auto& record = timeline_.history().record(event);
+        if (!raft::isAmong(record.marks, record.kind, kLeadership))
             continue;
         cursor.seek(timeline_.branch(), event);
         const raft::ServerId before = cursor.cluster().leader();

@@ -43,9 +43,7 @@ static std::size_t learnersOf(const raft::ClusterConfiguration& configuration) {
 /// A page that scrolls if the screen is too small for it.
 static QScrollArea* makePage(QWidget* fields) {
     auto* area = new QScrollArea;
-    area->setFrameShape(QFrame::NoFrame);
-    area->setWidgetResizable(true);
-    area->setWidget(fields);
+    putInto(*area, fields, Qt::ScrollBarAsNeeded);
     return area;
 }
 
@@ -67,14 +65,13 @@ NewRunDialog::NewRunDialog(const raft::ClusterConfiguration& proposal, QWidget* 
     , timing_(new TimingFields)
     , weather_(new WeatherFields)
     , options_(new ProtocolFields)
-    , summary_(named("summary", new QLabel)) {
+    , summary_(makeParagraph("summary")) {
     setObjectName(QStringLiteral("newRunDialog"));
     setWindowTitle(tr("New run"));
     setAttribute(Qt::WA_DeleteOnClose);
     load_->setLoad(proposal.load);
     weather_->setWeather(proposal.weather);
     options_->setOptions(proposal.options);
-    summary_->setWordWrap(true);
     auto* pages = named("pages", new QTabWidget);
     pages->addTab(makePage(makeServersPage(proposal)), tr("Servers"));
     pages->addTab(makePage(atTop(load_)), tr("Clients"));

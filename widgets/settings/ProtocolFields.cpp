@@ -79,8 +79,7 @@ ProtocolFields::ProtocolFields(QWidget* parent) : QWidget(parent), form_(new QFo
 QCheckBox* ProtocolFields::addBox(const char* name, const QString& words) {
     auto* box = named(name, new QCheckBox);
     box->setAccessibleName(words);
-    auto* row = new QHBoxLayout;
-    row->setSpacing(6);
+    auto* row = makeRow(nullptr, {}, 6);
     row->addWidget(box, 0, Qt::AlignTop);
     row->addWidget(new SwitchWords(words, box), 1);
     form_->addRow(row);

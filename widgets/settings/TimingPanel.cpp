@@ -53,11 +53,7 @@ TimingPanel::TimingPanel(Session& session, QWidget* parent)
     showAll();
 }
 
-void TimingPanel::addHeading(QFormLayout& form, const QString& text) {
-    auto* heading = new QLabel(text);
-    heading->setProperty("heading", true);
-    form.addRow(heading);
-}
+static void addHeading(QFormLayout& form, const QString& text) { form.addRow(styled("heading", new QLabel(text))); }
 
 void TimingPanel::act(const raft::Action& action) {
     if (!session_.act(action))
@@ -84,7 +80,7 @@ void TimingPanel::follow(QDoubleSpinBox* box, const std::function<double()>& rea
         const QSignalBlocker quiet(box);
         box->setValue(read());
     });
-    connect(box, &QDoubleSpinBox::valueChanged, this, [write](double value) { write(value); });
+    connect(box, &QDoubleSpinBox::valueChanged, this, write);
 }
 
 QWidget* TimingPanel::makeShare(const char* name, std::uint32_t raft::LinkTiming::*share,
@@ -129,12 +125,10 @@ QWidget* TimingPanel::makeMode(const char* name, raft::TimerMode raft::Timing::*
 
 /// The paper's requirement (§5.6) with the values of this cluster.
 void TimingPanel::addRequirement(QFormLayout& form) {
-    auto* times = named("requirement", new QLabel);
-    auto* verdict = named("requirementVerdict", new QLabel);
-    for (QLabel* label : {times, verdict}) {
-        label->setWordWrap(true);
-        form.addRow(label);
-    }
+    auto* times = makeParagraph("requirement");
+    auto* verdict = makeParagraph("requirementVerdict");
+    form.addRow(times);
+    form.addRow(verdict);
     fieldUpdates_.push_back([this, times, verdict] {
         const raft::TimingRequirement found = raft::timingRequirement(session_.cluster());
         const QString wanted =

@@ -36,7 +36,6 @@ private:
     void addLoad(QFormLayout& form);
     void addWeather(QFormLayout& form);
     void addProtocol(QFormLayout& form);
-    void addHeading(QFormLayout& form, const QString& text);
     void follow(QDoubleSpinBox* box, const std::function<double()>& read, const std::function<void(double)>& write);
     [[nodiscard]] const raft::Timing& timing() const { return session_.cluster().timing(); }
     template <typename Value>
