@@ -167,7 +167,6 @@ void ChartsPage::renew() {
             this, [this] { renewal_->ask(); }, Qt::QueuedConnection);
 }
 
-/// Stacks the charts.
 void ChartsPage::arrange() {
     const double unit = view_.options().textScale;
     left_ = kNameRoom * unit;

@@ -36,15 +36,12 @@ public:
 
     [[nodiscard]] QChart& chart() const { return *chart_; }
     [[nodiscard]] const QString& title() const { return title_; }
-    /// A note beside the title.
     [[nodiscard]] const QString& note() const { return note_; }
-    /// A text summary of the chart.
     [[nodiscard]] const QString& summary() const { return summary_; }
     /// Its preferred height at a text scale of 1.
     [[nodiscard]] virtual double height() const { return height_; }
     [[nodiscard]] const std::vector<PlotLabel>& labels() const { return labels_; }
 
-    /// Shows these measures over a time span.
     void show(const raft::Measures& measures, const raft::Cluster& cluster, const scene::Stretch& stretch,
               const scene::Theme& theme);
 

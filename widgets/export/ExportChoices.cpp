@@ -79,7 +79,6 @@ void setChosen(QComboBox& box, const Table& table, const Value& value) {
     box.setCurrentIndex(static_cast<int>(std::find(table.begin(), table.end(), value) - table.begin()));
 }
 
-/// The selected moment.
 ExportPlace place(const QComboBox& moments) { return {moments.currentData().toULongLong(), 0}; }
 
 void enableRow(const QComboBox& box, std::size_t row, bool isEnabled) {

@@ -25,7 +25,6 @@ public:
     /// The session and the view must outlive this object.
     ExportChoices(const Session& session, const ViewState& view, QWidget* parent = nullptr);
 
-    /// Shows the choices of this kind.
     void setKind(ExportKind kind);
     [[nodiscard]] ExportKind kind() const { return kind_; }
     /// The file's extension, without the dot.

@@ -42,7 +42,6 @@ public:
     ExportDialog(Session& session, const ViewState& view, RunMaker run, const QString& title, const QString& file,
                  QWidget* parent = nullptr);
 
-    /// The current settings.
     [[nodiscard]] ExportSettings settings() const;
     [[nodiscard]] QString path() const;
 
@@ -54,7 +53,6 @@ public:
     void repeat(const QVariantMap& before);
 
 signals:
-    /// These files were written.
     void exported(const QStringList& files);
 
 protected:

@@ -28,7 +28,6 @@ struct PlannedExport {
     std::unique_ptr<ExportSource> source{};
     /// What a picture or a page shows first; empty for other kinds.
     scene::Sheet sheet{};
-    /// The frames of a video.
     scene::Story video{};
 
     [[nodiscard]] double seconds() const;

@@ -15,9 +15,7 @@ namespace raftarium {
 /// Receives the progress, from 0 to 1; returns false to cancel. Called on the export thread.
 using ExportProgress = std::function<bool(double share)>;
 
-/// The error of an export that was cancelled.
 tl::unexpected<raft::Error> cancelled();
-/// Whether the error comes from `cancelled`.
 bool isCancelled(const raft::Error& error);
 
 /// Computes a run again for its export, independently of the window, and makes its sheets. Use it on one thread only.
@@ -42,7 +40,6 @@ public:
     /// The event counts within the exported span at which a caption begins or something notable happened.
     [[nodiscard]] std::vector<raft::EventIndex> captions() const;
     [[nodiscard]] std::vector<raft::EventIndex> notable() const;
-    /// Whether the settings ask for all branches.
     [[nodiscard]] bool showsAllBranches() const { return showsAll_; }
     /// The moments at which a caption begins, in the shown branch or in all branches.
     [[nodiscard]] std::vector<raft::Moment> bookmarked() const;
@@ -64,7 +61,6 @@ public:
     [[nodiscard]] std::string captionAt(const raft::Moment& moment) const;
     /// The sheet of the present moment, while the run plays.
     [[nodiscard]] scene::Sheet playingSheet(const scene::SheetLook& look, double speed);
-    /// What this frame of a video shows.
     [[nodiscard]] scene::Sheet frame(const scene::Story& video, std::size_t number, const scene::SheetLook& look);
 
 private:

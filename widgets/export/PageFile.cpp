@@ -27,7 +27,6 @@ namespace {
 
 /// The maximum total size of a storyboard's pictures, in bytes, so that the page stays small.
 constexpr qsizetype kMostDrawn = 50'000;
-/// The maximum number of pictures in a storyboard.
 constexpr std::size_t kMostBoards = 12;
 
 QByteArray resource(const char* name) {

@@ -18,7 +18,6 @@ inline constexpr scene::Size kPageFrame{914, 620};
 raft::Expected<QByteArray> pageFile(ExportSource& source, const ExportSettings& settings,
                                     const ExportProgress& progress);
 
-/// The settings that the page's author chose.
 scene::PageSettings pageSettings(const ExportSource& source, const ExportSettings& settings);
 
 /// The same for a lesson: the page leads its reader through all steps. Browsers without scripting show the lesson as
@@ -31,7 +30,6 @@ QByteArray sitePage(const QByteArray& library);
 
 /// Escapes text for HTML.
 QByteArray htmlText(const std::string& text);
-/// A lesson's text without its markup.
 std::string withoutMarkup(const std::string& text);
 
 /// The translations that a page needs, as a JSON object; empty for English. With `all`, also those of the shipped

@@ -14,7 +14,6 @@ namespace raftarium {
 /// The bundled font as CSS, so that a file looks the same in every browser.
 std::string embeddedFonts();
 
-/// The form in which to write a picture.
 struct PictureForm {
     /// "png", "svg" or "pdf".
     QString ending{};
@@ -43,7 +42,6 @@ struct PictureLayout {
     bool isSeries = false;
 };
 
-/// The layout of the pictures of these moments.
 PictureLayout layoutOf(ExportSource& source, const ExportSettings& settings, const ExportFormat& format,
                        const std::vector<raft::Moment>& moments, bool isSeries);
 

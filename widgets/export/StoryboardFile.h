@@ -8,7 +8,6 @@
 /// Exports a run as a storyboard on paper.
 namespace raftarium {
 
-/// The look of the pictures in a storyboard.
 scene::SheetLook boardLook(const ExportSettings& settings);
 
 /// A PDF with a title page and a picture for each bookmark, or for each notable event if requested or if there are no

@@ -94,7 +94,6 @@ raft::Expected<scene::Story> story(ExportSource& source, const ExportSettings& s
     return made;
 }
 
-/// Whether these settings give a story.
 bool isStory(const ExportSource& source, const ExportSettings& settings) {
     const bool isUsual = !hasOwnPace(settings) && !source.captions().empty();
     return settings.telling ? *settings.telling == Telling::story : isUsual;

@@ -65,7 +65,6 @@ public:
 
     /// False after the first write error, which makes the whole file useless.
     bool add(std::string_view text);
-    /// Completes the file.
     raft::Expected<void> finish();
 
 private:
@@ -75,7 +74,6 @@ private:
     int failure_ = 0;
 };
 
-/// An error about a file that cannot be written.
 tl::unexpected<raft::Error> cannotWrite(const QString& path, const QString& reason);
 
 } // namespace raftarium

@@ -47,7 +47,6 @@ public slots:
     void reject() override;
 
 signals:
-    /// The author wants to try the lesson.
     void tryWanted(const std::string& text);
 
 private:

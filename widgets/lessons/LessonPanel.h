@@ -52,7 +52,6 @@ signals:
     /// The user wants to choose a lesson, or to continue with the next one.
     void chooseWanted();
     void followingWanted();
-    /// The user wants to save the result.
     void resultWanted();
 
 protected:

@@ -77,7 +77,6 @@ public slots:
 signals:
     /// The step, the question or the answer has changed, or the run has left or reached the lesson's place.
     void changed();
-    /// A step points at a panel with this name.
     void panelWanted(const QString& name);
     /// The learner wants to return to the lesson and read it.
     void textWanted();

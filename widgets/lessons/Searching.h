@@ -8,7 +8,6 @@
 /// Finds scenarios and lessons by their words.
 namespace raftarium {
 
-/// The searchable texts of an entry.
 struct SearchedTexts {
     QString title;
     /// An alternative name: "log-compaction" from its file, "7" from its position in the course. Can be empty.

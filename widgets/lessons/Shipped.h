@@ -38,7 +38,6 @@ void translate(raft::Scenario& scenario);
 std::vector<std::string> shippedLessonTexts();
 /// The course, in order.
 std::vector<raft::Lesson> shippedLessons();
-/// The lecturer's plans.
 std::vector<raft::Plan> shippedPlans();
 
 /// Finds the scenarios of lessons: in the lesson itself, in this folder or its folder `scenarios`, or among the shipped

@@ -8,7 +8,6 @@
 /// Maps rules to the lessons of the course that teach them.
 namespace raftarium {
 
-/// The number of the lesson about a rule.
 std::uint32_t lessonAbout(raft::Rule rule);
 
 /// A lesson's name as link text: "Lesson 4: From one log to five".

@@ -59,7 +59,6 @@ const raft::LinePiece* MarkedLine::wordAt(QPoint point) const {
     return nullptr;
 }
 
-/// The colours of a mark.
 static scene::TermColors coloursOf(const raft::LinePiece& piece, const scene::Theme& theme) {
     switch (piece.mark) {
     case raft::WordMark::server:

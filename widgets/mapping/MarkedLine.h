@@ -18,7 +18,6 @@ public:
     /// Fills lines the size of `first`, from there downwards, and ends with "…" if `lines` of them are not enough.
     MarkedLine(const std::vector<raft::LinePiece>& pieces, const QFont& font, const QRect& first, int lines);
 
-    /// The bounding rectangle.
     [[nodiscard]] QRect bounds() const { return bounds_; }
     /// The rectangle of a word; empty if it is not shown.
     [[nodiscard]] QRect placeOf(std::size_t word) const;

@@ -20,7 +20,6 @@ public:
     LessonPage(const raft::Lesson& lesson, bool isShipped, const TextMeasure& measure, const Words& words);
 
     [[nodiscard]] Page& page() { return *page_; }
-    /// The card to show now.
     [[nodiscard]] LessonCard card() const {
         return lessonCard(*lesson_, page_->timeline().present(), words_, Medium::page);
     }

@@ -24,7 +24,6 @@ struct LogOpener {
                                                                       const raft::LogReading& how);
     /// See `raft::saysNothing`.
     bool (*saysNothing)(const raft::Error& error);
-    /// Begins to explain a log.
     std::shared_ptr<raft::LogExplainer> (*beginExplaining)(std::vector<raft::LogFile> files,
                                                            const raft::LogReading& how);
     /// See `scene::explain`.

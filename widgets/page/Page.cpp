@@ -234,7 +234,6 @@ void Page::playTo(raft::EventIndex events, double longest, double slower) {
     playback_.playTo(events, longest, slower);
 }
 
-/// Shows a message to the reader.
 void Page::tell(std::string news) {
     news_ = std::move(news);
     newsAge_ = 0;

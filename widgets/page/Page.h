@@ -22,7 +22,6 @@ struct PageSettings {
     std::optional<raft::EventIndex> from{};
     std::optional<raft::EventIndex> to{};
     double speed = kOpeningSpeed;
-    /// Whether the reader can only watch.
     bool watchOnly = false;
     Parts parts{Part::title, Part::stage, Part::sentence, Part::captions, Part::logs, Part::strip, Part::controls};
     /// Whether to hide everything after the current moment, because a lesson asks about it.

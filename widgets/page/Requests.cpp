@@ -348,7 +348,6 @@ struct Answering {
         }
         refuse("kind: there is no such kind of event");
     }
-    /// Changes which parts are shown.
     void parts() const {
         if (const auto wanted = settingsOf(said); !wanted.parts.empty())
             page().setParts(wanted.parts);

@@ -25,7 +25,6 @@ public:
 
     /// True from play() to pause(), even while held.
     [[nodiscard]] bool isPlaying() const { return playing_; }
-    /// True while any object holds playback.
     [[nodiscard]] bool isHeld() const { return !holders_.isEmpty(); }
     /// The chosen speed: seconds of logical time per second of wall time.
     [[nodiscard]] double speed() const { return pace().speed(); }

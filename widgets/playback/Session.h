@@ -161,7 +161,6 @@ public:
     // ---- Switching. A menu can outlive a branch, so branches that are gone are ignored.
     /// The branches to show: all or, while the future is hidden, those that led to the present moment.
     [[nodiscard]] std::vector<raft::BranchInfo> branches() const override;
-    /// Switches to another branch.
     void switchTo(raft::BranchId branch) override;
     /// Renames a branch. Returns why the name is impossible, in words; empty on success.
     QString rename(raft::BranchId branch, const QString& name);
@@ -183,7 +182,6 @@ signals:
     void momentStays();
     /// Actions, branches or the whole run changed: anything cached about events and requests is stale.
     void structureChanged();
-    /// A new run replaced the old one.
     void runReplaced();
     /// An action is impossible, and why.
     void refused(const QString& reason);

@@ -20,7 +20,6 @@ class LoadFields : public QWidget {
 public:
     explicit LoadFields(QWidget* parent = nullptr);
 
-    /// The load as entered.
     [[nodiscard]] raft::Load load() const;
     /// Shows a load without emitting `changed`. A field being edited keeps its text if the load is the same.
     void setLoad(const raft::Load& load);
@@ -36,7 +35,6 @@ private:
     void noteEdit();
     [[nodiscard]] bool isBeingEdited() const;
 
-    /// The load being shown.
     raft::Load load_;
     QSpinBox* rate_;
     QSpinBox* clients_;

@@ -28,7 +28,6 @@ public:
     NewRunDialog(const raft::ClusterConfiguration& proposal, QWidget* parent);
     ~NewRunDialog() override;
 
-    /// Fills the form with this configuration.
     void fill(const raft::ClusterConfiguration& configuration);
     void accept() override;
     void reject() override;

@@ -28,7 +28,6 @@ public:
     void setOptions(const raft::Options& options);
     /// Disables the options that cannot be set for a single server; their tool tips say why.
     void limitToOneServer();
-    /// The options as entered.
     [[nodiscard]] const raft::Options& options() const { return options_; }
 
 signals:

@@ -17,9 +17,7 @@ class TimingFields : public QWidget {
 public:
     explicit TimingFields(QWidget* parent = nullptr);
 
-    /// The times as entered.
     [[nodiscard]] raft::Timing timing() const;
-    /// Shows these times.
     void setTiming(const raft::Timing& timing);
 
 signals:
