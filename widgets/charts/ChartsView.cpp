@@ -64,7 +64,7 @@ static std::vector<RowsPlot::Row> rowsOfServers(const raft::Measures& measures, 
     std::size_t end = 1;
     for (const raft::ServerMeasures& server : measures.servers()) {
         const auto isEmpty = [](const raft::Spread& column) { return column.count == 0; };
-        // This value is unknown for this server.
+        // The log of an external server may not contain this value.
         if (std::all_of((server.*Values).begin(), (server.*Values).end(), isEmpty))
             continue;
         rows.push_back({nameOf(cluster, server.server), heldValues(server.*Values)});
@@ -224,7 +224,7 @@ void ChartsPage::draw(QPainter& painter) {
     drawTimes(painter, height() - (kTimes + 2) * view_.options().textScale);
 }
 
-/// Writes a line in the painter's font.
+/// Writes a line in the painter's font, as text or as outlines.
 void ChartsPage::write(QPainter& painter, const QPointF& place, const QString& text) const {
     if (form_ == TextForm::letters) {
         painter.drawText(place, text);

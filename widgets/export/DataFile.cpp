@@ -29,8 +29,8 @@ raft::Expected<void> putEvents(StreamedFile& file, ExportSource& source, const s
     raft::TimelineCursor cursor(timeline);
     bool isGood = file.add(head);
     for (raft::EventIndex event = source.from(); event < source.to() && isGood; ++event) {
-        const raft::Event told = cursor.event(timeline.branch(), event);
-        const auto lines = linesOf(told, cursor.cluster());
+        const raft::Event happened = cursor.event(timeline.branch(), event);
+        const auto lines = linesOf(happened, cursor.cluster());
         if (!lines)
             return tl::unexpected(lines.error());
         isGood = file.add(*lines);

@@ -59,7 +59,7 @@ constexpr std::array kPapers{QSizeF(kColumn, 0), QSizeF(kPage, 0), QSizeF(160, 9
 constexpr int kByLength = 3;
 /// The item role for a moment's key, stored in addition to its event count.
 constexpr int kKey = Qt::UserRole + 1;
-/// The row in the list of contents that has a beginning and an end.
+/// The row of the space-time diagram in the list of contents; only that picture has a beginning and an end.
 constexpr int kSpaceTime = 3;
 /// The row in the list of moments that takes all branches.
 constexpr std::size_t kAllBookmarks = 3;
@@ -333,7 +333,7 @@ void ExportChoices::applyChoices() {
         pauses_->setVisible(!isStory);
         pace_->parentWidget()->setVisible(!isStory);
     }
-    // The client history and the final state have no start moment to choose.
+    // Only the two lists of events offer a start moment.
     if (kind_ == Kind::data)
         from_->parentWidget()->setVisible(data_->currentIndex() < 2);
     emit changed();

@@ -80,7 +80,7 @@ private:
     ExportPlanner* planner_;
     /// The frame of a video that the preview shows.
     QSlider* frame_;
-    /// The plan behind the exact preview, once there is one.
+    /// The plan that the exact preview shows, once there is one.
     std::shared_ptr<PlannedExport> plan_;
     QLineEdit* path_;
     QLabel* news_;

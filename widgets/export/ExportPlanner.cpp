@@ -101,12 +101,12 @@ void ExportPlanner::begin() {
         const QString problem = complete(*plan, [this](double /*share*/) { return !isForgotten_; });
         if (isForgotten_)
             return;
-        const auto tell = [this, plan, problem, asked] {
+        const auto announce = [this, plan, problem, asked] {
             // Drop a stale result if a newer request has come in.
             if (asked == asked_)
                 emit planned(plan, problem);
         };
-        QMetaObject::invokeMethod(this, tell, Qt::QueuedConnection);
+        QMetaObject::invokeMethod(this, announce, Qt::QueuedConnection);
     }));
     thread_->start();
 }

@@ -102,8 +102,8 @@ void ExportPreview::showData(const ExportFormat& format, const ExportSettings& s
         raft::TimelineCursor cursor(timeline);
         const raft::EventIndex first = settings.from ? settings.from->events.value_or(0) : 0;
         for (raft::EventIndex event = first; event < std::min(first + kLines, last); ++event) {
-            const raft::Event told = cursor.event(timeline.branch(), event);
-            text += eventLine(told, cursor.cluster(), isTable);
+            const raft::Event happened = cursor.event(timeline.branch(), event);
+            text += eventLine(happened, cursor.cluster(), isTable);
         }
     }
     constexpr std::size_t kLetters = 12'000;

@@ -147,8 +147,8 @@ raft::EventIndex ExportSource::preview() const {
 }
 
 std::string ExportSource::title() const {
-    const std::string& said = scenario_.title.empty() ? settings_.title : scenario_.title;
-    return said.empty() ? "Raft" : said;
+    const std::string& given = scenario_.title.empty() ? settings_.title : scenario_.title;
+    return given.empty() ? "Raft" : given;
 }
 
 scene::SheetLook ExportSource::look(const QSize& pixels, const scene::Parts& usual) const {

@@ -109,7 +109,7 @@ QByteArray hashOf(const QByteArray& text) {
     return QCryptographicHash::hash(text, QCryptographicHash::Sha256).toBase64();
 }
 
-QByteArray said(const char* text) {
+QByteArray translatedHtml(const char* text) {
     return asMarkup(QCoreApplication::translate("text", text).toHtmlEscaped().toUtf8());
 }
 
@@ -136,10 +136,10 @@ QByteArray storyboard(ExportSource& source) {
     qsizetype room = kMostDrawn;
     for (std::size_t i = 0; i < moments.size(); i += step) {
         const std::string picture = scene::svg(source.sheet(moments[i], look), {});
-        const scene::Narration told = source.maker().told(false);
+        const scene::Narration narration = source.maker().told(false);
         const QByteArray caption =
-            told.caption.empty() ? QByteArray() : "<strong>" + htmlText(told.caption) + "</strong> ";
-        html += figure(picture, caption + htmlText(told.sentence), room);
+            narration.caption.empty() ? QByteArray() : "<strong>" + htmlText(narration.caption) + "</strong> ";
+        html += figure(picture, caption + htmlText(narration.sentence), room);
     }
     return html;
 }
@@ -197,12 +197,12 @@ scene::PageSettings pageSettings(const ExportSource& source, const ExportSetting
 raft::Expected<std::string> runText(ExportSource& source, bool whole) {
     raft::Timeline& timeline = source.timeline();
     raft::Scenario run = whole ? raft::recordingOf(timeline) : raft::presentBranchOf(timeline);
-    const raft::Scenario& said = source.scenario();
+    const raft::Scenario& original = source.scenario();
     run.title = source.title();
-    run.description = said.description;
-    run.author = said.author;
-    run.license = said.license;
-    run.view = said.view;
+    run.description = original.description;
+    run.author = original.author;
+    run.license = original.license;
+    run.view = original.view;
     for (raft::ScenarioBookmark& bookmark : run.bookmarks)
         bookmark.notes.clear();
     if (whole)
@@ -252,8 +252,8 @@ static QByteArray assembled(const PageContent& content, const std::optional<scen
                              (isSite || content.isLesson ? resource("lesson.css") : QByteArray()) +
                              (isSite ? resource("site.css") : QByteArray());
     const bool isDark = theme == scene::ThemeKind::dark || theme == scene::ThemeKind::highContrastDark;
-    std::string told = content.settings;
-    told.insert(1, std::string("\"theme\":\"") + (theme ? (isDark ? "dark" : "light") : "system") + "\",");
+    std::string settings = content.settings;
+    settings.insert(1, std::string("\"theme\":\"") + (theme ? (isDark ? "dark" : "light") : "system") + "\",");
     const QByteArray language = QLocale().name().section(QLatin1Char('_'), 0, 0).toUtf8();
     // The page is pure ASCII, so it reads the same even if a web server declares a different encoding.
     const Values values{
@@ -266,17 +266,19 @@ static QByteArray assembled(const PageContent& content, const std::optional<scen
         {"script", script},
         {"style", style},
         {"storyboard", asMarkup(content.storyboard)},
-        {"needs", said(QT_TRANSLATE_NOOP("text", "The cluster cannot run here. It needs JavaScript, WebAssembly and at "
-                                                 "least Safari 16.4, Firefox 113 or Chrome 103. File previews, as on "
-                                                 "an iPad, run no JavaScript."))},
-        {"things", said(QT_TRANSLATE_NOOP("text", "What is shown"))},
-        {"lesson", said(QT_TRANSLATE_NOOP("text", "Lesson"))},
-        {"command", said(QT_TRANSLATE_NOOP("text", "A command for the key-value store"))},
-        {"submit", said(QT_TRANSLATE_NOOP("text", "Submit"))},
-        {"unsaved", said(QT_TRANSLATE_NOOP("text", "If no file appears, the page around this one does not allow it. "
-                                                   "Open this page by itself, or let the frame have "
-                                                   "sandbox=\"allow-scripts allow-downloads\"."))},
-        {"settings", asData(told)},
+        {"needs", translatedHtml(
+                      QT_TRANSLATE_NOOP("text", "The cluster cannot run here. It needs JavaScript, WebAssembly and at "
+                                                "least Safari 16.4, Firefox 113 or Chrome 103. File previews, as on "
+                                                "an iPad, run no JavaScript."))},
+        {"things", translatedHtml(QT_TRANSLATE_NOOP("text", "What is shown"))},
+        {"lesson", translatedHtml(QT_TRANSLATE_NOOP("text", "Lesson"))},
+        {"command", translatedHtml(QT_TRANSLATE_NOOP("text", "A command for the key-value store"))},
+        {"submit", translatedHtml(QT_TRANSLATE_NOOP("text", "Submit"))},
+        {"unsaved",
+         translatedHtml(QT_TRANSLATE_NOOP("text", "If no file appears, the page around this one does not allow it. "
+                                                  "Open this page by itself, or let the frame have "
+                                                  "sandbox=\"allow-scripts allow-downloads\"."))},
+        {"settings", asData(settings)},
         {"words",
          isSite ? QByteArray("{}") : asData(translationsFor(QString::fromUtf8(language), false).toStdString())},
         {"home", isSite ? resource("site.html") : QByteArray()},

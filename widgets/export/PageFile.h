@@ -20,8 +20,8 @@ raft::Expected<QByteArray> pageFile(ExportSource& source, const ExportSettings& 
 
 scene::PageSettings pageSettings(const ExportSource& source, const ExportSettings& settings);
 
-/// The same for a lesson: the page leads its reader through all steps. Browsers without scripting show the lesson as
-/// text and pictures.
+/// Like `pageFile`, for a lesson: the page leads its reader through all steps. Browsers without scripting show the
+/// lesson as text and pictures.
 raft::Expected<QByteArray> lessonPageFile(const raft::PlayedLesson& played, const ExportSettings& settings,
                                           const ExportProgress& progress);
 

@@ -155,7 +155,7 @@ static QByteArray chartsFile(ExportSource& source, const PictureForm& form, raft
     return png(image, form.paper);
 }
 
-/// Whether the height of a picture follows from its content.
+/// Whether the settings give a height; otherwise it follows from the picture's content.
 static bool hasOwnHeight(const ExportSettings& settings) {
     if (settings.paper)
         return settings.paper->height() > 0;

@@ -168,13 +168,13 @@ QJsonArray lessonsJson() {
 }
 
 QJsonArray chaptersJson() {
-    QJsonArray chapters_;
+    QJsonArray json;
     for (const Chapter& chapter : chapters()) {
         const QStringList names = QString::fromLatin1(chapter.scenarios).split(QLatin1Char(' '));
-        chapters_.append(QJsonObject{{QStringLiteral("title"), QString::fromUtf8(chapter.title)},
-                                     {QStringLiteral("names"), QJsonArray::fromStringList(names)}});
+        json.append(QJsonObject{{QStringLiteral("title"), QString::fromUtf8(chapter.title)},
+                                {QStringLiteral("names"), QJsonArray::fromStringList(names)}});
     }
-    return chapters_;
+    return json;
 }
 
 QJsonObject textsJson(std::span<const std::pair<const char*, const char*>> texts) {

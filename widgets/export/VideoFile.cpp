@@ -200,7 +200,7 @@ private:
         return {};
     }
 
-    /// Why ffmpeg could not write the temporary file at `path`, a name that means nothing to the user.
+    /// Why ffmpeg failed. The error names the user's file instead of the temporary one at `path`.
     [[nodiscard]] tl::unexpected<raft::Error> failed(Encoder& encoder, const QString& path) {
         const QString complaints = encoder.complaints();
         // If an encoder is missing, ffmpeg may reject its options before it rejects its name.

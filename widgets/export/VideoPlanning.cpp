@@ -107,10 +107,10 @@ raft::Expected<scene::Story> videoOf(ExportSource& source, const ExportSettings&
     const auto goesOn = [&] { return progress(0); };
     scene::Story video;
     if (isStory(source, settings)) {
-        auto told = story(source, settings, rate, goesOn);
-        if (!told)
-            return told;
-        video = std::move(*told);
+        auto planned = story(source, settings, rate, goesOn);
+        if (!planned)
+            return planned;
+        video = std::move(*planned);
     } else {
         auto frames = everything(source, settings, rate, goesOn);
         if (!frames)

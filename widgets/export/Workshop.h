@@ -70,7 +70,7 @@ public:
 private:
     std::unique_ptr<std::FILE, int (*)(std::FILE*)> file_;
     QString target_;
-    /// The system's reason for the first failure; 0 if there was none.
+    /// The errno of the first failure; 0 if there was none.
     int failure_ = 0;
 };
 

@@ -90,7 +90,7 @@ LessonPanel::LessonPanel(LessonPlayer& lessons, const ViewState& view, QWidget* 
         shownState_.clear();
     });
     connect(&lessons, &LessonPlayer::textWanted, this, &LessonPanel::scrollToWhatMatters);
-    // New texts and a new size are laid out later.
+    // The scroll range changes only after new texts or a new size have been laid out.
     connect(area_->verticalScrollBar(), &QScrollBar::rangeChanged, this, [this] {
         if (isKept_)
             scrollToWhatMatters();
@@ -108,8 +108,7 @@ void LessonPanel::setFollowing(const QString& title) {
 }
 
 void LessonPanel::keyPressEvent(QKeyEvent* event) {
-    // Enter presses a button only if it was focused with Tab. Otherwise Enter goes to the lesson, wherever the focus
-    // is.
+    // Enter presses a button only if it was focused with Tab; otherwise Enter goes to the lesson.
     auto* button = qobject_cast<QPushButton*>(focusWidget());
     if (isEnterPress(*event) && button != nullptr && button->hasFocus() && !button->isChecked())
         button->click();

@@ -121,7 +121,7 @@ private:
     bool hidFuture_ = false;
     /// The speed before the lesson.
     double speed_ = 0;
-    /// The time since playback reached its target; invalid if the learner was not waiting for that.
+    /// The time since playback reached its target; invalid until it first does.
     QElapsedTimer arrived_;
 };
 

@@ -21,12 +21,12 @@ extern const char* const kAboutRaftarium;
 QStringList shippedScenarios();
 /// The file of the scenario with this name, in English; empty if there is none.
 std::string shippedScenarioText(const QString& name);
-/// The scenario with this name; none if there is none.
+/// The scenario with this name, translated; nothing if it does not exist.
 std::optional<raft::Scenario> shippedScenario(const QString& name);
 /// The first section that its description names: "§5.3" of the paper, "D 6.2" of the dissertation; empty if it names
 /// none.
 QString shippedSource(const QString& name);
-/// Its title, its description and its captions, in this order.
+/// A scenario's title, its description and its captions, in this order.
 std::vector<std::string> textsOf(raft::Scenario scenario);
 
 /// Translates a lesson's texts into the user's language, if they come from the course.

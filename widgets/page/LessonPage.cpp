@@ -27,7 +27,7 @@ LessonPage::LessonPage(const raft::Lesson& lesson, bool isShipped, const TextMea
     played_ = std::make_shared<const raft::PlayedLesson>(raft::play(lesson, find, problems));
     RAFT_ASSERT(problems.empty());
     lesson_.emplace(static_cast<raft::ShownRun&>(*this), raft::stopsOf(played_));
-    tell([](raft::GuidedRun&) {});
+    call([](raft::GuidedRun&) {});
 }
 
 void LessonPage::open(const raft::Scenario& scenario, raft::EventIndex events) {
@@ -52,7 +52,7 @@ void LessonPage::playTo(raft::EventIndex events, raft::Tempo tempo) {
     hasJumped_ = true;
 }
 
-void LessonPage::tell(const std::function<void(raft::GuidedRun&)>& verb) {
+void LessonPage::call(const std::function<void(raft::GuidedRun&)>& verb) {
     if (page_->takeArrival() || std::exchange(hasJumped_, false))
         lesson_->arrive();
     verb(*lesson_);
@@ -119,10 +119,10 @@ void LessonPage::arrange() {
 
 void LessonPage::watch() {
     const bool isPlayWished = page_->takePlayRequest();
-    tell([](raft::GuidedRun& run) { run.watch(); });
+    call([](raft::GuidedRun& run) { run.watch(); });
     bool isTaken = false;
     if (isPlayWished)
-        tell([&isTaken](raft::GuidedRun& run) { isTaken = run.takePlay(); });
+        call([&isTaken](raft::GuidedRun& run) { isTaken = run.takePlay(); });
     if (isPlayWished && !isTaken) {
         // The author's run only leads up to the task.
         if (lesson_->guide().step().goal)

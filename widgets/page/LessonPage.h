@@ -25,7 +25,7 @@ public:
     }
     [[nodiscard]] const raft::GuidedRun& run() const { return *lesson_; }
     /// Calls a function of the lesson, and then highlights what the step points at.
-    void tell(const std::function<void(raft::GuidedRun&)>& verb);
+    void call(const std::function<void(raft::GuidedRun&)>& verb);
     /// Checks what the reader has just done to the run.
     void watch();
     /// What the reader can do with an object now; the action that the step asks for comes first.

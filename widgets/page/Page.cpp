@@ -17,7 +17,7 @@ namespace scene {
 
 /// How many new events one tick can compute, so that the browser stays responsive.
 static constexpr std::size_t kAtOnce = 5'000;
-/// How long an answer stays visible during playback, in seconds.
+/// How long a message to the reader stays visible during playback, in seconds.
 static constexpr double kNewsLast = 5;
 
 Page::Page(const raft::Scenario& scenario, PageSettings settings, const TextMeasure& measure, const Words& words)
@@ -26,9 +26,9 @@ Page::Page(const raft::Scenario& scenario, PageSettings settings, const TextMeas
     , words_(words)
     , maker_(timeline_, playback_.pace(), measure, words_) {
     raft::run(scenario, timeline_, raft::WhenRefuted::keepRunning);
-    told_ = branchNamed(timeline_, settings_.branch).value_or(raft::kMainBranch);
+    narrated_ = branchNamed(timeline_, settings_.branch).value_or(raft::kMainBranch);
     // A recording ends with its last action; its author may have seen more.
-    timeline_.go({told_, timeline_.history(told_).known(), 0});
+    timeline_.go({narrated_, timeline_.history(narrated_).known(), 0});
     end_ = settings_.to.value_or(timeline_.history().known());
     timeline_.seek(end_, static_cast<std::size_t>(raft::maximumEvents(scenario.cluster)));
     end_ = std::min(end_, timeline_.history().known());
@@ -38,7 +38,7 @@ Page::Page(const raft::Scenario& scenario, PageSettings settings, const TextMeas
         if (!settings_.isOwn)
             kept_.push_back(info.id);
     }
-    timeline_.go({told_, std::min(settings_.from.value_or(0), end_), 0});
+    timeline_.go({narrated_, std::min(settings_.from.value_or(0), end_), 0});
     maker_.keepRoom(timeline_.moment().events, end_);
     const RunView view = readView(scenario.view, timeline_.present());
     look_.options.places = view.places;
@@ -48,7 +48,7 @@ Page::Page(const raft::Scenario& scenario, PageSettings settings, const TextMeas
     // A lesson advances through its own buttons.
     if (settings_.hidesFuture)
         said_.beginning = words_.say(QT_TRANSLATE_NOOP("text", "Nothing has happened yet."));
-    isPreview_ = settings_.preview.has_value() && *settings_.preview <= timeline_.history(told_).known();
+    isPreview_ = settings_.preview.has_value() && *settings_.preview <= timeline_.history(narrated_).known();
 }
 
 void Page::setLook(SheetLook look) {
@@ -96,7 +96,7 @@ Sheet openingSheet(raft::Timeline& timeline, SheetMaker& maker, const raft::Mome
 
 const Sheet& Page::sheet() {
     if (!sheet_ && isPreview_) {
-        sheet_ = openingSheet(timeline_, maker_, {told_, *settings_.preview, 0}, look_, said_, span(), words_);
+        sheet_ = openingSheet(timeline_, maker_, {narrated_, *settings_.preview, 0}, look_, said_, span(), words_);
     } else if (!sheet_) {
         said_.news = news_;
         SheetState state{isPlaying_, selected_, span(), settings_.hidesFuture};
@@ -110,8 +110,8 @@ const Sheet& Page::sheet() {
 std::optional<Stretch> Page::span() const {
     if (!settings_.from && !settings_.to)
         return std::nullopt;
-    Stretch span{timeline_.history(told_).timeAfter(std::min(settings_.from.value_or(0), end_)),
-                 timeline_.history(told_).timeAfter(end_)};
+    Stretch span{timeline_.history(narrated_).timeAfter(std::min(settings_.from.value_or(0), end_)),
+                 timeline_.history(narrated_).timeAfter(end_)};
     for (const raft::BranchInfo& info : timeline_.tree().branches()) {
         if (goesOn_ || !isKept(info.id))
             span.to = std::max(span.to, info.knownTime);
@@ -133,7 +133,7 @@ void Page::changeStructure() {
 
 /// How many events can be shown: a story ends where its author chose, until the reader continues.
 raft::EventIndex Page::limit() const {
-    if (timeline_.branch() == told_ && (settings_.watchOnly || !goesOn_))
+    if (timeline_.branch() == narrated_ && (settings_.watchOnly || !goesOn_))
         return end_;
     return settings_.watchOnly ? timeline_.history().known() : raft::kNoEvent;
 }
@@ -211,12 +211,12 @@ void Page::rest(bool isAtEnd) {
     if (settings_.hidesFuture && timeline_.moment().events > playedFrom_)
         return;
     if (!isAtEnd) {
-        tell(words_.say(waitsForTimeout(timeline_.present())
-                            ? QT_TRANSLATE_NOOP("text", "Nothing more happens until you act. Election timers are "
-                                                        "manual: click a server and trigger its election timeout.")
-                            : QT_TRANSLATE_NOOP("text", "Nothing more happens until you act.")));
+        showNews(words_.say(waitsForTimeout(timeline_.present())
+                                ? QT_TRANSLATE_NOOP("text", "Nothing more happens until you act. Election timers are "
+                                                            "manual: click a server and trigger its election timeout.")
+                                : QT_TRANSLATE_NOOP("text", "Nothing more happens until you act.")));
     } else if (!settings_.watchOnly) {
-        tell(words_.say(
+        showNews(words_.say(
             isOver ? QT_TRANSLATE_NOOP("text", "The recording ends here. Nothing more happens until you act.")
                    : QT_TRANSLATE_NOOP("text", "The recording ends here. Press Play to see what happens next.")));
     }
@@ -234,7 +234,7 @@ void Page::playTo(raft::EventIndex events, double longest, double slower) {
     playback_.playTo(events, longest, slower);
 }
 
-void Page::tell(std::string news) {
+void Page::showNews(std::string news) {
     news_ = std::move(news);
     newsAge_ = 0;
     touch();
@@ -263,7 +263,7 @@ bool Page::seekFound(raft::EventIndex events) {
     return seek(events);
 }
 
-void Page::toStart() { seek(timeline_.branch() == told_ ? std::min(settings_.from.value_or(0), end_) : 0); }
+void Page::toStart() { seek(timeline_.branch() == narrated_ ? std::min(settings_.from.value_or(0), end_) : 0); }
 
 void Page::toEnd() { seek(std::min(limit(), timeline_.history().known())); }
 
@@ -288,16 +288,16 @@ std::string Page::act(const raft::Action& action) {
     const raft::BranchId before = timeline_.branch();
     const std::string left = branchName(timeline_.tree().nameOf(before), words_);
     if (const auto done = append(action); !done) {
-        tell(capitalized(words_.refusal(done.error(), timeline_.present())));
+        showNews(capitalized(words_.refusal(done.error(), timeline_.present())));
         return news_;
     }
     news_.clear();
     changeStructure();
     // A lesson reports the outcome itself.
     if (timeline_.branch() != before && timeline_.has(before) && !settings_.hidesFuture)
-        tell(maker_.told(false).sentence + " " +
-             words_.say({QT_TRANSLATE_NOOP("text", "You are on “%2” now; the old future is kept in “%1”."),
-                         {left, branchName(timeline_.tree().nameOf(timeline_.branch()), words_)}}));
+        showNews(maker_.told(false).sentence + " " +
+                 words_.say({QT_TRANSLATE_NOOP("text", "You are on “%2” now; the old future is kept in “%1”."),
+                             {left, branchName(timeline_.tree().nameOf(timeline_.branch()), words_)}}));
     return {};
 }
 
@@ -305,20 +305,20 @@ bool Page::undo() {
     if (!timeline_.editor().undo())
         return false;
     changeStructure();
-    tell(words_.say(QT_TRANSLATE_NOOP("text", "Undone.")));
+    showNews(words_.say(QT_TRANSLATE_NOOP("text", "Undone.")));
     return true;
 }
 
 std::string Page::sentence() {
-    const Narration told = maker_.told(isPlaying_);
-    return told.caption.empty() ? told.sentence : told.caption + ". " + told.sentence;
+    const Narration narration = maker_.told(isPlaying_);
+    return narration.caption.empty() ? narration.sentence : narration.caption + ". " + narration.sentence;
 }
 
 std::optional<RuleNote> Page::rule() {
-    const Narration told = maker_.told(isPlaying_);
-    if (!told.followed)
+    const Narration narration = maker_.told(isPlaying_);
+    if (!narration.followed)
         return std::nullopt;
-    return RuleNote{told.rule, words_.translated(raft::ruleText(*told.followed).sentence)};
+    return RuleNote{narration.rule, words_.translated(raft::ruleText(*narration.followed).sentence)};
 }
 
 void Page::setLessonView(LessonView view) {
@@ -346,7 +346,7 @@ std::string Page::partition(std::vector<Point> line) {
     const Size size{stage->place.width, stage->place.height};
     const auto sides = partedBy(maker_.layout(size), line, size);
     if (line.size() < 2 || sides[0].empty() || sides[1].empty()) {
-        tell(words_.say(
+        showNews(words_.say(
             QT_TRANSLATE_NOOP("text", "That line separates nothing: all servers are on the same side of it.")));
         return news_;
     }

@@ -69,7 +69,7 @@ public:
     [[nodiscard]] raft::EventIndex events() const { return std::min(limit(), timeline_.history().known()); }
     [[nodiscard]] double speed() const { return playback_.pace().speed(); }
     [[nodiscard]] const std::optional<Id>& selected() const { return selected_; }
-    /// The answer to what the reader did last; empty after the next step.
+    /// The message about what the reader did last; empty after the next step.
     [[nodiscard]] const std::string& news() const { return news_; }
 
     /// The caption and what just happened, as one text.
@@ -126,7 +126,7 @@ public:
     /// What can be done with an object now; nothing for a reader who can only watch.
     [[nodiscard]] std::vector<Offer> offers(const Id& id) const;
     /// Shows the answer to one of the offered questions.
-    void answer(const std::string& words) { tell(words); }
+    void answer(const std::string& words) { showNews(words); }
     void select(const std::optional<Id>& id);
     /// Changes the stage as a lesson requires.
     void setLessonView(LessonView view);
@@ -145,7 +145,7 @@ private:
     bool seekFound(raft::EventIndex events) override;
     void changeStructure();
     void touch();
-    void tell(std::string news);
+    void showNews(std::string news);
     [[nodiscard]] Point corner(Part part);
     [[nodiscard]] raft::EventIndex limit() const;
     [[nodiscard]] std::optional<Stretch> span() const;
@@ -157,7 +157,7 @@ private:
     SheetLook look_;
     SheetWords said_;
     /// The narrated branch, and the event count at its end.
-    raft::BranchId told_ = raft::kMainBranch;
+    raft::BranchId narrated_ = raft::kMainBranch;
     raft::EventIndex end_ = 0;
     /// Whether the reader has continued past that end.
     bool goesOn_ = false;

@@ -46,13 +46,13 @@ Json whyJson(const raft::Timeline& timeline, const Words& words) {
     const auto last = lastEvent(timeline);
     if (!last)
         return json;
-    const raft::Explanation told = raft::explain(last->first, last->second);
-    json["sentence"] = words.say(told.sentence);
-    for (const raft::Text& each : told.more)
+    const raft::Explanation explanation = raft::explain(last->first, last->second);
+    json["sentence"] = words.say(explanation.sentence);
+    for (const raft::Text& each : explanation.more)
         json["more"].push_back(words.say(each));
-    for (const raft::Rule rule : told.rules)
+    for (const raft::Rule rule : explanation.rules)
         json["rules"].push_back(ruleJson(rule, words));
-    for (const raft::ChangeText& change : told.changes)
+    for (const raft::ChangeText& change : explanation.changes)
         json["changes"].push_back({words.say(change.what), words.say(change.from), words.say(change.to)});
     return json;
 }

@@ -353,8 +353,8 @@ struct Answering {
             page().setParts(wanted.parts);
     }
     /// What can be done with the whole cluster.
-    void cluster() const { tell(Id{}); }
-    /// The content of a panel: `why`, `safety`, `rules`, `clients`, or the variables of the selected server.
+    void cluster() const { reportSelection(Id{}); }
+    /// The content of a panel: `why`, `safety`, `rules`, `lines`, `clients`, or `server` for the selected one.
     void panel() const {
         const raft::Timeline& timeline = page().timeline();
         const std::string name = text(said, "name");
@@ -376,7 +376,7 @@ struct Answering {
         if (page().timeline().present().findHost(server) == nullptr)
             return;
         page().select(serverId(server));
-        tell(serverId(server));
+        reportSelection(serverId(server));
     }
     /// Which part of the sheet is at a position.
     void part() const {
@@ -389,7 +389,7 @@ struct Answering {
         if (!hit)
             return;
         answer["part"] = partNames()[static_cast<std::size_t>(hit->part)];
-        tell(page().press(*hit, place));
+        reportSelection(page().press(*hit, place));
     }
     void drag() const { page().scrub(number(said, "x")); }
     void spoken() const {
@@ -402,13 +402,13 @@ struct Answering {
     void activate() const {
         const auto item = static_cast<std::size_t>(number(said, "item"));
         if (item < link.spoken_.size())
-            tell(page().press(link.spoken_[item].hit, link.spoken_[item].place.center()));
+            reportSelection(page().press(link.spoken_[item].hit, link.spoken_[item].place.center()));
     }
     void take() const {
-        const auto number_ = static_cast<std::size_t>(number(said, "offer"));
-        if (number_ >= link.offers_.size())
+        const auto position = static_cast<std::size_t>(number(said, "offer"));
+        if (position >= link.offers_.size())
             return refuse("offer: there is no such offer");
-        const Offer& offer = link.offers_[number_];
+        const Offer& offer = link.offers_[position];
         if (!offer.action)
             return page().answer(offer.answer);
         raft::Action action = *offer.action;
@@ -420,7 +420,7 @@ struct Answering {
         }
         refuse(page().act(action));
     }
-    /// What the reader does in a lesson, by the name of the function.
+    /// Passes the request's `verb` to the lesson, and answers with its card.
     void lesson() const {
         if (!link.lesson_)
             return refuse("no lesson found");
@@ -433,17 +433,17 @@ struct Answering {
         const std::string name = text(said, "verb");
         for (const auto& [known, verb] : verbs) {
             if (known == name)
-                link.lesson_->tell(verb);
+                link.lesson_->call(verb);
         }
         if (name == "pick")
-            link.lesson_->tell([this](raft::GuidedRun& run) { run.pick(text(said, "answer")); });
+            link.lesson_->call([this](raft::GuidedRun& run) { run.pick(text(said, "answer")); });
         if (name == "enter")
-            link.lesson_->tell([this](raft::GuidedRun& run) { moved(run.enter()); });
+            link.lesson_->call([this](raft::GuidedRun& run) { moved(run.enter()); });
         if (name == "go")
-            link.lesson_->tell(
+            link.lesson_->call(
                 [this](raft::GuidedRun& run) { run.go(static_cast<std::size_t>(number(said, "step"))); });
         if (name == "digit")
-            link.lesson_->tell(
+            link.lesson_->call(
                 [this](raft::GuidedRun& run) { moved(run.takeDigit(static_cast<int>(number(said, "digit")))); });
         answer["card"] = cardJson(link.lesson_->card());
     }
@@ -471,7 +471,7 @@ struct Answering {
     void hash() const { answer["hash"] = raft::hexadecimal(page().timeline().present().hash()); }
 
     /// Reports the current selection and what can be done with it.
-    void tell(const std::optional<Id>& id) const {
+    void reportSelection(const std::optional<Id>& id) const {
         link.offers_.clear();
         if (!id)
             return;
@@ -484,10 +484,10 @@ struct Answering {
         if (link.lesson_) {
             const bool isEntry = id->subject == Subject::entry;
             bool isAnswer = false;
-            link.lesson_->tell(
+            link.lesson_->call(
                 [&](raft::GuidedRun& run) { isAnswer = run.takeThing(id->server, isEntry ? id->number : 0); });
             if (*id == wantedLineId())
-                link.lesson_->tell([](raft::GuidedRun& run) { run.next(); });
+                link.lesson_->call([](raft::GuidedRun& run) { run.next(); });
             // A click that answers a question opens no menu, and an introduction has none.
             if (isAnswer || raft::isIntroduction(link.lesson_->run().guide().lesson()))
                 link.offers_.clear();

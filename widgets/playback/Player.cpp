@@ -123,7 +123,7 @@ void Player::play() {
     runClock();
 }
 
-/// Otherwise time would stand still while the button still says "Pause".
+/// Pauses because nothing is due; otherwise time would stand still while the button says "Pause".
 void Player::rest() {
     pause();
     waitsAt_ = session_.cluster().now();

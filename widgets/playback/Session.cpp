@@ -18,7 +18,7 @@
 
 namespace raftarium {
 
-/// How many new events a search computes on live servers, which take a second for some thousand.
+/// How many new events a search computes on live servers, which need a second for a few thousand.
 static constexpr std::size_t kLiveLookAhead = 1'000;
 
 Session::Session(raft::ClusterConfiguration configuration, QObject* parent)
@@ -299,8 +299,7 @@ bool Session::seekNextLeader() {
         const auto next = timeline_.next(from, kLeadership, static_cast<std::size_t>(last - from));
         if (!next)
             return false;
-        // Cover everything known so far; events computed later are covered with the next one that may change the
-        // leader.
+        // Search all known events in one pass; the next round computes further.
         const raft::EventIndex known = std::min(timeline_.history().known(), last);
         if (const auto change = leaderChange(cursor, *next, known, true))
             return seek(*change + 1);

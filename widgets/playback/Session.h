@@ -73,10 +73,10 @@ public:
     void replace(raft::Timeline timeline, std::shared_ptr<raft::LiveRun> live = nullptr);
 
     // ---- The user's own servers.
-    /// What runs them; null unless they are live.
+    /// Runs the user's servers; null unless the run is live.
     [[nodiscard]] const std::shared_ptr<raft::LiveRun>& live() const { return live_; }
-    /// Computes what they have done in the meantime, if they run on their own clock. If the current moment was at the
-    /// end, it stays at the end.
+    /// Computes what these servers have done in the meantime, if they run on their own clock. If the current moment was
+    /// at the end, it stays at the end.
     void followLive();
 
     // ---- Safety and origins.
@@ -86,8 +86,8 @@ public:
     }
     /// Finishes the checks that were postponed during playback; call it when the run is paused.
     void conclude();
-    /// Branches off just before a disabled rule made a difference, up to this event, and replays the run with all rules
-    /// on.
+    /// Replays the run with all rules on, in a new branch. The branch starts just before a disabled rule made a
+    /// difference, at `event` or earlier.
     void followRules(raft::EventIndex event);
     /// Goes to the event that wrote a value; false if it is the initial value.
     bool seekOrigin(const raft::Variable& variable);

@@ -38,7 +38,7 @@ raft::Timing TimingFields::timing() const {
 }
 
 void TimingFields::setTiming(const raft::Timing& timing) {
-    // Set the upper end first, because a lower end above it would move it.
+    // Set the upper end first, because a lower end above it would push it up.
     electionHigh_->setTime(timing.electionTimeout.high);
     electionLow_->setTime(timing.electionTimeout.low);
     heartbeat_->setTime(timing.heartbeat);

@@ -42,7 +42,7 @@ private:
     void change(std::optional<Value> SetTiming::*part, Value value);
     void act(const raft::Action& action);
     void showAll();
-    // ---- Each of these creates a field for a setting of the cluster; `part` is what it changes in an action.
+    // ---- Each of these creates a field for a setting of the cluster; `part` is its member in SetTiming.
     QWidget* makeShare(const char* name, std::uint32_t raft::LinkTiming::*share,
                        std::optional<std::uint32_t> SetTiming::*part);
     QWidget* makeTimes(TimeBox* low, TimeBox* high, std::optional<raft::TimeRange> SetTiming::*part,
