@@ -4,6 +4,7 @@
 #include "widgets/export/PageFile.h"
 #include "widgets/paint/PictureFont.h"
 #include "widgets/paint/SheetPainter.h"
+#include "widgets/scene/panels/Sentence.h"
 #include "widgets/scene/picture/Sketch.h"
 #include "widgets/text/Catalogue.h"
 

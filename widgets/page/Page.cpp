@@ -294,7 +294,7 @@ std::string Page::act(const raft::Action& action) {
     news_.clear();
     changeStructure();
     // A lesson reports the outcome itself.
-    if (timeline_.branch() != before && timeline_.has(before) && !settings_.hidesFuture)
+    if (timeline_.branch() != before && timeline_.tree().has(before) && !settings_.hidesFuture)
         showNews(maker_.told(false).sentence + " " +
                  words_.say({QT_TRANSLATE_NOOP("text", "You are on “%2” now; the old future is kept in “%1”."),
                              {left, branchName(timeline_.tree().nameOf(timeline_.branch()), words_)}}));
