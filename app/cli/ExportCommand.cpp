@@ -125,11 +125,11 @@ Value partsInto(ExportSettings& settings) {
 /// The content of a video or a data file.
 Value contentInto(ExportSettings& settings) {
     return named(std::array{"story", "everything", "events", "clients", "states", "etcd"}, [&settings](auto position) {
-        constexpr std::ptrdiff_t kTellings = 2;
-        if (position < kTellings)
-            settings.telling = static_cast<Telling>(position);
+        constexpr std::ptrdiff_t kVideoContents = 2;
+        if (position < kVideoContents)
+            settings.videoContent = static_cast<VideoContent>(position);
         else
-            settings.content = static_cast<ExportContent>(position - kTellings);
+            settings.content = static_cast<ExportContent>(position - kVideoContents);
     });
 }
 

@@ -79,7 +79,7 @@ std::optional<Text> whatIsMissing(const LogVerdict& verdict) {
 
 std::string summaryOf(const ShownRun& shown, const Text::Wording& say) {
     Text summary{QT_TRANSLATE_NOOP("text", "%1 of %2 lines were understood."),
-                 {number(shown.content.telling), number(shown.content.lines)}};
+                 {number(shown.content.understood), number(shown.content.lines)}};
     if (auto damaged = whatIsDamaged(shown.content, shown.files))
         summary.next.push_back(std::move(*damaged));
     if (auto missing = whatIsMissing(shown.verdict); missing && shown.content.form != "history")

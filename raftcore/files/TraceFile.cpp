@@ -89,7 +89,7 @@ tl::expected<LogContent, std::vector<Error>> eventsIn(const std::string& text, c
     auto run = readEventLines(text, ClusterConfiguration::ofSize(1, 1), how.keepsText);
     if (!run)
         return tl::unexpected(std::vector<Error>{run.error()});
-    LogContent content{.form = "events", .lines = run->places.size(), .telling = run->places.size()};
+    LogContent content{.form = "events", .lines = run->places.size(), .understood = run->places.size()};
     content.runs.push_back(std::move(*run));
     return content;
 }
@@ -174,13 +174,13 @@ tl::expected<LogContent, std::vector<Error>> readLog(std::vector<LogFile> files,
         return tl::unexpected(std::vector<Error>{whatWasStopped(content.lines)});
     if (!book.findings.problems.empty())
         return tl::unexpected(std::move(book.findings.problems));
-    content.telling = book.lines.size() + book.repeated - book.silent;
+    content.understood = book.lines.size() + book.repeated - book.silent;
     content.damaged = std::move(book.damaged);
     content.groups = groupsIn(book);
     const std::string group = how.group.empty() && !content.groups.empty() ? content.groups.front() : how.group;
     std::erase(content.groups, "");
     content.runs = runsIn(std::move(book), group);
-    if (content.runs.empty() && !how.group.empty() && content.telling > 0)
+    if (content.runs.empty() && !how.group.empty() && content.understood > 0)
         return tl::unexpected(std::vector<Error>{
             {{},
              {QT_TRANSLATE_NOOP("text", "there is no group %1"), {how.group}},

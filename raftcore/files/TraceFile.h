@@ -43,7 +43,7 @@ struct LogContent {
     std::string form{};
     /// The number of lines, and how many of them were understood.
     std::size_t lines = 0;
-    std::size_t telling = 0;
+    std::size_t understood = 0;
     /// The lines that begin like states but were skipped because they are truncated or garbled.
     std::vector<LogPlace> damaged{};
     /// Which of its files were left out, and why.

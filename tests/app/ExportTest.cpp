@@ -37,7 +37,7 @@ protected:
         EXPECT_GT(QFileInfo(path(name)).size(), 0);
     }
     /// Runs another program and returns its output.
-    static QByteArray told(const QString& program, const QStringList& arguments) {
+    static QByteArray outputOf(const QString& program, const QStringList& arguments) {
         QProcess process;
         process.start(program, arguments);
         EXPECT_TRUE(process.waitForFinished(60'000)) << program.toStdString();
@@ -102,7 +102,7 @@ TEST_F(ExportTest, PagesAndStoryboardsCanBeOpenedAgain) {
 TEST_F(ExportTest, AStoryboardCanBeOpenedAfterAnotherProgramAddedPages) {
     expectWritten("a.pdf");
     expectWritten("cover.pdf", "--from #0 --to #0");
-    told("pdfunite", {path("cover.pdf"), path("a.pdf"), path("both.pdf")});
+    outputOf("pdfunite", {path("cover.pdf"), path("a.pdf"), path("both.pdf")});
     const ProcessResult ran = tests::run({"simulate", path("both.pdf"), "--quiet"});
     EXPECT_EQ(ran.results, tests::run(QStringList{"simulate", file, "--quiet"}).results) << ran.errors.constData();
 }
@@ -120,7 +120,7 @@ TEST_F(ExportTest, APageReadsTheSameWhateverEncodingAServerDeclares) {
 
 TEST_F(ExportTest, CaptionsOfShippedScenariosAreTranslated) {
     expectWritten("a.pdf", "--language de");
-    const QByteArray text = told("pdftotext", {path("a.pdf"), "-"});
+    const QByteArray text = outputOf("pdftotext", {path("a.pdf"), "-"});
     EXPECT_TRUE(text.contains("Ein Leader ohne Mehrheit")) << text.constData();
     EXPECT_FALSE(text.contains("x=9 is on two of five servers"));
 }
@@ -145,8 +145,8 @@ TEST_F(ExportTest, ASymbolicLinkIsFollowed) {
 TEST_F(ExportTest, AVideoHasItsFramesAndShowsWhatThePainterDraws) {
     expectWritten("a.mp4", "--to #40 --size 640x360 --fps 20 --event-time 0.1 --pause 0 --panels stage");
     const QList<QByteArray> stream =
-        told("ffprobe", {"-v", "error", "-count_frames", "-show_entries",
-                         "stream=codec_name,width,height,nb_read_frames", "-of", "csv=p=0", path("a.mp4")})
+        outputOf("ffprobe", {"-v", "error", "-count_frames", "-show_entries",
+                             "stream=codec_name,width,height,nb_read_frames", "-of", "csv=p=0", path("a.mp4")})
             .trimmed()
             .split(',');
     EXPECT_EQ(stream, (QList<QByteArray>{"h264", "640", "360", "82"}));
@@ -154,13 +154,14 @@ TEST_F(ExportTest, AVideoHasItsFramesAndShowsWhatThePainterDraws) {
     for (const int events : {0, 17, 40}) {
         const std::string place = "#" + std::to_string(events);
         expectWritten("still.png", ("--size 640x360 --from " + place + " --to " + place).c_str());
-        told("ffmpeg", {"-v", "error", "-y", "-i", path("a.mp4"), "-vf",
-                        QStringLiteral("select=eq(n\\,%1)").arg(2 * events), "-frames:v", "1", path("frame.png")});
+        outputOf("ffmpeg", {"-v", "error", "-y", "-i", path("a.mp4"), "-vf",
+                            QStringLiteral("select=eq(n\\,%1)").arg(2 * events), "-frames:v", "1", path("frame.png")});
         EXPECT_LT(difference(QImage(path("still.png")), QImage(path("frame.png"))), 2.5) << events;
     }
     expectWritten("a.webm", "--to #10 --size 320x180 --fps 10");
     expectWritten("a.gif", "--to #10 --size 320x180 --fps 10");
-    EXPECT_TRUE(told("ffprobe", {"-v", "error", "-show_entries", "stream=codec_name", path("a.webm")}).contains("vp9"));
+    EXPECT_TRUE(
+        outputOf("ffprobe", {"-v", "error", "-show_entries", "stream=codec_name", path("a.webm")}).contains("vp9"));
 }
 
 TEST_F(ExportTest, AVideoBecomesSmallerUntilItFits) {
@@ -178,15 +179,15 @@ TEST_F(ExportTest, VectorsLookTheSameElsewhereAndTheirTextIsText) {
     expectWritten("a.pdf", "--size 960x540 --from #30 --to #30");
     expectWritten("a.svg", "--size 960x540 --from #30 --to #30");
     const QImage png(path("a.png"));
-    told("pdftoppm", {"-png", "-r", "72", "-singlefile", path("a.pdf"), path("pdf")});
+    outputOf("pdftoppm", {"-png", "-r", "72", "-singlefile", path("a.pdf"), path("pdf")});
     EXPECT_LT(difference(png, QImage(path("pdf.png"))), 4);
-    EXPECT_TRUE(told("pdftotext", {path("a.pdf"), "-"}).contains("follower"));
+    EXPECT_TRUE(outputOf("pdftotext", {path("a.pdf"), "-"}).contains("follower"));
     QFile svg(path("a.svg"));
     ASSERT_TRUE(svg.open(QIODevice::ReadOnly));
     const QByteArray text = svg.readAll();
     EXPECT_TRUE(text.contains("<title>S1, ")) << "things have their names";
     EXPECT_TRUE(text.contains("width=\"960\" height=\"540\""));
-    told("rsvg-convert", {path("a.svg"), "-o", path("svg.png")});
+    outputOf("rsvg-convert", {path("a.svg"), "-o", path("svg.png")});
     EXPECT_LT(difference(png, QImage(path("svg.png"))), 6) << "without the font, too";
 }
 
@@ -199,7 +200,7 @@ TEST_F(ExportTest, AnSvgLooksTheSameInProgramsThatLackTheFont) {
     EXPECT_FALSE(text.contains("<text"));
     EXPECT_TRUE(text.contains("aria-label=\"follower\"")) << "for screen readers";
     EXPECT_LT(text.size(), 400'000);
-    told("rsvg-convert", {path("a.svg"), "-o", path("svg.png")});
+    outputOf("rsvg-convert", {path("a.svg"), "-o", path("svg.png")});
     EXPECT_LT(difference(QImage(path("a.png")), QImage(path("svg.png"))), 1.5);
     expectWritten("letters.svg", "--text letters --from #30 --to #30");
     QFile letters(path("letters.svg"));
@@ -222,16 +223,16 @@ TEST_F(ExportTest, APictureForPaperIsGreyAndMeasuredInMillimetres) {
     QFile svg(path("a.svg"));
     ASSERT_TRUE(svg.open(QIODevice::ReadOnly));
     EXPECT_TRUE(svg.readAll().contains("width=\"160mm\" height=\"90mm\""));
-    EXPECT_TRUE(told("pdfinfo", {path("a.pdf")}).contains("454 x 255 pts")) << "160 mm in points";
+    EXPECT_TRUE(outputOf("pdfinfo", {path("a.pdf")}).contains("454 x 255 pts")) << "160 mm in points";
     expectWritten("outlines.pdf", "--text outlines --size 80x60mm --theme paper --from #60 --to #60");
-    EXPECT_TRUE(told("pdftotext", {path("outlines.pdf"), "-"}).trimmed().isEmpty());
-    EXPECT_FALSE(told("pdffonts", {path("outlines.pdf")}).contains("Inter"));
+    EXPECT_TRUE(outputOf("pdftotext", {path("outlines.pdf"), "-"}).trimmed().isEmpty());
+    EXPECT_FALSE(outputOf("pdffonts", {path("outlines.pdf")}).contains("Inter"));
     expectWritten("story.pdf", "--theme paper");
 }
 
 TEST_F(ExportTest, AVideoHasTheRequestedDuration) {
     const auto secondsOf = [this](const char* name) {
-        return told("ffprobe", {"-v", "error", "-show_entries", "format=duration", "-of", "csv=p=0", path(name)})
+        return outputOf("ffprobe", {"-v", "error", "-show_entries", "format=duration", "-of", "csv=p=0", path(name)})
             .trimmed()
             .toDouble();
     };
@@ -256,7 +257,7 @@ TEST_F(ExportTest, ASeriesHasAPictureForEachBookmarkOrEvent) {
 
 TEST_F(ExportTest, AStoryboardTellsTheStoryOnPaper) {
     expectWritten("a.pdf");
-    const QByteArray text = told("pdftotext", {"-layout", path("a.pdf"), "-"});
+    const QByteArray text = outputOf("pdftotext", {"-layout", path("a.pdf"), "-"});
     EXPECT_TRUE(text.contains("A leader without a majority"));
     EXPECT_TRUE(text.contains("Election timeout"));
     for (const char* part : {"x=9 is on two of five servers", "event 47", "§5.3"})
@@ -395,9 +396,9 @@ private:
 
 TEST_F(ExportTest, AVideoDeclaresItsColoursWithoutRequestingConversion) {
     expectWritten("a.mp4", "--to #5 --size 320x180 --fps 10");
-    EXPECT_EQ(told("ffprobe",
-                   {"-v", "error", "-show_entries", "stream=color_range,color_space,color_transfer,color_primaries",
-                    "-of", "csv=p=0", path("a.mp4")})
+    EXPECT_EQ(outputOf("ffprobe",
+                       {"-v", "error", "-show_entries", "stream=color_range,color_space,color_transfer,color_primaries",
+                        "-of", "csv=p=0", path("a.mp4")})
                   .trimmed(),
               "tv,bt709,bt709,bt709");
     // Newer versions of ffmpeg treat output options as a request to convert.
@@ -549,7 +550,7 @@ TEST_F(ExportTest, FoldersLeftByEarlierVersionsAreRemovedAfterAnIdleHour) {
     for (const char* name : {".raftarium-abcdef", ".raftarium-ghijkl", "raftarium-mnopqr"})
         ASSERT_TRUE(QDir(folder.path()).mkdir(name));
     for (const char* name : {".raftarium-abcdef", "raftarium-mnopqr"})
-        told("touch", {"-d", "2 hours ago", path(name)});
+        outputOf("touch", {"-d", "2 hours ago", path(name)});
 
     expectWritten("a.json");
 

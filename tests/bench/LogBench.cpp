@@ -96,7 +96,7 @@ void judgeLog(benchmark::State& state, std::string (*write)()) {
         std::vector<raft::LogFile> files;
         files.push_back({"out.log", text});
         const auto content = raft::readLog(std::move(files), {.keepsText = false});
-        if (!content || content->telling == 0 || !raft::judge(content->runs.front()).wrong.empty())
+        if (!content || content->understood == 0 || !raft::judge(content->runs.front()).wrong.empty())
             state.SkipWithError("the log is not read as it should");
         state.counters["timesHashing"] = static_cast<double>(std::clock() - begin) / hashing;
     }

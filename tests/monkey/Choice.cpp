@@ -28,7 +28,7 @@ static Gesture pressed(const QString& keys) {
     return gesture;
 }
 
-static Gesture told(Kind kind, const QString& text) {
+static Gesture withText(Kind kind, const QString& text) {
     Gesture gesture;
     gesture.kind = kind;
     gesture.text = text;
@@ -57,7 +57,7 @@ Gesture Choice::start() {
                            "-n 25",
                            "runs/figure-8-d.raft",
                            "lessons/07-figure-8-both-ways.md"};
-    return told(Kind::start, oneOf(many));
+    return withText(Kind::start, oneOf(many));
 }
 
 Gesture Choice::inFront() {
@@ -100,7 +100,7 @@ Gesture Choice::inMenu(const QMenu& menu) {
         if (inner != nullptr && inner->isEmpty())
             break;
     }
-    return path.isEmpty() || oneIn(8) ? pressed(QStringLiteral("Esc")) : told(Kind::choose, path.join(kInto));
+    return path.isEmpty() || oneIn(8) ? pressed(QStringLiteral("Esc")) : withText(Kind::choose, path.join(kInto));
 }
 
 /// Answers a dialog, so that it does not stay in the way.
@@ -110,7 +110,7 @@ std::optional<Gesture> Choice::answer() {
         const bool saves = files->acceptMode() == QFileDialog::AcceptSave;
         const QStringList names{"mine.raft",   "mine.raft",        "other.raft", "page.html",    "picture.png",
                                 "numbers.csv", "missing/run.raft", "lesson.md",  "a picture.svg"};
-        return oneIn(4) ? pressed(QStringLiteral("Esc")) : told(Kind::fillIn, saves ? oneOf(names) : file());
+        return oneIn(4) ? pressed(QStringLiteral("Esc")) : withText(Kind::fillIn, saves ? oneOf(names) : file());
     }
     QList<QPushButton*> buttons = dialog->findChildren<QPushButton*>();
     buttons.removeIf([](const QPushButton* each) { return !each->isVisible() || !each->isEnabled(); });
@@ -181,10 +181,10 @@ std::optional<Gesture> Choice::pressShortcut() {
 std::optional<Gesture> Choice::chooseFromBar() {
     const QAction* title = oneOf(program_.window().menuBar()->actions());
     if (title->menu() == nullptr || title->menu()->isEmpty())
-        return told(Kind::choose, textOf(*title));
+        return withText(Kind::choose, textOf(*title));
     const Gesture inner = inMenu(*title->menu());
-    return inner.kind == Kind::choose ? told(Kind::choose, textOf(*title) + kInto + inner.text)
-                                      : told(Kind::choose, textOf(*title));
+    return inner.kind == Kind::choose ? withText(Kind::choose, textOf(*title) + kInto + inner.text)
+                                      : withText(Kind::choose, textOf(*title));
 }
 
 Gesture Choice::touch(const QWidget& widget, QPointF at) {
@@ -252,7 +252,7 @@ std::optional<Gesture> Choice::useWidget() {
                                 "S1",
                                 "again",
                                 QString(200, u'w')};
-        Gesture gesture = told(Kind::write, oneOf(texts));
+        Gesture gesture = withText(Kind::write, oneOf(texts));
         gesture.place = nameOf(*widget);
         return gesture;
     }
@@ -262,7 +262,7 @@ std::optional<Gesture> Choice::useWidget() {
 /// Something for the key-value store, or for whatever field the key has opened.
 std::optional<Gesture> Choice::command() {
     const QStringList commands{"set x 1\n", "set y 2\n", "get x\n", "del x\n", "cas x 1 2\n", "nonsense\n"};
-    Gesture gesture = told(Kind::write, oneOf(commands));
+    Gesture gesture = withText(Kind::write, oneOf(commands));
     gesture.place = QStringLiteral("command");
     return gesture;
 }
@@ -284,7 +284,7 @@ QString Choice::file() {
     return files.isEmpty() ? QStringLiteral("missing.raft") : oneOf(files);
 }
 
-std::optional<Gesture> Choice::dropFile() { return told(Kind::drop, file()); }
+std::optional<Gesture> Choice::dropFile() { return withText(Kind::drop, file()); }
 
 std::optional<Gesture> Choice::resize() {
     static constexpr std::array kSizes{QSize(1024, 640), QSize(640, 400),   QSize(1440, 900),
@@ -296,6 +296,6 @@ std::optional<Gesture> Choice::resize() {
     return gesture;
 }
 
-std::optional<Gesture> Choice::close() { return told(Kind::close, {}); }
+std::optional<Gesture> Choice::close() { return withText(Kind::close, {}); }
 
 } // namespace monkey

@@ -46,7 +46,7 @@ protected:
         return qobject_cast<QMenu*>(QApplication::activePopupWidget());
     }
     [[nodiscard]] QLabel& notesOnStage() { return *shown().findChild<QLabel*>("presenterNotes"); }
-    [[nodiscard]] QString told() {
+    [[nodiscard]] QString shownText() {
         waitForRefresh();
         shown().sentence().repaint();
         return textsIn(shown().sentence().drawn()).join(' ');
@@ -75,13 +75,13 @@ TEST_F(PresentationTest, AColonOpensACommandLineInWhichLettersAreLetters) {
 TEST_F(PresentationTest, ACaptionAppearsOverTheSentenceAndEndsWhenNoLongerTrue) {
     session().setBookmark("A leader is there");
     session().seek(session().events());
-    EXPECT_TRUE(told().contains("A leader is there")) << told().toStdString();
+    EXPECT_TRUE(shownText().contains("A leader is there")) << shownText().toStdString();
 
     key(Qt::Key_Right);
-    EXPECT_TRUE(told().contains("A leader is there")) << "nothing has changed yet";
+    EXPECT_TRUE(shownText().contains("A leader is there")) << "nothing has changed yet";
     session().act(raft::action::Stop{cluster().leader()});
 
-    EXPECT_FALSE(told().contains("A leader is there")) << told().toStdString();
+    EXPECT_FALSE(shownText().contains("A leader is there")) << shownText().toStdString();
 }
 
 TEST_F(PresentationTest, ACaptionAboutACrashStaysWhenItHappens) {
@@ -90,12 +90,12 @@ TEST_F(PresentationTest, ACaptionAboutACrashStaysWhenItHappens) {
     session().setBookmark(caption);
 
     session().act(raft::action::Stop{leader});
-    EXPECT_TRUE(told().contains(caption)) << told().toStdString();
+    EXPECT_TRUE(shownText().contains(caption)) << shownText().toStdString();
     key(Qt::Key_Right);
-    EXPECT_TRUE(told().contains(caption)) << told().toStdString();
+    EXPECT_TRUE(shownText().contains(caption)) << shownText().toStdString();
     session().act(raft::action::Restart{leader});
 
-    EXPECT_FALSE(told().contains(caption)) << told().toStdString();
+    EXPECT_FALSE(shownText().contains(caption)) << shownText().toStdString();
 }
 
 TEST_F(PresentationTest, ACaptionAboutAnotherServersCrashEnds) {
@@ -105,7 +105,7 @@ TEST_F(PresentationTest, ACaptionAboutAnotherServersCrashEnds) {
 
     session().act(raft::action::Stop{leader});
 
-    EXPECT_FALSE(told().contains(caption)) << told().toStdString();
+    EXPECT_FALSE(shownText().contains(caption)) << shownText().toStdString();
 }
 
 TEST_F(PresentationTest, ThePresenterSeesWhatTheAudienceDoesNotAndTheTime) {
@@ -167,8 +167,8 @@ TEST_F(PresentationTest, ACaptionEndsWhenItsAuthorSays) {
     window().files().open(file.fileName());
     const raft::EventIndex elected = session().timeline().history().known();
     session().seek(elected - 1);
-    EXPECT_TRUE(told().contains("Nobody leads"))
-        << told().toStdString() << "; the election itself ends no such caption";
+    EXPECT_TRUE(shownText().contains("Nobody leads"))
+        << shownText().toStdString() << "; the election itself ends no such caption";
     const QTemporaryDir again;
 
     ASSERT_EQ(window().document().save(again.filePath("again.raft")), QString());
@@ -177,7 +177,7 @@ TEST_F(PresentationTest, ACaptionEndsWhenItsAuthorSays) {
     session().removeBookmark();
     session().seek(elected);
 
-    EXPECT_FALSE(told().contains("Nobody leads")) << told().toStdString();
+    EXPECT_FALSE(shownText().contains("Nobody leads")) << shownText().toStdString();
 }
 
 TEST_F(PresentationTest, KHidesTheFutureWhichDoesNotChangeTheFile) {
@@ -211,7 +211,7 @@ TEST_F(PresentationTest, TheMenuKeyAsksWhyAndTheClassReadsTheAnswer) {
     ASSERT_NE(menuByKey(), nullptr);
     chooseFromOpenMenu({QStringLiteral("Why does S%1 not campaign?").arg(follower)});
 
-    EXPECT_TRUE(told().contains("each message from")) << told().toStdString();
+    EXPECT_TRUE(shownText().contains("each message from")) << shownText().toStdString();
     ASSERT_TRUE(session().seek(session().events() + 1));
     EXPECT_EQ(shown().sentence().news(), "") << "the next event is told again";
 }
@@ -282,7 +282,7 @@ TEST_F(PresentationTest, WithOneScreenAKeyThatFindsNothingSaysSoOnTheStage) {
 
     key(Qt::Key_PageDown);
 
-    EXPECT_TRUE(told().contains("There is no later bookmark")) << told().toStdString();
+    EXPECT_TRUE(shownText().contains("There is no later bookmark")) << shownText().toStdString();
 }
 
 TEST_F(PresentationTest, ShortNotesAreVisibleAtOnce) {

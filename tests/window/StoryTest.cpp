@@ -36,7 +36,7 @@ protected:
         QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
         activate();
     }
-    [[nodiscard]] QString told() {
+    [[nodiscard]] QString shownText() {
         waitForRefresh();
         return textsIn(window().sentence().drawn()).join(' ');
     }
@@ -59,7 +59,7 @@ TEST_F(StoryTest, PageDownReturnsToTheMainBranchAndThenToTheNextCaption) {
     key(Qt::Key_1);
     key(Qt::Key_T);
     ASSERT_NE(branch(), raft::kMainBranch);
-    EXPECT_TRUE(told().contains("Page Down")) << told().toStdString();
+    EXPECT_TRUE(shownText().contains("Page Down")) << shownText().toStdString();
     pass(400'000);
     key(Qt::Key_2);
     key(Qt::Key_S);
@@ -69,7 +69,7 @@ TEST_F(StoryTest, PageDownReturnsToTheMainBranchAndThenToTheNextCaption) {
     EXPECT_EQ(session().timeline().moment(), left);
     key(Qt::Key_PageDown);
     EXPECT_EQ(session().caption(), "two");
-    EXPECT_FALSE(told().contains("Page Down")) << "there is nowhere to go back to";
+    EXPECT_FALSE(shownText().contains("Page Down")) << "there is nowhere to go back to";
 }
 
 TEST_F(StoryTest, PageDownLeadsBackWhilePresenting) {

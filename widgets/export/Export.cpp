@@ -66,11 +66,11 @@ raft::Expected<void> checkContent(const ExportSettings& settings, const ExportFo
     if (isVideo && settings.content != ExportContent::events)
         return raft::failure("--content", QT_TRANSLATE_NOOP("text", "this is for data files"),
                              QT_TRANSLATE_NOOP("text", "allowed for a video: story, everything"));
-    if (format.kind == ExportKind::data && settings.telling)
+    if (format.kind == ExportKind::data && settings.videoContent)
         return raft::failure("--content", QT_TRANSLATE_NOOP("text", "this is for videos"),
                              QT_TRANSLATE_NOOP("text", "allowed for data: events, clients, states, etcd"));
     const bool isPaced = settings.eventTakes > 0 || settings.captionPause;
-    if (isVideo && settings.telling == Telling::story && isPaced)
+    if (isVideo && settings.videoContent == VideoContent::story && isPaced)
         return raft::failure("--content", QT_TRANSLATE_NOOP("text", "a story gives each text and event its own time"),
                              QT_TRANSLATE_NOOP("text", "allowed with it: --length or --speed"));
     return {};

@@ -178,7 +178,7 @@ void ExportChoices::addFields() {
                        tr("The final state"), tr("Servers' states, as JSON Lines"), tr("A log for ShiViz"),
                        tr("A trace in etcd's format")},
                       {Kind::data});
-    telling_ = addChoice("telling", tr("Content"), {tr("Story"), tr("Everything")}, {Kind::video});
+    videoContent_ = addChoice("telling", tr("Content"), {tr("Story"), tr("Everything")}, {Kind::video});
     from_ = addChoice("from", tr("From"), {}, {Kind::page, Kind::video, Kind::picture, Kind::storyboard, Kind::data});
     to_ = addChoice("to", tr("To"), {}, {Kind::page, Kind::video, Kind::picture, Kind::storyboard, Kind::data});
     preview_ = addChoice("opening", tr("Opens with"), {tr("Most telling moment")}, {Kind::page, Kind::video});
@@ -234,7 +234,7 @@ void ExportChoices::fillMoments() {
     if (from_->count() == 1) {
         enableRow(*each_, 1, false);
         enableRow(*each_, kAllBookmarks, false);
-        telling_->setCurrentIndex(1);
+        videoContent_->setCurrentIndex(1);
         pauses_->setEnabled(false);
         pauses_->setToolTip(tr("There are no captions"));
     }
@@ -260,7 +260,7 @@ void ExportChoices::choose(const QVariantMap& before) {
     const bool hasCaptions = pauses_->isEnabled();
     const auto choose = [&](QComboBox* box) {
         // A run without captions is exported as a story only if the user chooses that.
-        if (box == telling_ && !hasCaptions)
+        if (box == videoContent_ && !hasCaptions)
             return;
         const QVariant value = before.value(box->objectName());
         const bool isMoment = value.typeId() == QMetaType::QString && !value.toString().isEmpty();
@@ -329,7 +329,7 @@ void ExportChoices::applyChoices() {
     }
     if (kind_ == Kind::video) {
         // A story gives each event its own time, and each caption as long as it takes to read.
-        const bool isStory = telling_->currentIndex() == 0;
+        const bool isStory = videoContent_->currentIndex() == 0;
         pauses_->setVisible(!isStory);
         pace_->parentWidget()->setVisible(!isStory);
     }
@@ -407,12 +407,12 @@ void ExportChoices::fillVideo(ExportSettings& settings) const {
     settings.size = entryOf(*frame_, kFrames);
     settings.rate = entryOf(*rate_, kRates);
     settings.mostBytes = entryOf(*video_, kVideos).mostBytes;
-    settings.telling = telling_->currentIndex() == 0 ? Telling::story : Telling::everything;
+    settings.videoContent = videoContent_->currentIndex() == 0 ? VideoContent::story : VideoContent::everything;
     if (pace_->currentIndex() == kByLength && length_->value() > 0)
         settings.length = length_->value();
-    else if (settings.telling == Telling::everything && pace_->currentIndex() < kByLength)
+    else if (settings.videoContent == VideoContent::everything && pace_->currentIndex() < kByLength)
         settings.eventTakes = 0.5 * pace_->currentIndex();
-    if (!pauses_->isChecked() && settings.telling == Telling::everything)
+    if (!pauses_->isChecked() && settings.videoContent == VideoContent::everything)
         settings.captionPause = 0;
     settings.parts = scene::Parts{Part::stage, Part::sentence};
     for (const auto& [check, part] :

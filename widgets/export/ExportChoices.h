@@ -80,7 +80,7 @@ private:
     QComboBox* each_ = nullptr;
     QComboBox* size_ = nullptr;
     QComboBox* boards_ = nullptr;
-    QComboBox* telling_ = nullptr;
+    QComboBox* videoContent_ = nullptr;
     QComboBox* preview_ = nullptr;
     QComboBox* from_ = nullptr;
     QComboBox* to_ = nullptr;

@@ -56,7 +56,7 @@ struct ExportPlace {
 enum class ExportEach : std::uint8_t { bookmark, event };
 
 /// How a video presents a run: by captions, each shown long enough to read, or event by event.
-enum class Telling : std::uint8_t { story, everything };
+enum class VideoContent : std::uint8_t { story, everything };
 
 /// The content of a data file. The last two are JSON Lines only: the servers' states, which `check --trace` reads, and
 /// the trace of etcd's raft. A .log file is always in ShiViz format.
@@ -79,7 +79,7 @@ struct ExportSettings {
     /// one.
     std::optional<ExportPlace> preview{};
     /// None means a story, if the run has captions and no pace is chosen.
-    std::optional<Telling> telling{};
+    std::optional<VideoContent> videoContent{};
     /// Logical seconds per second of video.
     std::optional<double> speed{};
     /// If above 0, every event of a video takes this many seconds.

@@ -136,7 +136,7 @@ QByteArray storyboard(ExportSource& source) {
     qsizetype room = kMostDrawn;
     for (std::size_t i = 0; i < moments.size(); i += step) {
         const std::string picture = scene::svg(source.sheet(moments[i], look), {});
-        const scene::Narration narration = source.maker().told(false);
+        const scene::Narration narration = source.maker().narration(false);
         const QByteArray caption =
             narration.caption.empty() ? QByteArray() : "<strong>" + htmlText(narration.caption) + "</strong> ";
         html += figure(picture, caption + htmlText(narration.sentence), room);

@@ -96,7 +96,7 @@ raft::Expected<scene::Story> story(ExportSource& source, const ExportSettings& s
 
 bool isStory(const ExportSource& source, const ExportSettings& settings) {
     const bool isUsual = !hasOwnPace(settings) && !source.captions().empty();
-    return settings.telling ? *settings.telling == Telling::story : isUsual;
+    return settings.videoContent ? *settings.videoContent == VideoContent::story : isUsual;
 }
 
 } // namespace

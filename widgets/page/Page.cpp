@@ -84,7 +84,7 @@ Sheet openingSheet(raft::Timeline& timeline, SheetMaker& maker, const raft::Mome
                    SheetWords said, const std::optional<Stretch>& span, const Words& words) {
     const raft::Moment begin = timeline.moment();
     timeline.go(shown);
-    const std::string caption = maker.told(false).caption;
+    const std::string caption = maker.narration(false).caption;
     const std::string invitation = words.say(QT_TRANSLATE_NOOP("text", "Press Play to see how it came to this."));
     said.text = caption.empty() ? SheetText{invitation} : SheetText{caption, invitation};
     SheetState state{false, {}, span};
@@ -295,7 +295,7 @@ std::string Page::act(const raft::Action& action) {
     changeStructure();
     // A lesson reports the outcome itself.
     if (timeline_.branch() != before && timeline_.tree().has(before) && !settings_.hidesFuture)
-        showNews(maker_.told(false).sentence + " " +
+        showNews(maker_.narration(false).sentence + " " +
                  words_.say({QT_TRANSLATE_NOOP("text", "You are on “%2” now; the old future is kept in “%1”."),
                              {left, branchName(timeline_.tree().nameOf(timeline_.branch()), words_)}}));
     return {};
@@ -310,12 +310,12 @@ bool Page::undo() {
 }
 
 std::string Page::sentence() {
-    const Narration narration = maker_.told(isPlaying_);
+    const Narration narration = maker_.narration(isPlaying_);
     return narration.caption.empty() ? narration.sentence : narration.caption + ". " + narration.sentence;
 }
 
 std::optional<RuleNote> Page::rule() {
-    const Narration narration = maker_.told(isPlaying_);
+    const Narration narration = maker_.narration(isPlaying_);
     if (!narration.followed)
         return std::nullopt;
     return RuleNote{narration.rule, words_.translated(raft::ruleText(*narration.followed).sentence)};

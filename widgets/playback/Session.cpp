@@ -96,8 +96,8 @@ void Session::startAgain() {
         timeline_.seek(0);
     } else {
         int number = 1;
-        while (
-            !timeline_.editor().startBranch(tr("rerun %1").arg(number).toStdString(), raft::Moment{timeline_.branch(), 0, 0}))
+        while (!timeline_.editor().startBranch(tr("rerun %1").arg(number).toStdString(),
+                                               raft::Moment{timeline_.branch(), 0, 0}))
             ++number;
     }
     changeStructure();

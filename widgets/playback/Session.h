@@ -7,7 +7,7 @@
 #include "raftcore/protocol/Rule.h"
 #include "raftcore/trace/Trace.h"
 #include "widgets/scene/frame/Controller.h"
-#include "widgets/scene/frame/Telling.h"
+#include "widgets/scene/frame/Narration.h"
 
 #include <QObject>
 #include <QString>

@@ -106,7 +106,7 @@ void LogExplainer::readAgain() {
     runs_.clear();
     steps_.clear();
     run_ = 0;
-    understood_ = content ? content->telling : 0;
+    understood_ = content ? content->understood : 0;
     problem_ = content || content.error().front().where.empty() ? std::nullopt : std::optional(content.error().front());
     for (std::size_t i = 0; content && i < content->runs.size(); ++i) {
         Run& run = runs_.emplace_back(Run{std::move(content->runs[i]), {}, {}});

@@ -325,7 +325,7 @@ void addPage(LogContent& content, const TesterPage& page, std::size_t file, cons
         if (const auto start = startOfPage(*run, page)) {
             *run = withPage(*run, page, file, *start, {});
             content.lines += page.entries.size();
-            content.telling += page.entries.size();
+            content.understood += page.entries.size();
             return;
         }
     }
@@ -374,7 +374,7 @@ tl::expected<LogContent, std::vector<Error>> readWithTesterPages(std::vector<Log
     LogContent alone{.form = "tester-page"};
     for (const auto& [file, page] : pages) {
         alone.runs.push_back(runOfPage(page, file, how));
-        alone.telling = alone.lines += page.entries.size();
+        alone.understood = alone.lines += page.entries.size();
     }
     return alone;
 }

@@ -24,7 +24,7 @@ ClusterConfiguration strangers() {
 }
 
 /// Applies an observation of a server and returns its explanation.
-std::string told(Cluster& cluster, ServerId server, Observation seen) {
+std::string sentenceFor(Cluster& cluster, ServerId server, Observation seen) {
     Event event;
     const auto done = cluster.act(action::Observe{server, Shared<Observation>(std::move(seen))}, &event);
     return done ? explainBriefly(event, cluster).english() : done.error().message();
@@ -41,34 +41,35 @@ TEST(Guests, DoNothingByThemselves) { EXPECT_EQ(Cluster(strangers()).nextEventTi
 TEST(Guests, AreDescribedByWhatChanged) {
     Cluster cluster(strangers());
 
-    EXPECT_EQ(told(cluster, 1, said({.role = Role::candidate, .currentTerm = 3})), "S1 is a candidate in term 3.");
-    EXPECT_EQ(told(cluster, 2, said({.currentTerm = 3, .votedFor = 1})), "S2 votes for S1 in term 3.");
-    EXPECT_EQ(told(cluster, 1, said({.role = Role::leader})), "S1 leads term 3.");
+    EXPECT_EQ(sentenceFor(cluster, 1, said({.role = Role::candidate, .currentTerm = 3})),
+              "S1 is a candidate in term 3.");
+    EXPECT_EQ(sentenceFor(cluster, 2, said({.currentTerm = 3, .votedFor = 1})), "S2 votes for S1 in term 3.");
+    EXPECT_EQ(sentenceFor(cluster, 1, said({.role = Role::leader})), "S1 leads term 3.");
     EXPECT_EQ(cluster.leader(), 1U);
-    EXPECT_EQ(told(cluster, 1, said({.role = Role::leader})), "Nothing new about S1.");
+    EXPECT_EQ(sentenceFor(cluster, 1, said({.role = Role::leader})), "Nothing new about S1.");
 }
 
 TEST(Guests, RestartSilentlyWithUnknownDiskContents) {
     Cluster cluster(strangers());
-    told(cluster, 1, said({.currentTerm = 3}));
+    sentenceFor(cluster, 1, said({.currentTerm = 3}));
     Observation seen;
     seen.kind = EventKind::action;
     seen.action = Action(action::Stop{1});
-    told(cluster, 1, seen);
+    sentenceFor(cluster, 1, seen);
     seen.action = Action(action::Restart{1});
 
-    EXPECT_EQ(told(cluster, 1, seen), "S1 restarts.");
+    EXPECT_EQ(sentenceFor(cluster, 1, seen), "S1 restarts.");
 }
 
 TEST(Guests, AreNotNamedForALineAboutNoneOfThem) {
     Cluster cluster(strangers());
 
-    EXPECT_EQ(told(cluster, 0, {}), "This line is about no server.");
+    EXPECT_EQ(sentenceFor(cluster, 0, {}), "This line is about no server.");
 }
 
 TEST(Guests, HaveOnlyValuesThatWereLogged) {
     Cluster cluster(strangers());
-    told(cluster, 2, said({.currentTerm = 3}));
+    sentenceFor(cluster, 2, said({.currentTerm = 3}));
 
     const Knowledge& known = *cluster.findHost(2)->knowledge;
 
@@ -80,20 +81,20 @@ TEST(Guests, LoseEntriesOnlyWhereOthersTakeTheirPlace) {
     Cluster cluster(strangers());
     Observation seen;
     seen.log = LogEnding{0, {{1, {}}, {0, {}}, {2, {}}}};
-    EXPECT_EQ(told(cluster, 1, seen), "S1 has new entries from index 1 to 3.");
+    EXPECT_EQ(sentenceFor(cluster, 1, seen), "S1 has new entries from index 1 to 3.");
 
     // The second entry becomes known, which is not a loss.
     seen.log = LogEnding{1, {{1, {}}, {2, {}}}};
-    EXPECT_EQ(told(cluster, 1, seen), "Nothing new about S1.");
+    EXPECT_EQ(sentenceFor(cluster, 1, seen), "Nothing new about S1.");
     EXPECT_EQ(cluster.server(1).persistent.log.termAt(2), 1U);
 
     seen.log = LogEnding{2, {{3, {}}}};
-    EXPECT_EQ(told(cluster, 1, seen), "S1 has lost its entry at index 3.");
+    EXPECT_EQ(sentenceFor(cluster, 1, seen), "S1 has lost its entry at index 3.");
 }
 
 TEST(Guests, ContinueOnlyFromAKnownState) {
     Cluster cluster(strangers());
-    told(cluster, 1, said({.role = Role::follower, .currentTerm = 3}));
+    sentenceFor(cluster, 1, said({.role = Role::follower, .currentTerm = 3}));
 
     const auto early = cluster.check(action::TakeOver{1});
     ASSERT_FALSE(early);
@@ -101,7 +102,7 @@ TEST(Guests, ContinueOnlyFromAKnownState) {
 
     Observation rest = said({.votedFor = 0});
     rest.log = LogEnding{0, {{2, {}}}};
-    told(cluster, 1, rest);
+    sentenceFor(cluster, 1, rest);
     EXPECT_TRUE(cluster.act(action::TakeOver{1}));
     EXPECT_NE(cluster.nextEventTime(), kNever) << "its election timer runs";
 }

@@ -45,7 +45,7 @@ TEST(JsonLine, ThatIsCutOffIsNamed) {
     const std::string cut = "{\"server\": 2, \"curr";
     const auto content = readLog({{"out.log", kFirstVote + ("\n" + cut) + "\nmap{1: 2}\n" + cut + kSecondVote + "\n"}});
     ASSERT_TRUE(content);
-    EXPECT_EQ(content->telling, 2U) << "another thread printed into the last line";
+    EXPECT_EQ(content->understood, 2U) << "another thread printed into the last line";
     EXPECT_EQ(whatIsDamaged(*content, {}).value_or(Text()).english(),
               "2 lines are left out, from line 2 on: they are cut off, or not JSON.");
     EXPECT_EQ(whatIsDamaged(*readLog({{"out.log", kFirstVote}}), {}), std::nullopt);

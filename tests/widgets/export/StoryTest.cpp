@@ -164,7 +164,7 @@ TEST_F(StoryTest, ItOpensWithItsTitleOverTheMostTellingMoment) {
 
 TEST_F(StoryTest, ItHasExactlyTheLengthThatIsAskedFor) {
     ExportSettings chosen;
-    chosen.telling = Telling::story;
+    chosen.videoContent = VideoContent::story;
     for (const double wanted : {25.0, 60.0}) {
         chosen.length = wanted;
         open("minority-leader", chosen);
@@ -184,7 +184,7 @@ TEST_F(StoryTest, ARunWithoutCaptionsIsNarratedPerEventUnlessAStoryIsRequested) 
     EXPECT_GT(std::count_if(video.frames.begin(), video.frames.end(), [](const auto& each) { return each.text == 0; }),
               100);
     ExportSettings chosen;
-    chosen.telling = Telling::story;
+    chosen.videoContent = VideoContent::story;
     open(plainRun(), chosen);
     EXPECT_TRUE(std::all_of(video.frames.begin(), video.frames.end(), [](const auto& each) { return each.text > 0; }));
     const auto stops = [](const scene::SheetText& text) { return text.main.ends_with(" stops"); };

@@ -21,7 +21,7 @@ protected:
         return five;
     }
     /// The strip's data for a branch, by its index.
-    [[nodiscard]] scene::TimelineBranch told(std::size_t place) {
+    [[nodiscard]] scene::TimelineBranch branchAt(std::size_t place) {
         return reader_.frame(session_.hidesFuture()).branches.at(place);
     }
     /// The leader at a moment, according to a fresh replay.
@@ -65,7 +65,7 @@ TEST_F(TimelineReaderTest, AFaultIsShownAsTroubleUntilItIsRepaired) {
     ASSERT_TRUE(session_.act(raft::action::HealAll{}));
     session_.setBookmark("look here");
 
-    const scene::TimelineBranch branch = told(0);
+    const scene::TimelineBranch branch = branchAt(0);
 
     const std::vector<scene::TroubleSpan>& troubles = branch.facts->troubles;
     ASSERT_EQ(troubles.size(), 2U);
@@ -86,7 +86,7 @@ TEST_F(TimelineReaderTest, ADeposedLeaderIsShownUntilItHearsOfTheNewTerm) {
     ASSERT_TRUE(session_.act(raft::action::HealAll{}));
     session_.seekTime(3'500'000, 1000);
 
-    const scene::TimelineBranch branch = told(0);
+    const scene::TimelineBranch branch = branchAt(0);
 
     ASSERT_EQ(branch.facts->stale.size(), 1U);
     const scene::LeadingBand& stale = branch.facts->stale[0];
@@ -122,10 +122,10 @@ TEST_F(TimelineReaderTest, EveryBranchKeepsItsOwnTroubles) {
     session_.seekTime(500'000, 1000);
     ASSERT_TRUE(session_.act(raft::action::Pause{3}));
 
-    ASSERT_EQ(told(0).facts->troubles.size(), 1U);
-    EXPECT_EQ(told(0).facts->troubles[0].server, "S2");
-    ASSERT_EQ(told(1).facts->troubles.size(), 1U);
-    EXPECT_EQ(told(1).facts->troubles[0].server, "S3");
+    ASSERT_EQ(branchAt(0).facts->troubles.size(), 1U);
+    EXPECT_EQ(branchAt(0).facts->troubles[0].server, "S2");
+    ASSERT_EQ(branchAt(1).facts->troubles.size(), 1U);
+    EXPECT_EQ(branchAt(1).facts->troubles[0].server, "S3");
 }
 
 TEST_F(TimelineReaderTest, WhileTheFutureIsHiddenOnlyAncestorBranchesAreShown) {
@@ -149,7 +149,7 @@ TEST_F(TimelineReaderTest, ALongRunMergesLossesButForgetsNone) {
     session_.seek(200'000);
 
     std::size_t losses = 0;
-    for (const scene::LossMark& mark : told(0).facts->losses)
+    for (const scene::LossMark& mark : branchAt(0).facts->losses)
         losses += mark.count;
     // Lost heartbeats are not remarkable.
     constexpr std::uint16_t kRemarkable = raft::mark::kLoss | raft::mark::kInteresting;
@@ -157,7 +157,7 @@ TEST_F(TimelineReaderTest, ALongRunMergesLossesButForgetsNone) {
     for (raft::EventIndex event = 0; event < session_.events(); ++event)
         lost += (session_.timeline().history().record(event).marks & kRemarkable) == kRemarkable ? 1U : 0U;
 
-    EXPECT_LE(told(0).facts->losses.size(), scene::TimelineReader::kMostLosses);
+    EXPECT_LE(branchAt(0).facts->losses.size(), scene::TimelineReader::kMostLosses);
     EXPECT_GT(lost, scene::TimelineReader::kMostLosses);
     EXPECT_EQ(losses, lost);
 }

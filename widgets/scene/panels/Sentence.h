@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "widgets/scene/frame/Telling.h"
+#include "widgets/scene/frame/Narration.h"
 #include "widgets/scene/stage/Stage.h"
 
 #include <optional>

@@ -32,7 +32,7 @@ std::optional<raft::BranchId> SheetMaker::branchAt(double y) const {
     return row ? std::optional(strip_.branchAt(*row)) : std::nullopt;
 }
 
-Narration SheetMaker::told(bool isPlaying) {
+Narration SheetMaker::narration(bool isPlaying) {
     Narration texts = narrationOf(timeline_, timeline_.branch(), timeline_.moment().events, isPlaying, book_, words_);
     if (timeline_.moment().events == 0)
         texts.sentence = texts.brief = said_.beginning;
@@ -181,7 +181,7 @@ Picture SheetMaker::picture(Part part, const SheetLook& look, Size size) {
                          FootForm::stacked},
                         canvas);
         }
-        Narration texts = told(state_.isPlaying);
+        Narration texts = narration(state_.isPlaying);
         texts.news = said_.news;
         const FootForm form = size.height < kRoomForLines * scale ? FootForm::line : FootForm::stacked;
         // If only one of them fits, a user who steps through the run wants to know what happened.
@@ -211,7 +211,7 @@ MentionedCommands SheetMaker::mentionedCommands(const SheetLook& look) {
     for (const raft::Bookmark* bookmark : timeline_.tree().captions())
         texts += bookmark->caption + "\n";
     if (!state_.isPlaying && !said_.text && look.parts.count(Part::sentence) != 0)
-        texts += told(false).sentence;
+        texts += narration(false).sentence;
     return MentionedCommands(texts);
 }
 
@@ -276,7 +276,7 @@ std::string SheetMaker::describe(const Sheet::Hit& hit, const SheetState& state)
     if (hit.id.subject == Subject::caption)
         return hit.id.number < all.size() ? all[static_cast<std::size_t>(hit.id.number)]->caption : std::string();
     if (hit.id.subject == Subject::rule)
-        return told(state.isPlaying).rule;
+        return narration(state.isPlaying).rule;
     if (hit.part == Part::strip)
         return scene::describe(stripFrame_, hit.id, words_);
     return frame_ ? scene::describe(*frame_, facts_, hit.id, words_) : std::string();

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "widgets/scene/frame/FrameMaker.h"
+#include "widgets/scene/frame/Narration.h"
 #include "widgets/scene/frame/StageFacts.h"
-#include "widgets/scene/frame/Telling.h"
 #include "widgets/scene/overtime/SpaceTimeReader.h"
 #include "widgets/scene/overtime/TimelineReader.h"
 #include "widgets/scene/panels/TimelineStrip.h"
@@ -101,7 +101,7 @@ public:
     [[nodiscard]] bool isTime(double x) const { return x >= geometry_.strip.left(); }
     [[nodiscard]] EventBook& book() { return book_; }
     /// The caption, the last event and its rule.
-    [[nodiscard]] Narration told(bool isPlaying);
+    [[nodiscard]] Narration narration(bool isPlaying);
 
 private:
     void leaveOut(Frame& frame) const;

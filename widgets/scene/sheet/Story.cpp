@@ -4,7 +4,7 @@
 #include "raftcore/simulation/NetworkActions.h"
 #include "widgets/scene/frame/Announcing.h"
 #include "widgets/scene/frame/Highlights.h"
-#include "widgets/scene/frame/Telling.h"
+#include "widgets/scene/frame/Narration.h"
 #include "widgets/scene/picture/InterMeasure.h"
 
 #include <algorithm>

@@ -2,7 +2,7 @@
 #include "widgets/views/events/SentenceView.h"
 
 #include "widgets/controls/ThrottledUpdate.h"
-#include "widgets/scene/frame/Telling.h"
+#include "widgets/scene/frame/Narration.h"
 #include "widgets/text/Catalogue.h"
 
 #include <QMouseEvent>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "widgets/scene/frame/Telling.h"
+#include "widgets/scene/frame/Narration.h"
 
 #include "raftcore/history/Condition.h"
 #include "raftcore/trace/Trace.h"
