@@ -5,7 +5,6 @@
 #include "raftcore/files/OptionText.h"
 #include "raftcore/files/ScenarioFileNames.h"
 
-#include <QStringList>
 #include <array>
 
 // The tables of commands and options, with their help texts.

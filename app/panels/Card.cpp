@@ -4,8 +4,6 @@
 #include "widgets/controls/ElidedLabel.h"
 #include "widgets/controls/Setup.h"
 
-#include <QEvent>
-#include <QLabel>
 #include <QScopedValueRollback>
 #include <QStackedWidget>
 #include <QStyle>

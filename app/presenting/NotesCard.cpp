@@ -3,7 +3,6 @@
 
 #include "widgets/controls/Setup.h"
 
-#include <QLabel>
 #include <QScrollBar>
 
 // A label in a scroll area without a frame.

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/storage/Document.h"
 
-#include "raftcore/files/Saving.h"
 #include "raftcore/files/ScenarioFile.h"
 #include "raftcore/history/Recording.h"
 #include "raftcore/history/ScenarioRun.h"

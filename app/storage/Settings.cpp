@@ -3,7 +3,6 @@
 
 #include <QGuiApplication>
 #include <QScreen>
-#include <QStringList>
 #include <QWidget>
 
 #include <algorithm>

@@ -3,8 +3,6 @@
 
 #include "raftcore/files/Csv.h"
 
-#include <algorithm>
-
 // Writes field by field.
 
 namespace raft {

@@ -9,7 +9,6 @@
 #include "raftcore/values/Assert.h"
 #include "raftcore/values/Letters.h"
 
-#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <zlib.h>

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/files/FieldReader.h"
-#include "raftcore/files/ScenarioFileNames.h"
 #include "raftcore/files/ScenarioFileParts.h"
 #include "raftcore/files/StepFields.h"
 #include "raftcore/simulation/SettingActions.h"

@@ -5,7 +5,6 @@
 #include "raftcore/simulation/MembershipActions.h"
 
 #include <algorithm>
-#include <array>
 #include <utility>
 
 // Reads steps: their placement, the conditions they wait for, and expectations.

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/history/Remark.h"
 
-#include <algorithm>
-
 // Compares what is expected of servers with their actual state.
 
 namespace raft {

@@ -4,7 +4,6 @@
 #include "raftcore/simulation/StartingDisks.h"
 
 #include <algorithm>
-#include <map>
 
 // Checks whether a configuration is valid.
 

@@ -10,7 +10,6 @@
 
 #include <QAbstractItemView>
 #include <QCompleter>
-#include <QFontMetrics>
 #include <QKeyEvent>
 #include <QPainter>
 #include <QStringListModel>

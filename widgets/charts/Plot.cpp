@@ -2,11 +2,9 @@
 #include "widgets/charts/Plot.h"
 
 #include "widgets/paint/PicturePainter.h"
-#include "widgets/text/ActionWords.h"
 #include "widgets/text/TimeWords.h"
 
 #include <QAreaSeries>
-#include <QLegend>
 #include <QLineSeries>
 #include <QLocale>
 #include <QScatterSeries>

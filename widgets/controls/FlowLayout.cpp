@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/controls/FlowLayout.h"
 
-#include <QWidget>
-
 // Lines are filled greedily.
 
 namespace raftarium {

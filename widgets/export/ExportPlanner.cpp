@@ -5,7 +5,6 @@
 #include "widgets/export/PageFile.h"
 #include "widgets/export/PictureFile.h"
 #include "widgets/export/VideoPlanning.h"
-#include "widgets/paint/PictureFont.h"
 #include "widgets/scene/sheet/Figure.h"
 #include "widgets/text/Catalogue.h"
 

@@ -3,7 +3,6 @@
 
 #include "raftcore/files/LessonFile.h"
 #include "raftcore/files/Saving.h"
-#include "raftcore/history/ScenarioTexts.h"
 #include "raftcore/protocol/Options.h"
 #include "raftcore/simulation/Weather.h"
 #include "widgets/export/PageFile.h"

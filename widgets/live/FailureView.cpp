@@ -5,7 +5,6 @@
 #include "widgets/controls/FlowLayout.h"
 #include "widgets/controls/Setup.h"
 #include "widgets/paint/PicturePainter.h"
-#include "widgets/scene/frame/FrameMaker.h"
 #include "widgets/scene/stage/Stage.h"
 #include "widgets/text/Catalogue.h"
 

@@ -17,7 +17,6 @@
 #include <QPainterPath>
 #include <QPushButton>
 #include <QToolButton>
-#include <QVBoxLayout>
 
 // Shows how the core interprets each answer.
 

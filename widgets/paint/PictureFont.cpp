@@ -7,8 +7,6 @@
 #include <QPainter>
 #include <QString>
 
-#include <functional>
-
 // Loads the bundled fonts. The scene lays out text glyph by glyph from its own table, so no platform's shaper can make
 // it wider than its space.
 

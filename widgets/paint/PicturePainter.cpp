@@ -4,9 +4,6 @@
 #include <QPainter>
 #include <QPainterPath>
 
-#include <cmath>
-#include <numbers>
-
 // One branch per kind of shape; the scene has already decided every position and colour.
 
 namespace raftarium {

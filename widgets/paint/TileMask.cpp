@@ -3,7 +3,6 @@
 
 #include <QRect>
 
-#include <algorithm>
 #include <cmath>
 
 // Squares of 64 pixels: few enough to loop over, small enough to skip most of a picture that barely changes.

@@ -2,7 +2,6 @@
 #include "widgets/playback/Session.h"
 
 #include "raftcore/explain/Explain.h"
-#include "raftcore/history/ConditionWait.h"
 #include "raftcore/history/Repair.h"
 #include "raftcore/live/LiveRun.h"
 #include "widgets/scene/words/Differences.h"
@@ -11,7 +10,6 @@
 
 #include <QElapsedTimer>
 
-#include <algorithm>
 #include <utility>
 
 // The interface's access to the run: every change goes through here and is announced here.

@@ -12,13 +12,10 @@
 
 #include <QDoubleSpinBox>
 #include <QFormLayout>
-#include <QLabel>
-#include <QPushButton>
 #include <QScreen>
 #include <QScrollArea>
 #include <QScrollBar>
 #include <QSpinBox>
-#include <QTabBar>
 #include <QTabWidget>
 #include <QVBoxLayout>
 

@@ -21,7 +21,6 @@
 #include <QLabel>
 #include <QPushButton>
 #include <QSignalBlocker>
-#include <QStyle>
 
 #include <cmath>
 

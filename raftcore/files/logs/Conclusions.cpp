@@ -5,7 +5,6 @@
 #include "raftcore/simulation/Observation.h"
 
 #include <algorithm>
-#include <functional>
 #include <utility>
 
 // Infers only what every correct server must do; what a line states itself always takes precedence.

@@ -2,7 +2,6 @@
 #include "widgets/scene/frame/StageFacts.h"
 
 #include "raftcore/simulation/Parting.h"
-#include "raftcore/trace/Trace.h"
 
 #include <algorithm>
 #include <tuple>

@@ -3,7 +3,6 @@
 
 #include "widgets/scene/panels/Sentence.h"
 #include "widgets/scene/panels/TimelineStrip.h"
-#include "widgets/scene/picture/Sketch.h"
 #include "widgets/scene/stage/Badges.h"
 #include "widgets/scene/stage/Division.h"
 #include "widgets/scene/stage/EntryCell.h"

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/scene/panels/Logs.h"
 
-#include "raftcore/trace/Trace.h"
 #include "widgets/scene/picture/Sketch.h"
 #include "widgets/scene/stage/EntryCell.h"
 #include "widgets/scene/stage/MentionedCommands.h"

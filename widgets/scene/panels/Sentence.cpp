@@ -4,7 +4,6 @@
 #include "widgets/scene/picture/Sketch.h"
 
 #include <algorithm>
-#include <optional>
 #include <utility>
 
 // Tries the fullest arrangement first, then shorter ones until the texts fit.

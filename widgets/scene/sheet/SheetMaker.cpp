@@ -9,7 +9,6 @@
 #include "widgets/scene/words/ThingNames.h"
 
 #include <algorithm>
-#include <cmath>
 
 // Asks each part's own painter for its picture.
 

@@ -5,7 +5,6 @@
 #include <array>
 #include <cmath>
 #include <numbers>
-#include <optional>
 #include <utility>
 
 // Finds the largest discs with room for everything: an ellipse that fits the panel, S1 at 12 o'clock, and the servers

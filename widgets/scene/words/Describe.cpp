@@ -2,7 +2,6 @@
 #include "widgets/scene/words/Describe.h"
 
 #include "raftcore/check/Mistakes.h"
-#include "raftcore/trace/Trace.h"
 #include "widgets/scene/stage/DiscWords.h"
 #include "widgets/scene/stage/MajorityRings.h"
 #include "widgets/scene/stage/StageWords.h"

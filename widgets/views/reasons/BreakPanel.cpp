@@ -10,7 +10,6 @@
 #include "widgets/text/Catalogue.h"
 
 #include <QComboBox>
-#include <QLabel>
 #include <QPushButton>
 #include <QScrollArea>
 #include <QSignalBlocker>
