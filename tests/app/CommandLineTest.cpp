@@ -379,22 +379,18 @@ TEST(Simulate, PrintsOneLinePerViolationAndExitsWithOne) {
     arguments.configuration.servers[1].log = {{1, raft::Shared(*raft::Command::parse("set x 2"))}};
     arguments.output = raftarium::Output::state;
     arguments.check = true;
-    std::FILE* results = std::tmpfile();
-    std::FILE* errors = std::tmpfile();
+    testing::internal::CaptureStdout();
+    testing::internal::CaptureStderr();
 
-    EXPECT_EQ(raftarium::simulate(arguments, results, errors), 1);
+    const int status = raftarium::simulate(arguments);
 
-    const auto content = [](std::FILE* file) {
-        std::rewind(file);
-        QByteArray text(1 << 20, '\0');
-        text.resize(static_cast<qsizetype>(std::fread(text.data(), 1, static_cast<std::size_t>(text.size()), file)));
-        std::fclose(file);
-        return text;
-    };
-    EXPECT_EQ(content(errors).split('\n').front().toStdString(),
+    const QByteArray results = QByteArray::fromStdString(testing::internal::GetCapturedStdout());
+    const QByteArray errors = QByteArray::fromStdString(testing::internal::GetCapturedStderr());
+    EXPECT_EQ(status, 1);
+    EXPECT_EQ(errors.split('\n').front().toStdString(),
               "raftarium: at the beginning: Log Matching: S2 and S1 both hold an entry of term 1 at index 1, but with "
               "different commands: set x 2 and set x 1");
-    const QJsonObject violation = object(content(results))["violations"].toArray().first().toObject();
+    const QJsonObject violation = object(results)["violations"].toArray().first().toObject();
     EXPECT_EQ(violation["property"].toString(), "log-matching");
     EXPECT_TRUE(violation["event"].isNull());
 }

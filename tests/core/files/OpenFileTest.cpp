@@ -105,7 +105,7 @@ TEST_F(OpenFileTest, ALogComesWithItsRunComputed) {
     ASSERT_TRUE(opened && opened->logged && opened->computed->has_value());
     Timeline again(opened->logged->cluster);
     EXPECT_EQ(run(*opened->logged, again).status, RunStatus::good);
-    EXPECT_EQ((*opened->computed)->known(), 2U);
+    EXPECT_EQ((*opened->computed)->history().known(), 2U);
     EXPECT_EQ((*opened->computed)->present().hash(), again.history().stateAfter(2).hash());
 }
 
