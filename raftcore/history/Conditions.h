@@ -8,11 +8,11 @@
 #include <algorithm>
 #include <array>
 
-// The conditions that a step can wait for. Each is a struct here and an entry in the list at the end; files, the schema
+// The conditions that a step can wait for. Each is a struct here and the last entry of the list below; files, the schema
 // and the "Run until" dialog follow from that. A struct has:
 //
 //   kName, kTitle      its name in files, and its title in the dialog
-//   its fields         one number, or a number and a `server`; other fields need a function in files/StepFields.h
+//   its fields         one number, and optionally `server` after it; others need a function in files/StepFields.h
 //   holds, describe    whether it is true now (`since` is the moment of the previous action), and its words
 //   kNumberLabel       if the dialog should not call the number "Index"
 //   kAllowsAnyServer   if `server` may be left out

@@ -12,7 +12,7 @@
 // The RPCs of Figure 2 and of the dissertation as messages, with the paper's arguments and results; and the messages
 // between clients and servers.
 //
-// A new field comes last in its struct, which then needs `kEarlyFields` (Hash.h), and gets a line in MessageFields.h.
+// docs/contributing.md says how to add a field without changing saved runs.
 
 namespace raft {
 
