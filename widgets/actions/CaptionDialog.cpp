@@ -15,7 +15,7 @@ namespace raftarium {
 
 /// The width of the dialog in characters: a caption is about one sentence long.
 static constexpr int kLetters = 70;
-static constexpr int kLines = 4;
+static constexpr int kNoteLines = 4;
 
 CaptionDialog::CaptionDialog(const QString& caption, const QString& notes, QWidget* parent)
     : QDialog(parent)
@@ -25,7 +25,7 @@ CaptionDialog::CaptionDialog(const QString& caption, const QString& notes, QWidg
     setWindowTitle(tr("Bookmark"));
     caption_->selectAll();
     notes_->setTabChangesFocus(true);
-    notes_->setFixedHeight((kLines + 1) * notes_->fontMetrics().lineSpacing());
+    notes_->setFixedHeight((kNoteLines + 1) * notes_->fontMetrics().lineSpacing());
     auto* captionLabel = new QLabel(tr("A caption for this moment:"));
     captionLabel->setBuddy(caption_);
     auto* notesLabel = new QLabel(tr("Notes for you only, shown at this moment while you present:"));

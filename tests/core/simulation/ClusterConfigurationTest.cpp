@@ -116,15 +116,15 @@ TEST(ClusterConfiguration, InvalidTimingIsReportedByItsField) {
 }
 
 /// A configuration with one mistake, and the expected error.
-struct Mistake {
+struct BadConfiguration {
     const char* name;
     std::function<void(ClusterConfiguration&)> make;
     const char* message;
 };
 
-std::ostream& operator<<(std::ostream& out, const Mistake& mistake) { return out << mistake.name; }
+std::ostream& operator<<(std::ostream& out, const BadConfiguration& mistake) { return out << mistake.name; }
 
-class ProblemsOf : public testing::TestWithParam<Mistake> {};
+class ProblemsOf : public testing::TestWithParam<BadConfiguration> {};
 
 TEST_P(ProblemsOf, NamesTheMistakeWithItsPointer) {
     ClusterConfiguration configuration = threeServers();
@@ -136,7 +136,7 @@ TEST_P(ProblemsOf, NamesTheMistakeWithItsPointer) {
     EXPECT_EQ(problems.front().message(), GetParam().message);
 }
 
-const std::vector<Mistake> kMistakes{
+const std::vector<BadConfiguration> kMistakes{
     {"NoServers", [](auto& c) { c.servers.clear(); }, "/servers: 0 servers; allowed: 1 to 101"},
     {"TooManyServers", [](auto& c) { c = ClusterConfiguration::ofSize(102, 1); },
      "/servers: 102 servers; allowed: 1 to 101"},

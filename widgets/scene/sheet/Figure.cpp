@@ -8,11 +8,11 @@
 namespace scene {
 
 /// The empty margin around a picture.
-static constexpr double kMargin = 5;
+static constexpr double kFigureMargin = 5;
 /// The minimum and maximum height of a sheet, relative to its width, and the step between two tries.
 static constexpr double kLowest = 0.08;
 static constexpr double kHighest = 1.25;
-static constexpr double kStep = 0.045;
+static constexpr double kHeightStep = 0.045;
 
 Rect contentOf(const Sheet& sheet) {
     Rect content;
@@ -32,7 +32,7 @@ Rect contentOf(const Sheet& sheet) {
     const Rect whole{0, 0, sheet.size.width, sheet.size.height};
     if (content.empty())
         return whole;
-    content = content.grown(kMargin);
+    content = content.grown(kFigureMargin);
     const Point low = whole.nearest({content.left(), content.top()});
     const Point high = whole.nearest({content.right(), content.bottom()});
     return {low.x, low.y, high.x - low.x, high.y - low.y};
@@ -69,7 +69,7 @@ double fittingHeight(double width, const std::function<Sheet(Size size)>& sheetO
     constexpr double kEnough = 0.85;
     std::vector<std::pair<double, double>> tries;
     double most = 0;
-    for (double share = kLowest; share <= kHighest; share += kStep) {
+    for (double share = kLowest; share <= kHighest; share += kHeightStep) {
         const Sheet sheet = sheetOf({width, width * share});
         const auto amount = static_cast<double>(informationOn(sheet));
         const bool isRepeated = sheet.find(Part::logs) != nullptr && sheet.parts.size() > 1;
