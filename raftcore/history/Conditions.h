@@ -8,8 +8,8 @@
 #include <algorithm>
 #include <array>
 
-// The conditions that a step can wait for. Each is a struct here and the last entry of the list below; files, the schema
-// and the "Run until" dialog follow from that. A struct has:
+// The conditions that a step can wait for. Each is a struct here and the last entry of the list below; files, the
+// schema and the "Run until" dialog follow from that. A struct has:
 //
 //   kName, kTitle      its name in files, and its title in the dialog
 //   its fields         one number, and optionally `server` after it; others need a function in files/StepFields.h
