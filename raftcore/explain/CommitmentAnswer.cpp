@@ -92,7 +92,7 @@ private:
                  {name(leader.id), number(leader.persistent.currentTerm),
                   number(counted.intersection(now.allVoters()).size())}});
         }
-        ServerSet silent = explaining::without(now.allVoters(), counted);
+        ServerSet silent = now.allVoters().without(counted);
         silent.erase(leader.id);
         explaining::addObstacles(cluster_, leader.id, silent, MessageKind::appendEntries, answer.text);
         addLosses(leader, answer.text);

@@ -11,8 +11,6 @@ namespace raft {
 
 namespace {
 
-using explaining::without;
-
 bool campaigns(const Host& host) {
     const Role role = host.server.state().role;
     return host.isActive() && (role == Role::candidate || role == Role::preCandidate);
@@ -134,12 +132,12 @@ Diagnosis campaignAnswer(const Cluster& cluster, const ServerState& candidate) {
     const ServerSet denials = candidate.votesDenied.intersection(candidate.configuration.allVoters());
     if (!denials.empty())
         text.next.push_back({QT_TRANSLATE_NOOP("text", "%1 said no."), {explaining::namesOf(denials, cluster)}});
-    ServerSet silent = without(candidate.configuration.allVoters(), candidate.votesGranted.united(denials));
+    ServerSet silent = candidate.configuration.allVoters().without(candidate.votesGranted.united(denials));
     silent.erase(candidate.id);
     const bool asksFirst = candidate.role == Role::preCandidate;
     const ServerSet away = explaining::addObstacles(cluster, candidate.id, silent,
                                                     asksFirst ? MessageKind::preVote : MessageKind::requestVote, text);
-    silent = without(silent, away);
+    silent = silent.without(away);
     if (!silent.empty()) {
         text.next.push_back({silent.size() == 1 ? QT_TRANSLATE_NOOP("text", "%1's answer has not arrived.")
                                                 : QT_TRANSLATE_NOOP("text", "The answers of %1 have not arrived."),
@@ -162,7 +160,7 @@ void addStrangers(const Cluster& cluster, const ServerState& candidate, Text& te
 /// Adds a sentence if too few voters are left for a majority.
 void addMinority(const ServerState& state, const ServerSet& away, Text& text) {
     const Configuration& now = state.configuration;
-    const ServerSet near = without(state.configuration.allVoters(), away);
+    const ServerSet near = state.configuration.allVoters().without(away);
     if (now.isMajority(near))
         return;
     text.next.push_back({now.outgoing.empty()
@@ -214,7 +212,7 @@ Text leadershipText(const Cluster& cluster, const ServerState& leader) {
     Text obstacles;
     const ServerSet away = explaining::addObstacles(cluster, leader.id, leader.configuration.allVoters(),
                                                     MessageKind::appendEntries, obstacles);
-    if (leader.configuration.isMajority(without(leader.configuration.allVoters(), away)))
+    if (leader.configuration.isMajority(leader.configuration.allVoters().without(away)))
         return text;
     text.next = std::move(obstacles.next);
     addMinority(leader, away, text);

@@ -84,12 +84,6 @@ std::string namesOf(const ServerSet& servers, const Cluster& cluster) {
     return count > kShown ? text + " (" + number(count) + ")" : text;
 }
 
-ServerSet without(ServerSet all, const ServerSet& others) {
-    for (const ServerId id : others)
-        all.erase(id);
-    return all;
-}
-
 std::vector<std::string> majorityCounts(const Configuration& configuration, const ServerSet& agreeing) {
     const auto count = [](const ServerSet& servers) { return number(servers.size()); };
     return {count(agreeing.intersection(configuration.voters)), count(configuration.voters),

@@ -13,9 +13,6 @@ namespace raft::explaining {
 /// A list of names; a long one is shortened to the first few, the last, and the total number.
 std::string namesOf(const ServerSet& servers, const Cluster& cluster);
 
-/// The servers of `all` that are not in `others`.
-ServerSet without(ServerSet all, const ServerSet& others);
-
 /// Arguments for a sentence about majorities: how many voters are among `agreeing`, how many there are and how many are
 /// needed; then the first two again for the outgoing voters.
 std::vector<std::string> majorityCounts(const Configuration& configuration, const ServerSet& agreeing);

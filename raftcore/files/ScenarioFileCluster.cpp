@@ -146,7 +146,8 @@ private:
 
 /// True when `problem` is at `place` or below it.
 bool liesBelow(const Error& problem, const std::string& place) {
-    return (problem.where + "/").starts_with(place + "/");
+    const std::string& where = problem.where;
+    return where.starts_with(place) && (where.size() == place.size() || where[place.size()] == '/');
 }
 
 } // namespace

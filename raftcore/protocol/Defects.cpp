@@ -9,7 +9,8 @@
 
 // The deliberate mistakes of Defect.h; nothing here is Raft. A defect that only skips a rule is a row of kSwitches.
 // Any other defect is in a function that the protocol calls if `hasDefects()`; without its own defect, such a function
-// changes nothing and returns false or the correct value.
+// changes nothing and returns false or the correct value. Only `votesWanted` and `trustOldMatchIndex` are always
+// called.
 
 namespace raft {
 
@@ -20,12 +21,10 @@ static constexpr auto kSwitches = std::to_array<std::pair<Rule, Defect>>({
     {Rule::appendEntriesReceiver2, Defect::ignorePrevLogTerm},
     {Rule::allServers1, Defect::applyAtOnce},
     {Rule::allServers2, Defect::leadOn},
-    {Rule::followers2, Defect::steppingDownStartsNoTimer},
     {Rule::candidates1, Defect::forgetOwnVote},
     {Rule::candidates3, Defect::ignoreLeaderOfTerm},
     {Rule::leaders3Failure, Defect::neverStepBack},
     {Rule::firstComeFirstServed, Defect::voteAgain},
-    {Rule::noOpEntry, Defect::readTooEarly},
     {Rule::answerAfterApply, Defect::answerBeforeCommit},
     {Rule::ownTermCommit, Defect::commitOldTerms},
     {Rule::leadershipTransfer, Defect::transferWithoutCatchUp},
@@ -241,6 +240,10 @@ std::vector<Entry> Server::wronglyKeptEntries(Index lastIncludedIndex, Effects& 
 }
 
 // ---- Leaders.
+
+bool Server::forgetsTimer(Effects& effects) const { return errs(Defect::steppingDownStartsNoTimer, effects); }
+
+bool Server::readsTooEarly(Effects& effects) const { return errs(Defect::readTooEarly, effects); }
 
 /// Keeps each peer's matchIndex on becoming a follower. True if it has.
 bool Server::keepMatchIndex() {

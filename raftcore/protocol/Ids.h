@@ -73,6 +73,12 @@ public:
             either.words_[i] = words_[i] | other.words_[i];
         return either;
     }
+    [[nodiscard]] ServerSet without(const ServerSet& other) const {
+        ServerSet rest;
+        for (std::size_t i = 0; i < words_.size(); ++i)
+            rest.words_[i] = words_[i] & ~other.words_[i];
+        return rest;
+    }
     [[nodiscard]] std::uint64_t hash() const { return hashOf(words_); }
 
     bool operator==(const ServerSet&) const = default;

@@ -98,7 +98,7 @@ bool Server::hasLease() const {
 /// ReadIndex: before the answer, everything committed now must be applied, and a new round must confirm that this
 /// server still leads. One round serves all waiting reads.
 void Server::admitRead(PendingRead& read, Effects& effects) {
-    if (!hasCommittedInOwnTerm() && follows(Rule::noOpEntry, effects)) {
+    if (!hasCommittedInOwnTerm() && !(hasDefects() && readsTooEarly(effects))) {
         effects.reasons.add(Reason::readAwaitsCommit, {state_.persistent.currentTerm});
         return;
     }

@@ -149,7 +149,7 @@ void Server::adoptTerm(Term term, Effects& effects) {
 void Server::becomeFollower(Effects& effects) {
     RAFT_ASSERT(state_.role != Role::follower);
     // A leader must start its election timer. A candidate's keeps running: adopting a term does not restart it.
-    if (state_.role == Role::leader && follows(Rule::followers2, effects))
+    if (state_.role == Role::leader && !(hasDefects() && forgetsTimer(effects)))
         effects.electionTimer = TimerOrder::restart;
     effects.heartbeatTimer = TimerOrder::stop;
     effects.quorumLimit = effects.transferLimit = effects.catchUpLimit = {TimerOrder::stop, 0};

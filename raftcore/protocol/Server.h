@@ -134,7 +134,7 @@ public:
 private:
     /// False for a correct server: to read Raft, skip whatever depends on this.
     [[nodiscard]] bool hasDefects() const { return !defects_.empty(); }
-    /// True unless a defect switches this rule off; see kSwitches in Defects.cpp.
+    /// True unless a defect switches this rule off. The rule must be listed in kSwitches (Defects.cpp).
     [[nodiscard]] bool follows(Rule rule) const { return !hasDefects() || !leavesOut(rule); }
     /// The same, and records the defect as a reason. Ask only where the rule makes a difference.
     [[nodiscard]] bool follows(Rule rule, Effects& effects) const { return !hasDefects() || !leavesOut(rule, effects); }
@@ -320,6 +320,8 @@ private:
     [[nodiscard]] Index wrongMatchIndex(Index matchIndex, Effects& effects) const;
     [[nodiscard]] Index wrongReplicatedIndex(Index right, Effects& effects) const;
     void leaveJointEarly(const Configuration& appended, Effects& effects);
+    [[nodiscard]] bool forgetsTimer(Effects& effects) const;
+    [[nodiscard]] bool readsTooEarly(Effects& effects) const;
     [[nodiscard]] bool staysJoint(Effects& effects) const;
     [[nodiscard]] bool waitsForTransfer(Effects& effects) const;
     [[nodiscard]] bool askBeforeSucceeding(Effects& effects);

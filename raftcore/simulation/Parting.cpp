@@ -17,9 +17,10 @@ Sides sidesOf(const Network& network, const ServerSet& all) {
         std::vector<ServerId> side{first};
         for (std::size_t i = 0; i < side.size(); ++i) {
             for (const ServerId other : all) {
-                const bool isLinked = !network.isCut(side[i], other) || !network.isCut(other, side[i]);
-                if (isLinked && rest.erase(other))
-                    side.push_back(other);
+                if (!rest.contains(other) || (network.isCut(side[i], other) && network.isCut(other, side[i])))
+                    continue;
+                rest.erase(other);
+                side.push_back(other);
             }
         }
         std::sort(side.begin(), side.end());

@@ -155,7 +155,7 @@ std::optional<LogLine> MappedLines::take(LogBook& book, const std::string& sourc
     };
     if (said.has(MappedField::votedFor))
         line.votedFor = serverIn(MappedField::votedFor);
-    // The value is the name of the field that holds the server.
+    // The value is a server, or the name of a field that holds one.
     line.termOf = printable(said[fieldNamed(said[MappedField::termOf]).value_or(MappedField::termOf)]);
     if (const auto last = said.count(MappedField::lastLogIndex); last && *last > 0 && *last <= kMaximumSeed) {
         line.log = LogEnding{*last - 1, {{said.count(MappedField::lastLogTerm).value_or(0), {}}}};
