@@ -65,7 +65,7 @@ void BranchCommands::popup(raft::BranchId branch, const QPoint& globalPlace) {
     });
     addEntry(*menu, tr("Make this the main branch"),
              branch == raft::kMainBranch ? tr("This is already the main branch.") : QString(),
-             [this, branch] { session_.makeStory(branch); });
+             [this, branch] { session_.makeMain(branch); });
     addEntry(*menu, tr("Remove"),
              branch == raft::kMainBranch ? tr("This is the first branch; it cannot be removed.") : QString(),
              [this, branch] { session_.remove(branch); });

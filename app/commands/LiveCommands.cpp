@@ -223,7 +223,7 @@ void LiveCommands::start(const raft::ProgramSource& source, const raft::ClusterC
 void LiveCommands::begin(const Program& program, const raft::ProgramSource& source,
                          const raft::ClusterConfiguration& cluster) {
     const auto live = std::make_shared<raft::LiveRun>(program, logWording());
-    document_.beginLive(raft::LiveRun::timelineOf(live, raft::liveCluster(cluster, live->traits())), live, source,
+    document_.beginWith(raft::LiveRun::timelineOf(live, raft::liveCluster(cluster, live->traits())), live, source,
                         nameOf(source));
     if (live->traits().isRealTime)
         commands_.say(tr("These servers keep their own time: they go on while you look back."));
@@ -285,7 +285,7 @@ void LiveCommands::showFailure(const raft::Trial& trial, bool isCompared) {
             live = nullptr;
         }
         const raft::ProgramSource source = document_.program();
-        document_.beginLive(std::move(timeline), live, source, titleOf(trial));
+        document_.beginWith(std::move(timeline), live, source, titleOf(trial));
         emit failureShown(other);
     });
 }

@@ -66,11 +66,10 @@ QString Document::title() const {
 QString Document::description() const { return QString::fromStdString(metadata_->description); }
 
 void Document::begin(const raft::ClusterConfiguration& configuration) {
-    // Our own servers need no program.
-    beginLive(raft::Timeline(configuration), nullptr, {}, {});
+    beginWith(raft::Timeline(configuration), nullptr, {}, {});
 }
 
-void Document::beginLive(raft::Timeline timeline, std::shared_ptr<raft::LiveRun> live,
+void Document::beginWith(raft::Timeline timeline, std::shared_ptr<raft::LiveRun> live,
                          const raft::ProgramSource& program, const QString& title) {
     const QScopedValueRollback<bool> loading(loading_, true);
     isLesson_ = false;

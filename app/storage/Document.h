@@ -64,10 +64,10 @@ public:
 
     /// Starts a run without a file. The configuration must be valid.
     void begin(const raft::ClusterConfiguration& configuration);
-    /// Starts a run without a file, on the user's own servers, which `live` runs.
-    void beginLive(raft::Timeline timeline, std::shared_ptr<raft::LiveRun> live, const raft::ProgramSource& program,
+    /// The same for a run that is made already; `live` runs the user's own servers, and is null for ours.
+    void beginWith(raft::Timeline timeline, std::shared_ptr<raft::LiveRun> live, const raft::ProgramSource& program,
                    const QString& title);
-    /// Like `beginLive`, but keeps the file and the texts.
+    /// Like `beginWith`, but keeps the file and the texts.
     void goOnLive(raft::Timeline timeline, std::shared_ptr<raft::LiveRun> live);
     /// The program that runs as the servers, or did when the run was recorded; empty for the built-in Raft.
     [[nodiscard]] const raft::ProgramSource& program() const;

@@ -446,7 +446,7 @@ TEST_F(LessonTest, KeepsItsOwnRunWhicheverBranchBecomesTheMainOne) {
     const raft::BranchId own = session().timeline().branch();
     ASSERT_NE(own, raft::kMainBranch);
 
-    session().makeStory(own);
+    session().makeMain(own);
     lessons().back();
 
     EXPECT_EQ(session().timeline().history(raft::kMainBranch).actions().size(), actions);

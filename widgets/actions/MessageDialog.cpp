@@ -124,14 +124,13 @@ MessageDialog::MessageDialog(Session& session, raft::ServerId from, raft::Server
     , to_(to)
     , kind_(named("messageKind", new QComboBox))
     , form_(new QFormLayout)
-    , prediction_(named("foretold", new QLabel)) {
+    , prediction_(makeParagraph("foretold")) {
     setObjectName(QStringLiteral("messageDialog"));
     setWindowTitle(tr("A message from %1 to %2").arg(nameOf(session.cluster(), from), nameOf(session.cluster(), to)));
     for (const raft::MessageKind kind : raft::kMadeUpKinds)
         kind_->addItem(QString::fromLatin1(raft::messageKindName(kind)));
     auto* kinds = new QFormLayout;
     kinds->addRow(tr("Message"), kind_);
-    prediction_->setWordWrap(true);
     prediction_->setMinimumHeight(4 * prediction_->fontMetrics().lineSpacing());
     prediction_->setAlignment(Qt::AlignLeft | Qt::AlignTop);
     auto* buttons = new AnswerButtons(tr("Send"), this);

@@ -402,7 +402,7 @@ bool Session::returnToMainBranch() {
     return true;
 }
 
-void Session::makeStory(raft::BranchId branch) {
+void Session::makeMain(raft::BranchId branch) {
     // A lesson needs its run unchanged.
     if (!timeline_.tree().has(branch) || branch == raft::kMainBranch || isKept(raft::kMainBranch))
         return;

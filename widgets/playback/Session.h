@@ -112,7 +112,7 @@ public:
     /// Returns to where the main branch was left; false if the main branch is already shown.
     bool returnToMainBranch();
     /// Makes a branch the main branch; the old one stays as a branch.
-    void makeStory(raft::BranchId branch);
+    void makeMain(raft::BranchId branch);
 
     // ---- Playing. Only a Player advances time.
     /// Lets `seconds` of wall time pass, computing for at most `milliseconds`.

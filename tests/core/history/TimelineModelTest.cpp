@@ -229,7 +229,7 @@ public:
         return true;
     }
 
-    void makeStory(BranchId id) {
+    void makeMain(BranchId id) {
         if (id == kMainBranch)
             return;
         const Edit edit{Edit::Kind::story, id, {}, {}, {}, false, false, 0, 0, state_.bookmarks, gone_};
@@ -517,7 +517,7 @@ public:
         case 15: {
             const BranchId id = someBranch();
             timeline.editor().makeMain(id);
-            model.makeStory(id);
+            model.makeMain(id);
             break;
         }
         case 16: {

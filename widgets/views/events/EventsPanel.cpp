@@ -25,7 +25,7 @@ EventsPanel::EventsPanel(const Session& session, const Player& player, scene::Ev
         heartbeats->setText(without ? tr("without heartbeats") : tr("with heartbeats"));
         list_->setWithoutHeartbeats(without);
     });
-    auto* search = makeQuietButton("", QKeySequence(QKeySequence::Find).toString(QKeySequence::NativeText));
+    auto* search = makeQuietButton("openSearch", QKeySequence(QKeySequence::Find).toString(QKeySequence::NativeText));
     search->setToolTip(tr("Find in events"));
     search->setAccessibleName(tr("Find in events"));
     connect(search, &QToolButton::clicked, find_, &FindBar::open);

@@ -42,7 +42,9 @@ TransportBar::TransportBar(Session& session, Player& player, const ViewState& vi
     , row_(makeRow(this, {10, 2, 10, 2}, 6)) {
     for (QAction* action : {actions.toStart, actions.previousInteresting, actions.back, actions.play, actions.forward,
                             actions.nextInteresting, actions.toEnd}) {
-        auto* button = named(action == actions.play ? "play" : "", new QToolButton);
+        auto* button = new QToolButton;
+        if (action == actions.play)
+            button->setObjectName(QStringLiteral("play"));
         button->setDefaultAction(action);
         button->setToolButtonStyle(Qt::ToolButtonIconOnly);
         button->setFocusPolicy(Qt::TabFocus);
