@@ -4795,6 +4795,13 @@ Szenario: %3
     </message>
 </context>
 <context>
+    <name>raftarium::Document</name>
+    <message>
+        <source>Another file is being opened.</source>
+        <translation>Gerade wird eine andere Datei geöffnet.</translation>
+    </message>
+</context>
+<context>
     <name>raftarium::EditWriter</name>
     <message>
         <source>remove the caption “%1”</source>
@@ -4827,13 +4834,6 @@ Szenario: %3
     <message>
         <source>change the main branch</source>
         <translation>den Hauptzweig wechseln</translation>
-    </message>
-</context>
-<context>
-    <name>raftarium::Document</name>
-    <message>
-        <source>Another file is being opened.</source>
-        <translation>Gerade wird eine andere Datei geöffnet.</translation>
     </message>
 </context>
 <context>
@@ -7807,18 +7807,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Index</source>
         <translation>Index</translation>
-    </message>
-    <message>
-        <source>Term</source>
-        <translation>Term</translation>
-    </message>
-    <message>
-        <source>Events</source>
-        <translation>Ereignisse</translation>
-    </message>
-    <message>
-        <source>Leaders</source>
-        <translation>Leader</translation>
     </message>
     <message>
         <source>That is already true.</source>
@@ -19670,6 +19658,14 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>It printed: %1</source>
         <translation>Er gab aus: %1</translation>
+    </message>
+    <message>
+        <source>Term</source>
+        <translation>Term</translation>
+    </message>
+    <message>
+        <source>Events</source>
+        <translation>Ereignisse</translation>
     </message>
 </context>
 </TS>

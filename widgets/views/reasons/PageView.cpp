@@ -3,6 +3,7 @@
 
 #include "widgets/controls/Handlers.h"
 #include "widgets/controls/Setup.h"
+#include "widgets/scene/stage/Stage.h"
 #include "widgets/text/Catalogue.h"
 #include "widgets/views/reasons/GlossaryTips.h"
 
