@@ -36,10 +36,15 @@ static constexpr auto kSwitches = std::to_array<std::pair<Rule, Defect>>({
 });
 
 static Defect switchOf(Rule rule) {
-    const auto found =
-        std::find_if(kSwitches.begin(), kSwitches.end(), [rule](const auto& each) { return each.first == rule; });
-    RAFT_ASSERT(found != kSwitches.end());
-    return found->second;
+    static constexpr auto kByRule = [] {
+        std::array<std::optional<Defect>, kRules> all{};
+        for (const auto& [each, defect] : kSwitches)
+            all[static_cast<std::size_t>(each)] = std::optional(defect);
+        return all;
+    }();
+    const std::optional<Defect>& found = kByRule[static_cast<std::size_t>(rule)];
+    RAFT_ASSERT(found.has_value());
+    return *found;
 }
 
 static void noteDefect(Defect defect, Effects& effects) {
