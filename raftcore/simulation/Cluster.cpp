@@ -200,7 +200,7 @@ EventRecord Cluster::finish(EventContext& context) {
         context.record.marks |= mark::kInteresting;
     if (context.detail)
         context.detail->record = context.record;
-    if (context.reportsChanges) {
+    if (context.detail && context.reportsChanges) {
         context.detail->changes = changesBetween(context.before, hosts_, now_);
         if ((context.record.marks & mark::kDeleted) != 0) {
             const Host* own = findHost(context.record.server);
