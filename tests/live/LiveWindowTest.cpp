@@ -43,11 +43,16 @@ protected:
         finishBuild();
         activate();
     }
-    /// A slow machine can keep a server from answering for a while.
-    void runFor(raft::Time time) {
-        const raft::Time end = cluster().now() + time;
-        ASSERT_TRUE(QTest::qWaitFor([&] { return session().seekTime(end, 100) && cluster().now() == end; }, kLong));
+    /// While a slow server has not answered, nothing is due and the clock is free to move. So a time has only been
+    /// reached when the first event after it is known.
+    void runTo(raft::Time end) {
+        const auto isThere = [&] {
+            const raft::Time next = session().seekTime(end, 100) ? session().timeline().nextTime() : 0;
+            return next > end && next != raft::kNever;
+        };
+        ASSERT_TRUE(QTest::qWaitFor(isThere, kLong));
     }
+    void runFor(raft::Time time) { runTo(cluster().now() + time); }
     void pressTool(const char* name) {
         for (QToolButton* button : find<QWidget>("top")->findChildren<QToolButton*>()) {
             if (button->isVisible() && button->defaultAction() == find<QAction>(name))
@@ -140,10 +145,11 @@ TEST_F(LiveWindow, AStudentFindsAMistakeFixesItAndSeesItPass) {
 TEST_F(LiveWindow, ASavedRunOpensAsARecordingAndGoesLiveOnlyIfConfirmed) {
     const QTemporaryDir place;
     const QString mark = place.filePath("started");
-    startCommand(QStringList{"/bin/sh", "-c", "touch \"$0\"; exec \"$@\"", mark} + tests::pythonExample());
-    runFor(1'000'000);
+    // The servers start slowly, as they do on a busy machine.
+    startCommand(QStringList{"/bin/sh", "-c", "touch \"$0\"; sleep 0.15; exec \"$@\"", mark} + tests::pythonExample());
+    runTo(1'000'000);
     ASSERT_TRUE(session().act(raft::action::Stop{cluster().leader()}));
-    runFor(1'000'000);
+    runTo(2'000'000);
     const std::uint64_t hash = cluster().hash();
     ASSERT_EQ(window().document().save(place.filePath("run.raft")), "");
     QFile::remove(mark);
@@ -159,7 +165,7 @@ TEST_F(LiveWindow, ASavedRunOpensAsARecordingAndGoesLiveOnlyIfConfirmed) {
     answer("Run it");
     finishBuild();
     EXPECT_EQ(status(), "The same actions were taken again, and the run is the same.");
-    runFor(2'000'000 - cluster().now());
+    runTo(2'000'000);
     EXPECT_EQ(cluster().hash(), hash);
     // A page holds the recording, and not the program.
     window().files().open(place.filePath("run.html"));
