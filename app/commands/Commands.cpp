@@ -3,6 +3,7 @@
 
 #include "raftcore/simulation/ServerActions.h"
 #include "widgets/actions/Entry.h"
+#include "widgets/scene/frame/Choices.h"
 #include "widgets/views/stage/StageView.h"
 
 #include <QApplication>
@@ -120,10 +121,7 @@ void Commands::stopOrRestartChosen() {
         emit statusMessage(tr("Select a server first: click it, or press its number."));
         return;
     }
-    if (host->stopped)
-        session_.act(raft::action::Restart{host->id()});
-    else
-        session_.act(raft::action::Stop{host->id()});
+    session_.act(scene::stopOrRestart(*host));
 }
 
 void Commands::timeOutChosen() {

@@ -34,6 +34,18 @@ TEST(OrderWords, SayWhatIsToBeDoneAndToWhom) {
     EXPECT_EQ(order(SetLoad{load}), "Set the load to 40 commands per second, 1 client");
 }
 
+TEST(OrderWords, ANameAtTheBeginningKeepsItsSpelling) {
+    struct German : Words {
+        std::string translated(const std::string& source) const override {
+            return source == "stop %1" ? "%1 anhalten" : source;
+        }
+    };
+    auto configuration = raft::ClusterConfiguration::ofSize(3, 1);
+    configuration.servers[0].name = "node-a";
+
+    EXPECT_EQ(orderWords(raft::action::Stop{1}, raft::Cluster(configuration), German()), "node-a anhalten");
+}
+
 TEST(OrderWords, ASideOfOneIsIsolatedAndLargerOnesArePartitioned) {
     EXPECT_EQ(order(raft::action::Partition{{{3}}}), "Isolate S3");
     EXPECT_EQ(order(raft::action::Partition{{{1, 2}}}), "Partition S1 S2 | S3 S4 S5");

@@ -37,6 +37,10 @@ ActionMenus::ActionMenus(Session& session, Player& player, QWidget* parent, QWid
     , parent_(parent)
     , prompts_(session, player, dialogs ? dialogs : parent) {}
 
+QString ActionMenus::labelOf(const raft::Action& action) const {
+    return QString::fromStdString(scene::orderWords(action, session_.cluster(), pictureWords()));
+}
+
 QAction* ActionMenus::add(QMenu& menu, const QString& text, const raft::Action& action, const QString& whyIdle) {
     const QString impossible = session_.whyNot(action);
     return addEntry(menu, text, impossible.isEmpty() ? whyIdle : impossible, [this, action] { session_.act(action); });
@@ -123,19 +127,15 @@ void ActionMenus::fillServer(QMenu& menu, raft::ServerId server) {
     const QString who = nameOf(session_.cluster(), server);
     const raft::Host& host = *session_.cluster().findHost(server);
     addQuestions(menu, scene::serverId(server));
-    if (host.stopped)
-        add(menu, withKey(tr("Restart %1").arg(who), "S"), raft::action::Restart{server});
-    else
-        add(menu, withKey(tr("Stop %1").arg(who), "S"), raft::action::Stop{server});
-    if (host.paused)
-        add(menu, tr("Resume %1").arg(who), raft::action::Resume{server});
-    else
-        add(menu, tr("Pause %1").arg(who), raft::action::Pause{server});
+    const raft::Action stop = scene::stopOrRestart(host);
+    add(menu, withKey(labelOf(stop), "S"), stop);
+    const raft::Action pause = scene::pauseOrResume(host);
+    add(menu, labelOf(pause), pause);
     const bool leads = host.server.state().role == raft::Role::leader;
     add(menu, withKey(tr("Trigger election timeout"), "T"), raft::action::Timeout{server},
         leads ? tr("%1 leads: it has no election timer").arg(who) : QString());
-    add(menu, tr("Isolate %1").arg(who),
-        raft::refinedPartition(session_.cluster(), raft::action::Partition{{{server}}}));
+    const raft::action::Partition alone{{{server}}};
+    add(menu, labelOf(alone), raft::refinedPartition(session_.cluster(), alone));
     menu.addAction(tr("Submit a command to %1…").arg(who), this, [this, server] { emit submitWanted(server); });
     addReads(*menu.addMenu(tr("Read from %1").arg(who)), host);
     menu.addSeparator();
@@ -401,7 +401,7 @@ void ActionMenus::fillCluster(QMenu& menu) {
     for (const raft::Action& each : raft::plainActions()) {
         // Actions with their own key or menu are listed there instead.
         if (!each.is<raft::action::HealAll>() && !each.is<raft::action::LeaveJoint>())
-            add(*timers, QString::fromStdString(scene::orderWords(each, session_.cluster(), pictureWords())), each);
+            add(*timers, labelOf(each), each);
     }
     menu.addSeparator();
     menu.addAction(tr("Timing and options…"), this, &ActionMenus::timingWanted);

@@ -74,6 +74,8 @@ private:
     void fillMessage(QMenu& menu, std::uint64_t number);
     void addBlocks(QMenu& menu, raft::ServerId from, raft::ServerId to);
     void addDetails(QMenu& menu, const scene::Id& id);
+    /// The label that a page gives the same action.
+    [[nodiscard]] QString labelOf(const raft::Action& action) const;
     /// An entry that takes the action. It is disabled if the action is impossible, or if `whyIdle` says why it would
     /// change nothing.
     QAction* add(QMenu& menu, const QString& text, const raft::Action& action, const QString& whyIdle = {});

@@ -81,12 +81,9 @@ private:
 
     void addForServer(const raft::Host& host) {
         const raft::ServerId id = host.id();
-        add(Stop{id});
-        add(Restart{id});
-        if (all_) {
-            add(Pause{id});
-            add(Resume{id});
-        }
+        add(stopOrRestart(host));
+        if (all_)
+            add(pauseOrResume(host));
         if (host.server.state().role != raft::Role::leader)
             add(Timeout{id});
         const Partition alone{{{id}}};

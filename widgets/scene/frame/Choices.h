@@ -4,10 +4,19 @@
 #include "raftcore/simulation/Cluster.h"
 #include "raftcore/simulation/MembershipActions.h"
 #include "raftcore/simulation/NetworkActions.h"
+#include "raftcore/simulation/ServerActions.h"
 
-/// What the menus of the window and of a page choose alike when they offer an action. Labels and order are their own:
-/// a page has a short list, the window a tree with disabled entries.
+/// What the menus of the window and of a page choose alike when they offer an action. Their layouts differ: a page
+/// has a short list, the window a tree with disabled entries.
 namespace scene {
+
+inline raft::Action stopOrRestart(const raft::Host& host) {
+    return host.stopped ? raft::Action(raft::action::Restart{host.id()}) : raft::action::Stop{host.id()};
+}
+
+inline raft::Action pauseOrResume(const raft::Host& host) {
+    return host.paused ? raft::Action(raft::action::Resume{host.id()}) : raft::action::Pause{host.id()};
+}
 
 /// Heals the link if it is cut in any direction; otherwise cuts it both ways.
 inline raft::Action toggledLink(const raft::Network& network, raft::ServerId one, raft::ServerId other) {

@@ -137,7 +137,13 @@ std::string orderWords(const raft::Action& action, const raft::Cluster& cluster,
     if (partition && partition->groups.size() == 1 && partition->groups.front().size() == 1)
         return words.say(
             {QT_TRANSLATE_NOOP("text", "Isolate %1"), {cluster.nameOf(partition->groups.front().front())}});
-    return capitalized(actionWords(action, cluster, words));
+    std::string text = actionWords(action, cluster, words);
+    // In German an order can begin with a server's name, which keeps its spelling.
+    for (const raft::ServerId id : cluster.servers()) {
+        if (text.starts_with(cluster.nameOf(id) + " "))
+            return text;
+    }
+    return capitalized(std::move(text));
 }
 
 std::string partitionWords(const std::vector<std::vector<raft::ServerId>>& groups, const raft::Cluster& cluster) {
