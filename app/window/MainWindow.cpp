@@ -5,7 +5,6 @@
 #include "app/storage/FileView.h"
 #include "app/storage/Settings.h"
 #include "raftcore/simulation/NetworkActions.h"
-#include "raftcore/trace/Trace.h"
 #include "widgets/actions/CommandField.h"
 #include "widgets/charts/ChartsView.h"
 #include "widgets/controls/DialogBehaviour.h"
@@ -15,6 +14,7 @@
 #include "widgets/lessons/IntroductionPage.h"
 #include "widgets/lessons/LessonPanel.h"
 #include "widgets/lessons/LongLogs.h"
+#include "widgets/scene/words/PanelContent.h"
 #include "widgets/settings/TimingPanel.h"
 #include "widgets/text/Catalogue.h"
 #include "widgets/text/EditWords.h"
@@ -292,11 +292,10 @@ void MainWindow::makeTopBar() {
 
 /// "✓ safe", or the property that is broken at the present moment.
 void MainWindow::showSafety() {
-    const std::vector<raft::Violation> broken = session_.violations();
-    // For a log, only what its lines contain is known.
-    const bool isLog = raft::isJudgedByLines(session_.timeline());
-    const bool isUnknown = isLog || session_.timeline().history().safety().isUnknown();
-    const auto wrong = static_cast<int>(isLog            ? raft::wrongSteps(session_.timeline()).size()
+    const scene::SafetyState safety(session_.timeline());
+    const std::vector<raft::Violation>& broken = safety.violations;
+    const bool isUnknown = safety.finding() == scene::Finding::unknown;
+    const auto wrong = static_cast<int>(safety.isLog     ? safety.wrongSteps.size()
                                         : broken.empty() ? live_->notes().wrongSteps().size()
                                                          : 0);
     const QString title =

@@ -434,7 +434,7 @@ const pictures = {
   server: said => said ? [table(said.map(each => row([each.name, each.value, each.place], each.isLit ? "lit" : "")))] : [paragraph(say("chooseServer"))],
   rules: said => said.flatMap(group => [element("h3", "", [[`${group.title} · ${group.section}`, false]]), ...group.rules.map(rule)]),
   safety: said => said.flatMap(each => {
-    const sign = each.holds === null ? "" : each.holds ? "✓ " : "✗ ";
+    const sign = !each.title ? "" : each.holds === null ? "? " : each.holds ? "✓ " : "✗ ";
     const made = element("p", each.holds === false ? "broken" : "", [[sign + each.title, true], [" " + each.text, false]]);
     return each.event === null ? [made] : [made, button(say("goThere"), () => ask("seek", { event: each.event }))];
   }),
@@ -468,7 +468,7 @@ function refresh(moment) {
   // Of a log, nobody knows more than its lines say.
   const isLog = moment.wrong !== null;
   const isBroken = isLog ? moment.wrong > 0 : moment.broken > 0;
-  find("safe").textContent = isLog ? `${isBroken ? `✗ ${moment.wrong}` : "?"} ${say("safety")}` : say(isBroken ? "broken" : "safe");
+  find("safe").textContent = isLog || moment.isUnknown ? `${isBroken ? `✗ ${moment.wrong}` : "?"} ${say("safety")}` : say(isBroken ? "broken" : "safe");
   find("safe").classList.toggle("broken", isBroken);
   const now = [moment.event, moment.branch, moment.selected, tab, language].join();
   if (now === seen || moment.lesson || (moment.isPlaying && performance.now() < panelDrawn + 500)) return;

@@ -690,6 +690,15 @@ class SiteTest(BrowserTest):
         self.button("A log deletes entries").click()
         self.assertIn("not happen soon", self.notice())
 
+    def test_answers_that_could_not_be_checked_are_not_called_safe(self):
+        self.open(size=LAPTOP)
+        self.browser.find_element(By.ID, "file").send_keys(str(pathlib.Path(__file__).resolve().parents[1] / "data" / "too-many-orders.raft"))
+        time.sleep(0.5)
+        self.browser.execute_script("raftarium.seek(raftarium.events)")
+        self.browser.find_element(By.ID, "safe").click()
+        self.assertEqual(self.browser.find_element(By.ID, "safe").text, "? Safety")
+        self.assertIn("? Linearizability Unknown", self.browser.find_element(By.ID, "panelText").text)
+
     def test_every_panel_has_something_to_say(self):
         self.own_cluster()
         order = self.browser.find_element(By.ID, "order")

@@ -256,14 +256,16 @@ TEST(RulePage, HasEachRuleOfTheCatalogueOnce) {
 
 TEST(RulePage, LeavesOutTheRulesOfFeaturesThatAreOff) {
     const raft::Options basic = raft::presetAt(0);
-    std::size_t inUse = 0;
-    for (std::size_t i = 0; i < raft::kRules; ++i)
-        inUse += isInUse(static_cast<raft::Rule>(i), basic) ? 1 : 0;
+    std::set<raft::Rule> inUse;
+    for (const RuleGroup& group : ruleGroups()) {
+        for (const raft::Rule rule : rulesInUse(group, basic))
+            inUse.insert(rule);
+    }
 
-    EXPECT_FALSE(isInUse(raft::Rule::preVote, basic));
-    EXPECT_TRUE(isInUse(raft::Rule::leaders4, basic));
-    EXPECT_GT(inUse, 30U);
-    EXPECT_LT(inUse, raft::kRules);
+    EXPECT_FALSE(inUse.contains(raft::Rule::preVote));
+    EXPECT_TRUE(inUse.contains(raft::Rule::leaders4));
+    EXPECT_GT(inUse.size(), 30U);
+    EXPECT_LT(inUse.size(), raft::kRules);
 }
 
 TEST_F(SceneTest, ThePageOfRulesShowsWhatTheLastEventChanged) {

@@ -220,6 +220,21 @@ TEST_F(ChallengeOnPage, AnOldValueIsReadByTheMenus) {
     EXPECT_NE(card().find("Goal reached."), std::string::npos) << card();
 }
 
+TEST_F(PageTest, AnswersThatCouldNotBeCheckedAreNotCalledSafe) {
+    Requests requests(measure);
+    const auto ask = [&](const nlohmann::json& request) {
+        return nlohmann::json::parse(requests.answer(request.dump()));
+    };
+    ask({{"do", "open"}, {"run", *raft::loadFile(std::string(tests::dataFolder()) + "/too-many-orders.raft")}});
+    requests.page()->seek(requests.page()->events());
+
+    const nlohmann::json rows = ask({{"do", "panel"}, {"name", "safety"}})["panel"];
+    EXPECT_EQ(rows.front()["holds"], true);
+    EXPECT_EQ(rows.back()["holds"], nullptr);
+    EXPECT_EQ(rows.back()["text"], "Unknown: there are too many possible orders to try.");
+    EXPECT_EQ(ask({{"do", "moment"}})["isUnknown"], true);
+}
+
 TEST_F(PageTest, TheTextsOfAShippedLessonsRunAreTranslated) {
     const std::string folder = std::string(tests::resourcesFolder()) + "/";
     raft::Lesson lesson = raft::readLessons(*raft::loadFile(folder + "lessons/13-reading-without-lying.md"))->front();

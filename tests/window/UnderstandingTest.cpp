@@ -171,6 +171,18 @@ TEST_F(UnderstandingTest, TheCardOfAViolationLeadsToItsWitnessesAndRunsWithTheRu
     EXPECT_GE(cluster().now(), end - 1'000'000) << "what was done later is repeated";
 }
 
+TEST_F(UnderstandingTest, AnswersThatCouldNotBeCheckedAreNotCalledSafe) {
+    window().files().open(QString(tests::dataFolder()) + "/too-many-orders.raft");
+    session().seek(session().timeline().history().known());
+    waitForRefresh();
+    EXPECT_EQ(safe(), "? safe");
+
+    find<QAction>("safe")->trigger();
+    waitForRefresh();
+
+    EXPECT_TRUE(find<QLabel>("properties")->text().contains("Unknown: there are too many possible orders"));
+}
+
 TEST_F(UnderstandingTest, ARuleIsLeftOutFromHereOnAndTakenBackByUndo) {
     auto* breaking = openBreakIt();
     breaking->choose(static_cast<std::size_t>(raft::Defect::voteAgain));

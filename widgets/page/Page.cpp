@@ -32,6 +32,7 @@ Page::Page(const raft::Scenario& scenario, PageSettings settings, const TextMeas
     end_ = settings_.to.value_or(timeline_.history().known());
     timeline_.seek(end_, static_cast<std::size_t>(raft::maximumEvents(scenario.cluster)));
     end_ = std::min(end_, timeline_.history().known());
+    timeline_.conclude();
     goesOn_ = settings_.isOwn;
     lookAhead_ = settings_.watchOnly ? 0 : kLookAhead;
     for (const raft::BranchInfo& info : timeline_.tree().branches()) {
@@ -245,7 +246,9 @@ bool Page::seek(raft::EventIndex events) {
     news_.clear();
     const bool isAllowed = events <= limit();
     const raft::EventIndex wanted = std::min(events, limit());
-    return timeline_.seek(wanted, lookAhead_) && isAllowed;
+    const bool reached = timeline_.seek(wanted, lookAhead_);
+    timeline_.conclude();
+    return reached && isAllowed;
 }
 
 bool Page::step(int events) {

@@ -5,6 +5,7 @@
 #include "raftcore/trace/LineText.h"
 #include "raftcore/trace/Trace.h"
 #include "widgets/scene/panels/RulePage.h"
+#include "widgets/scene/words/PanelContent.h"
 
 #include <algorithm>
 #include <utility>
@@ -32,52 +33,43 @@ std::optional<std::pair<raft::Event, raft::Cluster>> lastEvent(const raft::Timel
     return std::pair(std::move(event), std::move(after));
 }
 
-Json ruleJson(raft::Rule rule, const Words& words) {
-    const raft::RuleText& text = raft::ruleText(rule);
-    return {{"title", words.translated(text.title)},
-            {"section", words.section(text.section)},
-            {"text", words.translated(text.sentence)}};
+Json ruleJson(const RuleContent& rule) {
+    return {{"title", rule.title}, {"section", rule.section}, {"text", rule.sentence}};
 }
+
+/// How many events lead up to just after this one; null for none.
+Json eventJson(raft::EventIndex event) { return event == raft::kNoEvent ? Json() : Json(event + 1); }
 
 } // namespace
 
 Json whyJson(const raft::Timeline& timeline, const Words& words) {
-    Json json{{"sentence", ""}, {"more", Json::array()}, {"rules", Json::array()}, {"changes", Json::array()}};
     const auto last = lastEvent(timeline);
-    if (!last)
-        return json;
-    const raft::Explanation explanation = raft::explain(last->first, last->second);
-    json["sentence"] = words.say(explanation.sentence);
-    for (const raft::Text& each : explanation.more)
-        json["more"].push_back(words.say(each));
-    for (const raft::Rule rule : explanation.rules)
-        json["rules"].push_back(ruleJson(rule, words));
-    for (const raft::ChangeText& change : explanation.changes)
-        json["changes"].push_back({words.say(change.what), words.say(change.from), words.say(change.to)});
+    const WhyContent why = last ? whyContent(raft::explain(last->first, last->second), words) : WhyContent();
+    Json json{{"sentence", why.sentence}, {"more", why.more}, {"rules", Json::array()}, {"changes", Json::array()}};
+    for (const RuleContent& rule : why.rules)
+        json["rules"].push_back(ruleJson(rule));
+    for (const WhyContent::Change& change : why.changes)
+        json["changes"].push_back({change.what, change.from, change.to});
     return json;
 }
 
 Json safetyJson(const raft::Timeline& timeline, const std::string& summary, const Words& words) {
+    const SafetyState safety(timeline);
     Json json = Json::array();
-    // For a log, only its wrong steps and its missing information are known.
-    if (raft::isJudgedByLines(timeline)) {
-        for (const raft::Bookmark* each : raft::wrongSteps(timeline))
-            json.push_back({{"title", each->caption}, {"holds", false}, {"text", ""}, {"event", each->events}});
-        json.push_back({{"title", ""}, {"holds", nullptr}, {"text", summary}, {"event", nullptr}});
+    const auto add = [&json](const PropertyContent& row) {
+        json.push_back({{"title", row.title},
+                        {"holds", row.finding == Finding::unknown ? Json() : Json(row.finding == Finding::holds)},
+                        {"text", row.text},
+                        {"event", eventJson(row.event)}});
+    };
+    for (const raft::Bookmark* step : safety.wrongSteps)
+        add({step->caption, Finding::broken, "", step->events - 1});
+    if (safety.isLog) {
+        add({"", Finding::unknown, summary});
         return json;
     }
-    const auto broken = raft::brokenIn(timeline, timeline.branch(), timeline.moment().events);
-    for (std::size_t i = 0; i < raft::kProperties; ++i) {
-        const auto property = static_cast<raft::Property>(i);
-        const auto found = std::find_if(broken.begin(), broken.end(),
-                                        [property](const auto& each) { return each.property == property; });
-        const raft::PropertyText& text = raft::propertyText(property);
-        const bool holds = found == broken.end();
-        json.push_back({{"title", words.translated(text.title)},
-                        {"holds", holds},
-                        {"text", holds ? words.translated(text.sentence) : words.say(found->text)},
-                        {"event", holds || found->event == raft::kNoEvent ? Json() : Json(found->event + 1)}});
-    }
+    for (const PropertyContent& property : propertyContents(safety, words))
+        add(property);
     return json;
 }
 
@@ -87,12 +79,9 @@ Json rulesJson(const raft::Timeline& timeline, const Words& words) {
     Json groups = Json::array();
     for (const RuleGroup& group : ruleGroups()) {
         Json rules = Json::array();
-        for (const raft::Rule rule : group.rules) {
-            if (!isInUse(rule, timeline.present().options()))
-                continue;
-            Json json = ruleJson(rule, words);
-            json["isLit"] = std::find(lit.begin(), lit.end(), rule) != lit.end();
-            rules.push_back(std::move(json));
+        for (const raft::Rule rule : rulesInUse(group, timeline.present().options())) {
+            rules.push_back(ruleJson(ruleContent(rule, words)));
+            rules.back()["isLit"] = std::find(lit.begin(), lit.end(), rule) != lit.end();
         }
         if (!rules.empty())
             groups.push_back({{"title", words.translated(group.title)},
@@ -110,7 +99,7 @@ Json clientsJson(const raft::Timeline& timeline, const Words& words) {
         const raft::Request& request = requests[i - 1];
         json.push_back({{"command", request.command->text()},
                         {"text", words.say(raft::outcome(request, cluster))},
-                        {"event", request.event == raft::kNoEvent ? Json() : Json(request.event + 1)}});
+                        {"event", eventJson(request.event)}});
     }
     return json;
 }

@@ -10,8 +10,8 @@ namespace scene {
 
 /// Why the last event happened: `sentence`, `more`, the `rules` behind it, and what `changes` it made.
 nlohmann::ordered_json whyJson(const raft::Timeline& timeline, const Words& words);
-/// Each property of Figure 3, and linearizability: its `title`, whether it `holds`, and its violation or its
-/// definition.
+/// Each property of Figure 3, and linearizability: its `title`, whether it `holds` (null if unknown), and its
+/// violation or its definition. For a log: its wrong steps, then the summary without a title.
 nlohmann::ordered_json safetyJson(const raft::Timeline& timeline, const std::string& summary, const Words& words);
 /// The rules in the order of Figure 2, group by group, those of the last event marked as `isLit`.
 nlohmann::ordered_json rulesJson(const raft::Timeline& timeline, const Words& words);

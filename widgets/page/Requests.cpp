@@ -11,6 +11,7 @@
 #include "raftcore/trace/Trace.h"
 #include "widgets/page/Panels.h"
 #include "widgets/page/RequestFields.h"
+#include "widgets/scene/words/PanelContent.h"
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
@@ -521,8 +522,10 @@ struct Answering {
         const auto& selected = page().selected();
         answer["selected"] = selected && selected->subject == Subject::server ? selected->server : 0;
         answer["news"] = page().news();
-        answer["broken"] = raft::brokenIn(timeline, timeline.branch(), timeline.moment().events).size();
-        answer["wrong"] = raft::isJudgedByLines(timeline) ? Json(raft::wrongSteps(timeline).size()) : Json();
+        const SafetyState safety(timeline);
+        answer["broken"] = safety.violations.size();
+        answer["wrong"] = safety.isLog ? Json(safety.wrongSteps.size()) : Json();
+        answer["isUnknown"] = safety.finding() == Finding::unknown;
         answer["sentence"] = page().sentence();
     }
 };

@@ -112,11 +112,7 @@ private:
     }
 
     void drawGroup(const RuleGroup& group, bool isNumbered) {
-        std::vector<Rule> rules;
-        for (const Rule rule : group.rules) {
-            if (isInUse(rule, frame_.options))
-                rules.push_back(rule);
-        }
+        const std::vector<Rule> rules = rulesInUse(group, frame_.options);
         if (rules.empty())
             return;
         heading(canvas_.words.say(group.title), isNumbered ? std::string() : canvas_.words.section(group.section));
@@ -180,7 +176,7 @@ std::string numberOf(Rule rule) {
     return digit == std::string::npos ? std::string() : id.substr(digit, 1);
 }
 
-bool isInUse(Rule rule, const raft::Options& options) {
+static bool isInUse(Rule rule, const raft::Options& options) {
     // The rules about snapshots are consecutive in the catalogue.
     if (rule >= Rule::snapshotTake && rule <= Rule::installSnapshotReceiver8)
         return options.snapshots.on;
@@ -211,6 +207,12 @@ bool isInUse(Rule rule, const raft::Options& options) {
         {Rule::flowControl, options.uncommittedEntries > 0 || options.inFlightBytes > 0}};
     return std::none_of(optional.begin(), optional.end(),
                         [rule](const auto& each) { return each.first == rule && !each.second; });
+}
+
+std::vector<Rule> rulesInUse(const RuleGroup& group, const raft::Options& options) {
+    std::vector<Rule> rules = group.rules;
+    std::erase_if(rules, [&options](Rule rule) { return !isInUse(rule, options); });
+    return rules;
 }
 
 std::vector<StateLine> stateLines(const raft::Cluster& cluster, raft::ServerId server,

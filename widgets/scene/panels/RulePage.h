@@ -30,8 +30,8 @@ inline constexpr std::size_t kFigureTwoGroups = 6;
 /// The number that Figure 2 gives a rule; empty if it gives none.
 std::string numberOf(raft::Rule rule);
 
-/// Whether a rule can act at all with these options.
-bool isInUse(raft::Rule rule, const raft::Options& options);
+/// The rules of a group that can act at all with these options.
+std::vector<raft::Rule> rulesInUse(const RuleGroup& group, const raft::Options& options);
 
 /// One line of a server's state, as in Figure 2.
 struct StateLine {

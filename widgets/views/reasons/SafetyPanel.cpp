@@ -89,9 +89,8 @@ void SafetyPanel::showSummary() {
 }
 
 /// Lists the wrong steps, past and future, each as a link.
-void SafetyPanel::showLog() {
+void SafetyPanel::showLog(const std::vector<const raft::Bookmark*>& wrong) {
     const scene::Theme& theme = view_.theme();
-    const std::vector<const raft::Bookmark*> wrong = raft::wrongSteps(session_.timeline());
     heading_->setText(wrong.empty() ? tr("No wrong step in what the lines show")
                                     : tr("%n wrong steps", nullptr, static_cast<int>(wrong.size())));
     QString rows;
@@ -108,20 +107,20 @@ void SafetyPanel::showLog() {
 }
 
 void SafetyPanel::refresh() {
-    const bool isLog = raft::isJudgedByLines(session_.timeline());
-    steps_->setVisible(isLog);
-    summary_->setVisible(isLog);
-    properties_->setVisible(!isLog);
-    if (isLog) {
+    const scene::SafetyState safety(session_.timeline());
+    steps_->setVisible(safety.isLog);
+    summary_->setVisible(safety.isLog);
+    properties_->setVisible(!safety.isLog);
+    if (safety.isLog) {
         heading_->show();
         card_->hide();
-        return showLog();
+        return showLog(safety.wrongSteps);
     }
-    const std::vector<raft::Violation> broken = session_.violations();
+    const std::vector<raft::Violation>& broken = safety.violations;
     // A user who has just turned off a rule has scrolled far down: show the result.
     if (!broken.empty() && card_->isHidden())
         showVerdict();
-    heading_->setText((session_.timeline().history().safety().isUnknown()
+    heading_->setText((safety.hasUnchecked
                            ? tr("No violation found in %L1 events, but not all answers could be checked")
                            : tr("All hold after each of %L1 events"))
                           .arg(session_.events()));
@@ -129,7 +128,7 @@ void SafetyPanel::refresh() {
     card_->setVisible(!broken.empty());
     if (!broken.empty())
         showViolation(broken.front());
-    showProperties(broken);
+    showProperties(safety);
 }
 
 QString SafetyPanel::witnessLine(std::size_t number, raft::EventIndex event) const {
@@ -166,27 +165,23 @@ void SafetyPanel::showViolation(const raft::Violation& violation) {
     follow_->setVisible(!rules.isEmpty());
 }
 
-void SafetyPanel::showProperties(const std::vector<raft::Violation>& broken) {
+void SafetyPanel::showProperties(const scene::SafetyState& safety) {
     const scene::Theme& theme = view_.theme();
     const QString soft = toQColor(theme.soft).name();
     QString table = QStringLiteral("<table cellspacing='0' width='100%'>");
-    for (std::size_t i = 0; i < raft::kProperties; ++i) {
-        const auto property = static_cast<raft::Property>(i);
-        const raft::PropertyText& text = raft::propertyText(property);
-        const bool isBroken =
-            std::any_of(broken.begin(), broken.end(), [=](const auto& each) { return each.property == property; });
-        const bool isUnknown = !isBroken && property == raft::Property::linearizability &&
-                               session_.timeline().history().safety().isUnknown();
+    for (const scene::PropertyContent& property : scene::propertyContents(safety, pictureWords())) {
+        const bool isBroken = property.finding == scene::Finding::broken;
+        const bool isUnknown = property.finding == scene::Finding::unknown;
         const QString mark = isBroken ? QStringLiteral("×") : isUnknown ? QStringLiteral("?") : QStringLiteral("✓");
-        const QString state = isUnknown        ? tr("Unknown: there are too many possible orders to try.")
-                              : isBroken       ? tr("broken")
-                              : broken.empty() ? translatedTemplate(text.sentence)
-                                               : tr("holds so far");
+        QString state = QString::fromStdString(property.text);
+        // The card above tells the whole story.
+        if (!safety.violations.empty() && !isUnknown)
+            state = isBroken ? tr("broken") : tr("holds so far");
         table +=
             QStringLiteral("<tr><td width='24' style='padding:4px 0; color:%1'><b>%2</b></td><td style='padding:4px "
                            "0'><b>%3</b><br><span style='color:%4'>%5</span></td></tr>")
                 .arg((isBroken ? toQColor(theme.danger) : toQColor(theme.ink)).name(), mark,
-                     translatedTemplate(text.title).toHtmlEscaped(), soft, state.toHtmlEscaped());
+                     QString::fromStdString(property.title).toHtmlEscaped(), soft, state.toHtmlEscaped());
     }
     properties_->setText(table + QStringLiteral("</table>"));
 }

@@ -4,6 +4,7 @@
 #include "widgets/playback/Session.h"
 #include "widgets/playback/ViewState.h"
 #include "widgets/scene/frame/EventBook.h"
+#include "widgets/scene/words/PanelContent.h"
 
 #include <QScrollArea>
 
@@ -39,10 +40,10 @@ signals:
 private:
     QFrame* makeCard();
     void refresh();
-    void showLog();
+    void showLog(const std::vector<const raft::Bookmark*>& wrong);
     void showSummary();
     void showViolation(const raft::Violation& violation);
-    void showProperties(const std::vector<raft::Violation>& broken);
+    void showProperties(const scene::SafetyState& safety);
     [[nodiscard]] QString witnessLine(std::size_t number, raft::EventIndex event) const;
 
     Session& session_;

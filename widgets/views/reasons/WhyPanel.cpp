@@ -108,16 +108,14 @@ void WhyPanel::refresh() {
     const raft::EventIndex index = session_.events() - 1;
     const scene::ExplainedEvent explained = book_.at(index);
     shown_ = explained.event;
-    sentence_->setText(sayText(explained.explanation.sentence));
+    const scene::WhyContent why = scene::whyContent(explained.explanation, pictureWords());
+    sentence_->setText(QString::fromStdString(why.sentence));
     sentence_->setVisible(!isSentenceElsewhere_());
-    QStringList more;
-    for (const raft::Text& text : explained.explanation.more)
-        more += sayText(text);
-    more_->setText(more.join(QLatin1Char('\n')));
-    more_->setVisible(!more.isEmpty());
-    showRules(explained.explanation.rules);
-    changes_->setText(changesTable(explained));
-    changes_->setVisible(!explained.explanation.changes.empty());
+    more_->setText(QString::fromStdString(raft::listOf(why.more, "\n")));
+    more_->setVisible(!why.more.empty());
+    showRules(explained.explanation.rules, why.rules);
+    changes_->setText(changesTable(why.changes));
+    changes_->setVisible(!why.changes.empty());
     links_->setText(causeLine(explained.event.record) + storyLines(explained.event) +
                     effectLines(explained.event.record));
     links_->setVisible(!links_->text().isEmpty());
@@ -135,7 +133,7 @@ void WhyPanel::layOutNow() {
 
 void WhyPanel::showBeginning() {
     sentence_->setText(tr("Nothing has happened yet. Press Space to play, or Right for the first event."));
-    showRules({});
+    showRules({}, {});
     sentence_->setVisible(!isSentenceElsewhere_());
     for (QLabel* label : {more_, changes_, links_})
         label->hide();
@@ -143,15 +141,15 @@ void WhyPanel::showBeginning() {
 }
 
 /// Shows the sentence's rule on top, with its text. A click on one of the other rules shows that rule's text.
-void WhyPanel::showRules(const std::vector<raft::Rule>& rules) {
+void WhyPanel::showRules(const std::vector<raft::Rule>& rules, const std::vector<scene::RuleContent>& contents) {
     if (rules == shownRules_)
         return;
     shownRules_ = rules;
     for (QWidget* row : {chips_, otherChips_})
         qDeleteAll(row->findChildren<QPushButton*>(QString(), Qt::FindDirectChildrenOnly));
     for (std::size_t i = 0; i < rules.size(); ++i)
-        addChip(rules[i], i == 0 ? chips_ : otherChips_, i == 0 ? rule_ : otherRule_);
-    rule_->setText(rules.empty() ? QString() : translatedTemplate(raft::ruleText(rules.front()).sentence));
+        addChip(contents[i], i == 0 ? chips_ : otherChips_, i == 0 ? rule_ : otherRule_);
+    rule_->setText(rules.empty() ? QString() : QString::fromStdString(contents.front().sentence));
     if (const std::uint32_t number = rules.empty() ? 0 : lessonAbout(rules.front()); number != 0)
         lesson_->setText(link(number, lessonName(number)));
     for (QWidget* part : std::initializer_list<QWidget*>{chips_, rule_, lesson_})
@@ -162,10 +160,9 @@ void WhyPanel::showRules(const std::vector<raft::Rule>& rules) {
         row->updateGeometry();
 }
 
-void WhyPanel::addChip(raft::Rule rule, QWidget* row, QLabel* text) {
-    const raft::RuleText& words = raft::ruleText(rule);
-    const QString sentence = translatedTemplate(words.sentence);
-    auto* chip = new QPushButton(translatedTemplate(words.title) + QStringLiteral(" · ") + sectionWords(words.section));
+void WhyPanel::addChip(const scene::RuleContent& rule, QWidget* row, QLabel* text) {
+    const QString sentence = QString::fromStdString(rule.sentence);
+    auto* chip = new QPushButton(QString::fromStdString(rule.title + " · " + rule.section));
     chip->setProperty("chip", true);
     chip->setToolTip(sentence);
     chip->setAccessibleDescription(sentence);
@@ -180,15 +177,15 @@ void WhyPanel::addChip(raft::Rule rule, QWidget* row, QLabel* text) {
 }
 
 /// The changed values as a table. Each old value links to the event that wrote it.
-QString WhyPanel::changesTable(const scene::ExplainedEvent& explained) const {
+QString WhyPanel::changesTable(const std::vector<scene::WhyContent::Change>& changes) const {
     const QString soft = toQColor(view_.theme().soft).name();
     QString table = QStringLiteral("<table cellspacing='0' cellpadding='2'>");
-    for (std::size_t i = 0; i < explained.explanation.changes.size(); ++i) {
-        const raft::ChangeText& change = explained.explanation.changes[i];
+    for (std::size_t i = 0; i < changes.size(); ++i) {
+        const auto& [what, from, to] = changes[i];
         table += QStringLiteral("<tr><td style='color:%1; padding-right:14px'>%2</td><td style='padding-right:10px'>%3"
                                 "</td><td style='color:%1; padding-right:10px'>→</td><td><b>%4</b></td></tr>")
-                     .arg(soft, sayText(change.what).toHtmlEscaped(), link(i, sayText(change.from)),
-                          sayText(change.to).toHtmlEscaped());
+                     .arg(soft, QString::fromStdString(what).toHtmlEscaped(), link(i, QString::fromStdString(from)),
+                          QString::fromStdString(to).toHtmlEscaped());
     }
     return table + QStringLiteral("</table>");
 }

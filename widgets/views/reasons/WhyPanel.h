@@ -5,6 +5,7 @@
 #include "widgets/playback/Session.h"
 #include "widgets/playback/ViewState.h"
 #include "widgets/scene/frame/EventBook.h"
+#include "widgets/scene/words/PanelContent.h"
 
 #include <QScrollArea>
 
@@ -42,9 +43,9 @@ signals:
 private:
     void refresh();
     void showBeginning();
-    void showRules(const std::vector<raft::Rule>& rules);
-    void addChip(raft::Rule rule, QWidget* row, QLabel* text);
-    [[nodiscard]] QString changesTable(const scene::ExplainedEvent& explained) const;
+    void showRules(const std::vector<raft::Rule>& rules, const std::vector<scene::RuleContent>& contents);
+    void addChip(const scene::RuleContent& rule, QWidget* row, QLabel* text);
+    [[nodiscard]] QString changesTable(const std::vector<scene::WhyContent::Change>& changes) const;
     [[nodiscard]] QString storyLines(const raft::Event& event) const;
     void answerChosen();
     [[nodiscard]] QString prediction(std::uint64_t message) const;
