@@ -95,19 +95,6 @@ bool takeParts(const std::string& text, ExportSettings& settings) {
     return true;
 }
 
-/// A number from `least` to `greatest`, with decimals.
-template <typename Into>
-Value decimal(Into& into, double least, double greatest, const std::string& allowed) {
-    return {allowed, [=, &into](const std::string& text) {
-                bool isGood = false;
-                const double number = QString::fromStdString(text).toDouble(&isGood);
-                isGood = isGood && number >= least && number <= greatest;
-                if (isGood)
-                    into = number;
-                return isGood;
-            }};
-}
-
 /// A value that needs a parser of its own.
 template <typename Into>
 Value parsedBy(const std::string& allowed, bool (*take)(const std::string&, Into&), Into& into) {

@@ -61,6 +61,19 @@ Value whole(Number& into, std::uint64_t least, std::uint64_t greatest) {
     return {raft::number(least) + " to " + raft::number(greatest), take, usual, "", "a whole number from "};
 }
 
+/// A number from `least` to `greatest`, with decimals.
+template <typename Into>
+Value decimal(Into& into, double least, double greatest, const std::string& allowed) {
+    return {allowed, [=, &into](const std::string& text) {
+                bool isGood = false;
+                const double number = QString::fromStdString(text).toDouble(&isGood);
+                isGood = isGood && number >= least && number <= greatest;
+                if (isGood)
+                    into = number;
+                return isGood;
+            }};
+}
+
 /// Any non-empty text; `allowed` describes what it names.
 inline Value someText(QString& into, std::string allowed) {
     return {std::move(allowed), [&into](const std::string& text) {

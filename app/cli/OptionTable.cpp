@@ -166,12 +166,9 @@ static std::vector<Option> runOptions(Given& to) {
 
 /// The options of `check` and `test`.
 static std::vector<Option> checkOptions(Given& to) {
-    const auto takeMinutes = [&to](const std::string& text) {
-        constexpr double kMost = 100'000;
-        bool isNumber = false;
-        to.minutes = QString::fromStdString(text).toDouble(&isNumber);
-        return isNumber && to.minutes >= 0 && to.minutes <= kMost;
-    };
+    Value minutes = decimal(to.minutes, 0, 100'000, "0 to 100000");
+    minutes.usual = "0";
+    minutes.kind = "a number from ";
     return {
         {kCheck, "trace", "",
          "the files are the log of another Raft, one per server or all in one; exit status 1 if a step is wrong",
@@ -182,11 +179,8 @@ static std::vector<Option> checkOptions(Given& to) {
          someText(to.check.group, "a name that the log has for a cluster")},
         {kCheck, "junit", "OUT", "writes the result as JUnit's XML, too; also for test",
          someText(to.check.junit, "the name of a file")},
-        {kTest,
-         "minutes",
-         "N",
-         "goes on with random faults for so long, or until a seed has failed and is shortened",
-         {"0 to 100000", takeMinutes, "0", "", "a number from "}},
+        {kTest, "minutes", "N", "goes on with random faults for so long, or until a seed has failed and is shortened",
+         minutes},
     };
 }
 
