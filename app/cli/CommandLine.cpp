@@ -162,7 +162,7 @@ private:
         if (given_.exported.path.isEmpty())
             return refuse("-o", "this option is missing", "-o OUT");
         for (const Option& option : options_) {
-            if (option.group == kExport && has(option.name) && !isUsed(option.name, given_.exported))
+            if (has(option.name) && !isUsed(option, given_.exported))
                 return refuse(dashed(option.name), "this has no effect for " + quoted(given_.exported.path),
                               "the other options");
         }

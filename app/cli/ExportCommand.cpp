@@ -127,6 +127,12 @@ Value languageInto(ExportArguments& to) {
     return named(codes, [&to](auto position) { to.language = languages()[position]; });
 }
 
+// The kinds of file on which an option has an effect.
+const QList<ExportKind> kForPages{ExportKind::page};
+const QList<ExportKind> kForVideos{ExportKind::video};
+const QList<ExportKind> kForStills{ExportKind::picture, ExportKind::storyboard};
+const QList<ExportKind> kForAllDrawn = kForPages + kForVideos + kForStills;
+
 volatile std::sig_atomic_t isInterrupted = 0;
 
 } // namespace
@@ -155,30 +161,32 @@ static std::vector<Option> lookOptions(ExportArguments& to) {
         {kExport, "size", "WxH",
          "in pixels; a picture for paper in millimetres, as in 160x90mm; column is 85mm, page 170mm and "
          "slide 1920x1080; without H, a picture is as high as its content",
-         parsedBy("such as 1920x1080, 160x90mm or 85mm; column, page, slide", takeSize, settings)},
-        {kExport, "fps", "F", "frames per second", rate},
-        {kExport, "below", "MB", "a video is made smaller until it has at most MB megabytes", most},
+         parsedBy("such as 1920x1080, 160x90mm or 85mm; column, page, slide", takeSize, settings),
+         kForVideos + kForStills},
+        {kExport, "fps", "F", "frames per second", rate, kForVideos},
+        {kExport, "below", "MB", "a video is made smaller until it has at most MB megabytes", most, kForVideos},
         {kExport, "theme", "T",
          "the colours; paper has a grey or a pattern for each term; a page otherwise follows its reader's system",
-         theme},
+         theme, kForAllDrawn},
         {kExport, "text", "F",
          "text in an .svg or .pdf: letters can be searched and changed, outlines look the same in every program; "
          "otherwise an .svg has outlines",
-         letters},
-        {kExport, "panels", "P,...", "what is shown; charts are exported on their own", partsInto(settings)},
+         letters, kForStills},
+        {kExport, "panels", "P,...", "what is shown; charts are exported on their own", partsInto(settings),
+         kForAllDrawn},
         {kExport, "every", "E",
          "whether a series or a storyboard has a picture per bookmark or per event; a storyboard leaves out events "
          "that change little",
-         oneOf(settings.each, {"bookmark", "event"})},
+         oneOf(settings.each, {"bookmark", "event"}), kForStills},
         {kExport, "content", "C",
          "what a video tells: a story, by its captions, or everything, as without captions and with --speed, "
          "--event-time, --pause or --length; what a .csv or .jsonl file holds: states, which check --trace reads, "
          "and etcd, the trace of etcd's raft, are .jsonl only",
-         contentInto(settings)},
+         contentInto(settings), QList{ExportKind::video, ExportKind::data}},
         {kExport, "language", "L", "the language of the texts", languageInto(to)},
-        {kExport, "watch-only", "", "the reader of a page cannot act", chosen(settings.watchOnly, true)},
+        {kExport, "watch-only", "", "the reader of a page cannot act", chosen(settings.watchOnly, true), kForPages},
         {kExport, "cut", "", "a page or storyboard holds only what leads to --to, in one branch",
-         chosen(settings.wholeRun, false)},
+         chosen(settings.wholeRun, false), QList{ExportKind::page, ExportKind::storyboard}},
     };
 }
 
@@ -197,45 +205,26 @@ std::vector<Option> exportOptions(ExportArguments& to) {
          parsedBy(kPlaces, takePlace, settings.to)},
         {kExport, "preview", "T",
          "the moment with which a video opens, and that a page shows before it plays; otherwise the most telling one",
-         parsedBy(kPlaces, takePlace, settings.preview)},
+         parsedBy(kPlaces, takePlace, settings.preview), kForPages + kForVideos},
         {kExport, "speed", "S", "seconds of the run per second of video; idle time passes faster",
-         parsedBy("1/500 to 100, as in 1/50 or 0.02", takeSpeed, settings.speed)},
+         parsedBy("1/500 to 100, as in 1/50 or 0.02", takeSpeed, settings.speed), kForPages + kForVideos},
         {kExport, "event-time", "S", "every event takes S seconds of video, whatever the speed",
-         decimal(settings.eventTakes, 0.02, 60, "0.02 to 60")},
+         decimal(settings.eventTakes, 0.02, 60, "0.02 to 60"), kForVideos},
         {kExport, "pause", "S", "a video pauses for S seconds at a caption",
-         decimal(settings.captionPause, 0, 60, "0 to 60; default 2")},
+         decimal(settings.captionPause, 0, 60, "0 to 60; default 2"), kForVideos},
         {kExport, "length", "S", "a video takes S seconds; its speed, or the time per event, follows from that",
-         decimal(settings.length, 0.1, 14'400, "0.1 to 14400")},
+         decimal(settings.length, 0.1, 14'400, "0.1 to 14400"), kForVideos},
     };
     for (Option& each : lookOptions(to))
         options.push_back(std::move(each));
     return options;
 }
 
-bool isUsed(const char* option, const ExportArguments& arguments) {
+bool isUsed(const Option& option, const ExportArguments& arguments) {
     const ExportFormat* format = formatOf(arguments.path);
-    using Kind = ExportKind;
-    static const std::map<std::string, std::vector<Kind>> kinds{
-        {"speed", {Kind::page, Kind::video}},
-        {"preview", {Kind::page, Kind::video}},
-        {"event-time", {Kind::video}},
-        {"pause", {Kind::video}},
-        {"length", {Kind::video}},
-        {"text", {Kind::picture, Kind::storyboard}},
-        {"size", {Kind::video, Kind::picture, Kind::storyboard}},
-        {"theme", {Kind::page, Kind::video, Kind::picture, Kind::storyboard}},
-        {"panels", {Kind::page, Kind::video, Kind::picture, Kind::storyboard}},
-        {"fps", {Kind::video}},
-        {"below", {Kind::video}},
-        {"every", {Kind::picture, Kind::storyboard}},
-        {"content", {Kind::data, Kind::video}},
-        {"watch-only", {Kind::page}},
-        {"cut", {Kind::page, Kind::storyboard}}};
-    const auto found = kinds.find(option);
-    if (format != nullptr && std::string_view(option) == "text" && std::string_view(format->ending) == "png")
+    if (format != nullptr && std::string_view(option.name) == "text" && std::string_view(format->ending) == "png")
         return false;
-    return format == nullptr || found == kinds.end() ||
-           std::find(found->second.begin(), found->second.end(), format->kind) != found->second.end();
+    return format == nullptr || option.kinds.isEmpty() || option.kinds.contains(format->kind);
 }
 
 /// Prepares an export, which needs no screen, even where there is one.

@@ -17,9 +17,6 @@ struct ExportArguments {
     ExportSettings settings;
 };
 
-/// Whether an option has an effect on the kind of file that is written.
-bool isUsed(const char* option, const ExportArguments& arguments);
-
 /// Exports a file's run or lesson without a window or a screen, and prints the names of the files written. Interrupting
 /// it leaves no files behind. `argc` and `argv` are the program's. Returns the exit status.
 int exportFile(const ExportArguments& arguments, int& argc, char** argv);

@@ -3,7 +3,9 @@
 
 #include "raftcore/values/Letters.h"
 #include "raftcore/values/Text.h"
+#include "widgets/export/ExportSettings.h"
 
+#include <QList>
 #include <QString>
 
 #include <algorithm>
@@ -43,6 +45,8 @@ struct Option {
     const char* placeholder;
     const char* meaning;
     Value value = {};
+    /// The kinds of exported file on which the option has an effect; empty for all.
+    QList<ExportKind> kinds = {};
 };
 
 /// An integer from `least` to `greatest`.
@@ -124,5 +128,7 @@ Value chosen(Choice& into, Choice choice) {
 struct ExportArguments;
 /// The options of `raftarium export`. They store their values in `to`, which must outlive them.
 std::vector<Option> exportOptions(ExportArguments& to);
+/// Whether an option has an effect on the kind of file that is written.
+bool isUsed(const Option& option, const ExportArguments& arguments);
 
 } // namespace raftarium
