@@ -31,12 +31,11 @@ LiveCommands::LiveCommands(Session& session, Document& document, Player& player,
     , commands_(commands)
     , test_(test)
     , window_(window)
-    , name_(new QAction(this))
+    , name_(named("ownRaft", new QAction(this)))
     , buildAgain_(commands.command(tr("Your Raft"), tr("Build again"), {Qt::Key_F7}, [this] { buildAgain(); }))
     , testIt_(commands.command(tr("Your Raft"), tr("Test it"), {Qt::Key_F8}, [this] { this->test(); }))
     , goOn_(commands.command({}, tr("Go on live"), {},
                              [this] { askToRun(document_.program(), [this] { buildAgain(); }); })) {
-    name_->setObjectName(QStringLiteral("ownRaft"));
     name_->setEnabled(false);
     buildAgain_->setObjectName(QStringLiteral("buildAgain"));
     testIt_->setObjectName(QStringLiteral("testIt"));

@@ -3,6 +3,7 @@
 
 #include "app/storage/Settings.h"
 #include "widgets/actions/CaptionDialog.h"
+#include "widgets/controls/Setup.h"
 
 #include <QGuiApplication>
 #include <QLocale>
@@ -44,9 +45,8 @@ void PresentationCommands::fill(QMenu& menu) {
     add(tr("Next bookmark, or back to the main branch"), Qt::Key_PageDown, &PresentationCommands::toNextBookmark);
     add(tr("Previous bookmark"), Qt::Key_PageUp, &PresentationCommands::toPreviousBookmark);
     menu.addSeparator();
-    QAction* hide = commands_.command(group, tr("Hide the future"), {Qt::Key_K}, [] {});
+    QAction* hide = named("hideFuture", commands_.command(group, tr("Hide the future"), {Qt::Key_K}, [] {}));
     menu.addAction(hide);
-    hide->setObjectName(QStringLiteral("hideFuture"));
     hide->setCheckable(true);
     hide->setChecked(session_.hidesFuture());
     hide->setToolTip(tr("Shows nothing beyond the present moment, so that you can ask a class what comes next"));
@@ -66,8 +66,7 @@ void PresentationCommands::fill(QMenu& menu) {
     showsNotes_->setCheckable(true);
     connect(showsNotes_, &QAction::toggled, this, &PresentationCommands::refreshNotes);
     menu.addAction(showsNotes_);
-    QAction* logs = menu.addAction(tr("Show logs in the presentation"));
-    logs->setObjectName(QStringLiteral("presentLogs"));
+    QAction* logs = named("presentLogs", menu.addAction(tr("Show logs in the presentation")));
     logs->setCheckable(true);
     logs->setChecked(presentsLogs_);
     connect(logs, &QAction::toggled, this, &PresentationCommands::setPresentsLogs);

@@ -35,9 +35,8 @@ Card::Card(const char* name, QWidget* parent)
     tabs_->setToolTip(tr("Double-click to move the panel to the main area"));
     note_->setWhole(true);
     note_->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
-    auto* closeButton = new QToolButton;
+    auto* closeButton = styled("panelButton", new QToolButton);
     closeButton->setText(QStringLiteral("×"));
-    closeButton->setProperty("panelButton", true);
     closeButton->setFocusPolicy(Qt::TabFocus);
     closeButton->setToolTip(tr("Close; click its name at the bottom of the window to reopen it"));
     closeButton->setAccessibleName(tr("Close"));

@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/window/AboutDialog.h"
 
+#include "widgets/controls/Setup.h"
+
 #include <QDialogButtonBox>
 #include <QFile>
 #include <QIcon>
-#include <QLabel>
 #include <QPlainTextEdit>
-#include <QScrollArea>
 #include <QTabWidget>
-#include <QVBoxLayout>
 
 // Two tabs: the program and its libraries, and the font's licence, which must be shown.
 
@@ -45,16 +44,15 @@ AboutDialog::AboutDialog(QWidget* parent) : QDialog(parent) {
     auto* tabs = new QTabWidget;
     tabs->setDocumentMode(true);
     auto* program = new QScrollArea;
-    program->setFrameShape(QFrame::NoFrame);
-    program->setWidgetResizable(true);
-    program->setWidget(
+    QLabel* credits =
         makeText(tr("<p>Raftarium is free software under the GNU General Public Licence, version 3 or later. It comes "
                     "with no warranty.</p><p>It is built with:</p><ul><li>Qt %1 (Widgets, Charts, Svg, DBus): "
                     "LGPL-3.0, Charts GPL-3.0</li><li>Inter, the typeface by The Inter Project Authors: SIL Open Font "
                     "Licence 1.1</li><li>tl::expected: CC0-1.0</li><li>JSON for Modern C++: MIT</li></ul><p>The "
                     "protocol: Diego Ongaro and John Ousterhout, “In Search of an Understandable Consensus Algorithm "
                     "(Extended Version)”, 2014; rules and sections are cited from it.</p>")
-                     .arg(QString::fromLatin1(qVersion()))));
+                     .arg(QString::fromLatin1(qVersion())));
+    putInto(*program, credits, Qt::ScrollBarAsNeeded);
     tabs->addTab(program, tr("Program"));
     auto* licence = new QPlainTextEdit(fontLicence());
     licence->setReadOnly(true);

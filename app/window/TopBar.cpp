@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/window/TopBar.h"
 
+#include "widgets/controls/Setup.h"
+
 #include <QAction>
-#include <QHBoxLayout>
 #include <QMenu>
 #include <QMenuBar>
 #include <QStyle>
-#include <QToolButton>
 
 #include <algorithm>
 #include <cmath>
@@ -19,17 +19,13 @@ namespace raftarium {
 TopBar::TopBar(QMenuBar* menus, const QList<QAction*>& tools, QWidget* command, const QList<QAction*>& rightActions)
     : menus_(menus)
     , command_(command)
-    , menuButton_(new QToolButton)
-    , row_(new QHBoxLayout(this)) {
+    , menuButton_(styled("panelButton", named("menuButton", new QToolButton)))
+    , row_(makeRow(this, {8, 0, 14, 0}, 8)) {
     setObjectName(QStringLiteral("top"));
     setAttribute(Qt::WA_StyledBackground);
-    row_->setContentsMargins(8, 0, 14, 0);
-    row_->setSpacing(8);
     menus->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
     menus->setNativeMenuBar(false);
-    menuButton_->setObjectName(QStringLiteral("menuButton"));
     menuButton_->setText(QStringLiteral("≡"));
-    menuButton_->setProperty("panelButton", true);
     menuButton_->setAccessibleName(tr("Menus"));
     menuButton_->setToolTip(tr("Menus (F10)"));
     menuButton_->setShortcut(Qt::Key_F10);

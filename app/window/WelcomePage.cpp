@@ -122,8 +122,7 @@ QWidget* WelcomePage::makeIntroduction() {
     auto* place = named("welcomeIntroduction", new QFrame);
     auto* row = makeRow(place, {16, 12, 12, 12}, 12);
     auto* about = makeParagraph("welcomeAbout", QCoreApplication::translate("text", kAboutRaftarium));
-    auto* start = named("welcomeStart", new QPushButton(tr("Raft in five minutes")));
-    start->setProperty("primary", true);
+    auto* start = styled("primary", named("welcomeStart", new QPushButton(tr("Raft in five minutes"))));
     connect(start, &QPushButton::clicked, this, &WelcomePage::introductionWanted);
     row->addWidget(about, 1);
     row->addWidget(start);
@@ -165,8 +164,7 @@ QWidget* WelcomePage::makeRight() {
     text_ = addLabel("entryText");
     lines_ = addLabel("entryLines");
     lines_->setTextFormat(Qt::RichText);
-    open_ = named("openEntry", new QPushButton);
-    open_->setProperty("primary", true);
+    open_ = styled("primary", named("openEntry", new QPushButton));
     connect(open_, &QPushButton::clicked, this, &WelcomePage::openEntry);
     asLesson_ = named("asLesson", new QPushButton(tr("Open as a lesson")));
     connect(asLesson_, &QPushButton::clicked, this, &WelcomePage::openLesson);
