@@ -41,7 +41,6 @@ public:
 struct LogForm {
     /// Its name in the program's options and in files of mappings: "etcd-trace".
     std::string id;
-    std::string title;
     std::function<std::unique_ptr<LineReader>()> make;
     /// True if no other format has such lines, so that one line is enough.
     bool isUnmistakable = false;

@@ -9,16 +9,13 @@ namespace raft {
 
 const std::vector<LogForm>& logForms() {
     static const std::vector<LogForm> forms = [] {
-        std::vector<LogForm> all{{"states", "States, one object per line", readerOfStates, true},
-                                 {"etcd-trace", "The trace of etcd's raft", readerOfEtcd, true},
-                                 {"ccf-trace", "The trace of CCF", readerOfCcf, true},
-                                 {"maelstrom", "Maelstrom", readerOfMaelstrom, true},
-                                 {"shiviz", "ShiViz", readerOfShiviz, true},
-                                 {"history", "What clients asked and got", readerOfHistories, true},
-                                 {"tlc", "A counterexample of TLC", readerOfTlc, true}};
+        std::vector<LogForm> all{{"states", readerOfStates, true}, {"etcd-trace", readerOfEtcd, true},
+                                 {"ccf-trace", readerOfCcf, true}, {"maelstrom", readerOfMaelstrom, true},
+                                 {"shiviz", readerOfShiviz, true}, {"history", readerOfHistories, true},
+                                 {"tlc", readerOfTlc, true}};
         for (const LogMapping& mapping : builtInMappings())
-            all.push_back({mapping.id, mapping.title, [&mapping] { return readerOfMapping(mapping); }});
-        all.push_back({"words", "What people print", readerOfWords});
+            all.push_back({mapping.id, [&mapping] { return readerOfMapping(mapping); }});
+        all.push_back({"words", readerOfWords});
         return all;
     }();
     return forms;
