@@ -21,6 +21,13 @@ inline const Json* fieldIn(const Json& object, const char* name) {
     return found == object.end() ? nullptr : &*found;
 }
 
+/// The list in a field.
+inline const Json& listIn(const Json& object, const char* name) {
+    static const Json none = Json::array();
+    const Json* list = fieldIn(object, name);
+    return list && list->is_array() ? *list : none;
+}
+
 /// The string in a field; a number is converted to its digits.
 inline std::string textIn(const Json& object, const char* name) {
     const Json* field = fieldIn(object, name);

@@ -25,11 +25,10 @@ std::optional<Message> maelstromMessage(const Json& body) {
         return std::nullopt;
     AppendEntries append{
         countIn(body, "prev_log_index"), countIn(body, "prev_log_term"), {}, countIn(body, "leader_commit")};
-    const Json* entries = fieldIn(body, "entries");
-    const std::size_t count = entries && entries->is_array() ? entries->size() : 0;
-    for (std::size_t i = 0; i < std::min<std::size_t>(count, kMostEntries); ++i) {
-        Entry entry{countIn((*entries)[i], "term"), {}};
-        if (const Json* operation = fieldIn((*entries)[i], "op"); operation && operation->is_object())
+    const Json& entries = listIn(body, "entries");
+    for (std::size_t i = 0; i < std::min<std::size_t>(entries.size(), kMostEntries); ++i) {
+        Entry entry{countIn(entries[i], "term"), {}};
+        if (const Json* operation = fieldIn(entries[i], "op"); operation && operation->is_object())
             entry.content = Shared<Command>(Command::named(shortened(onOneLine(*operation), 80)));
         append.entries.push_back(std::move(entry));
     }

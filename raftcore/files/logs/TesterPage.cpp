@@ -23,12 +23,6 @@ using PageKind = PageEntry::Kind;
 /// How much of an entry is shown, in characters.
 constexpr std::size_t kMostOfEntry = 300;
 
-const Json& listIn(const Json& object, const char* name) {
-    static const Json none = Json::array();
-    const Json* list = fieldIn(object, name);
-    return list && list->is_array() ? *list : none;
-}
-
 /// A timestamp in the page's units: nanoseconds, or steps of 100 between consecutive times.
 std::uint64_t stampIn(const Json& object, const char* name) {
     const Json* stamp = fieldIn(object, name);

@@ -200,12 +200,11 @@ private:
     /// The states are a set of pairs, each of a number and the variables.
     void readDump(LogBook& book) {
         const auto json = objectIn(book.content);
-        const Json* trace = json ? fieldIn(*json, "counterexample") : nullptr;
-        const Json* states = json ? fieldIn(trace ? *trace : *json, "state") : nullptr;
-        if (!states || !states->is_array())
+        if (!json)
             return;
+        const Json* trace = fieldIn(*json, "counterexample");
         std::map<std::uint64_t, const Json*> ordered;
-        for (const Json& pair : *states) {
+        for (const Json& pair : listIn(trace ? *trace : *json, "state")) {
             if (pair.is_array() && pair.size() == 2 && pair[0].is_number_unsigned())
                 ordered[pair[0].get<std::uint64_t>()] = &pair[1];
         }
