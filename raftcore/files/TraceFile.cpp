@@ -6,7 +6,6 @@
 #include "raftcore/files/logs/LogRuns.h"
 #include "raftcore/files/logs/TesterPage.h"
 #include "raftcore/files/logs/TesterRuns.h"
-#include "raftcore/files/logs/TextPattern.h"
 
 #include <algorithm>
 #include <utility>
@@ -43,14 +42,8 @@ std::size_t read(LineReader& reader, const std::string& name, std::size_t file, 
 
 /// True if a text has the signature of a well-known program's logs, and a line that its mapping matches.
 bool fits(const LogMapping& mapping, std::string_view text) {
-    std::vector<std::string_view> groups;
-    const auto finds = [&](const std::string& expression) {
-        const bool isAtBegin = expression.starts_with('^');
-        return TextPattern::compile(isAtBegin ? "(?:^|\\n)" + expression.substr(1) : expression)->find(text, groups) !=
-               std::string_view::npos;
-    };
-    return finds(mapping.sign) && std::any_of(mapping.lines.begin(), mapping.lines.end(),
-                                              [&finds](const MappedLine& line) { return finds(line.match); });
+    const auto matches = [text](const MappedLine& line) { return matchesAnyLine(line.match, text); };
+    return matchesAnyLine(mapping.sign, text) && std::any_of(mapping.lines.begin(), mapping.lines.end(), matches);
 }
 
 /// The format of a log. One of several files can be too short to identify it.

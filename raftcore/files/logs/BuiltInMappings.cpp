@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/files/logs/LogMapping.h"
 
+#include <algorithm>
+
 // The logs that engineers paste into reports, and those of two courses.
 
 namespace raft {
@@ -231,6 +233,12 @@ const std::vector<LogMapping>& builtInMappings() {
                                              atomix(), ratis(),      braft(),         dragonboat(), kudu(),
                                              ra(),     raftCourse(), iiitd()};
     return all;
+}
+
+const LogMapping* builtInMapping(const std::string& id) {
+    const std::vector<LogMapping>& all = builtInMappings();
+    const auto found = std::find_if(all.begin(), all.end(), [&id](const LogMapping& each) { return each.id == id; });
+    return found == all.end() ? nullptr : &*found;
 }
 
 } // namespace raft

@@ -20,12 +20,6 @@ static constexpr std::size_t kMostExplained = 4'000'000;
 static constexpr std::size_t kFirstKinds = 30;
 static constexpr std::size_t kMoreKinds = 100;
 
-static const LogMapping* builtInMapping(const std::string& id) {
-    const std::vector<LogMapping>& all = builtInMappings();
-    const auto found = std::find_if(all.begin(), all.end(), [&id](const LogMapping& each) { return each.id == id; });
-    return found == all.end() ? nullptr : &*found;
-}
-
 /// A mapping that delegates all lines to a format. Corrected lines must count time and entries as that format does.
 static LogMapping mappingOver(const std::string& form) {
     const LogMapping* builtIn = builtInMapping(form);
@@ -358,15 +352,11 @@ Expected<void> LogExplainer::setExpression(const std::string& expression) {
 
 /// True if a mapping fits these lines: at least half of its expressions match one.
 static bool fits(const LogMapping& mapping, const std::vector<LogFile>& files) {
-    std::vector<std::string_view> groups;
     const auto found = std::count_if(mapping.lines.begin(), mapping.lines.end(), [&](const MappedLine& line) {
-        // All lines are searched at once, which is much faster in a browser.
-        const bool isAtBegin = line.match.starts_with('^');
-        const auto pattern = TextPattern::compile(isAtBegin ? "(?:^|\\n)" + line.match.substr(1) : line.match);
-        return pattern && !line.match.empty() && std::any_of(files.begin(), files.end(), [&](const LogFile& file) {
-                   return pattern->find(std::string_view(file.text).substr(0, kMostExplained), groups) !=
-                          std::string_view::npos;
-               });
+        const auto isIn = [&line](const LogFile& file) {
+            return matchesAnyLine(line.match, std::string_view(file.text).substr(0, kMostExplained));
+        };
+        return !line.match.empty() && std::any_of(files.begin(), files.end(), isIn);
     });
     return found > 0 && 2 * static_cast<std::size_t>(found) >= mapping.lines.size();
 }

@@ -61,6 +61,14 @@ MappedLine lineIn(const JsonValue& value, const std::map<std::string, std::strin
 
 } // namespace
 
+bool matchesAnyLine(const std::string& expression, std::string_view text) {
+    // All lines are searched at once, which is much faster in a browser.
+    const auto pattern =
+        TextPattern::compile(expression.starts_with('^') ? "(?:^|\\n)" + expression.substr(1) : expression);
+    std::vector<std::string_view> groups;
+    return pattern && pattern->find(text, groups) != std::string_view::npos;
+}
+
 tl::expected<LogMapping, std::vector<Error>> readMapping(std::string_view text) {
     std::vector<Error> duplicateKeys;
     const auto json = readJson(inUtf8(text), duplicateKeys);
@@ -92,10 +100,9 @@ tl::expected<LogMapping, std::vector<Error>> readMapping(std::string_view text) 
             server->refuse({QT_TRANSLATE_NOOP("text", "allowed: %1"), {"file"}});
     }
     if (const auto roles = fields.find("roles"); roles && roles->isObject()) {
-        for (const auto& item : roles->json().items()) {
-            const JsonValue role(item.value(), roles->where() + "/" + pointerPart(item.key()), findings);
+        for (const auto& [word, role] : roles->members({})) {
             const std::string name = role.text().value_or("");
-            mapping.roles[item.key()] = name;
+            mapping.roles[word] = name;
             if (!roleNamedIn(name))
                 role.refuse({QT_TRANSLATE_NOOP("text", "allowed: %1"), {kRoles}});
         }

@@ -64,6 +64,11 @@ std::string writeMapping(const LogMapping& mapping);
 
 /// The mappings for widely used programs, and for the logs of two courses.
 const std::vector<LogMapping>& builtInMappings();
+/// The one with this `id`; null if there is none.
+const LogMapping* builtInMapping(const std::string& id);
+
+/// True if an expression of a mapping is valid and matches in any line of a text.
+bool matchesAnyLine(const std::string& expression, std::string_view text);
 
 /// Reads lines according to a mapping. Its expressions must be valid, as `readMapping` checks.
 std::unique_ptr<LineReader> readerOfMapping(const LogMapping& mapping);

@@ -15,15 +15,13 @@ constexpr std::string_view kWords = "words";
 
 /// For a mapping that delegates other lines to a built-in one: appends that one's expressions to its own.
 LogMapping withBuiltIn(LogMapping mapping) {
-    for (const LogMapping& other : builtInMappings()) {
-        if (other.id != mapping.otherwise || other.id == mapping.id)
-            continue;
-        mapping.lines.insert(mapping.lines.end(), other.lines.begin(), other.lines.end());
-        mapping.roles.insert(other.roles.begin(), other.roles.end());
-        mapping.isFileServer = mapping.isFileServer || other.isFileServer;
-        mapping.announcesPreVotes = other.announcesPreVotes;
-        mapping.id = other.id;
-        mapping.otherwise = other.otherwise;
+    if (const LogMapping* other = builtInMapping(mapping.otherwise); other && other->id != mapping.id) {
+        mapping.lines.insert(mapping.lines.end(), other->lines.begin(), other->lines.end());
+        mapping.roles.insert(other->roles.begin(), other->roles.end());
+        mapping.isFileServer = mapping.isFileServer || other->isFileServer;
+        mapping.announcesPreVotes = other->announcesPreVotes;
+        mapping.id = other->id;
+        mapping.otherwise = other->otherwise;
     }
     return mapping;
 }
