@@ -180,14 +180,10 @@ raft::Expected<QStringList> exportRun(const raft::Scenario& scenario, const Expo
         return raft::failure("--panels", QT_TRANSLATE_NOOP("text", "charts are exported on their own"),
                              QT_TRANSLATE_NOOP("text", "allowed endings: .png, .svg, .pdf"));
     Workshop workshop(path, settings.source);
-    if (auto checked = workshop.check(); !checked)
-        return tl::unexpected(checked.error());
-    const auto source = ExportSource::make(scenario, settings, progress);
-    if (!source)
-        return tl::unexpected(source.error());
-    if (auto written = writeAll(**source, settings, *format, path, workshop, progress); !written)
-        return tl::unexpected(written.error());
-    return workshop.deliver();
+    return workshop.check()
+        .and_then([&] { return ExportSource::make(scenario, settings, progress); })
+        .and_then([&](const auto& source) { return writeAll(*source, settings, *format, path, workshop, progress); })
+        .and_then([&] { return workshop.deliver(); });
 }
 
 raft::Expected<QStringList> exportLesson(const raft::PlayedLesson& lesson, const ExportSettings& settings,
@@ -199,14 +195,10 @@ raft::Expected<QStringList> exportLesson(const raft::PlayedLesson& lesson, const
     if (auto checked = checkTheme(settings, *format); !checked)
         return tl::unexpected(checked.error());
     Workshop workshop(path, settings.source);
-    if (auto checked = workshop.check(); !checked)
-        return tl::unexpected(checked.error());
-    const auto page = lessonPageFile(lesson, settings, progress);
-    if (!page)
-        return tl::unexpected(page.error());
-    if (auto written = workshop.write(path, *page); !written)
-        return tl::unexpected(written.error());
-    return workshop.deliver();
+    return workshop.check()
+        .and_then([&] { return lessonPageFile(lesson, settings, progress); })
+        .and_then([&](const QByteArray& page) { return workshop.write(path, page); })
+        .and_then([&] { return workshop.deliver(); });
 }
 
 } // namespace raftarium

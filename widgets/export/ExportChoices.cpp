@@ -62,7 +62,7 @@ constexpr int kKey = Qt::UserRole + 1;
 /// The row of the space-time diagram in the list of contents; only that picture has a beginning and an end.
 constexpr int kSpaceTime = 3;
 /// The row in the list of moments that takes all branches.
-constexpr std::size_t kAllBookmarks = 3;
+constexpr int kAllBookmarks = 3;
 /// The row in the list of themes that is for paper.
 constexpr int kOnPaper = 3;
 
@@ -81,12 +81,8 @@ void setChosen(QComboBox& box, const Table& table, const Value& value) {
 
 ExportPlace place(const QComboBox& moments) { return {moments.currentData().toULongLong(), 0}; }
 
-void enableRow(const QComboBox& box, std::size_t row, bool isEnabled) {
-    qobject_cast<QStandardItemModel*>(box.model())->item(static_cast<int>(row))->setEnabled(isEnabled);
-}
-
-bool isRowEnabled(const QComboBox& box, int row) {
-    return qobject_cast<QStandardItemModel*>(box.model())->item(row)->isEnabled();
+QStandardItem& rowOf(const QComboBox& box, int row) {
+    return *qobject_cast<QStandardItemModel*>(box.model())->item(row);
 }
 
 } // namespace
@@ -232,8 +228,8 @@ void ExportChoices::fillMoments() {
             addMoment(caption, bookmark->events, QStringLiteral("caption ") + caption);
     }
     if (from_->count() == 1) {
-        enableRow(*each_, 1, false);
-        enableRow(*each_, kAllBookmarks, false);
+        rowOf(*each_, 1).setEnabled(false);
+        rowOf(*each_, kAllBookmarks).setEnabled(false);
         videoContent_->setCurrentIndex(1);
         pauses_->setEnabled(false);
         pauses_->setToolTip(tr("There are no captions"));
@@ -265,7 +261,7 @@ void ExportChoices::choose(const QVariantMap& before) {
         const QVariant value = before.value(box->objectName());
         const bool isMoment = value.typeId() == QMetaType::QString && !value.toString().isEmpty();
         const int row = isMoment ? box->findData(value, kKey) : value.isValid() ? value.toInt() : -1;
-        if (row >= 0 && row < box->count() && isRowEnabled(*box, row))
+        if (row >= 0 && row < box->count() && rowOf(*box, row).isEnabled())
             box->setCurrentIndex(row);
     };
     // Restoring these two changes other fields.
@@ -286,7 +282,7 @@ void ExportChoices::applyPreset() {
     setChosen(*rate_, kRates, video.rate);
     const int fastest = fastestRate(*formatOf(QStringLiteral("a.") + QLatin1String(video.ending)));
     for (std::size_t i = 0; i < kRates.size(); ++i)
-        enableRow(*rate_, i, kRates.at(i) <= fastest);
+        rowOf(*rate_, static_cast<int>(i)).setEnabled(kRates.at(i) <= fastest);
 }
 
 /// Offers sizes in pixels only for raster images.
@@ -347,7 +343,7 @@ void ExportChoices::setKind(ExportKind kind) {
                            : kind == Kind::storyboard ? tr("For paper")
                                                       : tr("As in this window"));
     // A page is for screens.
-    enableRow(*looks_, kOnPaper, kind != Kind::page);
+    rowOf(*looks_, kOnPaper).setEnabled(kind != Kind::page);
     if (kind == Kind::page && looks_->currentIndex() == kOnPaper)
         looks_->setCurrentIndex(0);
     applyChoices();
