@@ -87,9 +87,7 @@ void ActionMenus::fillGrowth(QMenu& menu) {
               withVoter(now, added));
     addChange(menu, tr("Add server %1 as a learner").arg(nameOf(cluster, added)), raft::action::AddServer{added, false},
               withLearner(now, added));
-    raft::ServerSet removed = cluster.servers();
-    for (const raft::ServerId id : now.members())
-        removed.erase(id);
+    const raft::ServerSet removed = cluster.servers().without(now.members());
     // A single removed server gets its own entry; several go into a submenu.
     QMenu& again = removed.size() > 1 ? *menu.addMenu(tr("Add again")) : menu;
     for (const raft::ServerId id : removed)

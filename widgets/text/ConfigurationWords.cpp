@@ -119,10 +119,7 @@ private:
     }
 
     [[nodiscard]] raft::ServerSet changedVoters() const {
-        raft::ServerSet changed = now_.voters.united(next_.voters);
-        for (const raft::ServerId id : now_.voters.intersection(next_.voters))
-            changed.erase(id);
-        return changed;
+        return now_.voters.united(next_.voters).without(now_.voters.intersection(next_.voters));
     }
 
     [[nodiscard]] QString name(raft::ServerId id) const { return nameOf(cluster_, id); }
