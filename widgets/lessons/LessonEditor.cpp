@@ -150,12 +150,9 @@ void LessonEditor::refreshForm() {
     const QString server = QStringLiteral("S%1").arg(leader == 0 ? session_.cluster().hosts().front().id() : leader);
     const QSignalBlocker quiet(about_);
     about_->clear();
-    for (const FormChoice& each : kSubjects) {
-        const QString words = say(each.words);
-        const QString expression = QString::fromLatin1(each.expression);
-        about_->addItem(words.contains(QLatin1String("%1")) ? words.arg(server) : words,
-                        expression.contains(QLatin1String("%1")) ? expression.arg(server) : expression);
-    }
+    for (const FormChoice& each : kSubjects)
+        about_->addItem(say(each.words).replace(QLatin1String("%1"), server),
+                        QString::fromLatin1(each.expression).replace(QLatin1String("%1"), server));
     question_->setText(about_->itemText(0));
 }
 

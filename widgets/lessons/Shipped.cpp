@@ -247,12 +247,8 @@ std::vector<raft::Stop> planStops(const raft::Plan& plan) {
         if (some.empty())
             meanwhile += (meanwhile.empty() ? "" : " · ") + item.text;
         for (raft::Stop& stop : some) {
-            stop.note = item.text;
+            stop.note = meanwhile.empty() ? item.text : std::exchange(meanwhile, {}) + " · " + item.text;
             stops.push_back(std::move(stop));
-        }
-        if (!some.empty() && !meanwhile.empty()) {
-            raft::Stop& first = stops[stops.size() - some.size()];
-            first.note = std::exchange(meanwhile, {}) + " · " + first.note;
         }
     }
     if (!stops.empty())
