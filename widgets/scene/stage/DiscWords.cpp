@@ -10,11 +10,6 @@ namespace scene {
 
 namespace {
 
-struct Choice {
-    DiscLine line;
-    double gap = 0; ///< above the line, unless it is the first
-};
-
 class Column {
 public:
     Column(const ServerFact& fact, double radius, const StageSizes& sizes, const TextMeasure& measure,
@@ -27,7 +22,7 @@ public:
         , scale_(radius / 58) {}
 
     std::vector<DiscLine> best() const {
-        std::vector<std::vector<Choice>> attempts = fact_.value ? plain() : std::vector<std::vector<Choice>>();
+        std::vector<std::vector<DiscLine>> attempts = fact_.value ? plain() : std::vector<std::vector<DiscLine>>();
         // Drop the vote first, then the word for the role, then the word "term", and a leader's crown last.
         if (sizes_.detail == Detail::full) {
             attempts.push_back({sign(1), name(), role(), term(true)});
@@ -44,11 +39,11 @@ public:
             }
             attempts.push_back({name(), term(false)});
             // If a long name leaves no room for the term, try a smaller name.
-            if (const Choice narrow = name(0.7); narrow.line.text == fact_.name)
+            if (const DiscLine narrow = name(0.7); narrow.text == fact_.name)
                 attempts.push_back({narrow, term(false)});
         }
-        for (const auto& attempt : attempts) {
-            if (auto lines = fitted(attempt); !lines.empty())
+        for (auto& attempt : attempts) {
+            if (auto lines = fitted(std::move(attempt)); !lines.empty())
                 return lines;
         }
         return sizes_.detail == Detail::dot ? std::vector<DiscLine>{} : nameAlone();
@@ -56,11 +51,11 @@ public:
 
 private:
     /// For an introduction: the value, and the name below it; with the term once it is known.
-    std::vector<std::vector<Choice>> plain() const {
-        std::vector<std::vector<Choice>> attempts;
+    std::vector<std::vector<DiscLine>> plain() const {
+        std::vector<std::vector<DiscLine>> attempts;
         const bool hasSign = fact_.role != RoleFact::follower || fact_.votedFor != 0;
         for (const double share : {1.0, 0.7}) {
-            std::vector<Choice>& lines = attempts.emplace_back();
+            std::vector<DiscLine>& lines = attempts.emplace_back();
             if (hasSign)
                 lines.push_back(sign(share));
             if (!fact_.value->empty())
@@ -77,12 +72,12 @@ private:
     }
     double fontSize(double designSize, double least) const { return std::max(least, designSize * scale_); }
 
-    Choice text(DiscPart part, std::string what, Font font, double gap) const {
+    DiscLine text(DiscPart part, std::string what, Font font, double gap) const {
         const Size size{measure_.width(what, font), kCapHeight * font.size};
-        return {{part, std::move(what), font, size}, gap};
+        return {part, std::move(what), font, size, gap};
     }
     /// The sign above the name. If it is a shape, or only a reserved space, it is scaled by `share`.
-    Choice sign(double share) const {
+    DiscLine sign(double share) const {
         if (!fact_.votes.empty() && fact_.membership != Membership::learner && !sizes_.pips) {
             const Font font{fontSize(12.5, sizes_.texts.least), Weight::semiBold};
             return text(DiscPart::sign, voteCount(fact_, words_), font, 0);
@@ -92,47 +87,45 @@ private:
             return text(DiscPart::sign, "✓ " + fact_.votedForName, {fontSize(12.5, sizes_.texts.least), Weight::medium},
                         0);
         const Size size{34 * scale_ * share, 15 * scale_ * share};
-        return {{DiscPart::sign, {}, {}, size}, 0};
+        return {DiscPart::sign, {}, {}, size};
     }
     /// Shrinks the name instead of truncating it: "server-1" and "server-2" differ at the end.
-    Choice name(double share = 0.86) const {
+    DiscLine name(double share = 0.86) const {
         const double room = 2 * inner_ * share;
         Font font{fontSize(26, sizes_.texts.leastName), Weight::bold};
         const double fitting = 0.99 * font.size * room / std::max(1.0, measure_.width(fact_.name, font));
         font.size = std::clamp(fitting, sizes_.texts.leastName, font.size);
         return text(DiscPart::name, elided(measure_, fact_.name, font, room), font, 7 * scale_);
     }
-    Choice role() const {
+    DiscLine role() const {
         const Font font{fontSize(14, sizes_.texts.least), Weight::medium};
         return text(DiscPart::role, roleWord(fact_, words_), font, std::max(5.0, 8 * scale_));
     }
-    Choice term(bool withWord) const {
+    DiscLine term(bool withWord) const {
         const Font font{fontSize(13.5, sizes_.texts.leastName), Weight::bold};
         const std::string number = fact_.isTermKnown ? std::to_string(fact_.term) : "?";
         const std::string what = withWord ? words_.say({QT_TRANSLATE_NOOP("text", "term %1"), {number}}) : number;
-        Choice choice = text(DiscPart::term, what, font, std::max(5.0, 8 * scale_));
-        choice.line.size.width += font.size * 1.1;
-        choice.line.size.height = font.size * 1.45;
-        return choice;
+        DiscLine line = text(DiscPart::term, what, font, std::max(5.0, 8 * scale_));
+        line.size.width += font.size * 1.1;
+        line.size.height = font.size * 1.45;
+        return line;
     }
 
     /// Stacks the lines; empty if they do not fit.
-    std::vector<DiscLine> fitted(const std::vector<Choice>& choices) const {
+    std::vector<DiscLine> fitted(std::vector<DiscLine> lines) const {
         double height = 0;
-        for (const Choice& choice : choices)
-            height += choice.line.size.height + (height > 0 ? choice.gap : 0);
-        std::vector<DiscLine> lines;
+        for (const DiscLine& line : lines)
+            height += line.size.height + (height > 0 ? line.gap : 0);
         double y = -height / 2;
-        for (const Choice& choice : choices) {
-            y += lines.empty() ? 0 : choice.gap;
-            lines.push_back(choice.line);
-            lines.back().y = y + choice.line.size.height / 2;
-            const double farthest = std::max(std::abs(y), std::abs(y + choice.line.size.height));
+        for (DiscLine& line : lines) {
+            y += &line == &lines.front() ? 0 : line.gap;
+            line.y = y + line.size.height / 2;
+            const double farthest = std::max(std::abs(y), std::abs(y + line.size.height));
             // A pill has round corners, so less of its width must fit.
-            const double round = choice.line.part == DiscPart::term ? choice.line.size.height * 0.3 : 0;
-            if (std::hypot(choice.line.size.width / 2 - round, farthest) > inner_ - 2)
+            const double round = line.part == DiscPart::term ? line.size.height * 0.3 : 0;
+            if (std::hypot(line.size.width / 2 - round, farthest) > inner_ - 2)
                 return {};
-            y += choice.line.size.height;
+            y += line.size.height;
         }
         return lines;
     }
@@ -140,9 +133,9 @@ private:
         const Font font{std::max(sizes_.texts.leastName, std::min(26 * scale_, inner_ * 0.62)), Weight::semiBold};
         const std::string number = std::to_string(fact_.id);
         for (const std::string& what : {fact_.name, number}) {
-            Choice choice = text(DiscPart::name, what, font, 0);
-            if (std::hypot(choice.line.size.width / 2, choice.line.size.height / 2) <= inner_)
-                return {choice.line};
+            const DiscLine line = text(DiscPart::name, what, font, 0);
+            if (std::hypot(line.size.width / 2, line.size.height / 2) <= inner_)
+                return {line};
         }
         return {};
     }

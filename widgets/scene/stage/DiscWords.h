@@ -19,8 +19,9 @@ struct DiscLine {
     DiscPart part = DiscPart::name;
     std::string text; ///< empty for a sign that is a shape, or for a reserved space
     Font font;
-    Size size;    ///< of the whole line, including a pill's padding
-    double y = 0; ///< of the line's middle, below the disc's centre
+    Size size;      ///< of the whole line, including a pill's padding
+    double gap = 0; ///< above the line, unless it is the first
+    double y = 0;   ///< of the line's middle, below the disc's centre
 };
 
 /// The lines that fit into a server's disc of this radius; the most important ones are dropped last.

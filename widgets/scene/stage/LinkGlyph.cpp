@@ -53,7 +53,6 @@ struct LinkGlyph {
     /// Whether an end is stopped, so that it does not matter what is blocked.
     const bool isIdle;
 
-    double length() const { return distance(line.from, line.to); }
     Stroke trouble(const Sketch& sketch) const {
         return {sketch.theme().danger, std::clamp(layout.sizes.scaled(2.4), 2.0, 4.0), {}};
     }
@@ -62,7 +61,7 @@ struct LinkGlyph {
     void drawOneWayBreak(Sketch& sketch, bool up) const {
         const double reach = signReach(layout);
         const Point along = unit(line.to - line.from) * (up ? 1.0 : -1.0);
-        const Point cross = line.at(place) + along * std::min(reach * 1.5, length() * 0.1);
+        const Point cross = line.at(place) + along * std::min(reach * 1.5, line.length() * 0.1);
         const Point head = cross - along * (reach * 2.2);
         const Stroke stroke = trouble(sketch);
         sketch.cross(cross, reach, stroke);
@@ -76,7 +75,7 @@ struct LinkGlyph {
         const double reach = std::clamp(layout.sizes.scaled(4.5), 3.5, 8.0);
         const Point along = unit(line.to - line.from) * (up ? 1.0 : -1.0);
         const Point start = up ? line.from : line.to;
-        const Point center = start + along * std::max(reach * 3.4, std::min(length() * 0.25, reach * 5));
+        const Point center = start + along * std::max(reach * 3.4, std::min(line.length() * 0.25, reach * 5));
         const Point aside = turned(along) * (reach * 1.8);
         const Stroke stroke = trouble(sketch);
         sketch.line(center - aside, center + aside, stroke);

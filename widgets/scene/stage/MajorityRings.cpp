@@ -161,6 +161,7 @@ struct Ring {
     Point center;
     double outer = 0;
     double inner = 0;
+    double font = 0; ///< the size of the numbers on its pieces
 
     Point at(double radius, double angle) const {
         return center + Point{radius * std::sin(angle), -radius * std::cos(angle)};
@@ -179,44 +180,35 @@ std::vector<Point> pieceOf(const Ring& ring, double angle, double half) {
     return points;
 }
 
-/// Draws one majority as a ring of pieces.
-class RingPainter {
-public:
-    RingPainter(Sketch& sketch, const Ring& ring, double font) : sketch_(sketch), ring_(ring), font_(font) {}
+void drawPiece(Sketch& sketch, const Ring& ring, const VoteFact& vote, double angle, double half) {
+    const Theme& theme = sketch.theme();
+    const bool agrees = vote.answer == Answer::granted;
+    const Color color = vote.answer == Answer::denied ? theme.danger : agrees ? theme.ink : theme.soft;
+    const double width = std::max(agrees ? 1.0 : 1.6, theme.minimumLine);
+    const double apart = std::min(half * 0.6, (width / 2 + 1.5) / ring.inner);
+    sketch.polygon(pieceOf({ring.center, ring.outer - width / 2, ring.inner + width / 2}, angle, half - apart),
+                   agrees ? theme.ink : theme.stage, {color, width, {}});
+    const std::string name = std::to_string(vote.voter);
+    const Font font{ring.font, Weight::semiBold};
+    const double room = 2 * (half - apart) * ring.middle();
+    const Color ink = vote.answer == Answer::denied ? theme.danger : agrees ? theme.stage : theme.ink;
+    if (ring.outer - ring.inner >= ring.font + 2 && room >= sketch.measure().width(name, font) + 6)
+        sketch.centeredText(ring.at(ring.middle(), angle), name, font, ink);
+}
 
-    void draw(const std::vector<VoteFact>& majority, const std::vector<raft::ServerId>& order) {
-        const Theme& theme = sketch_.theme();
-        sketch_.disc(ring_.center, ring_.middle(), {}, {theme.track, std::max(1.5, theme.minimumLine), {}});
-        const double step = 2 * std::numbers::pi / static_cast<double>(order.size());
-        for (std::size_t i = 0; i < order.size(); ++i) {
-            for (const VoteFact& each : majority) {
-                if (each.voter == order[i])
-                    drawPiece(each, step * static_cast<double>(i), step / 2);
-            }
+/// Draws one majority as a ring of pieces.
+void drawMajority(Sketch& sketch, const Ring& ring, const std::vector<VoteFact>& majority,
+                  const std::vector<raft::ServerId>& order) {
+    const Theme& theme = sketch.theme();
+    sketch.disc(ring.center, ring.middle(), {}, {theme.track, std::max(1.5, theme.minimumLine), {}});
+    const double step = 2 * std::numbers::pi / static_cast<double>(order.size());
+    for (std::size_t i = 0; i < order.size(); ++i) {
+        for (const VoteFact& each : majority) {
+            if (each.voter == order[i])
+                drawPiece(sketch, ring, each, step * static_cast<double>(i), step / 2);
         }
     }
-
-private:
-    void drawPiece(const VoteFact& vote, double angle, double half) {
-        const Theme& theme = sketch_.theme();
-        const bool agrees = vote.answer == Answer::granted;
-        const Color color = vote.answer == Answer::denied ? theme.danger : agrees ? theme.ink : theme.soft;
-        const double width = std::max(agrees ? 1.0 : 1.6, theme.minimumLine);
-        const double apart = std::min(half * 0.6, (width / 2 + 1.5) / ring_.inner);
-        sketch_.polygon(pieceOf({ring_.center, ring_.outer - width / 2, ring_.inner + width / 2}, angle, half - apart),
-                        agrees ? theme.ink : theme.stage, {color, width, {}});
-        const std::string name = std::to_string(vote.voter);
-        const Font font{font_, Weight::semiBold};
-        const double room = 2 * (half - apart) * ring_.middle();
-        const Color ink = vote.answer == Answer::denied ? theme.danger : agrees ? theme.stage : theme.ink;
-        if (ring_.outer - ring_.inner >= font_ + 2 && room >= sketch_.measure().width(name, font) + 6)
-            sketch_.centeredText(ring_.at(ring_.middle(), angle), name, font, ink);
-    }
-
-    Sketch& sketch_;
-    Ring ring_;
-    double font_;
-};
+}
 
 /// Draws two small rings, one of them bold, to show which ring a line is about.
 void drawSign(Sketch& sketch, Point center, double reach, bool outer) {
@@ -322,8 +314,8 @@ void drawMajorityRings(Sketch& sketch, const StageFacts& facts, const StageLayou
         const double thickness = outer * 0.33;
         const double next = outer - thickness - std::max(2.0, outer * 0.06);
         const double font = std::max(layout.sizes.texts.least, thickness * 0.55);
-        RingPainter(sketch, {place->center, outer, outer - thickness}, font).draw(facts.joint->old, order);
-        RingPainter(sketch, {place->center, next, next - thickness}, font).draw(facts.joint->next, order);
+        drawMajority(sketch, {place->center, outer, outer - thickness, font}, facts.joint->old, order);
+        drawMajority(sketch, {place->center, next, next - thickness, font}, facts.joint->next, order);
     }
     drawLines(sketch, majorityLines(facts, words), *place);
 }
