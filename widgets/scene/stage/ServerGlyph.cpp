@@ -402,6 +402,8 @@ std::vector<std::pair<Rect, NamedEntry>> ServerGlyph::lostCells(const std::vecto
 }
 
 std::pair<Rect, double> ServerGlyph::badgesPlace(const std::vector<Badge>& badges, const TextMeasure& measure) const {
+    if (badges.empty() || layout.sizes.detail == Detail::dot)
+        return {};
     const double reach = badgeReach();
     const double font = std::max(layout.sizes.texts.least, reach * 1.05);
     const double edge = layout.edgeOf(seat);
@@ -428,8 +430,6 @@ std::pair<Rect, double> ServerGlyph::badgesPlace(const std::vector<Badge>& badge
 
 void ServerGlyph::drawBadges(Sketch& sketch) const {
     const std::vector<Badge> badges = badgesOf(fact, words);
-    if (badges.empty() || layout.sizes.detail == Detail::dot)
-        return;
     const auto [place, font] = badgesPlace(badges, sketch.measure());
     if (place.empty())
         return;

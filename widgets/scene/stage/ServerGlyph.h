@@ -61,7 +61,7 @@ struct ServerGlyph {
     /// The places of the entries that this server lost, each with its entry; those without room are left out.
     std::vector<std::pair<Rect, NamedEntry>> lostCells(const std::vector<LostFact>& lost,
                                                        const TextMeasure& measure) const;
-    /// The place of the signs, and the size of their text; 0 if there is only room for the signs.
+    /// The place of the signs, empty if none is shown; and the size of their text, 0 if only the signs fit.
     std::pair<Rect, double> badgesPlace(const std::vector<Badge>& badges, const TextMeasure& measure) const;
 
 private:

@@ -74,6 +74,8 @@ public:
         , layout_(stageLayout(facts, frame.options, canvas.size, surroundings))
         , division_(divisionOf(facts, layout_, frame.options, canvas.size))
         , wantedLines_(wantedLines()) {
+        for (std::size_t i = 0; i < facts.servers.size(); ++i)
+            glyphs_.push_back({facts.servers[i], layout_.seats[i], layout_, canvas.words, &labels_});
         if (surroundings.isStill)
             taken_ = placesOfEntries();
         for (const MessageFact& message : facts.messages) {
@@ -114,9 +116,6 @@ public:
 
 private:
     Sketch sketch() const { return {canvas_.theme, canvas_.measure}; }
-    ServerGlyph glyphAt(std::size_t i) const {
-        return {facts_.servers[i], layout_.seats[i], layout_, canvas_.words, &labels_};
-    }
 
     std::optional<DrawnMessage> drawnMessage(const MessageFact& message) const {
         if (!layout_.hasRoute(message.from, message.to))
@@ -133,8 +132,7 @@ private:
     /// The places of all entries beside the servers, and of those that they lost.
     std::vector<Rect> placesOfEntries() const {
         std::vector<Rect> places;
-        for (std::size_t i = 0; i < facts_.servers.size(); ++i) {
-            const ServerGlyph glyph = glyphAt(i);
+        for (const ServerGlyph& glyph : glyphs_) {
             for (const auto& [cell, entry] : glyph.tail(canvas_.measure).cells)
                 places.push_back(cell);
             for (const auto& [cell, entry] : glyph.lostCells(facts_.lost, canvas_.measure))
@@ -222,14 +220,13 @@ private:
 
     Layer bodies() const {
         Sketch sketch = this->sketch();
-        for (std::size_t i = 0; i < facts_.servers.size(); ++i) {
-            const ServerGlyph glyph = glyphAt(i);
+        for (const ServerGlyph& glyph : glyphs_) {
             glyph.drawBody(sketch);
             glyph.drawPips(sketch);
             glyph.drawCount(sketch);
             if (!layout_.isCramped)
                 glyph.drawTail(sketch, facts_.lost);
-            if (isNamedBeside(facts_.servers[i]))
+            if (isNamedBeside(glyph.fact))
                 glyph.drawNameBeside(sketch);
         }
         for (const ClientSeat& seat : layout_.clients)
@@ -242,13 +239,11 @@ private:
     /// The ends of logs, where they lie between the servers: either those that a lesson points at, or the others.
     Layer tails(bool isPointedAt) const {
         Sketch sketch = this->sketch();
-        for (std::size_t i = 0; i < facts_.servers.size(); ++i) {
-            const auto isMeant = [&](const Id& id) {
-                return id.server == facts_.servers[i].id && !cellsOf(id).empty();
-            };
+        for (const ServerGlyph& glyph : glyphs_) {
+            const auto isMeant = [&](const Id& id) { return id.server == glyph.fact.id && !cellsOf(id).empty(); };
             const auto& pointedAt = frame_.options.lesson.pointedAt;
             if (std::any_of(pointedAt.begin(), pointedAt.end(), isMeant) == isPointedAt)
-                glyphAt(i).drawTail(sketch, facts_.lost);
+                glyph.drawTail(sketch, facts_.lost);
         }
         if (isPointedAt)
             markEntries(sketch);
@@ -272,12 +267,12 @@ private:
 
     Layer timers() const {
         Sketch sketch = this->sketch();
-        for (std::size_t i = 0; i < facts_.servers.size(); ++i)
-            glyphAt(i).drawTimer(sketch);
+        for (const ServerGlyph& glyph : glyphs_)
+            glyph.drawTimer(sketch);
         drawFlashes(sketch);
         // Draw the servers' marks last, so that no ring crosses them.
-        for (std::size_t i = 0; i < facts_.servers.size(); ++i)
-            glyphAt(i).drawDifference(sketch);
+        for (const ServerGlyph& glyph : glyphs_)
+            glyph.drawDifference(sketch);
         return std::move(sketch).layer(LayerKind::timers, false);
     }
 
@@ -444,26 +439,22 @@ private:
     }
 
     void addServerHits(std::vector<HitShape>& hits) const {
-        for (std::size_t i = 0; i < facts_.servers.size(); ++i) {
-            const ServerFact& fact = facts_.servers[i];
-            const Seat& seat = layout_.seats[i];
+        for (const ServerGlyph& glyph : glyphs_) {
+            const ServerFact& fact = glyph.fact;
+            const Seat& seat = glyph.seat;
             hits.push_back(
                 {Disc{seat.center, std::max(kSmallestHit / 2, layout_.edgeOf(seat))}, kServerRank, serverId(fact.id)});
             for (std::size_t v = 0; layout_.sizes.pips && v < fact.votes.size(); ++v)
                 hits.push_back(
                     {Disc{layout_.pip(seat, v, fact.votes.size()), std::max(kSmallestHit / 2, layout_.sizes.pipRadius)},
                      kPartRank, voteId(fact.id, fact.votes[v].voter)});
-            const ServerGlyph glyph = glyphAt(i);
             for (const auto& [cell, entry] : glyph.tail(canvas_.measure).cells)
                 hits.push_back({hitArea(cell), kPartRank, entryId(fact.id, entry.index)});
             for (const auto& [cell, lost] : glyph.lostCells(facts_.lost, canvas_.measure))
                 hits.push_back({hitArea(cell), kPartRank, {Subject::lostEntry, fact.id, 0, lost.entry.index}});
-            if (const std::vector<Badge> badges = badgesOf(fact, canvas_.words);
-                !badges.empty() && layout_.sizes.detail != Detail::dot) {
-                const Rect place = glyph.badgesPlace(badges, canvas_.measure).first;
-                if (!place.empty())
-                    hits.push_back({hitArea(place), kPartRank, {Subject::condition, fact.id, 0, 0}});
-            }
+            const Rect badges = glyph.badgesPlace(badgesOf(fact, canvas_.words), canvas_.measure).first;
+            if (!badges.empty())
+                hits.push_back({hitArea(badges), kPartRank, {Subject::condition, fact.id, 0, 0}});
         }
     }
 
@@ -474,6 +465,7 @@ private:
     StageLayout layout_;
     Division division_;
     std::vector<std::vector<Point>> wantedLines_;
+    std::vector<ServerGlyph> glyphs_;
     /// Places that no message may cover.
     std::vector<Rect> taken_;
     std::vector<DrawnMessage> drawn_;
