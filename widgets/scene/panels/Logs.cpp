@@ -284,8 +284,7 @@ private:
             if (!geometry_.cells.grown(0.5).contains(place))
                 break;
             const NamedEntry& entry = each->lost;
-            const std::string full =
-                std::to_string(entry.entry.term) + (entry.command.empty() ? "" : " " + entry.command);
+            const std::string full = entryLabel(entry.entry.term, entry.command);
             const Id id{Subject::lostEntry, each->server, 0, entry.entry.index};
             words_.show(id);
             words_.box(place.grown(0.5), 0, canvas_.theme.panel);
@@ -502,13 +501,6 @@ static TextSizes textsFor(const ViewOptions& options, std::size_t rows, double h
     return texts;
 }
 
-/// The widths of the row headers before the cells.
-struct Heads {
-    double names = 0;
-    double namesAndCommits = 0;
-    double committed = 0;
-};
-
 /// Starts the cells after the row headers; returns the width of a column.
 static double beginCells(LogGeometry& geometry, const Frame& frame, const Canvas& canvas, double before) {
     geometry.cells.x = std::min(kPadding + before + kCellGap * 2.5, canvas.size.width / 2);
@@ -520,15 +512,15 @@ static double beginCells(LogGeometry& geometry, const Frame& frame, const Canvas
 /// Starts the cells after the names and their commit indexes. The indexes are dropped if that makes whole logs visible,
 /// since the entries' style shows the same. This applies only when cells hold just terms; otherwise the indexes would
 /// come and go while a client sends commands.
-static double placeCells(LogGeometry& geometry, const Frame& frame, const Canvas& canvas, const Heads& heads) {
+static double placeCells(LogGeometry& geometry, const Frame& frame, const Canvas& canvas, double namesAndCommits) {
     const auto areAllSeen = [&geometry](double width) {
         return (width + kCellGap) * static_cast<double>(geometry.columns) <= geometry.cells.width;
     };
-    const double whole = std::max(heads.namesAndCommits, heads.committed);
+    const double whole = std::max(namesAndCommits, geometry.namesWidth);
     const double wanted = beginCells(geometry, frame, canvas, whole);
     if (areAllSeen(wanted))
         return wanted;
-    const double narrow = beginCells(geometry, frame, canvas, std::max(heads.names, heads.committed));
+    const double narrow = beginCells(geometry, frame, canvas, geometry.namesWidth);
     return areAllSeen(narrow) && narrow < kTermColumn * geometry.texts.unit
                ? narrow
                : beginCells(geometry, frame, canvas, whole);
@@ -548,6 +540,7 @@ LogGeometry logGeometry(const Frame& frame, LogScroll scroll, const Canvas& canv
     const std::string commit = canvas.words.say({"commitIndex %1", {widest}});
     const double committed = canvas.measure.width(canvas.words.say(QT_TRANSLATE_NOOP("text", "Committed")),
                                                   {geometry.texts.least, Weight::bold});
+    geometry.namesWidth = std::max(names, committed);
     const double besideCommit = names + 8 + canvas.measure.width(commit, plain);
     geometry.committedY = kAboveNumbers + geometry.texts.least + kBelowNumbers;
     const double high = std::max(kLowestCell, geometry.texts.least * kCellHeight);
@@ -555,7 +548,7 @@ LogGeometry logGeometry(const Frame& frame, LogScroll scroll, const Canvas& canv
     geometry.hasCommitted = below + high <= canvas.size.height;
     const double top = geometry.hasCommitted ? below : geometry.committedY;
     geometry.cells = {0, top, 0, std::max(1.0, canvas.size.height - top - kCellGap)};
-    const double wanted = placeCells(geometry, frame, canvas, {names, besideCommit, committed});
+    const double wanted = placeCells(geometry, frame, canvas, besideCommit);
     const double fewest =
         frame.options.inWindow ? kFewestColumns : std::max(kFewestColumns, static_cast<double>(geometry.columns));
     const double share = std::max(geometry.cells.width / fewest - kCellGap, kTermColumn * geometry.texts.unit);

@@ -16,6 +16,7 @@ using LogScroll = Point;
 struct LogGeometry {
     TextSizes texts;
     Rect cells;               ///< the part of the picture that shows the servers' cells
+    double namesWidth = 0;    ///< of the widest name of a row, including the committed one
     double committedY = 0;    ///< the upper edge of the committed entries, which do not scroll with the rows
     bool hasCommitted = true; ///< whether there is room for them
     double columnStep = 0;    ///< from one column's left edge to the next

@@ -14,18 +14,12 @@ namespace scene {
 static constexpr double kAroundName = 22;
 static constexpr double kAroundLabel = 13;
 
-/// The width of the widest label at the ends of the logs: of all entries, or only of those whose commands are
-/// mentioned.
-static double widestLabel(const Frame& frame, const TextMeasure& measure, Font font,
-                          const MentionedCommands* commands) {
+/// The width of the widest label: of all entries, or only of those whose commands are mentioned.
+static double widestLabel(const EntryLabels& labels, const TextMeasure& measure, Font font, bool onlyMentioned) {
     double widest = 0;
-    for (const raft::Host& host : frame.cluster.hosts()) {
-        const raft::Log& log = host.server.state().persistent.log;
-        const raft::Index last = log.lastIndex();
-        for (raft::Index index = last; index > log.baseIndex() && last - index < kMostTailEntries; --index) {
-            if (commands == nullptr || commands->has(log.at(index)))
-                widest = std::max(widest, measure.width(entryLabel(log.at(index)), font));
-        }
+    for (const auto& [place, label] : labels) {
+        if (label.isMentioned || !onlyMentioned)
+            widest = std::max(widest, measure.width(label.text, font));
     }
     return widest;
 }
@@ -34,21 +28,17 @@ LogGeometry sheetLogGeometry(const Frame& frame, LogScroll scroll, const Canvas&
                              const MentionedCommands& commands) {
     LogGeometry geometry = logGeometry(frame, scroll, canvas);
     const Font font{geometry.texts.least, Weight::semiBold};
-    const double needed = commands.isEmpty() ? 0 : widestLabel(frame, canvas.measure, font, &commands) + kAroundLabel;
+    const EntryLabels labels = labelsOf(frame.cluster, commands);
+    const double needed = widestLabel(labels, canvas.measure, font, /*onlyMentioned=*/true) + kAroundLabel;
     if (needed <= kAroundLabel || needed <= geometry.cell.width)
         return geometry;
     // The commit indexes beside the names are dropped first: the entries' style shows the same.
-    const Font bold{geometry.texts.leastName, Weight::bold};
-    double names =
-        canvas.measure.width(canvas.words.say(QT_TRANSLATE_NOOP("text", "Committed")), {font.size, Weight::bold});
-    for (const raft::Host& host : frame.cluster.hosts())
-        names = std::max(names, canvas.measure.width(frame.cluster.nameOf(host.id()), bold));
     const double gap = geometry.columnStep - geometry.cell.width;
     const double right = geometry.cells.right();
-    geometry.cells.x = std::min(geometry.cells.x, names + kAroundName);
+    geometry.cells.x = std::min(geometry.cells.x, geometry.namesWidth + kAroundName);
     geometry.cells.width = right - geometry.cells.x;
     // If the labels of all entries fit, make the cells wide enough for all.
-    const double whole = widestLabel(frame, canvas.measure, font, nullptr) + kAroundLabel;
+    const double whole = widestLabel(labels, canvas.measure, font, /*onlyMentioned=*/false) + kAroundLabel;
     const bool allFit = (whole + gap) * static_cast<double>(geometry.columns) <= geometry.cells.width;
     geometry.cell.width = std::min(allFit ? whole : needed, geometry.cells.width - gap);
     geometry.columnStep = geometry.cell.width + gap;

@@ -10,10 +10,11 @@
 
 namespace scene {
 
-std::string entryLabel(const raft::Entry& entry) {
-    const std::string command = shortCommand(entry);
-    return std::to_string(entry.term) + (command.empty() ? "" : " " + command);
+std::string entryLabel(raft::Term term, const std::string& command) {
+    return std::to_string(term) + (command.empty() ? "" : " " + command);
 }
+
+std::string entryLabel(const raft::Entry& entry) { return entryLabel(entry.term, shortCommand(entry)); }
 
 MentionedCommands::MentionedCommands(const std::string& text) : text_(text) {
     for (const std::string_view sign : std::array<std::string_view, 2>{" = ", " is "}) {

@@ -11,6 +11,7 @@
 namespace scene {
 
 /// An entry's term and command, as cells show them where there is room: "2 x=1".
+std::string entryLabel(raft::Term term, const std::string& command);
 std::string entryLabel(const raft::Entry& entry);
 
 /// The commands in a text, in the forms in which people write them: "x=1", "x = 1", "x is 1", "set x 1".

@@ -128,7 +128,7 @@ private:
     }
 
     std::string labelOf(const NamedEntry& entry) const {
-        return std::to_string(entry.entry.term) + (entry.command.empty() || isBrief_ ? "" : " " + entry.command);
+        return entryLabel(entry.entry.term, isBrief_ ? "" : entry.command);
     }
     double cellWidth(const NamedEntry& entry, Font font) const {
         return canvas_.measure.width(labelOf(entry), {font.size, Weight::semiBold}) + font.size * 1.1;
