@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/controls/ThrottledUpdate.h"
 
-#include <QEvent>
-#include <QWidget>
+#include "widgets/controls/Handlers.h"
 
 // After each run, a single-shot timer delays the next one.
 
@@ -14,7 +13,11 @@ ThrottledUpdate::ThrottledUpdate(QWidget& widget, std::function<void()> refresh)
     , refresh_(std::move(refresh)) {
     timer_.setSingleShot(true);
     connect(&timer_, &QTimer::timeout, this, &ThrottledUpdate::run);
-    widget.installEventFilter(this);
+    new EventHandler(*this, widget, QEvent::Show, [this](QEvent& /*event*/) {
+        if (due_)
+            timer_.start(0);
+        return false;
+    });
 }
 
 void ThrottledUpdate::ask() {
@@ -29,12 +32,6 @@ void ThrottledUpdate::run() {
     due_ = false;
     refresh_();
     timer_.start(kPause);
-}
-
-bool ThrottledUpdate::eventFilter(QObject* watched, QEvent* event) {
-    if (event->type() == QEvent::Show && due_)
-        timer_.start(0);
-    return QObject::eventFilter(watched, event);
 }
 
 } // namespace raftarium

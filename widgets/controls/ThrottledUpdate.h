@@ -23,9 +23,6 @@ public:
 
     void ask();
 
-protected:
-    bool eventFilter(QObject* watched, QEvent* event) override;
-
 private:
     void run();
 

@@ -27,7 +27,8 @@ FindBar::FindBar(EventsView& events, QWidget* parent)
     auto* row = makeRow(this, {12, 4, 12, 6}, 6);
     field_->setPlaceholderText(tr("Find in events"));
     field_->setAccessibleName(tr("Find in events"));
-    field_->installEventFilter(this);
+    new EventHandler(*this, *field_, QEvent::KeyPress,
+                     [this](QEvent& event) { return takeKey(static_cast<QKeyEvent&>(event)); });
     // Claim Esc before the window's shortcuts do, so that it closes the search first.
     claimKeys(*field_, [](const QKeyEvent& key) { return key.key() == Qt::Key_Escape; });
     row->addWidget(field_, 1);
@@ -68,19 +69,15 @@ void FindBar::close() {
     events_.setFocus();
 }
 
-bool FindBar::eventFilter(QObject* watched, QEvent* event) {
-    if (watched == field_ && event->type() == QEvent::KeyPress) {
-        const auto* key = static_cast<QKeyEvent*>(event);
-        if (key->key() == Qt::Key_Escape) {
-            close();
-            return true;
-        }
-        if (isEnterPress(*key)) {
-            begin(key->modifiers().testFlag(Qt::ShiftModifier) ? -1 : 1);
-            return true;
-        }
-    }
-    return QWidget::eventFilter(watched, event);
+/// Returns true if the key is consumed.
+bool FindBar::takeKey(const QKeyEvent& key) {
+    if (key.key() == Qt::Key_Escape)
+        close();
+    else if (isEnterPress(key))
+        begin(key.modifiers().testFlag(Qt::ShiftModifier) ? -1 : 1);
+    else
+        return false;
+    return true;
 }
 
 void FindBar::begin(int step) {

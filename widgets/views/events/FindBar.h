@@ -26,10 +26,8 @@ public slots:
     void open();
     void close();
 
-protected:
-    bool eventFilter(QObject* watched, QEvent* event) override;
-
 private:
+    bool takeKey(const QKeyEvent& key);
     void begin(int step);
     void searchOn();
     void end(std::optional<std::size_t> found, const QString& verdict = {});
