@@ -163,8 +163,7 @@ void ChartsPage::renew() {
     showMeasures();
     drawCharts();
     if (!isDone)
-        QMetaObject::invokeMethod(
-            this, [this] { renewal_->ask(); }, Qt::QueuedConnection);
+        QMetaObject::invokeMethod(renewal_, &ThrottledUpdate::ask, Qt::QueuedConnection);
 }
 
 void ChartsPage::arrange() {

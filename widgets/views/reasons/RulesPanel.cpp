@@ -13,7 +13,7 @@
 namespace raftarium {
 
 /// How many events to count at a time: about ten milliseconds' worth.
-static constexpr std::size_t kAtOnce = 20'000;
+static constexpr std::size_t kCountedAtOnce = 20'000;
 
 RulePageView::RulePageView(const ViewState& view) : PageView(view) { setObjectName(QStringLiteral("rulePage")); }
 
@@ -108,12 +108,11 @@ void RulesPanel::refresh() {
         frame.lit = last.explanation.rules;
     }
     frame.state = scene::stateLines(cluster, server, changes);
-    const bool isCounted = counts_.countTo(session_.events(), kAtOnce);
+    const bool isCounted = counts_.countTo(session_.events(), kCountedAtOnce);
     frame.counts = counts_.counts();
     page_->show(std::move(frame));
     if (!isCounted)
-        QMetaObject::invokeMethod(
-            this, [this] { updater_->ask(); }, Qt::QueuedConnection);
+        QMetaObject::invokeMethod(updater_, &ThrottledUpdate::ask, Qt::QueuedConnection);
 }
 
 } // namespace raftarium
