@@ -34,10 +34,6 @@ bool EventRows::setExtraEvent(std::optional<raft::EventIndex> event) {
     return std::exchange(extra_, event) != event && interestingOnly_;
 }
 
-std::size_t EventRows::count() const {
-    return interestingOnly_ ? listedBefore(session_.shown()) : static_cast<std::size_t>(session_.shown());
-}
-
 raft::EventIndex EventRows::eventAt(std::size_t row) const {
     if (!interestingOnly_)
         return row;
@@ -53,13 +49,11 @@ std::size_t EventRows::firstRowFrom(raft::EventIndex event) const {
     return static_cast<std::size_t>(std::lower_bound(all.begin(), all.end(), event) - all.begin());
 }
 
-/// The same, including the extra event.
-std::size_t EventRows::listedBefore(raft::EventIndex event) const {
-    return firstRowFrom(event) + (extra_ && *extra_ < event ? 1 : 0);
-}
-
 std::size_t EventRows::rowsBefore(raft::EventIndex event) const {
-    return std::min<std::size_t>(interestingOnly_ ? listedBefore(event) : event, count());
+    const raft::EventIndex end = std::min(event, session_.shown());
+    if (!interestingOnly_)
+        return static_cast<std::size_t>(end);
+    return firstRowFrom(end) + (extra_ && *extra_ < end ? 1 : 0);
 }
 
 } // namespace raftarium

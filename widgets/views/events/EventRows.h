@@ -23,7 +23,7 @@ public:
     /// Returns whether that changes the rows.
     bool setExtraEvent(std::optional<raft::EventIndex> event);
 
-    [[nodiscard]] std::size_t count() const;
+    [[nodiscard]] std::size_t count() const { return rowsBefore(session_.shown()); }
     /// The event in this row, which must exist.
     [[nodiscard]] raft::EventIndex eventAt(std::size_t row) const;
     [[nodiscard]] std::size_t rowsBefore(raft::EventIndex event) const;
@@ -32,8 +32,6 @@ private:
     [[nodiscard]] const std::vector<raft::EventIndex>& interesting() const;
     void changeVersion() const;
     [[nodiscard]] std::size_t firstRowFrom(raft::EventIndex event) const;
-
-    [[nodiscard]] std::size_t listedBefore(raft::EventIndex event) const;
 
     const Session& session_;
     bool interestingOnly_ = false;
