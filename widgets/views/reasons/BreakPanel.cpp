@@ -24,32 +24,36 @@ namespace raftarium {
 static constexpr int kBeside = 720;
 static constexpr int kCard = 320;
 
-MistakePageView::MistakePageView(const ViewState& view) : PageView(view) {
-    setObjectName(QStringLiteral("mistakePage"));
-}
+/// The rules with their mistakes. The number of a line is the mistake's position in the catalogue.
+class BreakPanel::MistakeList : public PageView {
+public:
+    MistakeList(BreakPanel& panel, const ViewState& view) : PageView(view), panel_(panel) {}
 
-void MistakePageView::show(const scene::MistakePageFrame& frame) {
-    frame_ = frame;
-    fit();
-}
+    void show(const scene::MistakePageFrame& frame) {
+        frame_ = frame;
+        fit();
+    }
+    void choose(const scene::Id& id) override { panel_.choose(static_cast<std::size_t>(id.number)); }
 
-void MistakePageView::choose(const scene::Id& id) { emit chosen(static_cast<std::size_t>(id.number)); }
+private:
+    static const raft::Mistake& mistakeOf(const scene::Id& id) {
+        return raft::mistakeAt(static_cast<std::size_t>(id.number));
+    }
+    scene::Picture draw(const scene::Canvas& canvas) const override { return scene::mistakePage(frame_, canvas); }
+    QString describe(const scene::Id& id) const override { return translatedTemplate(mistakeOf(id).mistake); }
+    QString tipFor(const std::optional<scene::Id>& id) const override {
+        return id ? translatedTemplate(mistakeOf(*id).how) : QString();
+    }
 
-scene::Picture MistakePageView::draw(const scene::Canvas& canvas) const { return scene::mistakePage(frame_, canvas); }
-
-QString MistakePageView::describe(const scene::Id& id) const {
-    return translatedTemplate(raft::mistakeAt(static_cast<std::size_t>(id.number)).mistake);
-}
-
-QString MistakePageView::tipFor(const std::optional<scene::Id>& id) const {
-    return id ? translatedTemplate(raft::mistakeAt(static_cast<std::size_t>(id->number)).how) : QString();
-}
+    BreakPanel& panel_;
+    scene::MistakePageFrame frame_;
+};
 
 BreakPanel::BreakPanel(Session& session, const Player& player, const ViewState& view, QWidget* parent)
     : QWidget(parent)
     , session_(session)
     , view_(view)
-    , page_(new MistakePageView(view))
+    , page_(named("mistakePage", new MistakeList(*this, view)))
     , row_(new QBoxLayout(QBoxLayout::LeftToRight, this))
     , title_(styled("heading", makeParagraph("mistake")))
     , how_(makeParagraph("mistakeHow"))
@@ -64,12 +68,13 @@ BreakPanel::BreakPanel(Session& session, const Player& player, const ViewState& 
     page_->showIn(*list, session, player);
     row_->addWidget(list, 1);
     row_->addWidget(makeCard());
-    connect(page_, &MistakePageView::chosen, this, &BreakPanel::choose);
     connect(&session, &Session::momentStays, updater_, &ThrottledUpdate::ask);
     connect(&view, &ViewState::optionsChanged, updater_, &ThrottledUpdate::ask);
     connect(&view, &ViewState::themeChanged, updater_, &ThrottledUpdate::ask);
     choose(static_cast<std::size_t>(raft::Defect::clearVoteInTerm));
 }
+
+PageView& BreakPanel::page() const { return *page_; }
 
 QWidget* BreakPanel::makeCard() {
     auto* card = named("mistakeCard", new QWidget);

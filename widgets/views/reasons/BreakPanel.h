@@ -15,30 +15,6 @@ namespace raftarium {
 
 class ThrottledUpdate;
 
-/// The rules with their mistakes.
-class MistakePageView : public PageView {
-    Q_OBJECT
-
-public:
-    explicit MistakePageView(const ViewState& view);
-
-    /// Shows `frame` at the present width of the page.
-    void show(const scene::MistakePageFrame& frame);
-    void choose(const scene::Id& id) override;
-
-signals:
-    /// A mistake was chosen, by its position in the catalogue.
-    void chosen(std::size_t position);
-
-protected:
-    [[nodiscard]] scene::Picture draw(const scene::Canvas& canvas) const override;
-    [[nodiscard]] QString describe(const scene::Id& id) const override;
-    [[nodiscard]] QString tipFor(const std::optional<scene::Id>& id) const override;
-
-private:
-    scene::MistakePageFrame frame_;
-};
-
 /// Lists every rule of the paper with the mistakes that leave it out. A card explains the selected mistake and can turn
 /// it on: from the current moment, in a new cluster, or in the scenario that shows its consequences.
 class BreakPanel : public QWidget {
@@ -48,7 +24,7 @@ public:
     /// The arguments must outlive this object.
     BreakPanel(Session& session, const Player& player, const ViewState& view, QWidget* parent = nullptr);
 
-    [[nodiscard]] MistakePageView& page() const { return *page_; }
+    [[nodiscard]] PageView& page() const;
     /// Explains a mistake, by its position in the catalogue.
     void choose(std::size_t position);
 
@@ -61,6 +37,8 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
+    class MistakeList;
+
     QWidget* makeCard();
     QPushButton* makeButton(QLayout& row, const char* name, const QString& text, void (BreakPanel::*press)());
     void refresh();
@@ -72,7 +50,7 @@ private:
 
     Session& session_;
     const ViewState& view_;
-    MistakePageView* page_;
+    MistakeList* page_;
     QBoxLayout* row_;
     QLabel* title_;
     QLabel* how_;
