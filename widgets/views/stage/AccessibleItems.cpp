@@ -104,12 +104,7 @@ public:
         }
         return nullptr;
     }
-    [[nodiscard]] QAccessibleInterface* focusChild() const override {
-        const auto& all = items().all();
-        const auto chosen =
-            std::find_if(all.begin(), all.end(), [](const AccessibleItem& item) { return item.selected; });
-        return chosen == all.end() ? nullptr : child(static_cast<int>(chosen - all.begin()));
-    }
+    [[nodiscard]] QAccessibleInterface* focusChild() const override { return items().selectedInterface(); }
 
 private:
     /// Qt creates interfaces without a screen reader, too, but only a screen reader asks for their children.
@@ -156,13 +151,15 @@ const AccessibleItem* AccessibleItems::find(const scene::Id& id) const {
 
 QAccessibleInterface* AccessibleItems::interfaceAt(std::size_t position) {
     const scene::Id& id = items_[position].id;
-    const auto known =
-        std::find_if(interfaces_.begin(), interfaces_.end(), [&id](const auto& each) { return each.first == id; });
-    if (known != interfaces_.end())
-        return QAccessible::accessibleInterface(known->second);
-    auto* made = new ItemInterface(&view_, id);
-    interfaces_.emplace_back(id, QAccessible::registerAccessibleInterface(made));
-    return made;
+    if (!interfaces_.contains(id))
+        interfaces_[id] = QAccessible::registerAccessibleInterface(new ItemInterface(&view_, id));
+    return QAccessible::accessibleInterface(interfaces_.at(id));
+}
+
+QAccessibleInterface* AccessibleItems::selectedInterface() {
+    const auto chosen =
+        std::find_if(items_.begin(), items_.end(), [](const AccessibleItem& item) { return item.selected; });
+    return chosen == items_.end() ? nullptr : interfaceAt(static_cast<std::size_t>(chosen - items_.begin()));
 }
 
 void AccessibleItems::beginReading() {
@@ -186,13 +183,10 @@ void AccessibleItems::refresh() {
     });
     QAccessibleEvent reordered(&view_, QAccessible::ObjectReorder);
     QAccessible::updateAccessibility(&reordered);
-    const auto chosen =
-        std::find_if(items_.begin(), items_.end(), [](const AccessibleItem& item) { return item.selected; });
-    if (chosen == items_.end())
-        return;
-    QAccessibleEvent focus(interfaceAt(static_cast<std::size_t>(chosen - items_.begin())),
-                           view_.hasFocus() ? QAccessible::Focus : QAccessible::Selection);
-    QAccessible::updateAccessibility(&focus);
+    if (QAccessibleInterface* chosen = selectedInterface()) {
+        QAccessibleEvent focus(chosen, view_.hasFocus() ? QAccessible::Focus : QAccessible::Selection);
+        QAccessible::updateAccessibility(&focus);
+    }
 }
 
 void installAccessibleItems() { QAccessible::installFactory(makeInterface); }

@@ -11,6 +11,7 @@
 #include <QString>
 
 #include <functional>
+#include <map>
 #include <vector>
 
 class QWidget;
@@ -56,6 +57,8 @@ public:
     void choose(const scene::Id& id) const { choose_(id); }
     /// The accessibility interface of the item at a position, which must exist.
     QAccessibleInterface* interfaceAt(std::size_t position);
+    /// The same for the selected item; null if there is none.
+    QAccessibleInterface* selectedInterface();
 
 private:
     void refresh();
@@ -66,7 +69,7 @@ private:
     Choose choose_;
     bool isRead_ = false;
     std::vector<AccessibleItem> items_;
-    std::vector<std::pair<scene::Id, QAccessible::Id>> interfaces_;
+    std::map<scene::Id, QAccessible::Id> interfaces_;
 };
 
 /// Makes Qt use `AccessibleItems` for views that have them. Call once, before the first window.
