@@ -150,11 +150,16 @@ static QString numberLabel(const Kind& /*kind*/) {
     return UntilDialog::tr("Index");
 }
 
-/// Reads the fields of a condition from the form, and records which rows it uses.
+/// Reads a condition of one kind from the form, and records which rows it uses.
 class UntilDialog::FormReader {
 public:
-    explicit FormReader(const UntilDialog& dialog) : dialog_(dialog) {}
+    FormReader(const UntilDialog& dialog, int kind)
+        : dialog_(dialog)
+        , condition_(raft::allConditions()[static_cast<std::size_t>(kind)]) {
+        visit([this](auto& each) { raft::fields(*this, each); }, condition_);
+    }
 
+    [[nodiscard]] const raft::Condition& condition() const { return condition_; }
     [[nodiscard]] bool uses(const QWidget* row) const { return rows_.contains(row); }
     [[nodiscard]] qsizetype rows() const { return rows_.size(); }
 
@@ -195,23 +200,14 @@ private:
     }
 
     const UntilDialog& dialog_;
+    raft::Condition condition_;
     QSet<const QWidget*> rows_;
 };
 
-raft::Condition UntilDialog::read(FormReader& form, int kind) const {
-    raft::Condition condition = raft::allConditions()[static_cast<std::size_t>(kind)];
-    visit([&form](auto& each) { raft::fields(form, each); }, condition);
-    return condition;
-}
-
-raft::Condition UntilDialog::condition() const {
-    FormReader form(*this);
-    return read(form, kind_->currentIndex());
-}
+raft::Condition UntilDialog::condition() const { return FormReader(*this, kind_->currentIndex()).condition(); }
 
 void UntilDialog::showRows() {
-    FormReader form(*this);
-    const raft::Condition chosen = read(form, kind_->currentIndex());
+    const FormReader form(*this, kind_->currentIndex());
     // Hide rows before showing others; otherwise the dialog would grow permanently.
     for (const bool isUsed : {false, true}) {
         for (QWidget* row :
@@ -220,7 +216,7 @@ void UntilDialog::showRows() {
                 form_->setRowVisible(row, isUsed);
         }
     }
-    const QString label = visit([](const auto& kind) { return numberLabel(kind); }, chosen);
+    const QString label = visit([](const auto& kind) { return numberLabel(kind); }, form.condition());
     qobject_cast<QLabel*>(form_->labelForField(number_))->setText(label);
     preview();
 }
@@ -228,13 +224,9 @@ void UntilDialog::showRows() {
 /// Makes room for the condition with the most rows, so that the dialog keeps its size when another one is chosen.
 void UntilDialog::fit() {
     qsizetype most = 0;
-    for (int kind = 0; kind < kind_->count(); ++kind) {
-        FormReader form(*this);
-        read(form, kind);
-        most = std::max(most, form.rows());
-    }
-    FormReader present(*this);
-    read(present, kind_->currentIndex());
+    for (int kind = 0; kind < kind_->count(); ++kind)
+        most = std::max(most, FormReader(*this, kind).rows());
+    const FormReader present(*this, kind_->currentIndex());
     const int row = std::max({kind_->sizeHint().height(), number_->sizeHint().height(), time_->sizeHint().height()});
     const auto missing = static_cast<int>(most - present.rows());
     ensurePolished();

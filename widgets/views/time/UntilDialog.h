@@ -48,7 +48,6 @@ private:
     void preview();
     void showRunning();
     void showFailure(const QString& why);
-    raft::Condition read(FormReader& form, int kind) const;
 
     Session& session_;
     UntilRun run_;
