@@ -17,7 +17,6 @@ ClientsView::ClientsView(Session& session, Player& player, ViewState& view, QWid
     setObjectName(QStringLiteral("clientHistory"));
     setAccessibleName(tr("Clients"));
     setWindowTitle(tr("○ where it took effect"));
-    connect(&session, &Session::structureChanged, this, qOverload<>(&QWidget::update));
 }
 
 OverTimeView::Drawn ClientsView::draw(const scene::Stretch& stretch) {

@@ -86,15 +86,9 @@ void ComparisonView::assignSides() {
     if (!compared)
         return;
     const raft::Timeline& timeline = session_.timeline();
-    const raft::BranchVersion present = timeline.version();
-    const raft::BranchVersion other = timeline.version(*compared);
-    const bool isSame = (sides_[0].version == present && sides_[1].version == other) ||
-                        (sides_[1].version == present && sides_[0].version == other);
-    if (!isSame) {
-        // The older branch is on the left.
-        sides_[0].version = timeline.version(std::min(present.branch, other.branch));
-        sides_[1].version = timeline.version(std::max(present.branch, other.branch));
-    }
+    // The older branch is on the left.
+    sides_[0].version = timeline.version(std::min(timeline.branch(), *compared));
+    sides_[1].version = timeline.version(std::max(timeline.branch(), *compared));
     for (Side& side : sides_) {
         const raft::BranchId branch = branchOf(side);
         side.stage->setBranch(branch);

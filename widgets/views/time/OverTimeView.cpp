@@ -37,6 +37,7 @@ OverTimeView::OverTimeView(Session& session, Player& player, ViewState& view, QW
         if (isVisible())
             follow();
     });
+    connect(&session, &Session::structureChanged, this, qOverload<>(&QWidget::update));
     connect(&player, &Player::stateChanged, this, qOverload<>(&QWidget::update));
     connect(&view, &ViewState::selectionChanged, this, qOverload<>(&QWidget::update));
     connect(&view, &ViewState::optionsChanged, this, qOverload<>(&QWidget::update));

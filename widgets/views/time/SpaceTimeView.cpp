@@ -19,7 +19,6 @@ SpaceTimeView::SpaceTimeView(Session& session, Player& player, ViewState& view, 
     , reader_(session.timeline(), book) {
     setObjectName(QStringLiteral("spaceTime"));
     setAccessibleName(tr("Space-time diagram"));
-    connect(&session, &Session::structureChanged, this, qOverload<>(&QWidget::update));
 }
 
 void SpaceTimeView::setFilter(const QString& filter) {

@@ -46,15 +46,15 @@ TimelineView::TimelineView(Session& session, Player& player, ViewState& view, QW
     });
     connect(&session, &Session::structureChanged, this, [this] {
         updateGeometry();
-        refresh();
+        update();
     });
     connect(&session, &Session::momentChanged, this, [this] {
         if (hasMoved())
-            refresh();
+            update();
     });
-    connect(&view, &ViewState::optionsChanged, this, &TimelineView::refresh);
-    connect(&view, &ViewState::themeChanged, this, &TimelineView::refresh);
-    connect(&view, &ViewState::stretchesChanged, this, &TimelineView::refresh);
+    connect(&view, &ViewState::optionsChanged, this, qOverload<>(&QWidget::update));
+    connect(&view, &ViewState::themeChanged, this, qOverload<>(&QWidget::update));
+    connect(&view, &ViewState::stretchesChanged, this, qOverload<>(&QWidget::update));
     showTips(*this, [this](QPoint place) {
         const auto thing = picture_.hitTest(place.x(), place.y());
         return thing ? describe(*thing) : QString();
@@ -86,11 +86,6 @@ bool TimelineView::hasMoved() const {
     const double distance = places.timeToX(session_.cluster().now()) - places.timeToX(painted_.present);
     return session_.events() != painted_.events || session_.shown() != painted_.shown ||
            std::abs(distance) * devicePixelRatioF() >= kLeastMove;
-}
-
-void TimelineView::refresh() {
-    if (isVisible())
-        update();
 }
 
 scene::TimelineFrame TimelineView::frame() {

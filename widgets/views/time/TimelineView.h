@@ -67,7 +67,6 @@ private:
     [[nodiscard]] scene::TimelineFrame frame();
     [[nodiscard]] std::vector<AccessibleItem> findItems();
     [[nodiscard]] bool hasMoved() const;
-    void refresh();
     void scrub(double x);
     bool goToBookmark(QPointF place);
     void zoom(double x, double factor);
