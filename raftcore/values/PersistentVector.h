@@ -2,11 +2,11 @@
 #pragma once
 
 #include "raftcore/values/Assert.h"
+#include "raftcore/values/Shared.h"
 
 #include <algorithm>
-#include <atomic>
+#include <array>
 #include <cstddef>
-#include <cstdint>
 #include <iterator>
 #include <new>
 #include <utility>
@@ -21,23 +21,13 @@ template <typename T>
 class PersistentVector {
 public:
     PersistentVector() = default;
-    PersistentVector(const PersistentVector& other) noexcept
-        : size_(other.size_)
-        , height_(other.height_)
-        , root_(other.root_)
-        , tail_(other.tail_) {
-        retain(root_);
-        retain(tail_);
-    }
+    PersistentVector(const PersistentVector&) = default;
     PersistentVector(PersistentVector&& other) noexcept { swap(other); }
     PersistentVector& operator=(PersistentVector other) noexcept {
         swap(other);
         return *this;
     }
-    ~PersistentVector() {
-        releaseTree(root_, height_);
-        releaseLeaf(tail_);
-    }
+    ~PersistentVector() = default;
 
     [[nodiscard]] std::size_t size() const { return size_; }
     [[nodiscard]] bool empty() const { return size_ == 0; }
@@ -90,29 +80,19 @@ public:
     [[nodiscard]] Iterator end() const { return {*this, size_}; }
 
     void push_back(T value) {
-        if (tail_ && tail_->count == kWidth) {
+        if (tail_ && tail_->count == kWidth)
             pushTail();
-            tail_ = nullptr;
-        }
         if (!tail_)
-            tail_ = new Leaf();
-        ownLeaf(tail_).append(std::move(value));
+            tail_ = Shared<Leaf>(Leaf());
+        tail_.own().append(std::move(value));
         ++size_;
     }
 
     /// Replaces the element at `position`, which must exist.
     void set(std::size_t position, T value) {
         RAFT_ASSERT(position < size_);
-        if (position >= tailStart()) {
-            ownLeaf(tail_).at(position % kWidth) = std::move(value);
-            return;
-        }
-        Node** slot = &root_;
-        for (unsigned level = height_; level > 0; --level)
-            slot = &ownInner(*slot, level).children[childAt(position, level)];
-        Leaf* leaf = static_cast<Leaf*>(*slot);
-        ownLeaf(leaf).at(position % kWidth) = std::move(value);
-        *slot = leaf;
+        Shared<Leaf>& leaf = position >= tailStart() ? tail_ : ownPathTo(position);
+        leaf.own().at(position % kWidth) = std::move(value);
     }
 
     /// Keeps the first `length` elements and drops the rest; `length` is at most size().
@@ -124,42 +104,29 @@ public:
             *this = PersistentVector();
             return;
         }
-        if (length > tailStart()) {
-            ownLeaf(tail_).truncate(length - tailStart());
-        } else {
-            Leaf* kept = const_cast<Leaf*>(leafOf(length - 1));
-            retain(kept);
-            releaseLeaf(tail_);
-            tail_ = kept;
-            const std::size_t leaves = (length - 1) / kWidth;
-            if (tail_->count > length - leaves * kWidth)
-                ownLeaf(tail_).truncate(length - leaves * kWidth);
+        const std::size_t leaves = (length - 1) / kWidth;
+        if (length <= tailStart()) {
+            tail_ = leafOf(length - 1);
             trimTree(leaves);
         }
+        if (const std::size_t rest = length - leaves * kWidth; tail_->count > rest)
+            tail_.own().truncate(rest);
         size_ = length;
     }
 
-    /// True when both hold equal elements; shared parts are not compared.
-    bool operator==(const PersistentVector& other) const {
-        if (size_ != other.size_ || size_ == 0)
-            return size_ == other.size_;
-        // Trees of equal size have equal shapes.
-        return equalLeaves(tail_, other.tail_) && equalTrees(root_, other.root_, height_);
-    }
+    /// True when both hold equal elements: trees of equal size have equal shapes. Shared parts are not compared.
+    bool operator==(const PersistentVector&) const = default;
 
 private:
     static constexpr std::size_t kBits = 5;
     static constexpr std::size_t kWidth = 1U << kBits;
 
-    struct Node {
-        std::atomic<std::uint32_t> owners{1};
-    };
-    struct Leaf : Node {
+    struct Leaf {
         std::size_t count = 0;
         alignas(T) unsigned char room[kWidth * sizeof(T)];
 
         Leaf() = default;
-        Leaf(const Leaf& other) : Node() {
+        Leaf(const Leaf& other) {
             for (std::size_t i = 0; i < other.count; ++i)
                 append(other.at(i));
         }
@@ -172,147 +139,87 @@ private:
             while (count > length)
                 at(--count).~T();
         }
+        bool operator==(const Leaf& other) const { return std::equal(&at(0), &at(0) + count, &other.at(0)); }
     };
-    struct Inner : Node {
-        Node* children[kWidth] = {};
+    /// On level 1 a node has only leaves, and above it only inner nodes.
+    struct Inner {
+        std::array<Shared<Inner>, kWidth> inners;
+        std::array<Shared<Leaf>, kWidth> leaves;
+        bool operator==(const Inner&) const = default;
     };
 
     void swap(PersistentVector& other) noexcept {
         std::swap(size_, other.size_);
         std::swap(height_, other.height_);
-        std::swap(root_, other.root_);
         std::swap(tail_, other.tail_);
+        std::swap(root_, other.root_);
     }
 
     static std::size_t childAt(std::size_t position, unsigned level) {
         return (position >> (kBits * level)) & (kWidth - 1);
     }
+    /// How many elements fit below a node on this level.
+    static std::size_t capacity(unsigned level) { return kWidth << (kBits * level); }
     [[nodiscard]] std::size_t tailStart() const { return size_ == 0 ? 0 : (size_ - 1) / kWidth * kWidth; }
 
-    [[nodiscard]] const Leaf* leafOf(std::size_t position) const {
+    [[nodiscard]] const Shared<Leaf>& leafOf(std::size_t position) const {
         if (position >= tailStart())
             return tail_;
-        const Node* node = root_;
-        for (unsigned level = height_; level > 0; --level)
-            node = static_cast<const Inner*>(node)->children[childAt(position, level)];
-        return static_cast<const Leaf*>(node);
+        const Inner* inner = &*root_;
+        for (unsigned level = height_; level > 1; --level)
+            inner = &*inner->inners[childAt(position, level)];
+        return inner->leaves[childAt(position, 1)];
     }
 
-    static bool equalLeaves(const Leaf* a, const Leaf* b) {
-        return a == b || std::equal(&a->at(0), &a->at(0) + a->count, &b->at(0));
-    }
-    static bool equalTrees(const Node* a, const Node* b, unsigned level) {
-        if (a == b)
-            return true;
-        if (level == 0)
-            return equalLeaves(static_cast<const Leaf*>(a), static_cast<const Leaf*>(b));
-        for (std::size_t i = 0; i < kWidth; ++i) {
-            if (!equalTrees(static_cast<const Inner*>(a)->children[i], static_cast<const Inner*>(b)->children[i],
-                            level - 1))
-                return false;
+    /// The place of a leaf in the tree. The nodes on the way are copied if they are shared, and made if they are missing.
+    Shared<Leaf>& ownPathTo(std::size_t position) {
+        Inner* inner = &root_.own();
+        for (unsigned level = height_; level > 1; --level) {
+            Shared<Inner>& child = inner->inners[childAt(position, level)];
+            if (!child)
+                child = Shared<Inner>(Inner());
+            inner = &child.own();
         }
-        return true;
-    }
-
-    static void retain(Node* node) {
-        if (node)
-            node->owners.fetch_add(1, std::memory_order_relaxed);
-    }
-    static bool lastOwner(Node* node) { return node->owners.fetch_sub(1, std::memory_order_acq_rel) == 1; }
-    static void releaseLeaf(Leaf* leaf) {
-        if (leaf && lastOwner(leaf))
-            delete leaf;
-    }
-    static void releaseTree(Node* node, unsigned level) {
-        if (!node)
-            return;
-        if (level == 0) {
-            releaseLeaf(static_cast<Leaf*>(node));
-            return;
-        }
-        if (!lastOwner(node))
-            return;
-        Inner* inner = static_cast<Inner*>(node);
-        for (Node* child : inner->children)
-            releaseTree(child, level - 1);
-        delete inner;
-    }
-
-    static Leaf& ownLeaf(Leaf*& leaf) {
-        if (leaf->owners.load(std::memory_order_acquire) != 1) {
-            Leaf* copy = new Leaf(*leaf);
-            releaseLeaf(leaf);
-            leaf = copy;
-        }
-        return *leaf;
-    }
-    static Inner& ownInner(Node*& node, unsigned level) {
-        Inner* inner = static_cast<Inner*>(node);
-        if (node->owners.load(std::memory_order_acquire) == 1)
-            return *inner;
-        Inner* copy = new Inner();
-        for (std::size_t i = 0; i < kWidth; ++i) {
-            copy->children[i] = inner->children[i];
-            retain(copy->children[i]);
-        }
-        releaseTree(node, level);
-        node = copy;
-        return *copy;
+        return inner->leaves[childAt(position, 1)];
     }
 
     /// Moves the full tail into the tree, as its last leaf.
     void pushTail() {
         const std::size_t position = tailStart();
-        if (!root_) {
-            root_ = tail_;
-            height_ = 0;
-            return;
-        }
-        if (position == std::size_t{1} << (kBits * (height_ + 1))) {
-            Inner* top = new Inner();
-            top->children[0] = root_;
-            root_ = top;
+        if (!root_ || position == capacity(height_)) {
+            root_ = Shared<Inner>(Inner{{std::move(root_)}, {}});
             ++height_;
         }
-        Node** slot = &root_;
-        for (unsigned level = height_; level > 0; --level) {
-            if (!*slot)
-                *slot = new Inner();
-            slot = &ownInner(*slot, level).children[childAt(position, level)];
-        }
-        *slot = tail_;
+        ownPathTo(position) = std::move(tail_);
     }
 
     /// Keeps the first `leaves` leaves of the tree.
     void trimTree(std::size_t leaves) {
         if (leaves == 0) {
-            releaseTree(root_, height_);
-            root_ = nullptr;
+            root_ = {};
             height_ = 0;
             return;
         }
         const std::size_t last = (leaves - 1) * kWidth;
-        while (height_ > 0 && last < (std::size_t{1} << (kBits * height_))) {
-            Node* child = static_cast<Inner*>(root_)->children[0];
-            retain(child);
-            releaseTree(root_, height_);
-            root_ = child;
-            --height_;
-        }
-        Node** slot = &root_;
+        for (; height_ > 1 && last < capacity(height_ - 1); --height_)
+            root_ = root_->inners[0];
+        Shared<Inner>* node = &root_;
         for (unsigned level = height_; level > 0; --level) {
-            Inner& inner = ownInner(*slot, level);
+            Inner& inner = node->own();
             const std::size_t kept = childAt(last, level);
-            for (std::size_t i = kept + 1; i < kWidth; ++i)
-                releaseTree(std::exchange(inner.children[i], nullptr), level - 1);
-            slot = &inner.children[kept];
+            for (std::size_t i = kept + 1; i < kWidth; ++i) {
+                inner.inners[i] = {};
+                inner.leaves[i] = {};
+            }
+            node = &inner.inners[kept];
         }
     }
 
     std::size_t size_ = 0;
+    /// The level of the root; 0 if all elements are in the tail.
     unsigned height_ = 0;
-    Node* root_ = nullptr;
-    Leaf* tail_ = nullptr;
+    Shared<Leaf> tail_;
+    Shared<Inner> root_;
 };
 
 } // namespace raft
