@@ -171,7 +171,8 @@ private:
         return inner->leaves[childAt(position, 1)];
     }
 
-    /// The place of a leaf in the tree. The nodes on the way are copied if they are shared, and made if they are missing.
+    /// The place of a leaf in the tree. The nodes on the way are copied if they are shared, and made if they are
+    /// missing.
     Shared<Leaf>& ownPathTo(std::size_t position) {
         Inner* inner = &root_.own();
         for (unsigned level = height_; level > 1; --level) {

@@ -40,17 +40,6 @@ TEST_F(LogsTest, IndexAndPlaceAreInverse) {
     }
 }
 
-TEST_F(LogsTest, RowsAreFoundByTheirPlace) {
-    elect(1);
-    submit("set x 1");
-    const LogGeometry geometry = geometryAt({});
-
-    for (const std::size_t row : {0U, 1U, 2U})
-        EXPECT_EQ(geometry.yToRow(geometry.rowToY(row) + 2), row);
-    EXPECT_EQ(geometry.yToRow(0), std::nullopt);
-    EXPECT_EQ(geometry.yToRow(geometry.rowToY(3) + 2), std::nullopt);
-}
-
 TEST_F(LogsTest, ASnapshotIsOneBlockInThePlaceOfTheEntriesThatItCovers) {
     // §7
     raft::ClusterConfiguration compacting = configuration(1);

@@ -471,13 +471,6 @@ double LogGeometry::rowToY(std::size_t row) const {
     return cells.top() - scroll.y + static_cast<double>(row) * rowStep;
 }
 
-std::optional<std::size_t> LogGeometry::yToRow(double y) const {
-    const double row = std::floor((y - cells.top() + scroll.y) / rowStep);
-    if (y < cells.top() || row < 0 || row >= static_cast<double>(rows))
-        return std::nullopt;
-    return static_cast<std::size_t>(row);
-}
-
 Size LogGeometry::content() const {
     return {static_cast<double>(columns) * columnStep, static_cast<double>(rows) * rowStep};
 }

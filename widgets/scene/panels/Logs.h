@@ -32,8 +32,6 @@ struct LogGeometry {
     raft::Index xToIndex(double x) const;
     /// The upper edge of a row (from 0) in the picture.
     double rowToY(std::size_t row) const;
-    /// The row at `y`, if any.
-    std::optional<std::size_t> yToRow(double y) const;
     /// The size of all rows and columns, visible or not.
     Size content() const;
     /// The maximum scroll position; at its x, the end of the longest log is visible.
