@@ -100,6 +100,24 @@ TEST_F(ExportingTest, TheDialogAndTheCommandLineWriteTheSameFiles) {
     }
 }
 
+TEST_F(ExportingTest, ThePreviewOfEachKindOfDataIsHowItsFileBegins) {
+    electLeader();
+    for (int row = 0; row < 7; ++row) {
+        const QPointer<QDialog> dialog = openDialog("a.csv");
+        chooseKind(*dialog, 4);
+        dialog->findChild<QComboBox*>("data")->setCurrentIndex(row);
+        const QString name = QString("%1.%2").arg(row).arg(QFileInfo(fileOf(*dialog)).suffix());
+        fill(dialog->findChild<QLineEdit*>("path"), folder_.filePath(name));
+        waitForRefresh();
+        const QString preview = dialog->findChild<ExportPreview*>()->lines();
+        pressExport(*dialog);
+        ASSERT_TRUE(QTest::qWaitFor([&dialog] { return !dialog; }, 20'000)) << row;
+
+        EXPECT_NE(preview, "") << row;
+        EXPECT_TRUE(QString::fromUtf8(content(qPrintable(name))).remove('\r').contains(preview.left(300))) << row;
+    }
+}
+
 TEST_F(ExportingTest, ThePreviewIsWhatTheFileWillShow) {
     electLeader();
     const QPointer<QDialog> dialog = openDialog("a.png");

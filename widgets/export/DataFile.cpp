@@ -22,78 +22,72 @@ constexpr raft::EventIndex kPiece = 1'000;
 
 using LinesOf = std::function<raft::Expected<std::string>(const raft::Event&, const raft::Cluster&)>;
 
-/// Writes `head`, and the lines of each event.
-raft::Expected<void> putEvents(StreamedFile& file, ExportSource& source, const std::string& head,
-                               const LinesOf& linesOf, const ExportProgress& progress) {
-    const raft::Timeline& timeline = source.timeline();
-    raft::TimelineCursor cursor(timeline);
-    bool isGood = file.add(head);
-    for (raft::EventIndex event = source.from(); event < source.to() && isGood; ++event) {
-        const raft::Event happened = cursor.event(timeline.branch(), event);
+/// Passes on `head`, and the lines of each event.
+raft::Expected<void> putEvents(const DataRequest& request, const std::string& head, const LinesOf& linesOf) {
+    const raft::EventIndex to = request.end.eventCount();
+    raft::TimelineCursor cursor(request.timeline);
+    bool isWanted = request.take(head);
+    for (raft::EventIndex event = request.from; event < to && isWanted; ++event) {
+        const raft::Event happened = cursor.event(request.timeline.branch(), event);
         const auto lines = linesOf(happened, cursor.cluster());
         if (!lines)
             return tl::unexpected(lines.error());
-        isGood = file.add(*lines);
+        isWanted = request.take(*lines);
         if (event % kPiece == 0 &&
-            !progress(static_cast<double>(event - source.from()) / static_cast<double>(source.to() - source.from())))
+            !request.progress(static_cast<double>(event - request.from) / static_cast<double>(to - request.from)))
             return cancelled();
     }
-    return file.finish();
+    return {};
 }
 
-raft::Expected<void> putLog(StreamedFile& file, ExportSource& source, raft::LogStyle style,
-                            const ExportProgress& progress) {
+raft::Expected<void> putLog(const DataRequest& request, raft::LogStyle style) {
     raft::LogWriter writer(style);
-    return putEvents(file, source, writer.head(), std::bind_front(&raft::LogWriter::lines, &writer), progress);
+    return putEvents(request, writer.head(), std::bind_front(&raft::LogWriter::lines, &writer));
 }
 
-raft::Expected<void> putEtcdTrace(StreamedFile& file, ExportSource& source, const ExportProgress& progress) {
-    if (source.from() != 0)
+raft::Expected<void> putEtcdTrace(const DataRequest& request) {
+    if (request.from != 0)
         return raft::failure({},
                              QT_TRANSLATE_NOOP("text", "a trace for etcd's model has to begin where the run begins"));
     raft::EtcdTrace trace;
-    const auto head = trace.head(source.timeline().history().stateAfter(0));
-    if (!head)
-        return tl::unexpected(head.error());
-    return putEvents(file, source, *head, std::bind_front(&raft::EtcdTrace::lines, &trace), progress);
+    return trace.head(request.timeline.history().stateAfter(0)).and_then([&](const std::string& head) {
+        return putEvents(request, head, std::bind_front(&raft::EtcdTrace::lines, &trace));
+    });
 }
 
 } // namespace
 
-std::string eventLine(const raft::Event& event, const raft::Cluster& after, bool isTable) {
-    return isTable ? raft::eventCsv(event, after) : raft::eventJson(event, after) + "\n";
-}
-
-std::string clientLines(const raft::Cluster& end, bool isTable) {
-    return isTable ? raft::requestsCsv(end) : raft::requestsJson(end);
+raft::Expected<void> makeData(const DataRequest& request, const std::string& ending, ExportContent content) {
+    const raft::Cluster& end = request.end;
+    const bool isTable = ending == "csv";
+    if (ending == "log")
+        return putLog(request, raft::LogStyle::shiviz);
+    if (ending == "jsonl" && content == ExportContent::etcd)
+        return putEtcdTrace(request);
+    if (ending == "jsonl" && content == ExportContent::states)
+        return putLog(request, raft::LogStyle::states);
+    if (ending == "json") {
+        const auto broken = raft::brokenIn(request.timeline, request.timeline.branch(), end.eventCount());
+        request.take(raft::stateJson(end, broken) + "\n");
+        return {};
+    }
+    if (content == ExportContent::clients) {
+        request.take(isTable ? raft::requestsCsv(end) : raft::requestsJson(end));
+        return {};
+    }
+    const auto lineOf = [isTable](const raft::Event& event, const raft::Cluster& after) {
+        return isTable ? raft::eventCsv(event, after) : raft::eventJson(event, after) + "\n";
+    };
+    return putEvents(request, isTable ? raft::eventCsvHead() : std::string(), lineOf);
 }
 
 raft::Expected<void> writeData(ExportSource& source, const ExportSettings& settings, const ExportFormat& format,
                                const QString& path, const QString& shown, const ExportProgress& progress) {
     StreamedFile file(path, shown);
-    const std::string ending = format.ending;
     source.go(source.moment(source.to()));
-    const raft::Cluster& end = source.timeline().present();
-    const bool isTable = ending == "csv";
-    if (ending == "log")
-        return putLog(file, source, raft::LogStyle::shiviz, progress);
-    if (ending == "jsonl" && settings.content == ExportContent::etcd)
-        return putEtcdTrace(file, source, progress);
-    if (ending == "jsonl" && settings.content == ExportContent::states)
-        return putLog(file, source, raft::LogStyle::states, progress);
-    if (ending == "json")
-        file.add(raft::stateJson(end, raft::brokenIn(source.timeline(), source.timeline().branch(), source.to())) +
-                 "\n");
-    else if (settings.content == ExportContent::clients)
-        file.add(clientLines(end, isTable));
-    else
-        return putEvents(
-            file, source, isTable ? raft::eventCsvHead() : std::string(),
-            [isTable](const raft::Event& event, const raft::Cluster& after) {
-                return eventLine(event, after, isTable);
-            },
-            progress);
-    return file.finish();
+    const DataRequest request{source.timeline(), source.from(), source.timeline().present(),
+                              std::bind_front(&StreamedFile::add, &file), progress};
+    return makeData(request, format.ending, settings.content).and_then([&file] { return file.finish(); });
 }
 
 } // namespace raftarium

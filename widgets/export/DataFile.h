@@ -6,14 +6,22 @@
 /// The run as data for other programs.
 namespace raftarium {
 
-/// One event as a line of a table, or as a JSON object; `after` is the cluster after it.
-std::string eventLine(const raft::Event& event, const raft::Cluster& after, bool isTable);
+/// A part of the present branch, and where its text goes.
+struct DataRequest {
+    const raft::Timeline& timeline;
+    raft::EventIndex from;
+    /// The cluster after the last event.
+    const raft::Cluster& end;
+    /// Gets the text piece by piece; returns false if it wants no more.
+    std::function<bool(std::string_view)> take;
+    ExportProgress progress = [](double) { return true; };
+};
 
-/// The clients' requests so far and their outcomes, one line per request.
-std::string clientLines(const raft::Cluster& end, bool isTable);
+/// Makes a table ("csv"), an object per line ("jsonl"), a log for ShiViz ("log"), or the final state ("json"). Uses
+/// little memory, however long the run is.
+raft::Expected<void> makeData(const DataRequest& request, const std::string& ending, ExportContent content);
 
-/// Writes a table ("csv"), an object per line ("jsonl"), a log for ShiViz ("log"), or the final state ("json") to
-/// `path`; messages refer to the file as `shown`. Uses little memory, however long the run is.
+/// Writes that text to `path`; messages refer to the file as `shown`.
 raft::Expected<void> writeData(ExportSource& source, const ExportSettings& settings, const ExportFormat& format,
                                const QString& path, const QString& shown, const ExportProgress& progress);
 

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/export/ExportPreview.h"
 
-#include "raftcore/files/EventCsv.h"
-#include "raftcore/files/StateJson.h"
-#include "raftcore/trace/Trace.h"
 #include "widgets/export/DataFile.h"
 #include "widgets/export/PageFile.h"
 #include "widgets/export/PictureFile.h"
@@ -21,8 +18,9 @@
 
 namespace raftarium {
 
-/// How many lines of data to show.
-static constexpr raft::EventIndex kLines = 30;
+/// How much data to show at most.
+static constexpr std::size_t kLetters = 12'000;
+static constexpr int kPieces = 100;
 
 ExportPreview::ExportPreview(Session& session, const ViewState& view, QString title, QWidget* parent)
     : QWidget(parent)
@@ -89,25 +87,18 @@ void ExportPreview::showCharts(const scene::SheetLook& look) {
 
 void ExportPreview::showData(const ExportFormat& format, const ExportSettings& settings) {
     const raft::Timeline& timeline = session_.timeline();
-    const std::string ending = format.ending;
+    const raft::EventIndex first = settings.from ? settings.from->events.value_or(0) : 0;
     const raft::EventIndex last = settings.to ? settings.to->events.value_or(session_.shown()) : session_.shown();
-    const bool isTable = ending == "csv";
+    const raft::Cluster end = timeline.history().stateAfter(last);
     std::string text;
-    if (ending == "json") {
-        text = raft::stateJson(timeline.history().stateAfter(last), raft::brokenIn(timeline, timeline.branch(), last));
-    } else if (settings.content == ExportContent::clients) {
-        text = clientLines(timeline.history().stateAfter(last), isTable);
-    } else {
-        text = isTable ? raft::eventCsvHead() : std::string();
-        raft::TimelineCursor cursor(timeline);
-        const raft::EventIndex first = settings.from ? settings.from->events.value_or(0) : 0;
-        for (raft::EventIndex event = first; event < std::min(first + kLines, last); ++event) {
-            const raft::Event happened = cursor.event(timeline.branch(), event);
-            text += eventLine(happened, cursor.cluster(), isTable);
-        }
-    }
-    constexpr std::size_t kLetters = 12'000;
-    lines_ = QString::fromStdString(text.substr(0, kLetters)).remove(QLatin1Char('\r'));
+    // Each event is one piece, and can be empty.
+    const auto take = [&text, pieces = 0](std::string_view piece) mutable {
+        text += piece;
+        return text.size() < kLetters && ++pieces < kPieces;
+    };
+    const auto made = makeData({timeline, first, end, take}, format.ending, settings.content);
+    lines_ =
+        made ? QString::fromStdString(text.substr(0, kLetters)).remove(QLatin1Char('\r')) : errorText(made.error());
 }
 
 /// Draws as many whole lines as there is room for.

@@ -30,6 +30,8 @@ public:
     [[nodiscard]] bool isExact() const { return plan_ != nullptr; }
     /// The sheet that is shown; empty for data.
     [[nodiscard]] const scene::Sheet& sheet() const { return sheet_; }
+    /// The first lines of a data file, or why it cannot be written.
+    [[nodiscard]] const QString& lines() const { return lines_; }
 
     [[nodiscard]] QSize sizeHint() const override { return {720, 420}; }
     [[nodiscard]] QSize minimumSizeHint() const override { return {320, 160}; }
