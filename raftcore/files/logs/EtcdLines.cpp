@@ -12,40 +12,35 @@ namespace raft {
 
 namespace {
 
-/// etcd's kinds of message. A heartbeat is an AppendEntries without entries.
-Message etcdMessage(const Json& said) {
+/// Nothing for a kind that is not a message of Raft. A heartbeat is an AppendEntries without entries.
+std::optional<Message> etcdMessage(const Json& said) {
     const std::string type = textIn(said, "type");
     const bool refuses = isTrueIn(said, "reject");
     const Index index = countIn(said, "index");
     const Term logTerm = countIn(said, "logTerm");
     const Term term = countIn(said, "term");
     if (type == "MsgVote")
-        return {0, 0, term, RequestVote{index, logTerm}};
+        return Message{0, 0, term, RequestVote{index, logTerm}};
     if (type == "MsgVoteResp")
-        return {0, 0, term, RequestVoteReply{!refuses}};
+        return Message{0, 0, term, RequestVoteReply{!refuses}};
     if (type == "MsgPreVote")
-        return {0, 0, term, PreVote{index, logTerm}};
+        return Message{0, 0, term, PreVote{index, logTerm}};
     if (type == "MsgPreVoteResp")
-        return {0, 0, term, PreVoteReply{!refuses}};
+        return Message{0, 0, term, PreVoteReply{!refuses}};
     if (type == "MsgApp" || type == "MsgHeartbeat") {
         AppendEntries append{index, logTerm, {}, countIn(said, "commit")};
         append.entries.resize(static_cast<std::size_t>(std::min<Index>(countIn(said, "entries"), kMostEntries)));
-        return {0, 0, term, std::move(append)};
+        return Message{0, 0, term, std::move(append)};
     }
     if (type == "MsgAppResp" || type == "MsgHeartbeatResp")
-        return {0, 0, term, AppendEntriesReply{!refuses, 0, refuses ? 0 : index}};
+        return Message{0, 0, term, AppendEntriesReply{!refuses, 0, refuses ? 0 : index}};
     if (type == "MsgTimeoutNow")
-        return {0, 0, term, TimeoutNow{}};
-    return {};
+        return Message{0, 0, term, TimeoutNow{}};
+    return std::nullopt;
 }
 
 /// etcd prints seconds; this is one second in nanoseconds.
 constexpr Time kEtcdUnit = 1'000'000'000;
-
-bool isEtcdMessage(const std::string& type) {
-    return type.starts_with("MsgVote") || type.starts_with("MsgPreVote") || type.starts_with("MsgApp") ||
-           type.starts_with("MsgHeartbeat") || type == "MsgTimeoutNow";
-}
 
 class EtcdLines final : public LineReader {
 public:
@@ -77,8 +72,9 @@ public:
             const std::string vote = textIn(*state, "vote");
             line.votedFor = vote == "0" ? "" : vote;
         }
-        if (const Json* message = fieldIn(*event, "msg"); message && isEtcdMessage(textIn(*message, "type"))) {
-            SaidMessage said{{}, textIn(*message, "from"), textIn(*message, "to"), etcdMessage(*message)};
+        const Json* message = fieldIn(*event, "msg");
+        if (auto known = message ? etcdMessage(*message) : std::nullopt) {
+            SaidMessage said{{}, textIn(*message, "from"), textIn(*message, "to"), std::move(*known)};
             if (said.from != said.to) {
                 line.kind = name.starts_with("Receive") ? LineKind::deliver : LineKind::send;
                 line.message = std::move(said);
