@@ -74,8 +74,7 @@ std::string sentenceOfFields(std::map<std::string, std::string> fields, const Te
         const std::string field = each.field;
         std::string& value = fields[field];
         const bool isPeer = field == "leader" || field == "votedFor" || field == "to" || field == "from";
-        const bool isNobody = isPeer && (value == "-1" || value == "null" || value == "nil" || value == "None");
-        if (value.empty() || isNobody || (each.value && value != each.value))
+        if (value.empty() || (isPeer && meansNobody(value)) || (each.value && value != each.value))
             continue;
         Text part{each.words, {isPeer ? serverCalled(value) : value}};
         // The term is attached to the first thing that happens in a term.

@@ -56,6 +56,11 @@ struct LogMapping {
 /// The names that groups and constants can have.
 const std::vector<const char*>& mappedFieldNames();
 
+/// Whether a line gives this in place of a server to say that there is none.
+inline bool meansNobody(std::string_view name) {
+    return name == "-1" || name == "null" || name == "nil" || name == "None";
+}
+
 /// Reads a `.raftmap` file. Errors name the place and what is allowed.
 tl::expected<LogMapping, std::vector<Error>> readMapping(std::string_view text);
 

@@ -362,5 +362,15 @@ TEST(TextReading, HasOneTemplateForMapsOfAnySize) {
         EXPECT_EQ(word.field, "");
 }
 
+TEST(TextReading, AMappedVoteForNobodyNamesNoServer) {
+    LogReading how;
+    how.mapping = *readMapping(R"map({"format": "raftarium-mapping", "version": "1.0", "lines": [
+        {"match": "rat (?<server>.) crew (?<currentTerm>.) likes (?<votedFor>.+)"}]})map");
+    for (const std::string nobody : {"-1", "null", "nil", "None"}) {
+        const std::string text = "rat 1 crew 1 likes " + nobody + "\nrat 2 crew 1 likes 2\nrat 1 crew 1 likes 2\n";
+        EXPECT_EQ(outcomeOf({{"out.log", text}}, how), "1 2:; ") << nobody;
+    }
+}
+
 } // namespace
 } // namespace raft

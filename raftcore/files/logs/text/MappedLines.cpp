@@ -151,7 +151,7 @@ std::optional<LogLine> MappedLines::take(LogBook& book, const std::string& sourc
     line.state.lastApplied = said.count(MappedField::lastApplied);
     const auto serverIn = [&said](MappedField field) {
         const std::string_view name = said[field];
-        return name == "-1" || name == "null" || name == "None" ? std::string() : printable(name);
+        return meansNobody(name) ? std::string() : printable(name);
     };
     if (said.has(MappedField::votedFor))
         line.votedFor = serverIn(MappedField::votedFor);
