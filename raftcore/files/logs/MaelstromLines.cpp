@@ -66,29 +66,40 @@ std::string asJson(std::string_view python) {
 
 class MaelstromLines final : public LineReader {
 public:
-    void begin(const std::string& /*file*/) override {
-        pending_.reset();
-        object_.clear();
-    }
+    void begin(const std::string& /*file*/) override { endObject(); }
 
     void read(LogBook& book) override {
         const std::string_view line = book.content;
+        // A node that is killed can leave an object unfinished.
+        if (pending_ && (object_.size() > kMostObject || announcedBy(line)))
+            endObject();
         if (!pending_)
             return readFirst(book, line);
         // The object ends when all its braces are closed.
         object_ += line;
-        if (std::count(object_.begin(), object_.end(), '{') > std::count(object_.begin(), object_.end(), '}') ||
-            object_.size() > kMostObject)
+        depth_ += std::count(line.begin(), line.end(), '{') - std::count(line.begin(), line.end(), '}');
+        if (depth_ > 0)
             return;
-        const auto message = objectIn(asJson(object_));
-        if (message)
+        if (const auto message = objectIn(asJson(object_)))
             take(book, *message, *pending_, time_);
-        pending_.reset();
-        object_.clear();
+        endObject();
     }
 
 private:
     static constexpr std::size_t kMostObject = 1'000'000;
+
+    void endObject() {
+        pending_.reset();
+        object_.clear();
+        depth_ = 0;
+    }
+
+    /// What a line says about the object that follows it.
+    static std::optional<LineKind> announcedBy(std::string_view line) {
+        if (line.ends_with(" Sent"))
+            return LineKind::send;
+        return line.ends_with(" Received") ? std::optional(LineKind::deliver) : std::nullopt;
+    }
 
     void readFirst(LogBook& book, std::string_view line) {
         if (const auto event = line.starts_with('{') ? objectIn(line) : std::nullopt)
@@ -97,10 +108,7 @@ private:
         if (!time)
             return;
         time_ = time;
-        if (line.ends_with(" Sent"))
-            pending_ = LineKind::send;
-        else if (line.ends_with(" Received"))
-            pending_ = LineKind::deliver;
+        pending_ = announcedBy(line);
     }
 
     static void readEvent(LogBook& book, const Json& event) {
@@ -139,6 +147,7 @@ private:
     std::optional<LineKind> pending_;
     std::optional<Time> time_;
     std::string object_;
+    std::ptrdiff_t depth_ = 0;
 };
 
 } // namespace

@@ -46,5 +46,17 @@ TEST(DamagedLogs, AreReadOrRefused) {
     }
 }
 
+TEST(DamagedLogs, AnUnfinishedMessageOfMaelstromHidesNoLaterOne) {
+    const std::string whole = contentOf(std::string(tests::dataFolder()) + "/logs/maelstrom/nodes/n1.log");
+    const std::string unfinished = "2026-12-20 17:21:30.000000 Sent\n{'body': {'term': 1,\n";
+    const auto stepsIn = [](const std::string& text) {
+        const auto content = readLog({{"n1.log", text}});
+        return content ? content->runs.front().trace.steps.size() : 0;
+    };
+
+    ASSERT_GT(stepsIn(whole), 5U);
+    EXPECT_EQ(stepsIn(unfinished + whole), stepsIn(whole));
+}
+
 } // namespace
 } // namespace raft
