@@ -79,6 +79,18 @@ TEST_F(ProtocolTest, ANewRunHasTheOptionsThatWereChosen) {
     EXPECT_EQ(options.snapshots, (raft::SnapshotOptions{true, 12, 1'000}));
 }
 
+TEST_F(ProtocolTest, AFormThatWasPutAsideStillNamesItsPreset) {
+    auto* dialog = openForm("Protocol");
+    auto* preset = dialog->findChild<QComboBox*>("preset");
+    preset->setFocus();
+    QTest::keyClicks(preset, "production");
+    QTest::keyClick(dialog, Qt::Key_Escape);
+    QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+    activate();
+
+    EXPECT_EQ(openForm("Protocol")->findChild<QComboBox*>("preset")->currentText(), "production");
+}
+
 TEST_F(ProtocolTest, EveryPresetCanBeChosenForANewRun) {
     const auto& names = raft::presetNames();
     ASSERT_EQ(names.size(), 4U);

@@ -62,6 +62,7 @@ NewRunDialog::NewRunDialog(const raft::ClusterConfiguration& proposal, QWidget* 
     , timing_(new TimingFields)
     , weather_(new WeatherFields)
     , options_(new ProtocolFields)
+    , preset_(new PresetBox)
     , summary_(makeParagraph("summary")) {
     setObjectName(QStringLiteral("newRunDialog"));
     setWindowTitle(tr("New run"));
@@ -115,16 +116,13 @@ QWidget* NewRunDialog::makeServersPage(const raft::ClusterConfiguration& proposa
 }
 
 QWidget* NewRunDialog::makeProtocolPage() {
-    auto* preset = new PresetBox;
-    preset->setOptions(options_->options());
-    connect(preset, &PresetBox::chosen, this, [this](std::size_t position) {
+    connect(preset_, &PresetBox::chosen, this, [this](std::size_t position) {
         options_->setOptions(raft::presetAt(position));
         updateSummary();
     });
-    connect(options_, &ProtocolFields::changed, preset, [this, preset] { preset->setOptions(options_->options()); });
     auto* page = new QWidget;
     auto* form = new QFormLayout(page);
-    form->addRow(tr("Preset"), preset);
+    form->addRow(tr("Preset"), preset_);
     form->addRow(options_);
     return page;
 }
@@ -172,12 +170,8 @@ void NewRunDialog::updateSummary() {
     parts += wanted.timing == raft::Timing() ? tr("default timing") : tr("custom timing");
     const auto weather = raft::positionOf(wanted.weather);
     parts += weather ? tr("random faults: %1").arg(weatherWords(*weather)) : tr("custom random faults");
-    QString options = tr("custom options");
-    for (std::size_t i = 0; i < raft::presetNames().size(); ++i) {
-        if (raft::presetAt(i) == wanted.options)
-            options = QString::fromLatin1(raft::presetNames()[i]);
-    }
-    parts += options;
+    preset_->setOptions(wanted.options);
+    parts += preset_->currentIndex() > 0 ? preset_->currentText() : tr("custom options");
     summary_->setText(parts.join(QStringLiteral(" · ")));
 }
 

@@ -14,6 +14,7 @@ class QTabWidget;
 namespace raftarium {
 
 class LoadFields;
+class PresetBox;
 class ProtocolFields;
 class TimingFields;
 class WeatherFields;
@@ -53,6 +54,7 @@ private:
     TimingFields* timing_;
     WeatherFields* weather_;
     ProtocolFields* options_;
+    PresetBox* preset_;
     QLabel* summary_;
 };
 
