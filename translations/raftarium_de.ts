@@ -3826,22 +3826,6 @@ Szenario: %3
         <translation>Alle Felder zeigen</translation>
     </message>
     <message>
-        <source>Stop %1</source>
-        <translation>%1 anhalten</translation>
-    </message>
-    <message>
-        <source>Restart %1</source>
-        <translation>%1 neu starten</translation>
-    </message>
-    <message>
-        <source>Pause %1</source>
-        <translation>%1 einfrieren</translation>
-    </message>
-    <message>
-        <source>Resume %1</source>
-        <translation>%1 fortsetzen</translation>
-    </message>
-    <message>
         <source>Trigger election timeout</source>
         <translation>Wahl-Timeout auslösen</translation>
     </message>
@@ -3884,10 +3868,6 @@ Szenario: %3
     <message>
         <source>Priority in elections</source>
         <translation>Priorität bei Wahlen</translation>
-    </message>
-    <message>
-        <source>Isolate %1</source>
-        <translation>%1 isolieren</translation>
     </message>
     <message>
         <source>Block messages from %1</source>
@@ -7304,10 +7284,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Left out here: %1.</source>
         <translation>Hier weggelassen: %1.</translation>
-    </message>
-    <message>
-        <source>Unknown: there are too many possible orders to try.</source>
-        <translation>Unbekannt: Es gibt zu viele Reihenfolgen, um alle durchzuprobieren.</translation>
     </message>
     <message>
         <source>broken</source>
@@ -19666,6 +19642,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Events</source>
         <translation>Ereignisse</translation>
+    </message>
+    <message>
+        <source>Unknown: there are too many possible orders to try.</source>
+        <translation>Unbekannt: Es gibt zu viele Reihenfolgen, um alle durchzuprobieren.</translation>
     </message>
 </context>
 </TS>
