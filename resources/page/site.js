@@ -470,7 +470,7 @@ function refresh(moment) {
   const isBroken = isLog ? moment.wrong > 0 : moment.broken > 0;
   find("safe").textContent = isLog || moment.isUnknown ? `${isBroken ? `✗ ${moment.wrong}` : "?"} ${say("safety")}` : say(isBroken ? "broken" : "safe");
   find("safe").classList.toggle("broken", isBroken);
-  const now = [moment.event, moment.branch, moment.selected, tab, language].join();
+  const now = [moment.event, moment.branch, moment.broken, moment.isUnknown, moment.selected, tab, language].join();
   if (now === seen || moment.lesson || (moment.isPlaying && performance.now() < panelDrawn + 500)) return;
   seen = now;
   panelDrawn = performance.now();

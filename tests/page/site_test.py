@@ -692,7 +692,8 @@ class SiteTest(BrowserTest):
 
     def test_answers_that_could_not_be_checked_are_not_called_safe(self):
         self.open(size=LAPTOP)
-        self.browser.find_element(By.ID, "file").send_keys(str(pathlib.Path(__file__).resolve().parents[1] / "data" / "too-many-orders.raft"))
+        file = pathlib.Path(__file__).resolve().parents[1] / "data" / "too-many-orders.raft"
+        self.browser.find_element(By.ID, "file").send_keys(str(file))
         time.sleep(0.5)
         self.browser.execute_script("raftarium.seek(raftarium.events)")
         self.browser.find_element(By.ID, "safe").click()

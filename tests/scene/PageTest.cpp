@@ -235,6 +235,25 @@ TEST_F(PageTest, AnswersThatCouldNotBeCheckedAreNotCalledSafe) {
     EXPECT_EQ(ask({{"do", "moment"}})["isUnknown"], true);
 }
 
+TEST_F(PageTest, ACheckThatWasPutOffIsMadeWhenThePageStandsStill) {
+    // Without sessions, a repeated command puts the answers in doubt; among hundreds, they are searched only at times.
+    raft::Scenario scenario;
+    scenario.cluster = raft::ClusterConfiguration::ofSize(3, 1);
+    scenario.cluster.load.clients = 3;
+    scenario.cluster.weather = raft::weatherAt(1);
+    raft::Timeline unconcluded(scenario.cluster);
+    while (!unconcluded.history().safety().isUnknown() && unconcluded.moment().events < 50'000)
+        unconcluded.seek(unconcluded.moment().events + 100);
+    ASSERT_TRUE(unconcluded.history().safety().isUnknown());
+    const raft::EventIndex doubtful = unconcluded.moment().events;
+
+    page = std::make_unique<Page>(scenario, PageSettings{.to = doubtful}, measure, words);
+    EXPECT_FALSE(page->timeline().history().safety().isUnknown()) << "when it is opened";
+    page->step(static_cast<int>(doubtful));
+    page->step(500);
+    EXPECT_FALSE(page->timeline().history().safety().isUnknown()) << "after a step";
+}
+
 TEST_F(PageTest, TheTextsOfAShippedLessonsRunAreTranslated) {
     const std::string folder = std::string(tests::resourcesFolder()) + "/";
     raft::Lesson lesson = raft::readLessons(*raft::loadFile(folder + "lessons/13-reading-without-lying.md"))->front();

@@ -12,14 +12,12 @@
 #include <QPainter>
 #include <QTextLayout>
 
-#include <algorithm>
-
 // A sheet, scaled to fit; or the first lines of a text.
 
 namespace raftarium {
 
 /// How much data to show at most.
-static constexpr std::size_t kLetters = 12'000;
+static constexpr std::size_t kMostPreviewed = 12'000;
 static constexpr int kPieces = 100;
 
 ExportPreview::ExportPreview(Session& session, const ViewState& view, QString title, QWidget* parent)
@@ -94,11 +92,11 @@ void ExportPreview::showData(const ExportFormat& format, const ExportSettings& s
     // Each event is one piece, and can be empty.
     const auto take = [&text, pieces = 0](std::string_view piece) mutable {
         text += piece;
-        return text.size() < kLetters && ++pieces < kPieces;
+        return text.size() < kMostPreviewed && ++pieces < kPieces;
     };
     const auto made = makeData({timeline, first, end, take}, format.ending, settings.content);
-    lines_ =
-        made ? QString::fromStdString(text.substr(0, kLetters)).remove(QLatin1Char('\r')) : errorText(made.error());
+    lines_ = made ? QString::fromStdString(text.substr(0, kMostPreviewed)).remove(QLatin1Char('\r'))
+                  : errorText(made.error());
 }
 
 /// Draws as many whole lines as there is room for.

@@ -121,8 +121,10 @@ std::optional<Stretch> Page::span() const {
     return span;
 }
 
-/// Marks the sheet as stale.
+/// Marks the sheet as stale. Checks that were put off during playback are made as soon as the page stands still.
 void Page::touch() {
+    if (!isPlaying_)
+        timeline_.conclude();
     isPreview_ = false;
     sheet_.reset();
 }
@@ -164,8 +166,7 @@ void Page::toggle() {
 }
 
 void Page::pause() {
-    if (std::exchange(isPlaying_, false))
-        timeline_.conclude();
+    isPlaying_ = false;
     touch();
 }
 
@@ -247,7 +248,7 @@ bool Page::seek(raft::EventIndex events) {
     const bool isAllowed = events <= limit();
     const raft::EventIndex wanted = std::min(events, limit());
     const bool reached = timeline_.seek(wanted, lookAhead_);
-    timeline_.conclude();
+    touch();
     return reached && isAllowed;
 }
 

@@ -3,8 +3,6 @@
 
 #include "widgets/scene/stage/Stage.h"
 
-#include <optional>
-
 /// The logs as a table: what is committed in the cluster, then one row per server; one column per index. Only visible
 /// cells are visited, however long the logs are.
 namespace scene {
