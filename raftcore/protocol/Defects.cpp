@@ -299,6 +299,9 @@ Index Server::wrongMatchIndex(Index matchIndex, Effects& effects) const {
 /// The highest index that this leader believes a majority to hold; the correct one is `right`.
 Index Server::wrongReplicatedIndex(Index right, Effects& effects) const {
     const Configuration& now = state_.configuration;
+    // With nothing but voters there is no way to count wrongly.
+    if (now.learners.empty() && now.outgoing.empty() && now.isVoter(state_.id))
+        return right;
     std::optional<Defect> mistake;
     const auto makes = [&](Defect defect) {
         if (defects_.has(defect))
