@@ -71,8 +71,9 @@ TEST(Processes, NoneIsLeftWhenTheProgramIsKilled) {
     const QTemporaryDir place;
     const QString list = place.filePath("started");
     QProcess program;
-    // Neither the process nor its child exits when its input closes.
-    program.start(tests::program(), {"test", "--", "/bin/sh", "-c", "sleep 100 & echo $$ $! >\"$0\"; wait", list});
+    // Neither the process nor its child exits when its input closes. By the first input, the keeper knows the process.
+    program.start(tests::program(),
+                  {"test", "--", "/bin/sh", "-c", "read -r start; sleep 100 & echo $$ $! >\"$0\"; wait", list});
     ASSERT_TRUE(QTest::qWaitFor([&] { return tests::contentOf(list).endsWith('\n'); }, 60'000));
     const QByteArrayList started = tests::contentOf(list).trimmed().split(' ');
     ASSERT_TRUE(isAlive(started.at(0)) && isAlive(started.at(1)));
