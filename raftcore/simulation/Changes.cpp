@@ -41,8 +41,9 @@ public:
         note(Field::lastApplied, value(old.lastApplied), value(now.lastApplied));
         comparePeers(old, now);
         compareKeys();
-        note(Field::clock, decimalText(before_.clock.speed(), kTrueSpeed),
-             decimalText(after_.clock.speed(), kTrueSpeed));
+        if (before_.clock.speed() != after_.clock.speed())
+            note(Field::clock, decimalText(before_.clock.speed(), kTrueSpeed),
+                 decimalText(after_.clock.speed(), kTrueSpeed));
         note(Field::disk, std::string(diskStateName(before_.diskState)), std::string(diskStateName(after_.diskState)));
         if (before_.electionTimer != after_.electionTimer)
             note(Field::electionTimer, timerValue(before_.electionTimer, now_), timerValue(after_.electionTimer, now_));
