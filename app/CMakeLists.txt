@@ -2,7 +2,7 @@
 # The program: a library with the command line and the main window, which tests can link, and main.
 
 raftarium_sources(app_sources app app/main.cpp app/icons/ app/texts/)
-raftarium_library(raftarium_app SOURCES ${app_sources} LINKS widgets widgets_live)
+raftarium_library(raftarium_app SOURCES ${app_sources} LINKS widgets widgets_explore widgets_live)
 set_target_properties(raftarium_app PROPERTIES AUTOMOC ON)
 target_compile_definitions(raftarium_app PUBLIC RAFTARIUM_VERSION="${PROJECT_VERSION}")
 

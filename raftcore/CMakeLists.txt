@@ -1,9 +1,13 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The core: standard C++ alone, and its files part, which also reads and writes JSON.
 
-raftarium_sources(core_sources raftcore raftcore/files/ raftcore/live/)
+raftarium_sources(core_sources raftcore raftcore/explore/ raftcore/files/ raftcore/live/)
 raftarium_library(raftcore SOURCES ${core_sources} LINKS tl::expected)
 raftarium_portable(raftcore)
+
+raftarium_sources(explore_sources raftcore/explore)
+raftarium_library(raftcore_explore SOURCES ${explore_sources} LINKS raftcore)
+raftarium_portable(raftcore_explore)
 
 raftarium_sources(files_sources raftcore/files raftcore/files/live/)
 raftarium_library(raftcore_files SOURCES ${files_sources} LINKS raftcore nlohmann_json::nlohmann_json ZLIB::ZLIB ${RAFTARIUM_PCRE2})

@@ -56,6 +56,8 @@ target_link_libraries(soak PRIVATE random_runs raftcore_files)
 
 raftarium_test_program(core_tests core SHARDS 4 TIMEOUT ${timeout}
   LINKS random_runs raftcore raftcore_files rapidcheck)
+raftarium_test_program(explore_tests explore SHARDS 2 TIMEOUT ${timeout}
+  LINKS random_runs raftcore_explore raftcore_files)
 raftarium_test_program(scene_tests scene SHARDS 2 TIMEOUT ${timeout}
   LINKS page scene rapidcheck)
 
@@ -70,9 +72,14 @@ if(RAFTARIUM_GUI)
   raftarium_test_program(live_tests live SHARDS 2 TIMEOUT ${timeout}
     LINKS raftarium_app Qt6::Test)
   add_dependencies(live_tests raftarium)
+  # Searches, in the window and on the command line.
+  raftarium_test_program(searching_tests searching SHARDS 2 TIMEOUT ${timeout}
+    LINKS raftarium_app Qt6::Test)
+  add_dependencies(searching_tests raftarium)
   # One application without a screen, in which a warning fails the test, as in the tests of the widgets.
   target_sources(window_tests PRIVATE widgets/main.cpp)
   target_sources(live_tests PRIVATE widgets/main.cpp)
+  target_sources(searching_tests PRIVATE widgets/main.cpp)
   # The made-up stages of the scene's tests are painted too, and pictures in files follow the same rules.
   target_sources(widget_tests PRIVATE scene/StageSamples.cpp scene/PictureChecks.cpp)
   set_target_properties(widget_tests app_tests window_tests PROPERTIES AUTOMOC ON)
@@ -143,7 +150,7 @@ endif()
 # Fuzzers need the core compiled with counters, so it is compiled once more for them.
 file(GLOB fuzz_sources CONFIGURE_DEPENDS fuzz/*.cpp)
 if(fuzz_sources AND CMAKE_CXX_COMPILER_ID MATCHES Clang AND NOT RAFTARIUM_SANITIZE)
-  raftarium_sources(fuzzed_sources raftcore)
+  raftarium_sources(fuzzed_sources raftcore raftcore/explore/)
   add_library(raftcore_fuzzed STATIC ${fuzzed_sources})
   target_link_libraries(raftcore_fuzzed PUBLIC raftarium_flags tl::expected nlohmann_json::nlohmann_json ZLIB::ZLIB
     ${RAFTARIUM_PCRE2})

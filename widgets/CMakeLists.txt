@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The widgets: painters, views, playback; everything with Qt that is not the program itself.
 
-raftarium_sources(widgets_sources widgets widgets/scene/ widgets/page/ widgets/live/)
+raftarium_sources(widgets_sources widgets widgets/scene/ widgets/page/ widgets/explore/ widgets/live/)
 raftarium_library(widgets SOURCES ${widgets_sources}
   LINKS page scene raftcore raftcore_files raftcore_live Qt6::Widgets Qt6::Charts Qt6::Svg Qt6::DBus)
 
@@ -9,7 +9,11 @@ raftarium_library(widgets SOURCES ${widgets_sources}
 raftarium_sources(live_sources widgets/live)
 raftarium_library(widgets_live SOURCES ${live_sources} LINKS widgets)
 
-set_target_properties(widgets widgets_live PROPERTIES AUTOMOC ON)
+# Searches: their threads, and their panels.
+raftarium_sources(explore_sources widgets/explore)
+raftarium_library(widgets_explore SOURCES ${explore_sources} LINKS widgets raftcore_explore)
+
+set_target_properties(widgets widgets_explore widgets_live PROPERTIES AUTOMOC ON)
 
 # resources/fonts/Inter-Regular.otf is ":/fonts/Inter-Regular.otf" in the program.
 file(GLOB_RECURSE resource_files CONFIGURE_DEPENDS
@@ -22,7 +26,7 @@ qt_add_resources(widgets shipped PREFIX / BASE ${PROJECT_SOURCE_DIR}/resources F
 
 # The programs that pages carry, packed: `program` for a page with one run, and `site`, which can also open logs, for the
 # one with everything.
-raftarium_sources(web_core raftcore raftcore/files/ raftcore/live/)
+raftarium_sources(web_core raftcore raftcore/explore/ raftcore/files/ raftcore/live/)
 raftarium_sources(web_files raftcore/files raftcore/files/FolderHold raftcore/files/OpenFile raftcore/files/RunText
   raftcore/files/Saving raftcore/files/Unpacking raftcore/files/LogFiles raftcore/files/logs/TextPattern
   raftcore/files/live/)

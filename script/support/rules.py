@@ -17,7 +17,7 @@ Breaches = collections.abc.Iterator[tuple[int, str]]
 MAX_LINES = {".cpp": 700, ".h": 350}
 SOURCE_FOLDERS = ("raftcore/", "widgets/", "app/", "tests/")
 TEST_FOLDERS = ("core", "scene", "widgets", "window", "app", "web", "page", "bench", "fuzz", "soak", "victim", "screenshot", "reader",
-                "monkey", "printing", "live")
+                "monkey", "printing", "live", "explore", "searching")
 # What tests of all folders include.
 TEST_HEADERS = ("Places.h", "Slow.h")
 SPDX = "SPDX-License-Identifier: GPL-3.0-or-later"
@@ -41,7 +41,8 @@ ALLOWED = {
 }
 # The folders of the scene, each of which may include only those before it.
 SCENE = ("picture", "frame", "stage", "words", "overtime", "panels", "sheet")
-WITHOUT_QT = ("raftcore/", "widgets/scene/", "widgets/page/", "tests/core/", "tests/scene/", "tests/web/", "tests/fuzz/", "tests/soak/")
+WITHOUT_QT = ("raftcore/", "widgets/scene/", "widgets/page/", "tests/core/", "tests/scene/", "tests/web/", "tests/fuzz/", "tests/soak/",
+              "tests/explore/")
 
 # The same run everywhere, byte for byte, and in the browser: what would break that in the core and the scene.
 PORTABLE = ("raftcore/", "widgets/scene/", "widgets/page/")

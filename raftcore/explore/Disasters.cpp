@@ -1,0 +1,144 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "raftcore/explore/Disasters.h"
+
+#include "raftcore/check/Mistakes.h"
+#include "raftcore/explore/Rehearsal.h"
+#include "raftcore/explore/World.h"
+
+#include <algorithm>
+
+// Most mistakes show with three servers, three elections, a crash and two commands. The table has those that need more.
+
+namespace raft::explore {
+
+namespace {
+
+constexpr const char* kUsualLimits = "elections=3,crashes=1,commands=2";
+constexpr const char* kLimitsWithoutDefects = "elections=2,crashes=1,commands=1";
+
+/// Options that a setup switches on.
+enum Feature : std::uint8_t { kNoOp = 1, kSingle = 2, kJoint = 4, kSnapshots = 8, kReadIndex = 16, kManyEntries = 32 };
+
+struct Need {
+    Defect defect;
+    std::uint8_t voters;
+    std::uint8_t learners;
+    unsigned features;
+    const char* limits;
+};
+
+constexpr auto kNeeds = std::to_array<Need>({
+    {Defect::ignorePrevLogTerm, 3, 0, 0, "elections=3,commands=3"},
+    {Defect::commitOldTerms, 3, 0, 0, "elections=4,commands=2"},
+    {Defect::changeTooEarly, 4, 0, kSingle, "elections=4,changes=2"},
+    {Defect::countReplies, 5, 0, 0, "elections=2,duplicates=1"},
+    {Defect::skipJoint, 3, 0, kJoint, "elections=2,changes=1"},
+    {Defect::compareLengthFirst, 3, 0, 0, "elections=3,commands=3"},
+    {Defect::countOldReplies, 5, 0, kNoOp, "elections=5,commands=1"},
+    {Defect::keepMatchIndex, 5, 0, kNoOp, "elections=5,commands=1"},
+    {Defect::snapshotDropsRest, 3, 0, kSnapshots, "elections=2,crashes=1,commands=2,heartbeats=1,snapshots=1"},
+    {Defect::changeTwice, 3, 0, kSingle, "elections=2,commands=1,changes=2"},
+    {Defect::leaveJointEarly, 3, 0, kJoint, "elections=2,changes=1"},
+    {Defect::countOneMajority, 3, 0, kJoint, "elections=2,changes=1"},
+    {Defect::countLearners, 3, 1, kJoint, "elections=2,commands=1"},
+    {Defect::countRemovedLeader, 4, 0, kSingle | kManyEntries, "elections=2,commands=1,changes=1"},
+    {Defect::appendAtEndOnly, 3, 0, 0, "elections=3,commands=3"},
+    {Defect::keepSuffix, 3, 0, 0, "elections=3,commands=4"},
+    {Defect::snapshotKeepsRest, 3, 0, kSnapshots, "elections=3,commands=4,heartbeats=1,snapshots=1"},
+    {Defect::commitOwnLast, 3, 0, 0, "elections=3,commands=4,heartbeats=1"},
+    {Defect::dropUncommitted, 3, 0, 0, "elections=3,crashes=1,commands=2,heartbeats=1"},
+    {Defect::readWithoutMajority, 3, 0, kReadIndex, "elections=2,commands=2,reads=1"},
+    {Defect::readTooEarly, 3, 0, kReadIndex, "elections=2,commands=2,heartbeats=1,reads=1"},
+    {Defect::answerBeforeCommit, 3, 0, 0, "elections=2,commands=1,reads=1"},
+});
+
+Need needOf(Defect defect) {
+    const auto* found =
+        std::find_if(kNeeds.begin(), kNeeds.end(), [=](const Need& each) { return each.defect == defect; });
+    return found != kNeeds.end() ? *found : Need{defect, 3, 0, 0, kUsualLimits};
+}
+
+std::vector<Defect> listOfDefects(const Defects& defects) {
+    std::vector<Defect> list;
+    for (std::size_t i = 0; i < kDefects; ++i) {
+        if (defects.has(static_cast<Defect>(i)))
+            list.push_back(static_cast<Defect>(i));
+    }
+    return list;
+}
+
+void raise(Limits& limits, const char* list) {
+    const Limits other = *withAllowed({}, list);
+    for (std::size_t i = 0; i < kAllowances; ++i)
+        limits.most[i] = std::max(limits.most[i], other.most[i]);
+}
+
+void switchOn(Options& options, unsigned features) {
+    options.noOp = options.noOp || (features & kNoOp) != 0;
+    options.singleServerChanges = options.singleServerChanges || (features & kSingle) != 0;
+    options.jointConsensus = options.jointConsensus || (features & kJoint) != 0;
+    options.readIndex = options.readIndex || (features & kReadIndex) != 0;
+    if ((features & kSnapshots) != 0)
+        options.snapshots = {true, 0};
+    if ((features & kManyEntries) != 0)
+        options.entriesPerMessage = 10;
+}
+
+} // namespace
+
+Setup setupFor(const Defects& defects) {
+    std::size_t voters = 3;
+    std::size_t learners = 0;
+    Options options;
+    for (const Defect defect : listOfDefects(defects)) {
+        const Need need = needOf(defect);
+        voters = std::max<std::size_t>(voters, need.voters);
+        learners = std::max<std::size_t>(learners, need.learners);
+        switchOn(options, need.features);
+        if (!mistakeOf(defect).breaks)
+            turnOn(options, mistakeOf(defect).rule);
+    }
+    ClusterConfiguration cluster = ClusterConfiguration::ofSize(voters + learners, 1);
+    for (StartingServer& server : cluster.servers)
+        server.voting = server.id <= voters;
+    cluster.options = options;
+    cluster.defects = defects;
+    cluster.timing.link.latency = {kStepTime, kStepTime};
+    cluster.timing.electionTimers = cluster.timing.heartbeats = TimerMode::manual;
+    return {cluster, usualLimits(Cluster(cluster), goal::Broken{})};
+}
+
+Limits usualLimits(const Cluster& cluster, const Goal& goal) {
+    Limits limits;
+    raise(limits, kLimitsWithoutDefects);
+    bool isHarmful = false;
+    for (const Host& host : cluster.hosts()) {
+        for (const Defect defect : listOfDefects(host.server.defects())) {
+            if (!mistakeOf(defect).breaks)
+                continue;
+            if (!std::exchange(isHarmful, true))
+                limits = {};
+            raise(limits, needOf(defect).limits);
+        }
+    }
+    const auto* broken = std::get_if<goal::Broken>(&goal);
+    if (!broken)
+        raise(limits, "elections=4,crashes=1,commands=4,heartbeats=2");
+    if (broken && (cluster.options().leaseReads || broken->property == Property::linearizability))
+        raise(limits, "reads=1");
+    if (dependsOnTime(cluster))
+        raise(limits, broken ? "silences=1" : "silences=3");
+    return limits;
+}
+
+Limits walkLimits(const Cluster& cluster) {
+    Limits limits;
+    limits.most.fill(kAny);
+    limits[Allowance::partitions] = 0;
+    // Each answer is checked against all requests before it.
+    limits[Allowance::reads] = 8;
+    limits[Allowance::silences] = dependsOnTime(cluster) ? kAny : 0;
+    return limits;
+}
+
+} // namespace raft::explore

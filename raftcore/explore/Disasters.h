@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "raftcore/explore/Goal.h"
+#include "raftcore/explore/Limits.h"
+
+// Where to look for what a mistake costs, and what to allow there.
+
+namespace raft::explore {
+
+struct Setup {
+    ClusterConfiguration cluster;
+    Limits limits;
+};
+
+/// The smallest cluster with empty logs in which these defects can do harm, with the options that they concern, and
+/// limits that allow it. Without defects, limits within which a search is exhaustive at once.
+Setup setupFor(const Defects& defects);
+
+/// The limits for a search in any cluster, unless the user names others. They follow its defects and options.
+Limits usualLimits(const Cluster& cluster, const Goal& goal);
+
+/// The same for random runs, in which most things may happen any number of times.
+Limits walkLimits(const Cluster& cluster);
+
+} // namespace raft::explore
