@@ -65,7 +65,14 @@ struct TimelineEditor::Undo {
         tree.find(name.branch).named = name.wasNamed;
     }
     void operator()(const edit::NameServer& name) const { run.editor().setServerName(name.server, name.before); }
-    void operator()(const edit::StartBranch& start) const { leave(start.branch, start.before); }
+    void operator()(const edit::StartBranch& start) const {
+        // The user's own bookmarks are already undone. Captions that came with the branch go with it.
+        if (tree.hasBookmark(start.branch, 0)) {
+            undone.after = tree.savedBookmarks();
+            std::erase_if(tree.bookmarks_, [&start](const Bookmark& each) { return each.branch == start.branch; });
+        }
+        leave(start.branch, start.before);
+    }
     void operator()(const edit::RemoveBranch& removal) const {
         tree.putBack();
         run.go(removal.before);
