@@ -64,7 +64,7 @@ Text captionOfInput(const Step& step, const Cluster& after) {
         return {QT_TRANSLATE_NOOP("text", "A client reads %2 from %1."), {name, step.command->key}};
     case StepKind::change:
         return {QT_TRANSLATE_NOOP("text", "%1 begins to change the voters to %2."),
-                {name, explaining::namesOf(step.configuration->voters, after)}};
+                {name, namesIn(step.configuration->voters, after)}};
     case StepKind::leaveJoint:
         return {QT_TRANSLATE_NOOP("text", "%1 leaves the joint configuration."), {name}};
     case StepKind::snapshot:
@@ -100,6 +100,19 @@ Text captionOfEffect(const Step& step, const std::vector<Because>& reasons, cons
 
 } // namespace
 
+std::string namesIn(const ServerSet& servers, const Cluster& cluster) {
+    constexpr std::size_t kMostNamed = 6;
+    if (servers.size() < 2 || servers.size() > kMostNamed)
+        return explaining::namesOf(servers, cluster);
+    ServerId last = 0;
+    for (const ServerId id : servers)
+        last = id;
+    ServerSet others = servers;
+    others.erase(last);
+    return explaining::namesOf(others, cluster) + " " + asWords(QT_TRANSLATE_NOOP("text", "and")) + " " +
+           cluster.nameOf(last);
+}
+
 Text captionOf(const Step& step, const std::vector<Because>& reasons, const Cluster& after) {
     Text text = captionOfEffect(step, reasons, after);
     if (std::any_of(reasons.begin(), reasons.end(),
@@ -112,7 +125,7 @@ Text captionOf(const Repairs& repairs, const Cluster& cluster) {
     std::vector<Text> parts;
     const auto add = [&](const ServerSet& servers, const char* one, const char* several) {
         if (!servers.empty())
-            parts.push_back({servers.size() == 1 ? one : several, {explaining::namesOf(servers, cluster)}});
+            parts.push_back({servers.size() == 1 ? one : several, {namesIn(servers, cluster)}});
     };
     add(repairs.restarted, QT_TRANSLATE_NOOP("text", "%1 restarts."), QT_TRANSLATE_NOOP("text", "%1 restart."));
     add(repairs.resumed, QT_TRANSLATE_NOOP("text", "%1 resumes."), QT_TRANSLATE_NOOP("text", "%1 resume."));

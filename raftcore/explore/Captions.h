@@ -8,6 +8,9 @@
 
 namespace raft::explore {
 
+/// Servers as the argument of a Text: "S1, S2 and S3".
+std::string namesIn(const ServerSet& servers, const Cluster& cluster);
+
 /// `reasons` are those of the step's events, and `after` is the cluster just after them.
 Text captionOf(const Step& step, const std::vector<Because>& reasons, const Cluster& after);
 

@@ -7,7 +7,8 @@
 
 #include <algorithm>
 
-// Most mistakes show with three servers, three elections, a crash and two commands. The table has those that need more.
+// Most mistakes show with three servers, three elections, a crash and two commands. Some need more, and get less of the
+// rest, so that the search still ends soon.
 
 namespace raft::explore {
 
@@ -21,41 +22,61 @@ enum Feature : std::uint8_t { kNoOp = 1, kSingle = 2, kJoint = 4, kSnapshots = 8
 
 struct Need {
     Defect defect;
-    std::uint8_t voters;
-    std::uint8_t learners;
-    unsigned features;
-    const char* limits;
+    /// Of the shortest run known; DisastersTest finds it again.
+    std::uint8_t steps = 0;
+    std::uint8_t voters = 3;
+    std::uint8_t learners = 0;
+    unsigned features = 0;
+    const char* limits = kUsualLimits;
 };
 
 constexpr auto kNeeds = std::to_array<Need>({
-    {Defect::ignorePrevLogTerm, 3, 0, 0, "elections=3,commands=3"},
-    {Defect::commitOldTerms, 3, 0, 0, "elections=4,commands=2"},
-    {Defect::changeTooEarly, 4, 0, kSingle, "elections=4,changes=2"},
-    {Defect::countReplies, 5, 0, 0, "elections=2,duplicates=1"},
-    {Defect::skipJoint, 3, 0, kJoint, "elections=2,changes=1"},
-    {Defect::compareLengthFirst, 3, 0, 0, "elections=3,commands=3"},
-    {Defect::countOldReplies, 5, 0, kNoOp, "elections=5,commands=1"},
-    {Defect::keepMatchIndex, 5, 0, kNoOp, "elections=5,commands=1"},
-    {Defect::snapshotDropsRest, 3, 0, kSnapshots, "elections=2,crashes=1,commands=2,heartbeats=1,snapshots=1"},
-    {Defect::changeTwice, 3, 0, kSingle, "elections=2,commands=1,changes=2"},
-    {Defect::leaveJointEarly, 3, 0, kJoint, "elections=2,changes=1"},
-    {Defect::countOneMajority, 3, 0, kJoint, "elections=2,changes=1"},
-    {Defect::countLearners, 3, 1, kJoint, "elections=2,commands=1"},
-    {Defect::countRemovedLeader, 4, 0, kSingle | kManyEntries, "elections=2,commands=1,changes=1"},
-    {Defect::appendAtEndOnly, 3, 0, 0, "elections=3,commands=3"},
-    {Defect::keepSuffix, 3, 0, 0, "elections=3,commands=4"},
-    {Defect::snapshotKeepsRest, 3, 0, kSnapshots, "elections=3,commands=4,heartbeats=1,snapshots=1"},
-    {Defect::commitOwnLast, 3, 0, 0, "elections=3,commands=4,heartbeats=1"},
-    {Defect::dropUncommitted, 3, 0, 0, "elections=3,crashes=1,commands=2,heartbeats=1"},
-    {Defect::readWithoutMajority, 3, 0, kReadIndex, "elections=2,commands=2,reads=1"},
-    {Defect::readTooEarly, 3, 0, kReadIndex, "elections=2,commands=2,heartbeats=1,reads=1"},
-    {Defect::answerBeforeCommit, 3, 0, 0, "elections=2,commands=1,reads=1"},
+    {Defect::ignorePrevLogTerm, 14, 3, 0, 0, "elections=3,commands=3"},
+    {Defect::forgetVote, 7},
+    {Defect::ignoreLogComparison, 9},
+    {Defect::commitOldTerms, 20, 3, 0, 0, "elections=4,commands=2"},
+    {Defect::changeTooEarly, 18, 4, 0, kSingle, "elections=4,changes=2"},
+    {Defect::voteAgain, 6},
+    {Defect::forgetTerm, 7},
+    {Defect::clearVoteInTerm, 7},
+    {Defect::leadOn, 6},
+    {Defect::countOldVotes, 7},
+    {Defect::countReplies, 9, 5, 0, 0, "elections=2,duplicates=1"},
+    {Defect::halfIsEnough, 2},
+    {Defect::forgetOwnVote, 6},
+    {Defect::voteForOldTerm, 7},
+    {Defect::skipJoint, 7, 3, 0, kJoint, "elections=2,changes=1"},
+    {Defect::answerBeforeWriting, 10},
+    {Defect::compareLengthOnly, 14},
+    {Defect::compareTermOnly, 13},
+    {Defect::compareLengthFirst, 15, 3, 0, 0, "elections=3,commands=3"},
+    {Defect::truncateAlways, 10},
+    {Defect::countOldReplies, 28, 5, 0, kNoOp, "elections=4,commands=1"},
+    {Defect::replyMeansAll, 9},
+    {Defect::keepMatchIndex, 28, 5, 0, kNoOp, "elections=4,commands=1"},
+    {Defect::snapshotDropsRest, 18, 3, 0, kSnapshots, "elections=2,crashes=1,commands=2,heartbeats=1,snapshots=1"},
+    {Defect::changeTwice, 11, 3, 0, kSingle, "elections=2,commands=1,changes=2"},
+    {Defect::leaveJointEarly, 7, 3, 0, kJoint, "elections=2,changes=1"},
+    {Defect::countOneMajority, 7, 3, 0, kJoint, "elections=2,changes=1"},
+    {Defect::countLearners, 9, 3, 1, kJoint, "elections=2,commands=1"},
+    {Defect::countRemovedLeader, 18, 4, 0, kSingle | kNoOp | kManyEntries,
+     "elections=2,commands=1,heartbeats=1,changes=1"},
+    {Defect::appendAtEndOnly, 10, 3, 0, 0, "elections=3,commands=3"},
+    {Defect::keepSuffix, 17, 5, 0, 0, "elections=2,commands=3"},
+    {Defect::snapshotKeepsRest, 23, 5, 0, kSnapshots, "elections=2,commands=3,heartbeats=1,snapshots=1"},
+    {Defect::obeyOldLeader, 14, 3, 0, 0, "elections=3,commands=2,heartbeats=1"},
+    {Defect::commitOwnLast, 25, 3, 0, kNoOp, "elections=3,commands=1"},
+    {Defect::applyAtOnce, 8},
+    {Defect::dropUncommitted, 5, 3, 0, 0, "elections=3,crashes=1,commands=2,heartbeats=1"},
+    {Defect::readWithoutMajority, 14, 3, 0, kReadIndex, "elections=2,commands=2,reads=1"},
+    {Defect::readTooEarly, 15, 3, 0, kReadIndex, "elections=2,commands=2,heartbeats=1,reads=1"},
+    {Defect::answerBeforeCommit, 8, 3, 0, 0, "elections=2,commands=1,reads=1"},
 });
 
 Need needOf(Defect defect) {
     const auto* found =
         std::find_if(kNeeds.begin(), kNeeds.end(), [=](const Need& each) { return each.defect == defect; });
-    return found != kNeeds.end() ? *found : Need{defect, 3, 0, 0, kUsualLimits};
+    return found != kNeeds.end() ? *found : Need{defect};
 }
 
 std::vector<Defect> listOfDefects(const Defects& defects) {
@@ -86,6 +107,11 @@ void switchOn(Options& options, unsigned features) {
 
 } // namespace
 
+std::optional<std::size_t> knownSteps(Defect defect) {
+    const std::size_t steps = needOf(defect).steps;
+    return steps == 0 ? std::nullopt : std::optional(steps);
+}
+
 Setup setupFor(const Defects& defects) {
     std::size_t voters = 3;
     std::size_t learners = 0;
@@ -106,6 +132,14 @@ Setup setupFor(const Defects& defects) {
     cluster.timing.link.latency = {kStepTime, kStepTime};
     cluster.timing.electionTimers = cluster.timing.heartbeats = TimerMode::manual;
     return {cluster, usualLimits(Cluster(cluster), goal::Broken{})};
+}
+
+void resize(ClusterConfiguration& cluster, std::size_t size) {
+    const auto learners = static_cast<std::size_t>(std::count_if(
+        cluster.servers.begin(), cluster.servers.end(), [](const StartingServer& each) { return !each.voting; }));
+    cluster.servers = ClusterConfiguration::ofSize(size, cluster.seed).servers;
+    for (StartingServer& server : cluster.servers)
+        server.voting = server.id == 1 || server.id + learners <= size;
 }
 
 Limits usualLimits(const Cluster& cluster, const Goal& goal) {

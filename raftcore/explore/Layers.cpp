@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/explore/Layers.h"
 
-#include "raftcore/explore/Orderly.h"
-
 #include <algorithm>
 #include <atomic>
 
@@ -19,13 +17,13 @@ constexpr std::size_t kShare = 256;
 constexpr std::uint64_t kMostSituations = 0xffff'ffff;
 constexpr std::size_t kMostMoves = 0xffff;
 
-void listMovesOf(Model& model, const Situation& situation, std::optional<std::size_t> late, std::vector<Move>& moves) {
-    late ? listOrderlyMoves(model, situation, *late, moves) : model.listMoves(situation, moves);
+void listMovesOf(Model& model, const Situation& situation, std::optional<Order> order, std::vector<Move>& moves) {
+    order ? listOrderlyMoves(model, situation, *order, moves) : model.listMoves(situation, moves);
     RAFT_ASSERT(moves.size() <= kMostMoves);
 }
 
-Arrival playMoveOf(Model& model, const Situation& from, const Move& move, bool isOrderly, Situation& to) {
-    return isOrderly ? playOrderly(model, from, move, to) : model.play(from, move, to);
+Arrival playMoveOf(Model& model, const Situation& from, const Move& move, std::optional<Order> order, Situation& to) {
+    return order ? playOrderly(model, from, move, *order, to) : model.play(from, move, to);
 }
 
 } // namespace
@@ -36,7 +34,7 @@ public:
     explicit Explorer(const Layers& layers) : layers_(layers), model_(*layers.world_), levels_(1) {
         levels_[0].number = 0;
         levels_[0].situation = model_.start();
-        listMovesOf(model_, levels_[0].situation, layers_.late_, levels_[0].moves);
+        listMovesOf(model_, levels_[0].situation, layers_.order_, levels_[0].moves);
     }
 
     void expand(std::uint32_t number, std::vector<Successor>& successors) {
@@ -44,7 +42,9 @@ public:
         const Level& level = reach(number, layers_.depth_);
         Link link{static_cast<std::uint16_t>(number >> 16), static_cast<std::uint16_t>(number), 0};
         for (const Move& move : level.moves) {
-            const Arrival arrival = playMoveOf(model_, level.situation, move, layers_.late_.has_value(), next_);
+            const Arrival arrival = isTriedBefore(level, move)
+                                        ? Arrival::refused
+                                        : playMoveOf(model_, level.situation, move, layers_.order_, next_);
             if (arrival != Arrival::refused)
                 successors.push_back({model_.keyOf(next_), link, arrival == Arrival::goal});
             ++link.move;
@@ -58,16 +58,30 @@ private:
         std::uint32_t number = NumberTable::kAbsent;
         Situation situation;
         std::vector<Move> moves;
+        /// The position of the move that led here, among its parent's.
+        std::size_t choice = 0;
     };
+
+    /// True if the parent has tried this move before the one that led here, and the order makes no difference. The
+    /// situation after both is then reached from an earlier one. Only if the later move would do nothing there, because
+    /// its answer has expired, is a situation left out: one with a message less than one that is visited.
+    [[nodiscard]] bool isTriedBefore(const Level& level, const Move& move) const {
+        if (layers_.depth_ == 0 || layers_.order_ || !layers_.world_->reductions.commuting)
+            return false;
+        const std::vector<Move>& earlier = levels_[layers_.depth_ - 1].moves;
+        const auto taken = earlier.begin() + static_cast<std::ptrdiff_t>(level.choice);
+        return model_.areIndependent(*taken, move) && std::find(earlier.begin(), taken, move) != taken;
+    }
 
     const Level& reach(std::uint32_t number, std::size_t depth) {
         Level& level = levels_[depth];
         if (level.number != number) {
             const Link& link = layers_.links_[number];
             const Level& parent = reach(link.parent(), depth - 1);
-            playMoveOf(model_, parent.situation, parent.moves[link.move], layers_.late_.has_value(), level.situation);
-            listMovesOf(model_, level.situation, layers_.late_, level.moves);
+            playMoveOf(model_, parent.situation, parent.moves[link.move], layers_.order_, level.situation);
+            listMovesOf(model_, level.situation, layers_.order_, level.moves);
             level.number = number;
+            level.choice = link.move;
         }
         return level;
     }
@@ -78,7 +92,7 @@ private:
     Situation next_;
 };
 
-Layers::Layers(const World& world, std::optional<std::size_t> late) : world_(&world), late_(late), links_(1) {
+Layers::Layers(const World& world, std::optional<Order> order) : world_(&world), order_(order), links_(1) {
     Model model(world);
     visited_.insert(model.keyOf(model.start()));
 }
@@ -88,7 +102,10 @@ Layers::~Layers() = default;
 void Layers::advance(std::size_t effort, const Workers& workers, std::uint64_t most, std::uint64_t memory) {
     // A situation seldom has more successors than this, nor does it take more memory to compute and keep one.
     const std::uint64_t perSituation = 1024 * world_->size() * world_->size();
-    const std::uint64_t used = bytes();
+    // A model's tables double when they are full.
+    std::uint64_t used = bytes();
+    for (const auto& explorer : explorers_)
+        used += explorer ? explorer->bytes() / 2 : 0;
     const std::uint64_t room = used < memory ? (memory - used) / perSituation : 0;
     isOutOfMemory_ = room == 0;
     if (isOutOfMemory_)
@@ -198,9 +215,9 @@ std::vector<Move> Layers::path(Model& model) const {
     Situation situation = model.start();
     Situation next;
     for (auto choice = choices.rbegin(); choice != choices.rend(); ++choice) {
-        listMovesOf(model, situation, late_, moves);
+        listMovesOf(model, situation, order_, moves);
         const Move& move = moves[*choice];
-        playMoveOf(model, situation, move, late_.has_value(), next);
+        playMoveOf(model, situation, move, order_, next);
         std::swap(situation, next);
         if ((move.manner & Move::kPostponed) == 0)
             path.push_back(move);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "raftcore/explore/Model.h"
+#include "raftcore/explore/Orderly.h"
 #include "raftcore/explore/Task.h"
 
 #include <deque>
@@ -17,8 +17,8 @@ namespace raft::explore {
 
 class Layers {
 public:
-    /// Searches all runs; with `late`, only the orderly ones with so many late messages. The world must outlive it.
-    explicit Layers(const World& world, std::optional<std::size_t> late = {});
+    /// Searches all runs; with an `order`, only the orderly ones. The world must outlive it.
+    explicit Layers(const World& world, std::optional<Order> order = {});
     ~Layers();
 
     /// Expands some situations of the present layer, but visits at most `most` in all and keeps within `memory` bytes.
@@ -63,7 +63,7 @@ private:
     void keep(std::uint64_t most);
 
     const World* world_;
-    std::optional<std::size_t> late_;
+    std::optional<Order> order_;
     Visited visited_;
     std::deque<Link> links_;
     /// The present layer, and the first of its situations that is not expanded.

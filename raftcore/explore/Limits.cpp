@@ -61,8 +61,8 @@ std::optional<std::uint8_t> limitNamed(const std::string& text) {
 Expected<void> allowPart(Limits& limits, const std::string& part) {
     const std::size_t equals = part.find('=');
     const std::string name = part.substr(0, equals);
-    const auto* known = std::find_if(kAllowanceTexts.begin(), kAllowanceTexts.end(),
-                                     [&name](const AllowanceText& each) { return name == each.name; });
+    const auto known = std::find_if(kAllowanceTexts.begin(), kAllowanceTexts.end(),
+                                    [&name](const AllowanceText& each) { return name == each.name; });
     if (known == kAllowanceTexts.end() && name != kRepairsName) {
         std::string names;
         for (const AllowanceText& each : kAllowanceTexts)

@@ -38,6 +38,7 @@ std::uint32_t Model::numberOf(Node&& node) {
     const ServerState& state = node.state();
     nodeFacts_.push_back(
         {hash, state.persistent.currentTerm, state.role, signature.namesServers, isMarked(node), node.unwritten()});
+    hasNames_ = hasNames_ || signature.namesServers;
     parts_.insert(parts_.end(), signature.parts.begin(), signature.parts.end());
     Prefixes prefixes(node.log());
     nodes_.push_back({std::move(node), std::move(prefixes)});
@@ -63,7 +64,8 @@ std::uint32_t Model::numberOf(Message&& message) {
     const auto placeOf = [this](ServerId id) { return static_cast<std::uint8_t>(world_->placeOf(id)); };
     messageFacts_.push_back({anonymous.hash(), message.term, placeOf(message.isClients() ? message.to : message.from),
                              placeOf(message.to), message.kind(), expiryOf(message), message.isReply(),
-                             namesServers(message, *world_->host(0).initial), isMarked(message)});
+                             message.isDenial(), namesServers(message, *world_->host(0).initial), isMarked(message)});
+    hasNames_ = hasNames_ || messageFacts_.back().namesServers;
     messages_.emplace_back(std::move(message));
     return number;
 }
@@ -74,6 +76,7 @@ std::uint32_t Model::numberOf(Past&& past) {
         return known;
     const auto number = static_cast<std::uint32_t>(pasts_.size());
     pastNumbers_.insert(hash, number);
+    hasNames_ = hasNames_ || past.namesServers();
     pasts_.push_back({std::move(past), hash});
     return number;
 }
@@ -126,6 +129,7 @@ Step Model::stepOf(const Situation& situation, const Move& move) const {
     } else if (move.kind == StepKind::read) {
         step.command = Shared(Command{CommandKind::get, world_->key, {}, {}});
         step.mode = static_cast<ReadMode>(move.argument);
+        step.read = kFirstRead + pasts_[situation.past].past.requests();
     } else if (move.kind == StepKind::change) {
         step.configuration = configurations_[move.argument];
         const ServerSet& before = own.state().configuration.voters;
@@ -162,15 +166,15 @@ std::uint32_t Model::outcomeOf(const Situation& situation, const Move& move) {
     if (const std::uint32_t known = outcomeNumbers_.find(key); known != NumberTable::kAbsent)
         return known;
     const auto number = static_cast<std::uint32_t>(outcomes_.size());
-    outcomes_.push_back(compute(situation, move, kFirstRead + read));
+    outcomes_.push_back(compute(situation, move));
     outcomeNumbers_.insert(key, number);
     return number;
 }
 
-Model::Outcome Model::compute(const Situation& situation, const Move& move, std::uint64_t read) {
+Model::Outcome Model::compute(const Situation& situation, const Move& move) {
     const Node& before = node(situation.nodes[move.place]);
     Node after = before;
-    Reaction reaction = after.take(stepOf(situation, move), read);
+    Reaction reaction = after.take(stepOf(situation, move));
     Outcome outcome;
     outcome.isRefused = reaction.isRefused;
     if (outcome.isRefused)

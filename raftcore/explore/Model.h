@@ -41,6 +41,7 @@ struct Move {
     std::uint8_t manner = 0;
     /// The message, the configuration, the successor's place, or how many entries a crash loses.
     std::uint32_t argument = 0;
+    bool operator==(const Move&) const = default;
 };
 
 enum class Arrival : std::uint8_t {
@@ -73,6 +74,7 @@ public:
         MessageKind kind{};
         Expiry expiry = Expiry::never;
         bool isReply = false;
+        bool isDenial = false;
         bool namesServers = false;
         bool isMarked = false;
     };
@@ -88,8 +90,12 @@ public:
     void listMoves(const Situation& situation, std::vector<Move>& moves);
     /// Takes a move, if the situation and the limits allow it. `to` must not be `from`.
     Arrival play(const Situation& from, const Move& move, Situation& to);
+    /// True if two moves that are both possible lead to the same situation in either order.
+    [[nodiscard]] bool areIndependent(const Move& one, const Move& other) const {
+        return one.place != other.place && isLocal(one) && isLocal(other);
+    }
     /// Never 0. Two situations have the same key if they have the same future, or by a chance of one in 2^64.
-    std::uint64_t keyOf(const Situation& situation);
+    [[nodiscard]] std::uint64_t keyOf(const Situation& situation) const;
     /// The step that a move stands for.
     [[nodiscard]] Step stepOf(const Situation& situation, const Move& move) const;
     /// The steps of moves that can be played from the start.
@@ -134,9 +140,14 @@ private:
     std::uint32_t numberOf(const Configuration& configuration);
     [[nodiscard]] Expiry expiryOf(const Message& message) const;
     std::uint32_t outcomeOf(const Situation& situation, const Move& move);
-    Outcome compute(const Situation& situation, const Move& move, std::uint64_t read);
+    Outcome compute(const Situation& situation, const Move& move);
 
     // Moves.cpp
+    /// False where the order shows: on a link, in the clients' history, or in who counts as the latest leader.
+    [[nodiscard]] bool isLocal(const Move& move) const {
+        return !isOrdered_ && (move.kind == StepKind::timeout || move.kind == StepKind::crash ||
+                               (!world_->hasClients && move.kind <= StepKind::command));
+    }
     void listDeliveries(const Situation& situation, std::vector<Move>& moves) const;
     void listLeaderMoves(const Situation& situation, std::uint8_t place, std::vector<Move>& moves);
     void listChanges(const Node& leader, std::vector<Move>& moves);
@@ -156,11 +167,15 @@ private:
 
     // Keys.cpp
     [[nodiscard]] std::uint64_t hashInLine(const Situation& situation, std::size_t position) const;
-    std::uint64_t symmetricKey(const Situation& situation);
+    template <std::size_t count>
+    [[nodiscard]] std::uint64_t symmetricKey(const Situation& situation) const;
+    [[nodiscard]] std::uint64_t plainKey(const Situation& situation) const;
 
     const World* world_;
     /// Whether the order of the messages on a link matters: only if losses are limited.
     bool isOrdered_;
+    /// Whether anything with a number names servers.
+    bool hasNames_ = false;
     std::deque<KnownNode> nodes_;
     std::vector<NodeFacts> nodeFacts_;
     /// The parts of all nodes' signatures, one node after the other.

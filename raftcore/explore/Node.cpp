@@ -42,13 +42,13 @@ bool Node::trustsLeader() const {
                                             (state().votesFrom != 0 && now_ < state().votesFrom));
 }
 
-Reaction Node::take(const Step& step, std::uint64_t read) {
+Reaction Node::take(const Step& step) {
     Reaction reaction;
     Effects effects;
-    if (step.kind == StepKind::silence)
-        now_ += world_->seats[place_].silence;
+    const Time end = now_ + (step.kind == StepKind::silence ? world_->seats[place_].silence : 0);
+    const auto limitsBefore = limits_;
     tick();
-    begin(step, read, effects, reaction);
+    begin(step, effects, reaction);
     if (reaction.isRefused)
         return reaction;
     for (bool isDue = true; isDue;) {
@@ -57,12 +57,15 @@ Reaction Node::take(const Step& step, std::uint64_t read) {
         if (isDue)
             apply(effects, reaction);
         else
-            isDue = runOutLimit(effects);
+            isDue = runOutLimit(end, effects);
     }
+    // Whoever is heard after a transfer or a catch-up has begun keeps the quorum until after their limits.
+    const bool hasNewLimit = limits_[1] != limitsBefore[1] || limits_[2] != limitsBefore[2];
+    now_ = end + (hasNewLimit ? 1 : 0);
     return reaction;
 }
 
-void Node::begin(const Step& step, std::uint64_t read, Effects& effects, Reaction& reaction) {
+void Node::begin(const Step& step, Effects& effects, Reaction& reaction) {
     const ServerState& own = state();
     switch (step.kind) {
     case StepKind::delivery:
@@ -76,8 +79,8 @@ void Node::begin(const Step& step, std::uint64_t read, Effects& effects, Reactio
         return server_.heartbeatTimeout(effects);
     case StepKind::read:
         if (step.mode != ReadMode::log) {
-            reaction.clients.push_back({read, step.command});
-            server_.read(read, step.mode, effects);
+            reaction.clients.push_back({step.read, step.command});
+            server_.read(step.read, step.mode, effects);
             reaction.isRefused = !effects.reads.empty() && !effects.reads.back().ready;
             return;
         }
@@ -198,13 +201,14 @@ void Node::apply(Effects& effects, Reaction& reaction) {
         server_.takeSnapshot(store_.toBytes(), effects);
 }
 
-/// False if no time limit has run out.
-bool Node::runOutLimit(Effects& effects) {
+/// False if no time limit runs out until `end`.
+bool Node::runOutLimit(Time end, Effects& effects) {
     constexpr std::array kRunOut{&Server::quorumTimeout, &Server::transferTimeout, &Server::catchUpTimeout};
     const auto first = std::min_element(limits_.begin(), limits_.end());
-    if (*first > now_)
+    if (*first > end)
         return false;
-    *first = kNever;
+    now_ = std::max(now_, std::exchange(*first, kNever));
+    tick();
     (server_.*kRunOut[static_cast<std::size_t>(first - limits_.begin())])(effects);
     return true;
 }

@@ -51,20 +51,20 @@ public:
     [[nodiscard]] std::uint32_t unwritten() const { return unwritten_; }
     [[nodiscard]] bool hasLed(Term term) const;
 
-    /// Takes a step, and whatever is due at the same microsecond. `read` numbers a read.
-    Reaction take(const Step& step, std::uint64_t read);
+    /// Takes a step, and whatever is due at the same microsecond.
+    Reaction take(const Step& step);
     /// Equal for nodes that behave alike from now on.
     [[nodiscard]] Signature signature() const;
 
 private:
     // Node.cpp
-    void begin(const Step& step, std::uint64_t read, Effects& effects, Reaction& reaction);
+    void begin(const Step& step, Effects& effects, Reaction& reaction);
     void propose(const Shared<Command>& command, bool isWatched, Effects& effects, Reaction& reaction);
     void restart(std::uint32_t lostEntries, Effects& effects);
     void settle(Effects& effects, Reaction& reaction);
     void write(Effects& effects, Reaction& reaction);
     void apply(Effects& effects, Reaction& reaction);
-    bool runOutLimit(Effects& effects);
+    bool runOutLimit(Time end, Effects& effects);
     void tick();
     [[nodiscard]] bool trustsLeader() const;
 

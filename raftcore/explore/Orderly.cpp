@@ -23,15 +23,38 @@ bool isSenderStillAsking(const Model& model, const Situation& situation, const M
     return request.kind == MessageKind::clientRequest || (sender.role == role && sender.term == request.term);
 }
 
+bool isReplaced(const Model& model, const Situation& situation, std::size_t place) {
+    const Model::NodeFacts& own = model.nodeFacts(situation.nodes[place]);
+    return own.role == Role::leader &&
+           std::any_of(situation.nodes.begin(), situation.nodes.end(), [&](std::uint32_t each) {
+               return model.nodeFacts(each).role == Role::leader && model.nodeFacts(each).term > own.term;
+           });
+}
+
+/// True for a postponed message whose term is not over yet.
+bool isPostponedForNow(const Model& model, const Situation& situation, const Move& delivery) {
+    const auto& messages = situation.messages;
+    return std::find(messages.begin(), messages.end(), delivery.argument) == messages.end() &&
+           model.messageFacts(delivery.argument).term >= model.nodeFacts(situation.nodes[delivery.place]).term;
+}
+
+/// True if a request for a vote only raised a follower's term.
+bool isAskedInVain(const Model& model, const Situation& from, const Move& move, const Situation& to) {
+    if (move.kind != StepKind::delivery || model.messageFacts(move.argument).kind != MessageKind::requestVote)
+        return false;
+    const ServerId candidate = model.world().host(model.messageFacts(move.argument).from).id();
+    return model.nodeFacts(from.nodes[move.place]).role != Role::leader &&
+           model.node(to.nodes[move.place]).state().persistent.votedFor != candidate;
+}
+
 } // namespace
 
-void listOrderlyMoves(Model& model, const Situation& situation, std::size_t late, std::vector<Move>& moves) {
+void listOrderlyMoves(Model& model, const Situation& situation, const Order& order, std::vector<Move>& moves) {
     const auto& messages = situation.messages;
-    const bool mayPostpone = static_cast<std::size_t>(std::count_if(messages.begin(), messages.end(), isLate)) < late;
+    const bool mayPostpone = order.late && std::none_of(messages.begin(), messages.end(), isLate);
     const auto postpone = [&](std::uint32_t message) {
         const Model::MessageFacts& facts = model.messageFacts(message);
-        if (mayPostpone &&
-            (facts.kind == MessageKind::appendEntriesReply || facts.kind == MessageKind::installSnapshot))
+        if (mayPostpone && facts.kind == order.late && !facts.isDenial)
             moves.push_back({StepKind::delivery, facts.to, Move::kPostponed, message});
     };
     std::optional<std::uint8_t> candidate;
@@ -54,13 +77,21 @@ void listOrderlyMoves(Model& model, const Situation& situation, std::size_t late
         });
         return;
     }
+    if (!order.isLoose) {
+        std::erase_if(moves, [&](const Move& move) {
+            if (move.kind == StepKind::delivery)
+                return isPostponedForNow(model, situation, move);
+            return move.kind > StepKind::timeout && move.kind != StepKind::crash &&
+                   isReplaced(model, situation, move.place);
+        });
+    }
     for (const std::uint32_t message : messages) {
         if (!isLate(message))
             postpone(message);
     }
 }
 
-Arrival playOrderly(Model& model, const Situation& from, const Move& move, Situation& to) {
+Arrival playOrderly(Model& model, const Situation& from, const Move& move, const Order& order, Situation& to) {
     auto& messages = to.messages;
     if ((move.manner & Move::kPostponed) != 0) {
         to = from;
@@ -74,6 +105,8 @@ Arrival playOrderly(Model& model, const Situation& from, const Move& move, Situa
         arrival = Arrival::ordinary;
     if (arrival != Arrival::ordinary)
         return arrival;
+    if (!order.isLoose && isAskedInVain(model, from, move, to))
+        return Arrival::refused;
     std::size_t kept = 0;
     for (std::size_t i = 0; i < messages.size(); ++i) {
         const Model::MessageFacts& own = model.messageFacts(messages[i]);
@@ -83,7 +116,8 @@ Arrival playOrderly(Model& model, const Situation& from, const Move& move, Situa
         };
         const auto next = messages.begin() + static_cast<std::ptrdiff_t>(i) + 1;
         if (isLate(messages[i]) || own.isReply ||
-            (isSenderStillAsking(model, to, own) && std::none_of(next, messages.end(), replaces)))
+            (isSenderStillAsking(model, to, own) && (order.isLoose || !isReplaced(model, to, own.from)) &&
+             std::none_of(next, messages.end(), replaces)))
             messages[kept++] = messages[i];
     }
     messages.resize(kept);

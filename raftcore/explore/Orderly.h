@@ -9,10 +9,18 @@
 
 namespace raft::explore {
 
-/// The moves of an orderly run; a message may be postponed while fewer than `late` are.
-void listOrderlyMoves(Model& model, const Situation& situation, std::size_t late, std::vector<Move>& moves);
+/// How orderly a run is.
+struct Order {
+    /// The kind of which one message at a time may be postponed.
+    std::optional<MessageKind> late{};
+    /// Whether leaders that have been replaced go on, candidates ask servers that refuse them, and a postponed message
+    /// arrives within its own term.
+    bool isLoose = false;
+};
+
+void listOrderlyMoves(Model& model, const Situation& situation, const Order& order, std::vector<Move>& moves);
 
 /// As Model::play, and then drops the messages that an orderly run does not deliver.
-Arrival playOrderly(Model& model, const Situation& from, const Move& move, Situation& to);
+Arrival playOrderly(Model& model, const Situation& from, const Move& move, const Order& order, Situation& to);
 
 } // namespace raft::explore

@@ -52,11 +52,15 @@ static action::SetTiming withFaultsOf(const OwnLinkTiming& link, const LinkTimin
 Expected<void> Rehearsal::prepare(const Repairs& repairs) {
     if (cluster_.isLive())
         return failure({}, QT_TRANSLATE_NOOP("text", "a search cannot try out servers that run as other programs"));
-    if (cluster_.hasGuests()) {
-        if (auto known = cluster_.check(action::TakeOver{}); !known)
-            return known;
-        act(action::TakeOver{});
+    for (const Host& host : cluster_.hosts()) {
+        if (host.isGuest() && !cluster_.check(action::TakeOver{host.id()})) {
+            return failure({}, {QT_TRANSLATE_NOOP("text", "a search needs the whole state of each server, and the log "
+                                                          "gives no complete and valid state of %1 at this moment"),
+                                {cluster_.nameOf(host.id())}});
+        }
     }
+    if (cluster_.hasGuests())
+        act(action::TakeOver{});
     calmDown();
     repair(repairs);
     finishWrites();

@@ -2,6 +2,7 @@
 #include "raftcore/explore/Proof.h"
 
 #include "raftcore/history/Recording.h"
+#include "raftcore/history/ScenarioRun.h"
 
 // Turns a run that was found into a branch, or a recording.
 
@@ -44,6 +45,27 @@ Expected<void> play(const Proof& proof, Timeline& timeline, const std::string& n
 Expected<Scenario> recordingOf(const ClusterConfiguration& cluster, const Proof& proof, const Text::Wording& wording) {
     Timeline timeline(cluster);
     return play(proof, timeline, {}, wording).map([&timeline] { return presentBranchOf(timeline); });
+}
+
+Scenario pastOf(const Timeline& timeline) {
+    Scenario past = presentBranchOf(timeline);
+    past.bookmarks.clear();
+    std::erase_if(past.branches.front().steps, [&timeline](const ScenarioStep& step) {
+        return std::get<placement::AtEvent>(step.placement).event >= timeline.moment().events;
+    });
+    return past;
+}
+
+Timeline timelineAt(const Scenario& past, EventIndex events, Time time) {
+    Timeline timeline(past.cluster);
+    run(past, timeline, WhenRefuted::keepRunning);
+    // All random faults up to the moment were among the actions.
+    timeline.setInputsSuspended(true);
+    timeline.seek(events, static_cast<std::size_t>(maximumEvents(past.cluster)));
+    if (time >= timeline.present().now() && time <= timeline.present().nextEventTime())
+        timeline.advanceTo(time);
+    timeline.conclude();
+    return timeline;
 }
 
 std::string inEnglish(const std::string& text) { return text; }

@@ -54,6 +54,12 @@ Expected<void> play(const Proof& proof, Timeline& timeline, const std::string& n
 /// A run that begins with a new cluster, as a recording; its title and description are left empty.
 Expected<Scenario> recordingOf(const ClusterConfiguration& cluster, const Proof& proof, const Text::Wording& wording);
 
+/// The actions that led to the present moment, as a recording without bookmarks. Unlike a timeline, it can be passed to
+/// a different thread.
+Scenario pastOf(const Timeline& timeline);
+/// A new timeline with that past, at that moment. It adds no random faults.
+Timeline timelineAt(const Scenario& past, EventIndex events, Time time);
+
 /// The wording that leaves texts in English.
 std::string inEnglish(const std::string& text);
 

@@ -14,7 +14,7 @@ namespace raft::explore {
 
 namespace {
 
-/// What tells a message from others, without the values of commands and the numbers of reads, which a run renames.
+/// What tells a message from others, without the values of commands, which a run renames.
 std::uint64_t shapeOf(Message message) {
     if (auto* append = std::get_if<AppendEntries>(&message.body)) {
         for (Entry& entry : append->entries)
@@ -24,10 +24,6 @@ std::uint64_t shapeOf(Message message) {
         install->logHash = 0;
     } else if (auto* chunk = std::get_if<InstallSnapshotReply>(&message.body)) {
         chunk->nextOffset = chunk->matchIndex > 0 ? 0 : chunk->nextOffset;
-    } else if (auto* read = std::get_if<ReadIndex>(&message.body)) {
-        read->read = 0;
-    } else if (auto* answer = std::get_if<ReadIndexReply>(&message.body)) {
-        answer->read = 0;
     }
     return message.hash();
 }
@@ -135,11 +131,23 @@ std::vector<Time> Rehearsal::timesOf(const Plan& plan) const {
     return times;
 }
 
+/// The message with the number that the plan has for its read.
+Message Rehearsal::asPlanned(Message message) const {
+    auto* request = std::get_if<ReadIndex>(&message.body);
+    auto* answer = std::get_if<ReadIndexReply>(&message.body);
+    std::uint64_t* read = request ? &request->read : answer ? &answer->read : nullptr;
+    for (const auto& [real, planned] : reads_) {
+        if (read && *read == real)
+            *read = planned;
+    }
+    return message;
+}
+
 /// Gives a message to the first step from `from` on that waits for one like it; false if there is none.
 bool Rehearsal::assign(std::uint64_t message, std::size_t from) {
-    const Shared<Message> content = cluster_.findMessage(message)->message;
+    const Message content = asPlanned(*cluster_.findMessage(message)->message);
     for (std::size_t step = from; step < plan_.size(); ++step) {
-        if (deliveries_[step] != 0 || !plan_[step].message || !isAlike(*plan_[step].message, *content))
+        if (deliveries_[step] != 0 || !plan_[step].message || !isAlike(*plan_[step].message, content))
             continue;
         deliveries_[step] = message;
         if (plan_[step].isDuplicated)
@@ -206,7 +214,10 @@ bool Rehearsal::take(std::size_t step) {
     case StepKind::command:
         return act(action::Submit{*own.command, own.server});
     case StepKind::read:
-        return act(action::Read{own.command->key, own.server, own.mode});
+        if (!act(action::Read{own.command->key, own.server, own.mode}))
+            return false;
+        reads_.emplace_back(cluster_.requests().back().id, own.read);
+        return true;
     case StepKind::change:
         return isLatest && act(changeTo(*own.configuration, own.isJoint));
     case StepKind::leaveJoint:

@@ -57,6 +57,7 @@ private:
     [[nodiscard]] bool holdsNow() const;
     [[nodiscard]] std::vector<Time> timesOf(const Plan& plan) const;
     void dispatch(std::size_t from);
+    [[nodiscard]] Message asPlanned(Message message) const;
     bool assign(std::uint64_t message, std::size_t from);
     void runUntil(Time time, std::size_t step);
     bool take(std::size_t step);
@@ -76,6 +77,8 @@ private:
     /// By step: its time, and the number of the message that it delivers, or 0 until that is sent.
     std::vector<Time> times_;
     std::vector<std::uint64_t> deliveries_;
+    /// For each read that a step has begun: its number in the cluster, and in the plan.
+    std::vector<std::pair<std::uint64_t, std::uint64_t>> reads_;
     /// The messages up to this number are assigned or dropped.
     std::uint64_t dispatched_ = 0;
     /// Why things were done in the present step.

@@ -15,9 +15,22 @@ namespace raft::explore {
 namespace {
 
 /// After the layer in which it has visited this many situations, a search turns to the orderly runs.
-constexpr std::uint64_t kFirstLook = 1'000'000;
-/// It spends at most this many on them: without a late message, and then with one.
-constexpr std::array<std::uint64_t, 2> kOrderlyLooks{12'000'000, 30'000'000};
+constexpr std::uint64_t kFirstLook = 500'000;
+
+/// It visits at most this many in each order.
+constexpr std::uint64_t kOrderlyLook = 20'000'000;
+
+/// The orders to try, the most promising first.
+std::vector<Order> ordersFor(const World& world) {
+    // Orderly runs lose messages as they like.
+    if (world.limits[Allowance::losses] != kAny || !world.reductions.irrelevance)
+        return {};
+    std::vector<Order> orders{
+        {}, {MessageKind::appendEntriesReply}, {MessageKind::appendEntries}, {MessageKind::installSnapshot, true}};
+    if (world.defects.has(Defect::countOldReplies))
+        std::swap(orders[0], orders[1]);
+    return orders;
+}
 
 bool comesByWaiting(const Goal& goal) {
     const auto* condition = std::get_if<Condition>(&goal);
@@ -34,6 +47,7 @@ public:
         , bounds_(bounds)
         , model_(world_)
         , all_(world_)
+        , orders_(ordersFor(world_))
         , scripts_(scriptCount(model_)) {}
 
     bool advance(std::size_t effort, const Workers& workers) {
@@ -108,7 +122,7 @@ private:
     void searchOrderly(std::size_t effort, const Workers& workers) {
         const std::uint64_t before = all_.situations() + orderlyBefore_;
         // Half of what is left stays for the search over all runs.
-        const std::uint64_t most = std::min(kOrderlyLooks[nextLook_], (bounds_.situations - before) / 2);
+        const std::uint64_t most = std::min(kOrderlyLook, (bounds_.situations - before) / 2);
         orderly_->advance(effort, workers, most, bounds_.memory - std::min(bounds_.memory, all_.bytes()));
         if (orderly_->hasFound())
             consider(orderly_->path(model_));
@@ -146,11 +160,9 @@ private:
             return ending_ != Ending::none;
         }
         const std::uint64_t firstLook = std::min(kFirstLook, bounds_.situations / 10);
-        // Orderly runs lose messages as they like.
-        const bool allowsOrderly = world_.limits[Allowance::losses] == kAny && world_.reductions.irrelevance;
-        if (nextLook_ == kOrderlyLooks.size() || all_.situations() < firstLook || !allowsOrderly)
+        if (nextLook_ == orders_.size() || all_.situations() < firstLook)
             return false;
-        orderly_.emplace(world_, nextLook_);
+        orderly_.emplace(world_, orders_[nextLook_]);
         return true;
     }
 
@@ -161,6 +173,7 @@ private:
     Layers all_;
     std::optional<Layers> orderly_;
     std::optional<Shortener> shortener_;
+    std::vector<Order> orders_;
     std::size_t scripts_;
     std::size_t nextScript_ = 0;
     std::size_t nextLook_ = 0;
@@ -191,11 +204,13 @@ Finding Search::finding() const { return progress_->finding(); }
 
 std::optional<Proof> Search::deepest() const { return progress_->deepest(); }
 
+std::string situationsOf(std::uint64_t count) {
+    return countOf(count) + " " +
+           asWords(count == 1 ? QT_TRANSLATE_NOOP("text", "situation") : QT_TRANSLATE_NOOP("text", "situations"));
+}
+
 Text coverageOf(const Finding& finding) {
-    const bool isOne = finding.situations == 1;
-    const std::string situations =
-        countOf(finding.situations) + " " +
-        asWords(isOne ? QT_TRANSLATE_NOOP("text", "situation") : QT_TRANSLATE_NOOP("text", "situations"));
+    const std::string situations = situationsOf(finding.situations);
     if (finding.ending == Ending::exhausted)
         return {QT_TRANSLATE_NOOP("text", "No: %1, up to %2."), {situations, wordsOf(finding.limits)}};
     return {finding.depth == 1 ? QT_TRANSLATE_NOOP("text", "Not in one step; longer runs are open: %1, up to %2.")

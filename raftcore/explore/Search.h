@@ -46,6 +46,9 @@ struct Finding {
     Limits limits{};
 };
 
+/// A count as the argument of a Text: "1,204,332 situations".
+std::string situationsOf(std::uint64_t count);
+
 /// What a search without a proof has covered, as a sentence: "No: 1,204,332 situations, up to 2 elections and 1 crash."
 /// It says no only if the search was exhaustive.
 Text coverageOf(const Finding& finding);

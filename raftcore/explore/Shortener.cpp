@@ -8,7 +8,16 @@
 
 namespace raft::explore {
 
-Shortener::Shortener(Model& model, const std::vector<Move>& moves) : model_(&model) { isValid_ = adopt(moves); }
+/// A move takes longer in a large cluster.
+static std::int64_t patienceIn(const World& world) {
+    return 300'000 / static_cast<std::int64_t>(std::max<std::size_t>(world.size(), 5));
+}
+
+Shortener::Shortener(Model& model, const std::vector<Move>& moves)
+    : model_(&model)
+    , patience_(patienceIn(model.world())) {
+    isValid_ = adopt(moves);
+}
 
 /// The message itself if it is in flight, or else the latest of its kind on its link.
 static std::uint32_t nearestMessage(const Model& model, const Situation& situation, std::uint32_t wanted) {

@@ -26,7 +26,7 @@ private:
     Model* model_;
     std::vector<Move> moves_;
     /// How many more moves it may play, so that a long run is shortened only somewhat, but soon.
-    std::int64_t patience_ = 60'000;
+    std::int64_t patience_;
     std::size_t attempt_ = 0;
     bool hasShortened_ = false;
     bool isValid_ = false;

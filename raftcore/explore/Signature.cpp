@@ -36,7 +36,7 @@ std::uint64_t Node::ownPart() const {
         own.pendingChange->roundBegan = 0;
     }
     for (const Time limit : limits_)
-        hasher.add(silencesUntil(limit));
+        hasher.add(silencesUntil(limit)).add(limit < limits_[0]);
     own.id = own.persistent.votedFor = own.leader = own.transferTarget = 0;
     own.votesGranted = own.votesDenied = {};
     own.peers.clear();
@@ -62,6 +62,7 @@ std::uint64_t Node::partAbout(std::size_t place) const {
     if (const Progress* known = own.progressOf(other)) {
         Progress peer = *known;
         peer.peer = 0;
+        hasher.add(server_.options().checkQuorum && peer.heardAt + world_->electionTimeout() > limits_[1]);
         peer.heardAt = server_.options().checkQuorum ? silencesUntil(peer.heardAt + world_->electionTimeout()) : 0;
         hasher.add(peer);
     }

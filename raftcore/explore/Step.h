@@ -34,6 +34,8 @@ struct Step {
     /// The command, or the read.
     Shared<Command> command{};
     ReadMode mode = ReadMode::log;
+    /// The number by which the messages of later steps name this read.
+    std::uint64_t read = 0;
     /// The configuration to change to, and whether by joint consensus.
     Shared<Configuration> configuration{};
     bool isJoint = false;

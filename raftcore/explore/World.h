@@ -17,6 +17,8 @@ struct Reductions {
     bool symmetry = true;
     /// Messages that can no longer change anything leave the situation, and so do variables that decide nothing.
     bool irrelevance = true;
+    /// Two steps of different servers are tried in one order only.
+    bool commuting = true;
 };
 
 /// What the search knows of a server besides its state.
