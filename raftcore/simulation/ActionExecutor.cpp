@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/simulation/Actions.h"
 #include "raftcore/simulation/EventContext.h"
+#include "raftcore/simulation/Reseeding.h"
 
 #include <algorithm>
 
@@ -35,6 +36,8 @@ public:
             },
             action);
     }
+
+    static void reseed(Cluster& cluster, std::uint64_t seed) { cluster.generator_ = Generator(seed); }
 
     void operator()(const action::Stop& stop) {
         context_.record.marks |= mark::kStop;
@@ -524,6 +527,11 @@ Expected<EventRecord> Cluster::act(const Action& action, Event* detail, Extent e
     }
     visit(ActionExecutor(*this, context), action);
     return finish(context);
+}
+
+Cluster reseeded(Cluster cluster, std::uint64_t seed) {
+    ActionExecutor::reseed(cluster, seed);
+    return cluster;
 }
 
 } // namespace raft

@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "widgets/explore/Distribution.h"
+
+#include "widgets/text/ActionWords.h"
+#include "widgets/text/TimeWords.h"
+
+#include <QLocale>
+
+#include <algorithm>
+
+// Random futures prove nothing, so every sentence gives counts, and none says what is possible.
+
+namespace raftarium {
+
+QString Distributions::futuresWords(std::size_t count) {
+    //: Always follows "of", "in" or "from"
+    return tr("%Ln futures", nullptr, static_cast<int>(count));
+}
+
+QString Distributions::countWords(std::size_t count) {
+    //: "in none of 1,000 futures"
+    return count == 0 ? tr("none") : QLocale().toString(static_cast<qulonglong>(count));
+}
+
+QString Distributions::durationWords(raft::Time duration) {
+    const raft::Time unit = duration < 1'000 ? 1 : duration < 100'000 ? 100 : duration < 1'000'000 ? 1'000 : 10'000;
+    const raft::Time rounded = (duration + unit - 1) / unit * unit;
+    if (rounded < 1'000'000)
+        return stretchWords(rounded);
+    return tr("%1 s").arg(QLocale().toString(static_cast<double>(rounded) / 1e6, 'f', QLocale::FloatingPointShortest));
+}
+
+QString Distributions::leadersSentence(const raft::explore::Odds& odds, const raft::Cluster& cluster) {
+    constexpr std::size_t kMostNamed = 5;
+    std::vector<std::pair<raft::ServerId, std::size_t>> winners(odds.wins.begin(), odds.wins.end());
+    std::sort(winners.begin(), winners.end(),
+              [](const auto& a, const auto& b) { return std::pair(b.second, a.first) < std::pair(a.second, b.first); });
+    QStringList parts;
+    if (odds.leader != 0)
+        parts += tr("%1 stays leader in %2").arg(nameOf(cluster, odds.leader), countWords(odds.stays));
+    std::size_t others = 0;
+    for (std::size_t i = 0; i < winners.size(); ++i) {
+        const auto [id, count] = winners[i];
+        if (i >= kMostNamed)
+            others += count;
+        else
+            parts += (i == 0 ? tr("%1 is elected next in %2") : tr("%1 in %2")) //
+                         .arg(nameOf(cluster, id), countWords(count));
+    }
+    if (others > 0)
+        parts += tr("other servers in %1").arg(countWords(others));
+    if (odds.nobody > 0)
+        parts += tr("nobody leads after %1 in %2").arg(durationWords(odds.horizon), countWords(odds.nobody));
+    return tr("Of %1, %2.").arg(futuresWords(odds.done), parts.join(QStringLiteral(", ")));
+}
+
+Distribution Distributions::ofLeaders(const raft::explore::Odds& odds, const raft::Cluster& cluster) {
+    // In a larger cluster, servers that never win would push the other charts out of sight.
+    constexpr std::size_t kMostWithEmptyRows = 9;
+    Distribution leaders{tr("Next leader"), leadersSentence(odds, cluster), {}, odds.done};
+    if (odds.leader != 0)
+        leaders.bars.push_back(
+            {tr("%1 stays").arg(nameOf(cluster, odds.leader)), odds.stays, Distribution::Tone::absence});
+    for (const raft::Host& host : cluster.hosts()) {
+        const auto found = odds.wins.find(host.id());
+        if (found != odds.wins.end() || cluster.hosts().size() <= kMostWithEmptyRows)
+            leaders.bars.push_back({nameOf(cluster, host.id()), found == odds.wins.end() ? 0 : found->second});
+    }
+    leaders.bars.push_back({tr("nobody"), odds.nobody, Distribution::Tone::trouble});
+    return leaders;
+}
+
+QString Distributions::commitsSentence(const raft::explore::Odds& odds) {
+    const QString horizon = durationWords(odds.horizon);
+    const QString count = countWords(odds.commitTimes.size());
+    const QString whole = futuresWords(odds.done);
+    const auto median = odds.commitWithin(50);
+    if (const auto most = odds.commitWithin(95))
+        return tr("A commit comes within %1 in %2 of %3: within %4 in half of all, and within %5 in 95%.")
+            .arg(horizon, count, whole, durationWords(median.value_or(0)), durationWords(*most));
+    if (median)
+        return tr("A commit comes within %1 in %2 of %3: within %4 in half of all.")
+            .arg(horizon, count, whole, durationWords(*median));
+    return tr("A commit comes within %1 in %2 of %3.").arg(horizon, count, whole);
+}
+
+/// The smallest of 1, 2, 5, 10, 20, … that is at least `least`.
+static raft::Time roundBinWidth(raft::Time least) {
+    for (raft::Time power = 1;; power *= 10) {
+        for (const raft::Time factor : {1, 2, 5}) {
+            if (factor * power >= least)
+                return factor * power;
+        }
+    }
+}
+
+Distribution Distributions::ofCommits(const raft::explore::Odds& odds) {
+    constexpr raft::Time kMostBins = 40;
+    constexpr raft::Time kMostTicks = 4;
+    constexpr raft::Time kShortestAxis = 4'000;
+    const std::vector<raft::Time>& times = odds.commitTimes;
+    const raft::Time longest = std::max(kShortestAxis, times.empty() ? odds.horizon : times.back());
+    const raft::Time width = roundBinWidth((longest + kMostBins - 1) / kMostBins);
+    const auto place = [width](raft::Time time) { return static_cast<double>(time) / static_cast<double>(width); };
+
+    Distribution commits{tr("Time to the next commit"), commitsSentence(odds), {}, odds.done, true};
+    commits.bars.resize(static_cast<std::size_t>(longest / width + 1));
+    for (const raft::Time time : times)
+        ++commits.bars[static_cast<std::size_t>(time / width)].count;
+    if (times.size() < odds.done) {
+        // A gap sets this bar apart, since it has no time.
+        commits.bars.resize(commits.bars.size() + commits.bars.size() / 5);
+        commits.bars.push_back({tr("no commit"), odds.done - times.size(), Distribution::Tone::absence});
+    }
+    const raft::Time step = roundBinWidth(longest / kMostTicks);
+    for (raft::Time time = 0; time <= longest; time += step)
+        commits.ticks.push_back({time == 0 ? QLocale().toString(0) : durationWords(time), place(time)});
+    if (const auto median = odds.commitWithin(50))
+        commits.percentiles.push_back({tr("median %1").arg(durationWords(*median)), place(*median)});
+    if (const auto most = odds.commitWithin(95))
+        commits.percentiles.push_back({tr("95th percentile %1").arg(durationWords(*most)), place(*most)});
+    return commits;
+}
+
+Distribution Distributions::ofEntry(const raft::explore::Odds& odds, const raft::Cluster& cluster,
+                                    const raft::explore::HeldEntry& held) {
+    if (held.index == 0)
+        return {tr("Entry"), tr("No entry is waiting to be committed at this moment. To follow a particular entry, "
+                                "ask “How likely?” in its menu.")};
+    const raft::Entry& entry = cluster.server(held.server).persistent.log.at(held.index);
+    const QString name = tr("Entry %1 of term %2").arg(held.index).arg(entry.term);
+    Distribution fate{name, {}, {}, odds.done};
+    if (const raft::Command* command = entry.command(); command && command->isNamed())
+        fate.title = tr("%1: %2").arg(name, QString::fromStdString(raft::shortened(command->text(), 24)));
+    const QString words = odds.lostAfterCommit == 0
+                              ? tr("After %1, the entry is committed in %2 of %3, lost in %4, and still open in %5.")
+                              : tr("After %1, the entry is committed in %2 of %3, lost in %4 (in %6 although it was "
+                                   "committed), and still open in %5.");
+    const QString horizon = durationWords(odds.horizon);
+    fate.sentence = words.arg(horizon, countWords(odds.committed), futuresWords(odds.done), countWords(odds.lost),
+                              countWords(odds.open));
+    if (odds.lostAfterCommit > 0)
+        fate.sentence = fate.sentence.arg(countWords(odds.lostAfterCommit));
+    fate.bars = {{tr("committed"), odds.committed},
+                 {tr("lost"), odds.lost, Distribution::Tone::trouble},
+                 {tr("still open"), odds.open, Distribution::Tone::absence}};
+    return fate;
+}
+
+} // namespace raftarium
