@@ -6,6 +6,7 @@
 #include "widgets/controls/FlowLayout.h"
 #include "widgets/controls/Setup.h"
 #include "widgets/controls/ThrottledUpdate.h"
+#include "widgets/scene/picture/Sketch.h"
 #include "widgets/text/ActionWords.h"
 #include "widgets/text/Catalogue.h"
 
@@ -24,6 +25,30 @@ namespace raftarium {
 static constexpr int kBeside = 720;
 static constexpr int kCard = 320;
 
+namespace {
+
+/// Measures the names of properties as wider than they are, so that the page keeps a column free after them.
+class MeasureWithSteps final : public scene::TextMeasure {
+public:
+    MeasureWithSteps(const scene::Canvas& canvas, double column) : measure_(canvas.measure), column_(column) {
+        for (std::size_t i = 0; i < raft::kProperties; ++i)
+            titles_.push_back(canvas.words.say(raft::propertyText(static_cast<raft::Property>(i)).title));
+    }
+    [[nodiscard]] bool isTitle(std::string_view text) const {
+        return std::find(titles_.begin(), titles_.end(), text) != titles_.end();
+    }
+    double width(std::string_view text, scene::Font font) const override {
+        return measure_.width(text, font) + (isTitle(text) ? column_ : 0);
+    }
+
+private:
+    const scene::TextMeasure& measure_;
+    double column_;
+    std::vector<std::string> titles_;
+};
+
+} // namespace
+
 /// The rules with their mistakes. The number of a line is the mistake's position in the catalogue.
 class BreakPanel::MistakeList : public PageView {
 public:
@@ -39,8 +64,39 @@ private:
     static const raft::Mistake& mistakeOf(const scene::Id& id) {
         return raft::mistakeAt(static_cast<std::size_t>(id.number));
     }
-    scene::Picture draw(const scene::Canvas& canvas) const override { return scene::mistakePage(frame_, canvas); }
-    QString describe(const scene::Id& id) const override { return translatedTemplate(mistakeOf(id).mistake); }
+    [[nodiscard]] QString stepsOf(const scene::Id& id) const {
+        return panel_.stepsAt(static_cast<std::size_t>(id.number));
+    }
+    /// The page, with the known steps after the property that each mistake breaks.
+    scene::Picture draw(const scene::Canvas& canvas) const override {
+        const scene::Font font{scene::kSmallestText * frame_.textScale, scene::Weight::semiBold};
+        double column = 0;
+        for (std::size_t i = 0; i < raft::kDefects; ++i) {
+            if (const QString steps = panel_.stepsAt(i); !steps.isEmpty())
+                column = std::max(column, canvas.measure.width(steps.toStdString(), font) + 8);
+        }
+        if (column <= 0)
+            return scene::mistakePage(frame_, canvas);
+        const MeasureWithSteps measure(canvas, column);
+        scene::Picture page = scene::mistakePage(frame_, {canvas.size, canvas.theme, measure, canvas.words});
+        scene::Sketch sketch(canvas.theme, canvas.measure);
+        for (scene::Primitive& each : page.layers.back().primitives) {
+            auto* text = std::get_if<scene::Text>(&each.shape);
+            if (!text || each.id.subject != scene::Subject::mistake || !measure.isTitle(text->text))
+                continue;
+            sketch.show(each.id);
+            if (const QString steps = stepsOf(each.id); !steps.isEmpty())
+                sketch.text(text->origin + scene::Point{text->width, 0}, steps.toStdString(), font, canvas.theme.ink,
+                            scene::Anchor::right);
+            text->width -= column;
+        }
+        page.layers.push_back(std::move(sketch).layer(scene::LayerKind::words, true));
+        return page;
+    }
+    QString describe(const scene::Id& id) const override {
+        const QString mistake = translatedTemplate(mistakeOf(id).mistake);
+        return stepsOf(id).isEmpty() ? mistake : QStringLiteral("%1, %2").arg(mistake, stepsOf(id));
+    }
     QString tipFor(const std::optional<scene::Id>& id) const override {
         return id ? translatedTemplate(mistakeOf(*id).how) : QString();
     }
@@ -58,6 +114,7 @@ BreakPanel::BreakPanel(Session& session, const Player& player, const ViewState& 
     , title_(styled("heading", makeParagraph("mistake")))
     , how_(makeParagraph("mistakeHow"))
     , cost_(makeParagraph("mistakeCost"))
+    , known_(styled("heading", makeParagraph("mistakeSteps")))
     , who_(named("whoErrs", new QComboBox))
     , updater_(new ThrottledUpdate(*this, [this] { refresh(); })) {
     setObjectName(QStringLiteral("break"));
@@ -80,13 +137,15 @@ QWidget* BreakPanel::makeCard() {
     auto* card = named("mistakeCard", new QWidget);
     auto* column = makeColumn(card, {15, 12, 15, 12}, 8);
     who_->setAccessibleName(tr("Servers that leave the rule out"));
-    addWidgets(*column, {title_, how_, cost_});
+    addWidgets(*column, {title_, how_, cost_, known_});
     // In a column, the list needs the height.
     auto* row = new FlowLayout(8);
     column->addLayout(row);
+    find_ = makeButton(*row, "findDisaster", tr("Find the shortest disaster"), &BreakPanel::findDisaster);
+    find_->setProperty("primary", true);
+    find_->setToolTip(tr("Searches for the shortest run in which this mistake breaks a promise"));
     row->addWidget(who_);
     here_ = makeButton(*row, "errHere", tr("Leave it out from now on"), &BreakPanel::makeHere);
-    here_->setProperty("primary", true);
     makeButton(*row, "errAnew", tr("In a new cluster"), &BreakPanel::makeAnew);
     makeButton(*row, "showCost", tr("Show what it costs"), &BreakPanel::showCost);
     follow_ = makeButton(*row, "withTheRule", tr("Same run, with the rule"), &BreakPanel::followRules);
@@ -110,8 +169,9 @@ void BreakPanel::resizeEvent(QResizeEvent* event) {
     auto* card = findChild<QWidget*>(QStringLiteral("mistakeCard"));
     card->setMaximumWidth(isBeside ? kCard : QWIDGETSIZE_MAX);
     card->setMinimumWidth(isBeside ? kCard : 0);
-    // The list also names the safety property.
+    // The list also names the safety property, and the steps.
     cost_->setVisible(isBeside);
+    known_->setVisible(isBeside && !known_->text().isEmpty());
 }
 
 void BreakPanel::choose(std::size_t position) {
@@ -123,7 +183,22 @@ void BreakPanel::choose(std::size_t position) {
                                         .arg(translatedTemplate(raft::propertyText(*mistake.breaks).title),
                                              translatedTemplate(raft::propertyText(*mistake.breaks).sentence))
                                   : tr("It breaks none of Raft's promises, but it has a price: see for yourself."));
+    const QString steps = stepsAt(chosen_);
+    known_->setText(steps.isEmpty() ? QString() : tr("Shortest run known: %1").arg(steps));
+    known_->setVisible(width() >= kBeside && !steps.isEmpty());
+    find_->setVisible(chosen_ < raft::kDefects && mistake.breaks);
     refresh();
+}
+
+void BreakPanel::setKnownSteps(KnownSteps knownSteps) {
+    knownSteps_ = std::move(knownSteps);
+    choose(chosen_);
+}
+
+QString BreakPanel::stepsAt(std::size_t position) const {
+    const auto steps =
+        knownSteps_ && position < raft::kDefects ? knownSteps_(static_cast<raft::Defect>(position)) : std::nullopt;
+    return steps ? tr("%n steps", nullptr, static_cast<int>(*steps)) : QString();
 }
 
 void BreakPanel::refresh() {
@@ -185,6 +260,8 @@ void BreakPanel::showCost() {
     const raft::Mistake& mistake = raft::mistakeAt(chosen_);
     emit scenarioWanted(QString::fromLatin1(mistake.scenario), translatedTemplate(mistake.mistake));
 }
+
+void BreakPanel::findDisaster() { emit disasterWanted(static_cast<raft::Defect>(chosen_)); }
 
 void BreakPanel::followRules() { session_.followRules(session_.events()); }
 

@@ -5,6 +5,8 @@
 #include "widgets/scene/panels/MistakePage.h"
 #include "widgets/views/reasons/PageView.h"
 
+#include <functional>
+
 class QBoxLayout;
 class QComboBox;
 class QLabel;
@@ -16,7 +18,8 @@ namespace raftarium {
 class ThrottledUpdate;
 
 /// Lists every rule of the paper with the mistakes that leave it out. A card explains the selected mistake and can turn
-/// it on: from the current moment, in a new cluster, or in the scenario that shows its consequences.
+/// it on: from the current moment, in a new cluster, or in the scenario that shows its consequences. It can also ask
+/// for the shortest run in which the mistake breaks a promise.
 class BreakPanel : public QWidget {
     Q_OBJECT
 
@@ -27,8 +30,13 @@ public:
     [[nodiscard]] PageView& page() const;
     /// Explains a mistake, by its position in the catalogue.
     void choose(std::size_t position);
+    /// The steps of the shortest run known in which a mistake breaks a promise, if there is one.
+    using KnownSteps = std::function<std::optional<std::size_t>(raft::Defect)>;
+    void setKnownSteps(KnownSteps knownSteps);
 
 signals:
+    /// The user wants the shortest run in which this mistake breaks a promise.
+    void disasterWanted(raft::Defect defect);
     void clusterWanted(const raft::ClusterConfiguration& configuration);
     /// The user wants to see a shipped scenario.
     void scenarioWanted(const QString& name, const QString& title);
@@ -46,6 +54,9 @@ private:
     void makeAnew();
     void showCost();
     void followRules();
+    void findDisaster();
+    /// The known steps of the mistake at a position, in words; empty if there are none.
+    [[nodiscard]] QString stepsAt(std::size_t position) const;
     [[nodiscard]] raft::ServerId wanted() const;
 
     Session& session_;
@@ -55,10 +66,13 @@ private:
     QLabel* title_;
     QLabel* how_;
     QLabel* cost_;
+    QLabel* known_;
     QComboBox* who_;
+    QPushButton* find_;
     QPushButton* here_;
     QPushButton* follow_;
     std::size_t chosen_ = 0;
+    KnownSteps knownSteps_;
     ThrottledUpdate* updater_;
 };
 
