@@ -6,6 +6,7 @@
 #include "raftcore/protocol/Rule.h"
 
 #include <memory>
+#include <string_view>
 
 // Could these logs occur? Answered by construction: who led each term, with which log, and who voted.
 
@@ -25,6 +26,11 @@ Expected<void> validate(const LogTable& table);
 LogTable figure7();
 /// The logs of a cluster; an error if they do not fit into a table, or begin after a snapshot.
 Expected<LogTable> tableOf(const Cluster& cluster);
+/// Reads one log per line: "S1: 1 1 2", or just the terms, separated by spaces, commas, semicolons, bars or tabs. A
+/// line with only a label or "-" is an empty log. An error names the line, or the cell.
+Expected<LogTable> tableFrom(std::string_view text);
+/// The table as lines that `tableFrom` reads: "S1: 1 1 2".
+std::string textOf(const LogTable& table);
 /// A cluster that starts with these logs; an error if no cluster may, because they break Log Matching.
 Expected<ClusterConfiguration> clusterWith(const LogTable& table);
 
@@ -39,7 +45,7 @@ struct OccurrenceReply {
     Verdict verdict = Verdict::searching;
     /// "Yes, in 14 steps", or "No: S1 and S5 would share entry 3, but not entry 2".
     Text brief{};
-    /// "3 elections, 7 commands, and 4 times a follower accepts entries", or the rule in a sentence.
+    /// "3 elections, 7 commands, and followers accept entries 4 times", or the rule in a sentence.
     Text detail{};
     /// With `no`: what forbids them, as a property or a rule, and the cells that show it.
     std::optional<Property> property{};
