@@ -107,6 +107,8 @@ void LessonPanel::setFollowing(const QString& title) {
     refresh();
 }
 
+void LessonPanel::addBelowText(QWidget* below) { column_->insertWidget(column_->count() - 1, below); }
+
 void LessonPanel::keyPressEvent(QKeyEvent* event) {
     // Enter presses a button only if it was focused with Tab; otherwise Enter goes to the lesson.
     auto* button = qobject_cast<QPushButton*>(focusWidget());

@@ -47,6 +47,8 @@ public:
 
     /// Sets the title of the lesson that is offered after the last step; empty for none.
     void setFollowing(const QString& title);
+    /// Adds a widget below the step's text, for what a search says.
+    void addBelowText(QWidget* below);
 
 signals:
     /// The user wants to choose a lesson, or to continue with the next one.
