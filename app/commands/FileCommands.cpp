@@ -260,6 +260,15 @@ void FileCommands::openShipped(const QString& name, const QString& title) {
     whenSettled([this, name, title] { showOutcome(title, document_.openShipped(name)); });
 }
 
+void FileCommands::openMade(const raft::Scenario& scenario, const std::function<void()>& then) {
+    whenSettled([this, scenario, then] {
+        const QStringList problems = document_.openMade(scenario);
+        showOutcome(scenario.title.empty() ? tr("The run") : QString::fromStdString(scenario.title), problems);
+        if (problems.isEmpty())
+            then();
+    });
+}
+
 void FileCommands::begin(const raft::ClusterConfiguration& configuration) {
     whenSettled([this, configuration] { document_.begin(configuration); });
 }

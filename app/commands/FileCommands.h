@@ -34,6 +34,8 @@ public:
     void askOpen();
     /// Opens a shipped scenario, after asking about unsaved changes.
     void openShipped(const QString& name, const QString& title);
+    /// The same for a run that the program has made; calls `then` once it is open.
+    void openMade(const raft::Scenario& scenario, const std::function<void()>& then);
     /// Begins a run without a file.
     void begin(const raft::ClusterConfiguration& configuration);
     /// Opens a file, after asking about unsaved changes. A dialog shows what is wrong with the file.

@@ -11,6 +11,7 @@ namespace raftarium {
 enum class PanelHome {
     column,     ///< beside the stage
     aboveStrip, ///< under the stage, above the timeline strip
+    mainArea,   ///< nowhere: it needs that much room
     window,     ///< in a window of its own
 };
 

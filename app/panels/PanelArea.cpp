@@ -99,7 +99,8 @@ void PanelArea::setServerCount(std::size_t servers) {
 
 /// In a window of the usual size, panels that belong above the strip fit only in the main area.
 bool PanelArea::needsMainArea(const Panel* panel) const {
-    return panel->info().home == PanelHome::aboveStrip && room_ == Room::usual;
+    const PanelHome home = panel->info().home;
+    return home == PanelHome::mainArea || (home == PanelHome::aboveStrip && room_ == Room::usual);
 }
 
 bool PanelArea::isOpen(const Panel* panel) const {
@@ -442,7 +443,7 @@ void PanelArea::restoreLayout(const QByteArray& state) {
     if (Panel* front = panel(json[QStringLiteral("front")].toString()))
         front_ = front;
     beside_ = panel(json[QStringLiteral("beside")].toString());
-    if (beside_ && beside_->info().isTemporary)
+    if (beside_ && (beside_->info().isTemporary || beside_->info().home == PanelHome::mainArea))
         beside_ = nullptr;
     columnWidth_ = json[QStringLiteral("column")].toInt();
     upperShare_ = json[QStringLiteral("upper")].toDouble();

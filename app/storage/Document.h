@@ -78,6 +78,8 @@ public:
     QStringList open(const QString& path, const raft::Expected<raft::OpenedFile>& file);
     /// Like `open`, for text that is not in one of the user's files.
     QStringList openText(const std::string& text);
+    /// Like `open`, for a run that the program has made.
+    QStringList openMade(const raft::Scenario& scenario) { return openScenario(scenario); }
     /// Like `open`, for a scenario that comes with the program. Does nothing if there is none with this name.
     QStringList openShipped(const QString& name);
     /// Translates the texts of such a scenario into the present language, except for those that the user has changed.

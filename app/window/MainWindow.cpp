@@ -4,12 +4,14 @@
 #include "app/commands/LiveCommands.h"
 #include "app/storage/FileView.h"
 #include "app/storage/Settings.h"
+#include "app/window/Searches.h"
 #include "raftcore/simulation/NetworkActions.h"
 #include "widgets/actions/CommandField.h"
 #include "widgets/charts/ChartsView.h"
 #include "widgets/controls/DialogBehaviour.h"
 #include "widgets/controls/Handlers.h"
 #include "widgets/controls/Setup.h"
+#include "widgets/explore/ChallengeHint.h"
 #include "widgets/inspector/Inspector.h"
 #include "widgets/lessons/IntroductionPage.h"
 #include "widgets/lessons/LessonPanel.h"
@@ -134,7 +136,9 @@ void MainWindow::makePanels() {
     auto* breaking = new BreakPanel(session_, player_, view_);
     connect(breaking, &BreakPanel::scenarioWanted, &files_, &FileCommands::openShipped);
     connect(breaking, &BreakPanel::clusterWanted, &files_, &FileCommands::begin);
-    panel_.breakIt = panels_->addPanel({QStringLiteral("breakPanel"), tr("Break it"), PanelHome::column}, breaking);
+    searches_ = new Searches(*this, breaking, *why_);
+    searches_->answer(menus_);
+    panel_.breakIt = searches_->breakPanel();
     safety_ = new SafetyPanel(session_, book_, view_);
     connect(safety_, &SafetyPanel::eventWanted, this, &MainWindow::goTo);
     panel_.safety = panels_->addPanel({QStringLiteral("safetyPanel"), tr("Safety"), PanelHome::column, 5}, safety_);
@@ -162,6 +166,7 @@ void MainWindow::makePanels() {
 /// The panel is open only during a lesson.
 void MainWindow::makeLessonPanel() {
     auto* lesson = new LessonPanel(lessons_, view_);
+    lesson->addBelowText(new ChallengeHint(session_, player_, lessons_));
     panel_.lesson =
         panels_->addPanel({QStringLiteral("lessonPanel"), tr("Lesson"), PanelHome::column, 6, true}, lesson);
     if (lessons_.guide() != nullptr)
@@ -369,6 +374,7 @@ void MainWindow::connectStage(StageView& stage) {
 void MainWindow::connectPresentation(PresentationWindow& presentation) {
     ActionMenus& menus = presentation.menus();
     menus.setChangesJointly(menus_.changesJointly());
+    searches_->answer(menus);
     connect(&presentation.stage(), &StageView::partitioningChanged, partition_, &QAction::setChecked);
     connect(&menus, &ActionMenus::detailsWanted, this, &MainWindow::showDetails);
     connect(&menus, &ActionMenus::timingWanted, &menus_, &ActionMenus::timingWanted);

@@ -34,6 +34,7 @@ class LinesPanel;
 class LiveCommands;
 class LogsView;
 class SafetyPanel;
+class Searches;
 class TestPanel;
 class WhyPanel;
 
@@ -161,6 +162,7 @@ private:
     QPointer<ComparisonView> comparison_;
     BranchCommands* branches_ = nullptr;
     LiveCommands* live_ = nullptr;
+    Searches* searches_ = nullptr;
     LogsView* logs_ = nullptr;
     ChartsView* charts_ = nullptr;
     EventsPanel* events_ = nullptr;

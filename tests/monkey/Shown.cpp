@@ -55,7 +55,11 @@ static QString wordsOf(const scene::Picture& picture, const Describe& describe) 
 /// The labels in a panel that show something of the run.
 static QString labelsIn(const QWidget& panel) {
     QStringList words;
+    const auto* searched = panel.findChild<QWidget*>(QStringLiteral("whyAnswers"));
     for (const auto* label : panel.findChildren<QLabel*>()) {
+        // Searches answer in real time, which the monkey does not wait for.
+        if (searched && searched->isAncestorOf(label))
+            continue;
         // Labels about the selection are not compared.
         if (label->isVisibleTo(&panel) && !label->text().isEmpty() &&
             label->objectName() != QStringLiteral("whyForetold"))

@@ -216,7 +216,7 @@ TEST_F(ArrangementTest, TheStageIsTheLargestPartWhateverSettingsAndFilesWant) {
         return names;
     };
     for (int i = 0; i < 15; ++i) {
-        const auto anyName = [&] { return window().panels().panels()[below(12)]->objectName(); };
+        const auto anyName = [&] { return window().panels().panels()[below(13)]->objectName(); };
         const QByteArray layout = QJsonDocument(QJsonObject{{"closed", someNames(false)},
                                                             {"front", anyName()},
                                                             {"beside", anyName()},

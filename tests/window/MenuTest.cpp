@@ -63,14 +63,14 @@ protected:
 TEST_F(MenuTest, EveryMenuIsShortAndBeginsWithItsQuestions) {
     const auto index = host(leader_).server.state().persistent.log.lastIndex();
 
-    EXPECT_EQ(checkedQuestions(logMenuOf(scene::entryId(leader_, index))), 1);
-    EXPECT_GE(checkedQuestions(menuOf(scene::serverId(leader_))), 1) << "its command has no answer";
+    EXPECT_EQ(checkedQuestions(logMenuOf(scene::entryId(leader_, index))), 5);
+    EXPECT_GE(checkedQuestions(menuOf(scene::serverId(leader_))), 3) << "its command has no answer";
     EXPECT_EQ(checkedQuestions(menuOf(scene::clientId(1))), 1);
     EXPECT_EQ(checkedQuestions(menuOf(scene::linkId(1, 2))), 0);
     ASSERT_FALSE(cluster().inFlight().empty());
     EXPECT_EQ(checkedQuestions(menuOf(scene::messageId(cluster().inFlight().front().id))), 0);
     ASSERT_TRUE(session().act(raft::action::Stop{leader_}));
-    EXPECT_EQ(checkedQuestions(menuAt({5, 5})), 1) << "nobody leads";
+    EXPECT_EQ(checkedQuestions(menuAt({5, 5})), 4) << "nobody leads";
 }
 
 TEST_F(MenuTest, AnEntrysMenuHasItsServersMenuInsideIt) {

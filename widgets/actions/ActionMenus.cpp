@@ -92,8 +92,48 @@ void ActionMenus::addQuestions(QMenu& menu, const scene::Id& id) {
         menu.addAction(QString::fromStdString(each.text).replace(QLatin1Char('&'), QLatin1String("&&")), this,
                        [this, answer = QString::fromStdString(each.answer)] { emit asked(answer); });
     }
-    if (!questions.empty())
+    if (offersDetails_)
+        addSearches(menu, id);
+    if (!menu.isEmpty())
         menu.addSeparator();
+}
+
+/// A server whose log has this entry; null if it is only in snapshots.
+static const raft::Host* holderOfEntry(const raft::Cluster& cluster, const scene::Id& id) {
+    for (const raft::Host& host : cluster.hosts()) {
+        const auto& state = host.server.state();
+        const bool isMeant =
+            id.subject == scene::Subject::committed ? state.commitIndex >= id.number : host.id() == id.server;
+        if (isMeant && state.persistent.log.has(id.number))
+            return &host;
+    }
+    return nullptr;
+}
+
+void ActionMenus::addSearch(QMenu& menu, const QString& text, const raft::explore::Question& question) {
+    menu.addAction(text, this, [this, question] { emit searchWanted(question); });
+}
+
+/// Adds the questions about the future, which only a search can answer.
+void ActionMenus::addSearches(QMenu& menu, const scene::Id& id) {
+    using raft::explore::Topic;
+    const bool isEntry = id.subject == scene::Subject::entry || id.subject == scene::Subject::committed;
+    if (id.subject == scene::Subject::server)
+        addSearch(menu, tr("Could %1 win?").arg(nameOf(session_.cluster(), id.server)), {Topic::election, id.server});
+    if (id.subject == scene::Subject::server || id == scene::Id())
+        addSearch(menu, tr("Who could win the next election?"), {});
+    if (const raft::Host* host = isEntry ? holderOfEntry(session_.cluster(), id) : nullptr) {
+        addSearch(menu, tr("Can this entry still be lost?"), {Topic::loss, host->id(), id.number});
+        if (id.number > host->server.state().commitIndex) {
+            addSearch(menu, tr("Will this entry be committed?"), {Topic::commitment, host->id(), id.number});
+            menu.addAction(tr("How likely is it to survive?"), this,
+                           [this, server = host->id(), index = id.number] { emit likelihoodWanted(server, index); });
+        }
+    }
+    if (isEntry || id == scene::Id())
+        menu.addAction(tr("Could these logs occur?"), this, &ActionMenus::logsSearchWanted);
+    if (id == scene::Id())
+        menu.addAction(tr("How likely is each future?"), this, [this] { emit likelihoodWanted(0, 0); });
 }
 
 void ActionMenus::addDetails(QMenu& menu, const scene::Id& id) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "raftcore/explore/Question.h"
 #include "widgets/actions/ActionPrompts.h"
 #include "widgets/playback/Player.h"
 #include "widgets/scene/picture/Id.h"
@@ -33,7 +34,7 @@ public:
     /// Whether membership changes use joint consensus or one server at a time, if both are allowed.
     [[nodiscard]] bool changesJointly() const { return changesJointly_; }
     void setChangesJointly(bool joint) { changesJointly_ = joint; }
-    /// Sets whether menus offer to show every field of the object; on by default.
+    /// Sets whether menus offer what only a panel can show: every field of the object, and searches. On by default.
     void setOffersDetails(bool offers) { offersDetails_ = offers; }
 
 signals:
@@ -42,6 +43,12 @@ signals:
     void detailsWanted(const scene::Id& id);
     /// The user asked why something is the way it is; this is the answer.
     void asked(const QString& answer);
+    /// The user asked what can happen from the present moment on.
+    void searchWanted(const raft::explore::Question& question);
+    /// The user asked how likely the futures are, and what becomes of this entry; 0 and 0 for no particular one.
+    void likelihoodWanted(raft::ServerId server, raft::Index index);
+    /// The user wants to ask whether logs could occur.
+    void logsSearchWanted();
     void partitionWanted();
     void partitionByNameWanted();
     void timingWanted();
@@ -65,6 +72,8 @@ private:
     void fillDisk(QMenu& menu, raft::ServerId server);
     void fillLosses(QMenu& menu, raft::ServerId server);
     void addQuestions(QMenu& menu, const scene::Id& id);
+    void addSearches(QMenu& menu, const scene::Id& id);
+    void addSearch(QMenu& menu, const QString& text, const raft::explore::Question& question);
     void fillLoad(QMenu& menu);
     void fillWeather(QMenu& menu);
     void fillClock(QMenu& menu, raft::ServerId server);

@@ -88,6 +88,36 @@ QString WhyPanel::diagnosis() const {
     return pattern.arg(sayText(answer->text).toHtmlEscaped()) + QLatin1Char(' ') + link(number, lessonName(number));
 }
 
+std::optional<raft::explore::Question> WhyPanel::openQuestion() const {
+    using scene::Subject;
+    const scene::Id chosen = view_.selected().value_or(scene::Id());
+    // Every run begins without a leader, which raises no question.
+    const bool isAboutLeader = chosen.subject != Subject::entry && chosen.subject != Subject::server &&
+                               chosen.subject != Subject::client && chosen.subject != Subject::message &&
+                               session_.events() > 0;
+    if (session_.hidesFuture() || (!isAboutLeader && chosen.subject != Subject::entry))
+        return std::nullopt;
+    const auto answer = scene::answerAbout(session_.cluster(), chosen);
+    if (!answer || answer->outlook == raft::Outlook::reached)
+        return std::nullopt;
+    const raft::Host* host = session_.cluster().findHost(chosen.server);
+    if (isAboutLeader || !host || !host->server.state().persistent.log.has(chosen.number))
+        return raft::explore::Question();
+    return raft::explore::Question{raft::explore::Topic::commitment, chosen.server, chosen.number};
+}
+
+void WhyPanel::addSearched(QWidget* searched) {
+    const auto place = [this, searched] {
+        auto* column = static_cast<QBoxLayout*>(widget()->layout());
+        const bool isAsked = view_.selected() && view_.selected()->subject == scene::Subject::entry;
+        column->removeWidget(searched);
+        // Nobody leads during every election; whoever steps through one wants to read about the event first.
+        column->insertWidget(column->indexOf(isAsked ? answer_ : lesson_) + 1, searched);
+    };
+    connect(&view_, &ViewState::selectionChanged, searched, place);
+    place();
+}
+
 void WhyPanel::answerChosen() {
     const auto& chosen = view_.selected();
     const bool isMessage =

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "raftcore/explain/Story.h"
+#include "raftcore/explore/Question.h"
 #include "widgets/playback/Session.h"
 #include "widgets/playback/ViewState.h"
 #include "widgets/scene/frame/EventBook.h"
@@ -10,6 +11,7 @@
 #include <QScrollArea>
 
 #include <functional>
+#include <optional>
 
 class QLabel;
 
@@ -31,6 +33,11 @@ public:
     /// Sets a function that returns whether the event's own sentence is shown elsewhere, so that it need not be
     /// repeated.
     void setSentenceShownElsewhere(std::function<bool()> isElsewhere) { isSentenceElsewhere_ = std::move(isElsewhere); }
+    /// What the answer about the selection leaves open, since it describes only the present: whether the entry will be
+    /// committed, or who could lead.
+    [[nodiscard]] std::optional<raft::explore::Question> openQuestion() const;
+    /// Adds a widget for what a search says about that.
+    void addSearched(QWidget* searched);
 
 signals:
     /// The user asked to go to just after this event.

@@ -1,0 +1,141 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "widgets/explore/MomentQuestions.h"
+
+#include "widgets/controls/Setup.h"
+#include "widgets/explore/AnswerList.h"
+#include "widgets/text/ActionWords.h"
+#include "widgets/text/Catalogue.h"
+#include "widgets/text/TimeWords.h"
+
+#include <QMenu>
+#include <QPushButton>
+#include <QScrollBar>
+
+#include <algorithm>
+
+// Decides what is asked; an AnswerList answers it.
+
+namespace raftarium {
+
+using raft::explore::Topic;
+
+/// Each question can take seconds, and is asked again at every moment.
+static constexpr std::size_t kMostAskedQuestions = 4;
+static constexpr std::size_t kMostRaisedQuestions = 5;
+/// The menu offers the latest entries of each log; the others have menus of their own in the logs.
+static constexpr raft::Index kMostOfferedEntries = 6;
+
+MomentQuestions::MomentQuestions(Session& session, Player& player, QWidget* parent)
+    : QWidget(parent)
+    , session_(session)
+    , player_(player)
+    , state_(styled("quiet", makeParagraph("askedMoment")))
+    , other_(named("askElse", new QPushButton(tr("Ask something else"))))
+    , area_(new QScrollArea)
+    , list_(new AnswerList(
+          session, player, *this, [this] { return questions(); }, AnswerList::Extent::full)) {
+    setObjectName(QStringLiteral("momentQuestions"));
+    setAccessibleName(tr("At this moment"));
+    area_->setAccessibleName(tr("Answers"));
+    other_->setFocusPolicy(Qt::TabFocus);
+    auto* head = makeRow(nullptr, {15, 8, 15, 8}, 8);
+    head->addWidget(state_, 1);
+    addWidgets(*head, {list_->stopButton(), other_});
+    auto* inside = new QWidget;
+    auto* rows = makeColumn(inside, {15, 0, 15, 8}, 0);
+    rows->addWidget(list_);
+    rows->addStretch(1);
+    putInto(*area_, inside);
+    auto* column = makeColumn(this, {}, 0);
+    column->addLayout(head);
+    column->addWidget(area_, 1);
+    connect(other_, &QPushButton::clicked, this, &MomentQuestions::offerQuestions);
+    connect(list_, &AnswerList::played, this, &MomentQuestions::played);
+    connect(&list_->inquirer(), &Inquirer::changed, this, &MomentQuestions::showState);
+    connect(&player, &Player::stateChanged, this, &MomentQuestions::showState);
+    connect(&session, &Session::runReplaced, this, [this] { asked_.clear(); });
+}
+
+/// Nothing if the present moment lacks the server or the entry.
+std::optional<MomentQuestions::Asked> MomentQuestions::resolve(const raft::explore::Question& question) const {
+    const raft::Host* host = session_.cluster().findHost(question.server);
+    if (question.topic == Topic::election)
+        return host || question.server == 0 ? std::optional(Asked{question}) : std::nullopt;
+    if (!host || !host->server.state().persistent.log.has(question.index))
+        return std::nullopt;
+    return Asked{question, host->server.state().persistent.log.termAt(question.index)};
+}
+
+std::vector<raft::explore::Question> MomentQuestions::questions() const {
+    std::vector<raft::explore::Question> all;
+    const auto add = [&all](const raft::explore::Question& question) {
+        if (std::find(all.begin(), all.end(), question) == all.end())
+            all.push_back(question);
+    };
+    for (const Asked& each : asked_) {
+        if (const auto now = resolve(each.question); now && now->term == each.term)
+            add(each.question);
+    }
+    const auto isAsked = [this, asked = all](const raft::explore::Question& raised) {
+        // The same entry may have been asked about in a different server's log.
+        return raised.topic != Topic::election && std::any_of(asked.begin(), asked.end(), [&](const auto& each) {
+                   return each.topic == raised.topic && each.index == raised.index &&
+                          resolve(each)->term == resolve(raised).value_or(Asked()).term;
+               });
+    };
+    for (const raft::explore::Question& each : raft::explore::questionsNow(session_.cluster(), kMostRaisedQuestions)) {
+        if (!isAsked(each))
+            add(each);
+    }
+    return all;
+}
+
+void MomentQuestions::ask(const raft::explore::Question& question) {
+    player_.pause();
+    const auto wanted = resolve(question);
+    if (!wanted)
+        return;
+    std::erase_if(asked_, [&question](const Asked& each) { return each.question == question; });
+    asked_.insert(asked_.begin(), *wanted);
+    asked_.resize(std::min(asked_.size(), kMostAskedQuestions));
+    list_->inquirer().refresh();
+    list_->inquirer().searchNow();
+    area_->verticalScrollBar()->setValue(0);
+}
+
+void MomentQuestions::showState() {
+    const QString time = timeWords(session_.cluster().now());
+    QString state = player_.isPlaying()               ? tr("Pause to see what can happen from there.")
+                    : list_->inquirer().isSearching() ? tr("Searching what can happen after %1…").arg(time)
+                                                      : tr("What can happen after %1").arg(time);
+    if (session_.cluster().hasGuests() && !session_.cluster().isLive())
+        state += u'\n' + tr("Raftarium's own servers take over from those of the log, and may behave differently.");
+    state_->setText(state);
+}
+
+void MomentQuestions::offer(QMenu& menu, const raft::explore::Question& question) {
+    // A command may have an ampersand, which would underline the next letter.
+    menu.addAction(sayText(raft::explore::wordsOf(question, session_.cluster())).replace(u'&', QStringLiteral("&&")),
+                   this, [this, question] { ask(question); });
+}
+
+void MomentQuestions::offerQuestions() {
+    player_.pause();
+    auto* menu = new QMenu(this);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    for (const raft::Host& host : session_.cluster().hosts()) {
+        QMenu* own = menu->addMenu(nameOf(session_.cluster(), host.id()).replace(u'&', QStringLiteral("&&")));
+        offer(*own, {Topic::election, host.id()});
+        const raft::Log& log = host.server.state().persistent.log;
+        for (raft::Index index = log.lastIndex(); log.has(index) && log.lastIndex() - index < kMostOfferedEntries;
+             --index) {
+            own->addSeparator();
+            offer(*own, {Topic::loss, host.id(), index});
+            if (index > host.server.state().commitIndex)
+                offer(*own, {Topic::commitment, host.id(), index});
+        }
+    }
+    menu->popup(other_->mapToGlobal(other_->rect().bottomLeft()));
+}
+
+} // namespace raftarium

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "raftcore/explore/Question.h"
+#include "widgets/playback/Player.h"
+
+#include <QWidget>
+
+#include <optional>
+#include <vector>
+
+class QLabel;
+class QMenu;
+class QPushButton;
+class QScrollArea;
+
+/// "At this moment": what can still happen from here.
+namespace raftarium {
+
+class AnswerList;
+
+/// Answers the questions that the user has asked, latest first, and those that the present moment raises.
+class MomentQuestions : public QWidget {
+    Q_OBJECT
+
+public:
+    /// The arguments must outlive this object.
+    MomentQuestions(Session& session, Player& player, QWidget* parent = nullptr);
+
+    /// Pauses playback, and answers this question first. It stays in the list at every moment at which it makes sense.
+    void ask(const raft::explore::Question& question);
+
+signals:
+    /// A proof has begun to play.
+    void played();
+
+private:
+    struct Asked {
+        raft::explore::Question question;
+        /// The term of its entry: at another moment, the log may have a different entry at that index.
+        raft::Term term = 0;
+    };
+
+    [[nodiscard]] std::optional<Asked> resolve(const raft::explore::Question& question) const;
+    [[nodiscard]] std::vector<raft::explore::Question> questions() const;
+    void showState();
+    void offerQuestions();
+    void offer(QMenu& menu, const raft::explore::Question& question);
+
+    Session& session_;
+    Player& player_;
+    std::vector<Asked> asked_;
+    QLabel* state_;
+    QPushButton* other_;
+    QScrollArea* area_;
+    AnswerList* list_;
+};
+
+} // namespace raftarium
