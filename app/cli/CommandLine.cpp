@@ -4,6 +4,7 @@
 #include "app/cli/Manual.h"
 #include "app/cli/OptionTable.h"
 #include "app/cli/Printing.h"
+#include "raftcore/explore/Disasters.h"
 #include "raftcore/files/OptionText.h"
 #include "widgets/live/OwnRaft.h"
 #include "widgets/text/FileNames.h"
@@ -29,16 +30,23 @@ tl::unexpected<raft::Error> refuse(const std::string& argument, const std::strin
     return failure(argument, raft::Text("%1", {problem}), raft::Text("allowed: %1", {allowed}));
 }
 
+/// Sets the features that `--option` names, and checks that they fit together.
+Expected<void> setFeatures(raft::Options& options, const Given& given) {
+    for (const std::string& text : given.features) {
+        if (auto set = raft::setOption(options, text); !set)
+            return failure("--option " + text, set.error().problem, set.error().allowed);
+    }
+    if (auto sound = raft::validate(options); !sound)
+        return failure("--option " + sound.error().where, sound.error().problem, sound.error().allowed);
+    return {};
+}
+
 /// The requested cluster and its load.
 Expected<raft::ClusterConfiguration> clusterOf(const Given& given) {
     auto cluster = raft::ClusterConfiguration::ofSize(given.servers, given.seed);
     cluster.options = raft::presetAt(given.preset);
-    for (const std::string& text : given.features) {
-        if (auto set = raft::setOption(cluster.options, text); !set)
-            return failure("--option " + text, set.error().problem, set.error().allowed);
-    }
-    if (auto sound = raft::validate(cluster.options); !sound)
-        return failure("--option " + sound.error().where, sound.error().problem, sound.error().allowed);
+    if (auto set = setFeatures(cluster.options, given); !set)
+        return tl::unexpected(set.error());
     cluster.defects = given.defects;
     cluster.weather = raft::weatherAt(given.weather);
     cluster.load = given.load;
@@ -95,12 +103,14 @@ public:
         for (const QString& file : files) {
             if (!QFileInfo::exists(file))
                 return refuse(quoted(file), "there is no such file",
-                              "simulate, check, lesson, export, site, test, or a file");
+                              "simulate, check, lesson, export, site, test, explore, or a file");
         }
         if (mode_ == Mode::lesson)
             return LessonArguments{files.front(), given_.run.output == Output::json};
         if (mode_ == Mode::exporting)
             return exported(files);
+        if (mode_ == Mode::explore)
+            return explored(files.value(0));
         auto cluster = clusterOf(given_);
         if (!cluster)
             return tl::unexpected(cluster.error());
@@ -171,6 +181,28 @@ private:
         return given_.exported;
     }
 
+    Expected<Command> explored(const QString& file) {
+        ExploreArguments& explore = given_.explored;
+        for (const char* name : {"max-states", "memory"}) {
+            if (explore.walk && has(name))
+                return refuse(dashed(name), "this has no effect with --walk", "fewer seeds, or --seconds");
+        }
+        if (file.isEmpty() && has("at"))
+            return refuse("--at", "only a file has a run to start in", "explore FILE --at K");
+        explore.file = file;
+        explore.defects = given_.defects;
+        explore.asJson = given_.run.output == Output::json;
+        raft::ClusterConfiguration& cluster = explore.configuration;
+        cluster = raft::explore::setupFor(given_.defects).cluster;
+        if (has("n"))
+            raft::explore::resize(cluster, given_.servers);
+        if (has("seed"))
+            cluster.seed = given_.seed;
+        if (has("preset"))
+            cluster.options = raft::presetAt(given_.preset);
+        return setFeatures(cluster.options, given_).map([&explore]() -> Command { return explore; });
+    }
+
     [[nodiscard]] bool has(const char* name) const { return parser_.isSet(QLatin1String(name)); }
 
     /// The names of the options in the groups `first` to `last`.
@@ -203,12 +235,14 @@ private:
             if (!has(option.name))
                 continue;
             const std::string name = dashed(option.name);
-            if (hasFile && option.group == kCluster)
+            const bool addsToFile = mode_ == Mode::explore && name == "--defect";
+            if (hasFile && option.group == kCluster && !addsToFile)
                 return refuse(name, "the file already sets this", "a file, or " + names(kCluster, kCluster));
             if (hasFile && mode_ == Mode::window)
                 return refuse(name, "the file already sets this", "a file, or a new cluster with this option");
             if (!hasFile && name == "--branch")
-                return refuse(name, "only a file has branches", "simulate FILE --branch B");
+                return refuse(name, "only a file has branches",
+                              mode_ == Mode::explore ? "explore FILE --branch B" : "simulate FILE --branch B");
             const bool isOneOf = option.group == kLimit || option.group == kOutput;
             if (previous && previous->group == option.group && isOneOf)
                 return refuse(name, "this cannot be combined with " + dashed(previous->name),
@@ -262,6 +296,8 @@ int runCommandLine(int& argc, char** argv) {
         return exportFile(*exported, argc, argv);
     if (const auto* test = std::get_if<TestArguments>(&*command))
         return testOwnRaft(*test);
+    if (const auto* explored = std::get_if<ExploreArguments>(&*command))
+        return exploreRuns(*explored);
     if (const auto* site = std::get_if<SiteArguments>(&*command))
         return exportSite(site->folder, argc, argv);
     return openWindow(std::get<WindowArguments>(*command), argc, argv);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "app/cli/ExploreCommand.h"
 #include "app/cli/ExportCommand.h"
 #include "app/cli/LessonCommand.h"
 #include "app/cli/ScenarioInput.h"
@@ -27,14 +28,14 @@ struct SiteArguments {
 
 /// What the command line asks for: one alternative for each thing the program can do.
 using Command = std::variant<ShowText, WindowArguments, SimulateArguments, CheckArguments, LessonArguments,
-                             ExportArguments, SiteArguments, TestArguments>;
+                             ExportArguments, SiteArguments, TestArguments, ExploreArguments>;
 
 /// Parses the arguments, without the program's name. An error names the argument and what is allowed.
 raft::Expected<Command> parseCommandLine(const QStringList& arguments);
 
 /// Runs what the command line asks for. Results go to stdout; errors go to stderr, one per line. Returns the exit
 /// status: 0 success, 1 an expectation or a property did not hold, 2 bad arguments or a bad file, 3 a condition was not
-/// reached in time.
+/// reached in time. For `explore`, 1 means that it found a run, and 3 that it was stopped.
 int runCommandLine(int& argc, char** argv);
 
 } // namespace raftarium

@@ -19,7 +19,7 @@ namespace raftarium {
 
 /// Groups of options, in the order of the help text. At most one option of kLimit and one of kOutput can be given.
 /// Errors that list the allowed options leave out kWritten, which is for the shell and for packages.
-enum Group { kCluster, kLoad, kRun, kLimit, kOutput, kCheck, kTest, kExport, kProgram, kWritten };
+enum Group { kCluster, kLoad, kRun, kLimit, kOutput, kCheck, kTest, kExport, kExplore, kProgram, kWritten };
 
 struct Value {
     /// The allowed values, as messages show them; empty for an option without a value.

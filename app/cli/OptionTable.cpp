@@ -11,7 +11,7 @@
 
 namespace raftarium {
 
-static constexpr std::array<CommandForm, 7> kCommands{{
+static constexpr std::array<CommandForm, 8> kCommands{{
     {Mode::window, "", "[FILE | OPTION...] [FOLDER | -- COMMAND...]",
      "opens the window on the scenario or recording in a file, or on a new cluster; with the folder of a lab, or with "
      "a "
@@ -41,6 +41,11 @@ static constexpr std::array<CommandForm, 7> kCommands{{
      "plays the situations of the paper with your own Raft, and names the rules that it breaks; exit status 1 if there "
      "is one, 2 if it cannot be built or started.",
      ""},
+    {Mode::explore, "explore", "[FILE] [--defect NAME] [--until CONDITION] [OPTION...]",
+     "searches all runs within limits for the shortest that breaks a promise or reaches a condition, from a moment of "
+     "a file or from a new cluster that suits the defects; exit status 1 if it finds one, 0 if there is none, 3 if it "
+     "is stopped before it knows.",
+     "'*.raft' '*.html' '*.pdf'"},
 }};
 
 std::span<const CommandForm> commandForms() { return kCommands; }
@@ -54,6 +59,7 @@ static constexpr const char* kHeadings[] = {
     "Only for check:",
     "Only for test:",
     "Only for export:",
+    "Only for explore, which also takes --json, and --defect even with a file:",
     "Always:",
     "For the shell and for packages, to stdout:",
 };
@@ -63,11 +69,15 @@ const char* headingOf(Group group) { return kHeadings[group]; }
 bool accepts(Mode mode, const Option& option) {
     switch (option.group) {
     case kCluster:
+        // A search tries all the faults that it is allowed, and has no use for random ones.
+        return mode == Mode::window || mode == Mode::simulate ||
+               (mode == Mode::explore && std::string_view(option.name) != "weather");
     case kLoad:
         return mode == Mode::window || mode == Mode::simulate;
     case kOutput:
-        return mode == Mode::simulate || ((mode == Mode::lesson || mode == Mode::check || mode == Mode::test) &&
-                                          std::string_view(option.name) == "json");
+        return mode == Mode::simulate ||
+               ((mode == Mode::lesson || mode == Mode::check || mode == Mode::test || mode == Mode::explore) &&
+                std::string_view(option.name) == "json");
     case kCheck:
         return mode == Mode::check || (mode == Mode::test && std::string_view(option.name) == "junit");
     case kTest:
@@ -77,6 +87,8 @@ bool accepts(Mode mode, const Option& option) {
         return mode == Mode::simulate;
     case kExport:
         return mode == Mode::exporting;
+    case kExplore:
+        return mode == Mode::explore;
     case kProgram:
         return true;
     case kWritten:
@@ -193,7 +205,8 @@ std::vector<Option> optionsInto(Given& to) {
          "the completion for bash; if Raftarium is not installed: source <(raftarium --completion)"},
     };
     std::vector<Option> options;
-    for (const auto& part : {clusterOptions(to), runOptions(to), checkOptions(to), exportOptions(to.exported), always})
+    for (const auto& part : {clusterOptions(to), runOptions(to), checkOptions(to), exportOptions(to.exported),
+                             exploreOptions(to.explored), always})
         options.insert(options.end(), part.begin(), part.end());
     return options;
 }

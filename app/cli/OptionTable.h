@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "app/cli/ExploreCommand.h"
 #include "app/cli/ExportCommand.h"
 #include "app/cli/Option.h"
 #include "app/cli/Simulate.h"
@@ -13,7 +14,7 @@
 namespace raftarium {
 
 /// What the program does.
-enum class Mode : std::uint8_t { window, simulate, check, lesson, exporting, site, test };
+enum class Mode : std::uint8_t { window, simulate, check, lesson, exporting, site, test, explore };
 
 /// One way to call the program.
 struct CommandForm {
@@ -43,6 +44,7 @@ struct Given {
     raft::Time thinkTime = load.thinkTime / 1'000;
     SimulateArguments run;
     ExportArguments exported;
+    ExploreArguments explored;
     CheckArguments check;
     double minutes = 0;
 };

@@ -20,6 +20,17 @@ tl::expected<raft::Scenario, Problems> loadScenario(const QString& file) {
     return openInput(file).and_then([](const raft::OpenedFile& found) { return found.run(); });
 }
 
+std::optional<std::string> branchIn(const raft::Scenario& scenario, const std::string& wanted) {
+    std::vector<std::string> names;
+    for (const raft::ScenarioBranch& branch : scenario.branches) {
+        if (wanted.empty() || wanted == branch.name)
+            return branch.name;
+        names.push_back(branch.name);
+    }
+    failWith("raftarium: --branch: \"" + wanted + "\" is not a branch of the file; allowed: " + raft::listOf(names));
+    return {};
+}
+
 tl::expected<FileContent, Problems> loadContent(const QString& file) {
     const auto found = openInput(file);
     if (!found)

@@ -21,6 +21,9 @@ tl::expected<raft::OpenedFile, Problems> openInput(const QString& file);
 /// Loads a scenario, also from a recording or an exported page.
 tl::expected<raft::Scenario, Problems> loadScenario(const QString& file);
 
+/// The branch that `--branch` names, or the first if `wanted` is empty. If there is none, prints why.
+std::optional<std::string> branchIn(const raft::Scenario& scenario, const std::string& wanted);
+
 /// What a file holds: a run, or lessons with the results of their runs.
 struct FileContent {
     std::optional<raft::Scenario> run{};

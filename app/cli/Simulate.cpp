@@ -248,15 +248,8 @@ std::optional<raft::Scenario> scenarioOf(const SimulateArguments& arguments) {
         printErrors(arguments.file, scenario.error());
         return {};
     }
-    std::vector<std::string> names;
-    for (const raft::ScenarioBranch& branch : scenario->branches)
-        names.push_back(branch.name);
-    if (!arguments.branch.empty() && std::find(names.begin(), names.end(), arguments.branch) == names.end()) {
-        printLine("raftarium: --branch: \"" + arguments.branch +
-                      "\" is not a branch of the file; allowed: " + raft::listOf(names),
-                  stderr);
+    if (!branchIn(*scenario, arguments.branch))
         return {};
-    }
     if (arguments.configuration.load.isOn()) {
         // The file was recorded without this load, so its recorded outcome does not apply.
         scenario->cluster.load = arguments.configuration.load;

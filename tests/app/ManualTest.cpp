@@ -76,8 +76,9 @@ TEST(Completion, OffersTheAllowedValuesOfAnOptionAndNoOthers) {
             expected += QString::fromStdString(choice);
         }
         expected.sort();
-        const bool isOfExport = option.group == raftarium::kExport;
-        const QStringList command(isOfExport ? QStringLiteral("export") : QStringLiteral("simulate"));
+        QStringList command(QStringLiteral("simulate"));
+        if (option.group == raftarium::kExport || option.group == raftarium::kExplore)
+            command = QStringList(QLatin1String(option.group == raftarium::kExport ? "export" : "explore"));
         const QString name = QString::fromStdString(raftarium::dashed(option.name));
         if (expected.empty())
             continue;

@@ -1,0 +1,227 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/cli/ExploreCommand.h"
+
+#include "app/cli/ExploreGoal.h"
+#include "app/cli/ExploreJob.h"
+#include "app/cli/Printing.h"
+#include "app/cli/ScenarioInput.h"
+#include "raftcore/explore/Search.h"
+#include "raftcore/files/ScenarioFile.h"
+#include "widgets/explore/Running.h"
+
+#include <QJsonArray>
+
+#include <unistd.h>
+
+// Searches all runs within the limits, and prints the answer for people or for scripts.
+
+namespace raftarium::exploring {
+
+namespace {
+
+/// How a search went.
+struct Outcome {
+    raft::explore::Finding finding;
+    /// Why it ended, as the field `ending` says it.
+    std::string ending;
+    double seconds = 0;
+};
+
+raft::explore::Bounds boundsOf(const ExploreArguments& arguments) {
+    constexpr std::uint64_t kUsualMemory = 4'000'000'000;
+    const long pages = ::sysconf(_SC_PHYS_PAGES);
+    const std::uint64_t half = static_cast<std::uint64_t>(pages) * static_cast<std::uint64_t>(::getpagesize()) / 2;
+    raft::explore::Bounds bounds;
+    bounds.memory = arguments.memory.value_or(pages > 0 ? std::min(kUsualMemory, half) : kUsualMemory);
+    if (arguments.situations)
+        bounds.situations = bounds.forShortest = *arguments.situations;
+    return bounds;
+}
+
+const char* nameOfEnding(raft::explore::Ending ending) {
+    switch (ending) {
+    case raft::explore::Ending::found:
+        return "found";
+    case raft::explore::Ending::exhausted:
+        return "exhausted";
+    case raft::explore::Ending::situations:
+        return "max-states";
+    case raft::explore::Ending::memory:
+        return "memory";
+    case raft::explore::Ending::unconfirmed:
+    case raft::explore::Ending::none:
+        break;
+    }
+    return "unconfirmed";
+}
+
+std::string megabytesText(std::uint64_t bytes) { return raft::decimalText((bytes + 99'999) / 100'000, 10) + " MB"; }
+
+std::string progressText(const raft::explore::Finding& finding) {
+    const std::string known = finding.proof ? "; found one of " + raft::number(finding.proof->steps) : "";
+    return "runs of " + counted(finding.depth + 1, "step") + ": " + raft::number(finding.layerDone / 10) + " %, " +
+           counted(finding.situations, "situation") + ", " + megabytesText(finding.memory) + known;
+}
+
+Outcome outcomeOf(raft::explore::Search& search, Watch& watch, std::size_t threads) {
+    std::string stopped;
+    const auto goOn = [&] {
+        if (watch.wantsProgress())
+            watch.showProgress(progressText(search.finding()));
+        stopped = watch.reasonToStop();
+        return stopped.empty();
+    };
+    const bool hasEnded = runTask(search, goOn, threads);
+    watch.clearProgress();
+    const raft::explore::Finding finding = search.finding();
+    return {finding, hasEnded ? nameOfEnding(finding.ending) : stopped, watch.seconds()};
+}
+
+/// How many servers there are, and their preset, options and defects as a file has them.
+QJsonObject jsonOfCluster(const raft::Cluster& cluster) {
+    raft::Scenario settings;
+    settings.cluster = raft::ClusterConfiguration::ofSize(1, 0);
+    settings.cluster.options = cluster.options();
+    settings.cluster.defects = cluster.defects();
+    const QJsonDocument file = QJsonDocument::fromJson(QByteArray::fromStdString(raft::writeScenario(settings)));
+    const QJsonValue written = file[u"cluster"];
+    const raft::ServerId member = cluster.leader() != 0 ? cluster.leader() : cluster.hosts().front().id();
+    return {{"servers", static_cast<qint64>(cluster.hosts().size())},
+            {"learners", static_cast<qint64>(cluster.server(member).configuration.learners.size())},
+            {"preset", written[u"preset"].toString(QLatin1String(raft::presetNames().front()))},
+            {"options", written[u"options"].toObject()},
+            {"defects", written[u"defects"].toArray()}};
+}
+
+/// "4 servers (1 learner), paper-basic, jointConsensus, with the defect countLearners".
+std::string wordsOfCluster(const raft::Cluster& cluster) {
+    const QJsonObject json = jsonOfCluster(cluster);
+    const auto learners = static_cast<std::uint64_t>(json[u"learners"].toInteger());
+    std::string words = counted(cluster.hosts().size(), "server");
+    words +=
+        (learners > 0 ? " (" + counted(learners, "learner") + "), " : ", ") + json[u"preset"].toString().toStdString();
+    const QJsonObject options = json[u"options"].toObject();
+    for (const QString& name : options.keys()) {
+        const QJsonValue value = options[name];
+        const bool isOn = value.isObject() || value.toBool();
+        words += ", " + name.toStdString() + (isOn ? "" : "=" + value.toVariant().toString().toStdString());
+    }
+    const QStringList defects = json[u"defects"].toVariant().toStringList();
+    if (!defects.empty())
+        words += (defects.size() == 1 ? "; defect " : "; defects ") + defects.join(u", ").toStdString();
+    return words;
+}
+
+void printForScripts(const Job& job, const Outcome& outcome) {
+    const raft::explore::Finding& finding = outcome.finding;
+    const raft::explore::Proof* proof = finding.proof.get();
+    QJsonObject json = proof ? jsonOf(*proof) : QJsonObject{{"property", QJsonValue()}, {"steps", QJsonValue()}};
+    QJsonArray captions;
+    for (std::size_t i = 0; proof && i < proof->captions.size(); ++i)
+        captions.append(QString::fromStdString(proof->captions[i].text.english()));
+    const bool hasEvent = job.earlier && job.earlier->event != raft::kNoEvent;
+    json["found"] = proof != nullptr;
+    json["shortest"] = finding.isShortest;
+    json["situations"] = static_cast<qint64>(finding.situations);
+    json["depth"] = static_cast<qint64>(finding.depth);
+    json["seconds"] = outcome.seconds;
+    json["memory"] = static_cast<qint64>(finding.memory);
+    json["ending"] = QString::fromStdString(outcome.ending);
+    json["allowed"] = QString::fromStdString(job.allowed);
+    json["cluster"] = jsonOfCluster(job.start.cluster);
+    json["captions"] = captions;
+    json["violation"] =
+        proof && proof->violation ? QJsonValue(QString::fromStdString(proof->violation->text.english())) : QJsonValue();
+    json["alreadyBroken"] =
+        job.earlier ? QJsonValue(hasEvent ? static_cast<qint64>(job.earlier->event) : 0) : QJsonValue();
+    printJson(json);
+}
+
+std::string shortestText(const raft::explore::Finding& finding) {
+    if (finding.isShortest)
+        return "No run within these limits is shorter.";
+    const std::string open = "A shorter run may exist";
+    return finding.depth == 0 ? open + "." : open + ", but it has more than " + counted(finding.depth, "step") + ".";
+}
+
+/// Why a search ended before it knew everything; empty if it did not, or if there is nothing to add.
+std::string endingText(const std::string& ending) {
+    if (ending == "unconfirmed")
+        return "The search found a run that the simulation did not confirm, so it knows nothing about longer runs.";
+    if (ending == "interrupted")
+        return "The search was interrupted.";
+    if (ending == "found" || ending == "exhausted")
+        return {};
+    return "The search stopped at its limit; raise --" + ending + " to go further.";
+}
+
+void printSteps(const raft::explore::Proof& proof) {
+    // The repairs come first, and are not a step.
+    const std::size_t before = proof.captions.size() - proof.steps;
+    printLine("");
+    for (std::size_t i = 0; i < proof.captions.size(); ++i) {
+        const std::string step = i < before ? "" : raft::number(i - before + 1);
+        std::printf("%4s  ", step.c_str());
+        printLine(proof.captions[i].text.english());
+    }
+    printLine("");
+}
+
+void printForPeople(const Job& job, const Outcome& outcome) {
+    const raft::explore::Finding& finding = outcome.finding;
+    const raft::explore::Proof* proof = finding.proof.get();
+    printLine("Can it happen that " + statementOf(job.goal, job.start.cluster) + "?");
+    if (!proof) {
+        printLine(raft::explore::coverageOf(finding).english());
+    } else if (!isAlreadyBroken(job)) {
+        printLine("Yes, in " + counted(proof->steps, "step") + ":");
+        printSteps(*proof);
+    } else {
+        printLine("Yes, it has happened.");
+    }
+    if (proof && proof->violation)
+        printLine(raft::propertyText(proof->violation->property).title + (": " + proof->violation->text.english()));
+    if (proof && proof->steps > 0)
+        printLine(shortestText(finding));
+    if (const std::string why = endingText(outcome.ending); !why.empty())
+        printLine(why);
+    if (job.earlier)
+        printLine(earlierText(*job.earlier));
+    printLine("");
+    printLine("cluster   " + wordsOfCluster(job.start.cluster));
+    printLine("allowed   " + job.allowed);
+    printLine("covered   " + counted(finding.situations, "situation") + ", " + counted(finding.depth, "step") +
+              " deep");
+    std::printf("took      %.3f s, %s\n", outcome.seconds, megabytesText(finding.memory).c_str());
+}
+
+int searchAllRuns(const ExploreArguments& arguments, Job& job) {
+    Watch watch(arguments.seconds);
+    auto search = raft::explore::Search::begin(job.start, job.goal, job.limits, boundsOf(arguments));
+    if (!search)
+        return printErrors(arguments.file.isEmpty() ? QStringLiteral("raftarium") : arguments.file, {search.error()});
+    const Outcome outcome = outcomeOf(*search, watch, arguments.threads);
+    if (arguments.asJson)
+        printForScripts(job, outcome);
+    else
+        printForPeople(job, outcome);
+    std::fflush(stdout);
+    const raft::explore::Finding& finding = outcome.finding;
+    if (!finding.proof)
+        return statusAfterWriting({}, finding.ending == raft::explore::Ending::exhausted ? kNothing : kStopped);
+    if (arguments.path.isEmpty())
+        return statusAfterWriting({}, kFound);
+    const std::string origin = "Found by a search with the limits " + job.allowed + ". " + shortestText(finding);
+    return statusAfterWriting(writeRun(job, *finding.proof, origin, arguments.path), kFound);
+}
+
+} // namespace
+
+} // namespace raftarium::exploring
+
+int raftarium::exploreRuns(const ExploreArguments& arguments) {
+    std::optional<exploring::Job> job = exploring::jobOf(arguments);
+    if (!job)
+        return exploring::kBadInput;
+    return arguments.walk ? exploring::walkSeeds(arguments, *job) : exploring::searchAllRuns(arguments, *job);
+}

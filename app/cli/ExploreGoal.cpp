@@ -1,0 +1,187 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/cli/ExploreGoal.h"
+
+#include "app/cli/Duration.h"
+#include "raftcore/files/LessonFile.h"
+#include "raftcore/history/Conditions.h"
+#include "raftcore/values/Letters.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QRegularExpression>
+
+// Both ways to write logs become the same lists of words, so they have the same rules and the same errors.
+
+namespace raftarium::exploring {
+
+namespace {
+
+namespace goal = raft::explore::goal;
+using raft::explore::Goal;
+
+/// Each server's name, and the words for its entries.
+using WrittenLogs = std::vector<std::pair<QString, QStringList>>;
+
+std::string inQuotes(const QString& text) { return "\"" + raft::shortened(text.toStdString(), 60) + "\""; }
+
+tl::unexpected<raft::Error> badGoal(const std::string& problem, const std::string& allowed) {
+    return raft::failure("--until", raft::Text("%1", {problem}), raft::Text("allowed: %1", {allowed}));
+}
+
+/// A server by its name, or by its number with or without an "S".
+raft::Expected<raft::ServerId> serverNamed(const QString& name, const raft::Cluster& cluster) {
+    const std::string written = name.toStdString();
+    std::vector<std::string> names;
+    for (const raft::Host& host : cluster.hosts()) {
+        names.push_back(cluster.nameOf(host.id()));
+        if (names.back() == written)
+            return host.id();
+    }
+    const auto id = raft::numberIn(written.substr(name.startsWith(u'S', Qt::CaseInsensitive) ? 1 : 0));
+    if (id && *id <= raft::kMaximumServerId && cluster.findHost(static_cast<raft::ServerId>(*id)))
+        return static_cast<raft::ServerId>(*id);
+    return badGoal("there is no server " + inQuotes(name), raft::listOf(names));
+}
+
+raft::Expected<Goal> goalOfLogs(const WrittenLogs& written, const raft::Cluster& cluster) {
+    goal::Logs wanted;
+    raft::ServerSet seen;
+    for (const auto& [name, entries] : written) {
+        const auto server = serverNamed(name, cluster);
+        if (!server)
+            return tl::unexpected(server.error());
+        if (!seen.insert(*server))
+            return badGoal(cluster.nameOf(*server) + " has two logs", "one log per server");
+        goal::PartialLog log{*server, {}, !entries.empty() && entries.back() == u"*"};
+        for (const QString& entry : entries.first(entries.size() - (log.isOpen ? 1 : 0))) {
+            const raft::Term term = raft::numberIn(entry.toStdString()).value_or(0);
+            if (term == 0 && entry != u"?") {
+                return badGoal(cluster.nameOf(*server) + ", index " + raft::number(log.terms.size() + 1) + ": found " +
+                                   inQuotes(entry),
+                               "a term from 1, ? for any term, or * at the end for any further entries");
+            }
+            log.terms.push_back(term);
+        }
+        wanted.logs.push_back(std::move(log));
+    }
+    return wanted;
+}
+
+/// "S1=1,1,2 S2=1,?,* S3=".
+raft::Expected<Goal> goalOfLogsInWords(QString text, const raft::Cluster& cluster) {
+    text.replace(QRegularExpression(QStringLiteral(R"(\s*,\s*)")), QStringLiteral(","));
+    WrittenLogs written;
+    for (const QString& log : text.split(QRegularExpression(QStringLiteral(R"([\s;]+)")), Qt::SkipEmptyParts)) {
+        const qsizetype equals = log.lastIndexOf(u'=');
+        if (equals < 0)
+            return badGoal(inQuotes(log) + " is not a log", "logs such as 'S1=1,1,2 S2=1,?,* S3='");
+        const QString entries = log.mid(equals + 1);
+        written.emplace_back(log.left(equals), entries.isEmpty() ? QStringList() : entries.split(u','));
+    }
+    return goalOfLogs(written, cluster);
+}
+
+/// An item of a log in JSON, as the notation in words has it.
+QString wordOfEntry(const QJsonValue& entry) {
+    if (entry.isNull())
+        return QStringLiteral("?");
+    if (entry.isString())
+        return entry.toString();
+    return QString::fromUtf8(QJsonDocument(QJsonArray{entry}).toJson(QJsonDocument::Compact).mid(1).chopped(1));
+}
+
+raft::Expected<Goal> goalOfLogsInJson(const QJsonObject& object, const raft::Cluster& cluster) {
+    const char* const form = R"({"logs": {"1": [1, 1, 2], "2": [1, "?", "*"]}})";
+    const QJsonObject logs = object.value(u"logs").toObject();
+    if (object.size() > 1)
+        return badGoal("logs cannot be combined with other fields", form);
+    if (logs.isEmpty())
+        return badGoal("/logs: no server is named", form);
+    WrittenLogs written;
+    for (const QString& name : logs.keys()) {
+        if (!logs.value(name).isArray())
+            return badGoal("/logs/" + raft::pointerPart(name.toStdString()) + ": this is not a list", form);
+        const QJsonArray items = logs.value(name).toArray();
+        QStringList entries;
+        for (qsizetype i = 0; i < items.size(); ++i)
+            entries << wordOfEntry(items.at(i));
+        written.emplace_back(name, entries);
+    }
+    return goalOfLogs(written, cluster);
+}
+
+raft::Expected<Goal> goalOfJson(const QString& text, const raft::Cluster& cluster) {
+    if (const QJsonObject object = QJsonDocument::fromJson(text.toUtf8()).object(); object.contains(u"logs"))
+        return goalOfLogsInJson(object, cluster);
+    const auto moment = raft::readMoment(text.toStdString());
+    if (!moment) {
+        const raft::Error& error = moment.error();
+        return raft::failure(error.where.empty() ? "--until" : "--until: " + error.where, error.problem, error.allowed);
+    }
+    const auto* condition = std::get_if<raft::Condition>(&*moment);
+    if (!condition)
+        return badGoal(inQuotes(text) + " is a moment, not a condition", goalForms());
+    for (const raft::ServerId id : raft::explore::serversOf(*condition)) {
+        if (!cluster.findHost(id))
+            return badGoal("there is no server " + raft::number(id), raft::listOf(cluster.servers()));
+    }
+    return *condition;
+}
+
+std::string wordsOfLog(const goal::PartialLog& log, const raft::Cluster& cluster) {
+    std::vector<std::string> entries;
+    entries.reserve(log.terms.size() + 1);
+    for (const raft::Term term : log.terms)
+        entries.push_back(term == 0 ? "?" : raft::number(term));
+    if (log.isOpen)
+        entries.emplace_back("*");
+    return cluster.nameOf(log.server) + " holds [" + raft::listOf(entries) + "]";
+}
+
+} // namespace
+
+std::vector<std::string> goalNames() {
+    std::vector<std::string> names{"broken"};
+    for (std::size_t i = 0; i < raft::kProperties; ++i)
+        names.emplace_back(raft::propertyText(static_cast<raft::Property>(i)).id);
+    return names;
+}
+
+std::string goalForms() {
+    return raft::listOf(goalNames()) + R"(, a condition of files such as '{"server":2,"role":"leader"}', )" +
+           "logs such as 'S1=1,1,2 S2=1,?,*', or a time such as 2s";
+}
+
+raft::Expected<Goal> readGoal(const std::string& text, const raft::Cluster& cluster) {
+    const QString written = QString::fromStdString(text).trimmed();
+    const std::string word = written.toLower().toStdString();
+    if (word == "broken")
+        return goal::Broken{};
+    for (std::size_t i = 0; i < raft::kProperties; ++i) {
+        if (word == raft::propertyText(static_cast<raft::Property>(i)).id)
+            return goal::Broken{static_cast<raft::Property>(i)};
+    }
+    // As with `simulate`, a time counts from the start of the run.
+    if (const auto time = parseDuration(word))
+        return raft::Condition(raft::condition::Elapsed{std::max<raft::Time>(0, *time - cluster.now())});
+    if (written.startsWith(u'{'))
+        return goalOfJson(written, cluster);
+    if (written.contains(u'='))
+        return goalOfLogsInWords(written, cluster);
+    return badGoal(inQuotes(written), goalForms());
+}
+
+std::string statementOf(const Goal& wanted, const raft::Cluster& cluster) {
+    if (const auto* broken = std::get_if<goal::Broken>(&wanted))
+        return std::string(broken->property ? raft::propertyText(*broken->property).title : "a promise of Raft") +
+               " is broken";
+    if (const auto* condition = std::get_if<raft::Condition>(&wanted))
+        return raft::describe(*condition, cluster).english();
+    std::vector<std::string> logs;
+    for (const goal::PartialLog& log : std::get<goal::Logs>(wanted).logs)
+        logs.push_back(wordsOfLog(log, cluster));
+    return raft::listOf(logs, " and ");
+}
+
+} // namespace raftarium::exploring

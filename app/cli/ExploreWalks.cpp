@@ -1,0 +1,171 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/cli/ExploreJob.h"
+#include "app/cli/Printing.h"
+#include "app/cli/ScenarioInput.h"
+#include "raftcore/explore/Confirmation.h"
+#include "raftcore/explore/Walk.h"
+#include "raftcore/history/Conditions.h"
+
+#include <QThread>
+
+#include <condition_variable>
+#include <cstdlib>
+#include <map>
+#include <mutex>
+#include <thread>
+
+// Threads take the seeds one by one, and the main thread prints them in order. So the lines depend only on the seeds,
+// and a run that is stopped has covered its range from the first seed on, without a gap.
+
+namespace raftarium::exploring {
+
+namespace {
+
+/// The threads that try the seeds of a range.
+class Walkers {
+public:
+    /// The start and the world must outlive them.
+    Walkers(const raft::explore::Start& start, const raft::explore::World& world, SeedRange seeds, std::size_t threads)
+        : next_(seeds.first)
+        , nextToTake_(seeds.first)
+        , last_(seeds.last) {
+        for (std::uint64_t i = 0; i < threads && i <= seeds.last - seeds.first; ++i)
+            threads_.emplace_back([this, &start, &world] { work(start, world); });
+    }
+    /// Waits until all seeds are done.
+    ~Walkers() {
+        for (std::thread& thread : threads_)
+            thread.join();
+    }
+    Walkers(const Walkers&) = delete;
+    Walkers& operator=(const Walkers&) = delete;
+
+    /// Waits a moment, and returns the runs of the next seeds, as far as they are done.
+    std::vector<raft::explore::Walk> take() {
+        std::unique_lock lock(mutex_);
+        allDone_.wait_for(lock, std::chrono::milliseconds(20), [this] { return isAllDone(); });
+        std::vector<raft::explore::Walk> taken;
+        while (auto each = done_.extract(nextToTake_)) {
+            taken.push_back(std::move(each.mapped()));
+            ++nextToTake_;
+        }
+        return taken;
+    }
+
+private:
+    [[nodiscard]] bool isAllDone() const { return nextToTake_ + done_.size() > last_; }
+
+    void work(const raft::explore::Start& start, const raft::explore::World& world) {
+        std::unique_lock lock(mutex_);
+        while (next_ <= last_) {
+            const std::uint64_t seed = next_++;
+            lock.unlock();
+            raft::explore::Walk run = raft::explore::walk(start, world, seed);
+            lock.lock();
+            done_.emplace(seed, std::move(run));
+        }
+        allDone_.notify_one();
+    }
+
+    std::mutex mutex_;
+    std::condition_variable allDone_;
+    /// The first seed that no thread has begun, and the first that `take` has not returned.
+    std::uint64_t next_;
+    std::uint64_t nextToTake_;
+    std::uint64_t last_;
+    std::map<std::uint64_t, raft::explore::Walk> done_;
+    std::vector<std::thread> threads_;
+};
+
+/// What the seeds so far came to.
+struct WalkTotals {
+    std::uint64_t seeds = 0;
+    std::uint64_t found = 0;
+    std::uint64_t walked = 0;
+    /// The shortest run, and the first seed that found one so short.
+    std::optional<raft::explore::Proof> shortest{};
+    std::uint64_t shortestSeed = 0;
+};
+
+/// Counts the run of a seed, and prints its line if it found something.
+void noteWalk(WalkTotals& totals, std::uint64_t seed, raft::explore::Walk& run) {
+    ++totals.seeds;
+    totals.walked += run.steps;
+    if (!run.proof)
+        return;
+    ++totals.found;
+    QJsonObject line = jsonOf(*run.proof);
+    line["seed"] = static_cast<qint64>(seed);
+    line["walked"] = static_cast<qint64>(run.steps);
+    printJson(line);
+    // Line by line, so that a job that is killed leaves no half one.
+    std::fflush(stdout);
+    if (!totals.shortest || run.proof->steps < totals.shortest->steps) {
+        totals.shortest = std::move(run.proof);
+        totals.shortestSeed = seed;
+    }
+}
+
+/// Prints the totals and writes the shortest run. `stopped` is why not all seeds were tried. Returns the exit status.
+int finishWalks(const ExploreArguments& arguments, Job& job, const WalkTotals& totals, const Watch& watch,
+                const std::string& stopped) {
+    printJson({{"first", static_cast<qint64>(arguments.walk->first)},
+               {"seeds", static_cast<qint64>(totals.seeds)},
+               {"found", static_cast<qint64>(totals.found)},
+               {"walked", static_cast<qint64>(totals.walked)},
+               {"seconds", watch.seconds()},
+               {"ending", QString::fromStdString(stopped.empty() ? "done" : stopped)},
+               {"allowed", QString::fromStdString(job.allowed)}});
+    if (!totals.shortest)
+        return statusAfterWriting({}, stopped.empty() ? kNothing : kStopped);
+    if (arguments.path.isEmpty())
+        return statusAfterWriting({}, kFound);
+    const std::string origin = "Found by the random run of seed " + raft::number(totals.shortestSeed) +
+                               ", with the limits " + job.allowed + ". A shorter run may exist.";
+    return statusAfterWriting(writeRun(job, *totals.shortest, origin, arguments.path), kFound);
+}
+
+/// Why random runs would tell nothing about this job; empty if they would.
+std::string whyNoWalks(const Job& job) {
+    if (isAlreadyBroken(job))
+        return earlierText(*job.earlier);
+    const auto* condition = std::get_if<raft::Condition>(&job.goal);
+    if (condition && condition->is<raft::condition::Events, raft::condition::Elapsed>())
+        return "this condition comes by waiting, not by random steps; allowed: any other condition, or no --walk";
+    return {};
+}
+
+} // namespace
+
+int walkSeeds(const ExploreArguments& arguments, Job& job) {
+    if (const std::string why = whyNoWalks(job); !why.empty())
+        return failWith("raftarium: --walk: " + why);
+    Watch watch(arguments.seconds);
+    const auto world = raft::explore::worldOf(job.start, job.goal, job.limits);
+    if (!world)
+        return printErrors(arguments.file.isEmpty() ? QStringLiteral("raftarium") : arguments.file, {world.error()});
+    const SeedRange range = *arguments.walk;
+    const std::uint64_t count = range.last - range.first + 1;
+    const auto cores = static_cast<std::size_t>(QThread::idealThreadCount());
+    Walkers walkers(job.start, *world, range, arguments.threads == 0 ? cores : arguments.threads);
+    WalkTotals totals;
+    while (totals.seeds < count) {
+        if (const std::string stopped = watch.reasonToStop(); !stopped.empty() || std::ferror(stdout)) {
+            watch.clearProgress();
+            // A random run cannot be stopped, and takes seconds in a large cluster. So do not wait for the threads.
+            std::_Exit(finishWalks(arguments, job, totals, watch, stopped));
+        }
+        for (raft::explore::Walk& run : walkers.take()) {
+            if (run.proof)
+                watch.clearProgress();
+            noteWalk(totals, range.first + totals.seeds, run);
+        }
+        if (watch.wantsProgress())
+            watch.showProgress(raft::number(totals.seeds) + " of " + counted(count, "seed") + ", " +
+                               raft::number(totals.found) + " found");
+    }
+    watch.clearProgress();
+    return finishWalks(arguments, job, totals, watch, {});
+}
+
+} // namespace raftarium::exploring
