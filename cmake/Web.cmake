@@ -11,6 +11,7 @@ if(RAFTARIUM_WEB_SYSROOT)
   list(APPEND raftarium_web_target --sysroot=${RAFTARIUM_WEB_SYSROOT})
 endif()
 find_program(RAFTARIUM_ZOPFLI zopfli REQUIRED)
+find_program(RAFTARIUM_XZ xz REQUIRED)
 find_program(RAFTARIUM_WASM_OPT wasm-opt)
 file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/web/page)
 

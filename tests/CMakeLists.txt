@@ -57,7 +57,7 @@ target_link_libraries(soak PRIVATE random_runs raftcore_files)
 raftarium_test_program(core_tests core SHARDS 4 TIMEOUT ${timeout}
   LINKS random_runs raftcore raftcore_files rapidcheck)
 raftarium_test_program(explore_tests explore SHARDS 2 TIMEOUT ${timeout}
-  LINKS random_runs raftcore_explore raftcore_files)
+  LINKS random_runs page_questions raftcore_explore raftcore_files)
 raftarium_test_program(scene_tests scene SHARDS 2 TIMEOUT ${timeout}
   LINKS page scene rapidcheck)
 

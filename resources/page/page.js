@@ -535,7 +535,7 @@ function offer(answer, byKey) {
     find("ruleText").textContent = answer.rule.text;
     open("rule", answer.place).focus();
   }
-  if (!answer.offers?.length) return;
+  if (!answer.offers?.length && !answer.questions?.length) return;
   const isLong = answer.offers.some(each => each.isMore);
   find("menu").replaceChildren(...answer.offers.map((each, number) => {
     const made = button(each.label, () => each.asksCommand ? askCommand(number, answer.place) : (close(), ask("take", { offer: number })));
@@ -543,6 +543,11 @@ function offer(answer, byKey) {
     made.setAttribute("role", "menuitem");
     return made;
   }));
+  for (const each of answer.questions ?? []) {
+    const made = button(each.label, () => { close(); site.pose(each); });
+    made.setAttribute("role", "menuitem");
+    find("menu").insertBefore(made, find("menu").querySelector("[hidden]"));
+  }
   if (isLong) {
     const more = button("…", () => {
       more.remove();
@@ -732,9 +737,10 @@ async function start() {
   settings = JSON.parse(find("settings").textContent);
   canvas = find("canvas");
   context = canvas.getContext("2d", { alpha: false });
-  const code = await unpacked(find("program").textContent);
+  const isSite = Boolean(find("library").textContent), packed = find("program").textContent;
+  const code = isSite ? unpackedLzma(bytesIn(packed)) : await unpacked(packed);
   const imports = { page: { measure, ...patternCalls }, wasi_snapshot_preview1: surroundings };
-  const [{ instance }] = await Promise.all([
+  const [{ instance, module }] = await Promise.all([
     WebAssembly.instantiate(code, imports),
     ...weights.map(weight => document.fonts.load(`${weight} 16px "Inter Tabular"`)),
   ]);
@@ -742,9 +748,9 @@ async function start() {
   program._initialize();
   introduction = startIntroduction({ ask, find, element, button, way, listenToLine });
   find("player").hidden = false;
-  if (find("library").textContent) {
+  if (isSite) {
     listen();
-    site = startSite({ ask, find, element, button, give, unpacked, drawOn, listenToLine, openRun, offer, look });
+    site = startSite({ ask, find, element, button, give, unpacked, drawOn, listenToLine, openRun, offer, look, module });
     await site.run();
     performance.mark("alive");
     return becomesReady();

@@ -13,7 +13,7 @@ let tab = "why", seen = "", isDrawing = false;
 let log = null;
 /** What the reader has said of the lines of logs, the latest first, as such files. */
 let mappings = [];
-let explain;
+let explain, questions;
 
 // ---- What the browser keeps. In some frames and modes it keeps nothing, which is said.
 
@@ -51,8 +51,13 @@ function sheet(...content) {
   box.append(...content, way);
   document.body.append(box);
   box.focus();
+  return box;
 }
-const closeSheet = () => document.querySelector(".sheet")?.remove();
+function closeSheet() {
+  const box = document.querySelector(".sheet");
+  box?.dispatchEvent(new Event("close"));
+  box?.remove();
+}
 
 // ---- The first page.
 
@@ -252,6 +257,7 @@ const partsWith = (extra = []) =>
 
 /** Shows a run; false, and a notice, if it cannot be read. */
 function play(run, name, settings, more = {}) {
+  closeSheet();
   find("home").hidden = find("meaning").hidden = true;
   find("player").hidden = false;
   find("player").classList.remove("explaining", "unread");
@@ -464,6 +470,7 @@ function refreshPanel() {
 let panelDrawn = 0;
 /** Follows the run: while it plays, twice a second. */
 function refresh(moment) {
+  questions?.follow(moment);
   if (find("player").hidden || !library || moment.event === undefined || !find("meaning").hidden) return;
   // Of a log, nobody knows more than its lines say.
   const isLog = moment.wrong !== null;
@@ -580,8 +587,9 @@ async function run() {
   addEventListener("keydown", event => { if (event.key === "Escape") { closeSheet(); drawLine(false); } });
   shell.listenToLine(() => isDrawing, takeLine);
   explain = startExplaining({ ask, find, element, give, say, button });
+  questions = startQuestions({ ...shell, say, wordsNow: () => words, sheet, closeSheet, notice, play });
   obey();
 }
 
-return { run, refresh, noteCard, following, afterIntroduction };
+return { run, refresh, noteCard, following, afterIntroduction, pose: question => questions.pose(question) };
 }

@@ -56,6 +56,28 @@ async () => {
 }
 """
 
+# S1 leads, and holds an entry that no other server has.
+LONE_ENTRY = json.dumps({"format": "raftarium", "version": "1.0", "cluster": {"servers": 3, "seed": 1}, "actions": [
+    {"do": "timeout", "server": 1}, {"at": 100, "do": "partition", "groups": [[1], [2, 3]]},
+    {"do": "submit", "server": 1, "command": "set x 3"}]})
+
+# Counts the reports of workers, and the workers that live. With `isEndless`, only a search's first report arrives.
+WATCH_WORKERS = """
+window.watched = { reports: 0, alive: new Set(), isEndless: arguments[0], timers: new Map() };
+window.Worker = class extends Worker {
+  constructor(address) {
+    super(address);
+    watched.alive.add(this);
+    let heard = 0;
+    this.addEventListener("message", event => watched.isEndless && heard++ ? event.stopImmediatePropagation() : ++watched.reports);
+  }
+  terminate() { watched.alive.delete(this); super.terminate(); }
+};
+// The time limit runs out only when the test says so.
+const later = setTimeout;
+window.setTimeout = (act, wait) => wait >= 15000 ? void watched.timers.set(wait, act) : later(act, wait);
+"""
+
 
 class SiteTest(BrowserTest):
     @classmethod
@@ -713,6 +735,150 @@ class SiteTest(BrowserTest):
             self.assertGreater(len(self.browser.find_element(By.ID, "panelText").text), 20, name)
         self.browser.find_element(By.CSS_SELECTOR, "[data-panel=logs]").click()
         self.assertIn("blue", json.dumps(self.js("raftarium.state()")))
+
+    def until(self, condition):
+        for _ in range(1200):
+            if self.js(condition):
+                return
+            time.sleep(0.05)
+        self.fail(condition + " never holds")
+
+    def lone_entry(self, size=LAPTOP, is_endless=False):
+        self.stand_still()
+        self.open(size=size)
+        self.browser.execute_script(WATCH_WORKERS, is_endless)
+        self.paste(LONE_ENTRY)
+        self.press(Keys.END)
+
+    def claims(self):
+        """The claims of the search, once it has ended."""
+        self.until("document.querySelector('.asking .state') && !document.querySelector('.asking [aria-busy]')")
+        return self.js("[...document.querySelectorAll('.claim')].map(each => each.innerText)")
+
+    def ask_who_could_win(self):
+        self.menu_of("S2, ")
+        self.button("Who could win the next election?").click()
+
+    def to_last_caption(self):
+        self.press(*[Keys.PAGE_DOWN] * 60)
+
+    def logs(self):
+        return self.js("raftarium.state().servers.map(server => server.log.map(entry => entry.term))")
+
+    def test_a_worker_finds_who_could_win_and_the_keyboard_plays_the_proof(self):
+        self.lone_entry()
+        self.browser.get_log("browser")
+        before = self.js("raftarium.hash()")
+        self.press("2")
+        for _ in range(20):
+            if not self.browser.switch_to.active_element.text.startswith("Who could win"):
+                self.press(Keys.ARROW_DOWN)
+        self.press(Keys.ENTER)
+        self.assertEqual(len(self.claims()), 4)
+        self.assertGreater(self.js("watched.reports"), 1)
+        self.assertEqual(self.js("watched.alive.size"), 0)
+        for _ in range(6):
+            if self.browser.switch_to.active_element.get_attribute("aria-label") != "Show me: S3":
+                self.press(Keys.TAB)
+        self.press(Keys.ENTER)
+        self.assertEqual(self.js("raftarium.branch"), "S3 wins")
+        self.to_last_caption()
+        self.assertEqual(self.js("raftarium.state().servers[2].role"), "leader")
+        self.button("Undo").click()
+        self.assertEqual(self.js("raftarium.hash()"), before)
+        self.assertEqual([entry for entry in self.browser.get_log("browser") if entry["level"] == "SEVERE"], [])
+
+    def tap(self, element):
+        self.browser.execute_script("arguments[0].scrollIntoView({ block: 'center' })", element)
+        box = self.browser.execute_script("return arguments[0].getBoundingClientRect()", element)
+        self.draw((box["x"] + box["width"] / 2, box["y"] + box["height"] / 2))
+
+    def test_an_entry_is_lost_by_touch_on_a_phone(self):
+        self.lone_entry(PHONE)
+        held = self.logs()[0]
+        self.menu_of("entry 1 of S1")
+        self.tap(self.button("Can this entry still be lost?"))
+        self.assertIn("Yes", self.claims()[0])
+        self.assertEqual(self.js(CUT_BUTTONS), [])
+        self.tap(self.button("Show me"))
+        self.until("raftarium.branch === 'proof'")
+        self.to_last_caption()
+        self.assertNotEqual(self.logs()[0][:len(held)], held)
+
+    def test_a_search_ends_by_its_button_by_its_time_limit_and_with_its_moment(self):
+        self.lone_entry(is_endless=True)
+        for end, words in ((lambda: self.button("Stop searching").click(), "You stopped the search."),
+                           (lambda: self.js("watched.timers.get(15000)()"), "stopped after 15 seconds")):
+            self.ask_who_could_win()
+            self.until("document.querySelector('.claim.searching') !== null")
+            self.assertEqual(self.js("watched.alive.size"), 1)
+            end()
+            self.assertIn(words, self.js("document.querySelector('.asking [role=status]').textContent"))
+            self.assertEqual(self.js("[watched.alive.size, document.querySelectorAll('.claim.unknown').length]"), [0, 1])
+            self.press(Keys.ESCAPE)
+        self.ask_who_could_win()
+        self.js("raftarium.seek(1)")
+        self.assertEqual(self.js("[watched.alive.size, document.querySelector('.asking')]"), [0, None])
+
+    def test_a_browser_without_workers_gives_the_same_answer(self):
+        self.lone_entry()
+        self.ask_who_could_win()
+        wanted = self.claims()
+        # One browser has no workers; in the other, a policy of the server forbids them, which it tells later.
+        for refusal in ("window.Worker = undefined", """document.head.append(Object.assign(document.createElement("meta"),
+                        { httpEquiv: "Content-Security-Policy", content: "worker-src 'none'" }))"""):
+            self.lone_entry()
+            self.browser.execute_script(refusal)
+            self.ask_who_could_win()
+            self.assertEqual(self.claims(), wanted)
+            self.assertEqual(self.js("watched.reports"), 0)
+
+    def ask_about_logs(self):
+        self.js("document.querySelector('#runTools button').click()")
+        self.button("Could these logs occur?").click()
+
+    def write_logs(self, text):
+        self.browser.find_element(By.ID, "logs").send_keys(Keys.CONTROL, "a", Keys.NULL, text)
+
+    def test_logs_are_written_refuted_shown_and_started_with(self):
+        self.lone_entry(PHONE)
+        self.ask_about_logs()
+        self.write_logs("1 1 3\n1 2 3\n1")
+        self.until("document.querySelector('.claim.no') !== null")
+        self.assertIn("Log Matching", self.claims()[0])
+        self.assertTrue(self.js("document.querySelector('.terms .marked') !== null"))
+        self.assertFalse(self.button("Start with these logs").is_enabled())
+        self.write_logs("1 <b>")
+        self.until("document.querySelector('.asking .wrong').textContent.includes('<b>')")
+        self.assertEqual(self.js("document.querySelectorAll('.claim').length"), 0)
+        self.button("Figure 7").click()
+        self.assertIn("Yes", self.claims()[0])
+        self.assertEqual(self.js(CUT_BUTTONS), [])
+        self.tap(self.button("Show me"))
+        self.until("raftarium.state().servers.length === 7")
+        self.press(Keys.END)
+        shown = self.logs()
+        self.assertEqual(shown[6], [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3])
+        self.ask_about_logs()
+        self.button("Start with these logs").click()
+        self.assertEqual((self.js("raftarium.event"), self.logs()), (0, shown))
+
+    def test_answers_are_in_the_language_of_the_page(self):
+        self.open(size=LAPTOP)
+        self.button("Deutsch").click()
+        self.addCleanup(self.js, "localStorage.removeItem('raftarium.language')")
+        self.paste(LONE_ENTRY)
+        self.js("document.querySelector('#runTools button').click()")
+        self.js("document.querySelector('#menu').querySelector('[hidden]').previousSibling.click()")
+        self.write_logs("1 1 3\n1 2 3\n1")
+        self.until("document.querySelector('.claim.no') !== null")
+        self.assertIn("Zwei Logs mit demselben Term", self.claims()[0])
+
+    def test_a_lesson_offers_no_questions(self):
+        self.open("#lesson=2", size=LAPTOP)
+        offered = self.menu_of("S2, ")
+        self.assertIn("Stop S2", offered)
+        self.assertNotIn("Who could win the next election?", offered)
 
     def test_each_lesson_and_scenario_has_an_address(self):
         folder = self.folder / "raftarium-site"

@@ -244,10 +244,18 @@ static QByteArray withoutComments(const QByteArray& script) {
     return shorter;
 }
 
+static QByteArray scriptOf(bool isSite) {
+    QByteArray script = resource("page.js") + resource("introduction.js");
+    if (isSite) {
+        for (const char* name : {"site.js", "explain.js", "questions.js", "search.js", "lzma.js"})
+            script += resource(name);
+    }
+    return asStrings(withoutComments(script));
+}
+
 static QByteArray assembled(const PageContent& content, const std::optional<scene::ThemeKind>& theme) {
     const bool isSite = !content.library.isEmpty();
-    const QByteArray script = asStrings(withoutComments(resource("page.js") + resource("introduction.js") +
-                                                        (isSite ? resource("site.js") + resource("explain.js") : "")));
+    const QByteArray script = scriptOf(isSite);
     const QByteArray style = filled(resource("page.css"), {{"fonts", QByteArray::fromStdString(embeddedFonts())}}) +
                              (isSite || content.isLesson ? resource("lesson.css") : QByteArray()) +
                              (isSite ? resource("site.css") : QByteArray());
@@ -263,6 +271,7 @@ static QByteArray assembled(const PageContent& content, const std::optional<scen
         {"description", asMarkup(htmlText(content.description))},
         {"scriptHash", hashOf(script)},
         {"styleHash", hashOf(style)},
+        {"workers", isSite ? "; worker-src blob:" : ""},
         {"script", script},
         {"style", style},
         {"storyboard", asMarkup(content.storyboard)},
@@ -285,7 +294,7 @@ static QByteArray assembled(const PageContent& content, const std::optional<scen
         {"tools", isSite ? asMarkup(resource("tools.html")) : QByteArray()},
         {"library", content.library},
         {"run", content.run},
-        {"program", asLetters(resource(isSite ? "site.wasm.gz" : "program.wasm.gz"))},
+        {"program", asLetters(resource(isSite ? "site.wasm.lzma" : "program.wasm.gz"))},
     };
     return filled(resource("page.html"), values);
 }

@@ -108,6 +108,21 @@ constexpr std::pair<const char*, const char*> kWords[]{
     {"more", QT_TRANSLATE_NOOP("text", "Actions")},
     {"home", QT_TRANSLATE_NOOP("text", "All lessons and scenarios")},
     {"keys", QT_TRANSLATE_NOOP("text", "Keys")},
+    {"searching", QT_TRANSLATE_NOOP("text", "Searching…")},
+    {"stopSearch", QT_TRANSLATE_NOOP("text", "Stop searching")},
+    {"searchStopped", QT_TRANSLATE_NOOP("text", "You stopped the search.")},
+    {"searchTooLong", QT_TRANSLATE_NOOP("text", "The search stopped after %1 seconds, the limit on this page.")},
+    {"searchFailed", QT_TRANSLATE_NOOP("text", "The search failed: %1")},
+    {"showMe", QT_TRANSLATE_NOOP("text", "Show me")},
+    {"wins", QT_TRANSLATE_NOOP("text", "%1 wins")},
+    {"proof", QT_TRANSLATE_NOOP("text", "proof")},
+    {"writeLogs", QT_TRANSLATE_NOOP("text", "Write the terms of the entries, one line for each server.")},
+    {"figure7", QT_TRANSLATE_NOOP("text", "Figure 7")},
+    {"logsNow", QT_TRANSLATE_NOOP("text", "The logs now")},
+    {"startWithLogs", QT_TRANSLATE_NOOP("text", "Start with these logs")},
+    {"yourLogs", QT_TRANSLATE_NOOP("text", "Your logs")},
+    {"replacesRun",
+     QT_TRANSLATE_NOOP("text", "“Show me” and “Start with these logs” replace the present run with a new cluster.")},
 };
 
 constexpr std::pair<const char*, const char*> kKeys[]{

@@ -305,6 +305,18 @@ std::string Page::act(const raft::Action& action) {
     return {};
 }
 
+raft::Expected<void> Page::addFuture(const std::function<raft::Expected<void>(raft::Timeline&)>& add) {
+    pause();
+    news_.clear();
+    const raft::Moment before = timeline_.moment();
+    auto added = add(timeline_);
+    if (!added && timeline_.branch() != before.branch)
+        timeline_.editor().undo();
+    timeline_.go({timeline_.branch(), before.events, before.time});
+    changeStructure();
+    return added;
+}
+
 bool Page::undo() {
     if (!timeline_.editor().undo())
         return false;

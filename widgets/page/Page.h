@@ -6,6 +6,7 @@
 #include "widgets/scene/frame/Controller.h"
 #include "widgets/scene/sheet/SheetMaker.h"
 
+#include <functional>
 #include <optional>
 #include <string>
 #include <utility>
@@ -117,6 +118,9 @@ public:
     // ---- Acting.
     /// Takes an action now. Returns why that is impossible; empty on success.
     std::string act(const raft::Action& action);
+    /// Lets `add` start a branch at the present moment and fill it, then shows that moment in the new branch. If it
+    /// fails, the branch is removed.
+    raft::Expected<void> addFuture(const std::function<raft::Expected<void>(raft::Timeline&)>& add);
     /// Lets the run continue past the end of its story.
     void goOn() { goesOn_ = true; }
     /// Partitions the servers along a line on the stage. Returns why that is impossible; empty on success.

@@ -178,12 +178,16 @@ struct Answering {
     void moved(bool isDone) const { answer["moved"] = isDone; }
     int by() const { return static_cast<int>(number(said, "by", 1)); }
 
+    void carryWords() const {
+        if (const auto words = said.find("words"); words != said.end() && words->is_object())
+            link.words_.carry(textsOf(*words));
+    }
+
     /// Replaces the content with a run or a lesson. Shipped ones are in English, and are translated into the page's
     /// language.
     void open() const {
         const std::string run = text(said, "run");
-        if (const auto words = said.find("words"); words != said.end() && words->is_object())
-            link.words_.carry(textsOf(*words));
+        carryWords();
         const auto translate = [this](std::string& each) { each = link.words_.translated(each); };
         const bool isShipped = flag(said, "shipped");
         if (raft::isLessonText(run)) {
@@ -284,6 +288,14 @@ struct Answering {
         settings.parts = {Part::stage, Part::strip};
         show(raft::recordingOf(*run), std::move(settings));
         page().seek(run->moment().events);
+    }
+    /// Passes the request's `verb` to the questions.
+    void question() const {
+        if (!link.questions_)
+            return refuse("there is no search");
+        carryWords();
+        if (const auto done = link.questions_->answer(link.page(), said, link.words_, answer); !done)
+            refuse(link.words_.problem(done.error()));
     }
     void look() const {
         SheetLook look;
@@ -493,6 +505,8 @@ struct Answering {
             if (isAnswer || raft::isIntroduction(link.lesson_->run().guide().lesson()))
                 link.offers_.clear();
         }
+        if (link.questions_)
+            answer["questions"] = link.questions_->about(page(), *id, link.words_);
         answer["offers"] = Json::array();
         for (const Offer& each : link.offers_)
             answer["offers"].push_back(
@@ -549,7 +563,7 @@ std::string Requests::answer(std::string_view request) {
         {"run", &Answering::run},           {"partition", &Answering::partition},
         {"next", &Answering::next},         {"parts", &Answering::parts},
         {"cluster", &Answering::cluster},   {"panel", &Answering::panel},
-        {"explain", &Answering::explain},
+        {"explain", &Answering::explain},   {"question", &Answering::question},
     };
     const Json said = Json::parse(request, nullptr, false);
     Json answer = Json::object();
@@ -557,7 +571,7 @@ std::string Requests::answer(std::string_view request) {
     const auto found =
         std::find_if(functions.begin(), functions.end(), [&name](const auto& each) { return each.first == name; });
     const Answering answering{*this, said, answer};
-    if (found == functions.end() || (page() == nullptr && name != "open" && name != "explain"))
+    if (found == functions.end() || (page() == nullptr && name != "open" && name != "explain" && name != "question"))
         answering.refuse("do: \"" + name + "\" is not possible now");
     else
         (answering.*found->second)();

@@ -4,6 +4,7 @@
 #include "widgets/page/LessonPage.h"
 #include "widgets/page/LogOpener.h"
 #include "widgets/page/Page.h"
+#include "widgets/page/Questions.h"
 
 #include <map>
 #include <memory>
@@ -32,8 +33,11 @@ private:
 /// describes the current moment and, if the request failed, gives the reason in `error`.
 class Requests {
 public:
-    /// The measure must outlive it. `logs` opens logs; null if this page opens none.
-    explicit Requests(const TextMeasure& measure, const LogOpener* logs = nullptr) : measure_(measure), logs_(logs) {}
+    /// The measure must outlive it. `logs` opens logs, and `questions` searches; null if this page does not.
+    explicit Requests(const TextMeasure& measure, const LogOpener* logs = nullptr, Questions* questions = nullptr)
+        : measure_(measure)
+        , logs_(logs)
+        , questions_(questions) {}
 
     std::string answer(std::string_view request);
     /// The page; null until one is opened. A lesson can replace it.
@@ -44,6 +48,7 @@ private:
 
     const TextMeasure& measure_;
     const LogOpener* logs_;
+    Questions* questions_;
     CarriedWords words_;
     /// Only one of these two is set.
     std::unique_ptr<Page> page_;

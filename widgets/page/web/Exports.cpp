@@ -9,8 +9,9 @@
 extern "C" __attribute__((import_module("page"), import_name("measure"))) double
 measureText(const char* text, std::size_t length, double size, int weight);
 
-/// Null in a page that cannot open logs. Two files define this function, and each program links one of them.
+/// Null in a page with a single run. Two files define these functions, and each program links one of them.
 const scene::LogOpener* logOpener();
+scene::Questions* questions();
 
 namespace {
 
@@ -24,7 +25,7 @@ public:
 struct Program {
     CanvasMeasure canvas;
     scene::InterMeasure measure{&canvas};
-    scene::Requests requests{measure, logOpener()};
+    scene::Requests requests{measure, logOpener(), questions()};
     std::string request;
     std::string answer;
     scene::DrawList drawn;

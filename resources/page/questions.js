@@ -1,0 +1,180 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Questions about the future, and whether logs could occur: a sheet shows what the search knows so far, and plays its proofs.
+
+/** @param {any} shell What page.js and site.js lend. */
+// eslint-disable-next-line
+function startQuestions({ ask, find, element, button, module, say, wordsNow, sheet, closeSheet, notice, play }) {
+const mostSeconds = 15;
+const signs = { yes: "✓", no: "✗", unknown: "?", searching: "…" };
+const plain = (tag, kind, text) => element(tag, kind, [[text, false]]);
+const keyOf = moment => [moment.branch, moment.event, moment.time].join();
+/** The moment that the open sheet is about; empty if it is about none. */
+let asked = "";
+/** The logs that the reader wrote last. */
+let written = "";
+/** Ends the search, if there is one, without a word. */
+let abandon = () => {};
+
+/** Opens a sheet. When it closes, its search ends. */
+function open(title, ...content) {
+  ask("pause");
+  const box = sheet(plain("h2", "", title), ...content);
+  box.classList.add("asking");
+  box.setAttribute("aria-label", title);
+  box.addEventListener("close", () => {
+    abandon();
+    asked = "";
+    if (box.contains(document.activeElement)) find("canvas").focus({ preventScroll: true });
+  });
+  return box;
+}
+
+function claimOf(claim, isWhole, show) {
+  const made = element("div", `claim ${claim.certainty}${isWhole ? " whole" : ""}`), words = element("div", "");
+  const sign = plain("span", "sign", signs[claim.certainty]), server = isWhole ? "" : claim.server;
+  sign.setAttribute("aria-hidden", "true");
+  words.append(plain("strong", "", [server, claim.brief || say("searching")].filter(Boolean).join(": ")), plain("p", "", claim.detail));
+  if (claim.rule) {
+    const { title, section, text } = claim.rule;
+    words.append(plain("small", "", `${title} · ${section}${isWhole && !claim.detail.includes(text) ? ": " + text : ""}`));
+  }
+  made.append(sign, words);
+  if (claim.proof === undefined) return made;
+  made.append(button(say("showMe"), show, isWhole ? "usual" : ""));
+  if (server) made.lastChild.setAttribute("aria-label", `${say("showMe")}: ${server}`);
+  return made;
+}
+
+/** Searches, and keeps `box` up to date. `show` plays a claim's proof, and `mark` hears each answer as a whole. */
+function search(job, box, show, mark = _claim => {}) {
+  abandon();
+  const proofs = [], list = element("div", ""), state = element("p", "state"), status = plain("span", "", say("searching"));
+  // Only the outcome is read out: the claims change too fast.
+  const outcome = element("span", "unseen"), spoken = element("span", "");
+  spoken.setAttribute("role", "status");
+  spoken.append(status, outcome);
+  let stopped = [], drawn = [];
+  const draw = claims => {
+    const focused = [...list.children].findIndex(each => each.contains(document.activeElement));
+    // A claim that is the same stays, so that its button does not vanish under a finger.
+    claims.forEach((claim, i) => {
+      if (JSON.stringify(claim) === JSON.stringify(drawn[i])) return;
+      const made = claimOf(claim, i === 0, () => show(proofs[claim.proof], claim));
+      list.children[i] ? list.children[i].replaceWith(made) : list.append(made);
+      if (i === focused) made.querySelector("button")?.focus();
+    });
+    drawn = claims;
+    if (claims.length) mark(claims[0]);
+  };
+  const end = (claims, words) => {
+    abandon();
+    draw(claims);
+    status.textContent = words;
+    outcome.textContent = claims.length ? " " + claims[0].brief : "";
+    if (document.activeElement === stop) box.closest(".sheet").focus();
+    stop.remove();
+    list.removeAttribute("aria-busy");
+  };
+  const stop = button(say("stopSearch"), () => end(stopped, say("searchStopped")));
+  const limit = setTimeout(() => end(stopped, say("searchTooLong", mostSeconds)), 1000 * mostSeconds);
+  const stopSearch = beginSearch(module, { ...job, words: wordsNow() }, report => {
+    if (report.error) return end(stopped, say("searchFailed", report.error));
+    proofs.push(...report.proofs);
+    stopped = report.stopped;
+    report.isDone ? end(report.claims, "") : draw(report.claims);
+  });
+  abandon = () => { clearTimeout(limit); stopSearch(); };
+  list.setAttribute("aria-busy", "true");
+  state.append(spoken, stop);
+  box.replaceChildren(list, state);
+}
+
+function askAboutFuture(question) {
+  const posed = ask("question", { ...question, verb: "pose" });
+  if (posed.error) return notice(say("searchFailed", posed.error));
+  const box = element("div", "");
+  open(posed.title, box);
+  asked = keyOf(posed);
+  search(posed.job, box, (proof, claim) => {
+    closeSheet();
+    const name = question.topic === "election" && claim.server ? say("wins", claim.server) : say("proof");
+    const { error } = ask("question", { verb: "show", proof, name });
+    find("canvas").focus({ preventScroll: true });
+    if (error) notice(error);
+  });
+}
+
+// ---- Could these logs occur?
+
+function tableOf(rows) {
+  const made = element("table", ""), longest = Math.max(...rows.map(row => row.length));
+  made.insertRow().append(element("td", ""), ...Array.from({ length: longest }, (_, i) => plain("th", "", String(i + 1))));
+  rows.forEach((row, i) => made.insertRow().append(plain("th", "", "S" + (i + 1)), ...row.map(({ term, fill, ink }) => {
+    const cell = plain("td", "", String(term));
+    Object.assign(cell.style, { background: `rgb(${fill})`, color: `rgb(${ink})` });
+    return cell;
+  })));
+  return made;
+}
+
+/** Opens a run that begins with a new cluster. */
+function openNew(run, title) {
+  closeSheet();
+  if (!play(run, title, { own: true })) return false;
+  history.replaceState(null, "", "#");
+  find("canvas").focus({ preventScroll: true });
+  return true;
+}
+
+function askAboutLogs(title) {
+  const field = document.createElement("textarea"), label = plain("label", "", say("writeLogs"));
+  const problem = element("p", "wrong"), picture = element("div", "terms"), box = element("div", ""), ways = element("p", "ways");
+  let typed = 0;
+  /** Removes what was said about other logs. */
+  const forget = () => {
+    clearTimeout(typed);
+    abandon();
+    box.replaceChildren();
+    start.disabled = true;
+  };
+  const take = wanted => {
+    const table = ask("question", { verb: "table", ...wanted });
+    problem.textContent = table.error ?? "";
+    // The field stays as it is if the present logs do not fit.
+    if (table.error && wanted.from) return false;
+    forget();
+    field.setAttribute("aria-invalid", String(Boolean(table.error)));
+    picture.replaceChildren(...table.error ? [] : [tableOf(table.rows)]);
+    if (table.error) return false;
+    if (wanted.from) field.value = table.text.trimEnd();
+    field.rows = Math.max(3, table.rows.length);
+    start.disabled = !table.start;
+    start.onclick = () => openNew(table.start, say("yourLogs"));
+    search(table.job, box, proof => openNew(proof.run, title) && ask("question", { verb: "tell" }), claim => {
+      for (const [server, index] of claim.cells ?? []) picture.firstChild.rows[server]?.cells[index]?.classList.add("marked");
+    });
+    return true;
+  };
+  const start = button(say("startWithLogs"), null);
+  Object.assign(field, { id: "logs", spellcheck: false, autocapitalize: "off", wrap: "off", value: written });
+  field.oninput = () => {
+    forget();
+    written = field.value;
+    typed = setTimeout(() => take({ text: written }), 400);
+  };
+  // Elsewhere on the page, what is pasted is opened.
+  field.onpaste = event => event.stopPropagation();
+  label.htmlFor = field.id;
+  problem.setAttribute("role", "alert");
+  const fill = (name, from) => button(say(name), () => { if (take({ from })) written = field.value; });
+  ways.append(fill("figure7", "figure7"), fill("logsNow", "now"), start);
+  open(title, label, field, ways, problem, picture, box, plain("small", "", say("replacesRun"))).addEventListener("close", forget);
+  written ? take({ text: written }) : take({ from: "now" }) || take({ from: "figure7" });
+}
+
+return {
+  pose: question => question.topic === "logs" ? askAboutLogs(question.label) : askAboutFuture(question),
+  /** An answer belongs to its moment. */
+  follow: moment => { if (asked && asked !== keyOf(moment)) closeSheet(); },
+};
+}

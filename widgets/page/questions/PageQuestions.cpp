@@ -1,0 +1,144 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "widgets/page/questions/PageQuestions.h"
+
+#include "raftcore/files/ScenarioFile.h"
+#include "widgets/page/RequestFields.h"
+
+#include <algorithm>
+
+// What the page offers, and what it does before and after a search.
+
+namespace scene {
+
+using Json = nlohmann::ordered_json;
+namespace explore = raft::explore;
+
+namespace {
+
+/// A lesson asks these questions itself: an answer would give away a prediction, and a proof would solve a task.
+bool takesQuestions(const Page& page) { return !page.settings().hidesFuture && !page.settings().watchOnly; }
+
+raft::Expected<void> poseQuestion(const Page& page, const Json& said, const Words& words, Json& answer) {
+    const auto question = questionIn(said, page.timeline().present());
+    if (!question)
+        return tl::unexpected(question.error());
+    answer["title"] = words.say(explore::wordsOf(*question, page.timeline().present()));
+    return inquiryJob(page.timeline(), *question).map([&answer](Json job) { answer["job"] = std::move(job); });
+}
+
+raft::Expected<explore::LogTable> wantedTable(const Page& page, const Json& said) {
+    const std::string from = text(said, "from");
+    if (from == "figure7")
+        return explore::figure7();
+    return from == "now" ? explore::tableOf(page.timeline().present()) : explore::tableFrom(text(said, "text"));
+}
+
+raft::Expected<void> describeTable(const Page& page, const Json& said, Json& answer) {
+    const auto table = wantedTable(page, said);
+    if (!table)
+        return tl::unexpected(table.error());
+    answer["text"] = explore::textOf(*table);
+    answer["job"] = logsJob(*table);
+    for (const std::vector<raft::Term>& log : *table) {
+        Json row = Json::array();
+        for (const raft::Term term : log) {
+            const TermColors& colors = page.look().theme.term(term);
+            row.push_back({{"term", term},
+                           {"fill", {colors.fill.red, colors.fill.green, colors.fill.blue}},
+                           {"ink", {colors.ink.red, colors.ink.green, colors.ink.blue}}});
+        }
+        answer["rows"].push_back(std::move(row));
+    }
+    if (auto cluster = explore::clusterWith(*table)) {
+        raft::Scenario run;
+        run.minorVersion = raft::kPresentMinor;
+        run.cluster = std::move(*cluster);
+        answer["start"] = raft::writeScenario(run);
+    }
+    return {};
+}
+
+/// Plays to the last caption. A reader who wants no motion gets the first one, and steps on from there.
+void tellCaptions(Page& page) {
+    constexpr double kSecondsPerCaption = 2;
+    const raft::EventIndex now = page.timeline().moment().events;
+    auto captions = page.timeline().tree().captions();
+    std::erase_if(captions, [now](const raft::Bookmark* each) { return each->events <= now; });
+    if (captions.empty())
+        return;
+    if (page.look().options.reducedMotion)
+        page.seekNextBookmark();
+    else
+        page.playTo(captions.back()->events, kSecondsPerCaption * static_cast<double>(captions.size()), 1);
+}
+
+raft::Expected<void> showProof(Page& page, const Json& said) {
+    const auto proof = proofIn(said.value("proof", Json()), page.timeline().present());
+    if (!proof)
+        return tl::unexpected(proof.error());
+    const std::string name = text(said, "name");
+    return page
+        .addFuture([&](raft::Timeline& timeline) { return explore::play(*proof, timeline, name, explore::inEnglish); })
+        .map([&page] { tellCaptions(page); });
+}
+
+} // namespace
+
+Json PageQuestions::about(const Page& page, const Id& id, const Words& words) const {
+    using explore::Topic;
+    constexpr std::size_t kMostOnStage = 3;
+    Json offered = Json::array();
+    if (!takesQuestions(page))
+        return offered;
+    const raft::Cluster& cluster = page.timeline().present();
+    // Nobody knows what a server from a log would do next.
+    const bool isSimulated = std::none_of(cluster.hosts().begin(), cluster.hosts().end(),
+                                          [](const raft::Host& host) { return host.isGuest(); });
+    const auto add = [&](const explore::Question& question, const raft::Text& label) {
+        Json json = jsonOfQuestion(question);
+        json["label"] = words.say(label);
+        if (isSimulated && questionIn(json, cluster))
+            offered.push_back(std::move(json));
+    };
+    if (id.subject == Subject::entry) {
+        add({Topic::loss, id.server, id.number}, QT_TRANSLATE_NOOP("text", "Can this entry still be lost?"));
+        add({Topic::commitment, id.server, id.number}, QT_TRANSLATE_NOOP("text", "Will this entry be committed?"));
+    }
+    if (id.subject == Subject::server || id == Id())
+        add({}, QT_TRANSLATE_NOOP("text", "Who could win the next election?"));
+    if (id != Id())
+        return offered;
+    // On a phone, entries are hard to hit.
+    for (const explore::Question& question : explore::questionsNow(cluster, kMostOnStage)) {
+        if (question.topic != Topic::election)
+            add(question, explore::wordsOf(question, cluster));
+    }
+    offered.push_back({{"topic", "logs"}, {"label", words.say(QT_TRANSLATE_NOOP("text", "Could these logs occur?"))}});
+    return offered;
+}
+
+raft::Expected<void> PageQuestions::answer(Page* page, const Json& said, const Words& words, Json& answer) {
+    const std::string verb = text(said, "verb");
+    const bool isShown = page != nullptr && takesQuestions(*page);
+    if (isShown && verb == "pose")
+        return poseQuestion(*page, said, words, answer);
+    if (isShown && verb == "table")
+        return describeTable(*page, said, answer);
+    if (isShown && verb == "show")
+        return showProof(*page, said);
+    if (verb == "begin") {
+        job_.reset();
+        return SearchJob::begin(said).map([this](std::unique_ptr<SearchJob> job) { job_ = std::move(job); });
+    }
+    if (isShown && verb == "tell")
+        tellCaptions(*page);
+    else if (job_ && verb == "advance")
+        answer["isDone"] = !job_->advance(std::max<std::size_t>(1, count(said, "effort").value_or(1)));
+    else if (job_ && verb == "report")
+        job_->report(words, answer);
+    else
+        return raft::failure({}, QT_TRANSLATE_NOOP("text", "this question cannot be asked at this moment"));
+    return {};
+}
+
+} // namespace scene

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "widgets/page/Questions.h"
+#include "widgets/page/questions/SearchJob.h"
+
+/// The requests about questions. Two instances of the program take part: the one that shows the run turns a question
+/// into a job, and plays proofs; the other one, in a worker, searches.
+namespace scene {
+
+/// The verbs for the instance that shows the run:
+///
+///   pose     a question from a menu        → its `title`, and a `job`
+///   table    logs, as `text` or `from`     → their `text` and `rows`, a `job`, and the run to `start` with, if any
+///   show     a `proof` and a `name`        plays it as a branch of that name
+///   tell                                   plays to the last caption
+///
+/// And for the one that searches:
+///
+///   begin    a job
+///   advance  an `effort`                   → `isDone`
+///   report                                 → see SearchJob::report
+class PageQuestions final : public Questions {
+public:
+    [[nodiscard]] nlohmann::ordered_json about(const Page& page, const Id& id, const Words& words) const override;
+    raft::Expected<void> answer(Page* page, const nlohmann::ordered_json& said, const Words& words,
+                                nlohmann::ordered_json& answer) override;
+
+private:
+    std::unique_ptr<SearchJob> job_;
+};
+
+} // namespace scene

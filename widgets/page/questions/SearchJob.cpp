@@ -1,0 +1,231 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "widgets/page/questions/SearchJob.h"
+
+#include "raftcore/files/ScenarioFile.h"
+#include "widgets/page/RequestFields.h"
+
+#include <algorithm>
+#include <array>
+
+// Runs and actions travel as they are written in files.
+
+namespace scene {
+
+using Json = nlohmann::ordered_json;
+namespace explore = raft::explore;
+
+namespace {
+
+constexpr std::array kTopicNames{"election", "loss", "commitment"};
+
+/// A time or an event count; these can need more than the 32 bits of `count`.
+template <class Whole>
+Whole wholeIn(const Json& json, const char* name) {
+    const auto found = json.find(name);
+    return found != json.end() && found->is_number_unsigned() ? static_cast<Whole>(found->get<std::uint64_t>()) : 0;
+}
+
+/// Differs between any two moments at which a proof could begin.
+std::string momentKeyOf(const raft::Cluster& cluster) {
+    return raft::hexadecimal(cluster.hash()) + "-" + raft::number(cluster.eventCount()) + "-" +
+           raft::number(cluster.now());
+}
+
+Json jsonOfProof(const explore::Proof& proof, const std::string& moment, const Words& words) {
+    raft::Scenario run;
+    for (const raft::PlacedAction& placed : proof.actions)
+        run.branches.front().steps.push_back({raft::placement::AtEvent{placed.event, placed.time}, placed.action, {}});
+    Json captions = Json::array();
+    for (const explore::Caption& caption : proof.captions)
+        captions.push_back({{"event", caption.events}, {"time", caption.time}, {"text", words.say(caption.text)}});
+    const Json file = Json::parse(raft::writeScenario(run), nullptr, false);
+    return {{"moment", moment}, {"actions", list(file, "actions")}, {"captions", std::move(captions)}};
+}
+
+/// A rule or a property.
+Json jsonOfGround(const auto& ground, const Words& words) {
+    return {{"title", words.translated(ground.title)},
+            {"section", words.section(ground.section)},
+            {"text", words.translated(ground.sentence)}};
+}
+
+Json jsonOfClaim(const explore::Claim& claim, const Words& words) {
+    static constexpr std::array kCertainties{"searching", "yes", "no", "unknown"};
+    Json json{{"certainty", kCertainties[static_cast<std::size_t>(claim.certainty)]},
+              {"brief", words.say(claim.brief)},
+              {"detail", words.say(claim.detail)}};
+    if (claim.rule)
+        json["rule"] = jsonOfGround(raft::ruleText(*claim.rule), words);
+    return json;
+}
+
+class InquiryJob final : public SearchJob {
+public:
+    InquiryJob(const raft::Timeline& timeline, const explore::Question& question)
+        : cluster_(timeline.present())
+        , inquiry_(cluster_, explore::backgroundOf(timeline, question), question, kPageBounds) {}
+
+    bool advance(std::size_t effort) override { return inquiry_.advance(effort, {}); }
+
+    void report(const Words& words, Json& answer) override {
+        const std::size_t known = proofs_.size();
+        answer["claims"] = claimsOf(inquiry_.reply(), words);
+        answer["stopped"] = claimsOf(inquiry_.reply(/*isCutShort=*/true), words);
+        answer["proofs"] = Json::array();
+        for (std::size_t i = known; i < proofs_.size(); ++i)
+            answer["proofs"].push_back(jsonOfProof(*proofs_[i], momentKeyOf(cluster_), words));
+    }
+
+private:
+    Json claimsOf(explore::Reply reply, const Words& words) {
+        reply.servers.insert(reply.servers.begin(), reply.answer);
+        Json claims = Json::array();
+        for (const explore::Claim& claim : reply.servers) {
+            Json json = jsonOfClaim(claim, words);
+            if (claim.server != 0)
+                json["server"] = cluster_.nameOf(claim.server);
+            if (claim.proof)
+                json["proof"] = positionOf(claim.proof);
+            claims.push_back(std::move(json));
+        }
+        return claims;
+    }
+
+    std::size_t positionOf(const raft::Shared<explore::Proof>& proof) {
+        for (std::size_t i = 0; i < proofs_.size(); ++i) {
+            if (proofs_[i].get() == proof.get())
+                return i;
+        }
+        proofs_.push_back(proof);
+        return proofs_.size() - 1;
+    }
+
+    raft::Cluster cluster_;
+    explore::Inquiry inquiry_;
+    std::vector<raft::Shared<explore::Proof>> proofs_;
+};
+
+/// Its proof begins with a new cluster, so it is a whole `run`.
+class LogsJob final : public SearchJob {
+public:
+    explicit LogsJob(explore::LogTable table) : occurrence_(std::move(table)) {}
+
+    bool advance(std::size_t effort) override { return occurrence_.advance(effort, {}); }
+
+    void report(const Words& words, Json& answer) override {
+        using Verdict = explore::OccurrenceReply::Verdict;
+        using enum explore::Certainty;
+        const explore::OccurrenceReply reply = occurrence_.reply();
+        const auto certainty = reply.verdict == Verdict::yes       ? yes
+                               : reply.verdict == Verdict::no      ? no
+                               : reply.verdict == Verdict::unknown ? unknown
+                                                                   : searching;
+        Json claim = jsonOfClaim({certainty, 0, reply.brief, reply.detail, reply.rule}, words);
+        if (reply.property)
+            claim["rule"] = jsonOfGround(raft::propertyText(*reply.property), words);
+        for (const explore::TableCell& cell : reply.cells)
+            claim["cells"].push_back({cell.server, cell.index});
+        answer["proofs"] = Json::array();
+        if (reply.proof && !hasProof_) {
+            const auto wording = [&words](const std::string& source) { return words.translated(source); };
+            const auto run = explore::recordingOf(reply.cluster, *reply.proof, wording);
+            if (hasProof_ = run.has_value(); hasProof_)
+                answer["proofs"].push_back({{"run", raft::writeScenario(*run)}});
+        }
+        if (hasProof_)
+            claim["proof"] = 0;
+        answer["claims"] = Json::array({claim});
+        if (certainty == searching)
+            claim = jsonOfClaim({unknown, 0, QT_TRANSLATE_NOOP("text", "No run found so far")}, words);
+        answer["stopped"] = Json::array({claim});
+    }
+
+private:
+    explore::Occurrence occurrence_;
+    bool hasProof_ = false;
+};
+
+} // namespace
+
+Json jsonOfQuestion(const explore::Question& question) {
+    return {{"topic", kTopicNames[static_cast<std::size_t>(question.topic)]},
+            {"server", question.server},
+            {"index", question.index}};
+}
+
+raft::Expected<explore::Question> questionIn(const Json& json, const raft::Cluster& cluster) {
+    const auto name = std::find(kTopicNames.begin(), kTopicNames.end(), text(json, "topic"));
+    const explore::Question question{static_cast<explore::Topic>(name - kTopicNames.begin()),
+                                     wholeIn<raft::ServerId>(json, "server"), wholeIn<raft::Index>(json, "index")};
+    const raft::Host* host = question.server == 0 ? nullptr : cluster.findHost(question.server);
+    bool fits = question.topic == explore::Topic::election && (question.server == 0 || host != nullptr);
+    if (name != kTopicNames.end() && !fits && host != nullptr) {
+        const raft::Log& log = cluster.server(question.server).persistent.log;
+        fits = question.index > log.baseIndex() && question.index <= log.lastIndex();
+    }
+    if (!fits)
+        return raft::failure({}, QT_TRANSLATE_NOOP("text", "this question cannot be asked at this moment"));
+    return question;
+}
+
+raft::Expected<Json> inquiryJob(const raft::Timeline& timeline, const explore::Question& question) {
+    const raft::Moment moment = timeline.moment();
+    auto run = raft::writeRecording(explore::pastOf(timeline));
+    if (!run)
+        return tl::unexpected(run.error());
+    Json job = jsonOfQuestion(question);
+    job["run"] = std::move(*run);
+    job["event"] = moment.events;
+    job["time"] = moment.time;
+    job["moment"] = momentKeyOf(timeline.present());
+    return job;
+}
+
+Json logsJob(const explore::LogTable& table) { return {{"topic", "logs"}, {"logs", explore::textOf(table)}}; }
+
+raft::Expected<std::unique_ptr<SearchJob>> SearchJob::begin(const Json& job) {
+    if (text(job, "topic") == "logs") {
+        auto table = explore::tableFrom(text(job, "logs"));
+        if (!table)
+            return tl::unexpected(table.error());
+        return std::make_unique<LogsJob>(std::move(*table));
+    }
+    const auto past = raft::readScenario(text(job, "run"));
+    if (!past)
+        return tl::unexpected(past.error().front());
+    const raft::Timeline timeline =
+        explore::timelineAt(*past, wholeIn<raft::EventIndex>(job, "event"), wholeIn<raft::Time>(job, "time"));
+    if (momentKeyOf(timeline.present()) != text(job, "moment"))
+        return raft::failure({}, QT_TRANSLATE_NOOP("text", "the search could not repeat the run up to this moment"));
+    const auto question = questionIn(job, timeline.present());
+    if (!question)
+        return tl::unexpected(question.error());
+    return std::make_unique<InquiryJob>(timeline, *question);
+}
+
+raft::Expected<explore::Proof> proofIn(const Json& json, const raft::Cluster& cluster) {
+    if (text(json, "moment") != momentKeyOf(cluster))
+        return raft::failure({}, QT_TRANSLATE_NOOP("text", "this run begins at a different moment"));
+    explore::Proof proof;
+    proof.firstEvent = cluster.eventCount();
+    for (const Json& step : list(json, "actions")) {
+        Json unplaced = Json::object();
+        for (const auto& [name, value] : step.items()) {
+            if (name != "event" && name != "time")
+                unplaced[name] = value;
+        }
+        auto action = raft::readAction(unplaced.dump(), cluster.servers());
+        if (!action)
+            return tl::unexpected(action.error());
+        proof.actions.push_back({.event = wholeIn<raft::EventIndex>(step, "event"),
+                                 .time = wholeIn<raft::Time>(step, "time"),
+                                 .action = std::move(*action)});
+    }
+    for (const Json& each : list(json, "captions"))
+        proof.captions.push_back({wholeIn<raft::EventIndex>(each, "event"),
+                                  wholeIn<raft::Time>(each, "time"),
+                                  {"%1", {text(each, "text")}}});
+    return proof;
+}
+
+} // namespace scene

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "raftcore/explore/Inquiry.h"
+#include "raftcore/explore/Occurrence.h"
+#include "widgets/scene/picture/Words.h"
+
+#include <memory>
+#include <nlohmann/json.hpp>
+
+/// A search in a worker, and the JSON in which its question and its proofs travel.
+namespace scene {
+
+/// Smaller than the window's, since a page has one thread, and may be on a phone. Its script also limits the time.
+inline constexpr raft::explore::Bounds kPageBounds{150'000, std::uint64_t{96} << 20, 10'000};
+
+class SearchJob {
+public:
+    /// Reads a job that `inquiryJob` or `logsJob` has written, and computes its run up to the moment in question.
+    static raft::Expected<std::unique_ptr<SearchJob>> begin(const nlohmann::ordered_json& job);
+    virtual ~SearchJob() = default;
+
+    /// See Task::advance.
+    virtual bool advance(std::size_t effort) = 0;
+    /// Adds `claims`, the answer as a whole and then those about single servers; `stopped`, the same if the search goes
+    /// no further; and the `proofs` that no earlier report had. A claim names its proof by its position among all.
+    virtual void report(const Words& words, nlohmann::ordered_json& answer) = 0;
+};
+
+/// The job for a question about the present moment, with the run that has led to it.
+raft::Expected<nlohmann::ordered_json> inquiryJob(const raft::Timeline& timeline,
+                                                  const raft::explore::Question& question);
+nlohmann::ordered_json logsJob(const raft::explore::LogTable& table);
+
+nlohmann::ordered_json jsonOfQuestion(const raft::explore::Question& question);
+/// An error unless the cluster has the server and the entry.
+raft::Expected<raft::explore::Question> questionIn(const nlohmann::ordered_json& json, const raft::Cluster& cluster);
+
+/// A proof from a report; an error unless it begins at this cluster. Its captions are already translated.
+raft::Expected<raft::explore::Proof> proofIn(const nlohmann::ordered_json& json, const raft::Cluster& cluster);
+
+} // namespace scene
