@@ -215,6 +215,126 @@
     </message>
 </context>
 <context>
+    <name>Distributions</name>
+    <message numerus="yes">
+        <source>%Ln futures</source>
+        <extracomment>Always follows &quot;of&quot;, &quot;in&quot; or &quot;from&quot;</extracomment>
+        <translation>
+            <numerusform>%Ln Zukunft</numerusform>
+            <numerusform>%Ln Zukünften</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>none</source>
+        <extracomment>&quot;in none of 1,000 futures&quot;</extracomment>
+        <translation>keiner</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 s</translation>
+    </message>
+    <message>
+        <source>%1 stays leader in %2</source>
+        <translation>bleibt %1 in %2 Leader</translation>
+    </message>
+    <message>
+        <source>%1 is elected next in %2</source>
+        <translation>wird %1 in %2 als Nächster gewählt</translation>
+    </message>
+    <message>
+        <source>%1 in %2</source>
+        <translation>%1 in %2</translation>
+    </message>
+    <message>
+        <source>other servers in %1</source>
+        <translation>andere Server in %1</translation>
+    </message>
+    <message>
+        <source>nobody leads after %1 in %2</source>
+        <translation>gibt es in %2 nach %1 keinen Leader</translation>
+    </message>
+    <message>
+        <source>Of %1, %2.</source>
+        <translation>Von %1 %2.</translation>
+    </message>
+    <message>
+        <source>Next leader</source>
+        <translation>Nächster Leader</translation>
+    </message>
+    <message>
+        <source>%1 stays</source>
+        <translation>%1 bleibt</translation>
+    </message>
+    <message>
+        <source>nobody</source>
+        <translation>niemand</translation>
+    </message>
+    <message>
+        <source>A commit comes within %1 in %2 of %3: within %4 in half of all, and within %5 in 95%.</source>
+        <translation>In %2 von %3 kommt binnen %1 ein Commit: in der Hälfte aller binnen %4, in 95 % binnen %5.</translation>
+    </message>
+    <message>
+        <source>A commit comes within %1 in %2 of %3: within %4 in half of all.</source>
+        <translation>In %2 von %3 kommt binnen %1 ein Commit: in der Hälfte aller binnen %4.</translation>
+    </message>
+    <message>
+        <source>A commit comes within %1 in %2 of %3.</source>
+        <translation>In %2 von %3 kommt binnen %1 ein Commit.</translation>
+    </message>
+    <message>
+        <source>Time to the next commit</source>
+        <translation>Zeit bis zum nächsten Commit</translation>
+    </message>
+    <message>
+        <source>no commit</source>
+        <translation>kein Commit</translation>
+    </message>
+    <message>
+        <source>median %1</source>
+        <translation>Median %1</translation>
+    </message>
+    <message>
+        <source>95th percentile %1</source>
+        <translation>95. Perzentil %1</translation>
+    </message>
+    <message>
+        <source>Entry</source>
+        <translation>Eintrag</translation>
+    </message>
+    <message>
+        <source>No entry is waiting to be committed at this moment. To follow a particular entry, ask “How likely?” in its menu.</source>
+        <translation>In diesem Moment wartet kein Eintrag auf seinen Commit. Um einem bestimmten Eintrag zu folgen, frage in seinem Menü „Wie wahrscheinlich?“.</translation>
+    </message>
+    <message>
+        <source>Entry %1 of term %2</source>
+        <translation>Eintrag %1 aus Term %2</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>After %1, the entry is committed in %2 of %3, lost in %4, and still open in %5.</source>
+        <translation>Nach %1 ist der Eintrag in %2 von %3 committet, in %4 verloren und in %5 noch offen.</translation>
+    </message>
+    <message>
+        <source>After %1, the entry is committed in %2 of %3, lost in %4 (in %6 although it was committed), and still open in %5.</source>
+        <translation>Nach %1 ist der Eintrag in %2 von %3 committet, in %4 verloren (in %6, obwohl er committet war) und in %5 noch offen.</translation>
+    </message>
+    <message>
+        <source>committed</source>
+        <translation>committet</translation>
+    </message>
+    <message>
+        <source>lost</source>
+        <translation>verloren</translation>
+    </message>
+    <message>
+        <source>still open</source>
+        <translation>noch offen</translation>
+    </message>
+</context>
+<context>
     <name>FieldParts</name>
     <message>
         <source>true</source>
@@ -4208,6 +4328,34 @@ Szenario: %3
         <source>Election timers</source>
         <translation>Wahltimer</translation>
     </message>
+    <message>
+        <source>Could %1 win?</source>
+        <translation>Könnte %1 gewinnen?</translation>
+    </message>
+    <message>
+        <source>Who could win the next election?</source>
+        <translation>Wer könnte die nächste Wahl gewinnen?</translation>
+    </message>
+    <message>
+        <source>Can this entry still be lost?</source>
+        <translation>Kann dieser Eintrag noch verloren gehen?</translation>
+    </message>
+    <message>
+        <source>Will this entry be committed?</source>
+        <translation>Wird dieser Eintrag committet?</translation>
+    </message>
+    <message>
+        <source>How likely is it to survive?</source>
+        <translation>Wie wahrscheinlich bleibt er erhalten?</translation>
+    </message>
+    <message>
+        <source>Could these logs occur?</source>
+        <translation>Können diese Logs entstehen?</translation>
+    </message>
+    <message>
+        <source>How likely is each future?</source>
+        <translation>Wie wahrscheinlich ist welche Zukunft?</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::ActionPrompts</name>
@@ -4254,6 +4402,37 @@ Szenario: %3
     <message>
         <source>Options for %1 only</source>
         <translation>Optionen nur für %1</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::AnswerList</name>
+    <message>
+        <source>Show me</source>
+        <translation>Zeig es mir</translation>
+    </message>
+    <message>
+        <source>Show all servers</source>
+        <translation>Alle Server zeigen</translation>
+    </message>
+    <message>
+        <source>Play a run in which this happens, as a new branch</source>
+        <translation>Einen Lauf, in dem das passiert, als neuen Zweig abspielen</translation>
+    </message>
+    <message>
+        <source>Not searched</source>
+        <translation>Nicht gesucht</translation>
+    </message>
+    <message>
+        <source>Searching…</source>
+        <translation>Suche läuft…</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>Anhalten</translation>
+    </message>
+    <message>
+        <source>Search again</source>
+        <translation>Erneut suchen</translation>
     </message>
 </context>
 <context>
@@ -4455,6 +4634,25 @@ Szenario: %3
         <source>In a new cluster</source>
         <translation>In einem neuen Cluster</translation>
     </message>
+    <message>
+        <source>Find the shortest disaster</source>
+        <translation>Kürzestes Unglück finden</translation>
+    </message>
+    <message>
+        <source>Searches for the shortest run in which this mistake breaks a promise</source>
+        <translation>Sucht den kürzesten Lauf, in dem dieser Fehler ein Versprechen bricht</translation>
+    </message>
+    <message>
+        <source>Shortest run known: %1</source>
+        <translation>Kürzester bekannter Lauf: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n steps</source>
+        <translation>
+            <numerusform>%n Schritt</numerusform>
+            <numerusform>%n Schritte</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>raftarium::CaptionDialog</name>
@@ -4488,6 +4686,33 @@ Szenario: %3
     <message>
         <source>Close</source>
         <translation>Schließen</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::ChallengeHint</name>
+    <message>
+        <source>How far is it?</source>
+        <translation>Wie weit ist es noch?</translation>
+    </message>
+    <message>
+        <source>Tell the next step</source>
+        <translation>Nächsten Schritt verraten</translation>
+    </message>
+    <message>
+        <source>Searches for the shortest way to the goal. Each timeout, command, crash and delivered message is one step.</source>
+        <translation>Sucht den kürzesten Weg zum Ziel. Jeder Timeout, Befehl, Absturz und jede zugestellte Nachricht ist ein Schritt.</translation>
+    </message>
+    <message>
+        <source>Pause to see how far it is.</source>
+        <translation>Halte an, um zu sehen, wie weit es noch ist.</translation>
+    </message>
+    <message>
+        <source>Searching…</source>
+        <translation>Suche läuft…</translation>
+    </message>
+    <message>
+        <source>Next: %1</source>
+        <translation>Als Nächstes: %1</translation>
     </message>
 </context>
 <context>
@@ -4772,6 +4997,302 @@ Szenario: %3
     <message>
         <source>Timing and options…</source>
         <translation>Zeiten und Optionen…</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::DisasterCard</name>
+    <message>
+        <source>Play it</source>
+        <translation>Abspielen</translation>
+    </message>
+    <message>
+        <source>With the rule</source>
+        <translation>Mit der Regel</translation>
+    </message>
+    <message>
+        <source>Plays the same actions with every rule followed, as far as they stay possible</source>
+        <translation>Spielt dieselben Aktionen mit allen Regeln ab, soweit sie möglich bleiben</translation>
+    </message>
+    <message>
+        <source>Save…</source>
+        <translation>Speichern…</translation>
+    </message>
+    <message>
+        <source>Show what it costs</source>
+        <translation>Zeigen, was es kostet</translation>
+    </message>
+    <message>
+        <source>Search</source>
+        <translation>Suchen</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>Anhalten</translation>
+    </message>
+    <message>
+        <source>Pause</source>
+        <translation>Pause</translation>
+    </message>
+    <message>
+        <source>Go deeper</source>
+        <translation>Tiefer suchen</translation>
+    </message>
+    <message>
+        <source>Searches again with more time or, if it has seen all runs, with higher limits</source>
+        <translation>Sucht erneut mit mehr Zeit oder, wenn alle Läufe gesehen sind, mit höheren Grenzen</translation>
+    </message>
+    <message>
+        <source>Show the deepest</source>
+        <translation>Tiefsten Lauf zeigen</translation>
+    </message>
+    <message>
+        <source>Shows the run to the last situation that the search has visited</source>
+        <translation>Zeigt den Lauf zur letzten Situation, die die Suche besucht hat</translation>
+    </message>
+    <message>
+        <source>Progress of the present step</source>
+        <translation>Fortschritt des jetzigen Schritts</translation>
+    </message>
+    <message>
+        <source>Resume</source>
+        <translation>Weiter</translation>
+    </message>
+    <message>
+        <source>step %1</source>
+        <translation>Schritt %1</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::DisasterForm</name>
+    <message>
+        <source>any</source>
+        <translation>alle</translation>
+    </message>
+    <message>
+        <source>Fewer: %1</source>
+        <translation>Weniger: %1</translation>
+    </message>
+    <message>
+        <source>More: %1</source>
+        <translation>Mehr: %1</translation>
+    </message>
+    <message>
+        <source>a new cluster</source>
+        <translation>neuem Cluster</translation>
+    </message>
+    <message>
+        <source>this moment</source>
+        <translation>diesem Moment</translation>
+    </message>
+    <message>
+        <source>Servers and links may recover</source>
+        <translation>Reparaturen sind erlaubt</translation>
+    </message>
+    <message>
+        <source>Servers</source>
+        <translation>Server</translation>
+    </message>
+    <message>
+        <source>Search again</source>
+        <translation>Erneut suchen</translation>
+    </message>
+    <message>
+        <source>Stops after %L1 s or %L2 GB, or when a promise breaks.</source>
+        <translation>Endet nach %L1 s oder %L2 GB, oder wenn ein Versprechen bricht.</translation>
+    </message>
+    <message>
+        <source>Begin with</source>
+        <translation>Beginnen mit</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::DisasterSearch</name>
+    <message>
+        <source>Raft as it is</source>
+        <translation>Raft, wie es ist</translation>
+    </message>
+    <message>
+        <source>This mistake breaks none of Raft&apos;s promises. It only costs progress.</source>
+        <translation>Dieser Fehler bricht kein Versprechen von Raft. Er kostet nur Fortschritt.</translation>
+    </message>
+    <message>
+        <source>This cluster cannot be searched: %1</source>
+        <translation>Dieser Cluster lässt sich nicht durchsuchen: %1</translation>
+    </message>
+    <message>
+        <source>The same cluster and limits, with every rule.</source>
+        <translation>Derselbe Cluster und dieselben Grenzen, mit allen Regeln.</translation>
+    </message>
+    <message>
+        <source>%1 is already broken.</source>
+        <translation>%1 ist schon verletzt.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 breaks in %n steps.</source>
+        <translation>
+            <numerusform>%1 wird in %n Schritt verletzt.</numerusform>
+            <numerusform>%1 wird in %n Schritten verletzt.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Nothing breaks with up to %1.</source>
+        <translation>Nichts geht kaputt; Grenzen: %1.</translation>
+    </message>
+    <message>
+        <source>Searching…</source>
+        <translation>Suche läuft…</translation>
+    </message>
+    <message>
+        <source>Nothing is known yet.</source>
+        <translation>Noch ist nichts bekannt.</translation>
+    </message>
+    <message numerus="yes">
+        <source>No run of up to %n steps breaks it.</source>
+        <translation>
+            <numerusform>Kein Lauf mit %n Schritt bricht ein Versprechen.</numerusform>
+            <numerusform>Kein Lauf mit bis zu %n Schritten bricht ein Versprechen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>%1 million</source>
+        <translation>%1 Millionen</translation>
+    </message>
+    <message>
+        <source>%1 ms</source>
+        <translation>%1 ms</translation>
+    </message>
+    <message>
+        <source>%1 s</source>
+        <translation>%1 s</translation>
+    </message>
+    <message>
+        <source>None is shorter.</source>
+        <translation>Keiner ist kürzer.</translation>
+    </message>
+    <message>
+        <source>A shorter run may exist.</source>
+        <translation>Es kann einen kürzeren Lauf geben.</translation>
+    </message>
+    <message numerus="yes">
+        <source>A shorter run may exist: none has up to %n steps.</source>
+        <translation>
+            <numerusform>Es kann einen kürzeren Lauf geben, aber keinen mit %n Schritt.</numerusform>
+            <numerusform>Es kann einen kürzeren Lauf geben, aber keinen mit bis zu %n Schritten.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>These are all there are, each within %n steps.</source>
+        <translation>
+            <numerusform>Das sind alle, jede binnen %n Schritt.</numerusform>
+            <numerusform>Das sind alle, jede binnen %n Schritten.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Its memory is used up. Longer runs with up to %1 are open.</source>
+        <translation>Der Speicher ist aufgebraucht. Längere Läufe sind offen; Grenzen: %1.</translation>
+    </message>
+    <message>
+        <source>Stopped. Longer runs with up to %1 are open.</source>
+        <translation>Angehalten. Längere Läufe sind offen; Grenzen: %1.</translation>
+    </message>
+    <message>
+        <source>1 situation</source>
+        <translation>1 Situation</translation>
+    </message>
+    <message>
+        <source>%1 situations</source>
+        <translation>%1 Situationen</translation>
+    </message>
+    <message>
+        <source>%1, %2 per second</source>
+        <translation>%1, %2 pro Sekunde</translation>
+    </message>
+    <message>
+        <source>%1 · %L2 MB of %L3 GB</source>
+        <translation>%1 · %L2 MB von %L3 GB</translation>
+    </message>
+    <message>
+        <source>%1 in %2</source>
+        <translation>%1 in %2</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::DisasterView</name>
+    <message>
+        <source>The moment at which this search began is gone. Search again.</source>
+        <translation>Den Moment, in dem diese Suche begann, gibt es nicht mehr. Suche erneut.</translation>
+    </message>
+    <message>
+        <source>disaster</source>
+        <translation>Unglück</translation>
+    </message>
+    <message>
+        <source>deepest run</source>
+        <translation>tiefster Lauf</translation>
+    </message>
+    <message>
+        <source>with the rule</source>
+        <translation>mit der Regel</translation>
+    </message>
+    <message>
+        <source>With the rule, the same actions break no promise.</source>
+        <translation>Mit der Regel brechen dieselben Aktionen kein Versprechen.</translation>
+    </message>
+    <message>
+        <source>With the rule: %1</source>
+        <translation>Mit der Regel: %1</translation>
+    </message>
+    <message>
+        <source>Save the run</source>
+        <translation>Lauf speichern</translation>
+    </message>
+    <message>
+        <source>Raftarium runs (*.raft)</source>
+        <translation>Raftarium-Läufe (*.raft)</translation>
+    </message>
+    <message>
+        <source>Saved: %1</source>
+        <translation>Gespeichert: %1</translation>
+    </message>
+    <message>
+        <source>The run could not be saved: %1</source>
+        <translation>Der Lauf ließ sich nicht speichern: %1</translation>
+    </message>
+    <message>
+        <source>← all rules</source>
+        <translation>← alle Regeln</translation>
+    </message>
+    <message>
+        <source>What may happen</source>
+        <translation>Was passieren darf</translation>
+    </message>
+    <message>
+        <source>Choose a mistake in the list of all rules.</source>
+        <translation>Wähle einen Fehler in der Liste aller Regeln.</translation>
+    </message>
+    <message>
+        <source>There is no disaster to search for; a scenario shows what it costs.</source>
+        <translation>Hier ist kein Unglück zu suchen; ein Szenario zeigt, was der Fehler kostet.</translation>
+    </message>
+    <message>
+        <source>A run appears here as soon as one is known.</source>
+        <translation>Sobald ein Lauf bekannt ist, erscheint er hier.</translation>
+    </message>
+    <message>
+        <source>To try other limits, change what may happen and search again.</source>
+        <translation>Für andere Grenzen ändere, was passieren darf, und suche erneut.</translation>
+    </message>
+    <message>
+        <source>%1 is broken</source>
+        <translation>%1 ist verletzt</translation>
+    </message>
+    <message>
+        <source>The deepest run</source>
+        <translation>Der tiefste Lauf</translation>
+    </message>
+    <message>
+        <source>It leads to the last situation that the search has visited.</source>
+        <translation>Er führt zur letzten Situation, die die Suche besucht hat.</translation>
     </message>
 </context>
 <context>
@@ -5473,6 +5994,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>Mappings (*.raftmap)</source>
         <translation>Zuordnungen (*.raftmap)</translation>
     </message>
+    <message>
+        <source>The run</source>
+        <translation>Der Lauf</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::FindBar</name>
@@ -5605,6 +6130,17 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Go back</source>
         <translation>Zum vorigen</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::Inquirer</name>
+    <message>
+        <source>This run cannot be played: %1</source>
+        <translation>Dieser Lauf lässt sich nicht abspielen: %1</translation>
+    </message>
+    <message>
+        <source>This run is a new branch; Undo takes it back.</source>
+        <translation>Dieser Lauf ist ein neuer Zweig; „Rückgängig“ nimmt ihn zurück.</translation>
     </message>
 </context>
 <context>
@@ -6004,6 +6540,141 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
 </context>
 <context>
+    <name>raftarium::LikelihoodView</name>
+    <message>
+        <source>How likely?</source>
+        <translation>Wie wahrscheinlich?</translation>
+    </message>
+    <message>
+        <source>Assumption</source>
+        <translation>Annahme</translation>
+    </message>
+    <message>
+        <source>As it is</source>
+        <translation>So, wie es ist</translation>
+    </message>
+    <message>
+        <source>If the leader stops now</source>
+        <translation>Wenn der Leader jetzt ausfällt</translation>
+    </message>
+    <message>
+        <source>If all is repaired now</source>
+        <translation>Wenn jetzt alles repariert wird</translation>
+    </message>
+    <message>
+        <source>Random faults</source>
+        <translation>Zufällige Störungen</translation>
+    </message>
+    <message>
+        <source>Faults: as in the run</source>
+        <translation>Störungen: wie im Lauf</translation>
+    </message>
+    <message>
+        <source>Faults: %1</source>
+        <translation>Störungen: %1</translation>
+    </message>
+    <message>
+        <source>With random faults, whatever is broken is also repaired after a while.</source>
+        <translation>Mit zufälligen Störungen wird alles Kaputte nach einer Weile auch repariert.</translation>
+    </message>
+    <message>
+        <source>Length of each future</source>
+        <translation>Länge jeder Zukunft</translation>
+    </message>
+    <message>
+        <source>New election timeouts</source>
+        <translation>Neue Wahl-Timeouts</translation>
+    </message>
+    <message>
+        <source>Each future draws all election timeouts again. Otherwise the running timers are part of the moment, and the first to run out usually decides.</source>
+        <translation>Jede Zukunft lost alle Wahl-Timeouts neu aus. Sonst gehören die laufenden Timer zum Moment, und meist entscheidet der, der zuerst abläuft.</translation>
+    </message>
+    <message>
+        <source>One more command</source>
+        <translation>Ein weiterer Befehl</translation>
+    </message>
+    <message>
+        <source>If the run has no load, a leader with nothing to commit gets one command.</source>
+        <translation>Hat der Lauf keine Last, bekommt ein Leader, der nichts zu committen hat, einen Befehl.</translation>
+    </message>
+    <message>
+        <source>Futures computed</source>
+        <translation>Berechnete Zukünfte</translation>
+    </message>
+    <message>
+        <source>%1, event %2</source>
+        <translation>%1, Ereignis %2</translation>
+    </message>
+    <message>
+        <source>%1 of “%2”</source>
+        <translation>%1 in „%2“</translation>
+    </message>
+    <message>
+        <source>%1 The present moment has changed since.</source>
+        <translation>%1 Seitdem hat sich der jetzige Moment geändert.</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>Anhalten</translation>
+    </message>
+    <message>
+        <source>Run from now</source>
+        <translation>Ab jetzt berechnen</translation>
+    </message>
+    <message>
+        <source>Run futures</source>
+        <translation>Zukünfte berechnen</translation>
+    </message>
+    <message>
+        <source>For %1</source>
+        <translation>%1 lang</translation>
+    </message>
+    <message>
+        <source>Who leads next, when does the next commit come, and does an entry survive? The answers come from %1 of the present moment, each with a different seed.</source>
+        <translation>Wer wird der nächste Leader, wann kommt der nächste Commit, und bleibt ein Eintrag erhalten? Die Antworten stammen aus %1 des jetzigen Moments, jede mit einem anderen Seed.</translation>
+    </message>
+    <message>
+        <source>Running from %1: %2 of %3 so far.</source>
+        <translation>Berechnung ab %1: bisher %2 von %3.</translation>
+    </message>
+    <message>
+        <source>Stopped after %2 of %3 from %1.</source>
+        <translation>Angehalten nach %2 von %3 ab %1.</translation>
+    </message>
+    <message>
+        <source>Results of %2 from %1.</source>
+        <translation>Ergebnisse aus %2 ab %1.</translation>
+    </message>
+    <message>
+        <source>No server leads at this moment, so none stops.</source>
+        <translation>In diesem Moment gibt es keinen Leader, also fällt keiner aus.</translation>
+    </message>
+    <message>
+        <source>%1 stops at the start.</source>
+        <translation>%1 fällt am Anfang aus.</translation>
+    </message>
+    <message>
+        <source>Raftarium&apos;s own servers take over from those of the log, and may behave differently.</source>
+        <translation>Die Server von Raftarium übernehmen von denen des Logs und können sich anders verhalten.</translation>
+    </message>
+    <message>
+        <source>The manual timers of this run are automatic in the futures.</source>
+        <translation>Die manuellen Timer dieses Laufs laufen in den Zukünften von selbst.</translation>
+    </message>
+    <message>
+        <source>Running timers and messages in flight are the same in all futures.</source>
+        <translation>Laufende Timer und Nachrichten, die unterwegs sind, sind in allen Zukünften gleich.</translation>
+    </message>
+    <message>
+        <source>A leader with nothing to commit gets one command.</source>
+        <translation>Ein Leader, der nichts zu committen hat, bekommt einen Befehl.</translation>
+    </message>
+    <message>
+        <source>What happens in none of these futures may still be possible.</source>
+        <translation>Was in keiner dieser Zukünfte passiert, kann trotzdem möglich sein.</translation>
+    </message>
+</context>
+<context>
     <name>raftarium::LineAnswers</name>
     <message>
         <source>Regular expression</source>
@@ -6231,6 +6902,101 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>There are no reads.</source>
         <translation>Es wird nichts gelesen.</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::LogsQuestionView</name>
+    <message>
+        <source>Could these logs occur?</source>
+        <translation>Können diese Logs entstehen?</translation>
+    </message>
+    <message>
+        <source>Write the terms of the entries, as in Figure 7.</source>
+        <translation>Schreibe die Terme der Einträge, wie in Abbildung 7.</translation>
+    </message>
+    <message>
+        <source>The text cannot be pasted. %1</source>
+        <translation>Der Text lässt sich nicht einfügen. %1</translation>
+    </message>
+    <message>
+        <source>Search</source>
+        <translation>Suchen</translation>
+    </message>
+    <message>
+        <source>Figure 7</source>
+        <translation>Abbildung 7</translation>
+    </message>
+    <message>
+        <source>The logs now</source>
+        <translation>Die jetzigen Logs</translation>
+    </message>
+    <message>
+        <source>Clear</source>
+        <translation>Leeren</translation>
+    </message>
+    <message>
+        <source>Add server</source>
+        <translation>Server hinzufügen</translation>
+    </message>
+    <message>
+        <source>Remove server</source>
+        <translation>Server entfernen</translation>
+    </message>
+    <message>
+        <source>Add index</source>
+        <translation>Index hinzufügen</translation>
+    </message>
+    <message>
+        <source>Remove index</source>
+        <translation>Index entfernen</translation>
+    </message>
+    <message>
+        <source>Answer</source>
+        <translation>Antwort</translation>
+    </message>
+    <message>
+        <source>Previous answer</source>
+        <translation>Vorige Antwort</translation>
+    </message>
+    <message>
+        <source>Show me</source>
+        <translation>Zeig es mir</translation>
+    </message>
+    <message>
+        <source>Start with these logs</source>
+        <translation>Mit diesen Logs beginnen</translation>
+    </message>
+    <message>
+        <source>These logs do not fit into the table. %1</source>
+        <translation>Diese Logs passen nicht in die Tabelle. %1</translation>
+    </message>
+    <message>
+        <source>Asked before, with different logs</source>
+        <translation>Vorher gefragt, mit anderen Logs</translation>
+    </message>
+    <message>
+        <source>Asked before, with an empty log for %1</source>
+        <translation>Vorher gefragt, mit einem leeren Log für %1</translation>
+    </message>
+    <message>
+        <source>Asked before, with %1 for %2</source>
+        <translation>Vorher gefragt, mit %1 für %2</translation>
+    </message>
+    <message>
+        <source>How these logs can occur</source>
+        <translation>Wie diese Logs entstehen können</translation>
+    </message>
+    <message>
+        <source>This run ends with these logs: %1. Its timers are manual, and each message that it does not need is lost.</source>
+        <translation>Dieser Lauf endet mit diesen Logs: %1. Seine Timer laufen nur von Hand ab, und jede Nachricht, die er nicht braucht, geht verloren.</translation>
+    </message>
+    <message>
+        <source>Logs from a table</source>
+        <translation>Logs aus einer Tabelle</translation>
+    </message>
+    <message>
+        <source>The servers start with these logs: %1.</source>
+        <translation>Die Server beginnen mit diesen Logs: %1.</translation>
     </message>
 </context>
 <context>
@@ -6706,10 +7472,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Schlüssel und Werte auf der Bühne zeigen</translation>
     </message>
     <message>
-        <source>Break it</source>
-        <translation>Mach es kaputt</translation>
-    </message>
-    <message>
         <source>Your log</source>
         <translation>Dein Log</translation>
     </message>
@@ -6813,6 +7575,37 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>This message would not arrive now: %1</source>
         <translation>Sie käme jetzt nicht an: %1</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::MomentQuestions</name>
+    <message>
+        <source>Ask something else</source>
+        <translation>Etwas anderes fragen</translation>
+    </message>
+    <message>
+        <source>At this moment</source>
+        <translation>In diesem Moment</translation>
+    </message>
+    <message>
+        <source>Answers</source>
+        <translation>Antworten</translation>
+    </message>
+    <message>
+        <source>Pause to see what can happen from there.</source>
+        <translation>Halte an, um zu sehen, was von dort aus passieren kann.</translation>
+    </message>
+    <message>
+        <source>Searching what can happen after %1…</source>
+        <translation>Suche, was nach %1 passieren kann…</translation>
+    </message>
+    <message>
+        <source>What can happen after %1</source>
+        <translation>Was nach %1 passieren kann</translation>
+    </message>
+    <message>
+        <source>Raftarium&apos;s own servers take over from those of the log, and may behave differently.</source>
+        <translation>Die Server von Raftarium übernehmen von denen des Logs und können sich anders verhalten.</translation>
     </message>
 </context>
 <context>
@@ -7226,6 +8019,29 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
 </context>
 <context>
+    <name>raftarium::QuestionsPanel</name>
+    <message>
+        <source>each answer with a run or a rule as its proof</source>
+        <translation>jede Antwort mit einem Lauf oder einer Regel als Beweis</translation>
+    </message>
+    <message>
+        <source>At this moment</source>
+        <translation>In diesem Moment</translation>
+    </message>
+    <message>
+        <source>Could these logs occur?</source>
+        <translation>Können diese Logs entstehen?</translation>
+    </message>
+    <message>
+        <source>How likely?</source>
+        <translation>Wie wahrscheinlich?</translation>
+    </message>
+    <message>
+        <source>Questions</source>
+        <translation>Fragen</translation>
+    </message>
+</context>
+<context>
     <name>raftarium::RulePageView</name>
     <message numerus="yes">
         <source>%1 %n times so far.</source>
@@ -7307,6 +8123,21 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
             <numerusform>%n falscher Schritt</numerusform>
             <numerusform>%n falsche Schritte</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::Searches</name>
+    <message>
+        <source>Break it</source>
+        <translation>Mach es kaputt</translation>
+    </message>
+    <message>
+        <source>Can this happen?</source>
+        <translation>Geht das?</translation>
+    </message>
+    <message>
+        <source>Nothing is answered here while the lesson waits for you.</source>
+        <translation>Solange die Lektion auf dich wartet, gibt es hier keine Antworten.</translation>
     </message>
 </context>
 <context>
@@ -7428,6 +8259,28 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>That line separates nothing: all servers are on the same side of it.</source>
         <translation>Diese Linie trennt niemanden: Alle Server liegen auf derselben Seite.</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::StepPictures</name>
+    <message>
+        <source>Steps of the run</source>
+        <translation>Schritte des Laufs</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::TermTable</name>
+    <message>
+        <source>Terms of the entries</source>
+        <translation>Terme der Einträge</translation>
+    </message>
+    <message>
+        <source>Type a term, then Space for the next cell. Enter searches. You can paste lines such as “S1: 1 1 2”.</source>
+        <translation>Tippe einen Term, dann die Leertaste für die nächste Zelle. Die Eingabetaste sucht. Du kannst Zeilen wie „S1: 1 1 2“ einfügen.</translation>
+    </message>
+    <message>
+        <source>marked</source>
+        <translation>markiert</translation>
     </message>
 </context>
 <context>
@@ -19646,6 +20499,926 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Unknown: there are too many possible orders to try.</source>
         <translation>Unbekannt: Es gibt zu viele Reihenfolgen, um alle durchzuprobieren.</translation>
+    </message>
+    <message>
+        <source>Who could win the next election?</source>
+        <translation>Wer könnte die nächste Wahl gewinnen?</translation>
+    </message>
+    <message>
+        <source>Could %1 win the next election?</source>
+        <translation>Könnte %1 die nächste Wahl gewinnen?</translation>
+    </message>
+    <message>
+        <source>Can “%1” at index %2 still be lost?</source>
+        <translation>Kann „%1“ an Index %2 noch verloren gehen?</translation>
+    </message>
+    <message>
+        <source>Will “%1” at index %2 be committed?</source>
+        <translation>Wird „%1“ an Index %2 committet?</translation>
+    </message>
+    <message>
+        <source>Can the entry of %1 at index %2 still be lost?</source>
+        <translation>Kann der Eintrag von %1 an Index %2 noch verloren gehen?</translation>
+    </message>
+    <message>
+        <source>Will the entry of %1 at index %2 be committed?</source>
+        <translation>Wird der Eintrag von %1 an Index %2 committet?</translation>
+    </message>
+    <message>
+        <source>%1 wins the election, and leads term %3.</source>
+        <translation>%1 gewinnt die Wahl und ist Leader in Term %3.</translation>
+    </message>
+    <message>
+        <source>%1 commits index %4.</source>
+        <translation>%1 committet Index %4.</translation>
+    </message>
+    <message>
+        <source>%1 installs %2&apos;s snapshot up to index %4.</source>
+        <translation>%1 installiert den Snapshot von %2 bis Index %4.</translation>
+    </message>
+    <message>
+        <source>%1 deletes its own entries from index %4 on.</source>
+        <translation>%1 löscht seine eigenen Einträge ab Index %4.</translation>
+    </message>
+    <message>
+        <source>%2&apos;s message overwrites %1&apos;s log from index %4 on.</source>
+        <translation>Die Nachricht von %2 überschreibt das Log von %1 ab Index %4.</translation>
+    </message>
+    <message>
+        <source>%1 accepts %2&apos;s entries up to index %4.</source>
+        <translation>%1 nimmt die Einträge von %2 bis Index %4 an.</translation>
+    </message>
+    <message>
+        <source>%1 votes for %2 in term %3.</source>
+        <translation>%1 stimmt in Term %3 für %2.</translation>
+    </message>
+    <message>
+        <source>%1 enters term %3, but does not vote for %2.</source>
+        <translation>%1 wechselt in Term %3, stimmt aber nicht für %2.</translation>
+    </message>
+    <message>
+        <source>%1 asks for votes in term %3.</source>
+        <translation>%1 bittet in Term %3 um Stimmen.</translation>
+    </message>
+    <message>
+        <source>%1 asks whether it could win term %4.</source>
+        <translation>%1 fragt, ob er Term %4 gewinnen könnte.</translation>
+    </message>
+    <message>
+        <source>%1 would vote for %2.</source>
+        <translation>%1 würde für %2 stimmen.</translation>
+    </message>
+    <message>
+        <source>%1 counts %2&apos;s vote.</source>
+        <translation>%1 zählt die Stimme von %2.</translation>
+    </message>
+    <message>
+        <source>%1 counts %2&apos;s pre-vote.</source>
+        <translation>%1 zählt den PreVote von %2.</translation>
+    </message>
+    <message>
+        <source>%1 learns that index %4 is committed.</source>
+        <translation>%1 erfährt, dass Index %4 committet ist.</translation>
+    </message>
+    <message>
+        <source>%1 hears of term %3, and steps down.</source>
+        <translation>%1 hört von Term %3 und tritt zurück.</translation>
+    </message>
+    <message>
+        <source>%1 counts %2 as holding index %4.</source>
+        <translation>%1 zählt %2 bis Index %4 mit.</translation>
+    </message>
+    <message>
+        <source>%1 refuses: it lacks index %4.</source>
+        <translation>%1 lehnt ab: Ihm fehlt Index %4.</translation>
+    </message>
+    <message>
+        <source>%1 refuses: its entry at index %4 is different.</source>
+        <translation>%1 lehnt ab: Sein Eintrag an Index %4 ist ein anderer.</translation>
+    </message>
+    <message>
+        <source>%1 goes back to index %4 for %2.</source>
+        <translation>%1 geht für %2 zu Index %4 zurück.</translation>
+    </message>
+    <message>
+        <source>%1 hears from the leader %2.</source>
+        <translation>%1 hört vom Leader %2.</translation>
+    </message>
+    <message>
+        <source>%1 hears of term %3 from %2.</source>
+        <translation>%1 hört durch %2 von Term %3.</translation>
+    </message>
+    <message>
+        <source>%1 gets %2&apos;s %3.</source>
+        <translation>%1 bekommt %3 von %2.</translation>
+    </message>
+    <message>
+        <source>%1&apos;s election timer runs out.</source>
+        <translation>Der Wahltimer von %1 läuft ab.</translation>
+    </message>
+    <message>
+        <source>%1 sends heartbeats.</source>
+        <translation>%1 sendet Heartbeats.</translation>
+    </message>
+    <message>
+        <source>%1 appends “%2” at index %3.</source>
+        <translation>%1 hängt „%2“ an Index %3 an.</translation>
+    </message>
+    <message>
+        <source>A client reads %2 from %1.</source>
+        <translation>Ein Client liest %2 von %1.</translation>
+    </message>
+    <message>
+        <source>%1 begins to change the voters to %2.</source>
+        <translation>%1 beginnt, die Wähler zu %2 zu ändern.</translation>
+    </message>
+    <message>
+        <source>%1 leaves the joint configuration.</source>
+        <translation>%1 verlässt die gemeinsame Konfiguration.</translation>
+    </message>
+    <message>
+        <source>%1 takes a snapshot.</source>
+        <translation>%1 macht einen Snapshot.</translation>
+    </message>
+    <message>
+        <source>%1 begins to transfer its leadership to %2.</source>
+        <translation>%1 beginnt die Übergabe an %2.</translation>
+    </message>
+    <message>
+        <source>%1 crashes before its disk has written, and restarts.</source>
+        <translation>%1 stürzt ab, bevor seine Platte geschrieben hat, und startet neu.</translation>
+    </message>
+    <message>
+        <source>%1 crashes and restarts.</source>
+        <translation>%1 stürzt ab und startet neu.</translation>
+    </message>
+    <message>
+        <source>An election timeout passes in silence.</source>
+        <translation>Ein Wahl-Timeout vergeht in Stille.</translation>
+    </message>
+    <message>
+        <source>A rule is left out here.</source>
+        <translation>Hier wird eine Regel weggelassen.</translation>
+    </message>
+    <message>
+        <source>%1 restart.</source>
+        <translation>%1 starten neu.</translation>
+    </message>
+    <message>
+        <source>%1 resumes.</source>
+        <translation>%1 läuft weiter.</translation>
+    </message>
+    <message>
+        <source>%1 resume.</source>
+        <translation>%1 laufen weiter.</translation>
+    </message>
+    <message>
+        <source>The disk of %1 has room again.</source>
+        <translation>Auf der Platte von %1 ist wieder Platz.</translation>
+    </message>
+    <message>
+        <source>The disks of %1 have room again.</source>
+        <translation>Auf den Platten von %1 ist wieder Platz.</translation>
+    </message>
+    <message>
+        <source>All links heal.</source>
+        <translation>Alle Verbindungen werden repariert.</translation>
+    </message>
+    <message>
+        <source>It takes no step to get here.</source>
+        <translation>Bis hierher braucht es keinen Schritt.</translation>
+    </message>
+    <message>
+        <source>too many messages are in flight for a search</source>
+        <translation>für eine Suche sind zu viele Nachrichten unterwegs</translation>
+    </message>
+    <message>
+        <source>%1 wins term %3 with the vote of %2.</source>
+        <translation>%1 gewinnt Term %3 mit der Stimme von %2.</translation>
+    </message>
+    <message>
+        <source>%1 wins term %3 with the votes of %2.</source>
+        <translation>%1 gewinnt Term %3 mit den Stimmen von %2.</translation>
+    </message>
+    <message>
+        <source>%1 replaces its conflicting entries by %2&apos;s, up to index %4.</source>
+        <translation>%1 ersetzt seine widersprechenden Einträge durch die von %2, bis Index %4.</translation>
+    </message>
+    <message>
+        <source>%1 leads term %2 and takes one command.</source>
+        <translation>%1 ist Leader in Term %2 und nimmt einen Befehl an.</translation>
+    </message>
+    <message>
+        <source>%1 leads term %2 and takes %3 commands.</source>
+        <translation>%1 ist Leader in Term %2 und nimmt %3 Befehle an.</translation>
+    </message>
+    <message>
+        <source>The leaders from term %1 to term %2 are %3.</source>
+        <translation>Die Leader von Term %1 bis Term %2 sind %3.</translation>
+    </message>
+    <message>
+        <source>%2 accepts entries from %1.</source>
+        <translation>%2 nimmt Einträge von %1 an.</translation>
+    </message>
+    <message>
+        <source>%2 accept entries from %1.</source>
+        <translation>%2 nehmen Einträge von %1 an.</translation>
+    </message>
+    <message>
+        <source>Yes, in %1 steps</source>
+        <translation>Ja, in %1 Schritten</translation>
+    </message>
+    <message>
+        <source>%1, %2, and a follower accepts entries once</source>
+        <translation>%1, %2, und einmal nimmt ein Follower Einträge an</translation>
+    </message>
+    <message>
+        <source>%1, %2, and followers accept entries %3 times</source>
+        <translation>%1, %2, und %3-mal nimmt ein Follower Einträge an</translation>
+    </message>
+    <message>
+        <source>elections</source>
+        <translation>Wahlen</translation>
+    </message>
+    <message>
+        <source>command</source>
+        <translation>Befehl</translation>
+    </message>
+    <message>
+        <source>commands</source>
+        <translation>Befehle</translation>
+    </message>
+    <message>
+        <source>Yes, at the start</source>
+        <translation>Ja, am Anfang</translation>
+    </message>
+    <message>
+        <source>Every cluster starts with empty logs.</source>
+        <translation>Jeder Cluster beginnt mit leeren Logs.</translation>
+    </message>
+    <message>
+        <source>these servers run as other programs, and Raftarium runs futures only with its own servers</source>
+        <translation>diese Server laufen als andere Programme, und Raftarium berechnet Zukünfte nur mit seinen eigenen Servern</translation>
+    </message>
+    <message>
+        <source>futures need the whole state of each server, and the log gives no complete and valid state of %1 at this moment</source>
+        <translation>Zukünfte brauchen den ganzen Zustand jedes Servers, und das Log nennt in diesem Moment keinen vollständigen und gültigen Zustand von %1</translation>
+    </message>
+    <message>
+        <source>the log of %1 does not hold entry %2</source>
+        <translation>das Log von %1 hat keinen Eintrag %2</translation>
+    </message>
+    <message>
+        <source>choose an entry that is in a log at this moment</source>
+        <translation>wähle einen Eintrag, der in diesem Moment in einem Log steht</translation>
+    </message>
+    <message>
+        <source>No longer possible from here: undo.</source>
+        <translation>Von hier aus geht es nicht mehr: Mach es rückgängig.</translation>
+    </message>
+    <message>
+        <source>Searching…</source>
+        <translation>Suche läuft…</translation>
+    </message>
+    <message>
+        <source>No longer possible from here with up to %1: undo.</source>
+        <translation>Von hier aus geht es nicht mehr (Grenzen: %1): Mach es rückgängig.</translation>
+    </message>
+    <message>
+        <source>No way was found from here. Undo, or start the task again.</source>
+        <translation>Von hier aus wurde kein Weg gefunden. Mach es rückgängig, oder beginne die Aufgabe von vorn.</translation>
+    </message>
+    <message>
+        <source>No more steps from here: let it play.</source>
+        <translation>Kein Schritt mehr von hier aus: Lass es laufen.</translation>
+    </message>
+    <message>
+        <source>One more step from here.</source>
+        <translation>Noch ein Schritt von hier aus.</translation>
+    </message>
+    <message>
+        <source>%1 more steps from here.</source>
+        <translation>Noch %1 Schritte von hier aus.</translation>
+    </message>
+    <message>
+        <source>At most %1 more steps from here.</source>
+        <translation>Höchstens noch %1 Schritte von hier aus.</translation>
+    </message>
+    <message>
+        <source>Other rules, lost disks, made-up messages and random faults do not count here.</source>
+        <translation>Andere Regeln, verlorene Platten, erfundene Nachrichten und zufällige Störungen zählen hier nicht.</translation>
+    </message>
+    <message>
+        <source>A different promise has broken first.</source>
+        <translation>Ein anderes Versprechen wurde zuerst gebrochen.</translation>
+    </message>
+    <message>
+        <source>The entry is committed, so every later leader holds it (Leader Completeness).</source>
+        <translation>Der Eintrag ist committet, also hat ihn jeder spätere Leader (Leader Completeness).</translation>
+    </message>
+    <message>
+        <source>The leader changes the voters to %1.</source>
+        <translation>Der Leader ändert die Wähler zu %1.</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>Unbekannt</translation>
+    </message>
+    <message>
+        <source>The search was stopped before it began.</source>
+        <translation>Die Suche wurde angehalten, bevor sie begann.</translation>
+    </message>
+    <message>
+        <source>Elections</source>
+        <translation>Wahlen</translation>
+    </message>
+    <message>
+        <source>Crashes</source>
+        <translation>Abstürze</translation>
+    </message>
+    <message>
+        <source>crash</source>
+        <translation>Absturz</translation>
+    </message>
+    <message>
+        <source>crashes</source>
+        <translation>Abstürze</translation>
+    </message>
+    <message>
+        <source>Lost or late messages</source>
+        <translation>Verlorene oder späte Nachrichten</translation>
+    </message>
+    <message>
+        <source>lost message</source>
+        <translation>verlorene Nachricht</translation>
+    </message>
+    <message>
+        <source>lost messages</source>
+        <translation>verlorene Nachrichten</translation>
+    </message>
+    <message>
+        <source>Duplicated messages</source>
+        <translation>Doppelte Nachrichten</translation>
+    </message>
+    <message>
+        <source>duplicated message</source>
+        <translation>doppelte Nachricht</translation>
+    </message>
+    <message>
+        <source>duplicated messages</source>
+        <translation>doppelte Nachrichten</translation>
+    </message>
+    <message>
+        <source>Partitions</source>
+        <translation>Partitionen</translation>
+    </message>
+    <message>
+        <source>network partition</source>
+        <translation>Partition</translation>
+    </message>
+    <message>
+        <source>network partitions</source>
+        <translation>Partitionen</translation>
+    </message>
+    <message>
+        <source>Commands</source>
+        <translation>Befehle</translation>
+    </message>
+    <message>
+        <source>new command</source>
+        <translation>neuer Befehl</translation>
+    </message>
+    <message>
+        <source>new commands</source>
+        <translation>neue Befehle</translation>
+    </message>
+    <message>
+        <source>Heartbeats</source>
+        <translation>Heartbeats</translation>
+    </message>
+    <message>
+        <source>heartbeat timeout</source>
+        <translation>Heartbeat-Timeout</translation>
+    </message>
+    <message>
+        <source>heartbeat timeouts</source>
+        <translation>Heartbeat-Timeouts</translation>
+    </message>
+    <message>
+        <source>Reads</source>
+        <translation>Lesezugriffe</translation>
+    </message>
+    <message>
+        <source>client read</source>
+        <translation>Lesezugriff</translation>
+    </message>
+    <message>
+        <source>client reads</source>
+        <translation>Lesezugriffe</translation>
+    </message>
+    <message>
+        <source>membership change</source>
+        <translation>Änderung der Mitglieder</translation>
+    </message>
+    <message>
+        <source>membership changes</source>
+        <translation>Änderungen der Mitglieder</translation>
+    </message>
+    <message>
+        <source>new snapshot</source>
+        <translation>neuer Snapshot</translation>
+    </message>
+    <message>
+        <source>new snapshots</source>
+        <translation>neue Snapshots</translation>
+    </message>
+    <message>
+        <source>Leadership transfers</source>
+        <translation>Übergaben</translation>
+    </message>
+    <message>
+        <source>leadership transfer</source>
+        <translation>Übergabe</translation>
+    </message>
+    <message>
+        <source>leadership transfers</source>
+        <translation>Übergaben</translation>
+    </message>
+    <message>
+        <source>Silences</source>
+        <translation>Zeiten der Stille</translation>
+    </message>
+    <message>
+        <source>silence</source>
+        <translation>Zeit der Stille</translation>
+    </message>
+    <message>
+        <source>silences</source>
+        <translation>Zeiten der Stille</translation>
+    </message>
+    <message>
+        <source>there is no limit “%1”</source>
+        <translation>es gibt keine Grenze „%1“</translation>
+    </message>
+    <message>
+        <source>“%1” is not a limit</source>
+        <translation>„%1“ ist keine Grenze</translation>
+    </message>
+    <message>
+        <source>allowed: %1=0 to %1=%2, or %1=any</source>
+        <translation>erlaubt: %1=0 bis %1=%2 oder %1=any</translation>
+    </message>
+    <message>
+        <source>any number of</source>
+        <translation>beliebig viele</translation>
+    </message>
+    <message>
+        <source>and</source>
+        <translation>und</translation>
+    </message>
+    <message>
+        <source>,</source>
+        <translation>.</translation>
+    </message>
+    <message>
+        <source>No: %1 would hold term %2 after term %3</source>
+        <translation>Nein: %1 hätte Term %2 nach Term %3</translation>
+    </message>
+    <message>
+        <source>Terms never decrease along a log: a leader appends entries of its own term, and holds none of a later one.</source>
+        <translation>Die Terme in einem Log werden nie kleiner: Ein Leader hängt Einträge seines eigenen Terms an und hat keine aus einem späteren.</translation>
+    </message>
+    <message>
+        <source>No: %1 and %2 would share entry %3, but not entry %4</source>
+        <translation>Nein: %1 und %2 hätten Eintrag %3 gemeinsam, aber nicht Eintrag %4</translation>
+    </message>
+    <message>
+        <source>Two logs with the same term at one index are the same up to that index.</source>
+        <translation>Zwei Logs mit demselben Term an einem Index sind bis zu diesem Index gleich.</translation>
+    </message>
+    <message>
+        <source>No: term %1 would need two leaders</source>
+        <translation>Nein: Term %1 bräuchte zwei Leader</translation>
+    </message>
+    <message>
+        <source>Term %1 begins at index %2 on %3, but at index %4 on %5. A term has one leader, and all its entries come from that leader&apos;s log.</source>
+        <translation>Term %1 beginnt auf %3 an Index %2, auf %5 aber an Index %4. Ein Term hat einen Leader, und alle seine Einträge stammen aus dessen Log.</translation>
+    </message>
+    <message>
+        <source>No: the leader of term %1 could not have been elected</source>
+        <translation>Nein: Der Leader von Term %1 hätte nicht gewählt werden können</translation>
+    </message>
+    <message>
+        <source>Each marked entry of an earlier term was on a different server, whose log was more up to date than that leader&apos;s. So at most %1 of the %2 servers could vote for it, and it needed %3.</source>
+        <translation>Jeder markierte Eintrag eines früheren Terms lag auf einem anderen Server, dessen Log aktueller war als das dieses Leaders. Also konnte er höchstens %1 von %2 Stimmen bekommen, und er brauchte %3.</translation>
+    </message>
+    <message>
+        <source>No: no order of leaders leaves these logs</source>
+        <translation>Nein: Keine Folge von Leadern hinterlässt diese Logs</translation>
+    </message>
+    <message>
+        <source>Every choice of leaders and voters among these %1 servers was tried, with any number of terms. Each needs a vote for a log that is less up to date, or a server that loses an entry without a conflict.</source>
+        <translation>Jede Auswahl von Leadern und Wählern unter diesen %1 Servern wurde probiert, mit beliebig vielen Termen. Jede braucht eine Stimme für ein weniger aktuelles Log oder einen Server, der ohne Konflikt einen Eintrag verliert.</translation>
+    </message>
+    <message>
+        <source>allowed: terms from 1 to %1</source>
+        <translation>erlaubt: Terme von 1 bis %1</translation>
+    </message>
+    <message>
+        <source>the log has %1 entries</source>
+        <translation>das Log hat %1 Einträge</translation>
+    </message>
+    <message>
+        <source>allowed: at most %1 in a table</source>
+        <translation>erlaubt: höchstens %1 in einer Tabelle</translation>
+    </message>
+    <message>
+        <source>index %1 has no term, but a log has no gaps</source>
+        <translation>Index %1 hat keinen Term, aber ein Log hat keine Lücken</translation>
+    </message>
+    <message>
+        <source>the log begins after a snapshot</source>
+        <translation>das Log beginnt nach einem Snapshot</translation>
+    </message>
+    <message>
+        <source>allowed: logs from index 1 on</source>
+        <translation>erlaubt: Logs ab Index 1</translation>
+    </message>
+    <message>
+        <source>“%1” is not a term</source>
+        <translation>„%1“ ist kein Term</translation>
+    </message>
+    <message>
+        <source>a table has no such server</source>
+        <translation>eine Tabelle hat keinen solchen Server</translation>
+    </message>
+    <message>
+        <source>allowed: S1 to S%1</source>
+        <translation>erlaubt: S1 bis S%1</translation>
+    </message>
+    <message>
+        <source>there are two logs for this server</source>
+        <translation>für diesen Server gibt es zwei Logs</translation>
+    </message>
+    <message>
+        <source>there is no log</source>
+        <translation>es gibt kein Log</translation>
+    </message>
+    <message>
+        <source>allowed: one line per server, such as “S1: 1 1 2”</source>
+        <translation>erlaubt: eine Zeile pro Server, etwa „S1: 1 1 2“</translation>
+    </message>
+    <message>
+        <source>Yes: committed since %1 s</source>
+        <translation>Ja: committet seit %1 s</translation>
+    </message>
+    <message>
+        <source>Yes: it is committed</source>
+        <translation>Ja: Er ist committet</translation>
+    </message>
+    <message>
+        <source>It is already committed, even if some servers do not know that yet.</source>
+        <translation>Er ist schon committet, auch wenn manche Server das noch nicht wissen.</translation>
+    </message>
+    <message>
+        <source>Not unless a crash loses a write in progress or a waiting message: %1, up to %2.</source>
+        <translation>Nur wenn ein Absturz einen laufenden Schreibvorgang oder eine wartende Nachricht verliert: %1; Grenzen: %2.</translation>
+    </message>
+    <message>
+        <source>Not as things stand (%1, up to %2).</source>
+        <translation>Nicht so, wie die Dinge stehen (%1; Grenzen: %2).</translation>
+    </message>
+    <message>
+        <source>Not while %3 leads term %4 (%1, up to %2): it takes a new election.</source>
+        <translation>Nicht, solange %3 Leader von Term %4 ist (%1; Grenzen: %2): Es braucht eine neue Wahl.</translation>
+    </message>
+    <message>
+        <source>Nobody can win as things stand.</source>
+        <translation>So, wie die Dinge stehen, kann niemand gewinnen.</translation>
+    </message>
+    <message>
+        <source>Nobody can win as things stand (%1, up to %2).</source>
+        <translation>So, wie die Dinge stehen, kann niemand gewinnen (%1; Grenzen: %2).</translation>
+    </message>
+    <message>
+        <source>the log of %1 has no entry at index %2</source>
+        <translation>das Log von %1 hat keinen Eintrag an Index %2</translation>
+    </message>
+    <message>
+        <source>No, within limits</source>
+        <translation>Nein, innerhalb der Grenzen</translation>
+    </message>
+    <message>
+        <source>No run found</source>
+        <translation>Kein Lauf gefunden</translation>
+    </message>
+    <message>
+        <source>Its log is less up to date than that of %1.</source>
+        <translation>Sein Log ist weniger aktuell als das von %1.</translation>
+    </message>
+    <message>
+        <source>As things stand, %1 could win.</source>
+        <translation>So, wie die Dinge stehen, ist ein Sieg von %1 möglich.</translation>
+    </message>
+    <message>
+        <source>After catching up, %1 could win.</source>
+        <translation>Nach dem Aufholen ist ein Sieg von %1 möglich.</translation>
+    </message>
+    <message>
+        <source>After repairs, %1 could win.</source>
+        <translation>Nach Reparaturen ist ein Sieg von %1 möglich.</translation>
+    </message>
+    <message>
+        <source>For example:</source>
+        <translation>Zum Beispiel:</translation>
+    </message>
+    <message>
+        <source>The rules leave no chance for %1.</source>
+        <translation>Die Regeln lassen %1 keine Chance.</translation>
+    </message>
+    <message>
+        <source>No run with up to %2 elects %1.</source>
+        <translation>Kein Lauf wählt %1; Grenzen: %2.</translation>
+    </message>
+    <message>
+        <source>The search for %1 goes on.</source>
+        <translation>Die Suche für %1 geht weiter.</translation>
+    </message>
+    <message>
+        <source>For %1, no run was found; longer runs are open.</source>
+        <translation>Für %1 wurde kein Lauf gefunden; längere Läufe sind offen.</translation>
+    </message>
+    <message>
+        <source>Nobody</source>
+        <translation>Niemand</translation>
+    </message>
+    <message>
+        <source>After catching up: %1</source>
+        <translation>Nach dem Aufholen: %1</translation>
+    </message>
+    <message>
+        <source>Only after repairs: %1</source>
+        <translation>Nur nach Reparaturen: %1</translation>
+    </message>
+    <message>
+        <source>After repairs: %1</source>
+        <translation>Nach Reparaturen: %1</translation>
+    </message>
+    <message>
+        <source>%1 crashes before its disk has written the entry.</source>
+        <translation>%1 stürzt ab, bevor seine Platte den Eintrag geschrieben hat.</translation>
+    </message>
+    <message>
+        <source>%1 first gets entries from %2.</source>
+        <translation>%1 bekommt zuerst Einträge von %2.</translation>
+    </message>
+    <message>
+        <source>%1 wins term %2 with its own vote.</source>
+        <translation>%1 gewinnt Term %2 mit seiner eigenen Stimme.</translation>
+    </message>
+    <message>
+        <source>%1 wins term %2 with the vote of %3.</source>
+        <translation>%1 gewinnt Term %2 mit der Stimme von %3.</translation>
+    </message>
+    <message>
+        <source>%1 wins term %2 with the votes of %3.</source>
+        <translation>%1 gewinnt Term %2 mit den Stimmen von %3.</translation>
+    </message>
+    <message>
+        <source>%1 needs a new command: it commits an older entry only with one of its own term %2 (§5.4.2).</source>
+        <translation>%1 braucht einen neuen Befehl: Einen älteren Eintrag committet er nur mit einem aus seinem eigenen Term %2 (§5.4.2).</translation>
+    </message>
+    <message>
+        <source>%1 gets a new command.</source>
+        <translation>%1 bekommt einen neuen Befehl.</translation>
+    </message>
+    <message>
+        <source>Only messages have to arrive, and disks to write.</source>
+        <translation>Es müssen nur Nachrichten ankommen und Platten schreiben.</translation>
+    </message>
+    <message>
+        <source>%1 then commits the entry.</source>
+        <translation>%1 committet dann den Eintrag.</translation>
+    </message>
+    <message>
+        <source>%1 replaces the entry on %2.</source>
+        <translation>%1 ersetzt den Eintrag auf %2.</translation>
+    </message>
+    <message>
+        <source>The entry is deleted on %1.</source>
+        <translation>Der Eintrag wird auf %1 gelöscht.</translation>
+    </message>
+    <message>
+        <source>It can be, after repairs</source>
+        <translation>Möglich, nach Reparaturen</translation>
+    </message>
+    <message>
+        <source>It can be, once the disks have written</source>
+        <translation>Möglich, sobald die Platten geschrieben haben</translation>
+    </message>
+    <message>
+        <source>It can be, in one step</source>
+        <translation>Möglich, in einem Schritt</translation>
+    </message>
+    <message>
+        <source>It can be, in %1 steps</source>
+        <translation>Möglich, in %1 Schritten</translation>
+    </message>
+    <message>
+        <source>Yes, after repairs</source>
+        <translation>Ja, nach Reparaturen</translation>
+    </message>
+    <message>
+        <source>Yes, after catching up</source>
+        <translation>Ja, nach dem Aufholen</translation>
+    </message>
+    <message>
+        <source>Yes, once the disks have written</source>
+        <translation>Ja, sobald die Platten geschrieben haben</translation>
+    </message>
+    <message>
+        <source>Yes, in one step</source>
+        <translation>Ja, in einem Schritt</translation>
+    </message>
+    <message>
+        <source>There is no answer:</source>
+        <translation>Es gibt keine Antwort:</translation>
+    </message>
+    <message>
+        <source>Unknown: no run was found</source>
+        <translation>Unbekannt: Es wurde kein Lauf gefunden</translation>
+    </message>
+    <message>
+        <source>The search ended after %1 choices of leaders and voters, without ruling these logs out. Try fewer servers or terms.</source>
+        <translation>Die Suche endete nach %1 Kombinationen von Leadern und Wählern, ohne diese Logs auszuschließen. Versuche es mit weniger Servern oder Termen.</translation>
+    </message>
+    <message>
+        <source>a search cannot try out servers that run as other programs</source>
+        <translation>eine Suche kann keine Server ausprobieren, die als andere Programme laufen</translation>
+    </message>
+    <message>
+        <source>this run begins at a different moment</source>
+        <translation>dieser Lauf beginnt in einem anderen Moment</translation>
+    </message>
+    <message>
+        <source>a branch cannot have this name</source>
+        <translation>ein Zweig kann nicht so heißen</translation>
+    </message>
+    <message>
+        <source>%1 is not a voter, so it does not campaign unless the configuration changes.</source>
+        <translation>%1 ist kein Wähler, also kandidiert er nicht, solange sich die Konfiguration nicht ändert.</translation>
+    </message>
+    <message>
+        <source>The log of %2 is more up to date, so %1 gets at most %3 of the %4 votes that it needs.</source>
+        <translation>Das Log von %2 ist aktueller, also bekommt %1 höchstens %3 der %4 Stimmen, die er braucht.</translation>
+    </message>
+    <message>
+        <source>The logs of %2 are more up to date, so %1 gets at most %3 of the %4 votes that it needs.</source>
+        <translation>Die Logs von %2 sind aktueller, also bekommt %1 höchstens %3 der %4 Stimmen, die er braucht.</translation>
+    </message>
+    <message>
+        <source>Only a new leader could bring it up to date.</source>
+        <translation>Nur ein neuer Leader könnte ihn auf den neuesten Stand bringen.</translation>
+    </message>
+    <message>
+        <source>It is committed, so every later leader holds it (Leader Completeness).</source>
+        <translation>Er ist committet, also hat ihn jeder spätere Leader (Leader Completeness).</translation>
+    </message>
+    <message>
+        <source>No: safe since %1 s</source>
+        <translation>Nein: sicher seit %1 s</translation>
+    </message>
+    <message>
+        <source>No: it is safe</source>
+        <translation>Nein: Er ist sicher</translation>
+    </message>
+    <message>
+        <source>A majority has it on disk (%1), and no server without it is up to date enough to get one of these votes.</source>
+        <translation>Eine Mehrheit hat ihn auf der Platte (%1), und kein Server ohne ihn ist aktuell genug, um eine dieser Stimmen zu bekommen.</translation>
+    </message>
+    <message>
+        <source>No: safe, but not committed yet</source>
+        <translation>Nein: sicher, aber noch nicht committet</translation>
+    </message>
+    <message>
+        <source>A different entry, of term %2, is committed at index %1.</source>
+        <translation>An Index %1 ist ein anderer Eintrag committet, aus Term %2.</translation>
+    </message>
+    <message>
+        <source>It comes after an entry that can never be committed: a different one, of term %2, is committed at index %1.</source>
+        <translation>Er steht nach einem Eintrag, der nie committet werden kann: An Index %1 ist ein anderer committet, aus Term %2.</translation>
+    </message>
+    <message>
+        <source>A majority (%3) has a different entry at index %1, of term %2, and every later leader will hold that one.</source>
+        <translation>Eine Mehrheit (%3) hat an Index %1 einen anderen Eintrag, aus Term %2, und jeder spätere Leader wird diesen haben.</translation>
+    </message>
+    <message>
+        <source>situation</source>
+        <translation>Situation</translation>
+    </message>
+    <message>
+        <source>situations</source>
+        <translation>Situationen</translation>
+    </message>
+    <message>
+        <source>No: %1, up to %2.</source>
+        <translation>Nein: %1; Grenzen: %2.</translation>
+    </message>
+    <message>
+        <source>Not in one step; longer runs are open: %1, up to %2.</source>
+        <translation>Nicht in einem Schritt; längere Läufe sind offen: %1; Grenzen: %2.</translation>
+    </message>
+    <message>
+        <source>Not within %3 steps; longer runs are open: %1, up to %2.</source>
+        <translation>Nicht binnen %3 Schritten; längere Läufe sind offen: %1; Grenzen: %2.</translation>
+    </message>
+    <message>
+        <source>Press Enter to search</source>
+        <translation>Drücke die Eingabetaste, um zu suchen</translation>
+    </message>
+    <message>
+        <source>The answer is a run that leads to these logs, or the rule that forbids them. It is about Raft as in Figure 2, with fixed members.</source>
+        <translation>Die Antwort ist ein Lauf, der zu diesen Logs führt, oder die Regel, die sie verbietet. Sie gilt für Raft wie in Abbildung 2, mit festen Mitgliedern.</translation>
+    </message>
+    <message>
+        <source>Stop searching</source>
+        <translation>Suche anhalten</translation>
+    </message>
+    <message>
+        <source>You stopped the search.</source>
+        <translation>Du hast die Suche angehalten.</translation>
+    </message>
+    <message>
+        <source>The search stopped after %1 seconds, the limit on this page.</source>
+        <translation>Die Suche endete nach %1 Sekunden, der Grenze auf dieser Seite.</translation>
+    </message>
+    <message>
+        <source>The search failed: %1</source>
+        <translation>Die Suche ist fehlgeschlagen: %1</translation>
+    </message>
+    <message>
+        <source>Show me</source>
+        <translation>Zeig es mir</translation>
+    </message>
+    <message>
+        <source>%1 wins</source>
+        <translation>%1 gewinnt</translation>
+    </message>
+    <message>
+        <source>proof</source>
+        <translation>Beweis</translation>
+    </message>
+    <message>
+        <source>Write the terms of the entries, one line for each server.</source>
+        <translation>Schreibe die Terme der Einträge, eine Zeile für jeden Server.</translation>
+    </message>
+    <message>
+        <source>Figure 7</source>
+        <translation>Abbildung 7</translation>
+    </message>
+    <message>
+        <source>The logs now</source>
+        <translation>Die jetzigen Logs</translation>
+    </message>
+    <message>
+        <source>Start with these logs</source>
+        <translation>Mit diesen Logs beginnen</translation>
+    </message>
+    <message>
+        <source>Your logs</source>
+        <translation>Deine Logs</translation>
+    </message>
+    <message>
+        <source>“Show me” and “Start with these logs” replace the present run with a new cluster.</source>
+        <translation>„Zeig es mir“ und „Mit diesen Logs beginnen“ ersetzen den jetzigen Lauf durch einen neuen Cluster.</translation>
+    </message>
+    <message>
+        <source>Can this entry still be lost?</source>
+        <translation>Kann dieser Eintrag noch verloren gehen?</translation>
+    </message>
+    <message>
+        <source>Will this entry be committed?</source>
+        <translation>Wird dieser Eintrag committet?</translation>
+    </message>
+    <message>
+        <source>Could these logs occur?</source>
+        <translation>Können diese Logs entstehen?</translation>
+    </message>
+    <message>
+        <source>this question cannot be asked at this moment</source>
+        <translation>diese Frage lässt sich in diesem Moment nicht stellen</translation>
+    </message>
+    <message>
+        <source>No run found so far</source>
+        <translation>Bisher kein Lauf gefunden</translation>
+    </message>
+    <message>
+        <source>the search could not repeat the run up to this moment</source>
+        <translation>die Suche konnte den Lauf nicht bis zu diesem Moment wiederholen</translation>
+    </message>
+    <message>
+        <source>a search needs the whole state of each server, and the log gives no complete and valid state of %1 at this moment</source>
+        <translation>eine Suche braucht den ganzen Zustand jedes Servers, und das Log nennt in diesem Moment keinen vollständigen und gültigen Zustand von %1</translation>
     </message>
 </context>
 </TS>

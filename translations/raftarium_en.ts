@@ -2,6 +2,17 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="en_US">
 <context>
+    <name>Distributions</name>
+    <message numerus="yes">
+        <source>%Ln futures</source>
+        <extracomment>Always follows &quot;of&quot;, &quot;in&quot; or &quot;from&quot;</extracomment>
+        <translation>
+            <numerusform>%Ln future</numerusform>
+            <numerusform>%Ln futures</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>FieldParts</name>
     <message numerus="yes">
         <source>%n entries</source>
@@ -73,6 +84,47 @@
         <translation>
             <numerusform>The first event is the same. Then:</numerusform>
             <numerusform>The first %Ln events are the same. Then:</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::BreakPanel</name>
+    <message numerus="yes">
+        <source>%n steps</source>
+        <translation>
+            <numerusform>%n step</numerusform>
+            <numerusform>%n steps</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::DisasterSearch</name>
+    <message numerus="yes">
+        <source>%1 breaks in %n steps.</source>
+        <translation>
+            <numerusform>%1 breaks in %n step.</numerusform>
+            <numerusform>%1 breaks in %n steps.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>No run of up to %n steps breaks it.</source>
+        <translation>
+            <numerusform>No run of %n step breaks it.</numerusform>
+            <numerusform>No run of up to %n steps breaks it.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>A shorter run may exist: none has up to %n steps.</source>
+        <translation>
+            <numerusform>A shorter run may exist: none has %n step.</numerusform>
+            <numerusform>A shorter run may exist: none has up to %n steps.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>These are all there are, each within %n steps.</source>
+        <translation>
+            <numerusform>These are all there are, each within %n step.</numerusform>
+            <numerusform>These are all there are, each within %n steps.</numerusform>
         </translation>
     </message>
 </context>
