@@ -1,0 +1,48 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Prints docs/disasters.md: disasters.py PROGRAM SCHEMA searches once for each defect that the schema of files names."""
+import json
+import os
+import pathlib
+import subprocess
+import sys
+import typing
+
+HEAD = """\
+# The shortest disasters
+
+For each [mistake](files.md#mistakes) that breaks a promise, the shortest run that `raftarium explore --defect NAME`
+[finds](search.md). Where the search could not rule out a shorter run, the table says up to which length it has seen all
+runs. `script/disasters` writes this page; the seconds are from {cores} cores of the machine in [Performance](performance.md).
+
+| mistake | breaks | steps | shortest? | servers | limits | situations | seconds | MB |
+|---|---|--:|---|--:|---|--:|--:|--:|"""
+
+
+def search(program: str, defect: str) -> dict[str, typing.Any]:
+    ran = subprocess.run([program, "explore", "--defect", defect, "--json"], stdout=subprocess.PIPE, check=False)
+    if ran.returncode not in (0, 1):
+        sys.exit(f"{defect}: the search ended with status {ran.returncode}")
+    result: dict[str, typing.Any] = json.loads(ran.stdout)
+    return result
+
+
+def row(defect: str, found: dict[str, typing.Any]) -> str:
+    limits = found["allowed"].replace(",losses=any", "").replace(",", ", ")
+    cells = (f"`{defect}`", found["property"], found["steps"], "yes" if found["shortest"] else f"none up to {found['depth']}",
+             found["cluster"]["servers"], limits, f"{found['situations']:,}", f"{found['seconds']:.2f}",
+             max(1, round(found["memory"] / 1e6)))
+    return "| " + " | ".join(map(str, cells)) + " |"
+
+
+def main() -> None:
+    program, schema = sys.argv[1:]
+    defects = json.loads(pathlib.Path(schema).read_text(encoding="utf-8"))["$defs"]["defects"]["items"]["enum"]
+    found = {defect: result for defect in defects if (result := search(program, defect))["found"]}
+    print(HEAD.format(cores=len(os.sched_getaffinity(0))))
+    for defect in sorted(found, key=lambda each: (found[each]["steps"], each)):
+        print(row(defect, found[defect]))
+
+
+if __name__ == "__main__":
+    main()
