@@ -81,3 +81,7 @@ compile() {
     fi
     return "$status"
 }
+
+# Tests that search for minutes, as a filter of GoogleTest. Continuous integration runs them in one build only.
+# shellcheck disable=SC2034
+deep_searches=Disasters.LongOnesAreFound:Disasters.TheLongestAreFound:Hint.ItsRunSolvesTheHardChallenges
