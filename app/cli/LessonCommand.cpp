@@ -64,6 +64,7 @@ void showGoal(const raft::LessonPart& part, const raft::LessonStep& step, raft::
                            {QStringLiteral("scenario"), QString::fromStdString(part.scenario)},
                            {QStringLiteral("asked"), static_cast<qint64>(at)},
                            {QStringLiteral("hint"), QString::fromStdString(step.hint)},
+                           {QStringLiteral("inWindow"), QString::fromStdString(step.inWindow)},
                            {QStringLiteral("not"), detours}};
     printJson(line);
 }

@@ -22,6 +22,8 @@ namespace {
 /// The prefixes of the lines that belong to a step's action or goal.
 constexpr std::string_view kHint = "- **Hint.**";
 constexpr std::string_view kDetour = "- **Not if**";
+/// The prefix of the line that only the window shows.
+constexpr std::string_view kInWindow = "- **In the window.**";
 
 /// Consumes a line from the front, piece by piece.
 class Cursor {
@@ -273,6 +275,8 @@ private:
             return readHint(whole.substr(kHint.size()));
         if (whole.starts_with(kDetour))
             return readDetour(whole.substr(kDetour.size()));
+        if (whole.starts_with(kInWindow))
+            return readInWindow(trimmed(whole.substr(kInWindow.size())));
         if (whole.starts_with("- "))
             return readChoice(whole.substr(2));
         add(number_, QT_TRANSLATE_NOOP("text", "this text does not belong to a step"),
@@ -422,6 +426,14 @@ private:
             return add(number_, QT_TRANSLATE_NOOP("text", "the hint cannot be read"),
                        QT_TRANSLATE_NOOP("text", "allowed, once below a step: - **Hint.** Text"));
         step_->hint = trimmed(text);
+    }
+
+    /// "- **In the window.** text"
+    void readInWindow(std::string_view text) {
+        if (step_ == nullptr || !step_->inWindow.empty() || text.empty())
+            return add(number_, QT_TRANSLATE_NOOP("text", "the text for the window cannot be read"),
+                       QT_TRANSLATE_NOOP("text", "allowed, once below a step: - **In the window.** Text"));
+        step_->inWindow = text;
     }
 
     /// "- **Not if** `expression`: text"
@@ -596,6 +608,8 @@ std::string writeLesson(const Lesson& lesson) {
             for (const Reveal each : step.reveals)
                 marks += (marks.empty() ? "+" : " +") + std::string(revealName(each));
             text += number(i + 1) + ". `" + momentText(step.moment) + "` [" + marks + "] " + step.text + "\n";
+            if (!step.inWindow.empty())
+                text += "   " + std::string(kInWindow) + " " + step.inWindow + "\n";
             if (!step.hint.empty())
                 text += "   " + std::string(kHint) + " " + step.hint + "\n";
             for (const Detour& each : step.detours)

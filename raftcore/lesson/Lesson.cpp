@@ -39,6 +39,20 @@ bool looksAtLogs(const LessonPart& part) {
     return std::any_of(part.steps.begin(), part.steps.end(), [](const LessonStep& step) { return looksAtLogs(step); });
 }
 
+bool asksAboutValues(const LessonPart& part) {
+    const auto readsStore = [](const std::string& expression) {
+        return expression.find(".keys.") != std::string::npos;
+    };
+    for (const LessonStep& step : part.steps) {
+        for (const Question& question : step.questions) {
+            const auto isAbout = [&](const Choice& choice) { return readsStore(choice.condition); };
+            if (readsStore(question.value) || std::any_of(question.choices.begin(), question.choices.end(), isAbout))
+                return true;
+        }
+    }
+    return false;
+}
+
 bool isChallenge(const Lesson& lesson) {
     return lesson.parts.size() == 1 && lesson.parts.front().steps.size() == 1 &&
            lesson.parts.front().steps.front().goal && lesson.parts.front().steps.front().questions.empty();
@@ -63,6 +77,8 @@ void forEachText(Lesson& lesson, const std::function<void(std::string&)>& change
             change(step.text);
             if (!step.hint.empty())
                 change(step.hint);
+            if (!step.inWindow.empty())
+                change(step.inWindow);
             for (Detour& detour : step.detours)
                 change(detour.text);
             for (Question& question : step.questions) {

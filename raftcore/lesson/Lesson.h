@@ -122,6 +122,8 @@ struct LessonStep {
     std::string hint{};
     std::vector<Detour> detours{};
     std::vector<Question> questions{};
+    /// Follows the text in the window. Pages leave it out, since it names panels and menus that they lack.
+    std::string inWindow{};
     std::size_t line = 0;
     bool operator==(const LessonStep&) const = default;
 };
@@ -142,6 +144,8 @@ struct LessonPart {
 bool looksAtLogs(const LessonStep& step);
 /// Whether one of the part's steps does.
 bool looksAtLogs(const LessonPart& part);
+/// Whether one of the part's questions is about a value in a server's store.
+bool asksAboutValues(const LessonPart& part);
 
 struct Lesson {
     /// Its number in the course; 0 if it has none.

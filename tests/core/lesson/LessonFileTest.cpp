@@ -187,6 +187,9 @@ TEST(LessonFiles, NameEveryMistakeByItsLine) {
     EXPECT_NE(
         problemsOf(with("**Hint.** Two terms, two leaders.", "**Hint.**")).find("line 15: the hint cannot be read"),
         std::string::npos);
+    EXPECT_NE(problemsOf(with("**Hint.** Two terms, two leaders.", "**In the window.**"))
+                  .find("line 15: the text for the window cannot be read"),
+              std::string::npos);
     EXPECT_NE(problemsOf(with("**Not if** `tampered>0`: Nor so.", "**Not if** that is so."))
                   .find("line 17: the exception cannot be read"),
               std::string::npos);

@@ -179,6 +179,8 @@ private:
         addHelp();
         if (!guide_.step().goal)
             addSaid(Role::text, text.after);
+        if (medium_ == Medium::window)
+            addSaid(Role::text, guide_.step().inWindow);
         if (guide_.isDone() && guide_.phase() == Guide::Phase::asks)
             add(Role::quiet, QT_TRANSLATE_NOOP("text", "Answer first, then see what happens."));
         addGoalReached();
