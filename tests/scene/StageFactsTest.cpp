@@ -305,4 +305,15 @@ TEST_F(StageFactsTest, AnElectionTimerShowsWhatIsLeftOfIt) {
     EXPECT_DOUBLE_EQ(server.timerLeft, 0.75);
 }
 
+TEST_F(StageFactsTest, AllElectionTimersHaveOneScale) {
+    raft::ClusterConfiguration automatic = configuration(5);
+    automatic.timing.electionTimers = raft::TimerMode::automatic;
+    begin(automatic);
+
+    const StageFacts facts = factsOf(frame);
+
+    for (const raft::Host& host : frame.cluster.hosts())
+        EXPECT_DOUBLE_EQ(facts.find(host.id())->timerLeft, static_cast<double>(host.electionTimer.time) / 300'000);
+}
+
 } // namespace scene

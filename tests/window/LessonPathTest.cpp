@@ -389,6 +389,30 @@ TEST_F(LessonPath, LeavingItShowsWhatTheLessonIsWaitingFor) {
     EXPECT_TRUE(status().contains("waits for your answer")) << status().toStdString();
 }
 
+TEST_F(LessonPath, TheSentenceDoesNotAnswerAnOpenQuestion) {
+    openLesson(3);
+    window().sentence().setNews({}); // refreshes it at once
+    EXPECT_EQ(window().sentence().text(), "The run waits for your answer.");
+
+    key(Qt::Key_PageDown);
+    window().sentence().setNews({});
+
+    EXPECT_TRUE(window().sentence().text().contains("S1")) << window().sentence().text().toStdString();
+}
+
+TEST_F(LessonPath, TheWindowAddsWhatIsForItAlone) {
+    openLesson(9);
+    while (guide().at() == 0)
+        key(Qt::Key_PageDown);
+    lessons().comeBack();
+    QCoreApplication::processEvents();
+
+    QString said;
+    for (const QLabel* label : panel().findChildren<QLabel*>())
+        said += label->text();
+    EXPECT_TRUE(said.contains("Charts shows each election")) << said.toStdString();
+}
+
 TEST_F(LessonPath, LeavingItRevealsNoComingCaption) {
     for (std::uint32_t number = 1; number <= 16; number += kLessonStep) {
         choose(number);

@@ -47,6 +47,11 @@ struct LessonView {
     std::optional<raft::Reveals> reveals{};
     /// The partition that an introduction asks for: a dashed line shows where to draw it. Empty for none.
     std::vector<std::vector<raft::ServerId>> wantedGroups{};
+    /// Whether a question about this moment waits for its answer. Captions, the sentence and diagnoses could give it
+    /// away ("votes needed: 3"), so they are left out.
+    bool isAsking = false;
+    /// Whether the lesson asks about values, so that the stage shows the stores and the entries' commands.
+    bool showsValues = false;
 
     friend bool operator==(const LessonView&, const LessonView&) = default;
 };

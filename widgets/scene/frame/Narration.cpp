@@ -106,4 +106,10 @@ Narration narrationOf(const raft::Timeline& timeline, raft::BranchId branch, raf
     return texts;
 }
 
+Narration narrationOfQuestion(const Words& words) {
+    Narration texts;
+    texts.sentence = texts.brief = words.say(QT_TRANSLATE_NOOP("text", "The run waits for your answer."));
+    return texts;
+}
+
 } // namespace scene

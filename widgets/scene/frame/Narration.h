@@ -55,4 +55,7 @@ private:
 Narration narrationOf(const raft::Timeline& timeline, raft::BranchId branch, raft::EventIndex events, bool isPlaying,
                       EventBook& book, const Words& words);
 
+/// What stands in place of a narration while a lesson asks what happens next.
+Narration narrationOfQuestion(const Words& words);
+
 } // namespace scene

@@ -46,6 +46,8 @@ LessonView lessonView(const raft::GuidedRun& lesson, const raft::Cluster& cluste
     const bool isToAct = guide.phase() == raft::Guide::Phase::acts && !lesson.isComing();
     if (view.reveals && isToAct && wanted != nullptr)
         view.wantedGroups = wanted->groups;
+    view.isAsking = guide.question() != nullptr && lesson.isThere() && !lesson.isComing();
+    view.showsValues = raft::asksAboutValues(guide.lesson().parts[guide.stop().part]);
     return view;
 }
 

@@ -64,16 +64,16 @@ std::vector<VoteFact> votesOf(const raft::ServerState& state) {
     return votes;
 }
 
-void readTimer(const raft::Host& host, bool manual, raft::Time time, ServerFact& fact) {
+void readTimer(const raft::Host& host, const raft::Timing& timing, raft::Time time, ServerFact& fact) {
     if (host.stopped)
         return;
     if (fact.role == RoleFact::leader) {
         fact.timer = TimerKind::leading;
-    } else if (manual) {
+    } else if (timing.electionTimers == raft::TimerMode::manual) {
         fact.timer = TimerKind::manual;
     } else if (host.electionTimer.isSet()) {
         fact.timer = TimerKind::running;
-        const raft::Time whole = host.electionTimer.time - host.electionStarted;
+        const raft::Time whole = std::max(timing.electionTimeout.high, host.electionTimer.time - host.electionStarted);
         const raft::Time left = host.electionTimer.time - time;
         if (whole > 0)
             fact.timerLeft = std::clamp(static_cast<double>(left) / static_cast<double>(whole), 0.0, 1.0);
@@ -144,11 +144,11 @@ ServerFact serverFact(const Frame& frame, const Members& members, const raft::Ho
     if (fact.votedFor != 0)
         fact.votedForName = frame.cluster.nameOf(fact.votedFor);
     fact.votes = votesOf(state);
-    readTimer(host, frame.cluster.timing().electionTimers == raft::TimerMode::manual, time, fact);
+    readTimer(host, frame.cluster.timing(), time, fact);
     readTail(state, frame.cluster.committed(), fact);
     fact.clockSpeed = host.clock.speed();
     fact.disk = {host.diskState == raft::DiskState::full, slowWrite(frame.cluster, host)};
-    if (frame.options.showKeys && !host.stopped)
+    if ((frame.options.showKeys || frame.options.lesson.showsValues) && !host.stopped)
         fact.keys = keysOf(host.store);
     fact.differs = frame.differing.contains(host.id());
     for (std::size_t i = 0; i < frame.witnesses.size(); ++i) {

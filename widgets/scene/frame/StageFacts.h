@@ -102,7 +102,7 @@ struct ServerFact {
     /// The name of that server; empty without a vote.
     std::string votedForName{};
     TimerKind timer = TimerKind::none;
-    /// The share of the election timer that is left, from 1 (just started) to 0.
+    /// What is left of the election timer, as a share of the longest timeout: so the shortest arc runs out first.
     double timerLeft = 0;
     /// A candidate's or pre-candidate's voters in ascending order; empty in other roles.
     std::vector<VoteFact> votes;

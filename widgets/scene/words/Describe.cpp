@@ -193,7 +193,7 @@ public:
         line.addSpoken(commandOf(entry));
         const EntryState progress = entryState(state, cluster_.committed(), index);
         const std::string words = line.add(stateWords(progress)).line();
-        if (progress != EntryState::uncommitted)
+        if (progress != EntryState::uncommitted || frame_.options.lesson.isAsking)
             return words;
         return words + ". " + words_.say(raft::whyNotCommitted(cluster_, id, index).text);
     }

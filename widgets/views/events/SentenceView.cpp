@@ -35,6 +35,7 @@ SentenceView::SentenceView(const Session& session, const Player& player, scene::
     connect(&newsTimer_, &QTimer::timeout, this, [this] { setNews({}); });
     connect(&session, &Session::momentChanged, updater_, &ThrottledUpdate::ask);
     connect(&player, &Player::stateChanged, updater_, &ThrottledUpdate::ask);
+    connect(&view, &ViewState::optionsChanged, updater_, &ThrottledUpdate::ask);
     for (const auto signal : {&ViewState::themeChanged, &ViewState::optionsChanged})
         connect(&view, signal, this, qOverload<>(&QWidget::update));
 }
@@ -81,6 +82,8 @@ void SentenceView::refresh() {
     const raft::Bookmark* last = session_.timeline().tree().bookmarkAt(session_.timeline().moment());
     if (!version_ && last != nullptr && view_.shows(*last))
         texts.caption = session_.caption().toStdString();
+    if (view_.options().lesson.isAsking)
+        texts = scene::narrationOfQuestion(pictureWords());
     texts.news = (news_.isEmpty() ? note_ : news_).toStdString();
     if (texts == texts_)
         return;
