@@ -98,18 +98,6 @@ void ActionMenus::addQuestions(QMenu& menu, const scene::Id& id) {
         menu.addSeparator();
 }
 
-/// A server whose log has this entry; null if it is only in snapshots.
-static const raft::Host* holderOfEntry(const raft::Cluster& cluster, const scene::Id& id) {
-    for (const raft::Host& host : cluster.hosts()) {
-        const auto& state = host.server.state();
-        const bool isMeant =
-            id.subject == scene::Subject::committed ? state.commitIndex >= id.number : host.id() == id.server;
-        if (isMeant && state.persistent.log.has(id.number))
-            return &host;
-    }
-    return nullptr;
-}
-
 void ActionMenus::addSearch(QMenu& menu, const QString& text, const raft::explore::Question& question) {
     menu.addAction(text, this, [this, question] { emit searchWanted(question); });
 }
@@ -122,7 +110,7 @@ void ActionMenus::addSearches(QMenu& menu, const scene::Id& id) {
         addSearch(menu, tr("Could %1 win?").arg(nameOf(session_.cluster(), id.server)), {Topic::election, id.server});
     if (id.subject == scene::Subject::server || id == scene::Id())
         addSearch(menu, tr("Who could win the next election?"), {});
-    if (const raft::Host* host = isEntry ? holderOfEntry(session_.cluster(), id) : nullptr) {
+    if (const raft::Host* host = isEntry ? scene::holderOfEntry(session_.cluster(), id) : nullptr) {
         addSearch(menu, tr("Can this entry still be lost?"), {Topic::loss, host->id(), id.number});
         if (id.number > host->server.state().commitIndex) {
             addSearch(menu, tr("Will this entry be committed?"), {Topic::commitment, host->id(), id.number});

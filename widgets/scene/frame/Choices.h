@@ -5,6 +5,7 @@
 #include "raftcore/simulation/MembershipActions.h"
 #include "raftcore/simulation/NetworkActions.h"
 #include "raftcore/simulation/ServerActions.h"
+#include "widgets/scene/picture/Id.h"
 
 /// What the menus of the window and of a page choose alike when they offer an action. Their layouts differ: a page
 /// has a short list, the window a tree with disabled entries.
@@ -33,6 +34,17 @@ inline std::vector<std::string> firstKeys(const raft::Host& host, std::size_t mo
             keys.push_back(key);
     });
     return keys;
+}
+
+/// A server whose log has this entry; null if it is only in snapshots.
+inline const raft::Host* holderOfEntry(const raft::Cluster& cluster, const Id& id) {
+    for (const raft::Host& host : cluster.hosts()) {
+        const auto& state = host.server.state();
+        const bool isMeant = id.subject == Subject::committed ? state.commitIndex >= id.number : host.id() == id.server;
+        if (isMeant && state.persistent.log.has(id.number))
+            return &host;
+    }
+    return nullptr;
 }
 
 /// The number for a new server: the lowest that no server uses.

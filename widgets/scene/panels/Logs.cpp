@@ -433,7 +433,8 @@ private:
             const Id id{Subject::nextIndex, server, leader_, progress.nextIndex};
             words_.show(id);
             drawNextSign(words_, {next, low + 0.5}, half, kRowGap - 0.5);
-            hits_.push_back({around({next, low}, kSmallestHit, kSmallestHit), kPartRank + 1, id});
+            // Its area reaches into two entries, whose rank it has so that the nearer one wins.
+            hits_.push_back({around({next, low + kRowGap / 2}, kSmallestHit, kSmallestHit), kPartRank, id});
         }
         const double match = geometry_.indexToX(progress.matchIndex) + geometry_.cell.width + kCellGap / 2;
         if (progress.matchIndex == 0 || match - half < cells.left() || match > cells.right())
@@ -495,28 +496,33 @@ static TextSizes textsFor(const ViewOptions& options, std::size_t rows, double h
 }
 
 /// Starts the cells after the row headers; returns the width of a column.
-static double beginCells(LogGeometry& geometry, const Frame& frame, const Canvas& canvas, double before) {
+static double beginCells(LogGeometry& geometry, const Frame& frame, const Canvas& canvas, double before,
+                         raft::Index columns) {
     geometry.cells.x = std::min(kPadding + before + kCellGap * 2.5, canvas.size.width / 2);
     geometry.cells.width = std::max(1.0, canvas.size.width - geometry.cells.x - kCellGap);
     return columnWidth(frame.cluster, canvas.measure, {geometry.texts.least, Weight::semiBold}, geometry.texts.unit,
-                       geometry.cells.width, static_cast<double>(geometry.columns));
+                       geometry.cells.width, static_cast<double>(columns));
 }
 
 /// Starts the cells after the names and their commit indexes. The indexes are dropped if that makes whole logs visible,
 /// since the entries' style shows the same. This applies only when cells hold just terms; otherwise the indexes would
 /// come and go while a client sends commands.
 static double placeCells(LogGeometry& geometry, const Frame& frame, const Canvas& canvas, double namesAndCommits) {
-    const auto areAllSeen = [&geometry](double width) {
-        return (width + kCellGap) * static_cast<double>(geometry.columns) <= geometry.cells.width;
+    const auto areSeen = [&geometry](raft::Index columns, double width) {
+        return (width + kCellGap) * static_cast<double>(columns) <= geometry.cells.width;
     };
     const double whole = std::max(namesAndCommits, geometry.namesWidth);
-    const double wanted = beginCells(geometry, frame, canvas, whole);
-    if (areAllSeen(wanted))
+    const double wanted = beginCells(geometry, frame, canvas, whole, geometry.columns);
+    if (areSeen(geometry.columns, wanted))
         return wanted;
-    const double narrow = beginCells(geometry, frame, canvas, geometry.namesWidth);
-    return areAllSeen(narrow) && narrow < kTermColumn * geometry.texts.unit
-               ? narrow
-               : beginCells(geometry, frame, canvas, whole);
+    // On a phone, the column for the next entry gives way, too.
+    const raft::Index fewest = geometry.columns - (frame.options.inWindow || geometry.columns == 1 ? 0 : 1);
+    for (raft::Index columns = geometry.columns; columns >= fewest; --columns) {
+        const double narrow = beginCells(geometry, frame, canvas, geometry.namesWidth, columns);
+        if (areSeen(columns, narrow) && narrow < kTermColumn * geometry.texts.unit)
+            return narrow;
+    }
+    return beginCells(geometry, frame, canvas, whole, geometry.columns);
 }
 
 LogGeometry logGeometry(const Frame& frame, LogScroll scroll, const Canvas& canvas) {

@@ -2,6 +2,7 @@
 #include "widgets/scene/sheet/Sheet.h"
 
 #include "widgets/scene/panels/TimelineStrip.h"
+#include "widgets/scene/sheet/SheetParts.h"
 
 #include <algorithm>
 #include <cmath>
@@ -21,7 +22,7 @@ constexpr double kLowTitle = 34;
 constexpr double kLowWords = 44;
 constexpr double kUprightWords = 108;
 constexpr double kControls = 164;
-constexpr double kControlsRow = 62;
+constexpr double kSpeedControl = 52;
 constexpr double kBelowStrip = 3;
 constexpr double kNarrowColumn = 230;
 constexpr double kWideColumn = 460;
@@ -64,7 +65,7 @@ bool isUpright(const SheetLook& look) { return look.size.width < look.size.heigh
 
 /// Whether the sheet is so short that titles and words give way to the stage.
 bool isLow(const SheetLook& look) {
-    return look.size.height < (isUpright(look) ? kLowUpright : kLow) * look.options.textScale;
+    return look.size.height - look.keptFree < (isUpright(look) ? kLowUpright : kLow) * look.options.textScale;
 }
 
 class Arranger {
@@ -82,6 +83,7 @@ public:
         if (has(Part::title))
             places_[Part::title] = free_.top((isLow_ ? kLowTitle : kTitle) * unit_);
         placeTime();
+        free_.bottom(look_.keptFree);
         if (!has(Part::stage))
             placeWithoutStage();
         else if (isNarrow(look_))
@@ -112,7 +114,7 @@ private:
             return;
         FreeArea row(free_.bottom(isOneRow ? std::max(strip, kControlsRow * unit_) : strip));
         if (isOneRow)
-            places_[Part::controls] = row.right(kControls * unit_);
+            places_[Part::controls] = row.right((kControls + (needs_.hasSpeed ? kSpeedControl : 0)) * unit_);
         places_[Part::strip] = row.whole();
     }
 

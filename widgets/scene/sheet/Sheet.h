@@ -29,7 +29,7 @@ using Parts = std::set<Part>;
 const std::vector<const char*>& partNames();
 
 /// The buttons, in their order.
-enum class Control : std::uint8_t { back, play, forward, logs };
+enum class Control : std::uint8_t { back, play, forward, logs, speed };
 
 constexpr Id controlId(Control control) { return {Subject::control, 0, 0, static_cast<std::uint64_t>(control)}; }
 constexpr Id captionId(std::size_t number) { return {Subject::caption, 0, 0, number}; }
@@ -39,6 +39,9 @@ struct SheetLook {
     Theme theme = makeTheme(ThemeKind::light);
     ViewOptions options{};
     Parts parts{Part::stage, Part::sentence, Part::logs, Part::strip};
+    /// The height that stays free above the strip and the buttons. A page lays its panel there, so that opening the
+    /// panel moves no button.
+    double keptFree = 0;
 
     friend bool operator==(const SheetLook&, const SheetLook&) = default;
 };
@@ -51,6 +54,7 @@ struct SheetNeeds {
     std::size_t servers = 1;   ///< how many rows there are
     std::size_t branches = 1;  ///< how many the strip has to show
     std::size_t bookmarks = 0; ///< without any, there is no list of captions
+    bool hasSpeed = false;     ///< whether there is a button for the speed
 
     [[nodiscard]] double allLogs() const { return logsHead + static_cast<double>(servers) * logsRow; }
 };

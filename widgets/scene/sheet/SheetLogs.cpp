@@ -47,13 +47,17 @@ LogGeometry sheetLogGeometry(const Frame& frame, LogScroll scroll, const Canvas&
     return geometry;
 }
 
-Picture sheetLogs(const Frame& frame, const Canvas& canvas, const MentionedCommands& commands, std::size_t chosen) {
+Picture sheetLogs(const Frame& frame, const Canvas& canvas, const MentionedCommands& commands, std::size_t chosen,
+                  Point& moved) {
     const LogGeometry whole = sheetLogGeometry(frame, {}, canvas, commands);
     const double columns = std::floor(whole.farthest().x / whole.columnStep);
     const auto seen = static_cast<std::size_t>((whole.cells.height + 4) / whole.rowStep);
     const double above = chosen < seen ? 0 : static_cast<double>(chosen + 1 - seen);
-    const LogScroll scroll{columns * whole.columnStep, above * whole.rowStep};
-    Picture picture = logs(frame, sheetLogGeometry(frame, scroll, canvas, commands), canvas);
+    const LogScroll farthest = whole.farthest();
+    const LogScroll usual{columns * whole.columnStep, std::min(above * whole.rowStep, farthest.y)};
+    const LogGeometry geometry = sheetLogGeometry(frame, usual + moved, canvas, commands);
+    moved = geometry.scroll - usual;
+    Picture picture = logs(frame, geometry, canvas);
     if (seen >= whole.rows)
         return picture;
     Sketch note(canvas.theme, canvas.measure);

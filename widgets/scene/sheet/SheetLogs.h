@@ -4,7 +4,7 @@
 #include "widgets/scene/panels/Logs.h"
 #include "widgets/scene/stage/MentionedCommands.h"
 
-/// The table of logs on a sheet, which cannot scroll.
+/// The table of logs on a sheet, which has no scroll bars.
 namespace scene {
 
 /// The positions of rows and columns. Columns are wide enough for the commands that the sheet's texts mention, even if
@@ -13,6 +13,8 @@ LogGeometry sheetLogGeometry(const Frame& frame, LogScroll scroll, const Canvas&
                              const MentionedCommands& commands);
 
 /// The end of the logs, beginning with a whole column. If not all rows fit, row `chosen` (from 0) is visible.
-Picture sheetLogs(const Frame& frame, const Canvas& canvas, const MentionedCommands& commands, std::size_t chosen);
+/// From there the table is scrolled by `moved`, which is shortened to what is possible.
+Picture sheetLogs(const Frame& frame, const Canvas& canvas, const MentionedCommands& commands, std::size_t chosen,
+                  Point& moved);
 
 } // namespace scene

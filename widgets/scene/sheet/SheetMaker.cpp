@@ -35,9 +35,13 @@ Narration SheetMaker::narration(bool isPlaying) {
     Narration texts = narrationOf(timeline_, timeline_.branch(), timeline_.moment().events, isPlaying, book_, words_);
     if (timeline_.moment().events == 0)
         texts.sentence = texts.brief = said_.beginning;
-    if (const raft::Bookmark* shown = captions_.shown(timeline_))
-        texts.caption = shown->caption;
+    texts.caption = caption();
     return texts;
+}
+
+std::string SheetMaker::caption() {
+    const raft::Bookmark* shown = captions_.shown(timeline_);
+    return shown != nullptr ? shown->caption : std::string();
 }
 
 void SheetMaker::keepRoom(raft::EventIndex from, raft::EventIndex to) {
@@ -83,7 +87,8 @@ SheetNeeds SheetMaker::needsNow(const SheetLook& look, const Frame& frame) const
             geometry.cells.x + geometry.content().width,
             geometry.rows,
             timeline_.tree().branches({state_.hidesFuture}).size(),
-            timeline_.tree().captions().size()};
+            timeline_.tree().captions().size(),
+            state_.speed.has_value()};
 }
 
 /// If the logs are the only part, the sheet grows, with the same proportions, until all rows fit.
@@ -180,7 +185,10 @@ Picture SheetMaker::picture(Part part, const SheetLook& look, Size size) {
                          FootForm::stacked},
                         canvas);
         }
-        Narration texts = narration(state_.isPlaying);
+        Narration texts = said_.held ? *said_.held : narration(state_.isPlaying);
+        texts.caption = caption();
+        if (look.options.lesson.isAsking)
+            texts = narrationOfQuestion(words_);
         texts.news = said_.news;
         const FootForm form = size.height < kRoomForLines * scale ? FootForm::line : FootForm::stacked;
         // If only one of them fits, a user who steps through the run wants to know what happened.
@@ -192,7 +200,7 @@ Picture SheetMaker::picture(Part part, const SheetLook& look, Size size) {
     case Part::captions:
         return captionPicture(canvas, look.options);
     case Part::logs:
-        return sheetLogs(*frame_, canvas, commands_, chosenRow());
+        return sheetLogs(*frame_, canvas, commands_, chosenRow(), state_.logsMoved);
     case Part::spaceTime:
         return spaceTimePicture(canvas, look.options);
     case Part::strip:
@@ -200,12 +208,14 @@ Picture SheetMaker::picture(Part part, const SheetLook& look, Size size) {
     case Part::controls:
         break;
     }
-    return controls({state_.isPlaying, logsInstead_}, scale, canvas);
+    return controls({state_.isPlaying, logsInstead_, state_.speed}, scale, canvas);
 }
 
 /// The commands that captions mention. For a still picture, the sentence about its moment counts too. In a video,
 /// labels that come and go with the sentence would only distract.
 MentionedCommands SheetMaker::mentionedCommands(const SheetLook& look) {
+    if (look.options.lesson.showsValues)
+        return MentionedCommands::all();
     std::string texts;
     for (const raft::Bookmark* bookmark : timeline_.tree().captions())
         texts += bookmark->caption + "\n";
@@ -271,11 +281,15 @@ std::string SheetMaker::nameOf(const Sheet::Hit& hit) const {
 std::string SheetMaker::describe(const Sheet::Hit& hit, const SheetState& state) {
     const std::vector<const raft::Bookmark*> all = timeline_.tree().captions();
     if (hit.id.subject == Subject::control)
-        return controlWords(static_cast<Control>(hit.id.number), {state.isPlaying, logsInstead_}, words_);
+        return controlWords(static_cast<Control>(hit.id.number), {state.isPlaying, logsInstead_, state_.speed}, words_);
     if (hit.id.subject == Subject::caption)
         return hit.id.number < all.size() ? all[static_cast<std::size_t>(hit.id.number)]->caption : std::string();
     if (hit.id.subject == Subject::rule)
-        return narration(state.isPlaying).rule;
+        return said_.held ? said_.held->rule : narration(state.isPlaying).rule;
+    // The marks on the strip are named by their captions, and a stretch of trouble by its end.
+    const bool isTelling = hit.id.subject == Subject::bookmark || hit.id.subject == Subject::trouble;
+    if (isTelling && frame_ && frame_->options.lesson.isAsking)
+        return {};
     if (hit.part == Part::strip)
         return scene::describe(stripFrame_, hit.id, words_);
     return frame_ ? scene::describe(*frame_, facts_, hit.id, words_) : std::string();

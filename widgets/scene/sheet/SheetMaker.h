@@ -38,6 +38,8 @@ struct SheetWords {
     std::string beginning{};
     /// Shown instead of the caption, the sentence and the rule.
     std::optional<SheetText> text{};
+    /// Shown instead of the latest event's sentence and rule, so that an earlier one can be read to its end.
+    std::optional<Narration> held{};
 };
 
 /// A message: the event that sent it, and its receiver.
@@ -62,6 +64,10 @@ struct SheetState {
     bool isSettled = false;
     /// Messages that are left out; null for none. Must outlive the call.
     const std::set<MessageWay>* hidden = nullptr;
+    /// The speed of playback; none for no button that shows it.
+    std::optional<double> speed{};
+    /// How far the reader has scrolled the logs from where they are by themselves.
+    Point logsMoved{};
 };
 
 /// Reads a run for all parts of a sheet.
@@ -99,9 +105,13 @@ public:
     [[nodiscard]] std::optional<raft::BranchId> branchAt(double y) const;
     /// Whether `x` is on that strip, and not among the names beside it.
     [[nodiscard]] bool isTime(double x) const { return x >= geometry_.strip.left(); }
+    /// `SheetState::logsMoved` of the last sheet, as far as the logs could follow.
+    [[nodiscard]] Point logsMoved() const { return state_.logsMoved; }
     [[nodiscard]] EventBook& book() { return book_; }
     /// The caption, the last event and its rule.
     [[nodiscard]] Narration narration(bool isPlaying);
+    /// The caption of the present moment; empty if there is none.
+    [[nodiscard]] std::string caption();
 
 private:
     void leaveOut(Frame& frame) const;

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cmath>
 
 // Lines of text in boxes, and icons on buttons.
 
@@ -188,6 +189,14 @@ Picture captionList(const std::vector<TimelineBookmark>& captions, std::optional
     return ListPainter(textScale, canvas).picture(captions, present, hint);
 }
 
+std::string speedLabel(double speed, const Words& words) {
+    const long long tenths = std::llround(10 * std::max(speed, 1 / speed));
+    const std::string whole = std::to_string(tenths / 10);
+    const std::string figure =
+        tenths % 10 == 0 ? whole : words.figure(raft::asFigure(whole + "." + std::to_string(tenths % 10)));
+    return speed < 1 ? "1/" + figure : figure + "×";
+}
+
 Picture controls(const ControlState& state, double textScale, const Canvas& canvas) {
     constexpr double kGap = 8;
     constexpr double kHighest = 46;
@@ -197,19 +206,26 @@ Picture controls(const ControlState& state, double textScale, const Canvas& canv
     std::vector<Control> shown{Control::back, Control::play, Control::forward};
     if (state.showsLogs)
         shown.push_back(Control::logs);
+    if (state.speed)
+        shown.push_back(Control::speed);
+    const double top = canvas.size.height - (std::min(canvas.size.height, kControlsRow * textScale) + height) / 2;
     const auto count = static_cast<double>(shown.size());
     const double gaps = (count - 1) * kGap;
     const double width = (canvas.size.width - kSide - gaps) / count;
-    double left = canvas.size.width > 3 * kHighest * textScale + 60 ? kSide : kSide / 2;
+    double left = canvas.size.width > count * (kHighest * textScale + 20) ? kSide : kSide / 2;
     const double each = (canvas.size.width - left - kSide - gaps) / count;
     for (const Control control : shown) {
-        const Rect place{left, (canvas.size.height - height) / 2, std::min(width, each), height};
+        const Rect place{left, top, std::min(width, each), height};
         const bool isMain = control == Control::play;
         sketch.show(controlId(control));
         sketch.box(place, 7 * textScale, isMain ? canvas.theme.accent : canvas.theme.panel,
                    isMain ? Stroke{} : Stroke{canvas.theme.line, 1, {}});
-        SignPainter(sketch, place.center(), height / 16 * 0.5, isMain ? canvas.theme.accentInk : canvas.theme.ink)
-            .draw(control, state);
+        const Color ink = isMain ? canvas.theme.accentInk : canvas.theme.ink;
+        if (control == Control::speed && state.speed)
+            sketch.centeredText(place.center(), speedLabel(*state.speed, canvas.words),
+                                {kSmallestText * textScale, Weight::semiBold}, ink);
+        else
+            SignPainter(sketch, place.center(), height / 16 * 0.5, ink).draw(control, state);
         hits.push_back({hitArea(place), kPartRank, controlId(control)});
         left += place.width + kGap;
     }
@@ -220,6 +236,8 @@ std::string controlWords(Control control, const ControlState& state, const Words
     static constexpr std::array kControlWords{
         QT_TRANSLATE_NOOP("text", "One event back"), QT_TRANSLATE_NOOP("text", "Play"),
         QT_TRANSLATE_NOOP("text", "One event forward"), QT_TRANSLATE_NOOP("text", "Show the logs")};
+    if (control == Control::speed)
+        return words.say({QT_TRANSLATE_NOOP("text", "Speed: %1"), {speedLabel(state.speed.value_or(1), words)}});
     if (control == Control::logs && state.showsLogs.value_or(false))
         return words.say(QT_TRANSLATE_NOOP("text", "Show the servers"));
     if (control == Control::play && state.isPlaying)

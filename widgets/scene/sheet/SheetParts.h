@@ -21,9 +21,18 @@ struct ControlState {
     bool isPlaying = false;
     /// Whether the logs are shown instead of the stage; none if there is room for both, and no need for a button.
     std::optional<bool> showsLogs{};
+    /// None for no button.
+    std::optional<double> speed{};
 };
 
-/// The buttons, side by side: a step back, play or pause, a step forward, and one for the logs if it is needed.
+/// The height of the row of buttons, at a text scale of 1.
+inline constexpr double kControlsRow = 62;
+
+/// A speed of playback in few letters: "1/50", "2×".
+std::string speedLabel(double speed, const Words& words);
+
+/// The buttons, side by side: a step back, play or pause, a step forward, and those for the logs and the speed if they
+/// are needed. They keep their distance from the lower edge, however high the picture is.
 Picture controls(const ControlState& state, double textScale, const Canvas& canvas);
 
 std::string controlWords(Control control, const ControlState& state, const Words& words);

@@ -23,6 +23,12 @@ MentionedCommands::MentionedCommands(const std::string& text) : text_(text) {
     }
 }
 
+MentionedCommands MentionedCommands::all() {
+    MentionedCommands commands;
+    commands.isAll_ = true;
+    return commands;
+}
+
 /// Whether a text contains these words, and not just as parts of longer words.
 static bool hasWords(const std::string& text, const std::string& words) {
     const auto isLetter = [&text](std::size_t at) {
@@ -36,8 +42,8 @@ static bool hasWords(const std::string& text, const std::string& words) {
 }
 
 bool MentionedCommands::has(const raft::Entry& entry) const {
-    const std::string command = text_.empty() ? std::string() : shortCommand(entry);
-    return command.size() > 1 && (hasWords(text_, command) || hasWords(text_, entry.command()->text()));
+    const std::string command = isEmpty() ? std::string() : shortCommand(entry);
+    return command.size() > 1 && (isAll_ || hasWords(text_, command) || hasWords(text_, entry.command()->text()));
 }
 
 /// Calls `use` for each entry that the stage can show, with its server and index.

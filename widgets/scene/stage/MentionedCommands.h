@@ -20,12 +20,16 @@ public:
     MentionedCommands() = default;
     explicit MentionedCommands(const std::string& text);
 
+    /// Stands for a text that mentions every command.
+    static MentionedCommands all();
+
     [[nodiscard]] bool has(const raft::Entry& entry) const;
-    [[nodiscard]] bool isEmpty() const { return text_.empty(); }
+    [[nodiscard]] bool isEmpty() const { return !isAll_ && text_.empty(); }
 
 private:
     /// The text, with "=" as in an entry's short command.
     std::string text_;
+    bool isAll_ = false;
 };
 
 /// What the end of a log shows for an entry besides its term.
