@@ -31,7 +31,7 @@ raftarium_sources(web_files raftcore/files raftcore/files/FolderHold raftcore/fi
   raftcore/files/Saving raftcore/files/Unpacking raftcore/files/LogFiles raftcore/files/logs/TextPattern
   raftcore/files/live/)
 raftarium_sources(web_scene widgets/scene)
-raftarium_sources(web_page widgets/page widgets/page/web/logs/ widgets/page/questions/)
+raftarium_sources(web_page widgets/page widgets/page/web/logs/ widgets/page/web/unpacker/ widgets/page/questions/)
 raftarium_sources(web_explore raftcore/explore raftcore/explore/Disasters raftcore/explore/Futures
   raftcore/explore/Hint raftcore/explore/Targets raftcore/explore/Walk)
 raftarium_sources(web_questions widgets/page/questions)
@@ -52,9 +52,14 @@ add_custom_command(OUTPUT ${player}/program.wasm.gz DEPENDS ${player}/program.wa
   WORKING_DIRECTORY ${PROJECT_BINARY_DIR}
   COMMAND ${PROJECT_SOURCE_DIR}/cmake/once.sh ${player}/program.wasm.gz ${player}/program.wasm --
     ${RAFTARIUM_ZOPFLI} ${player}/program.wasm VERBATIM)
-# resources/page/lzma.js unpacks it, and needs lp and pb to be 0.
+# The unpacker is built for speed, and for exactly these settings of xz.
+set(unpacker ${CMAKE_CURRENT_SOURCE_DIR}/page/web/unpacker/Lzma.cpp)
+add_custom_command(OUTPUT ${player}/unpacker.wasm DEPENDS ${unpacker}
+  COMMAND ${RAFTARIUM_WEB_CLANG} ${raftarium_web_flags} -O2 -fno-builtin -nostdlib -Wl,--no-entry -Wl,--strip-all
+    ${unpacker} -o ${player}/unpacker.wasm
+  COMMENT "Building WebAssembly program unpacker" VERBATIM)
 add_custom_command(OUTPUT ${player}/site.wasm.lzma DEPENDS ${player}/site.wasm
   COMMAND ${RAFTARIUM_XZ} --keep --force --format=lzma --lzma1=preset=9e,dict=4MiB,lc=4,lp=0,pb=0 ${player}/site.wasm
   VERBATIM)
 qt_add_resources(widgets program PREFIX / BASE ${PROJECT_BINARY_DIR}/web
-  FILES ${player}/program.wasm.gz ${player}/site.wasm.lzma)
+  FILES ${player}/program.wasm.gz ${player}/site.wasm.lzma ${player}/unpacker.wasm)
