@@ -40,7 +40,7 @@ scene::Sheet pageIn(const PlannedExport& plan) {
     look.theme = scene::makeTheme(plan.settings.theme.value_or(plan.usualTheme));
     return scene::openingSheet(source.timeline(), source.maker(), source.moment(*page.preview), look,
                                scene::pageWords(source.title(), page.watchOnly, pictureWords()), source.shown(),
-                               pictureWords());
+                               pictureWords(), page.speed);
 }
 
 /// Computes the plan; returns the error, if any.

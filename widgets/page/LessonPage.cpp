@@ -85,6 +85,11 @@ static bool hasAllLogs(Page& page) {
     return true;
 }
 
+static bool pointsAtPanel(const raft::LessonStep& step) {
+    return std::any_of(step.highlights.begin(), step.highlights.end(),
+                       [](const raft::Highlight& each) { return each.kind == raft::Highlight::Kind::panel; });
+}
+
 /// Shows the logs where the lesson needs them. A narrow sheet has them on the stage, below their servers. Long logs do
 /// not fit there, so they get a table until the step ends; the table replaces the stage if both do not fit. On a phone,
 /// the buttons also take priority over the strip.
@@ -98,7 +103,8 @@ void LessonPage::arrange() {
     if (arrangedFor_ != now) {
         arrangedFor_ = now;
         Parts parts{Part::stage, Part::sentence, Part::controls};
-        if (look.size.width >= kPhone * look.options.textScale)
+        // Of the panels that a step can point at, a page has only the strip.
+        if (look.size.width >= kPhone * look.options.textScale || pointsAtPanel(lesson_->guide().step()))
             parts.insert(Part::strip);
         if (isWide && raft::looksAtLogs(stop.lesson->lesson.parts[stop.part]))
             parts.insert(Part::logs);
@@ -119,7 +125,13 @@ void LessonPage::arrange() {
 
 void LessonPage::watch() {
     const bool isPlayWished = page_->takePlayRequest();
-    call([](raft::GuidedRun& run) { run.watch(); });
+    call([this](raft::GuidedRun& run) {
+        if (run.watch())
+            doneAt_ = page_->timeline().moment().events;
+    });
+    // Playing on would show the answer, and a reader who taps Play has not given one.
+    if (isPlayWished && lesson_->guide().question() != nullptr && lesson_->isThere())
+        return page_->showNews(words_.say(QT_TRANSLATE_NOOP("text", "Answer the question first.")));
     bool isTaken = false;
     if (isPlayWished)
         call([&isTaken](raft::GuidedRun& run) { isTaken = run.takePlay(); });
@@ -131,10 +143,72 @@ void LessonPage::watch() {
     }
 }
 
+/// How many events the shown branch shares with the main one.
+static raft::EventIndex forkFromMain(const raft::Timeline& timeline) {
+    raft::EventIndex fork = timeline.history().known();
+    raft::BranchId branch = timeline.branch();
+    const std::vector<raft::BranchInfo> all = timeline.tree().branches();
+    // Parents are listed before their children.
+    for (auto each = all.rbegin(); each != all.rend() && branch != raft::kMainBranch; ++each) {
+        if (each->id == branch) {
+            fork = std::min(fork, each->fork);
+            branch = each->parent;
+        }
+    }
+    return fork;
+}
+
+LessonPlace LessonPage::place() const {
+    const raft::Guide& guide = lesson_->guide();
+    const raft::Timeline& timeline = page_->timeline();
+    LessonPlace place{lesson_->standing(), guide.isOver()};
+    const bool isOwn = timeline.branch() != raft::kMainBranch;
+    if (isOwn || (!lesson_->isThere() && !lesson_->isComing()))
+        place.away = timeline.moment();
+    if (!isOwn)
+        return place;
+    const raft::EventIndex fork = forkFromMain(timeline);
+    for (const raft::PlacedAction& each : timeline.history().actions()) {
+        if (each.event >= fork)
+            place.attempt.push_back(each);
+    }
+    if (guide.isDone() && guide.step().goal)
+        place.reached = doneAt_;
+    return place;
+}
+
+void LessonPage::resume(const LessonPlace& place) {
+    lesson_.emplace(static_cast<raft::ShownRun&>(*this), raft::stopsOf(played_), place.position);
+    const auto goTo = [&](raft::EventIndex events, raft::Time time) {
+        // A goal stays reached, whatever has happened since.
+        if (place.reached && *place.reached <= events && !lesson_->guide().isDone()) {
+            page_->resume({page_->timeline().branch(), *place.reached, 0}, 0);
+            watch();
+        }
+        page_->resume({page_->timeline().branch(), events, time}, 0);
+    };
+    for (const raft::PlacedAction& each : place.attempt) {
+        goTo(each.event, each.time);
+        if (!page_->act(each.action).empty())
+            break;
+    }
+    if (place.reached)
+        goTo(*place.reached, 0);
+    if (place.isOver && !lesson_->guide().isOver())
+        lesson_->next();
+    if (place.away)
+        goTo(place.away->events, place.away->time);
+}
+
 std::vector<Offer> LessonPage::offers(const Id& id) const {
+    if (id.subject == Subject::control)
+        return page_->offers(id);
     // A task may need any action that the window offers.
     const raft::Cluster& cluster = page_->timeline().present();
     std::vector<Offer> offers = offersFor(cluster, id, words_, lesson_->guide().step().goal.has_value());
+    // The program's answers would include the one that the lesson asks for.
+    if (lesson_->guide().question() != nullptr)
+        std::erase_if(offers, [](const Offer& each) { return !each.answer.empty(); });
     const auto& wanted = lesson_->guide().step().action;
     if (!wanted || lesson_->guide().isDone())
         return offers;

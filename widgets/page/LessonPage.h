@@ -12,6 +12,18 @@
 /// A lesson in an exported page.
 namespace scene {
 
+/// Where a reader has left a lesson.
+struct LessonPlace {
+    raft::LessonPosition position{};
+    bool isOver = false;
+    /// The reader's own actions on the step's run.
+    std::vector<raft::PlacedAction> attempt{};
+    /// The event count at which they reached the step's goal.
+    std::optional<raft::EventIndex> reached{};
+    /// The moment shown, if the reader has moved away from the lesson's. Its branch does not count.
+    std::optional<raft::Moment> away{};
+};
+
 /// Leads a reader through a lesson; its runs are in pages that follow one another.
 class LessonPage : private raft::ShownRun {
 public:
@@ -26,6 +38,9 @@ public:
     [[nodiscard]] const raft::GuidedRun& run() const { return *lesson_; }
     /// Calls a function of the lesson, and then highlights what the step points at.
     void call(const std::function<void(raft::GuidedRun&)>& verb);
+    [[nodiscard]] LessonPlace place() const;
+    /// Goes back to a place. If the lesson has changed since, what no longer fits is left out.
+    void resume(const LessonPlace& place);
     /// Checks what the reader has just done to the run.
     void watch();
     /// What the reader can do with an object now; the action that the step asks for comes first.
@@ -53,6 +68,8 @@ private:
     std::shared_ptr<const raft::PlayedLesson> played_;
     /// True if the run jumped to its playback target instead of playing there.
     bool hasJumped_ = false;
+    /// The event count at which the reader last did what a step asks for.
+    raft::EventIndex doneAt_ = 0;
     /// The step and size that the current page's parts were chosen for; none for a new page.
     std::optional<ArrangedFor> arrangedFor_;
     std::unique_ptr<Page> page_;

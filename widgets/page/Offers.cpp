@@ -9,7 +9,10 @@
 #include "raftcore/simulation/ServerActions.h"
 #include "raftcore/simulation/SettingActions.h"
 #include "widgets/scene/frame/Choices.h"
+#include "widgets/scene/frame/Pace.h"
+#include "widgets/scene/sheet/SheetParts.h"
 #include "widgets/scene/words/Asking.h"
+#include "widgets/scene/words/Describe.h"
 #include "widgets/scene/words/OrderWords.h"
 
 #include <algorithm>
@@ -33,6 +36,8 @@ public:
     std::vector<Offer> run(const Id& id) {
         for (Question& each : questionsAbout(cluster_, id, words_))
             offers_.push_back({std::move(each.text), std::nullopt, false, false, std::move(each.answer)});
+        if (all_ && id.number != 0 && (id.subject == Subject::entry || id.subject == Subject::committed))
+            addForEntry(id);
         if (id.subject == Subject::message) {
             addForMessage(id.number);
         } else if (id.subject == Subject::link) {
@@ -55,6 +60,18 @@ private:
     void add(const raft::Action& action, std::string label) {
         if (cluster_.check(action))
             offers_.push_back({std::move(label), action, false, isMore_});
+    }
+
+    void addForEntry(const Id& id) {
+        const bool isCommitted = id.subject == Subject::committed;
+        Offer origin{words_.say(isCommitted ? QT_TRANSLATE_NOOP("text", "Go to where it was committed")
+                                            : QT_TRANSLATE_NOOP("text", "Go to the event that wrote it")),
+                     std::nullopt};
+        origin.origin = raft::Variable{id.server, raft::Field::log, 0, id.number};
+        offers_.push_back(std::move(origin));
+        if (!isCommitted)
+            offers_.push_back({words_.say(QT_TRANSLATE_NOOP("text", "Show all fields")), std::nullopt, false, false,
+                               capitalized(describe(Frame{cluster_}, id, words_))});
     }
 
     void addForMessage(std::uint64_t number) {
@@ -161,6 +178,23 @@ private:
 
 std::vector<Offer> offersFor(const raft::Cluster& cluster, const Id& id, const Words& words, bool all) {
     return OfferMaker(cluster, words, all).run(id);
+}
+
+std::vector<Offer> speedOffers(double present, const Words& words) {
+    std::vector<double> speeds{1.0 / 200, 1.0 / 100, kOpeningSpeed, 1.0 / 20, 1.0 / 5, 1, 10};
+    const auto next = std::lower_bound(speeds.begin(), speeds.end(), present);
+    if (next == speeds.end() || *next != present)
+        speeds.insert(next, present);
+    std::vector<Offer> offers;
+    for (const double speed : speeds) {
+        const std::string label = words.say({speed == 1  ? QT_TRANSLATE_NOOP("text", "Real time")
+                                             : speed < 1 ? QT_TRANSLATE_NOOP("text", "%1 of real time")
+                                                         : QT_TRANSLATE_NOOP("text", "%1 real time"),
+                                             {speedLabel(speed, words)}});
+        offers.push_back({speed == present ? "✓ " + label : label, std::nullopt});
+        offers.back().speed = speed;
+    }
+    return offers;
 }
 
 } // namespace scene

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "raftcore/history/Origin.h"
 #include "raftcore/simulation/Cluster.h"
 #include "widgets/scene/picture/Id.h"
 #include "widgets/scene/picture/Words.h"
@@ -15,7 +16,7 @@ namespace scene {
 /// An action on an object, or a question about it, that is offered to the reader.
 struct Offer {
     std::string label;
-    /// None for a question.
+    /// None for a question, and for what leaves the run as it is.
     std::optional<raft::Action> action;
     /// Whether the reader must enter a command first; `action` is then a Submit without one.
     bool asksCommand = false;
@@ -23,10 +24,17 @@ struct Offer {
     bool isMore = false;
     /// The answer to a question, at the present moment.
     std::string answer{};
+    /// Leads to the event that wrote this.
+    std::optional<raft::Variable> origin{};
+    /// Sets the speed of playback.
+    std::optional<double> speed{};
 };
 
 /// The current offers for an object, or for the whole cluster if there is no object: questions, the common actions, and
 /// with `all` everything the window offers in one step. The order is that of the window's menus.
 std::vector<Offer> offersFor(const raft::Cluster& cluster, const Id& id, const Words& words, bool all);
+
+/// The speeds to choose from, slowest first; the present one has a tick.
+std::vector<Offer> speedOffers(double present, const Words& words);
 
 } // namespace scene

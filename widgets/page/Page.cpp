@@ -6,6 +6,7 @@
 #include "raftcore/simulation/Parting.h"
 #include "widgets/page/RunView.h"
 #include "widgets/scene/frame/BranchNames.h"
+#include "widgets/scene/sheet/Story.h"
 #include "widgets/scene/stage/Division.h"
 #include "widgets/scene/words/OrderWords.h"
 
@@ -17,8 +18,10 @@ namespace scene {
 
 /// How many new events one tick can compute, so that the browser stays responsive.
 static constexpr std::size_t kAtOnce = 5'000;
-/// How long a message to the reader stays visible during playback, in seconds.
+/// How long a message to the reader stays visible during playback at least, in seconds.
 static constexpr double kNewsLast = 5;
+/// During playback, a sentence that takes longer than this to read gives way to its short form: the stage moves on.
+static constexpr double kLongestSentence = 4;
 
 Page::Page(const raft::Scenario& scenario, PageSettings settings, const TextMeasure& measure, const Words& words)
     : Controller(scenario.cluster)
@@ -62,9 +65,10 @@ void Page::setLook(SheetLook look) {
     sheet_.reset();
 }
 
-void Page::setParts(Parts parts) {
-    if (parts == look_.parts)
+void Page::setParts(Parts parts, bool logsFirst) {
+    if (parts == look_.parts && logsFirst == logsFirst_)
         return;
+    logsFirst_ = logsFirst;
     look_.parts = std::move(parts);
     touch();
 }
@@ -82,13 +86,14 @@ SheetWords pageWords(const std::string& title, bool watchOnly, const Words& word
 }
 
 Sheet openingSheet(raft::Timeline& timeline, SheetMaker& maker, const raft::Moment& shown, const SheetLook& look,
-                   SheetWords said, const std::optional<Stretch>& span, const Words& words) {
+                   SheetWords said, const std::optional<Stretch>& span, const Words& words, double speed) {
     const raft::Moment begin = timeline.moment();
     timeline.go(shown);
     const std::string caption = maker.narration(false).caption;
     const std::string invitation = words.say(QT_TRANSLATE_NOOP("text", "Press Play to see how it came to this."));
     said.text = caption.empty() ? SheetText{invitation} : SheetText{caption, invitation};
     SheetState state{false, {}, span};
+    state.speed = speed;
     state.isStill = true;
     Sheet sheet = maker.sheet(look, said, state);
     timeline.go(begin);
@@ -97,12 +102,22 @@ Sheet openingSheet(raft::Timeline& timeline, SheetMaker& maker, const raft::Mome
 
 const Sheet& Page::sheet() {
     if (!sheet_ && isPreview_) {
-        sheet_ = openingSheet(timeline_, maker_, {narrated_, *settings_.preview, 0}, look_, said_, span(), words_);
+        sheet_ =
+            openingSheet(timeline_, maker_, {narrated_, *settings_.preview, 0}, look_, said_, span(), words_, speed());
     } else if (!sheet_) {
         said_.news = news_;
         SheetState state{isPlaying_, selected_, span(), settings_.hidesFuture};
         state.showsLogs = showsLogs_;
+        state.speed = speed();
+        state.logsMoved = logsMoved_;
         sheet_ = maker_.sheet(look_, said_, state);
+        const PlacedPicture* buttons = logsFirst_ ? sheet_->find(Part::controls) : nullptr;
+        if (buttons != nullptr && buttons->picture.hitShape(controlId(Control::logs)) != nullptr) {
+            SheetLook look = look_;
+            look.parts.erase(Part::stage);
+            sheet_ = maker_.sheet(look, said_, state);
+        }
+        logsMoved_ = maker_.logsMoved();
     }
     return *sheet_;
 }
@@ -131,6 +146,9 @@ void Page::touch() {
 
 void Page::changeStructure() {
     maker_.changeBookmarks();
+    // What the reader has just done is told at once.
+    if (isPlaying_)
+        tellNext();
     touch();
 }
 
@@ -152,8 +170,31 @@ void Page::play() {
         isPlaying_ = true;
     }
     playedFrom_ = timeline_.moment().events;
+    // What stands there has been read.
+    said_.held = maker_.narration(false);
+    if (timeline_.moment().events == 0)
+        said_.held->sentence = said_.held->brief = said_.beginning;
+    told_ = maker_.narration(true).sentence;
+    toldStays_ = 0;
     news_.clear();
     touch();
+}
+
+/// Shows the latest sentence, if it is a new one, for as long as it takes to read.
+void Page::tellNext() {
+    Narration texts = maker_.narration(true);
+    if (texts.sentence == told_)
+        return;
+    told_ = texts.sentence;
+    if (readingTime(texts.sentence) > kLongestSentence && !texts.brief.empty())
+        texts.sentence = texts.brief;
+    toldStays_ = readingTime(texts.sentence);
+    said_.held = std::move(texts);
+}
+
+void Page::setSpeed(double speed) {
+    playback_.pace().setSpeed(speed);
+    sheet_.reset();
 }
 
 void Page::toggle() {
@@ -167,6 +208,7 @@ void Page::toggle() {
 
 void Page::pause() {
     isPlaying_ = false;
+    said_.held.reset();
     touch();
 }
 
@@ -185,10 +227,12 @@ static Playback::HasTime someEvents() {
 bool Page::tick(double seconds) {
     if (!isPlaying_)
         return false;
-    if (newsAge_ += seconds; newsAge_ > kNewsLast)
+    if (newsAge_ += seconds; newsAge_ > std::max(kNewsLast, readingTime(news_)))
         news_.clear();
     const bool hadGoal = playback_.hasGoal();
     const Halt halt = playback_.advance(seconds, someEvents()).halt;
+    if (toldStays_ -= seconds; toldStays_ <= 0)
+        tellNext();
     touch();
     if (halt == Halt::arrived)
         hasArrived_ = true;
@@ -222,6 +266,26 @@ void Page::rest(bool isAtEnd) {
             isOver ? QT_TRANSLATE_NOOP("text", "The recording ends here. Nothing more happens until you act.")
                    : QT_TRANSLATE_NOOP("text", "The recording ends here. Press Play to see what happens next.")));
     }
+}
+
+void Page::resume(const raft::Moment& moment, raft::EventIndex known) {
+    if (moment.branch != timeline_.branch())
+        switchTo(moment.branch);
+    pause();
+    const raft::EventIndex farthest = std::max(known, moment.events);
+    goesOn_ = goesOn_ || farthest > limit();
+    timeline_.seek(std::min(farthest, limit()),
+                   static_cast<std::size_t>(raft::maximumEvents(timeline_.configuration())));
+    seek(std::min(moment.events, timeline_.history().known()));
+    if (const raft::Time time = std::min(moment.time, timeline_.nextTime()); time > timeline_.moment().time)
+        timeline_.advanceTo(time);
+}
+
+void Page::seekOrigin(const raft::Variable& variable) {
+    if (const auto event = raft::originOf(timeline_, variable))
+        seek(*event + 1);
+    else
+        showNews(words_.say(QT_TRANSLATE_NOOP("text", "It has been this way from the beginning.")));
 }
 
 void Page::goTo(raft::EventIndex events) {
@@ -325,13 +389,26 @@ bool Page::undo() {
     return true;
 }
 
+bool Page::redo() {
+    if (!timeline_.editor().redo())
+        return false;
+    changeStructure();
+    showNews(words_.say(QT_TRANSLATE_NOOP("text", "Redone.")));
+    return true;
+}
+
 std::string Page::sentence() {
-    const Narration narration = maker_.narration(isPlaying_);
-    return narration.caption.empty() ? narration.sentence : narration.caption + ". " + narration.sentence;
+    if (look_.options.lesson.isAsking)
+        return narrationOfQuestion(words_).sentence;
+    const std::string told = timeline_.moment().events == 0 ? said_.beginning
+                             : said_.held                   ? said_.held->sentence
+                                                            : maker_.narration(false).sentence;
+    const std::string caption = maker_.caption();
+    return caption.empty() ? told : caption + ". " + told;
 }
 
 std::optional<RuleNote> Page::rule() {
-    const Narration narration = maker_.narration(isPlaying_);
+    const Narration narration = said_.held ? *said_.held : maker_.narration(false);
     if (!narration.followed)
         return std::nullopt;
     return RuleNote{narration.rule, words_.translated(raft::ruleText(*narration.followed).sentence)};
@@ -341,6 +418,8 @@ void Page::setLessonView(LessonView view) {
     if (view == look_.options.lesson)
         return;
     look_.options.lesson = std::move(view);
+    // The lesson points at something else, which must be in sight.
+    logsMoved_ = {};
     touch();
 }
 
@@ -350,6 +429,8 @@ void Page::select(const std::optional<Id>& id) {
 }
 
 std::vector<Offer> Page::offers(const Id& id) const {
+    if (id == controlId(Control::speed))
+        return speedOffers(speed(), words_);
     return settings_.watchOnly ? std::vector<Offer>() : offersFor(timeline_.present(), id, words_, settings_.offersAll);
 }
 
@@ -372,6 +453,8 @@ std::string Page::partition(std::vector<Point> line) {
 
 std::optional<Id> Page::press(const Sheet::Hit& hit, Point place) {
     const bool isPicture = hit.part == Part::stage || hit.part == Part::logs || hit.part == Part::sentence;
+    if (hit.id == controlId(Control::speed))
+        return hit.id;
     if (isPreview_ && isPicture) {
         // The picture is not of the current moment, so it cannot be acted on.
         play();
@@ -427,6 +510,11 @@ void Page::scrub(double x) {
     timeline_.seekTime(wanted, 0);
     if (timeline_.moment().events > limit())
         timeline_.seek(limit());
+    touch();
+}
+
+void Page::scrollLogs(Point by) {
+    logsMoved_ = logsMoved_ + by;
     touch();
 }
 

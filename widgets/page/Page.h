@@ -42,7 +42,7 @@ SheetWords pageWords(const std::string& title, bool watchOnly, const Words& word
 
 /// The sheet that a page opens with: its run's preview moment. The current moment does not change.
 Sheet openingSheet(raft::Timeline& timeline, SheetMaker& maker, const raft::Moment& shown, const SheetLook& look,
-                   SheetWords said, const std::optional<Stretch>& span, const Words& words);
+                   SheetWords said, const std::optional<Stretch>& span, const Words& words, double speed);
 
 /// A rule of Raft: its name with the paper's section, and what it says.
 struct RuleNote {
@@ -81,8 +81,9 @@ public:
     /// Size, colours and text size; the parts stay.
     void setLook(SheetLook look);
     [[nodiscard]] const SheetLook& look() const { return look_; }
-    /// Shows these parts instead of those in the settings.
-    void setParts(Parts parts);
+    /// Shows these parts instead of those in the settings. With `logsFirst`, the stage gives way where the logs do not
+    /// fit beside it; otherwise a button switches between the two.
+    void setParts(Parts parts, bool logsFirst = false);
     /// The sheet of the present moment.
     [[nodiscard]] const Sheet& sheet();
 
@@ -96,7 +97,7 @@ public:
     bool takePlayRequest() { return std::exchange(isPlayWished_, false); }
     /// Advances by this many seconds of wall time; false if nothing moves.
     bool tick(double seconds);
-    void setSpeed(double speed) { playback_.pace().setSpeed(speed); }
+    void setSpeed(double speed);
     /// Goes to just after the first `events` events, computing new ones only for a reader who can act; false if it did
     /// not get there.
     bool seek(raft::EventIndex events) override;
@@ -104,6 +105,10 @@ public:
     bool step(int events);
     void toStart();
     void toEnd();
+    /// Goes back to where a reader left the run, and computes its branch as far as it was `known` then.
+    void resume(const raft::Moment& moment, raft::EventIndex known);
+    /// Goes to just after the event that wrote a variable, or says that none did.
+    void seekOrigin(const raft::Variable& variable);
     /// Goes to a moment of the main branch.
     void goTo(raft::EventIndex events);
     /// Plays to just after the first `events` events of this branch, in at most `longest` seconds, and pauses there.
@@ -127,10 +132,12 @@ public:
     std::string partition(std::vector<Point> line);
     /// Undoes this branch's last action; false if there is none, or if it is the author's.
     bool undo();
+    /// Repeats the action that was undone last; false if there is none.
+    bool redo();
     /// What can be done with an object now; nothing for a reader who can only watch.
     [[nodiscard]] std::vector<Offer> offers(const Id& id) const;
-    /// Shows the answer to one of the offered questions.
-    void answer(const std::string& words) { showNews(words); }
+    /// Tells the reader something, in place of the sentence.
+    void showNews(std::string news);
     void select(const std::optional<Id>& id);
     /// Changes the stage as a lesson requires.
     void setLessonView(LessonView view);
@@ -141,6 +148,8 @@ public:
     std::optional<Id> press(const Sheet::Hit& hit, Point place);
     /// Goes to a moment on the strip.
     void scrub(double x);
+    /// Scrolls the table of logs, as far as it goes.
+    void scrollLogs(Point by);
 
     /// Everything that can be named, part by part.
     [[nodiscard]] std::vector<SpokenItem> spoken();
@@ -149,11 +158,11 @@ private:
     bool seekFound(raft::EventIndex events) override;
     void changeStructure();
     void touch();
-    void showNews(std::string news);
     [[nodiscard]] Point corner(Part part);
     [[nodiscard]] raft::EventIndex limit() const;
     [[nodiscard]] std::optional<Stretch> span() const;
     void rest(bool isAtEnd);
+    void tellNext();
 
     PageSettings settings_;
     const Words& words_;
@@ -175,10 +184,15 @@ private:
     bool isPreview_ = false;
     /// Whether the logs are shown instead of the stage, where there is no room for both.
     bool showsLogs_ = false;
+    bool logsFirst_ = false;
     std::optional<Id> selected_;
     std::string news_;
     /// How long that message has been visible during playback, in seconds.
     double newsAge_ = 0;
+    /// During playback: the whole sentence that `said_.held` stands for, and the seconds for which that still stays.
+    std::string told_;
+    double toldStays_ = 0;
+    Point logsMoved_;
     std::optional<Sheet> sheet_;
 };
 

@@ -23,9 +23,9 @@ constexpr std::size_t kMostRequests = 100;
 /// How many events before and after the current one are searched for their lines.
 constexpr std::size_t kLinesAround = 60;
 
-/// The last event of the present moment in full; nothing before the first.
-std::optional<std::pair<raft::Event, raft::Cluster>> lastEvent(const raft::Timeline& timeline) {
-    const raft::EventIndex events = timeline.moment().events;
+/// The last of the first `events` events in full; nothing before the first.
+std::optional<std::pair<raft::Event, raft::Cluster>> lastEvent(const raft::Timeline& timeline,
+                                                               raft::EventIndex events) {
     if (events == 0)
         return std::nullopt;
     raft::Cluster after = timeline.present();
@@ -42,8 +42,10 @@ Json eventJson(raft::EventIndex event) { return event == raft::kNoEvent ? Json()
 
 } // namespace
 
-Json whyJson(const raft::Timeline& timeline, const Words& words) {
-    const auto last = lastEvent(timeline);
+Json whyJson(const raft::Timeline& timeline, bool isPlaying, const Words& words) {
+    const raft::EventIndex now = timeline.moment().events;
+    const auto told = isPlaying ? timeline.history().previous(now, {raft::mark::kInteresting}) : std::nullopt;
+    const auto last = lastEvent(timeline, told ? *told + 1 : now);
     const WhyContent why = last ? whyContent(raft::explain(last->first, last->second), words) : WhyContent();
     Json json{{"sentence", why.sentence}, {"more", why.more}, {"rules", Json::array()}, {"changes", Json::array()}};
     for (const RuleContent& rule : why.rules)
@@ -74,7 +76,7 @@ Json safetyJson(const raft::Timeline& timeline, const std::string& summary, cons
 }
 
 Json rulesJson(const raft::Timeline& timeline, const Words& words) {
-    const auto last = lastEvent(timeline);
+    const auto last = lastEvent(timeline, timeline.moment().events);
     const std::vector<raft::Rule> lit = last ? raft::rulesOf(last->first) : std::vector<raft::Rule>();
     Json groups = Json::array();
     for (const RuleGroup& group : ruleGroups()) {
@@ -133,7 +135,7 @@ Json linesJson(const raft::Timeline& timeline, const std::string& summary) {
 }
 
 Json serverJson(const raft::Timeline& timeline, raft::ServerId server, const Words& words) {
-    const auto last = lastEvent(timeline);
+    const auto last = lastEvent(timeline, timeline.moment().events);
     Json lines = Json::array();
     for (const StateLine& line :
          stateLines(timeline.present(), server, last ? last->first.changes : std::vector<raft::Change>()))

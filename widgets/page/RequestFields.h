@@ -15,6 +15,12 @@ inline std::string text(const nlohmann::ordered_json& json, const char* name) {
     return found != json.end() && found->is_string() ? found->get<std::string>() : std::string();
 }
 
+/// Whether a field is `true`.
+inline bool flag(const nlohmann::ordered_json& json, const char* name) {
+    const auto found = json.find(name);
+    return found != json.end() && found->is_boolean() && found->get<bool>();
+}
+
 /// A non-negative integer field; nothing for anything else.
 inline std::optional<std::size_t> count(const nlohmann::ordered_json& json, const char* name) {
     const auto found = json.find(name);

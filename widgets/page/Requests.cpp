@@ -9,8 +9,8 @@
 #include "raftcore/history/ScenarioTexts.h"
 #include "raftcore/simulation/ClientActions.h"
 #include "raftcore/trace/Trace.h"
-#include "widgets/page/Panels.h"
 #include "widgets/page/RequestFields.h"
+#include "widgets/page/Touch.h"
 #include "widgets/scene/words/PanelContent.h"
 
 #include <algorithm>
@@ -23,11 +23,6 @@ namespace scene {
 using Json = nlohmann::ordered_json;
 
 namespace {
-
-bool flag(const Json& json, const char* name) {
-    const auto found = json.find(name);
-    return found != json.end() && found->is_boolean() && found->get<bool>();
-}
 
 std::optional<raft::EventIndex> event(const Json& json, const char* name) {
     const double value = number(json, name, -1);
@@ -88,8 +83,9 @@ std::string settingsJson(const PageSettings& settings) {
 }
 
 std::string CarriedWords::translated(const std::string& source) const {
-    const auto found = texts_.find(source);
-    return found == texts_.end() ? source : found->second;
+    const std::string english = isTouch_ ? forTouch(source) : source;
+    const auto found = texts_.find(english);
+    return found == texts_.end() ? english : found->second;
 }
 
 namespace {
@@ -181,6 +177,8 @@ struct Answering {
     void carryWords() const {
         if (const auto words = said.find("words"); words != said.end() && words->is_object())
             link.words_.carry(textsOf(*words));
+        if (said.contains("touch"))
+            link.words_.setTouch(flag(said, "touch"));
     }
 
     /// Replaces the content with a run or a lesson. Shipped ones are in English, and are translated into the page's
@@ -303,6 +301,7 @@ struct Answering {
         look.theme = themeOf(text(said, "theme"));
         look.options.textScale = std::clamp(number(said, "textScale", 1), 1.0, 3.0);
         look.options.reducedMotion = flag(said, "reducedMotion");
+        look.keptFree = std::clamp(number(said, "keptFree"), 0.0, look.size.height / 2);
         page().setLook(look);
     }
     void play() const { page().play(); }
@@ -333,6 +332,7 @@ struct Answering {
         refuse(action ? page().act(*action) : action.error().message());
     }
     void undo() const { moved(page().undo()); }
+    void redo() const { moved(page().redo()); }
     /// Partitions the servers along a line, given as alternating x and y values.
     void partition() const {
         std::vector<Point> line;
@@ -345,45 +345,12 @@ struct Answering {
         }
         refuse(page().partition(std::move(line)));
     }
-    /// Goes to the next event of a kind.
-    void next() const {
-        static const std::vector<std::pair<std::string, std::uint16_t>> kinds{
-            {"election", raft::mark::kElection},
-            {"leader", raft::mark::kLeader | raft::mark::kStepDown},
-            {"commit", raft::mark::kCommit},
-            {"answer", raft::mark::kAnswer},
-            {"trouble", raft::mark::kStop | raft::mark::kCut | raft::mark::kLoss},
-            {"deletion", raft::mark::kDeleted}};
-        const std::string kind = text(said, "kind");
-        for (const auto& [name, marks] : kinds) {
-            if (name == kind)
-                return moved(page().seekNext({marks}));
-        }
-        refuse("kind: there is no such kind of event");
-    }
     void parts() const {
         if (const auto wanted = settingsOf(said); !wanted.parts.empty())
-            page().setParts(wanted.parts);
+            page().setParts(wanted.parts, flag(said, "logsFirst"));
     }
     /// What can be done with the whole cluster.
     void cluster() const { reportSelection(Id{}); }
-    /// The content of a panel: `why`, `safety`, `rules`, `lines`, `clients`, or `server` for the selected one.
-    void panel() const {
-        const raft::Timeline& timeline = page().timeline();
-        const std::string name = text(said, "name");
-        if (name == "why")
-            answer["panel"] = whyJson(timeline, link.words_);
-        else if (name == "safety")
-            answer["panel"] = safetyJson(timeline, link.summary_, link.words_);
-        else if (name == "rules")
-            answer["panel"] = rulesJson(timeline, link.words_);
-        else if (name == "lines")
-            answer["panel"] = linesJson(timeline, link.summary_);
-        else if (name == "clients")
-            answer["panel"] = clientsJson(timeline, link.words_);
-        else if (name == "server" && page().selected() && page().selected()->server != 0)
-            answer["panel"] = serverJson(timeline, page().selected()->server, link.words_);
-    }
     void select() const {
         const auto server = static_cast<std::uint32_t>(number(said, "server"));
         if (page().timeline().present().findHost(server) == nullptr)
@@ -398,13 +365,15 @@ struct Answering {
     }
     void press() const {
         const Point place{number(said, "x"), number(said, "y")};
-        const auto hit = page().sheet().hitTest(place);
+        const auto hit =
+            flag(said, "touch") ? tappedAt(page().sheet(), place, page().isPlaying()) : page().sheet().hitTest(place);
         if (!hit)
             return;
         answer["part"] = partNames()[static_cast<std::size_t>(hit->part)];
         reportSelection(page().press(*hit, place));
     }
     void drag() const { page().scrub(number(said, "x")); }
+    void scroll() const { page().scrollLogs({number(said, "x"), number(said, "y")}); }
     void spoken() const {
         link.spoken_ = page().spoken();
         answer["items"] = Json::array();
@@ -422,8 +391,15 @@ struct Answering {
         if (position >= link.offers_.size())
             return refuse("offer: there is no such offer");
         const Offer& offer = link.offers_[position];
-        if (!offer.action)
-            return page().answer(offer.answer);
+        if (offer.speed)
+            return page().setSpeed(*offer.speed);
+        if (offer.origin)
+            return page().seekOrigin(*offer.origin);
+        if (!offer.action) {
+            // Under the stage, a phone has room for only the beginning of it.
+            answer["rule"] = {{"title", offer.label}, {"text", offer.answer}};
+            return;
+        }
         raft::Action action = *offer.action;
         if (auto* submit = action.as<raft::action::Submit>(); submit != nullptr && offer.asksCommand) {
             auto command = raft::Command::parse(text(said, "command"));
@@ -494,7 +470,7 @@ struct Answering {
             return place(*id);
         }
         link.offers_ = link.lesson_ ? link.lesson_->offers(*id) : page().offers(*id);
-        if (link.lesson_) {
+        if (link.lesson_ && id->subject != Subject::control) {
             const bool isEntry = id->subject == Subject::entry;
             bool isAnswer = false;
             link.lesson_->call(
@@ -541,6 +517,8 @@ struct Answering {
         answer["wrong"] = safety.isLog ? Json(safety.wrongSteps.size()) : Json();
         answer["isUnknown"] = safety.finding() == Finding::unknown;
         answer["sentence"] = page().sentence();
+        answer["canUndo"] = timeline.undoStack().undoable() != nullptr;
+        answer["canRedo"] = timeline.undoStack().redoable() != nullptr;
     }
 };
 
@@ -561,8 +539,8 @@ std::string Requests::answer(std::string_view request) {
         {"state", &Answering::state},       {"hash", &Answering::hash},
         {"moment", &Answering::moment},     {"lesson", &Answering::lesson},
         {"run", &Answering::run},           {"partition", &Answering::partition},
-        {"next", &Answering::next},         {"parts", &Answering::parts},
-        {"cluster", &Answering::cluster},   {"panel", &Answering::panel},
+        {"redo", &Answering::redo},         {"parts", &Answering::parts},
+        {"cluster", &Answering::cluster},   {"scroll", &Answering::scroll},
         {"explain", &Answering::explain},   {"question", &Answering::question},
     };
     const Json said = Json::parse(request, nullptr, false);
@@ -571,10 +549,11 @@ std::string Requests::answer(std::string_view request) {
     const auto found =
         std::find_if(functions.begin(), functions.end(), [&name](const auto& each) { return each.first == name; });
     const Answering answering{*this, said, answer};
-    if (found == functions.end() || (page() == nullptr && name != "open" && name != "explain" && name != "question"))
-        answering.refuse("do: \"" + name + "\" is not possible now");
-    else
+    const bool isPossible = page() != nullptr || name == "open" || name == "explain" || name == "question";
+    if (isPossible && found != functions.end())
         (answering.*found->second)();
+    else if (!isPossible || answerMore_ == nullptr || !answerMore_(*this, name, said, answer))
+        answering.refuse("do: \"" + name + "\" is not possible now");
     if (lesson_) {
         lesson_->watch();
         answering.guide();

@@ -24,20 +24,23 @@ public:
     std::string translated(const std::string& source) const override;
     /// Replaces the catalogue, which is keyed by the English texts.
     void carry(std::map<std::string, std::string> texts) { texts_ = std::move(texts); }
+    /// From now on, texts say "tap" instead of "click".
+    void setTouch(bool isTouch) { isTouch_ = isTouch; }
 
 private:
     std::map<std::string, std::string> texts_;
+    bool isTouch_ = false;
 };
 
 /// Answers requests. A request is an object whose field `do` names one of the functions in Requests.cpp; the answer
 /// describes the current moment and, if the request failed, gives the reason in `error`.
 class Requests {
 public:
-    /// The measure must outlive it. `logs` opens logs, and `questions` searches; null if this page does not.
-    explicit Requests(const TextMeasure& measure, const LogOpener* logs = nullptr, Questions* questions = nullptr)
-        : measure_(measure)
-        , logs_(logs)
-        , questions_(questions) {}
+    /// For a page with one run or lesson. The measure must outlive it.
+    explicit Requests(const TextMeasure& measure) : measure_(measure) {}
+    /// For the page with the whole program, which also has the requests of SiteRequests.cpp. `logs` opens logs, and
+    /// `questions` searches; either can be null.
+    Requests(const TextMeasure& measure, const LogOpener* logs, Questions* questions);
 
     std::string answer(std::string_view request);
     /// The page; null until one is opened. A lesson can replace it.
@@ -45,10 +48,14 @@ public:
 
 private:
     friend struct Answering;
+    friend struct SiteAnswering;
 
     const TextMeasure& measure_;
-    const LogOpener* logs_;
-    Questions* questions_;
+    const LogOpener* logs_ = nullptr;
+    Questions* questions_ = nullptr;
+    /// False if it does not know the request. A pointer, so that a page with one run does not carry that code.
+    bool (*answerMore_)(Requests& link, const std::string& name, const nlohmann::ordered_json& said,
+                        nlohmann::ordered_json& answer) = nullptr;
     CarriedWords words_;
     /// Only one of these two is set.
     std::unique_ptr<Page> page_;

@@ -3,6 +3,7 @@
 
 #include "raftcore/files/ScenarioFile.h"
 #include "widgets/page/RequestFields.h"
+#include "widgets/scene/frame/Choices.h"
 
 #include <algorithm>
 
@@ -100,17 +101,20 @@ Json PageQuestions::about(const Page& page, const Id& id, const Words& words) co
         if (isSimulated && questionIn(json, cluster))
             offered.push_back(std::move(json));
     };
-    if (id.subject == Subject::entry) {
-        add({Topic::loss, id.server, id.number}, QT_TRANSLATE_NOOP("text", "Can this entry still be lost?"));
-        add({Topic::commitment, id.server, id.number}, QT_TRANSLATE_NOOP("text", "Will this entry be committed?"));
+    const bool isEntry = id.subject == Subject::entry || id.subject == Subject::committed;
+    const raft::Host* host = isEntry ? holderOfEntry(cluster, id) : nullptr;
+    if (host != nullptr) {
+        add({Topic::loss, host->id(), id.number}, QT_TRANSLATE_NOOP("text", "Can this entry still be lost?"));
+        if (id.number > host->server.state().commitIndex)
+            add({Topic::commitment, host->id(), id.number}, QT_TRANSLATE_NOOP("text", "Will this entry be committed?"));
     }
     if (id.subject == Subject::server || id == Id())
         add({}, QT_TRANSLATE_NOOP("text", "Who could win the next election?"));
-    if (id != Id())
+    if (id != Id() && host == nullptr)
         return offered;
     // On a phone, entries are hard to hit.
     for (const explore::Question& question : explore::questionsNow(cluster, kMostOnStage)) {
-        if (question.topic != Topic::election)
+        if (question.topic != Topic::election && !isEntry)
             add(question, explore::wordsOf(question, cluster));
     }
     offered.push_back({{"topic", "logs"}, {"label", words.say(QT_TRANSLATE_NOOP("text", "Could these logs occur?"))}});

@@ -9,9 +9,8 @@
 extern "C" __attribute__((import_module("page"), import_name("measure"))) double
 measureText(const char* text, std::size_t length, double size, int weight);
 
-/// Null in a page with a single run. Two files define these functions, and each program links one of them.
-const scene::LogOpener* logOpener();
-scene::Questions* questions();
+/// Two files define this function, and each program links one of them.
+scene::Requests makeRequests(const scene::TextMeasure& measure);
 
 namespace {
 
@@ -25,7 +24,7 @@ public:
 struct Program {
     CanvasMeasure canvas;
     scene::InterMeasure measure{&canvas};
-    scene::Requests requests{measure, logOpener(), questions()};
+    scene::Requests requests = makeRequests(measure);
     std::string request;
     std::string answer;
     scene::DrawList drawn;
