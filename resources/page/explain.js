@@ -149,7 +149,7 @@ function open(files, whenLeft) {
   isEditing = false;
   name = files[0].name.replace(/(?!^)\.[^.]*$/, "");
   find("player").classList.add("explaining");
-  done = button(say("showRun"), () => { sayExpression(); close(state.needsMapping ? state.mapping : ""); }, "usual");
+  done = button(say("showRun"), () => { sayExpression(); close(draft()); }, "usual");
   const head = element("header", ""), foot = element("footer", ""), legend = element("p", "legend");
   head.append(plain("h2", "", say("meaningTitle")), summary, legend);
   foot.append(hint, button(say("cancel"), () => close()),
@@ -169,5 +169,8 @@ function open(files, whenLeft) {
   before = state.mapping;
 }
 
-return open;
+/** What the reader has said so far, as the text of a mapping. */
+const draft = () => state?.needsMapping ? state.mapping : "";
+
+return { open, draft };
 }

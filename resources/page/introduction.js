@@ -25,7 +25,7 @@ function contentOf(card, more) {
   if (card.command) ways.append(element("span", "command", [[card.command, true]]));
   const forward = card.act || card.next;
   if (forward) ways.append(way(forward, "usual", "next"));
-  if (card.course && more) ways.append(button(card.course, more.course, "usual"), button(card.leave, more.leave), button(card.breaking, more.breaking));
+  if (card.course && more) ways.append(more.course(), button(card.leave, more.leave), button(card.breaking, more.breaking));
   else if (card.course) ways.append(way(card.again, "usual", "again"));
   else if (more) ways.append(button(card.leave, more.leave, "quiet"));
   return [bars, words, ways];

@@ -7,19 +7,17 @@ const root = document.documentElement;
 const find = id => document.getElementById(id);
 const decoder = new TextDecoder();
 const encoder = new TextEncoder();
-const weights = [400, 500, 600, 700];
-const family = '"Inter Tabular", system-ui, sans-serif';
-root.classList.add("alive");
+const canvas = find("canvas"), painter = startPainting();
+const matches = query => matchMedia(query).matches;
+const isTouch = () => matches("(pointer: coarse)");
 
-let program, canvas, context, settings, moment = {}, posted = {};
+let program, settings, moment = {}, posted = {};
 /** @type {any} The whole program around the player, on the page that has it. */
 let site = null;
-/** @type {any} Shows lessons for beginners. */
-let introduction = null;
-let last = 0, named = 0, isRunning = false;
-/** When the run last came by playing to where a lesson goes on. */
-let arrived = -Infinity;
-let becomesReady, fails;
+/** @type {any} Shows lessons, on pages that have any. */
+let lesson = null;
+let last = 0, named = 0, isRunning = false, isDrawn = true;
+let becomesReady, fails, isReady = false;
 const ready = new Promise((resolve, reject) => { becomesReady = resolve; fails = reject; });
 
 // ---- The program.
@@ -43,11 +41,6 @@ const system = {
 };
 const surroundings = new Proxy(system, { get: (known, name) => known[name] ?? (() => 0) });
 
-function measure(text, size, points, weight) {
-  context.font = `${weights[weight]} 100px ${family}`;
-  return context.measureText(decoder.decode(bytesAt(text, size))).width * points / 100;
-}
-
 /** Regular expressions for the program. It counts in bytes, so each byte is a character. */
 const patterns = [];
 const letters = new TextDecoder("latin1");
@@ -65,18 +58,12 @@ const patternCalls = {
 
 /** Bytes that were written as text: five letters from "#" to "w" for four bytes, with "x" in place of "<". */
 function bytesIn(text) {
-  const missing = (5 - text.length % 5) % 5;
-  const whole = text + "w".repeat(missing);
-  const bytes = new DataView(new ArrayBuffer(whole.length / 5 * 4));
-  for (let group = 0; group < whole.length / 5; ++group) {
-    let number = 0;
-    for (let at = 5 * group; at < 5 * group + 5; ++at) {
-      const letter = whole.charCodeAt(at);
-      number = 85 * number + (letter === 120 ? 60 : letter) - 35;
-    }
-    bytes.setUint32(4 * group, number);
-  }
-  return bytes.buffer.slice(0, bytes.byteLength - missing);
+  const groups = Math.ceil(text.length / 5), digits = new Uint8Array(5 * groups).fill(119), bytes = new DataView(new ArrayBuffer(4 * groups));
+  encoder.encodeInto(text, digits);
+  const digit = at => (digits[at] === 120 ? 60 : digits[at]) - 35;
+  for (let group = 0, at = 0; group < groups; ++group, at += 5)
+    bytes.setInt32(4 * group, Math.imul(((digit(at) * 85 + digit(at + 1)) * 85 + digit(at + 2)) * 85 + digit(at + 3), 85) + digit(at + 4));
+  return bytes.buffer.slice(0, text.length - groups);
 }
 
 async function unpacked(text, way = "gzip") {
@@ -84,21 +71,23 @@ async function unpacked(text, way = "gzip") {
   return new Response(stream).arrayBuffer();
 }
 
-/** Sends a request, and shows what it changed. */
-function ask(what, more) {
+/** Sends a request that changes nothing in sight. */
+function peek(what, more) {
   const request = encoder.encode(JSON.stringify({ do: what, ...more }));
   bytesAt(program.room(request.length), request.length).set(request);
-  const answer = JSON.parse(decoder.decode(bytesAt(program.ask(), program.answerSize())));
-  if (what !== "spoken") show(answer);
-  return answer;
+  return JSON.parse(decoder.decode(bytesAt(program.ask(), program.answerSize())));
 }
 
-function show(answer) {
-  const isStill = answer.isPlaying === moment.isPlaying;
+/** Sends a request, and shows what it changed. */
+function ask(what, more) {
+  const answer = peek(what, more), isStill = answer.isPlaying === moment.isPlaying;
   moment = answer;
-  draw();
-  showLesson();
-  site?.refresh(answer);
+  if (find("player").hidden) return answer;
+  // One gesture can make several requests, and only the last picture is seen.
+  if (isDrawn) queueMicrotask(() => isDrawn || draw());
+  isDrawn = false;
+  lesson?.show();
+  site?.refresh(answer, what);
   if (answer.event !== posted.event || answer.branch !== posted.branch) {
     posted = answer;
     // What was offered belonged to another moment.
@@ -112,16 +101,32 @@ function show(answer) {
     requestAnimationFrame(go);
   }
   // While it plays, names are told now and then: nobody can listen faster.
-  if (answer.isPlaying && isStill && performance.now() < named + 1000) return;
+  if (answer.isPlaying && isStill && what !== "look" && performance.now() < named + 1000) return answer;
   named = performance.now();
   // An introduction has its own words, and no others yet.
-  if (!answer.isPlaying) find("sentence").textContent = isIntroduced() ? "" : answer.news || answer.sentence;
+  if (!answer.isPlaying) find("sentence").textContent = lesson?.isIntroduced() ? "" : answer.news || answer.sentence;
   nameThings();
+  return answer;
 }
 
-// ---- A lesson beside the stage.
+function go(now) {
+  const before = moment.lesson;
+  program.tick(last ? (now - last) / 1000 : 0);
+  if (last) painter.noteFrame(now - last);
+  last = now;
+  isRunning = ask("moment").isPlaying;
+  if (moment.lesson !== before) lesson?.noteArrival();
+  if (isRunning) requestAnimationFrame(go);
+}
 
-let cardKey = "";
+function draw(where = canvas) {
+  isDrawn = true;
+  const at = program.draw();
+  const orders = new Float64Array(program.memory.buffer, at, program.drawSize());
+  painter.paint(where, orders, decoder.decode(bytesAt(program.drawText(), program.drawTextSize())), moment.isPlaying === true);
+}
+
+// ---- Elements.
 
 /** An element with texts in it: [text, whether it stands out]. */
 function element(name, kind, runs = []) {
@@ -140,12 +145,6 @@ function button(text, act, kind = "") {
   made.onclick = act;
   return made;
 }
-/** Whether the run of a lesson has only just arrived: who presses a key now wanted to be there sooner, and has not read
- * what there is to read. An answer is meant, whenever it comes, and an introduction says everything while the run plays. */
-const isUnseen = () => moment.lesson && !moment.picked && !isIntroduced() && performance.now() < arrived + 600;
-const isIntroduced = () => find("player").classList.contains("introduced");
-/** One that does something in the lesson. */
-const way = (text, kind, verb) => button(text, () => { if (verb !== "next" || !(isUnseen() || readOn())) ask("lesson", { verb }); }, kind);
 
 /** Gives the reader a file. */
 function give(name, content) {
@@ -154,291 +153,6 @@ function give(name, content) {
   link.download = name;
   link.click();
   setTimeout(() => URL.revokeObjectURL(link.href), 10000);
-}
-
-/** What was reached, to be handed in: the run, which Raftarium opens, and the picture. */
-function saveResult() {
-  const name = find("lesson").querySelector("h1").textContent.toLowerCase().replace(/[^\p{L}\p{N}]+/gu, "-").replace(/^-|-$/g, "") || "raft";
-  give(`${name}.raft`, new Blob([ask("run").run], { type: "application/json" }));
-  canvas.toBlob(picture => give(`${name}.png`, picture));
-  // In a frame, the browser can refuse without telling the page.
-  if (parent !== window && !find("lesson").querySelector("[role=alert]"))
-    find("lesson").append(find("unsaved").content.cloneNode(true));
-}
-
-function questionOf(question) {
-  const box = element("div", "question");
-  box.append(element("p", "", question.text));
-  question.choices.forEach((choice, number) => {
-    const key = String(number + 1);
-    const made = element("button", "choice", [[key, true], [" " + choice, false]]);
-    made.dataset.answer = key;
-    made.onclick = () => ask("lesson", { verb: "pick", answer: key });
-    box.append(made);
-  });
-  if (!question.choices.length) {
-    const input = document.createElement("input");
-    input.id = "answer";
-    input.inputMode = "numeric";
-    input.setAttribute("aria-label", question.text.map(run => run[0]).join(""));
-    input.oninput = () => {
-      input.value = input.value.replace(/[^0-9]/g, "").slice(0, 9);
-      if (input.value !== moment.picked) ask("lesson", { verb: "pick", answer: input.value });
-    };
-    const row = element("p", "quiet");
-    row.append(input, " " + question.hint);
-    box.append(row);
-  }
-  const ways = element("div", "ways");
-  const confirm = way(question.confirm, "usual", "confirm");
-  confirm.id = "confirm";
-  ways.append(confirm, way(question.skip, "last", "dontKnow"));
-  box.append(ways);
-  return box;
-}
-
-function outcomeOf(outcome) {
-  const box = element("div", "outcome");
-  // The rule comes last: it is what stays in mind.
-  for (const [role, text] of [["quiet", outcome.question], ["", outcome.verdict], ["", outcome.correction], ["", outcome.text]])
-    if (text.length) box.append(element("p", role, text));
-  return box;
-}
-
-const boxOf = each => each.getBoundingClientRect();
-
-/** What scrolls the lesson, and between which heights its text is in sight once it has scrolled. */
-function sightOf(section) {
-  // On a phone the whole page scrolls: the bar leaves, and the cluster stays at the top.
-  const isPage = getComputedStyle(section).overflowY === "visible";
-  const margin = 10;
-  // The buttons can stay at the lower edge.
-  return { scroller: isPage ? document.scrollingElement : section, top: (isPage ? boxOf(canvas).height : boxOf(section).top) + margin,
-           low: Math.min(innerHeight, boxOf(section.lastElementChild).top) - margin };
-}
-
-/** Scrolls as little as shows the question or the request, with the text that it is about, or what is said to an answer; and
- * the beginning of that in any case. */
-function scrollToWhatMatters(section) {
-  const replies = [...section.querySelectorAll(".outcome, .reply, .heading, .heading ~ .text, .waits")];
-  const parts = replies.length ? replies : [...section.querySelectorAll("p.text, .request, .request ~ p, .question")];
-  if (!section.lastElementChild) return;
-  sightOf(section).scroller.scrollTop = 0;
-  if (!parts.length) return;
-  const { scroller, top, low } = sightOf(section);
-  const wanted = Math.min(boxOf(parts[0]).top - top, boxOf(parts.at(-1)).bottom - low);
-  // What is asked is seen in any case.
-  const asked = section.querySelector(".question p") ?? (replies.length ? null : section.querySelector(".request"));
-  scroller.scrollTop = Math.max(0, wanted, asked ? boxOf(asked).bottom - low : 0);
-}
-
-/** Brings an explanation into sight that ends below the edge, since its rule comes last. False if all are read. */
-function readOn() {
-  const section = find("lesson"), { scroller, top, low } = sightOf(section), before = scroller.scrollTop;
-  const hidden = [...section.querySelectorAll(".outcome")].find(each => boxOf(each.lastElementChild).bottom > low + 10);
-  if (hidden) scroller.scrollTop += Math.min(boxOf(hidden).bottom - low, low - top);
-  return scroller.scrollTop > before;
-}
-
-/** Shows the lesson's card anew when it says something else. */
-function showLesson() {
-  introduction.follow(moment.target);
-  if (!moment.lesson) return;
-  const section = find("lesson");
-  if (moment.lesson !== cardKey) {
-    cardKey = moment.lesson;
-    const card = ask("lesson", {}).card;
-    site?.noteCard(card);
-    const hadFocus = section.contains(document.activeElement);
-    const player = find("player");
-    player.classList.toggle("free", card.isTask);
-    if (player.classList.toggle("introduced", card.isIntroduction)) {
-      section.replaceChildren(...introduction.contentOf(card, site?.afterIntroduction));
-      if (hadFocus) section.focus({ preventScroll: true });
-      return;
-    }
-    const bars = element("div", "bars");
-    for (let i = 0; i < card.steps; ++i) bars.append(element("i", i < card.at ? "past" : i === card.at ? "present" : ""));
-    const ways = element("div", "ways");
-    if (card.at === card.steps) ways.append(...site?.following(card.title) ?? []);
-    if (card.comeBack) ways.append(way(card.comeBack, card.isComeBackUsual ? "usual" : "", "comeBack"));
-    if (card.back) {
-      const back = way(card.back, "", "back");
-      back.disabled = !card.canGoBack;
-      ways.append(back);
-    }
-    if (card.hint) ways.append(way(card.hint, "", "hint"));
-    if (card.next) ways.append(way(card.next, card.isNextUsual ? "usual last" : "last", "next"));
-    if (card.save) {
-      const save = button(card.save, saveResult);
-      save.id = "save";
-      ways.append(save);
-    }
-    if (card.again) ways.append(way(card.again, "last", "again"));
-    section.replaceChildren(element("h1", "", [[card.title, false]]), element("div", "place", [[card.place, false]]), bars,
-      ...card.lines.map(line => element("p", line.role, line.text)),
-      ...(card.question ? [questionOf(card.question)] : []), ...card.outcomes.map(outcomeOf),
-      ...(card.showAgain ? [way(card.showAgain, "", "showAgain")] : []),
-      ...(card.waits ? [element("p", "quiet waits", [[card.waits, false]])] : []), ways);
-    scrollToWhatMatters(section);
-    if (hadFocus) section.focus({ preventScroll: true });
-  }
-  const picked = moment.picked ?? "";
-  /** @type {NodeListOf<HTMLElement>} */
-  const choices = section.querySelectorAll(".choice");
-  for (const choice of choices) choice.setAttribute("aria-pressed", String(choice.dataset.answer === picked));
-  if (find("answer") && find("answer").value !== picked) find("answer").value = picked;
-  if (find("confirm")) find("confirm").disabled = !picked;
-}
-
-/** Digits answer, Enter shows, Page Down and Page Up go on and back. False if the key means nothing here. */
-function onLessonKey(event) {
-  if (!moment.lesson || event.ctrlKey) return false;
-  if (isIntroduced()) return introduction.takeKey(event);
-  const isButton = event.target.tagName === "BUTTON";
-  if (isUnseen() && /^(PageDown|Enter| )$/.test(event.key)) return true;
-  if (event.key === "PageDown") ask("lesson", { verb: "next" });
-  else if (event.key === "PageUp") ask("lesson", { verb: "back" });
-  else if (event.key === "Enter" && !isButton) return ask("lesson", { verb: "enter" }).moved;
-  else if (/^[0-9]$/.test(event.key) && event.target.tagName !== "INPUT") return ask("lesson", { verb: "digit", digit: Number(event.key) }).moved;
-  else return false;
-  return true;
-}
-
-function go(now) {
-  const before = moment.lesson;
-  program.tick(last ? (now - last) / 1000 : 0);
-  last = now;
-  isRunning = ask("moment").isPlaying;
-  if (moment.lesson !== before) arrived = performance.now();
-  if (isRunning) requestAnimationFrame(go);
-}
-
-// ---- The canvas.
-
-const colors = new Map();
-function color(number) {
-  let text = colors.get(number);
-  if (!text) colors.set(number, text = "#" + number.toString(16).padStart(8, "0"));
-  return text;
-}
-
-function box(x, y, width, height, radius) {
-  context.moveTo(x + radius, y);
-  context.arcTo(x + width, y, x + width, y + height, radius);
-  context.arcTo(x + width, y + height, x, y + height, radius);
-  context.arcTo(x, y + height, x, y, radius);
-  context.arcTo(x, y, x + width, y, radius);
-  context.closePath();
-}
-
-/** Draws one shape whose numbers begin at `i`; gives back where the next order begins. */
-const shapes = [
-  null,
-  (n, i) => { context.arc(n[i], n[i + 1], n[i + 2], 0, 2 * Math.PI); return i + 3; },
-  (n, i) => { context.arc(n[i], n[i + 1], n[i + 2], n[i + 3], n[i + 3] + n[i + 4]); return i + 5; },
-  (n, i) => {
-    const end = i + 2 + 2 * n[i + 1];
-    for (let at = i + 2; at < end; at += 2) context.lineTo(n[at], n[at + 1]);
-    if (n[i]) context.closePath();
-    return end;
-  },
-  (n, i) => {
-    context.moveTo(n[i], n[i + 1]);
-    context.bezierCurveTo(n[i + 2], n[i + 3], n[i + 4], n[i + 5], n[i + 6], n[i + 7]);
-    return i + 8;
-  },
-  (n, i) => {
-    const [x, y, width, height, radius, angle] = n.subarray(i, i + 6);
-    if (angle) {
-      context.save();
-      context.translate(x + width / 2, y + height / 2);
-      context.rotate(angle);
-      box(-width / 2, -height / 2, width, height, radius);
-      context.restore();
-    } else {
-      box(x, y, width, height, radius);
-    }
-    return i + 6;
-  },
-];
-
-/** Begins a part: a rectangle of its own, from which nothing stands out. */
-function beginPart(n, i) {
-  context.restore();
-  context.save();
-  context.beginPath();
-  context.rect(n[i], n[i + 1], n[i + 2], n[i + 3]);
-  context.clip();
-  context.translate(n[i], n[i + 1]);
-  context.fillStyle = color(n[i + 4]);
-  context.fillRect(0, 0, n[i + 2], n[i + 3]);
-  return i + 5;
-}
-
-/** Lines have round ends, dashes flat ones, and a dash without length is a round dot. */
-function setStroke(n, i) {
-  const [line, width, dash, gap] = n.subarray(i + 1, i + 5);
-  context.strokeStyle = color(line);
-  context.lineWidth = width;
-  context.lineCap = gap > 0 && dash > 0 ? "butt" : "round";
-  context.lineJoin = "round";
-  context.setLineDash(gap > 0 ? [dash || 0.001, gap] : []);
-}
-
-function draw() {
-  const ratio = window.devicePixelRatio || 1;
-  const width = Math.round(canvas.clientWidth * ratio), height = Math.round(canvas.clientHeight * ratio);
-  if (canvas.width !== width || canvas.height !== height) [canvas.width, canvas.height] = [width, height];
-  const at = program.draw();
-  const n = new Float64Array(program.memory.buffer, at, program.drawSize());
-  const text = decoder.decode(bytesAt(program.drawText(), program.drawTextSize()));
-  context.setTransform(ratio, 0, 0, ratio, 0, 0);
-  context.fontKerning = "none";
-  context.save();
-  for (let i = 0; i < n.length;) {
-    const kind = n[i++];
-    if (kind === 0) {
-      i = beginPart(n, i);
-    } else if (kind === 6) {
-      const [x, y, size, weight, begin, end] = n.subarray(i + 5, i + 11);
-      context.fillStyle = color(n[i]);
-      context.font = `${weights[weight]} ${size}px ${family}`;
-      context.fillText(text.slice(begin, end), x, y);
-      i += 11;
-    } else {
-      context.beginPath();
-      const next = shapes[kind](n, i + 5);
-      if (n[i] % 256) {
-        context.fillStyle = color(n[i]);
-        context.fill();
-      }
-      if (n[i + 2] > 0 && n[i + 1] % 256) {
-        setStroke(n, i);
-        context.stroke();
-      }
-      i = next;
-    }
-  }
-  context.restore();
-}
-
-/** Draws on another canvas for a while. */
-function drawOn(other, show) {
-  const own = [canvas, context];
-  [canvas, context] = [other, other.getContext("2d", { alpha: false })];
-  try { show(); } finally { [canvas, context] = own; }
-}
-
-/** Draws a line of the reader's over the picture: x and y in turn. */
-function drawLine(points) {
-  draw();
-  context.beginPath();
-  for (let i = 0; i < points.length; i += 2) context.lineTo(points[i], points[i + 1]);
-  context.strokeStyle = "#d22";
-  context.lineWidth = 3;
-  context.setLineDash([8, 6]);
-  context.stroke();
 }
 
 /** Lets a finger or the mouse draw a line while `isWanted` says so. `take` gets it, and says whether it was more than a click. */
@@ -453,7 +167,7 @@ function listenToLine(isWanted, take) {
     event.stopImmediatePropagation();
     event.preventDefault();
     if (event.type === "pointerdown") { line = [event.offsetX, event.offsetY]; canvas.setPointerCapture(event.pointerId); ask("pause"); }
-    else if (event.type === "pointermove" && line.length) { line.push(event.offsetX, event.offsetY); drawLine(line); }
+    else if (event.type === "pointermove" && line.length) { line.push(event.offsetX, event.offsetY); draw(); painter.paintLine(line); }
     else if (event.type === "pointerup" && line.length) { isEnding = take(line); line = []; }
   };
   for (const kind of ["pointerdown", "pointermove", "pointerup", "click"]) canvas.addEventListener(kind, listen, true);
@@ -464,7 +178,7 @@ function listenToLine(isWanted, take) {
 function nameThings() {
   const group = find("things");
   const focused = group.contains(document.activeElement) ? document.activeElement : null;
-  const items = ask("spoken").items ?? [];
+  const items = peek("spoken").items ?? [];
   const names = new Set(items.map(item => item.id));
   const buttons = new Map();
   for (const button of [...group.children])
@@ -475,7 +189,7 @@ function nameThings() {
     button.onclick = () => offer(ask("activate", { item: number }), true);
     if (button.getAttribute("aria-label") !== item.words) button.setAttribute("aria-label", item.words);
     const [x, y, width, height] = item.place;
-    Object.assign(button.style, { left: x + "px", top: y + "px", width: width + "px", height: height + "px" });
+    Object.assign(button.style, { left: x + width / 2 + "px", top: y + height / 2 + "px", width: width + "px", height: height + "px" });
     if (group.children[number] !== button) group.insertBefore(button, group.children[number] ?? null);
   });
   // A button that moves in the list loses the focus.
@@ -522,7 +236,9 @@ function settle() {
   const [x, y, width, height] = besides;
   const right = x + width + 8 + element.offsetWidth <= canvas.clientWidth - 8;
   const left = right ? x + width + 8 : Math.min(x - element.offsetWidth - 8, canvas.clientWidth - element.offsetWidth - 8);
-  const top = Math.min(y + height / 2 - element.offsetHeight / 2, canvas.clientHeight - element.offsetHeight - 8);
+  // Without room on either side, it stands below its thing, or above it.
+  const lowest = canvas.clientHeight - element.offsetHeight - 8, above = y - element.offsetHeight - 8;
+  const top = left >= 8 ? Math.min(y + height / 2 - element.offsetHeight / 2, lowest) : y + height + 8 <= lowest ? y + height + 8 : above;
   element.style.left = Math.max(8, left) + "px";
   element.style.top = Math.max(8, top) + "px";
 }
@@ -538,15 +254,18 @@ function offer(answer, byKey) {
   if (!answer.offers?.length && !answer.questions?.length) return;
   const isLong = answer.offers.some(each => each.isMore);
   find("menu").replaceChildren(...answer.offers.map((each, number) => {
-    const made = button(each.label, () => each.asksCommand ? askCommand(number, answer.place) : (close(), ask("take", { offer: number })));
+    const made = button(each.label, () => each.asksCommand ? askCommand(number, answer.place) : take(number, answer.place));
     made.hidden = each.isMore;
     made.setAttribute("role", "menuitem");
     return made;
   }));
+  // An entry is tapped to ask about it, and a server to act on it.
+  const isEntry = answer.questions?.[0]?.topic === "loss";
+  const next = isEntry ? find("menu").children[1] : find("menu").querySelector("[hidden]");
   for (const each of answer.questions ?? []) {
     const made = button(each.label, () => { close(); site.pose(each); });
     made.setAttribute("role", "menuitem");
-    find("menu").insertBefore(made, find("menu").querySelector("[hidden]"));
+    find("menu").insertBefore(made, next ?? null);
   }
   if (isLong) {
     const more = button("…", () => {
@@ -559,6 +278,21 @@ function offer(answer, byKey) {
   }
   const menu = open("menu", answer.place);
   if (byKey) menu.firstChild.focus();
+}
+
+/** Does what was chosen in the menu. A run that it held goes on only afterwards: the answer to a question belongs to this moment. */
+function take(number, place) {
+  const wasHeld = isHeld, before = moment;
+  isHeld = false;
+  close();
+  const answer = ask("take", { offer: number });
+  if (answer.rule) {
+    offer({ ...answer, place });
+    isHeld = wasHeld;
+  } else if (wasHeld && answer.event >= before.event && answer.lesson === before.lesson) {
+    // The reader has not gone back, and the lesson has not taken over.
+    ask("play");
+  }
 }
 
 function askCommand(number, place) {
@@ -619,7 +353,7 @@ const keys = {
 function onKey(event) {
   // A sheet of the page around this one lies over it.
   if (find("player").hidden || document.querySelector(".sheet")) return;
-  if (event.key === "Escape") return isIntroduced() && !isBoxOpen() ? site?.afterIntroduction.leave() : close();
+  if (event.key === "Escape") return lesson?.isIntroduced() && !isBoxOpen() ? site?.afterIntroduction.leave() : close();
   const step = { ArrowDown: "nextSibling", ArrowUp: "previousSibling" }[event.key];
   if (step && find("menu").contains(event.target)) {
     event.preventDefault();
@@ -627,14 +361,15 @@ function onKey(event) {
     return;
   }
   if (find("command").contains(event.target) || event.altKey || event.metaKey) return;
-  if (onLessonKey(event)) return event.preventDefault();
+  if (lesson?.takeKey(event)) return event.preventDefault();
   // The others lead away from an introduction, and a beginner would not know the way back.
-  if (isIntroduced()) return;
+  if (lesson?.isIntroduced()) return;
   if (event.target.tagName === "INPUT") return;
   if (event.repeat && !repeated.test(event.key)) return event.preventDefault();
   // A button that has the focus is pressed by these keys.
   if (event.target.tagName === "BUTTON" && (event.key === " " || event.key === "Enter")) return;
   if (event.ctrlKey && event.key === "z") ask("undo");
+  else if (event.ctrlKey && (event.key === "y" || event.key === "Z")) ask("redo");
   else if (/^[1-9]$/.test(event.key) && !event.ctrlKey) offer(ask("select", { server: Number(event.key) }), true);
   else if (keys[event.key] && (!event.ctrlKey || event.key.startsWith("Arrow"))) keys[event.key](event);
   else if (event.key === "Enter" && moment.selected) offer(ask("select", { server: moment.selected }), true);
@@ -645,49 +380,66 @@ function onKey(event) {
 /** A press acts when it ends, like every click, so that a finger can scroll the page around this one. */
 function listenToPointer() {
   const place = event => ({ x: event.offsetX, y: event.offsetY });
-  let pressed = null, isDragging = false;
-  const press = (at = null) => { pressed = at; isDragging = false; };
-  canvas.addEventListener("pointerdown", event => press(event.isPrimary && !event.button ? place(event) : null));
+  let pressed = null, dragged = "", touch = false;
+  const press = (at = null) => { pressed = at; dragged = ""; };
+  canvas.addEventListener("pointerdown", event => {
+    touch = event.pointerType === "touch";
+    press(event.isPrimary && !event.button ? place(event) : null);
+  });
   canvas.addEventListener("pointermove", event => {
-    const far = 5;
-    if (!isDragging && pressed && event.buttons && Math.abs(event.offsetX - pressed.x) > far) {
-      isDragging = ask("part", pressed).part === "timeline";
-      if (isDragging) canvas.setPointerCapture(event.pointerId);
+    const here = place(event), far = touch ? 10 : 5;
+    if (!dragged && pressed && event.buttons && Math.hypot(here.x - pressed.x, here.y - pressed.y) > far) {
+      const { part } = peek("part", pressed);
+      dragged = part === "timeline" || part === "logs" ? part : "";
+      if (dragged) canvas.setPointerCapture(event.pointerId);
       else pressed = null;
     }
-    if (isDragging) ask("drag", place(event));
+    if (!event.buttons) return;
+    if (dragged === "timeline") ask("drag", here);
+    if (dragged !== "logs") return;
+    ask("scroll", { x: pressed.x - here.x, y: pressed.y - here.y });
+    pressed = here;
   });
   canvas.addEventListener("pointercancel", () => press());
   canvas.addEventListener("click", event => {
-    const isPlay = isUnseen() && ask("part", place(event)).part === "controls";
-    if (!isDragging && !isPlay) offer(ask("press", place(event)));
+    const isPlay = lesson?.isUnseen() && peek("part", place(event)).part === "controls";
+    if (!dragged && !isPlay) offer(ask("press", { ...place(event), touch }));
     press();
   });
+  // Around a single run there can be a page of somebody else's, which the wheel scrolls.
+  if (site) canvas.addEventListener("wheel", event => {
+    if (peek("part", place(event)).part === "logs") ask("scroll", { x: event.deltaX, y: event.deltaY });
+  }, { passive: true });
 }
 
 function listen() {
   listenToPointer();
   // A tap beside what is open closes it; one on the cluster says itself what comes next.
-  find("lesson").addEventListener("pointerdown", close);
+  document.addEventListener("pointerdown", event => {
+    if (isBoxOpen() && !find("scene").contains(event.target)) close();
+  });
   document.addEventListener("keydown", onKey);
   new ResizeObserver(look).observe(canvas);
   for (const query of ["(prefers-color-scheme: dark)", "(prefers-contrast: more)", "(prefers-reduced-motion: reduce)"])
     matchMedia(query).addEventListener("change", look);
-  window.addEventListener("hashchange", obeyAddress);
   window.addEventListener("message", ({ data }) => {
     if (data?.raftarium === "seek") ask("seek", { event: data.event });
     if (data?.raftarium === "play" || data?.raftarium === "pause") ask(data.raftarium);
   });
 }
 
-/** Tells the program how large and in which colours to draw. */
-function look() {
-  const matches = query => matchMedia(query).matches;
+/** How large and in which colours to draw on a canvas. */
+function lookOf(where) {
   const isDark = root.dataset.theme ? root.dataset.theme === "dark" : matches("(prefers-color-scheme: dark)");
   const theme = matches("(prefers-contrast: more)") ? (isDark ? "highContrastDark" : "highContrastLight")
                                                     : isDark ? "dark" : "light";
-  ask("look", { width: canvas.clientWidth, height: canvas.clientHeight, theme,
-                reducedMotion: matches("(prefers-reduced-motion: reduce)") });
+  return { width: where.clientWidth, height: where.clientHeight, theme, reducedMotion: matches("(prefers-reduced-motion: reduce)"),
+           textScale: parseFloat(getComputedStyle(root).fontSize) / 16 };
+}
+
+function look() {
+  if (find("player").hidden) return;
+  ask("look", { ...lookOf(canvas), ...site?.layout() });
   settle();
 }
 
@@ -718,56 +470,69 @@ window["raftarium"] = {
   state() { return ask("state").state; },
   hash() { return ask("hash").hash; },
 };
+const isSite = Boolean(find("library").textContent);
+if (isSite) Object.assign(window["raftarium"], {
+  open: text => isReady ? site.open(text) : ready.then(() => site.open(text)),
+  link: () => ready.then(() => site.link()),
+});
 
-/** Shows a run or a lesson instead of what is there. */
-function openRun(run, more) {
-  cardKey = "";
-  const answer = ask("open", { run, ...more });
-  const isLesson = answer.lesson !== undefined;
-  find("player").classList.toggle("taught", isLesson);
-  if (!isLesson) find("player").classList.remove("introduced");
+/** Shows a run or a lesson instead of what is there. `prepare` runs before it is first seen. If it cannot be read, the answer
+ * has an `error`, and nothing changes. */
+function openRun(run, more, prepare = _answer => {}) {
+  const answer = peek("open", { run, touch: isTouch(), ...more });
+  if (answer.error) return answer;
+  const isLesson = answer.lesson !== undefined, player = find("player");
+  isHeld = false;
+  close();
+  lesson?.forget();
+  player.classList.toggle("taught", isLesson);
+  player.classList.remove("introduced", "free");
   find("lesson").hidden = !isLesson;
-  if (!answer.error) look();
-  // The first card was made while the lesson had no place yet.
-  if (isLesson && !isIntroduced()) scrollToWhatMatters(find("lesson"));
+  player.hidden = false;
+  prepare(answer);
+  look();
   return answer;
+}
+
+/** Draws the open run on another canvas. */
+function drawOn(other) {
+  peek("look", lookOf(other));
+  draw(other);
 }
 
 async function start() {
   settings = JSON.parse(find("settings").textContent);
-  canvas = find("canvas");
-  context = canvas.getContext("2d", { alpha: false });
-  const isSite = Boolean(find("library").textContent), packed = find("program").textContent;
-  const code = isSite ? unpackedLzma(bytesIn(packed)) : await unpacked(packed);
+  const packed = find("program").textContent;
+  const fonts = painter.loadFonts();
+  const code = await (isSite ? unpackedLzma(bytesIn(find("unpacker").textContent), bytesIn(packed)) : unpacked(packed));
+  const measure = (text, length, size, weight) => painter.widthOf(decoder.decode(bytesAt(text, length)), size, weight);
   const imports = { page: { measure, ...patternCalls }, wasi_snapshot_preview1: surroundings };
-  const [{ instance, module }] = await Promise.all([
-    WebAssembly.instantiate(code, imports),
-    ...weights.map(weight => document.fonts.load(`${weight} 16px "Inter Tabular"`)),
-  ]);
+  const [{ instance, module }] = await Promise.all([WebAssembly.instantiate(code, imports), fonts]);
   program = /** @type {any} */ (instance.exports);
   program._initialize();
-  introduction = startIntroduction({ ask, find, element, button, way, listenToLine });
-  find("player").hidden = false;
+  const shell = { ask, peek, find, element, button, give, listenToLine, now: () => moment };
+  if (isSite || settings.lesson) lesson = startLesson({ ...shell, site: () => site });
   if (isSite) {
-    listen();
-    site = startSite({ ask, find, element, button, give, unpacked, drawOn, listenToLine, openRun, offer, look, module });
+    site = startSite({ ...shell, unpacked, drawOn, openRun, offer, look, obeyAddress, isTouch, module });
     await site.run();
-    performance.mark("alive");
-    return becomesReady();
+  } else {
+    const run = find("run").textContent;
+    root.className = "alive";
+    must(openRun(run.startsWith('"') ? JSON.parse(run) : run, { settings, words: JSON.parse(find("words").textContent) }));
+    obeyAddress();
+    addEventListener("hashchange", obeyAddress);
   }
-  const run = find("run").textContent;
-  must(openRun(run.startsWith('"') ? JSON.parse(run) : run, { settings, words: JSON.parse(find("words").textContent) }));
-  obeyAddress();
   listen();
   performance.mark("alive");
+  isReady = true;
   becomesReady();
 }
 
-document.addEventListener("DOMContentLoaded", () => start().catch(error => {
+start().catch(error => {
   // The storyboard tells the story without the program.
-  root.classList.remove("alive");
+  root.className = "";
   find("player").hidden = true;
   fails(error);
-}));
+});
 ready.catch(error => console.error("Raftarium: " + error.message));
 })();

@@ -120,8 +120,7 @@ function tableOf(rows) {
 /** Opens a run that begins with a new cluster. */
 function openNew(run, title) {
   closeSheet();
-  if (!play(run, title, { own: true })) return false;
-  history.replaceState(null, "", "#");
+  if (!play(run, title)) return false;
   find("canvas").focus({ preventScroll: true });
   return true;
 }

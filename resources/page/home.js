@@ -1,0 +1,209 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The first page: lessons, scenarios by subject, the reader's own runs, and a new cluster.
+
+/** @param {any} shell What page.js and site.js lend. */
+// eslint-disable-next-line
+function startHome({ peek, find, element, button, drawOn, library, store, say, translated, wordsNow, begin, introduce, play, ask, remember, reopen }) {
+const plain = (tag, kind, text) => element(tag, kind, [[text, false]]);
+const nameOf = entry => entry.id ?? entry.name ?? "lesson " + entry.number;
+/** Whether an entry's details lie over the list, instead of beside it. */
+const isNarrow = () => matchMedia("(max-width: 60em)").matches;
+let subject = "lessons", chosen = null, progress = {}, scrolled = 0;
+/** @type {any} The browser's offer to install the page. */
+let installation = null;
+const stateOf = entry => entry.number ? progress[entry.number] : undefined;
+
+/** How well an entry fits a search, as in the program: 1 is best, 0 does not fit. Exact titles, words of titles, other words. */
+function searchRank(search, entry) {
+  const wordsIn = text => (text ?? "").toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
+  const wanted = wordsIn(search), title = wordsIn(translated(entry.title)), name = wordsIn(entry.name ?? String(entry.number)), text = wordsIn(translated(entry.text));
+  // Numbers are found whole: 8 is not in 18.
+  const isIt = (word, each) => /^\p{N}+$/u.test(each) ? word === each : word?.startsWith(each);
+  const placeIn = words => words.findIndex((_, at) => wanted.every((each, i) => isIt(words[at + i], each)));
+  const areIn = words => wanted.every(each => words.some(word => isIt(word, each)));
+  const all = [...title, ...text];
+  if (title.join() === wanted.join()) return 1;
+  if (placeIn(title) >= 0) return (placeIn(title) === 0 ? 1000 : 2000) + title.length;
+  if (placeIn(name) >= 0) return 2000 + title.length;
+  if (areIn(title) || areIn(name)) return 3000 + title.length;
+  if (placeIn(all) >= 0) return 4000;
+  if (areIn(all)) return 5000;
+  return wanted.every(each => /^\p{N}/u.test(each) ? areIn(all) : all.join(" ").includes(each)) ? 6000 : 0;
+}
+
+function entriesOf(wanted, search) {
+  const scenarios = library.chapters.flatMap(chapter => chapter.names.map(name => ({ name, chapter, ...library.runs[name] })));
+  if (search) {
+    const ranked = [...library.lessons, ...scenarios].map(entry => ({ entry, rank: searchRank(search, entry) }));
+    return ranked.filter(each => each.rank).sort((a, b) => a.rank - b.rank).map(each => each.entry);
+  }
+  if (wanted === "ownRuns") return store.ownRuns();
+  const isChallenge = wanted === "challenges";
+  return isChallenge || wanted === "lessons" ? library.lessons.filter(each => each.isChallenge === isChallenge) : scenarios.filter(each => each.chapter.title === wanted);
+}
+
+const timeOf = run => new Date(run.time).toLocaleString(document.documentElement.lang, { dateStyle: "short", timeStyle: "short" });
+
+/** Shows the page as an entry of the browser's history has it: with its `subject`, and on a phone the open `detail`. */
+function show(state = {}) {
+  const isBack = find("home").hidden;
+  find("home").hidden = false;
+  progress = store.progress();
+  subject = state.subject ?? subject;
+  if (!entriesOf(subject, "").length) subject = "lessons";
+  document.title = "Raftarium";
+  find("search").placeholder = say("search");
+  find("search").setAttribute("aria-label", say("search"));
+  for (const [id, words] of [["language", "otherLanguage"], ["colours", "colours"]]) find(id).textContent = say(words);
+  const [about, start] = find("introduction").children;
+  about.textContent = translated(library.about);
+  start.textContent = translated(library.introduction.title);
+  start.onclick = introduce;
+  find("detail").classList.toggle("open", Boolean(state.detail));
+  showSubjects();
+  showEntries(state.detail);
+  if (state.detail === "cluster") askCluster();
+  if (isBack) scrollTo(0, scrolled);
+}
+
+function hide() {
+  if (!find("home").hidden) scrolled = scrollY;
+  find("home").hidden = true;
+  find("detail").classList.remove("open");
+}
+
+function showSubjects() {
+  const subjects = find("subjects"), runs = store.ownRuns();
+  const next = library.lessons.find(each => !stateOf(each)?.done) ?? library.lessons[0];
+  const add = (label, count, key) => {
+    const made = element("button", "");
+    made.append(plain("span", "", label), plain("small", "", String(count)));
+    made.setAttribute("aria-current", String(subject === key));
+    made.onclick = () => {
+      find("search").value = "";
+      chosen = null;
+      remember({ subject: key }, true);
+      show({ subject: key });
+      if (isNarrow()) find("entries").scrollIntoView({ behavior: "smooth" });
+    };
+    subjects.append(made);
+  };
+  subjects.replaceChildren(button(`${say(stateOf(next) ? "continue" : "begin")}: ${translated(next.title)}`, () => begin(next), "usual"),
+    ...runs.slice(0, 1).map(run => button(say("continueRun", run.title), () => reopen(run.id), "wide")),
+    button(say("newCluster"), () => { openDetail("cluster"); askCluster(); }), button(say("openFile"), () => find("file").click()));
+  if (runs.length) add(say("ownRuns"), runs.length, "ownRuns");
+  subjects.append(plain("h2", "", say("learn")));
+  for (const key of ["lessons", "challenges"]) {
+    const all = entriesOf(key, "");
+    add(say(key), say("ofAll", all.filter(each => stateOf(each)?.done).length, all.length), key);
+  }
+  subjects.append(plain("h2", "", say("scenarios")));
+  for (const chapter of library.chapters) add(translated(chapter.title), chapter.names.length, chapter.title);
+  subjects.append(plain("p", "", say(store.isKept() ? "offline" : "notKept")));
+  if (installation) subjects.append(button(say("install"), () => { installation.prompt(); offerInstallation(null); }, "wide"));
+}
+
+function offerInstallation(offer) {
+  installation = offer;
+  if (!find("home").hidden) showSubjects();
+}
+
+/** On a phone the details are a page of their own, from which Back leads to the list. */
+function openDetail(name) {
+  if (!isNarrow()) return;
+  remember({ subject, detail: name }, find("detail").classList.contains("open"));
+  find("detail").classList.add("open");
+}
+
+function closeDetail() {
+  find("detail").classList.remove("open");
+  if (history.state?.detail) history.back();
+}
+
+function showEntries(wanted = chosen && nameOf(chosen)) {
+  const entries = entriesOf(subject, find("search").value.trim().toLowerCase());
+  find("entries").replaceChildren(...entries.map(entry => {
+    const made = element("button", "");
+    made.append(plain("span", "", (stateOf(entry)?.done ? "✓ " : "") + (entry.id ? entry.title : translated(entry.title))),
+      plain("small", "", entry.id ? timeOf(entry) : entry.section ?? ""));
+    made.onclick = () => { openDetail(nameOf(entry)); showDetail(entry); find("detail").focus(); };
+    made.ondblclick = () => entry.id ? reopen(entry.id) : begin(entry);
+    made.dataset.name = nameOf(entry);
+    return made;
+  }));
+  showDetail(entries.find(each => nameOf(each) === wanted) ?? entries.find(each => !stateOf(each)?.done) ?? entries[0]);
+}
+
+function choicesOf(...buttons) {
+  const choices = element("div", "choices");
+  choices.append(...buttons, button(say("back"), closeDetail, "back"));
+  return choices;
+}
+
+function showDetail(entry) {
+  chosen = entry;
+  const detail = find("detail");
+  if (!entry) return detail.replaceChildren(plain("p", "", say("nothingFound")));
+  for (const each of find("entries").children) each.setAttribute("aria-current", String(each.dataset.name === nameOf(entry)));
+  if (entry.id) {
+    const remove = () => { store.forget(entry.id); closeDetail(); show(); };
+    return detail.replaceChildren(plain("h2", "", entry.title), plain("p", "quiet", timeOf(entry)), plain("p", "", say("keptRun")),
+      choicesOf(button(say("continue"), () => reopen(entry.id), "usual"), button(say("remove"), remove)));
+  }
+  const picture = document.createElement("canvas"), state = stateOf(entry);
+  picture.id = "preview";
+  picture.setAttribute("role", "img");
+  const about = entry.number ? `${say("lesson", entry.number)} · ${entry.section} · ${say("minutes", entry.minutes)}` : translated(entry.chapter.title);
+  detail.replaceChildren(picture, plain("h2", "", translated(entry.title)), plain("p", "quiet", about), plain("p", "", translated(entry.text)),
+    choicesOf(button(say(state && (state.at || !state.done) ? "continue" : "begin"), () => begin(entry), "usual"),
+      ...(state ? [button(say("Start again"), () => begin(entry, 0))] : [])));
+  drawPreview();
+}
+
+/** A picture of where the run leads; of a lesson, where it begins: the rest would answer its questions. */
+function drawPreview() {
+  const picture = find("preview"), run = library.runs[chosen?.name ?? chosen?.scenario];
+  if (!run || !picture?.clientWidth) return;
+  peek("open", { run: run.run, words: wordsNow(), shipped: true, settings: { parts: ["stage"] } });
+  const { sentence } = chosen.number ? ask("seek", { event: chosen.begins }) : ask("end");
+  picture.setAttribute("aria-label", chosen.number ? translated(chosen.title) : sentence ?? "");
+  drawOn(picture);
+}
+
+/** Asks for the cluster that a run of one's own begins with. */
+function askCluster() {
+  const fields = { servers: [1, 3, 5, 7, 9], preset: library.presets, clients: [0, 1, 3, 10], load: [0, 5, 20, 100], weather: ["calm", "rough", "storm"] };
+  const usual = { servers: 5, clients: 0, load: 0 };
+  const inputs = Object.entries(fields).map(([name, values]) => {
+    const label = plain("label", "", say(name));
+    const select = document.createElement("select");
+    select.id = "new-" + name;
+    for (const value of values) select.add(new Option(say(String(value)), String(value), false, value === usual[name]));
+    label.append(select);
+    return label;
+  });
+  const value = name => find("new-" + name).value;
+  const start = button(say("begin"), () => {
+    const cluster = { servers: Number(value("servers")), seed: Math.floor(Math.random() * 1e9), preset: value("preset"), weather: value("weather") };
+    const load = { rate: Number(value("load")), clients: Number(value("clients")) };
+    if (load.rate || load.clients) cluster.load = load;
+    play(JSON.stringify({ format: "raftarium", version: "1.0", cluster, actions: [] }), say("clusterOf", cluster.servers)) && ask("play");
+  }, "usual");
+  find("detail").replaceChildren(plain("h2", "", say("newCluster")), ...inputs, choicesOf(start));
+  // On a phone, a list that gets the focus opens at once.
+  (isNarrow() ? find("detail") : find("new-servers")).focus();
+}
+
+find("search").oninput = () => showEntries(null);
+find("colours").onclick = () => {
+  const root = document.documentElement;
+  const isDark = root.dataset.theme ? root.dataset.theme === "dark" : matchMedia("(prefers-color-scheme: dark)").matches;
+  root.dataset.theme = isDark ? "light" : "dark";
+  store.keep("colours", root.dataset.theme);
+  drawPreview();
+};
+addEventListener("resize", drawPreview);
+matchMedia("(prefers-color-scheme: dark)").addEventListener("change", drawPreview);
+
+return { show, hide, offerInstallation };
+}
