@@ -1184,10 +1184,6 @@ Szenario: %3
         <translation>Würde S1 auf alle warten, könnte ein einziger toter Server den Dienst lahmlegen.</translation>
     </message>
     <message>
-        <source>The boxes beside a server are its log: one entry per command. The 1 in each is the term in which it was written. Two more commands follow: `set x 2`, then `set y 3`.</source>
-        <translation>Die Kästchen neben einem Server sind sein Log: ein Eintrag pro Befehl. Die 1 darin ist der Term, in dem er geschrieben wurde. Es folgen zwei weitere Befehle: `set x 2`, dann `set y 3`.</translation>
-    </message>
-    <message>
         <source>What is x on S2 once S2 has executed all three?</source>
         <translation>Welchen Wert hat x auf S2, wenn S2 alle drei ausgeführt hat?</translation>
     </message>
@@ -1472,10 +1468,6 @@ Szenario: %3
         <translation>Wie oft lehnt Follower a ab?</translation>
     </message>
     <message>
-        <source>Click the first entry that c will lose.</source>
-        <translation>Klicke auf den ersten Eintrag, den c verliert.</translation>
-    </message>
-    <message>
         <source>That entry is the same on S1 and c. Only what conflicts is deleted.</source>
         <translation>Dieser Eintrag ist auf S1 und c derselbe. Gelöscht wird nur, was in Konflikt steht.</translation>
     </message>
@@ -1490,10 +1482,6 @@ Szenario: %3
     <message>
         <source>The conflict is at index 11. Everything after it goes, too.</source>
         <translation>Der Konflikt liegt an Index 11. Was dahinter steht, verschwindet auch.</translation>
-    </message>
-    <message>
-        <source>Click the first entry that e will lose.</source>
-        <translation>Klicke auf den ersten Eintrag, den e verliert.</translation>
     </message>
     <message>
         <source>There e and S1 both have term 4: the same entry.</source>
@@ -1546,10 +1534,6 @@ Szenario: %3
     <message>
         <source>Yes</source>
         <translation>Ja</translation>
-    </message>
-    <message>
-        <source>Click the first entry that S1 will lose.</source>
-        <translation>Klicke auf den ersten Eintrag, den S1 verliert.</translation>
     </message>
     <message>
         <source>There S1 and S2 have the same entry, of term 1.</source>
@@ -2844,10 +2828,6 @@ Szenario: %3
         <translation>Zuletzt kommt f. Seine Einträge aus Term 2 und 3 hat sonst niemand.</translation>
     </message>
     <message>
-        <source>Click the first entry that f will lose.</source>
-        <translation>Klicke auf den ersten Eintrag, den f verliert.</translation>
-    </message>
-    <message>
         <source>After the three entries of term 1, nothing in f matched S1. A leader&apos;s log replaces whatever conflicts with it; none of that was ever committed.</source>
         <translation>Nach den drei Einträgen aus Term 1 stimmte in f nichts mit S1 überein. Das Log des Leaders ersetzt, was mit ihm in Konflikt steht; committet war davon nichts.</translation>
     </message>
@@ -3356,10 +3336,6 @@ Szenario: %3
         <translation>Die Timeouts können hier länger sein, aber mehr Wahlen finden sofort einen Leader.</translation>
     </message>
     <message>
-        <source>The first three red lines are the longest: the timeouts were 150 to 155 ms. **In the desktop program,** Charts shows each election as a dot. Try timeouts of your own there (Cluster, Timing and options): stop the leader, and restart it once another leads.</source>
-        <translation>Die ersten drei roten Linien sind die längsten: Da lagen die Timeouts bei 150 bis 155 ms. **Im Desktop-Programm** zeigt „Diagramme“ jede Wahl als Punkt. Probiere dort eigene Timeouts aus (Cluster, Zeiten und Optionen): Halte den Leader an, und starte ihn neu, sobald ein anderer führt.</translation>
-    </message>
-    <message>
         <source>Another cluster. S1 leads, and messages take 5 to 15 ms. The election timeouts will be set to 12 to 24 ms, to find a new leader faster after a crash.</source>
         <translation>Ein anderer Cluster. S1 ist Leader, und Nachrichten brauchen 5 bis 15 ms. Gleich werden die Wahl-Timeouts auf 12 bis 24 ms gesetzt, um nach einem Absturz schneller einen neuen Leader zu finden.</translation>
     </message>
@@ -3450,10 +3426,6 @@ Szenario: %3
     <message>
         <source>S1 still leads. Index 4 is the joint configuration, and index 5 the new one, without S1: Figure 11.</source>
         <translation>S1 ist noch Leader. Index 4 ist die gemeinsame Konfiguration und Index 5 die neue, ohne S1: Abbildung 11.</translation>
-    </message>
-    <message>
-        <source>S1 steps down when one of these entries is committed. Click that entry.</source>
-        <translation>S1 tritt zurück, sobald einer dieser Einträge committet ist. Klicke auf diesen Eintrag.</translation>
     </message>
     <message>
         <source>Now the others have the new configuration, and can go on without S1. A leader that is not in the new configuration leads until that configuration is committed.</source>
@@ -3906,6 +3878,38 @@ Szenario: %3
     <message>
         <source>S3 has campaigned at once, and leads term 2. S1 is a follower. With a transfer, nobody has to wait for an election timeout.</source>
         <translation>S3 hat sofort kandidiert und führt Term 2. S1 ist Follower. Bei einer Übergabe muss niemand warten, bis ein Wahltimer abläuft.</translation>
+    </message>
+    <message>
+        <source>The boxes at a server are its log: one entry per command. The first number in an entry is its **term**, not a value: S1 won the first election, so it leads term 1. The oval label shows the server&apos;s store. Two more commands follow: `set x 2`, then `set y 3`.</source>
+        <translation>Die Kästchen an einem Server sind sein Log: ein Eintrag pro Befehl. Die erste Zahl in einem Eintrag ist sein **Term**, kein Wert: S1 hat die erste Wahl gewonnen und führt deshalb Term 1. Das ovale Schild zeigt den Speicher des Servers. Es folgen zwei weitere Befehle: `set x 2`, dann `set y 3`.</translation>
+    </message>
+    <message>
+        <source>Which is the first entry that c will lose?</source>
+        <translation>Welches ist der erste Eintrag, den c verliert?</translation>
+    </message>
+    <message>
+        <source>Which is the first entry that e will lose?</source>
+        <translation>Welches ist der erste Eintrag, den e verliert?</translation>
+    </message>
+    <message>
+        <source>Which is the first entry that f will lose?</source>
+        <translation>Welches ist der erste Eintrag, den f verliert?</translation>
+    </message>
+    <message>
+        <source>Which is the first entry that S1 will lose?</source>
+        <translation>Welches ist der erste Eintrag, den S1 verliert?</translation>
+    </message>
+    <message>
+        <source>The first three red lines are the longest: the timeouts were 150 to 155 ms.</source>
+        <translation>Die ersten drei roten Linien sind die längsten: Da lagen die Timeouts bei 150 bis 155 ms.</translation>
+    </message>
+    <message>
+        <source>Charts shows each election as a dot. Try timeouts of your own (Cluster, Timing and options): stop the leader, and restart it once another leads.</source>
+        <translation>„Diagramme“ zeigt jede Wahl als Punkt. Probiere eigene Timeouts aus (Cluster, Zeiten und Optionen): Halte den Leader an, und starte ihn neu, sobald ein anderer führt.</translation>
+    </message>
+    <message>
+        <source>S1 steps down when one of these entries is committed. Which one?</source>
+        <translation>S1 tritt zurück, sobald einer dieser Einträge committet ist. Welcher?</translation>
     </message>
 </context>
 <context>
@@ -9383,10 +9387,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Abbildung 16, oben: Wie zufällig müssen Timeouts sein?</translation>
     </message>
     <message>
-        <source>The leader crashes three times with each of three ranges of election timeouts; the chart of election durations shows how long nobody led (§5.6, §9.3).</source>
-        <translation>Mit jeder von drei Spannen für den Wahl-Timeout stürzt der Leader dreimal ab; das Diagramm „Wahlen“ zeigt, wie lange es keinen Leader gab (§5.6, §9.3).</translation>
-    </message>
-    <message>
         <source>All nine crashes are over</source>
         <translation>Alle neun Abstürze sind vorbei</translation>
     </message>
@@ -11461,6 +11461,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>S1 executes the command again, and k1 is 1 once more</source>
         <translation>S1 führt den Befehl noch einmal aus, und k1 ist wieder 1</translation>
+    </message>
+    <message>
+        <source>The leader crashes three times with each of three ranges of election timeouts; the red lines on the timeline show how long nobody led (§5.6, §9.3).</source>
+        <translation>Mit jeder von drei Spannen für den Wahl-Timeout stürzt der Leader dreimal ab; die roten Linien auf der Zeitleiste zeigen, wie lange es keinen Leader gab (§5.6, §9.3).</translation>
     </message>
 </context>
 <context>
@@ -19941,10 +19945,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>ein Trace für das Modell von etcd muss dort beginnen, wo der Lauf beginnt</translation>
     </message>
     <message>
-        <source>The cluster cannot run here. It needs JavaScript, WebAssembly and at least Safari 16.4, Firefox 113 or Chrome 103. File previews, as on an iPad, run no JavaScript.</source>
-        <translation>Der Cluster kann hier nicht laufen. Er braucht JavaScript, WebAssembly und mindestens Safari 16.4, Firefox 113 oder Chrome 103. Eine Dateivorschau, etwa auf dem iPad, führt kein JavaScript aus.</translation>
-    </message>
-    <message>
         <source>this ffmpeg has no encoder for H.264</source>
         <translation>dieses ffmpeg hat keinen Encoder für H.264</translation>
     </message>
@@ -21419,6 +21419,174 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>a search needs the whole state of each server, and the log gives no complete and valid state of %1 at this moment</source>
         <translation>eine Suche braucht den ganzen Zustand jedes Servers, und das Log nennt in diesem Moment keinen vollständigen und gültigen Zustand von %1</translation>
+    </message>
+    <message>
+        <source>the text for the window cannot be read</source>
+        <translation>der Text für das Fenster ist nicht lesbar</translation>
+    </message>
+    <message>
+        <source>allowed, once below a step: - **In the window.** Text</source>
+        <translation>erlaubt, einmal unter einem Schritt: - **In the window.** Text</translation>
+    </message>
+    <message>
+        <source>The cluster cannot run here. It needs JavaScript, WebAssembly and at least Safari 16.4, Firefox 113 or Chrome 103.</source>
+        <translation>Der Cluster kann hier nicht laufen. Er braucht JavaScript, WebAssembly und mindestens Safari 16.4, Firefox 113 oder Chrome 103.</translation>
+    </message>
+    <message>
+        <source>A file preview, as on an iPad, runs no JavaScript: ask the sender for a link to this page, and open that. In a browser, turn JavaScript on, or update the browser.</source>
+        <translation>Eine Dateivorschau, etwa auf dem iPad, führt kein JavaScript aus: Bitte den Absender um einen Link zu dieser Seite und öffne ihn. In einem Browser schalte JavaScript ein oder aktualisiere den Browser.</translation>
+    </message>
+    <message>
+        <source>Loading…</source>
+        <translation>Lädt…</translation>
+    </message>
+    <message>
+        <source>Link copied. It opens the lesson at this step.</source>
+        <translation>Link kopiert. Er öffnet die Lektion bei diesem Schritt.</translation>
+    </message>
+    <message>
+        <source>Copied. Paste it into any Raftarium page to open the lesson at this step.</source>
+        <translation>Kopiert. Füge den Text in eine Raftarium-Seite ein, um die Lektion bei diesem Schritt zu öffnen.</translation>
+    </message>
+    <message>
+        <source>Save the run as a file</source>
+        <translation>Den Lauf als Datei speichern</translation>
+    </message>
+    <message>
+        <source>Send the link…</source>
+        <translation>Link senden…</translation>
+    </message>
+    <message>
+        <source>the link is incomplete or damaged; copy all of it again</source>
+        <translation>der Link ist unvollständig oder beschädigt; kopiere ihn noch einmal ganz</translation>
+    </message>
+    <message>
+        <source>there is no lesson %1; allowed: 1 to %2</source>
+        <translation>es gibt keine Lektion %1; erlaubt: 1 bis %2</translation>
+    </message>
+    <message>
+        <source>there is no scenario “%1”; the first page lists them all</source>
+        <translation>es gibt kein Szenario „%1“; die Startseite zeigt alle</translation>
+    </message>
+    <message>
+        <source>this browser has not kept that run; “Share” makes a link that works everywhere</source>
+        <translation>dieser Browser hat den Lauf nicht aufbewahrt; „Teilen“ erzeugt einen Link, der überall funktioniert</translation>
+    </message>
+    <message>
+        <source>The browser has no room to keep this run, so a reload would lose it. “Share” can save it as a file.</source>
+        <translation>Der Browser hat keinen Platz für diesen Lauf, beim Neuladen ginge er verloren. „Teilen“ kann ihn als Datei speichern.</translation>
+    </message>
+    <message>
+        <source>Your runs</source>
+        <translation>Deine Läufe</translation>
+    </message>
+    <message>
+        <source>Continue your run: %1</source>
+        <translation>Deinen Lauf fortsetzen: %1</translation>
+    </message>
+    <message>
+        <source>This browser keeps the run with its branches, at the moment where you left it.</source>
+        <translation>Dieser Browser bewahrt den Lauf mit seinen Zweigen auf, an der Stelle, an der du ihn verlassen hast.</translation>
+    </message>
+    <message>
+        <source>Delete this run</source>
+        <translation>Diesen Lauf löschen</translation>
+    </message>
+    <message>
+        <source>Cluster of %1</source>
+        <translation>Cluster mit %1</translation>
+    </message>
+    <message>
+        <source>Install as an app</source>
+        <translation>Als App installieren</translation>
+    </message>
+    <message>
+        <source>Redo</source>
+        <translation>Wiederholen</translation>
+    </message>
+    <message>
+        <source>redo</source>
+        <translation>wiederholen</translation>
+    </message>
+    <message>
+        <source>Go to where it was committed</source>
+        <translation>Zum Commit dieses Eintrags</translation>
+    </message>
+    <message>
+        <source>Go to the event that wrote it</source>
+        <translation>Zum Ereignis, das ihn geschrieben hat</translation>
+    </message>
+    <message>
+        <source>Show all fields</source>
+        <translation>Alle Felder zeigen</translation>
+    </message>
+    <message>
+        <source>Real time</source>
+        <translation>Echtzeit</translation>
+    </message>
+    <message>
+        <source>%1 of real time</source>
+        <translation>%1 der Echtzeit</translation>
+    </message>
+    <message>
+        <source>%1 real time</source>
+        <translation>%1 Echtzeit</translation>
+    </message>
+    <message>
+        <source>It has been this way from the beginning.</source>
+        <translation>Das war von Anfang an so.</translation>
+    </message>
+    <message>
+        <source>Redone.</source>
+        <translation>Wiederholt.</translation>
+    </message>
+    <message>
+        <source>Tap a server to act on it</source>
+        <translation>Tippe auf einen Server, um einzugreifen</translation>
+    </message>
+    <message>
+        <source>Tap a server and stop it. What happens then becomes a branch of its own; this run stays.</source>
+        <translation>Tippe auf einen Server und halte ihn an. Was dann passiert, wird ein eigener Zweig; dieser Lauf bleibt erhalten.</translation>
+    </message>
+    <message>
+        <source>Nothing more happens until you act. Election timers are manual: tap a server and trigger its election timeout.</source>
+        <translation>Es passiert nichts mehr, bis du eingreifst. Die Wahltimer sind manuell: Tippe auf einen Server und löse seinen Wahl-Timeout aus.</translation>
+    </message>
+    <message>
+        <source>Tap a server, or type its number.</source>
+        <translation>Tippe auf einen Server oder gib seine Nummer ein.</translation>
+    </message>
+    <message>
+        <source>Tap an entry, or type its index.</source>
+        <translation>Tippe auf einen Eintrag oder gib seinen Index ein.</translation>
+    </message>
+    <message>
+        <source>Tap %1 and choose “%2”.</source>
+        <translation>Tippe auf %1 und wähle „%2“.</translation>
+    </message>
+    <message>
+        <source>Tap the link between %1 and %2, and choose “%3”.</source>
+        <translation>Tippe auf die Verbindung zwischen %1 und %2 und wähle „%3“.</translation>
+    </message>
+    <message>
+        <source>Tap a server or a link to act on it, then let the cluster play.</source>
+        <translation>Tippe auf einen Server oder eine Verbindung, um einzugreifen, und lass den Cluster dann laufen.</translation>
+    </message>
+    <message>
+        <source>Find a line about an election, tap its server and its term, and say what they are.</source>
+        <translation>Suche eine Zeile über eine Wahl, tippe auf ihren Server und ihren Term und sage, was sie sind.</translation>
+    </message>
+    <message>
+        <source>Tap a word to say what it is. The picture changes at once.</source>
+        <translation>Tippe auf ein Wort und sage, was es ist. Das Bild ändert sich sofort.</translation>
+    </message>
+    <message>
+        <source>The run waits for your answer.</source>
+        <translation>Der Lauf wartet auf deine Antwort.</translation>
+    </message>
+    <message>
+        <source>Speed: %1</source>
+        <translation>Tempo: %1</translation>
     </message>
 </context>
 </TS>

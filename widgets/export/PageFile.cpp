@@ -18,6 +18,7 @@
 #include <QtEndian>
 
 #include <algorithm>
+#include <array>
 
 // Fills the templates of resources/page.
 
@@ -28,13 +29,6 @@ namespace {
 /// The maximum total size of a storyboard's pictures, in bytes, so that the page stays small.
 constexpr qsizetype kMostDrawn = 50'000;
 constexpr std::size_t kMostBoards = 12;
-
-QByteArray resource(const char* name) {
-    QFile file(QStringLiteral(":/page/") + QLatin1String(name));
-    const bool isThere = file.open(QIODevice::ReadOnly);
-    RAFT_ASSERT(isThere);
-    return file.readAll();
-}
 
 using Values = std::map<QByteArray, QByteArray>;
 
@@ -105,8 +99,9 @@ QByteArray asMarkup(const QByteArray& html) {
     return inAscii(html, [](char32_t character) { return "&#" + QByteArray::number(uint{character}) + ";"; });
 }
 
+/// How a content security policy names a script or a style.
 QByteArray hashOf(const QByteArray& text) {
-    return QCryptographicHash::hash(text, QCryptographicHash::Sha256).toBase64();
+    return "'sha256-" + QCryptographicHash::hash(text, QCryptographicHash::Sha256).toBase64() + "'";
 }
 
 QByteArray translatedHtml(const char* text) {
@@ -145,6 +140,13 @@ QByteArray storyboard(ExportSource& source) {
 }
 
 } // namespace
+
+QByteArray pageResource(const char* name) {
+    QFile file(QStringLiteral(":/page/") + QLatin1String(name));
+    const bool isThere = file.open(QIODevice::ReadOnly);
+    RAFT_ASSERT(isThere);
+    return file.readAll();
+}
 
 std::string withoutMarkup(const std::string& text) {
     std::string words;
@@ -227,10 +229,11 @@ struct PageContent {
     /// The packed library of the whole program; empty for a page with a single run.
     QByteArray library{};
     bool isLesson = false;
+    bool isInstallable = false;
 };
 
-/// The script without comments and indentation, because pages are downloaded, and people read the source elsewhere. No
-/// string in the script spans several lines.
+/// A script or style without comments and indentation, because pages are downloaded, and people read the source
+/// elsewhere. No string in the script spans several lines.
 static QByteArray withoutComments(const QByteArray& script) {
     QByteArray shorter;
     bool isComment = false;
@@ -244,21 +247,53 @@ static QByteArray withoutComments(const QByteArray& script) {
     return shorter;
 }
 
-static QByteArray scriptOf(bool isSite) {
-    QByteArray script = resource("page.js") + resource("introduction.js");
+static QByteArray scriptOf(const PageContent& content) {
+    const bool isSite = !content.library.isEmpty();
+    QByteArray script = pageResource("canvas.js");
+    if (isSite || content.isLesson)
+        script += pageResource("lesson.js") + pageResource("introduction.js");
     if (isSite) {
-        for (const char* name : {"site.js", "explain.js", "questions.js", "search.js", "lzma.js"})
-            script += resource(name);
+        for (const char* name : {"site.js", "home.js", "keeping.js", "panels.js", "sharing.js", "explain.js",
+                                 "questions.js", "search.js", "lzma.js"})
+            script += pageResource(name);
     }
-    return asStrings(withoutComments(script));
+    return asStrings(withoutComments(script + pageResource("page.js")));
 }
 
+/// What a reader sees in place of the cluster. The page with the whole program says it in each of its languages.
+static QByteArray needsOf(bool isSite) {
+    static constexpr std::array kNeeds{
+        QT_TRANSLATE_NOOP("text", "The cluster cannot run here. It needs JavaScript, WebAssembly and at least Safari "
+                                  "16.4, Firefox 113 or Chrome 103."),
+        QT_TRANSLATE_NOOP("text",
+                          "A file preview, as on an iPad, runs no JavaScript: ask the sender for a link to "
+                          "this page, and open that. In a browser, turn JavaScript on, or update the browser.")};
+    QByteArray html;
+    for (const char* text : kNeeds)
+        html += "<p>" + (isSite ? htmlText(text) : translatedHtml(text)) + "</p>";
+    if (!isSite)
+        return html;
+    const QJsonObject german = QJsonDocument::fromJson(translationsFor(QStringLiteral("de"), false)).object();
+    for (const char* text : kNeeds)
+        html += "<p lang=\"de\">" + asMarkup(htmlText(german[QLatin1String(text)].toString().toStdString())) + "</p>";
+    return html;
+}
+
+static QByteArray allowedBy(const PageContent& content) {
+    if (content.isInstallable)
+        return "; worker-src 'self' blob:; manifest-src 'self'; img-src 'self'";
+    return content.library.isEmpty() ? "" : "; worker-src blob:";
+}
+
+/// A little style and script come first, so that the page shows that it is loading while the rest arrives.
 static QByteArray assembled(const PageContent& content, const std::optional<scene::ThemeKind>& theme) {
     const bool isSite = !content.library.isEmpty();
-    const QByteArray script = scriptOf(isSite);
-    const QByteArray style = filled(resource("page.css"), {{"fonts", QByteArray::fromStdString(embeddedFonts())}}) +
-                             (isSite || content.isLesson ? resource("lesson.css") : QByteArray()) +
-                             (isSite ? resource("site.css") : QByteArray());
+    const QByteArray firstScript = withoutComments(pageResource("start.js"));
+    const QByteArray firstStyle = pageResource("start.css");
+    const QByteArray script = scriptOf(content);
+    const QByteArray style = filled(pageResource("page.css"), {{"fonts", QByteArray::fromStdString(embeddedFonts())}}) +
+                             withoutComments((isSite || content.isLesson ? pageResource("lesson.css") : QByteArray()) +
+                                             (isSite ? pageResource("site.css") : QByteArray()));
     const bool isDark = theme == scene::ThemeKind::dark || theme == scene::ThemeKind::highContrastDark;
     std::string settings = content.settings;
     settings.insert(1, std::string("\"theme\":\"") + (theme ? (isDark ? "dark" : "light") : "system") + "\",");
@@ -269,16 +304,17 @@ static QByteArray assembled(const PageContent& content, const std::optional<scen
         {"version", QCoreApplication::applicationVersion().toUtf8()},
         {"title", asMarkup(htmlText(content.title))},
         {"description", asMarkup(htmlText(content.description))},
-        {"scriptHash", hashOf(script)},
-        {"styleHash", hashOf(style)},
-        {"workers", isSite ? "; worker-src blob:" : ""},
+        {"scriptHashes", hashOf(firstScript) + " " + hashOf(script)},
+        {"styleHashes", hashOf(firstStyle) + " " + hashOf(style)},
+        {"alsoAllowed", allowedBy(content)},
+        {"links", content.isInstallable ? pageResource("install.html") : QByteArray()},
+        {"firstScript", firstScript},
+        {"firstStyle", firstStyle},
         {"script", script},
         {"style", style},
         {"storyboard", asMarkup(content.storyboard)},
-        {"needs", translatedHtml(
-                      QT_TRANSLATE_NOOP("text", "The cluster cannot run here. It needs JavaScript, WebAssembly and at "
-                                                "least Safari 16.4, Firefox 113 or Chrome 103. File previews, as on "
-                                                "an iPad, run no JavaScript."))},
+        {"needs", needsOf(isSite)},
+        {"loading", translatedHtml(QT_TRANSLATE_NOOP("text", "Loading…"))},
         {"things", translatedHtml(QT_TRANSLATE_NOOP("text", "What is shown"))},
         {"lesson", translatedHtml(QT_TRANSLATE_NOOP("text", "Lesson"))},
         {"command", translatedHtml(QT_TRANSLATE_NOOP("text", "A command for the key-value store"))},
@@ -290,17 +326,19 @@ static QByteArray assembled(const PageContent& content, const std::optional<scen
         {"settings", asData(settings)},
         {"words",
          isSite ? QByteArray("{}") : asData(translationsFor(QString::fromUtf8(language), false).toStdString())},
-        {"home", isSite ? resource("site.html") : QByteArray()},
-        {"tools", isSite ? asMarkup(resource("tools.html")) : QByteArray()},
+        {"home", isSite ? pageResource("site.html") : QByteArray()},
+        {"tools", isSite ? asMarkup(pageResource("tools.html")) : QByteArray()},
+        {"panels", isSite ? pageResource("panels.html") : QByteArray()},
         {"library", content.library},
         {"run", content.run},
-        {"program", asLetters(resource(isSite ? "site.wasm.lzma" : "program.wasm.gz"))},
+        {"unpacker", isSite ? asLetters(pageResource("unpacker.wasm")) : QByteArray()},
+        {"program", asLetters(pageResource(isSite ? "site.wasm.lzma" : "program.wasm.gz"))},
     };
-    return filled(resource("page.html"), values);
+    return filled(pageResource("page.html"), values);
 }
 
 /// The library is zlib-compressed; Qt prefixes the data with its length.
-QByteArray sitePage(const QByteArray& library) {
+QByteArray sitePage(const QByteArray& library, SiteHome home) {
     const std::string title = "Raftarium";
     const std::string about =
         QT_TRANSLATE_NOOP("text", "See and understand the Raft consensus protocol: a whole cluster, "
@@ -310,7 +348,9 @@ QByteArray sitePage(const QByteArray& library) {
                       "<h1>Raftarium</h1><p>" + htmlText(about) + "</p>",
                       {},
                       "{\"all\":true}",
-                      asLetters(qCompress(library, 9).mid(4))},
+                      asLetters(qCompress(library, 9).mid(4)),
+                      false,
+                      home == SiteHome::server},
                      std::nullopt);
 }
 

@@ -25,8 +25,14 @@ scene::PageSettings pageSettings(const ExportSource& source, const ExportSetting
 raft::Expected<QByteArray> lessonPageFile(const raft::PlayedLesson& played, const ExportSettings& settings,
                                           const ExportProgress& progress);
 
+/// Where the page with the whole program lies. On a web server, the files that let it be installed are beside it.
+enum class SiteHome : std::uint8_t { anywhere, server };
+
 /// The whole program as one page; `library` is what its start page offers, as JSON.
-QByteArray sitePage(const QByteArray& library);
+QByteArray sitePage(const QByteArray& library, SiteHome home);
+
+/// A file of resources/page.
+QByteArray pageResource(const char* name);
 
 /// Escapes text for HTML.
 QByteArray htmlText(const std::string& text);

@@ -6,9 +6,9 @@
 #include "raftcore/protocol/Options.h"
 #include "raftcore/simulation/Weather.h"
 #include "widgets/export/PageFile.h"
+#include "widgets/export/ServerFolder.h"
 #include "widgets/lessons/Chapters.h"
 #include "widgets/lessons/Shipped.h"
-#include "widgets/scene/panels/LessonCard.h"
 #include "widgets/scene/words/OrderWords.h"
 #include "widgets/text/FileNames.h"
 
@@ -24,7 +24,7 @@ namespace raftarium {
 
 namespace {
 
-/// The page's texts around the run, by the names that site.js uses.
+/// The page's texts around the run, by the names that its scripts use.
 constexpr std::pair<const char*, const char*> kWords[]{
     {"search", QT_TRANSLATE_NOOP("text", "Search in titles and texts")},
     {"otherLanguage", QT_TRANSLATE_NOOP("text", "Deutsch")},
@@ -62,6 +62,31 @@ constexpr std::pair<const char*, const char*> kWords[]{
     {"linkCopied", QT_TRANSLATE_NOOP("text", "Link copied. It contains the whole run.")},
     {"textCopied", QT_TRANSLATE_NOOP("text", "Run copied as text. Paste it into any Raftarium page to open it.")},
     {"copyByHand", QT_TRANSLATE_NOOP("text", "The browser does not let the page copy. Copy this yourself:")},
+    {"stepCopied", QT_TRANSLATE_NOOP("text", "Link copied. It opens the lesson at this step.")},
+    {"stepTextCopied",
+     QT_TRANSLATE_NOOP("text", "Copied. Paste it into any Raftarium page to open the lesson at this step.")},
+    {"saveRun", QT_TRANSLATE_NOOP("text", "Save the run as a file")},
+    {"sendLink", QT_TRANSLATE_NOOP("text", "Send the link…")},
+    {"brokenLink", QT_TRANSLATE_NOOP("text", "the link is incomplete or damaged; copy all of it again")},
+    {"noLesson", QT_TRANSLATE_NOOP("text", "there is no lesson %1; allowed: 1 to %2")},
+    {"noScenario", QT_TRANSLATE_NOOP("text", "there is no scenario “%1”; the first page lists them all")},
+    {"notHere",
+     QT_TRANSLATE_NOOP("text", "this browser has not kept that run; “Share” makes a link that works everywhere")},
+    {"noRoom",
+     QT_TRANSLATE_NOOP(
+         "text",
+         "The browser has no room to keep this run, so a reload would lose it. “Share” can save it as a file.")},
+    {"ownRuns", QT_TRANSLATE_NOOP("text", "Your runs")},
+    {"continueRun", QT_TRANSLATE_NOOP("text", "Continue your run: %1")},
+    {"keptRun",
+     QT_TRANSLATE_NOOP("text", "This browser keeps the run with its branches, at the moment where you left it.")},
+    {"remove", QT_TRANSLATE_NOOP("text", "Delete this run")},
+    {"clusterOf", QT_TRANSLATE_NOOP("text", "Cluster of %1")},
+    {"install", QT_TRANSLATE_NOOP("text", "Install as an app")},
+    {"command", QT_TRANSLATE_NOOP("text", "A command for the key-value store")},
+    {"submit", QT_TRANSLATE_NOOP("text", "Submit")},
+    {"aLesson", QT_TRANSLATE_NOOP("text", "Lesson")},
+    {"things", QT_TRANSLATE_NOOP("text", "What is shown")},
     {"why", QT_TRANSLATE_NOOP("text", "Why")},
     {"server", QT_TRANSLATE_NOOP("text", "Server")},
     {"logs", QT_TRANSLATE_NOOP("text", "Logs")},
@@ -95,6 +120,7 @@ constexpr std::pair<const char*, const char*> kWords[]{
     {"partition", QT_TRANSLATE_NOOP("text", "Partition")},
     {"healAll", QT_TRANSLATE_NOOP("text", "Heal all")},
     {"undo", QT_TRANSLATE_NOOP("text", "Undo")},
+    {"redo", QT_TRANSLATE_NOOP("text", "Redo")},
     {"until", QT_TRANSLATE_NOOP("text", "Run until…")},
     {"until-election", QT_TRANSLATE_NOOP("text", "An election begins")},
     {"until-leader", QT_TRANSLATE_NOOP("text", "The leadership changes")},
@@ -135,6 +161,7 @@ constexpr std::pair<const char*, const char*> kKeys[]{
     {"H", QT_TRANSLATE_NOOP("text", "heal all links")},
     {":", QT_TRANSLATE_NOOP("text", "a command for the leader")},
     {"Ctrl + Z", QT_TRANSLATE_NOOP("text", "undo")},
+    {"Ctrl + Y", QT_TRANSLATE_NOOP("text", "redo")},
     {"↑ ↓", QT_TRANSLATE_NOOP("text", "another branch")},
     {"+ −", QT_TRANSLATE_NOOP("text", "faster or slower")},
 };
@@ -206,43 +233,6 @@ QJsonObject pageTexts() {
     return json;
 }
 
-/// A lesson's text and questions, as paragraphs without markup. The answers are left out.
-QByteArray wordsOf(const QJsonObject& entry) {
-    const auto lessons = raft::readLessons(entry[QLatin1String("markdown")].toString().toStdString());
-    QByteArray html;
-    const auto add = [&html](const std::string& text) {
-        if (!text.empty())
-            html += "<p>" + htmlText(withoutMarkup(text)) + "</p>\n";
-    };
-    for (const std::string& note : lessons->front().notes)
-        add(note);
-    for (const raft::LessonPart& part : lessons->front().parts) {
-        for (const raft::LessonStep& step : part.steps) {
-            add(scene::storyOf(step));
-            add(raft::partsOf(step).request);
-            for (const raft::Question& question : step.questions) {
-                add(question.text);
-                for (const raft::Choice& choice : question.choices)
-                    add(choice.label);
-            }
-        }
-    }
-    return html;
-}
-
-/// A page that search engines can index, and that links to the program.
-QByteArray landingPage(const QJsonObject& entry, const QString& address) {
-    const auto escaped = [&entry](const char* field) {
-        return htmlText(entry[QLatin1String(field)].toString().toStdString());
-    };
-    return "<!DOCTYPE html>\n<html lang=\"en\">\n<meta charset=\"utf-8\">\n"
-           "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n<title>" +
-           escaped("title") + " – Raft, live</title>\n<meta name=\"description\" content=\"" + escaped("text") +
-           "\">\n<h1>" + escaped("title") + "</h1>\n<p>" + escaped("text") + "</p>\n<p><a href=\"../index.html#" +
-           address.toUtf8() + "\">Open it with a living cluster</a></p>\n" +
-           (entry.contains(QLatin1String("markdown")) ? wordsOf(entry) : QByteArray()) + "</html>\n";
-}
-
 } // namespace
 
 raft::Expected<QStringList> writeSite(const QString& folder) {
@@ -267,20 +257,10 @@ raft::Expected<QStringList> writeSite(const QString& folder) {
                               {QStringLiteral("ui"), pageTexts()},
                               {QStringLiteral("keys"), textsJson(kKeys)},
                               {QStringLiteral("words"), words}};
-    const QByteArray page = sitePage(QJsonDocument(library).toJson(QJsonDocument::Compact));
-
-    std::vector<std::pair<QString, QByteArray>> files{{QStringLiteral("raftarium.html"), page},
-                                                      {QStringLiteral("raftarium-site/index.html"), page}};
-    files.emplace_back(QStringLiteral("raftarium-site/lessons/five-minutes.html"),
-                       landingPage(introduction, QStringLiteral("five-minutes")));
-    for (const QJsonValue& each : lessons) {
-        const int number = each[QStringLiteral("number")].toInt();
-        files.emplace_back(QStringLiteral("raftarium-site/lessons/%1.html").arg(number),
-                           landingPage(each.toObject(), QStringLiteral("lesson=%1").arg(number)));
-    }
-    for (const QString& name : runs.keys())
-        files.emplace_back(QStringLiteral("raftarium-site/scenarios/%1.html").arg(name),
-                           landingPage(runs[name].toObject(), QStringLiteral("scenario=") + name));
+    NamedFiles files{{QStringLiteral("raftarium.html"),
+                      sitePage(QJsonDocument(library).toJson(QJsonDocument::Compact), SiteHome::anywhere)}};
+    for (const auto& [name, content] : serverFolder(library))
+        files.emplace_back(QStringLiteral("raftarium-site/") + name, content);
     QStringList written;
     for (const auto& [name, content] : files) {
         const QString path = QDir(folder).filePath(name);

@@ -10,7 +10,7 @@ namespace raftarium {
 
 /// Writes into a folder, creating it if needed: `raftarium.html`, a self-contained page with the program, all lessons
 /// and all scenarios; and the folder `raftarium-site`, the same for a web server, where each lesson and scenario has
-/// its own URL. Returns the files, the page first.
+/// its own URL, and the page can be installed. Returns the files, the page first.
 raft::Expected<QStringList> writeSite(const QString& folder);
 
 } // namespace raftarium

@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <QByteArray>
+#include <QJsonObject>
+#include <QString>
+
+#include <utility>
+#include <vector>
+
+/// The whole program as a folder for a web server.
+namespace raftarium {
+
+/// Paths, each with its content.
+using NamedFiles = std::vector<std::pair<QString, QByteArray>>;
+
+/// The page with this library, the files that let browsers install it, and a page for each lesson and scenario.
+NamedFiles serverFolder(const QJsonObject& library);
+
+} // namespace raftarium
