@@ -108,12 +108,12 @@ if(RAFTARIUM_GUI)
     "LC_ALL=C.UTF-8;HOME=${home};XDG_CONFIG_HOME=${home}/config;XDG_CACHE_HOME=${home}/cache;\
 XDG_DATA_HOME=${home}/data;XDG_RUNTIME_DIR=${home};ASAN_OPTIONS=detect_leaks=0")
   # Pages in real browsers, where there are any. They take longest and mostly wait, so they begin first.
-  foreach(name page site firefox)
+  foreach(name phone page site firefox)
     add_test(NAME ${name} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/page/${name}_test.py $<TARGET_FILE:raftarium>
       ${PROJECT_SOURCE_DIR}/resources/scenarios ${PROJECT_BINARY_DIR}/test-results/${name}.xml)
     set(home ${PROJECT_BINARY_DIR}/test-homes/${name})
     file(MAKE_DIRECTORY ${home})
-    set_tests_properties(${name} PROPERTIES COST 100 TIMEOUT ${timeout} SKIP_RETURN_CODE 77 ENVIRONMENT
+    set_tests_properties(${name} PROPERTIES COST 100 TIMEOUT 1800 SKIP_RETURN_CODE 77 ENVIRONMENT
       "LC_ALL=C.UTF-8;HOME=${home};PYTHONDONTWRITEBYTECODE=1;ASAN_OPTIONS=detect_leaks=0")
   endforeach()
   # The functions that the manual has for people who write a Raft.

@@ -4,7 +4,6 @@
 Browsers come from Debian; where there are none, the tests say so and do not run.
 """
 import json
-import os
 import pathlib
 import shutil
 import subprocess
@@ -13,17 +12,12 @@ import tempfile
 import unittest
 from xml.sax.saxutils import quoteattr
 
-try:
-    from selenium import webdriver
-    from selenium.webdriver.chrome.service import Service
+from devices import HAS_CHROMIUM, chromium
+
+if HAS_CHROMIUM:
     from selenium.webdriver.common.action_chains import ActionChains
-except ImportError:
-    webdriver = None
 
 PROGRAM, SCENARIOS, REPORT = sys.argv[1:4]
-HAS_CHROMIUM = webdriver is not None and bool(shutil.which("chromium") and shutil.which("chromedriver"))
-FLAGS = ["--headless=new", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
-         "--disable-component-update", "--disable-sync", "--disable-dev-shm-usage", "--force-device-scale-factor=1"]
 # Scenarios whose clusters must be the same in a browser and in the program.
 COMPARED = ["first-election", "minority-leader", "figure-8-d", "log-replication", "stormy-minute", "split-vote", "leader-crash",
             "figure-7", "joint-consensus", "exactly-once"]
@@ -62,12 +56,7 @@ class BrowserTest(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         cls.folder = pathlib.Path(tempfile.mkdtemp())
-        options = webdriver.ChromeOptions()
-        options.binary_location = shutil.which("chromium")
-        for flag in FLAGS + (["--no-sandbox"] if os.geteuid() == 0 else []):
-            options.add_argument(flag)
-        options.set_capability("goog:loggingPrefs", {"browser": "ALL", "performance": "ALL"})
-        cls.browser = webdriver.Chrome(service=Service(shutil.which("chromedriver")), options=options)
+        cls.browser = chromium()
 
     @classmethod
     def tearDownClass(cls):

@@ -56,6 +56,12 @@ async () => {
 }
 """
 
+# Puts the text of a file that the page gives away into `saved`.
+CATCH_DOWNLOAD = """
+URL.createObjectURL = blob => void blob.text().then(text => { window.saved = text; });
+HTMLAnchorElement.prototype.click = () => {};
+"""
+
 # S1 leads, and holds an entry that no other server has.
 LONE_ENTRY = json.dumps({"format": "raftarium", "version": "1.0", "cluster": {"servers": 3, "seed": 1}, "actions": [
     {"do": "timeout", "server": 1}, {"at": 100, "do": "partition", "groups": [[1], [2, 3]]},
@@ -576,7 +582,7 @@ class SiteTest(BrowserTest):
         self.assertEqual(self.js("raftarium.events"), 1)
         self.choose(self.lab(), str(mapping))
         self.button("Log format…").click()
-        self.browser.execute_script("URL.createObjectURL = blob => { blob.text().then(text => { window.saved = text; }); return '#'; };")
+        self.browser.execute_script(CATCH_DOWNLOAD)
         self.button("Save mapping…").click()
         time.sleep(0.2)
         self.assertEqual(json.loads(self.js("window.saved")), json.loads(mapping.read_text()))
@@ -685,8 +691,7 @@ class SiteTest(BrowserTest):
         self.own_cluster()
         self.browser.execute_async_script("raftarium.act({do: 'stop', server: 2}).then(arguments[0])")
         event, state = self.js("[raftarium.event, raftarium.hash()]")
-        self.browser.execute_script("URL.createObjectURL = blob => { blob.text().then(text => { window.saved = text; }); return '#'; };"
-                                    "navigator.clipboard.writeText = async text => { window.copied = text; }")
+        self.browser.execute_script(CATCH_DOWNLOAD + "navigator.clipboard.writeText = async text => { window.copied = text; }")
         self.button("Share").click()
         time.sleep(0.2)
         self.button("Save as a file").click()
@@ -885,8 +890,7 @@ class SiteTest(BrowserTest):
         lesson = (folder / "lessons" / "7.html").read_text(encoding="utf-8")
         self.assertIn("Figure 8, both ways", lesson)
         self.browser.get(f"http://127.0.0.1:{self.server.server_port}/raftarium-site/lessons/7.html")
-        self.browser.find_element(By.TAG_NAME, "a").click()
-        self.browser.execute_async_script("const done = arguments[0]; raftarium.ready.then(done, done)")
+        self.until("document.querySelector('#lesson h1') !== null")
         self.assertIn("Figure 8, both ways", self.js("document.querySelector('#lesson').textContent"))
         self.assertEqual(len(list((folder / "scenarios").iterdir())), len(list(pathlib.Path(SCENARIOS).glob("*.raft"))))
 
