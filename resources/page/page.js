@@ -513,7 +513,7 @@ async function start() {
   const shell = { ask, peek, find, element, button, give, listenToLine, now: () => moment };
   if (isSite || settings.lesson) lesson = startLesson({ ...shell, site: () => site });
   if (isSite) {
-    site = startSite({ ...shell, unpacked, drawOn, openRun, offer, look, obeyAddress, isTouch, module });
+    site = startSite({ ...shell, unpacked, drawOn, openRun, offer, look, obeyAddress, module });
     await site.run();
   } else {
     const run = find("run").textContent;
