@@ -63,7 +63,9 @@ class Server(http.server.SimpleHTTPRequestHandler):
         try:
             outputfile.write(source.read(6000))
             outputfile.flush()
-            time.sleep(Server.delay)
+            begin = time.monotonic()
+            while time.monotonic() < begin + Server.delay:
+                time.sleep(0.05)
             outputfile.write(source.read())
         except ConnectionError:
             pass
@@ -104,6 +106,13 @@ class Phone:
         if size:
             self.phone.resize(*size)
         self.phone.open(self.site + "index.html" + end)
+
+    def publish(self, change):
+        """Replaces the page on the server. Its time is later than every earlier one, or the browser would keep its copy."""
+        page = self.folder / "raftarium-site" / "index.html"
+        later = page.stat().st_mtime + 2
+        page.write_text(change(page.read_text()))
+        os.utime(page, (later, later))
 
     def box(self, name):
         """The place of the button whose name begins so."""
@@ -248,15 +257,14 @@ class InBothBrowsers(Phone):
         self.assertEqual(self.js("raftarium.hash()"), before)
         self.phone.visit(self.site + "lessons/3.html")
         self.phone.until("document.getElementById('runTitle').textContent.startsWith('Winning an election')")
-        page = self.folder / "raftarium-site" / "index.html"
-        old = page.read_text()
-        self.addCleanup(page.write_text, old)
-        page.write_text(old.replace('content="Raftarium ', 'content="Raftarium new '))
-        # A server tells the time of a change in whole seconds.
-        os.utime(page, (time.time() + 5, time.time() + 5))
-        for Server.is_up in (True, False):
-            self.open()
-            self.assertIn("new", self.js("document.querySelector('meta[name=generator]').content"))
+        self.publish(lambda page: page.replace('content="Raftarium ', 'content="Raftarium new '))
+        Server.is_up = True
+        self.open()
+        # On a busy machine this start may not have waited for the download.
+        self.phone.until("caches.match('index.html').then(kept => kept.text()).then(page => page.includes('Raftarium new'))")
+        Server.is_up = False
+        self.open()
+        self.assertIn("new", self.js("document.querySelector('meta[name=generator]').content"))
         self.tap("Continue your run: Busy")
         self.assertEqual(self.js("raftarium.hash()"), before)
 
@@ -273,7 +281,7 @@ class InChromium(InBothBrowsers):
     def test_a_slow_server_does_not_hold_up_an_installed_page(self):
         self.open()
         self.phone.until("Boolean(navigator.serviceWorker.controller)")
-        os.utime(self.folder / "raftarium-site" / "index.html", (time.time() + 60, time.time() + 60))
+        self.publish(lambda page: page)
         Server.delay = 600
         self.open("#lesson=2")
         self.assertTrue(self.has("#lesson"))
