@@ -15,8 +15,9 @@
 
 // eslint-disable-next-line
 function startKeeping() {
-/** Browsers give a site room for about five million letters. */
-const mostRuns = 20, mostLetters = 2e6;
+const mostRuns = 20;
+/** For one run. Browsers give a site room for about five million in all. */
+const mostLetters = 2e6;
 /** In some frames and modes the browser keeps nothing, and it never keeps much. Back and Forward work all the same.
  * @type {Map<string, Visit>} */
 const visits = new Map();

@@ -55,22 +55,22 @@ function closeSheet() {
 
 // ---- Keeping the visit.
 
-let keepsSoon = 0, isDue = false, isRewritten = false, isTooLarge = false;
+let keepTimer = 0, isDue = false, isEdited = false, isTooLarge = false;
 
 /** Notes where the reader is, and what they have done. */
 function keepVisit() {
-  clearTimeout(keepsSoon);
-  keepsSoon = 0;
+  clearTimeout(keepTimer);
+  keepTimer = 0;
   if (!visit || !isDue) return;
   isDue = false;
   if (!find("meaning").hidden) {
     visit.draft = explaining.draft();
   } else {
-    const { run } = isRewritten ? peek("whole") : { run: "" };
+    const { run } = isEdited ? peek("whole") : { run: "" };
     if (run) Object.assign(visit, { source: { text: run, view: visit.source.view }, isChanged: true, isOwn: true });
     Object.assign(visit, { place: peek("place").place, tab: panels.tab() });
   }
-  isRewritten = false;
+  isEdited = false;
   if (store.keepVisit(visit) || isTooLarge) return;
   isTooLarge = true;
   notice(say("noRoom"));
@@ -81,10 +81,10 @@ function noteChange(moment, what) {
   if (!visit) return;
   const isEdit = /^(act|take|partition|question|undo|redo)$/.test(what) && (moment.canUndo || moment.canRedo);
   // A lesson's place holds the reader's actions.
-  isRewritten ||= isEdit && !moment.lesson;
+  isEdited ||= isEdit && !moment.lesson;
   isDue = true;
-  if (what !== "moment") clearTimeout(keepsSoon);
-  if (what !== "moment" || !keepsSoon) keepsSoon = setTimeout(keepVisit, what === "moment" ? 3000 : 200);
+  if (what !== "moment") clearTimeout(keepTimer);
+  if (what !== "moment" || !keepTimer) keepTimer = setTimeout(keepVisit, what === "moment" ? 3000 : 200);
 }
 
 // ---- The browser's history.
@@ -103,7 +103,7 @@ function leave() {
   closeSheet();
   drawLine(false);
   visit = log = null;
-  isRewritten = isTooLarge = false;
+  isEdited = isTooLarge = false;
   find("meaning").hidden = true;
   find("player").classList.remove("explaining", "unread");
 }
@@ -223,16 +223,16 @@ async function namedBy(address) {
   return { ...visitOf(entry, step), address };
 }
 
-let journeys = 0;
+let navigations = 0;
 /** Shows the present entry of the history. */
 async function obey() {
   keepVisit();
-  const journey = ++journeys, state = history.state ?? {}, kept = state.visit && store.visitOf(state.visit);
+  const navigation = ++navigations, state = history.state ?? {}, kept = state.visit && store.visitOf(state.visit);
   try {
     if (kept) return show(kept.source.lesson ? { ...kept, title: translated(lessonOf(kept.source.lesson).title) } : kept);
     const named = await namedBy(location.hash);
     // Unpacking a link takes a moment, in which the reader can go elsewhere.
-    if (journey !== journeys) return;
+    if (navigation !== navigations) return;
     named ? enter(named, true) : showHome(state);
     shell.obeyAddress();
   } catch (error) {
