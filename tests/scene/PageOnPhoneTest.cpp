@@ -227,6 +227,28 @@ TEST_F(PageOnPhone, ATapBesideAnEntryMeansTheEntry) {
     EXPECT_EQ(tappedAt(page().sheet(), below, false)->id, entryId(2, last));
 }
 
+TEST_F(PageOnPhone, AMessageBesideAnEntryLeavesItItsTaps) {
+    open(resource("scenarios/minority-leader.raft"));
+    std::size_t covered = 0;
+    for (raft::EventIndex event = 0; page().seek(event); ++event) {
+        const Sheet sheet = page().sheet();
+        const PlacedPicture& stage = *sheet.find(Part::stage);
+        for (const HitShape& each : stage.picture.hits) {
+            const Point middle = bounds(each).center() + Point{stage.place.x, stage.place.y};
+            if (sheet.hitTest(middle)->id.subject != Subject::message)
+                continue;
+            if (each.id.subject == Subject::message) {
+                EXPECT_EQ(tappedAt(sheet, middle, false)->id.subject, Subject::message) << event;
+            } else if (each.id.subject == Subject::entry) {
+                ++covered;
+                EXPECT_EQ(tappedAt(sheet, middle, false)->id, each.id) << event;
+                EXPECT_EQ(tappedAt(sheet, middle, true)->id, each.id) << event;
+            }
+        }
+    }
+    EXPECT_GT(covered, 0U);
+}
+
 TEST_F(PageOnPhone, TheMiddleOfAnEntryIsHitThoughAMarkStandsBelowIt) {
     openLesson("05-repairing-figure-7.md", 4);
     const Point middle = placeOf(Part::logs, entryId(7, 11)).center();

@@ -31,10 +31,27 @@ static std::optional<Sheet::Hit> touched(const PlacedPicture& placed, Point plac
     return id ? std::optional(Sheet::Hit{placed.part, *id}) : std::nullopt;
 }
 
+/// A message is hit well beyond its glyph, and would take the taps on an entry beside it.
+static Id messageOrEntry(const PlacedPicture& placed, Point place, const Id& message, bool isPlaying) {
+    const Point inside{place.x - placed.place.x, place.y - placed.place.y};
+    Id nearest = message;
+    double least = isPlaying ? kFinger : distance(bounds(*placed.picture.hitShape(message)).center(), inside);
+    for (const HitShape& each : placed.picture.hits) {
+        const double away = distance(bounds(each).center(), inside);
+        if (each.id.subject == Subject::entry && reach(each, inside) && away < least) {
+            nearest = each.id;
+            least = away;
+        }
+    }
+    return nearest;
+}
+
 std::optional<Sheet::Hit> tappedAt(const Sheet& sheet, Point place, bool isPlaying) {
-    const std::optional<Sheet::Hit> hit = sheet.hitTest(place);
+    std::optional<Sheet::Hit> hit = sheet.hitTest(place);
     if (!hit || hit->part == Part::strip)
         return hit;
+    if (hit->part == Part::stage && hit->id.subject == Subject::message)
+        hit->id = messageOrEntry(*sheet.find(hit->part), place, hit->id, isPlaying);
     const Subject below = hit->id.subject;
     const bool isPassing = isPlaying && below == Subject::message;
     if (below != Subject::nothing && below != Subject::link && below != Subject::nextIndex && !isPassing)

@@ -13,7 +13,7 @@ namespace scene {
 inline constexpr double kFinger = 44;
 
 /// The thing that a tap at this point means: the one below it, or else the nearest one that a finger there touches.
-/// While the run plays, a message that passes over a server does not take the tap from it.
+/// While the run plays, a message that passes over a server or an entry does not take the tap from it.
 std::optional<Sheet::Hit> tappedAt(const Sheet& sheet, Point place, bool isPlaying);
 
 /// The English template that says "tap" where this one says "click"; the same one if it does not.
