@@ -64,7 +64,7 @@ WITH_EXCEPTIONS = "raftcore/files/"
 UNFINISHED = re.compile(r"\b(TODO|FIXME|XXX|HACK)\b|^\s*#\s*if\s+0\b")
 DEAD = re.compile(r"^\s*//\s*(return\b.*;|(if|for|while|switch) \(.*\)( \{)?$|[\w.:>\-]+\(.*\);$|(const )?[\w:<>&*]+ \w+ = .*;$|#include)")
 UNRUN = re.compile(r"\b(DISABLED_\w+|GTEST_SKIP|QSKIP)\b")
-LOCAL = re.compile(r"(?<![\w:/.])/(home|Users|root)/\w")
+LOCAL = re.compile(r"(?<![\w:/.])/((home|Users|root)/\w|tmp/\w+/)")
 TEST_NAME = re.compile(r"^(?:TEST(?:_[FP])?|RC_GTEST_\w*PROP)\(\w+,\s*(?:[A-Z]\d+[a-z]?_)*(\w+)", re.MULTILINE)
 MAX_TEST_NAME = 60
 INCLUDE = re.compile(r'\s*#\s*include\s*(<([^>]+)>|"([^"]+)")')

@@ -82,6 +82,7 @@ class RulesTest(unittest.TestCase):
             self.assert_caught("app__A_DOT_cpp", SPDX + line + "\n", "")
         self.assert_caught("tests__core__A_DOT_cpp", SPDX + "TEST(A, DISABLED_B) {}\n", "does not run")
         self.assert_caught("app__A_DOT_cpp", SPDX + 'auto p = "/ho' + 'me/me/x";\n', "one machine")
+        self.assert_caught("app__A_DOT_cpp", SPDX + 'auto p = "/tmp/shots/1.png";\n', "one machine")
 
     def test_lengths_and_places(self):
         self.assert_caught("app__A_DOT_cpp", SPDX + "\n" * 700, "lines")

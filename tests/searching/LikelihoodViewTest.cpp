@@ -228,27 +228,5 @@ TEST(LikelihoodCharts, ASentenceTellsOfCommittedEntriesThatAreLost) {
                              "committed), and still open in 2.");
 }
 
-// SHOTS
-TEST_F(LikelihoodPanel, Shots) {
-    session_.replace(raft::ClusterConfiguration::ofSize(5, 7));
-    view_.grab().save("/tmp/x/likely-0.png");
-    electS1();
-    act(raft::action::Partition{{{1, 2}}});
-    submit("set x 3");
-    part<QComboBox>("likelihoodFaults").setCurrentIndex(3);
-    part<QComboBox>("likelihoodIncident").setCurrentIndex(1);
-    clickAndWait();
-    QTest::qWait(50);
-    view_.grab().save("/tmp/x/likely-1.png");
-    appearance_.choose(ThemeChoice::dark);
-    view_.resize(500, 350);
-    QTest::qWait(50);
-    view_.grab().save("/tmp/x/likely-2.png");
-    look_.setTextScale(1.5);
-    view_.resize(500, 1000);
-    QTest::qWait(50);
-    view_.grab().save("/tmp/x/likely-3.png");
-}
-// END
 } // namespace
 } // namespace raftarium
