@@ -59,12 +59,13 @@ function forget(id) {
   keep("source." + id, null);
 }
 
-/** Makes room for a new run. Runs that were only watched go first. */
+/** Makes room for a run. Runs that were only watched go first, and none of them displaces one that was changed. */
 function tidy(visit) {
   const others = all().filter(each => each.id !== visit.id && !each.id.startsWith("lesson"));
   const isRepeated = each => !each.isChanged && each.address === visit.address;
   const runs = others.filter(each => !isRepeated(each)).sort((a, b) => Number(b.isChanged === true) - Number(a.isChanged === true));
-  for (const each of [...others.filter(isRepeated), ...runs.slice(mostRuns - 1)]) forget(each.id);
+  const tooMany = runs.slice(mostRuns - 1).filter(each => visit.isChanged || !each.isChanged);
+  for (const each of [...others.filter(isRepeated), ...tooMany]) forget(each.id);
 }
 
 /** A source can be megabytes, so it is written only when it is another one than the kept one. */
@@ -77,7 +78,7 @@ function write(head, source, before) {
  * @param {Visit} visit */
 function keepVisit(visit) {
   const before = visits.get(visit.id), { source, ...head } = { ...visit, time: Date.now() };
-  if (!before) tidy(visit);
+  if (!visit.id.startsWith("lesson") && (!before || visit.isChanged && !before.isChanged)) tidy(visit);
   visits.set(visit.id, { ...head, source });
   if (!isKept) return true;
   if ((source.files ?? [source]).reduce((sum, each) => sum + (each.text?.length ?? 0), 0) > mostLetters) return false;

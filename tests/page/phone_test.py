@@ -416,6 +416,24 @@ class InChromium(InBothBrowsers):
         self.tap("Delete this run")
         self.box("Your runs19")
 
+    def test_watching_a_run_drops_none_that_was_changed(self):
+        def change(title):
+            self.js(f"raftarium.open({json.dumps(BUSY.replace('Busy', title))}).then(() => raftarium.act({{ do: 'stop', server: 1 }}))")
+
+        def kept():
+            self.open()
+            self.tap("Your runs")
+            return sorted(map(int, re.findall(r"Mine (\d+)", self.text("#entries"))))
+
+        self.open()
+        for number in range(20):
+            change(f"Mine {number}")
+        for end in ("#scenario=first-election", "#lesson=2", "#scenario=split-vote"):
+            self.js(f"raftarium.open('{end}')")
+        self.assertEqual(kept(), list(range(20)))
+        change("Mine 20")
+        self.assertEqual(kept(), list(range(1, 21)))
+
     def test_undo_and_redo_are_behind_the_actions(self):
         self.open("#scenario=first-election&event=20")
         self.tap("S2, ")
