@@ -216,23 +216,6 @@
 </context>
 <context>
     <name>Distributions</name>
-    <message numerus="yes">
-        <source>%Ln futures</source>
-        <extracomment>Always follows &quot;of&quot;, &quot;in&quot; or &quot;from&quot;</extracomment>
-        <translation>
-            <numerusform>%Ln Zukunft</numerusform>
-            <numerusform>%Ln Zukünften</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>none</source>
-        <extracomment>&quot;in none of 1,000 futures&quot;</extracomment>
-        <translation>keiner</translation>
-    </message>
-    <message>
-        <source>%1 s</source>
-        <translation>%1 s</translation>
-    </message>
     <message>
         <source>%1 stays leader in %2</source>
         <translation>bleibt %1 in %2 Leader</translation>
@@ -304,34 +287,6 @@
     <message>
         <source>No entry is waiting to be committed at this moment. To follow a particular entry, ask “How likely?” in its menu.</source>
         <translation>In diesem Moment wartet kein Eintrag auf seinen Commit. Um einem bestimmten Eintrag zu folgen, frage in seinem Menü „Wie wahrscheinlich?“.</translation>
-    </message>
-    <message>
-        <source>Entry %1 of term %2</source>
-        <translation>Eintrag %1 aus Term %2</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>After %1, the entry is committed in %2 of %3, lost in %4, and still open in %5.</source>
-        <translation>Nach %1 ist der Eintrag in %2 von %3 committet, in %4 verloren und in %5 noch offen.</translation>
-    </message>
-    <message>
-        <source>After %1, the entry is committed in %2 of %3, lost in %4 (in %6 although it was committed), and still open in %5.</source>
-        <translation>Nach %1 ist der Eintrag in %2 von %3 committet, in %4 verloren (in %6, obwohl er committet war) und in %5 noch offen.</translation>
-    </message>
-    <message>
-        <source>committed</source>
-        <translation>committet</translation>
-    </message>
-    <message>
-        <source>lost</source>
-        <translation>verloren</translation>
-    </message>
-    <message>
-        <source>still open</source>
-        <translation>noch offen</translation>
     </message>
 </context>
 <context>
@@ -6554,18 +6509,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Annahme</translation>
     </message>
     <message>
-        <source>As it is</source>
-        <translation>So, wie es ist</translation>
-    </message>
-    <message>
-        <source>If the leader stops now</source>
-        <translation>Wenn der Leader jetzt ausfällt</translation>
-    </message>
-    <message>
-        <source>If all is repaired now</source>
-        <translation>Wenn jetzt alles repariert wird</translation>
-    </message>
-    <message>
         <source>Random faults</source>
         <translation>Zufällige Störungen</translation>
     </message>
@@ -6648,34 +6591,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Results of %2 from %1.</source>
         <translation>Ergebnisse aus %2 ab %1.</translation>
-    </message>
-    <message>
-        <source>No server leads at this moment, so none stops.</source>
-        <translation>In diesem Moment gibt es keinen Leader, also fällt keiner aus.</translation>
-    </message>
-    <message>
-        <source>%1 stops at the start.</source>
-        <translation>%1 fällt am Anfang aus.</translation>
-    </message>
-    <message>
-        <source>Raftarium&apos;s own servers take over from those of the log, and may behave differently.</source>
-        <translation>Die Server von Raftarium übernehmen von denen des Logs und können sich anders verhalten.</translation>
-    </message>
-    <message>
-        <source>The manual timers of this run are automatic in the futures.</source>
-        <translation>Die manuellen Timer dieses Laufs laufen in den Zukünften von selbst.</translation>
-    </message>
-    <message>
-        <source>Running timers and messages in flight are the same in all futures.</source>
-        <translation>Laufende Timer und Nachrichten, die unterwegs sind, sind in allen Zukünften gleich.</translation>
-    </message>
-    <message>
-        <source>A leader with nothing to commit gets one command.</source>
-        <translation>Ein Leader, der nichts zu committen hat, bekommt einen Befehl.</translation>
-    </message>
-    <message>
-        <source>What happens in none of these futures may still be possible.</source>
-        <translation>Was in keiner dieser Zukünfte passiert, kann trotzdem möglich sein.</translation>
     </message>
 </context>
 <context>
@@ -21587,6 +21502,91 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Speed: %1</source>
         <translation>Tempo: %1</translation>
+    </message>
+    <message>
+        <source>Entry %1 of term %2</source>
+        <translation>Eintrag %1 aus Term %2</translation>
+    </message>
+    <message>
+        <source>Entry %1 of term %2: %3</source>
+        <translation>Eintrag %1 aus Term %2: %3</translation>
+    </message>
+    <message>
+        <source>future</source>
+        <extracomment>After a count that follows &quot;of&quot;, &quot;in&quot; or &quot;from&quot;: &quot;in 4 of 1,000 futures&quot;</extracomment>
+        <translation>Zukunft</translation>
+    </message>
+    <message>
+        <source>futures</source>
+        <translation>Zukünften</translation>
+    </message>
+    <message>
+        <source>After %1, the entry is committed in %2 of %3, lost in %4, and still open in %5.</source>
+        <translation>Nach %1 ist der Eintrag in %2 von %3 committet, in %4 verloren und in %5 noch offen.</translation>
+    </message>
+    <message>
+        <source>After %1, the entry is committed in %2 of %3, lost in %4 (in %6 although it was committed), and still open in %5.</source>
+        <translation>Nach %1 ist der Eintrag in %2 von %3 committet, in %4 verloren (in %6, obwohl er committet war) und in %5 noch offen.</translation>
+    </message>
+    <message>
+        <source>still open</source>
+        <translation>noch offen</translation>
+    </message>
+    <message>
+        <source>No server leads at this moment, so none stops.</source>
+        <translation>In diesem Moment gibt es keinen Leader, also fällt keiner aus.</translation>
+    </message>
+    <message>
+        <source>%1 stops at the start.</source>
+        <translation>%1 fällt am Anfang aus.</translation>
+    </message>
+    <message>
+        <source>Raftarium&apos;s own servers take over from those of the log, and may behave differently.</source>
+        <translation>Die Server von Raftarium übernehmen von denen des Logs und können sich anders verhalten.</translation>
+    </message>
+    <message>
+        <source>The manual timers of this run are automatic in the futures.</source>
+        <translation>Die manuellen Timer dieses Laufs laufen in den Zukünften von selbst.</translation>
+    </message>
+    <message>
+        <source>Running timers and messages in flight are the same in all futures.</source>
+        <translation>Laufende Timer und Nachrichten, die unterwegs sind, sind in allen Zukünften gleich.</translation>
+    </message>
+    <message>
+        <source>A leader with nothing to commit gets one command.</source>
+        <translation>Ein Leader, der nichts zu committen hat, bekommt einen Befehl.</translation>
+    </message>
+    <message>
+        <source>What happens in none of these futures may still be possible.</source>
+        <translation>Was in keiner dieser Zukünfte passiert, kann trotzdem möglich sein.</translation>
+    </message>
+    <message>
+        <source>As it is</source>
+        <translation>So, wie es ist</translation>
+    </message>
+    <message>
+        <source>If the leader stops now</source>
+        <translation>Wenn der Leader jetzt ausfällt</translation>
+    </message>
+    <message>
+        <source>If all is repaired now</source>
+        <translation>Wenn jetzt alles repariert wird</translation>
+    </message>
+    <message>
+        <source>How likely is it to survive?</source>
+        <translation>Wie wahrscheinlich bleibt er erhalten?</translation>
+    </message>
+    <message>
+        <source>Faults: as in the run</source>
+        <translation>Störungen: wie im Lauf</translation>
+    </message>
+    <message>
+        <source>Faults: %1</source>
+        <translation>Störungen: %1</translation>
+    </message>
+    <message>
+        <source>Assumption</source>
+        <translation>Annahme</translation>
     </message>
 </context>
 </TS>

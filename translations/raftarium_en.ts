@@ -2,17 +2,6 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="en_US">
 <context>
-    <name>Distributions</name>
-    <message numerus="yes">
-        <source>%Ln futures</source>
-        <extracomment>Always follows &quot;of&quot;, &quot;in&quot; or &quot;from&quot;</extracomment>
-        <translation>
-            <numerusform>%Ln future</numerusform>
-            <numerusform>%Ln futures</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>FieldParts</name>
     <message numerus="yes">
         <source>%n entries</source>

@@ -32,8 +32,8 @@ raftarium_sources(web_files raftcore/files raftcore/files/FolderHold raftcore/fi
   raftcore/files/live/)
 raftarium_sources(web_scene widgets/scene)
 raftarium_sources(web_page widgets/page widgets/page/web/logs/ widgets/page/web/unpacker/ widgets/page/questions/)
-raftarium_sources(web_explore raftcore/explore raftcore/explore/Disasters raftcore/explore/Futures
-  raftcore/explore/Hint raftcore/explore/Targets raftcore/explore/Walk)
+raftarium_sources(web_explore raftcore/explore raftcore/explore/Disasters raftcore/explore/Hint
+  raftcore/explore/Targets raftcore/explore/Walk)
 raftarium_sources(web_questions widgets/page/questions)
 raftarium_web_objects(core_objects core ${web_core})
 raftarium_web_objects(other_objects files ${web_files})

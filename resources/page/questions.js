@@ -5,7 +5,7 @@
 // eslint-disable-next-line
 function startQuestions({ ask, find, element, button, module, say, wordsNow, sheet, closeSheet, notice, play }) {
 const mostSeconds = 15;
-const signs = { yes: "✓", no: "✗", unknown: "?", searching: "…" };
+const signs = { yes: "✓", no: "✗", unknown: "?", searching: "…", counted: "" };
 const plain = (tag, kind, text) => element(tag, kind, [[text, false]]);
 const keyOf = moment => [moment.branch, moment.event, moment.time].join();
 /** The moment that the open sheet is about; empty if it is about none. */
@@ -29,11 +29,27 @@ function open(title, ...content) {
   return box;
 }
 
+/** A bar for each outcome that is counted. The claim's sentence has the same numbers for a screen reader. */
+function barsOf({ shares, whole }) {
+  const made = element("div", "shares");
+  made.setAttribute("aria-hidden", "true");
+  for (const { label, count, figure } of shares) {
+    const bar = element("i", "");
+    bar.style.width = `${100 * count / Math.max(1, whole)}%`;
+    made.append(plain("span", "", label), bar, plain("span", "", figure));
+  }
+  return made;
+}
+
 function claimOf(claim, isWhole, show) {
   const made = element("div", `claim ${claim.certainty}${isWhole ? " whole" : ""}`), words = element("div", "");
   const sign = plain("span", "sign", signs[claim.certainty]), server = isWhole ? "" : claim.server;
   sign.setAttribute("aria-hidden", "true");
   words.append(plain("strong", "", [server, claim.brief || say("searching")].filter(Boolean).join(": ")), plain("p", "", claim.detail));
+  if (claim.shares) {
+    words.lastChild.before(barsOf(claim));
+    words.append(plain("small", "", claim.notes.join(" ")));
+  }
   if (claim.rule) {
     const { title, section, text } = claim.rule;
     words.append(plain("small", "", `${title} · ${section}${isWhole && !claim.detail.includes(text) ? ": " + text : ""}`));
@@ -70,7 +86,7 @@ function search(job, box, show, mark = _claim => {}) {
     abandon();
     draw(claims);
     status.textContent = words;
-    outcome.textContent = claims.length ? " " + claims[0].brief : "";
+    outcome.textContent = claims.length ? " " + (claims[0].shares ? claims[0].detail : claims[0].brief) : "";
     if (document.activeElement === stop) box.closest(".sheet").focus();
     stop.remove();
     list.removeAttribute("aria-busy");
@@ -92,16 +108,25 @@ function search(job, box, show, mark = _claim => {}) {
 function askAboutFuture(question) {
   const posed = ask("question", { ...question, verb: "pose" });
   if (posed.error) return notice(say("searchFailed", posed.error));
-  const box = element("div", "");
-  open(posed.title, box);
-  asked = keyOf(posed);
-  search(posed.job, box, (proof, claim) => {
+  const box = element("div", ""), choices = element("div", "assumed");
+  const show = (proof, claim) => {
     closeSheet();
     const name = question.topic === "election" && claim.server ? say("wins", claim.server) : say("proof");
     const { error } = ask("question", { verb: "show", proof, name });
     find("canvas").focus({ preventScroll: true });
     if (error) notice(error);
-  });
+  };
+  for (const { field, label, options } of posed.choices ?? []) {
+    const list = document.createElement("select");
+    list.setAttribute("aria-label", label);
+    list.append(...options.map(option => new Option(option)));
+    list.onchange = () => search(Object.assign(posed.job, { [field]: list.selectedIndex }), box, show);
+    choices.append(list);
+  }
+  // A sheet grows upwards, so the lists stay in place below an answer whose height changes.
+  open(posed.title, box, ...posed.choices ? [choices] : []);
+  asked = keyOf(posed);
+  search(posed.job, box, show);
 }
 
 // ---- Could these logs occur?

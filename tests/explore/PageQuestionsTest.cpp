@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/page/questions/PageQuestions.h"
 
+#include "raftcore/explore/OddsWords.h"
 #include "raftcore/files/LessonFile.h"
 #include "raftcore/files/Saving.h"
 #include "tests/Places.h"
@@ -84,6 +85,43 @@ TEST_F(PageQuestionsTest, ServersEntriesAndTheStageHaveTheirQuestions) {
     EXPECT_EQ(ofStage.back()["label"], "Could these logs occur?");
     EXPECT_TRUE(about(entryId(2, 99)).empty());
     EXPECT_TRUE(about(linkId(1, 2)).empty());
+}
+
+TEST_F(PageQuestionsTest, HowLikelyCountsTheSameFuturesAsTheWindow) {
+    openWithLoneEntry();
+    const Json question = aboutLoneEntry()[2];
+    ASSERT_EQ(question["label"], "How likely is it to survive?");
+    const raft::explore::HeldEntry entry{1, logOf(1).lastIndex()};
+    auto futures = raft::explore::Futures::begin(cluster(), {.incident = raft::explore::Incident::repair}, entry);
+    futures->finish();
+    const raft::explore::Odds odds = futures->odds();
+
+    const Json posed = shown.question("pose", question);
+    ASSERT_EQ(posed["choices"][0]["options"][2], "If all is repaired now");
+    Json job = posed["job"];
+    job[posed["choices"][0]["field"].get<std::string>()] = 2;
+    const Json claim = search(job)["claims"][0];
+
+    EXPECT_GT(odds.committed, 0U) << "the repair saves the entry";
+    EXPECT_EQ(claim["brief"], "Entry 1 of term 1: set x 3");
+    EXPECT_EQ(claim["detail"], raft::explore::survivalOf(odds, cluster(), entry).sentence.english());
+    EXPECT_EQ(claim["shares"][0]["count"], odds.committed);
+    EXPECT_EQ(claim["shares"][1]["count"], odds.lost);
+    EXPECT_EQ(claim["whole"], raft::explore::kFutures);
+}
+
+TEST_F(PageQuestionsTest, HowLikelyRefusesAChoiceThatItDidNotOffer) {
+    openWithLoneEntry();
+    const Json posed = shown.question("pose", aboutLoneEntry()[2]);
+    ASSERT_EQ(posed["choices"].size(), 2U);
+
+    for (const Json& choice : posed["choices"]) {
+        Json job = posed["job"];
+        job[choice["field"].get<std::string>()] = choice["options"].size() - 1;
+        EXPECT_FALSE(worker.question("begin", job).contains("error"));
+        job[choice["field"].get<std::string>()] = choice["options"].size();
+        EXPECT_TRUE(worker.question("begin", job).contains("error"));
+    }
 }
 
 TEST_F(PageQuestionsTest, ALessonTakesNoQuestions) {

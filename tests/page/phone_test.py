@@ -24,6 +24,10 @@ PHONE, SMALL, TABLET, LAPTOP = (390, 844), (360, 640), (820, 1180), (1366, 768)
 IS_THOROUGH = os.environ.get("RAFTARIUM_THOROUGH") == "1"
 BUSY = json.dumps({"format": "raftarium", "version": "1.0", "title": "Busy", "actions": [],
                    "cluster": {"servers": 5, "seed": 3, "load": {"rate": 20}, "weather": "storm"}})
+# S1 leads, and only it has the last entry: it was cut off when it sent it.
+FRESH_ENTRY = json.dumps({"format": "raftarium", "version": "1.0", "cluster": {"servers": 3, "seed": 1}, "actions": [
+    {"do": "timeout", "server": 1}, {"at": 100, "do": "partition", "groups": [[1], [2, 3]]},
+    {"do": "submit", "server": 1, "command": "set x 3"}, {"at": 120, "do": "healAll"}]})
 
 # The first button in sight whose name matches, brought into view as a reader would.
 BOX = """(pattern => {
@@ -460,9 +464,24 @@ class InChromium(InBothBrowsers):
             self.tap_at(x + width / 2, y + height * (0.95 if size == PHONE else 0.5))
             offered = self.js("[...document.querySelectorAll('#menu button')].map(each => each.textContent)")
             self.assertLessEqual({"Go to the event that wrote it", "Show all fields", "Can this entry still be lost?",
-                                  "Will this entry be committed?", "Could these logs occur?", "Stop S2"}, set(offered))
+                                  "Will this entry be committed?", "How likely is it to survive?", "Could these logs occur?",
+                                  "Stop S2"}, set(offered))
             self.tap("Why is it not committed")
             self.assertRegex(self.text("#rule"), r"(?s)Why is it not committed\?\s+S3, the leader of term 2, does not have it\.$")
+
+    def test_an_entry_says_how_likely_it_is_to_survive_under_what_the_reader_assumes(self):
+        self.open()
+        self.js(f"raftarium.open({json.dumps(FRESH_ENTRY)}).then(() => raftarium.seek(raftarium.events))")
+        self.tap("entry 1 of S1")
+        self.tap("How likely is it to survive")
+        counted = "document.querySelector('.counted p')?.textContent.match(/committed in (\\S+) of [\\d,]+ futures, lost in (\\S+),/)"
+        committed, lost = self.phone.until(counted)[1:]
+        self.assertEqual((committed == "0", lost), (False, "0"))
+        self.assertEqual(self.js(UNFIT), [])
+        self.js("(list => { list.selectedIndex = 1; list.dispatchEvent(new Event('change')); })(document.querySelector('.assumed select'))")
+        committed, lost = self.phone.until(counted)[1:]
+        self.assertEqual((committed, lost == "0"), ("0", False))
+        self.assertIn("S1 stops at the start.", self.text(".counted"))
 
     def test_figure_7_is_whole_and_longer_logs_are_swiped(self):
         for size in (PHONE, SMALL):

@@ -55,10 +55,9 @@ protected:
         waitForEnd();
     }
     /// The text with the digits of 1,000 as any locale would show them here.
-    static std::string plain(QString text) { return text.replace(QLocale().toString(1'000), "1000").toStdString(); }
-    std::string textOf(const char* label) { return plain(part<QLabel>(label).text()); }
+    std::string textOf(const char* label) { return part<QLabel>(label).text().toStdString(); }
     std::string textIn(const char* section, const char* label = "sentence") {
-        return plain(part<QWidget>(section).findChild<QLabel*>(QLatin1String(label))->text());
+        return part<QWidget>(section).findChild<QLabel*>(QLatin1String(label))->text().toStdString();
     }
     DistributionChart& chartIn(const char* section) {
         return *static_cast<DistributionChart*>(part<QWidget>(section).findChild<QWidget*>("chart"));
@@ -88,12 +87,12 @@ TEST_F(LikelihoodPanel, ComputesOnlyWhenAsked) {
 
     clickAndWait();
 
-    EXPECT_EQ(textOf("likelihoodStatus").rfind("Results of 1000 futures from 0.100 s, event ", 0), 0U);
-    EXPECT_EQ(textIn("likelyLeader"), "Of 1000 futures, S1 stays leader in 1000.");
-    EXPECT_EQ(textIn("likelyCommit").rfind("A commit comes within 3 s in 1000 of 1000 futures: within 1", 0), 0U);
+    EXPECT_EQ(textOf("likelihoodStatus").rfind("Results of 1,000 futures from 0.100 s, event ", 0), 0U);
+    EXPECT_EQ(textIn("likelyLeader"), "Of 1,000 futures, S1 stays leader in 1,000.");
+    EXPECT_EQ(textIn("likelyCommit").rfind("A commit comes within 3 s in 1,000 of 1,000 futures: within 1", 0), 0U);
     EXPECT_EQ(textIn("likelyEntry").rfind("No entry is waiting", 0), 0U);
     QAccessibleInterface* chart = QAccessible::queryAccessibleInterface(&chartIn("likelyLeader"));
-    EXPECT_EQ(plain(chart->text(QAccessible::Description)), textIn("likelyLeader"));
+    EXPECT_EQ(chart->text(QAccessible::Description).toStdString(), textIn("likelyLeader"));
 }
 
 TEST_F(LikelihoodPanel, RunsAgainWhenAnAssumptionChanges) {
@@ -104,8 +103,8 @@ TEST_F(LikelihoodPanel, RunsAgainWhenAnAssumptionChanges) {
     QTest::keyClick(&part<QComboBox>("likelihoodIncident"), Qt::Key_Down);
     waitForEnd();
 
-    EXPECT_EQ(textIn("likelyLeader"), "Of 1000 futures, nobody leads after 3 s in 1000.");
-    EXPECT_EQ(textIn("likelyCommit"), "A commit comes within 3 s in none of 1000 futures.");
+    EXPECT_EQ(textIn("likelyLeader"), "Of 1,000 futures, nobody leads after 3 s in 1,000.");
+    EXPECT_EQ(textIn("likelyCommit"), "A commit comes within 3 s in 0 of 1,000 futures.");
     EXPECT_EQ(textOf("likelihoodNotes").rfind("S1 stops at the start.", 0), 0U);
 }
 
@@ -120,7 +119,7 @@ TEST_F(LikelihoodPanel, FollowsTheLatestUncommittedEntry) {
 
     EXPECT_EQ(textIn("likelyEntry", "title"), "Entry 2 of term 1: set b <i>%1");
     EXPECT_EQ(textIn("likelyEntry"),
-              "After 3 s, the entry is committed in none of 1000 futures, lost in 1000, and still open in none.");
+              "After 3 s, the entry is committed in 0 of 1,000 futures, lost in 1,000, and still open in 0.");
 }
 
 TEST_F(LikelihoodPanel, OffersTheNewMomentAndKeepsTheChosenEntry) {
@@ -212,7 +211,7 @@ TEST(LikelihoodCharts, ASentenceNamesTheMostFrequentWinners) {
         {.done = 30, .leader = 1, .wins = {{2, 1}, {3, 2}, {4, 9}, {5, 3}, {6, 4}, {7, 5}, {8, 6}}},
         raft::Cluster(25, 1));
 
-    EXPECT_EQ(leaders.sentence, "Of 30 futures, S1 stays leader in none, S4 is elected next in 9, S8 in 6, S7 in 5, "
+    EXPECT_EQ(leaders.sentence, "Of 30 futures, S1 stays leader in 0, S4 is elected next in 9, S8 in 6, S7 in 5, "
                                 "S6 in 4, S5 in 3, other servers in 3.");
     EXPECT_EQ(leaders.bars.size(), 9U);
 }

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/explore/Distribution.h"
 
+#include "raftcore/explore/Limits.h"
+#include "raftcore/explore/OddsWords.h"
 #include "widgets/text/ActionWords.h"
-#include "widgets/text/TimeWords.h"
+#include "widgets/text/Catalogue.h"
 
 #include <QLocale>
 
@@ -12,22 +14,12 @@
 
 namespace raftarium {
 
-QString Distributions::futuresWords(std::size_t count) {
-    //: Always follows "of", "in" or "from"
-    return tr("%Ln futures", nullptr, static_cast<int>(count));
-}
+QString Distributions::futuresWords(std::size_t count) { return figureText(raft::explore::countOfFutures(count)); }
 
-QString Distributions::countWords(std::size_t count) {
-    //: "in none of 1,000 futures"
-    return count == 0 ? tr("none") : QLocale().toString(static_cast<qulonglong>(count));
-}
+QString Distributions::countWords(std::size_t count) { return figureText(raft::explore::countOf(count)); }
 
 QString Distributions::durationWords(raft::Time duration) {
-    const raft::Time unit = duration < 1'000 ? 1 : duration < 100'000 ? 100 : duration < 1'000'000 ? 1'000 : 10'000;
-    const raft::Time rounded = (duration + unit - 1) / unit * unit;
-    if (rounded < 1'000'000)
-        return stretchWords(rounded);
-    return tr("%1 s").arg(QLocale().toString(static_cast<double>(rounded) / 1e6, 'f', QLocale::FloatingPointShortest));
+    return figureText(raft::explore::roundedDuration(duration));
 }
 
 QString Distributions::leadersSentence(const raft::explore::Odds& odds, const raft::Cluster& cluster) {
@@ -127,24 +119,13 @@ Distribution Distributions::ofEntry(const raft::explore::Odds& odds, const raft:
     if (held.index == 0)
         return {tr("Entry"), tr("No entry is waiting to be committed at this moment. To follow a particular entry, "
                                 "ask “How likely?” in its menu.")};
-    const raft::Entry& entry = cluster.server(held.server).persistent.log.at(held.index);
-    const QString name = tr("Entry %1 of term %2").arg(held.index).arg(entry.term);
-    Distribution fate{name, {}, {}, odds.done};
-    if (const raft::Command* command = entry.command(); command && command->isNamed())
-        fate.title = tr("%1: %2").arg(name, QString::fromStdString(raft::shortened(command->text(), 24)));
-    const QString words = odds.lostAfterCommit == 0
-                              ? tr("After %1, the entry is committed in %2 of %3, lost in %4, and still open in %5.")
-                              : tr("After %1, the entry is committed in %2 of %3, lost in %4 (in %6 although it was "
-                                   "committed), and still open in %5.");
-    const QString horizon = durationWords(odds.horizon);
-    fate.sentence = words.arg(horizon, countWords(odds.committed), futuresWords(odds.done), countWords(odds.lost),
-                              countWords(odds.open));
-    if (odds.lostAfterCommit > 0)
-        fate.sentence = fate.sentence.arg(countWords(odds.lostAfterCommit));
-    fate.bars = {{tr("committed"), odds.committed},
-                 {tr("lost"), odds.lost, Distribution::Tone::trouble},
-                 {tr("still open"), odds.open, Distribution::Tone::absence}};
-    return fate;
+    const raft::explore::Survival survival = raft::explore::survivalOf(odds, cluster, held);
+    return {sayText(survival.title),
+            sayText(survival.sentence),
+            {{sayText(survival.committed.label), survival.committed.count},
+             {sayText(survival.lost.label), survival.lost.count, Distribution::Tone::trouble},
+             {sayText(survival.open.label), survival.open.count, Distribution::Tone::absence}},
+            odds.done};
 }
 
 } // namespace raftarium

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/explore/LikelihoodView.h"
 
+#include "raftcore/explore/Limits.h"
+#include "raftcore/explore/OddsWords.h"
 #include "widgets/controls/FlowLayout.h"
 #include "widgets/controls/Setup.h"
 #include "widgets/explore/DistributionChart.h"
@@ -47,8 +49,8 @@ void LikelihoodView::createControls() {
     run_ = named("likelihoodRun", new QPushButton);
     incident_ = named("likelihoodIncident", new QComboBox);
     incident_->setAccessibleName(tr("Assumption"));
-    // In the order of Incident.
-    incident_->addItems({tr("As it is"), tr("If the leader stops now"), tr("If all is repaired now")});
+    for (const char* words : raft::explore::kIncidentWords)
+        incident_->addItem(sayText(words));
     faults_ = named("likelihoodFaults", new QComboBox);
     faults_->setAccessibleName(tr("Random faults"));
     faults_->addItem(tr("Faults: as in the run"));
@@ -239,7 +241,7 @@ void LikelihoodView::showState() {
 
 QString LikelihoodView::statusWords() const {
     const QString all = Distributions::futuresWords(raft::explore::kFutures);
-    const QString done = locale().toString(static_cast<qulonglong>(odds_.done));
+    const QString done = figureText(raft::explore::countOf(odds_.done));
     if (!moment_)
         return tr("Who leads next, when does the next commit come, and does an entry survive? The answers come from "
                   "%1 of the present moment, each with a different seed.")
@@ -253,25 +255,12 @@ QString LikelihoodView::statusWords() const {
     return tr("Results of %2 from %1.").arg(momentWords_, all);
 }
 
-/// How the futures differ from the run in ways that the controls do not show.
 QStringList LikelihoodView::notes() const {
     if (!moment_)
         return {};
-    const raft::Timing& timing = moment_->timing();
-    const bool areTimersManual = timing.electionTimers == raft::TimerMode::manual;
     QStringList notes;
-    if (assumptions().incident == raft::explore::Incident::leaderStops)
-        notes += moment_->leader() == 0 ? tr("No server leads at this moment, so none stops.")
-                                        : tr("%1 stops at the start.").arg(nameOf(*moment_, moment_->leader()));
-    if (moment_->hasGuests())
-        notes += tr("Raftarium's own servers take over from those of the log, and may behave differently.");
-    if (areTimersManual || timing.heartbeats == raft::TimerMode::manual)
-        notes += tr("The manual timers of this run are automatic in the futures.");
-    if (!areTimersManual && !timers_->isChecked() && !moment_->hasGuests())
-        notes += tr("Running timers and messages in flight are the same in all futures.");
-    if (odds_.withCommand > 0)
-        notes += tr("A leader with nothing to commit gets one command.");
-    notes += tr("What happens in none of these futures may still be possible.");
+    for (const raft::Text& note : raft::explore::notesOn(odds_, *moment_, assumptions()))
+        notes += sayText(note);
     return notes;
 }
 

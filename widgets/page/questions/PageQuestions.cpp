@@ -16,6 +16,8 @@ namespace explore = raft::explore;
 
 namespace {
 
+constexpr const char* kHowLikely = QT_TRANSLATE_NOOP("text", "How likely is it to survive?");
+
 /// A lesson asks these questions itself: an answer would give away a prediction, and a proof would solve a task.
 bool takesQuestions(const Page& page) { return !page.settings().hidesFuture && !page.settings().watchOnly; }
 
@@ -23,8 +25,14 @@ raft::Expected<void> poseQuestion(const Page& page, const Json& said, const Word
     const auto question = questionIn(said, page.timeline().present());
     if (!question)
         return tl::unexpected(question.error());
-    answer["title"] = words.say(explore::wordsOf(*question, page.timeline().present()));
-    return inquiryJob(page.timeline(), *question).map([&answer](Json job) { answer["job"] = std::move(job); });
+    const bool counts = flag(said, "counts");
+    answer["title"] = words.say(counts ? kHowLikely : explore::wordsOf(*question, page.timeline().present()));
+    if (counts)
+        answer["choices"] = oddsChoices(words);
+    return inquiryJob(page.timeline(), *question).map([&answer, counts](Json job) {
+        job["counts"] = counts;
+        answer["job"] = std::move(job);
+    });
 }
 
 raft::Expected<explore::LogTable> wantedTable(const Page& page, const Json& said) {
@@ -95,9 +103,10 @@ Json PageQuestions::about(const Page& page, const Id& id, const Words& words) co
     // Nobody knows what a server from a log would do next.
     const bool isSimulated = std::none_of(cluster.hosts().begin(), cluster.hosts().end(),
                                           [](const raft::Host& host) { return host.isGuest(); });
-    const auto add = [&](const explore::Question& question, const raft::Text& label) {
+    const auto add = [&](const explore::Question& question, const raft::Text& label, bool counts = false) {
         Json json = jsonOfQuestion(question);
         json["label"] = words.say(label);
+        json["counts"] = counts;
         if (isSimulated && questionIn(json, cluster))
             offered.push_back(std::move(json));
     };
@@ -105,8 +114,11 @@ Json PageQuestions::about(const Page& page, const Id& id, const Words& words) co
     const raft::Host* host = isEntry ? holderOfEntry(cluster, id) : nullptr;
     if (host != nullptr) {
         add({Topic::loss, host->id(), id.number}, QT_TRANSLATE_NOOP("text", "Can this entry still be lost?"));
-        if (id.number > host->server.state().commitIndex)
-            add({Topic::commitment, host->id(), id.number}, QT_TRANSLATE_NOOP("text", "Will this entry be committed?"));
+        if (id.number > host->server.state().commitIndex) {
+            const explore::Question commitment{Topic::commitment, host->id(), id.number};
+            add(commitment, QT_TRANSLATE_NOOP("text", "Will this entry be committed?"));
+            add(commitment, kHowLikely, /*counts=*/true);
+        }
     }
     if (id.subject == Subject::server || id == Id())
         add({}, QT_TRANSLATE_NOOP("text", "Who could win the next election?"));

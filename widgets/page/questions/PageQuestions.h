@@ -10,7 +10,7 @@ namespace scene {
 
 /// The verbs for the instance that shows the run:
 ///
-///   pose     a question from a menu        → its `title`, and a `job`
+///   pose     a question from a menu        → its `title`, a `job`, and `choices` if it counts futures
 ///   table    logs, as `text` or `from`     → their `text` and `rows`, a `job`, and the run to `start` with, if any
 ///   show     a `proof` and a `name`        plays it as a branch of that name
 ///   tell                                   plays to the last caption

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/page/questions/SearchJob.h"
 
+#include "raftcore/explore/OddsWords.h"
 #include "raftcore/files/ScenarioFile.h"
 #include "widgets/page/RequestFields.h"
+#include "widgets/scene/words/OrderWords.h"
 
 #include <algorithm>
 #include <array>
@@ -105,6 +107,60 @@ private:
     std::vector<raft::Shared<explore::Proof>> proofs_;
 };
 
+/// Counts what becomes of an entry. Its one claim has `shares` and `notes`, and is neither yes nor no.
+class OddsJob final : public SearchJob {
+public:
+    OddsJob(raft::Cluster cluster, const explore::Assumptions& assumptions, const explore::HeldEntry& entry,
+            explore::Futures futures)
+        : cluster_(std::move(cluster))
+        , assumptions_(assumptions)
+        , entry_(entry)
+        , futures_(std::move(futures)) {}
+
+    bool advance(std::size_t effort) override { return futures_.advance(effort, {}); }
+
+    void report(const Words& words, Json& answer) override {
+        const explore::Odds odds = futures_.odds();
+        const explore::Survival survival = explore::survivalOf(odds, cluster_, entry_);
+        Json claim{{"certainty", "counted"},
+                   {"brief", words.say(survival.title)},
+                   {"detail", odds.done == 0 ? "" : words.say(survival.sentence)},
+                   {"whole", odds.done}};
+        for (const auto* share : {&survival.committed, &survival.lost, &survival.open})
+            claim["shares"].push_back({{"label", words.say(share->label)},
+                                       {"count", share->count},
+                                       {"figure", words.figure(explore::countOf(share->count))}});
+        for (const raft::Text& note : explore::notesOn(odds, cluster_, assumptions_))
+            claim["notes"].push_back(words.say(note));
+        answer["claims"] = Json::array({claim});
+        answer["stopped"] = Json::array({claim});
+        answer["proofs"] = Json::array();
+    }
+
+private:
+    raft::Cluster cluster_;
+    explore::Assumptions assumptions_;
+    explore::HeldEntry entry_;
+    explore::Futures futures_;
+};
+
+/// The job has the positions of what was chosen among `oddsChoices`.
+raft::Expected<std::unique_ptr<SearchJob>> beginOdds(const Json& job, const raft::Cluster& cluster,
+                                                     const explore::HeldEntry& entry) {
+    const std::size_t incident = count(job, "incident").value_or(0);
+    const std::size_t faults = count(job, "faults").value_or(0);
+    if (entry.index == 0 || incident >= explore::kIncidentWords.size() || faults > raft::weatherNames().size())
+        return raft::failure({}, QT_TRANSLATE_NOOP("text", "this question cannot be asked at this moment"));
+    explore::Assumptions assumptions;
+    assumptions.incident = static_cast<explore::Incident>(incident);
+    if (faults > 0)
+        assumptions.weather = raft::weatherAt(faults - 1);
+    auto futures = explore::Futures::begin(cluster, assumptions, entry);
+    if (!futures)
+        return tl::unexpected(futures.error());
+    return std::make_unique<OddsJob>(cluster, assumptions, entry, std::move(*futures));
+}
+
 /// Its proof begins with a new cluster, so it is a whole `run`.
 class LogsJob final : public SearchJob {
 public:
@@ -181,6 +237,18 @@ raft::Expected<Json> inquiryJob(const raft::Timeline& timeline, const explore::Q
     return job;
 }
 
+Json oddsChoices(const Words& words) {
+    Json incidents = Json::array();
+    for (const char* each : explore::kIncidentWords)
+        incidents.push_back(words.say(each));
+    Json faults = Json::array({words.say(QT_TRANSLATE_NOOP("text", "Faults: as in the run"))});
+    for (std::size_t i = 0; i < raft::weatherNames().size(); ++i)
+        faults.push_back(words.say({QT_TRANSLATE_NOOP("text", "Faults: %1"), {weatherWords(i, words)}}));
+    return Json::array(
+        {{{"field", "incident"}, {"label", words.say(QT_TRANSLATE_NOOP("text", "Assumption"))}, {"options", incidents}},
+         {{"field", "faults"}, {"label", words.say(QT_TRANSLATE_NOOP("text", "Random faults"))}, {"options", faults}}});
+}
+
 Json logsJob(const explore::LogTable& table) { return {{"topic", "logs"}, {"logs", explore::textOf(table)}}; }
 
 raft::Expected<std::unique_ptr<SearchJob>> SearchJob::begin(const Json& job) {
@@ -200,6 +268,8 @@ raft::Expected<std::unique_ptr<SearchJob>> SearchJob::begin(const Json& job) {
     const auto question = questionIn(job, timeline.present());
     if (!question)
         return tl::unexpected(question.error());
+    if (flag(job, "counts"))
+        return beginOdds(job, timeline.present(), {question->server, question->index});
     return std::make_unique<InquiryJob>(timeline, *question);
 }
 

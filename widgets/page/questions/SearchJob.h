@@ -27,10 +27,14 @@ public:
     virtual void report(const Words& words, nlohmann::ordered_json& answer) = 0;
 };
 
-/// The job for a question about the present moment, with the run that has led to it.
+/// The job for a question about the present moment, with the run that has led to it. If `counts` is then set in it, the
+/// question's entry is followed through many random futures instead.
 raft::Expected<nlohmann::ordered_json> inquiryJob(const raft::Timeline& timeline,
                                                   const raft::explore::Question& question);
 nlohmann::ordered_json logsJob(const raft::explore::LogTable& table);
+/// What a reader can assume of those futures. Each choice has a `label`, `options`, and the `field` of the job that
+/// takes the position of the chosen option.
+nlohmann::ordered_json oddsChoices(const Words& words);
 
 nlohmann::ordered_json jsonOfQuestion(const raft::explore::Question& question);
 /// An error unless the cluster has the server and the entry.
