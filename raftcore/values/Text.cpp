@@ -2,6 +2,7 @@
 #include "raftcore/values/Text.h"
 
 #include "raftcore/values/Letters.h"
+#include "raftcore/values/Typesetting.h"
 
 #include <algorithm>
 
@@ -12,17 +13,25 @@ namespace raft {
 std::string fillPlaces(const std::string& pattern, const std::vector<std::string>& arguments) {
     std::string out;
     out.reserve(pattern.size() + 16 * arguments.size());
-    for (std::size_t i = 0; i < pattern.size(); ++i) {
-        const bool place =
-            pattern[i] == '%' && i + 1 < pattern.size() && pattern[i + 1] >= '1' && pattern[i + 1] <= '9';
+    // A Chinese template has spaces around its places, for names and numbers. Chinese words need none.
+    const bool isChinese = hasWide(pattern);
+    const auto add = [&](std::string_view piece) {
+        if (isChinese)
+            appendClosely(out, piece);
+        else
+            out += piece;
+    };
+    std::size_t done = 0;
+    for (std::size_t i = 0; i + 1 < pattern.size(); ++i) {
+        const bool place = pattern[i] == '%' && pattern[i + 1] >= '1' && pattern[i + 1] <= '9';
         const std::size_t which = place ? static_cast<std::size_t>(pattern[i + 1] - '1') : 0;
-        if (!place || which >= arguments.size()) {
-            out += pattern[i];
+        if (!place || which >= arguments.size())
             continue;
-        }
-        out += arguments[which];
-        ++i;
+        add(std::string_view(pattern).substr(done, i - done));
+        add(arguments[which]);
+        done = i + 2;
     }
+    add(std::string_view(pattern).substr(done));
     return out;
 }
 
@@ -45,7 +54,12 @@ static std::string spoken(const std::string& value, const Text::Wording& wording
     std::size_t done = 0;
     while (begin != std::string::npos) {
         const std::size_t end = std::min(value.find(kWordsEnd, begin), value.size());
-        out += value.substr(done, begin - done) + wording(value.substr(begin + 1, end - begin - 1));
+        const std::string words = wording(value.substr(begin + 1, end - begin - 1));
+        out += value.substr(done, begin - done);
+        if (hasWide(words))
+            appendClosely(out, words);
+        else
+            out += words;
         done = std::min(end + 1, value.size());
         begin = value.find(kWordsBegin, done);
     }
@@ -64,7 +78,9 @@ std::string Text::in(const Wording& wording) const {
         return fillPlaces(words, values);
     };
     const auto subjectOf = [kSubject](const std::string& words, const Text& text) {
-        return words.starts_with(kSubject) && !text.arguments.empty() ? text.arguments.front() : std::string();
+        // "%1's disk" begins with "%1 " in Chinese, but its subject is the disk.
+        const bool hasSubject = words.starts_with(kSubject) && text.source.starts_with(kSubject);
+        return hasSubject && !text.arguments.empty() ? text.arguments.front() : std::string();
     };
     const std::string first = wording(source);
     std::string subject = subjectOf(first, *this);
@@ -74,11 +90,11 @@ std::string Text::in(const Wording& wording) const {
         const std::string own = subjectOf(words, each);
         const bool isSame = !own.empty() && own == subject;
         subject = own;
-        if (isSame && out.back() != '.')
+        if (isSame)
             words.erase(0, kSubject.size());
-        else if (isSame)
-            words.replace(0, kSubject.size() - 1, wording(QT_TRANSLATE_NOOP("text", "It")));
-        out += " " + filled(words, each.arguments);
+        if (isSame && withoutFullStop(out) != out)
+            words = sideBySide(wording(QT_TRANSLATE_NOOP("text", "It")), words);
+        out = sideBySide(std::move(out), filled(words, each.arguments));
     }
     return out;
 }
