@@ -225,10 +225,6 @@
         <translation>wird %1 in %2 als Nächster gewählt</translation>
     </message>
     <message>
-        <source>%1 in %2</source>
-        <translation>%1 in %2</translation>
-    </message>
-    <message>
         <source>other servers in %1</source>
         <translation>andere Server in %1</translation>
     </message>
@@ -287,6 +283,11 @@
     <message>
         <source>No entry is waiting to be committed at this moment. To follow a particular entry, ask “How likely?” in its menu.</source>
         <translation>In diesem Moment wartet kein Eintrag auf seinen Commit. Um einem bestimmten Eintrag zu folgen, frage in seinem Menü „Wie wahrscheinlich?“.</translation>
+    </message>
+    <message>
+        <source>%1 in %2</source>
+        <comment>a server, and a number of futures</comment>
+        <translation>%1 in %2</translation>
     </message>
 </context>
 <context>
@@ -845,6 +846,11 @@
     <message>
         <source>no, it was removed, and has not heard of it</source>
         <translation>nein, er wurde entfernt und weiß es noch nicht</translation>
+    </message>
+    <message>
+        <source>to</source>
+        <comment>the command that an answer belongs to</comment>
+        <translation>auf</translation>
     </message>
 </context>
 <context>
@@ -15913,10 +15919,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>In Titeln und Texten suchen</translation>
     </message>
     <message>
-        <source>Deutsch</source>
-        <translation>English</translation>
-    </message>
-    <message>
         <source>Light or dark</source>
         <translation>Hell oder dunkel</translation>
     </message>
@@ -20656,10 +20658,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Wahlen</translation>
     </message>
     <message>
-        <source>command</source>
-        <translation>Befehl</translation>
-    </message>
-    <message>
         <source>commands</source>
         <translation>Befehle</translation>
     </message>
@@ -20752,20 +20750,12 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Abstürze</translation>
     </message>
     <message>
-        <source>crash</source>
-        <translation>Absturz</translation>
-    </message>
-    <message>
         <source>crashes</source>
         <translation>Abstürze</translation>
     </message>
     <message>
         <source>Lost or late messages</source>
         <translation>Verlorene oder späte Nachrichten</translation>
-    </message>
-    <message>
-        <source>lost message</source>
-        <translation>verlorene Nachricht</translation>
     </message>
     <message>
         <source>lost messages</source>
@@ -20776,20 +20766,12 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Doppelte Nachrichten</translation>
     </message>
     <message>
-        <source>duplicated message</source>
-        <translation>doppelte Nachricht</translation>
-    </message>
-    <message>
         <source>duplicated messages</source>
         <translation>doppelte Nachrichten</translation>
     </message>
     <message>
         <source>Partitions</source>
         <translation>Partitionen</translation>
-    </message>
-    <message>
-        <source>network partition</source>
-        <translation>Partition</translation>
     </message>
     <message>
         <source>network partitions</source>
@@ -20800,20 +20782,12 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Befehle</translation>
     </message>
     <message>
-        <source>new command</source>
-        <translation>neuer Befehl</translation>
-    </message>
-    <message>
         <source>new commands</source>
         <translation>neue Befehle</translation>
     </message>
     <message>
         <source>Heartbeats</source>
         <translation>Heartbeats</translation>
-    </message>
-    <message>
-        <source>heartbeat timeout</source>
-        <translation>Heartbeat-Timeout</translation>
     </message>
     <message>
         <source>heartbeat timeouts</source>
@@ -20824,24 +20798,12 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Lesezugriffe</translation>
     </message>
     <message>
-        <source>client read</source>
-        <translation>Lesezugriff</translation>
-    </message>
-    <message>
         <source>client reads</source>
         <translation>Lesezugriffe</translation>
     </message>
     <message>
-        <source>membership change</source>
-        <translation>Änderung der Mitglieder</translation>
-    </message>
-    <message>
         <source>membership changes</source>
         <translation>Änderungen der Mitglieder</translation>
-    </message>
-    <message>
-        <source>new snapshot</source>
-        <translation>neuer Snapshot</translation>
     </message>
     <message>
         <source>new snapshots</source>
@@ -20852,20 +20814,12 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Übergaben</translation>
     </message>
     <message>
-        <source>leadership transfer</source>
-        <translation>Übergabe</translation>
-    </message>
-    <message>
         <source>leadership transfers</source>
         <translation>Übergaben</translation>
     </message>
     <message>
         <source>Silences</source>
         <translation>Zeiten der Stille</translation>
-    </message>
-    <message>
-        <source>silence</source>
-        <translation>Zeit der Stille</translation>
     </message>
     <message>
         <source>silences</source>
@@ -21587,6 +21541,72 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Assumption</source>
         <translation>Annahme</translation>
+    </message>
+    <message>
+        <source>; </source>
+        <translation>; </translation>
+    </message>
+    <message>
+        <source>, </source>
+        <extracomment>Between things of one kind: &quot;S1, S2, S3&quot;</extracomment>
+        <translation>, </translation>
+    </message>
+    <message>
+        <source>1 election</source>
+        <translation>1 Wahl</translation>
+    </message>
+    <message>
+        <source>1 command</source>
+        <translation>1 Befehl</translation>
+    </message>
+    <message>
+        <source>1 crash</source>
+        <translation>1 Absturz</translation>
+    </message>
+    <message>
+        <source>1 lost message</source>
+        <translation>1 verlorene Nachricht</translation>
+    </message>
+    <message>
+        <source>1 duplicated message</source>
+        <translation>1 doppelte Nachricht</translation>
+    </message>
+    <message>
+        <source>1 network partition</source>
+        <translation>1 Partition</translation>
+    </message>
+    <message>
+        <source>1 new command</source>
+        <translation>1 neuer Befehl</translation>
+    </message>
+    <message>
+        <source>1 heartbeat timeout</source>
+        <translation>1 Heartbeat-Timeout</translation>
+    </message>
+    <message>
+        <source>1 client read</source>
+        <translation>1 Lesezugriff</translation>
+    </message>
+    <message>
+        <source>1 membership change</source>
+        <translation>1 Änderung der Mitglieder</translation>
+    </message>
+    <message>
+        <source>1 new snapshot</source>
+        <translation>1 neuer Snapshot</translation>
+    </message>
+    <message>
+        <source>1 leadership transfer</source>
+        <translation>1 Übergabe</translation>
+    </message>
+    <message>
+        <source>1 silence</source>
+        <translation>1 Zeit der Stille</translation>
+    </message>
+    <message>
+        <source>%1, %2</source>
+        <extracomment>Two parts of a sentence: &quot;leader, term 2&quot;</extracomment>
+        <translation>%1, %2</translation>
     </message>
 </context>
 </TS>

@@ -11,6 +11,7 @@
 #include "widgets/live/TestPanel.h"
 #include "widgets/text/Catalogue.h"
 #include "widgets/text/FileNames.h"
+#include "widgets/text/JoinedText.h"
 
 #include <QFileDialog>
 #include <QMenu>
@@ -250,7 +251,7 @@ void LiveCommands::showRepetition(raft::Repetition& again, const std::shared_ptr
             ? tr("The same actions were taken again, and the run is the same.")
             : tr("The same actions were taken again. From event %L1 on, the run is another one.").arg(again.difference);
     if (again.leftOut > 0)
-        news += QLatin1Char(' ') + tr("%n actions were not possible.", nullptr, static_cast<int>(again.leftOut));
+        news = sentences({news, tr("%n actions were not possible.", nullptr, static_cast<int>(again.leftOut))});
     commands_.say(news);
 }
 

@@ -175,7 +175,7 @@ int showLastWords(int argc, char** argv) {
     QApplication::setApplicationName(QStringLiteral("Raftarium"));
     QApplication::setWindowIcon(QIcon(QStringLiteral(":/icons/raftarium.svg")));
     addBundledFonts();
-    speak(Settings().language());
+    speakLegibly(Settings().language());
     QMessageBox* words = makeLastWords(QApplication::arguments());
     words->show();
     words->raise();

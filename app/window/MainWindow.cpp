@@ -20,6 +20,7 @@
 #include "widgets/settings/TimingPanel.h"
 #include "widgets/text/Catalogue.h"
 #include "widgets/text/EditWords.h"
+#include "widgets/text/JoinedText.h"
 #include "widgets/views/events/EventsPanel.h"
 #include "widgets/views/events/LinesPanel.h"
 #include "widgets/views/logs/ClientsView.h"
@@ -550,7 +551,7 @@ void MainWindow::showRun() {
     const auto servers = static_cast<int>(session_.cluster().hosts().size());
     QString words = document_.title();
     if (words.isEmpty())
-        words = tr("%n servers", nullptr, servers) + QStringLiteral(", ") + tr("seed %1").arg(configuration.seed);
+        words = clauses({tr("%n servers", nullptr, servers), tr("seed %1").arg(configuration.seed)});
     if (session_.branches().size() > 1)
         words += QStringLiteral(" · ") + branchWords(session_.timeline(), session_.timeline().branch());
     setWindowTitle(words + QStringLiteral("[*] – Raftarium"));

@@ -44,7 +44,10 @@ static const QString kAll = QStringLiteral("all");
 /// The first sentence, or several short ones.
 static QString beginningOf(const QString& text) {
     static constexpr qsizetype kLeast = 60;
-    const qsizetype place = text.indexOf(QStringLiteral(". "), std::min(kLeast, text.size()));
+    // A Chinese character says as much as three letters.
+    const bool isChinese = text.contains(u'。');
+    const qsizetype place = isChinese ? text.indexOf(u'。', std::min(kLeast / 3, text.size()))
+                                      : text.indexOf(QStringLiteral(". "), std::min(kLeast, text.size()));
     return place < 0 ? text : text.left(place + 1);
 }
 

@@ -302,7 +302,8 @@ public:
         std::string rules;
         for (std::size_t i = 0; i < kDefects; ++i) {
             if (set.defects.has(static_cast<Defect>(i)))
-                rules += (rules.empty() ? "" : "; ") + asWords(mistakeOf(static_cast<Defect>(i)).mistake);
+                rules += (rules.empty() ? "" : asWords(QT_TRANSLATE_NOOP("text", "; "))) +
+                         asWords(mistakeOf(static_cast<Defect>(i)).mistake);
         }
         if (set.server != 0) {
             return phrase(QT_TRANSLATE_NOOP("text", "From now on %2 skips part of what the paper requires: %1."),

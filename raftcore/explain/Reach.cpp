@@ -72,13 +72,16 @@ Obstacle obstacleBetween(const Cluster& cluster, ServerId asker, const Host& hos
 std::string namesOf(const ServerSet& servers, const Cluster& cluster) {
     constexpr std::size_t kShown = 6;
     const std::size_t count = servers.size();
+    static const std::string comma = asWords(QT_TRANSLATE_NOOP("text", ", "));
     std::string text;
     std::size_t position = 0;
     for (const ServerId id : servers) {
         ++position;
         if (count > kShown && position >= kShown && position < count)
             continue;
-        text += text.empty() ? "" : (count > kShown && position == count ? ", …, " : ", ");
+        text += text.empty() ? "" : comma;
+        if (count > kShown && position == count)
+            text += "…" + comma;
         text += cluster.nameOf(id);
     }
     return count > kShown ? text + " (" + number(count) + ")" : text;

@@ -164,7 +164,8 @@ Text Enactment::summaryOf(std::size_t first, std::size_t end) const {
     for (std::size_t each = first; each < end; ++each)
         leaders.push_back(cluster_.nameOf(chapters_[each].reign.leader));
     return {QT_TRANSLATE_NOOP("text", "The leaders from term %1 to term %2 are %3."),
-            {number(reign.term), number(chapters_[end - 1].reign.term), listOf(leaders)}};
+            {number(reign.term), number(chapters_[end - 1].reign.term),
+             listOf(leaders, asWords(QT_TRANSLATE_NOOP("text", ", ")).c_str())}};
 }
 
 Text Enactment::followersOf(const Chapter& chapter) const {
@@ -196,7 +197,7 @@ std::vector<Caption> Enactment::scenes() const {
 }
 
 static std::string countedInRun(std::size_t count, const char* one, const char* many) {
-    return number(count) + " " + asWords(count == 1 ? one : many);
+    return count == 1 ? asWords(one) : number(count) + " " + asWords(many);
 }
 
 std::optional<OccurrenceReply> Enactment::finish(const LogTable& table) {
@@ -212,8 +213,8 @@ std::optional<OccurrenceReply> Enactment::finish(const LogTable& table) {
         accepted == 0   ? QT_TRANSLATE_NOOP("text", "%1 and %2")
         : accepted == 1 ? QT_TRANSLATE_NOOP("text", "%1, %2, and a follower accepts entries once")
                         : QT_TRANSLATE_NOOP("text", "%1, %2, and followers accept entries %3 times"),
-        {countedInRun(reigns_.size(), QT_TRANSLATE_NOOP("text", "election"), QT_TRANSLATE_NOOP("text", "elections")),
-         countedInRun(commands_, QT_TRANSLATE_NOOP("text", "command"), QT_TRANSLATE_NOOP("text", "commands")),
+        {countedInRun(reigns_.size(), QT_TRANSLATE_NOOP("text", "1 election"), QT_TRANSLATE_NOOP("text", "elections")),
+         countedInRun(commands_, QT_TRANSLATE_NOOP("text", "1 command"), QT_TRANSLATE_NOOP("text", "commands")),
          number(accepted)}};
     if (reigns_.empty()) {
         reply.brief = QT_TRANSLATE_NOOP("text", "Yes, at the start");

@@ -11,29 +11,29 @@ namespace raft::explore {
 namespace {
 
 constexpr std::array<AllowanceText, kAllowances> kAllowanceTexts{{
-    {"elections", QT_TRANSLATE_NOOP("text", "Elections"), QT_TRANSLATE_NOOP("text", "election"),
+    {"elections", QT_TRANSLATE_NOOP("text", "Elections"), QT_TRANSLATE_NOOP("text", "1 election"),
      QT_TRANSLATE_NOOP("text", "elections")},
-    {"crashes", QT_TRANSLATE_NOOP("text", "Crashes"), QT_TRANSLATE_NOOP("text", "crash"),
+    {"crashes", QT_TRANSLATE_NOOP("text", "Crashes"), QT_TRANSLATE_NOOP("text", "1 crash"),
      QT_TRANSLATE_NOOP("text", "crashes")},
-    {"losses", QT_TRANSLATE_NOOP("text", "Lost or late messages"), QT_TRANSLATE_NOOP("text", "lost message"),
+    {"losses", QT_TRANSLATE_NOOP("text", "Lost or late messages"), QT_TRANSLATE_NOOP("text", "1 lost message"),
      QT_TRANSLATE_NOOP("text", "lost messages")},
-    {"duplicates", QT_TRANSLATE_NOOP("text", "Duplicated messages"), QT_TRANSLATE_NOOP("text", "duplicated message"),
+    {"duplicates", QT_TRANSLATE_NOOP("text", "Duplicated messages"), QT_TRANSLATE_NOOP("text", "1 duplicated message"),
      QT_TRANSLATE_NOOP("text", "duplicated messages")},
-    {"partitions", QT_TRANSLATE_NOOP("text", "Partitions"), QT_TRANSLATE_NOOP("text", "network partition"),
+    {"partitions", QT_TRANSLATE_NOOP("text", "Partitions"), QT_TRANSLATE_NOOP("text", "1 network partition"),
      QT_TRANSLATE_NOOP("text", "network partitions")},
-    {"commands", QT_TRANSLATE_NOOP("text", "Commands"), QT_TRANSLATE_NOOP("text", "new command"),
+    {"commands", QT_TRANSLATE_NOOP("text", "Commands"), QT_TRANSLATE_NOOP("text", "1 new command"),
      QT_TRANSLATE_NOOP("text", "new commands")},
-    {"heartbeats", QT_TRANSLATE_NOOP("text", "Heartbeats"), QT_TRANSLATE_NOOP("text", "heartbeat timeout"),
+    {"heartbeats", QT_TRANSLATE_NOOP("text", "Heartbeats"), QT_TRANSLATE_NOOP("text", "1 heartbeat timeout"),
      QT_TRANSLATE_NOOP("text", "heartbeat timeouts")},
-    {"reads", QT_TRANSLATE_NOOP("text", "Reads"), QT_TRANSLATE_NOOP("text", "client read"),
+    {"reads", QT_TRANSLATE_NOOP("text", "Reads"), QT_TRANSLATE_NOOP("text", "1 client read"),
      QT_TRANSLATE_NOOP("text", "client reads")},
-    {"changes", QT_TRANSLATE_NOOP("text", "Membership changes"), QT_TRANSLATE_NOOP("text", "membership change"),
+    {"changes", QT_TRANSLATE_NOOP("text", "Membership changes"), QT_TRANSLATE_NOOP("text", "1 membership change"),
      QT_TRANSLATE_NOOP("text", "membership changes")},
-    {"snapshots", QT_TRANSLATE_NOOP("text", "Snapshots"), QT_TRANSLATE_NOOP("text", "new snapshot"),
+    {"snapshots", QT_TRANSLATE_NOOP("text", "Snapshots"), QT_TRANSLATE_NOOP("text", "1 new snapshot"),
      QT_TRANSLATE_NOOP("text", "new snapshots")},
-    {"transfers", QT_TRANSLATE_NOOP("text", "Leadership transfers"), QT_TRANSLATE_NOOP("text", "leadership transfer"),
+    {"transfers", QT_TRANSLATE_NOOP("text", "Leadership transfers"), QT_TRANSLATE_NOOP("text", "1 leadership transfer"),
      QT_TRANSLATE_NOOP("text", "leadership transfers")},
-    {"silences", QT_TRANSLATE_NOOP("text", "Silences"), QT_TRANSLATE_NOOP("text", "silence"),
+    {"silences", QT_TRANSLATE_NOOP("text", "Silences"), QT_TRANSLATE_NOOP("text", "1 silence"),
      QT_TRANSLATE_NOOP("text", "silences")},
 }};
 
@@ -118,11 +118,12 @@ std::string wordsOf(const Limits& limits) {
         if (i > 0 && most == Limits().most[i])
             continue;
         const std::string count = most == kAny ? asWords(QT_TRANSLATE_NOOP("text", "any number of")) : number(most);
-        parts.push_back(count + " " + asWords(most == 1 ? kAllowanceTexts[i].one : kAllowanceTexts[i].many));
+        parts.push_back(most == 1 ? asWords(kAllowanceTexts[i].one) : count + " " + asWords(kAllowanceTexts[i].many));
     }
     std::string last = std::move(parts.back());
     parts.pop_back();
-    return parts.empty() ? last : listOf(parts) + " " + asWords(QT_TRANSLATE_NOOP("text", "and")) + " " + last;
+    const std::string others = listOf(parts, asWords(QT_TRANSLATE_NOOP("text", ", ")).c_str());
+    return parts.empty() ? last : others + " " + asWords(QT_TRANSLATE_NOOP("text", "and")) + " " + last;
 }
 
 std::string countOf(std::uint64_t count) {

@@ -38,7 +38,7 @@ inline constexpr std::uint8_t kHighestLimit = 99;
 struct AllowanceText {
     /// Its name in `--allow`.
     const char* name;
-    /// Its label in a form, and its words after the numbers 1 and 2; templates of the context "text".
+    /// Its label in a form, "1 crash", and its words after a higher number; templates of the context "text".
     const char* label;
     const char* one;
     const char* many;

@@ -121,6 +121,18 @@ void skipInTable(std::string_view& line, std::string_view letters) {
     line.remove_prefix(std::min(line.find_first_not_of(letters), line.size()));
 }
 
+/// A Chinese keyboard types full-width punctuation.
+std::string withAsciiPunctuation(std::string_view typed) {
+    constexpr std::array<std::pair<std::string_view, char>, 7> kTwins{
+        {{"：", ':'}, {"，", ','}, {"、", ','}, {"；", ';'}, {"（", '('}, {"）", ')'}, {"\u3000", ' '}}};
+    std::string text(typed);
+    for (const auto& [wide, ascii] : kTwins) {
+        for (std::size_t at = text.find(wide); at != std::string::npos; at = text.find(wide, at))
+            text.replace(at, wide.size(), 1, ascii);
+    }
+    return text;
+}
+
 /// Takes "S1:", "leader" or "(a)" from the beginning of a line.
 std::string_view takeTableLabel(std::string_view& line) {
     skipInTable(line, " [|");
@@ -165,6 +177,8 @@ Expected<std::vector<Term>> tableRowOf(std::string_view line, std::size_t row) {
 } // namespace
 
 Expected<LogTable> tableFrom(std::string_view text) {
+    const std::string plain = withAsciiPunctuation(text);
+    text = plain;
     LogTable table;
     std::array<bool, kMostTableServers> isGiven{};
     for (std::size_t row = 0; !text.empty();) {

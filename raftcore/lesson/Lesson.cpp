@@ -125,6 +125,8 @@ StepText partsOf(const LessonStep& step) {
     std::string asked(trimmed(text.substr(request, begin - request)));
     if (asked.ends_with(':'))
         asked.back() = '.';
+    if (constexpr std::string_view kWideColon = "："; asked.ends_with(kWideColon))
+        asked.replace(asked.size() - kWideColon.size(), kWideColon.size(), "。");
     return {std::string(trimmed(text.substr(0, request))), std::move(asked),
             std::string(trimmed(text.substr(end + 1)))};
 }

@@ -297,8 +297,9 @@ TEST_F(SceneTest, AWordIsFoundUnderThePointer) {
     Picture picture;
     picture.layers.push_back(std::move(sketch).layer(LayerKind::words, true));
 
-    EXPECT_EQ(wordAt(picture, measure, {60, 35}), "majority");
-    EXPECT_EQ(wordAt(picture, measure, {60, 90}), "");
+    const PlaceInText found = characterAt(picture, measure, {60, 35});
+    EXPECT_EQ(wordAround(found.text, found.position), "majority");
+    EXPECT_EQ(characterAt(picture, measure, {60, 90}).text, "");
     EXPECT_EQ(wordAround("commitIndex[S2] 3", 3), "commitIndex");
 }
 

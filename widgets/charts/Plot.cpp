@@ -2,6 +2,7 @@
 #include "widgets/charts/Plot.h"
 
 #include "widgets/paint/PicturePainter.h"
+#include "widgets/text/JoinedText.h"
 #include "widgets/text/TimeWords.h"
 
 #include <QAreaSeries>
@@ -107,8 +108,8 @@ void RowsPlot::fill(const raft::Measures& measures, const raft::Cluster& cluster
         areas_[i]->setBrush(
             toQColor(isBlack ? theme.ink : scene::blended(scene::faded(theme.soft, 0.35), theme.panel)));
         areas_[i]->setPen(QPen(toQColor(theme.soft), 1.2));
-        summary_ += (i == 0 ? QString() : QStringLiteral(", ")) + rows[i].name + QLatin1Char(' ') +
-                    QLocale().toString(std::lround(rows[i].values.back()));
+        summary_ = clauses(
+            {summary_, rows[i].name + QLatin1Char(' ') + QLocale().toString(std::lround(rows[i].values.back()))});
         labels_.push_back({rows[i].name, (static_cast<double>(i) + 0.6) / static_cast<double>(rows.size()), true});
     }
     setRange(0, static_cast<double>(std::max<std::size_t>(1, rows.size())));

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/controls/WrappingButton.h"
 
+#include "raftcore/values/Typesetting.h"
+
 #include <QStyleOptionButton>
 
 #include <algorithm>
@@ -8,6 +10,18 @@
 // Styles draw multi-line text, but do not wrap it themselves.
 
 namespace raftarium {
+
+/// The text cut wherever a line may end. A space belongs to the piece after it.
+static QStringList piecesOf(const QString& text) {
+    const std::string all = text.toStdString();
+    QStringList pieces;
+    for (std::size_t begin = 0; begin < all.size();) {
+        const std::size_t end = raft::nextLineEnd(all, begin);
+        pieces += QString::fromStdString(all.substr(begin, end - begin));
+        begin = end;
+    }
+    return pieces;
+}
 
 WrappingButton::WrappingButton(const QString& text, QWidget* parent) : QPushButton(text, parent) {
     QSizePolicy policy(QSizePolicy::Preferred, QSizePolicy::Preferred);
@@ -30,20 +44,20 @@ QString WrappingButton::textFor(int width) const {
     const QFontMetrics metrics = fontMetrics();
     QString lines;
     QString line;
-    for (const QString& word : text().split(u' ')) {
-        const QString longer = line.isEmpty() ? word : line + u' ' + word;
+    for (const QString& piece : piecesOf(text())) {
+        const QString longer = line + piece;
         const bool fits = line.isEmpty() || metrics.horizontalAdvance(longer) <= room;
         if (!fits)
             lines += line + u'\n';
-        line = fits ? longer : word;
+        line = fits ? longer : piece.trimmed();
     }
     return lines + line;
 }
 
 QSize WrappingButton::minimumSizeHint() const {
     int widest = 0;
-    for (const QString& word : text().split(u' '))
-        widest = std::max(widest, fontMetrics().horizontalAdvance(word));
+    for (const QString& piece : piecesOf(text()))
+        widest = std::max(widest, fontMetrics().horizontalAdvance(piece.trimmed()));
     return {std::min(widest + frameSize().width(), sizeHint().width()), sizeHint().height()};
 }
 

@@ -5,6 +5,7 @@
 #include "raftcore/explore/OddsWords.h"
 #include "widgets/text/ActionWords.h"
 #include "widgets/text/Catalogue.h"
+#include "widgets/text/JoinedText.h"
 
 #include <QLocale>
 
@@ -36,14 +37,14 @@ QString Distributions::leadersSentence(const raft::explore::Odds& odds, const ra
         if (i >= kMostNamed)
             others += count;
         else
-            parts += (i == 0 ? tr("%1 is elected next in %2") : tr("%1 in %2")) //
+            parts += (i == 0 ? tr("%1 is elected next in %2") : tr("%1 in %2", "a server, and a number of futures")) //
                          .arg(nameOf(cluster, id), countWords(count));
     }
     if (others > 0)
         parts += tr("other servers in %1").arg(countWords(others));
     if (odds.nobody > 0)
         parts += tr("nobody leads after %1 in %2").arg(durationWords(odds.horizon), countWords(odds.nobody));
-    return tr("Of %1, %2.").arg(futuresWords(odds.done), parts.join(QStringLiteral(", ")));
+    return tr("Of %1, %2.").arg(futuresWords(odds.done), clauses(parts));
 }
 
 Distribution Distributions::ofLeaders(const raft::explore::Odds& odds, const raft::Cluster& cluster) {

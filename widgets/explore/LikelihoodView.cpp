@@ -10,6 +10,7 @@
 #include "widgets/text/ActionWords.h"
 #include "widgets/text/Catalogue.h"
 #include "widgets/text/EditWords.h"
+#include "widgets/text/JoinedText.h"
 #include "widgets/text/TimeWords.h"
 
 #include <QCheckBox>
@@ -170,7 +171,7 @@ void LikelihoodView::ask(raft::ServerId server, raft::Index index) {
     isEntryChosen_ = index != 0;
     entry_ = isEntryChosen_ ? raft::explore::HeldEntry{server, index} : raft::explore::latestUncommitted(cluster);
     auto futures = raft::explore::Futures::begin(cluster, assumptions(), entry_);
-    refusal_ = futures ? QString() : errorText(futures.error(), cluster) + QLatin1Char('.');
+    refusal_ = futures ? QString() : withFullStop(errorText(futures.error(), cluster));
     if (!futures)
         return take({});
     const raft::explore::Odds none = futures->odds();
@@ -216,7 +217,7 @@ void LikelihoodView::take(const raft::explore::Odds& odds) {
         sections_[2].show(Distributions::ofEntry(odds, *moment_, entry_));
     }
     results_->setVisible(hasResults);
-    notes_->setText(notes().join(QLatin1Char(' ')));
+    notes_->setText(sentences(notes()));
     notes_->setVisible(hasResults);
     progress_->setValue(static_cast<int>(odds.done));
     progress_->setVisible(isRunning());

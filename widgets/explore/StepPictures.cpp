@@ -9,6 +9,7 @@
 #include "widgets/scene/picture/Sketch.h"
 #include "widgets/scene/words/Describe.h"
 #include "widgets/text/Catalogue.h"
+#include "widgets/text/JoinedText.h"
 
 #include <QAbstractListModel>
 #include <QPainter>
@@ -57,8 +58,8 @@ public:
             return describe(cell);
         if (role != Qt::DisplayRole && role != Qt::AccessibleTextRole)
             return {};
-        return cell < scenes() ? QStringLiteral("%1: %2").arg(story_.numbers[cell], story_.texts[cell])
-                               : QStringLiteral("%1: %2").arg(story_.closingTitle, story_.closingText);
+        return cell < scenes() ? labelled(story_.numbers[cell], story_.texts[cell])
+                               : labelled(story_.closingTitle, story_.closingText);
     }
 
     /// Chooses the size of the cards for a grid of this width; it includes their gaps.

@@ -4,6 +4,7 @@
 #include "raftcore/protocol/MessageFields.h"
 #include "widgets/inspector/FieldParts.h"
 #include "widgets/text/ActionWords.h"
+#include "widgets/text/JoinedText.h"
 #include "widgets/text/TimeWords.h"
 
 #include <QLocale>
@@ -147,7 +148,7 @@ void FieldParts::addDirection(raft::ServerId from, raft::ServerId to) {
         if (cluster_.network().isBlocked(each, from, to))
             blocked += messageKindWords(each);
     }
-    add(tr("blocked"), blocked.isEmpty() ? tr("nothing") : blocked.join(QStringLiteral(", ")));
+    add(tr("blocked"), blocked.isEmpty() ? tr("nothing") : enumeration(blocked));
     std::size_t underWay = 0;
     for (const raft::InFlight& flight : cluster_.inFlight())
         underWay += flight.message->from == from && flight.message->to == to ? 1 : 0;
@@ -179,7 +180,7 @@ void FieldParts::addClient(const raft::Client& client) {
         return;
     const raft::Request& last = cluster_.requestAt(client.lastEnded);
     heading(tr("Last answer"));
-    add(tr("to"), QString::fromStdString(last.command->text()));
+    add(tr("to", "the command that an answer belongs to"), QString::fromStdString(last.command->text()));
     add(tr("by"), name(last.server));
     add(tr("result"), resultWords(last.result));
     add(tr("at"), timeWords(last.ended));

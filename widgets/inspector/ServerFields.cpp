@@ -4,6 +4,7 @@
 #include "widgets/scene/frame/Membership.h"
 #include "widgets/text/ActionWords.h"
 #include "widgets/text/Catalogue.h"
+#include "widgets/text/JoinedText.h"
 #include "widgets/text/TimeWords.h"
 
 // The fields of a server: first the state of Figure 2, then the machine it runs on.
@@ -79,7 +80,7 @@ static QString underWayWords(const raft::Progress& peer) {
     QStringList words;
     for (const raft::SentEntries& sent : peer.underWay)
         words += FieldParts::tr("up to index %1").arg(sent.lastIndex);
-    return words.empty() ? FieldParts::tr("nothing") : words.join(QStringLiteral(", "));
+    return words.empty() ? FieldParts::tr("nothing") : enumeration(words);
 }
 
 static void addLeading(FieldParts& parts, const raft::ServerState& state) {

@@ -4,22 +4,23 @@
 #include <QStringList>
 
 #include <algorithm>
+#include <utility>
 
 // Compares words, so that "figure 8" ranks "Figure 8 (d): …" above a text that merely contains "figure" and "8".
 
 namespace raftarium {
 
-/// The words of a text in lower case, without punctuation.
+static bool isChinese(QChar letter) { return letter.script() == QChar::Script_Han; }
+
+/// The words of a text in lower case, without punctuation. Chinese characters in a row count as one word.
 static QStringList wordsOf(const QString& text) {
     QStringList words;
     QString word;
     for (const QChar letter : text + QLatin1Char(' ')) {
-        if (letter.isLetterOrNumber()) {
+        if (!word.isEmpty() && (!letter.isLetterOrNumber() || isChinese(letter) != isChinese(word.back())))
+            words += std::exchange(word, {});
+        if (letter.isLetterOrNumber())
             word += letter.toLower();
-        } else if (!word.isEmpty()) {
-            words += word;
-            word.clear();
-        }
     }
     return words;
 }
@@ -27,6 +28,8 @@ static QStringList wordsOf(const QString& text) {
 /// Whether `word` equals or starts with `wanted`, so that results appear while the user types.
 static bool fits(const QString& word, const QString& wanted) {
     const bool isNumber = std::all_of(wanted.begin(), wanted.end(), [](QChar letter) { return letter.isDigit(); });
+    if (isChinese(wanted.front()))
+        return word.contains(wanted);
     return isNumber ? word == wanted : word.startsWith(wanted);
 }
 

@@ -7,6 +7,7 @@
 #include "widgets/paint/PicturePainter.h"
 #include "widgets/scene/stage/Stage.h"
 #include "widgets/text/Catalogue.h"
+#include "widgets/text/JoinedText.h"
 
 #include <algorithm>
 
@@ -25,7 +26,8 @@ bool isAboutMistake(const raft::Trial& trial) {
 QString titleOf(const raft::Trial& trial) {
     QString title = QString::fromStdString(trial.title);
     // The prefix "Rule off: …" applies only to the built-in servers.
-    if (const QString rest = title.section(QStringLiteral(": "), 1); isAboutMistake(trial) && !rest.isEmpty())
+    const QString colon = title.contains(u'：') ? QStringLiteral("：") : QStringLiteral(": ");
+    if (const QString rest = title.section(colon, 1); isAboutMistake(trial) && !rest.isEmpty())
         title = rest.front().toUpper() + rest.mid(1);
     return title;
 }
@@ -86,7 +88,7 @@ FailureView::FailureView(const raft::Trial& trial, const ViewState& view, QWidge
     column->addWidget(paragraph("failureText", QString::fromStdString(failure.text), "trouble"));
     if (failure.rule) {
         const QString sentence = translatedTemplate(raft::ruleText(*failure.rule).sentence);
-        column->addWidget(paragraph("failureRule", QStringLiteral("%1: %2").arg(breachOf(failure), sentence)));
+        column->addWidget(paragraph("failureRule", labelled(breachOf(failure), sentence)));
     }
     if (failure.property) {
         const raft::PropertyText& promise = raft::propertyText(*failure.property);

@@ -4,6 +4,7 @@
 #include "widgets/live/ProcessProgram.h"
 #include "widgets/text/Catalogue.h"
 #include "widgets/text/FileNames.h"
+#include "widgets/text/JoinedText.h"
 
 #include <QCoreApplication>
 #include <QDir>
@@ -58,7 +59,7 @@ public:
     }
 
     static Problems notStarted(const raft::Error& error) {
-        return {tr("No server can be started.") + QLatin1Char(' ') + sayText(error.problem)};
+        return {sentences({tr("No server can be started."), sayText(error.problem)})};
     }
 
 private:

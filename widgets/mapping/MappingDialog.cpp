@@ -12,6 +12,7 @@
 #include "widgets/paint/SheetPainter.h"
 #include "widgets/scene/sheet/SheetMaker.h"
 #include "widgets/text/Catalogue.h"
+#include "widgets/text/JoinedText.h"
 
 #include <QPainter>
 #include <QPainterPath>
@@ -193,7 +194,7 @@ void MappingDialog::refresh() {
     runPlace_->setText(QString::fromStdString(table.runPlace));
     previous_->setVisible(table.runs > 1);
     next_->setVisible(table.runs > 1);
-    picture_->setAccessibleName(runTitle_->text() + QLatin1Char(' ') + runPlace_->text());
+    picture_->setAccessibleName(sentences({runTitle_->text(), runPlace_->text()}));
     picture_->update();
     wrong_->setText(QStringLiteral("× ") + QString::fromStdString(table.wrong));
     wrong_->setVisible(!table.wrong.empty());

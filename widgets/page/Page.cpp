@@ -8,6 +8,7 @@
 #include "widgets/scene/frame/BranchNames.h"
 #include "widgets/scene/sheet/Story.h"
 #include "widgets/scene/stage/Division.h"
+#include "widgets/scene/words/Joining.h"
 #include "widgets/scene/words/OrderWords.h"
 
 #include <algorithm>
@@ -363,9 +364,10 @@ std::string Page::act(const raft::Action& action) {
     changeStructure();
     // A lesson reports the outcome itself.
     if (timeline_.branch() != before && timeline_.tree().has(before) && !settings_.hidesFuture)
-        showNews(maker_.narration(false).sentence + " " +
-                 words_.say({QT_TRANSLATE_NOOP("text", "You are on “%2” now; the old future is kept in “%1”."),
-                             {left, branchName(timeline_.tree().nameOf(timeline_.branch()), words_)}}));
+        showNews(raft::sideBySide(
+            maker_.narration(false).sentence,
+            words_.say({QT_TRANSLATE_NOOP("text", "You are on “%2” now; the old future is kept in “%1”."),
+                        {left, branchName(timeline_.tree().nameOf(timeline_.branch()), words_)}})));
     return {};
 }
 
@@ -403,8 +405,7 @@ std::string Page::sentence() {
     const std::string told = timeline_.moment().events == 0 ? said_.beginning
                              : said_.held                   ? said_.held->sentence
                                                             : maker_.narration(false).sentence;
-    const std::string caption = maker_.caption();
-    return caption.empty() ? told : caption + ". " + told;
+    return beforeSentence(maker_.caption(), told, words_);
 }
 
 std::optional<RuleNote> Page::rule() {

@@ -4,6 +4,7 @@
 #include "widgets/scene/frame/Choices.h"
 #include "widgets/text/ActionWords.h"
 #include "widgets/text/Catalogue.h"
+#include "widgets/text/JoinedText.h"
 
 #include <QCoreApplication>
 #include <QStringList>
@@ -49,11 +50,8 @@ public:
     }
 
     [[nodiscard]] QString words() const {
-        QStringList sentences = refusalWords();
-        if (sentences.isEmpty())
-            sentences = {courseWords(), catchUpWords(), leaderWords()};
-        sentences.removeAll(QString());
-        return sentences.join(QLatin1Char(' '));
+        const QStringList refusal = refusalWords();
+        return sentences(refusal.isEmpty() ? QStringList{courseWords(), catchUpWords(), leaderWords()} : refusal);
     }
 
 private:
@@ -85,16 +83,16 @@ private:
             words = tr("The voters stay %1.").arg(namesOf(now_.voters, cluster_));
         else if (joint_)
             words = tr("Joint consensus: C-old %1, C-new %2.")
-                        .arg(namesOf(now_.voters, cluster_), namesOf(next_.voters, cluster_)) +
-                    (leavesOnRequest_ ? QLatin1Char(' ') + tr("C-old counts until you leave the joint configuration.")
-                                      : QString());
+                        .arg(namesOf(now_.voters, cluster_), namesOf(next_.voters, cluster_));
         else
             words =
                 tr("One at a time: %1, which makes the voters %2.").arg(voterWords(), namesOf(next_.voters, cluster_));
+        if (next_.voters != now_.voters && joint_ && leavesOnRequest_)
+            words = sentences({words, tr("C-old counts until you leave the joint configuration.")});
         if (!next_.learners.empty())
-            words += QLatin1Char(' ') + tr("Learners: %1.").arg(namesOf(next_.learners, cluster_));
+            words = sentences({words, tr("Learners: %1.").arg(namesOf(next_.learners, cluster_))});
         else if (!now_.learners.empty())
-            words += QLatin1Char(' ') + tr("No learners.");
+            words = sentences({words, tr("No learners.")});
         return words;
     }
 

@@ -2,6 +2,7 @@
 #include "widgets/scene/frame/Announcing.h"
 
 #include "raftcore/values/Letters.h"
+#include "raftcore/values/Typesetting.h"
 
 #include <algorithm>
 #include <array>
@@ -21,30 +22,34 @@ struct Announcement {
 };
 
 const std::array<Announcement, 6> kAnnouncements{{
-    {raft::mark::kStop,
-     {"crashes", "stops", "fails", "dies", "goes down", "is stopped", "pauses", "is paused", "stürzt", "stoppt",
-      "fällt aus", "hält an", "wird gestoppt", "wird angehalten", "pausiert"}},
+    {raft::mark::kStop, {"crashes",   "stops",  "fails",  "dies",      "goes down", "is stopped",    "pauses",
+                         "is paused", "stürzt", "stoppt", "fällt aus", "hält an",   "wird gestoppt", "wird angehalten",
+                         "pausiert",  "崩溃",   "停止",   "故障",      "宕机",      "暂停"}},
     {raft::mark::kStart,
      {"returns", "restarts", "comes back", "starts again", "is restarted", "resumes", "kehrt zurück", "kommt zurück",
-      "kommt wieder", "startet", "wird gestartet", "läuft weiter"}},
+      "kommt wieder", "startet", "wird gestartet", "läuft weiter", "重启", "回来", "恢复运行"}},
     {raft::mark::kCut,
      {"splits", "is split", "is cut", "is cut off", "are cut off", "breaks", "teilt sich", "zerfällt", "wird geteilt",
-      "wird abgetrennt", "werden abgetrennt", "wird getrennt", "reißt"}},
-    {raft::mark::kHeal, {"heals", "is healed", "is mended", "is whole again", "heilt", "wird geheilt"}},
+      "wird abgetrennt", "werden abgetrennt", "wird getrennt", "reißt", "分裂", "切断", "隔离"}},
+    {raft::mark::kHeal, {"heals", "is healed", "is mended", "is whole again", "heilt", "wird geheilt", "修复"}},
     {raft::mark::kLeader,
      {"wins", "is elected", "takes over", "becomes leader", "becomes the leader", "gewinnt", "wird gewählt",
-      "übernimmt", "wird leader", "wird zum leader"}},
-    {raft::mark::kStepDown, {"steps down", "tritt zurück"}},
+      "übernimmt", "wird leader", "wird zum leader", "获胜", "赢得", "当选", "接任", "成为领导者"}},
+    {raft::mark::kStepDown, {"steps down", "tritt zurück", "退位"}},
 }};
 
 /// Counts every byte of a non-ASCII character as a letter.
 bool isLetter(char c) { return raft::isAsciiLetter(c) || raft::isDigit(c) || raft::isBeyondAscii(c); }
 
-/// Whether `text` contains `words`, and not just as parts of longer words.
+/// Whether `text` contains `words`, and not just as parts of longer words. Chinese words have no ends to look for, and
+/// no tenses: one that follows "已" (already) has happened.
 bool hasWords(std::string_view text, std::string_view words) {
     for (std::size_t at = text.find(words); at != std::string_view::npos; at = text.find(words, at + 1)) {
         const std::size_t end = at + words.size();
-        if ((at == 0 || !isLetter(text[at - 1])) && (end == text.size() || !isLetter(text[end])))
+        const std::string_view before = text.substr(0, at);
+        const bool begins = at == 0 || !isLetter(text[at - 1]) || raft::endsWide(before);
+        const bool ends = end == text.size() || !isLetter(text[end]) || raft::beginsWide(text.substr(end));
+        if (raft::hasWide(words) ? !before.ends_with("已") && !before.ends_with("已经") : begins && ends)
             return true;
     }
     return false;

@@ -3,6 +3,7 @@
 
 #include "raftcore/trace/Trace.h"
 #include "widgets/scene/frame/StageFacts.h"
+#include "widgets/scene/words/Joining.h"
 
 #include <algorithm>
 #include <set>
@@ -51,8 +52,8 @@ public:
         const std::string all =
             names_.size() > kMostNamed
                 ? words.say({QT_TRANSLATE_NOOP("text", "%1 commands"), {raft::number(names_.size())}})
-                : raft::listOf(names_);
-        return " " + words.say({pattern, {all}});
+                : enumeration(names_, words);
+        return words.say({pattern, {all}});
     }
 
 private:
@@ -85,9 +86,9 @@ std::string commandOutcomes(const raft::Timeline& timeline, raft::EventIndex fro
     }
     lost.remove(committed);
     lost.remove(waiting);
-    return committed.sentence(QT_TRANSLATE_NOOP("text", "Committed: %1."), words) +
-           waiting.sentence(QT_TRANSLATE_NOOP("text", "Not committed: %1."), words) +
-           lost.sentence(QT_TRANSLATE_NOOP("text", "Lost: %1."), words);
+    std::string all = committed.sentence(QT_TRANSLATE_NOOP("text", "Committed: %1."), words);
+    all = raft::sideBySide(all, waiting.sentence(QT_TRANSLATE_NOOP("text", "Not committed: %1."), words));
+    return raft::sideBySide(all, lost.sentence(QT_TRANSLATE_NOOP("text", "Lost: %1."), words));
 }
 
 /// A score for how informative a picture of this moment is.
@@ -132,11 +133,9 @@ std::string outcomeOf(const raft::Timeline& timeline, raft::EventIndex from, Eve
     const auto broken = raft::brokenIn(timeline, timeline.branch(), cluster.eventCount());
     if (!broken.empty()) {
         const std::string title = words.translated(raft::propertyText(broken.back().property).title);
-        return words.say({QT_TRANSLATE_NOOP("text", "%1 is broken"), {title}}) + ".";
+        return withFullStop(words.say({QT_TRANSLATE_NOOP("text", "%1 is broken"), {title}}), words);
     }
-    const std::string leaders = leadersOf(cluster, words);
-    const std::string outcomes = commandOutcomes(timeline, from, book, words);
-    return leaders.empty() ? outcomes.substr(outcomes.empty() ? 0 : 1) : leaders + "." + outcomes;
+    return beforeSentence(leadersOf(cluster, words), commandOutcomes(timeline, from, book, words), words);
 }
 
 raft::EventIndex mostInformativeMoment(const raft::Timeline& timeline, const std::vector<raft::EventIndex>& moments) {

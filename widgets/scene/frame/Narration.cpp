@@ -4,6 +4,7 @@
 #include "raftcore/history/Condition.h"
 #include "raftcore/trace/Trace.h"
 #include "widgets/scene/frame/Announcing.h"
+#include "widgets/scene/words/Joining.h"
 
 #include <algorithm>
 
@@ -87,7 +88,7 @@ Narration narrationOf(const raft::Timeline& timeline, raft::BranchId branch, raf
     const auto here =
         std::find_if(broken.begin(), broken.end(), [last](const raft::Violation& each) { return each.event == last; });
     if (here != broken.end()) {
-        texts.sentence = words.say(here->text) + ".";
+        texts.sentence = withFullStop(words.say(here->text), words);
         texts.brief = words.say(
             {QT_TRANSLATE_NOOP("text", "%1 is broken"), {words.translated(raft::propertyText(here->property).title)}});
     }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/scene/overtime/Operations.h"
 
+#include "widgets/scene/words/Joining.h"
+
 #include <algorithm>
 #include <map>
 #include <utility>
@@ -171,7 +173,7 @@ void drawOperation(Sketch& sketch, const OperationFact& operation, const TimeAxi
         if (x >= axis.left && x <= axis.right)
             sketch.disc({x, y}, 4 * unit, theme.panel, {theme.accent, 2.2 * unit, {}});
     }
-    std::string text = operation.command + ": " + outcomeWords(operation, words);
+    std::string text = labelled(operation.command, outcomeWords(operation, words), words);
     if (operation.place > 0)
         text = std::to_string(operation.place) + ". " + text;
     const double width = sketch.measure().width(text, font);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/scene/overtime/SpaceTime.h"
 
+#include "widgets/scene/words/Joining.h"
+
 #include <algorithm>
 
 // Lines, arrows, marks, words: each in a layer of its own, and words only where there is room.
@@ -88,7 +90,7 @@ private:
         for (const OperationFact& operation : frame_.operations) {
             const double left = clampedX(operation.submitted);
             const double right = clampedX(operation.last);
-            const std::string text = operation.command + ": " + outcomeWords(operation, canvas_.words);
+            const std::string text = labelled(operation.command, outcomeWords(operation, canvas_.words), canvas_.words);
             const double end = right + 16 * unit_ + canvas_.measure.width(text, font_);
             const auto row =
                 std::find_if(freeFrom.begin(), freeFrom.end(), [left](double free) { return free <= left; });

@@ -29,9 +29,12 @@ bool matches(const std::string& text, const std::vector<std::string>& wanted) {
                        [&text](const std::string& word) { return text.find(word) != std::string::npos; });
 }
 
-/// The words of a filter, in lower case; "term 2" counts as one.
+/// The words of a filter, in lower case; "term 2" counts as one, and so does its Chinese, "任期2".
 std::vector<std::string> filterWords(const std::string& filter) {
-    const std::string text = raft::lowerCase(filter);
+    std::string text = raft::lowerCase(filter);
+    constexpr std::string_view kChineseTerm = "任期";
+    for (std::size_t at = text.find(kChineseTerm); at != std::string::npos; at = text.find(kChineseTerm))
+        text.replace(at, kChineseTerm.size(), " term ");
     std::vector<std::string> words;
     for (std::size_t begin = text.find_first_not_of(' '); begin != std::string::npos;) {
         const std::size_t end = std::min(text.find(' ', begin), text.size());

@@ -6,6 +6,7 @@
 #include "raftcore/simulation/MembershipActions.h"
 #include "raftcore/simulation/NetworkActions.h"
 #include "raftcore/simulation/ServerActions.h"
+#include "raftcore/values/Typesetting.h"
 #include "widgets/scene/words/OrderWords.h"
 
 #include <algorithm>
@@ -302,7 +303,7 @@ std::string storyOf(const raft::LessonStep& step) {
     const raft::StepText text = raft::partsOf(step);
     if (step.goal)
         return text.before;
-    return text.before + (text.before.empty() || text.after.empty() ? "" : " ") + text.after;
+    return raft::sideBySide(text.before, text.after);
 }
 
 std::string learnedFrom(const raft::LessonStep& step) { return step.goal ? raft::partsOf(step).after : std::string(); }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/scene/panels/Sentence.h"
 
+#include "raftcore/values/Typesetting.h"
 #include "widgets/scene/picture/Sketch.h"
 
 #include <algorithm>
@@ -19,6 +20,18 @@ constexpr double kAboveWords = 8;
 constexpr double kMinWordsWidth = 26;
 /// The distance between baselines, relative to the font size.
 constexpr double kLeading = 1.32;
+
+/// Whether these lines are the whole text. A line ends at a space, or between Chinese characters.
+bool holdAll(const std::vector<std::string>& lines, std::string_view text) {
+    for (const std::string& line : lines) {
+        if (!text.starts_with(line))
+            return false;
+        text.remove_prefix(line.size());
+        if (text.starts_with(' '))
+            text.remove_prefix(1);
+    }
+    return text.empty();
+}
 
 class FootPainter {
 public:
@@ -96,8 +109,7 @@ private:
         stack.sentence = wrapped(canvas_.measure, said, stack.small, room, kMostLines);
         const double height = kAboveWords + kLeading * (stack.large.size * static_cast<double>(stack.caption.size()) +
                                                         stack.small.size * static_cast<double>(stack.sentence.size()));
-        const bool isWhole =
-            raft::listOf(stack.caption, " ") == texts_.caption && raft::listOf(stack.sentence, " ") == said;
+        const bool isWhole = holdAll(stack.caption, texts_.caption) && holdAll(stack.sentence, said);
         return isWhole && height <= canvas_.size.height ? std::optional(std::move(stack)) : std::nullopt;
     }
 
@@ -266,17 +278,17 @@ std::vector<std::string> wrapped(const TextMeasure& measure, const std::string& 
             break;
         }
         std::size_t end = std::string::npos;
-        for (std::size_t space = rest.find(' '); space != std::string::npos; space = rest.find(' ', space + 1)) {
-            if (measure.width(rest.substr(0, space), font) > room)
+        for (std::size_t next = raft::nextLineEnd(rest, 0); next < rest.size(); next = raft::nextLineEnd(rest, next)) {
+            if (measure.width(std::string_view(rest).substr(0, next), font) > room)
                 break;
-            end = space;
+            end = next;
         }
         if (end == std::string::npos) {
             lines.push_back(elided(measure, rest, font, room));
             break;
         }
         lines.push_back(rest.substr(0, end));
-        begin += end + 1;
+        begin += end + (rest[end] == ' ' ? 1 : 0);
     }
     return lines;
 }

@@ -18,7 +18,11 @@ std::string Words::section(std::string text) const {
         if (const std::size_t at = text.find(word); at != std::string::npos)
             text.replace(at, std::string(word).size(), translated(word));
     }
-    return text;
+    const std::size_t comma = text.find(", ");
+    if (comma == std::string::npos)
+        return text;
+    return raft::fillPlaces(translated(QT_TRANSLATE_NOOP("text", "%1, %2")),
+                            {text.substr(0, comma), section(text.substr(comma + 2))});
 }
 
 std::string Words::withAllowed(const std::string& line, const raft::Error& error) const {

@@ -2,6 +2,7 @@
 #include "widgets/scene/sheet/Story.h"
 
 #include "raftcore/simulation/NetworkActions.h"
+#include "raftcore/values/Typesetting.h"
 #include "widgets/scene/frame/Announcing.h"
 #include "widgets/scene/frame/Highlights.h"
 #include "widgets/scene/frame/Narration.h"
@@ -241,7 +242,8 @@ private:
         if (explained.event.record.server != 0)
             return words_.headline(explained.headline);
         const std::string sentence = words_.say(explained.explanation.sentence);
-        return sentence.substr(0, std::min(sentence.find(": "), sentence.find_last_not_of('.') + 1));
+        return sentence.substr(
+            0, std::min({sentence.find(": "), sentence.find("："), raft::withoutFullStop(sentence).size()}));
     }
     [[nodiscard]] int weightOf(const raft::EventRecord& record) const {
         // Blocked messages only serve to set up what the captions describe.

@@ -7,6 +7,7 @@
 #include "widgets/scene/stage/EntryCell.h"
 #include "widgets/scene/stage/MajorityRings.h"
 #include "widgets/scene/stage/ServerGlyph.h"
+#include "widgets/scene/words/Joining.h"
 
 #include <algorithm>
 #include <functional>
@@ -277,7 +278,7 @@ private:
     std::string_view wordsThatFit(std::string_view text, Font font, double room) const {
         std::string_view fitting;
         for (std::size_t end = 0; end < text.size();) {
-            end = std::min(text.find(' ', end + 1), text.size());
+            end = raft::nextLineEnd(text, end);
             if (canvas_.measure.width(text.substr(0, end), font) > room)
                 break;
             fitting = text.substr(0, end);
@@ -308,7 +309,8 @@ private:
     std::string blockedWords() const {
         if (std::find(facts_.blocked.begin(), facts_.blocked.end(), "") != facts_.blocked.end())
             return canvas_.words.say(QT_TRANSLATE_NOOP("text", "All messages are blocked"));
-        return canvas_.words.say({QT_TRANSLATE_NOOP("text", "Blocked: %1"), {raft::listOf(facts_.blocked)}});
+        return canvas_.words.say(
+            {QT_TRANSLATE_NOOP("text", "Blocked: %1"), {enumeration(facts_.blocked, canvas_.words)}});
     }
 
     std::string namesOf(const std::vector<raft::ServerId>& side, Font font, double room) const {

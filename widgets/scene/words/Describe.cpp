@@ -5,6 +5,7 @@
 #include "widgets/scene/stage/DiscWords.h"
 #include "widgets/scene/stage/MajorityRings.h"
 #include "widgets/scene/stage/StageWords.h"
+#include "widgets/scene/words/Joining.h"
 
 #include <algorithm>
 
@@ -21,14 +22,14 @@ public:
     Clauses& add(const raft::Text& text) { return addSpoken(words_.say(text)); }
     Clauses& addSpoken(const std::string& clause) {
         if (!clause.empty())
-            line_ += (line_.empty() ? "" : ", ") + clause;
+            parts_.push_back(clause);
         return *this;
     }
-    std::string line() const { return line_; }
+    std::string line() const { return clauses(parts_, words_); }
 
 private:
     const Words& words_;
-    std::string line_;
+    std::vector<std::string> parts_;
 };
 
 class Formatter {
@@ -88,7 +89,7 @@ public:
             line.add({QT_TRANSLATE_NOOP("text", "knows that %1 is committed"), {std::to_string(state.commitIndex)}});
         addConditions(fact, line);
         if (facts.joint && facts.joint->server == id)
-            line.addSpoken(raft::listOf(majorityLines(facts, words_)));
+            line.addSpoken(clauses(majorityLines(facts, words_), words_));
         return line.addSpoken(timer(id)).line();
     }
 
@@ -195,7 +196,7 @@ public:
         const std::string words = line.add(stateWords(progress)).line();
         if (progress != EntryState::uncommitted || frame_.options.lesson.isAsking)
             return words;
-        return words + ". " + words_.say(raft::whyNotCommitted(cluster_, id, index).text);
+        return beforeSentence(words, words_.say(raft::whyNotCommitted(cluster_, id, index).text), words_);
     }
 
     std::string committed(raft::Index index) const {
@@ -438,7 +439,7 @@ std::string describe(const Frame& frame, std::optional<StageFacts>& facts, const
     case Subject::indexHeader:
         return words.say({QT_TRANSLATE_NOOP("text", "index %1"), {std::to_string(id.number)}});
     case Subject::majorities:
-        return raft::listOf(majorityLines(formatter.facts(), words));
+        return clauses(majorityLines(formatter.facts(), words), words);
     case Subject::committed:
         return formatter.committed(id.number);
     case Subject::lostEntry:

@@ -14,7 +14,7 @@ namespace scene {
 struct GlossaryEntry {
     /// The word in its basic form; a template for translation (context "text"), like the meaning.
     const char* word;
-    /// Other forms of it, separated by spaces; a template.
+    /// Other forms of it, separated by spaces or, in Chinese, by "、"; a template.
     const char* forms;
     const char* meaning;
     /// A shipped scenario that shows it: "figure-8-d".
@@ -26,9 +26,15 @@ struct GlossaryEntry {
 /// All words, each once.
 std::span<const GlossaryEntry> glossary();
 
-/// The word under this point of a picture; empty if there is none.
-std::string wordAt(const Picture& picture, const TextMeasure& measure, Point place);
-/// The word around a position of a text, counted in bytes.
+/// A text, and a position in it, counted in bytes.
+struct PlaceInText {
+    std::string text;
+    std::size_t position = 0;
+};
+
+/// The character under this point of a picture; in an empty text if there is none.
+PlaceInText characterAt(const Picture& picture, const TextMeasure& measure, Point place);
+/// The word around a position of a text, counted in bytes. Empty in Chinese, whose words have no spaces around them.
 std::string wordAround(std::string_view text, std::size_t position);
 
 } // namespace scene

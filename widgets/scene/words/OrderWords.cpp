@@ -6,6 +6,7 @@
 #include "raftcore/simulation/GuestActions.h"
 #include "raftcore/simulation/NetworkActions.h"
 #include "raftcore/simulation/SettingActions.h"
+#include "widgets/scene/words/Joining.h"
 
 #include <array>
 
@@ -106,7 +107,7 @@ public:
             if (defects.has(static_cast<raft::Defect>(i)))
                 rules.push_back(words_.translated(raft::mistakeOf(static_cast<raft::Defect>(i)).mistake));
         }
-        rules.empty() ? say(QT_TRANSLATE_NOOP("text", "no rule")) : add(raft::listOf(rules));
+        rules.empty() ? say(QT_TRANSLATE_NOOP("text", "no rule")) : add(enumeration(rules, words_));
     }
 
 private:
@@ -172,7 +173,7 @@ std::string loadWords(const raft::Load& load, const Words& words) {
         parts.push_back(words.say(load.clients == 1 ? raft::Text(QT_TRANSLATE_NOOP("text", "1 client"))
                                                     : raft::Text{QT_TRANSLATE_NOOP("text", "%1 clients"),
                                                                  {number(std::uint64_t{load.clients})}}));
-    return raft::listOf(parts);
+    return clauses(parts, words);
 }
 
 std::string weatherWords(std::size_t position, const Words& words) {

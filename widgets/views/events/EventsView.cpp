@@ -5,6 +5,7 @@
 #include "widgets/controls/Handlers.h"
 #include "widgets/paint/PicturePainter.h"
 #include "widgets/text/Catalogue.h"
+#include "widgets/text/JoinedText.h"
 #include "widgets/text/TimeWords.h"
 #include "widgets/views/events/LogLine.h"
 #include "widgets/views/stage/AccessibleItems.h"
@@ -188,7 +189,7 @@ const raft::Observation* EventsView::lineOf(std::size_t row) const {
 
 QString EventsView::rowText(std::size_t row) const {
     if (const raft::Observation* said = lineOf(row); said && !said->text.empty())
-        return tr("Line %1").arg(said->line) + QStringLiteral(": ") + QString::fromStdString(said->text.text());
+        return labelled(tr("Line %1").arg(said->line), QString::fromStdString(said->text.text()));
     const scene::ExplainedEvent& explained = book_.at(rows_.eventAt(row));
     QStringList parts{timeWords(explained.event.record.time), headlineWords(explained.headline)};
     if (!explained.explanation.rules.empty()) {

@@ -3,6 +3,7 @@
 
 #include "widgets/controls/ThrottledUpdate.h"
 #include "widgets/scene/frame/Narration.h"
+#include "widgets/scene/words/Joining.h"
 #include "widgets/text/Catalogue.h"
 
 #include <QMouseEvent>
@@ -88,7 +89,7 @@ void SentenceView::refresh() {
     if (texts == texts_)
         return;
     texts_ = std::move(texts);
-    setText(QString::fromStdString(texts_.caption.empty() ? texts_.sentence : texts_.caption + ". " + texts_.sentence));
+    setText(QString::fromStdString(scene::beforeSentence(texts_.caption, texts_.sentence, pictureWords())));
     update();
 }
 

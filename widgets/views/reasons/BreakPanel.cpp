@@ -9,6 +9,7 @@
 #include "widgets/scene/picture/Sketch.h"
 #include "widgets/text/ActionWords.h"
 #include "widgets/text/Catalogue.h"
+#include "widgets/text/JoinedText.h"
 
 #include <QComboBox>
 #include <QPushButton>
@@ -95,7 +96,7 @@ private:
     }
     QString describe(const scene::Id& id) const override {
         const QString mistake = translatedTemplate(mistakeOf(id).mistake);
-        return stepsOf(id).isEmpty() ? mistake : QStringLiteral("%1, %2").arg(mistake, stepsOf(id));
+        return stepsOf(id).isEmpty() ? mistake : clauses({mistake, stepsOf(id)});
     }
     QString tipFor(const std::optional<scene::Id>& id) const override {
         return id ? translatedTemplate(mistakeOf(*id).how) : QString();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/views/reasons/GlossaryTips.h"
 
+#include "raftcore/values/Typesetting.h"
 #include "widgets/lessons/Shipped.h"
 #include "widgets/lessons/Topics.h"
 #include "widgets/paint/PictureFont.h"
@@ -32,29 +33,51 @@ static std::uint32_t lastLesson = 0;
 
 std::uint32_t lessonOfLastWord() { return lastLesson; }
 
+static QStringList formsOf(const scene::GlossaryEntry& entry) {
+    static const QRegularExpression between(QStringLiteral("[ 、]"));
+    QStringList forms{translatedTemplate(entry.word)};
+    if (*entry.forms != 0)
+        forms += translatedTemplate(entry.forms).split(between);
+    return forms;
+}
+
 QString meaningOf(const QString& word) {
-    if (word.size() < 3)
+    if (word.size() < 2)
         return {};
     for (const scene::GlossaryEntry& entry : scene::glossary()) {
-        const QString basic = translatedTemplate(entry.word);
-        QStringList forms{basic};
-        if (*entry.forms != 0)
-            forms += translatedTemplate(entry.forms).split(QLatin1Char(' '));
+        const QStringList forms = formsOf(entry);
         // A capital letter may just start a sentence, but a lower-case one is significant: "stimmen" is not "Stimmen".
         if (!forms.contains(word) && !forms.contains(word[0].toLower() + word.mid(1)))
             continue;
         lastLesson = entry.lesson;
         //: A word of Raft, what it means, the title of a scenario that shows it, and a lesson
         return QCoreApplication::translate("GlossaryTips", "%1: %2\nScenario: %3\n%4 (F2 opens it)")
-            .arg(basic, translatedTemplate(entry.meaning), scenarioTitle(entry.scenario), lessonName(entry.lesson));
+            .arg(forms.front(), translatedTemplate(entry.meaning), scenarioTitle(entry.scenario),
+                 lessonName(entry.lesson));
     }
     return {};
 }
 
+/// The word at a place. In Chinese, it is the longest word of the glossary that lies over the place.
+static QString wordAt(const scene::PlaceInText& place) {
+    const std::string_view text = place.text;
+    if (!raft::beginsWide(text.substr(place.position)))
+        return QString::fromStdString(scene::wordAround(text, place.position));
+    std::string longest;
+    for (const scene::GlossaryEntry& entry : scene::glossary()) {
+        for (const QString& each : formsOf(entry)) {
+            const std::string form = each.toStdString();
+            const std::size_t begin = text.rfind(form, place.position);
+            if (begin != std::string_view::npos && begin + form.size() > place.position && form.size() > longest.size())
+                longest = form;
+        }
+    }
+    return QString::fromStdString(longest);
+}
+
 QString withMeaning(const QString& words, const scene::Picture& picture, QPoint place) {
-    const QString word = QString::fromStdString(
-        scene::wordAt(picture, pictureMeasure(), {static_cast<double>(place.x()), static_cast<double>(place.y())}));
-    const QString meaning = meaningOf(word);
+    const scene::Point point{static_cast<double>(place.x()), static_cast<double>(place.y())};
+    const QString meaning = meaningOf(wordAt(scene::characterAt(picture, pictureMeasure(), point)));
     return words.isEmpty() || meaning.isEmpty() ? words + meaning : words + QStringLiteral("\n\n") + meaning;
 }
 
@@ -78,6 +101,10 @@ static QString wordIn(const QLabel& label, QPoint place) {
         document.documentLayout()->hitTest(QPointF(place - inside.topLeft()) - text.topLeft(), Qt::ExactHit);
     if (position < 0)
         return {};
+    const QString plain = document.toPlainText();
+    if (const scene::PlaceInText found{plain.toStdString(), plain.left(position).toStdString().size()};
+        raft::beginsWide(std::string_view(found.text).substr(found.position)))
+        return wordAt(found);
     QTextCursor cursor(&document);
     cursor.setPosition(position);
     cursor.select(QTextCursor::WordUnderCursor);
@@ -89,8 +116,8 @@ static QString meaningIn(const QAbstractItemView& view, QPoint place) {
     const QModelIndex index = view.indexAt(place);
     const QString text = index.data().toString();
     const QString tip = index.data(Qt::ToolTipRole).toString();
-    for (const QString& word : text.split(QRegularExpression(QStringLiteral("[^\\w-]+")), Qt::SkipEmptyParts)) {
-        const QString meaning = meaningOf(word);
+    for (scene::PlaceInText at{text.toStdString(), 0}; at.position < at.text.size(); ++at.position) {
+        const QString meaning = meaningOf(wordAt(at));
         if (!meaning.isEmpty())
             return (tip.isEmpty() ? text : tip) + QStringLiteral("\n\n") + meaning;
     }

@@ -161,7 +161,7 @@ void SafetyPanel::showViolation(const raft::Violation& violation) {
     for (const scene::MistakeFact& fact : scene::mistakesIn(session_.cluster()))
         rules += QString::fromStdString(scene::mistakeWords(fact, pictureWords()));
     leftOut_->setText(rules.isEmpty() ? tr("No rule is left out here.")
-                                      : tr("Left out here: %1.").arg(rules.join(QStringLiteral("; "))));
+                                      : tr("Left out here: %1.").arg(rules.join(translatedTemplate("; "))));
     follow_->setVisible(!rules.isEmpty());
 }
 

@@ -9,6 +9,7 @@
 #include "widgets/scene/words/Describe.h"
 #include "widgets/text/ActionWords.h"
 #include "widgets/text/Catalogue.h"
+#include "widgets/text/JoinedText.h"
 #include "widgets/text/TimeWords.h"
 #include "widgets/views/reasons/Link.h"
 
@@ -85,7 +86,7 @@ QString WhyPanel::diagnosis() const {
     if (chosen.subject == scene::Subject::entry)
         pattern = tr("Entry %1 of %2: %3").arg(chosen.number).arg(nameOf(cluster, chosen.server), pattern);
     const std::uint32_t number = lessonAbout(answer->rule);
-    return pattern.arg(sayText(answer->text).toHtmlEscaped()) + QLatin1Char(' ') + link(number, lessonName(number));
+    return sentences({pattern.arg(sayText(answer->text).toHtmlEscaped()), link(number, lessonName(number))});
 }
 
 std::optional<raft::explore::Question> WhyPanel::openQuestion() const {

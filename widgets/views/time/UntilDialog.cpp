@@ -3,11 +3,13 @@
 
 #include "raftcore/files/StepFields.h"
 #include "raftcore/simulation/NetworkActions.h"
+#include "raftcore/values/Typesetting.h"
 #include "widgets/controls/AnswerButtons.h"
 #include "widgets/controls/Setup.h"
 #include "widgets/controls/TimeBox.h"
 #include "widgets/text/ActionWords.h"
 #include "widgets/text/Catalogue.h"
+#include "widgets/text/JoinedText.h"
 #include "widgets/text/TimeWords.h"
 
 #include <QComboBox>
@@ -244,9 +246,9 @@ void UntilDialog::preview() {
         return;
     QString words = tr("The run continues until %1.").arg(sayText(raft::describe(condition(), session_.cluster())));
     if (raft::holds(condition(), session_.cluster(), session_.timeline().moment()))
-        words += QLatin1Char(' ') + (UntilRun::comesAgain(condition())
-                                         ? tr("That is already true; the run continues to the next time.")
-                                         : tr("That is already true."));
+        words = sentences({words, UntilRun::comesAgain(condition())
+                                      ? tr("That is already true; the run continues to the next time.")
+                                      : tr("That is already true.")});
     preview_->setText(words);
 }
 
@@ -294,11 +296,9 @@ void UntilDialog::showRunning() {
 
 void UntilDialog::showFailure(const QString& why) {
     showRunning();
-    QString words = why;
+    QString words = QString::fromStdString(std::string(raft::withoutFullStop(why.toStdString())));
     words[0] = words[0].toUpper();
-    if (!words.endsWith(QLatin1Char('.')))
-        words += QLatin1Char('.');
-    preview_->setText(words + QLatin1Char(' ') + tr("The run is back where it was."));
+    preview_->setText(sentences({withFullStop(words), tr("The run is back where it was.")}));
 }
 
 } // namespace raftarium
