@@ -30,11 +30,21 @@ bool addBundledFonts() {
 }
 
 static QFont fontOf(int pixels, scene::Weight weight) {
-    QFont result(QString::fromUtf8(scene::kFontFamily.data(), scene::kFontFamily.size()));
+    // Without these, Qt may take a Japanese font for Chinese characters, in which many have another shape.
+    static const QStringList families{QString::fromUtf8(scene::kFontFamily.data(), scene::kFontFamily.size()),
+                                      QStringLiteral("Noto Sans CJK SC"), QStringLiteral("Source Han Sans SC")};
+    QFont result(families);
     result.setPixelSize(pixels);
     result.setWeight(kWeights[static_cast<std::size_t>(weight)]);
     result.setHintingPreference(QFont::PreferNoHinting);
     return result;
+}
+
+/// The font for text that Qt shapes, and that is then scaled.
+static QFont shapingFont(scene::Weight weight) {
+    QFont font = fontOf(kShapingSize, weight);
+    font.setKerning(false);
+    return font;
 }
 
 QFont widgetFont(scene::Font font) { return fontOf(qMax(1, qRound(font.size)), font.weight); }
@@ -44,7 +54,7 @@ QRawFont bundledFont(scene::Weight weight, double size) {
 }
 
 double QtMeasure::width(std::string_view text, scene::Font font) const {
-    const QFontMetricsF metrics(fontOf(kShapingSize, font.weight));
+    const QFontMetricsF metrics(shapingFont(font.weight));
     const QString line = QString::fromUtf8(text.data(), static_cast<qsizetype>(text.size()));
     return metrics.horizontalAdvance(line) * font.size / kShapingSize;
 }
@@ -94,12 +104,10 @@ void TextPainter::draw(QPainter& painter, QPointF origin, const std::string& tex
         painter.drawGlyphRun(origin, run(text, font));
         return;
     }
-    QFont letters = fontOf(kShapingSize, font.weight);
-    letters.setKerning(!scene::InterMeasure::covers(text));
     painter.save();
     painter.translate(origin);
     painter.scale(font.size / kShapingSize, font.size / kShapingSize);
-    painter.setFont(letters);
+    painter.setFont(shapingFont(font.weight));
     for (const scene::InterMeasure::Run& piece : scene::InterMeasure::runs(text, font))
         painter.drawText(QPointF(piece.x * kShapingSize / font.size, 0), QString::fromStdString(piece.text));
     painter.restore();

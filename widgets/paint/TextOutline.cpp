@@ -22,9 +22,12 @@ QPainterPath TextOutline::of(const scene::Text& text) {
         const double scale = text.font.size / size;
         return QTransform::fromTranslate(text.origin.x, text.origin.y).scale(scale, scale);
     };
-    // The letters of other scripts can join, so they are shaped as a whole.
+    // The letters of other scripts can join, so Qt shapes them.
     if (!scene::InterMeasure::covers(text.text)) {
-        path.addText(QPointF(), widgetFont({kShapedSize, text.font.weight}), letters);
+        QFont font = widgetFont({kShapedSize, text.font.weight});
+        font.setKerning(false);
+        for (const auto& piece : scene::InterMeasure::runs(text.text, {kShapedSize, text.font.weight}))
+            path.addText(QPointF(piece.x, 0), font, QString::fromStdString(piece.text));
         return place(kShapedSize).map(path);
     }
     QRawFont& font = fonts_[static_cast<std::size_t>(text.font.weight)];

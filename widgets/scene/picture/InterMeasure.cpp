@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/scene/picture/InterMeasure.h"
 
+#include "raftcore/values/Typesetting.h"
 #include "widgets/scene/picture/InterAdvances.h"
 
 #include <algorithm>
 #include <optional>
 
-// Measures by table. Text in other scripts goes to the other measure as a whole, because its characters can join.
+// Measures by table. A Chinese character is one em wide in every font. Text in other scripts goes to the other measure
+// as a whole, because its characters can join.
 
 namespace scene {
 
@@ -44,6 +46,16 @@ static double pairAdjustment(char32_t left, char32_t right) {
     return letter && right == U'1' ? -0.075 : 0;
 }
 
+/// Whether the width of each character is known without asking a font.
+static bool isMeasurable(std::string_view text) {
+    for (std::size_t at = 0; at < text.size();) {
+        const bool isWide = raft::beginsWide(text.substr(at));
+        if (!advanceInEm(nextCharacter(text, at), Weight::regular) && !isWide)
+            return false;
+    }
+    return true;
+}
+
 std::vector<double> InterMeasure::positions(std::string_view text, Font font) {
     std::vector<double> places;
     double sum = 0;
@@ -59,7 +71,7 @@ std::vector<double> InterMeasure::positions(std::string_view text, Font font) {
 }
 
 std::vector<InterMeasure::Run> InterMeasure::runs(std::string_view text, Font font) {
-    if (!covers(text))
+    if (!isMeasurable(text))
         return {{0, std::string(text)}};
     std::vector<Run> pieces{{0, {}}};
     const std::vector<double> places = positions(text, font);
@@ -88,9 +100,10 @@ double InterMeasure::width(std::string_view text, Font font) const {
     double sum = 0;
     char32_t before = 0;
     for (std::size_t at = 0; at < text.size();) {
+        const std::size_t begin = at;
         const char32_t character = nextCharacter(text, at);
         const auto advance = advanceInEm(character, font.weight);
-        if (!advance && other_ != nullptr)
+        if (!advance && other_ != nullptr && !raft::beginsWide(text.substr(begin)))
             return other_->width(text, font);
         sum += advance.value_or(1.0) + pairAdjustment(before, character);
         before = character;

@@ -195,7 +195,8 @@ std::string svg(const Sheet& sheet, const SvgWords& words, const std::optional<S
                        number(sheet.size.height) + "\"";
     if (size)
         text += " width=\"" + number(size->width) + unit + "\" height=\"" + number(size->height) + unit + "\"";
-    text += " role=\"img\" font-family=\"'Inter Tabular',Inter,system-ui,sans-serif\" fill=\"none\" "
+    text += " role=\"img\" font-family=\"'Inter Tabular',Inter,system-ui,'Noto Sans CJK SC','PingFang SC',"
+            "'Microsoft YaHei',sans-serif\" fill=\"none\" "
             "stroke-linecap=\"round\" stroke-linejoin=\"round\" font-kerning=\"none\">";
     if (!words.title.empty())
         text += "<title>" + escaped(words.title) + "</title>";
