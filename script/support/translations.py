@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Names the texts of translation files that are missing, or have other blanks, code or marks than the original.
 
-translations.py FILE.ts…   File names end with the language, as in raftarium_de.ts.
+translations.py FILE.ts…   File names end with the language, as in raftarium_de.ts or raftarium_zh_CN.ts.
+Chinese texts are also held to the glossary beside their file; see chinese.py.
 """
 import collections
 import collections.abc
@@ -11,8 +12,10 @@ import re
 import sys
 import xml.etree.ElementTree as xml
 
+import chinese
+
 # How many forms a language has for numbers; Qt asks for as many.
-PLURAL_FORMS = {"en": 2, "de": 2}
+PLURAL_FORMS = {"en": 2, "de": 2, "zh_CN": 1}
 
 BLANK = re.compile(r"%L?\d")
 # What must stay as it is, each as often as in the original: code, where bold begins and ends, tags, ends of lines, and a
@@ -43,7 +46,8 @@ def flaws_of(source: str, forms: list[str], plural: bool, count: int) -> collect
 
 def check(path: str) -> collections.abc.Iterator[str]:
     """The flaws of a file, a line each."""
-    language = pathlib.Path(path).stem.rpartition("_")[2]
+    language = pathlib.Path(path).stem.partition("_")[2]
+    glossary = chinese.read_glossary(pathlib.Path(path).with_name("glossary_zh_CN.md")) if language == "zh_CN" else None
     for context in xml.parse(path).getroot().iter("context"):
         for message in context.iter("message"):
             source, translation = message.findtext("source", ""), message.find("translation")
@@ -54,7 +58,10 @@ def check(path: str) -> collections.abc.Iterator[str]:
             forms = [form.text or "" for form in translation.iter("numerusform")] if plural else [translation.text or ""]
             if translation.get("type") == "unfinished":
                 forms = []
-            for flaw in flaws_of(source, forms, plural, PLURAL_FORMS[language]):
+            flaws = list(flaws_of(source, forms, plural, PLURAL_FORMS[language]))
+            if glossary is not None and not flaws:
+                flaws = [f"{flaw}: “{forms[0]}”" for flaw in chinese.flaws_of(source, forms[0], glossary)]
+            for flaw in flaws:
                 yield f"{path}: {context.findtext('name')}: “{source}” {flaw}"
 
 

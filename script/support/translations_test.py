@@ -8,6 +8,7 @@ import unittest
 from xml.sax.saxutils import escape
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
+import chinese
 import translations
 
 
@@ -47,6 +48,43 @@ class TranslationsTest(unittest.TestCase):
         self.assertIn("'</b>'", self.flaws("<b>one</b>", "<b>eins"))
         self.assertIn("'&'", self.flaws("&Stop", "Anhalten"))
         self.assertIn("ends otherwise", self.flaws("Open…", "Öffnen"))
+
+
+class ChineseTest(unittest.TestCase):
+    GLOSSARY = chinese.read_glossary(pathlib.Path(__file__).resolve().parents[2] / "translations" / "glossary_zh_CN.md")
+
+    def flaws(self, source, text):
+        return " ".join(chinese.flaws_of(source, text, self.GLOSSARY))
+
+    def test_good_translations_pass(self):
+        self.assertEqual(self.flaws("%1 commits entry %2: its commitIndex rises.", "%1 提交条目 %2：commitIndex 增大。"), "")
+        self.assertEqual(self.flaws("&Open a log…", "打开日志(&O)…"), "")
+        self.assertEqual(self.flaws("allowed: `leader==2`", "允许：`leader==2`"), "")
+
+    def test_terms_are_those_of_the_glossary(self):
+        self.assertIn("does not say 跟随者", self.flaws("Followers wait", "从属者等待"))
+        self.assertIn("says 定时器", self.flaws("It runs out", "定时器到期"))
+        self.assertIn("does not say 发送", self.flaws("Submit", "提交"))
+
+    def test_names_of_the_paper_stay(self):
+        self.assertIn("lacks the name AppendEntries", self.flaws("sends AppendEntries", "发送追加请求"))
+
+    def test_english_is_not_a_translation(self):
+        self.assertIn("still English", self.flaws("there is no such file", "there is no such file"))
+
+    def test_punctuation_and_spaces_are_chinese(self):
+        self.assertIn("between Chinese characters", self.flaws("x", "已经 停止"))
+        self.assertIn("beside full-width", self.flaws("x", "停止。 重启"))
+        self.assertIn("not full-width", self.flaws("x", "停止,重启"))
+        self.assertIn("no space between", self.flaws("x", "停止S1"))
+
+    def test_a_chinese_file_is_held_to_the_glossary_beside_it(self):
+        with tempfile.TemporaryDirectory() as folder:
+            (pathlib.Path(folder) / "glossary_zh_CN.md").write_text("| term | 任期 | |\n", encoding="utf-8")
+            path = pathlib.Path(folder) / "raftarium_zh_CN.ts"
+            path.write_text("<TS><context><name>text</name><message><source>term %1</source>"
+                            "<translation>纪元 %1</translation></message></context></TS>", encoding="utf-8")
+            self.assertIn("does not say 任期", " ".join(translations.check(path)))
 
 
 if __name__ == "__main__":
