@@ -82,6 +82,7 @@ if(RAFTARIUM_GUI)
   target_sources(searching_tests PRIVATE widgets/main.cpp)
   # The made-up stages of the scene's tests are painted too, and pictures in files follow the same rules.
   target_sources(widget_tests PRIVATE scene/StageSamples.cpp scene/PictureChecks.cpp)
+  target_sources(window_tests PRIVATE scene/PictureChecks.cpp)
   set_target_properties(widget_tests app_tests window_tests PROPERTIES AUTOMOC ON)
   add_dependencies(app_tests raftarium)
   # A window that a test kills.

@@ -3,7 +3,7 @@
 
 raftarium_sources(widgets_sources widgets widgets/scene/ widgets/page/ widgets/explore/ widgets/live/)
 raftarium_library(widgets SOURCES ${widgets_sources}
-  LINKS page scene raftcore raftcore_files raftcore_live Qt6::Widgets Qt6::Charts Qt6::Svg Qt6::DBus)
+  LINKS page scene raftcore raftcore_files raftcore_live Qt6::Widgets Qt6::Charts Qt6::Svg Qt6::DBus LibLZMA::LibLZMA)
 
 # The only part that starts other people's programs.
 raftarium_sources(live_sources widgets/live)
@@ -52,7 +52,7 @@ add_custom_command(OUTPUT ${player}/program.wasm.gz DEPENDS ${player}/program.wa
   WORKING_DIRECTORY ${PROJECT_BINARY_DIR}
   COMMAND ${PROJECT_SOURCE_DIR}/cmake/once.sh ${player}/program.wasm.gz ${player}/program.wasm --
     ${RAFTARIUM_ZOPFLI} ${player}/program.wasm VERBATIM)
-# The unpacker is built for speed, and for exactly these settings of xz.
+# The unpacker is built for speed, and for exactly these settings of xz. PageFile.cpp packs the library alike.
 set(unpacker ${CMAKE_CURRENT_SOURCE_DIR}/page/web/unpacker/Lzma.cpp)
 add_custom_command(OUTPUT ${player}/unpacker.wasm DEPENDS ${unpacker}
   COMMAND ${RAFTARIUM_WEB_CLANG} ${raftarium_web_flags} -O2 -fno-builtin -nostdlib -Wl,--no-entry -Wl,--strip-all

@@ -10,6 +10,7 @@
 #include "widgets/export/SiteFile.h"
 #include "widgets/lessons/Shipped.h"
 #include "widgets/paint/PictureFont.h"
+#include "widgets/text/Languages.h"
 
 #include <QApplication>
 
@@ -260,6 +261,11 @@ int exportSite(const QString& folder, int& argc, char** argv) {
 int exportFile(const ExportArguments& arguments, int& argc, char** argv) {
     // Lessons are read in the language of the export.
     const auto application = applicationFor(arguments.language, argc, argv);
+    // Pages and data are read with the fonts of whoever opens them.
+    const ExportFormat* format = formatOf(arguments.path);
+    const bool isDrawn = format != nullptr && format->kind != ExportKind::page && format->kind != ExportKind::data;
+    if (isDrawn && !hasFontFor(spokenLanguage()))
+        return failWith(std::string("raftarium: --language: ") + kChineseFontIsMissing);
     const QString& file = arguments.settings.source;
     auto content = loadContent(file);
     if (!content)

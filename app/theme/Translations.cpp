@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/theme/Translations.h"
 
+#include "widgets/text/Languages.h"
+
 #include <QCoreApplication>
-#include <QDir>
 #include <QLibraryInfo>
 #include <QLocale>
 #include <QTranslator>
@@ -11,25 +12,12 @@
 
 namespace raftarium {
 
-static const QString kFolder = QStringLiteral(":/translations");
-static const QString kName = QStringLiteral("raftarium");
-
-QStringList languages() {
-    QStringList codes;
-    for (const QString& file : QDir(kFolder).entryList())
-        codes += file.section(QLatin1Char('_'), 1).section(QLatin1Char('.'), 0, 0);
-    return codes;
-}
-
-QString languageName(const QString& language) {
-    // Qt's name for the language would include a country.
-    return language == QLatin1String("en") ? QStringLiteral("English") : QLocale(language).nativeLanguageName();
-}
+static QLocale localeOf(const QString& language) { return language.isEmpty() ? QLocale::system() : QLocale(language); }
 
 void speak(const QString& language) {
     QCoreApplication* application = QCoreApplication::instance();
     qDeleteAll(application->findChildren<QTranslator*>(QString(), Qt::FindDirectChildrenOnly));
-    QLocale::setDefault(language.isEmpty() ? QLocale::system() : QLocale(language));
+    QLocale::setDefault(localeOf(language));
     const auto install = [application](const QLocale& locale, const QString& name, const QString& folder) {
         auto* translator = new QTranslator(application);
         if (translator->load(locale, name, QStringLiteral("_"), folder))
@@ -37,9 +25,17 @@ void speak(const QString& language) {
         else
             delete translator;
     };
-    install(QLocale(QLocale::English), kName, kFolder);
+    const QString folder = QStringLiteral(":/translations");
+    const QString name = QStringLiteral("raftarium");
+    install(QLocale(QLocale::English), name, folder);
     install(QLocale(), QStringLiteral("qtbase"), QLibraryInfo::path(QLibraryInfo::TranslationsPath));
-    install(QLocale(), kName, kFolder);
+    install(QLocale(spokenLanguage()), name, folder);
+}
+
+bool speakLegibly(const QString& language) {
+    const bool isLegible = hasFontFor(languageAmong(localeOf(language).uiLanguages()));
+    speak(isLegible ? language : QStringLiteral("en"));
+    return isLegible;
 }
 
 } // namespace raftarium

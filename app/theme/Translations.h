@@ -2,18 +2,15 @@
 #pragma once
 
 #include <QString>
-#include <QStringList>
 
 /// The language of the user interface.
 namespace raftarium {
 
-/// The codes of the available languages, such as "en".
-QStringList languages();
-/// The name of a language in that language.
-QString languageName(const QString& language);
-
 /// Switches to a language, or to the system's if it is empty: number formats, our texts and Qt's own. Texts without a
 /// translation stay English.
 void speak(const QString& language);
+
+/// The same for a window. If no font could show the language, switches to English instead, and returns false.
+bool speakLegibly(const QString& language);
 
 } // namespace raftarium

@@ -5,12 +5,14 @@
 #include "app/window/AboutDialog.h"
 #include "app/window/KeysDialog.h"
 #include "app/window/MainWindow.h"
+#include "app/window/MissingFont.h"
 #include "raftcore/simulation/NetworkActions.h"
 #include "widgets/actions/PartitionDialog.h"
 #include "widgets/charts/ChartsView.h"
 #include "widgets/controls/Setup.h"
 #include "widgets/export/PictureFile.h"
 #include "widgets/paint/SheetPainter.h"
+#include "widgets/text/Languages.h"
 #include "widgets/views/events/EventsPanel.h"
 
 #include <QActionGroup>
@@ -234,15 +236,22 @@ void MainWindow::makeLanguageMenu(QMenu& menu) {
     const auto add = [&](const QString& name, const QString& language) {
         QAction* entry = choices->addAction(menu.addAction(name));
         entry->setCheckable(true);
+        entry->setData(language);
         entry->setChecked(language == Settings().language());
-        connect(entry, &QAction::triggered, this, [language] {
+        connect(entry, &QAction::triggered, this, [this, choices, language] {
+            if (!hasFontFor(language.isEmpty() ? languageAmong(QLocale::system().uiLanguages()) : language)) {
+                for (QAction* each : choices->actions())
+                    each->setChecked(each->data().toString() == Settings().language());
+                return tellOfMissingFont(*this);
+            }
             Settings().language.set(language);
             speak(language);
         });
     };
     add(tr("System language"), {});
     for (const QString& language : languages())
-        add(languageName(language), language);
+        add(hasFontFor(language) ? languageName(language) : QLocale::languageToString(QLocale(language).language()),
+            language);
 }
 
 void MainWindow::makeTextSizes(QMenu& menu) {

@@ -6,6 +6,7 @@
 #include "app/storage/LastWords.h"
 #include "app/storage/Settings.h"
 #include "app/theme/Translations.h"
+#include "app/window/MissingFont.h"
 #include "app/window/ProgramWindow.h"
 #include "widgets/paint/PictureFont.h"
 #include "widgets/views/stage/AccessibleItems.h"
@@ -62,12 +63,14 @@ int openWindow(const WindowArguments& arguments, int& argc, char** argv) {
     QApplication::setWindowIcon(QIcon(QStringLiteral(":/icons/raftarium.svg")));
     addBundledFonts();
     installAccessibleItems();
-    speak(Settings().language());
+    const bool isLegible = speakLegibly(Settings().language());
     const ProgramWindow program(arguments.configuration);
     prepareLastWords(program.window().document());
     program.window().restore();
     program.window().show();
     startWith(program.window(), arguments);
+    if (!isLegible)
+        tellOfMissingFont(program.window());
     return QApplication::exec();
 }
 

@@ -4,6 +4,7 @@
   <mime-type type="application/vnd.raftarium+json">
     <comment>Raft cluster run</comment>
     <comment xml:lang="de">Lauf eines Raft-Clusters</comment>
+    <comment xml:lang="zh_CN">Raft 集群的运行记录</comment>
     <sub-class-of type="application/json"/>
     <glob pattern="*.raft"/>
     <!-- Other JSON is left alone: the file must name the format near its beginning, as every file that was saved does. -->

@@ -15,10 +15,10 @@ const stateOf = entry => entry.number ? progress[entry.number] : undefined;
 
 /** How well an entry fits a search, as in the program: 1 is best, 0 does not fit. Exact titles, words of titles, other words. */
 function searchRank(search, entry) {
-  const wordsIn = text => (text ?? "").toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
+  const wordsIn = text => (text ?? "").toLowerCase().match(/\p{sc=Han}+|(?:(?!\p{sc=Han})[\p{L}\p{N}])+/gu) ?? [];
   const wanted = wordsIn(search), title = wordsIn(translated(entry.title)), name = wordsIn(entry.name ?? String(entry.number)), text = wordsIn(translated(entry.text));
-  // Numbers are found whole: 8 is not in 18.
-  const isIt = (word, each) => /^\p{N}+$/u.test(each) ? word === each : word?.startsWith(each);
+  // Numbers are found whole: 8 is not in 18. Chinese characters in a row count as one word, and any part of it is found.
+  const isIt = (word, each) => /^\p{N}+$/u.test(each) ? word === each : /^\p{sc=Han}/u.test(each) ? word?.includes(each) : word?.startsWith(each);
   const placeIn = words => words.findIndex((_, at) => wanted.every((each, i) => isIt(words[at + i], each)));
   const areIn = words => wanted.every(each => words.some(word => isIt(word, each)));
   const all = [...title, ...text];
@@ -54,7 +54,7 @@ function show(state = {}) {
   document.title = "Raftarium";
   find("search").placeholder = say("search");
   find("search").setAttribute("aria-label", say("search"));
-  for (const [id, words] of [["language", "otherLanguage"], ["colours", "colours"]]) find(id).textContent = say(words);
+  find("colours").textContent = say("colours");
   const [about, start] = find("introduction").children;
   about.textContent = translated(library.about);
   start.textContent = translated(library.introduction.title);
@@ -88,7 +88,7 @@ function showSubjects() {
     };
     subjects.append(made);
   };
-  subjects.replaceChildren(button(`${say(stateOf(next) ? "continue" : "begin")}: ${translated(next.title)}`, () => begin(next), "usual"),
+  subjects.replaceChildren(button(say("labelled", say(stateOf(next) ? "continue" : "begin"), translated(next.title)), () => begin(next), "usual"),
     ...runs.slice(0, 1).map(run => button(say("continueRun", run.title), () => reopen(run.id), "wide")),
     button(say("newCluster"), () => { openDetail("cluster"); askCluster(); }), button(say("openFile"), () => find("file").click()));
   if (runs.length) add(say("ownRuns"), runs.length, "ownRuns");

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Unpacks the whole program, by the small one of widgets/page/web/unpacker.
+// Unpacks the whole program and its library, by the small one of widgets/page/web/unpacker.
 
 /** @param {ArrayBuffer} unpacker
  * @param {ArrayBuffer} packed */
@@ -17,7 +17,7 @@ for (let end = output; ;) {
   const until = end + slice;
   reserve(until + slice);
   end = unpack(until);
-  if (!end) throw new Error("the program is cut short");
+  if (!end) throw new Error("the page is cut short");
   if (end < until) return new Uint8Array(memory.buffer, output, end - output);
 }
 }

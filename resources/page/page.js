@@ -66,8 +66,11 @@ function bytesIn(text) {
   return bytes.buffer.slice(0, text.length - groups);
 }
 
-async function unpacked(text, way = "gzip") {
-  const stream = new Blob([bytesIn(text)]).stream().pipeThrough(new window["DecompressionStream"](way));
+/** What an element of the page holds, unpacked. */
+async function unpacked(id) {
+  const packed = bytesIn(find(id).textContent);
+  if (isSite) return unpackedLzma(bytesIn(find("unpacker").textContent), packed);
+  const stream = new Blob([packed]).stream().pipeThrough(new window["DecompressionStream"]("gzip"));
   return new Response(stream).arrayBuffer();
 }
 
@@ -304,7 +307,7 @@ function askCommand(number, place) {
     answer.error ? refused.textContent = answer.error : close();
     settle();
   };
-  line.onkeydown = event => { if (event.key === "Enter") submit(); };
+  line.onkeydown = event => { if (event.key === "Enter" && !event.isComposing) submit(); };
   find("submit").onclick = submit;
   open("command", place);
   line.focus();
@@ -502,9 +505,8 @@ function drawOn(other) {
 
 async function start() {
   settings = JSON.parse(find("settings").textContent);
-  const packed = find("program").textContent;
   const fonts = painter.loadFonts();
-  const code = await (isSite ? unpackedLzma(bytesIn(find("unpacker").textContent), bytesIn(packed)) : unpacked(packed));
+  const code = await unpacked("program");
   const measure = (text, length, size, weight) => painter.widthOf(decoder.decode(bytesAt(text, length)), size, weight);
   const imports = { page: { measure, ...patternCalls }, wasi_snapshot_preview1: surroundings };
   const [{ instance, module }] = await Promise.all([WebAssembly.instantiate(code, imports), fonts]);

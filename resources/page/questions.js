@@ -43,16 +43,17 @@ function barsOf({ shares, whole }) {
 
 function claimOf(claim, isWhole, show) {
   const made = element("div", `claim ${claim.certainty}${isWhole ? " whole" : ""}`), words = element("div", "");
+  const brief = claim.brief || say("searching");
   const sign = plain("span", "sign", signs[claim.certainty]), server = isWhole ? "" : claim.server;
   sign.setAttribute("aria-hidden", "true");
-  words.append(plain("strong", "", [server, claim.brief || say("searching")].filter(Boolean).join(": ")), plain("p", "", claim.detail));
+  words.append(plain("strong", "", server ? say("labelled", server, brief) : brief), plain("p", "", claim.detail));
   if (claim.shares) {
     words.lastChild.before(barsOf(claim));
-    words.append(plain("small", "", claim.notes.join(" ")));
+    words.append(plain("small", "", claim.notes.join(" ").replaceAll("。 ", "。")));
   }
   if (claim.rule) {
     const { title, section, text } = claim.rule;
-    words.append(plain("small", "", `${title} · ${section}${isWhole && !claim.detail.includes(text) ? ": " + text : ""}`));
+    words.append(plain("small", "", `${title} · ${isWhole && !claim.detail.includes(text) ? say("labelled", section, text) : section}`));
   }
   made.append(sign, words);
   if (claim.proof === undefined) return made;

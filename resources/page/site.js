@@ -338,7 +338,8 @@ function showKeys() {
 
 /** Sends a command to the leader. */
 function order(event) {
-  if (event.key !== "Enter") return;
+  // While Chinese is being typed, Enter chooses the characters.
+  if (event.key !== "Enter" || event.isComposing) return;
   const input = find("order");
   const answer = ask("act", { action: { do: "submit", server: "leader", command: input.value || input.placeholder } });
   answer.error ? notice(answer.error) : input.value = "";
@@ -360,9 +361,28 @@ const toolButtons = kind => runTools.map(([name, act]) => {
   return made;
 });
 
+/** The first of these languages that the page speaks, whatever the country. */
+function languageAmong(wanted) {
+  const known = Object.keys(library.languages), letters = tag => tag?.toLowerCase().split(/[-_]/)[0];
+  return wanted.map(each => known.find(tag => letters(tag) === letters(each))).find(Boolean) ?? "en";
+}
+
+function languageButton(tag) {
+  const made = button(library.languages[tag].name, () => {
+    store.keep("language", language = tag);
+    dress();
+    home.show();
+    find("languages").firstChild.focus();
+  });
+  made.lang = tag;
+  return made;
+}
+
 function dress() {
-  words = library.words[language] ?? {};
+  const { en, [language]: spoken } = library.languages;
+  words = spoken === en ? {} : Object.fromEntries(en.texts.map((text, at) => [text, spoken.texts[at]]));
   document.documentElement.lang = language;
+  find("languages").replaceChildren(...Object.keys(library.languages).filter(tag => tag !== language).map(languageButton));
   find("runTools").replaceChildren(...toolButtons(""));
   find("order").placeholder = "set x 4";
   for (const [id, text] of [["share", "share"], ["commandTitle", "command"], ["submit", "submit"]]) find(id).textContent = say(text);
@@ -384,8 +404,8 @@ function offerOffline() {
 }
 
 async function run() {
-  library = JSON.parse(new TextDecoder().decode(await unpacked(find("library").textContent, "deflate")));
-  language = store.kept("language") ?? (navigator.language.startsWith("de") ? "de" : "en");
+  library = JSON.parse(new TextDecoder().decode(await unpacked("library")));
+  language = languageAmong([store.kept("language"), ...navigator.languages, navigator.language]);
   mappings = [store.keptJson("mappings")].flat().filter(each => typeof each === "string");
   const theme = store.kept("colours");
   if (theme === "dark" || theme === "light") document.documentElement.dataset.theme = theme;
@@ -397,12 +417,6 @@ async function run() {
   explaining = startExplaining({ ask, find, element, give, say, button });
   questions = startQuestions(lent);
   dress();
-  find("language").onclick = () => {
-    language = language === "de" ? "en" : "de";
-    store.keep("language", language);
-    dress();
-    home.show();
-  };
   find("toHome").onclick = () => goHome();
   find("more").onclick = () => sheet(...toolButtons("wide"));
   find("keys").onclick = showKeys;

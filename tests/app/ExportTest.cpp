@@ -125,6 +125,48 @@ TEST_F(ExportTest, CaptionsOfShippedScenariosAreTranslated) {
     EXPECT_FALSE(text.contains("x=9 is on two of five servers"));
 }
 
+TEST_F(ExportTest, ChineseIsTextAndLooksTheSameInEveryFormat) {
+    for (const char* name : {"a.png", "a.pdf", "a.svg"})
+        expectWritten(name, "--language zh_CN --size 960x540 --panels stage,sentence --from #30 --to #30");
+    const QImage png(path("a.png"));
+    outputOf("pdftoppm", {"-png", "-r", "72", "-singlefile", path("a.pdf"), path("pdf")});
+    EXPECT_LT(difference(png, QImage(path("pdf.png"))), 4);
+    outputOf("rsvg-convert", {path("a.svg"), "-o", path("svg.png")});
+    EXPECT_LT(difference(png, QImage(path("svg.png"))), 4);
+
+    expectWritten("story.pdf", "--language zh_CN");
+    const QByteArray text = outputOf("pdftotext", {path("story.pdf"), "-"});
+    for (const char* words : {"没有多数派，领导者什么也提交不了", "跟随者", "文件"})
+        EXPECT_TRUE(text.contains(words)) << words << " in " << text.constData();
+}
+
+TEST_F(ExportTest, WithoutAChineseFontPicturesNameItAndPagesNeedNone) {
+    QFile fonts(path("fonts.conf"));
+    ASSERT_TRUE(fonts.open(QIODevice::WriteOnly));
+    fonts.write("<fontconfig></fontconfig>");
+    fonts.close();
+    qputenv("FONTCONFIG_FILE", path("fonts.conf").toLocal8Bit());
+    const ProcessResult picture = write("a.png", "--language zh_CN");
+    expectWritten("a.html", "--language zh_CN");
+    expectWritten("b.png", "--language de");
+    qunsetenv("FONTCONFIG_FILE");
+
+    EXPECT_EQ(picture.status, 2);
+    EXPECT_TRUE(picture.errors.contains("sudo apt install fonts-noto-cjk")) << picture.errors.constData();
+    EXPECT_FALSE(left().contains("a.png"));
+}
+
+TEST_F(ExportTest, WhatCommandsPrintIsEnglishOnAChineseSystem) {
+    const QByteArray english = tests::run(QStringList{"simulate", file}).results;
+    qputenv("LANGUAGE", "zh_CN");
+    const QByteArray printed = tests::run(QStringList{"simulate", file}).results;
+    qunsetenv("LANGUAGE");
+    const ProcessResult refused = write("a.doc", "--language zh_CN");
+
+    EXPECT_EQ(printed, english);
+    EXPECT_TRUE(refused.errors.contains("allowed endings")) << refused.errors.constData();
+}
+
 TEST_F(ExportTest, ASymbolicLinkIsFollowed) {
     ASSERT_TRUE(QDir(folder.path()).mkdir("site"));
     QFile old(path("site/old.csv"));

@@ -519,8 +519,8 @@ class InChromium(InBothBrowsers):
         self.tap("✗ broken")
         self.assertRegex(self.text(".sheet"), "^Safety\\s+✗ Election Safety")
 
-    def test_everything_fits_and_is_large_enough_for_a_finger_in_both_languages(self):
-        for language in ("en", "de"):
+    def test_everything_fits_and_is_large_enough_for_a_finger_in_all_languages(self):
+        for language in ("en", "de", "zh-CN"):
             self.js(f"localStorage.setItem('raftarium.language', '{language}')")
             for size in (SMALL, PHONE, TABLET, (844, 390)):
                 self.open(size=size)

@@ -138,7 +138,7 @@ class SiteTest(BrowserTest):
         self.assertEqual([url for url in asked if not url.startswith(("file:", "data:", "about:"))], [])
         self.assertEqual([entry for entry in self.browser.get_log("browser") if entry["level"] == "SEVERE"], [])
 
-    def test_the_first_page_has_lessons_scenarios_search_and_two_languages(self):
+    def test_the_first_page_has_lessons_scenarios_search_and_languages(self):
         self.open(size=LAPTOP)
         entries = "[...document.querySelectorAll('#entries button')].map(each => each.textContent)"
         self.assertEqual(len(self.js(entries)), 17)
@@ -155,6 +155,37 @@ class SiteTest(BrowserTest):
         before = self.js("getComputedStyle(document.body).backgroundColor")
         self.button("Light or dark").click()
         self.assertNotEqual(self.js("getComputedStyle(document.body).backgroundColor"), before)
+
+    def test_the_language_of_the_browser_is_taken_until_the_reader_chooses_one(self):
+        agent = self.js("navigator.userAgent")
+        self.addCleanup(self.browser.execute_cdp_cmd, "Emulation.setUserAgentOverride", {"userAgent": ""})
+        self.addCleanup(self.js, "localStorage.removeItem('raftarium.language')")
+        self.open()
+        self.js("localStorage.removeItem('raftarium.language')")
+        for wanted, spoken in (("fr-FR", "en"), ("en-US,zh-CN", "en"), ("fr-CH,de-CH", "de"), ("zh", "zh-CN"), ("zh-CN,en", "zh-CN")):
+            self.browser.execute_cdp_cmd("Emulation.setUserAgentOverride", {"userAgent": agent, "acceptLanguage": wanted})
+            self.open(size=LAPTOP)
+            self.assertEqual(self.js("document.documentElement.lang"), spoken, wanted)
+        self.assertTrue(self.button("新建集群").is_displayed())
+        self.button("English").click()
+        self.open(size=LAPTOP)
+        self.assertEqual(self.js("document.documentElement.lang"), "en")
+
+    def test_in_chinese_words_are_found_and_a_lesson_is_well_punctuated(self):
+        self.stand_still()
+        self.open(size=LAPTOP)
+        self.button("简体中文").click()
+        self.addCleanup(self.js, "localStorage.removeItem('raftarium.language')")
+        self.browser.find_element(By.ID, "search").send_keys("两种结局")
+        self.assertEqual(self.js("document.querySelector('#entries span').textContent").removeprefix("✓ "), "图 8 的两种结局")
+        self.open("#lesson=2&step=1", size=PHONE)
+        seen = ""
+        for _ in range(40):
+            seen += self.js("[document.getElementById('lesson').innerText, document.getElementById('sentence').textContent, ''].join('\\n')")
+            self.press(Keys.ENTER if self.js("document.querySelector('#lesson .question') !== null") else Keys.PAGE_DOWN)
+        self.assertIn("你来：隔离 S1。", seen)
+        self.assertIn("本课到此结束", seen)
+        self.assertNotRegex(seen, "[一-龥。：] [一-龥]|[一-龥][,.:;]|[。：] |[a-z]{2,} [a-z]{2,}")
 
     def words(self):
         return self.js("document.querySelector('#lesson .words').textContent")
@@ -279,7 +310,7 @@ class SiteTest(BrowserTest):
 
     def test_no_text_of_a_button_is_cut_off_on_a_phone(self):
         self.stand_still()
-        for language in ("en", "de"):
+        for language in ("en", "de", "zh-CN"):
             self.open(size=PHONE)
             self.browser.execute_script("localStorage.setItem('raftarium.language', arguments[0])", language)
             self.browser.get("about:blank")

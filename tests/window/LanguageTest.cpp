@@ -6,14 +6,15 @@
 #include "tests/window/MadeUpLanguage.h"
 #include "tests/window/WindowFixture.h"
 
+#include "tests/window/ChineseText.h"
 #include "widgets/controls/ElidedLabel.h"
 #include "widgets/views/events/EventsView.h"
 #include "widgets/views/logs/LogsView.h"
 #include "widgets/views/stage/AccessibleItems.h"
 #include "widgets/views/time/TimelineView.h"
 
-// The window in a made-up language: every text is translated, complete, and fits. In the program's real languages,
-// every text fits even in a small window.
+// The window in a made-up language: every text is translated, complete, and fits. In Chinese, it is also punctuated as
+// Chinese is. In all real languages, every text fits even in a small window.
 
 namespace raftarium {
 
@@ -120,11 +121,15 @@ static bool isInSight(const QWidget& widget) {
     return widget.isVisible() && !outermost->visibleRegion().isEmpty();
 }
 
-class LanguageTest : public WindowTest {
+/// The parameter is the language: "zh_CN", or "made-up".
+class LanguageTest : public WindowTest, public testing::WithParamInterface<const char*> {
 protected:
     void SetUp() override {
         QStandardPaths::setTestModeEnabled(true);
-        QCoreApplication::installTranslator(&language_);
+        if (qstrcmp(GetParam(), "made-up") == 0)
+            QCoreApplication::installTranslator(&language_.emplace());
+        else
+            speak(QString::fromLatin1(GetParam()));
         raft::ClusterConfiguration configuration = raft::ClusterConfiguration::ofSize(5, 7);
         configuration.options.jointConsensus = configuration.options.singleServerChanges = true;
         configuration.options.noOp = configuration.options.leaderStickiness = true;
@@ -139,16 +144,22 @@ protected:
             words += preset;
         for (const KeyLine& line : window().commands().keys())
             words += line.keys.split(QRegularExpression("\\W+"), Qt::SkipEmptyParts);
-        language_.allow(words);
+        if (language_)
+            language_->allow(words);
         window().resize(1280, 720);
         window().panels().resetLayout();
         electLeader();
         waitForRefresh();
     }
 
+    void TearDown() override {
+        if (!language_)
+            speak(QStringLiteral("en"));
+    }
+
     /// Checks a text, wherever it is shown.
     void read(const QString& text, const QString& where) {
-        const QString flaw = language_.flawOf(text);
+        const QString flaw = language_ ? language_->flawOf(text) : flawInChinese(text);
         if (!flaw.isEmpty() && !told_.contains(text)) {
             told_.insert(text);
             ADD_FAILURE() << "“" << text.toStdString() << "” " << flaw.toStdString() << ": " << where.toStdString();
@@ -224,11 +235,11 @@ protected:
     }
 
 private:
-    MadeUpLanguage language_;
+    std::optional<MadeUpLanguage> language_;
     QSet<QString> told_;
 };
 
-TEST_F(LanguageTest, EveryPanelIsTranslatedAndHasRoom) {
+TEST_P(LanguageTest, EveryPanelIsTranslatedAndHasRoom) {
     look(window());
     for (const Panel* panel : window().panels().panels()) {
         window().panels().bringUp(panel->objectName());
@@ -246,7 +257,7 @@ TEST_F(LanguageTest, EveryPanelIsTranslatedAndHasRoom) {
     }
 }
 
-TEST_F(LanguageTest, EveryEventIsDescribedInWholeTexts) {
+TEST_P(LanguageTest, EveryEventIsDescribedInWholeTexts) {
     const auto after = [this](const raft::Action& action) {
         EXPECT_TRUE(session().act(action));
         session().seekTime(cluster().now() + 300'000, 1000);
@@ -273,7 +284,7 @@ TEST_F(LanguageTest, EveryEventIsDescribedInWholeTexts) {
     }
 }
 
-TEST_F(LanguageTest, EveryMenuIsTranslated) {
+TEST_P(LanguageTest, EveryMenuIsTranslated) {
     window().resize(1900, 1000); // room for all titles, which are longer in this language
     for (QAction* title : window().menuBar()->actions())
         lookThrough(openFromBar(title));
@@ -291,7 +302,7 @@ TEST_F(LanguageTest, EveryMenuIsTranslated) {
     lookThrough(qobject_cast<QMenu*>(QApplication::activePopupWidget()));
 }
 
-TEST_F(LanguageTest, EveryDialogIsTranslatedAndHasRoom) {
+TEST_P(LanguageTest, EveryDialogIsTranslatedAndHasRoom) {
     window().resize(1900, 1000);
     int opened = 0;
     for (QAction* title : window().menuBar()->actions()) {
@@ -318,7 +329,7 @@ TEST_F(LanguageTest, EveryDialogIsTranslatedAndHasRoom) {
     EXPECT_GE(opened, 10);
 }
 
-TEST_F(LanguageTest, QuestionsAndErrorsAreTranslated) {
+TEST_P(LanguageTest, QuestionsAndErrorsAreTranslated) {
     for (const raft::ServerId server : {1U, 2U, 3U})
         session().act(raft::action::Stop{server});
     window().close();
@@ -332,6 +343,8 @@ TEST_F(LanguageTest, QuestionsAndErrorsAreTranslated) {
     look(*findDialog());
     findDialog()->close();
 }
+
+INSTANTIATE_TEST_SUITE_P(in, LanguageTest, testing::Values("made-up", "zh_CN"));
 
 class SmallWindow : public WindowTest, public testing::WithParamInterface<const char*> {
 protected:
@@ -366,6 +379,6 @@ TEST_P(SmallWindow, HasRoomForEveryTextOfEveryPanel) {
     }
 }
 
-INSTANTIATE_TEST_SUITE_P(inEachLanguage, SmallWindow, testing::Values("en", "de"));
+INSTANTIATE_TEST_SUITE_P(inEachLanguage, SmallWindow, testing::Values("en", "de", "zh_CN"));
 
 } // namespace raftarium

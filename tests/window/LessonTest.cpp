@@ -9,6 +9,7 @@
 #include "widgets/lessons/LessonEditor.h"
 #include "widgets/lessons/Topics.h"
 #include "widgets/scene/words/Glossary.h"
+#include "widgets/text/Languages.h"
 
 // Lessons in the window, gone through by keys and mouse.
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/theme/Translations.h"
 #include "widgets/lessons/Shipped.h"
+#include "widgets/text/Languages.h"
 
 #include <QCoreApplication>
 #include <QTranslator>

@@ -4,18 +4,21 @@
 #include "raftcore/files/LessonFile.h"
 #include "raftcore/files/ScenarioFile.h"
 #include "raftcore/history/Recording.h"
+#include "raftcore/values/Typesetting.h"
+#include "widgets/export/PageWords.h"
 #include "widgets/export/PictureFile.h"
 #include "widgets/page/Requests.h"
 #include "widgets/scene/sheet/Svg.h"
+#include "widgets/text/Languages.h"
 
 #include <QCoreApplication>
 #include <QCryptographicHash>
 #include <QFile>
 #include <QJsonDocument>
 #include <QJsonObject>
-#include <QLocale>
-#include <QXmlStreamReader>
 #include <QtEndian>
+
+#include <lzma.h>
 
 #include <algorithm>
 #include <array>
@@ -157,30 +160,6 @@ std::string withoutMarkup(const std::string& text) {
 
 QByteArray htmlText(const std::string& text) { return QByteArray::fromStdString(scene::escaped(text)); }
 
-QByteArray translationsFor(const QString& language, bool all) {
-    QStringList contexts{QStringLiteral("text")};
-    if (all)
-        contexts += {QStringLiteral("lessons"), QStringLiteral("scenarios"), QStringLiteral("Chapters")};
-    QJsonObject words;
-    QFile file(QStringLiteral(":/catalogues/raftarium_%1.ts").arg(language));
-    if (language == QLatin1String("en") || !file.open(QIODevice::ReadOnly))
-        return "{}";
-    QXmlStreamReader xml(&file);
-    bool isWanted = false;
-    QString source;
-    while (xml.readNextStartElement() || !xml.atEnd()) {
-        if (!xml.isStartElement())
-            continue;
-        if (xml.name() == QLatin1String("name"))
-            isWanted = contexts.contains(xml.readElementText());
-        else if (xml.name() == QLatin1String("source"))
-            source = xml.readElementText();
-        else if (xml.name() == QLatin1String("translation") && isWanted)
-            words[source] = xml.readElementText(QXmlStreamReader::IncludeChildElements);
-    }
-    return QJsonDocument(words).toJson(QJsonDocument::Compact);
-}
-
 scene::PageSettings pageSettings(const ExportSource& source, const ExportSettings& settings) {
     scene::PageSettings page;
     page.branch = settings.wholeRun ? settings.branch : std::string();
@@ -273,9 +252,14 @@ static QByteArray needsOf(bool isSite) {
         html += "<p>" + (isSite ? htmlText(text) : translatedHtml(text)) + "</p>";
     if (!isSite)
         return html;
-    const QJsonObject german = QJsonDocument::fromJson(translationsFor(QStringLiteral("de"), false)).object();
-    for (const char* text : kNeeds)
-        html += "<p lang=\"de\">" + asMarkup(htmlText(german[QLatin1String(text)].toString().toStdString())) + "</p>";
+    for (const QString& language : languages()) {
+        const QJsonObject words = translationsFor(language, false);
+        for (const char* text : kNeeds) {
+            if (const QJsonValue said = words[QLatin1String(text)]; said.isString())
+                html += "<p lang=\"" + languageTag(language).toUtf8() + "\">" +
+                        asMarkup(htmlText(said.toString().toStdString())) + "</p>";
+        }
+    }
     return html;
 }
 
@@ -297,10 +281,11 @@ static QByteArray assembled(const PageContent& content, const std::optional<scen
     const bool isDark = theme == scene::ThemeKind::dark || theme == scene::ThemeKind::highContrastDark;
     std::string settings = content.settings;
     settings.insert(1, std::string("\"theme\":\"") + (theme ? (isDark ? "dark" : "light") : "system") + "\",");
-    const QByteArray language = QLocale().name().section(QLatin1Char('_'), 0, 0).toUtf8();
+    const QString language = spokenLanguage();
+    const QJsonDocument words(isSite ? QJsonObject() : translationsFor(language, false));
     // The page is pure ASCII, so it reads the same even if a web server declares a different encoding.
     const Values values{
-        {"language", language},
+        {"language", languageTag(language).toUtf8()},
         {"version", QCoreApplication::applicationVersion().toUtf8()},
         {"title", asMarkup(htmlText(content.title))},
         {"description", asMarkup(htmlText(content.description))},
@@ -324,8 +309,7 @@ static QByteArray assembled(const PageContent& content, const std::optional<scen
                                                   "Open this page by itself, or let the frame have "
                                                   "sandbox=\"allow-scripts allow-downloads\"."))},
         {"settings", asData(settings)},
-        {"words",
-         isSite ? QByteArray("{}") : asData(translationsFor(QString::fromUtf8(language), false).toStdString())},
+        {"words", asData(words.toJson(QJsonDocument::Compact).toStdString())},
         {"home", isSite ? pageResource("site.html") : QByteArray()},
         {"tools", isSite ? asMarkup(pageResource("tools.html")) : QByteArray()},
         {"panels", isSite ? pageResource("panels.html") : QByteArray()},
@@ -337,7 +321,28 @@ static QByteArray assembled(const PageContent& content, const std::optional<scen
     return filled(pageResource("page.html"), values);
 }
 
-/// The library is zlib-compressed; Qt prefixes the data with its length.
+/// Packs bytes in the one way that the page's unpacker reads; see widgets/page/web/unpacker/Lzma.cpp.
+static QByteArray packedByLzma(const QByteArray& bytes) {
+    lzma_options_lzma options{};
+    lzma_lzma_preset(&options, 6);
+    options.dict_size = 2U << 20U;
+    options.lc = 4;
+    options.lp = options.pb = 0;
+    lzma_stream stream = LZMA_STREAM_INIT;
+    QByteArray packed(static_cast<qsizetype>(lzma_stream_buffer_bound(static_cast<std::size_t>(bytes.size()))), 0);
+    lzma_ret result = lzma_alone_encoder(&stream, &options);
+    stream.next_in = reinterpret_cast<const std::uint8_t*>(bytes.constData());
+    stream.avail_in = static_cast<std::size_t>(bytes.size());
+    stream.next_out = reinterpret_cast<std::uint8_t*>(packed.data());
+    stream.avail_out = static_cast<std::size_t>(packed.size());
+    while (result == LZMA_OK)
+        result = lzma_code(&stream, LZMA_FINISH);
+    packed.truncate(static_cast<qsizetype>(stream.total_out));
+    lzma_end(&stream);
+    RAFT_ASSERT(result == LZMA_STREAM_END);
+    return packed;
+}
+
 QByteArray sitePage(const QByteArray& library, SiteHome home) {
     const std::string title = "Raftarium";
     const std::string about =
@@ -348,7 +353,7 @@ QByteArray sitePage(const QByteArray& library, SiteHome home) {
                       "<h1>Raftarium</h1><p>" + htmlText(about) + "</p>",
                       {},
                       "{\"all\":true}",
-                      asLetters(qCompress(library, 9).mid(4)),
+                      asLetters(packedByLzma(library)),
                       false,
                       home == SiteHome::server},
                      std::nullopt);
@@ -394,8 +399,9 @@ static raft::Expected<QByteArray> lessonBoard(const raft::PlayedLesson& played, 
             const std::string picture = scene::svg((*source)->sheet(played.parts[part].steps[i].at, look), {});
             const raft::StepText text = raft::partsOf(steps[i]);
             // The text after a goal is only for learners who have reached the goal.
-            const std::string after = steps[i].goal ? std::string() : " " + text.after;
-            QByteArray words = paragraph(withoutMarkup(text.before + " " + text.request + after));
+            const std::string after = steps[i].goal ? std::string() : withoutMarkup(text.after);
+            const std::string before = raft::sideBySide(withoutMarkup(text.before), withoutMarkup(text.request));
+            QByteArray words = paragraph(raft::sideBySide(before, after));
             for (const raft::Question& question : steps[i].questions) {
                 words += paragraph(withoutMarkup(question.text));
                 for (const raft::Choice& choice : question.choices)

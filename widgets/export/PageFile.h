@@ -38,10 +38,6 @@ QByteArray pageResource(const char* name);
 QByteArray htmlText(const std::string& text);
 std::string withoutMarkup(const std::string& text);
 
-/// The translations that a page needs, as a JSON object; empty for English. With `all`, also those of the shipped
-/// lessons and scenarios.
-QByteArray translationsFor(const QString& language, bool all);
-
 /// The run for a file that others can open: all of it, or only the part that leads to the end of the exported span.
 raft::Expected<std::string> runText(ExportSource& source, bool whole);
 

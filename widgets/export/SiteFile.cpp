@@ -6,6 +6,7 @@
 #include "raftcore/protocol/Options.h"
 #include "raftcore/simulation/Weather.h"
 #include "widgets/export/PageFile.h"
+#include "widgets/export/PageWords.h"
 #include "widgets/export/ServerFolder.h"
 #include "widgets/lessons/Chapters.h"
 #include "widgets/lessons/Shipped.h"
@@ -18,7 +19,7 @@
 #include <QJsonObject>
 
 // The page's library: the lesson and scenario files as they are, and the texts around them. All of it is English; the
-// page carries the German translations.
+// page carries the translations.
 
 namespace raftarium {
 
@@ -27,7 +28,7 @@ namespace {
 /// The page's texts around the run, by the names that its scripts use.
 constexpr std::pair<const char*, const char*> kWords[]{
     {"search", QT_TRANSLATE_NOOP("text", "Search in titles and texts")},
-    {"otherLanguage", QT_TRANSLATE_NOOP("text", "Deutsch")},
+    {"labelled", QT_TRANSLATE_NOOP("text", "%1: %2")},
     {"colours", QT_TRANSLATE_NOOP("text", "Light or dark")},
     {"newCluster", QT_TRANSLATE_NOOP("text", "New cluster")},
     {"openFile", QT_TRANSLATE_NOOP("text", "Open a file…")},
@@ -241,8 +242,6 @@ raft::Expected<QStringList> writeSite(const QString& folder) {
     QJsonArray presets;
     for (const char* preset : raft::presetNames())
         presets.append(QString::fromLatin1(preset));
-    const QByteArray german = translationsFor(QStringLiteral("de"), true);
-    const QJsonObject words{{QStringLiteral("de"), QJsonDocument::fromJson(german).object()}};
     const auto introductions = raft::readLessons(introductionText());
     RAFT_ASSERT(introductions.has_value());
     const QJsonObject introduction{{QStringLiteral("title"), QString::fromStdString(introductions->front().title)},
@@ -256,7 +255,7 @@ raft::Expected<QStringList> writeSite(const QString& folder) {
                               {QStringLiteral("presets"), presets},
                               {QStringLiteral("ui"), pageTexts()},
                               {QStringLiteral("keys"), textsJson(kKeys)},
-                              {QStringLiteral("words"), words}};
+                              {QStringLiteral("languages"), allTranslations()}};
     NamedFiles files{{QStringLiteral("raftarium.html"),
                       sitePage(QJsonDocument(library).toJson(QJsonDocument::Compact), SiteHome::anywhere)}};
     for (const auto& [name, content] : serverFolder(library))
