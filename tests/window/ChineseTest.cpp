@@ -34,8 +34,9 @@ protected:
     void SetUp() override { speak(QStringLiteral("zh_CN")); }
     void TearDown() override { speak(QStringLiteral("en")); }
 
-    static std::unique_ptr<ExportSource> played(const QString& name) {
-        return std::move(*ExportSource::make(*shippedScenario(name), {}, [](double) { return true; }));
+    std::unique_ptr<ExportSource> played(const QString& name) {
+        scenario_ = *shippedScenario(name);
+        return std::move(*ExportSource::make(scenario_, settings_, [](double) { return true; }));
     }
     /// Tells each flaw once, whatever the numbers around it.
     void read(const std::string& text, const QString& where) {
@@ -46,6 +47,9 @@ protected:
     }
 
 private:
+    /// The latest source refers to both.
+    raft::Scenario scenario_;
+    const ExportSettings settings_;
     std::set<QString> told_;
 };
 
@@ -83,7 +87,7 @@ TEST_F(Chinese, EverySentenceOfEveryScenarioIsWellFormed) {
 }
 
 TEST_F(Chinese, CaptionsAreShownAsLongAsInEnglish) {
-    const auto withCaption = [](const QString& name) {
+    const auto withCaption = [this](const QString& name) {
         const auto source = played(name);
         scene::Captions captions;
         std::vector<bool> isShown;
