@@ -63,10 +63,16 @@ TEST(InterMeasure, CharactersBeginWhereTheWidthBeforeThemEnds) {
 TEST(InterMeasure, OtherScriptsAreLeftToTheBackEnd) {
     const WideMeasure wide;
 
-    EXPECT_FALSE(InterMeasure::covers("领导者"));
-    EXPECT_EQ(InterMeasure(&wide).width("领导者", {13, Weight::regular}), 1000);
-    EXPECT_EQ(InterMeasure().width("领导者", {13, Weight::regular}), 39);
+    EXPECT_FALSE(InterMeasure::covers("قائد"));
+    EXPECT_EQ(InterMeasure(&wide).width("قائد", {13, Weight::regular}), 1000);
+    EXPECT_EQ(InterMeasure().width("قائد", {13, Weight::regular}), 52);
     EXPECT_LT(InterMeasure(&wide).width("leader", {13, Weight::regular}), 1000);
+}
+
+TEST(InterMeasure, AChineseCharacterIsOneEmWideWithAnyBackEnd) {
+    const WideMeasure wide;
+
+    EXPECT_EQ(InterMeasure(&wide).width("领导者。", {13, Weight::regular}), 52);
 }
 
 TEST(InterMeasure, MalformedTextIsStillMeasured) {

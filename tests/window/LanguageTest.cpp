@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/storage/Settings.h"
 #include "app/theme/Translations.h"
 #include "raftcore/simulation/MembershipActions.h"
 #include "raftcore/simulation/NetworkActions.h"
@@ -8,10 +9,13 @@
 
 #include "tests/window/ChineseText.h"
 #include "widgets/controls/ElidedLabel.h"
+#include "widgets/text/Languages.h"
 #include "widgets/views/events/EventsView.h"
 #include "widgets/views/logs/LogsView.h"
 #include "widgets/views/stage/AccessibleItems.h"
 #include "widgets/views/time/TimelineView.h"
+
+#include <QTemporaryFile>
 
 // The window in a made-up language: every text is translated, complete, and fits. In Chinese, it is also punctuated as
 // Chinese is. In all real languages, every text fits even in a small window.
@@ -126,6 +130,7 @@ class LanguageTest : public WindowTest, public testing::WithParamInterface<const
 protected:
     void SetUp() override {
         QStandardPaths::setTestModeEnabled(true);
+        Settings().recentFiles.set({}); // other tests leave some, and their names are in no language
         if (qstrcmp(GetParam(), "made-up") == 0)
             QCoreApplication::installTranslator(&language_.emplace());
         else
@@ -380,5 +385,28 @@ TEST_P(SmallWindow, HasRoomForEveryTextOfEveryPanel) {
 }
 
 INSTANTIATE_TEST_SUITE_P(inEachLanguage, SmallWindow, testing::Values("en", "de", "zh_CN"));
+
+using ChoosingALanguage = WindowTest;
+
+TEST_F(ChoosingALanguage, WithoutItsFontNamesThePackageAndChangesNothing) {
+    GTEST_FLAG_SET(death_test_style, "threadsafe");
+    QTemporaryFile noFonts;
+    ASSERT_TRUE(noFonts.open());
+    noFonts.write("<fontconfig></fontconfig>");
+    noFonts.close();
+    const auto choose = [this] {
+        const QString before = Settings().language();
+        chooseFromBar("View", {"Language", "Chinese"});
+        const auto* box = find<QMessageBox>("missingFont");
+        std::cerr << (box ? box->text().toStdString() : "no message");
+        std::_Exit(Settings().language() == before && !speakLegibly("zh_CN") && spokenLanguage() == "en" ? 0 : 1);
+    };
+
+    // A process reads the list of fonts once, so a second one runs the test up to here.
+    const QByteArray fonts = qgetenv("FONTCONFIG_FILE");
+    qputenv("FONTCONFIG_FILE", noFonts.fileName().toLocal8Bit());
+    EXPECT_EXIT(choose(), testing::ExitedWithCode(0), "fonts-noto-cjk");
+    fonts.isEmpty() ? qunsetenv("FONTCONFIG_FILE") : qputenv("FONTCONFIG_FILE", fonts);
+}
 
 } // namespace raftarium

@@ -82,7 +82,7 @@ TEST(PictureFont, TextIsDrawnWithinTheWidthThatWasMeasured) {
 
 TEST(PictureFont, TextsInOtherScriptsAreMeasuredAndDrawnByQt) {
     const scene::Font font{30, scene::Weight::medium};
-    const std::string text = "Ωλ и 领导";
+    const std::string text = "Ωλ и قائد";
     ASSERT_FALSE(scene::InterMeasure::covers(text));
 
     const double width = pictureMeasure().width(text, font);
