@@ -15,7 +15,7 @@ std::string eventCsvHead() {
            csvLine({"event", "time", "kind", "server", "cause", "message", "from", "to", "term", "rules", "text"});
 }
 
-std::string eventCsv(const Event& event, const Cluster& after) {
+std::string eventCsv(const Event& event, const Cluster& after, const Text::Wording& wording) {
     const EventRecord& record = event.record;
     const Message* message = event.message ? &*event.message->message : nullptr;
     std::vector<const char*> rules;
@@ -32,11 +32,11 @@ std::string eventCsv(const Event& event, const Cluster& after) {
         message ? after.nameOf(message->to) : "",
         message && !message->isClients() ? number(message->term) : "",
         listOf(rules, " "),
-        explainBriefly(event, after).english(),
+        explainBriefly(event, after).in(wording),
     });
 }
 
-std::string requestsCsv(const Cluster& cluster) {
+std::string requestsCsv(const Cluster& cluster, const Text::Wording& wording) {
     std::string text =
         kCsvMark + csvLine({"request", "client", "server", "command", "submitted", "ended", "status", "outcome"});
     for (const Request& request : cluster.requests()) {
@@ -48,7 +48,7 @@ std::string requestsCsv(const Cluster& cluster) {
             number(request.submitted),
             request.status == RequestStatus::waiting ? "" : number(request.ended),
             statusName(request.status),
-            outcome(request, cluster).english(),
+            outcome(request, cluster).in(wording),
         });
     }
     return text;

@@ -8,10 +8,11 @@
 #include "raftcore/files/logs/LogWriter.h"
 #include "raftcore/trace/Trace.h"
 #include "widgets/export/Workshop.h"
+#include "widgets/text/Catalogue.h"
 
 #include <functional>
 
-// The same lines as the command line prints.
+// The same lines as the command line prints. Only tables are for people, and so in their language.
 
 namespace raftarium {
 
@@ -72,11 +73,11 @@ raft::Expected<void> makeData(const DataRequest& request, const std::string& end
         return {};
     }
     if (content == ExportContent::clients) {
-        request.take(isTable ? raft::requestsCsv(end) : raft::requestsJson(end));
+        request.take(isTable ? raft::requestsCsv(end, logWording()) : raft::requestsJson(end));
         return {};
     }
-    const auto lineOf = [isTable](const raft::Event& event, const raft::Cluster& after) {
-        return isTable ? raft::eventCsv(event, after) : raft::eventJson(event, after) + "\n";
+    const auto lineOf = [isTable, wording = logWording()](const raft::Event& event, const raft::Cluster& after) {
+        return isTable ? raft::eventCsv(event, after, wording) : raft::eventJson(event, after) + "\n";
     };
     return putEvents(request, isTable ? raft::eventCsvHead() : std::string(), lineOf);
 }

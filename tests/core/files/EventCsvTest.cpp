@@ -37,7 +37,7 @@ TEST(EventCsv, TimesAreWholeMicrosecondsToAvoidLocaleAmbiguity) {
     Timeline timeline(ClusterConfiguration::ofSize(3, 7));
     std::vector<std::pair<std::string, Time>> lines;
     timeline.setListener([&](const Event& event, const Cluster& after) {
-        lines.emplace_back(eventCsv(event, after), event.record.time);
+        lines.emplace_back(eventCsv(event, after, std::identity()), event.record.time);
     });
     timeline.seek(50);
 
@@ -52,7 +52,7 @@ TEST(EventCsv, ClientHistoryTimesAreInMicrosecondsToo) {
     Timeline timeline(configuration);
     timeline.seekTime(1'000'000);
 
-    const auto rows = rowsOf(requestsCsv(timeline.present()));
+    const auto rows = rowsOf(requestsCsv(timeline.present(), std::identity()));
 
     ASSERT_GT(rows.size(), 5U);
     EXPECT_EQ(rows[0][4], "submitted");
@@ -71,7 +71,7 @@ TEST(EventCsv, TextIsNeverTreatedAsAFormula) {
     std::string table;
     TimelineCursor cursor(timeline);
     for (EventIndex event = 0; event < 60; ++event)
-        table += eventCsv(cursor.event(timeline.branch(), event), cursor.cluster());
+        table += eventCsv(cursor.event(timeline.branch(), event), cursor.cluster(), std::identity());
 
     EXPECT_NE(table.find(",'=1+1,"), std::string::npos) << "the server in its column";
     EXPECT_EQ(table.find(",=1+1"), std::string::npos);
@@ -86,8 +86,8 @@ TEST(EventCsv, ATableBeginsWithAByteOrderMarkForExcel) {
 
     EXPECT_EQ(eventCsvHead().substr(0, 9), "\xEF\xBB\xBF"
                                            "event,");
-    EXPECT_EQ(requestsCsv(cluster).substr(0, 11), "\xEF\xBB\xBF"
-                                                  "request,");
+    EXPECT_EQ(requestsCsv(cluster, std::identity()).substr(0, 11), "\xEF\xBB\xBF"
+                                                                   "request,");
 }
 
 } // namespace raft
