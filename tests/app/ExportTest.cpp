@@ -140,6 +140,35 @@ TEST_F(ExportTest, ChineseIsTextAndLooksTheSameInEveryFormat) {
         EXPECT_TRUE(text.contains(words)) << words << " in " << text.constData();
 }
 
+TEST_F(ExportTest, CharactersThatLookLikeRadicalsCanBeCopiedFromAPdf) {
+    const QByteArray words = "一文用心见长门页，西民。";
+    file = path("own.raft");
+    QFile own(file);
+    ASSERT_TRUE(own.open(QIODevice::WriteOnly));
+    own.write(R"({"format": "raftarium", "version": "1.0", "cluster": {"servers": 3},
+                  "actions": [{"at": 1000, "do": "bookmark", "caption": ")" +
+              words + R"("}]})");
+    own.close();
+    expectWritten("story.pdf");
+    expectWritten("picture.pdf", "--panels stage,sentence --from 1s --to 1s");
+
+    for (const char* name : {"story.pdf", "picture.pdf"}) {
+        const QByteArray text = outputOf("pdftotext", {path(name), "-"});
+        EXPECT_TRUE(text.contains(words)) << text.constData();
+    }
+}
+
+TEST_F(ExportTest, OnlyTheSentencesOfATableAreTranslated) {
+    expectWritten("a.csv", "--language zh_CN");
+    expectWritten("a.jsonl", "--language zh_CN");
+    expectWritten("english.jsonl", "");
+    const QByteArray table = outputOf("cat", {path("a.csv")});
+
+    EXPECT_TRUE(table.contains("event,time,kind,server,"));
+    EXPECT_TRUE(table.contains("成为任期 1 的领导者")) << table.constData();
+    EXPECT_EQ(outputOf("cat", {path("a.jsonl")}), outputOf("cat", {path("english.jsonl")}));
+}
+
 TEST_F(ExportTest, WithoutAChineseFontPicturesNameItAndPagesNeedNone) {
     QFile fonts(path("fonts.conf"));
     ASSERT_TRUE(fonts.open(QIODevice::WriteOnly));

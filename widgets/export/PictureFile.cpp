@@ -2,6 +2,7 @@
 #include "widgets/export/PictureFile.h"
 
 #include "widgets/charts/ChartsView.h"
+#include "widgets/export/SearchablePdf.h"
 #include "widgets/paint/SheetPainter.h"
 #include "widgets/scene/sheet/Figure.h"
 #include "widgets/scene/sheet/Svg.h"
@@ -49,7 +50,7 @@ static QByteArray pdfPage(const QSizeF& size, const std::optional<QSizeF>& paper
     painter.scale(points.width() / size.width(), points.height() / size.height());
     paint(painter);
     painter.end();
-    return content;
+    return searchable(content);
 }
 
 static QByteArray png(QImage image, const std::optional<QSizeF>& paper) {

@@ -2,6 +2,7 @@
 #include "widgets/export/StoryboardFile.h"
 
 #include "widgets/export/PageFile.h"
+#include "widgets/export/SearchablePdf.h"
 #include "widgets/paint/PictureFont.h"
 #include "widgets/paint/SheetPainter.h"
 #include "widgets/scene/panels/Sentence.h"
@@ -131,7 +132,7 @@ public:
             paintBoard(painter, i, moments[i]);
         }
         painter.end();
-        return content;
+        return searchable(content);
     }
 
 private:
