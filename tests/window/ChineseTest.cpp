@@ -49,7 +49,7 @@ protected:
 private:
     /// The latest source refers to both.
     raft::Scenario scenario_;
-    const ExportSettings settings_;
+    ExportSettings settings_;
     std::set<QString> told_;
 };
 
