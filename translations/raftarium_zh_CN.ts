@@ -12114,7 +12114,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>The cluster is partitioned: nothing passes between %1.</source>
-        <translation>集群发生分区：%1 之间无法通信。</translation>
+        <translation>集群发生分区，各部分之间无法通信：%1。</translation>
     </message>
     <message>
         <source>partition %1</source>
@@ -12146,7 +12146,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>%1&apos;s %3 to %2 is lost: it was dropped.</source>
-        <translation>%1 发给 %2 的 %3 丢失了：它被丢弃了。</translation>
+        <translation>%1 发给 %2 的 %3 丢失了：它在途中被丢弃。</translation>
     </message>
     <message>
         <source>misses %1&apos;s %3: it was dropped</source>
@@ -12630,7 +12630,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>%1 does not execute %7, its entry at index %3, again: the client of session %4 already has the answer to number %5.</source>
-        <translation>%1 不再重复执行索引 %3 处的条目 %7：会话 %4 的客户端已经收到第 %5 条命令的回复。</translation>
+        <translation>%1 不再重复执行索引 %3 处的条目（%7）：会话 %4 的客户端已经收到第 %5 条命令的回复。</translation>
     </message>
     <message>
         <source>does not execute index %3 again</source>
@@ -12638,7 +12638,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>%1 does not execute %7, its entry at index %3, again: number %5 of session %4 was executed before, and its answer is kept.</source>
-        <translation>%1 不再重复执行索引 %3 处的条目 %7：会话 %4 的第 %5 条命令之前已经执行过，结果也保存着。</translation>
+        <translation>%1 不再重复执行索引 %3 处的条目（%7）：会话 %4 的第 %5 条命令之前已经执行过，结果也保存着。</translation>
     </message>
     <message>
         <source>%1 already has %3&apos;s read, and cannot answer it yet.</source>
@@ -12786,11 +12786,11 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>It is not committed: %3 of the %4 new voters hold it, but only %1 of the %2 old ones.</source>
-        <translation>它尚未提交：%4 个新投票成员中有 %3 个持有它，但 %2 个旧投票成员中只有 %1 个。</translation>
+        <translation>该条目尚未提交：%4 个新投票成员中有 %3 个持有它，但 %2 个旧投票成员中只有 %1 个。</translation>
     </message>
     <message>
         <source>It is not committed: %1 of the %2 old voters hold it, but only %3 of the %4 new ones.</source>
-        <translation>它尚未提交：%2 个旧投票成员中有 %1 个持有它，但 %4 个新投票成员中只有 %3 个。</translation>
+        <translation>该条目尚未提交：%2 个旧投票成员中有 %1 个持有它，但 %4 个新投票成员中只有 %3 个。</translation>
     </message>
     <message>
         <source>%1 does so although the configuration at index %2 gives it no vote: that one is not committed here, and may yet be undone.</source>
@@ -13022,7 +13022,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>%1 no longer asks whether it could win an election, and becomes a follower: %2&apos;s %7 has the higher term %3.</source>
-        <translation>%1 不再为选举征求预投票，成为跟随者：%2 的 %7 带有更高的任期 %3。</translation>
+        <translation>%1 放弃选举前的预投票，成为跟随者：%2 的 %7 带有更高的任期 %3。</translation>
     </message>
     <message>
         <source>no longer asks: term %3 has begun</source>
@@ -13030,7 +13030,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>%1 no longer asks whether it could win an election, since %2&apos;s %7 has the higher term %3, and</source>
-        <translation>%1 因 %2 的 %7 带有更高的任期 %3 而不再为选举征求预投票，随后</translation>
+        <translation>%1 因 %2 的 %7 带有更高的任期 %3 而放弃选举前的预投票，随后</translation>
     </message>
     <message>
         <source>%1 gives up its election and becomes a follower: it hears from %3 as the leader of term %4.</source>
@@ -13046,7 +13046,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>%1 no longer asks whether it could win an election, and becomes a follower: it hears from %3 as the leader of term %4.</source>
-        <translation>%1 不再为选举征求预投票，成为跟随者：它收到了任期 %4 的领导者 %3 的消息。</translation>
+        <translation>%1 放弃选举前的预投票，成为跟随者：它收到了任期 %4 的领导者 %3 的消息。</translation>
     </message>
     <message>
         <source>no longer asks: it hears from %3</source>
@@ -13054,7 +13054,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>%1 no longer asks whether it could win an election, since it hears from %3 as the leader of term %4, and</source>
-        <translation>%1 因收到任期 %4 的领导者 %3 的消息而不再为选举征求预投票，随后</translation>
+        <translation>%1 因收到任期 %4 的领导者 %3 的消息而放弃选举前的预投票，随后</translation>
     </message>
     <message>
         <source>%1 starts an election in term %3 and votes for itself: its election timer ran out without word from a leader; votes needed: %4.</source>
@@ -13270,7 +13270,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>%1 ignores %2&apos;s RequestVote for term %3: it heard from the leader %4 only %5 ms ago, less than the shortest election timeout, %6 ms.</source>
-        <translation>%1 忽略 %2 针对任期 %3 的 RequestVote：它 %5 ms 前刚收到领导者 %4 的消息，还不到最短的选举超时 %6 ms。</translation>
+        <translation>%1 忽略 %2 针对任期 %3 的 RequestVote：它在 %5 ms 前刚收到领导者 %4 的消息，还不到最短的选举超时 %6 ms。</translation>
     </message>
     <message>
         <source>ignores %2&apos;s RequestVote: it hears from %4</source>
@@ -13278,7 +13278,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>%1 ignores %2&apos;s RequestVote for term %3: it heard from a leader of an older term only %5 ms ago, less than the shortest election timeout, %6 ms.</source>
-        <translation>%1 忽略 %2 针对任期 %3 的 RequestVote：它 %5 ms 前刚收到一个旧任期领导者的消息，还不到最短的选举超时 %6 ms。</translation>
+        <translation>%1 忽略 %2 针对任期 %3 的 RequestVote：它在 %5 ms 前刚收到一个旧任期领导者的消息，还不到最短的选举超时 %6 ms。</translation>
     </message>
     <message>
         <source>ignores %2&apos;s RequestVote: it heard from a leader</source>
@@ -13955,7 +13955,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>%1 applies %7, its entry at index %3: it is committed.</source>
-        <translation>%1 应用索引 %3 处的条目 %7：该条目已提交。</translation>
+        <translation>%1 应用索引 %3 处的条目（%7）：该条目已提交。</translation>
     </message>
     <message>
         <source>applies %7</source>
@@ -14079,7 +14079,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>%1 leaves the joint configuration, which is committed: majorities of the old and of the new voters hold it. It appends the configuration %7 at index %3, which is in force there at once.</source>
-        <translation>%1 退出联合配置：新旧投票成员的多数派都持有它，它已提交。%1 在索引 %3 处追加配置 %7，该配置立即在本机生效。</translation>
+        <translation>%1 退出联合配置：该配置已提交，新旧投票成员各有多数派持有它。%1 在索引 %3 处追加配置 %7，该配置立即在本机生效。</translation>
     </message>
     <message>
         <source>leaves the joint configuration</source>
@@ -14147,7 +14147,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>%1 leaves the joint configuration, which is committed and applied: majorities of the old and of the new voters hold it. It appends the configuration %7 at index %3, which is in force once it is applied.</source>
-        <translation>%1 退出联合配置：新旧投票成员的多数派都持有它，它已提交并应用。%1 在索引 %3 处追加配置 %7，该配置在应用之后生效。</translation>
+        <translation>%1 退出联合配置：该配置已提交并应用，新旧投票成员各有多数派持有它。%1 在索引 %3 处追加配置 %7，该配置在应用之后生效。</translation>
     </message>
     <message>
         <source>%1 leaves the joint configuration, as it was asked to. It appends the configuration %7 at index %3, which is in force once it is applied.</source>
@@ -14327,7 +14327,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>%1 would not vote for %2 in term %3: it heard from the leader %4 only %5 ms ago, less than the shortest election timeout, %6 ms.</source>
-        <translation>%1 不愿在任期 %3 投票给 %2：它 %5 ms 前刚收到领导者 %4 的消息，还不到最短的选举超时 %6 ms。</translation>
+        <translation>%1 不愿在任期 %3 投票给 %2：它在 %5 ms 前刚收到领导者 %4 的消息，还不到最短的选举超时 %6 ms。</translation>
     </message>
     <message>
         <source>says no to %2: it hears from %4</source>
@@ -14335,7 +14335,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>%1 would not vote for %2 in term %3: it heard from a leader of an older term only %5 ms ago, less than the shortest election timeout, %6 ms.</source>
-        <translation>%1 不愿在任期 %3 投票给 %2：它 %5 ms 前刚收到一个旧任期领导者的消息，还不到最短的选举超时 %6 ms。</translation>
+        <translation>%1 不愿在任期 %3 投票给 %2：它在 %5 ms 前刚收到一个旧任期领导者的消息，还不到最短的选举超时 %6 ms。</translation>
     </message>
     <message>
         <source>says no to %2: it heard from a leader</source>
@@ -14452,7 +14452,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>%1 answers the read at once from what it has applied, up to index %3, without asking whether that is up to date.</source>
-        <translation>%1 立即用已应用的状态（截至索引 %3）回复读请求，没有询问它是不是最新的。</translation>
+        <translation>%1 立即用已应用的状态（截至索引 %3）回复读请求，没有确认这个状态是不是最新的。</translation>
     </message>
     <message>
         <source>%1 refuses a read: it knows no leader.</source>
@@ -14588,7 +14588,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>%1 drops its waiting reads (%3): another leader may have committed more.</source>
-        <translation>%1 丢弃等待中的读请求（%3）：别的领导者可能已经提交了更多内容。</translation>
+        <translation>%1 丢弃等待中的 %3 个读请求：别的领导者可能已经提交了更多内容。</translation>
     </message>
     <message>
         <source>drops its waiting reads</source>
@@ -14760,7 +14760,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>%1 takes a snapshot of its state machine, %6 bytes, up to index %3 of term %4, and discards the entries that it covers: %5.</source>
-        <translation>%1 为状态机生成快照（%6 字节），截至任期 %4 的索引 %3，并丢弃快照已包含的条目：%5。</translation>
+        <translation>%1 为状态机生成快照（%6 字节），截至任期 %4 的索引 %3，并丢弃快照已包含的 %5 个条目。</translation>
     </message>
     <message>
         <source>takes a snapshot up to index %3</source>
@@ -14908,7 +14908,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>%1 begins to transfer its leadership to %3 and takes no more commands; %3 has acknowledged its entries up to index %4 of %5 and must catch up first.</source>
-        <translation>%1 开始把领导权转移给 %3，不再接收命令；条目共到索引 %5，%3 只确认到 %4，必须先追上。</translation>
+        <translation>%1 开始把领导权转移给 %3，不再接收命令；日志条目已到索引 %5，而 %3 只确认到索引 %4，必须先追上。</translation>
     </message>
     <message>
         <source>%1 tells %3 to campaign at once: %3 has acknowledged all entries, up to index %4.</source>
@@ -15188,7 +15188,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Nothing new about %1.</source>
-        <translation>没有关于 %1 的新消息。</translation>
+        <translation>%1 没有新的变化。</translation>
     </message>
     <message>
         <source>reports nothing new</source>
@@ -20763,7 +20763,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>No entries yet. Type a command such as set x 1.</source>
-        <translation>还没有条目。输入一条命令试试，例如 set x 1。</translation>
+        <translation>还没有条目。试试输入 set x 1。</translation>
     </message>
     <message>
         <source>No entries yet, and no leader.</source>
