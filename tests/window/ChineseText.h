@@ -9,7 +9,7 @@ namespace raftarium {
 /// translators wrote them are checked by script/translate.
 inline QString flawInChinese(const QString& text) {
     // Mnemonics, the patterns of file dialogs, and what is quoted in English.
-    static const QRegularExpression kExempt(QStringLiteral(R"(\(&\w\)|\(\*[^)]*\)|“[ -~]*”)"));
+    static const QRegularExpression kExempt(QStringLiteral(R"(\(&?[A-Z]\)|\(\*[^)]*\)|“[ -~]*”)"));
     static const std::pair<QRegularExpression, const char*> kFlaws[]{
         {QRegularExpression(QStringLiteral(R"(\p{sc=Han} \p{sc=Han})")), "has a space between Chinese characters"},
         {QRegularExpression(QStringLiteral(R"( [，。、；：？！（）]|[，。、；：？！] |） \p{sc=Han})")),

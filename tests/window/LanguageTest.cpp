@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/storage/Settings.h"
 #include "app/theme/Translations.h"
+#include "raftcore/simulation/ClientActions.h"
 #include "raftcore/simulation/MembershipActions.h"
 #include "raftcore/simulation/NetworkActions.h"
 #include "raftcore/simulation/ServerActions.h"
@@ -199,6 +200,14 @@ protected:
             }
         }
     }
+    void lookAtEveryPanel() {
+        look(window());
+        for (const Panel* panel : window().panels().panels()) {
+            window().panels().bringUp(panel->objectName());
+            waitForRefresh();
+            look(window());
+        }
+    }
     /// Checks a menu and its submenus, each opened by a press, and closes them.
     void lookThrough(QMenu* menu) {
         ASSERT_NE(menu, nullptr);
@@ -245,12 +254,7 @@ private:
 };
 
 TEST_P(LanguageTest, EveryPanelIsTranslatedAndHasRoom) {
-    look(window());
-    for (const Panel* panel : window().panels().panels()) {
-        window().panels().bringUp(panel->objectName());
-        waitForRefresh();
-        look(window());
-    }
+    lookAtEveryPanel();
     while (cluster().inFlight().empty())
         session().seek(session().events() + 1);
     window().panels().bringUp("inspectorPanel");
@@ -350,6 +354,56 @@ TEST_P(LanguageTest, QuestionsAndErrorsAreTranslated) {
 }
 
 INSTANTIATE_TEST_SUITE_P(in, LanguageTest, testing::Values("made-up", "zh_CN"));
+
+/// For what shows the texts of shipped files too, which the made-up language does not have.
+class WindowInChinese : public LanguageTest {};
+
+TEST_P(WindowInChinese, TellsOfBrokenPromisesAndOfOtherRafts) {
+    for (const char* name : {"without-the-own-term-rule", "stale-read", "a-log-with-two-leaders", "joint-consensus"}) {
+        SCOPED_TRACE(name);
+        open(raft::ClusterConfiguration::ofSize(3, 7));
+        window().files().openShipped(name, {});
+        ASSERT_TRUE(QTest::qWaitFor([this] { return !session().timeline().tree().captions().empty(); }, 60'000));
+        window().player().pause();
+        session().seek(session().timeline().tree().captions().back()->events);
+        waitForRefresh();
+        lookAtEveryPanel();
+    }
+}
+
+TEST_P(WindowInChinese, AnswersEveryQuestionOfTheStage) {
+    open(raft::ClusterConfiguration::ofSize(3, 7));
+    const raft::ServerId leader = electLeader();
+    ASSERT_TRUE(session().act(raft::action::Submit{{raft::CommandKind::set, "x", "1", {}}, leader}));
+    const std::function<QMenu*()> menus[]{[this] {
+                                              return menuAt({5, 5});
+                                          },
+                                          [&] { return menuOf(scene::entryId(leader, 1)); },
+                                          [&] { return menuOf(scene::serverId(leader % 3 + 1)); }};
+    int asked = 0;
+    for (const auto& opened : menus) {
+        QMenu* menu = opened();
+        QStringList questions;
+        for (const QAction* entry : menu->actions()) {
+            if (entry->isEnabled() && plain(*entry).endsWith(u'？'))
+                questions += plain(*entry);
+        }
+        menu->close();
+        for (const QString& question : questions) {
+            activate();
+            choose(opened(), {question});
+            // What is shown while it searches is read too.
+            for (int i = 0; i < 4; ++i) {
+                letTimePass(250);
+                look(window());
+            }
+            ++asked;
+        }
+    }
+    EXPECT_GE(asked, 6);
+}
+
+INSTANTIATE_TEST_SUITE_P(in, WindowInChinese, testing::Values("zh_CN"));
 
 class SmallWindow : public WindowTest, public testing::WithParamInterface<const char*> {
 protected:

@@ -7,6 +7,7 @@
 #include "widgets/scene/frame/FrameMaker.h"
 #include "widgets/scene/stage/StageWords.h"
 #include "widgets/text/Catalogue.h"
+#include "widgets/text/JoinedText.h"
 #include "widgets/text/TimeWords.h"
 #include "widgets/views/reasons/Link.h"
 
@@ -147,10 +148,10 @@ QString SafetyPanel::witnessLine(std::size_t number, raft::EventIndex event) con
 void SafetyPanel::showViolation(const raft::Violation& violation) {
     event_ = violation.event;
     const raft::PropertyText& property = raft::propertyText(violation.property);
-    broken_->setText(QStringLiteral("<b style='color:%1'>× %2</b><br>%3<br><b>%4.</b>")
+    broken_->setText(QStringLiteral("<b style='color:%1'>× %2</b><br>%3<br><b>%4</b>")
                          .arg(toQColor(view_.theme().danger).name(), translatedTemplate(property.title).toHtmlEscaped(),
                               translatedTemplate(property.sentence).toHtmlEscaped(),
-                              sayText(violation.text).toHtmlEscaped()));
+                              withFullStop(sayText(violation.text)).toHtmlEscaped()));
     QString lines;
     std::size_t number = 0;
     for (const scene::WitnessMark& mark : scene::witnessesOf(violation))
