@@ -20167,7 +20167,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>The run waits for your answer.</source>
-        <translation>运行在等你回答。</translation>
+        <translation>运行已暂停，等你回答。</translation>
     </message>
     <message>
         <source>direct</source>

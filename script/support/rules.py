@@ -35,6 +35,8 @@ ALLOWED = {
     "widgets/page/": (("raftcore/", "widgets/scene/", "widgets/page/"), ("tl/expected.hpp", "nlohmann/json.hpp")),
     # Other people's programs need more control than QProcess gives.
     "widgets/live/": (("raftcore/", "widgets/"), ("tl/expected.hpp", "fcntl.h", "poll.h", "spawn.h", "sys/wait.h", "unistd.h")),
+    # The page is packed with LZMA, which Qt does not have.
+    "widgets/export/": (("raftcore/", "widgets/"), ("tl/expected.hpp", "lzma.h")),
     "widgets/": (("raftcore/", "widgets/"), ("tl/expected.hpp",)),
     # When the program ends by a mistake, only the system's own calls can be relied on.
     "app/": (("raftcore/", "widgets/", "app/"), ("tl/expected.hpp", "poll.h", "unistd.h")),

@@ -181,7 +181,8 @@ class SiteTest(BrowserTest):
         self.open("#lesson=2&step=1", size=PHONE)
         seen = ""
         for _ in range(40):
-            seen += self.js("[document.getElementById('lesson').innerText, document.getElementById('sentence').textContent, ''].join('\\n')")
+            seen += self.js("document.getElementById('lesson').innerText") + "\n"
+            seen += self.js("document.getElementById('sentence').textContent") + "\n"
             self.press(Keys.ENTER if self.js("document.querySelector('#lesson .question') !== null") else Keys.PAGE_DOWN)
         self.assertIn("你来：隔离 S1。", seen)
         self.assertIn("本课到此结束", seen)

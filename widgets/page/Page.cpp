@@ -6,9 +6,9 @@
 #include "raftcore/simulation/Parting.h"
 #include "widgets/page/RunView.h"
 #include "widgets/scene/frame/BranchNames.h"
+#include "widgets/scene/picture/Joining.h"
 #include "widgets/scene/sheet/Story.h"
 #include "widgets/scene/stage/Division.h"
-#include "widgets/scene/words/Joining.h"
 #include "widgets/scene/words/OrderWords.h"
 
 #include <algorithm>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/text/JoinedText.h"
 
-#include "widgets/scene/words/Joining.h"
+#include "widgets/scene/picture/Joining.h"
 #include "widgets/text/Catalogue.h"
 
 namespace raftarium {

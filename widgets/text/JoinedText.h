@@ -3,7 +3,7 @@
 
 #include <QStringList>
 
-/// The functions of widgets/scene/words/Joining.h, for widgets.
+/// The functions of widgets/scene/picture/Joining.h, for widgets.
 namespace raftarium {
 
 /// Sentences, one after the other; empty ones are left out.

@@ -3,7 +3,7 @@
 
 #include "raftcore/trace/Trace.h"
 #include "widgets/scene/frame/StageFacts.h"
-#include "widgets/scene/words/Joining.h"
+#include "widgets/scene/picture/Joining.h"
 
 #include <algorithm>
 #include <set>

@@ -4,7 +4,7 @@
 #include "raftcore/history/Condition.h"
 #include "raftcore/trace/Trace.h"
 #include "widgets/scene/frame/Announcing.h"
-#include "widgets/scene/words/Joining.h"
+#include "widgets/scene/picture/Joining.h"
 
 #include <algorithm>
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/scene/overtime/SpaceTime.h"
 
-#include "widgets/scene/words/Joining.h"
+#include "widgets/scene/picture/Joining.h"
 
 #include <algorithm>
 

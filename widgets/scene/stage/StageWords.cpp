@@ -3,11 +3,11 @@
 
 #include "raftcore/check/Mistakes.h"
 #include "raftcore/simulation/Parting.h"
+#include "widgets/scene/picture/Joining.h"
 #include "widgets/scene/picture/Sketch.h"
 #include "widgets/scene/stage/EntryCell.h"
 #include "widgets/scene/stage/MajorityRings.h"
 #include "widgets/scene/stage/ServerGlyph.h"
-#include "widgets/scene/words/Joining.h"
 
 #include <algorithm>
 #include <functional>

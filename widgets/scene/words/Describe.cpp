@@ -2,10 +2,10 @@
 #include "widgets/scene/words/Describe.h"
 
 #include "raftcore/check/Mistakes.h"
+#include "widgets/scene/picture/Joining.h"
 #include "widgets/scene/stage/DiscWords.h"
 #include "widgets/scene/stage/MajorityRings.h"
 #include "widgets/scene/stage/StageWords.h"
-#include "widgets/scene/words/Joining.h"
 
 #include <algorithm>
 

@@ -6,7 +6,7 @@
 #include "raftcore/simulation/GuestActions.h"
 #include "raftcore/simulation/NetworkActions.h"
 #include "raftcore/simulation/SettingActions.h"
-#include "widgets/scene/words/Joining.h"
+#include "widgets/scene/picture/Joining.h"
 
 #include <array>
 

@@ -3,7 +3,7 @@
 
 #include "widgets/controls/ThrottledUpdate.h"
 #include "widgets/scene/frame/Narration.h"
-#include "widgets/scene/words/Joining.h"
+#include "widgets/scene/picture/Joining.h"
 #include "widgets/text/Catalogue.h"
 
 #include <QMouseEvent>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "widgets/scene/words/Joining.h"
+#include "widgets/scene/picture/Joining.h"
 
 namespace scene {
 
