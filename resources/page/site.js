@@ -223,6 +223,11 @@ async function namedBy(address) {
   return { ...visitOf(entry, step), address };
 }
 
+async function go(address) {
+  enter(await namedBy(address));
+  shell.obeyAddress();
+}
+
 let navigations = 0;
 /** Shows the present entry of the history. */
 async function obey() {
@@ -413,7 +418,7 @@ async function run() {
   const lent = { ...shell, library, store, say, translated, wordsNow: () => words, sheet, closeSheet, notice, play, logNow: () => log };
   home = startHome({ ...lent, begin, remember, introduce: () => enter(introduction()), reopen: id => sharing.attempt(() => enter(keptVisit(id))) });
   panels = startPanels({ ...lent, explainLog });
-  sharing = startSharing({ ...lent, enter, openLog, visitNow: () => visit, go: async address => enter(await namedBy(address)) });
+  sharing = startSharing({ ...lent, enter, openLog, visitNow: () => visit, go });
   explaining = startExplaining({ ask, find, element, give, say, button });
   questions = startQuestions(lent);
   dress();

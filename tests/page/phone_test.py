@@ -359,6 +359,11 @@ class InChromium(InBothBrowsers):
         self.js(f"raftarium.open({json.dumps(link)})")
         self.assertIn("Second.", self.text("#lesson"))
 
+    def test_a_link_that_a_script_opens_goes_to_its_event(self):
+        self.open()
+        self.js("raftarium.open('#scenario=figure-8-d&event=30')")
+        self.assertEqual(self.js("raftarium.event"), 30)
+
     def test_share_in_a_lesson_shares_its_step(self):
         self.open("#lesson=5&step=4")
         said = self.text("#lesson")
