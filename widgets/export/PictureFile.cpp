@@ -37,20 +37,12 @@ std::string embeddedFonts() {
 static QByteArray pdfPage(const QSizeF& size, const std::optional<QSizeF>& paper, const std::string& title,
                           const std::function<void(QPainter&)>& paint) {
     const QSizeF points = paper ? *paper * 72 / 25.4 : size;
-    QByteArray content;
-    QBuffer buffer(&content);
-    buffer.open(QIODevice::WriteOnly);
-    QPdfWriter writer(&buffer);
-    writer.setTitle(QString::fromStdString(title));
-    writer.setCreator(QStringLiteral("Raftarium"));
-    writer.setPageSize(QPageSize(points, QPageSize::Point, {}, QPageSize::ExactMatch));
-    writer.setPageMargins({});
-    writer.setResolution(72);
-    QPainter painter(&writer);
-    painter.scale(points.width() / size.width(), points.height() / size.height());
-    paint(painter);
-    painter.end();
-    return searchable(content);
+    return searchablePdf(QPageSize(points, QPageSize::Point, {}, QPageSize::ExactMatch), title,
+                         [&](QPdfWriter& writer) {
+                             QPainter painter(&writer);
+                             painter.scale(points.width() / size.width(), points.height() / size.height());
+                             paint(painter);
+                         });
 }
 
 static QByteArray png(QImage image, const std::optional<QSizeF>& paper) {

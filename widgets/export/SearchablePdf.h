@@ -3,10 +3,16 @@
 
 #include <QByteArray>
 
+#include <functional>
+#include <string>
+
+class QPageSize;
+class QPdfWriter;
+
 namespace raftarium {
 
-/// Corrects what a PDF of Qt's says its Chinese characters are, so that readers can find and copy them.
-/// A font has one glyph for a character such as 文 and for the radical of that shape, and Qt names the radical.
-QByteArray searchable(QByteArray pdf);
+/// The PDF that `write` paints, in points and without margins. Readers can find and copy its text, Chinese included.
+QByteArray searchablePdf(const QPageSize& page, const std::string& title,
+                         const std::function<void(QPdfWriter&)>& write);
 
 } // namespace raftarium

@@ -9,7 +9,6 @@
 #include "widgets/scene/picture/Sketch.h"
 #include "widgets/text/Catalogue.h"
 
-#include <QBuffer>
 #include <QCoreApplication>
 #include <QLocale>
 #include <QPainter>
@@ -108,34 +107,35 @@ public:
                                   {raft::number(std::uint64_t{moments.size()})}},
                                  {QT_TRANSLATE_NOOP("text", "allowed: at most %1; show a shorter stretch"),
                                   {raft::number(std::uint64_t{kMostPrinted})}});
-        QByteArray content;
-        QBuffer buffer(&content);
-        buffer.open(QIODevice::WriteOnly);
-        QPdfWriter writer(&buffer);
-        writer.setTitle(QString::fromStdString(source_.title()));
-        writer.setCreator(QStringLiteral("Raftarium"));
-        writer.setPageSize(QPageSize(QPageSize::A4));
-        writer.setPageMargins({});
-        writer.setResolution(72);
-        writer.addFileAttachment(QStringLiteral("run.raft"), QByteArray::fromStdString(*run),
-                                 QStringLiteral("application/json"));
+        bool isWhole = false;
+        QByteArray pdf = searchablePdf(QPageSize(QPageSize::A4), source_.title(), [&](QPdfWriter& writer) {
+            writer.addFileAttachment(QStringLiteral("run.raft"), QByteArray::fromStdString(*run),
+                                     QStringLiteral("application/json"));
+            isWhole = paintPages(writer, moments, progress);
+        });
+        if (!isWhole)
+            return cancelled();
+        return pdf;
+    }
+
+private:
+    /// False if it was cancelled.
+    bool paintPages(QPdfWriter& writer, const std::vector<raft::EventIndex>& moments, const ExportProgress& progress) {
         QPainter painter(&writer);
         paintGround(painter);
         paintTitle(painter, moments.size());
         for (std::size_t i = 0; i < moments.size(); ++i) {
             if (!progress(0.1 + 0.9 * static_cast<double>(i) / static_cast<double>(moments.size())))
-                return cancelled();
+                return false;
             if (i % kRows == 0) {
                 writer.newPage();
                 paintGround(painter);
             }
             paintBoard(painter, i, moments[i]);
         }
-        painter.end();
-        return searchable(content);
+        return true;
     }
 
-private:
     /// Paper is white; a dark storyboard is for screens.
     void paintGround(QPainter& painter) const {
         painter.fillRect(QRectF(0, 0, kWidth, kHeight), toQColor(look_.theme.stage));
