@@ -170,11 +170,7 @@ TEST_F(ExportTest, OnlyTheSentencesOfATableAreTranslated) {
 }
 
 TEST_F(ExportTest, WithoutAChineseFontPicturesNameItAndPagesNeedNone) {
-    QFile fonts(path("fonts.conf"));
-    ASSERT_TRUE(fonts.open(QIODevice::WriteOnly));
-    fonts.write("<fontconfig></fontconfig>");
-    fonts.close();
-    qputenv("FONTCONFIG_FILE", path("fonts.conf").toLocal8Bit());
+    qputenv("FONTCONFIG_FILE", QByteArray(tests::dataFolder()) + "/no-fonts.conf");
     const ProcessResult picture = write("a.png", "--language zh_CN");
     expectWritten("a.html", "--language zh_CN");
     expectWritten("b.png", "--language de");

@@ -65,8 +65,9 @@ TEST(Languages, TheFirstOfTheSystemsLanguagesThatItSpeaksIsTaken) {
 
 TEST_F(Chinese, FlawsOfPunctuationAreFound) {
     EXPECT_EQ(flawInChinese("S1 向 S2、S3 发送“set x 1”：任期 2（§5.2）。"), "");
-    for (const char* text :
-         {"任期 已结束", "已停止。 S1", "领导者, 任期 2", "已停止.", "任期2", "S1 is 领导者", "任期 %1"})
+    EXPECT_EQ(flawInChinese("文件(F)"), "");
+    for (const char* text : {"文件(F)已保存。", "任期 已结束", "已停止。 S1", "领导者, 任期 2", "已停止.", "任期2",
+                             "S1 is 领导者", "任期 %1"})
         EXPECT_NE(flawInChinese(text), "") << text;
 }
 

@@ -8,8 +8,8 @@ namespace raftarium {
 /// What is wrong with a text that the program has put together in Chinese; empty if nothing is. The texts as
 /// translators wrote them are checked by script/translate.
 inline QString flawInChinese(const QString& text) {
-    // Mnemonics, the patterns of file dialogs, and what is quoted in English.
-    static const QRegularExpression kExempt(QStringLiteral(R"(\(&?[A-Z]\)|\(\*[^)]*\)|“[ -~]*”)"));
+    // Mnemonics, which end a title once their & is gone; the patterns of file dialogs; and what is quoted in English.
+    static const QRegularExpression kExempt(QStringLiteral(R"(\(&[A-Z]\)|\([A-Z]\)$|\(\*[^)]*\)|“[ -~]*”)"));
     static const std::pair<QRegularExpression, const char*> kFlaws[]{
         {QRegularExpression(QStringLiteral(R"(\p{sc=Han} \p{sc=Han})")), "has a space between Chinese characters"},
         {QRegularExpression(QStringLiteral(R"( [，。、；：？！（）]|[，。、；：？！] |） \p{sc=Han})")),

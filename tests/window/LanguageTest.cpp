@@ -5,18 +5,19 @@
 #include "raftcore/simulation/MembershipActions.h"
 #include "raftcore/simulation/NetworkActions.h"
 #include "raftcore/simulation/ServerActions.h"
+#include "tests/Places.h"
 #include "tests/window/MadeUpLanguage.h"
 #include "tests/window/WindowFixture.h"
 
 #include "tests/window/ChineseText.h"
 #include "widgets/controls/ElidedLabel.h"
+#include "widgets/explore/AnswerList.h"
+#include "widgets/explore/LikelihoodView.h"
 #include "widgets/text/Languages.h"
 #include "widgets/views/events/EventsView.h"
 #include "widgets/views/logs/LogsView.h"
 #include "widgets/views/stage/AccessibleItems.h"
 #include "widgets/views/time/TimelineView.h"
-
-#include <QTemporaryFile>
 
 // The window in a made-up language: every text is translated, complete, and fits. In Chinese, it is also punctuated as
 // Chinese is. In all real languages, every text fits even in a small window.
@@ -126,16 +127,17 @@ static bool isInSight(const QWidget& widget) {
     return widget.isVisible() && !outermost->visibleRegion().isEmpty();
 }
 
-/// The parameter is the language: "zh_CN", or "made-up".
-class LanguageTest : public WindowTest, public testing::WithParamInterface<const char*> {
+/// A window in another language, and helpers that read it.
+class TranslatedWindow : public WindowTest {
 protected:
-    void SetUp() override {
+    /// The language is "zh_CN", or "made-up".
+    void openIn(const char* language) {
         QStandardPaths::setTestModeEnabled(true);
         Settings().recentFiles.set({}); // other tests leave some, and their names are in no language
-        if (qstrcmp(GetParam(), "made-up") == 0)
+        if (qstrcmp(language, "made-up") == 0)
             QCoreApplication::installTranslator(&language_.emplace());
         else
-            speak(QString::fromLatin1(GetParam()));
+            speak(QString::fromLatin1(language));
         raft::ClusterConfiguration configuration = raft::ClusterConfiguration::ofSize(5, 7);
         configuration.options.jointConsensus = configuration.options.singleServerChanges = true;
         configuration.options.noOp = configuration.options.leaderStickiness = true;
@@ -253,6 +255,11 @@ private:
     QSet<QString> told_;
 };
 
+class LanguageTest : public TranslatedWindow, public testing::WithParamInterface<const char*> {
+protected:
+    void SetUp() override { openIn(GetParam()); }
+};
+
 TEST_P(LanguageTest, EveryPanelIsTranslatedAndHasRoom) {
     lookAtEveryPanel();
     while (cluster().inFlight().empty())
@@ -356,9 +363,20 @@ TEST_P(LanguageTest, QuestionsAndErrorsAreTranslated) {
 INSTANTIATE_TEST_SUITE_P(in, LanguageTest, testing::Values("made-up", "zh_CN"));
 
 /// For what shows the texts of shipped files too, which the made-up language does not have.
-class WindowInChinese : public LanguageTest {};
+class WindowInChinese : public TranslatedWindow {
+protected:
+    void SetUp() override { openIn("zh_CN"); }
 
-TEST_P(WindowInChinese, TellsOfBrokenPromisesAndOfOtherRafts) {
+    [[nodiscard]] bool isSearching() {
+        const auto lists = window().findChildren<AnswerList*>();
+        const auto* likelihood = window().findChild<LikelihoodView*>();
+        return (likelihood && likelihood->isRunning()) || std::any_of(lists.begin(), lists.end(), [](AnswerList* list) {
+                   return list->isVisible() && list->inquirer().isSearching();
+               });
+    }
+};
+
+TEST_F(WindowInChinese, TellsOfBrokenPromisesAndOfOtherRafts) {
     for (const char* name : {"without-the-own-term-rule", "stale-read", "a-log-with-two-leaders", "joint-consensus"}) {
         SCOPED_TRACE(name);
         open(raft::ClusterConfiguration::ofSize(3, 7));
@@ -371,7 +389,7 @@ TEST_P(WindowInChinese, TellsOfBrokenPromisesAndOfOtherRafts) {
     }
 }
 
-TEST_P(WindowInChinese, AnswersEveryQuestionOfTheStage) {
+TEST_F(WindowInChinese, AnswersEveryQuestionOfTheStage) {
     open(raft::ClusterConfiguration::ofSize(3, 7));
     const raft::ServerId leader = electLeader();
     ASSERT_TRUE(session().act(raft::action::Submit{{raft::CommandKind::set, "x", "1", {}}, leader}));
@@ -393,17 +411,16 @@ TEST_P(WindowInChinese, AnswersEveryQuestionOfTheStage) {
             activate();
             choose(opened(), {question});
             // What is shown while it searches is read too.
-            for (int i = 0; i < 4; ++i) {
-                letTimePass(250);
-                look(window());
-            }
+            waitForRefresh();
+            look(window());
+            ASSERT_TRUE(QTest::qWaitFor([this] { return !isSearching(); }, 600'000)) << question.toStdString();
+            waitForRefresh();
+            look(window());
             ++asked;
         }
     }
     EXPECT_GE(asked, 6);
 }
-
-INSTANTIATE_TEST_SUITE_P(in, WindowInChinese, testing::Values("zh_CN"));
 
 class SmallWindow : public WindowTest, public testing::WithParamInterface<const char*> {
 protected:
@@ -444,10 +461,6 @@ using ChoosingALanguage = WindowTest;
 
 TEST_F(ChoosingALanguage, WithoutItsFontNamesThePackageAndChangesNothing) {
     GTEST_FLAG_SET(death_test_style, "threadsafe");
-    QTemporaryFile noFonts;
-    ASSERT_TRUE(noFonts.open());
-    noFonts.write("<fontconfig></fontconfig>");
-    noFonts.close();
     const auto choose = [this] {
         const QString before = Settings().language();
         chooseFromBar("View", {"Language", "Chinese"});
@@ -458,7 +471,7 @@ TEST_F(ChoosingALanguage, WithoutItsFontNamesThePackageAndChangesNothing) {
 
     // A process reads the list of fonts once, so a second one runs the test up to here.
     const QByteArray fonts = qgetenv("FONTCONFIG_FILE");
-    qputenv("FONTCONFIG_FILE", noFonts.fileName().toLocal8Bit());
+    qputenv("FONTCONFIG_FILE", QByteArray(tests::dataFolder()) + "/no-fonts.conf");
     EXPECT_EXIT(choose(), testing::ExitedWithCode(0), "fonts-noto-cjk");
     fonts.isEmpty() ? qunsetenv("FONTCONFIG_FILE") : qputenv("FONTCONFIG_FILE", fonts);
 }
