@@ -3018,7 +3018,7 @@ Scenario: %3
         <translation>S2 拒绝了 S3 并告知任期 2，所以 S3 已退位。但 S3 收不到新领导者的消息。</translation>
     </message>
     <message>
-        <source>S3 does not hear S1, so it campaigned in term 3. S2 refused its vote, because S3 lacks index 2. But the higher term made S1 step down. No server is down, and nobody leads.</source>
+        <source>S3 does not hear S1, so it campaigned in term 3. S2 refused to vote for S3, which lacks index 2. But the higher term made S1 step down. No server is down, and nobody leads.</source>
         <translation>S3 收不到 S1 的消息，于是在任期 3 参选。因为 S3 缺少索引 2，S2 拒绝投票给它。但更高的任期让 S1 退位了。没有一台服务器停机，却没有领导者。</translation>
     </message>
     <message>
@@ -3414,7 +3414,7 @@ Scenario: %3
         <translation>它本来能当选。但 S3 每请求一次，S2 的计时器就重新开始。</translation>
     </message>
     <message>
-        <source>S2 always refuses its vote, since S3&apos;s log is shorter.</source>
+        <source>S2 never votes for S3, whose log is shorter.</source>
         <translation>S3 的日志更短，所以 S2 总是拒绝投票给它。</translation>
     </message>
     <message>
