@@ -4,6 +4,7 @@
 
 translations.py FILE.ts…   File names end with the language, as in raftarium_de.ts or raftarium_zh_CN.ts.
 Chinese texts are also held to the glossary beside their file; see chinese.py.
+translations.py README.zh.md…   A translated README is held to the README.md beside it.
 """
 import collections
 import collections.abc
@@ -21,6 +22,9 @@ BLANK = re.compile(r"%L?\d")
 # What must stay as it is, each as often as in the original: code, where bold begins and ends, tags, ends of lines, and a
 # mnemonic, which may stand at another letter.
 KEPT = re.compile(r"`[^`]*`|\*\*|</?[a-z]+[^<>]*>|\n|&(?=\w)")
+# What a translated README repeats: commands without their comments, and where links lead.
+COMMANDS = re.compile(r"^```sh\n(.*?)^```", re.DOTALL | re.MULTILINE)
+LINK = re.compile(r"\]\(([^)]+)\)")
 
 
 def kept_in(text: str) -> collections.Counter[str]:
@@ -65,8 +69,25 @@ def check(path: str) -> collections.abc.Iterator[str]:
                 yield f"{path}: {context.findtext('name')}: “{source}” {flaw}"
 
 
+def commands_and_links(text: str) -> set[str]:
+    commands = {line.partition(" # ")[0].strip() for block in COMMANDS.findall(text) for line in block.splitlines()}
+    return commands | set(LINK.findall(text))
+
+
+def check_readme(path: str) -> collections.abc.Iterator[str]:
+    """The flaws of a translated README, a line each."""
+    translated = pathlib.Path(path)
+    english = translated.with_name("README.md")
+    for one, other in (english, translated), (translated, english):
+        if other.name not in LINK.findall(one.read_text(encoding="utf-8").partition("\n")[0]):
+            yield f"{one}: its first line does not link {other.name}"
+    wanted, found = (commands_and_links(each.read_text(encoding="utf-8")) for each in (english, translated))
+    for part in sorted(wanted - found - {translated.name}):
+        yield f"{path}: lacks “{part}”, which {english.name} has"
+
+
 def main() -> None:
-    flaws = [flaw for path in sys.argv[1:] for flaw in check(path)]
+    flaws = [flaw for path in sys.argv[1:] for flaw in (check_readme if path.endswith(".md") else check)(path)]
     print(*flaws, sep="\n", end="\n" if flaws else "")
     sys.exit(bool(flaws))
 

@@ -50,6 +50,28 @@ class TranslationsTest(unittest.TestCase):
         self.assertIn("ends otherwise", self.flaws("Open…", "Öffnen"))
 
 
+class ReadmeTest(unittest.TestCase):
+    ENGLISH = "# R · [中文](README.zh.md)\n\n```sh\nscript/run  # opens it\n```\n\nSee [Files](docs/files.md).\n"
+    CHINESE = "# R · [English](README.md)\n\n```sh\nscript/run # 打开\n```\n\n见[文件](docs/files.md)。\n"
+
+    def flaws(self, english=ENGLISH, chinese=CHINESE):
+        with tempfile.TemporaryDirectory() as folder:
+            (pathlib.Path(folder) / "README.md").write_text(english, encoding="utf-8")
+            (pathlib.Path(folder) / "README.zh.md").write_text(chinese, encoding="utf-8")
+            return " ".join(translations.check_readme(folder + "/README.zh.md"))
+
+    def test_a_good_translation_passes(self):
+        self.assertEqual(self.flaws(), "")
+
+    def test_each_links_the_other_in_its_first_line(self):
+        self.assertIn("README.md: its first line does not link README.zh.md", self.flaws(english="# R\n" + self.ENGLISH))
+        self.assertIn("README.zh.md: its first line does not link README.md", self.flaws(chinese="# R\n" + self.CHINESE))
+
+    def test_commands_and_links_that_it_lacks_are_named(self):
+        self.assertIn("lacks “script/start”", self.flaws(english=self.ENGLISH.replace("script/run", "script/start")))
+        self.assertIn("lacks “docs/search.md”", self.flaws(english=self.ENGLISH + "[Search](docs/search.md)\n"))
+
+
 class ChineseTest(unittest.TestCase):
     GLOSSARY = chinese.read_glossary(pathlib.Path(__file__).resolve().parents[2] / "translations" / "glossary_zh_CN.md")
 
