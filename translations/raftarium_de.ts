@@ -8023,8 +8023,8 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Hier fehlt keine Regel.</translation>
     </message>
     <message>
-        <source>Left out here: %1.</source>
-        <translation>Hier weggelassen: %1.</translation>
+        <source>This is against Raft&apos;s rules. %1.</source>
+        <translation>Das verstößt gegen die Regeln von Raft. %1.</translation>
     </message>
     <message>
         <source>broken</source>

@@ -8015,8 +8015,8 @@ Click to go to the event that wrote it.</source>
         <translation>这里没有省去任何规则。</translation>
     </message>
     <message>
-        <source>Left out here: %1.</source>
-        <translation>这里省去了：%1。</translation>
+        <source>This is against Raft&apos;s rules. %1.</source>
+        <translation>这违反了 Raft 的规则。%1。</translation>
     </message>
     <message>
         <source>broken</source>

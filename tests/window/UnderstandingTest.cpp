@@ -155,7 +155,8 @@ TEST_F(UnderstandingTest, TheCardOfAViolationLeadsToItsWitnessesAndRunsWithTheRu
     ASSERT_TRUE(QTest::qWaitFor([this] { return find<QWidget>("violation")->isVisible(); }));
     waitForRefresh();
     EXPECT_TRUE(find<QLabel>("brokenProperty")->text().contains("Election Safety"));
-    EXPECT_TRUE(find<QLabel>("leftOut")->text().contains("A crash makes it forget its vote"));
+    EXPECT_EQ(find<QLabel>("leftOut")->text().toStdString(),
+              "This is against Raft's rules. Every server: A crash makes it forget its vote.");
     clickLink(find<QLabel>("witnesses"), "becomes leader");
     EXPECT_LT(cluster().now(), end);
     session().seek(session().timeline().history().known());

@@ -161,8 +161,9 @@ void SafetyPanel::showViolation(const raft::Violation& violation) {
     QStringList rules;
     for (const scene::MistakeFact& fact : scene::mistakesIn(session_.cluster()))
         rules += QString::fromStdString(scene::mistakeWords(fact, pictureWords()));
-    leftOut_->setText(rules.isEmpty() ? tr("No rule is left out here.")
-                                      : tr("Left out here: %1.").arg(rules.join(translatedTemplate("; "))));
+    leftOut_->setText(rules.isEmpty()
+                          ? tr("No rule is left out here.")
+                          : tr("This is against Raft's rules. %1.").arg(rules.join(translatedTemplate("; "))));
     follow_->setVisible(!rules.isEmpty());
 }
 
