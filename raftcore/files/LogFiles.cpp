@@ -83,7 +83,11 @@ Expected<std::vector<LogFile>> loadLogs(const std::vector<std::string>& paths) {
         }
         if (!text)
             return tl::unexpected(text.error());
-        logs.push_back({path, needsDecoding(*text) ? inUtf8(*text) : std::move(*text)});
+        if (needsDecoding(*text))
+            text = inUtf8(*text);
+        else if (auto chinese = fromGb18030(*text))
+            text = std::move(*chinese);
+        logs.push_back({path, std::move(*text)});
     }
     if (logs.empty())
         return failure(paths.front(), QT_TRANSLATE_NOOP("text", "there is no file in this folder"));

@@ -5,15 +5,18 @@
 
 #include <algorithm>
 #include <array>
+#include <cerrno>
 #include <cstdint>
+#include <iconv.h>
 
-// Converts by hand: the tables of iconv would double the program that every exported page carries.
+// Converts UTF-16 by hand: the tables of iconv would double the program that every exported page carries.
 
 namespace raft {
 
 namespace {
 
 constexpr std::string_view kMark = "\xEF\xBB\xBF";
+constexpr char32_t kReplacement = 0xfffd;
 
 std::uint32_t byteAt(std::string_view text, std::size_t place) { return static_cast<unsigned char>(text[place]); }
 
@@ -28,7 +31,6 @@ void appendUtf8(char32_t character, std::string& text) {
 
 /// `low` is the place of the lower byte in each pair: 0 or 1.
 std::string fromUtf16(std::string_view file, std::size_t low) {
-    constexpr char32_t kReplacement = 0xfffd;
     const auto unitAt = [&](std::size_t place) {
         return byteAt(file, place + low) | byteAt(file, place + 1 - low) << 8;
     };
@@ -64,6 +66,61 @@ std::size_t firstCharacter(std::string_view text) {
     return isWrong ? 0 : length;
 }
 
+/// How many bytes beyond ASCII are wrong in UTF-8, and how many characters the others make.
+struct Utf8Count {
+    std::size_t wrong = 0;
+    std::size_t characters = 0;
+};
+
+Utf8Count countAsUtf8(std::string_view text) {
+    Utf8Count count;
+    while (!text.empty()) {
+        const std::size_t length = firstCharacter(text);
+        count.wrong += length == 0 ? 1 : 0;
+        count.characters += length > 1 ? 1 : 0;
+        text.remove_prefix(std::max<std::size_t>(length, 1));
+    }
+    return count;
+}
+
+/// A letter with an accent in Latin-1 and the letter after it can pass for one Chinese character, but hardly for two.
+bool hasTwoWideCharactersInARow(std::string_view text) {
+    return std::search_n(text.begin(), text.end(), 4, true,
+                         [](char byte, bool wanted) { return isBeyondAscii(byte) == wanted; }) != text.end();
+}
+
+struct Converted {
+    std::string text;
+    /// How many bytes begin no character. One that the end of the text cuts short does not count.
+    std::size_t wrong = 0;
+};
+
+/// Nothing if the system lacks the encoding.
+std::optional<Converted> convertGb18030(std::string_view file) {
+    iconv_t converter = ::iconv_open("UTF-8", "GB18030");
+    if (reinterpret_cast<std::intptr_t>(converter) == -1)
+        return std::nullopt;
+    Converted converted;
+    converted.text.reserve(file.size());
+    // It only reads its input, though its declaration does not say so.
+    char* next = const_cast<char*>(file.data());
+    std::array<char, 16'384> piece{};
+    for (std::size_t left = file.size(); left > 0;) {
+        char* end = piece.data();
+        std::size_t room = piece.size();
+        ::iconv(converter, &next, &left, &end, &room);
+        converted.text.append(piece.data(), end);
+        if (end == piece.data()) {
+            converted.wrong += errno == EILSEQ ? 1 : 0;
+            appendUtf8(kReplacement, converted.text);
+            ++next;
+            --left;
+        }
+    }
+    ::iconv_close(converter);
+    return converted;
+}
+
 } // namespace
 
 std::string inUtf8(std::string_view file) {
@@ -84,6 +141,21 @@ bool needsDecoding(std::string_view file) {
     constexpr std::size_t kBeginning = 1'000;
     return file.starts_with(kMark) || file.starts_with("\xFF\xFE") || file.starts_with("\xFE\xFF") ||
            file.substr(0, kBeginning).find('\0') != std::string_view::npos;
+}
+
+// `decoded` in resources/page/sharing.js decides in the same way.
+std::optional<std::string> fromGb18030(std::string_view file) {
+    constexpr std::size_t kLookedAt = 100'000;
+    const auto first = static_cast<std::size_t>(std::find_if(file.begin(), file.end(), isBeyondAscii) - file.begin());
+    const std::string_view sample = file.substr(first, kLookedAt);
+    // UTF-8 stays UTF-8 where a few characters are torn, as when two servers write at once.
+    const Utf8Count utf8 = countAsUtf8(sample);
+    if (2 * utf8.wrong <= utf8.characters || !hasTwoWideCharactersInARow(sample))
+        return std::nullopt;
+    // In an alphabet of single bytes, such as Russian, every other word ends in half a character.
+    const auto tried = convertGb18030(sample);
+    auto whole = tried && 50 * tried->wrong < utf8.wrong ? convertGb18030(file) : std::nullopt;
+    return whole ? std::optional(std::move(whole->text)) : std::nullopt;
 }
 
 std::optional<std::size_t> firstWrongByte(std::string_view text) {

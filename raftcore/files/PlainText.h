@@ -18,6 +18,10 @@ std::string inUtf8(std::string_view file);
 /// True if `inUtf8` would change a file, judging by its beginning.
 bool needsDecoding(std::string_view file);
 
+/// The text of a file as UTF-8 if it is Chinese in GBK or GB 18030, as programs on Windows print it; otherwise nothing.
+/// Pages must not call it: the tables of iconv would double their program, and browsers have their own.
+std::optional<std::string> fromGb18030(std::string_view file);
+
 /// The offset of the first byte that is not valid UTF-8; nothing if all bytes are valid.
 std::optional<std::size_t> firstWrongByte(std::string_view text);
 

@@ -24,13 +24,26 @@ async function attempt(open) {
 
 // ---- Files and text.
 
+/** Bytes as text. Chinese in GBK is told from UTF-8 and Latin-1 as by `fromGb18030` in raftcore/files/PlainText.cpp. */
+function decoded(bytes) {
+  const read = encoding => new TextDecoder(encoding).decode(bytes);
+  if (bytes[0] === 0xff && bytes[1] === 0xfe) return read("utf-16le");
+  if (bytes[0] === 0xfe && bytes[1] === 0xff) return read("utf-16be");
+  const text = read("utf-8");
+  if (!text.includes("\ufffd")) return text;
+  const first = bytes.findIndex(byte => byte > 0x7f), sample = bytes.subarray(first, first + 100000);
+  const [utf8, chinese] = ["utf-8", "gb18030"].map(encoding => new TextDecoder(encoding).decode(sample, { stream: true }));
+  const wrongIn = part => part.split("\ufffd").length - 1, characters = utf8.replace(/[\0-\x7f\ufffd]/g, "").length;
+  const isChinese = 2 * wrongIn(utf8) > characters && /\p{sc=Han}{2}/u.test(chinese) && 50 * wrongIn(chinese) < wrongIn(utf8);
+  return isChinese ? read("gb18030") : text;
+}
+
 /** The text of a file, whatever program has written or packed it. */
 async function textOf(file) {
   let bytes = new Uint8Array(await file.arrayBuffer());
   if (bytes[0] === 0x1f && bytes[1] === 0x8b)
     bytes = new Uint8Array(await bytesOf(through(bytes, new window["DecompressionStream"]("gzip")), mostLogBytes));
-  const isWide = (bytes[0] === 0xff && bytes[1] === 0xfe) || (bytes[0] === 0xfe && bytes[1] === 0xff);
-  return new TextDecoder(isWide ? (bytes[0] === 0xff ? "utf-16le" : "utf-16be") : "utf-8").decode(bytes);
+  return decoded(bytes);
 }
 
 /** Opens files of the reader; several are one log, a file a server.

@@ -30,7 +30,7 @@ ALLOWED = {
     "raftcore/": (("raftcore/",), ("tl/expected.hpp",)),
     # Saving needs the system's own calls: the standard library can neither flush a file nor say why it failed.
     "raftcore/files/": (("raftcore/",), ("tl/expected.hpp", "nlohmann/json.hpp", "nlohmann/json_fwd.hpp", "zlib.h", "pcre2.h",
-                                         "dirent.h", "fcntl.h", "sys/file.h", "sys/stat.h", "unistd.h")),
+                                         "dirent.h", "fcntl.h", "iconv.h", "sys/file.h", "sys/stat.h", "unistd.h")),
     "widgets/scene/": (("raftcore/", "widgets/scene/"), ("tl/expected.hpp",)),
     "widgets/page/": (("raftcore/", "widgets/scene/", "widgets/page/"), ("tl/expected.hpp", "nlohmann/json.hpp")),
     # Other people's programs need more control than QProcess gives.

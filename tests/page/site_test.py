@@ -450,6 +450,16 @@ class SiteTest(BrowserTest):
         lines[1].click()
         self.assertEqual(self.js("raftarium.event"), 2)
 
+    def test_a_log_reads_alike_in_gbk_and_in_utf8_that_is_torn(self):
+        gbk = pathlib.Path(__file__).resolve().parents[1] / "data/logs/chinese-gbk.log"
+        torn = self.folder / "torn.log"
+        torn.write_bytes(gbk.read_text("gbk").encode() + "节".encode()[:2])
+        for log in gbk, torn:
+            self.open(size=LAPTOP)
+            self.browser.find_element(By.ID, "file").send_keys(str(log))
+            time.sleep(0.5)
+            self.assertIn("节点2 成为领导者，当前任期: 2", self.js("document.getElementById('panelText').textContent"), log.name)
+
     def test_the_page_of_a_tester_opens_as_a_log(self):
         notes = (("$ Test Info", "TestReElection3A (3 servers)"), ("$ Checker", "leader in term 4 = 2"),
                  ("$ Failure", "partition = [1 2] / crash = [0]"), ("$ Test Info", "test failed"))

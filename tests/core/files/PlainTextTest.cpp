@@ -35,6 +35,10 @@ std::string titleOf(const std::string& file) {
 const std::u16string kFile =
     uR"({"format": "raftarium", "version": "1.0", "title": "Größe 𝄞", "cluster": {"servers": 3}})";
 
+const std::string kChinese = "节点1 成为领导者，任期: 7\n";
+const std::string kChineseInGbk =
+    "\275\332\265\3431 \263\311\316\252\301\354\265\274\325\337\243\254\310\316\306\332: 7\n";
+
 } // namespace
 
 TEST(PlainText, ARunIsReadWhateverEncodingAnEditorSavedItIn) {
@@ -43,6 +47,33 @@ TEST(PlainText, ARunIsReadWhateverEncodingAnEditorSavedItIn) {
     EXPECT_EQ(titleOf(inUtf16(kFile, 0)), "Größe 𝄞") << "without a byte-order mark";
     EXPECT_EQ(titleOf(inUtf16(kFile, 1)), "Größe 𝄞");
     EXPECT_EQ(titleOf("\xEF\xBB\xBF" + inUtf8(inUtf16(kFile, 0))), "Größe 𝄞");
+}
+
+TEST(PlainText, ChineseInGbkBecomesUtf8) {
+    EXPECT_EQ(fromGb18030(kChineseInGbk), kChinese);
+    EXPECT_EQ(fromGb18030(kChineseInGbk + "\2254\2625"), kChinese + "𠮷") << "a character of four bytes";
+    EXPECT_EQ(fromGb18030("\327\264\314\254 \310\316\306\332"), "状态 任期") << "the first word is valid UTF-8 too";
+    EXPECT_EQ(fromGb18030(kChineseInGbk + kChineseInGbk[0]), kChinese + "\uFFFD") << "it ends in half a character";
+}
+
+TEST(PlainText, GbkIsFoundLateInALongFileAndConvertedWhole) {
+    std::string file(300'000, 'a');
+    std::string expected = file;
+    for (int line = 0; line < 10'000; ++line) {
+        file += kChineseInGbk;
+        expected += kChinese;
+    }
+    EXPECT_TRUE(fromGb18030(file) == expected);
+}
+
+TEST(PlainText, OtherTextsAreNotTakenForGbk) {
+    EXPECT_FALSE(fromGb18030(""));
+    EXPECT_FALSE(fromGb18030("S1 is leader"));
+    EXPECT_FALSE(fromGb18030("节点任期"));
+    EXPECT_FALSE(fromGb18030("节点任期节点任期" + kChinese.substr(0, 2))) << "torn UTF-8 that is valid GBK";
+    EXPECT_FALSE(fromGb18030("S1 gew\344hlt, Gr\366\337e 3")) << "Latin-1 that is valid GBK";
+    EXPECT_FALSE(fromGb18030("S1 \361\362\340\353 \353\350\344\345\360\356\354, \362\345\360\354 7"))
+        << "Russian on Windows";
 }
 
 TEST(PlainText, ALessonIsReadInThoseEncodingsToo) {

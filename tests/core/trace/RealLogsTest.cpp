@@ -92,7 +92,7 @@ INSTANTIATE_TEST_SUITE_P(
         RealLog{"lab-pretty/wrong-snapshot.log", 3, "2:1 | ", 1, 46},
         RealLog{"raft-course/leaders-fail.txt", 3, "1:2 0:3 | ", 13, 3},
         RealLog{"raft-course/three-tests.txt", 7, "1:2 | 2:2 1:3 0:14 | 3:2 4:4 3:7 0:17 6:18 5:20 6:23 | ", 83, -1},
-        RealLog{"raft-course/windows-utf16.txt", 3, "0:3 | ", 4, 8},
+        RealLog{"chinese-gbk.log", 3, "1:1 2:2 | ", 2, -1}, RealLog{"raft-course/windows-utf16.txt", 3, "0:3 | ", 4, 8},
         RealLog{"lab-other/role-and-term-in-every-line.log", 7, "2:1 4:2 3:3 6:5 4:6 3:10 | ", 20, 0,
                 "284:election-safety "},
         RealLog{"lab-other/passed-with-two-leaders.log", 3, "2:1 | 2:1 1:2 2:6 2:7 0:7 2:8 | ", 9, -1,
