@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/simulation/ClientActions.h"
+#include "tests/Slow.h"
 #include "tests/window/WindowFixture.h"
 
+#include "widgets/controls/Handlers.h"
 #include "widgets/views/events/EventsView.h"
 #include "widgets/views/logs/LogsView.h"
 
@@ -200,6 +202,46 @@ TEST_F(PanelsTest, TheLogsFollowTheEndUnlessTheUserScrolledAway) {
 
     EXPECT_TRUE(logs().isFollowing());
     EXPECT_EQ(bar->value(), bar->maximum());
+}
+
+TEST_F(PanelsTest, TheScrollBarsOfTheLogsSettleInEverySize) {
+    raft::ClusterConfiguration configuration = raft::ClusterConfiguration::ofSize(5, 7);
+    for (raft::StartingServer& server : configuration.servers)
+        server.log.assign(8, raft::Entry{1, {}});
+    open(configuration);
+    LogsView& view = logs();
+    int resizes = 0;
+    QObject watcher;
+    new EventHandler(watcher, *view.viewport(), QEvent::Resize, [&resizes](QEvent& /*event*/) {
+        ++resizes;
+        return false;
+    });
+    // A bar that comes or goes changes the layout in a queued call.
+    const auto resizesInSomeRounds = [&] {
+        resizes = 0;
+        for (int round = 0; round < 4; ++round)
+            QCoreApplication::sendPostedEvents(&view, QEvent::MetaCall);
+        return resizes;
+    };
+
+    // In a presentation, a bar at the bottom makes the text smaller, so that the logs can fit after all.
+    for (const bool isPresented : {true, false}) {
+        window().view().setPresentation(isPresented);
+        for (int width = 240; width < 1000; width += tests::kIsSlow ? 100 : 10) {
+            for (const int height : {90, 200, 300}) {
+                SCOPED_TRACE(testing::Message() << width << "x" << height << (isPresented ? ", presented" : ""));
+                view.resize(width, height);
+                resizesInSomeRounds();
+
+                ASSERT_EQ(resizesInSomeRounds(), 0);
+                for (const QScrollBar* bar : {view.horizontalScrollBar(), view.verticalScrollBar()})
+                    ASSERT_TRUE(bar->isVisible() || bar->maximum() == 0);
+            }
+        }
+    }
+    view.resize(900, 400);
+    resizesInSomeRounds();
+    EXPECT_EQ(view.viewport()->size(), view.size()) << "no bar is left";
 }
 
 TEST_F(PanelsTest, TheLogsMenuActsOnTheServerOfTheRow) {

@@ -13,6 +13,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 // Scroll bars in pixels; the picture contains only the part they show.
 
@@ -91,6 +92,7 @@ void LogsView::refresh() {
     if (!isVisible())
         return;
     setWindowTitle(QString::fromStdString(scene::progressNote(frame(), pictureWords())));
+    chooseScrollBars();
     measure();
     draw();
 }
@@ -106,6 +108,30 @@ void LogsView::draw() {
 void LogsView::showEvent(QShowEvent* event) {
     QAbstractScrollArea::showEvent(event);
     refresh();
+}
+
+/// The layout depends on the room that the bars leave, so the logs may fit only while a bar is there. Qt would then
+/// show and hide that bar without end. Here the choice depends on the view's whole size alone, and a needed bar stays.
+void LogsView::chooseScrollBars() {
+    const scene::Frame shown = frame();
+    scene::Canvas area = view_.canvasFor(*this);
+    bool hasBarBelow = false;
+    bool hasBarBeside = false;
+    for (;;) {
+        const scene::LogScroll farthest = scene::logGeometry(shown, {}, area).farthest();
+        if (farthest.x > 0 && !std::exchange(hasBarBelow, true))
+            area.size.height -= horizontalScrollBar()->sizeHint().height();
+        else if (farthest.y > 0 && !std::exchange(hasBarBeside, true))
+            area.size.width -= verticalScrollBar()->sizeHint().width();
+        else
+            break;
+    }
+    // Setting a policy lays the view out again, even if it is the same.
+    const auto policy = [](bool hasBar) { return hasBar ? Qt::ScrollBarAlwaysOn : Qt::ScrollBarAlwaysOff; };
+    if (horizontalScrollBarPolicy() != policy(hasBarBelow))
+        setHorizontalScrollBarPolicy(policy(hasBarBelow));
+    if (verticalScrollBarPolicy() != policy(hasBarBeside))
+        setVerticalScrollBarPolicy(policy(hasBarBeside));
 }
 
 void LogsView::measure() {

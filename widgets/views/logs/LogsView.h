@@ -57,6 +57,7 @@ private:
     [[nodiscard]] std::optional<scene::Id> thingAt(QPointF place) const;
     [[nodiscard]] std::vector<AccessibleItem> findItems() const;
     void refresh();
+    void chooseScrollBars();
     void measure();
     void draw();
     void chooseBeside(int servers, int indices);
