@@ -3577,7 +3577,7 @@ Szenario: %3
         <translation>S2 hat S3 abgewiesen und Term 2 genannt, also ist S3 zurückgetreten. Aber S3 hört den neuen Leader nicht.</translation>
     </message>
     <message>
-        <source>S3 does not hear S1, so it campaigned in term 3. S2 refused to vote for S3, which lacks index 2. But the higher term made S1 step down. No server is down, and nobody leads.</source>
+        <source>S3 does not hear S1, so it campaigned in term 3. S2 refused to vote for S3, because S3 lacks index 2. But the higher term made S1 step down. No server is down, and nobody leads.</source>
         <translation>S3 hört S1 nicht und hat deshalb in Term 3 kandidiert. S2 hat ihm die Stimme verweigert, weil S3 Index 2 fehlt. Aber wegen des höheren Terms ist S1 zurückgetreten. Kein Server ist ausgefallen, und niemand ist Leader.</translation>
     </message>
     <message>

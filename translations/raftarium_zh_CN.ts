@@ -3018,7 +3018,7 @@ Scenario: %3
         <translation>S2 拒绝了 S3 并告知任期 2，所以 S3 已退位。但 S3 收不到新领导者的消息。</translation>
     </message>
     <message>
-        <source>S3 does not hear S1, so it campaigned in term 3. S2 refused to vote for S3, which lacks index 2. But the higher term made S1 step down. No server is down, and nobody leads.</source>
+        <source>S3 does not hear S1, so it campaigned in term 3. S2 refused to vote for S3, because S3 lacks index 2. But the higher term made S1 step down. No server is down, and nobody leads.</source>
         <translation>S3 收不到 S1 的消息，于是在任期 3 参选。因为 S3 缺少索引 2，S2 拒绝投票给它。但更高的任期让 S1 退位了。没有一台服务器停机，却没有领导者。</translation>
     </message>
     <message>
