@@ -83,11 +83,7 @@ Expected<std::vector<LogFile>> loadLogs(const std::vector<std::string>& paths) {
         }
         if (!text)
             return tl::unexpected(text.error());
-        if (needsDecoding(*text))
-            text = inUtf8(*text);
-        else if (auto chinese = fromGb18030(*text))
-            text = std::move(*chinese);
-        logs.push_back({path, std::move(*text)});
+        logs.push_back({path, needsDecoding(*text) ? inUtf8(*text) : withGbkDecoded(std::move(*text))});
     }
     if (logs.empty())
         return failure(paths.front(), QT_TRANSLATE_NOOP("text", "there is no file in this folder"));
@@ -107,7 +103,7 @@ tl::expected<LogReading, std::vector<Error>> readingOf(const std::string& path, 
         return LogReading();
     if (!text)
         return tl::unexpected(std::vector<Error>{text.error()});
-    auto read = readMapping(*text);
+    auto read = readMapping(withGbkDecoded(*text));
     if (!read) {
         for (Error& error : read.error())
             error.where = from + (error.where.empty() ? "" : ": ") + error.where;

@@ -79,7 +79,7 @@ Expected<OpenedFile> openFiles(const std::vector<std::string>& paths, const Text
     if (paths.size() != 1 || mapping || mayBeLog(paths.front()))
         return openLog(paths, say, keepReading, mapping);
     const auto content = loadFile(paths.front());
-    auto text = content.and_then(runInFile);
+    auto text = content.and_then(runInFile).map(withGbkDecoded);
     if (!text) {
         // A page written by a test program contains no run, but can describe one.
         auto log = content ? openLog(paths, say, keepReading, mapping) : tl::unexpected(text.error());

@@ -21,7 +21,8 @@ struct OpenedFile {
     FileKind kind = FileKind::run;
     /// The run or the lessons, as text that `readScenario` or `readLessons` takes; empty for the log of another Raft.
     std::string text{};
-    /// False for a log, or content found inside an exported page or a storyboard: these files are never overwritten.
+    /// False for a log, for content found inside an exported page or a storyboard, and for a file that was taken for
+    /// GBK, which is a guess: these files are never overwritten.
     bool isOwn = true;
     /// The run that a log became.
     std::optional<Scenario> logged{};

@@ -158,6 +158,11 @@ std::optional<std::string> fromGb18030(std::string_view file) {
     return whole ? std::optional(std::move(whole->text)) : std::nullopt;
 }
 
+std::string withGbkDecoded(std::string file) {
+    auto chinese = needsDecoding(file) ? std::nullopt : fromGb18030(file);
+    return chinese ? std::move(*chinese) : std::move(file);
+}
+
 std::optional<std::size_t> firstWrongByte(std::string_view text) {
     for (std::size_t place = 0; place < text.size();) {
         const std::size_t length = firstCharacter(text.substr(place));

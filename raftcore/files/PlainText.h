@@ -22,6 +22,9 @@ bool needsDecoding(std::string_view file);
 /// Pages must not call it: the tables of iconv would double their program, and browsers have their own.
 std::optional<std::string> fromGb18030(std::string_view file);
 
+/// A file converted by `fromGb18030` if that applies, otherwise unchanged.
+std::string withGbkDecoded(std::string file);
+
 /// The offset of the first byte that is not valid UTF-8; nothing if all bytes are valid.
 std::optional<std::size_t> firstWrongByte(std::string_view text);
 

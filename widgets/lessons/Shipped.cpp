@@ -2,6 +2,7 @@
 #include "widgets/lessons/Shipped.h"
 
 #include "raftcore/files/LessonFile.h"
+#include "raftcore/files/PlainText.h"
 #include "raftcore/files/Saving.h"
 #include "raftcore/files/ScenarioFile.h"
 #include "raftcore/history/ScenarioRun.h"
@@ -128,7 +129,7 @@ raft::ScenarioFinder scenariosFrom(const QString& folder) {
             const auto text = raft::loadFile(systemName(path));
             if (!text)
                 return tl::unexpected(std::vector<raft::Error>{text.error()});
-            return raft::readScenario(*text);
+            return raft::readScenario(raft::withGbkDecoded(*text));
         }
         if (auto shipped = shippedScenario(name))
             return std::move(*shipped);

@@ -13,6 +13,8 @@
 
 namespace raft {
 
+static const std::string kTermInGbk = "\310\316\306\332";
+
 class OpenFileTest : public testing::Test {
 protected:
     void SetUp() override {
@@ -62,6 +64,33 @@ TEST_F(OpenFileTest, OpeningAPageLoadsTheRunInIt) {
     ASSERT_TRUE(opened) << opened.error().message();
     EXPECT_EQ(opened->text, run);
     EXPECT_FALSE(opened->isOwn) << "the page stays as it is";
+}
+
+TEST_F(OpenFileTest, ARunInGbkOpensAndIsNotOverwritten) {
+    const auto opened =
+        open(R"({"format": "raftarium", "version": "1.0", "cluster": {"servers": 3}, "title": ")" + kTermInGbk + "\"}");
+
+    ASSERT_TRUE(opened && opened->run());
+    EXPECT_EQ(opened->run()->title, "任期");
+    EXPECT_FALSE(opened->isOwn);
+}
+
+TEST_F(OpenFileTest, ALessonInGbkOpens) {
+    const auto opened = open("# " + kTermInGbk + "\nScenario **`first-election`** (seed 7)\n");
+
+    ASSERT_TRUE(opened);
+    EXPECT_EQ(opened->kind, FileKind::lessons);
+    EXPECT_TRUE(opened->text.starts_with("# 任期\n")) << opened->text;
+}
+
+TEST_F(OpenFileTest, AMappingInGbkIsReadAsChinese) {
+    const std::string head = R"({"format": "raftarium-mapping", "version": "1.0", "lines": [], "title": ")";
+    ASSERT_TRUE(saveFile(path(), head + kTermInGbk + "\"}"));
+
+    const auto reading = readingOf("out.log", path());
+
+    ASSERT_TRUE(reading) << reading.error().front().message();
+    EXPECT_EQ(reading->mapping->title, "任期");
 }
 
 TEST_F(OpenFileTest, ARunThatIsTooLargeIsNotTakenForALog) {
