@@ -13,6 +13,7 @@
 #include "widgets/text/Languages.h"
 
 #include <QApplication>
+#include <QLocale>
 
 #include <array>
 #include <csignal>
@@ -125,7 +126,16 @@ Value languageInto(ExportArguments& to) {
     std::vector<std::string> codes;
     for (const QString& each : languages())
         codes.push_back(each.toStdString());
-    return named(codes, [&to](auto position) { to.language = languages()[position]; });
+    Value value = named(codes, [&to](auto position) { to.language = languages()[position]; });
+    // Systems and browsers spell a language in many ways: "zh", "zh-CN", "de_AT.UTF-8".
+    value.take = [take = value.take](const std::string& text) {
+        const QLocale wanted(QString::fromStdString(text));
+        const QString language = languageAmong({wanted.name()});
+        const QLocale spoken(language);
+        return spoken.language() == wanted.language() && spoken.script() == wanted.script() &&
+               take(language.toStdString());
+    };
+    return value;
 }
 
 // The kinds of file on which an option has an effect.

@@ -169,6 +169,24 @@ TEST_F(ExportTest, OnlyTheSentencesOfATableAreTranslated) {
     EXPECT_EQ(outputOf("cat", {path("a.jsonl")}), outputOf("cat", {path("english.jsonl")}));
 }
 
+TEST_F(ExportTest, ALanguageMayBeSpelledAsSystemsAndBrowsersDo) {
+    const auto tableIn = [this](const std::string& language) {
+        expectWritten("a.csv", ("--language " + language).c_str());
+        return outputOf("cat", {path("a.csv")});
+    };
+    const QByteArray chinese = tableIn("zh_CN");
+    for (const char* spelling : {"zh", "zh-CN", "zh-cn", "zh-Hans", "zh_CN.UTF-8"})
+        EXPECT_EQ(tableIn(spelling), chinese) << spelling;
+    EXPECT_EQ(tableIn("de_AT"), tableIn("de"));
+    EXPECT_NE(tableIn("en-GB"), chinese);
+
+    for (const char* other : {"zh_TW", "fr", "C", "nonsense"}) {
+        const ProcessResult refused = write("b.csv", (std::string("--language ") + other).c_str());
+        EXPECT_EQ(refused.status, 2) << other;
+        EXPECT_TRUE(refused.errors.contains("zh_CN")) << refused.errors.constData();
+    }
+}
+
 TEST_F(ExportTest, WithoutAChineseFontPicturesNameItAndPagesNeedNone) {
     qputenv("FONTCONFIG_FILE", QByteArray(tests::dataFolder()) + "/no-fonts.conf");
     const ProcessResult picture = write("a.png", "--language zh_CN");
