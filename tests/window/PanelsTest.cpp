@@ -158,7 +158,7 @@ TEST_F(PanelsTest, ChosenFieldsAreCopied) {
 
 // ---- Logs.
 
-TEST_F(PanelsTest, TheLogsScrollThroughAHundredThousandEntriesWithoutSlowing) {
+TEST_F(PanelsTest, TheLogsDrawOnlyWhatIsVisibleOfAHundredThousandEntries) {
     raft::ClusterConfiguration configuration = raft::ClusterConfiguration::ofSize(5, 7);
     for (raft::StartingServer& server : configuration.servers)
         server.log.assign(100'000, raft::Entry{1, {}});
@@ -167,15 +167,14 @@ TEST_F(PanelsTest, TheLogsScrollThroughAHundredThousandEntriesWithoutSlowing) {
     EXPECT_EQ(bar->value(), bar->maximum());
     EXPECT_FALSE(logs().placeOf(scene::entryId(5, 100'000)).isEmpty());
 
-    QElapsedTimer spent;
-    spent.start();
+    // `logsFrame` in script/bench measures the time.
     for (int step = 0; step < 50; ++step) {
         bar->setValue(bar->maximum() / 50 * step);
         logs().viewport()->repaint();
+        EXPECT_GT(logs().picture().hits.size(), 5U) << step;
+        EXPECT_LT(logs().picture().hits.size(), 1'000U) << step;
     }
 
-    // A generous limit even on a slow machine; work that depended on the log's length would take minutes.
-    EXPECT_LT(spent.elapsed(), 50 * 100);
     bar->setValue(0);
     EXPECT_FALSE(logs().placeOf(scene::entryId(1, 1)).isEmpty());
 }
