@@ -187,6 +187,8 @@ QMap<QString, QString> shownAfterOpening(const raftarium::MainWindow& window) {
         fail(QStringLiteral("what is saved cannot be opened: ") + problems.constFirst());
     again.session().setHidesFuture(from.session.hidesFuture());
     learn(from.session.timeline(), again.session());
+    // How far a flash or a loss has faded depends on the speed, which is not saved.
+    again.player().setSpeed(from.player.speed());
     return shownBy(again);
 }
 
