@@ -50,6 +50,48 @@ std::string shortened(const std::string& word) {
     return word.substr(0, end) + "…";
 }
 
+/// Replaces the wide spaces that a Chinese keyboard types in its full-width mode.
+std::string withNarrowSpaces(std::string_view line) {
+    constexpr std::string_view kWide = "\u3000";
+    std::string narrow;
+    std::size_t begin = 0;
+    for (std::size_t at = line.find(kWide); at != std::string_view::npos; at = line.find(kWide, begin)) {
+        narrow.append(line.substr(begin, at - begin)).push_back(' ');
+        begin = at + kWide.size();
+    }
+    return narrow.append(line.substr(begin));
+}
+
+Expected<Command> commandOfWords(const std::vector<std::string>& words) {
+    if (words.empty())
+        return failure("command", QT_TRANSLATE_NOOP("text", "no command"), kForms);
+    for (const std::string& word : words) {
+        if (word.size() > kMaximumWordLength) {
+            return failure("command", {QT_TRANSLATE_NOOP("text", "the word \"%1\" is too long"), {shortened(word)}},
+                           {QT_TRANSLATE_NOOP("text", "at most %1 bytes"), {number(kMaximumWordLength)}});
+        }
+    }
+    for (const Verb& verb : kVerbs) {
+        if (words[0] != verb.name)
+            continue;
+        if (words.size() != verb.words) {
+            return failure("command",
+                           {QT_TRANSLATE_NOOP("text", "\"%1\" takes %2 words, not %3"),
+                            {words[0], number(verb.words - 1), number(words.size() - 1)}},
+                           kForms);
+        }
+        Command command{verb.kind, {}, {}, {}};
+        if (verb.words > 1)
+            command.key = words[1];
+        if (verb.words > 2)
+            command.value = words.back();
+        if (verb.words > 3)
+            command.expected = words[2];
+        return command;
+    }
+    return failure("command", {QT_TRANSLATE_NOOP("text", "unknown command \"%1\""), {shortened(words[0])}}, kForms);
+}
+
 } // namespace
 
 const char* readModeName(ReadMode mode) { return kReadModeNames[static_cast<std::size_t>(mode)]; }
@@ -78,7 +120,7 @@ std::string Command::text() const {
 
 Command Command::named(std::string_view text) {
     Command command;
-    if (auto own = parse(text))
+    if (auto own = commandOfWords(wordsOf(text)))
         return std::move(*own);
     command.kind = text == "open session" ? CommandKind::openSession : CommandKind::unnamed;
     if (command.kind == CommandKind::unnamed)
@@ -87,34 +129,11 @@ Command Command::named(std::string_view text) {
 }
 
 Expected<Command> Command::parse(std::string_view line) {
-    const std::vector<std::string> words = wordsOf(line);
-    if (words.empty())
-        return failure("command", QT_TRANSLATE_NOOP("text", "no command"), kForms);
-    for (const std::string& word : words) {
-        if (word.size() > kMaximumWordLength) {
-            return failure("command", {QT_TRANSLATE_NOOP("text", "the word \"%1\" is too long"), {shortened(word)}},
-                           {QT_TRANSLATE_NOOP("text", "at most %1 bytes"), {number(kMaximumWordLength)}});
-        }
-    }
-    for (const Verb& verb : kVerbs) {
-        if (words[0] != verb.name)
-            continue;
-        if (words.size() != verb.words) {
-            return failure("command",
-                           {QT_TRANSLATE_NOOP("text", "\"%1\" takes %2 words, not %3"),
-                            {words[0], number(verb.words - 1), number(words.size() - 1)}},
-                           kForms);
-        }
-        Command command{verb.kind, {}, {}, {}};
-        if (verb.words > 1)
-            command.key = words[1];
-        if (verb.words > 2)
-            command.value = words.back();
-        if (verb.words > 3)
-            command.expected = words[2];
-        return command;
-    }
-    return failure("command", {QT_TRANSLATE_NOOP("text", "unknown command \"%1\""), {shortened(words[0])}}, kForms);
+    auto command = commandOfWords(wordsOf(line));
+    // A wide space may be part of a key or value, so it separates words only where the line makes no sense otherwise.
+    if (!command)
+        command = commandOfWords(wordsOf(withNarrowSpaces(line)));
+    return command;
 }
 
 } // namespace raft

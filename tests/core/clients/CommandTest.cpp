@@ -41,6 +41,8 @@ const std::vector<Line> kLines{
     {"Blanks", " \t set   x\t1 \r\n", {CommandKind::set, "x", "1", {}}},
     {"KeysThatLookLikeVerbs", "set set set", {CommandKind::set, "set", "set", {}}},
     {"OtherScripts", "set größe 五", {CommandKind::set, "größe", "五", {}}},
+    {"WideSpaces", "\u3000set\u3000名字 \u3000五", {CommandKind::set, "名字", "五", {}}},
+    {"AWideSpaceInAValue", "set x 张\u3000三", {CommandKind::set, "x", "张\u3000三", {}}},
     {"LongestWord", "get " + std::string(256, 'k'), {CommandKind::get, std::string(256, 'k'), {}, {}}},
 };
 
