@@ -113,7 +113,7 @@ void MainWindow::makePanels() {
     why_ = new WhyPanel(session_, book_, view_);
     events_ = new EventsPanel(session_, player_, book_, view_);
     logs_ = new LogsView(session_, player_, view_, frames_);
-    why_->setSentenceShownElsewhere([this] { return sentence_->isVisible() && sentence_->isWhole(); });
+    why_->setSentenceShownElsewhere(*sentence_, [this] { return sentence_->isVisible() && sentence_->isWhole(); });
     auto* because = new QWidget;
     auto* column = makeColumn(because, {}, 0);
     column->addWidget(why_, 1);

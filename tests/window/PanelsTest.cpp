@@ -393,6 +393,20 @@ TEST_F(PanelsTest, WhySaysWhatHappenedWithItsRule) {
     EXPECT_TRUE(find<QLabel>("whyRule")->isVisible());
 }
 
+TEST_F(PanelsTest, WhyHasTheSentenceOnlyWhileItDoesNotFitUnderTheStage) {
+    chooseFromStage(serverId(1), {"Trigger election timeout"});
+    SentenceView& under = window().sentence();
+
+    for (const int width : {2400, 200, 2400}) {
+        waitForRefresh();
+        under.resize(width, under.height());
+        waitForRefresh();
+
+        ASSERT_EQ(under.isWhole(), width == 2400);
+        EXPECT_EQ(find<QLabel>("whySentence")->isVisible(), width == 200);
+    }
+}
+
 TEST_F(PanelsTest, ALinkInWhyGoesToTheCauseByKey) {
     electLeader();
     while (!find<QLabel>("whyLinks")->isVisible() || !find<QLabel>("whyLinks")->text().contains("href")) {

@@ -2,6 +2,7 @@
 #include "widgets/views/reasons/WhyPanel.h"
 
 #include "widgets/controls/FlowLayout.h"
+#include "widgets/controls/Handlers.h"
 #include "widgets/controls/Setup.h"
 #include "widgets/controls/ThrottledUpdate.h"
 #include "widgets/lessons/Topics.h"
@@ -65,6 +66,15 @@ WhyPanel::WhyPanel(const Session& session, scene::EventBook& book, const ViewSta
 
 QString WhyPanel::text() const {
     return more_->isHidden() ? sentence_->text() : sentence_->text() + QLatin1Char('\n') + more_->text();
+}
+
+void WhyPanel::setSentenceShownElsewhere(QWidget& other, std::function<bool()> isElsewhere) {
+    isSentenceElsewhere_ = std::move(isElsewhere);
+    new EventHandler(*this, other, QEvent::Resize, [this](QEvent& /*event*/) {
+        if (sentence_->isHidden() != isSentenceElsewhere_())
+            updater_->ask();
+        return false;
+    });
 }
 
 /// What the chosen message would do if it arrived now, tried out on a copy of the cluster.

@@ -30,9 +30,9 @@ public:
 
     /// The visible sentences, for the clipboard.
     [[nodiscard]] QString text() const;
-    /// Sets a function that returns whether the event's own sentence is shown elsewhere, so that it need not be
-    /// repeated.
-    void setSentenceShownElsewhere(std::function<bool()> isElsewhere) { isSentenceElsewhere_ = std::move(isElsewhere); }
+    /// Sets a function that returns whether the event's own sentence is shown in another view, so that it need not be
+    /// repeated. It is asked again whenever that view is resized.
+    void setSentenceShownElsewhere(QWidget& other, std::function<bool()> isElsewhere);
     /// What the answer about the selection leaves open, since it describes only the present: whether the entry will be
     /// committed, or who could lead.
     [[nodiscard]] std::optional<raft::explore::Question> openQuestion() const;
