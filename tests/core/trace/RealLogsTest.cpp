@@ -5,10 +5,11 @@
 
 #include <gtest/gtest.h>
 
+#include <cstdlib>
 #include <filesystem>
 
-// Logs from real programs. Those made for these tests are in tests/data/logs. We may not copy the others, so they are
-// read from outside the repository.
+// Logs of other programs. Ours are in tests/data/logs, whose README says where each comes from. We may not copy other
+// people's, so they are read from the folder that RAFTARIUM_TRACES names.
 
 namespace raft {
 namespace {
@@ -29,16 +30,9 @@ struct RealLog {
 
 void PrintTo(const RealLog& log, std::ostream* out) { *out << log.path; }
 
-class RealLogs : public testing::TestWithParam<RealLog> {};
-
-TEST_P(RealLogs, ShowWhatTheirReadersFound) {
-    const RealLog& expected = GetParam();
-    const std::filesystem::path source = tests::sourceFolder();
-    std::filesystem::path path = source / "tests/data/logs" / expected.path;
-    if (!std::filesystem::exists(path))
-        path = source.parent_path() / "shared/traces" / expected.path;
-    if (!std::filesystem::exists(path))
-        return;
+void expectFindings(const std::filesystem::path& folder, const RealLog& expected) {
+    const std::filesystem::path path = folder / expected.path;
+    ASSERT_TRUE(std::filesystem::exists(path)) << path.string() << " is missing";
     const auto files = loadLogs({path.string()});
     ASSERT_TRUE(files) << files.error().message();
     if (files->size() == 1) {
@@ -70,16 +64,54 @@ TEST_P(RealLogs, ShowWhatTheirReadersFound) {
     EXPECT_EQ(wrong, expected.wrong);
 }
 
+class RealLogs : public testing::TestWithParam<RealLog> {};
+
+TEST_P(RealLogs, ShowWhatTheirReadersFound) {
+    expectFindings(std::filesystem::path(tests::dataFolder()) / "logs", GetParam());
+}
+
 INSTANTIATE_TEST_SUITE_P(MadeForTheseTests, RealLogs,
                          testing::Values(RealLog{"etcd-trace.ndjson", 3, "1:2 2:3 | ", 2, 7},
                                          RealLog{"hashicorp", 3, "server-1:2 server-2:5 server-3:8 | ", 8, -1},
                                          RealLog{"etcd-server", 3, "920a1ec68eb0753f:2 2975c168e0d79982:3 | ", 2, 9},
                                          RealLog{"nats", 3, "s1:1 s2:2 | ", 2, -1},
                                          RealLog{"maelstrom/messages.jsonl", 3, "n3:1 n1:2 | ", 2, 6},
-                                         RealLog{"maelstrom/nodes", 3, "n3:1 n1:2 | ", 2, 6}));
+                                         RealLog{"maelstrom/nodes", 3, "n3:1 n1:2 | ", 2, 6},
+                                         RealLog{"chinese-gbk.log", 3, "1:1 2:2 | ", 2, -1}));
+
+// One for each of the other people's logs below, in the same order.
+INSTANTIATE_TEST_SUITE_P(
+    WrittenForTheseTests, RealLogs,
+    testing::Values(RealLog{"written/etcd-bootstrap.ndjson", 3, "9:2 | ", 1, 4},
+                    RealLog{"written/ccf-lost-messages.ndjson", 3, "2:1 0:4 | ", 7, 3},
+                    RealLog{"written/forgets-term-and-vote.log", 5, "4:12 1:12 | ", 2, 0,
+                            "19:state.persistent 29:request-vote.receiver.2 30:election-safety 34:restart-from-disk "},
+                    RealLog{"written/keeps-a-conflicting-entry.log", 3, "0:2 2:3 | ", 1, 4,
+                            "28:append-entries.receiver.3 28:log-matching 30:state-machine-safety "},
+                    RealLog{"written/snapshot-race.log", 3, "1:1 | ", 1, 23},
+                    RealLog{"written/course-stale-leader.txt", 3, "2:1 1:3 | ", 5, 4},
+                    RealLog{"written/course-three-tests.txt", 5, "2:1 | 0:1 1:2 | 4:1 3:3 | ", 6, -1},
+                    RealLog{"written/course-utf16.txt", 3, "1:2 | ", 2, 5},
+                    RealLog{"written/counts-old-votes.log", 5, "1:1 4:2 0:4 | ", 4, 0, "52:election-safety "},
+                    RealLog{"written/passes-with-a-double-vote.log", 3, "0:1 | 1:1 0:3 2:3 1:4 | ", 7, -1,
+                            "28:request-vote.receiver.2 29:election-safety "},
+                    RealLog{"written/columns.log", 3, "2:1 0:3 1:4 | ", 4, -1},
+                    RealLog{"written/no-clock", 3, "8:2 6:3 | ", 3, 5}, RealLog{"written/shiviz.log", 3, "| ", 0, -1},
+                    RealLog{"written/tlc-toolbox.txt", 3, "c:2 b:3 | ", 3, 0},
+                    RealLog{"written/jepsen-stale-read.log", 0, "| ", 0, -1, "20:linearizability "},
+                    RealLog{"written/lost-append.edn", 0, "| ", 0, -1, "20:linearizability "}));
+
+class RealLogsOfOthers : public testing::TestWithParam<RealLog> {};
+
+TEST_P(RealLogsOfOthers, ShowWhatTheirReadersFound) {
+    const char* folder = std::getenv("RAFTARIUM_TRACES");
+    if (!folder || *folder == '\0')
+        GTEST_SKIP() << "RAFTARIUM_TRACES names no collection of other people's logs";
+    expectFindings(folder, GetParam());
+}
 
 INSTANTIATE_TEST_SUITE_P(
-    BesideTheRepository, RealLogs,
+    OutsideTheRepository, RealLogsOfOthers,
     testing::Values(
         RealLog{"etcd-tla/first-election.ndjson", 5, "2:2 | ", 1, 6},
         RealLog{"ccf/bad-network.ndjson", 3, "0:1 1:7 | ", 8, 2},
@@ -92,7 +124,7 @@ INSTANTIATE_TEST_SUITE_P(
         RealLog{"lab-pretty/wrong-snapshot.log", 3, "2:1 | ", 1, 46},
         RealLog{"raft-course/leaders-fail.txt", 3, "1:2 0:3 | ", 13, 3},
         RealLog{"raft-course/three-tests.txt", 7, "1:2 | 2:2 1:3 0:14 | 3:2 4:4 3:7 0:17 6:18 5:20 6:23 | ", 83, -1},
-        RealLog{"chinese-gbk.log", 3, "1:1 2:2 | ", 2, -1}, RealLog{"raft-course/windows-utf16.txt", 3, "0:3 | ", 4, 8},
+        RealLog{"raft-course/windows-utf16.txt", 3, "0:3 | ", 4, 8},
         RealLog{"lab-other/role-and-term-in-every-line.log", 7, "2:1 4:2 3:3 6:5 4:6 3:10 | ", 20, 0,
                 "284:election-safety "},
         RealLog{"lab-other/passed-with-two-leaders.log", 3, "2:1 | 2:1 1:2 2:6 2:7 0:7 2:8 | ", 9, -1,
