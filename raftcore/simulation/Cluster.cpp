@@ -61,6 +61,12 @@ std::uint16_t marksOf(const Because& because) {
 
 } // namespace
 
+Cluster::Cluster(const Cluster& other) = default;
+Cluster::Cluster(Cluster&& other) noexcept = default;
+Cluster& Cluster::operator=(const Cluster& other) = default;
+Cluster& Cluster::operator=(Cluster&& other) noexcept = default;
+Cluster::~Cluster() = default;
+
 Cluster::Cluster(ClusterConfiguration configuration)
     : configuration_(std::move(configuration))
     , generator_(configuration_->seed)

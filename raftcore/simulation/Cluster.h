@@ -29,6 +29,12 @@ public:
     explicit Cluster(ClusterConfiguration configuration);
     /// A cluster of `servers` empty servers (1 to kMaximumServers).
     Cluster(std::size_t servers, std::uint64_t seed) : Cluster(ClusterConfiguration::ofSize(servers, seed)) {}
+    // Not inline, so that the containers of all its parts are instantiated once, and not wherever a cluster is copied.
+    Cluster(const Cluster& other);
+    Cluster(Cluster&& other) noexcept;
+    Cluster& operator=(const Cluster& other);
+    Cluster& operator=(Cluster&& other) noexcept;
+    ~Cluster();
 
     /// The configuration that it started from.
     [[nodiscard]] const ClusterConfiguration& configuration() const { return *configuration_; }

@@ -10,6 +10,16 @@
 
 namespace raft {
 
+Text::Text(const char* source_) : source(source_) {}
+Text::Text(const char* source_, std::vector<std::string> arguments_)
+    : source(source_)
+    , arguments(std::move(arguments_)) {}
+Text::Text(const Text& other) = default;
+Text::Text(Text&& other) noexcept = default;
+Text& Text::operator=(const Text& other) = default;
+Text& Text::operator=(Text&& other) noexcept = default;
+Text::~Text() = default;
+
 std::string fillPlaces(const std::string& pattern, const std::vector<std::string>& arguments) {
     std::string out;
     out.reserve(pattern.size() + 16 * arguments.size());

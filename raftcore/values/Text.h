@@ -32,10 +32,14 @@ struct Text {
     std::vector<Text> next;
 
     Text() = default;
-    Text(const char* source_) : source(source_) {}
-    Text(const char* source_, std::vector<std::string> arguments_)
-        : source(source_)
-        , arguments(std::move(arguments_)) {}
+    // Not inline: thousands of places make a text, and each would compile these again.
+    Text(const char* source_);
+    Text(const char* source_, std::vector<std::string> arguments_);
+    Text(const Text& other);
+    Text(Text&& other) noexcept;
+    Text& operator=(const Text& other);
+    Text& operator=(Text&& other) noexcept;
+    ~Text();
 
     bool operator==(const Text&) const = default;
 
