@@ -77,7 +77,8 @@ std::string manualLines() {
 /// What `simulate --json` prints.
 std::string events() {
     raft::ClusterConfiguration configuration = raft::ClusterConfiguration::ofSize(5, 1);
-    configuration.load.rate = 100;
+    // The cluster must keep up: each sentence about a follower takes longer the further it is behind.
+    configuration.load.rate = 10;
     raft::Cluster cluster(configuration);
     return linesOf([&cluster](std::size_t) {
         raft::Event event;
