@@ -2,7 +2,7 @@
 # The program: a library with the command line and the main window, which tests can link, and main.
 
 raftarium_sources(app_sources app app/main.cpp app/icons/ app/texts/)
-raftarium_library(raftarium_app SOURCES ${app_sources} LINKS widgets widgets_explore widgets_live)
+raftarium_library(raftarium_app PRECOMPILED widget_headers SOURCES ${app_sources} LINKS widgets widgets_explore widgets_live)
 set_target_properties(raftarium_app PROPERTIES AUTOMOC ON)
 target_compile_definitions(raftarium_app PUBLIC RAFTARIUM_VERSION="${PROJECT_VERSION}")
 
@@ -23,9 +23,11 @@ qt_add_resources(raftarium_app translations PREFIX /translations BASE ${CMAKE_CU
 
 add_executable(raftarium main.cpp)
 target_link_libraries(raftarium PRIVATE raftarium_app)
+raftarium_use_precompiled(raftarium widget_headers)
 
 # script/translate asks it for the texts of scenarios and lessons.
 add_executable(shipped_texts EXCLUDE_FROM_ALL texts/main.cpp)
 target_link_libraries(shipped_texts PRIVATE raftcore_files)
+raftarium_use_precompiled(shipped_texts page_headers)
 
 include(${PROJECT_SOURCE_DIR}/cmake/Packaging.cmake)

@@ -1,9 +1,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# How every file of ours is compiled: language, warnings, sanitizers, the compiler cache.
+# How every file of ours is compiled: language, warnings, optimisation, precompiled headers, the compiler cache.
 
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/bin)
 set(CMAKE_ARCHIVE_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/lib)
@@ -20,31 +21,29 @@ if(RAFTARIUM_SANITIZE)
   set(CMAKE_CXX_FLAGS_RELEASE "-O1 -g1")
 endif()
 
-# Most of a compilation is reading headers, so sources are compiled in batches. Changing one compiles its batch again;
-# whoever works on many files of one folder for long may set this to 1, as the preset core-only does, which thereby shows
-# that each source of the core and the scene includes what it needs. Precompiled headers would save little more, and the
-# compiler cache could not serve other clones with what is built from them.
+# Most of a compilation is reading headers and instantiating their templates, so sources are compiled in batches, with
+# precompiled headers. Both hide a missing include; with batches of 1, as in the preset core-only, there is neither.
 set(RAFTARIUM_BATCH 12 CACHE STRING "How many sources are compiled together")
 if(RAFTARIUM_BATCH GREATER 1)
   set(CMAKE_UNITY_BUILD ON)
   set(CMAKE_UNITY_BUILD_BATCH_SIZE ${RAFTARIUM_BATCH})
+else()
+  set(CMAKE_DISABLE_PRECOMPILE_HEADERS ON)
 endif()
 
-# Worktrees and clones in other places share what the cache holds: paths below the base are made relative, and the
-# place of the build is not part of the key.
+# These settings let the cache work with precompiled headers. Those hold absolute paths, so it serves only a clone in the
+# same place. In depend mode, a miss costs no run of the preprocessor.
 find_program(RAFTARIUM_CCACHE ccache)
 if(RAFTARIUM_CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
-  set(CMAKE_CXX_COMPILER_LAUNCHER
-    ${CMAKE_COMMAND} -E env
-    CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_NOHASHDIR=1
-    CCACHE_SLOPPINESS=time_macros,include_file_mtime,include_file_ctime
-    ${RAFTARIUM_CCACHE})
+  set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_DEPEND=1
+    CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime ${RAFTARIUM_CCACHE})
+  add_compile_options("$<$<CXX_COMPILER_ID:Clang,AppleClang>:SHELL:-Xclang -fno-pch-timestamp>")
 endif()
 
-# Assertions and tests name their file from the root of the repository: otherwise each clone would write another name into
-# what it compiles, and the compiler cache could serve no other one.
-set(raftarium_file_names -fmacro-prefix-map=${PROJECT_SOURCE_DIR}/=)
-add_compile_options(${raftarium_file_names})
+# Assertions and tests name their file from the root of the repository, so that every clone builds the same program.
+add_compile_options(-fmacro-prefix-map=${PROJECT_SOURCE_DIR}/=)
+# The same numbers on every machine, since a multiplication and an addition are never fused.
+add_compile_options(-ffp-contract=off)
 
 # Flags of our own targets. Not global, so that what Qt generates in helper targets is left alone.
 add_library(raftarium_flags INTERFACE)
@@ -74,14 +73,39 @@ function(raftarium_sources result folder)
   set(${result} ${found} PARENT_SCOPE)
 endfunction()
 
-# A static library of a layer from its sources and what it stands on.
-function(raftarium_library name)
-  cmake_parse_arguments(PARSE_ARGV 1 arg "" "" "SOURCES;LINKS")
-  add_library(${name} STATIC ${arg_SOURCES})
-  target_link_libraries(${name} PUBLIC raftarium_flags ${arg_LINKS})
+# raftarium_precompiled(NAME HEADER [UNOPTIMISED] LINKS ...): a header of cmake/precompiled/, compiled once for all targets
+# that name it. It fits only targets with the same options, so it also decides whether they are optimised.
+function(raftarium_precompiled name header)
+  cmake_parse_arguments(PARSE_ARGV 2 arg "UNOPTIMISED" "" "LINKS")
+  file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/empty.cpp CONTENT "")
+  add_library(${name} OBJECT EXCLUDE_FROM_ALL ${PROJECT_BINARY_DIR}/empty.cpp)
+  target_precompile_headers(${name} PRIVATE ${PROJECT_SOURCE_DIR}/cmake/precompiled/${header})
+  add_library(${name}_options INTERFACE)
+  target_link_libraries(${name}_options INTERFACE raftarium_flags ${arg_LINKS})
+  if(arg_UNOPTIMISED)
+    target_compile_options(${name}_options INTERFACE -O0)
+  endif()
+  target_link_libraries(${name} PRIVATE ${name}_options)
+  set_target_properties(${name} PROPERTIES RAFTARIUM_UNOPTIMISED ${arg_UNOPTIMISED})
 endfunction()
 
-# The same numbers on every machine, since a multiplication and an addition are never fused.
-function(raftarium_portable target)
-  target_compile_options(${target} PRIVATE -ffp-contract=off)
+function(raftarium_use_precompiled target name)
+  target_link_libraries(${target} PRIVATE ${name}_options)
+  if(NOT CMAKE_DISABLE_PRECOMPILE_HEADERS)
+    target_precompile_headers(${target} REUSE_FROM ${name})
+  endif()
+endfunction()
+
+# raftarium_library(NAME PRECOMPILED name SOURCES ... LINKS ...): a static library.
+function(raftarium_library name)
+  cmake_parse_arguments(PARSE_ARGV 1 arg "" "PRECOMPILED" "SOURCES;LINKS")
+  add_library(${name} STATIC ${arg_SOURCES})
+  target_link_libraries(${name} PUBLIC raftarium_flags ${arg_LINKS})
+  raftarium_use_precompiled(${name} ${arg_PRECOMPILED})
+  # Of all copies of an inline function, the linker keeps the first. As options, optimised objects come before all others,
+  # so the simulation never calls the slow copy of a dialog or a test.
+  get_target_property(is_unoptimised ${arg_PRECOMPILED} RAFTARIUM_UNOPTIMISED)
+  if(NOT is_unoptimised)
+    target_link_options(${name} INTERFACE "$<FILTER:$<TARGET_OBJECTS:${name}>,EXCLUDE,cmake_pch>")
+  endif()
 endfunction()

@@ -9,7 +9,6 @@ find_path(RAFTARIUM_PCRE2_HEADERS pcre2.h REQUIRED)
 find_library(RAFTARIUM_PCRE2 pcre2-8 REQUIRED)
 
 if(RAFTARIUM_GUI)
-  find_package(LibLZMA REQUIRED)
   set(raftarium_qt_parts Widgets Charts Svg DBus)
   if(RAFTARIUM_TESTS)
     list(APPEND raftarium_qt_parts Test)
@@ -18,7 +17,7 @@ if(RAFTARIUM_GUI)
   find_package(Qt6 6.4 REQUIRED COMPONENTS ${raftarium_qt_parts})
   if(RAFTARIUM_TESTS)
     # Qt Test wants the absolute place of every test on the command line, for a macro that is not used here and that
-    # would keep the compiler cache from being shared between clones.
+    # would differ between a precompiled header and its users.
     get_target_property(raftarium_qt_test Qt6::Test INTERFACE_COMPILE_DEFINITIONS)
     list(FILTER raftarium_qt_test EXCLUDE REGEX "QT_TESTCASE_")
     set_target_properties(Qt6::Test PROPERTIES INTERFACE_COMPILE_DEFINITIONS "${raftarium_qt_test}")

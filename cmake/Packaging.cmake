@@ -54,10 +54,14 @@ install(FILES ${icons}/raftarium.svg RENAME ${id}.svg
   DESTINATION ${CMAKE_INSTALL_DATADIR}/icons/hicolor/scalable/apps)
 install(FILES ${icons}/raft-file.svg RENAME ${file_icon}.svg
   DESTINATION ${CMAKE_INSTALL_DATADIR}/icons/hicolor/scalable/mimetypes)
-install(FILES ${PROJECT_SOURCE_DIR}/resources/schema/raftarium-1.0.schema.json
+install(FILES ${PROJECT_SOURCE_DIR}/resources/schema/raftarium-1.schema.json
+  DESTINATION ${CMAKE_INSTALL_DATADIR}/raftarium/schema)
+# People's editors know it by its first name too.
+install(FILES ${PROJECT_SOURCE_DIR}/resources/schema/raftarium-1.schema.json RENAME raftarium-1.0.schema.json
   DESTINATION ${CMAKE_INSTALL_DATADIR}/raftarium/schema)
 install(FILES ${PROJECT_SOURCE_DIR}/LICENSE ${PROJECT_SOURCE_DIR}/README.md ${PROJECT_SOURCE_DIR}/README.zh.md
   ${PROJECT_SOURCE_DIR}/CHANGELOG.md ${made}/copyright DESTINATION ${documentation})
+install(DIRECTORY ${PROJECT_SOURCE_DIR}/resources/screenshots DESTINATION ${documentation}/resources)
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs DESTINATION ${documentation})
 # Desktops read tables of types and of who opens them; a package has its system bring them up to date.
 install(CODE [[

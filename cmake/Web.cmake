@@ -1,75 +1,34 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Programs for the browser, compiled by Clang for WebAssembly within the same build: no second configuration, and the
-# same compiler cache.
+# The option RAFTARIUM_WEB and the target `web`: the WebAssembly program that exported pages carry.
 
-# Debian's Clang knows where its libraries for WebAssembly are. Arch has them in a folder of their own; Fedora has no
-# standard library of C++ among them, but there is one in the WASI SDK, with a Clang that knows it.
-find_program(RAFTARIUM_WEB_CLANG clang++ HINTS /opt/wasi-sdk/bin REQUIRED)
-find_path(RAFTARIUM_WEB_SYSROOT lib/wasm32-wasi/libc++.a PATHS /usr/share/wasi-sysroot NO_DEFAULT_PATH)
-set(raftarium_web_target --target=wasm32-wasi)
-if(RAFTARIUM_WEB_SYSROOT)
-  list(APPEND raftarium_web_target --sysroot=${RAFTARIUM_WEB_SYSROOT})
+include(${CMAKE_CURRENT_LIST_DIR}/WebCompiler.cmake)
+# Only linking a program shows that all the tools are there.
+file(CONFIGURE OUTPUT web-probe.cpp CONTENT "#include <new>\nint main() { delete new int; }\n")
+execute_process(COMMAND ${RAFTARIUM_WEB_CLANG} ${raftarium_web_flags} web-probe.cpp -o web-probe.wasm
+  WORKING_DIRECTORY ${PROJECT_BINARY_DIR} RESULT_VARIABLE web_status OUTPUT_QUIET ERROR_VARIABLE web_errors)
+string(COMPARE EQUAL "${web_status}" 0 has_web_tools)
+
+option(RAFTARIUM_WEB "Build the browser's program, without which no page can be exported" ${has_web_tools})
+set(RAFTARIUM_WEB_BUILD ${PROJECT_BINARY_DIR}/web CACHE PATH "Where the browser's program is built; builds can share it")
+
+# widgets/export/BrowserProgram.cpp looks here, beside the folder of the desktop program.
+set(web_place share/raftarium/web)
+if(NOT RAFTARIUM_WEB)
+  message(STATUS "RAFTARIUM_WEB is off: this build cannot export pages")
+  file(REMOVE ${PROJECT_BINARY_DIR}/${web_place})
+  return()
+elseif(NOT has_web_tools)
+  message(FATAL_ERROR "RAFTARIUM_WEB needs Clang, LLD and the libraries for WebAssembly that the README lists.\n${web_errors}")
 endif()
-find_program(RAFTARIUM_ZOPFLI zopfli REQUIRED)
-find_program(RAFTARIUM_XZ xz REQUIRED)
-find_program(RAFTARIUM_WASM_OPT wasm-opt)
-file(MAKE_DIRECTORY ${PROJECT_BINARY_DIR}/web/page)
 
-# What is taken from the system's include folder, the whole of which belongs to another machine.
 find_path(RAFTARIUM_EXPECTED_HEADERS tl/expected.hpp REQUIRED)
 find_path(RAFTARIUM_JSON_HEADERS nlohmann/json.hpp REQUIRED)
-file(COPY ${RAFTARIUM_EXPECTED_HEADERS}/tl ${RAFTARIUM_JSON_HEADERS}/nlohmann DESTINATION ${PROJECT_BINARY_DIR}/web/include)
-
-set(raftarium_web_flags ${raftarium_web_target} ${raftarium_file_names} -std=c++20 -Oz -flto -fno-exceptions -fno-rtti -ffp-contract=off
-  -fvisibility=hidden -DJSON_HAS_FILESYSTEM=0 -DJSON_HAS_EXPERIMENTAL_FILESYSTEM=0
-  -I${PROJECT_SOURCE_DIR} -isystem ${PROJECT_BINARY_DIR}/web/include -Wall -Wextra -Wconversion -Wshadow
-  -Wno-sign-conversion)
-
-# raftarium_web_objects(VARIABLE NAME sources...): compiles them, in batches like everything else, and appends the
-# objects to the variable.
-function(raftarium_web_objects variable name)
-  set(sources ${ARGN})
-  list(FILTER sources INCLUDE REGEX "\\.cpp$")
-  list(SORT sources)
-  set(objects ${${variable}})
-  set(number 0)
-  while(sources)
-    set(text "")
-    foreach(i RANGE 1 ${RAFTARIUM_BATCH})
-      if(sources)
-        list(POP_FRONT sources source)
-        file(RELATIVE_PATH source ${PROJECT_SOURCE_DIR} ${source})
-        string(APPEND text "#include \"${source}\"\n")
-      endif()
-    endforeach()
-    set(unit ${PROJECT_BINARY_DIR}/web/${name}_${number})
-    file(CONFIGURE OUTPUT ${unit}.cpp CONTENT "${text}" @ONLY)
-    add_custom_command(OUTPUT ${unit}.o DEPENDS ${unit}.cpp DEPFILE ${unit}.d
-      COMMAND ${CMAKE_CXX_COMPILER_LAUNCHER} ${RAFTARIUM_WEB_CLANG} ${raftarium_web_flags} -MD -MF ${unit}.d
-        -c ${unit}.cpp -o ${unit}.o
-      COMMENT "Building WebAssembly object ${name}_${number}" VERBATIM)
-    list(APPEND objects ${unit}.o)
-    math(EXPR number "${number} + 1")
-  endwhile()
-  set(${variable} ${objects} PARENT_SCOPE)
-endfunction()
-
-# raftarium_web_program(FILE objects... [options of the linker]...)
-# Where Binaryen is installed, Clang lets its `wasm-opt` make the program a sixth smaller. That has to know which
-# instructions are allowed, so only names and debug information are stripped, not the section that says so.
-function(raftarium_web_program file)
-  set(objects ${ARGN})
-  list(FILTER objects INCLUDE REGEX "\\.o$")
-  # The linker leaves the first KB of memory empty, which Clang doesn't tell Binaryen. Knowing it saves another 1 %.
-  set(shrink "")
-  if(RAFTARIUM_WASM_OPT)
-    set(shrink COMMAND ${PROJECT_SOURCE_DIR}/cmake/once.sh ${file} ${file} --
-      ${RAFTARIUM_WASM_OPT} -Oz --low-memory-unused ${file} -o ${file})
-  endif()
-  add_custom_command(OUTPUT ${file} DEPENDS ${objects} WORKING_DIRECTORY ${PROJECT_BINARY_DIR}
-    COMMAND ${PROJECT_SOURCE_DIR}/cmake/once.sh ${file} ${objects} --
-      ${RAFTARIUM_WEB_CLANG} ${raftarium_web_target} -Oz -flto -fno-exceptions ${ARGN} -Wl,--gc-sections
-      -Wl,--strip-debug -Wl,-z,stack-size=1048576 -o ${file}
-    ${shrink}
-    COMMENT "Linking WebAssembly program ${file}" VERBATIM)
-endfunction()
+# A script, so that script/run can start it in the background and leave this build folder free.
+configure_file(${CMAKE_CURRENT_LIST_DIR}/BuildWeb.cmake.in BuildWeb.cmake @ONLY)
+add_custom_target(web ALL COMMAND ${CMAKE_COMMAND} -P ${PROJECT_BINARY_DIR}/BuildWeb.cmake
+  COMMENT "Building the browser's program" VERBATIM)
+file(MAKE_DIRECTORY ${RAFTARIUM_WEB_BUILD} ${PROJECT_BINARY_DIR}/share/raftarium)
+file(RELATIVE_PATH web_link ${PROJECT_BINARY_DIR}/share/raftarium ${RAFTARIUM_WEB_BUILD})
+file(CREATE_LINK ${web_link} ${PROJECT_BINARY_DIR}/${web_place} SYMBOLIC)
+cmake_path(REPLACE_FILENAME CMAKE_INSTALL_BINDIR ${web_place} OUTPUT_VARIABLE web_destination)
+install(FILES ${RAFTARIUM_WEB_BUILD}/program.wasm.gz DESTINATION ${web_destination})

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// Paths to files outside the tests. They are functions in one generated file, not macros: absolute paths on every
-// command line would prevent clones from sharing the compiler cache.
+// Paths to files outside the tests. They are functions in one generated file, so that no test is compiled again when
+// one changes.
 
 namespace tests {
 
@@ -17,6 +17,9 @@ const char* resourcesFolder();
 
 /// The program `raftarium` from the same build, absolute.
 const char* program();
+
+/// True if this build has RAFTARIUM_WEB.
+bool hasBrowserProgram();
 
 /// The value of QT_QPA_PLATFORM for an invisible 1920×1080 screen with a projector beside it.
 const char* screen();

@@ -15611,6 +15611,14 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>zeige einen kürzeren Abschnitt oder weniger Bilder pro Sekunde</translation>
     </message>
     <message>
+        <source>To export pages, install clang, lld, wasi-libc, libc++-dev-wasm32 and libclang-rt-dev-wasm32, and build Raftarium with -DRAFTARIUM_WEB=ON.</source>
+        <translation>Für den Export von Seiten müssen clang, lld, wasi-libc, libc++-dev-wasm32 und libclang-rt-dev-wasm32 installiert und Raftarium mit -DRAFTARIUM_WEB=ON gebaut sein.</translation>
+    </message>
+    <message>
+        <source>The program for pages is still being built. The export waits for it, which can take a few minutes.</source>
+        <translation>Das Programm für Seiten wird noch gebaut. Der Export wartet darauf; das kann einige Minuten dauern.</translation>
+    </message>
+    <message>
         <source>Videos are encoded by ffmpeg, which is not installed here. On Debian and Ubuntu: sudo apt install ffmpeg</source>
         <translation>Videos kodiert ffmpeg, und das ist hier nicht installiert. Unter Debian und Ubuntu: sudo apt install ffmpeg</translation>
     </message>

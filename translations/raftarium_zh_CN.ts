@@ -19826,6 +19826,14 @@ Click to go to the event that wrote it.</source>
         <translation>ffmpeg 提前退出了</translation>
     </message>
     <message>
+        <source>To export pages, install clang, lld, wasi-libc, libc++-dev-wasm32 and libclang-rt-dev-wasm32, and build Raftarium with -DRAFTARIUM_WEB=ON.</source>
+        <translation>要导出网页，请安装 clang、lld、wasi-libc、libc++-dev-wasm32 和 libclang-rt-dev-wasm32，并用 -DRAFTARIUM_WEB=ON 编译 Raftarium。</translation>
+    </message>
+    <message>
+        <source>The program for pages is still being built. The export waits for it, which can take a few minutes.</source>
+        <translation>网页所需的程序还在编译。导出会等它完成，可能需要几分钟。</translation>
+    </message>
+    <message>
         <source>Videos are encoded by ffmpeg, which is not installed here. On Debian and Ubuntu: sudo apt install ffmpeg</source>
         <translation>视频由 ffmpeg 编码，但本机没有安装它。在 Debian 和 Ubuntu 上可运行：sudo apt install ffmpeg</translation>
     </message>

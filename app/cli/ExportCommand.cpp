@@ -6,6 +6,7 @@
 #include "app/cli/Printing.h"
 #include "app/cli/ScenarioInput.h"
 #include "app/theme/Translations.h"
+#include "widgets/export/BrowserProgram.h"
 #include "widgets/export/Export.h"
 #include "widgets/export/SiteFile.h"
 #include "widgets/lessons/Shipped.h"
@@ -263,8 +264,14 @@ static int report(const raft::Expected<QStringList>& written) {
     return 0;
 }
 
+static void sayIfPagesWait() {
+    if (isBrowserProgramBeingBuilt())
+        std::fprintf(stderr, "raftarium: %s\n", kBrowserProgramIsBeingBuilt);
+}
+
 int exportSite(const QString& folder, int& argc, char** argv) {
     const auto application = applicationFor({}, argc, argv);
+    sayIfPagesWait();
     return report(writeSite(folder));
 }
 
@@ -280,6 +287,8 @@ int exportFile(const ExportArguments& arguments, int& argc, char** argv) {
     auto content = loadContent(file);
     if (!content)
         return printErrors(file, content.error());
+    if (format != nullptr && format->kind == ExportKind::page)
+        sayIfPagesWait();
     std::signal(SIGINT, [](int) { isInterrupted = 1; });
     std::signal(SIGTERM, [](int) { isInterrupted = 1; });
     const auto goesOn = [](double /*share*/) { return isInterrupted == 0; };

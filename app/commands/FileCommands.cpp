@@ -12,6 +12,7 @@
 #include "widgets/controls/MessageBox.h"
 #include "widgets/controls/SaveDialog.h"
 #include "widgets/controls/UnsavedQuestion.h"
+#include "widgets/export/BrowserProgram.h"
 #include "widgets/export/ExportDialog.h"
 #include "widgets/export/SiteFile.h"
 #include "widgets/live/OwnRaft.h"
@@ -348,12 +349,15 @@ void FileCommands::askExportAll() {
 }
 
 void FileCommands::exportAllTo(const QString& folder) {
-    const auto written = writeSite(folder);
-    if (written)
-        commands_.say(
-            tr("raftarium.html is in %1. It opens in any browser, with all lessons and scenarios.").arg(folder));
-    else
-        complain(tr("The web page could not be written."), {errorText(written.error())});
+    const auto say = [this](const QString& news) { commands_.say(news); };
+    afterBrowserBuild(this, say, [this, folder] {
+        const auto written = writeSite(folder);
+        if (written)
+            commands_.say(
+                tr("raftarium.html is in %1. It opens in any browser, with all lessons and scenarios.").arg(folder));
+        else
+            complain(tr("The web page could not be written."), {errorText(written.error())});
+    });
 }
 
 void FileCommands::copyRun() {

@@ -8,6 +8,7 @@
 #include "raftcore/history/Recording.h"
 #include "raftcore/history/ScenarioRun.h"
 #include "widgets/controls/SaveDialog.h"
+#include "widgets/export/BrowserProgram.h"
 #include "widgets/export/Export.h"
 #include "widgets/lessons/Shipped.h"
 #include "widgets/text/Catalogue.h"
@@ -110,12 +111,14 @@ void LessonCommands::askExport() {
 void LessonCommands::exportTo(const QString& path) {
     if (lessons_.guide() == nullptr)
         return;
-    const auto written =
-        exportLesson(*lessons_.guide()->stop().lesson, ExportSettings(), path, [](double /*share*/) { return true; });
-    if (written)
-        commands_.say(tr("The lesson was saved to %1. It opens in any browser.").arg(path));
-    else
-        files_.complain(tr("The lesson could not be exported."), {errorText(written.error())});
+    const auto say = [this](const QString& news) { commands_.say(news); };
+    afterBrowserBuild(this, say, [this, path, lesson = lessons_.guide()->stop().lesson] {
+        const auto written = exportLesson(*lesson, ExportSettings(), path, [](double /*share*/) { return true; });
+        if (written)
+            commands_.say(tr("The lesson was saved to %1. It opens in any browser.").arg(path));
+        else
+            files_.complain(tr("The lesson could not be exported."), {errorText(written.error())});
+    });
 }
 
 void LessonCommands::saveResult() {

@@ -24,4 +24,7 @@ private:
     bool isHeld_;
 };
 
+/// True if somebody has locked the folder, or the one that this link leads to.
+bool isFolderHeld(const std::string& folder);
+
 } // namespace raft

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "raftcore/files/Json.h"
 #include "raftcore/simulation/Event.h"
 
 #include <nlohmann/json.hpp>
@@ -9,9 +10,6 @@
 // The JSON that events, states and scenarios have in common. Internal to raftcore/files.
 
 namespace raft {
-
-/// A JSON value whose keys keep the order in which they were added.
-using Json = nlohmann::ordered_json;
 
 /// A message: its number, type and ends, and its fields as the paper names them.
 Json messageJson(std::uint64_t id, const Message& message);

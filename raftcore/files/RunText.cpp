@@ -3,6 +3,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "raftcore/files/Json.h"
 #include "raftcore/files/PlainText.h"
 #include "raftcore/files/Saving.h"
 #include "raftcore/files/Unpacking.h"
@@ -91,7 +92,7 @@ std::optional<std::string> runInPage(std::string_view page) {
     if (!run.starts_with('"'))
         return run;
     // A lesson is Markdown, embedded as a JSON string.
-    const nlohmann::json lesson = nlohmann::json::parse(run, nullptr, false);
+    const Json lesson = Json::parse(run, nullptr, false);
     return lesson.is_string() ? std::optional(lesson.get<std::string>()) : std::nullopt;
 }
 

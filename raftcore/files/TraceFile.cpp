@@ -3,6 +3,7 @@
 
 #include "raftcore/files/PlainText.h"
 #include "raftcore/files/logs/EventLines.h"
+#include "raftcore/files/logs/LineReader.h"
 #include "raftcore/files/logs/LogRuns.h"
 #include "raftcore/files/logs/TesterPage.h"
 #include "raftcore/files/logs/TesterRuns.h"

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/files/Unpacking.h"
 
+#include "raftcore/values/Assert.h"
+
 #include <algorithm>
 #include <array>
 #include <limits>
@@ -38,6 +40,22 @@ Expected<std::string> unpacked(std::string_view bytes, std::size_t most) {
     if (state != Z_STREAM_END)
         return failure({}, QT_TRANSLATE_NOOP("text", "the run in this text is damaged"));
     return text;
+}
+
+std::string packed(std::string_view text) {
+    constexpr int kGzip = 15 + 16;
+    z_stream stream{};
+    ::deflateInit2(&stream, Z_BEST_COMPRESSION, Z_DEFLATED, kGzip, MAX_MEM_LEVEL, Z_DEFAULT_STRATEGY);
+    std::string bytes(::deflateBound(&stream, static_cast<uLong>(text.size())), '\0');
+    stream.next_in = reinterpret_cast<Bytef*>(const_cast<char*>(text.data()));
+    stream.avail_in = static_cast<uInt>(text.size());
+    stream.next_out = reinterpret_cast<Bytef*>(bytes.data());
+    stream.avail_out = static_cast<uInt>(bytes.size());
+    const int state = ::deflate(&stream, Z_FINISH);
+    RAFT_ASSERT(state == Z_STREAM_END && stream.total_in == text.size());
+    bytes.resize(stream.total_out);
+    ::deflateEnd(&stream);
+    return bytes;
 }
 
 } // namespace raft

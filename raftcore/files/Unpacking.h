@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-// Decompresses zlib and gzip data. Internal to raftcore/files.
+// Reads zlib and gzip data, and writes gzip.
 
 namespace raft {
 
@@ -16,5 +16,8 @@ inline bool isPacked(std::string_view file) { return file.starts_with("\x1f\x8b"
 /// The text in a zlib stream or a .gz file, piece by piece, since a few bytes can expand to gigabytes. Errors say that
 /// it has more than `most` bytes, or that it is damaged.
 Expected<std::string> unpacked(std::string_view bytes, std::size_t most);
+
+/// The text as a .gz file.
+std::string packed(std::string_view text);
 
 } // namespace raft

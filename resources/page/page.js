@@ -56,20 +56,18 @@ const patternCalls = {
   },
 };
 
-/** Bytes that were written as text: five letters from "#" to "w" for four bytes, with "x" in place of "<". */
-function bytesIn(text) {
-  const groups = Math.ceil(text.length / 5), digits = new Uint8Array(5 * groups).fill(119), bytes = new DataView(new ArrayBuffer(4 * groups));
-  encoder.encodeInto(text, digits);
-  const digit = at => (digits[at] === 120 ? 60 : digits[at]) - 35;
-  for (let group = 0, at = 0; group < groups; ++group, at += 5)
-    bytes.setInt32(4 * group, Math.imul(((digit(at) * 85 + digit(at + 1)) * 85 + digit(at + 2)) * 85 + digit(at + 3), 85) + digit(at + 4));
-  return bytes.buffer.slice(0, text.length - groups);
+/** @param {string} base64 */
+function bytesIn(base64) {
+  // Only new browsers have this, and it is many times faster.
+  if (Uint8Array["fromBase64"]) return Uint8Array["fromBase64"](base64);
+  const text = atob(base64), bytes = new Uint8Array(text.length);
+  for (let at = 0; at < text.length; ++at) bytes[at] = text.charCodeAt(at);
+  return bytes;
 }
 
 /** What an element of the page holds, unpacked. */
 async function unpacked(id) {
   const packed = bytesIn(find(id).textContent);
-  if (isSite) return unpackedLzma(bytesIn(find("unpacker").textContent), packed);
   const stream = new Blob([packed]).stream().pipeThrough(new window["DecompressionStream"]("gzip"));
   return new Response(stream).arrayBuffer();
 }
@@ -254,7 +252,9 @@ function offer(answer, byKey) {
     find("ruleText").textContent = answer.rule.text;
     open("rule", answer.place).focus();
   }
-  if (!answer.offers?.length && !answer.questions?.length) return;
+  // Only the page with the whole program has a place for their answers.
+  const questions = (site && answer.questions) ?? [];
+  if (!answer.offers?.length && !questions.length) return;
   const isLong = answer.offers.some(each => each.isMore);
   find("menu").replaceChildren(...answer.offers.map((each, number) => {
     const made = button(each.label, () => each.asksCommand ? askCommand(number, answer.place) : take(number, answer.place));
@@ -263,9 +263,9 @@ function offer(answer, byKey) {
     return made;
   }));
   // An entry is tapped to ask about it, and a server to act on it.
-  const isEntry = answer.questions?.[0]?.topic === "loss";
+  const isEntry = questions[0]?.topic === "loss";
   const next = isEntry ? find("menu").children[1] : find("menu").querySelector("[hidden]");
-  for (const each of answer.questions ?? []) {
+  for (const each of questions) {
     const made = button(each.label, () => { close(); site.pose(each); });
     made.setAttribute("role", "menuitem");
     find("menu").insertBefore(made, next ?? null);

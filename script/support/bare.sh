@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # shellcheck shell=bash
 # A bare root: a Debian as newly installed, with nothing but git, in which a script types what a newcomer types. Nothing
-# of this machine is in there but the compiler cache, and nothing of it stays but packages for the next one.
+# of this machine is in there, and nothing of it stays but packages for the next one.
 # Sourced by scripts in this folder that begin:
 #
 #     . "$(dirname "${BASH_SOURCE[0]}")/common.sh"
@@ -36,7 +36,7 @@ own_mounts() {
 # bare_root RELEASE: makes $root, a bare Debian of that release, by its name. It is unpacked from one that was made in the
 # last seven days, where there is one, and packages are kept as long.
 bare_root() {
-    local cache=${XDG_CACHE_HOME:-$HOME/.cache}/raftarium/$1 compiled
+    local cache=${XDG_CACHE_HOME:-$HOME/.cache}/raftarium/$1
     mkdir -p "$root" "${cache%/*}"
     # While another process uses what is kept, this one does without.
     exec {bare_lock}>"$cache.lock"
@@ -64,11 +64,6 @@ bare_root() {
     mkdir -p "$root/dev/shm" "$root/dev/pts"
     mount -t tmpfs tmpfs "$root/dev/shm"
     mount -t devpts devpts "$root/dev/pts"
-    compiled=$(ccache --get-config cache_dir 2>/dev/null || true)
-    if [[ -d $compiled ]]; then
-        mkdir -p "$root/root/.cache/ccache"
-        mount --bind "$compiled" "$root/root/.cache/ccache"
-    fi
 }
 
 # in_root COMMAND: what it prints is the command's; nothing is typed into it.

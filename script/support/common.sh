@@ -18,12 +18,14 @@ fail() {
 # another one built.
 configure() {
     local folder=build/$1 name start=() parts=()
+    # What an attempt that failed has left says nothing about what is wanted now, and a preset may name another compiler.
+    [[ -f $folder/build.ninja && ! CMakePresets.json -nt $folder/configured ]] || start=(--fresh)
     for name in "${@:2}"; do
-        grep -qsx "$name:BOOL=ON" "$folder/CMakeCache.txt" || parts+=("-D$name=ON")
+        if [[ ${#start[@]} != 0 ]] || ! grep -qsx "$name:BOOL=ON" "$folder/CMakeCache.txt"; then
+            parts+=("-D$name=ON")
+        fi
     done
-    # What an attempt that failed has left says nothing about what is wanted now.
-    [[ -f $folder/build.ninja ]] || start=(--fresh)
-    if [[ ${#start[@]} != 0 || ${#parts[@]} != 0 || CMakePresets.json -nt $folder/configured ]]; then
+    if [[ ${#start[@]} != 0 || ${#parts[@]} != 0 ]]; then
         mkdir -p "$folder"
         cmake "${start[@]}" --preset "$1" "${parts[@]}" >"$folder/configure.log" 2>&1 </dev/null || {
             cat "$folder/configure.log" >&2
@@ -68,6 +70,7 @@ compile() {
     if [[ ${warnings_are_errors-} == yes && -e $warned ]]; then
         # What is up to date would keep its warnings to itself. The compiler cache repeats them.
         cmake --build --preset "$1" --target clean >/dev/null
+        [[ ! -f build/web/build.ninja ]] || cmake --build build/web --target clean >/dev/null
         rm "$warned"
     fi
     NINJA_STATUS='[%f/%t] ' cmake --build --preset "$1" "${targets[@]}" </dev/null 2>&1 |
@@ -81,7 +84,3 @@ compile() {
     fi
     return "$status"
 }
-
-# Tests that search for minutes, as a filter of GoogleTest. Continuous integration runs them in one build only.
-# shellcheck disable=SC2034
-deep_searches=Disasters.LongOnesAreFound:Disasters.TheLongestAreFound:Hint.ItsRunSolvesTheHardChallenges

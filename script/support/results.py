@@ -1,51 +1,84 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Counts what a run of ctest did: results.py BUILD prints "PASSED FAILED" and on stderr what failed, and why.
+"""Counts what a run of ctest did: results.py BUILD prints "PASSED FAILED SKIPPED", and on stderr the reasons.
 
 A shard counts as the cases that it ran, as it wrote them to BUILD/test-results; a program that died before it could
 write, and one whose cases passed but that failed at its end (a leak), count as one failure. Anything else counts as one.
-What did not run because this machine lacks something is named; continuous integration does not accept it.
+In continuous integration, a skip that tests/expected-skips.txt does not list is a failure.
 """
+import dataclasses
+import fnmatch
 import os
 import pathlib
+import re
 import sys
 import xml.etree.ElementTree as ElementTree
 
 
 # How much of a failed case's messages is repeated behind its name, where the end of a long output is all that is kept.
 LINES_OF_A_FAILURE = 12
+EXPECTED_SKIPS = pathlib.Path(__file__).resolve().parents[2] / "tests/expected-skips.txt"
 
 
-def cases(report: pathlib.Path) -> dict[str, str]:
-    """The cases that ran in a shard: {name: why it failed}, with an empty text for those that passed."""
-    return {f"{case.get('classname')}.{case.get('name')}":
-            "\n".join(str(each.get("message")) for each in case.iter("failure"))
-            for case in ElementTree.parse(report).iter("testcase") if case.get("status") == "run"}
+@dataclasses.dataclass
+class Results:
+    passed: int = 0
+    failed: list[str] = dataclasses.field(default_factory=list)
+    # The names of the tests, by the reason.
+    skipped: dict[str, list[str]] = dataclasses.field(default_factory=dict)
+
+    def skip(self, name: str, reason: str) -> None:
+        expected = [line for line in EXPECTED_SKIPS.read_text(encoding="utf-8").splitlines() if not line.startswith("#")]
+        if not reason:
+            self.failed.append(f"{name}: skipped without a reason")
+        elif os.environ.get("CI") == "true" and not any(fnmatch.fnmatchcase(name, pattern) for pattern in expected):
+            self.failed.append(f"{name}: skipped, which continuous integration does not expect: {reason}")
+        else:
+            self.skipped.setdefault(reason, []).append(name)
+
+    def add_case(self, case: ElementTree.Element) -> None:
+        name = f"{case.get('classname')}.{case.get('name')}"
+        if failures := case.findall("failure"):
+            lines = [line for each in failures for line in each.get("message", "").splitlines()]
+            self.failed.append(f"{name}: " + "\n    ".join(lines[:LINES_OF_A_FAILURE]))
+        elif (skipped := case.find("skipped")) is not None:
+            # GoogleTest puts the file and line first.
+            self.skip(name, re.sub(r"^.*:\d+(\n|$)", "", skipped.get("message", "")).strip())
+        elif case.get("status") == "run":
+            self.passed += 1
 
 
-def count(build: pathlib.Path) -> tuple[int, list[str]]:
-    """How many passed, and what failed."""
-    passed = 0
-    failed: list[str] = []
+def count(build: pathlib.Path) -> Results:
+    results = Results()
     for test in ElementTree.parse(build / "ctest.xml").iter("testcase"):
-        name, good = str(test.get("name")), test.get("status") == "run"
-        if test.find("skipped") is not None and os.environ.get("CI") != "true":
-            print(f"not run: {name}", file=sys.stderr)
-            continue
+        name, is_good = str(test.get("name")), test.get("status") == "run"
+        # CTest also calls a program skipped that it cannot find.
+        is_skipped = test.find("skipped[@message='SKIP_RETURN_CODE=77']") is not None
         report = build / "test-results" / f"{name}.xml"
-        if not report.is_file():
-            passed += good
-            failed += [] if good else [name]
-            continue
-        ran = cases(report)
-        bad = [f"{case}: " + "\n    ".join(why.splitlines()[:LINES_OF_A_FAILURE]) for case, why in ran.items() if why]
-        passed += len(ran) - len(bad)
-        failed += bad or ([] if good else [f"{name} (failed outside of its cases)"])
-    return passed, failed
+        if report.is_file():
+            before = len(results.failed)
+            for case in ElementTree.parse(report).iter("testcase"):
+                results.add_case(case)
+            if not (is_good or is_skipped) and len(results.failed) == before:
+                results.failed.append(f"{name} (failed outside of its cases)")
+        elif is_skipped:
+            results.skip(name, "; ".join(re.findall(r"^skipped: (.*)", test.findtext("system-out", ""), re.MULTILINE)))
+        elif is_good:
+            results.passed += 1
+        else:
+            results.failed.append(name)
+    return results
+
+
+def main() -> None:
+    results = count(pathlib.Path(sys.argv[1]))
+    for reason, names in results.skipped.items():
+        suites = ", ".join(sorted({name.partition(".")[0] for name in names}))
+        print(f"skipped: {names[0] if len(names) == 1 else f'{len(names)} of {suites}'}: {reason}", file=sys.stderr)
+    for failure in results.failed:
+        print(f"FAILED in {sys.argv[1]}: {failure}", file=sys.stderr)
+    print(results.passed, len(results.failed), sum(map(len, results.skipped.values())))
 
 
 if __name__ == "__main__":
-    good, names = count(pathlib.Path(sys.argv[1]))
-    for failure in names:
-        print(f"FAILED in {sys.argv[1]}: {failure}", file=sys.stderr)
-    print(good, len(names))
+    main()

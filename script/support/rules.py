@@ -15,13 +15,13 @@ import sys
 Breaches = collections.abc.Iterator[tuple[int, str]]
 
 MAX_LINES = {".cpp": 700, ".h": 350}
-SOURCE_FOLDERS = ("raftcore/", "widgets/", "app/", "tests/")
+SOURCE_FOLDERS = ("raftcore/", "widgets/", "app/", "tests/", "cmake/precompiled/")
 TEST_FOLDERS = ("core", "scene", "widgets", "window", "app", "web", "page", "bench", "fuzz", "soak", "victim", "screenshot", "reader",
                 "monkey", "printing", "live", "explore", "searching")
 # What tests of all folders include.
-TEST_HEADERS = ("Places.h", "Slow.h")
+TEST_HEADERS = ("Needs.h", "Places.h", "Sizes.h", "Waiting.h")
 SPDX = "SPDX-License-Identifier: GPL-3.0-or-later"
-SPDX_NAMES = re.compile(r"(\.(cpp|h|cc|cmake|py|sh|js)|CMakeLists\.txt|\.clang-format|\.clang-tidy)$")
+SPDX_NAMES = re.compile(r"(\.(cpp|h|cmake|py|sh|js)|CMakeLists\.txt|\.clang-format|\.clang-tidy)$")
 STANDARD_HEADER = re.compile(r"[a-z_]+$")
 
 # What each layer may include. The longest folder that fits a file decides.
@@ -32,11 +32,9 @@ ALLOWED = {
     "raftcore/files/": (("raftcore/",), ("tl/expected.hpp", "nlohmann/json.hpp", "nlohmann/json_fwd.hpp", "zlib.h", "pcre2.h",
                                          "dirent.h", "fcntl.h", "iconv.h", "sys/file.h", "sys/stat.h", "unistd.h")),
     "widgets/scene/": (("raftcore/", "widgets/scene/"), ("tl/expected.hpp",)),
-    "widgets/page/": (("raftcore/", "widgets/scene/", "widgets/page/"), ("tl/expected.hpp", "nlohmann/json.hpp")),
+    "widgets/page/": (("raftcore/", "widgets/scene/", "widgets/page/"), ("tl/expected.hpp", "nlohmann/json.hpp", "nlohmann/json_fwd.hpp")),
     # Other people's programs need more control than QProcess gives.
     "widgets/live/": (("raftcore/", "widgets/"), ("tl/expected.hpp", "fcntl.h", "poll.h", "spawn.h", "sys/wait.h", "unistd.h")),
-    # The page is packed with LZMA, which Qt does not have.
-    "widgets/export/": (("raftcore/", "widgets/"), ("tl/expected.hpp", "lzma.h")),
     "widgets/": (("raftcore/", "widgets/"), ("tl/expected.hpp",)),
     # When the program ends by a mistake, only the system's own calls can be relied on.
     "app/": (("raftcore/", "widgets/", "app/"), ("tl/expected.hpp", "poll.h", "unistd.h")),
@@ -65,7 +63,7 @@ WITH_EXCEPTIONS = "raftcore/files/"
 
 UNFINISHED = re.compile(r"\b(TODO|FIXME|XXX|HACK)\b|^\s*#\s*if\s+0\b")
 DEAD = re.compile(r"^\s*//\s*(return\b.*;|(if|for|while|switch) \(.*\)( \{)?$|[\w.:>\-]+\(.*\);$|(const )?[\w:<>&*]+ \w+ = .*;$|#include)")
-UNRUN = re.compile(r"\b(DISABLED_\w+|GTEST_SKIP|QSKIP)\b")
+UNRUN = re.compile(r"\b(DISABLED_\w+|QSKIP)\b|\bGTEST_SKIP\(\)\s*;")
 LOCAL = re.compile(r"(?<![\w:/.])/((home|Users|root)/\w|tmp/\w+/)")
 TEST_NAME = re.compile(r"^(?:TEST(?:_[FP])?|RC_GTEST_\w*PROP)\(\w+,\s*(?:[A-Z]\d+[a-z]?_)*(\w+)", re.MULTILINE)
 MAX_TEST_NAME = 60
@@ -135,7 +133,7 @@ def words(name: str, lines: list[str], code: list[str]) -> Breaches:
             yield number, "a path of one machine"
     for number, line in enumerate(code, 1):
         if name.startswith("tests/") and UNRUN.search(line):
-            yield number, "a test that does not run"
+            yield number, "a test that does not run, and does not say why"
         if name.startswith(PORTABLE):
             for pattern, why in UNPORTABLE:
                 if pattern.search(line) and not (name.startswith(WITH_EXCEPTIONS) and "exceptions" in why):
@@ -168,7 +166,7 @@ def breaches(root: pathlib.Path) -> collections.abc.Iterator[tuple[str, int, str
     for name in files(root):
         # The manual's examples are programs of their own.
         is_source = name.endswith((".cpp", ".h")) and not name.startswith("docs/")
-        if not (is_source or SPDX_NAMES.search(name) or re.match(r"(script|\.ci)/", name)):
+        if not (is_source or SPDX_NAMES.search(name) or re.match(r"(script|\.ci)/(?!.*\.json$)", name)):
             continue
         try:
             text = (root / name).read_text(encoding="utf-8")

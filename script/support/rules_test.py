@@ -81,6 +81,8 @@ class RulesTest(unittest.TestCase):
         for line in (f"// {unfinished}: later", "#if 0", "// return x;", "// cluster.step();", "// int x = 3;", "// if (x) {"):
             self.assert_caught("app__A_DOT_cpp", SPDX + line + "\n", "")
         self.assert_caught("tests__core__A_DOT_cpp", SPDX + "TEST(A, DISABLED_B) {}\n", "does not run")
+        self.assert_caught("tests__core__A_DOT_cpp", SPDX + "GTEST_SKIP();\n", "say why")
+        self.assertEqual(self.breaches(tests__core__A_DOT_cpp=SPDX + 'GTEST_SKIP() << "it needs go";\n'), [])
         self.assert_caught("app__A_DOT_cpp", SPDX + 'auto p = "/ho' + 'me/me/x";\n', "one machine")
         self.assert_caught("app__A_DOT_cpp", SPDX + 'auto p = "/tmp/shots/1.png";\n', "one machine")
 

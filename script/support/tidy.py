@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Runs clang-tidy over the sources whose content, headers or settings changed since it last found nothing in them.
+"""Runs clang-tidy over the sources that a change touches, or with --all over all of them.
 
-tidy.py BUILD
+tidy.py BUILD [--all]
 
 BUILD is a folder configured with Clang; it need not be built. What is clean is remembered beside the compiler cache, by a
 hash of all that the result depends on, so that every clone on a machine knows what one of them found clean. Several sources
@@ -29,6 +29,9 @@ Entry = dict[str, str]
 # Nobody has asked for it for so long: a source that has changed since, or is gone.
 FORGOTTEN_SECONDS = 60 * 24 * 3600
 INCLUDE = re.compile(rb'^#include "([^"]+)"', re.MULTILINE)
+PRECOMPILED = re.compile(r' -Xclang -include(-pch)? -Xclang ("[^"]*"|\S+)')
+# A fresh clone does not know where its change began: the commits of so many hours before the last one count as the change.
+HOURS_OF_A_CHANGE = 12
 # What the headers of others belong to, as patterns for dpkg-query.
 PACKAGES = ("libstdc++-*-dev", "libc6-dev", "libclang-common-*-dev", "qt6-*-dev", "libqt6*-dev", "nlohmann-json3-dev",
             "libexpected-dev", "libgtest-dev", "librapidcheck-dev", "libbenchmark-dev")
@@ -108,6 +111,32 @@ class Keys:
         return digest(self.common, command, *(f"{path.relative_to(self.root)} {self.known[path][0]}" for path in files))
 
 
+def changed_files(root: pathlib.Path = ROOT) -> set[pathlib.Path]:
+    """What differs from RAFTARIUM_BASE, or else from the upstream branch if this one is ahead, or else from some hours ago."""
+    def git(*words: str, check: bool = True) -> str:
+        return subprocess.run(["git", *words], cwd=root, check=check, capture_output=True, text=True).stdout.strip()
+
+    base = os.environ.get("RAFTARIUM_BASE")
+    if not base:
+        base = git("merge-base", "HEAD", "@{upstream}", check=False)
+        if base in ("", git("rev-parse", "HEAD")):
+            base = git("rev-list", "-1", f"--min-age={int(git('log', '-1', '--format=%ct')) - 3600 * HOURS_OF_A_CHANGE}", "HEAD")
+    names = git("diff", "--name-only", "-z", base, "--") if base else git("ls-files", "-z")
+    return {root / name for name in (names + git("ls-files", "-z", "--others", "--exclude-standard")).split("\0") if name}
+
+
+def touched(all_entries: list[Entry], changed: set[pathlib.Path], keys: Keys) -> list[Entry]:
+    """The changed sources, and for each changed header one source that includes it; all if the checks have changed."""
+    if keys.root / ".clang-tidy" in changed:
+        return all_entries
+    chosen, unseen = [], set(changed)
+    for entry in sorted(all_entries, key=lambda entry: pathlib.Path(entry["file"]) not in changed):
+        if seen := unseen & keys.reached(pathlib.Path(entry["file"])):
+            chosen.append(entry)
+            unseen -= seen
+    return chosen
+
+
 def batches(entries: list[Entry]) -> list[list[Entry]]:
     """The entries in groups that are compiled alike, so that their headers are read once a group."""
     groups: dict[tuple[str, ...], list[Entry]] = {}
@@ -117,8 +146,8 @@ def batches(entries: list[Entry]) -> list[list[Entry]]:
 
 
 def arguments(entry: Entry) -> tuple[str, ...]:
-    """How an entry is compiled, without the compiler, the source and the object."""
-    words = shlex.split(entry["command"])[1:]
+    """How an entry is compiled, without the compiler, the source, the object and the precompiled header."""
+    words = shlex.split(PRECOMPILED.sub("", entry["command"]))[1:]
     return tuple(words[:words.index("-o")])
 
 
@@ -161,9 +190,10 @@ def main() -> int:
     clean.mkdir(parents=True, exist_ok=True)
     version = subprocess.run([TIDY, "--version"], check=True, capture_output=True, text=True).stdout
     keys = Keys(common=digest(version, (ROOT / ".clang-tidy").read_bytes(), installed()))
-    stamps = {entry["file"]: clean / keys.of(entry) for entry in entries(build)}
+    wanted = entries(build) if sys.argv[2:] == ["--all"] else touched(entries(build), changed_files(), keys)
+    stamps = {entry["file"]: clean / keys.of(entry) for entry in wanted}
     work = []
-    for entry in entries(build):
+    for entry in wanted:
         stamp = stamps[entry["file"]]
         stamp.touch() if stamp.exists() else work.append(entry)
     forget(clean)

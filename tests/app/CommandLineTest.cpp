@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/CommandLine.h"
 #include "raftcore/files/Saving.h"
+#include "tests/Waiting.h"
 #include "tests/app/Program.h"
 
 #include <QDir>
@@ -399,7 +400,7 @@ TEST(Simulate, SaysWhenItsResultsCannotBeWritten) {
     QProcess process;
     process.setStandardOutputFile(QStringLiteral("/dev/full"));
     process.start(QString::fromLocal8Bit(tests::program()), {"simulate", "--until", "60s"}, QIODevice::ReadOnly);
-    ASSERT_TRUE(process.waitForFinished(60'000));
+    ASSERT_TRUE(process.waitForFinished(tests::kPatience));
 
     EXPECT_EQ(process.exitCode(), 2);
     EXPECT_TRUE(process.readAllStandardError().startsWith("raftarium: stdout: cannot be written: "));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/app/Program.h"
+#include "tests/app/ExportFixture.h"
 #include "tests/core/simulation/SmallDisk.h"
 
 #include <QDir>
@@ -16,74 +16,11 @@
 
 namespace {
 
+using tests::ExportTest;
 using tests::ProcessResult;
 
-class ExportTest : public testing::Test {
-protected:
-    static QString scenario(const char* name) {
-        return QString::fromLocal8Bit(tests::resourcesFolder()) + QStringLiteral("/scenarios/") + QLatin1String(name) +
-               QStringLiteral(".raft");
-    }
-    [[nodiscard]] QString path(const char* name) const { return folder.filePath(QLatin1String(name)); }
-    /// Exports the usual scenario under this name.
-    ProcessResult write(const char* name, const char* options = "") const {
-        return tests::run(QStringList{QStringLiteral("export"), file, QStringLiteral("-o"), path(name)} +
-                          QString::fromLatin1(options).split(QLatin1Char(' '), Qt::SkipEmptyParts));
-    }
-    void expectWritten(const char* name, const char* options = "") const {
-        const ProcessResult ran = write(name, options);
-        EXPECT_EQ(ran.status, 0) << ran.errors.constData();
-        EXPECT_EQ(ran.results, path(name).toLocal8Bit() + '\n');
-        EXPECT_GT(QFileInfo(path(name)).size(), 0);
-    }
-    /// Runs another program and returns its output.
-    static QByteArray outputOf(const QString& program, const QStringList& arguments) {
-        QProcess process;
-        process.start(program, arguments);
-        EXPECT_TRUE(process.waitForFinished(60'000)) << program.toStdString();
-        EXPECT_EQ(process.exitCode(), 0) << program.toStdString() << ": " << process.readAllStandardError().constData();
-        return process.readAllStandardOutput();
-    }
-    /// Everything in the folder, hidden or not.
-    [[nodiscard]] QStringList left() const {
-        return QDir(folder.path()).entryList(QDir::AllEntries | QDir::Hidden | QDir::NoDotAndDotDot);
-    }
-    /// How much two pictures differ on average, from 0 to 255.
-    static double difference(const QImage& one, const QImage& other) {
-        if (one.size() != other.size() || one.isNull())
-            return 255;
-        double sum = 0;
-        for (int y = 0; y < one.height(); ++y) {
-            for (int x = 0; x < one.width(); ++x) {
-                const QRgb a = one.pixel(x, y);
-                const QRgb b = other.pixel(x, y);
-                sum += std::abs(qRed(a) - qRed(b)) + std::abs(qGreen(a) - qGreen(b)) + std::abs(qBlue(a) - qBlue(b));
-            }
-        }
-        return sum / 3 / one.width() / one.height();
-    }
-
-    QTemporaryDir folder;
-    QString file = scenario("minority-leader");
-};
-
-TEST_F(ExportTest, APageIsOneSmallFileThatMakesNoRequests) {
-    expectWritten("a.html");
-    QFile page(path("a.html"));
-    ASSERT_TRUE(page.open(QIODevice::ReadOnly));
-    const QByteArray text = page.readAll();
-    EXPECT_LT(text.size(), 750'000);
-    EXPECT_TRUE(text.contains("default-src 'none'"));
-    // The embedded program is encoded in letters that can spell any word by chance.
-    const QByteArray readable = text.first(text.indexOf(" id=\"program\""));
-    for (const char* address : {"src=\"http", "href=", "url(http", "import("})
-        EXPECT_FALSE(readable.contains(address)) << address;
-    EXPECT_TRUE(text.contains("<figure><svg")) << "the storyboard, where scripts are switched off";
-    EXPECT_TRUE(text.contains("It needs JavaScript"));
-    EXPECT_FALSE(text.contains("{{")) << "a place that nothing was put in";
-}
-
 TEST_F(ExportTest, PagesAndStoryboardsCanBeOpenedAgain) {
+    SKIP_WITHOUT(tests::kPages);
     const ProcessResult original = tests::run(QStringList{"simulate", file, "--quiet"});
     for (const char* name : {"a.html", "a.pdf"}) {
         expectWritten(name);
@@ -100,6 +37,7 @@ TEST_F(ExportTest, PagesAndStoryboardsCanBeOpenedAgain) {
 }
 
 TEST_F(ExportTest, AStoryboardCanBeOpenedAfterAnotherProgramAddedPages) {
+    SKIP_WITHOUT("pdfunite");
     expectWritten("a.pdf");
     expectWritten("cover.pdf", "--from #0 --to #0");
     outputOf("pdfunite", {path("cover.pdf"), path("a.pdf"), path("both.pdf")});
@@ -107,18 +45,8 @@ TEST_F(ExportTest, AStoryboardCanBeOpenedAfterAnotherProgramAddedPages) {
     EXPECT_EQ(ran.results, tests::run(QStringList{"simulate", file, "--quiet"}).results) << ran.errors.constData();
 }
 
-TEST_F(ExportTest, APageReadsTheSameWhateverEncodingAServerDeclares) {
-    expectWritten("a.html", "--language de");
-    QFile page(path("a.html"));
-    ASSERT_TRUE(page.open(QIODevice::ReadOnly));
-    const QByteArray text = page.readAll();
-    EXPECT_TRUE(std::all_of(text.begin(), text.end(), [](char byte) { return byte > 0; })) << "it is ASCII";
-    EXPECT_TRUE(text.contains("\\u00fc")) << "words of the program, as JSON has them";
-    EXPECT_TRUE(text.contains("&#252;")) << "words of the storyboard";
-    EXPECT_EQ(tests::run({"check", path("a.html")}).status, 0);
-}
-
 TEST_F(ExportTest, CaptionsOfShippedScenariosAreTranslated) {
+    SKIP_WITHOUT("pdftotext");
     expectWritten("a.pdf", "--language de");
     const QByteArray text = outputOf("pdftotext", {path("a.pdf"), "-"});
     EXPECT_TRUE(text.contains("Ein Leader ohne Mehrheit")) << text.constData();
@@ -126,6 +54,7 @@ TEST_F(ExportTest, CaptionsOfShippedScenariosAreTranslated) {
 }
 
 TEST_F(ExportTest, ChineseIsTextAndLooksTheSameInEveryFormat) {
+    SKIP_WITHOUT("pdftoppm", "pdftotext", "rsvg-convert", tests::kChineseFont);
     for (const char* name : {"a.png", "a.pdf", "a.svg"})
         expectWritten(name, "--language zh_CN --size 960x540 --panels stage,sentence --from #30 --to #30");
     const QImage png(path("a.png"));
@@ -141,6 +70,7 @@ TEST_F(ExportTest, ChineseIsTextAndLooksTheSameInEveryFormat) {
 }
 
 TEST_F(ExportTest, CharactersThatLookLikeRadicalsCanBeCopiedFromAPdf) {
+    SKIP_WITHOUT("pdftotext", tests::kChineseFont);
     const QByteArray words = "一文用心见长门页，西民。";
     file = path("own.raft");
     QFile own(file);
@@ -188,6 +118,7 @@ TEST_F(ExportTest, ALanguageMayBeSpelledAsSystemsAndBrowsersDo) {
 }
 
 TEST_F(ExportTest, WithoutAChineseFontPicturesNameItAndPagesNeedNone) {
+    SKIP_WITHOUT(tests::kPages);
     qputenv("FONTCONFIG_FILE", QByteArray(tests::dataFolder()) + "/no-fonts.conf");
     const ProcessResult picture = write("a.png", "--language zh_CN");
     expectWritten("a.html", "--language zh_CN");
@@ -228,6 +159,7 @@ TEST_F(ExportTest, ASymbolicLinkIsFollowed) {
 }
 
 TEST_F(ExportTest, AVideoHasItsFramesAndShowsWhatThePainterDraws) {
+    SKIP_WITHOUT("ffmpeg");
     expectWritten("a.mp4", "--to #40 --size 640x360 --fps 20 --event-time 0.1 --pause 0 --panels stage");
     const QList<QByteArray> stream =
         outputOf("ffprobe", {"-v", "error", "-count_frames", "-show_entries",
@@ -250,6 +182,7 @@ TEST_F(ExportTest, AVideoHasItsFramesAndShowsWhatThePainterDraws) {
 }
 
 TEST_F(ExportTest, AVideoBecomesSmallerUntilItFits) {
+    SKIP_WITHOUT("ffmpeg");
     file = scenario("stormy-minute");
     expectWritten("large.gif", "--to 3s --size 960x540 --fps 10 --speed 1/4");
     ASSERT_GT(QFileInfo(path("large.gif")).size(), 1'000'000);
@@ -260,6 +193,7 @@ TEST_F(ExportTest, AVideoBecomesSmallerUntilItFits) {
 }
 
 TEST_F(ExportTest, VectorsLookTheSameElsewhereAndTheirTextIsText) {
+    SKIP_WITHOUT("pdftoppm", "pdftotext", "rsvg-convert");
     expectWritten("a.png", "--size 960x540 --from #30 --to #30");
     expectWritten("a.pdf", "--size 960x540 --from #30 --to #30");
     expectWritten("a.svg", "--size 960x540 --from #30 --to #30");
@@ -277,6 +211,7 @@ TEST_F(ExportTest, VectorsLookTheSameElsewhereAndTheirTextIsText) {
 }
 
 TEST_F(ExportTest, AnSvgLooksTheSameInProgramsThatLackTheFont) {
+    SKIP_WITHOUT("rsvg-convert");
     expectWritten("a.png", "--size 960x540 --from #30 --to #30");
     expectWritten("a.svg", "--size 960x540 --from #30 --to #30");
     QFile svg(path("a.svg"));
@@ -298,6 +233,7 @@ TEST_F(ExportTest, AnSvgLooksTheSameInProgramsThatLackTheFont) {
 }
 
 TEST_F(ExportTest, APictureForPaperIsGreyAndMeasuredInMillimetres) {
+    SKIP_WITHOUT("pdffonts", "pdfinfo", "pdftotext");
     const char* options = "--size 160x90mm --theme paper --panels stage,sentence,logs --from #60 --to #60";
     for (const char* name : {"a.png", "a.svg", "a.pdf"})
         expectWritten(name, options);
@@ -316,6 +252,7 @@ TEST_F(ExportTest, APictureForPaperIsGreyAndMeasuredInMillimetres) {
 }
 
 TEST_F(ExportTest, AVideoHasTheRequestedDuration) {
+    SKIP_WITHOUT("ffmpeg");
     const auto secondsOf = [this](const char* name) {
         return outputOf("ffprobe", {"-v", "error", "-show_entries", "format=duration", "-of", "csv=p=0", path(name)})
             .trimmed()
@@ -341,6 +278,7 @@ TEST_F(ExportTest, ASeriesHasAPictureForEachBookmarkOrEvent) {
 }
 
 TEST_F(ExportTest, AStoryboardTellsTheStoryOnPaper) {
+    SKIP_WITHOUT("pdftotext");
     expectWritten("a.pdf");
     const QByteArray text = outputOf("pdftotext", {"-layout", path("a.pdf"), "-"});
     EXPECT_TRUE(text.contains("A leader without a majority"));
@@ -367,6 +305,7 @@ TEST_F(ExportTest, DataIsWhatTheCommandLinePrints) {
 }
 
 TEST_F(ExportTest, BadArgumentsAreReportedAndNoFileIsLeftBehind) {
+    SKIP_WITHOUT("ffmpeg");
     const std::tuple<const char*, const char*, const char*> rows[] = {
         {"a.doc", "", "allowed endings: .html, .mp4"},
         {"a.mp4", "--size 641x360", "--size: 641x360 is not a valid video size; allowed: even numbers"},
@@ -409,6 +348,7 @@ TEST_F(ExportTest, BadArgumentsAreReportedAndNoFileIsLeftBehind) {
 }
 
 TEST_F(ExportTest, ARunOfAMillionEventsIsWrittenOrRefusedWithAReason) {
+    SKIP_WITHOUT(tests::kPages, "ffmpeg");
     QFile long_(path("long.raft"));
     ASSERT_TRUE(long_.open(QIODevice::WriteOnly));
     long_.write(R"({"format": "raftarium", "version": "1.0", "cluster": {"servers": 5, "seed": 7, "load": 20},
@@ -480,6 +420,7 @@ private:
 };
 
 TEST_F(ExportTest, AVideoDeclaresItsColoursWithoutRequestingConversion) {
+    SKIP_WITHOUT("ffmpeg");
     expectWritten("a.mp4", "--to #5 --size 320x180 --fps 10");
     EXPECT_EQ(outputOf("ffprobe",
                        {"-v", "error", "-show_entries", "stream=color_range,color_space,color_transfer,color_primaries",
@@ -566,6 +507,7 @@ TEST_F(ExportTest, AnEncoderThatDiesLeavesNothingBehind) {
 }
 
 TEST_F(ExportTest, AnInterruptedExportLeavesNothingBehind) {
+    SKIP_WITHOUT("ffmpeg");
     for (const int milliseconds : {50, 400, 1'500}) {
         QProcess process;
         process.start(QString::fromLocal8Bit(tests::program()),
@@ -573,7 +515,7 @@ TEST_F(ExportTest, AnInterruptedExportLeavesNothingBehind) {
         ASSERT_TRUE(process.waitForStarted());
         EXPECT_FALSE(process.waitForFinished(milliseconds));
         process.terminate();
-        ASSERT_TRUE(process.waitForFinished(30'000));
+        ASSERT_TRUE(process.waitForFinished(tests::kPatience));
         EXPECT_EQ(left(), QStringList()) << milliseconds;
     }
 }
@@ -604,7 +546,7 @@ public:
     LongExport& operator=(const LongExport&) = delete;
     void kill() {
         process_.kill();
-        EXPECT_TRUE(process_.waitForFinished());
+        EXPECT_TRUE(process_.waitForFinished(tests::kPatience));
     }
 
 private:
@@ -659,6 +601,7 @@ TEST_F(ExportTest, AWriteProtectedFileIsNotReplaced) {
 }
 
 TEST_F(ExportTest, AFullDiskIsReportedAndNoFileIsLeftBehind) {
+    SKIP_WITHOUT(tests::kPages, "ffmpeg");
     const pid_t child = ::fork();
     ASSERT_GE(child, 0);
     if (child == 0) {
@@ -680,7 +623,7 @@ TEST_F(ExportTest, AFullDiskIsReportedAndNoFileIsLeftBehind) {
     int status = 0;
     ::waitpid(child, &status, 0);
     if (WEXITSTATUS(status) == tests::kMayNotMount)
-        return; // the system does not permit a small disk
+        GTEST_SKIP() << "no disk may be mounted here";
     EXPECT_EQ(WEXITSTATUS(status), 0);
 }
 

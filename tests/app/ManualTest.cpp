@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/Manual.h"
 #include "app/cli/OptionTable.h"
+#include "tests/Waiting.h"
 #include "tests/app/Program.h"
 
 #include <QDir>
@@ -26,7 +27,7 @@ QStringList completed(const QStringList& words, const QString& folder = QDir::te
     bash.start(QStringLiteral("bash"), QStringList{"-c", kAsk, "bash", "raftarium"} + words);
     bash.write(run("--completion").results);
     bash.closeWriteChannel();
-    EXPECT_TRUE(bash.waitForFinished());
+    EXPECT_TRUE(bash.waitForFinished(tests::kPatience));
     EXPECT_EQ(bash.readAllStandardError().toStdString(), "");
     QStringList offered = QString::fromLocal8Bit(bash.readAllStandardOutput()).split(u'\n', Qt::SkipEmptyParts);
     offered.sort();

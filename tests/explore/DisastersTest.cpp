@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/check/Mistakes.h"
 #include "raftcore/history/ScenarioRun.h"
-#include "tests/Slow.h"
+#include "tests/Sizes.h"
 #include "tests/explore/Searches.h"
 
 namespace raft::explore::searches {
@@ -54,11 +54,13 @@ TEST(Disasters, ShortOnesAreFound) {
 }
 
 TEST(Disasters, LongOnesAreFound) {
-    for (const Defect defect : harmfulDefects(12, 25))
+    for (const Defect defect : harmfulDefects(12, tests::isFullSize() ? 25 : 13))
         expectDisaster(defect);
 }
 
 TEST(Disasters, TheLongestAreFound) {
+    if (!tests::isFullSize())
+        GTEST_SKIP() << "it has no small size; script/test full runs it";
     for (const Defect defect : harmfulDefects(26, 99))
         expectDisaster(defect);
 }
@@ -82,7 +84,7 @@ TEST(Disasters, WithoutTheDefectNothingIsFound) {
 }
 
 TEST(Disasters, NoneIsShorterWithoutTheReductions) {
-    for (const Defect defect : harmfulDefects(1, tests::kIsSlow ? 7 : 11)) {
+    for (const Defect defect : harmfulDefects(1, tests::isFullSize() ? 11 : 7)) {
         const auto setup = setupFor(Defects(defect));
         const Finding finding =
             findingOf(Cluster(setup.cluster), goal::Broken{}, setup.limits, {}, {false, false, false});

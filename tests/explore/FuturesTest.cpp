@@ -3,7 +3,7 @@
 
 #include "raftcore/simulation/Actions.h"
 #include "raftcore/simulation/Reseeding.h"
-#include "tests/Slow.h"
+#include "tests/Sizes.h"
 
 #include <gtest/gtest.h>
 
@@ -14,7 +14,7 @@ namespace {
 
 class HowLikely : public testing::Test {
 protected:
-    static constexpr std::size_t kSome = tests::runsHere(200);
+    static inline const std::size_t kSome = tests::runsHere(200);
 
     void act(const Action& action) { ASSERT_TRUE(cluster_.act(action)); }
     void pass(Time time) {

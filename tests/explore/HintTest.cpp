@@ -3,7 +3,7 @@
 
 #include "raftcore/history/ScenarioRun.h"
 #include "raftcore/simulation/Actions.h"
-#include "tests/Slow.h"
+#include "tests/Sizes.h"
 #include "tests/core/lesson/Lessons.h"
 
 #include <gtest/gtest.h>
@@ -53,7 +53,7 @@ TEST(Hint, ItsRunSolvesTheEasyChallenges) {
 }
 
 TEST(Hint, ItsRunSolvesTheHardChallenges) {
-    for (const std::uint32_t number : {19U, 23U, 24U, 25U, 26U, 28U})
+    for (const std::uint32_t number : tests::someOf(std::vector{19U, 23U, 24U, 25U, 26U, 28U}, 6))
         expectSolved(number);
 }
 

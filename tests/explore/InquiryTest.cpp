@@ -5,7 +5,7 @@
 #include "raftcore/explore/Rulings.h"
 #include "raftcore/history/ScenarioRun.h"
 #include "raftcore/simulation/Actions.h"
-#include "tests/Slow.h"
+#include "tests/Sizes.h"
 #include "tests/core/lesson/Lessons.h"
 #include "tests/explore/Searches.h"
 

@@ -3,7 +3,7 @@
 #include "raftcore/check/Mistakes.h"
 #include "raftcore/explore/Confirmation.h"
 #include "raftcore/explore/Walk.h"
-#include "tests/Slow.h"
+#include "tests/Sizes.h"
 #include "tests/explore/Searches.h"
 
 // The model does for a server what Cluster does, in code of its own. Random runs hold the two together.

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/explore/Occurrence.h"
 
-#include "tests/Slow.h"
+#include "tests/Sizes.h"
 
 #include <gtest/gtest.h>
 
@@ -210,8 +210,6 @@ TEST(Occurrence, RefusesLogsThatNoOrderOfLeadersLeaves) {
 }
 
 TEST(Occurrence, SaysUnknownWhenItsWorkRunsOut) {
-    if (tests::kIsSlow)
-        return;
     const OccurrenceReply reply = answerForLogs({{2}, {3, 6, 9}, {2}, {5, 7, 7}, {3, 3, 4}, {1}, {3}});
 
     EXPECT_EQ(reply.verdict, LogsVerdict::unknown);
@@ -220,8 +218,8 @@ TEST(Occurrence, SaysUnknownWhenItsWorkRunsOut) {
 
 TEST(Occurrence, AgreesWithAnEnumerationOfAllSmallTables) {
     expectSameAsEnumeration(2, 3, 3, 2);
-    expectSameAsEnumeration(3, 3, tests::kIsSlow ? 2 : 3, 2);
-    if (tests::kIsSlow)
+    expectSameAsEnumeration(3, 3, tests::isFullSize() ? 3 : 2, 2);
+    if (!tests::isFullSize())
         return;
     expectSameAsEnumeration(4, 4, 2, 2);
     expectSameAsEnumeration(5, 3, 2, 2);

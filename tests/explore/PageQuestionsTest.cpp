@@ -9,6 +9,7 @@
 #include "widgets/scene/picture/InterMeasure.h"
 
 #include <gtest/gtest.h>
+#include <nlohmann/json.hpp>
 
 // The questions of the page, without a browser: one instance shows the run, another searches, and only JSON passes.
 
@@ -21,7 +22,7 @@ protected:
     struct Instance {
         InterMeasure measure;
         PageQuestions questions;
-        Requests requests{measure, nullptr, &questions};
+        Requests requests{measure, &questions};
 
         Json ask(const Json& request) { return Json::parse(requests.answer(request.dump())); }
         Json question(const char* verb, Json request = Json::object()) {

@@ -4,7 +4,7 @@
 #include "raftcore/explore/Walk.h"
 #include "raftcore/history/Conditions.h"
 #include "raftcore/simulation/Actions.h"
-#include "tests/Slow.h"
+#include "tests/Sizes.h"
 #include "tests/explore/Searches.h"
 
 namespace raft::explore::searches {
@@ -182,7 +182,7 @@ TEST(Search, TryingStepsInOneOrderMissesNoSituation) {
 
 TEST(Search, TheReductionsChangeNoShortestRunToAnyLogs) {
     const std::vector<std::vector<Term>> logs{{}, {1}, {2}, {1, 2}};
-    for (std::size_t choice = 0; choice < 64; choice += tests::kIsSlow ? 21 : 3) {
+    for (std::size_t choice = 0; choice < 64; choice += tests::isFullSize() ? 3 : 21) {
         const goal::Logs wanted{{{1, logs[choice % 4]}, {2, logs[choice / 4 % 4]}, {3, logs[choice / 16]}}};
         const Limits limits = allowing("elections=2,commands=2");
         const Finding plain = findingOf(Cluster(3, 1), wanted, limits, {.situations = 100'000}, {false, false, false});

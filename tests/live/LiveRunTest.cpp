@@ -3,7 +3,7 @@
 #include "raftcore/files/ScenarioFile.h"
 #include "raftcore/history/Recording.h"
 #include "raftcore/simulation/Actions.h"
-#include "tests/Slow.h"
+#include "tests/Sizes.h"
 #include "tests/live/ModelProgram.h"
 
 #include <gtest/gtest.h>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/commands/LiveCommands.h"
 #include "raftcore/simulation/ServerActions.h"
+#include "tests/Needs.h"
 #include "tests/app/Program.h"
 #include "tests/live/Labs.h"
 #include "tests/window/WindowFixture.h"
@@ -11,7 +12,8 @@
 namespace raftarium {
 namespace {
 
-constexpr int kLong = 300'000;
+/// In milliseconds: Go may first have to compile its own library.
+constexpr int kLong = 900'000;
 
 class LiveWindow : public WindowTest {
 protected:
@@ -21,7 +23,7 @@ protected:
     }
 
     void finishBuild() {
-        ASSERT_TRUE(QTest::qWaitFor([this] { return !window().live().isWorking(); }, kLong));
+        ASSERT_TRUE(tests::eventually([this] { return !window().live().isWorking(); }, kLong));
         window().player().pause();
     }
     void answer(const QString& button) {
@@ -50,7 +52,7 @@ protected:
             const raft::Time next = session().seekTime(end, 100) ? session().timeline().nextTime() : 0;
             return next > end && next != raft::kNever;
         };
-        ASSERT_TRUE(QTest::qWaitFor(isThere, kLong));
+        ASSERT_TRUE(tests::eventually(isThere, kLong));
     }
     void runFor(raft::Time time) { runTo(cluster().now() + time); }
     void pressTool(const char* name) {
@@ -67,12 +69,13 @@ protected:
     }
     const TestResults& finishSituations() {
         const auto* panel = window().findChild<TestPanel*>();
-        EXPECT_TRUE(QTest::qWaitFor([panel] { return panel->results().seconds.has_value(); }, kLong));
+        EXPECT_TRUE(tests::eventually([panel] { return panel->results().seconds.has_value(); }, kLong));
         return panel->results();
     }
 };
 
 TEST_F(LiveWindow, ADroppedLabRunsOnlyAfterAOneTimeConfirmation) {
+    SKIP_WITHOUT("go");
     const tests::LabCopy lab("2026");
     QMimeData dropped;
     dropped.setUrls({QUrl::fromLocalFile(lab.folder())});
@@ -90,9 +93,10 @@ TEST_F(LiveWindow, ADroppedLabRunsOnlyAfterAOneTimeConfirmation) {
 }
 
 TEST_F(LiveWindow, ThePanelShowsVariablesUnderTheirOwnNamesAndWhatWasPrinted) {
+    SKIP_WITHOUT("go");
     const tests::LabCopy lab("2021");
     openLab(lab);
-    ASSERT_TRUE(QTest::qWaitFor([this] { return session().seekNext({raft::mark::kElection}); }, kLong));
+    ASSERT_TRUE(tests::eventually([this] { return session().seekNext({raft::mark::kElection}); }, kLong));
     const raft::ServerId candidate = session().timeline().history().record(session().events() - 1).server;
     click(scene::serverId(candidate));
     EXPECT_EQ(variable("voteFor"), QString("-1 → %1|votedFor").arg(candidate - 1));
@@ -108,6 +112,7 @@ TEST_F(LiveWindow, ThePanelShowsVariablesUnderTheirOwnNamesAndWhatWasPrinted) {
 }
 
 TEST_F(LiveWindow, AStudentFindsAMistakeFixesItAndSeesItPass) {
+    SKIP_WITHOUT("go");
     const QJsonValue mistake = tests::labMistakes().at(0);
     const tests::LabCopy lab("2021");
     lab.replace(mistake["from"].toString(), mistake["to"].toString());
@@ -143,6 +148,7 @@ TEST_F(LiveWindow, AStudentFindsAMistakeFixesItAndSeesItPass) {
 }
 
 TEST_F(LiveWindow, ASavedRunOpensAsARecordingAndGoesLiveOnlyIfConfirmed) {
+    SKIP_WITHOUT(tests::kPages, "/usr/bin/python3");
     const QTemporaryDir place;
     const QString mark = place.filePath("started");
     // The servers start slowly, as they do on a busy machine.
@@ -174,15 +180,16 @@ TEST_F(LiveWindow, ASavedRunOpensAsARecordingAndGoesLiveOnlyIfConfirmed) {
 }
 
 TEST_F(LiveWindow, AProgramThatKeepsItsOwnTimeIsRecorded) {
+    SKIP_WITHOUT("/usr/bin/python3");
     startCommand(tests::pythonExample() << "--own-clock");
     const auto hasLeader = [this] { return session().timeline().history().end().leader() != 0; };
-    ASSERT_TRUE(QTest::qWaitFor(hasLeader, kLong));
+    ASSERT_TRUE(tests::eventually(hasLeader, kLong));
     EXPECT_TRUE(session().whyNot(raft::action::Stop{1}).contains("go to the end"));
     window().player().goToEnd();
     const raft::ServerId first = cluster().leader();
     EXPECT_NE(session().whyNot(raft::action::Timeout{first}), "");
     ASSERT_TRUE(session().act(raft::action::Stop{first}));
-    ASSERT_TRUE(QTest::qWaitFor(hasLeader, kLong));
+    ASSERT_TRUE(tests::eventually(hasLeader, kLong));
     EXPECT_NE(session().timeline().history().end().leader(), first);
 }
 

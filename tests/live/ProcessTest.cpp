@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/simulation/Actions.h"
+#include "tests/Needs.h"
+#include "tests/Waiting.h"
 #include "tests/live/Labs.h"
 #include "tests/live/ModelProgram.h"
 #include "widgets/live/OwnRaft.h"
@@ -16,21 +18,22 @@ namespace {
 using namespace std::chrono_literals;
 
 /// A server that does nothing, and that does `misdeed` when a client asks it.
-std::shared_ptr<const raft::LiveProgram> idleUntilAsked(const std::string& misdeed) {
+std::shared_ptr<const raft::LiveProgram> idleUntilAsked(const std::string& misdeed, std::chrono::milliseconds limit) {
     const std::string script = "while read -r line; do case $line in *'\"client\"'*) echo trouble ahead >&2; " +
                                misdeed + ";; esac; echo '{\"done\": true}'; done";
-    return startProgram({{"/bin/sh", "-c", script}}, {10s, 400ms}).value();
+    return startProgram({{"/bin/sh", "-c", script}}, {100s, limit}).value();
 }
 
 TEST(Processes, OneThatMisbehavesStopsAloneAndSaysWhy) {
     for (const auto& [misdeed, why] : std::vector<std::pair<std::string, std::string>>{
              {"exit 3", "Its process ended with exit status 3."},
              {"kill -s ABRT $$", "Its process was ended by signal 6."},
-             {"sleep 100", "It did not finish its answer within 400 ms"},
-             {"while :; do echo '{}'; done", "It did not finish its answer within 400 ms"},
+             {"sleep 100", "It did not finish its answer within 2000 ms"},
+             {"while :; do echo '{}'; done", "It did not finish its answer within 2000 ms"},
              {"echo hello", "“hello” is not a JSON object"},
              {"echo '{\"send\": 3}'", "send: 3 (allowed: a message as an object"}}) {
-        raft::LiveBench bench(idleUntilAsked(misdeed), raft::ClusterConfiguration::ofSize(3, 1));
+        const auto limit = why.starts_with("It did not finish") ? 2s : 100s;
+        raft::LiveBench bench(idleUntilAsked(misdeed, limit), raft::ClusterConfiguration::ofSize(3, 1));
         bench.timeline.seek(3);
         ASSERT_TRUE(bench.act(raft::action::Submit{{raft::CommandKind::set, "x", "1", {}}, 2}));
         bench.timeline.seek(5);
@@ -74,15 +77,16 @@ TEST(Processes, NoneIsLeftWhenTheProgramIsKilled) {
     // Neither the process nor its child exits when its input closes. By the first input, the keeper knows the process.
     program.start(tests::program(),
                   {"test", "--", "/bin/sh", "-c", "read -r start; sleep 100 & echo $$ $! >\"$0\"; wait", list});
-    ASSERT_TRUE(QTest::qWaitFor([&] { return tests::contentOf(list).endsWith('\n'); }, 60'000));
+    ASSERT_TRUE(tests::eventually([&] { return tests::contentOf(list).endsWith('\n'); }));
     const QByteArrayList started = tests::contentOf(list).trimmed().split(' ');
     ASSERT_TRUE(isAlive(started.at(0)) && isAlive(started.at(1)));
     program.kill();
     program.waitForFinished();
-    EXPECT_TRUE(QTest::qWaitFor([&] { return !isAlive(started[0]) && !isAlive(started[1]); }, 20'000));
+    EXPECT_TRUE(tests::eventually([&] { return !isAlive(started[0]) && !isAlive(started[1]); }));
 }
 
 TEST(Processes, TwentyRandomActionsGiveTheSameEventsAgain) {
+    SKIP_WITHOUT("/usr/bin/python3");
     const std::string labs = std::string(tests::dataFolder()) + "/labs/";
     const QStringList python = tests::pythonExample();
     for (const raft::ProgramSource& source :

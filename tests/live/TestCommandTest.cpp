@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/CommandLine.h"
+#include "tests/Needs.h"
 #include "tests/app/Program.h"
 #include "tests/live/Labs.h"
 
@@ -13,6 +14,7 @@ namespace {
 QJsonObject resultOf(const ProcessResult& ran) { return QJsonDocument::fromJson(ran.results).object(); }
 
 TEST(TestCommand, ACorrectLabPassesAndNoFileOfItChanges) {
+    SKIP_WITHOUT("go");
     for (const char* year : {"2021", "2026"}) {
         const LabCopy lab(year);
         const auto before = filesIn(lab.folder());
@@ -26,6 +28,7 @@ TEST(TestCommand, ACorrectLabPassesAndNoFileOfItChanges) {
 }
 
 TEST(TestCommand, EachMistakeInALabIsNamedByItsRule) {
+    SKIP_WITHOUT("go");
     ASSERT_EQ(labMistakes().size(), 6);
     for (const QJsonValue& mistake : labMistakes()) {
         SCOPED_TRACE((mistake["lab"].toString() + " " + mistake["name"].toString()).toStdString());
@@ -44,12 +47,14 @@ TEST(TestCommand, EachMistakeInALabIsNamedByItsRule) {
     }
 }
 
-TEST(TestCommand, AFailureToBuildOrStartExitsWithTwo) {
-    const auto expectRefusal = [](const QStringList& arguments, const char* words) {
-        const ProcessResult ran = run(QStringList("test") + arguments);
-        EXPECT_EQ(ran.status, 2) << words;
-        EXPECT_TRUE(ran.errors.contains(words)) << ran.errors.toStdString();
-    };
+void expectRefusal(const QStringList& arguments, const char* words) {
+    const ProcessResult ran = run(QStringList("test") + arguments);
+    EXPECT_EQ(ran.status, 2) << words;
+    EXPECT_TRUE(ran.errors.contains(words)) << ran.errors.toStdString();
+}
+
+TEST(TestCommand, AFailureToBuildExitsWithTwo) {
+    SKIP_WITHOUT("go");
     const LabCopy slip("2021");
     slip.append("\nfunc slip() { return 1 + }\n");
     const QByteArray line = QByteArray::number(contentOf(slip.path("src/raft/raft.go")).count('\n'));
@@ -58,6 +63,9 @@ TEST(TestCommand, AFailureToBuildOrStartExitsWithTwo) {
     writeFile(needy.path("src/raft/more.go"), "package raft\n\nimport _ \"example.invalid/logger\"\n");
     expectRefusal({needy.folder()}, "The lab needs example.invalid/logger, which Go does not have");
     expectRefusal({needy.path("src/labrpc")}, "is not a lab");
+}
+
+TEST(TestCommand, AFailureToStartExitsWithTwo) {
     expectRefusal({"--", "no-such-program"}, "“no-such-program” cannot be started");
     expectRefusal({"--", "/bin/sh", "-c", "echo broken >&2; exit 7"}, "exit status 7");
     expectRefusal({}, "test FOLDER, test -- COMMAND");

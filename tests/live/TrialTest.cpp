@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/live/Trial.h"
 #include "raftcore/check/Mistakes.h"
-#include "tests/Slow.h"
+#include "tests/Sizes.h"
 #include "tests/live/ModelProgram.h"
 #include "widgets/lessons/Shipped.h"
 

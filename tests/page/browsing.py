@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""What the tests of pages share. Each is called with PROGRAM SCENARIOS REPORT.
+"""What the tests of pages share. Each is called with PROGRAM SCENARIOS [TEST...].
 
-Browsers come from Debian; where there are none, the tests say so and do not run.
+Browsers come from Debian; where there are none, the tests are skipped.
 """
 import json
 import pathlib
@@ -9,15 +9,21 @@ import shutil
 import subprocess
 import sys
 import tempfile
+import time
 import unittest
-from xml.sax.saxutils import quoteattr
 
-from devices import HAS_CHROMIUM, chromium
+from devices import HAS_CHROMIUM, HAS_FIREFOX, PATIENCE, chromium
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
+import reporting  # noqa: E402
 
 if HAS_CHROMIUM:
     from selenium.webdriver.common.action_chains import ActionChains
 
-PROGRAM, SCENARIOS, REPORT = sys.argv[1:4]
+PROGRAM, SCENARIOS = sys.argv[1:3]
+IS_FULL_SIZE, some_of = reporting.IS_FULL_SIZE, reporting.some_of
+needs_chromium = unittest.skipUnless(HAS_CHROMIUM, "it needs chromium, chromium-driver and python3-selenium")
+needs_firefox = unittest.skipUnless(HAS_FIREFOX, "it needs firefox-esr and python3-websockets")
 # Scenarios whose clusters must be the same in a browser and in the program.
 COMPARED = ["first-election", "minority-leader", "figure-8-d", "log-replication", "stormy-minute", "split-vote", "leader-crash",
             "figure-7", "joint-consensus", "exactly-once"]
@@ -37,6 +43,12 @@ async () => {
   throw new Error("it does not end: " + lesson.textContent);
 }
 """
+# Changes the end of the address, and waits until the page has followed.
+GO = """(end => new Promise(resolve => {
+  if (location.hash === end) return resolve();
+  addEventListener("hashchange", () => setTimeout(resolve), { once: true });
+  location.hash = end;
+}))"""
 
 
 def program(*arguments):
@@ -50,6 +62,7 @@ def questions():
     return {int(file.name[:2]): file.read_text(encoding="utf-8").count("**Q") for file in files}
 
 
+@needs_chromium
 class BrowserTest(unittest.TestCase):
     """Chromium, and what a reader does with a page in it."""
 
@@ -57,6 +70,7 @@ class BrowserTest(unittest.TestCase):
     def setUpClass(cls):
         cls.folder = pathlib.Path(tempfile.mkdtemp())
         cls.browser = chromium()
+        cls.browser.set_script_timeout(PATIENCE)
 
     @classmethod
     def tearDownClass(cls):
@@ -77,6 +91,12 @@ class BrowserTest(unittest.TestCase):
 
     def js(self, expression):
         return self.browser.execute_script("return " + expression)
+
+    def until(self, condition):
+        end = time.monotonic() + PATIENCE
+        while not self.js(condition):
+            self.assertLess(time.monotonic(), end, condition + " never holds")
+            time.sleep(0.05)
 
     def press(self, *keys):
         chain = ActionChains(self.browser)
@@ -104,32 +124,5 @@ class BrowserTest(unittest.TestCase):
                                      {"features": [{"name": "prefers-reduced-motion", "value": "reduce"}]})
 
 
-class Report(unittest.TextTestResult):
-    """Writes what ran as GoogleTest does, so that it is counted the same way."""
-
-    def __init__(self, *arguments):
-        super().__init__(*arguments)
-        self.ran = []
-
-    def startTest(self, test):
-        super().startTest(test)
-        self.ran.append(test.id())
-
-    def stopTestRun(self):
-        bad = {test.id() for test, _ in self.failures + self.errors}
-        is_broken = any("setUpClass" in each for each in bad)
-        cases = "".join(f"<testcase classname={quoteattr(name.split('.')[-2].removesuffix('Test'))} "
-                        f"name={quoteattr(name.split('.')[-1])} status=\"run\">"
-                        f"{'<failure/>' if name in bad else ''}</testcase>" for name in sorted(self.ran))
-        if is_broken:
-            cases += "<testcase classname=\"Page\" name=\"setUpClass\" status=\"run\"><failure/></testcase>"
-        pathlib.Path(REPORT).parent.mkdir(parents=True, exist_ok=True)
-        pathlib.Path(REPORT).write_text(f"<testsuites><testsuite>{cases}</testsuite></testsuites>")
-
-
-def run(has_browser, browser):
-    """Runs the tests of the script that was called; ends with 77 if there is no such browser."""
-    if not has_browser:
-        print(f"not run: there is no {browser} that can be driven here")
-        sys.exit(77)
-    unittest.main(argv=sys.argv[:1], testRunner=unittest.TextTestRunner(resultclass=Report, verbosity=2))
+def run():
+    reporting.main(sys.argv[3:])

@@ -20,6 +20,8 @@ except ImportError:
 
 HAS_CHROMIUM = webdriver is not None and bool(shutil.which("chromium") and shutil.which("chromedriver"))
 HAS_FIREFOX = websockets is not None and bool(shutil.which("firefox-esr"))
+# In seconds. It catches a hang, not a slow machine.
+PATIENCE = 180
 FLAGS = ["--headless=new", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
          "--disable-component-update", "--disable-sync", "--disable-dev-shm-usage", "--force-device-scale-factor=1"]
 
@@ -41,7 +43,7 @@ class Device:
     def alive(self):
         return self.js("raftarium.ready.then(() => 'alive')")
 
-    def until(self, condition, seconds=60):
+    def until(self, condition, seconds=PATIENCE):
         """The value of an expression, once it is true. A page that is being replaced has none."""
         end = time.monotonic() + seconds
         while True:
@@ -66,7 +68,7 @@ class Device:
 class Chromium(Device):
     def __init__(self, _folder, is_touch=False, flags=()):
         self.driver = chromium(*flags)
-        self.driver.set_script_timeout(120)
+        self.driver.set_script_timeout(PATIENCE)
         self.send("Emulation.setTouchEmulationEnabled", enabled=is_touch)
         self.move(False)
 

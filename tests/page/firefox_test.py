@@ -1,16 +1,17 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The whole program as one page, in Firefox: firefox_test.py PROGRAM SCENARIOS REPORT."""
+"""The whole program as one page, in Firefox: firefox_test.py PROGRAM SCENARIOS [TEST...]."""
 import json
 import pathlib
 import shutil
 import tempfile
 import unittest
 
-from browsing import COMPARED, SCENARIOS, WALK, program, questions, run
-from devices import HAS_FIREFOX, Firefox
+from browsing import COMPARED, GO, SCENARIOS, WALK, needs_firefox, program, questions, run
+from devices import Firefox
 
 
+@needs_firefox
 class FirefoxTest(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
@@ -27,7 +28,7 @@ class FirefoxTest(unittest.TestCase):
     def test_every_lesson_comes_to_its_end(self):
         self.assertEqual(self.browser.open(self.page), "alive")
         for number, count in questions().items():
-            self.browser.js(f"(location.hash = '#lesson={number}', new Promise(resolve => setTimeout(resolve, 50)))")
+            self.browser.js(f"{GO}('#lesson={number}')")
             self.assertEqual(self.browser.js(f"({WALK})()"), count, f"lesson {number}")
 
     def test_scenarios_are_the_same_clusters_as_in_the_program(self):
@@ -46,4 +47,4 @@ class FirefoxTest(unittest.TestCase):
 
 
 if __name__ == "__main__":
-    run(HAS_FIREFOX, "Firefox")
+    run()

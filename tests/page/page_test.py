@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Exported pages in a real browser: page_test.py PROGRAM SCENARIOS REPORT."""
+"""Exported pages in a real browser: page_test.py PROGRAM SCENARIOS [TEST...]."""
 import base64
 import http.server
 import json
@@ -60,7 +60,7 @@ class PageTest(BrowserTest):
         self.press(Keys.ARROW_RIGHT, Keys.ARROW_RIGHT, Keys.ARROW_LEFT)
         self.assertEqual(self.js("raftarium.event"), 11)
         self.press(" ")
-        time.sleep(0.7)
+        self.until("raftarium.event > 11")
         self.press(" ")
         after = self.js("raftarium.event")
         self.assertGreater(after, 11)
@@ -201,8 +201,7 @@ class PageTest(BrowserTest):
         time.sleep(0.5)
         self.assertEqual(self.js("raftarium.event"), held, "nothing changes under the menu")
         self.press(Keys.ESCAPE)
-        time.sleep(0.7)
-        self.assertGreater(self.js("raftarium.event"), held, "it plays on")
+        self.until(f"raftarium.event > {held}")
         self.press(" ")
         menu = self.browser.find_element(By.ID, "menu")
         self.click(*self.place("S2, "))
@@ -267,7 +266,7 @@ class PageTest(BrowserTest):
             </script><iframe sandbox="allow-scripts" width="800" height="580" src="{self.page.name}"></iframe>""")
         self.browser.get(outer.as_uri())
         post = "frames[0].postMessage({raftarium: 'seek', event: %d}, '*'); return told"
-        for attempt in range(100):
+        for attempt in range(1800):
             told = self.browser.execute_script(post % (20 + attempt % 2))
             if any(each.get("event") == 21 for each in told):
                 break
@@ -402,4 +401,4 @@ class PageTest(BrowserTest):
 
 
 if __name__ == "__main__":
-    run(HAS_CHROMIUM, "Chromium")
+    run()

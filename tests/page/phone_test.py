@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The whole program on a phone, by touch, from a web server: phone_test.py PROGRAM SCENARIOS REPORT.
+"""The whole program on a phone, by touch, from a web server: phone_test.py PROGRAM SCENARIOS [TEST...].
 
 The long walks run in Chromium and in Firefox. With RAFTARIUM_THOROUGH=1, they reload at every step of every lesson.
 """
@@ -17,8 +17,8 @@ import threading
 import time
 import unittest
 
-from browsing import SCENARIOS, program, questions, run
-from devices import HAS_CHROMIUM, HAS_FIREFOX, Chromium, Firefox
+from browsing import IS_FULL_SIZE, SCENARIOS, needs_chromium, needs_firefox, program, questions, run
+from devices import Chromium, Firefox
 
 PHONE, SMALL, TABLET, LAPTOP = (390, 844), (360, 640), (820, 1180), (1366, 768)
 IS_THOROUGH = os.environ.get("RAFTARIUM_THOROUGH") == "1"
@@ -160,7 +160,8 @@ class InBothBrowsers(Phone):
         self.open()
         self.tap("Start: ")
         visited = []
-        for _ in questions():
+        lessons = sorted(questions()) if IS_FULL_SIZE else [1, 2]
+        for _ in lessons:
             visited.append(int(self.js("location.hash").removeprefix("#lesson=")))
             title = self.text("#runTitle")
             # Back leads to the first page in each lesson, and not to the lesson before.
@@ -192,7 +193,7 @@ class InBothBrowsers(Phone):
                 else:
                     self.fail(f"step {step} does not go on in {where}")
             self.tap("Next lesson")
-        self.assertEqual(sorted(visited), sorted(questions()))
+        self.assertEqual(sorted(visited), lessons)
 
     def test_none_of_200_taps_misses_while_it_plays(self):
         chance = random.Random(2)
@@ -203,7 +204,8 @@ class InBothBrowsers(Phone):
         places = {name: self.box(name) for name in ["Play", "One event forward", "One event back", "Speed", "Actions", *tabs]}
         is_playing = f"Boolean({BOX}('^Pause$'))"
         selected = "document.querySelector('#tabs [aria-selected=true]')?.textContent"
-        for number in range(200):
+        taps = 200 if IS_FULL_SIZE else 40
+        for number in range(taps):
             name = chance.choice([*places, "Play", "Play", "Play"])
             self.js("raftarium.play()")
             time.sleep(chance.uniform(0, 0.1))
@@ -220,7 +222,7 @@ class InBothBrowsers(Phone):
             if name == "Speed":
                 self.tap("✓ 1/50")
                 self.assertTrue(self.js(is_playing), where)
-        self.assertGreater(self.js("raftarium.event"), 200)
+        self.assertGreater(self.js("raftarium.event"), taps)
 
     def test_a_run_is_kept_through_back_forward_and_reload_and_offered_again(self):
         self.open()
@@ -578,13 +580,15 @@ class InChromium(InBothBrowsers):
                 self.assertNotIn(sentence, page, file.name)
 
 
-if HAS_CHROMIUM:
-    class PhoneTest(InChromium, unittest.TestCase):
-        pass
+@needs_chromium
+class PhoneTest(InChromium, unittest.TestCase):
+    pass
 
-if HAS_FIREFOX:
-    class FirefoxPhoneTest(InBothBrowsers, unittest.TestCase):
-        device = Firefox
+
+@needs_firefox
+class FirefoxPhoneTest(InBothBrowsers, unittest.TestCase):
+    device = Firefox
+
 
 if __name__ == "__main__":
-    run(HAS_CHROMIUM or HAS_FIREFOX, "browser")
+    run()

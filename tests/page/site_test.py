@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The whole program as one page, in Chromium: site_test.py PROGRAM SCENARIOS REPORT."""
+"""The whole program as one page, in Chromium: site_test.py PROGRAM SCENARIOS [TEST...]."""
 import functools
 import http.server
 import json
@@ -8,13 +8,13 @@ import pathlib
 import threading
 import time
 
-from browsing import COMPARED, HAS_CHROMIUM, SCENARIOS, WALK, BrowserTest, program, questions, run
+from browsing import COMPARED, GO, HAS_CHROMIUM, SCENARIOS, WALK, BrowserTest, program, questions, run
 
 if HAS_CHROMIUM:
     from selenium.webdriver.common.by import By
     from selenium.webdriver.common.keys import Keys
 
-MOST_BYTES = 1_200_000
+MOST_BYTES = 3_000_000
 MOST_LETTERS = 3_500
 PHONE, TABLET, LAPTOP = (390, 844), (820, 1180), (1280, 800)
 
@@ -103,8 +103,7 @@ class SiteTest(BrowserTest):
 
     def go(self, end):
         """Opens what an address names, in the page that is open."""
-        self.browser.execute_script("location.hash = arguments[0]", end)
-        time.sleep(0.05)
+        self.js(f"{GO}({json.dumps(end)})")
 
     def button(self, words):
         return next(each for each in self.browser.find_elements(By.XPATH, f"//button[contains(., '{words}')]")
@@ -349,11 +348,7 @@ class SiteTest(BrowserTest):
               await raftarium.act({ do: "timeout", server: 3 });
               raftarium.play();
             })().then(() => done(null), error => done(error.message))""")
-        for _ in range(100):
-            if self.js(tick):
-                break
-            time.sleep(0.1)
-        self.assertTrue(self.js(tick))
+        self.until(tick)
 
     def test_scenarios_are_the_same_clusters_as_in_the_program(self):
         self.open()
@@ -405,7 +400,7 @@ class SiteTest(BrowserTest):
         before = self.js("[raftarium.event, raftarium.hash()]")
         self.browser.execute_script("navigator.clipboard.writeText = async text => { window.copied = text; }")
         self.button("Share").click()
-        time.sleep(0.3)
+        self.until("window.copied")
         link = self.js("window.copied")
         self.assertTrue(link.startswith(address + "#run="), link[:80])
         self.assertLess(len(link), MOST_LETTERS)
@@ -420,7 +415,6 @@ class SiteTest(BrowserTest):
         text = json.loads((pathlib.Path(SCENARIOS) / "first-election.raft").read_text())
         text["title"] = "<img src=x onerror='window.isRun = true'>"
         self.paste(json.dumps(text))
-        time.sleep(0.2)
         self.assertEqual(self.browser.find_element(By.ID, "runTitle").text, text["title"])
         self.assertIsNone(self.js("window.isRun ?? null"))
         self.paste('{"format": "raftarium", "version": "1.0", "cluster": {"servers": "many"}}')
@@ -428,7 +422,7 @@ class SiteTest(BrowserTest):
         self.paste("{" + " " * 8_000_000)
         self.assertIn("too large", self.notice())
         self.go("#run=no-run-at-all")
-        time.sleep(0.3)
+        self.until("!document.getElementById('notice').textContent.includes('too large')")
         self.assertIn("cannot be opened", self.notice())
 
     def test_the_log_of_another_raft_opens_at_its_first_wrong_step(self):
@@ -437,8 +431,7 @@ class SiteTest(BrowserTest):
         log.write_text("".join(json.dumps({"server": server, "role": role, "currentTerm": 2, "votedFor": vote}) + "\n"
                                for server, role, vote in states), "utf-16")
         self.open(size=LAPTOP)
-        self.browser.find_element(By.ID, "file").send_keys(str(log))
-        time.sleep(0.5)
+        self.choose(str(log))
         self.assertEqual(self.js("raftarium.event"), 5)
         lines = self.browser.find_elements(By.CSS_SELECTOR, "#panelText .line")
         self.assertEqual(len(lines), 6)
@@ -456,8 +449,7 @@ class SiteTest(BrowserTest):
         torn.write_bytes(gbk.read_text("gbk").encode() + "节".encode()[:2])
         for log in gbk, torn:
             self.open(size=LAPTOP)
-            self.browser.find_element(By.ID, "file").send_keys(str(log))
-            time.sleep(0.5)
+            self.choose(str(log))
             self.assertIn("节点2 成为领导者，当前任期: 2", self.js("document.getElementById('panelText').textContent"), log.name)
 
     def test_the_page_of_a_tester_opens_as_a_log(self):
@@ -469,8 +461,7 @@ class SiteTest(BrowserTest):
         page = self.folder / "porcupine-1.html"
         page.write_text(f"<!doctype html>\n<title>Porcupine</title>\n<script>\nconst data = {json.dumps(data)}\n</script>\n")
         self.open(size=LAPTOP)
-        self.browser.find_element(By.ID, "file").send_keys(str(page))
-        time.sleep(0.5)
+        self.choose(str(page))
         self.browser.execute_script("raftarium.seek(raftarium.events)")
         servers = self.js("raftarium.state()")["servers"]
         self.assertEqual((servers[0]["stopped"], servers[2]["role"], servers[2]["currentTerm"]), (True, "leader", 4))
@@ -480,8 +471,7 @@ class SiteTest(BrowserTest):
         states = [{"server": 1, "role": "follower", "currentTerm": term} for term in range(1, 60)]
         log.write_text("".join(json.dumps(each) + "\n" for each in [*states, {"server": 1, "currentTerm": 3}]))
         self.open(size=LAPTOP)
-        self.browser.find_element(By.ID, "file").send_keys(str(log))
-        time.sleep(0.5)
+        self.choose(str(log))
         self.assertEqual(self.js("raftarium.event"), 60)
         top, bottom = self.js("(box => [box.top, box.bottom])(document.querySelector('.line.lit').getBoundingClientRect())")
         self.assertTrue(0 < top < bottom < LAPTOP[1], (top, bottom))
@@ -513,8 +503,7 @@ class SiteTest(BrowserTest):
     def test_the_files_of_several_servers_are_one_log(self):
         folder = pathlib.Path(__file__).parents[1] / "data" / "logs" / "hashicorp"
         self.open(size=LAPTOP)
-        self.browser.find_element(By.ID, "file").send_keys("\n".join(str(file) for file in sorted(folder.iterdir())))
-        time.sleep(0.5)
+        self.choose("\n".join(str(file) for file in sorted(folder.iterdir())))
         self.browser.execute_script("raftarium.seek(raftarium.events)")
         leaders = {each["id"]: each["currentTerm"] for each in self.js("raftarium.state()")["servers"]
                    if each["role"] == "leader"}
@@ -528,7 +517,8 @@ class SiteTest(BrowserTest):
 
     def choose(self, *files):
         self.browser.find_element(By.ID, "file").send_keys("\n".join(files))
-        time.sleep(0.5)
+        # The page empties the field when it has read them.
+        self.until("document.getElementById('file').value === ''")
 
     def word(self, row, word):
         """The last such word in the row that has a text."""
@@ -626,7 +616,7 @@ class SiteTest(BrowserTest):
         self.button("Log format…").click()
         self.browser.execute_script(CATCH_DOWNLOAD)
         self.button("Save mapping…").click()
-        time.sleep(0.2)
+        self.until("window.saved")
         self.assertEqual(json.loads(self.js("window.saved")), json.loads(mapping.read_text()))
         self.press(Keys.ESCAPE)
         self.assertEqual(self.js("raftarium.events"), 2)
@@ -669,12 +659,9 @@ class SiteTest(BrowserTest):
         program("export", pathlib.Path(SCENARIOS).parent / "lessons" / "06-who-may-lead.md", "-o", lesson)
         program("export", pathlib.Path(SCENARIOS) / "minority-leader.raft", "-o", exported)
         self.open()
-        choose = self.browser.find_element(By.ID, "file")
-        choose.send_keys(str(lesson))
-        time.sleep(0.3)
+        self.choose(str(lesson))
         self.assertIn("Who may lead", self.js("document.querySelector('#lesson').textContent"))
-        choose.send_keys(str(exported))
-        time.sleep(0.3)
+        self.choose(str(exported))
         self.assertFalse(self.browser.find_element(By.ID, "lesson").is_displayed())
         self.assertGreater(self.js("raftarium.events"), 50)
 
@@ -712,7 +699,6 @@ class SiteTest(BrowserTest):
     def test_links_messages_and_clients_are_acted_upon_and_undo_leads_back(self):
         self.open(size=LAPTOP)
         self.paste('{"format": "raftarium", "version": "1.0", "cluster": {"servers": 3, "seed": 7, "load": {"clients": 2}}, "actions": []}')
-        time.sleep(0.2)
         # At the beginning no message is on its way, which would lie above the link.
         self.browser.execute_script("raftarium.seek(0)")
         before = self.js("raftarium.hash()")
@@ -735,9 +721,9 @@ class SiteTest(BrowserTest):
         event, state = self.js("[raftarium.event, raftarium.hash()]")
         self.browser.execute_script(CATCH_DOWNLOAD + "navigator.clipboard.writeText = async text => { window.copied = text; }")
         self.button("Share").click()
-        time.sleep(0.2)
+        self.until("window.copied")
         self.button("Save as a file").click()
-        time.sleep(0.2)
+        self.until("window.saved")
         file = self.folder / "saved.raft"
         file.write_text(self.js("window.saved"))
         self.assertEqual(json.loads(program("simulate", file, "--until-event", event, "--state"))["hash"], state)
@@ -746,7 +732,6 @@ class SiteTest(BrowserTest):
         self.browser.get("about:blank")
         self.open()
         self.paste(copied)
-        time.sleep(0.2)
         self.assertEqual(self.js(f"(raftarium.seek({event}), raftarium.hash())"), state)
 
     def test_it_runs_until_something_happens(self):
@@ -762,8 +747,7 @@ class SiteTest(BrowserTest):
     def test_answers_that_could_not_be_checked_are_not_called_safe(self):
         self.open(size=LAPTOP)
         file = pathlib.Path(__file__).resolve().parents[1] / "data" / "too-many-orders.raft"
-        self.browser.find_element(By.ID, "file").send_keys(str(file))
-        time.sleep(0.5)
+        self.choose(str(file))
         self.browser.execute_script("raftarium.seek(raftarium.events)")
         self.browser.find_element(By.ID, "safe").click()
         self.assertEqual(self.browser.find_element(By.ID, "safe").text, "? Safety")
@@ -782,13 +766,6 @@ class SiteTest(BrowserTest):
             self.assertGreater(len(self.browser.find_element(By.ID, "panelText").text), 20, name)
         self.browser.find_element(By.CSS_SELECTOR, "[data-panel=logs]").click()
         self.assertIn("blue", json.dumps(self.js("raftarium.state()")))
-
-    def until(self, condition):
-        for _ in range(1200):
-            if self.js(condition):
-                return
-            time.sleep(0.05)
-        self.fail(condition + " never holds")
 
     def lone_entry(self, size=LAPTOP, is_endless=False):
         self.stand_still()
@@ -938,4 +915,4 @@ class SiteTest(BrowserTest):
 
 
 if __name__ == "__main__":
-    run(HAS_CHROMIUM, "Chromium")
+    run()

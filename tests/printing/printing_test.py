@@ -12,6 +12,9 @@ import sys
 import tempfile
 import unittest
 
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1]))
+import reporting
+
 PROGRAM, MANUAL = pathlib.Path(sys.argv[1]), pathlib.Path(sys.argv[2])
 # The language as the manual names it, the program around the function, and how that is run in the folder where it lies.
 LANGUAGES = {
@@ -31,26 +34,44 @@ def function(language: str) -> str:
 
 
 class PrintingTest(unittest.TestCase):
-    def test_the_line_that_each_function_prints_shows_the_second_vote(self):
-        for language, (name, commands) in LANGUAGES.items():
-            # A compiler can be there and have nothing to compile with.
-            probe = [commands[0][0], "version" if commands[0][0] == "go" else "--version"]
-            if not shutil.which(probe[0]) or subprocess.run(probe, capture_output=True, check=False).returncode != 0:
-                continue
-            with self.subTest(language), tempfile.TemporaryDirectory() as folder:
-                around = (pathlib.Path(__file__).parent / name).read_text(encoding="utf-8")
-                indent, mark = re.search(r"^( *)(\S+ TRACE)$", around, re.MULTILINE).groups()
-                lines = [indent + line if line else line for line in function(language).splitlines()]
-                (pathlib.Path(folder) / name).write_text(around.replace(indent + mark, "\n".join(lines)), encoding="utf-8")
-                for command in commands:
-                    done = subprocess.run(command, cwd=folder, capture_output=True, text=True, check=False)
-                    self.assertEqual(done.returncode, 0, done.stderr)
-                log = pathlib.Path(folder) / "out.log"
-                log.write_text(done.stderr, encoding="utf-8")
-                checked = subprocess.run([PROGRAM, "check", "--trace", log], capture_output=True, text=True, check=False)
-                self.assertEqual(checked.returncode, 1, checked.stdout + checked.stderr)
-                self.assertIn("S1 votes for S2 in term 1: it voted for S0", checked.stderr)
+    def assert_its_line_shows_the_second_vote(self, language):
+        name, commands = LANGUAGES[language]
+        # That of a version manager finds no toolchain when the tests have a home of their own.
+        tool, *arguments = commands[0]
+        probe = "version" if tool == "go" else "--version"
+        working = [each for each in (tool, f"/usr/bin/{tool}")
+                   if shutil.which(each) and subprocess.run([each, probe], capture_output=True, check=False).returncode == 0]
+        if not working:
+            self.skipTest(f"it needs {tool}")
+        with tempfile.TemporaryDirectory() as folder:
+            around = (pathlib.Path(__file__).parent / name).read_text(encoding="utf-8")
+            indent, mark = re.search(r"^( *)(\S+ TRACE)$", around, re.MULTILINE).groups()
+            lines = [indent + line if line else line for line in function(language).splitlines()]
+            (pathlib.Path(folder) / name).write_text(around.replace(indent + mark, "\n".join(lines)), encoding="utf-8")
+            for command in [[working[0], *arguments], *commands[1:]]:
+                done = subprocess.run(command, cwd=folder, capture_output=True, text=True, check=False)
+                self.assertEqual(done.returncode, 0, done.stderr)
+            log = pathlib.Path(folder) / "out.log"
+            log.write_text(done.stderr, encoding="utf-8")
+            checked = subprocess.run([PROGRAM, "check", "--trace", log], capture_output=True, text=True, check=False)
+            self.assertEqual(checked.returncode, 1, checked.stdout + checked.stderr)
+            self.assertIn("S1 votes for S2 in term 1: it voted for S0", checked.stderr)
+
+    def test_python(self):
+        self.assert_its_line_shows_the_second_vote("python")
+
+    def test_cpp(self):
+        self.assert_its_line_shows_the_second_vote("cpp")
+
+    def test_go(self):
+        self.assert_its_line_shows_the_second_vote("go")
+
+    def test_rust(self):
+        self.assert_its_line_shows_the_second_vote("rust")
+
+    def test_java(self):
+        self.assert_its_line_shows_the_second_vote("java")
 
 
 if __name__ == "__main__":
-    unittest.main(argv=sys.argv[:1])
+    reporting.main()

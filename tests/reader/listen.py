@@ -15,7 +15,7 @@ import gi
 gi.require_version("Gio", "2.0")
 from gi.repository import Gio, GLib  # noqa: E402
 
-LONGEST = 40
+LONGEST = 180
 
 
 def announce_reader():

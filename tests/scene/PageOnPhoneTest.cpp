@@ -72,7 +72,7 @@ protected:
     }
 
     InterMeasure measure;
-    Requests requests{measure, nullptr, nullptr};
+    Requests requests{measure};
 };
 
 TEST_F(PageOnPhone, EveryCardOfEveryLessonComesBackAsItWas) {

@@ -221,7 +221,7 @@ TEST_F(ChallengeOnPage, AnOldValueIsReadByTheMenus) {
 }
 
 TEST_F(PageTest, AnswersThatCouldNotBeCheckedAreNotCalledSafe) {
-    Requests requests(measure, nullptr, nullptr);
+    Requests requests(measure);
     const auto ask = [&](const nlohmann::json& request) {
         return nlohmann::json::parse(requests.answer(request.dump()));
     };

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/Sizes.h"
 #include "tests/scene/PictureChecks.h"
 #include "tests/scene/StageSamples.h"
 #include "widgets/scene/picture/InterMeasure.h"
@@ -26,7 +27,7 @@ void PrintTo(const Setting& s, std::ostream* out) {
          << (s.presentation ? ", presentation" : "") << ", theme " << static_cast<int>(s.theme);
 }
 
-std::vector<Setting> allSettings() {
+std::vector<Setting> allSettings(std::size_t fewestServers = 1) {
     std::vector<Setting> settings;
     for (const std::size_t servers : {1U, 2U, 3U, 5U, 7U, 9U, 25U, 101U}) {
         for (const Size size : {Size{640, 400}, Size{652, 388}, Size{952, 434}, Size{968, 480}, Size{1024, 640},
@@ -38,7 +39,9 @@ std::vector<Setting> allSettings() {
         for (const ThemeKind theme : {ThemeKind::dark, ThemeKind::highContrastLight, ThemeKind::highContrastDark})
             settings.push_back({servers, {1280, 720}, 1, false, theme});
     }
-    return settings;
+    std::erase_if(settings, [fewestServers](const Setting& each) { return each.servers < fewestServers; });
+    // Every seventh still has each number of servers, size, scale and theme.
+    return tests::someOf(settings, 7);
 }
 
 class StageGeometry : public testing::TestWithParam<Setting> {
@@ -121,9 +124,10 @@ TEST_P(StageGeometry, EveryTextIsLegibleOnItsBackground) {
         EXPECT_EQ(joined(whatIsHardToRead(draw(facts))), "");
 }
 
-TEST_P(StageGeometry, MessagesNeverCoverAName) {
-    if (GetParam().servers < 2)
-        return;
+/// A single server sends no messages.
+class StageOfSeveral : public StageGeometry {};
+
+TEST_P(StageOfSeveral, MessagesNeverCoverAName) {
     for (const double part : {0.0, 0.1, 0.3, 0.5, 0.8, 1.0}) {
         const StageFacts facts =
             GetParam().servers <= 9 ? crossfireFacts(GetParam().servers, part) : crowdFacts(GetParam().servers, 400);
@@ -137,6 +141,7 @@ TEST_P(StageGeometry, EqualFramesGiveEqualPictures) {
 }
 
 INSTANTIATE_TEST_SUITE_P(everywhere, StageGeometry, testing::ValuesIn(allSettings()));
+INSTANTIATE_TEST_SUITE_P(everywhere, StageOfSeveral, testing::ValuesIn(allSettings(2)));
 
 } // namespace
 

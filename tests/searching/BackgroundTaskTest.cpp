@@ -3,6 +3,7 @@
 
 #include "raftcore/explore/Disasters.h"
 #include "raftcore/explore/Search.h"
+#include "tests/Waiting.h"
 #include "widgets/explore/Running.h"
 
 #include <QTest>
@@ -36,7 +37,7 @@ struct WatchedSearch {
             });
     }
     bool ends() {
-        return QTest::qWaitFor([this] { return !background.isRunning(); }, 120'000);
+        return tests::eventually([this] { return !background.isRunning(); });
     }
 };
 
@@ -57,7 +58,7 @@ TEST(ThreadTeam, FindsTheSameRunWithAnyNumberOfThreads) {
 TEST(BackgroundTask, ReportsProgressAndStopsWhenTold) {
     WatchedSearch search;
     search.start(kEndlessLimits);
-    ASSERT_TRUE(QTest::qWaitFor([&] { return search.finding.depth > 2; }, 120'000));
+    ASSERT_TRUE(tests::eventually([&] { return search.finding.depth > 2; }));
     EXPECT_FALSE(search.state.isOver);
     search.background.setPaused(true);
     search.background.stop();

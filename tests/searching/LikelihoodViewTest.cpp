@@ -3,6 +3,7 @@
 
 #include "app/theme/Appearance.h"
 #include "raftcore/simulation/Actions.h"
+#include "tests/Waiting.h"
 #include "widgets/explore/DistributionChart.h"
 #include "widgets/paint/PicturePainter.h"
 #include "widgets/playback/Session.h"
@@ -32,7 +33,7 @@ protected:
     void SetUp() override {
         view_.resize(900, 400);
         view_.show();
-        ASSERT_TRUE(QTest::qWaitForWindowExposed(&view_));
+        ASSERT_TRUE(QTest::qWaitForWindowExposed(&view_, tests::kPatience));
     }
 
     void act(const raft::Action& action) { ASSERT_EQ(session_.tryToAct(action), QString()); }
@@ -47,7 +48,7 @@ protected:
     }
     QPushButton& button() { return part<QPushButton>("likelihoodRun"); }
     void waitForEnd() {
-        ASSERT_TRUE(QTest::qWaitFor([this] { return !view_.isRunning(); }, 300'000));
+        ASSERT_TRUE(tests::eventually([this] { return !view_.isRunning(); }, 300'000));
         QCoreApplication::processEvents();
     }
     void clickAndWait() {

@@ -2,6 +2,7 @@
 #include "widgets/explore/LogsQuestionView.h"
 
 #include "raftcore/history/ScenarioRun.h"
+#include "tests/Waiting.h"
 #include "widgets/explore/BackgroundTask.h"
 #include "widgets/explore/StepPictures.h"
 #include "widgets/explore/TermTable.h"
@@ -25,7 +26,7 @@ protected:
     LogsQuestion() {
         view.resize(1000, 700);
         view.show();
-        EXPECT_TRUE(QTest::qWaitForWindowActive(&view));
+        EXPECT_TRUE(QTest::qWaitForWindowActive(&view, tests::kPatience));
         table.setFocus();
         QObject::connect(&view, &LogsQuestionView::runWanted, [this](const raft::Scenario& run) { wanted = run; });
     }
@@ -47,7 +48,7 @@ protected:
     }
     /// The visible texts within a widget, once the search has ended.
     std::string wordsIn(const char* name) {
-        EXPECT_TRUE(QTest::qWaitFor([this] { return !isSearching(); }, 600'000));
+        EXPECT_TRUE(tests::eventually([this] { return !isSearching(); }, 600'000));
         const auto* widget = view.findChild<QWidget*>(QString::fromLatin1(name));
         QStringList words;
         for (const QLabel* label : view.findChildren<QLabel*>()) {

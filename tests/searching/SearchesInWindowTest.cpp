@@ -10,9 +10,6 @@
 namespace raftarium {
 namespace {
 
-/// In milliseconds; only a test that fails waits that long.
-constexpr int kPatience = tests::kIsSanitized ? 300'000 : 60'000;
-
 class SearchesInWindow : public LessonWindow {
 protected:
     /// The visible texts within a widget.
@@ -26,7 +23,7 @@ protected:
         return words.join(u'\n');
     }
     testing::AssertionResult comesToSay(const char* name, const QString& words) {
-        if (QTest::qWaitFor([&] { return wordsIn(name).contains(words); }, kPatience))
+        if (tests::eventually([&] { return wordsIn(name).contains(words); }))
             return testing::AssertionSuccess();
         return testing::AssertionFailure() << wordsIn(name).toStdString();
     }
@@ -38,7 +35,7 @@ protected:
                 wanted = !wanted && button->isVisible() ? button : wanted;
             return wanted != nullptr;
         };
-        ASSERT_TRUE(QTest::qWaitFor(isThere, kPatience)) << name;
+        ASSERT_TRUE(tests::eventually(isThere)) << name;
         QTest::mouseClick(wanted, Qt::LeftButton);
     }
     /// Skips the playback of a run that was found.
@@ -104,7 +101,7 @@ TEST_F(SearchesInWindow, ARunThatLeadsToLogsOpensOnTheStage) {
     pressButton(find<QWidget>("questions"), "Figure 7");
     ASSERT_TRUE(comesToSay("questions", "Yes, in "));
     pressButton(find<QWidget>("questions"), "Show me");
-    ASSERT_TRUE(QTest::qWaitFor([this] { return cluster().hosts().size() == 7; }));
+    ASSERT_TRUE(tests::eventually([this] { return cluster().hosts().size() == 7; }));
     goToLastCaption();
     EXPECT_EQ(cluster().server(7).persistent.log.lastIndex(), 11U);
 }

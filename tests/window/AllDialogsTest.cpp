@@ -184,7 +184,7 @@ protected:
     }
     static void activate(QDialog& dialog) {
         dialog.activateWindow();
-        ASSERT_TRUE(QTest::qWaitFor([&dialog] { return QApplication::activeWindow() == &dialog; }));
+        ASSERT_TRUE(tests::eventually([&dialog] { return QApplication::activeWindow() == &dialog; }));
     }
 
     static void checkFocus(const QDialog& dialog) {

@@ -159,10 +159,10 @@ TEST_F(ArrangementTest, InATinyWindowAPanelOpensAsItsOwnWindowThatEscCloses) {
     ASSERT_TRUE(panel("logsPanel")->isWindow());
     // A platform without a screen does not activate a new window by itself.
     panel("logsPanel")->activateWindow();
-    ASSERT_TRUE(QTest::qWaitFor([this] { return QApplication::activeWindow() == panel("logsPanel"); }));
+    ASSERT_TRUE(tests::eventually([this] { return QApplication::activeWindow() == panel("logsPanel"); }));
     QTest::keyClick(panel("logsPanel"), Qt::Key_Escape);
 
-    EXPECT_TRUE(QTest::qWaitFor([this] { return !panel("logsPanel")->isVisible(); }));
+    EXPECT_TRUE(tests::eventually([this] { return !panel("logsPanel")->isVisible(); }));
     resize(1440, 900);
     EXPECT_TRUE(panel("logsPanel")->isVisible());
     EXPECT_FALSE(panel("logsPanel")->isWindow());

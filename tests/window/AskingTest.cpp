@@ -19,7 +19,7 @@ protected:
     /// What Why says about the selected thing.
     QString answer() {
         auto* label = window().findChild<QLabel*>(QStringLiteral("whyForetold"));
-        EXPECT_TRUE(QTest::qWaitFor([label] { return label->isVisible() && !label->text().isEmpty(); }));
+        EXPECT_TRUE(tests::eventually([label] { return label->isVisible() && !label->text().isEmpty(); }));
         waitForRefresh();
         return label->text();
     }

@@ -24,7 +24,7 @@ protected:
         branch_ = session().timeline().branch();
         ASSERT_NE(branch_, raft::kMainBranch);
         key(Qt::Key_B, Qt::ControlModifier);
-        ASSERT_TRUE(QTest::qWaitFor([this] { return strip().geometry().rows.size() == 2; }));
+        ASSERT_TRUE(tests::eventually([this] { return strip().geometry().rows.size() == 2; }));
     }
 
     BranchesPanel& panel() { return *find<BranchesPanel>("branches"); }

@@ -2,7 +2,7 @@
 #include "app/theme/Translations.h"
 #include "raftcore/explore/Limits.h"
 #include "raftcore/explore/Occurrence.h"
-#include "tests/Slow.h"
+#include "tests/Sizes.h"
 #include "tests/scene/PictureChecks.h"
 #include "tests/window/ChineseText.h"
 #include "widgets/export/ExportSource.h"

@@ -27,7 +27,7 @@ protected:
     /// Chooses the first completion in the list.
     void takeFirstCompletion() {
         QAbstractItemView* list = field().completer()->popup();
-        ASSERT_TRUE(QTest::qWaitFor([list] { return list->isVisible(); }));
+        ASSERT_TRUE(tests::eventually([list] { return list->isVisible(); }));
         QTest::keyClick(list, Qt::Key_Down);
         QTest::keyClick(list, Qt::Key_Return);
     }

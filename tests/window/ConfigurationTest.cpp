@@ -195,7 +195,7 @@ TEST_F(ConfigurationTest, ItIsFilledInByKeysAlone) {
     const raft::ServerId leader = openLed(3);
     const raft::ServerId other = leader == 3 ? 1 : 3;
     ConfigurationDialog* dialog = openDialog();
-    ASSERT_TRUE(QTest::qWaitForWindowActive(dialog));
+    ASSERT_TRUE(QTest::qWaitForWindowActive(dialog, tests::kPatience));
     auto* out = dialog->findChild<QRadioButton*>(QString("out%1").arg(other));
     out->setFocus();
 
@@ -239,7 +239,7 @@ TEST_F(ConfigurationTest, OpensFromTheClusterAndServerMenusAndHoldsPlayback) {
     ASSERT_NE(dialog, nullptr);
     EXPECT_TRUE(window().player().isHeld());
     QTest::keyClick(dialog, Qt::Key_Escape);
-    EXPECT_TRUE(QTest::qWaitFor([this] { return !window().player().isHeld(); }));
+    EXPECT_TRUE(tests::eventually([this] { return !window().player().isHeld(); }));
     window().player().pause();
 
     chooseFromStage(scene::serverId(1), {"Membership", "Change configuration…"});

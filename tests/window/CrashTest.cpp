@@ -37,15 +37,13 @@ protected:
         QProcess victim;
         victim.setProcessChannelMode(QProcess::ForwardedChannels);
         victim.start(QCoreApplication::applicationDirPath() + QStringLiteral("/victim"), {saved()});
-        ASSERT_TRUE(QTest::qWaitFor(
-            [this] {
-                return QFile::exists(saved()) && !QDir(copies()).entryList({QStringLiteral("*.raft")}).isEmpty();
-            },
-            20'000));
+        ASSERT_TRUE(tests::eventually([this] {
+            return QFile::exists(saved()) && !QDir(copies()).entryList({QStringLiteral("*.raft")}).isEmpty();
+        }));
         EXPECT_TRUE(Document::leftBehind().isEmpty()) << "its program still runs";
         letTimePass(milliseconds);
         victim.kill();
-        ASSERT_TRUE(victim.waitForFinished());
+        ASSERT_TRUE(victim.waitForFinished(tests::kPatience));
     }
 
     QTemporaryDir folder_;
@@ -99,7 +97,7 @@ TEST_F(CrashTest, BeforeTheWindowClosesTheUserIsToldThatTheRunIsKept) {
         QProcess victim;
         victim.setProcessChannelMode(QProcess::MergedChannels);
         victim.start(QCoreApplication::applicationDirPath() + QStringLiteral("/victim"), {saved(), end});
-        ASSERT_TRUE(QTest::qWaitFor([&victim] { return victim.state() == QProcess::NotRunning; }, 60'000));
+        ASSERT_TRUE(tests::eventually([&victim] { return victim.state() == QProcess::NotRunning; }));
         const QString said = QString::fromUtf8(victim.readAll());
 
         // Sanitizers turn a signal into a status of their own.

@@ -40,7 +40,7 @@ protected:
     Dialog* opened(const char* name) {
         auto* dialog = find<Dialog>(name);
         EXPECT_NE(dialog, nullptr) << name;
-        EXPECT_TRUE(QTest::qWaitFor([dialog] { return QApplication::activeWindow() == dialog; }));
+        EXPECT_TRUE(tests::eventually([dialog] { return QApplication::activeWindow() == dialog; }));
         return dialog;
     }
     /// Whether something was done to the cluster since the test began.

@@ -335,7 +335,7 @@ TEST_F(DocumentTest, TheRunOfAKilledProgramIsOfferedAtTheNextStart) {
     // A second process, which runs the test up to here and is killed once it has kept a copy.
     EXPECT_EXIT(
         {
-            if (QTest::qWaitFor([&copies] { return !copies.entryList({"*.raft"}).isEmpty(); }, 30'000))
+            if (tests::eventually([&copies] { return !copies.entryList({"*.raft"}).isEmpty(); }))
                 ::kill(::getpid(), SIGKILL);
         },
         testing::KilledBySignal(SIGKILL), "");
@@ -614,9 +614,8 @@ TEST_F(DocumentTest, OnAFullDiskTheRunStaysUnsavedAndTheUserIsNotified) {
         "");
 
     if (status == tests::kMayNotMount)
-        std::cout << "left out: no disk may be mounted here\n";
-    else
-        EXPECT_EQ(status, 0);
+        GTEST_SKIP() << "no disk may be mounted here";
+    EXPECT_EQ(status, 0);
 }
 
 } // namespace raftarium

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/CommandLine.h"
 #include "app/storage/Settings.h"
+#include "tests/Needs.h"
+#include "tests/app/WebFolder.h"
 #include "tests/window/WindowFixture.h"
 #include "widgets/export/Export.h"
 #include "widgets/export/ExportDialog.h"
@@ -25,7 +27,7 @@ protected:
         key(Qt::Key_E, Qt::ControlModifier);
         const QPointer<QDialog> dialog = find<QDialog>("exportDialog");
         EXPECT_TRUE(dialog);
-        EXPECT_TRUE(QTest::qWaitForWindowExposed(dialog));
+        EXPECT_TRUE(QTest::qWaitForWindowExposed(dialog, tests::kPatience));
         fill(dialog->findChild<QLineEdit*>(QStringLiteral("path")), path(file));
         return dialog;
     }
@@ -63,14 +65,58 @@ protected:
 };
 
 TEST_F(ExportingTest, EverythingBecomesAWebPageInAFolder) {
+    SKIP_WITHOUT(tests::kPages);
     chooseFromBar(QStringLiteral("File"), {QStringLiteral("Export everything as a web page…")});
     fillIn(folder_.path());
 
     EXPECT_EQ(left(), QStringList({"raftarium-site", "raftarium.html"}));
-    EXPECT_LT(content("raftarium.html").size(), 1'200'000);
+    EXPECT_LT(content("raftarium.html").size(), 3'000'000);
+}
+
+TEST_F(ExportingTest, WithoutTheBrowsersProgramTheDialogSaysWhatToInstall) {
+    const tests::WebFolder empty;
+    const QPointer<QDialog> dialog = openDialog("a.html");
+    waitForRefresh();
+    const auto* news = dialog->findChild<QLabel*>("news");
+    EXPECT_TRUE(news->isVisible() && news->text().startsWith("To export pages, install")) << news->text().toStdString();
+    EXPECT_FALSE(dialog->findChild<QPushButton*>("export")->isEnabled());
+    chooseKind(*dialog, 2);
+    EXPECT_TRUE(dialog->findChild<QPushButton*>("export")->isEnabled());
+}
+
+TEST_F(ExportingTest, APageWaitsForTheBrowsersProgramAndCanBeCancelled) {
+    tests::WebFolder web;
+    web.beginBuild();
+    const QPointer<QDialog> dialog = openDialog("a.html");
+    pressExport(*dialog);
+    const auto* news = dialog->findChild<QLabel*>("news");
+    EXPECT_TRUE(news->isVisible() && news->text().contains("still being built")) << news->text().toStdString();
+    QTest::keyClick(dialog, Qt::Key_Escape);
+    ASSERT_TRUE(tests::eventually([news] { return !news->isVisible(); }));
+    EXPECT_EQ(left(), QStringList());
+
+    pressExport(*dialog);
+    web.endBuild();
+
+    ASSERT_TRUE(tests::eventually([&dialog] { return !dialog; }));
+    EXPECT_TRUE(tests::WebFolder::hasNewProgram(path("a.html")));
+}
+
+TEST_F(ExportingTest, TheWindowGoesOnWhileTheSiteWaitsForItsProgram) {
+    tests::WebFolder web;
+    web.beginBuild();
+    chooseFromBar(QStringLiteral("File"), {QStringLiteral("Export everything as a web page…")});
+    fillIn(folder_.path());
+    waitForRefresh();
+    EXPECT_EQ(left(), QStringList());
+
+    web.endBuild();
+
+    EXPECT_TRUE(tests::eventually([this] { return tests::WebFolder::hasNewProgram(path("raftarium.html")); }));
 }
 
 TEST_F(ExportingTest, TheDialogAndTheCommandLineWriteTheSameFiles) {
+    SKIP_WITHOUT(tests::kPages);
     electLeader();
     chooseFromStage(scene::serverId(2), {"Stop S2"});
     activate();
@@ -86,7 +132,7 @@ TEST_F(ExportingTest, TheDialogAndTheCommandLineWriteTheSameFiles) {
         chooseKind(*dialog, kind);
         fill(dialog->findChild<QLineEdit*>(QStringLiteral("path")), path(name));
         pressExport(*dialog);
-        ASSERT_TRUE(QTest::qWaitFor([&dialog] { return !dialog; }, 20'000)) << name;
+        ASSERT_TRUE(tests::eventually([&dialog] { return !dialog; })) << name;
         EXPECT_TRUE(status().contains(QLatin1String(name))) << status().toStdString();
 
         const QStringList arguments{"export", path("run.raft"), "-o", path("other") + name, "--branch", "main"};
@@ -111,7 +157,7 @@ TEST_F(ExportingTest, ThePreviewOfEachKindOfDataIsHowItsFileBegins) {
         waitForRefresh();
         const QString preview = dialog->findChild<ExportPreview*>()->lines();
         pressExport(*dialog);
-        ASSERT_TRUE(QTest::qWaitFor([&dialog] { return !dialog; }, 20'000)) << row;
+        ASSERT_TRUE(tests::eventually([&dialog] { return !dialog; })) << row;
 
         EXPECT_NE(preview, "") << row;
         EXPECT_TRUE(QString::fromUtf8(content(qPrintable(name))).remove('\r').contains(preview.left(300))) << row;
@@ -123,10 +169,10 @@ TEST_F(ExportingTest, ThePreviewIsWhatTheFileWillShow) {
     const QPointer<QDialog> dialog = openDialog("a.png");
     chooseKind(*dialog, 2);
     const auto* preview = dialog->findChild<ExportPreview*>();
-    ASSERT_TRUE(QTest::qWaitFor([preview] { return preview->isExact(); }, 20'000));
+    ASSERT_TRUE(tests::eventually([preview] { return preview->isExact(); }));
     const scene::Sheet sheet = preview->sheet();
     pressExport(*dialog);
-    ASSERT_TRUE(QTest::qWaitFor([&dialog] { return !dialog; }, 20'000));
+    ASSERT_TRUE(tests::eventually([&dialog] { return !dialog; }));
     EXPECT_EQ(QImage(path("a.png")), toImage(sheet, {1920, 1080}));
 }
 
@@ -145,7 +191,7 @@ TEST_F(ExportingTest, TheNameFollowsWhatIsChosen) {
     QTest::keyClick(each, Qt::Key_Home);
     EXPECT_EQ(fileOf(*dialog), path("lecture.png"));
     QTest::keyClick(dialog, Qt::Key_Escape);
-    EXPECT_TRUE(QTest::qWaitFor([&dialog] { return !dialog; }));
+    EXPECT_TRUE(tests::eventually([&dialog] { return !dialog; }));
     EXPECT_EQ(left(), QStringList());
 }
 
@@ -174,17 +220,18 @@ TEST_F(ExportingTest, AVideoHasATargetPresetThatCanBeChanged) {
 }
 
 TEST_F(ExportingTest, TheDialogShowsAVideosDurationAndAcceptsAnother) {
+    SKIP_WITHOUT("ffmpeg");
     electLeader();
     const QPointer<QDialog> dialog = openDialog("a.html");
     chooseKind(*dialog, 1);
     auto* length = dialog->findChild<QDoubleSpinBox*>(QStringLiteral("length"));
     ASSERT_NE(length, nullptr);
-    ASSERT_TRUE(QTest::qWaitFor([length] { return length->value() > 0; }, 20'000));
+    ASSERT_TRUE(tests::eventually([length] { return length->value() > 0; }));
     const double before = length->value();
     auto* pace = dialog->findChild<QComboBox*>(QStringLiteral("pace"));
     pace->setFocus();
     QTest::keyClick(pace, Qt::Key_Down);
-    EXPECT_TRUE(QTest::qWaitFor([&] { return length->value() != before; }, 20'000)) << "another speed";
+    EXPECT_TRUE(tests::eventually([&] { return length->value() != before; })) << "another speed";
     const auto settings = [&dialog] { return dynamic_cast<ExportDialog&>(*dialog).settings(); };
     EXPECT_EQ(settings().length, std::nullopt);
     fill(length, QStringLiteral("12"));
@@ -192,7 +239,7 @@ TEST_F(ExportingTest, TheDialogShowsAVideosDurationAndAcceptsAnother) {
     EXPECT_EQ(pace->currentText(), "To fit the length");
     auto* news = dialog->findChild<QLabel*>(QStringLiteral("news"));
     fill(length, QStringLiteral("0.2"));
-    ASSERT_TRUE(QTest::qWaitFor([news] { return news->isVisible(); }, 20'000));
+    ASSERT_TRUE(tests::eventually([news] { return news->isVisible(); }));
     EXPECT_TRUE(news->text().contains("this stretch cannot have that length")) << news->text().toStdString();
 }
 
@@ -217,7 +264,7 @@ TEST_F(ExportingTest, VectorsUseMillimetresAndPrintPicturesMatchTheCommandLine) 
     press("looks", Qt::Key_End);
     EXPECT_EQ(fileOf(*dialog), path("a.svg"));
     pressExport(*dialog);
-    ASSERT_TRUE(QTest::qWaitFor([&dialog] { return !dialog; }, 20'000));
+    ASSERT_TRUE(tests::eventually([&dialog] { return !dialog; }));
 
     const QByteArray last = "#" + QByteArray::number(static_cast<qulonglong>(session().events()));
     const auto command = parseCommandLine({"export", path("run.raft"), "-o", path("b.svg"), "--from", last, "--to",
@@ -282,6 +329,7 @@ TEST_F(ExportingTest, EverythingFitsInASmallWindowWithLargeText) {
 }
 
 TEST_F(ExportingTest, AnExportCanBeCancelledAndLeavesNothing) {
+    SKIP_WITHOUT("ffmpeg");
     electLeader();
     const QPointer<QDialog> dialog = openDialog("video.html");
     chooseKind(*dialog, 1);
@@ -290,22 +338,23 @@ TEST_F(ExportingTest, AnExportCanBeCancelledAndLeavesNothing) {
     QTest::keyClick(video, Qt::Key_Down);
     pressExport(*dialog);
     auto* progress = dialog->findChild<QProgressBar*>();
-    ASSERT_TRUE(QTest::qWaitFor([progress] { return progress->isVisible() && progress->value() > 0; }, 20'000));
+    ASSERT_TRUE(tests::eventually([progress] { return progress->isVisible() && progress->value() > 0; }));
     EXPECT_FALSE(left().contains("video.mp4")) << "no half video is ever there";
-    ASSERT_TRUE(QTest::qWaitFor([progress] { return progress->text().contains("left"); }, 20'000));
+    ASSERT_TRUE(tests::eventually([progress] { return progress->text().contains("left"); }));
     EXPECT_GE(progress->width(), progress->fontMetrics().horizontalAdvance(progress->text())) << "the time is visible";
     QTest::mouseClick(dialog->findChild<QPushButton*>(QStringLiteral("cancel")), Qt::LeftButton);
-    ASSERT_TRUE(QTest::qWaitFor([progress] { return !progress->isVisible(); }, 10'000));
+    ASSERT_TRUE(tests::eventually([progress] { return !progress->isVisible(); }));
     EXPECT_EQ(left(), QStringList());
     EXPECT_TRUE(dialog) << "for another choice";
     // Closing the window in the middle of an export is no different.
     pressExport(*dialog);
-    ASSERT_TRUE(QTest::qWaitFor([progress] { return progress->isVisible() && progress->value() > 0; }, 20'000));
+    ASSERT_TRUE(tests::eventually([progress] { return progress->isVisible() && progress->value() > 0; }));
     delete dialog;
     EXPECT_EQ(left(), QStringList());
 }
 
 TEST_F(ExportingTest, AFileIsReplacedOnlyWhenTheUserAgrees) {
+    SKIP_WITHOUT(tests::kPages);
     QFile old(path("a.html"));
     ASSERT_TRUE(old.open(QIODevice::WriteOnly));
     old.write("old");
@@ -318,11 +367,12 @@ TEST_F(ExportingTest, AFileIsReplacedOnlyWhenTheUserAgrees) {
     EXPECT_EQ(content("a.html"), "old");
     pressExport(*dialog);
     pressButton(dialog->findChild<QMessageBox*>(QStringLiteral("replaceQuestion")), QStringLiteral("Replace"));
-    ASSERT_TRUE(QTest::qWaitFor([&dialog] { return !dialog; }, 20'000));
+    ASSERT_TRUE(tests::eventually([&dialog] { return !dialog; }));
     EXPECT_GT(content("a.html").size(), 100'000);
 }
 
 TEST_F(ExportingTest, ADoubleClickOnReplaceExportsOnce) {
+    SKIP_WITHOUT(tests::kPages);
     QFile old(path("a.html"));
     ASSERT_TRUE(old.open(QIODevice::WriteOnly));
     old.close();
@@ -338,7 +388,7 @@ TEST_F(ExportingTest, ADoubleClickOnReplaceExportsOnce) {
     replace->click();
 
     EXPECT_EQ(dialog->findChildren<ExportJob*>().size(), 1);
-    EXPECT_TRUE(QTest::qWaitFor([&dialog] { return !dialog; }, 20'000));
+    EXPECT_TRUE(tests::eventually([&dialog] { return !dialog; }));
 }
 
 TEST_F(ExportingTest, TheNextExportOffersWhatTheLastOneChose) {
@@ -354,7 +404,7 @@ TEST_F(ExportingTest, TheNextExportOffersWhatTheLastOneChose) {
     press("size", Qt::Key_Down);
     press("looks", Qt::Key_End);
     pressExport(*dialog);
-    ASSERT_TRUE(QTest::qWaitFor([&dialog] { return !dialog; }, 20'000));
+    ASSERT_TRUE(tests::eventually([&dialog] { return !dialog; }));
 
     dialog = openDialog("b.svg");
 
@@ -372,17 +422,17 @@ TEST_F(ExportingTest, ExportAgainRepeatsTheLastExportInOneStep) {
     QPointer<QDialog> dialog = openDialog("a.csv");
     chooseKind(*dialog, 4);
     pressExport(*dialog);
-    ASSERT_TRUE(QTest::qWaitFor([&dialog] { return !dialog; }, 20'000));
+    ASSERT_TRUE(tests::eventually([&dialog] { return !dialog; }));
     const QByteArray before = content("a.csv");
     chooseFromStage(scene::serverId(2), {"Stop S2"});
 
     activate();
     key(Qt::Key_E, Qt::ControlModifier | Qt::ShiftModifier);
 
-    ASSERT_TRUE(QTest::qWaitFor([&] { return content("a.csv") != before; }, 20'000));
+    ASSERT_TRUE(tests::eventually([&] { return content("a.csv") != before; }));
     EXPECT_TRUE(content("a.csv").startsWith(before)) << "up to the new end";
     EXPECT_TRUE(content("a.csv").contains("S2 stops"));
-    ASSERT_TRUE(QTest::qWaitFor([this] { return find<QDialog>("exportDialog") == nullptr; }, 20'000));
+    ASSERT_TRUE(tests::eventually([this] { return find<QDialog>("exportDialog") == nullptr; }));
     // A different run never replaces this run's file.
     open(raft::ClusterConfiguration::ofSize(3, 1));
     activate();
@@ -394,11 +444,12 @@ TEST_F(ExportingTest, ExportAgainRepeatsTheLastExportInOneStep) {
 }
 
 TEST_F(ExportingTest, ThePreviewOfAVideoCanBeDraggedThrough) {
+    SKIP_WITHOUT("ffmpeg");
     electLeader();
     const QPointer<QDialog> dialog = openDialog("a.html");
     chooseKind(*dialog, 1);
     auto* moment = dialog->findChild<QSlider*>(QStringLiteral("moment"));
-    ASSERT_TRUE(QTest::qWaitFor([moment] { return moment->isEnabled(); }, 20'000));
+    ASSERT_TRUE(tests::eventually([moment] { return moment->isEnabled(); }));
     const auto* preview = dialog->findChild<ExportPreview*>();
     const auto stage = [preview] { return preview->sheet().find(scene::Part::stage)->picture; };
     const scene::Picture first = stage();
@@ -411,10 +462,11 @@ TEST_F(ExportingTest, ThePreviewOfAVideoCanBeDraggedThrough) {
 }
 
 TEST_F(ExportingTest, ErrorsAreShownInTheDialog) {
+    SKIP_WITHOUT(tests::kPages);
     const QPointer<QDialog> dialog = openDialog("none/a.html");
     pressExport(*dialog);
     auto* news = dialog->findChild<QLabel*>(QStringLiteral("news"));
-    ASSERT_TRUE(QTest::qWaitFor([news] { return news->isVisible(); }, 20'000));
+    ASSERT_TRUE(tests::eventually([news] { return news->isVisible(); }));
     EXPECT_TRUE(news->text().contains("there is no such folder")) << news->text().toStdString();
     const QByteArray before = qgetenv("PATH");
     qputenv("PATH", folder_.path().toLocal8Bit());
@@ -427,12 +479,13 @@ TEST_F(ExportingTest, ErrorsAreShownInTheDialog) {
 }
 
 TEST_F(ExportingTest, AnExportedPageCanBeOpened) {
+    SKIP_WITHOUT(tests::kPages);
     electLeader();
     const raft::EventIndex known = session().timeline().history().known();
     chooseFromStage(scene::serverId(2), {"Stop S2"});
     const QPointer<QDialog> dialog = openDialog("a.html");
     pressExport(*dialog);
-    ASSERT_TRUE(QTest::qWaitFor([&dialog] { return !dialog; }, 20'000));
+    ASSERT_TRUE(tests::eventually([&dialog] { return !dialog; }));
     open(raft::ClusterConfiguration::ofSize(3, 1));
     activate();
     key(Qt::Key_O, Qt::ControlModifier);

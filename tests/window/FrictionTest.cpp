@@ -30,7 +30,7 @@ TEST_F(FrictionTest, OnlyAnUntouchedRunIsDiscardedWithoutAsking) {
     auto* form = find<QDialog>("newRunDialog");
     ASSERT_NE(form, nullptr);
     pressButton(form, "Cancel");
-    ASSERT_TRUE(QTest::qWaitFor([this] { return find<QDialog>("newRunDialog") == nullptr; }));
+    ASSERT_TRUE(tests::eventually([this] { return find<QDialog>("newRunDialog") == nullptr; }));
     activate();
     work(1);
 
@@ -49,7 +49,7 @@ TEST_F(FrictionTest, TheUnsavedWorkPromptPrecedesTheFormAndInputIsKept) {
     ASSERT_NE(form, nullptr);
     fill(form->findChild<QSpinBox*>("servers"), "7");
     pressButton(form, "Cancel");
-    ASSERT_TRUE(QTest::qWaitFor([this] { return find<QDialog>("newRunDialog") == nullptr; }));
+    ASSERT_TRUE(tests::eventually([this] { return find<QDialog>("newRunDialog") == nullptr; }));
     activate();
     EXPECT_EQ(cluster().hosts().size(), 5U) << "nothing is lost yet";
 

@@ -27,7 +27,7 @@ protected:
     /// Presses Run and waits for the end.
     static void run(UntilDialog& dialog) {
         pressButton(&dialog, "Run");
-        ASSERT_TRUE(QTest::qWaitFor([&dialog] { return !dialog.isRunning(); }, 20'000));
+        ASSERT_TRUE(tests::eventually([&dialog] { return !dialog.isRunning(); }));
     }
     static QString said(const UntilDialog& dialog) { return dialog.findChild<QLabel*>("untilPreview")->text(); }
 };
@@ -245,7 +245,7 @@ TEST_F(GoTest, WaitingCanBeCancelledWhileItComputes) {
     dialog->findChild<QSpinBox*>("untilNumber")->setValue(1'000'000);
     dialog->findChild<QDoubleSpinBox*>("untilWithin")->setValue(3'600'000);
     dialog->accept();
-    ASSERT_TRUE(QTest::qWaitFor([&] { return session().events() > before.events; }));
+    ASSERT_TRUE(tests::eventually([&] { return session().events() > before.events; }));
     ASSERT_TRUE(dialog->isRunning());
 
     QTest::keyClick(dialog, Qt::Key_Escape);

@@ -68,7 +68,7 @@ TEST_F(IntroductionWindow, TheClickTargetPulsesAfterAWhile) {
     auto* ring = page().findChild<QWidget*>("pulse");
     EXPECT_FALSE(ring->isVisible());
 
-    ASSERT_TRUE(QTest::qWaitFor([ring] { return ring->isVisible(); }, 10'000));
+    ASSERT_TRUE(tests::eventually([ring] { return ring->isVisible(); }));
 
     EXPECT_TRUE(ring->geometry().contains(ownStage().placeOf(scene::serverId(1))));
     clickServer(1);

@@ -221,7 +221,7 @@ protected:
             const QPoint place = menu->actionGeometry(entry).center();
             moveInto(*menu, place);
             QTest::mousePress(menu, Qt::LeftButton, {}, place);
-            ASSERT_TRUE(QTest::qWaitFor([&inner] { return inner && inner->isVisible(); }))
+            ASSERT_TRUE(tests::eventually([&inner] { return inner && inner->isVisible(); }))
                 << entry->text().toStdString();
             lookThrough(inner);
         }
@@ -381,7 +381,7 @@ TEST_F(WindowInChinese, TellsOfBrokenPromisesAndOfOtherRafts) {
         SCOPED_TRACE(name);
         open(raft::ClusterConfiguration::ofSize(3, 7));
         window().files().openShipped(name, {});
-        ASSERT_TRUE(QTest::qWaitFor([this] { return !session().timeline().tree().captions().empty(); }, 60'000));
+        ASSERT_TRUE(tests::eventually([this] { return !session().timeline().tree().captions().empty(); }));
         window().player().pause();
         session().seek(session().timeline().tree().captions().back()->events);
         waitForRefresh();
@@ -413,7 +413,7 @@ TEST_F(WindowInChinese, AnswersEveryQuestionOfTheStage) {
             // What is shown while it searches is read too.
             waitForRefresh();
             look(window());
-            ASSERT_TRUE(QTest::qWaitFor([this] { return !isSearching(); }, 600'000)) << question.toStdString();
+            ASSERT_TRUE(tests::eventually([this] { return !isSearching(); }, 600'000)) << question.toStdString();
             waitForRefresh();
             look(window());
             ++asked;

@@ -3,7 +3,7 @@
 
 #include "app/storage/Settings.h"
 #include "tests/Places.h"
-#include "tests/Slow.h"
+#include "tests/Sizes.h"
 #include "tests/window/WindowFixture.h"
 #include "widgets/lessons/LessonPanel.h"
 #include "widgets/lessons/Shipped.h"
@@ -15,7 +15,7 @@
 namespace raftarium {
 
 /// The stride between tested lessons: all use memory the same way, so sanitizer builds test one in five.
-constexpr int kLessonStep = tests::kIsSlow ? 5 : 1;
+inline const int kLessonStep = tests::isFullSize() ? 1 : 5;
 
 /// The answers that were confirmed from the program's output: "b", "2" or "S3" for each question.
 inline std::map<std::uint32_t, std::string> confirmedAnswers() {

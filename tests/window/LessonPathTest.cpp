@@ -62,7 +62,7 @@ protected:
                 break;
             const std::string now = standing();
             strike(Qt::Key_Return);
-            ASSERT_TRUE(QTest::qWaitFor([&] { return standing() != now; }, 2'000)) << now << ": Enter does nothing";
+            ASSERT_TRUE(tests::eventually([&] { return standing() != now; })) << now << ": Enter does nothing";
         }
         EXPECT_TRUE(guide().isOver()) << standing();
     }
@@ -140,7 +140,7 @@ TEST_P(EveryPlan, CanBeCompletedWithEnterOnTheProjector) {
     emit window().welcome().planWanted(static_cast<std::size_t>(GetParam()));
     window().view().setReducedMotion(true);
     key(Qt::Key_F5);
-    ASSERT_TRUE(QTest::qWaitForWindowActive(window().presenting().presentation()));
+    ASSERT_TRUE(QTest::qWaitForWindowActive(window().presenting().presentation(), tests::kPatience));
     goOnByEnter([this](int press) {
         // The class does not always answer.
         if (press % 3 != 0)
@@ -205,7 +205,7 @@ TEST_F(LessonPath, CtrlLBringsBackTheMomentAndTheTextWhateverLiesInFront) {
             waitForRefresh();
 
             EXPECT_EQ(session().events(), place);
-            EXPECT_TRUE(QTest::qWaitFor([this] { return isInSight(panel().findChild<QLabel*>("questionText")); }))
+            EXPECT_TRUE(tests::eventually([this] { return isInSight(panel().findChild<QLabel*>("questionText")); }))
                 << other << " " << size.width();
         }
     }
@@ -253,7 +253,7 @@ TEST_F(LessonPath, SwitchingLanguageKeepsTheQuestionAndAHalfTypedAnswer) {
     const MainWindow* before = &window();
 
     speak(QStringLiteral("de"));
-    ASSERT_TRUE(QTest::qWaitFor([&] { return &window() != before && window().isActiveWindow(); }));
+    ASSERT_TRUE(tests::eventually([&] { return &window() != before && window().isActiveWindow(); }));
 
     ASSERT_NE(guide().question(), nullptr);
     EXPECT_EQ(guide().question()->number, 61U);
@@ -272,7 +272,7 @@ TEST_F(LessonPath, SwitchingLanguageKeepsTheExplanation) {
     const MainWindow* before = &window();
 
     speak(QStringLiteral("de"));
-    ASSERT_TRUE(QTest::qWaitFor([&] { return &window() != before && window().isActiveWindow(); }));
+    ASSERT_TRUE(tests::eventually([&] { return &window() != before && window().isActiveWindow(); }));
 
     ASSERT_EQ(guide().explained().size(), 1U);
     EXPECT_NE(guide().explained()[0].text, answer);
@@ -453,7 +453,7 @@ TEST_F(LessonPath, TheTextOfAStepComesWhenTheStageShowsIt) {
     choose(12, true);
     goToQuestion(58);
     key(Qt::Key_PageDown);
-    ASSERT_TRUE(QTest::qWaitFor([this] { return guide().phase() == raft::Guide::Phase::explains; }, 10'000));
+    ASSERT_TRUE(tests::eventually([this] { return guide().phase() == raft::Guide::Phase::explains; }));
     // A key that is pressed as the run arrives is not meant for what comes next.
     letTimePass(700);
     key(Qt::Key_PageDown);
@@ -467,9 +467,9 @@ TEST_F(LessonPath, TheTextOfAStepComesWhenTheStageShowsIt) {
         EXPECT_FALSE(read().contains("answer to C1 was lost")) << session().events() << " of " << guide().place();
         return false;
     };
-    EXPECT_TRUE(QTest::qWaitFor(hasArrived, 20'000));
+    EXPECT_TRUE(tests::eventually(hasArrived));
     EXPECT_TRUE(wasOnItsWay);
-    EXPECT_TRUE(QTest::qWaitFor([this] { return read().contains("answer to C1 was lost"); }));
+    EXPECT_TRUE(tests::eventually([this] { return read().contains("answer to C1 was lost"); }));
 }
 
 TEST_F(LessonPath, EveryAnswerIsShownAgainSlowly) {
@@ -477,24 +477,28 @@ TEST_F(LessonPath, EveryAnswerIsShownAgainSlowly) {
     goToQuestion(15);
     const raft::EventIndex asked = session().events();
     // The question waits for its moment.
-    ASSERT_TRUE(QTest::qWaitFor([this] { return !window().player().isPlaying(); }));
+    ASSERT_TRUE(tests::eventually([this] { return !window().player().isPlaying(); }));
     key(Qt::Key_0);
     ASSERT_EQ(lessons().picked(), "0");
-    QElapsedTimer clock;
-    clock.start();
+    const auto framesOfPlaying = [this] {
+        int frames = 0;
+        for (; window().player().isPlaying() && frames < 10'000; ++frames)
+            window().player().advance(1.0 / 60);
+        return frames;
+    };
     key(Qt::Key_Return);
-    ASSERT_TRUE(QTest::qWaitFor([this] { return guide().phase() == raft::Guide::Phase::explains; }, 10'000))
-        << standing();
-    const qint64 first = clock.restart();
+    const int first = framesOfPlaying();
+    ASSERT_GT(first, 0);
+    ASSERT_TRUE(tests::eventually([this] { return guide().phase() == raft::Guide::Phase::explains; })) << standing();
     const raft::EventIndex shown = session().events();
 
     press("showAgain");
     EXPECT_LT(session().events(), shown);
     EXPECT_GE(session().events(), asked);
     EXPECT_TRUE(read().contains("Two of five hold it")) << "the explanation helps to see it";
-    ASSERT_TRUE(QTest::qWaitFor([&] { return session().events() == shown; }, 30'000));
 
-    EXPECT_GT(clock.elapsed(), 2 * first);
+    EXPECT_GT(framesOfPlaying(), 2 * first);
+    EXPECT_EQ(session().events(), shown);
     EXPECT_TRUE(lessons().isThere());
 }
 

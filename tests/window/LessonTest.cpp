@@ -244,7 +244,7 @@ TEST_F(LessonTest, TheAnswerIsShownHappeningAndExplained) {
         key(Qt::Key_PageDown);
     window().view().setReducedMotion(false);
     key(Qt::Key_PageDown);
-    ASSERT_TRUE(QTest::qWaitFor([this] { return !window().player().isPlaying(); }, 10'000));
+    ASSERT_TRUE(tests::eventually([this] { return !window().player().isPlaying(); }));
     ASSERT_NE(guide().question(), nullptr);
     auto* number = panel().findChild<QLineEdit*>("answerNumber");
     ASSERT_NE(number, nullptr);
@@ -254,7 +254,7 @@ TEST_F(LessonTest, TheAnswerIsShownHappeningAndExplained) {
     press("dontKnow");
 
     EXPECT_TRUE(window().player().isPlaying());
-    ASSERT_TRUE(QTest::qWaitFor([this] { return guide().phase() == raft::Guide::Phase::explains; }, 10'000));
+    ASSERT_TRUE(tests::eventually([this] { return guide().phase() == raft::Guide::Phase::explains; }));
     EXPECT_EQ(session().events(), 12U);
     EXPECT_EQ(textOf("explainedAnswer"), "<b>2</b>");
     EXPECT_EQ(textOf("explanation"), "A candidate always starts a new term: its own plus one.");
@@ -270,7 +270,7 @@ TEST_F(LessonTest, EnterPressedAsTheRunArrivesDoesNotSkipTheExplanation) {
             letTimePass(700);
             key(Qt::Key_PageDown);
         }
-        ASSERT_TRUE(QTest::qWaitFor(explains, 10'000));
+        ASSERT_TRUE(tests::eventually(explains));
         const std::size_t at = guide().at();
         const raft::EventIndex place = guide().place();
 
@@ -404,7 +404,7 @@ TEST_F(LessonTest, ContinuesInAnotherLanguage) {
     const MainWindow* before = &window();
 
     speak(QStringLiteral("de"));
-    ASSERT_TRUE(QTest::qWaitFor([&] { return &window() != before && window().isActiveWindow(); }));
+    ASSERT_TRUE(tests::eventually([&] { return &window() != before && window().isActiveWindow(); }));
 
     EXPECT_EQ(session().events(), place);
     EXPECT_NE(guide().question()->text, question);
@@ -521,7 +521,7 @@ TEST_F(LessonTest, ALessonThatIsNotSavedIsNotLost) {
     auto* editor = find<LessonEditor>("lessonEditor");
 
     editor->activateWindow();
-    ASSERT_TRUE(QTest::qWaitFor([editor] { return QApplication::activeWindow() == editor; }));
+    ASSERT_TRUE(tests::eventually([editor] { return QApplication::activeWindow() == editor; }));
     QTest::keyClick(editor, Qt::Key_Escape);
     pressButton(find<QMessageBox>("unsavedQuestion"), "Cancel");
     QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
@@ -581,7 +581,7 @@ TEST_F(LessonTest, ALessonBeingWrittenDoesNotHoldUpPlayback) {
     ASSERT_TRUE(session().seek(last - 1));
 
     EXPECT_EQ(answer->text(), first) << "it looks ahead once the run rests";
-    EXPECT_TRUE(QTest::qWaitFor([&] { return answer->text() != first; })) << first.toStdString();
+    EXPECT_TRUE(tests::eventually([&] { return answer->text() != first; })) << first.toStdString();
     closeUnsaved(*editor);
 }
 
@@ -594,7 +594,7 @@ TEST_F(LessonTest, AMistakeInALessonIsReportedWhileItIsWritten) {
     QTest::keyClicks(source, "evening");
 
     auto* findings = editor->findChild<QLabel*>("lessonFindings");
-    EXPECT_TRUE(QTest::qWaitFor([findings] { return findings->text().contains("line 5: "); }, 5'000))
+    EXPECT_TRUE(tests::eventually([findings] { return findings->text().contains("line 5: "); }))
         << findings->text().toStdString();
     QTest::mouseClick(editor->findChild<QPushButton*>("tryLesson"), Qt::LeftButton);
     EXPECT_EQ(lessons().guide(), nullptr) << "such a lesson cannot be tried";

@@ -2,6 +2,7 @@
 #include "tests/window/MadeUpLanguage.h"
 
 #include "tests/Places.h"
+#include "tests/Waiting.h"
 
 #include <QLibraryInfo>
 #include <QProcess>
@@ -21,7 +22,7 @@ MadeUpLanguage::MadeUpLanguage() {
     reader.setWorkingDirectory(QString::fromUtf8(tests::sourceFolder()));
     reader.start(QLibraryInfo::path(QLibraryInfo::BinariesPath) + QStringLiteral("/lupdate"),
                  {"-silent", "-I", ".", "raftcore", "widgets", "app", "-ts", path});
-    EXPECT_TRUE(reader.waitForFinished());
+    EXPECT_TRUE(reader.waitForFinished(tests::kPatience));
     QFile file(path);
     EXPECT_TRUE(file.open(QIODevice::ReadOnly)) << reader.readAllStandardError().toStdString();
     QXmlStreamReader xml(&file);

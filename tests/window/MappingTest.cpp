@@ -42,7 +42,7 @@ protected:
         if (!dialog())
             window().files().explainLog();
         dialog()->activateWindow();
-        ASSERT_TRUE(QTest::qWaitFor([this] { return QApplication::activeWindow() == dialog(); }));
+        ASSERT_TRUE(tests::eventually([this] { return QApplication::activeWindow() == dialog(); }));
     }
     LineKindsView& kinds() { return *find<LineKindsView>("lineKinds"); }
     std::string textOf(const char* label) { return find<QLabel>(label)->text().toStdString(); }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/simulation/ClientActions.h"
-#include "tests/Slow.h"
+#include "tests/Sizes.h"
 #include "tests/window/WindowFixture.h"
 
 #include "widgets/controls/Handlers.h"
@@ -35,7 +35,7 @@ protected:
     void expectLine(const QString& line) { EXPECT_TRUE(fields().contains(line)) << fields().join(" | ").toStdString(); }
     void showFields(const scene::Id& id) {
         chooseFromStage(id, {"Show all fields"});
-        ASSERT_TRUE(QTest::qWaitFor([this] { return find<QWidget>("inspector")->isVisible(); }));
+        ASSERT_TRUE(tests::eventually([this] { return find<QWidget>("inspector")->isVisible(); }));
     }
     void submit(const char* command) {
         session().act(raft::action::Submit{raft::Command::parse(command).value(), 0});
@@ -147,7 +147,7 @@ TEST_F(PanelsTest, ChosenFieldsAreCopied) {
     electLeader();
     showFields(serverId(1));
     auto* table = find<QTableView>("fields");
-    ASSERT_TRUE(QTest::qWaitFor([table] { return table->model()->rowCount() > 0; }));
+    ASSERT_TRUE(tests::eventually([table] { return table->model()->rowCount() > 0; }));
     table->setFocus();
     table->selectRow(0);
 
@@ -226,7 +226,7 @@ TEST_F(PanelsTest, TheScrollBarsOfTheLogsSettleInEverySize) {
     // In a presentation, a bar at the bottom makes the text smaller, so that the logs can fit after all.
     for (const bool isPresented : {true, false}) {
         window().view().setPresentation(isPresented);
-        for (int width = 240; width < 1000; width += tests::kIsSlow ? 100 : 10) {
+        for (int width = 240; width < 1000; width += tests::isFullSize() ? 10 : 100) {
             for (const int height : {90, 200, 300}) {
                 SCOPED_TRACE(testing::Message() << width << "x" << height << (isPresented ? ", presented" : ""));
                 view.resize(width, height);
@@ -338,10 +338,10 @@ TEST_F(PanelsTest, FindGoesFromMatchToMatchAndSaysWhenThereIsNone) {
     auto* verdict = find<QLabel>("findVerdict");
 
     QTest::keyClicks(field, " of nothing");
-    EXPECT_TRUE(QTest::qWaitFor([verdict] { return verdict->text() == "not found"; }, 2000));
+    EXPECT_TRUE(tests::eventually([verdict] { return verdict->text() == "not found"; }));
     field->selectAll();
     QTest::keyClicks(field, "becomes leader");
-    EXPECT_TRUE(QTest::qWaitFor([verdict] { return verdict->text().isEmpty(); }, 2000));
+    EXPECT_TRUE(tests::eventually([verdict] { return verdict->text().isEmpty(); }));
     QTest::keyClick(field, Qt::Key_Escape);
 
     EXPECT_FALSE(field->isVisible());
@@ -357,7 +357,7 @@ TEST_F(PanelsTest, FindEndsWhereNoEventIsLeftToSearch) {
     session().seek(0);
 
     auto* verdict = find<QLabel>("findVerdict");
-    EXPECT_TRUE(QTest::qWaitFor([verdict] { return verdict->text() == "not found"; }, 2000));
+    EXPECT_TRUE(tests::eventually([verdict] { return verdict->text() == "not found"; }));
 }
 
 TEST_F(PanelsTest, EscStillCancelsOnceAPanelHasHadAWindowOfItsOwn) {
@@ -368,7 +368,7 @@ TEST_F(PanelsTest, EscStillCancelsOnceAPanelHasHadAWindowOfItsOwn) {
     panel->close();
     window().resize(1440, 900);
     window().panels().bringUp("inspectorPanel");
-    ASSERT_TRUE(QTest::qWaitFor([panel] { return panel->isVisible() && !panel->isWindow(); }));
+    ASSERT_TRUE(tests::eventually([panel] { return panel->isVisible() && !panel->isWindow(); }));
     activate();
     click(serverId(1));
 

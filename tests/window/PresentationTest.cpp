@@ -16,7 +16,7 @@ protected:
         electLeader();
         key(Qt::Key_F5);
         ASSERT_NE(window().presenting().presentation(), nullptr);
-        ASSERT_TRUE(QTest::qWaitForWindowActive(&shown()));
+        ASSERT_TRUE(QTest::qWaitForWindowActive(&shown(), tests::kPatience));
     }
     [[nodiscard]] PresentationWindow& shown() { return *window().presenting().presentation(); }
     /// What the presenter reads beside the sentence.
@@ -32,7 +32,7 @@ protected:
         activate();
         chooseFromBar("Present", {"Present on screen", "HDMI, 1920 × 1080"});
         ASSERT_NE(window().presenting().presentation(), nullptr);
-        ASSERT_TRUE(QTest::qWaitForWindowActive(&shown()));
+        ASSERT_TRUE(QTest::qWaitForWindowActive(&shown(), tests::kPatience));
     }
     /// The context menu of a thing on the presented stage, by the mouse.
     [[nodiscard]] QMenu* menuOnStage(const scene::Id& id) {
@@ -270,7 +270,7 @@ TEST_F(PresentationTest, WithOneScreenAKeyShowsTheNotesUnderTheStage) {
 
     EXPECT_TRUE(notesOnStage().isVisible());
     EXPECT_EQ(notesOnStage().text(), "Ask who voted for it.");
-    EXPECT_TRUE(QTest::qWaitFor([&] { return shown().stage().height() < stage; })) << "they cover nothing";
+    EXPECT_TRUE(tests::eventually([&] { return shown().stage().height() < stage; })) << "they cover nothing";
     key(Qt::Key_I);
     EXPECT_FALSE(notesOnStage().isVisible());
     const QList<KeyLine>& keys = window().commands().keys();

@@ -178,7 +178,7 @@ TEST_F(ProtocolTest, ThePagesOfTheFormFitASmallScreenAndNothingIsWiderThanItsPag
             qobject_cast<QScrollArea*>(dialog->findChild<QTabWidget*>(QStringLiteral("pages"))->currentWidget());
         ASSERT_NE(area, nullptr);
         // A scroll bar that appears takes its room a moment later.
-        EXPECT_TRUE(QTest::qWaitFor([area] { return area->widget()->width() <= area->viewport()->width(); })) << page;
+        EXPECT_TRUE(tests::eventually([area] { return area->widget()->width() <= area->viewport()->width(); })) << page;
     }
 }
 
@@ -194,7 +194,7 @@ TEST_F(ProtocolTest, AServersPriorityIsSetFromItsMenuOrInTheInspector) {
     click(scene::serverId(2));
     const auto* inspector = find<QWidget>("inspector");
     auto* field = find<QSpinBox>("priority");
-    ASSERT_TRUE(QTest::qWaitFor([&] { return field->isVisibleTo(inspector) && field->value() == 5; }));
+    ASSERT_TRUE(tests::eventually([&] { return field->isVisibleTo(inspector) && field->value() == 5; }));
     write(field, "9");
     EXPECT_EQ(host(2).server.priority(), 9U);
 
@@ -211,7 +211,7 @@ TEST_F(ProtocolTest, APriorityBeingTypedSurvivesPlaybackButNotDeselection) {
     click(scene::serverId(2));
     const auto* inspector = find<QWidget>("inspector");
     auto* field = find<QSpinBox>("priority");
-    ASSERT_TRUE(QTest::qWaitFor([&] { return field->isVisibleTo(inspector); }));
+    ASSERT_TRUE(tests::eventually([&] { return field->isVisibleTo(inspector); }));
     field->setFocus();
     field->selectAll();
     QTest::keyClicks(field, "7");
@@ -224,7 +224,7 @@ TEST_F(ProtocolTest, APriorityBeingTypedSurvivesPlaybackButNotDeselection) {
     stage().setFocus();
     key(Qt::Key_Escape);
 
-    EXPECT_TRUE(QTest::qWaitFor([&] { return !field->isVisibleTo(inspector); }));
+    EXPECT_TRUE(tests::eventually([&] { return !field->isVisibleTo(inspector); }));
     for (std::size_t i = actions; i < session().timeline().history().actions().size(); ++i)
         EXPECT_EQ(session().timeline().history().actions()[i].action, raft::Action(raft::action::SetPriority{2, 7}));
 }

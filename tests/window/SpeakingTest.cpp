@@ -21,7 +21,7 @@ protected:
 
     /// Waits for the window that replaces this one.
     void awaitAnother(const MainWindow* before) {
-        ASSERT_TRUE(QTest::qWaitFor([&] { return &window() != before && window().isActiveWindow(); }));
+        ASSERT_TRUE(tests::eventually([&] { return &window() != before && window().isActiveWindow(); }));
         waitForRefresh();
     }
     /// Drags the border between the stage and the panels beside it to the left, and returns their new width.
@@ -34,7 +34,7 @@ protected:
         const QPoint aim = border - QPoint(60, 0);
         QTest::mousePress(&area, Qt::LeftButton, {}, border);
         moveMouse(area, aim, Qt::LeftButton);
-        EXPECT_TRUE(QTest::qWaitFor([&] { return panel->width() > before; }));
+        EXPECT_TRUE(tests::eventually([&] { return panel->width() > before; }));
         QTest::mouseRelease(&area, Qt::LeftButton, {}, aim);
         return panel->width();
     }
@@ -101,7 +101,7 @@ TEST_F(SpeakingTest, AGalleryScenarioSwitchesLanguageAndKeepsPresenting) {
     const MainWindow* before = &window();
 
     speak(QStringLiteral("de"));
-    ASSERT_TRUE(QTest::qWaitFor([&] { return &window() != before; }));
+    ASSERT_TRUE(tests::eventually([&] { return &window() != before; }));
     waitForRefresh();
 
     EXPECT_NE(window().document().title(), title);
@@ -111,7 +111,7 @@ TEST_F(SpeakingTest, AGalleryScenarioSwitchesLanguageAndKeepsPresenting) {
     session().seekPreviousBookmark();
     EXPECT_TRUE(session().caption().endsWith("!")) << "that one is a person's";
     speak(QStringLiteral("en"));
-    ASSERT_TRUE(QTest::qWaitFor([&] { return window().document().title() == title; }));
+    ASSERT_TRUE(tests::eventually([&] { return window().document().title() == title; }));
 }
 
 TEST_F(SpeakingTest, EnglishDistinguishesSingularFromPlural) {

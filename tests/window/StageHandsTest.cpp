@@ -120,7 +120,7 @@ TEST_F(StageHandsTest, AHoverCardShowsDetailsAndHoldsPlayback) {
     key(Qt::Key_Space);
 
     moveMouse(stage(), middleOf(serverId(1)));
-    ASSERT_TRUE(QTest::qWaitFor([this] { return card().isVisible(); }, 2000));
+    ASSERT_TRUE(tests::eventually([this] { return card().isVisible(); }));
     EXPECT_TRUE(card().text().contains("S1")) << card().text().toStdString();
     EXPECT_TRUE(window().player().isHeld());
     EXPECT_TRUE(stage().rect().contains(card().geometry()));
@@ -137,7 +137,7 @@ TEST_F(StageHandsTest, EverythingOnTheStageHasAHoverCard) {
     for (const scene::Id& thing : things) {
         moveMouse(stage(), {6, stage().height() - 6});
         moveMouse(stage(), middleOf(thing));
-        EXPECT_TRUE(QTest::qWaitFor([this] { return card().isVisible(); }, 2000));
+        EXPECT_TRUE(tests::eventually([this] { return card().isVisible(); }));
         EXPECT_FALSE(card().text().isEmpty());
     }
 }
@@ -154,14 +154,14 @@ TEST_F(StageHandsTest, AContextMenuHoldsPlaybackAndThenResumesIt) {
     QTest::keyClick(menu, Qt::Key_Escape);
 
     EXPECT_FALSE(window().player().isHeld());
-    EXPECT_TRUE(QTest::qWaitFor([&] { return cluster().now() > held; }, 2000));
+    EXPECT_TRUE(tests::eventually([&] { return cluster().now() > held; }));
 }
 
 TEST_F(StageHandsTest, ADoubleClickOnAServerShowsItsFields) {
     QTest::mouseDClick(&stage(), Qt::LeftButton, {}, middleOf(serverId(3)));
 
     EXPECT_EQ(window().view().selectedServer(), 3U);
-    EXPECT_TRUE(QTest::qWaitFor([this] { return find<QLabel>("inspectorTitle")->isVisible(); }));
+    EXPECT_TRUE(tests::eventually([this] { return find<QLabel>("inspectorTitle")->isVisible(); }));
 }
 
 TEST_F(StageHandsTest, AClickSelectsAServerAndTheBackgroundOrEscapeDeselects) {

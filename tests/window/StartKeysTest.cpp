@@ -117,7 +117,7 @@ TEST_F(StartKeysTest, F1ShowsAllKeys) {
 
     auto* keys = find<QDialog>("keysDialog");
     ASSERT_NE(keys, nullptr);
-    ASSERT_TRUE(QTest::qWaitFor([keys] { return QApplication::activeWindow() == keys; }));
+    ASSERT_TRUE(tests::eventually([keys] { return QApplication::activeWindow() == keys; }));
     key(Qt::Key_Escape);
     EXPECT_FALSE(keys->isVisible());
     EXPECT_TRUE(window().welcome().isVisible());
@@ -132,7 +132,7 @@ TEST_F(StartKeysTest, ANewClusterHasTheUsualSeedAndOptionsAfterALesson) {
     key(Qt::Key_N, Qt::ControlModifier);
     auto* form = find<QDialog>("newRunDialog");
     ASSERT_NE(form, nullptr);
-    ASSERT_TRUE(QTest::qWaitFor([form] { return QApplication::activeWindow() == form; }));
+    ASSERT_TRUE(tests::eventually([form] { return QApplication::activeWindow() == form; }));
 
     QTest::keyClicks(QApplication::focusWidget(), "3");
     key(Qt::Key_Return);

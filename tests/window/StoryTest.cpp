@@ -76,7 +76,7 @@ TEST_F(StoryTest, PageDownLeadsBackWhilePresenting) {
     key(Qt::Key_PageUp);
     const raft::Moment left = session().timeline().moment();
     key(Qt::Key_F5);
-    ASSERT_TRUE(QTest::qWaitForWindowActive(window().presenting().presentation()));
+    ASSERT_TRUE(QTest::qWaitForWindowActive(window().presenting().presentation(), tests::kPatience));
     key(Qt::Key_1);
     key(Qt::Key_S);
     ASSERT_NE(branch(), raft::kMainBranch);
@@ -186,9 +186,9 @@ TEST_F(StoryTest, LettersTypedOutsideTheStageNeverActOnTheCluster) {
     key(Qt::Key_1);
     key(Qt::Key_B, Qt::ControlModifier);
     auto* list = find<QTreeWidget>("branchList");
-    ASSERT_TRUE(QTest::qWaitForWindowActive(list->window()));
+    ASSERT_TRUE(QTest::qWaitForWindowActive(list->window(), tests::kPatience));
     list->setFocus();
-    ASSERT_TRUE(QTest::qWaitFor([list] { return list->hasFocus(); }));
+    ASSERT_TRUE(tests::eventually([list] { return list->hasFocus(); }));
     const std::uint64_t hash = cluster().hash();
     const auto typeAll = [this] {
         for (const Qt::Key letter : {Qt::Key_S, Qt::Key_T, Qt::Key_X, Qt::Key_H, Qt::Key_R})

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/theme/SystemLook.h"
+#include "tests/Needs.h"
+#include "tests/Waiting.h"
 
 #include <QDBusMessage>
 #include <QDBusVirtualObject>
@@ -58,10 +60,11 @@ private:
 class SystemLookTest : public testing::Test {
 protected:
     void SetUp() override {
+        SKIP_WITHOUT("dbus-daemon");
         address_ = QStringLiteral("unix:path=") + folder_.filePath(QStringLiteral("bus"));
         daemon_.start(QStringLiteral("dbus-daemon"), {QStringLiteral("--session"), QStringLiteral("--nofork"),
                                                       QStringLiteral("--address=") + address_});
-        ASSERT_TRUE(QTest::qWaitFor([this] { return QFile::exists(folder_.filePath(QStringLiteral("bus"))); }));
+        ASSERT_TRUE(tests::eventually([this] { return QFile::exists(folder_.filePath(QStringLiteral("bus"))); }));
     }
     void TearDown() override {
         QDBusConnection::disconnectFromBus(QStringLiteral("look"));
@@ -84,15 +87,15 @@ TEST_F(SystemLookTest, DarkAndLightAreFollowedWhileTheProgramRuns) {
     portal.set(QStringLiteral("color-scheme"), 1U);
     ASSERT_TRUE(portal.isThere());
     const SystemLook look(bus());
-    ASSERT_TRUE(QTest::qWaitFor([&look] { return look.dark(); })) << "as it is at the beginning";
+    ASSERT_TRUE(tests::eventually([&look] { return look.dark(); })) << "as it is at the beginning";
     portal.change(QStringLiteral("color-scheme"), 2U);
-    ASSERT_TRUE(QTest::qWaitFor([&look] { return !look.dark(); }));
+    ASSERT_TRUE(tests::eventually([&look] { return !look.dark(); }));
     portal.change(QStringLiteral("color-scheme"), 1U);
-    ASSERT_TRUE(QTest::qWaitFor([&look] { return look.dark(); }));
+    ASSERT_TRUE(tests::eventually([&look] { return look.dark(); }));
     portal.change(QStringLiteral("color-scheme"), 0U);
-    EXPECT_TRUE(QTest::qWaitFor([&look] { return !look.dark(); })) << "GNOME's light is no preference";
+    EXPECT_TRUE(tests::eventually([&look] { return !look.dark(); })) << "GNOME's light is no preference";
     portal.change(QStringLiteral("contrast"), 1U);
-    EXPECT_TRUE(QTest::qWaitFor([&look] { return look.highContrast(); }));
+    EXPECT_TRUE(tests::eventually([&look] { return look.highContrast(); }));
 }
 
 } // namespace raftarium

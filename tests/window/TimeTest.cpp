@@ -11,7 +11,7 @@ namespace raftarium {
 TEST_F(WindowTest, SpacePlaysWhichLetsLogicalTimePassAndPauses) {
     key(Qt::Key_Space);
     EXPECT_TRUE(window().player().isPlaying());
-    EXPECT_TRUE(QTest::qWaitFor([this] { return cluster().now() > 0; }));
+    EXPECT_TRUE(tests::eventually([this] { return cluster().now() > 0; }));
 
     key(Qt::Key_Space);
 
@@ -125,7 +125,7 @@ TEST_F(WindowTest, ActingInThePastKeepsBothFuturesAndTheStripSwitchesThem) {
     session().seekTime(1'000'000, 1000);
     ASSERT_EQ(session().timeline().tree().branches().size(), 2U);
     auto* strip = find<TimelineView>("timeline");
-    ASSERT_TRUE(QTest::qWaitFor([strip] { return strip->geometry().rows.size() == 2; }));
+    ASSERT_TRUE(tests::eventually([strip] { return strip->geometry().rows.size() == 2; }));
     const scene::TimelineGeometry geometry = strip->geometry();
 
     QTest::mouseClick(strip, Qt::LeftButton, {},
@@ -175,27 +175,27 @@ TEST_F(WindowTest, F5PresentsTheStageAndThePeriodBlackensIt) {
     key(Qt::Key_F5);
     PresentationWindow* presentation = window().presenting().presentation();
     ASSERT_NE(presentation, nullptr);
-    ASSERT_TRUE(QTest::qWaitForWindowActive(presentation));
+    ASSERT_TRUE(QTest::qWaitForWindowActive(presentation, tests::kPatience));
     QTest::keyClick(&presentation->stage(), Qt::Key_Period);
     EXPECT_TRUE(presentation->isBlack());
     QTest::keyClick(&presentation->stage(), Qt::Key_Period);
     EXPECT_FALSE(presentation->isBlack());
     QTest::keyClick(&presentation->stage(), Qt::Key_Escape);
 
-    EXPECT_TRUE(QTest::qWaitFor([this] { return window().presenting().presentation() == nullptr; }));
+    EXPECT_TRUE(tests::eventually([this] { return window().presenting().presentation() == nullptr; }));
 }
 
 TEST_F(WindowTest, WhilePresentingTheCursorHidesUntilTheMouseMoves) {
     key(Qt::Key_F5);
     PresentationWindow* presentation = window().presenting().presentation();
     ASSERT_NE(presentation, nullptr);
-    ASSERT_TRUE(QTest::qWaitForWindowActive(presentation));
+    ASSERT_TRUE(QTest::qWaitForWindowActive(presentation, tests::kPatience));
     QTest::keyClick(&presentation->stage(), Qt::Key_P);
     EXPECT_EQ(presentation->stage().cursor().shape(), Qt::CrossCursor);
     QTest::keyClick(&presentation->stage(), Qt::Key_Escape);
 
     EXPECT_TRUE(
-        QTest::qWaitFor([presentation] { return presentation->stage().cursor().shape() == Qt::BlankCursor; }, 4'000));
+        tests::eventually([presentation] { return presentation->stage().cursor().shape() == Qt::BlankCursor; }));
     moveMouse(presentation->stage(), {30, 30});
 
     EXPECT_NE(presentation->stage().cursor().shape(), Qt::BlankCursor);
@@ -212,7 +212,7 @@ TEST_F(WindowTest, ThePresenterSeesTheNextCaptionAndLogsAreShownOnRequest) {
     key(Qt::Key_F5);
     PresentationWindow* presentation = window().presenting().presentation();
     ASSERT_NE(presentation, nullptr);
-    ASSERT_TRUE(QTest::qWaitForWindowActive(presentation));
+    ASSERT_TRUE(QTest::qWaitForWindowActive(presentation, tests::kPatience));
     window().sentence().repaint();
     EXPECT_TRUE(prompt().contains("there is a leader")) << prompt().toStdString();
     EXPECT_FALSE(presentation->showsLogs());
@@ -229,7 +229,7 @@ TEST_F(WindowTest, ThePresenterSeesTheNextCaptionAndLogsAreShownOnRequest) {
     EXPECT_FALSE(prompt().contains("there is a leader"));
     QTest::keyClick(&presentation->stage(), Qt::Key_Escape);
 
-    EXPECT_TRUE(QTest::qWaitFor([this] { return window().presenting().presentation() == nullptr; }));
+    EXPECT_TRUE(tests::eventually([this] { return window().presenting().presentation() == nullptr; }));
     window().sentence().repaint();
     EXPECT_EQ(prompt(), "");
 }
@@ -306,7 +306,7 @@ TEST_F(StandingStill, PlaySaysThatNothingIsDueAndResumesWhenTheUserActs) {
     key(Qt::Key_1);
     key(Qt::Key_T);
     EXPECT_TRUE(window().player().isPlaying());
-    EXPECT_TRUE(QTest::qWaitFor([this] { return session().events() > 1; }));
+    EXPECT_TRUE(tests::eventually([this] { return session().events() > 1; }));
     key(Qt::Key_Space);
     EXPECT_FALSE(window().player().isPlaying());
 }
@@ -319,7 +319,7 @@ TEST_F(StandingStill, ARunThatComesToRestSaysSo) {
     key(Qt::Key_Space);
     ASSERT_TRUE(session().act(raft::action::Stop{2}));
 
-    EXPECT_TRUE(QTest::qWaitFor([this] { return !window().player().isPlaying(); }));
+    EXPECT_TRUE(tests::eventually([this] { return !window().player().isPlaying(); }));
     EXPECT_TRUE(status().startsWith("Nothing is scheduled")) << status().toStdString();
 }
 

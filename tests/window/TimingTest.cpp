@@ -94,7 +94,7 @@ TEST_F(TimingTest, RandomFaultsAreChosenByNameAndTheirRatesOneByOne) {
 TEST_F(TimingTest, TheMenuSetsRandomFaultsAndTheyOccurWhileTheRunPlays) {
     chooseFromBar("Cluster", {"Random faults", "heavy"});
     EXPECT_EQ(cluster().weather(), raft::weatherAt(2));
-    EXPECT_TRUE(QTest::qWaitFor([this] { return find<QSpinBox>("crashes")->value() == 60; }));
+    EXPECT_TRUE(tests::eventually([this] { return find<QSpinBox>("crashes")->value() == 60; }));
 
     session().seekTime(10'000'000, 5000);
     const std::size_t actions = session().timeline().history().actions().size();
@@ -127,7 +127,7 @@ TEST_F(TimingTest, TheLoadIsEnteredFieldByField) {
     key(Qt::Key_Z, Qt::ControlModifier);
     expected.keys = 10;
     EXPECT_EQ(cluster().load(), expected);
-    EXPECT_TRUE(QTest::qWaitFor([this] { return find<QSpinBox>("keys")->value() == 10; }));
+    EXPECT_TRUE(tests::eventually([this] { return find<QSpinBox>("keys")->value() == 10; }));
 }
 
 TEST_F(TimingTest, TheMenuBeginsAndStopsALoadAndKeepsItsMix) {
@@ -156,10 +156,10 @@ TEST_F(TimingTest, APresetSetsAllOptionsOfARunInProgress) {
     EXPECT_EQ(cluster().options(), raft::presetAt(3)) << "production";
     EXPECT_EQ(session().timeline().history().actions().size(), 3U) << "one for each preset on the way";
 
-    ASSERT_TRUE(QTest::qWaitFor([this] { return find<QCheckBox>("noOp")->isChecked(); }));
+    ASSERT_TRUE(tests::eventually([this] { return find<QCheckBox>("noOp")->isChecked(); }));
     tick("noOp");
     EXPECT_FALSE(cluster().options().noOp);
-    EXPECT_TRUE(QTest::qWaitFor([this] { return find<QComboBox>("preset")->currentText() == "custom"; }));
+    EXPECT_TRUE(tests::eventually([this] { return find<QComboBox>("preset")->currentText() == "custom"; }));
 }
 
 TEST_F(TimingTest, APresetThatTheClusterRejectsIsNotShownAsApplied) {
@@ -170,7 +170,7 @@ TEST_F(TimingTest, APresetThatTheClusterRejectsIsNotShownAsApplied) {
     ASSERT_TRUE(session().act(raft::action::RemoveServer{cluster().leader() == 5 ? 4U : 5U}));
     session().seekTime(2'000'000, 5000);
     auto* preset = find<QComboBox>("preset");
-    ASSERT_TRUE(QTest::qWaitFor([&] { return preset->currentText() == "dissertation"; }));
+    ASSERT_TRUE(tests::eventually([&] { return preset->currentText() == "dissertation"; }));
 
     turn("preset", Qt::Key_Down);
 
@@ -257,7 +257,7 @@ TEST_F(TimingTest, TheFieldsFollowTheMoment) {
 
     key(Qt::Key_Z, Qt::ControlModifier);
 
-    EXPECT_TRUE(QTest::qWaitFor([this] { return find<QDoubleSpinBox>("heartbeat")->value() == 50; }));
+    EXPECT_TRUE(tests::eventually([this] { return find<QDoubleSpinBox>("heartbeat")->value() == 50; }));
 }
 
 TEST_F(TimingTest, ClickingTheLabelOfASwitchTogglesIt) {

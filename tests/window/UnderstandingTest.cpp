@@ -25,7 +25,7 @@ protected:
     /// Opens a scenario of the gallery at its beginning.
     void openScenario(const char* name) {
         window().files().open(QString(tests::resourcesFolder()) + "/scenarios/" + name + ".raft");
-        ASSERT_TRUE(QTest::qWaitFor([this] { return session().timeline().history().known() > 0; }));
+        ASSERT_TRUE(tests::eventually([this] { return session().timeline().history().known() > 0; }));
         window().player().pause();
         session().seek(0);
     }
@@ -33,7 +33,7 @@ protected:
     void openPanel(Qt::Key number, const char* panel) {
         if (!window().panels().panel(panel)->isVisible())
             QTest::keyClick(&stage(), number, Qt::ControlModifier);
-        ASSERT_TRUE(QTest::qWaitFor([&] { return window().panels().panel(panel)->isVisible(); })) << panel;
+        ASSERT_TRUE(tests::eventually([&] { return window().panels().panel(panel)->isVisible(); })) << panel;
         waitForRefresh();
     }
     /// A leader, a few commands, and the present moment in the middle of it all.
@@ -63,7 +63,7 @@ protected:
     /// A widget's tool tip at a point.
     static QString tipAt(QWidget& widget, QPoint place) {
         QToolTip::hideText();
-        EXPECT_TRUE(QTest::qWaitFor([] { return !QToolTip::isVisible(); }));
+        EXPECT_TRUE(tests::eventually([] { return !QToolTip::isVisible(); }));
         QHelpEvent rests(QEvent::ToolTip, place, widget.mapToGlobal(place));
         QApplication::sendEvent(&widget, &rests);
         return QToolTip::text();
@@ -102,7 +102,7 @@ TEST_F(UnderstandingTest, PlaybackStopsWhereAPromiseOfRaftIsBroken) {
 
     key(Qt::Key_Space);
 
-    ASSERT_TRUE(QTest::qWaitFor([this] { return !window().player().isPlaying(); }, 20'000));
+    ASSERT_TRUE(tests::eventually([this] { return !window().player().isPlaying(); }));
     ASSERT_EQ(session().violations().size(), 1U);
     EXPECT_EQ(session().events(), session().violations()[0].event + 1);
     EXPECT_EQ(safe(), "× Election Safety");
@@ -110,7 +110,7 @@ TEST_F(UnderstandingTest, PlaybackStopsWhereAPromiseOfRaftIsBroken) {
     const QStringList stage = textsIn(window().stage().picture());
     EXPECT_TRUE(stage.contains("1") && stage.contains("2")) << "witnesses: " << stage.join(" | ").toStdString();
     key(Qt::Key_Space);
-    EXPECT_TRUE(QTest::qWaitFor([&] { return session().events() > session().violations()[0].event + 1; }))
+    EXPECT_TRUE(tests::eventually([&] { return session().events() > session().violations()[0].event + 1; }))
         << "it goes on when asked to";
 }
 
@@ -152,7 +152,7 @@ TEST_F(UnderstandingTest, TheCardOfAViolationLeadsToItsWitnessesAndRunsWithTheRu
 
     clickTool("safe");
 
-    ASSERT_TRUE(QTest::qWaitFor([this] { return find<QWidget>("violation")->isVisible(); }));
+    ASSERT_TRUE(tests::eventually([this] { return find<QWidget>("violation")->isVisible(); }));
     waitForRefresh();
     EXPECT_TRUE(find<QLabel>("brokenProperty")->text().contains("Election Safety"));
     EXPECT_EQ(find<QLabel>("leftOut")->text().toStdString(),
@@ -193,11 +193,11 @@ TEST_F(UnderstandingTest, ARuleIsLeftOutFromHereOnAndTakenBackByUndo) {
     QTest::mouseClick(find<QPushButton>("errHere"), Qt::LeftButton);
 
     EXPECT_TRUE(cluster().defects().has(raft::Defect::voteAgain));
-    EXPECT_TRUE(QTest::qWaitFor([this] {
+    EXPECT_TRUE(tests::eventually([this] {
         return textsIn(window().stage().picture()).join(' ').contains("votes for everybody");
     })) << "the stage says which rule is off: "
         << textsIn(window().stage().picture()).join('|').toStdString();
-    EXPECT_TRUE(QTest::qWaitFor([this] { return !find<QPushButton>("errHere")->isEnabled(); }));
+    EXPECT_TRUE(tests::eventually([this] { return !find<QPushButton>("errHere")->isEnabled(); }));
     key(Qt::Key_Z, Qt::ControlModifier);
     EXPECT_TRUE(cluster().defects().empty());
 }
@@ -212,7 +212,7 @@ TEST_F(UnderstandingTest, OneServerAloneLeavesARuleOut) {
 
     EXPECT_TRUE(cluster().defects().empty());
     EXPECT_TRUE(cluster().findHost(3)->server.defects().has(raft::Defect::clearVoteInTerm));
-    EXPECT_TRUE(QTest::qWaitFor(
+    EXPECT_TRUE(tests::eventually(
         [this] { return textsIn(window().stage().picture()).join(' ').contains("S3: A heartbeat clears its vote"); }));
 }
 
@@ -310,7 +310,7 @@ TEST_F(UnderstandingTest, TheDiagramIsFilteredAndPutIntoCausalOrder) {
     openPanel(Qt::Key_7, "spaceTimePanel");
     auto* diagram = find<SpaceTimeView>("spaceTime");
     auto* filter = find<QLineEdit>("spaceTimeFilter");
-    ASSERT_TRUE(QTest::qWaitFor([&] { return filter->isVisible(); }));
+    ASSERT_TRUE(tests::eventually([&] { return filter->isVisible(); }));
     diagram->repaint();
     const std::size_t all = diagram->picture().hits.size();
 
@@ -343,7 +343,7 @@ TEST_F(UnderstandingTest, AValueLeadsToTheEventThatWroteIt) {
     const raft::ServerId leader = cluster().leader();
     chooseFromStage(scene::serverId(leader), {"Show all fields"});
     auto* table = find<QTableView>("fields");
-    ASSERT_TRUE(QTest::qWaitFor([table] { return table->isVisible() && table->model()->rowCount() > 0; }));
+    ASSERT_TRUE(tests::eventually([table] { return table->isVisible() && table->model()->rowCount() > 0; }));
     waitForRefresh();
     int row = 0;
     while (table->model()->index(row, 0).data().toString().trimmed() != "currentTerm")
@@ -361,7 +361,7 @@ TEST_F(UnderstandingTest, AValueThatNothingWroteLeavesTheMomentAlone) {
     session().seek(1);
     const auto find = [this](const QString& text) { return this->find<QLabel>("whyChanges")->text().contains(text); };
     openPanel(Qt::Key_2, "whyPanel");
-    ASSERT_TRUE(QTest::qWaitFor([&] { return find("currentTerm"); }));
+    ASSERT_TRUE(tests::eventually([&] { return find("currentTerm"); }));
 
     clickLink(this->find<QLabel>("whyChanges"), "currentTerm");
 
@@ -376,7 +376,7 @@ TEST_F(UnderstandingTest, ARuleOfFigure2GoesToTheNextTimeThatItActs) {
     session().seek(0);
     openPanel(Qt::Key_4, "rulesPanel");
     RulePageView& page = find<RulesPanel>("rules")->page();
-    ASSERT_TRUE(QTest::qWaitFor([&] { return !page.picture().hits.empty(); }));
+    ASSERT_TRUE(tests::eventually([&] { return !page.picture().hits.empty(); }));
     const auto wanted = static_cast<std::uint64_t>(raft::Rule::leaders4) + 1;
     const auto& hits = page.picture().hits;
     const auto rule = std::find_if(hits.begin(), hits.end(), [](const scene::HitShape& hit) {
@@ -389,7 +389,7 @@ TEST_F(UnderstandingTest, ARuleOfFigure2GoesToTheNextTimeThatItActs) {
     ASSERT_GT(session().events(), 0U);
     const std::vector<raft::Rule> acted = raft::rulesOf(session().timeline().event(session().events() - 1));
     EXPECT_NE(std::find(acted.begin(), acted.end(), raft::Rule::leaders4), acted.end());
-    ASSERT_TRUE(QTest::qWaitFor([&] { return page.frame().counts[wanted - 1] == 1; })) << "counted";
+    ASSERT_TRUE(tests::eventually([&] { return page.frame().counts[wanted - 1] == 1; })) << "counted";
     const auto& lit = page.frame().lit;
     EXPECT_NE(std::find(lit.begin(), lit.end(), raft::Rule::leaders4), lit.end());
 }
@@ -440,7 +440,7 @@ TEST_F(UnderstandingTest, AClickInTheChartsGoesToThatMomentAndTheirZoomIsTheStri
     playCommands();
     openPanel(Qt::Key_9, "chartsPanel");
     ChartsPage& page = *find<ChartsPage>("charts");
-    ASSERT_TRUE(QTest::qWaitFor([&] { return page.measures() != nullptr; }));
+    ASSERT_TRUE(tests::eventually([&] { return page.measures() != nullptr; }));
     waitForRefresh();
     const QPoint wanted(static_cast<int>(page.timeToX(600'000)), 40);
 
@@ -483,7 +483,7 @@ TEST_F(UnderstandingTest, TheNumbersOfTheChartsAreSavedAsCsv) {
     choose(contextMenuOf(page, {200, 40}), {"Save the data as CSV…"});
 
     fillIn(path);
-    ASSERT_TRUE(QTest::qWaitFor([&] { return QFile::exists(path); }));
+    ASSERT_TRUE(tests::eventually([&] { return QFile::exists(path); }));
     QFile file(path);
     ASSERT_TRUE(file.open(QIODevice::ReadOnly));
     const QList<QByteArray> lines = file.readAll().split('\n');
@@ -519,12 +519,12 @@ TEST_F(UnderstandingTest, NoPanelRevealsAHiddenFuture) {
             count += each.count;
         return count;
     };
-    ASSERT_TRUE(QTest::qWaitFor([&] { return elections() == std::optional<std::uint64_t>(1); }));
+    ASSERT_TRUE(tests::eventually([&] { return elections() == std::optional<std::uint64_t>(1); }));
 
     key(Qt::Key_K);
     session().seek(0);
 
-    EXPECT_TRUE(QTest::qWaitFor([&] { return elections() == std::optional<std::uint64_t>(0); }));
+    EXPECT_TRUE(tests::eventually([&] { return elections() == std::optional<std::uint64_t>(0); }));
     openPanel(Qt::Key_7, "spaceTimePanel");
     auto* diagram = find<SpaceTimeView>("spaceTime");
     diagram->repaint();
@@ -541,7 +541,7 @@ TEST_F(UnderstandingTest, TimesThatAllowNoStableLeaderAreNamedWithTheReason) {
     write(find<QWidget>("heartbeat"), "900");
 
     EXPECT_EQ(cluster().timing().heartbeat, 900'000);
-    EXPECT_TRUE(QTest::qWaitFor([&] { return verdict->text().contains("working leaders are deposed"); }))
+    EXPECT_TRUE(tests::eventually([&] { return verdict->text().contains("working leaders are deposed"); }))
         << verdict->text().toStdString();
 }
 

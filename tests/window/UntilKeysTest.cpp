@@ -15,14 +15,14 @@ protected:
         key(Qt::Key_U);
         auto* dialog = find<UntilDialog>("untilDialog");
         ASSERT_NE(dialog, nullptr);
-        ASSERT_TRUE(QTest::qWaitFor([dialog] { return QApplication::activeWindow() == dialog; }));
+        ASSERT_TRUE(tests::eventually([dialog] { return QApplication::activeWindow() == dialog; }));
         const auto* kind = qobject_cast<QComboBox*>(QApplication::focusWidget());
         ASSERT_NE(kind, nullptr);
         for (int presses = kind->count(); presses > 0 && !kind->currentText().startsWith(condition); --presses)
             key(kind->currentIndex() < kind->findText(condition, Qt::MatchStartsWith) ? Qt::Key_Down : Qt::Key_Up);
         ASSERT_TRUE(kind->currentText().startsWith(condition)) << kind->currentText().toStdString();
         key(Qt::Key_Return);
-        ASSERT_TRUE(QTest::qWaitFor([dialog] { return !dialog->isRunning(); }, 20'000));
+        ASSERT_TRUE(tests::eventually([dialog] { return !dialog->isRunning(); }));
         EXPECT_FALSE(dialog->isVisible()) << "it is reached";
     }
     [[nodiscard]] QString titleOf(int kind) {

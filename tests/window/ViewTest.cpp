@@ -65,7 +65,7 @@ TEST_F(WindowTest, AllKeysAreLegibleInASmallWindowWithoutScrollingSideways) {
     key(Qt::Key_F1);
     auto* dialog = find<KeysDialog>("keysDialog");
     ASSERT_NE(dialog, nullptr);
-    ASSERT_TRUE(QTest::qWaitForWindowExposed(dialog));
+    ASSERT_TRUE(QTest::qWaitForWindowExposed(dialog, tests::kPatience));
 
     EXPECT_LE(dialog->width(), 1024);
     EXPECT_EQ(dialog->findChild<QScrollArea*>()->horizontalScrollBar()->maximum(), 0);

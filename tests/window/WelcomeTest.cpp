@@ -139,7 +139,7 @@ TEST_F(WelcomeTest, ListsTheBestMatchFirst) {
 
     const MainWindow* before = &window();
     speak(QStringLiteral("de"));
-    ASSERT_TRUE(QTest::qWaitFor([&] { return &window() != before && window().isActiveWindow(); }));
+    ASSERT_TRUE(tests::eventually([&] { return &window() != before && window().isActiveWindow(); }));
     window().welcome().open();
     expectFirst("abbildung 8", "Abbildung 8, beide Ausgänge");
     expectFirst("abbildung 7", "Abbildung 7 reparieren");

@@ -3,6 +3,7 @@
 
 #include "app/window/ProgramWindow.h"
 #include "app/window/Window.h"
+#include "tests/Waiting.h"
 #include "tests/window/PictureTexts.h"
 #include "widgets/controls/ThrottledUpdate.h"
 #include "widgets/inspector/Fields.h"
@@ -33,7 +34,7 @@ protected:
         window().resize(1440, 900);
         window().show();
         window().activateWindow();
-        ASSERT_TRUE(QTest::qWaitForWindowActive(&window()));
+        ASSERT_TRUE(QTest::qWaitForWindowActive(&window(), tests::kPatience));
         stage().setFocus();
     }
     /// Closes the program and restarts it without a file, as a user does.
@@ -44,7 +45,7 @@ protected:
         window().restore();
         window().show();
         window().activateWindow();
-        ASSERT_TRUE(QTest::qWaitForWindowActive(&window()));
+        ASSERT_TRUE(QTest::qWaitForWindowActive(&window(), tests::kPatience));
         startWith(window(), {usual, {}, true});
     }
     /// The leader of this many servers, with both kinds of membership change unless `joint` or `single` says otherwise.
@@ -60,7 +61,7 @@ protected:
     /// Brings the window back to the front after a dialog or menu; a platform without a screen does not do that itself.
     void activate() {
         window().activateWindow();
-        ASSERT_TRUE(QTest::qWaitFor([this] { return QApplication::activeWindow() == &window(); }));
+        ASSERT_TRUE(tests::eventually([this] { return QApplication::activeWindow() == &window(); }));
         stage().setFocus();
     }
 
@@ -93,7 +94,7 @@ protected:
         last.setTimerType(Qt::PreciseTimer);
         last.setSingleShot(true);
         last.start(ThrottledUpdate::kPause * 5 / 4);
-        ASSERT_TRUE(QTest::qWaitFor([&last] { return !last.isActive(); }));
+        ASSERT_TRUE(tests::eventually([&last] { return !last.isActive(); }));
         // The refreshed views still have to be laid out and painted.
         handleEvents();
     }
@@ -228,7 +229,7 @@ protected:
                   : QTest::mouseClick(menu, Qt::LeftButton, {}, place);
             menu = inner;
             if (menu) {
-                ASSERT_TRUE(QTest::qWaitFor([&inner] { return !inner || inner->isVisible(); })) << text.toStdString();
+                ASSERT_TRUE(tests::eventually([&inner] { return !inner || inner->isVisible(); })) << text.toStdString();
                 ASSERT_TRUE(inner) << text.toStdString();
             }
         }
@@ -270,7 +271,7 @@ protected:
     void fillIn(const QString& path) {
         QPointer<QFileDialog> dialog = window().findChild<QFileDialog*>();
         ASSERT_TRUE(dialog);
-        ASSERT_TRUE(QTest::qWaitForWindowExposed(dialog));
+        ASSERT_TRUE(QTest::qWaitForWindowExposed(dialog, tests::kPatience));
         auto* name = dialog->findChild<QLineEdit*>("fileNameEdit");
         ASSERT_NE(name, nullptr);
         name->setFocus();
@@ -288,7 +289,7 @@ protected:
     /// Opens a page of a dialog by clicking its tab.
     static void openPage(QWidget* dialog, const QString& title) {
         dialog->activateWindow();
-        ASSERT_TRUE(QTest::qWaitFor([dialog] { return QApplication::activeWindow() == dialog; }));
+        ASSERT_TRUE(tests::eventually([dialog] { return QApplication::activeWindow() == dialog; }));
         auto* pages = dialog->findChild<QTabWidget*>(QStringLiteral("pages"));
         ASSERT_NE(pages, nullptr);
         for (int i = 0; i < pages->count(); ++i) {

@@ -4,6 +4,7 @@
 #include "widgets/controls/MessageBox.h"
 #include "widgets/controls/SaveDialog.h"
 #include "widgets/controls/Setup.h"
+#include "widgets/export/BrowserProgram.h"
 #include "widgets/export/ExportChoices.h"
 #include "widgets/export/ExportJob.h"
 #include "widgets/export/ExportPlanner.h"
@@ -23,6 +24,7 @@
 #include <QStandardPaths>
 #include <QStyledItemDelegate>
 
+#include <QCoreApplication>
 #include <algorithm>
 #include <array>
 
@@ -184,13 +186,22 @@ void ExportDialog::renameFile() {
     path_->setText(file.dir().filePath(name + QLatin1Char('.') + choices_->ending()));
 }
 
+/// What has to be installed for this kind of export; empty if nothing.
+static QString whatIsMissingFor(ExportKind kind) {
+    if (kind == ExportKind::video && !canEncode())
+        return howToEncode();
+    if (kind == ExportKind::page && !canExportPages())
+        return QCoreApplication::translate("text", kBrowserProgramIsMissing);
+    return {};
+}
+
 /// Updates the file name and the preview.
 void ExportDialog::renew() {
     renameFile();
     const ExportFormat& format = *formatOf(QStringLiteral("a.") + choices_->ending());
     preview_->show(format, settings());
     const ExportKind kind = choices_->kind();
-    const bool isImpossible = kind == ExportKind::video && !canEncode();
+    const QString missing = whatIsMissingFor(kind);
     const bool hasPlan = kind == ExportKind::video || kind == ExportKind::page ||
                          (kind == ExportKind::picture && !settings().showsCharts);
     plan_.reset();
@@ -200,15 +211,15 @@ void ExportDialog::renew() {
         planner_->ask({format, settings(), choices_->isSeries(), preview_->theme()});
     else
         planner_->forget();
-    export_->setEnabled(!isImpossible);
-    news_->setText(isImpossible ? howToEncode() : QString());
-    news_->setVisible(isImpossible);
+    export_->setEnabled(missing.isEmpty());
+    news_->setText(missing);
+    news_->setVisible(!missing.isEmpty());
 }
 
 /// Shows the exact preview and a video's length, or why the export is impossible.
 void ExportDialog::showPlan(const std::shared_ptr<PlannedExport>& plan, const QString& problem) {
     const bool isVideo = plan->format.kind == ExportKind::video;
-    if (isVideo && !canEncode())
+    if (!whatIsMissingFor(plan->format.kind).isEmpty())
         return;
     if (problem.isEmpty()) {
         plan_ = plan;
@@ -286,6 +297,10 @@ void ExportDialog::run() {
     });
     connect(job_, &ExportJob::ended, this, &ExportDialog::end);
     setBusy(true);
+    if (choices_->kind() == ExportKind::page && isBrowserProgramBeingBuilt()) {
+        news_->setText(QCoreApplication::translate("text", kBrowserProgramIsBeingBuilt));
+        news_->show();
+    }
     job_->start();
 }
 

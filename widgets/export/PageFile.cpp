@@ -3,8 +3,10 @@
 
 #include "raftcore/files/LessonFile.h"
 #include "raftcore/files/ScenarioFile.h"
+#include "raftcore/files/Unpacking.h"
 #include "raftcore/history/Recording.h"
 #include "raftcore/values/Typesetting.h"
+#include "widgets/export/BrowserProgram.h"
 #include "widgets/export/PageWords.h"
 #include "widgets/export/PictureFile.h"
 #include "widgets/page/Requests.h"
@@ -16,9 +18,6 @@
 #include <QFile>
 #include <QJsonDocument>
 #include <QJsonObject>
-#include <QtEndian>
-
-#include <lzma.h>
 
 #include <algorithm>
 #include <array>
@@ -29,8 +28,6 @@ namespace raftarium {
 
 namespace {
 
-/// The maximum total size of a storyboard's pictures, in bytes, so that the page stays small.
-constexpr qsizetype kMostDrawn = 50'000;
 constexpr std::size_t kMostBoards = 12;
 
 using Values = std::map<QByteArray, QByteArray>;
@@ -46,24 +43,6 @@ QByteArray filled(const QByteArray& pattern, const Values& values) {
         done = end + 2;
     }
     return result + pattern.mid(done);
-}
-
-/// Encodes bytes as text for a page: five characters per four bytes, where base64 takes more than five. bytesIn() in
-/// page.js decodes it.
-QByteArray asLetters(const QByteArray& bytes) {
-    QByteArray text;
-    text.reserve(bytes.size() / 4 * 5 + 5);
-    for (qsizetype at = 0; at < bytes.size(); at += 4) {
-        const qsizetype count = std::min<qsizetype>(4, bytes.size() - at);
-        const auto number = qFromBigEndian<quint32>((bytes.mid(at, count) + QByteArray(4 - count, 0)).constData());
-        QByteArray letters;
-        for (const quint32 place : {52'200'625U, 614'125U, 7'225U, 85U, 1U}) {
-            const auto letter = static_cast<char>('#' + number / place % 85);
-            letters += letter == '<' ? 'x' : letter;
-        }
-        text += letters.first(count + 1);
-    }
-    return text;
 }
 
 /// The text with every non-ASCII character replaced by what `escape` returns for it.
@@ -111,13 +90,8 @@ QByteArray translatedHtml(const char* text) {
     return asMarkup(QCoreApplication::translate("text", text).toHtmlEscaped().toUtf8());
 }
 
-/// A picture with its caption. It is left out if it takes more than the `room` that is left, in bytes.
-QByteArray figure(const std::string& picture, const QByteArray& caption, qsizetype& room) {
-    const auto size = static_cast<qsizetype>(picture.size());
-    const bool fits = size <= room;
-    room -= fits ? size : 0;
-    return "<figure>" + (fits ? QByteArray::fromStdString(picture) : QByteArray()) + "<figcaption>" + caption +
-           "</figcaption></figure>\n";
+QByteArray figure(const std::string& picture, const QByteArray& caption) {
+    return "<figure>" + QByteArray::fromStdString(picture) + "<figcaption>" + caption + "</figcaption></figure>\n";
 }
 
 /// The story in pictures: at each caption, or at a few notable events.
@@ -131,13 +105,12 @@ QByteArray storyboard(ExportSource& source) {
     scene::SheetLook look = source.look({960, 540}, {});
     look.parts = {scene::Part::stage};
     const std::size_t step = std::max<std::size_t>(1, (moments.size() + kMostBoards - 1) / kMostBoards);
-    qsizetype room = kMostDrawn;
     for (std::size_t i = 0; i < moments.size(); i += step) {
         const std::string picture = scene::svg(source.sheet(moments[i], look), {});
         const scene::Narration narration = source.maker().narration(false);
         const QByteArray caption =
             narration.caption.empty() ? QByteArray() : "<strong>" + htmlText(narration.caption) + "</strong> ";
-        html += figure(picture, caption + htmlText(narration.sentence), room);
+        html += figure(picture, caption + htmlText(narration.sentence));
     }
     return html;
 }
@@ -211,32 +184,17 @@ struct PageContent {
     bool isInstallable = false;
 };
 
-/// A script or style without comments and indentation, because pages are downloaded, and people read the source
-/// elsewhere. No string in the script spans several lines.
-static QByteArray withoutComments(const QByteArray& script) {
-    QByteArray shorter;
-    bool isComment = false;
-    for (const QByteArray& each : script.split('\n')) {
-        const QByteArray line = each.trimmed();
-        const bool begins = line.startsWith("/*");
-        if (!isComment && !begins && !line.isEmpty() && !line.startsWith("//"))
-            shorter += line + '\n';
-        isComment = (isComment || begins) && !line.contains("*/");
-    }
-    return shorter;
-}
-
 static QByteArray scriptOf(const PageContent& content) {
     const bool isSite = !content.library.isEmpty();
     QByteArray script = pageResource("canvas.js");
     if (isSite || content.isLesson)
         script += pageResource("lesson.js") + pageResource("introduction.js");
     if (isSite) {
-        for (const char* name : {"site.js", "home.js", "keeping.js", "panels.js", "sharing.js", "explain.js",
-                                 "questions.js", "search.js", "lzma.js"})
+        for (const char* name :
+             {"site.js", "home.js", "keeping.js", "panels.js", "sharing.js", "explain.js", "questions.js", "search.js"})
             script += pageResource(name);
     }
-    return asStrings(withoutComments(script + pageResource("page.js")));
+    return asStrings(script + pageResource("page.js"));
 }
 
 /// What a reader sees in place of the cluster. The page with the whole program says it in each of its languages.
@@ -270,14 +228,15 @@ static QByteArray allowedBy(const PageContent& content) {
 }
 
 /// A little style and script come first, so that the page shows that it is loading while the rest arrives.
-static QByteArray assembled(const PageContent& content, const std::optional<scene::ThemeKind>& theme) {
+static QByteArray assembled(const QByteArray& program, const PageContent& content,
+                            const std::optional<scene::ThemeKind>& theme) {
     const bool isSite = !content.library.isEmpty();
-    const QByteArray firstScript = withoutComments(pageResource("start.js"));
+    const QByteArray firstScript = pageResource("start.js");
     const QByteArray firstStyle = pageResource("start.css");
     const QByteArray script = scriptOf(content);
     const QByteArray style = filled(pageResource("page.css"), {{"fonts", QByteArray::fromStdString(embeddedFonts())}}) +
-                             withoutComments((isSite || content.isLesson ? pageResource("lesson.css") : QByteArray()) +
-                                             (isSite ? pageResource("site.css") : QByteArray()));
+                             (isSite || content.isLesson ? pageResource("lesson.css") : QByteArray()) +
+                             (isSite ? pageResource("site.css") : QByteArray());
     const bool isDark = theme == scene::ThemeKind::dark || theme == scene::ThemeKind::highContrastDark;
     std::string settings = content.settings;
     settings.insert(1, std::string("\"theme\":\"") + (theme ? (isDark ? "dark" : "light") : "system") + "\",");
@@ -315,45 +274,23 @@ static QByteArray assembled(const PageContent& content, const std::optional<scen
         {"panels", isSite ? pageResource("panels.html") : QByteArray()},
         {"library", content.library},
         {"run", content.run},
-        {"unpacker", isSite ? asLetters(pageResource("unpacker.wasm")) : QByteArray()},
-        {"program", asLetters(pageResource(isSite ? "site.wasm.lzma" : "program.wasm.gz"))},
+        {"program", program.toBase64()},
     };
     return filled(pageResource("page.html"), values);
 }
 
-/// Packs bytes in the one way that the page's unpacker reads; see widgets/page/web/unpacker/Lzma.cpp.
-static QByteArray packedByLzma(const QByteArray& bytes) {
-    lzma_options_lzma options{};
-    lzma_lzma_preset(&options, 6);
-    options.dict_size = 2U << 20U;
-    options.lc = 4;
-    options.lp = options.pb = 0;
-    lzma_stream stream = LZMA_STREAM_INIT;
-    QByteArray packed(static_cast<qsizetype>(lzma_stream_buffer_bound(static_cast<std::size_t>(bytes.size()))), 0);
-    lzma_ret result = lzma_alone_encoder(&stream, &options);
-    stream.next_in = reinterpret_cast<const std::uint8_t*>(bytes.constData());
-    stream.avail_in = static_cast<std::size_t>(bytes.size());
-    stream.next_out = reinterpret_cast<std::uint8_t*>(packed.data());
-    stream.avail_out = static_cast<std::size_t>(packed.size());
-    while (result == LZMA_OK)
-        result = lzma_code(&stream, LZMA_FINISH);
-    packed.truncate(static_cast<qsizetype>(stream.total_out));
-    lzma_end(&stream);
-    RAFT_ASSERT(result == LZMA_STREAM_END);
-    return packed;
-}
-
-QByteArray sitePage(const QByteArray& library, SiteHome home) {
+QByteArray sitePage(const QByteArray& program, const QByteArray& library, SiteHome home) {
     const std::string title = "Raftarium";
     const std::string about =
         QT_TRANSLATE_NOOP("text", "See and understand the Raft consensus protocol: a whole cluster, "
                                   "lessons and scenarios, in your browser.");
-    return assembled({title,
+    return assembled(program,
+                     {title,
                       about,
                       "<h1>Raftarium</h1><p>" + htmlText(about) + "</p>",
                       {},
                       "{\"all\":true}",
-                      asLetters(packedByLzma(library)),
+                      QByteArray::fromStdString(raft::packed(library.toStdString())).toBase64(),
                       false,
                       home == SiteHome::server},
                      std::nullopt);
@@ -361,12 +298,16 @@ QByteArray sitePage(const QByteArray& library, SiteHome home) {
 
 raft::Expected<QByteArray> pageFile(ExportSource& source, const ExportSettings& settings,
                                     const ExportProgress& progress) {
+    const auto program = browserProgram(progress);
+    if (!program)
+        return tl::unexpected(program.error());
     const auto run = runText(source, settings.wholeRun);
     if (!run)
         return tl::unexpected(run.error());
     if (!progress(0.2))
         return cancelled();
-    return assembled({source.title(), source.scenario().description, storyboard(source), asData(*run),
+    return assembled(*program,
+                     {source.title(), source.scenario().description, storyboard(source), asData(*run),
                       scene::settingsJson(pageSettings(source, settings))},
                      settings.theme);
 }
@@ -385,7 +326,6 @@ static raft::Expected<QByteArray> lessonBoard(const raft::PlayedLesson& played, 
     const auto paragraph = [](const std::string& text) { return "<p>" + htmlText(text) + "</p>\n"; };
     const raft::Lesson& lesson = played.lesson;
     QByteArray html = "<h1>" + htmlText(lesson.title) + "</h1>\n" + paragraph(lesson.aim);
-    qsizetype room = kMostDrawn;
     for (std::size_t part = 0; part < lesson.parts.size(); ++part) {
         if (!progress(static_cast<double>(part) / static_cast<double>(lesson.parts.size())))
             return cancelled();
@@ -407,7 +347,7 @@ static raft::Expected<QByteArray> lessonBoard(const raft::PlayedLesson& played, 
                 for (const raft::Choice& choice : question.choices)
                     words += choice.label.empty() ? QByteArray() : paragraph("– " + choice.label);
             }
-            html += figure(picture, words, room);
+            html += figure(picture, words);
         }
     }
     return html;
@@ -415,11 +355,15 @@ static raft::Expected<QByteArray> lessonBoard(const raft::PlayedLesson& played, 
 
 raft::Expected<QByteArray> lessonPageFile(const raft::PlayedLesson& played, const ExportSettings& settings,
                                           const ExportProgress& progress) {
+    const auto program = browserProgram(progress);
+    if (!program)
+        return tl::unexpected(program.error());
     const auto board = lessonBoard(played, settings, progress);
     if (!board)
         return tl::unexpected(board.error());
     const std::string text = raft::jsonText(raft::writeLesson(wholeLesson(played)));
-    return assembled({played.lesson.title, played.lesson.aim, *board, asData(text), "{\"lesson\":true}", {}, true},
+    return assembled(*program,
+                     {played.lesson.title, played.lesson.aim, *board, asData(text), "{\"lesson\":true}", {}, true},
                      settings.theme);
 }
 

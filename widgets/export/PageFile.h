@@ -28,8 +28,8 @@ raft::Expected<QByteArray> lessonPageFile(const raft::PlayedLesson& played, cons
 /// Where the page with the whole program lies. On a web server, the files that let it be installed are beside it.
 enum class SiteHome : std::uint8_t { anywhere, server };
 
-/// The whole program as one page; `library` is what its start page offers, as JSON.
-QByteArray sitePage(const QByteArray& library, SiteHome home);
+/// The whole program as one page. `program` is from `browserProgram`; `library` is what its start page offers, as JSON.
+QByteArray sitePage(const QByteArray& program, const QByteArray& library, SiteHome home);
 
 /// A file of resources/page.
 QByteArray pageResource(const char* name);

@@ -73,9 +73,9 @@ QByteArray icon(int size) {
 
 } // namespace
 
-NamedFiles serverFolder(const QJsonObject& library) {
+NamedFiles serverFolder(const QByteArray& program, const QJsonObject& library) {
     NamedFiles files{{QStringLiteral("index.html"),
-                      sitePage(QJsonDocument(library).toJson(QJsonDocument::Compact), SiteHome::server)}};
+                      sitePage(program, QJsonDocument(library).toJson(QJsonDocument::Compact), SiteHome::server)}};
     for (const char* name : {"manifest.webmanifest", "offline.js"})
         files.emplace_back(QLatin1String(name), pageResource(name));
     for (const int size : {192, 512})

@@ -14,7 +14,8 @@ namespace raftarium {
 /// Paths, each with its content.
 using NamedFiles = std::vector<std::pair<QString, QByteArray>>;
 
-/// The page with this library, the files that let browsers install it, and a page for each lesson and scenario.
-NamedFiles serverFolder(const QJsonObject& library);
+/// The page with this program and library, the files that let browsers install it, and a page for each lesson and
+/// scenario.
+NamedFiles serverFolder(const QByteArray& program, const QJsonObject& library);
 
 } // namespace raftarium

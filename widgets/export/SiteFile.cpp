@@ -5,6 +5,7 @@
 #include "raftcore/files/Saving.h"
 #include "raftcore/protocol/Options.h"
 #include "raftcore/simulation/Weather.h"
+#include "widgets/export/BrowserProgram.h"
 #include "widgets/export/PageFile.h"
 #include "widgets/export/PageWords.h"
 #include "widgets/export/ServerFolder.h"
@@ -237,6 +238,9 @@ QJsonObject pageTexts() {
 } // namespace
 
 raft::Expected<QStringList> writeSite(const QString& folder) {
+    const auto program = browserProgram([](double /*share*/) { return true; });
+    if (!program)
+        return tl::unexpected(program.error());
     const QJsonObject runs = runsJson();
     const QJsonArray lessons = lessonsJson();
     QJsonArray presets;
@@ -257,8 +261,8 @@ raft::Expected<QStringList> writeSite(const QString& folder) {
                               {QStringLiteral("keys"), textsJson(kKeys)},
                               {QStringLiteral("languages"), allTranslations()}};
     NamedFiles files{{QStringLiteral("raftarium.html"),
-                      sitePage(QJsonDocument(library).toJson(QJsonDocument::Compact), SiteHome::anywhere)}};
-    for (const auto& [name, content] : serverFolder(library))
+                      sitePage(*program, QJsonDocument(library).toJson(QJsonDocument::Compact), SiteHome::anywhere)}};
+    for (const auto& [name, content] : serverFolder(*program, library))
         files.emplace_back(QStringLiteral("raftarium-site/") + name, content);
     QStringList written;
     for (const auto& [name, content] : files) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/page/Explaining.h"
 
+#include "raftcore/values/Letters.h"
 #include "widgets/page/RequestFields.h"
 #include "widgets/scene/picture/Theme.h"
 

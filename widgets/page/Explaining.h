@@ -4,7 +4,7 @@
 #include "raftcore/files/logs/LogExplainer.h"
 #include "widgets/scene/picture/Words.h"
 
-#include <nlohmann/json.hpp>
+#include <nlohmann/json_fwd.hpp>
 
 /// Lets the reader of a page say what the lines of a log mean.
 namespace scene {

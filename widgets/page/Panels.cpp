@@ -8,6 +8,7 @@
 #include "widgets/scene/words/PanelContent.h"
 
 #include <algorithm>
+#include <nlohmann/json.hpp>
 #include <utility>
 
 // Describes the current moment as lists of text.

@@ -3,7 +3,7 @@
 
 #include "widgets/page/Page.h"
 
-#include <nlohmann/json.hpp>
+#include <nlohmann/json_fwd.hpp>
 
 /// The text panels beside a page's pictures, as JSON for its script.
 namespace scene {

@@ -3,7 +3,7 @@
 
 #include "widgets/page/Page.h"
 
-#include <nlohmann/json.hpp>
+#include <nlohmann/json_fwd.hpp>
 
 /// Questions that a search answers, on the page that has the whole program. A page with a single run does not include
 /// their code.

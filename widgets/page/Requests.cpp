@@ -2,6 +2,7 @@
 #include "widgets/page/Requests.h"
 
 #include "raftcore/files/LessonFile.h"
+#include "raftcore/files/LogRecording.h"
 #include "raftcore/files/ScenarioFile.h"
 #include "raftcore/files/StateJson.h"
 #include "raftcore/history/Recording.h"
@@ -9,6 +10,7 @@
 #include "raftcore/history/ScenarioTexts.h"
 #include "raftcore/simulation/ClientActions.h"
 #include "raftcore/trace/Trace.h"
+#include "widgets/page/Explaining.h"
 #include "widgets/page/RequestFields.h"
 #include "widgets/page/Touch.h"
 #include "widgets/scene/words/PanelContent.h"
@@ -211,7 +213,7 @@ struct Answering {
         const std::vector<raft::LogFile> logs = logsIn(run);
         auto scenario = logs.empty() ? raft::readScenario(run) : openLog(logs);
         if (!scenario && !logs.empty())
-            answer["saysNothing"] = link.logs_->saysNothing(scenario.error().front());
+            answer["saysNothing"] = raft::saysNothing(scenario.error().front());
         if (!scenario)
             return refuse(scenario.error().front().message());
         if (isShipped)
@@ -232,12 +234,12 @@ struct Answering {
     }
     /// Opens a log, using what is known about the meaning of its lines.
     tl::expected<raft::Scenario, std::vector<raft::Error>> openLog(const std::vector<raft::LogFile>& logs) const {
-        auto how = link.logs_->readingOf(logs, text(said, "mapping"), keptMappings());
+        auto how = raft::readingOf(logs, text(said, "mapping"), keptMappings());
         if (!how)
             return tl::unexpected(std::move(how.error()));
         answer["isExplained"] = how->mapping.has_value();
         link.how_ = std::move(*how);
-        auto log = link.logs_->open(
+        auto log = raft::computeLog(
             logs, [this](const std::string& words) { return link.words_.translated(words); }, link.how_);
         if (!log)
             return tl::unexpected(std::move(log.error()));
@@ -260,25 +262,25 @@ struct Answering {
     }
     /// The files that form another Raft's log; none if `run` is one of our own runs.
     std::vector<raft::LogFile> logsIn(const std::string& run) const {
-        std::vector<raft::LogFile> logs;
-        if (!link.logs_)
+        std::vector<raft::LogFile> logs = files();
+        // Only a reader's own text has a name; the run of an exported page is never a log.
+        if (!said.contains("name") && !said.contains("kept"))
             return logs;
-        logs = files();
         // The page sends the reader's mapping with every text that could be a log, however its lines are worded.
-        if (logs.empty() && ((said.contains("kept") && run.find('\0') == std::string::npos) || link.logs_->isLog(run)))
+        if (logs.empty() && ((said.contains("kept") && run.find('\0') == std::string::npos) || raft::isTraceText(run)))
             logs.push_back({text(said, "name"), run});
         return logs;
     }
     /// Lets the reader define what the lines of a log mean; the first request carries its `files`.
     void explain() const {
         auto logs = files();
-        if (!link.logs_ || (logs.empty() && !link.explainer_))
+        if (logs.empty() && !link.explainer_)
             return refuse("there is no log");
         if (!logs.empty()) {
-            link.explainer_ = link.logs_->beginExplaining(std::move(logs), link.how_);
+            link.explainer_ = std::make_shared<raft::LogExplainer>(std::move(logs), link.how_);
             link.lesson_.reset();
         }
-        const raft::Timeline* run = link.logs_->explain(*link.explainer_, said, link.words_, answer["explained"]);
+        const raft::Timeline* run = scene::explain(*link.explainer_, said, link.words_, answer["explained"]);
         if (!run)
             return;
         PageSettings settings;
@@ -552,7 +554,7 @@ std::string Requests::answer(std::string_view request) {
     const bool isPossible = page() != nullptr || name == "open" || name == "explain" || name == "question";
     if (isPossible && found != functions.end())
         (answering.*found->second)();
-    else if (!isPossible || answerMore_ == nullptr || !answerMore_(*this, name, said, answer))
+    else if (!isPossible || !answerForSite(name, said, answer))
         answering.refuse("do: \"" + name + "\" is not possible now");
     if (lesson_) {
         lesson_->watch();

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "raftcore/files/logs/LogExplainer.h"
 #include "widgets/page/LessonPage.h"
-#include "widgets/page/LogOpener.h"
 #include "widgets/page/Page.h"
 #include "widgets/page/Questions.h"
 
@@ -36,11 +36,10 @@ private:
 /// describes the current moment and, if the request failed, gives the reason in `error`.
 class Requests {
 public:
-    /// For a page with one run or lesson. The measure must outlive it.
-    explicit Requests(const TextMeasure& measure) : measure_(measure) {}
-    /// For the page with the whole program, which also has the requests of SiteRequests.cpp. `logs` opens logs, and
-    /// `questions` searches; either can be null.
-    Requests(const TextMeasure& measure, const LogOpener* logs, Questions* questions);
+    /// The measure and the questions must outlive it. Without `questions`, there is no search.
+    explicit Requests(const TextMeasure& measure, Questions* questions = nullptr)
+        : measure_(measure)
+        , questions_(questions) {}
 
     std::string answer(std::string_view request);
     /// The page; null until one is opened. A lesson can replace it.
@@ -50,12 +49,11 @@ private:
     friend struct Answering;
     friend struct SiteAnswering;
 
+    /// Answers the requests of SiteRequests.cpp; false for all others.
+    bool answerForSite(const std::string& name, const nlohmann::ordered_json& said, nlohmann::ordered_json& answer);
+
     const TextMeasure& measure_;
-    const LogOpener* logs_ = nullptr;
-    Questions* questions_ = nullptr;
-    /// False if it does not know the request. A pointer, so that a page with one run does not carry that code.
-    bool (*answerMore_)(Requests& link, const std::string& name, const nlohmann::ordered_json& said,
-                        nlohmann::ordered_json& answer) = nullptr;
+    Questions* questions_;
     CarriedWords words_;
     /// Only one of these two is set.
     std::unique_ptr<Page> page_;

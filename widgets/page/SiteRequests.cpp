@@ -96,20 +96,6 @@ struct SiteAnswering {
     const Json& said;
     Json& answer;
 
-    static bool answerMore(Requests& link, const std::string& name, const Json& said, Json& answer) {
-        using Function = void (SiteAnswering::*)() const;
-        static constexpr std::pair<std::string_view, Function> kFunctions[]{
-            {"next", &SiteAnswering::next},   {"panel", &SiteAnswering::panel},   {"free", &SiteAnswering::free},
-            {"place", &SiteAnswering::place}, {"resume", &SiteAnswering::resume}, {"whole", &SiteAnswering::whole}};
-        for (const auto& [known, function] : kFunctions) {
-            if (known == name) {
-                (SiteAnswering{link, said, answer}.*function)();
-                return true;
-            }
-        }
-        return false;
-    }
-
     Page& page() const { return *link.page(); }
 
     /// Goes to the next event of a kind.
@@ -186,10 +172,18 @@ struct SiteAnswering {
     }
 };
 
-Requests::Requests(const TextMeasure& measure, const LogOpener* logs, Questions* questions)
-    : measure_(measure)
-    , logs_(logs)
-    , questions_(questions)
-    , answerMore_(&SiteAnswering::answerMore) {}
+bool Requests::answerForSite(const std::string& name, const Json& said, Json& answer) {
+    using Function = void (SiteAnswering::*)() const;
+    static constexpr std::pair<std::string_view, Function> kFunctions[]{
+        {"next", &SiteAnswering::next},   {"panel", &SiteAnswering::panel},   {"free", &SiteAnswering::free},
+        {"place", &SiteAnswering::place}, {"resume", &SiteAnswering::resume}, {"whole", &SiteAnswering::whole}};
+    for (const auto& [known, function] : kFunctions) {
+        if (known == name) {
+            (SiteAnswering{*this, said, answer}.*function)();
+            return true;
+        }
+    }
+    return false;
+}
 
 } // namespace scene

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/files/logs/LineExpression.h"
+#include "raftcore/files/logs/LineReader.h"
 #include "raftcore/files/logs/LogExplainer.h"
 #include "raftcore/files/logs/text/LineShape.h"
 #include "raftcore/simulation/GuestActions.h"

@@ -3,6 +3,7 @@
 
 #include "raftcore/files/ScenarioFileNames.h"
 #include "raftcore/files/logs/LineExpression.h"
+#include "raftcore/files/logs/LineReader.h"
 #include "raftcore/simulation/GuestActions.h"
 #include "raftcore/values/Letters.h"
 

@@ -2,6 +2,7 @@
 #include "raftcore/files/logs/LogMapping.h"
 
 #include "raftcore/files/PlainText.h"
+#include "raftcore/files/logs/LineReader.h"
 #include "raftcore/files/logs/LogTime.h"
 #include "raftcore/files/logs/TextPattern.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "raftcore/files/logs/LineReader.h"
+#include "raftcore/files/logs/LogLine.h"
 #include "raftcore/values/Error.h"
 
 #include <map>
@@ -15,6 +15,8 @@
 // built-in mappings for well-known programs.
 
 namespace raft {
+
+class LineReader;
 
 /// A kind of line.
 struct MappedLine {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "raftcore/files/JsonParts.h"
+#include "raftcore/files/Json.h"
 #include "raftcore/protocol/Ids.h"
 
 #include <optional>

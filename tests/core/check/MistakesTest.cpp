@@ -37,6 +37,9 @@ protected:
     [[nodiscard]] const Mistake& mistake() const { return mistakeAt(GetParam()); }
 };
 
+/// The mistakes that leave out a rule.
+class EachDefectInItsRun : public EachMistake {};
+
 } // namespace
 
 TEST(Mistakes, AreListedInTheManualWithWhatTheyCost) {
@@ -84,9 +87,7 @@ TEST_P(EachMistake, CostsInItsScenarioWhatTheCatalogueSays) {
 }
 
 /// The event in which the rule is skipped says so, and names the rule.
-TEST_P(EachMistake, IsReportedWhereItIsMade) {
-    if (GetParam() >= kDefects)
-        return;
+TEST_P(EachDefectInItsRun, IsReportedWhereItIsMade) {
     const Scenario scenario = scenarioOf(mistake());
     Timeline timeline(scenario.cluster);
     run(scenario, timeline);
@@ -102,6 +103,9 @@ TEST_P(EachMistake, IsReportedWhereItIsMade) {
 }
 
 INSTANTIATE_TEST_SUITE_P(Catalogue, EachMistake, testing::Range(std::size_t{0}, kMistakes),
+                         [](const auto& each) { return std::string(mistakeAt(each.param).name); });
+
+INSTANTIATE_TEST_SUITE_P(Catalogue, EachDefectInItsRun, testing::Range(std::size_t{0}, kDefects),
                          [](const auto& each) { return std::string(mistakeAt(each.param).name); });
 
 TEST(Mistakes, CanBeMadeByOneServerAmongCorrectOnes) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/explain/Explain.h"
 #include "raftcore/simulation/ServerActions.h"
-#include "tests/Slow.h"
+#include "tests/Sizes.h"
 #include "tests/soak/RandomRun.h"
 
 #include <gtest/gtest.h>
@@ -71,7 +71,7 @@ TEST(Clauses, ExplainEachChangeThatUsersAskAboutInLongRandomRuns) {
     std::uint32_t seen = 0;
     std::size_t events = 0;
     // A snapshot that keeps the entries after it is rare, so add runs until one occurs.
-    for (std::uint64_t seed = 1; seed <= tests::runsHere(240) || (seen != kAll && !tests::kIsSlow && seed <= 4'000);
+    for (std::uint64_t seed = 1; seed <= tests::runsHere(240) || (seen != kAll && tests::isFullSize() && seed <= 4'000);
          ++seed) {
         std::map<ServerId, ServerState> before;
         tests::RunSettings settings;
@@ -98,7 +98,7 @@ TEST(Clauses, ExplainEachChangeThatUsersAskAboutInLongRandomRuns) {
             break;
     }
     EXPECT_GT(events, tests::runsHere(100'000));
-    EXPECT_TRUE(seen == kAll || tests::kIsSlow) << "never seen: " << namesOf(kAll & ~seen);
+    EXPECT_TRUE(seen == kAll || !tests::isFullSize()) << "never seen: " << namesOf(kAll & ~seen);
 }
 
 } // namespace raft

@@ -5,7 +5,7 @@
 #include "raftcore/simulation/NetworkActions.h"
 #include "raftcore/simulation/ServerActions.h"
 #include "tests/Places.h"
-#include "tests/Slow.h"
+#include "tests/Sizes.h"
 #include "tests/core/explain/Claims.h"
 #include "tests/core/explain/PlayedScenario.h"
 #include "tests/core/simulation/ClusterFixture.h"

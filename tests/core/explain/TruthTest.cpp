@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/explain/Explain.h"
 #include "tests/Places.h"
-#include "tests/Slow.h"
+#include "tests/Sizes.h"
 #include "tests/core/explain/Claims.h"
 #include "tests/core/explain/PlayedScenario.h"
 #include "tests/soak/RandomRun.h"

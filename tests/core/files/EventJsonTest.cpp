@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/files/EventJson.h"
+#include "raftcore/files/Json.h"
 #include "raftcore/simulation/ClientActions.h"
 #include "raftcore/simulation/NetworkActions.h"
 #include "raftcore/simulation/ServerActions.h"
@@ -11,7 +12,6 @@
 // Events as JSON: the contract that scripts rely on.
 
 using namespace raft;
-using Json = nlohmann::ordered_json;
 
 namespace {
 

@@ -212,10 +212,8 @@ TEST_F(Saving, OnAFullDiskTheOldFileStaysAndTheUserIsNotified) {
         return (saved ? "saved" : saved.error().message()) + (isWhole ? "; " + kept : "");
     });
 
-    if (told == "no disk may be mounted here") {
-        std::cout << "left out: " << told << "\n";
-        return;
-    }
+    if (told == "no disk may be mounted here")
+        GTEST_SKIP() << told;
     EXPECT_EQ(told, path + ": the disk is full; " + kept);
 }
 

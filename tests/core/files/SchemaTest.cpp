@@ -128,7 +128,7 @@ private:
     json schema_;
 };
 
-std::string schemaFile() { return std::string(tests::resourcesFolder()) + "/schema/raftarium-1.0.schema.json"; }
+std::string schemaFile() { return std::string(tests::resourcesFolder()) + "/schema/raftarium-1.schema.json"; }
 
 Validator shippedSchema() { return Validator(jsonIn(schemaFile())); }
 

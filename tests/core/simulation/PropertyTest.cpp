@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "tests/Slow.h"
+#include "tests/Sizes.h"
 #include "tests/soak/RandomRun.h"
 #include "tests/soak/RecordedRun.h"
 #include "tests/soak/Table.h"
@@ -144,12 +144,19 @@ std::uint64_t firstSeedOf(Defect defect) {
     return found == kSeldom.end() ? 1 : found->second;
 }
 
+std::vector<std::size_t> defectsThatBreakAPromise() {
+    std::vector<std::size_t> defects;
+    for (std::size_t each = 0; each < raft::kDefects; ++each) {
+        if (raft::mistakeAt(each).breaks)
+            defects.push_back(each);
+    }
+    return defects;
+}
+
 class DefectRuns : public testing::TestWithParam<std::size_t> {};
 
 TEST_P(DefectRuns, BreakThePromiseThatTheRuleIsFor) {
     const auto defect = static_cast<Defect>(GetParam());
-    if (!raft::mistakeOf(defect).breaks)
-        return;
     constexpr std::uint64_t kMaximumRuns = 4'000;
 
     const auto runs = runsUntilBroken(defect, firstSeedOf(defect), kMaximumRuns);
@@ -158,7 +165,7 @@ TEST_P(DefectRuns, BreakThePromiseThatTheRuleIsFor) {
     EXPECT_EQ(randomRun(firstSeedOf(defect) + *runs - 1).problem, "") << "with the rule, the same run is good";
 }
 
-INSTANTIATE_TEST_SUITE_P(EachRule, DefectRuns, testing::Range(std::size_t{0}, raft::kDefects),
+INSTANTIATE_TEST_SUITE_P(EachRule, DefectRuns, testing::ValuesIn(defectsThatBreakAPromise()),
                          [](const auto& each) { return std::string(raft::mistakeAt(each.param).name); });
 
 /// Users must be able to study a broken Raft: with any two mistakes, and whatever they break, the program keeps
@@ -170,7 +177,7 @@ TEST_P(BrokenRuns, KeepRunningWithEachPairOfMistakes) {
     std::uint64_t pair = 0;
     for (std::size_t one = 0; one < raft::kDefects; ++one) {
         for (std::size_t other = one; other < raft::kDefects; ++other) {
-            if (++pair % kParts != GetParam() || (kIsSlow && pair / kParts % 10 != 0))
+            if (++pair % kParts != GetParam() || (!isFullSize() && pair / kParts % 10 != 0))
                 continue;
             RunSettings settings;
             settings.afterwards = 600;
@@ -180,7 +187,7 @@ TEST_P(BrokenRuns, KeepRunningWithEachPairOfMistakes) {
         }
     }
     // With sanitizers, few pairs are tried, and they may break nothing.
-    EXPECT_TRUE(violations > 0 || kIsSlow) << "nothing is broken";
+    EXPECT_TRUE(violations > 0 || !isFullSize()) << "nothing is broken";
 }
 
 TEST_P(BrokenRuns, KeepRunningWithAllMistakesAtOnce) {
@@ -189,7 +196,7 @@ TEST_P(BrokenRuns, KeepRunningWithAllMistakesAtOnce) {
     for (std::size_t i = 0; i < raft::kDefects; ++i)
         settings.defects.insert(static_cast<Defect>(i));
     std::size_t violations = 0;
-    for (std::uint64_t seed = 1; seed <= (kIsSlow ? 4U : 40U); ++seed)
+    for (std::uint64_t seed = 1; seed <= (isFullSize() ? 40U : 4U); ++seed)
         violations += randomRun(GetParam() * 1'000 + seed, settings).violation ? 1 : 0;
     EXPECT_GT(violations, 0U) << "nothing is broken";
 }

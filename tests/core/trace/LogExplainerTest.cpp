@@ -3,6 +3,7 @@
 
 #include "raftcore/files/Saving.h"
 #include "raftcore/files/logs/LineExpression.h"
+#include "raftcore/files/logs/LineReader.h"
 #include "tests/Places.h"
 
 #include <gtest/gtest.h>

@@ -2,7 +2,7 @@
 #include "raftcore/check/Mistakes.h"
 #include "raftcore/files/LogRecording.h"
 #include "raftcore/simulation/GuestActions.h"
-#include "tests/Slow.h"
+#include "tests/Sizes.h"
 #include "tests/core/trace/JudgedLogs.h"
 #include "tests/core/trace/PrintedRuns.h"
 

@@ -5,7 +5,7 @@
 #include "raftcore/simulation/ClientActions.h"
 #include "raftcore/simulation/GuestActions.h"
 #include "raftcore/simulation/ServerActions.h"
-#include "tests/Slow.h"
+#include "tests/Sizes.h"
 #include "tests/core/trace/PrintedRuns.h"
 
 #include <gtest/gtest.h>
@@ -68,7 +68,7 @@ EventIndex endOf(const Timeline& original) {
     return original.history().eventsAt(original.history().knownTime() - 20'000);
 }
 
-constexpr std::uint64_t kSeeds = tests::runsHere(12);
+const std::uint64_t kSeeds = tests::runsHere(12);
 
 TEST(Road, DescribesARunsPrintedOutputLikeTheRunItself) {
     for (std::uint64_t seed = 1; seed <= kSeeds && !testing::Test::HasFailure(); ++seed) {

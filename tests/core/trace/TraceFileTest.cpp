@@ -8,7 +8,7 @@
 #include "raftcore/history/Measures.h"
 #include "raftcore/history/ScenarioRun.h"
 #include "raftcore/trace/LogVerdict.h"
-#include "tests/Slow.h"
+#include "tests/Sizes.h"
 #include "tests/core/trace/JudgedLogs.h"
 #include "tests/core/trace/PrintedRuns.h"
 #include "tests/soak/RandomRun.h"

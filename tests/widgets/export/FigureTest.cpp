@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/scene/sheet/Figure.h"
-#include "tests/Slow.h"
+#include "tests/Sizes.h"
 #include "tests/scene/PictureChecks.h"
 #include "widgets/export/PictureFile.h"
 #include "widgets/lessons/Shipped.h"
@@ -103,7 +103,7 @@ TEST_F(FigureTest, NothingOverlapsInAColumnOrAcrossAPage) {
     int step = 0;
     for (const QString& name : shippedScenarios()) {
         // A sanitizer makes this slow, and one scenario is like another.
-        if (tests::runsHere(4) < 4 && step++ % 4 != 0)
+        if (!tests::isFullSize() && step++ % 4 != 0)
             continue;
         for (const int width : {kColumn, kPage}) {
             ExportSettings chosen = column({Part::stage});

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/files/ScenarioFile.h"
-#include "tests/Slow.h"
+#include "tests/Sizes.h"
 #include "tests/scene/PictureChecks.h"
 #include "widgets/export/StoryboardFile.h"
 #include "widgets/lessons/Shipped.h"
@@ -90,7 +90,7 @@ protected:
         return texts;
     }
 
-    static constexpr raft::EventIndex kFrames = tests::runsHere(12);
+    static inline const raft::EventIndex kFrames = tests::runsHere(12);
 };
 
 TEST_F(FramesTest, NoSentenceIsCut) {

@@ -6,7 +6,7 @@
 #include "widgets/scene/picture/Words.h"
 
 #include <memory>
-#include <nlohmann/json.hpp>
+#include <nlohmann/json_fwd.hpp>
 
 /// A search in a worker, and the JSON in which its question and its proofs travel.
 namespace scene {

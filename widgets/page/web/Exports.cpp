@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/page/DrawList.h"
 #include "widgets/page/Requests.h"
+#include "widgets/page/questions/PageQuestions.h"
 #include "widgets/scene/picture/InterMeasure.h"
 
 // The functions that a page's script calls. Texts and numbers are passed by their addresses in memory.
@@ -8,9 +9,6 @@
 /// Supplied by the script: the width of a text that the page's own font does not cover.
 extern "C" __attribute__((import_module("page"), import_name("measure"))) double
 measureText(const char* text, std::size_t length, double size, int weight);
-
-/// Two files define this function, and each program links one of them.
-scene::Requests makeRequests(const scene::TextMeasure& measure);
 
 namespace {
 
@@ -24,7 +22,8 @@ public:
 struct Program {
     CanvasMeasure canvas;
     scene::InterMeasure measure{&canvas};
-    scene::Requests requests = makeRequests(measure);
+    scene::PageQuestions questions;
+    scene::Requests requests{measure, &questions};
     std::string request;
     std::string answer;
     scene::DrawList drawn;

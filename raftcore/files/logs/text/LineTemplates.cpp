@@ -2,6 +2,7 @@
 #include "raftcore/files/logs/text/LineTemplates.h"
 
 #include "raftcore/files/ScenarioFileNames.h"
+#include "raftcore/files/logs/LineReader.h"
 #include "raftcore/files/logs/text/TextStudy.h"
 #include "raftcore/values/Letters.h"
 

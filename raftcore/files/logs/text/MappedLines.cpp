@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/files/logs/text/MappedLines.h"
 
+#include "raftcore/files/logs/LineReader.h"
 #include "raftcore/files/logs/LogTime.h"
 
 #include <algorithm>

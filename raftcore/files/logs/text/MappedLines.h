@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "raftcore/files/logs/LogBook.h"
 #include "raftcore/files/logs/LogMapping.h"
 #include "raftcore/files/logs/TextPattern.h"
 

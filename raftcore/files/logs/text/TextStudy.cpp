@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/files/logs/text/TextStudy.h"
 
+#include "raftcore/files/logs/LineReader.h"
 #include "raftcore/files/logs/text/RoleNumbers.h"
 #include "raftcore/trace/TesterLines.h"
 #include "raftcore/values/Letters.h"

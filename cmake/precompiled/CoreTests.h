@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+// What most tests without Qt include.
+
+#include "cmake/precompiled/Core.h"
+#include "raftcore/history/ScenarioRun.h"
+#include "raftcore/simulation/ServerActions.h"
+
+#include <filesystem>
+#include <fstream>
+#include <gtest/gtest.h>

@@ -1,0 +1,6 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+// What most tests with Qt include.
+
+#include "tests/window/WindowFixture.h"

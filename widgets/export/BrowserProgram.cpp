@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "widgets/export/BrowserProgram.h"
+
+#include "raftcore/files/FolderHold.h"
+#include "widgets/text/FileNames.h"
+
+#include <QCoreApplication>
+#include <QFile>
+#include <QThread>
+#include <QTimer>
+
+// script/build locks the program's folder while it builds there.
+
+namespace raftarium {
+
+namespace {
+
+constexpr int kBuildPollMilliseconds = 50;
+
+/// A build folder has the same layout as an installation.
+QString browserProgramFolder() {
+    return qEnvironmentVariable("RAFTARIUM_WEB_FOLDER",
+                                QCoreApplication::applicationDirPath() + QStringLiteral("/../share/raftarium/web"));
+}
+
+QString browserProgramPath() { return browserProgramFolder() + QStringLiteral("/program.wasm.gz"); }
+
+} // namespace
+
+bool isBrowserProgramBeingBuilt() { return raft::isFolderHeld(systemName(browserProgramFolder())); }
+
+bool canExportPages() { return isBrowserProgramBeingBuilt() || QFile::exists(browserProgramPath()); }
+
+raft::Expected<QByteArray> browserProgram(const ExportProgress& progress) {
+    while (isBrowserProgramBeingBuilt()) {
+        if (!progress(0))
+            return cancelled();
+        QThread::msleep(kBuildPollMilliseconds);
+    }
+    QFile file(browserProgramPath());
+    if (!file.open(QIODevice::ReadOnly))
+        return raft::failure({}, kBrowserProgramIsMissing);
+    return file.readAll();
+}
+
+void afterBrowserBuild(QObject* context, const std::function<void(const QString&)>& say,
+                       const std::function<void()>& then) {
+    if (!isBrowserProgramBeingBuilt())
+        return then();
+    say(QCoreApplication::translate("text", kBrowserProgramIsBeingBuilt));
+    auto* timer = new QTimer(context);
+    QObject::connect(timer, &QTimer::timeout, context, [timer, then] {
+        if (isBrowserProgramBeingBuilt())
+            return;
+        timer->stop();
+        timer->deleteLater();
+        then();
+    });
+    timer->start(kBuildPollMilliseconds);
+}
+
+} // namespace raftarium

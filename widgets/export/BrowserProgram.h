@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "widgets/export/ExportSource.h"
+
+#include <QByteArray>
+#include <QObject>
+
+#include <functional>
+
+/// The WebAssembly program that pages carry. It is a file beside the desktop program and not a part of it, so that
+/// script/run can open the window first and build it meanwhile.
+namespace raftarium {
+
+/// True if it is there, or is being built.
+bool canExportPages();
+/// What to install where it is missing, in English.
+inline constexpr const char* kBrowserProgramIsMissing =
+    QT_TRANSLATE_NOOP("text", "To export pages, install clang, lld, wasi-libc, libc++-dev-wasm32 and "
+                              "libclang-rt-dev-wasm32, and build Raftarium with -DRAFTARIUM_WEB=ON.");
+
+bool isBrowserProgramBeingBuilt();
+inline constexpr const char* kBrowserProgramIsBeingBuilt =
+    QT_TRANSLATE_NOOP("text", "The program for pages is still being built. The export waits for it, which can take a "
+                              "few minutes.");
+
+/// The program, packed with gzip. Waits while it is being built, unless `progress` cancels.
+raft::Expected<QByteArray> browserProgram(const ExportProgress& progress);
+
+/// For the window's thread, which must not wait: calls `then` at once, or calls `say` with the reason for the delay and
+/// `then` when the build has ended, if `context` still exists.
+void afterBrowserBuild(QObject* context, const std::function<void(const QString&)>& say,
+                       const std::function<void()>& then);
+
+} // namespace raftarium
