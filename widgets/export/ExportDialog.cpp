@@ -320,8 +320,9 @@ void ExportDialog::end(const QStringList& files, const QString& problem) {
 /// During an export, only Cancel is enabled.
 void ExportDialog::setBusy(bool isBusy) {
     auto* browse = findChild<QWidget*>(QStringLiteral("browse"));
-    for (QWidget* each : std::initializer_list<QWidget*>{kinds_, choices_, path_, browse, export_})
+    for (QWidget* each : std::initializer_list<QWidget*>{kinds_, choices_, path_, browse})
         each->setEnabled(!isBusy);
+    export_->setEnabled(!isBusy && whatIsMissingFor(choices_->kind()).isEmpty());
     // Make room for the remaining time.
     for (QWidget* each : std::initializer_list<QWidget*>{path_, browse, export_})
         each->setVisible(!isBusy);
