@@ -10,7 +10,7 @@ import re
 import threading
 import time
 
-from browsing import HAS_CHROMIUM, SCENARIOS, BrowserTest, program, run
+from browsing import HAS_CHROMIUM, SCENARIOS, BrowserTest, program, run, some_of
 
 if HAS_CHROMIUM:
     from selenium.webdriver.common.action_chains import ActionChains
@@ -104,7 +104,7 @@ class PageTest(BrowserTest):
             answers[int(number[1:])] = answer
         files = sorted((pathlib.Path(SCENARIOS).parent / "lessons").glob("[0-9]*.md"))
         self.assertEqual(len(files), 29)
-        for file in files:
+        for file in some_of(files, 9):
             numbers = [int(n) for n in re.findall(r"\*\*Q(\d+) ", file.read_text(encoding="utf-8"))]
             self.open_lesson(file)
             for turn in range(3):

@@ -8,7 +8,7 @@ import pathlib
 import threading
 import time
 
-from browsing import COMPARED, GO, HAS_CHROMIUM, SCENARIOS, WALK, BrowserTest, program, questions, run
+from browsing import COMPARED, GO, HAS_CHROMIUM, SCENARIOS, WALK, BrowserTest, program, questions, run, some_of
 
 if HAS_CHROMIUM:
     from selenium.webdriver.common.by import By
@@ -289,7 +289,7 @@ class SiteTest(BrowserTest):
 
     def test_a_phone_shows_every_task_question_and_rule_to_someone_who_never_scrolls(self):
         self.stand_still()
-        for number in questions():
+        for number in some_of(questions(), 6):
             self.open(size=PHONE)
             self.browser.execute_script("localStorage.clear()")
             self.open(f"#lesson={number}", size=PHONE)

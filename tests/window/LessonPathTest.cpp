@@ -148,7 +148,7 @@ TEST_P(EveryPlan, CanBeCompletedWithEnterOnTheProjector) {
     });
 }
 
-INSTANTIATE_TEST_SUITE_P(OfTheLecturer, EveryPlan, testing::Range(0, 4));
+INSTANTIATE_TEST_SUITE_P(OfTheLecturer, EveryPlan, testing::Range(0, tests::isFullSize() ? 4 : 1));
 
 TEST_F(LessonPath, EnterInTheFieldGivesOneAnswer) {
     // Lesson 12 asks two questions at its last step.

@@ -161,8 +161,8 @@ TEST_F(LessonTest, NoTextOfAButtonIsCutOff) {
     for (const QString& language : languages()) {
         speak(language);
         open(raft::ClusterConfiguration::ofSize(5, 7));
-        for (const QSize size : {QSize(1024, 640), QSize(1280, 720)}) {
-            for (const double text : {1.0, 1.5}) {
+        for (const QSize size : tests::someOf(std::vector{QSize(1024, 640), QSize(1280, 720)}, 2)) {
+            for (const double text : tests::someOf(std::vector{1.5, 1.0}, 2)) {
                 SCOPED_TRACE(language.toStdString() + ", " + std::to_string(size.width()) + ", text " +
                              std::to_string(text));
                 window().resize(size);
