@@ -10,7 +10,8 @@ raftarium_precompiled(widget_headers Widgets.h UNOPTIMISED LINKS tl::expected ${
 raftarium_sources(paint_sources widgets/paint)
 raftarium_library(widgets_paint PRECOMPILED painting_headers SOURCES ${paint_sources} export/VideoPlanes.cpp LINKS scene ${qt})
 
-raftarium_sources(widgets_sources widgets widgets/scene/ widgets/page/ widgets/paint/ widgets/export/VideoPlanes widgets/explore/ widgets/live/)
+raftarium_sources(widgets_sources widgets widgets/scene/ widgets/page/ widgets/paint/ widgets/export/VideoPlanes
+  widgets/explore/ widgets/live/)
 raftarium_library(widgets PRECOMPILED widget_headers SOURCES ${widgets_sources} LINKS widgets_paint page raftcore_live)
 
 # The only part that starts other people's programs.
@@ -27,7 +28,7 @@ set_target_properties(widgets widgets_explore widgets_live PROPERTIES AUTOMOC ON
 file(GLOB_RECURSE resource_files CONFIGURE_DEPENDS
   ${PROJECT_SOURCE_DIR}/resources/fonts/*.otf ${PROJECT_SOURCE_DIR}/resources/fonts/*.txt
   ${PROJECT_SOURCE_DIR}/resources/icons/*.svg
-  ${PROJECT_SOURCE_DIR}/resources/themes/* ${PROJECT_SOURCE_DIR}/resources/scenarios/*
-  ${PROJECT_SOURCE_DIR}/resources/lessons/* ${PROJECT_SOURCE_DIR}/resources/page/*
+  ${PROJECT_SOURCE_DIR}/resources/themes/* ${PROJECT_SOURCE_DIR}/resources/scenarios/*.raft
+  ${PROJECT_SOURCE_DIR}/resources/lessons/*.md ${PROJECT_SOURCE_DIR}/resources/page/*
   ${PROJECT_SOURCE_DIR}/resources/live/*.go)
 qt_add_resources(widgets shipped PREFIX / BASE ${PROJECT_SOURCE_DIR}/resources FILES ${resource_files})

@@ -154,7 +154,7 @@ TEST(Questions, AreAnsweredFromTheCurrentStateWhateverRuleIsLeftOut) {
 }
 
 TEST(Questions, AreAnsweredFromTheCurrentStateInEveryShippedRun) {
-    for (const auto& file : tests::someOf(filesIn(std::string(tests::resourcesFolder()) + "/scenarios"), 8)) {
+    for (const auto& file : tests::someOf(filesIn(std::string(tests::resourcesFolder()) + "/scenarios", ".raft"), 8)) {
         SCOPED_TRACE(file.stem().string());
         play(contentOf(file), [](const Event& event, const Cluster& after) {
             if (!testing::Test::HasFailure())

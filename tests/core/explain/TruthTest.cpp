@@ -77,7 +77,7 @@ TEST(Truth, HoldsForEverySentenceWhateverRuleIsLeftOut) {
 }
 
 TEST(Truth, HoldsForEverySentenceOfEveryShippedRun) {
-    for (const auto& file : filesIn(std::string(tests::resourcesFolder()) + "/scenarios")) {
+    for (const auto& file : filesIn(std::string(tests::resourcesFolder()) + "/scenarios", ".raft")) {
         SCOPED_TRACE(file.stem().string());
         SentenceReader reader(file.stem().string());
         play(contentOf(file), [&reader](const Event& event, const Cluster& after) { reader.read(event, after); });

@@ -19,9 +19,9 @@ using namespace raft;
 
 std::vector<std::string> corpus() {
     std::vector<std::string> contents;
-    for (const std::string& folder : {std::string(tests::resourcesFolder()) + "/scenarios",
-                                      std::string(tests::dataFolder()) + "/fuzz/ScenarioFuzz"}) {
-        for (const auto& file : filesIn(folder))
+    for (const auto& files : {filesIn(std::string(tests::resourcesFolder()) + "/scenarios", ".raft"),
+                              filesIn(std::string(tests::dataFolder()) + "/fuzz/ScenarioFuzz")}) {
+        for (const auto& file : files)
             contents.push_back(contentOf(file));
     }
     return contents;

@@ -7,10 +7,12 @@
 
 namespace raft {
 
-std::vector<std::filesystem::path> filesIn(const std::string& folder) {
+std::vector<std::filesystem::path> filesIn(const std::string& folder, std::string_view ending) {
     std::vector<std::filesystem::path> files;
-    for (const auto& each : std::filesystem::directory_iterator(folder))
-        files.push_back(each.path());
+    for (const auto& each : std::filesystem::directory_iterator(folder)) {
+        if (each.path().string().ends_with(ending))
+            files.push_back(each.path());
+    }
     std::sort(files.begin(), files.end());
     return files;
 }

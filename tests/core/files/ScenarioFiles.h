@@ -12,7 +12,8 @@
 namespace raft {
 
 /// The files in a folder, sorted by name.
-std::vector<std::filesystem::path> filesIn(const std::string& folder);
+/// With an `ending`, only those that have it: the window puts exports beside the scenario that it shows.
+std::vector<std::filesystem::path> filesIn(const std::string& folder, std::string_view ending = {});
 /// The content of a file.
 std::string contentOf(const std::filesystem::path& file);
 /// The problems, one per line.

@@ -148,8 +148,8 @@ TEST(Schema, IsGeneratedFromTheTablesOfTheReader) {
 TEST(Schema, AllowsEveryScenarioThatIsShipped) {
     const Validator schema = shippedSchema();
 
-    for (const auto& each : std::filesystem::directory_iterator(std::string(tests::resourcesFolder()) + "/scenarios"))
-        EXPECT_TRUE(schema.allows(jsonIn(each.path()))) << each.path();
+    for (const auto& each : raft::filesIn(std::string(tests::resourcesFolder()) + "/scenarios", ".raft"))
+        EXPECT_TRUE(schema.allows(jsonIn(each))) << each;
 }
 
 TEST(Schema, KnowsTheVersionInWhichRunsAreSaved) {

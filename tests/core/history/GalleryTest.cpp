@@ -25,7 +25,7 @@ namespace {
 using namespace raft;
 
 std::vector<std::filesystem::path> shippedScenarios() {
-    return filesIn(std::string(tests::resourcesFolder()) + "/scenarios");
+    return filesIn(std::string(tests::resourcesFolder()) + "/scenarios", ".raft");
 }
 
 std::vector<std::filesystem::path> situations() { return filesIn(std::string(tests::dataFolder()) + "/situations"); }

@@ -16,7 +16,7 @@ namespace raft {
 
 TEST(Repair, OfEachScenarioWithoutARuleKeepsEveryPromise) {
     int broken = 0;
-    for (const std::filesystem::path& file : filesIn(std::string(tests::resourcesFolder()) + "/scenarios")) {
+    for (const std::filesystem::path& file : filesIn(std::string(tests::resourcesFolder()) + "/scenarios", ".raft")) {
         const auto scenario = readScenario(contentOf(file));
         ASSERT_TRUE(scenario) << file;
         if (scenario->cluster.defects.empty())
