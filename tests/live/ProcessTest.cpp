@@ -85,25 +85,30 @@ TEST(Processes, NoneIsLeftWhenTheProgramIsKilled) {
     EXPECT_TRUE(tests::eventually([&] { return !isAlive(started[0]) && !isAlive(started[1]); }));
 }
 
+void expectSameEventsAgain(const raft::ProgramSource& source) {
+    SCOPED_TRACE(source.folder);
+    const auto program = startOwnRaft(source);
+    ASSERT_TRUE(program) << program.error().join('\n').toStdString();
+    raft::LiveBench bench(*program);
+    bench.pass(1'500'000);
+    bench.actAtRandom(1, 20);
+    EXPECT_EQ(bench.remarks(), "");
+    EXPECT_GT(bench.now().committed().lastIndex(), 0U);
+    const auto again = repeat(scriptOf(bench.timeline), std::make_shared<raft::LiveRun>(*program, raft::inEnglish));
+    EXPECT_EQ(again.difference, raft::kNoEvent);
+    EXPECT_EQ(again.timeline.present().hash(), bench.now().hash());
+}
+
 TEST(Processes, TwentyRandomActionsGiveTheSameEventsAgain) {
     SKIP_WITHOUT("/usr/bin/python3");
-    const std::string labs = std::string(tests::dataFolder()) + "/labs/";
     const QStringList python = tests::pythonExample();
-    for (const raft::ProgramSource& source :
-         {raft::ProgramSource{labs + "2021"}, raft::ProgramSource{labs + "2026/src"},
-          raft::ProgramSource{{}, {python[0].toStdString(), python[1].toStdString()}}}) {
-        SCOPED_TRACE(source.folder);
-        const auto program = startOwnRaft(source);
-        ASSERT_TRUE(program) << program.error().join('\n').toStdString();
-        raft::LiveBench bench(*program);
-        bench.pass(1'500'000);
-        bench.actAtRandom(1, 20);
-        EXPECT_EQ(bench.remarks(), "");
-        EXPECT_GT(bench.now().committed().lastIndex(), 0U);
-        const auto again = repeat(scriptOf(bench.timeline), std::make_shared<raft::LiveRun>(*program, raft::inEnglish));
-        EXPECT_EQ(again.difference, raft::kNoEvent);
-        EXPECT_EQ(again.timeline.present().hash(), bench.now().hash());
-    }
+    expectSameEventsAgain({{}, {python[0].toStdString(), python[1].toStdString()}});
+}
+
+TEST(Processes, ALabGivesTheSameEventsAgain) {
+    SKIP_WITHOUT("go");
+    for (const char* lab : {"/labs/2021", "/labs/2026/src"})
+        expectSameEventsAgain({std::string(tests::dataFolder()) + lab});
 }
 
 } // namespace
