@@ -53,16 +53,15 @@ void Answers::noteAnswer(const Cluster& after, const Request& request, const Eve
     // external servers has no index, so it is always in doubt.
     const bool isDirect = request.client == 0 && request.index == 0;
     const Index upTo = isDirect ? after.server(request.server).lastApplied : request.index;
-    const Index before = reflectedBefore(request.submitted);
+    const Index before = reflectedUpTo(request.event);
     isInDoubt_ = isInDoubt_ || upTo < before || (!request.read && upTo == before);
-    answers_.push_back(
-        {record.time, record.index, request.id, answers_.empty() ? upTo : std::max(upTo, answers_.back().upTo)});
+    answers_.push_back({record.index, request.id, answers_.empty() ? upTo : std::max(upTo, answers_.back().upTo)});
 }
 
-/// The last index reflected by any answer before `time`. Few requests are in flight at once, so it is near the end.
-Index Answers::reflectedBefore(Time time) const {
+/// The last index reflected by any answer up to `event`. Few requests are in flight at once, so it is near the end.
+Index Answers::reflectedUpTo(EventIndex event) const {
     std::size_t before = answers_.size();
-    while (before > 0 && answers_[before - 1].time >= time)
+    while (before > 0 && answers_[before - 1].event > event)
         --before;
     return before == 0 ? 0 : answers_[before - 1].upTo;
 }

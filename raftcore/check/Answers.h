@@ -17,7 +17,7 @@ namespace raft {
 /// comes before what was answered before it was submitted. Where that fails, or a command was executed twice, all
 /// orders are searched; with many requests not after each answer, so that a late search can find an earlier violation.
 ///
-/// A regular value that is cheap to copy. Memory: 32 bytes for each answer.
+/// A regular value that is cheap to copy. Memory: 24 bytes for each answer.
 class Answers {
 public:
     Answers() = default;
@@ -38,7 +38,6 @@ public:
 
 private:
     struct Answer {
-        Time time = 0;
         EventIndex event = kNoEvent;
         std::uint64_t request = 0;
         /// The last index that this answer or an earlier one reflects.
@@ -48,7 +47,7 @@ private:
 
     void noteCommitted(const Cluster& after);
     void noteAnswer(const Cluster& after, const Request& request, const EventRecord& record);
-    [[nodiscard]] Index reflectedBefore(Time time) const;
+    [[nodiscard]] Index reflectedUpTo(EventIndex event) const;
     std::optional<Violation> search(const Cluster& cluster);
 
     /// In the order of events.

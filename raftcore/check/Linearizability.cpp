@@ -78,11 +78,21 @@ void describeAnswer(const Command& command, const Result& result, KeyHistory& hi
         operation.writes = false;
 }
 
-void addRequest(const Request& request, KeyHistory& history) {
+/// The lines of a log that have the same time may have happened in any order. Our own events have one.
+bool hasEventOrder(const Request& request) {
+    return request.status == RequestStatus::refused || (!request.isObserved && request.event != kNoEvent);
+}
+
+void addRequest(const Request& request, bool byEvents, KeyHistory& history) {
     Operation operation = operationOf(*request.command, history);
     operation.request = request.id;
     operation.submitted = request.submitted;
     operation.answered = request.ended;
+    if (byEvents) {
+        // Within one event, a client hears an answer before it sends its next request.
+        operation.submitted = static_cast<Time>(2 * request.event + 1);
+        operation.answered = std::max(operation.submitted, static_cast<Time>(2 * request.endedIn));
+    }
     if (request.status == RequestStatus::answered) {
         Answered answered{operation, operation};
         describeAnswer(*request.command, request.result, history, answered.known);
@@ -177,9 +187,10 @@ LinearizabilityResult checkLinearizability(const PersistentVector<Request>& requ
         if (concernsKey(command))
             histories[command.key].open.push_back(operationOf(command, histories[command.key]));
     }
+    const bool byEvents = std::all_of(requests.begin(), requests.end(), hasEventOrder);
     for (const Request& request : requests) {
         if (concernsKey(*request.command) && request.status != RequestStatus::refused)
-            addRequest(request, histories[request.command->key]);
+            addRequest(request, byEvents, histories[request.command->key]);
     }
     LinearizabilityResult result;
     for (const auto& [key, history] : histories) {
@@ -231,14 +242,19 @@ static PersistentVector<Request> judgedRequests(const Cluster& cluster, std::vec
 LinearizabilityResult checkLinearizability(const Cluster& cluster, SearchLimit limit) {
     // An entry in several servers' starting logs takes effect once.
     std::map<std::pair<Index, Term>, Command> starting;
+    std::set<std::pair<std::string, std::string>> stored;
     for (const StartingServer& server : cluster.configuration().servers) {
         for (std::size_t i = 0; i < server.log.size(); ++i) {
             if (const Command* command = server.log[i].command())
-                starting.try_emplace({i + 1, server.log[i].term}, *command);
+                starting.try_emplace({server.covered() + i + 1, server.log[i].term}, *command);
         }
+        if (server.snapshot)
+            stored.insert(server.snapshot->keys.begin(), server.snapshot->keys.end());
     }
     std::vector<Command> earlier;
-    earlier.reserve(starting.size());
+    earlier.reserve(stored.size() + starting.size());
+    for (const auto& [key, value] : stored)
+        earlier.push_back({CommandKind::set, key, value, {}});
     for (const auto& [place, command] : starting)
         earlier.push_back(command);
     const PersistentVector<Request> requests = judgedRequests(cluster, earlier);

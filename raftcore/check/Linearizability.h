@@ -45,6 +45,9 @@ struct LinearizabilityResult {
 /// one whose fate is unknown, took effect at some time after its submission, or never; a refused one never did.
 /// Commands of starting logs can take effect at any time. Each key is checked separately, because linearizability is a
 /// local property (Herlihy and Wing 1990).
+///
+/// Before and after mean the order of events. Only in other people's logs they go by the clock, and equal times
+/// overlap.
 LinearizabilityResult checkLinearizability(const Cluster& cluster, SearchLimit limit = {});
 
 /// The same for a separate history. `earlier` are commands that can take effect without a request.

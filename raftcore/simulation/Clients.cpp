@@ -138,7 +138,9 @@ void Cluster::endRequest(Request request, RequestStatus status, EventContext& co
     justEnded_.push_back(request.id);
     request.status = status;
     request.ended = now_;
+    request.endedIn = kNoEvent;
     requestsHash_ = Hasher().add(requestsHash_).add(request).value();
+    request.endedIn = context.record.index;
     context.report(request);
     // It is unknown whether a command of an expired session was executed.
     if (request.result.kind == ResultKind::expired)

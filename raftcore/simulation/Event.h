@@ -177,6 +177,8 @@ struct Request {
     std::optional<ReadMode> read{};
     /// The request went to external servers, and the answer is as their client reported it.
     bool isObserved = false;
+    /// The event in which it ended. It follows from the run, so no hash has it.
+    EventIndex endedIn = kNoEvent;
     /// Later fields count in hashes only where they are used.
     static constexpr std::size_t kEarlyFields = 12;
     bool operator==(const Request&) const = default;
