@@ -71,6 +71,16 @@ void expectOutcome(Timeline& timeline, const BranchInfo& branch, const json& exp
     }
 }
 
+/// `explore -o` writes its last caption as a step, so that a replay goes that far.
+Scenario withLastCaptionAsBookmark(Scenario run) {
+    std::vector<ScenarioStep>& steps = run.branches.front().steps;
+    if (const auto* last = steps.empty() ? nullptr : std::get_if<BookmarkStep>(&steps.back().what)) {
+        run.bookmarks.push_back({"main", std::get<placement::AtEvent>(steps.back().placement).event, last->caption});
+        steps.pop_back();
+    }
+    return run;
+}
+
 /// Expects a run to replay completely, with every action at its event and time and the same outcome in each branch.
 /// Returns the current program's recording of it.
 Scenario expectReplay(const Scenario& run, const json& outcome) {
@@ -79,9 +89,10 @@ Scenario expectReplay(const Scenario& run, const json& outcome) {
     EXPECT_EQ(result.status, RunStatus::good) << linesOf(result.problems);
     EXPECT_TRUE(result.isWhole);
     const Scenario recording = recordingOf(timeline);
+    const Scenario saved = withLastCaptionAsBookmark(run);
 
-    EXPECT_TRUE(recording.branches == run.branches) << "actions, their events and times, or names have changed";
-    EXPECT_TRUE(recording.bookmarks == run.bookmarks);
+    EXPECT_TRUE(recording.branches == saved.branches) << "actions, their events and times, or names have changed";
+    EXPECT_TRUE(recording.bookmarks == saved.bookmarks);
     const std::vector<BranchInfo> branches = timeline.tree().branches();
     EXPECT_EQ(branches.size(), outcome.size());
     for (const BranchInfo& branch : branches) {
