@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/CommandLine.h"
 
+#include "app/cli/ExploreGoal.h"
 #include "app/cli/Manual.h"
 #include "app/cli/OptionTable.h"
 #include "app/cli/Printing.h"
 #include "raftcore/explore/Disasters.h"
+#include "raftcore/explore/WrittenLogs.h"
 #include "raftcore/files/OptionText.h"
 #include "widgets/live/OwnRaft.h"
 #include "widgets/text/FileNames.h"
@@ -194,8 +196,15 @@ private:
         explore.asJson = given_.run.output == Output::json;
         raft::ClusterConfiguration& cluster = explore.configuration;
         cluster = raft::explore::setupFor(given_.defects).cluster;
-        if (has("n"))
+        if (has("n")) {
             raft::explore::resize(cluster, given_.servers);
+        } else if (const auto table = raft::explore::readLogs(explore.until);
+                   table && exploring::looksLikeLogs(explore.until)) {
+            for (const raft::explore::WrittenLog& log : table->logs) {
+                if (log.server > cluster.servers.size() && log.server <= raft::kMostTableServers)
+                    raft::explore::resize(cluster, log.server);
+            }
+        }
         if (has("seed"))
             cluster.seed = given_.seed;
         if (has("preset"))

@@ -5,13 +5,13 @@
 #include "app/cli/ExploreJob.h"
 #include "app/cli/Printing.h"
 #include "app/cli/ScenarioInput.h"
+#include "raftcore/explore/Occurrence.h"
 #include "raftcore/explore/Search.h"
 #include "raftcore/files/ScenarioFile.h"
+#include "raftcore/files/SystemLimits.h"
 #include "widgets/explore/Running.h"
 
 #include <QJsonArray>
-
-#include <unistd.h>
 
 // Searches all runs within the limits, and prints the answer for people or for scripts.
 
@@ -29,10 +29,9 @@ struct Outcome {
 
 raft::explore::Bounds boundsOf(const ExploreArguments& arguments) {
     constexpr std::uint64_t kUsualMemory = 4'000'000'000;
-    const long pages = ::sysconf(_SC_PHYS_PAGES);
-    const std::uint64_t half = static_cast<std::uint64_t>(pages) * static_cast<std::uint64_t>(::getpagesize()) / 2;
     raft::explore::Bounds bounds;
-    bounds.memory = arguments.memory.value_or(pages > 0 ? std::min(kUsualMemory, half) : kUsualMemory);
+    bounds.memory = arguments.memory ? std::min(*arguments.memory, raft::systemLimits().memory / 10 * 7)
+                                     : withinMemory({.memory = kUsualMemory}).memory;
     if (arguments.situations)
         bounds.situations = bounds.forShortest = *arguments.situations;
     return bounds;
@@ -112,7 +111,7 @@ std::string wordsOfCluster(const raft::Cluster& cluster) {
     return words;
 }
 
-void printForScripts(const Job& job, const Outcome& outcome) {
+QJsonObject resultForScripts(const Job& job, const Outcome& outcome) {
     const raft::explore::Finding& finding = outcome.finding;
     const raft::explore::Proof* proof = finding.proof.get();
     QJsonObject json = proof ? jsonOf(*proof) : QJsonObject{{"property", QJsonValue()}, {"steps", QJsonValue()}};
@@ -132,9 +131,11 @@ void printForScripts(const Job& job, const Outcome& outcome) {
     json["captions"] = captions;
     json["violation"] =
         proof && proof->violation ? QJsonValue(QString::fromStdString(proof->violation->text.english())) : QJsonValue();
+    if (proof && proof->violation && !proof->violation->cause.empty())
+        json["cause"] = QString::fromStdString(proof->violation->cause.english());
     json["alreadyBroken"] =
         job.earlier ? QJsonValue(hasEvent ? static_cast<qint64>(job.earlier->event) : 0) : QJsonValue();
-    printJson(json);
+    return json;
 }
 
 std::string shortestText(const raft::explore::Finding& finding) {
@@ -152,6 +153,8 @@ std::string endingText(const std::string& ending) {
         return "The search was interrupted.";
     if (ending == "found" || ending == "exhausted")
         return {};
+    if (ending == "memory")
+        return "The search stopped at its limit; raise --memory to go further, if the machine or the job has more.";
     return "The search stopped at its limit; raise --" + ending + " to go further.";
 }
 
@@ -181,6 +184,8 @@ void printForPeople(const Job& job, const Outcome& outcome) {
     }
     if (proof && proof->violation)
         printLine(raft::propertyText(proof->violation->property).title + (": " + proof->violation->text.english()));
+    if (proof && proof->violation && !proof->violation->cause.empty())
+        printLine(proof->violation->cause.english() + ".");
     if (proof && proof->steps > 0)
         printLine(shortestText(finding));
     if (const std::string why = endingText(outcome.ending); !why.empty())
@@ -195,6 +200,50 @@ void printForPeople(const Job& job, const Outcome& outcome) {
     std::printf("took      %.3f s, %s\n", outcome.seconds, megabytesText(finding.memory).c_str());
 }
 
+void printTableAnswer(const Job& job, const Outcome& outcome, const raft::explore::OccurrenceReply& reply,
+                      bool asJson) {
+    if (asJson) {
+        QJsonObject json = resultForScripts(job, outcome);
+        json["answer"] = QString::fromStdString(reply.brief.english());
+        json["reason"] = QString::fromStdString(reply.detail.english());
+        return printJson(json);
+    }
+    printLine("Can it happen that " + statementOf(job.goal, job.start.cluster) + "?");
+    printLine(reply.brief.english() + (reply.proof ? ":" : "."));
+    if (reply.proof)
+        printSteps(*reply.proof);
+    printLine(reply.detail.english());
+    printLine("");
+    printLine("cluster   " + wordsOfCluster(job.start.cluster));
+    printLine("allowed   " + job.allowed);
+    std::printf("took      %.3f s\n", outcome.seconds);
+}
+
+int solveTable(const ExploreArguments& arguments, Job& job, const raft::explore::Table& table) {
+    const Watch watch(arguments.seconds);
+    raft::explore::Occurrence solver(table, job.unnamed);
+    const bool hasEnded = runTask(
+        solver, [&watch] { return watch.reasonToStop().empty(); }, 1);
+    raft::explore::OccurrenceReply reply = solver.reply();
+    const bool isRuledOut = reply.verdict == raft::explore::OccurrenceReply::Verdict::no;
+    Outcome outcome{{.proof = reply.proof},
+                    reply.proof  ? "found"
+                    : isRuledOut ? "exhausted"
+                                 : "max-states",
+                    watch.seconds()};
+    if (!hasEnded) {
+        outcome.ending = watch.reasonToStop();
+        reply.brief = "Unknown";
+        reply.detail = {"%1", {endingText(outcome.ending)}};
+    }
+    job.allowed = "elections=any,heartbeats=any,crashes=any,losses=any,commands=any";
+    printTableAnswer(job, outcome, reply, arguments.asJson);
+    if (!reply.proof || arguments.path.isEmpty())
+        return statusAfterWriting({}, reply.proof ? kFound : isRuledOut ? kNothing : kStopped);
+    job.timeline = raft::Timeline(reply.cluster);
+    return statusAfterWriting(writeRun(job, *reply.proof, reply.brief.english() + ".", arguments.path), kFound);
+}
+
 int searchAllRuns(const ExploreArguments& arguments, Job& job) {
     Watch watch(arguments.seconds);
     auto search = raft::explore::Search::begin(job.start, job.goal, job.limits, boundsOf(arguments));
@@ -202,7 +251,7 @@ int searchAllRuns(const ExploreArguments& arguments, Job& job) {
         return printErrors(arguments.file.isEmpty() ? QStringLiteral("raftarium") : arguments.file, {search.error()});
     const Outcome outcome = outcomeOf(*search, watch, arguments.threads);
     if (arguments.asJson)
-        printForScripts(job, outcome);
+        printJson(resultForScripts(job, outcome));
     else
         printForPeople(job, outcome);
     std::fflush(stdout);
@@ -223,5 +272,7 @@ int raftarium::exploreRuns(const ExploreArguments& arguments) {
     std::optional<exploring::Job> job = exploring::jobOf(arguments);
     if (!job)
         return exploring::kBadInput;
+    if (const auto table = job->table)
+        return exploring::solveTable(arguments, *job, *table);
     return arguments.walk ? exploring::walkSeeds(arguments, *job) : exploring::searchAllRuns(arguments, *job);
 }

@@ -2,6 +2,7 @@
 #include "app/cli/ExploreGoal.h"
 
 #include "app/cli/Duration.h"
+#include "raftcore/explore/WrittenLogs.h"
 #include "raftcore/files/LessonFile.h"
 #include "raftcore/history/Conditions.h"
 #include "raftcore/values/Letters.h"
@@ -11,7 +12,7 @@
 #include <QJsonObject>
 #include <QRegularExpression>
 
-// Both ways to write logs become the same lists of words, so they have the same rules and the same errors.
+// Logs in JSON are read as their text, so they have the same rules and the same errors.
 
 namespace raftarium::exploring {
 
@@ -20,66 +21,50 @@ namespace {
 namespace goal = raft::explore::goal;
 using raft::explore::Goal;
 
-/// Each server's name, and the words for its entries.
-using WrittenLogs = std::vector<std::pair<QString, QStringList>>;
-
 std::string inQuotes(const QString& text) { return "\"" + raft::shortened(text.toStdString(), 60) + "\""; }
 
 tl::unexpected<raft::Error> badGoal(const std::string& problem, const std::string& allowed) {
     return raft::failure("--until", raft::Text("%1", {problem}), raft::Text("allowed: %1", {allowed}));
 }
 
-/// A server by its name, or by its number with or without an "S".
-raft::Expected<raft::ServerId> serverNamed(const QString& name, const raft::Cluster& cluster) {
-    const std::string written = name.toStdString();
+/// A server by its name, or by the number in its label. A new cluster has no names, so any other label will do, too.
+raft::Expected<raft::ServerId> serverOf(const raft::explore::WrittenLog& log, const raft::Cluster& cluster,
+                                        bool usesNames) {
     std::vector<std::string> names;
     for (const raft::Host& host : cluster.hosts()) {
         names.push_back(cluster.nameOf(host.id()));
-        if (names.back() == written)
+        const std::string number = raft::number(host.id());
+        if (usesNames &&
+            (names.back() == log.name || (!log.isNumbered && (log.name == "S" + number || log.name == number))))
             return host.id();
     }
-    const auto id = raft::numberIn(written.substr(name.startsWith(u'S', Qt::CaseInsensitive) ? 1 : 0));
-    if (id && *id <= raft::kMaximumServerId && cluster.findHost(static_cast<raft::ServerId>(*id)))
-        return static_cast<raft::ServerId>(*id);
-    return badGoal("there is no server " + inQuotes(name), raft::listOf(names));
+    if ((log.isNumbered || !usesNames) && cluster.findHost(log.server))
+        return log.server;
+    return badGoal("there is no server " + inQuotes(QString::fromStdString(log.name)), raft::listOf(names));
 }
 
-raft::Expected<Goal> goalOfLogs(const WrittenLogs& written, const raft::Cluster& cluster) {
+raft::Expected<Goal> goalOfLogs(const QString& text, const raft::Cluster& cluster, raft::explore::TableNotes& notes) {
+    const auto written = raft::explore::readLogs(text.toStdString());
+    if (!written) {
+        const raft::Error& error = written.error();
+        return badGoal(raft::Error{error.where, error.problem, {}}.message(),
+                       "logs such as 'S1=1,1,2 S2=1,?,* S3=', where ? is any term and * any further entries");
+    }
+    const auto& servers = cluster.configuration().servers;
+    const bool usesNames =
+        std::any_of(servers.begin(), servers.end(), [](const auto& each) { return !each.name.empty(); });
     goal::Logs wanted;
     raft::ServerSet seen;
-    for (const auto& [name, entries] : written) {
-        const auto server = serverNamed(name, cluster);
+    for (const raft::explore::WrittenLog& log : written->logs) {
+        const auto server = serverOf(log, cluster, usesNames);
         if (!server)
             return tl::unexpected(server.error());
         if (!seen.insert(*server))
             return badGoal(cluster.nameOf(*server) + " has two logs", "one log per server");
-        goal::PartialLog log{*server, {}, !entries.empty() && entries.back() == u"*"};
-        for (const QString& entry : entries.first(entries.size() - (log.isOpen ? 1 : 0))) {
-            const raft::Term term = raft::numberIn(entry.toStdString()).value_or(0);
-            if (term == 0 && entry != u"?") {
-                return badGoal(cluster.nameOf(*server) + ", index " + raft::number(log.terms.size() + 1) + ": found " +
-                                   inQuotes(entry),
-                               "a term from 1, ? for any term, or * at the end for any further entries");
-            }
-            log.terms.push_back(term);
-        }
-        wanted.logs.push_back(std::move(log));
+        wanted.logs.push_back({*server, log.terms, log.isOpen});
     }
+    notes = written->notes;
     return wanted;
-}
-
-/// "S1=1,1,2 S2=1,?,* S3=".
-raft::Expected<Goal> goalOfLogsInWords(QString text, const raft::Cluster& cluster) {
-    text.replace(QRegularExpression(QStringLiteral(R"(\s*,\s*)")), QStringLiteral(","));
-    WrittenLogs written;
-    for (const QString& log : text.split(QRegularExpression(QStringLiteral(R"([\s;]+)")), Qt::SkipEmptyParts)) {
-        const qsizetype equals = log.lastIndexOf(u'=');
-        if (equals < 0)
-            return badGoal(inQuotes(log) + " is not a log", "logs such as 'S1=1,1,2 S2=1,?,* S3='");
-        const QString entries = log.mid(equals + 1);
-        written.emplace_back(log.left(equals), entries.isEmpty() ? QStringList() : entries.split(u','));
-    }
-    return goalOfLogs(written, cluster);
 }
 
 /// An item of a log in JSON, as the notation in words has it.
@@ -98,7 +83,7 @@ raft::Expected<Goal> goalOfLogsInJson(const QJsonObject& object, const raft::Clu
         return badGoal("logs cannot be combined with other fields", form);
     if (logs.isEmpty())
         return badGoal("/logs: no server is named", form);
-    WrittenLogs written;
+    QString written;
     for (const QString& name : logs.keys()) {
         if (!logs.value(name).isArray())
             return badGoal("/logs/" + raft::pointerPart(name.toStdString()) + ": this is not a list", form);
@@ -106,9 +91,10 @@ raft::Expected<Goal> goalOfLogsInJson(const QJsonObject& object, const raft::Clu
         QStringList entries;
         for (qsizetype i = 0; i < items.size(); ++i)
             entries << wordOfEntry(items.at(i));
-        written.emplace_back(name, entries);
+        written += name + u'=' + entries.join(u',') + u'\n';
     }
-    return goalOfLogs(written, cluster);
+    raft::explore::TableNotes notes;
+    return goalOfLogs(written, cluster, notes);
 }
 
 raft::Expected<Goal> goalOfJson(const QString& text, const raft::Cluster& cluster) {
@@ -141,6 +127,14 @@ std::string wordsOfLog(const goal::PartialLog& log, const raft::Cluster& cluster
 
 } // namespace
 
+bool looksLikeLogs(const std::string& text) {
+    const QString written = QString::fromStdString(text).trimmed();
+    // No condition has a list, and a single word or number is more likely a mistyped promise or time.
+    const QRegularExpression form(written.startsWith(u'{') ? QStringLiteral(R"(\A\{\s*"(?!logs")[^"]*"\s*:\s*\[)")
+                                                           : QStringLiteral(R"([=:：\[\n]|\d[\s,;|/]+\d)"));
+    return written.contains(form);
+}
+
 std::vector<std::string> goalNames() {
     std::vector<std::string> names{"broken"};
     for (std::size_t i = 0; i < raft::kProperties; ++i)
@@ -153,7 +147,7 @@ std::string goalForms() {
            "logs such as 'S1=1,1,2 S2=1,?,*', or a time such as 2s";
 }
 
-raft::Expected<Goal> readGoal(const std::string& text, const raft::Cluster& cluster) {
+raft::Expected<Goal> readGoal(const std::string& text, const raft::Cluster& cluster, raft::explore::TableNotes& notes) {
     const QString written = QString::fromStdString(text).trimmed();
     const std::string word = written.toLower().toStdString();
     if (word == "broken")
@@ -165,10 +159,10 @@ raft::Expected<Goal> readGoal(const std::string& text, const raft::Cluster& clus
     // As with `simulate`, a time counts from the start of the run.
     if (const auto time = parseDuration(word))
         return raft::Condition(raft::condition::Elapsed{std::max<raft::Time>(0, *time - cluster.now())});
-    if (written.startsWith(u'{'))
+    if (written.startsWith(u'{') && !looksLikeLogs(text))
         return goalOfJson(written, cluster);
-    if (written.contains(u'='))
-        return goalOfLogsInWords(written, cluster);
+    if (looksLikeLogs(text))
+        return goalOfLogs(QString::fromStdString(text), cluster, notes);
     return badGoal(inQuotes(written), goalForms());
 }
 

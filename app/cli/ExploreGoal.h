@@ -2,6 +2,7 @@
 #pragma once
 
 #include "raftcore/explore/Goal.h"
+#include "raftcore/explore/LogTable.h"
 
 #include <string>
 #include <vector>
@@ -16,7 +17,10 @@ std::vector<std::string> goalNames();
 std::string goalForms();
 
 /// Reads a goal for a search that starts with this cluster. An error names the option, the place and what is allowed.
-raft::Expected<raft::explore::Goal> readGoal(const std::string& text, const raft::Cluster& cluster);
+raft::Expected<raft::explore::Goal> readGoal(const std::string& text, const raft::Cluster& cluster,
+                                             raft::explore::TableNotes& notes);
+/// True if a goal is meant as a table of logs.
+bool looksLikeLogs(const std::string& text);
 
 /// A goal that `readGoal` returned, as a statement without its full stop: "S2 is leader".
 std::string statementOf(const raft::explore::Goal& goal, const raft::Cluster& cluster);

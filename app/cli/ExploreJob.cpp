@@ -131,12 +131,44 @@ std::string allowedList(const raft::explore::Limits& limits, const raft::explore
     return raft::listOf(parts, ",");
 }
 
+/// The table's solver knows Figure 2 from a new cluster, and no limit but time.
+bool suitsTableSolver(const ExploreArguments& arguments) {
+    return arguments.file.isEmpty() && !arguments.walk && arguments.allowed.empty() && !arguments.situations &&
+           !arguments.memory && arguments.defects.empty() && arguments.configuration.options == raft::Options();
+}
+
+raft::Expected<void> takeTable(Job& job, const ExploreArguments& arguments, const raft::explore::TableNotes& notes) {
+    const auto* wanted = std::get_if<raft::explore::goal::Logs>(&job.goal);
+    const bool hasNotes = notes != raft::explore::TableNotes();
+    if (wanted && suitsTableSolver(arguments)) {
+        raft::explore::Table table{raft::LogTable(job.start.cluster.hosts().size()), notes};
+        job.unnamed = job.start.cluster.servers();
+        for (const raft::explore::goal::PartialLog& log : wanted->logs) {
+            table.logs[log.server - 1] = log.terms;
+            job.unnamed.erase(log.server);
+        }
+        const auto valid = raft::explore::validate(table);
+        if (!valid && hasNotes)
+            return raft::failure("--until", raft::Text("%1", {valid.error().message()}));
+        if (valid && (!hasNotes || job.unnamed.empty()) &&
+            std::none_of(wanted->logs.begin(), wanted->logs.end(), [](const auto& log) { return log.isOpen; }))
+            job.table = std::move(table);
+    }
+    if (job.table || !hasNotes)
+        return {};
+    return badArgument("--until", "this search takes no first index, leader, currentTerm or commit mark",
+                       "those with the whole logs of all servers of a new cluster, without options, defects or limits");
+}
+
 raft::Expected<void> takeQuestion(Job& job, const ExploreArguments& arguments) {
     const raft::Cluster& cluster = job.start.cluster;
-    auto wanted = readGoal(arguments.until, cluster);
+    raft::explore::TableNotes notes;
+    auto wanted = readGoal(arguments.until, cluster, notes);
     if (!wanted)
         return tl::unexpected(wanted.error());
     job.goal = std::move(*wanted);
+    if (auto taken = takeTable(job, arguments, notes); !taken)
+        return taken;
     const raft::explore::Limits usual =
         arguments.walk ? raft::explore::walkLimits(cluster) : raft::explore::usualLimits(cluster, job.goal);
     const auto limits = raft::explore::withAllowed(usual, raft::listOf(arguments.allowed, ","));

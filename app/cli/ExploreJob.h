@@ -3,6 +3,7 @@
 
 #include "app/cli/ExploreCommand.h"
 #include "raftcore/explore/Limits.h"
+#include "raftcore/explore/LogTable.h"
 #include "raftcore/explore/Rehearsal.h"
 
 #include <QJsonObject>
@@ -29,6 +30,9 @@ struct Job {
     /// Those of the file, which a run that is made from it keeps.
     std::string author{};
     std::string license{};
+    /// The goal as a table, if the table's solver can answer the question. The rows of `unnamed` stand for any log.
+    std::optional<raft::explore::Table> table{};
+    raft::ServerSet unnamed{};
 };
 
 /// Nothing if an argument or the file is bad; it has then printed why.

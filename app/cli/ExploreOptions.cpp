@@ -50,7 +50,7 @@ Value memoryInto(ExploreArguments& to) {
         units[prefix + "ib"] = std::pow(kBinary, power++);
     }
     Value memory = amountInto(to.memory, units, 1e6, "megabytes from 1, or with a unit, as in 500MB, 2G or 2GiB");
-    memory.usual = "4GB, but at most half of the machine's memory";
+    memory.usual = "4GB, but at most half of what the machine or the job has left";
     return memory;
 }
 

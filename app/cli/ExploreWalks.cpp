@@ -5,8 +5,7 @@
 #include "raftcore/explore/Confirmation.h"
 #include "raftcore/explore/Walk.h"
 #include "raftcore/history/Conditions.h"
-
-#include <QThread>
+#include "widgets/explore/Running.h"
 
 #include <condition_variable>
 #include <cstdlib>
@@ -29,8 +28,8 @@ public:
         : next_(seeds.first)
         , nextToTake_(seeds.first)
         , last_(seeds.last) {
-        for (std::uint64_t i = 0; i < threads && i <= seeds.last - seeds.first; ++i)
-            threads_.emplace_back([this, &start, &world] { work(start, world); });
+        threads_ = startThreads(std::min<std::uint64_t>(threads, seeds.last - seeds.first + 1),
+                                [this, &start, &world](std::size_t) { work(start, world); });
     }
     /// Waits until all seeds are done.
     ~Walkers() {
@@ -39,6 +38,8 @@ public:
     }
     Walkers(const Walkers&) = delete;
     Walkers& operator=(const Walkers&) = delete;
+
+    [[nodiscard]] bool hasThreads() const { return !threads_.empty(); }
 
     /// Waits a moment, and returns the runs of the next seeds, as far as they are done.
     std::vector<raft::explore::Walk> take() {
@@ -146,8 +147,11 @@ int walkSeeds(const ExploreArguments& arguments, Job& job) {
         return printErrors(arguments.file.isEmpty() ? QStringLiteral("raftarium") : arguments.file, {world.error()});
     const SeedRange range = *arguments.walk;
     const std::uint64_t count = range.last - range.first + 1;
-    const auto cores = static_cast<std::size_t>(QThread::idealThreadCount());
-    Walkers walkers(job.start, *world, range, arguments.threads == 0 ? cores : arguments.threads);
+    Walkers walkers(job.start, *world, range, usableThreads(arguments.threads));
+    if (!walkers.hasThreads()) {
+        printLine("raftarium: the system allows no further thread.", stderr);
+        return kStopped;
+    }
     WalkTotals totals;
     while (totals.seeds < count) {
         if (const std::string stopped = watch.reasonToStop(); !stopped.empty() || std::ferror(stdout)) {

@@ -275,6 +275,8 @@ void printViolations(const std::vector<raft::Violation>& violations, const Clust
                      raft::propertyText(violation.property).title,
                      raft::printable(violation.text.english() + witnesses + (witnesses.empty() ? "" : ")")).c_str());
     }
+    if (!violations.empty() && !violations.front().cause.empty())
+        printLine("raftarium: " + violations.front().cause.english(), stderr);
 }
 
 /// Prints the end of the output and all problems found. Returns the exit status.

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/check/Safety.h"
+#include "raftcore/check/start/Reachability.h"
 
 #include <algorithm>
 #include <utility>
@@ -81,10 +82,47 @@ Safety::Safety(const Cluster& start) : answers_(start) {
     Look look{states, kNoEvent, start.now()};
     for (const Host& host : start.hosts())
         lookAt(host.server.state(), look);
+    if (start.eventCount() == 0 && !start.hasGuests())
+        noteCommittedAtStart(start);
+    noteCause(start, 0);
+}
+
+/// Nobody knows who committed these entries; every leader from the last term with entries on must have them.
+void Safety::noteCommittedAtStart(const Cluster& start) {
+    const Log& log = start.committed();
+    const StartingServer& latest = start.configuration().servers[start.configuration().mostUpToDate()];
+    committedAtStart_ = log.lastIndex();
+    committed_ = {};
+    while (committed_.size() < log.baseIndex())
+        committed_.push_back({});
+    std::uint64_t prefix = log.hashUpTo(log.baseIndex());
+    for (Index index = log.baseIndex() + 1; index <= log.lastIndex(); ++index) {
+        prefix += log.at(index).hash(index);
+        committed_.push_back({log.at(index), prefix, latest.lastTerm() - 1, kNoEvent, latest.id});
+    }
+}
+
+/// Names an impossible start in the violations after the first `known`.
+void Safety::noteCause(const Cluster& cluster, std::size_t known) {
+    for (std::size_t i = known; i < violations_.size(); ++i) {
+        Violation violation = violations_[i];
+        if (i > 0) {
+            violation.cause = violations_[0].cause;
+        } else if (const StartVerdict start = judgeStart(cluster.configuration()); start.reachable == Reachable::no) {
+            const bool hasDefects = std::any_of(cluster.hosts().begin(), cluster.hosts().end(),
+                                                [](const Host& each) { return !each.server.defects().empty(); });
+            violation.cause = hasDefects
+                                  ? QT_TRANSLATE_NOOP("text", "The cause may be the start, which Raft cannot reach:")
+                                  : QT_TRANSLATE_NOOP("text", "The cause is the start, which Raft cannot reach:");
+            violation.cause.next.push_back(start.refusal.reason);
+        }
+        violations_.set(i, std::move(violation));
+    }
 }
 
 bool Safety::observe(const Cluster& after, const EventRecord& record) {
     const StatesOf states(after);
+    const std::size_t known = violations_.size();
     bool held = true;
     if (record.server != 0) {
         held = observe(states, record.server, record.index, record.time);
@@ -96,6 +134,8 @@ bool Safety::observe(const Cluster& after, const EventRecord& record) {
         held = false;
         violations_.push_back(std::move(*broken));
     }
+    if (!held)
+        noteCause(after, known);
     return held;
 }
 
@@ -114,8 +154,10 @@ std::vector<Violation> Safety::firstViolations(EventIndex events) const {
 }
 
 bool Safety::conclude(const Cluster& end) {
-    if (auto broken = answers_.conclude(end))
+    if (auto broken = answers_.conclude(end)) {
         violations_.push_back(std::move(*broken));
+        noteCause(end, violations_.size() - 1);
+    }
     return holds();
 }
 
@@ -319,7 +361,13 @@ void Safety::reportLacking(const Witness& leader, Index index, const Committed& 
     violation.other = {lost.server, lost.term, lost.entry, lost.event};
     const std::string name = look.states.nameOf(leader.server);
     const std::string committer = look.states.nameOf(lost.server);
-    if (leader.entry) {
+    if (index <= committedAtStart_) {
+        violation.text = {
+            QT_TRANSLATE_NOOP(
+                "text",
+                "%1 leads term %2 without the entry of term %3 at index %4, which was committed before the start"),
+            {name, number(leader.term), number(lost.entry.term), number(index)}};
+    } else if (leader.entry) {
         violation.text = {QT_TRANSLATE_NOOP("text", "%1 leads term %2 with an entry of term %3 (%4) at index %5, where "
                                                     "%6 committed one of term %7 (%8) in term %9"),
                           {name, number(leader.term), number(leader.entry->term),

@@ -125,6 +125,8 @@ private:
         return committed_[static_cast<std::size_t>(index - 1)];
     }
     [[nodiscard]] Index committedUpToTerm(Term term) const;
+    void noteCommittedAtStart(const Cluster& start);
+    void noteCause(const Cluster& cluster, std::size_t known);
     void lookAt(const ServerState& state, Look& look);
     [[nodiscard]] bool isKnownAppend(const Log& log, const Seen& seen) const;
     void followLog(const ServerState& state, Seen& seen, Look& look);
@@ -144,6 +146,7 @@ private:
     PersistentMap<Term, Elected> elected_;
     /// By index.
     PersistentVector<Committed> committed_;
+    Index committedAtStart_ = 0;
     /// By index.
     PersistentVector<Applied> applied_;
     /// The hash of a log up to some index, and of all but its last entry.

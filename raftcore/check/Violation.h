@@ -69,6 +69,8 @@ struct Violation {
     Text text;
     /// Linearizability: the request whose answer no order explains. Else 0.
     std::uint64_t request = 0;
+    /// If the run began in a state that Raft cannot reach: says so, and why, without a full stop.
+    Text cause{};
     bool operator==(const Violation&) const = default;
 };
 

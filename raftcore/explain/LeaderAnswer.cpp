@@ -143,6 +143,7 @@ Diagnosis campaignAnswer(const Cluster& cluster, const ServerState& candidate) {
                                                 : QT_TRANSLATE_NOOP("text", "The answers of %1 have not arrived."),
                              {explaining::namesOf(silent, cluster)}});
     }
+    explaining::addOutdatedConfigurations(cluster, text);
     const bool isSplit = addRivals(cluster, text);
     return {std::move(text), isSplit ? Rule::randomizedTimeouts : asksFirst ? Rule::preVote : Rule::candidates2};
 }
@@ -197,7 +198,8 @@ Diagnosis silenceAnswer(const Cluster& cluster) {
     const ServerSet away =
         explaining::addObstacles(cluster, state.id, state.configuration.allVoters(), MessageKind::requestVote, text);
     addMinority(state, away, text);
-    addStrangers(cluster, state, text);
+    if (!explaining::addOutdatedConfigurations(cluster, text))
+        addStrangers(cluster, state, text);
     return {std::move(text), rule};
 }
 

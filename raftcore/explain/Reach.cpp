@@ -145,4 +145,38 @@ ServerSet addObstacles(const Cluster& cluster, ServerId asker, const ServerSet& 
     return named;
 }
 
+bool addOutdatedConfigurations(const Cluster& cluster, Text& text) {
+    std::vector<const ServerState*> running;
+    for (const Host& host : cluster.hosts()) {
+        if (host.isActive() && host.server.mayCampaign())
+            running.push_back(&host.server.state());
+    }
+    if (running.empty())
+        return false;
+    const ServerState& latest = **std::max_element(running.begin(), running.end(), [](const auto* a, const auto* b) {
+        return isBehind(a->persistent.log, b->persistent.log);
+    });
+    const ServerSet voters = latest.configuration.allVoters();
+    const std::size_t said = text.next.size();
+    for (const ServerState* each : running) {
+        if (each->configurationIndex >= latest.configurationIndex || each->configuration.allVoters() == voters)
+            continue;
+        const bool isRemoved = !latest.configuration.members().contains(each->id) &&
+                               latest.configurationIndex <= cluster.committed().lastIndex();
+        text.next.push_back({isRemoved ? QT_TRANSLATE_NOOP("text", "%1 was removed and does not know it.")
+                                       : QT_TRANSLATE_NOOP("text", "%1 has not heard of %2's configuration."),
+                             {cluster.nameOf(each->id), cluster.nameOf(latest.id)}});
+    }
+    if (text.next.size() == said)
+        return false;
+    Text obstacles;
+    const ServerSet away = addObstacles(cluster, latest.id, voters, MessageKind::requestVote, obstacles);
+    text.next.push_back(
+        {latest.configuration.isMajority(voters.without(away)) ? QT_TRANSLATE_NOOP("text", "%1's voters are %2.")
+         : away.size() == 1 ? QT_TRANSLATE_NOOP("text", "%1's voters are %2, so it needs %3.")
+                            : QT_TRANSLATE_NOOP("text", "%1's voters are %2, so it needs votes from among %3."),
+         {cluster.nameOf(latest.id), namesOf(voters, cluster), namesOf(away, cluster)}});
+    return true;
+}
+
 } // namespace raft::explaining

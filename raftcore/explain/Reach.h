@@ -38,4 +38,8 @@ bool holdsEntryOf(const Log& leader, const Log& follower, Index index);
 ServerSet addObstacles(const Cluster& cluster, ServerId asker, const ServerSet& others, MessageKind request,
                        Text& text);
 
+/// If running servers count votes by different configurations, says who is out of date, and whom the server with the
+/// latest one needs. False if they agree.
+bool addOutdatedConfigurations(const Cluster& cluster, Text& text);
+
 } // namespace raft::explaining

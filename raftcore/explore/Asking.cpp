@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "raftcore/check/start/Reachability.h"
 #include "raftcore/explain/Reach.h"
 #include "raftcore/explore/Inquiry.h"
 #include "raftcore/explore/Rulings.h"
@@ -27,9 +28,45 @@ bool isOutsideRaft(const Action& action) {
 }
 
 bool startsOutsideRaft(const ClusterConfiguration& start) {
-    return std::any_of(start.servers.begin(), start.servers.end(), [&start](const StartingServer& server) {
-        return server.guest || !server.defects.value_or(start.defects).empty();
-    });
+    return std::any_of(start.servers.begin(), start.servers.end(),
+                       [&start](const StartingServer& server) {
+                           return server.guest || !server.defects.value_or(start.defects).empty();
+                       }) ||
+           judgeStart(start).reachable == Reachable::no;
+}
+
+/// Halves the events from `low` to `high`, after which `holds` is true, to find where it turns true.
+EventIndex firstEventsWith(EventIndex low, EventIndex high, const std::function<bool(EventIndex)>& holds) {
+    while (low < high) {
+        const EventIndex middle = low + (high - low) / 2;
+        if (holds(middle))
+            high = middle;
+        else
+            low = middle + 1;
+    }
+    return high;
+}
+
+/// Nothing if the entry is not safe after `events`, or was so from the start.
+std::optional<Time> timeOfSafety(const BranchHistory& history, EventIndex events, Index index, Term term) {
+    const auto isSafe = [&](EventIndex count) {
+        return ruleOutLoss(history.stateAfter(count), index, term, {}).has_value();
+    };
+    const auto isOnMajority = [&](EventIndex count) {
+        const Cluster then = history.stateAfter(count);
+        ServerSet holders;
+        for (const Host& host : then.hosts()) {
+            if (mayHold(host.durable().log, index, term, then.committed()))
+                holders.insert(host.id());
+        }
+        return isCommitted(then, index, term) || then.hosts().front().server.state().configuration.isMajority(holders);
+    };
+    if (!isSafe(events))
+        return std::nullopt;
+    // A candidate can leave the rules in doubt for a while, so the usual moment is tried first.
+    const EventIndex stored = firstEventsWith(0, events, isOnMajority);
+    const EventIndex first = isSafe(stored) ? stored : firstEventsWith(stored, events, isSafe);
+    return first == 0 ? std::nullopt : std::optional(history.timeAfter(first));
 }
 
 } // namespace
@@ -48,6 +85,8 @@ Background backgroundOf(const Timeline& timeline, const Question& question) {
         if (const EventIndex event = history.safety().committedBy(question.index); event != kNoEvent && event < events)
             background.committedAt = history.record(event).time;
     }
+    if (entry && question.topic == Topic::loss && !background.isTampered)
+        background.safeAt = timeOfSafety(history, events, question.index, entry->term);
     return background;
 }
 

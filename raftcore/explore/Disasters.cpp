@@ -6,6 +6,7 @@
 #include "raftcore/explore/World.h"
 
 #include <algorithm>
+#include <set>
 
 // Most mistakes show with three servers, three elections, a crash and two commands. Some need more, and get less of the
 // rest, so that the search still ends soon.
@@ -94,6 +95,33 @@ void raise(Limits& limits, const char* list) {
         limits.most[i] = std::max(limits.most[i], other.most[i]);
 }
 
+/// Each entry that nobody has yet takes a command, and each new term an election and perhaps its leader's crash.
+void raiseForLogs(Limits& limits, const goal::Logs& wanted, const Cluster& cluster) {
+    std::set<std::pair<Index, Term>> missing;
+    Term last = 0;
+    for (const goal::PartialLog& log : wanted.logs) {
+        for (std::size_t i = 0; i < log.terms.size(); ++i) {
+            missing.emplace(i + 1, log.terms[i]);
+            last = std::max(last, log.terms[i]);
+        }
+    }
+    Term begun = 0;
+    for (const Host& host : cluster.hosts()) {
+        const PersistentState& disk = host.server.state().persistent;
+        begun = std::max(begun, disk.currentTerm);
+        std::erase_if(missing, [&disk](const auto& entry) {
+            return disk.log.has(entry.first) && (entry.second == 0 || disk.log.termAt(entry.first) == entry.second);
+        });
+    }
+    const auto allow = [&limits](Allowance what, std::uint64_t count) {
+        limits[what] = std::max(limits[what], static_cast<std::uint8_t>(std::min<std::uint64_t>(count, kHighestLimit)));
+    };
+    const Term terms = last - std::min(last, begun);
+    allow(Allowance::commands, missing.size());
+    allow(Allowance::elections, terms + 1);
+    allow(Allowance::crashes, terms - std::min<Term>(terms, 1));
+}
+
 void switchOn(Options& options, unsigned features) {
     options.noOp = options.noOp || (features & kNoOp) != 0;
     options.singleServerChanges = options.singleServerChanges || (features & kSingle) != 0;
@@ -158,6 +186,8 @@ Limits usualLimits(const Cluster& cluster, const Goal& goal) {
     const auto* broken = std::get_if<goal::Broken>(&goal);
     if (!broken)
         raise(limits, "elections=4,crashes=1,commands=4,heartbeats=2");
+    if (const auto* logs = std::get_if<goal::Logs>(&goal))
+        raiseForLogs(limits, *logs, cluster);
     if (broken && (cluster.options().leaseReads || broken->property == Property::linearizability))
         raise(limits, "reads=1");
     if (dependsOnTime(cluster))

@@ -68,7 +68,7 @@ ServerSet Enactment::votersFor(const Reign& reign) const {
     ServerSet voters;
     for (std::size_t i = 0; i < servers && voters.size() < servers / 2; ++i) {
         const auto id = static_cast<ServerId>((first + i) % servers + 1);
-        if (id != reign.leader && rankOf(id) <= rankOf(reign.leader))
+        if (id != reign.leader && reign.electorate.contains(id) && rankOf(id) <= rankOf(reign.leader))
             voters.insert(id);
     }
     return voters;
@@ -200,9 +200,21 @@ static std::string countedInRun(std::size_t count, const char* one, const char* 
     return count == 1 ? asWords(one) : number(count) + " " + asWords(many);
 }
 
-std::optional<OccurrenceReply> Enactment::finish(const LogTable& table) {
-    if (chapters_.size() != reigns_.size() || tableOf(cluster_) != table || !safety_.conclude(cluster_) ||
-        !safety_.holds())
+static bool hasReachedStart(const Cluster& cluster, const ClusterConfiguration& wanted, const ServerSet& unknown) {
+    const auto isReached = [&](const StartingServer& server) {
+        const ServerState& state = cluster.server(server.id);
+        bool isSame = state.persistent.log.lastIndex() == server.lastIndex();
+        for (Index index = 1; isSame && index <= server.lastIndex(); ++index)
+            isSame = state.persistent.log.termAt(index) == server.termAt(index);
+        return unknown.contains(server.id) || (isSame && (server.id != wanted.leader || state.role == Role::leader));
+    };
+    return cluster.committed().lastIndex() >= wanted.committed &&
+           std::all_of(wanted.servers.begin(), wanted.servers.end(), isReached);
+}
+
+std::optional<OccurrenceReply> Enactment::finish(const ClusterConfiguration& wanted, const ServerSet& unknown) {
+    if (chapters_.size() != reigns_.size() || !hasReachedStart(cluster_, wanted, unknown) ||
+        !safety_.conclude(cluster_) || !safety_.holds())
         return std::nullopt;
     OccurrenceReply reply{OccurrenceReply::Verdict::yes};
     proof_.steps = proof_.captions.size();

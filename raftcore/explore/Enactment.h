@@ -2,7 +2,8 @@
 #pragma once
 
 #include "raftcore/check/Safety.h"
-#include "raftcore/explore/Succession.h"
+#include "raftcore/check/start/Succession.h"
+#include "raftcore/explore/Occurrence.h"
 
 // Makes a real Cluster do what the leaders of a succession do, with ordinary actions.
 
@@ -14,8 +15,9 @@ public:
 
     /// Executes the next term; false when none is left, or the cluster did something else.
     bool advance();
-    /// The "yes" with its run; nothing unless the cluster has ended with these logs, and kept all promises.
-    std::optional<OccurrenceReply> finish(const LogTable& table);
+    /// The "yes" with its run; nothing unless the cluster has ended with the wanted logs, leader and commits, and kept
+    /// all promises.
+    std::optional<OccurrenceReply> finish(const ClusterConfiguration& wanted, const ServerSet& unknown);
 
 private:
     /// What has happened in a term, for the scenes.

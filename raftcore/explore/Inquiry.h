@@ -49,6 +49,8 @@ struct Background {
     bool isTampered = false;
     /// When the entry in question was committed, if it is.
     std::optional<Time> committedAt{};
+    /// Since when the rules show that it cannot be lost, which can be earlier. Only for a question about its loss.
+    std::optional<Time> safeAt{};
 };
 
 Background backgroundOf(const Timeline& timeline, const Question& question);

@@ -112,6 +112,23 @@ Text necessityOf(const Matter& matter, const Cluster& cluster) {
     return {QT_TRANSLATE_NOOP("text", "Not while %3 leads term %4 (%1, up to %2): it takes a new election."), covered};
 }
 
+/// Says so if a server cannot win before repairs, and the number of running voters explains that.
+Text tooFewRunning(const Matter& matter, const Cluster& cluster) {
+    if (matter.server == 0 || !matter.approaches.front().isClosed())
+        return {};
+    const Configuration& own = cluster.server(matter.server).configuration;
+    ServerSet running;
+    for (const Host& host : cluster.hosts()) {
+        if (host.isActive() && own.isVoter(host.id()))
+            running.insert(host.id());
+    }
+    if (own.isMajority(running) || !own.outgoing.empty())
+        return {};
+    return {running.size() == 1 ? QT_TRANSLATE_NOOP("text", "Not now: %1 of its %2 voters runs")
+                                : QT_TRANSLATE_NOOP("text", "Not now: %1 of its %2 voters run"),
+            {number(running.size()), number(own.voters.size())}};
+}
+
 /// The search that allows most, among those that have begun; null if there is none.
 const Approach* widestOf(const Matter& matter) {
     const auto found = std::find_if(matter.approaches.rbegin(), matter.approaches.rend(),
@@ -134,8 +151,9 @@ Text nobodyAsThingsStand(const std::vector<Matter>& matters, const Cluster& clus
             return {};
         situations += matter.approaches.front().finding.situations;
     }
-    if (situations == 0)
-        return QT_TRANSLATE_NOOP("text", "Nobody can win as things stand.");
+    Text plain = QT_TRANSLATE_NOOP("text", "Nobody can win as things stand.");
+    if (explaining::addOutdatedConfigurations(cluster, plain) || situations == 0)
+        return plain;
     return {QT_TRANSLATE_NOOP("text", "Nobody can win as things stand (%1, up to %2)."),
             {situationsOf(situations), wordsOf(limitsOfQuestions(cluster))}};
 }
@@ -194,7 +212,7 @@ Expected<std::vector<Matter>> mattersOf(const Cluster& cluster, const Background
     if (!isLoss && isCommitted(cluster, index, term))
         matter.ruling = alreadyCommitted(background);
     else if (trustsRules && isLoss)
-        matter.ruling = ruleOutLoss(cluster, index, term, background.committedAt);
+        matter.ruling = ruleOutLoss(cluster, index, term, background);
     else if (trustsRules)
         matter.ruling = ruleOutCommit(cluster, question.server, index);
     if (matter.ruling)
@@ -209,6 +227,10 @@ Claim claimOf(const Matter& matter, const Cluster& cluster, bool isOver) {
     if (matter.needs) {
         Claim claim = matter.needs->claim;
         Text detail = necessityOf(matter, cluster);
+        if (Text few = tooFewRunning(matter, cluster); !few.empty()) {
+            claim.brief = std::move(few);
+            detail = QT_TRANSLATE_NOOP("text", "It could after repairs.");
+        }
         addSentences(detail, std::move(claim.detail));
         claim.detail = std::move(detail);
         return claim;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/explore/Needs.h"
 
+#include "raftcore/explain/Reach.h"
 #include "raftcore/explore/Captions.h"
 #include "raftcore/explore/Prelude.h"
 #include "raftcore/explore/Rulings.h"
@@ -88,6 +89,30 @@ private:
              : votes.size() == 1 ? QT_TRANSLATE_NOOP("text", "%1 wins term %2 with the vote of %3.")
                                  : QT_TRANSLATE_NOOP("text", "%1 wins term %2 with the votes of %3."),
              {now_.nameOf(winner), number(now_.server(winner).persistent.currentTerm), namesIn(votes, now_)});
+        if (const auto* wins = std::get_if<goal::Wins>(&goal_); wins && wins->server == winner)
+            tellAllVoters(winner, votes);
+    }
+
+    /// The run ends with a bare majority.
+    void tellAllVoters(ServerId winner, const ServerSet& counted) {
+        const ServerState& own = now_.server(winner);
+        const Term term = own.persistent.currentTerm;
+        Log log = own.persistent.log;
+        // Its no-op came after the votes.
+        if (log.lastTerm() == term && log.has(log.lastIndex()))
+            log.truncateFrom(log.lastIndex());
+        ServerSet willing = counted;
+        for (const Host& host : now_.hosts()) {
+            const PersistentState& other = host.server.state().persistent;
+            const bool hasVote = other.currentTerm < term ||
+                                 (other.currentTerm == term && (other.votedFor == 0 || other.votedFor == winner));
+            if (host.id() != winner && host.isActive() && hasVote && own.configuration.isVoter(host.id()) &&
+                !explaining::isBehind(log, other.log) &&
+                explaining::passes(now_, MessageKind::requestVote, winner, host.id()))
+                willing.insert(host.id());
+        }
+        if (willing != counted)
+            tell(QT_TRANSLATE_NOOP("text", "In all, it can get the votes of %1."), {namesIn(willing, now_)});
     }
 
     void noteCommit(const Event& event, const goal::Commits& wanted) {

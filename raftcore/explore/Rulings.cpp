@@ -307,7 +307,8 @@ bool isCutOffFromVotes(const Cluster& cluster, ServerId server) {
     }
     // A request that was sent before its link became lossy may still arrive.
     for (const Message* message : messages) {
-        if (message->kind() == MessageKind::requestVote && message->from == server &&
+        const Host* asked = cluster.findHost(message->to);
+        if (message->kind() == MessageKind::requestVote && message->from == server && asked && asked->isActive() &&
             !cluster.network().isCut(server, message->to))
             reached.insert(message->to);
     }
@@ -334,13 +335,17 @@ std::string secondsOf(Time time) {
     return asFigure(number(whole / 1'000) + "." + number(1'000 + whole % 1'000).substr(1));
 }
 
-std::optional<Claim> ruleOutLoss(const Cluster& cluster, Index index, Term term, std::optional<Time> committedAt) {
+std::optional<Claim> ruleOutLoss(const Cluster& cluster, Index index, Term term, const Background& background) {
+    const std::vector<std::string> times{secondsOf(background.safeAt.value_or(0)),
+                                         secondsOf(background.committedAt.value_or(0))};
     if (isCommitted(cluster, index, term) && isCommitSound(cluster)) {
         Claim claim = ruledOut(
             QT_TRANSLATE_NOOP("text", "It is committed, so every later leader holds it (Leader Completeness)."),
             Rule::electionRestriction);
-        claim.brief = committedAt ? Text(QT_TRANSLATE_NOOP("text", "No: safe since %1 s"), {secondsOf(*committedAt)})
-                                  : Text(QT_TRANSLATE_NOOP("text", "No: it is safe"));
+        claim.brief = {!background.safeAt || !background.committedAt ? QT_TRANSLATE_NOOP("text", "No: it is safe")
+                       : times[0] == times[1]                        ? QT_TRANSLATE_NOOP("text", "No: safe since %1 s")
+                                              : QT_TRANSLATE_NOOP("text", "No: safe since %1 s, committed since %2 s"),
+                       times};
         return claim;
     }
     const ServerSet guardians = guardiansOf(cluster, index, term);
@@ -350,8 +355,10 @@ std::optional<Claim> ruleOutLoss(const Cluster& cluster, Index index, Term term,
                                                       "to date enough to get one of these votes."),
                             {namesIn(guardians, cluster)}},
                            Rule::electionRestriction);
-    claim.brief = isCommitted(cluster, index, term) ? QT_TRANSLATE_NOOP("text", "No: it is safe")
-                                                    : QT_TRANSLATE_NOOP("text", "No: safe, but not committed yet");
+    claim.brief = {isCommitted(cluster, index, term) ? QT_TRANSLATE_NOOP("text", "No: it is safe")
+                   : background.safeAt ? QT_TRANSLATE_NOOP("text", "No: safe since %1 s, but not committed yet")
+                                       : QT_TRANSLATE_NOOP("text", "No: safe, but not committed yet"),
+                   times};
     return claim;
 }
 

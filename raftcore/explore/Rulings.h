@@ -18,7 +18,7 @@ bool isCutOffFromVotes(const Cluster& cluster, ServerId server);
 ServerSet votersAheadOf(const Cluster& cluster, ServerId server);
 
 /// Why an entry cannot be lost.
-std::optional<Claim> ruleOutLoss(const Cluster& cluster, Index index, Term term, std::optional<Time> committedAt);
+std::optional<Claim> ruleOutLoss(const Cluster& cluster, Index index, Term term, const Background& background);
 
 /// Why the entry that a server holds at this index, and that is not committed, never will be.
 std::optional<Claim> ruleOutCommit(const Cluster& cluster, ServerId server, Index index);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/files/ScenarioFile.h"
 
+#include "raftcore/check/start/Reachability.h"
 #include "raftcore/files/FieldReader.h"
 #include "raftcore/files/PlainText.h"
 #include "raftcore/files/ScenarioFileParts.h"
@@ -137,6 +138,14 @@ private:
             return;
         for (const StartingServer& server : scenario_.cluster.servers)
             servers_.insert(server.id);
+        if (!findings_.problems.empty() || (scenario_.minorVersion < kJudgedSince && !scenario_.cluster.tellsPast()))
+            return;
+        // In a newer file, fields that this version ignores may explain the start.
+        if (auto chosen = withChosenTerms(scenario_.cluster))
+            scenario_.cluster = std::move(*chosen);
+        else if (!findings_.newer)
+            findings_.add(place, chosen.error().reason,
+                          QT_TRANSLATE_NOOP("text", "allowed: a start that Raft can reach"));
     }
 
     void readProgram(const JsonValue& value) {

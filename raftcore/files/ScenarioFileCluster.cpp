@@ -38,6 +38,9 @@ public:
             if (const auto number = behaviour->integer(1, static_cast<std::uint64_t>(kPresentBehaviour)))
                 configuration_.behaviour = static_cast<Behaviour>(*number);
         }
+        if (const auto leader = object_.find("leader"))
+            configuration_.leader = FieldReader(object_, {}).serverOf(*leader).value_or(0);
+        FieldReader(object_, {}).count("committed", configuration_.committed);
         FieldReader(object_, {}).boolean("live", configuration_.isLive);
         object_.finish();
         return std::move(configuration_);

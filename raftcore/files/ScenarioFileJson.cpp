@@ -178,6 +178,8 @@ Json clusterJson(const ClusterConfiguration& cluster, const std::vector<UnknownF
     Json json{{"servers", startingServersJson(cluster.servers, places)},
               {"seed", cluster.seed},
               {"preset", presetNames()[preset]}};
+    FieldWriter(json).optionalServer("leader", cluster.leader);
+    FieldWriter(json).count("committed", cluster.committed);
     if (Json options = fieldsJson(action::SetOptions::differing(cluster.options, presetAt(preset))); !options.empty())
         json["options"] = std::move(options);
     if (Json timing = fieldsJson(action::SetTiming::differing(cluster.timing, Timing())); !timing.empty())

@@ -133,7 +133,13 @@ std::optional<Condition> StepReader::condition(const JsonValue& value) const {
         value.findings().sawUnknownName = true;
         return {};
     }
-    if (all.size() != 1) {
+    if (all.size() > 1) {
+        value.findings().add(
+            value.where(), {QT_TRANSLATE_NOOP("text", "%1 and %2 cannot be combined"), {all[0].name(), all[1].name()}},
+            QT_TRANSLATE_NOOP("text", "allowed: one condition at a time"));
+        return {};
+    }
+    if (all.empty()) {
         value.refuse({QT_TRANSLATE_NOOP("text", "allowed: a condition with one of %1"), {names}});
         return {};
     }

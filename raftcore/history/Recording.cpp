@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/history/Recording.h"
 
+#include "raftcore/simulation/Actions.h"
 #include "raftcore/simulation/SettingActions.h"
 
 #include <algorithm>
@@ -94,20 +95,43 @@ EventIndex eventsOf(const Scenario& recording) {
     return events;
 }
 
+/// What chatty live servers print would soon fill a file, so only the latest is kept. No hash covers it.
+static void dropOldPrints(Scenario& recording) {
+    constexpr std::size_t kMostPrinted = 4'000'000;
+    if (!recording.cluster.isLive)
+        return;
+    for (ScenarioBranch& branch : recording.branches) {
+        std::size_t printed = 0;
+        for (auto step = branch.steps.rbegin(); step != branch.steps.rend(); ++step) {
+            auto* action = std::get_if<Action>(&step->what);
+            const auto* observe = action ? action->as<action::Observe>() : nullptr;
+            if (!observe || observe->what->text.empty())
+                continue;
+            printed += observe->what->text.text().size();
+            if (printed <= kMostPrinted / recording.branches.size())
+                continue;
+            Observation silent = *observe->what;
+            silent.text = {};
+            *action = action::Observe{observe->server, Shared(std::move(silent))};
+        }
+    }
+}
+
 Scenario presentBranchOf(const Timeline& timeline) {
     Scenario scenario;
-    scenario.minorVersion = kPresentMinor;
+    scenario.minorVersion = minorVersionFor(timeline.configuration());
     scenario.cluster = timeline.configuration();
     for (const PlacedAction& placed : timeline.history().actions())
         scenario.branches.front().steps.push_back({placement::AtEvent{placed.event, placed.time}, placed.action, {}});
     for (const Bookmark* bookmark : timeline.tree().captions())
         scenario.bookmarks.push_back({"main", bookmark->events, bookmark->caption, {}, {}});
+    dropOldPrints(scenario);
     return scenario;
 }
 
 Scenario recordingOf(const Timeline& timeline) {
     Scenario scenario;
-    scenario.minorVersion = kPresentMinor;
+    scenario.minorVersion = minorVersionFor(timeline.configuration());
     scenario.cluster = timeline.configuration();
     scenario.branches.clear();
     for (const BranchInfo& info : timeline.tree().branches()) {
@@ -130,6 +154,7 @@ Scenario recordingOf(const Timeline& timeline) {
         scenario.bookmarks.push_back({timeline.tree().nameOf(bookmark.branch), bookmark.events, bookmark.caption,
                                       bookmark.unknownFields, bookmark.until, bookmark.notes, bookmark.breach});
     }
+    dropOldPrints(scenario);
     return scenario;
 }
 

@@ -112,10 +112,16 @@ struct ScenarioBookmark {
 /// The minor version of the format that introduced the present state hashes; those of older files are not compared.
 inline constexpr std::uint32_t kHashesSince = 1;
 
-/// The latest minor version of the format, in which recordings are written. Only files of a later version may have
-/// unknown fields. Version 1.2 added injected messages, per-server options, disks that lose writes, and starting states
-/// with a snapshot.
-inline constexpr std::uint32_t kPresentMinor = 2;
+/// The minor version from which a start must be one that Raft can reach, and missing terms are chosen for that.
+inline constexpr std::uint32_t kJudgedSince = 3;
+/// The latest minor version of the format. Only files of a later version may have unknown fields.
+inline constexpr std::uint32_t kPresentMinor = 3;
+
+/// The minor version in which a run with this start is written. It is the earlier one where that will do, so that a run
+/// from an older file with an impossible start can be saved and opened again.
+inline std::uint32_t minorVersionFor(const ClusterConfiguration& start) {
+    return start.tellsPast() ? kJudgedSince : kJudgedSince - 1;
+}
 
 /// The user's own Raft program.
 struct ProgramSource {

@@ -16,7 +16,7 @@ void Cluster::settle(Host& host, EventContext& context) {
     if (!effects_.reads.empty())
         endReads(host, context);
     const ServerState& state = host.server.state();
-    noteCommitted(state);
+    noteCommitted(state.persistent.log, state.commitIndex);
     if ((effects_.changed & change::kSnapshot) != 0)
         compactCommitted();
     if (state.lastApplied < host.server.endToApply() && !host.apply.isSet())
@@ -28,13 +28,12 @@ void Cluster::settle(Host& host, EventContext& context) {
 
 /// Leaders 4: a commitIndex rises beyond what the cluster has committed only where a leader has counted a majority;
 /// all other servers learn from leaders.
-void Cluster::noteCommitted(const ServerState& state) {
-    const Log& log = state.persistent.log;
-    if (state.commitIndex <= committed_.lastIndex())
+void Cluster::noteCommitted(const Log& log, Index commitIndex) {
+    if (commitIndex <= committed_.lastIndex())
         return;
     if (log.baseIndex() > committed_.lastIndex())
         committed_.startAfter(log.baseIndex(), log.baseTerm(), log.hashUpTo(log.baseIndex()));
-    for (Index index = committed_.lastIndex() + 1; index <= state.committedEnd(); ++index)
+    for (Index index = committed_.lastIndex() + 1; index <= std::min(commitIndex, log.lastIndex()); ++index)
         committed_.append(log.at(index));
 }
 

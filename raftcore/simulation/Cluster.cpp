@@ -108,11 +108,25 @@ Cluster::Cluster(ClusterConfiguration configuration)
     }
     std::sort(hosts_.begin(), hosts_.end(), [](const Host& a, const Host& b) { return a.id() < b.id(); });
     for (Host& each : hosts_) {
-        if (!each.stopped)
+        if (each.id() == configuration_->leader)
+            startLeading(each);
+        else if (!each.stopped)
             startElectionTimer(each, kNoEvent);
     }
+    noteCommitted(server(configuration_->servers[configuration_->mostUpToDate()].id).persistent.log,
+                  configuration_->committed);
     noteDueEverywhere();
     changeLoad(configuration_->load, kNoEvent);
+}
+
+/// The others hear of it with its first heartbeat.
+void Cluster::startLeading(Host& host) {
+    KnownState leading;
+    leading.role = Role::leader;
+    awake(host).adopt(leading, nullptr, effects_);
+    host.server.startRunning(effects_);
+    orderTimers(host, kNoEvent);
+    effects_.clear();
 }
 
 /// A server can start with a commitIndex; it has then applied those entries.
@@ -126,7 +140,7 @@ void Cluster::startCommitted(Host& host, Index commitIndex) {
             host.store.apply(*command, index);
     }
     host.server.startWith(std::max(commitIndex, covered));
-    noteCommitted(host.server.state());
+    noteCommitted(host.server.state().persistent.log, host.server.state().commitIndex);
 }
 
 Time Cluster::nextEventTime() const {

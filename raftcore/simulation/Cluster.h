@@ -146,6 +146,7 @@ private:
 
     // Cluster.cpp: one event from start to finish.
     void startCommitted(Host& host, Index commitIndex);
+    void startLeading(Host& host);
     Host& host(ServerId id) { return const_cast<Host&>(*findHost(id)); }
     [[nodiscard]] const Host* searchHost(ServerId id) const;
     void ensureHost(ServerId id);
@@ -181,7 +182,7 @@ private:
     void lose(const InFlight& message, LossReason reason, EventContext& context);
     void deliver(Host& host, const InFlight& message, EventContext& context);
     void endWrite(Host& host, EventContext& context);
-    void noteCommitted(const ServerState& state);
+    void noteCommitted(const Log& log, Index commitIndex);
     void compactCommitted();
     [[nodiscard]] std::vector<LostEntry> lostEntries(const Log& before, const ServerState& after) const;
     [[nodiscard]] std::uint64_t requestOf(const Entry& entry) const;

@@ -29,6 +29,8 @@ public:
         inspectLogMatching();
         for (std::size_t i = 0; i < count; ++i)
             inspectCommitment(configuration_.servers[i], "/servers/" + number(i));
+        if (count > 0)
+            inspectPast();
         inspectScalars();
         return std::move(problems_);
     }
@@ -152,6 +154,25 @@ private:
         }
     }
 
+    void inspectPast() {
+        const auto& servers = configuration_.servers;
+        const ServerId leader = configuration_.leader;
+        const auto canLead = [leader](const StartingServer& each) {
+            return each.id == leader && each.voting && !each.stopped && each.currentTerm.value_or(1) > 0 &&
+                   (each.votedFor == 0 || each.votedFor == leader);
+        };
+        const auto isGuest = [](const StartingServer& each) { return each.guest; };
+        if (configuration_.tellsPast() && std::any_of(servers.begin(), servers.end(), isGuest)) {
+            add(leader != 0 ? "/leader" : "/committed", QT_TRANSLATE_NOOP("text", "guests report this themselves"));
+        } else if (leader != 0 && std::none_of(servers.begin(), servers.end(), canLead)) {
+            add("/leader", {QT_TRANSLATE_NOOP("text", "server %1 cannot lead"), {number(leader)}},
+                QT_TRANSLATE_NOOP("text",
+                                  "allowed: a running voter, in a term from 1, that has voted for no other server"));
+        }
+        inspectRange("/committed", QT_TRANSLATE_NOOP("text", "index %1"), configuration_.committed, 0,
+                     servers[configuration_.mostUpToDate()].lastIndex());
+    }
+
     void inspectScalars() {
         inspectRange("/seed", QT_TRANSLATE_NOOP("text", "the seed %1 is too large"), configuration_.seed, 0,
                      kMaximumSeed);
@@ -191,6 +212,13 @@ ClusterConfiguration ClusterConfiguration::ofSize(std::size_t servers, std::uint
     for (ServerId id = 1; id <= servers; ++id)
         configuration.servers.emplace_back().id = id;
     return configuration;
+}
+
+std::size_t ClusterConfiguration::mostUpToDate() const {
+    const auto isBehind = [](const StartingServer& a, const StartingServer& b) {
+        return std::pair(a.lastTerm(), a.lastIndex()) < std::pair(b.lastTerm(), b.lastIndex());
+    };
+    return static_cast<std::size_t>(std::max_element(servers.begin(), servers.end(), isBehind) - servers.begin());
 }
 
 std::vector<Error> problemsOf(const ClusterConfiguration& configuration) { return Inspection(configuration).run(); }

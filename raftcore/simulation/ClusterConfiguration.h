@@ -40,7 +40,7 @@ struct StartingSnapshot {
     bool operator==(const StartingSnapshot&) const = default;
 };
 
-/// How one server starts. All start as followers.
+/// How one server starts.
 struct StartingServer {
     ServerId id = 0;
     /// Its display name; empty means "S" and its number.
@@ -74,6 +74,8 @@ struct StartingServer {
     /// The last entry that its snapshot covers; 0 if there is none.
     [[nodiscard]] Index covered() const { return snapshot ? snapshot->lastIncludedIndex : 0; }
     [[nodiscard]] Index lastIndex() const { return covered() + log.size(); }
+    [[nodiscard]] Term lastTerm() const { return termAt(lastIndex()); }
+    [[nodiscard]] std::string displayName() const { return name.empty() ? "S" + number(id) : name; }
     /// The term of its entry at `index`, from covered() to lastIndex(); 0 at index 0.
     [[nodiscard]] Term termAt(Index index) const {
         if (index > covered())
@@ -100,7 +102,16 @@ struct ClusterConfiguration {
     /// True if its guests get inputs: the cluster simulates the network and the clients, and only the servers are
     /// external.
     bool isLive = false;
+    /// The server that has just won its currentTerm; 0 if all start as followers.
+    ServerId leader = 0;
+    /// The last index that is committed, even if no server knows it. The most up-to-date log holds those entries.
+    Index committed = 0;
     bool operator==(const ClusterConfiguration&) const = default;
+
+    /// The position of the first server with the most up-to-date log (§5.4.1).
+    [[nodiscard]] std::size_t mostUpToDate() const;
+    /// True if it says who leads or what is committed.
+    [[nodiscard]] bool tellsPast() const { return leader != 0 || committed != 0; }
 
     /// `servers` servers (1 to kMaximumServers), numbered from 1, with empty logs and the preset `paper-basic`.
     static ClusterConfiguration ofSize(std::size_t servers, std::uint64_t seed);
@@ -108,7 +119,7 @@ struct ClusterConfiguration {
 
 /// Every problem of a configuration, each with its place as a JSON pointer below `cluster`; empty when it is valid.
 /// Among other things, numbers must be unique, terms must not decrease along a log nor exceed currentTerm, and Log
-/// Matching must hold.
+/// Matching must hold. Whether Raft can reach it is a different question (raftcore/check/start/Reachability.h).
 std::vector<Error> problemsOf(const ClusterConfiguration& configuration);
 
 } // namespace raft

@@ -16,13 +16,6 @@ namespace {
 /// The hashes of logs up to an entry, by its index and term: logs that agree there are the same up to it (§5.3).
 using Prefixes = std::map<std::pair<Index, Term>, std::uint64_t>;
 
-std::string bytesOf(const StartingSnapshot& snapshot) {
-    Store store;
-    for (const auto& [key, value] : snapshot.keys)
-        store.apply({CommandKind::set, key, value, {}});
-    return store.toBytes();
-}
-
 PersistentState diskOf(const StartingServer& start, const Configuration& members, Prefixes& prefixes) {
     PersistentState state;
     if (start.snapshot) {
@@ -32,7 +25,7 @@ PersistentState diskOf(const StartingServer& start, const Configuration& members
         const std::uint64_t hash =
             prefixes.try_emplace({index, term}, Hasher().add(index).add(term).value()).first->second;
         state.log.startAfter(index, term, hash);
-        state.snapshot = Shared(Snapshot{index, term, members, hash, bytesOf(*start.snapshot)});
+        state.snapshot = Shared(Snapshot{index, term, members, hash, storeAt(start, index).toBytes()});
     }
     const Shared<Command> unnamed(Command{CommandKind::unnamed, {}, {}, {}});
     for (const Entry& entry : start.log) {
@@ -57,9 +50,25 @@ std::vector<std::size_t> byBeginningOfLog(const std::vector<StartingServer>& ser
 std::vector<PersistentState> startingDisks(const ClusterConfiguration& configuration, const Configuration& members) {
     std::vector<PersistentState> disks(configuration.servers.size());
     Prefixes prefixes;
-    for (const std::size_t place : byBeginningOfLog(configuration.servers))
+    for (const std::size_t place : byBeginningOfLog(configuration.servers)) {
         disks[place] = diskOf(configuration.servers[place], members, prefixes);
+        if (configuration.servers[place].id == configuration.leader)
+            disks[place].votedFor = configuration.leader;
+    }
     return disks;
+}
+
+Store storeAt(const StartingServer& server, Index index) {
+    Store store;
+    if (server.snapshot) {
+        for (const auto& [key, value] : server.snapshot->keys)
+            store.apply({CommandKind::set, key, value, {}});
+    }
+    for (std::size_t place = 0; server.covered() + place < index; ++place) {
+        if (const Command* command = server.log[place].command())
+            store.apply(*command);
+    }
+    return store;
 }
 
 } // namespace raft

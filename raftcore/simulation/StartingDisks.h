@@ -2,10 +2,11 @@
 #pragma once
 
 #include "raftcore/simulation/ClusterConfiguration.h"
+#include "raftcore/simulation/Store.h"
 
 #include <vector>
 
-// The initial disk contents of a cluster. Internal to raftcore/simulation.
+// The initial disk contents of a cluster.
 
 namespace raft {
 
@@ -17,5 +18,8 @@ std::vector<PersistentState> startingDisks(const ClusterConfiguration& configura
 /// The positions of a configuration's servers, by where their logs begin, earliest first: the snapshots of later ones
 /// may cover entries that earlier ones hold.
 std::vector<std::size_t> byBeginningOfLog(const std::vector<StartingServer>& servers);
+
+/// A server's state machine after the entries up to `index`, from its snapshot's end to its log's end.
+Store storeAt(const StartingServer& server, Index index);
 
 } // namespace raft

@@ -132,9 +132,9 @@ function askAboutFuture(question) {
 
 // ---- Could these logs occur?
 
-function tableOf(rows) {
+function tableOf({ rows, firstIndex }) {
   const made = element("table", ""), longest = Math.max(...rows.map(row => row.length));
-  made.insertRow().append(element("td", ""), ...Array.from({ length: longest }, (_, i) => plain("th", "", String(i + 1))));
+  made.insertRow().append(element("td", ""), ...Array.from({ length: longest }, (_, i) => plain("th", "", String(firstIndex + i))));
   rows.forEach((row, i) => made.insertRow().append(plain("th", "", "S" + (i + 1)), ...row.map(({ term, fill, ink }) => {
     const cell = plain("td", "", String(term));
     Object.assign(cell.style, { background: `rgb(${fill})`, color: `rgb(${ink})` });
@@ -169,14 +169,16 @@ function askAboutLogs(title) {
     if (table.error && wanted.from) return false;
     forget();
     field.setAttribute("aria-invalid", String(Boolean(table.error)));
-    picture.replaceChildren(...table.error ? [] : [tableOf(table.rows)]);
+    picture.replaceChildren(...table.error ? [] : [tableOf(table)]);
     if (table.error) return false;
     if (wanted.from) field.value = table.text.trimEnd();
     field.rows = Math.max(3, table.rows.length);
-    start.disabled = !table.start;
-    start.onclick = () => openNew(table.start, say("yourLogs"));
+    start.disabled = true;
     search(table.job, box, proof => openNew(proof.run, title) && ask("question", { verb: "tell" }), claim => {
-      for (const [server, index] of claim.cells ?? []) picture.firstChild.rows[server]?.cells[index]?.classList.add("marked");
+      start.disabled = !claim.start;
+      start.onclick = () => openNew(claim.start, say("yourLogs"));
+      for (const [server, index] of claim.cells ?? [])
+        picture.firstChild.rows[server]?.cells[index - table.firstIndex + 1]?.classList.add("marked");
     });
     return true;
   };

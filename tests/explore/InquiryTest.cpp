@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/explore/Inquiry.h"
 
+#include "raftcore/explain/Questions.h"
 #include "raftcore/explore/Futures.h"
 #include "raftcore/explore/Rulings.h"
 #include "raftcore/history/ScenarioRun.h"
 #include "raftcore/simulation/Actions.h"
 #include "tests/Sizes.h"
+#include "tests/core/check/VerdictFiles.h"
 #include "tests/core/lesson/Lessons.h"
 #include "tests/explore/Searches.h"
 
@@ -234,6 +236,36 @@ TEST(Inquiry, EachCanHasItsRunAndNoFutureRefutesACannot) {
     EXPECT_GT(audit.cans, moments);
     EXPECT_GT(audit.cannots, moments / 2);
     EXPECT_LT(audit.unknowns * 8, audit.cans + audit.cannots);
+}
+
+TEST(Inquiry, SafeSinceAndCommittedSinceAreTwoTimes) {
+    const Timeline timeline = tests::playedToEnd(tests::verdictScenario("safe-since"));
+    EXPECT_EQ(replyAt(timeline, {Topic::loss, 1, 1}).answer.brief.english(),
+              "No: safe since 0.055 s, committed since 0.555 s");
+}
+
+TEST(Inquiry, AServerThatWasRemovedUnawaresIsNamed) {
+    const Timeline timeline = tests::playedToEnd(tests::verdictScenario("removed-while-down"));
+    for (const std::string& words :
+         {whyNobodyLeads(timeline.present()).text.english(), wordsOfClaim(replyAt(timeline, {}).answer)})
+        EXPECT_NE(words.find("was removed and does not know it. S3's voters are S1, S3, so it needs S1."),
+                  std::string::npos)
+            << words;
+}
+
+TEST(Inquiry, AWinnerIsToldWithAllItsVotes) {
+    const Timeline timeline = tests::playedToEnd(tests::verdictScenario("figure-7-without-leader"));
+    const std::string words = wordsOfClaim(replyAt(timeline, {Topic::election, 5}).answer);
+    EXPECT_TRUE(words.ends_with("the votes of S2, S3, S4, S6 and S7.")) << words;
+}
+
+TEST(Inquiry, TooFewRunningServersAreTheAnswer) {
+    Timeline timeline(ClusterConfiguration::ofSize(5, 1));
+    for (const ServerId id : {3U, 4U, 5U})
+        ASSERT_TRUE(timeline.act(action::Stop{id}));
+    ASSERT_TRUE(timeline.act(action::Timeout{2}));
+    const std::string words = wordsOfClaim(replyAt(timeline, {Topic::election, 2}).answer);
+    EXPECT_TRUE(words.starts_with("Not now: 2 of its 5 voters run. It could after repairs.")) << words;
 }
 
 } // namespace

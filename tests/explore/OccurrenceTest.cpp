@@ -15,7 +15,7 @@ namespace {
 using LogsVerdict = OccurrenceReply::Verdict;
 
 OccurrenceReply answerForLogs(const LogTable& table) {
-    Occurrence occurrence(table);
+    Occurrence occurrence(Table{table});
     occurrence.finish();
     return occurrence.reply();
 }
@@ -33,7 +33,7 @@ void expectRunToLogs(const OccurrenceReply& reply, const LogTable& table) {
 }
 
 void expectLogsOccur(const char* text) {
-    const LogTable table = *tableFrom(text);
+    const LogTable table = tableFrom(text)->logs;
     expectRunToLogs(answerForLogs(table), table);
 }
 
@@ -142,7 +142,7 @@ TEST(Occurrence, FindsARunToEachPartOfFigure8) {
 }
 
 TEST(Occurrence, CountsElectionsCommandsAndFollowersAsSteps) {
-    const OccurrenceReply reply = answerForLogs(*tableFrom("1 1 3 3\n1 1 3\n1 1 2 2 2\n1\n1 1 3"));
+    const OccurrenceReply reply = answerForLogs(tableFrom("1 1 3 3\n1 1 3\n1 1 2 2 2\n1\n1 1 3")->logs);
 
     EXPECT_EQ(reply.brief.english(), "Yes, in 14 steps");
     EXPECT_EQ(reply.detail.english(), "3 elections, 7 commands, and followers accept entries 4 times");
@@ -178,12 +178,12 @@ TEST(Occurrence, RefusesTermsThatDecrease) {
 }
 
 TEST(Occurrence, RefusesLogsThatBreakLogMatching) {
-    const LogTable table = *tableFrom("1 1 3 3\n1 1 3\n1 1 2 2 2\n1\n1 2 3");
+    const LogTable table = tableFrom("1 1 3 3\n1 1 3\n1 1 2 2 2\n1\n1 2 3")->logs;
     const OccurrenceReply reply = answerForLogs(table);
 
     EXPECT_EQ(reply.brief.english(), "No: S1 and S5 would share entry 3, but not entry 2");
     EXPECT_EQ(reply.property, Property::logMatching);
-    EXPECT_FALSE(clusterWith(table).has_value());
+    EXPECT_FALSE(reply.start.has_value());
 }
 
 TEST(Occurrence, RefusesTwoLeadersOfOneTerm) {
@@ -196,7 +196,8 @@ TEST(Occurrence, RefusesTwoLeadersOfOneTerm) {
 TEST(Occurrence, RefusesALeaderWithoutEnoughVoters) {
     const OccurrenceReply reply = answerForLogs({{1, 1}, {1, 2}, {1, 3}});
 
-    EXPECT_EQ(reply.brief.english(), "No: the leader of term 3 could not have been elected");
+    EXPECT_EQ(reply.brief.english(), "No with 3 servers, Yes with 5");
+    EXPECT_NE(reply.detail.english().find("leader of term 3. So at most 1 of the 3"), std::string::npos);
     EXPECT_EQ(reply.rule, Rule::electionRestriction);
     EXPECT_EQ(reply.cells, (std::vector<TableCell>{{1, 2}, {2, 2}, {3, 2}}));
 }
@@ -205,7 +206,8 @@ TEST(Occurrence, RefusesLogsThatNoOrderOfLeadersLeaves) {
     // S2 has to be empty to vote in term 5. After that, S1 is the only one who could give it its entry, and cannot win.
     const OccurrenceReply reply = answerForLogs({{1, 2}, {1}, {3}, {5, 5}, {5, 6}});
 
-    EXPECT_EQ(reply.brief.english(), "No: no order of leaders leaves these logs");
+    EXPECT_EQ(reply.verdict, LogsVerdict::no);
+    EXPECT_TRUE(reply.detail.english().starts_with("Every choice of leaders and voters among these 5 servers"));
     expectLogsOccur("1 2\n1\n3\n5 5\n5 8");
 }
 
@@ -257,8 +259,8 @@ TEST(LogTable, IsReadFromLinesWithAnySeparator) {
 
     for (const char* text : {"S1: 1 1 12\nS2:\nS3: 1\n", "1,1,12\r\n-\r\n1,,\r\n", "S1\t1\t1\t12\nS2\t\t\t\nS3\t1\t\t",
                              "index 1 2 3\n\ns3 [1]\nS1 [1, 1, 12]", "| leader | 1 | 1 | 12 |\n(a)\n(b) 1"})
-        EXPECT_EQ(tableFrom(text), table) << text;
-    EXPECT_EQ(tableFrom(textOf(figure7())), figure7());
+        EXPECT_EQ(tableFrom(text), Table{table}) << text;
+    EXPECT_EQ(tableFrom(textOf(figure7())), Table{figure7()});
 }
 
 TEST(LogTable, NamesThePlaceOfBadText) {
@@ -268,17 +270,45 @@ TEST(LogTable, NamesThePlaceOfBadText) {
     EXPECT_EQ(errorOf("1 x"), "S1[2]: “x” is not a term; allowed: terms from 1 to 30");
     EXPECT_EQ(errorOf("31"), "S1[1]: term 31; allowed: terms from 1 to 30");
     EXPECT_EQ(errorOf("S10: 1"), "S10: a table has no such server; allowed: S1 to S9");
-    EXPECT_EQ(errorOf("S0: 1"), "S0: a table has no such server; allowed: S1 to S9");
     EXPECT_EQ(errorOf("S1: 1\nS1: 2"), "S1: there are two logs for this server");
     EXPECT_FALSE(tableFrom(" \n").has_value());
 }
 
 TEST(LogTable, StartsAClusterThatHasIt) {
-    const ClusterConfiguration cluster = *clusterWith(figure7());
+    const ClusterConfiguration cluster = answerForLogs(figure7()).start.value_or(ClusterConfiguration());
 
     EXPECT_TRUE(problemsOf(cluster).empty());
     EXPECT_EQ(tableOf(Cluster(cluster)), figure7());
     EXPECT_FALSE(tableOf(Cluster(25, 1)).has_value());
+}
+
+TEST(Occurrence, NamesALaterTermThatItNeeds) {
+    EXPECT_EQ(answerForLogs({{1, 1}, {1, 1}, {1, 2}}).brief.english(), "Yes, but only if term 3 has begun");
+    const std::set<LogTable> byTerm3 = tablesReached(3, 3, 2);
+    for (const LogTable& table : tablesReached(3, 5, 2)) {
+        const ClusterConfiguration start = startOf(Table{table});
+        if (start.servers[start.mostUpToDate()].lastTerm() == 3 && !table.front().empty()) {
+            ASSERT_EQ(answerForLogs(table).brief.english().starts_with("Yes, in"), byTerm3.contains(table))
+                << textOf(table);
+        }
+    }
+}
+
+TEST(Occurrence, NamesTheNumberOfServersThatItNeeds) {
+    EXPECT_EQ(answerForLogs({{1, 1, 1}, {1, 1, 2, 2, 2}, {1, 1, 3}, {}, {}}).brief.english(),
+              "Yes with 5 servers, No with 3");
+    EXPECT_EQ(answerForLogs({{1, 1, 3, 3, 3, 5}, {1, 1, 1, 1, 1, 1}}).brief.english(), "No with 2 servers, Yes with 3");
+}
+
+TEST(Occurrence, ItsRunReachesTheLeaderAndTheCommitMark) {
+    Occurrence occurrence(tableFrom("index 10 11 12\nS1 3\nS2 3 3 4\nS3 3 3 5\nleader: S2\ncommitted: 11").value());
+    occurrence.finish();
+    const OccurrenceReply reply = occurrence.reply();
+    ASSERT_EQ(reply.brief.english(), "Yes, but only if term 6 has begun");
+    Timeline timeline(reply.cluster);
+    ASSERT_TRUE(play(*reply.proof, timeline, {}, inEnglish));
+    EXPECT_EQ(timeline.present().leader(), 2U);
+    EXPECT_EQ(timeline.present().committed().lastIndex(), 11U);
 }
 
 } // namespace

@@ -250,7 +250,7 @@ TEST_F(PageQuestionsTest, TheRunForFigure7EndsWithItsLogs) {
     watch();
     EXPECT_EQ(raft::explore::tableOf(cluster()), raft::explore::figure7());
 
-    open(table.at("start"));
+    open(report.at("claims").at(0).at("start"));
     EXPECT_EQ(raft::explore::tableOf(cluster()), raft::explore::figure7());
 }
 
@@ -262,7 +262,7 @@ TEST_F(PageQuestionsTest, ImpossibleLogsNameTheirRuleAndStartNoCluster) {
     EXPECT_EQ(claim["certainty"], "no");
     EXPECT_EQ(claim["rule"]["title"], "Log Matching");
     EXPECT_FALSE(claim["cells"].empty());
-    EXPECT_FALSE(table.contains("start"));
+    EXPECT_FALSE(claim.contains("start"));
     EXPECT_TRUE(shown.question("table", {{"text", "1 x"}}).contains("error"));
 }
 

@@ -74,9 +74,9 @@ TEST(ExploreCommand, WritesARunThatBreaksThePromiseWhenItIsReplayed) {
 
 TEST(ExploreCommand, LooksForConditionsOfFilesAndForPartialLogs) {
     EXPECT_EQ(askedFor(R"({"server": 2, "role": "leader"})"), "3");
-    EXPECT_EQ(askedFor("S1=1,1 S2=1 S3="), "6");
+    EXPECT_EQ(askedFor("S1=1,1 S2=1 S3="), "4");
     EXPECT_EQ(askedFor(R"({"logs": {"1": ["?", "*"], "2": [1]}})"), "5");
-    EXPECT_EQ(askedFor("S4=1"), "raftarium: --until: there is no server \"S4\"; allowed: S1, S2, S3\n");
+    EXPECT_EQ(askedFor("S14=1"), "raftarium: --until: there is no server \"S14\"; allowed: S1, S2, S3\n");
 }
 
 TEST(ExploreCommand, NamesABadArgumentAndWhatIsAllowed) {
@@ -114,6 +114,24 @@ TEST(ExploreCommand, WalksOfSeveralMachinesCanBePutTogether) {
     }
     EXPECT_EQ(parts, whole);
     EXPECT_EQ(exploreWith("--walk 1-3").status, 0);
+}
+
+TEST(ExploreCommand, LogsFromANewClusterGetTheTablesAnswer) {
+    const auto answerTo = [](const QString& logs, const QStringList& more = {}) {
+        const ProcessResult ran = tests::run(QStringList{"explore", "--json", "--until", logs} + more);
+        return std::to_string(ran.status) + " " + objectIn(ran.results)["answer"].toString().toStdString();
+    };
+    EXPECT_EQ(answerTo("S1=1,1,2,2,2,3", {"-n", "1"}), "1 Yes, in 9 steps");
+    EXPECT_EQ(answerTo("1 1 / 1 1 / 1 2"), "1 Yes, but only if term 3 has begun");
+    EXPECT_EQ(answerTo("S1=1,1,1 S2=1,1,2,2,2 S3=1,1,3"), "0 No with 3 servers, Yes with 5");
+    EXPECT_EQ(answerTo("S1=1,1,1 S2=1,1,2,2,2 S3=1,1,3 S4= S5="), "1 Yes with 5 servers, No with 3");
+    EXPECT_EQ(answerTo("S1=1,1", {"-n", "1", "--allow", "commands=1"}), "0 ") << "limits are for the search";
+    EXPECT_EQ(answerTo("S1=1,1,2,2,2,3,*", {"-n", "1"}), "1 ") << "whose usual limits follow the goal";
+}
+
+TEST(ExploreCommand, TwoConditionsAreRefusedByName) {
+    EXPECT_NE(askedFor(R"({"server":2,"role":"leader","term":1})").find("role and term cannot be combined"),
+              std::string::npos);
 }
 
 } // namespace

@@ -9,17 +9,19 @@
 
 #include <QApplication>
 #include <QClipboard>
+#include <QComboBox>
 #include <QLabel>
 #include <QPushButton>
 #include <QShortcut>
+#include <QSpinBox>
 #include <QTest>
 #include <gtest/gtest.h>
 
 namespace raftarium {
 namespace {
 
-using raft::explore::LogTable;
-using raft::explore::TableCell;
+using raft::LogTable;
+using raft::TableCell;
 
 class LogsQuestion : public testing::Test {
 protected:
@@ -179,7 +181,7 @@ TEST_F(LogsQuestion, ScrollsToTheAnswerInASmallWindow) {
 
 TEST_F(LogsQuestion, StartsAClusterWithTheLogsOfTheRun) {
     const LogTable logs{{1, 2}, {1}, {}};
-    session.replace(*raft::explore::clusterWith(logs));
+    session.replace(raft::explore::startOf(raft::explore::Table{logs}));
     click("logsNow");
     ASSERT_TRUE(wordsIn("question").starts_with("Yes"));
     click("logsStart");
@@ -193,6 +195,23 @@ TEST_F(LogsQuestion, SaysWhyTheLogsOfALargeClusterDoNotFit) {
     click("logsNow");
 
     EXPECT_EQ(wordsIn("logsProblem"), "These logs do not fit into the table. 25 servers; allowed: 1 to 9");
+}
+
+TEST_F(LogsQuestion, ALeaderAndACommitMarkGoIntoTheStart) {
+    paste("   10 11 12\nS1: 5 6 7\nS2: 5 8\nS3: 5 8");
+    EXPECT_EQ(table.horizontalHeaderItem(0)->text(), "10");
+    QTest::keyClicks(view.findChild<QComboBox*>("logsLeader"), "S2");
+    auto* committed = view.findChild<QSpinBox*>("logsCommitted");
+    committed->selectAll();
+    QTest::keyClicks(committed, "11");
+    QTest::keyClick(committed, Qt::Key_Return);
+    ASSERT_TRUE(wordsIn("question").starts_with("Yes")) << wordsIn("question");
+    click("logsStart");
+
+    const raft::Cluster start(wanted.value().cluster);
+    EXPECT_EQ(start.leader(), 2U);
+    EXPECT_EQ(start.committed().lastIndex(), 11U);
+    EXPECT_EQ(start.committed().lastTerm(), 8U);
 }
 
 } // namespace

@@ -153,7 +153,7 @@ TEST_F(Chinese, LimitsOfASearchAreCountedWithMeasureWords) {
 TEST_F(Chinese, ATableOfLogsMayHaveFullWidthPunctuation) {
     const auto table = raft::explore::tableFrom("S1：1，1、2\nS2：1　3");
     ASSERT_TRUE(table);
-    EXPECT_EQ(raft::explore::textOf(*table), "S1: 1 1 2\nS2: 1 3\n");
+    EXPECT_EQ(raft::explore::textOf(table->logs), "S1: 1 1 2\nS2: 1 3\n");
 }
 
 TEST_F(Chinese, TextIsDrawnAsWideAsItIsMeasured) {

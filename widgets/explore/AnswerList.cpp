@@ -18,7 +18,6 @@ namespace raftarium {
 /// Commands and the names of servers are the user's, and may look like markup.
 static QLabel* makeClaimLabel(const char* name) {
     QLabel* label = makeParagraph(name);
-    label->setTextFormat(Qt::PlainText);
     // Otherwise one long word would widen the whole panel.
     label->setMinimumWidth(1);
     return label;

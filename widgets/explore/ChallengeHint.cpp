@@ -3,6 +3,7 @@
 
 #include "widgets/controls/Setup.h"
 #include "widgets/explore/Inquirer.h"
+#include "widgets/explore/Running.h"
 #include "widgets/text/Catalogue.h"
 
 #include <QPushButton>
@@ -26,7 +27,6 @@ ChallengeHint::ChallengeHint(Session& session, const Player& player, const Lesso
     for (const auto& [button, label] : {std::pair(ask_, distance_), std::pair(askNext_, next_)}) {
         button->setAutoDefault(false);
         button->setFocusPolicy(Qt::TabFocus);
-        label->setTextFormat(Qt::PlainText);
         column->addWidget(styled("quietChoice", button), 0, Qt::AlignLeft);
         column->addWidget(label);
     }
@@ -77,7 +77,8 @@ void ChallengeHint::search() {
     using raft::explore::HintSearch;
     const raft::Guide& guide = *lessons_.guide();
     task_.start(
-        std::make_shared<HintSearch>(session_.timeline(), guide.step(), guide.part().steps[guide.stop().step].at),
+        std::make_shared<HintSearch>(session_.timeline(), guide.step(), guide.part().steps[guide.stop().step].at,
+                                     withinMemory(raft::explore::kHintBounds)),
         kMostSecondsPerHint, [](const HintSearch& each) { return std::pair(each.hint(), each.hint(true)); },
         [this](const auto& hints, const TaskState& state) {
             hint_ = state.isCutShort ? hints.second : hints.first;

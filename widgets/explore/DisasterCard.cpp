@@ -24,8 +24,6 @@ DisasterCard::DisasterCard()
     , step_(styled("heading", named("disasterStep", new QLabel)))
     , bar_(named("disasterProgress", new QProgressBar)) {
     setFocusPolicy(Qt::StrongFocus);
-    for (QLabel* label : {title_, verdict_, details_})
-        label->setTextFormat(Qt::PlainText);
     auto* column = makeColumn(this, {14, 10, 10, 10}, 3);
     auto* sentence = makeRow(nullptr, {}, 5);
     sentence->addWidget(cross_, 0, Qt::AlignTop);

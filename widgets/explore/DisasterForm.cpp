@@ -4,6 +4,7 @@
 #include "widgets/controls/FlowLayout.h"
 #include "widgets/controls/Handlers.h"
 #include "widgets/controls/Setup.h"
+#include "widgets/explore/Running.h"
 #include "widgets/text/Catalogue.h"
 
 #include <QButtonGroup>
@@ -155,7 +156,7 @@ DisasterForm::DisasterForm()
     connect(again, &QPushButton::clicked, this, &DisasterForm::searchWanted);
     const QString bounds = tr("Stops after %L1 s or %L2 GB, or when a promise breaks.")
                                .arg(kDisasterSeconds)
-                               .arg(explore::Bounds().memory >> 30);
+                               .arg(static_cast<double>(withinMemory({}).memory >> 20) / 1024, 0, 'g', 2);
     auto* column = makeColumn(this, {4, 0, 4, 4}, 6);
     column->addWidget(area, 1);
     addWidgets(*column, {styled("quiet", makeParagraph("searchBounds", bounds)), again});

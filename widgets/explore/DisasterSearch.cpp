@@ -4,6 +4,7 @@
 #include "raftcore/check/Mistakes.h"
 #include "raftcore/explore/Disasters.h"
 #include "raftcore/simulation/Actions.h"
+#include "widgets/explore/Running.h"
 #include "widgets/text/Catalogue.h"
 
 #include <QLocale>
@@ -88,8 +89,9 @@ void DisasterSearch::start() {
     proof_ = deepest_ = {};
     finding_ = {};
     state_ = {};
+    bounds_ = withinMemory({});
     auto begun = prepare().and_then([this](explore::Start start) {
-        return explore::Search::begin(std::move(start), explore::goal::Broken{}, question_.limits);
+        return explore::Search::begin(std::move(start), explore::goal::Broken{}, question_.limits, bounds_);
     });
     if (begun) {
         search_ = std::make_shared<explore::Search>(std::move(*begun));
@@ -227,7 +229,7 @@ QStringList DisasterSearch::details() const {
         lines << tr("%1 · %L2 MB of %L3 GB")
                      .arg(searchDuration(state_.seconds))
                      .arg((finding_.memory >> 20) + 1)
-                     .arg(explore::Bounds().memory >> 30);
+                     .arg(static_cast<double>(bounds_.memory >> 20) / 1024, 0, 'g', 2);
     } else {
         lines << tr("%1 in %2").arg(count, searchDuration(state_.seconds));
     }

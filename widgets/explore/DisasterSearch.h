@@ -77,6 +77,7 @@ private:
     std::vector<raft::PlacedAction> preparation_;
     std::optional<raft::Error> refusal_;
     raft::explore::Finding finding_;
+    raft::explore::Bounds bounds_;
     raft::Shared<raft::explore::Proof> proof_;
     raft::Shared<raft::explore::Proof> deepest_;
     TaskState state_;

@@ -69,7 +69,6 @@ DisasterView::DisasterView(Session& session, QWidget* parent)
 QLayout* DisasterView::makeBar() {
     auto* back = makeQuietButton("allRules", tr("← all rules"));
     connect(back, &QToolButton::clicked, this, &DisasterView::backWanted);
-    news_->setTextFormat(Qt::PlainText);
     formButton_->setText(tr("What may happen"));
     formButton_->setCheckable(true);
     connect(formButton_, &QToolButton::toggled, form_, &QWidget::setVisible);

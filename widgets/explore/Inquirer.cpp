@@ -3,6 +3,7 @@
 
 #include "widgets/controls/Handlers.h"
 #include "widgets/explore/Proofs.h"
+#include "widgets/explore/Running.h"
 #include "widgets/text/Catalogue.h"
 
 #include <algorithm>
@@ -97,7 +98,9 @@ void Inquirer::searchNext() {
     const auto background = raft::explore::backgroundOf(session_.timeline(), next->question);
     const auto position = static_cast<std::size_t>(next - answers_.begin());
     task_.start(
-        std::make_shared<Inquiry>(session_.cluster(), background, next->question), kMostSecondsPerQuestion,
+        std::make_shared<Inquiry>(session_.cluster(), background, next->question,
+                                  withinMemory(raft::explore::kQuestionBounds)),
+        kMostSecondsPerQuestion,
         // Only the report tells whether the search was cut short.
         [](const Inquiry& inquiry) { return std::pair(inquiry.reply(), inquiry.reply(true)); },
         [this, position](const auto& replies, const TaskState& state) {

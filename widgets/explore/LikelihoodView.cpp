@@ -30,7 +30,6 @@ static constexpr std::array<raft::Time, 2> kFutureLengths{1, 10};
 
 static QLabel* makeLikelihoodLabel(const char* name) {
     QLabel* label = makeParagraph(name);
-    label->setTextFormat(Qt::PlainText);
     // A long name must not widen the panel.
     label->setMinimumWidth(1);
     return label;

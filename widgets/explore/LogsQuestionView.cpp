@@ -5,6 +5,7 @@
 #include "widgets/controls/Setup.h"
 #include "widgets/explore/BackgroundTask.h"
 #include "widgets/explore/StepPictures.h"
+#include "widgets/explore/TableNotesFields.h"
 #include "widgets/explore/TermTable.h"
 #include "widgets/text/Catalogue.h"
 
@@ -24,18 +25,13 @@ static constexpr double kMostLogsSeconds = 3600;
 /// The least width of the answer beside the table, in lines of text.
 static constexpr int kLogsAnswerWidth = 22;
 
-static QLabel* makeLogsText(const char* name, const QString& text = {}) {
-    QLabel* label = makeParagraph(name, text);
-    label->setTextFormat(Qt::PlainText);
-    return label;
-}
-
 LogsQuestionView::LogsQuestionView(Session& session, QWidget* parent)
     : QWidget(parent)
     , session_(session)
     , background_(new BackgroundTask(this))
     , area_(new QScrollArea)
     , table_(named("logsTable", new TermTable))
+    , notes_(new TableNotesFields)
     , pictures_(named("logsPictures", new StepPictures)) {
     setObjectName(QStringLiteral("occurrence"));
     setAccessibleName(tr("Could these logs occur?"));
@@ -43,8 +39,8 @@ LogsQuestionView::LogsQuestionView(Session& session, QWidget* parent)
     QVBoxLayout* column = makeColumn(content, {14, 10, 14, 10}, 8);
     QHBoxLayout* heading = makeRow(nullptr, {}, 14);
     heading->addWidget(named("questionText", new QLabel(accessibleName())));
-    heading->addWidget(styled("quiet", makeLogsText("logsHint", tr("Write the terms of the entries, as in Figure 7."))),
-                       1);
+    heading->addWidget(
+        styled("quiet", makeParagraph("logsHint", tr("Write the terms of the entries, as in Figure 7."))), 1);
     column->addLayout(heading);
     sides_ = makeRow(nullptr, {}, 12);
     addWidgets(*sides_, {makeTableSide(), makeAnswerSide()});
@@ -59,11 +55,19 @@ LogsQuestionView::LogsQuestionView(Session& session, QWidget* parent)
 
     connect(table_, &TermTable::edited, this, &LogsQuestionView::followTable);
     connect(table_, &TermTable::searchWanted, this, &LogsQuestionView::search);
+    connect(table_, &TermTable::notesPasted, notes_, &TableNotesFields::setNotes);
+    connect(notes_, &TableNotesFields::edited, this, &LogsQuestionView::followTable);
+    connect(notes_, &TableNotesFields::searchWanted, this, &LogsQuestionView::search);
     connect(table_, &TermTable::refused, this, [this](const raft::Error& error) {
         showProblem(tr("The text cannot be pasted. %1").arg(errorText(error)));
     });
     followTable();
     showAnswers();
+}
+
+void LogsQuestionView::takeTableFrom(const LogsQuestionView& other) {
+    table_->setLogs(other.table_->logs());
+    notes_->setNotes(other.notes_->notes());
 }
 
 QPushButton* LogsQuestionView::addButton(QLayout& layout, const char* name, const QString& text,
@@ -77,7 +81,7 @@ QPushButton* LogsQuestionView::addButton(QLayout& layout, const char* name, cons
 QWidget* LogsQuestionView::makeTableSide() {
     auto* side = new QWidget;
     QVBoxLayout* column = makeColumn(side, {}, 6);
-    problem_ = styled("trouble", makeLogsText("logsProblem"));
+    problem_ = styled("trouble", makeParagraph("logsProblem"));
     addWidgets(*column, {table_, problem_});
     auto* asking = new FlowLayout(6);
     column->addLayout(asking);
@@ -85,7 +89,8 @@ QWidget* LogsQuestionView::makeTableSide() {
     addButton(*asking, "logsFigure7", tr("Figure 7"), [this] { ask(raft::explore::figure7()); });
     addButton(*asking, "logsNow", tr("The logs now"), [this] { ask(raft::explore::tableOf(session_.cluster())); });
     addButton(*asking, "logsClear", tr("Clear"), [this] {
-        table_->setLogs(raft::explore::LogTable(table_->logs().size()));
+        table_->setLogs(raft::LogTable(table_->logs().size()));
+        notes_->setNotes({});
         table_->setFocus();
     });
     auto* shaping = new FlowLayout(0);
@@ -98,6 +103,7 @@ QWidget* LogsQuestionView::makeTableSide() {
     shapeButtons_ = {
         addShaping("logsAddServer", tr("Add server"), 1, 0), addShaping("logsRemoveServer", tr("Remove server"), -1, 0),
         addShaping("logsAddIndex", tr("Add index"), 0, 1), addShaping("logsRemoveIndex", tr("Remove index"), 0, -1)};
+    column->addWidget(notes_);
     column->addStretch();
     return side;
 }
@@ -106,9 +112,9 @@ LogsQuestionView::Card LogsQuestionView::makeCard(const QString& name) {
     Card card{styled("explained", new QFrame)};
     card.frame->setAccessibleName(name);
     card.column = makeColumn(card.frame, {14, 10, 14, 12}, 6);
-    card.brief = styled("heading", makeLogsText("logsBrief"));
-    card.detail = styled("quiet", makeLogsText("logsDetail"));
-    card.rule = makeLogsText("logsRule");
+    card.brief = styled("heading", makeParagraph("logsBrief"));
+    card.detail = styled("quiet", makeParagraph("logsDetail"));
+    card.rule = makeParagraph("logsRule");
     addWidgets(*card.column, {card.brief, card.detail, card.rule});
     return card;
 }
@@ -128,7 +134,7 @@ QWidget* LogsQuestionView::makeAnswerSide() {
     present_.column->addLayout(buttons);
     showMe_ = styled("primary", addButton(*buttons, "logsShowMe", tr("Show me"), [this] { showRun(); }));
     startWith_ = addButton(*buttons, "logsStart", tr("Start with these logs"), [this] { startWithLogs(); });
-    earlierTitle_ = styled("quiet", makeLogsText("logsAskedBefore"));
+    earlierTitle_ = styled("quiet", makeParagraph("logsAskedBefore"));
     earlier_.column->insertWidget(0, earlierTitle_);
     return side;
 }
@@ -153,14 +159,17 @@ void LogsQuestionView::arrange() {
 
 /// An answer never stays beside logs that it is not about.
 void LogsQuestionView::followTable() {
-    shapeButtons_[0]->setEnabled(table_->rowCount() < static_cast<int>(raft::explore::kMostTableServers));
+    shapeButtons_[0]->setEnabled(table_->rowCount() < static_cast<int>(raft::kMostTableServers));
     shapeButtons_[1]->setEnabled(table_->rowCount() > 1);
     shapeButtons_[2]->setEnabled(table_->columnCount() < static_cast<int>(raft::explore::kMostTableEntries));
     shapeButtons_[3]->setEnabled(table_->columnCount() > 1);
     showProblem({});
     arrange();
-    if (answer_ && answer_->logs == table_->logs())
+    notes_->setServers(table_->rowCount());
+    table_->setFirstIndex(notes_->notes().firstIndex);
+    if (answer_ && answer_->logs == table_->logs() && answer_->notes == notes_->notes())
         return table_->mark(answer_->reply.cells);
+    table_->mark({});
     background_->cancel();
     if (answer_ && answer_->reply.verdict != LogsVerdict::searching)
         earlierAnswer_ = answer_;
@@ -168,42 +177,44 @@ void LogsQuestionView::followTable() {
     showAnswers();
 }
 
-void LogsQuestionView::ask(const raft::Expected<raft::explore::LogTable>& logs) {
+void LogsQuestionView::ask(const raft::Expected<raft::LogTable>& logs) {
     if (!logs)
         return showProblem(tr("These logs do not fit into the table. %1").arg(errorText(logs.error())));
     table_->setLogs(*logs);
+    notes_->setNotes({});
     search();
 }
 
-static std::vector<raft::explore::TableCell> cellsWithoutValidTerm(const raft::explore::LogTable& logs) {
-    std::vector<raft::explore::TableCell> cells;
+static std::vector<raft::TableCell> cellsWithoutValidTerm(const raft::LogTable& logs, raft::Index firstIndex) {
+    std::vector<raft::TableCell> cells;
     for (std::size_t row = 0; row < logs.size(); ++row) {
         for (std::size_t column = 0; column < logs[row].size(); ++column) {
             if (logs[row][column] == 0 || logs[row][column] > raft::explore::kHighestTableTerm)
-                cells.push_back({static_cast<raft::ServerId>(row + 1), column + 1});
+                cells.push_back({static_cast<raft::ServerId>(row + 1), column + firstIndex});
         }
     }
     return cells;
 }
 
 void LogsQuestionView::search() {
-    const raft::explore::LogTable logs = table_->logs();
-    if (const auto valid = raft::explore::validate(logs); !valid) {
-        table_->mark(cellsWithoutValidTerm(logs));
+    const raft::LogTable logs = table_->logs();
+    const raft::explore::TableNotes notes = notes_->notes();
+    if (const auto valid = raft::explore::validate(raft::explore::Table{logs, notes}); !valid) {
+        table_->mark(cellsWithoutValidTerm(logs, notes.firstIndex));
         return showProblem(errorText(valid.error()));
     }
     showProblem({});
     if (answer_)
         return;
-    const auto task = std::make_shared<raft::explore::Occurrence>(logs);
-    answer_ = {logs, task->reply()};
+    const auto task = std::make_shared<raft::explore::Occurrence>(raft::explore::Table{logs, notes});
+    answer_ = {logs, notes, task->reply()};
     showAnswers();
     background_->start(
         task, kMostLogsSeconds, [](const raft::explore::Occurrence& work) { return work.reply(); },
-        [this, logs](const raft::explore::OccurrenceReply& reply, const TaskState& state) {
+        [this, logs, notes](const raft::explore::OccurrenceReply& reply, const TaskState& state) {
             if (!state.isOver)
                 return;
-            answer_ = {logs, reply};
+            answer_ = {logs, notes, reply};
             table_->mark(reply.cells);
             showAnswers();
             area_->ensureWidgetVisible(present_.brief, 0, 3 * fontMetrics().height());
@@ -255,7 +266,7 @@ void LogsQuestionView::showAnswers() {
 
 /// Names the row in which the earlier logs were different, if there is just one.
 QString LogsQuestionView::earlierWords(const Answer& earlier) const {
-    const raft::explore::LogTable logs = table_->logs();
+    const raft::LogTable logs = table_->logs();
     std::vector<std::size_t> different;
     for (std::size_t row = 0; row < std::min(logs.size(), earlier.logs.size()); ++row) {
         if (logs[row] != earlier.logs[row])
@@ -269,7 +280,7 @@ QString LogsQuestionView::earlierWords(const Answer& earlier) const {
                        : tr("Asked before, with %1 for %2").arg(QString::fromStdString(raft::listOf(log, " ")), name);
 }
 
-static QString logsOnOneLine(const raft::explore::LogTable& logs) {
+static QString logsOnOneLine(const raft::LogTable& logs) {
     return QString::fromStdString(raft::explore::textOf(logs)).trimmed().replace(u'\n', QStringLiteral("; "));
 }
 
@@ -288,14 +299,13 @@ void LogsQuestionView::showRun() {
 }
 
 void LogsQuestionView::startWithLogs() {
-    const auto cluster = raft::explore::clusterWith(table_->logs());
-    if (!cluster)
-        return showProblem(errorText(cluster.error()));
+    if (!answer_ || !answer_->reply.start)
+        return;
     raft::Scenario scenario;
     scenario.title = tr("Logs from a table").toStdString();
     scenario.description =
         tr("The servers start with these logs: %1.").arg(logsOnOneLine(table_->logs())).toStdString();
-    scenario.cluster = *cluster;
+    scenario.cluster = *answer_->reply.start;
     emit runWanted(scenario);
 }
 

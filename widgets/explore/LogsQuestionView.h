@@ -16,6 +16,7 @@ class QScrollArea;
 namespace raftarium {
 
 class StepPictures;
+class TableNotesFields;
 class TermTable;
 
 /// "Could these logs occur?": a table of terms, and a run that leads to it or the rule that forbids it.
@@ -24,6 +25,9 @@ class LogsQuestionView : public QWidget {
 
 public:
     explicit LogsQuestionView(Session& session, QWidget* parent = nullptr);
+
+    /// Copies what was typed into another one.
+    void takeTableFrom(const LogsQuestionView& other);
 
 signals:
     /// The user wants to open a run: the one that leads to the logs, or one that starts with them.
@@ -34,7 +38,8 @@ protected:
 
 private:
     struct Answer {
-        raft::explore::LogTable logs;
+        raft::LogTable logs;
+        raft::explore::TableNotes notes;
         raft::explore::OccurrenceReply reply;
     };
     /// A frame with an answer in words.
@@ -53,7 +58,7 @@ private:
     void arrange();
 
     void followTable();
-    void ask(const raft::Expected<raft::explore::LogTable>& logs);
+    void ask(const raft::Expected<raft::LogTable>& logs);
     void search();
     void showAnswers();
     static void showIn(const Card& card, const raft::explore::OccurrenceReply& reply);
@@ -66,6 +71,7 @@ private:
     BackgroundTask* background_;
     QScrollArea* area_;
     TermTable* table_;
+    TableNotesFields* notes_;
     StepPictures* pictures_;
     QBoxLayout* sides_ = nullptr;
     QLabel* problem_ = nullptr;

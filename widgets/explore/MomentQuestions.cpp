@@ -115,8 +115,8 @@ void MomentQuestions::showState() {
 
 void MomentQuestions::offer(QMenu& menu, const raft::explore::Question& question) {
     // A command may have an ampersand, which would underline the next letter.
-    menu.addAction(sayText(raft::explore::wordsOf(question, session_.cluster())).replace(u'&', QStringLiteral("&&")),
-                   this, [this, question] { ask(question); });
+    menu.addAction(sayText(raft::explore::wordsOf(question, session_.cluster())), this,
+                   [this, question] { ask(question); });
 }
 
 void MomentQuestions::offerQuestions() {
@@ -124,7 +124,7 @@ void MomentQuestions::offerQuestions() {
     auto* menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
     for (const raft::Host& host : session_.cluster().hosts()) {
-        QMenu* own = menu->addMenu(nameOf(session_.cluster(), host.id()).replace(u'&', QStringLiteral("&&")));
+        QMenu* own = menu->addMenu(nameOf(session_.cluster(), host.id()));
         offer(*own, {Topic::election, host.id()});
         const raft::Log& log = host.server.state().persistent.log;
         for (raft::Index index = log.lastIndex(); log.has(index) && log.lastIndex() - index < kMostOfferedEntries;

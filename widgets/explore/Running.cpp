@@ -1,19 +1,43 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/explore/Running.h"
+#include "raftcore/files/SystemLimits.h"
 
 #include <QThread>
 
 #include <algorithm>
 #include <chrono>
+#include <system_error>
 
 // Hands jobs to waiting threads, and sizes the pieces of a task by the time that they take.
 
-ThreadTeam::ThreadTeam(std::size_t count) {
-    if (count == 0)
-        count = static_cast<std::size_t>(QThread::idealThreadCount());
-    for (std::size_t number = 1; number < count; ++number)
-        threads_.emplace_back([this, number] { serve(number); });
+std::size_t usableThreads(std::size_t wanted) {
+    // Its stack and its arena of malloc, four times over: the work needs the rest.
+    constexpr std::uint64_t kSpacePerThread = 4 * (std::uint64_t{8 + 64} << 20);
+    const raft::SystemLimits limits = raft::systemLimits();
+    if (wanted == 0)
+        wanted = std::min(static_cast<std::uint64_t>(QThread::idealThreadCount()), limits.processors);
+    return std::clamp<std::uint64_t>(wanted, 1, 1 + limits.addressSpace / kSpacePerThread);
 }
+
+std::vector<std::thread> startThreads(std::size_t count, const std::function<void(std::size_t)>& work) {
+    std::vector<std::thread> threads;
+    threads.reserve(count);
+    try {
+        while (threads.size() < count)
+            threads.emplace_back(work, threads.size());
+    } catch (const std::system_error&) {
+        // No result depends on the number of threads.
+    }
+    return threads;
+}
+
+raft::explore::Bounds withinMemory(raft::explore::Bounds bounds) {
+    bounds.memory = std::min(bounds.memory, raft::systemLimits().memory / 2);
+    return bounds;
+}
+
+ThreadTeam::ThreadTeam(std::size_t count)
+    : threads_(startThreads(usableThreads(count) - 1, [this](std::size_t number) { serve(number + 1); })) {}
 
 ThreadTeam::~ThreadTeam() {
     {

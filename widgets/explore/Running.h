@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "raftcore/explore/Task.h"
+#include "raftcore/explore/Search.h"
 
 #include <condition_variable>
 #include <mutex>
@@ -10,10 +10,17 @@
 
 // The threads and the clock that the core's tasks lack.
 
+/// `wanted` threads, or one per processor for 0; fewer if the limits of a job or a container leave no room for them.
+std::size_t usableThreads(std::size_t wanted);
+/// Starts `work` with the numbers from 0 in up to `count` threads: as many as the system gives.
+std::vector<std::thread> startThreads(std::size_t count, const std::function<void(std::size_t)>& work);
+/// The same bounds with at most half of the memory that this process can still get.
+raft::explore::Bounds withinMemory(raft::explore::Bounds bounds);
+
 /// Threads that wait for jobs; the one that gives a job works on it too.
 class ThreadTeam {
 public:
-    /// `count` includes the caller; 0 means one for each core.
+    /// `count` includes the caller; see `usableThreads`.
     explicit ThreadTeam(std::size_t count = 0);
     ~ThreadTeam();
     ThreadTeam(const ThreadTeam&) = delete;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/explore/TermTable.h"
 
+#include "raftcore/explore/WrittenLogs.h"
 #include "widgets/controls/Handlers.h"
 #include "widgets/explore/StepDrawing.h"
 #include "widgets/paint/PicturePainter.h"
@@ -19,7 +20,7 @@
 namespace raftarium {
 
 static constexpr int kTermMarkRole = Qt::UserRole;
-static constexpr int kMostTermRows = static_cast<int>(raft::explore::kMostTableServers);
+static constexpr int kMostTermRows = static_cast<int>(raft::kMostTableServers);
 static constexpr int kMostTermColumns = static_cast<int>(raft::explore::kMostTableEntries);
 static constexpr int kUsualTermColumns = 6;
 
@@ -93,11 +94,11 @@ TermTable::TermTable(QWidget* parent) : QTableWidget(parent), painter_(new CellP
     claimKeys(*this, isKeyOfTermTable);
     connect(this, &QTableWidget::currentCellChanged, this, [this] { isTyping_ = false; });
     followLook();
-    setLogs(raft::explore::LogTable(5));
+    setLogs(raft::LogTable(5));
 }
 
-raft::explore::LogTable TermTable::logs() const {
-    raft::explore::LogTable table;
+raft::LogTable TermTable::logs() const {
+    raft::LogTable table;
     for (int row = 0; row < rowCount(); ++row) {
         std::vector<raft::Term>& log = table.emplace_back();
         for (int column = 0; column < columnCount(); ++column)
@@ -108,7 +109,7 @@ raft::explore::LogTable TermTable::logs() const {
     return table;
 }
 
-void TermTable::setLogs(const raft::explore::LogTable& logs) {
+void TermTable::setLogs(const raft::LogTable& logs) {
     int entries = kUsualTermColumns;
     for (const std::vector<raft::Term>& log : logs)
         entries = std::max(entries, static_cast<int>(log.size()));
@@ -117,14 +118,22 @@ void TermTable::setLogs(const raft::explore::LogTable& logs) {
     for (int row = 0; row < rowCount(); ++row) {
         int column = 0;
         for (const raft::Term term : logs[static_cast<std::size_t>(row)])
-            item(row, column++)->setText(QString::number(term));
+            item(row, column++)->setText(term == 0 ? QString() : QString::number(term));
     }
     setCurrentCell(0, 0);
     emit edited();
 }
 
+void TermTable::setFirstIndex(raft::Index index) {
+    firstIndex_ = index;
+    QStringList indexes;
+    while (indexes.size() < columnCount())
+        indexes.append(QString::number(index++));
+    setHorizontalHeaderLabels(indexes);
+}
+
 void TermTable::setShape(int servers, int entries) {
-    const raft::explore::LogTable before = logs();
+    const raft::LogTable before = logs();
     resizeCells(servers, entries);
     if (logs() != before)
         mark({});
@@ -143,15 +152,16 @@ void TermTable::resizeCells(int servers, int entries) {
         }
     }
     setVerticalHeaderLabels(names);
+    setFirstIndex(firstIndex_);
     fitHeight();
     updateGeometry();
 }
 
-void TermTable::mark(const std::vector<raft::explore::TableCell>& cells) {
+void TermTable::mark(const std::vector<raft::TableCell>& cells) {
     for (int row = 0; row < rowCount(); ++row) {
         for (int column = 0; column < columnCount(); ++column) {
-            const raft::explore::TableCell cell{static_cast<raft::ServerId>(row + 1),
-                                                static_cast<raft::Index>(column) + 1};
+            const raft::TableCell cell{static_cast<raft::ServerId>(row + 1),
+                                       static_cast<raft::Index>(column) + firstIndex_};
             const bool isMarked = std::find(cells.begin(), cells.end(), cell) != cells.end();
             item(row, column)->setData(kTermMarkRole, isMarked);
             item(row, column)->setData(Qt::AccessibleDescriptionRole, isMarked ? tr("marked") : QString());
@@ -161,12 +171,12 @@ void TermTable::mark(const std::vector<raft::explore::TableCell>& cells) {
     }
 }
 
-std::vector<raft::explore::TableCell> TermTable::marked() const {
-    std::vector<raft::explore::TableCell> cells;
+std::vector<raft::TableCell> TermTable::marked() const {
+    std::vector<raft::TableCell> cells;
     for (int row = 0; row < rowCount(); ++row) {
         for (int column = 0; column < columnCount(); ++column) {
             if (item(row, column)->data(kTermMarkRole).toBool())
-                cells.push_back({static_cast<raft::ServerId>(row + 1), static_cast<raft::Index>(column) + 1});
+                cells.push_back({static_cast<raft::ServerId>(row + 1), static_cast<raft::Index>(column) + firstIndex_});
         }
     }
     return cells;
@@ -264,11 +274,14 @@ void TermTable::paste() {
         emit refused(pasted.error());
         return;
     }
-    if (text.trimmed().contains(u'\n') || text.trimmed().contains(u'\r'))
-        return setLogs(*pasted);
-    const bool isNamed = pasted->size() > 1 || text.trimmed().startsWith(u"S1", Qt::CaseInsensitive);
-    const int row = isNamed ? static_cast<int>(pasted->size()) - 1 : currentRow();
-    const std::vector<raft::Term>& log = pasted->back();
+    const std::vector<raft::explore::WrittenLog> written = raft::explore::readLogs(text.toStdString())->logs;
+    if (written.size() > 1 || pasted->notes != raft::explore::TableNotes()) {
+        setLogs(pasted->logs);
+        emit notesPasted(pasted->notes);
+        return;
+    }
+    const int row = written.front().isNumbered ? static_cast<int>(written.front().server) - 1 : currentRow();
+    const std::vector<raft::Term>& log = written.front().terms;
     resizeCells(std::max(rowCount(), row + 1), std::max(columnCount(), static_cast<int>(log.size())));
     for (int column = 0; column < columnCount(); ++column) {
         const auto place = static_cast<std::size_t>(column);

@@ -15,15 +15,17 @@ public:
     explicit TermTable(QWidget* parent = nullptr);
 
     /// Each row up to its last term, with 0 for a gap; `raft::explore::validate` finds those.
-    [[nodiscard]] raft::explore::LogTable logs() const;
+    [[nodiscard]] raft::LogTable logs() const;
     /// Takes logs within the limits of a table.
-    void setLogs(const raft::explore::LogTable& logs);
+    void setLogs(const raft::LogTable& logs);
+    /// Numbers the columns from this index on.
+    void setFirstIndex(raft::Index index);
     /// Adds or removes rows and columns at the end, within the limits of a table.
     void setShape(int servers, int entries);
 
     /// Marks these cells as the cause of a "no" or an error, until the next edit.
-    void mark(const std::vector<raft::explore::TableCell>& cells);
-    [[nodiscard]] std::vector<raft::explore::TableCell> marked() const;
+    void mark(const std::vector<raft::TableCell>& cells);
+    [[nodiscard]] std::vector<raft::TableCell> marked() const;
 
     [[nodiscard]] QSize sizeHint() const override;
     [[nodiscard]] QSize minimumSizeHint() const override;
@@ -32,6 +34,8 @@ signals:
     /// The logs, or the number of rows or columns, have changed.
     void edited();
     void searchWanted();
+    /// A whole table was pasted, with these notes.
+    void notesPasted(const raft::explore::TableNotes& notes);
     /// Pasted text is not a table.
     void refused(const raft::Error& error);
 
@@ -53,6 +57,7 @@ private:
     void paste();
 
     CellPainter* painter_;
+    raft::Index firstIndex_ = 1;
     /// True after the first digit in a cell: the next one makes a term of two digits.
     bool isTyping_ = false;
 };

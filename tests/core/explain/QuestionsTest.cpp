@@ -191,7 +191,7 @@ TEST(WhyNobodyLeads, NamesServersThatAreRunningButDoNotCount) {
 
     EXPECT_EQ(whyNobodyLeads(*cluster).text.english(),
               "Nobody campaigns, and no election timer is running. S1 is stopped. That leaves 1 of the 2 voters; a "
-              "majority is 2. S2 is running, but has no vote in S3's configuration.");
+              "majority is 2. S2 was removed and does not know it. S3's voters are S1, S3, so it needs S1.");
 }
 
 TEST(WhyNobodyLeads, NamesServersThatRefusedAndThoseThatCannotAnswer) {

@@ -35,20 +35,23 @@ raft::Expected<void> poseQuestion(const Page& page, const Json& said, const Word
     });
 }
 
-raft::Expected<explore::LogTable> wantedTable(const Page& page, const Json& said) {
+raft::Expected<explore::Table> wantedTable(const Page& page, const Json& said) {
     const std::string from = text(said, "from");
     if (from == "figure7")
-        return explore::figure7();
-    return from == "now" ? explore::tableOf(page.timeline().present()) : explore::tableFrom(text(said, "text"));
+        return explore::Table{explore::figure7()};
+    if (from == "now")
+        return explore::tableOf(page.timeline().present()).map([](const auto& logs) { return explore::Table{logs}; });
+    return explore::tableFrom(text(said, "text"));
 }
 
 raft::Expected<void> describeTable(const Page& page, const Json& said, Json& answer) {
     const auto table = wantedTable(page, said);
     if (!table)
         return tl::unexpected(table.error());
-    answer["text"] = explore::textOf(*table);
+    answer["text"] = explore::textOf(table->logs, table->notes);
+    answer["firstIndex"] = table->notes.firstIndex;
     answer["job"] = logsJob(*table);
-    for (const std::vector<raft::Term>& log : *table) {
+    for (const std::vector<raft::Term>& log : table->logs) {
         Json row = Json::array();
         for (const raft::Term term : log) {
             const TermColors& colors = page.look().theme.term(term);
@@ -57,12 +60,6 @@ raft::Expected<void> describeTable(const Page& page, const Json& said, Json& ans
                            {"ink", {colors.ink.red, colors.ink.green, colors.ink.blue}}});
         }
         answer["rows"].push_back(std::move(row));
-    }
-    if (auto cluster = explore::clusterWith(*table)) {
-        raft::Scenario run;
-        run.minorVersion = raft::kPresentMinor;
-        run.cluster = std::move(*cluster);
-        answer["start"] = raft::writeScenario(run);
     }
     return {};
 }

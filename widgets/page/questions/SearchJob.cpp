@@ -164,7 +164,7 @@ raft::Expected<std::unique_ptr<SearchJob>> beginOdds(const Json& job, const raft
 /// Its proof begins with a new cluster, so it is a whole `run`.
 class LogsJob final : public SearchJob {
 public:
-    explicit LogsJob(explore::LogTable table) : occurrence_(std::move(table)) {}
+    explicit LogsJob(explore::Table table) : occurrence_(std::move(table)) {}
 
     bool advance(std::size_t effort) override { return occurrence_.advance(effort, {}); }
 
@@ -179,8 +179,14 @@ public:
         Json claim = jsonOfClaim({certainty, 0, reply.brief, reply.detail, reply.rule}, words);
         if (reply.property)
             claim["rule"] = jsonOfGround(raft::propertyText(*reply.property), words);
-        for (const explore::TableCell& cell : reply.cells)
+        for (const raft::TableCell& cell : reply.cells)
             claim["cells"].push_back({cell.server, cell.index});
+        if (reply.start) {
+            raft::Scenario run;
+            run.minorVersion = raft::minorVersionFor(*reply.start);
+            run.cluster = *reply.start;
+            claim["start"] = raft::writeScenario(run);
+        }
         answer["proofs"] = Json::array();
         if (reply.proof && !hasProof_) {
             const auto wording = [&words](const std::string& source) { return words.translated(source); };
@@ -249,7 +255,9 @@ Json oddsChoices(const Words& words) {
          {{"field", "faults"}, {"label", words.say(QT_TRANSLATE_NOOP("text", "Random faults"))}, {"options", faults}}});
 }
 
-Json logsJob(const explore::LogTable& table) { return {{"topic", "logs"}, {"logs", explore::textOf(table)}}; }
+Json logsJob(const explore::Table& table) {
+    return {{"topic", "logs"}, {"logs", explore::textOf(table.logs, table.notes)}};
+}
 
 raft::Expected<std::unique_ptr<SearchJob>> SearchJob::begin(const Json& job) {
     if (text(job, "topic") == "logs") {

@@ -31,7 +31,7 @@ public:
 /// question's entry is followed through many random futures instead.
 raft::Expected<nlohmann::ordered_json> inquiryJob(const raft::Timeline& timeline,
                                                   const raft::explore::Question& question);
-nlohmann::ordered_json logsJob(const raft::explore::LogTable& table);
+nlohmann::ordered_json logsJob(const raft::explore::Table& table);
 /// What a reader can assume of those futures. Each choice has a `label`, `options`, and the `field` of the job that
 /// takes the position of the chosen option.
 nlohmann::ordered_json oddsChoices(const Words& words);

@@ -15,7 +15,7 @@ include_directories(SYSTEM ${PROJECT_BINARY_DIR}/include)
 raftarium_sources(core raftcore raftcore/explore/ raftcore/files/ raftcore/live/)
 raftarium_sources(files raftcore/files raftcore/files/FolderHold raftcore/files/OpenFile raftcore/files/RunText
   raftcore/files/Saving raftcore/files/Unpacking raftcore/files/LogFiles raftcore/files/logs/TextPattern
-  raftcore/files/live/)
+  raftcore/files/SystemLimits raftcore/files/live/)
 raftarium_sources(explore raftcore/explore raftcore/explore/Disasters raftcore/explore/Hint raftcore/explore/Targets
   raftcore/explore/Walk)
 raftarium_sources(scene widgets/scene)

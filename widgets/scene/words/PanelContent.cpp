@@ -37,6 +37,14 @@ Finding SafetyState::finding() const {
     return isLog || hasUnchecked ? Finding::unknown : Finding::holds;
 }
 
+static std::string withCause(const raft::Violation& violation, const Words& words) {
+    if (violation.cause.empty())
+        return words.say(violation.text);
+    raft::Text both{QT_TRANSLATE_NOOP("text", "%1."), {words.say(violation.text)}};
+    both.next.push_back({"%1", {words.say(violation.cause)}});
+    return words.say(both);
+}
+
 std::vector<PropertyContent> propertyContents(const SafetyState& safety, const Words& words) {
     std::vector<PropertyContent> contents;
     for (std::size_t i = 0; i < raft::kProperties; ++i) {
@@ -46,7 +54,7 @@ std::vector<PropertyContent> propertyContents(const SafetyState& safety, const W
         const auto violation = std::find_if(safety.violations.begin(), safety.violations.end(),
                                             [property](const auto& each) { return each.property == property; });
         if (violation != safety.violations.end())
-            contents.push_back({title, Finding::broken, words.say(violation->text), violation->event});
+            contents.push_back({title, Finding::broken, withCause(*violation, words), violation->event});
         else if (property == raft::Property::linearizability && safety.hasUnchecked)
             contents.push_back(
                 {title, Finding::unknown,

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "raftcore/explore/Occurrence.h"
+#include "raftcore/check/start/StartTable.h"
 
 #include <array>
 #include <compare>
@@ -9,11 +9,7 @@
 // The logs that a server may have held on the way to a table. By Log Matching, a log is known by its last entry, so
 // they form a tree.
 
-namespace raft::explore {
-
-/// A "no" if some cells contradict each other, whoever led: terms that decrease, Log Matching, or two leaders of a
-/// term.
-std::optional<OccurrenceReply> refusalOfShape(const LogTable& table);
+namespace raft {
 
 /// A set of logs, by their numbers in a LogTree.
 struct LogSet {
@@ -42,7 +38,7 @@ struct TreeLog {
     /// The term of its last entry; 0 for the empty log.
     Term term = 0;
     /// The length of its prefix.
-    Index length = 0;
+    std::size_t length = 0;
     bool hasGhosts = false;
     /// The log without its last entry, or without its ghosts.
     std::size_t parent = 0;
@@ -56,6 +52,8 @@ struct TreeLog {
 
 /// What the table says about a term.
 struct TreeTerm {
+    /// The term as the servers count it. Everywhere else in the tree, a term is its position in `LogTree::terms`.
+    Term number = 0;
     /// The logs that end with an earlier term.
     LogSet earlier{};
     /// Its leader's log at the election, and after its last entry in the table. Both are 0 if it has none there.
@@ -64,8 +62,11 @@ struct TreeTerm {
 };
 
 struct LogTree {
-    /// `refusalOfShape` must have found nothing.
-    explicit LogTree(const LogTable& table);
+    /// The table must fit, and `refusalOfInvariants` must have found nothing.
+    explicit LogTree(const StartTable& table);
+
+    /// False if the table has too many servers or different entries.
+    static bool fits(const StartTable& table);
 
     /// The log that a leader of `term` has after it appends a ghost to `log`; 0 if the tree has no such log.
     [[nodiscard]] std::size_t withGhost(std::size_t log, Term term) const;
@@ -73,7 +74,6 @@ struct LogTree {
     [[nodiscard]] LogSet before(const LogSet& after, const LogSet& offered) const;
     /// The logs of the table with terms before `term` that no other one of them extends.
     [[nodiscard]] std::vector<std::size_t> tipsBefore(Term term) const;
-    [[nodiscard]] std::size_t majority() const { return rows.size() / 2 + 1; }
     /// Stands for all terms after the table's last.
     [[nodiscard]] Term afterwards() const { return terms.size() - 1; }
     [[nodiscard]] const TreeTerm& at(Term term) const { return terms[static_cast<std::size_t>(term)]; }
@@ -84,7 +84,7 @@ struct LogTree {
     std::vector<TreeTerm> terms;
     /// The log of each row.
     std::vector<std::size_t> rows;
-    /// False if some logs with ghosts did not fit.
+    /// False if some logs with ghosts, or some terms without entries, did not fit.
     bool isComplete = true;
 
 private:
@@ -93,9 +93,4 @@ private:
     void relate();
 };
 
-/// A "no" if too few servers could have voted for the leader of some term.
-std::optional<OccurrenceReply> refusalOfVotes(const LogTable& table, const LogTree& tree);
-/// The "no" after every history was tried.
-OccurrenceReply refusalOfHistories(const LogTable& table, const LogTree& tree);
-
-} // namespace raft::explore
+} // namespace raft

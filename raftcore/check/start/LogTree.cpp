@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "raftcore/explore/LogTree.h"
+#include "raftcore/check/start/LogTree.h"
 
 #include <algorithm>
 #include <bit>
+#include <set>
 
 // Builds the tree of logs, and computes with sets of them.
 
-namespace raft::explore {
+namespace raft {
 
-static_assert(LogSet::kCapacity > kMostTableServers * kMostTableEntries);
+/// Of more terms in a row that a table does not mention, only the last ones can have leaders.
+static constexpr Term kMostUnseenTerms = 30;
 
 LogSet LogSet::of(std::size_t log) {
     LogSet set;
@@ -52,23 +54,37 @@ LogSet LogSet::operator~() const {
     return rest;
 }
 
-LogTree::LogTree(const LogTable& table) : logs(1), terms(1), rows(table.size(), 0) {
-    Term highest = 0;
-    std::size_t room = LogSet::kCapacity - 1;
-    for (const std::vector<Term>& row : table) {
-        highest = std::max(highest, row.empty() ? 0 : row.back());
-        room -= row.size();
+static std::size_t differentEntriesIn(const LogTable& table) {
+    std::set<std::pair<std::size_t, Term>> entries;
+    for (const std::vector<Term>& log : table) {
+        for (std::size_t column = 0; column < log.size(); ++column)
+            entries.emplace(column, log[column]);
     }
+    return entries.size();
+}
+
+bool LogTree::fits(const StartTable& table) {
+    return table.rows.size() <= kMostTableServers && differentEntriesIn(table.logs) < LogSet::kCapacity;
+}
+
+LogTree::LogTree(const StartTable& table) : logs(1), terms(1), rows(table.rows.size(), 0) {
+    std::set<Term> mentioned{0};
+    for (std::size_t row = 0; row < rows.size(); ++row) {
+        mentioned.insert(table.logs[row].begin(), table.logs[row].end());
+        mentioned.insert(table.rows[row].term);
+    }
+    mentioned.erase(kAnyTerm);
+    mentioned.insert(*mentioned.rbegin() + 1);
+    std::size_t room = LogSet::kCapacity - 1 - differentEntriesIn(table.logs);
     logs[0].voters = LogSet::of(0);
-    for (Term term = 1; term <= highest + 1; ++term) {
-        terms.push_back({LogSet::below(logs.size())});
-        const std::size_t known = logs.size();
-        addEntries(table, term);
-        // Rows share entries, and those need only one place.
-        for (const std::vector<Term>& row : table)
-            room += static_cast<std::size_t>(std::count(row.begin(), row.end(), term));
-        room -= logs.size() - known;
-        addGhosts(term, room);
+    for (const Term next : mentioned) {
+        const Term distance = next - terms.back().number;
+        isComplete = isComplete && distance <= kMostUnseenTerms;
+        for (Term term = next + 1 - std::min(distance, kMostUnseenTerms); term <= next; ++term) {
+            terms.push_back({term, LogSet::below(logs.size())});
+            addEntries(table.logs, terms.size() - 1);
+            addGhosts(terms.size() - 1, room);
+        }
     }
     relate();
 }
@@ -78,7 +94,7 @@ void LogTree::addEntries(const LogTable& table, Term term) {
     const std::size_t first = logs.size();
     TreeTerm& own = terms.back();
     for (std::size_t row = 0; row < table.size(); ++row) {
-        const auto count = static_cast<std::size_t>(std::count(table[row].begin(), table[row].end(), term));
+        const auto count = static_cast<std::size_t>(std::count(table[row].begin(), table[row].end(), own.number));
         if (count == 0)
             continue;
         own.base = rows[row];
@@ -150,4 +166,4 @@ std::vector<std::size_t> LogTree::tipsBefore(Term term) const {
     return tips;
 }
 
-} // namespace raft::explore
+} // namespace raft
