@@ -13,8 +13,9 @@ namespace raftarium {
 
 static constexpr const char* kSummary = "watch, control and rewind a whole Raft cluster";
 
-static constexpr const char* kExitStatus = "0 success, 1 a check failed or a search found a run, 2 bad arguments or a "
-                                           "bad file, 3 a condition was not reached in time, or a search was stopped.";
+static constexpr const char* kExitStatus =
+    "0 success, 1 a check failed or a search found a run, 2 bad arguments or a "
+    "bad file, 3 a condition was not reached in time, a search or a test gave up, or memory ran out.";
 
 /// How a command is typed: "raftarium check FILE...".
 static std::string synopsis(const CommandForm& command) {

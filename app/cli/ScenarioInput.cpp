@@ -3,14 +3,21 @@
 
 #include "app/cli/LessonCommand.h"
 #include "app/cli/Printing.h"
+#include "raftcore/check/start/Reachability.h"
+#include "raftcore/files/PlainText.h"
 #include "widgets/text/FileNames.h"
+
+#include <set>
 
 // Reads scenario files and reports what is wrong with them.
 
 namespace raftarium {
 
 tl::expected<raft::OpenedFile, Problems> openInput(const QString& file) {
-    return raft::openFile(systemName(file)).map_error([](raft::Error error) {
+    auto opened = raft::openFile(systemName(file));
+    if (opened && opened->isEncodingGuessed)
+        printLine(systemName(file) + ": warning: " + raft::kReadAsGbk, stderr);
+    return std::move(opened).map_error([](raft::Error error) {
         error.where.clear();
         return Problems{std::move(error)};
     });
@@ -49,11 +56,26 @@ int printErrors(const QString& file, const Problems& problems) {
     return 2;
 }
 
+/// True if there was something to say.
+static bool warnOfStarts(const QString& file, const FileContent& content) {
+    std::set<std::string> warnings;
+    if (content.run)
+        warnings.insert(raft::warningAboutStart(content.run->cluster).english());
+    for (const raft::PlayedLesson& lesson : content.lessons) {
+        for (const raft::PlayedPart& part : lesson.parts)
+            warnings.insert(raft::warningAboutStart(part.scenario->cluster).english());
+    }
+    warnings.erase("");
+    for (const std::string& warning : warnings)
+        printLine(systemName(file) + ": warning: " + warning, stderr);
+    return !warnings.empty();
+}
+
 int checkFiles(const QStringList& files) {
     int status = 0;
     for (const QString& file : files) {
         if (const auto content = loadContent(file))
-            printLine(systemName(file) + ": valid");
+            printLine(systemName(file) + (warnOfStarts(file, *content) ? ": valid, with a warning" : ": valid"));
         else
             status = printErrors(file, content.error());
     }

@@ -23,6 +23,7 @@
 #include <poll.h>
 #include <string>
 #include <string_view>
+#include <system_error>
 #include <unistd.h>
 
 // After a crash, nothing in the process can be relied on, neither its memory nor its locks. So everything needed is
@@ -51,7 +52,7 @@ struct LastWordsParts {
     /// The copy of the unsaved run; it exists only while there is something unsaved.
     std::string copy;
     std::string platform;
-    std::array<const char*, 7> arguments{};
+    std::array<const char*, 8> arguments{};
 };
 /// Never destroyed: the program can also crash while it exits.
 LastWordsParts& lastWords = *new LastWordsParts;
@@ -90,17 +91,46 @@ void showElsewhere() {
     }
 }
 
-void sayLastWords(int signal, siginfo_t* information, void* /*context*/) {
+void sayWhyItEnds(std::string_view line, const char* cause) {
     static std::atomic_flag isSaid = ATOMIC_FLAG_INIT;
     // Two threads can crash at the same time; the first one ends the process.
     while (isSaid.test_and_set())
         ::pause();
-    printOnStderr("raftarium: a bug has ended the program.\n");
+    printOnStderr(line);
+    lastWords.arguments[4] = cause;
     if (lastWords.hasWindow) {
         if (isRunUnsaved && ::access(lastWords.copy.c_str(), R_OK) == 0)
             printOnStderr("raftarium: the unsaved run is kept, and offered at the next start.\n");
         showElsewhere();
     }
+}
+
+std::terminate_handler usualTermination = nullptr;
+
+/// Running out of a resource is not a bug. The status is that of any work that was given up.
+[[noreturn]] void endForException() {
+    constexpr int kGaveUp = 3;
+    try {
+        if (const std::exception_ptr thrown = std::current_exception())
+            std::rethrow_exception(thrown);
+    } catch (const std::bad_alloc&) {
+        sayWhyItEnds("raftarium: there is not enough memory; try a shorter run, or raise the limit of the job.\n",
+                     "lack");
+        std::_Exit(kGaveUp);
+    } catch (const std::system_error& error) {
+        if (error.code() == std::errc::resource_unavailable_try_again) {
+            sayWhyItEnds("raftarium: the system allows no further thread.\n", "lack");
+            std::_Exit(kGaveUp);
+        }
+    } catch (...) {
+        // The usual handler names it.
+    }
+    usualTermination();
+    std::abort();
+}
+
+void sayLastWords(int signal, siginfo_t* information, void* /*context*/) {
+    sayWhyItEnds("raftarium: a bug has ended the program.\n", "bug");
     // Restore the previous signal actions, so that the signal does what it would have done without this handler.
     for (std::size_t i = 0; i < kEndingSignals.size(); ++i)
         ::sigaction(kEndingSignals[i], &usualActions[i], nullptr);
@@ -130,6 +160,7 @@ QString whatBecameOfTheRun(const QStringList& arguments) {
 } // namespace
 
 void prepareLastWords() {
+    usualTermination = std::set_terminate(endForException);
     stack_t spare{};
     spare.ss_sp = spareStack.data();
     spare.ss_size = spareStack.size();
@@ -147,8 +178,8 @@ void prepareLastWords() {
 void prepareLastWords(const Document& document) {
     lastWords.copy = systemName(document.copy());
     lastWords.platform = QGuiApplication::platformName().toStdString();
-    lastWords.arguments = {
-        "raftarium", kLastWords, lastWords.copy.c_str(), "saved", "-platform", lastWords.platform.c_str(), nullptr};
+    lastWords.arguments = {"raftarium", kLastWords,  lastWords.copy.c_str(),     "saved",
+                           "bug",       "-platform", lastWords.platform.c_str(), nullptr};
     const auto note = [&document] { isRunUnsaved = document.isChanged(); };
     QObject::connect(&document, &Document::stateChanged, &document, note);
     QObject::connect(&document, &QObject::destroyed, [] { isRunUnsaved = false; });
@@ -159,9 +190,13 @@ void prepareLastWords(const Document& document) {
 bool hasLastWords(int argc, char** argv) { return argc > 3 && std::strcmp(argv[1], kLastWords) == 0; }
 
 QMessageBox* makeLastWords(const QStringList& arguments) {
-    auto* words = new QMessageBox(QMessageBox::Critical, QStringLiteral("Raftarium"),
-                                  QCoreApplication::translate("LastWords", "Raftarium has to quit because of a bug."),
-                                  QMessageBox::Close);
+    auto* words = new QMessageBox(
+        QMessageBox::Critical, QStringLiteral("Raftarium"),
+        arguments.value(4) == u"lack"
+            ? QCoreApplication::translate("LastWords",
+                                          "Raftarium has to quit: the system has no more memory or threads for it.")
+            : QCoreApplication::translate("LastWords", "Raftarium has to quit because of a bug."),
+        QMessageBox::Close);
     words->setAttribute(Qt::WA_DeleteOnClose);
     words->setInformativeText(whatBecameOfTheRun(arguments));
     return words;

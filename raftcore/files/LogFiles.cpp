@@ -3,10 +3,10 @@
 
 #include "raftcore/files/PlainText.h"
 #include "raftcore/files/Saving.h"
+#include "raftcore/files/SystemLimits.h"
 #include "raftcore/files/Unpacking.h"
 
 #include <algorithm>
-#include <charconv>
 #include <dirent.h>
 #include <sys/stat.h>
 #include <utility>
@@ -37,19 +37,6 @@ std::vector<std::string> filesIn(const std::string& folder) {
     return files;
 }
 
-/// The available memory in bytes; 0 if the system doesn't report it.
-std::size_t freeMemory() {
-    constexpr std::string_view kLine = "MemAvailable:";
-    const auto text = loadFile("/proc/meminfo");
-    const std::size_t line = text ? text->find(kLine) : std::string::npos;
-    if (line == std::string::npos)
-        return 0;
-    const std::size_t digits = text->find_first_not_of(' ', line + kLine.size());
-    std::size_t kibibytes = 0;
-    std::from_chars(text->data() + digits, text->data() + text->size(), kibibytes);
-    return kibibytes * 1024;
-}
-
 } // namespace
 
 Expected<std::vector<LogFile>> loadLogs(const std::vector<std::string>& paths) {
@@ -60,12 +47,16 @@ Expected<std::vector<LogFile>> loadLogs(const std::vector<std::string>& paths) {
         const bool isThere = ::stat(path.c_str(), &status) == 0;
         const std::vector<std::string> inside =
             isThere && S_ISDIR(status.st_mode) ? filesIn(path) : std::vector<std::string>{path};
-        for (const std::string& file : inside)
-            size += ::stat(file.c_str(), &status) == 0 ? static_cast<std::size_t>(status.st_size) : 0;
+        for (const std::string& file : inside) {
+            const std::size_t own = ::stat(file.c_str(), &status) == 0 ? static_cast<std::size_t>(status.st_size) : 0;
+            if (own > kMaximumLogBytes)
+                return tl::unexpected(fileTooLarge(file, kMaximumLogBytes));
+            size += own;
+        }
         files.insert(files.end(), inside.begin(), inside.end());
     }
-    const std::size_t most = freeMemory() / 2;
-    if (most != 0 && size * kMemoryPerLogByte > most) {
+    const std::size_t most = systemLimits().memory / 2;
+    if (size * kMemoryPerLogByte > most) {
         constexpr std::size_t kMegabyte = 1'000'000;
         return failure(
             paths.front(),
@@ -77,13 +68,19 @@ Expected<std::vector<LogFile>> loadLogs(const std::vector<std::string>& paths) {
     for (const std::string& path : files) {
         auto text = loadFile(path, kMaximumLogBytes);
         if (text && isPacked(*text)) {
-            text = unpacked(*text, most == 0 ? kMaximumLogBytes : most / kMemoryPerLogByte);
+            text = unpacked(*text, std::min(kMaximumLogBytes, most / kMemoryPerLogByte));
             if (!text)
                 return failure(path, text.error().problem);
         }
         if (!text)
             return tl::unexpected(text.error());
-        logs.push_back({path, needsDecoding(*text) ? inUtf8(*text) : withGbkDecoded(std::move(*text))});
+        std::optional<std::string> chinese = fromGb18030(*text);
+        const bool isGuessed = chinese.has_value();
+        logs.push_back({path,
+                        chinese                ? std::move(*chinese)
+                        : needsDecoding(*text) ? inUtf8(*text)
+                                               : std::move(*text),
+                        isGuessed});
     }
     if (logs.empty())
         return failure(paths.front(), QT_TRANSLATE_NOOP("text", "there is no file in this folder"));

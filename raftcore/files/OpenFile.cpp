@@ -79,13 +79,17 @@ Expected<OpenedFile> openFiles(const std::vector<std::string>& paths, const Text
     if (paths.size() != 1 || mapping || mayBeLog(paths.front()))
         return openLog(paths, say, keepReading, mapping);
     const auto content = loadFile(paths.front());
-    auto text = content.and_then(runInFile).map(withGbkDecoded);
+    auto text = content.and_then(runInFile);
     if (!text) {
         // A page written by a test program contains no run, but can describe one.
         auto log = content ? openLog(paths, say, keepReading, mapping) : tl::unexpected(text.error());
         return log || !saysNothing(log.error()) ? std::move(log) : tl::unexpected(text.error());
     }
     OpenedFile opened;
+    if (auto chinese = fromGb18030(*text)) {
+        text = std::move(*chinese);
+        opened.isEncodingGuessed = true;
+    }
     opened.kind = isLessonText(*text) ? FileKind::lessons : FileKind::run;
     opened.isOwn = *text == *content;
     opened.text = std::move(*text);

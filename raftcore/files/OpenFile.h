@@ -30,6 +30,8 @@ struct OpenedFile {
     std::shared_ptr<std::optional<Timeline>> computed{};
     /// As in `ComputedLog`.
     bool saysLittle = false;
+    /// True if `text` was taken for GBK. A log says so among its remarks.
+    bool isEncodingGuessed = false;
 
     /// The run; `kind` must be `run`. Errors name the place and what is allowed.
     [[nodiscard]] tl::expected<Scenario, std::vector<Error>> run() const;

@@ -85,8 +85,18 @@ Utf8Count countAsUtf8(std::string_view text) {
 
 /// A letter with an accent in Latin-1 and the letter after it can pass for one Chinese character, but hardly for two.
 bool hasTwoWideCharactersInARow(std::string_view text) {
-    return std::search_n(text.begin(), text.end(), 4, true,
-                         [](char byte, bool wanted) { return isBeyondAscii(byte) == wanted; }) != text.end();
+    std::size_t characters = 0;
+    bool hasWidePair = false;
+    for (std::size_t at = 0; at + 1 < text.size(); ++at) {
+        // The second byte of a traditional character can be ASCII; "été" has nothing but such pairs.
+        const bool isWide = isBeyondAscii(text[at]) && byteAt(text, at + 1) >= 0x40;
+        characters = isWide ? characters + 1 : 0;
+        hasWidePair = isWide && (hasWidePair || isBeyondAscii(text[at + 1]));
+        if (characters >= (hasWidePair ? 2U : 4U))
+            return true;
+        at += isWide ? 1 : 0;
+    }
+    return false;
 }
 
 struct Converted {
@@ -150,7 +160,7 @@ std::optional<std::string> fromGb18030(std::string_view file) {
     const std::string_view sample = file.substr(first, kLookedAt);
     // UTF-8 stays UTF-8 where a few characters are torn, as when two servers write at once.
     const Utf8Count utf8 = countAsUtf8(sample);
-    if (2 * utf8.wrong <= utf8.characters || !hasTwoWideCharactersInARow(sample))
+    if (needsDecoding(file) || 2 * utf8.wrong <= utf8.characters || !hasTwoWideCharactersInARow(sample))
         return std::nullopt;
     // In an alphabet of single bytes, such as Russian, every other word ends in half a character.
     const auto tried = convertGb18030(sample);
@@ -159,7 +169,7 @@ std::optional<std::string> fromGb18030(std::string_view file) {
 }
 
 std::string withGbkDecoded(std::string file) {
-    auto chinese = needsDecoding(file) ? std::nullopt : fromGb18030(file);
+    auto chinese = fromGb18030(file);
     return chinese ? std::move(*chinese) : std::move(file);
 }
 

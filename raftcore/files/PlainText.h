@@ -22,6 +22,10 @@ bool needsDecoding(std::string_view file);
 /// Pages must not call it: the tables of iconv would double their program, and browsers have their own.
 std::optional<std::string> fromGb18030(std::string_view file);
 
+/// What to tell whenever that was done.
+inline constexpr const char* kReadAsGbk =
+    QT_TRANSLATE_NOOP("text", "The file was read as GBK, which is a guess. If its text looks wrong, save it as UTF-8.");
+
 /// A file converted by `fromGb18030` if that applies, otherwise unchanged.
 std::string withGbkDecoded(std::string file);
 

@@ -203,6 +203,13 @@ Expected<void> saveFile(const std::string& path, std::string_view content) {
     return {};
 }
 
+Error fileTooLarge(const std::string& path, std::size_t most) {
+    const std::size_t megabyte = most % 1'000'000 == 0 ? 1'000'000 : 1024 * 1024;
+    return {path,
+            QT_TRANSLATE_NOOP("text", "the file is too large"),
+            {QT_TRANSLATE_NOOP("text", "allowed: at most %1 MB"), {number(most / megabyte)}}};
+}
+
 Expected<std::string> loadFile(const std::string& path, std::size_t most) {
     // Without O_NONBLOCK, opening a pipe would block until somebody writes to it.
     const Descriptor file(::open(path.c_str(), O_RDONLY | O_NONBLOCK | O_CLOEXEC));
@@ -213,8 +220,10 @@ Expected<std::string> loadFile(const std::string& path, std::size_t most) {
         return failure(path, systemReason(EISDIR));
     if (!S_ISREG(status.st_mode))
         return failure(path, QT_TRANSLATE_NOOP("text", "this is not a file"));
+    if (static_cast<std::size_t>(status.st_size) > most)
+        return tl::unexpected(fileTooLarge(path, most));
     std::string content;
-    content.reserve(std::min(static_cast<std::size_t>(status.st_size), most));
+    content.reserve(static_cast<std::size_t>(status.st_size));
     std::array<char, 65536> piece{};
     for (;;) {
         const ssize_t size = ::read(file.number(), piece.data(), piece.size());
@@ -225,11 +234,8 @@ Expected<std::string> loadFile(const std::string& path, std::size_t most) {
         if (size == 0)
             return content;
         content.append(piece.data(), static_cast<std::size_t>(size));
-        if (content.size() > most) {
-            constexpr std::size_t kMegabyte = std::size_t{1024} * 1024;
-            return failure(path, QT_TRANSLATE_NOOP("text", "the file is too large"),
-                           {QT_TRANSLATE_NOOP("text", "allowed: at most %1 MB"), {number(most / kMegabyte)}});
-        }
+        if (content.size() > most)
+            return tl::unexpected(fileTooLarge(path, most));
     }
 }
 

@@ -28,6 +28,8 @@ Expected<void> saveFile(const std::string& path, std::string_view content);
 
 /// The content of a regular file, up to a size limit in bytes. Errors name the path and the reason.
 Expected<std::string> loadFile(const std::string& path, std::size_t most = kMaximumFileBytes);
+/// Its error for a file of more than `most` bytes.
+Error fileTooLarge(const std::string& path, std::size_t most);
 
 /// The first bytes of a regular file, up to a limit; nothing if it cannot be read.
 std::string beginningOfFile(const std::string& path, std::size_t most);

@@ -140,6 +140,8 @@ tl::expected<LogContent, std::vector<Error>> readLog(std::vector<LogFile> files,
             file.text = inUtf8(file.text);
     }
     LogContent content;
+    if (std::any_of(files.begin(), files.end(), [](const LogFile& file) { return file.isEncodingGuessed; }))
+        content.remarks.emplace_back(kReadAsGbk);
     std::unique_ptr<LineReader> reader;
     if (how.mapping) {
         reader = readerOfMapping(*how.mapping);

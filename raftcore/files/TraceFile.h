@@ -20,6 +20,8 @@ namespace raft {
 struct LogFile {
     std::string name;
     std::string text;
+    /// True if it was taken for GBK.
+    bool isEncodingGuessed = false;
 };
 
 /// Which part of a log to read, and how, where this is not detected from its content.

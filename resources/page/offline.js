@@ -12,12 +12,24 @@ const files = ["index.html", "manifest.webmanifest", "icon-192.png", "icon-512.p
 /** How long a start waits for the server, in milliseconds. */
 const patience = 1500;
 
-/** Gets a file whole, and keeps it. */
+/** A server can answer with anything, such as a page for signing in. */
+async function isOurs(name, content) {
+  const beginning = await content.slice(0, 4000).text();
+  if (name.endsWith(".html")) return beginning.includes('<meta name="generator" content="Raftarium');
+  return name.endsWith(".png") ? beginning.startsWith("PNG", 1) : beginning.startsWith("{");
+}
+
+/** Gets a file whole, and keeps it; null if the server wants to show something else. */
 async function renewed(name) {
-  const response = await fetch(folder + name, { cache: "no-cache" });
+  const get = redirect => fetch(folder + name, { cache: "no-cache", redirect });
+  // A redirect to another site fails here, like a missing network.
+  const response = await get("follow").catch(() => get("manual"));
+  if (response.type === "opaqueredirect" || response.status === 401) return null;
   if (!response.ok) throw new Error(`${name}: ${response.status}`);
+  const content = await response.blob();
+  if (!await isOurs(name, content)) return null;
   // A copy, since browsers refuse to show a response that came by a redirect, as from "index.html" to the folder.
-  const copy = new Response(await response.blob(), { headers: { "Content-Type": response.headers.get("Content-Type") ?? "" } });
+  const copy = new Response(content, { headers: { "Content-Type": response.headers.get("Content-Type") ?? "" } });
   await caches.open(shelf).then(cache => cache.put(folder + name, copy.clone())).catch(() => {});
   return copy;
 }
@@ -28,7 +40,7 @@ async function answer(event, name) {
     event.waitUntil(renewed(name).catch(() => {}));
     return fetch(event.request);
   }
-  const fresh = renewed(name).catch(() => kept);
+  const fresh = renewed(name).then(ours => ours ?? fetch(event.request)).catch(() => kept);
   event.waitUntil(fresh);
   return Promise.race([fresh, new Promise(resolve => setTimeout(resolve, patience, kept))]);
 }
@@ -36,7 +48,9 @@ async function answer(event, name) {
 /** The page of a lesson or a scenario only leads into the program, which needs no network for that. */
 function landing(event, kind, name) {
   const address = kind === "scenarios" ? "scenario=" + name : /^\d+$/.test(name) ? "lesson=" + name : name;
-  const onward = Response.redirect(`${folder}index.html#${address}`);
+  // Only a page is sure to see what follows the "#" of its address.
+  const script = `location.replace("../index.html#${address}" + location.hash.replace("#", "&"))`;
+  const onward = new Response(`<!DOCTYPE html><script>${script}</script>`, { headers: { "Content-Type": "text/html" } });
   return Promise.race([fetch(event.request).catch(() => onward), new Promise(resolve => setTimeout(resolve, patience, onward))]);
 }
 

@@ -25,7 +25,7 @@ async function attempt(open) {
 // ---- Files and text.
 
 /** Bytes as text. Chinese in GBK is told from UTF-8 and Latin-1 as by `fromGb18030` in raftcore/files/PlainText.cpp. */
-function decoded(bytes) {
+function decoded(bytes, onGuess) {
   const read = encoding => new TextDecoder(encoding).decode(bytes);
   if (bytes[0] === 0xff && bytes[1] === 0xfe) return read("utf-16le");
   if (bytes[0] === 0xfe && bytes[1] === 0xff) return read("utf-16be");
@@ -35,21 +35,24 @@ function decoded(bytes) {
   const [utf8, chinese] = ["utf-8", "gb18030"].map(encoding => new TextDecoder(encoding).decode(sample, { stream: true }));
   const wrongIn = part => part.split("\ufffd").length - 1, characters = utf8.replace(/[\0-\x7f\ufffd]/g, "").length;
   const isChinese = 2 * wrongIn(utf8) > characters && /\p{sc=Han}{2}/u.test(chinese) && 50 * wrongIn(chinese) < wrongIn(utf8);
+  if (isChinese) onGuess();
   return isChinese ? read("gb18030") : text;
 }
 
 /** The text of a file, whatever program has written or packed it. */
-async function textOf(file) {
+async function textOf(file, onGuess) {
   let bytes = new Uint8Array(await file.arrayBuffer());
   if (bytes[0] === 0x1f && bytes[1] === 0x8b)
     bytes = new Uint8Array(await bytesOf(through(bytes, new window["DecompressionStream"]("gzip")), mostLogBytes));
-  return decoded(bytes);
+  return decoded(bytes, onGuess);
 }
 
 /** Opens files of the reader; several are one log, a file a server.
  * @param {FileList | undefined} list */
 async function openFiles(list) {
-  const all = await Promise.all([...list ?? []].map(async file => ({ name: file.name, text: await textOf(file) })));
+  let isGuessed = false;
+  const onGuess = () => { isGuessed = true; };
+  const all = await Promise.all([...list ?? []].map(async file => ({ name: file.name, text: await textOf(file, onGuess) })));
   // Browsers add to the names of what they save: "lab (1).raftmap.json".
   const isMapping = file => /\.raftmap(\.\w+)?$/i.test(file.name);
   const files = all.filter(each => !isMapping(each)), mapping = all.find(isMapping)?.text;
@@ -57,6 +60,7 @@ async function openFiles(list) {
   else if (mapping !== undefined) notice(say("mappingAlone"));
   else if (files.length === 1) await openText(files[0].text, files[0].name);
   else if (files.length) openLog(files);
+  if (isGuessed) notice(say("readAsGbk"));
 }
 
 /** What to open for something that somebody made: a run, a lesson, a log, or an exported page. It can only ever be data. */

@@ -57,10 +57,16 @@ SPOKEN = "[...document.querySelectorAll('#sentence, #things button')].map(each =
 
 class Server(http.server.SimpleHTTPRequestHandler):
     """`delay` holds a page back for some seconds after its first bytes; without `is_up`, nothing is answered."""
-    delay, is_up = 0, True
+    delay, is_up, wants_sign_in = 0, True, False
 
     def do_GET(self):
-        if Server.is_up:
+        if Server.is_up and Server.wants_sign_in:
+            self.send_response(200 if self.path == "/login" else 302)
+            self.send_header("Location", "/login")
+            self.send_header("Content-Type", "text/html")
+            self.end_headers()
+            self.wfile.write(b"<title>Sign in</title>")
+        elif Server.is_up:
             super().do_GET()
 
     def copyfile(self, source, outputfile):
@@ -277,6 +283,17 @@ class InBothBrowsers(Phone):
 
 class InChromium(InBothBrowsers):
     device = Chromium
+
+    def test_a_sign_in_page_does_not_replace_the_offline_copy(self):
+        self.open()
+        self.phone.until("Boolean(navigator.serviceWorker.controller)")
+        Server.wants_sign_in = True
+        self.addCleanup(setattr, Server, "wants_sign_in", False)
+        self.js("void setTimeout(() => location.reload())")
+        self.phone.until("location.pathname === '/login'")
+        Server.is_up = False
+        self.phone.visit(self.site + "scenarios/minority-leader.html#event=60")
+        self.phone.until("window.raftarium?.state()?.events === 60")
 
     def test_the_browser_can_install_it(self):
         self.open()

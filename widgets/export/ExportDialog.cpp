@@ -65,8 +65,13 @@ public:
 };
 
 QDir folderFor(const QString& file) {
-    return file.isEmpty() ? QDir(QStandardPaths::writableLocation(QStandardPaths::DocumentsLocation))
-                          : QFileInfo(file).absoluteDir();
+    for (const QString& folder :
+         {file.isEmpty() ? QString() : QFileInfo(file).absolutePath(),
+          QStandardPaths::writableLocation(QStandardPaths::DocumentsLocation), QDir::homePath()}) {
+        if (QFileInfo(folder).isDir())
+            return folder;
+    }
+    return QDir::current();
 }
 
 } // namespace
@@ -147,7 +152,6 @@ QLayout* ExportDialog::makeFoot() {
     path_->setAccessibleName(tr("File"));
     auto* browse = named("browse", new QPushButton(tr("Choose…")));
     browse->setAutoDefault(false);
-    news_->setTextFormat(Qt::PlainText);
     progress_->setRange(0, 1000);
     cancel_ = named("cancel", new QPushButton(tr("Cancel")));
     cancel_->setAutoDefault(false);

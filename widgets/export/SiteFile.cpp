@@ -2,6 +2,7 @@
 #include "widgets/export/SiteFile.h"
 
 #include "raftcore/files/LessonFile.h"
+#include "raftcore/files/PlainText.h"
 #include "raftcore/files/Saving.h"
 #include "raftcore/protocol/Options.h"
 #include "raftcore/simulation/Weather.h"
@@ -56,6 +57,7 @@ constexpr std::pair<const char*, const char*> kWords[]{
     {"clients", QT_TRANSLATE_NOOP("text", "Clients")},
     {"load", QT_TRANSLATE_NOOP("text", "Commands per second")},
     {"weather", QT_TRANSLATE_NOOP("text", "Random faults")},
+    {"readAsGbk", raft::kReadAsGbk},
     {"unreadable", QT_TRANSLATE_NOOP("text", "This cannot be opened: %1")},
     {"tooLarge", QT_TRANSLATE_NOOP("text", "it is too large")},
     {"sharedRun", QT_TRANSLATE_NOOP("text", "A shared run")},

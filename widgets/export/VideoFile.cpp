@@ -139,7 +139,7 @@ private:
         static constexpr const char* kColors =
             "-vf setparams=colorspace=bt709:color_primaries=bt709:color_trc=bt709:range=tv";
         if (ending == QLatin1String("gif"))
-            return QStringList{QStringLiteral("-i"), palette} +
+            return optionsIn("-f png_pipe -i") + QStringList(palette) +
                    optionsIn("-lavfi paletteuse=dither=none:diff_mode=rectangle -loop 0 -f gif");
         if (ending == QLatin1String("webm"))
             return optionsIn(kColors) +
@@ -150,6 +150,7 @@ private:
 
     raft::Expected<void> encode(const scene::Story& video, const QSize& size, const QString& path) {
         const bool isGif = QLatin1String(format_.ending) == QLatin1String("gif");
+        // It is written and read as a stream: as a picture, a "%" in its path would be a pattern for numbers.
         const QString palette = path + QStringLiteral(".png");
         if (isGif) {
             scene::Story some = video;
@@ -157,7 +158,9 @@ private:
             const std::size_t step = std::max<std::size_t>(1, video.frames.size() / kSampled);
             for (std::size_t i = 0; i < video.frames.size(); i += step)
                 some.frames.push_back(video.frames[i]);
-            if (auto chosen = paint(some, size, optionsIn("-vf palettegen -frames:v 1"), palette); !chosen)
+            if (auto chosen =
+                    paint(some, size, optionsIn("-vf palettegen -frames:v 1 -c:v png -f image2pipe"), palette);
+                !chosen)
                 return chosen;
         }
         auto made = paint(video, size, options(palette), path);

@@ -34,9 +34,7 @@ void LogBook::add(LogLine line) {
     if (line.message && (line.message->from.empty() || line.message->to.empty()))
         line.message.reset();
     if (keepsText && line.text.empty()) {
-        std::string text(content.substr(0, kMostBytes));
-        for (std::size_t at = 0; (at = text.find('\x1b', at)) != std::string::npos;)
-            text.erase(at, endOfColour(text, at) - at);
+        std::string text = withoutColours(content.substr(0, kMostBytes));
         std::replace(text.begin(), text.end(), '\t', ' ');
         const bool isPlain = std::count_if(text.begin(), text.end(), [](char c) { return c < ' ' || c > '~'; }) == 0;
         line.text = isPlain && text.size() <= kMostShown ? std::move(text) : shortened(printable(text), kMostShown);

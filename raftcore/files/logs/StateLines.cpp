@@ -95,8 +95,14 @@ private:
             return "";
         if (piece->isText())
             return printable(json_.text(piece).value_or(""));
-        if (piece->digits || numberIn(piece->text.substr(piece->text.front() == '-' ? 1 : 0)))
+        if (piece->digits)
             return std::string(piece->text);
+        // Some libraries write every number with a decimal point.
+        std::string_view decimals = piece->text;
+        const std::string_view whole = takeUntil(decimals, '.');
+        if (numberIn(whole.substr(whole.starts_with('-') ? 1 : 0)) &&
+            decimals.find_first_not_of('0') == std::string_view::npos)
+            return std::string(whole == "-1" ? "" : whole);
         refuse(*piece, QT_TRANSLATE_NOOP("text", "allowed: a server's number or name, or null"));
         return std::nullopt;
     }
@@ -186,27 +192,27 @@ private:
         LogLine line;
         line.server = nameIn(object.find("server")).value_or("");
         line.time = timeOf(object);
-        if (auto text = json_.text(object.find("text")); text && book_->keepsText)
+        if (auto text = json_.text(object.given("text")); text && book_->keepsText)
             line.text = std::move(*text);
         if (auto group = nameIn(object.find("group")))
             line.group = std::move(*group);
-        if (const JsonPiece* role = object.find("role")) {
+        if (const JsonPiece* role = object.given("role")) {
             const auto position = role->among(roleNames());
             line.state.role = position ? static_cast<Role>(*position) : roleNamedIn(role->word());
             if (!line.state.role)
                 refuse(*role, {QT_TRANSLATE_NOOP("text", "allowed: %1"), {listOf(roleNames())}});
         }
-        line.state.currentTerm = json_.count(object.find("currentTerm"));
-        line.state.commitIndex = indexIn(object.find("commitIndex"));
-        line.state.lastApplied = indexIn(object.find("lastApplied"));
+        line.state.currentTerm = json_.count(object.given("currentTerm"));
+        line.state.commitIndex = indexIn(object.given("commitIndex"));
+        line.state.lastApplied = indexIn(object.given("lastApplied"));
         line.votedFor = nameIn(object.find("votedFor"));
         // Ignore other programs' values for this field.
         if (const JsonPiece* kind = object.find("kind"))
             line.kind = static_cast<LineKind>(kind->among(lineKindNames()).value_or(0));
-        if (json_.boolean(object.find("stopped")).value_or(false))
+        if (json_.boolean(object.given("stopped")).value_or(false))
             line.kind = LineKind::stop;
         readLog(object, line);
-        if (const JsonPiece* message = object.find("message"))
+        if (const JsonPiece* message = object.given("message"))
             readMessageOf(*message, line);
         if (!line.server.empty())
             book_->add(std::move(line));
@@ -224,14 +230,14 @@ private:
         const JsonPiece* log = object.find("log");
         const JsonPiece* entries = log ? log : object.find("entries");
         if (!entries) {
-            if (const Index last = json_.count(object.find("lastLogIndex")).value_or(0); last != 0) {
-                line.log = LogEnding{last - 1, {{json_.count(object.find("lastLogTerm")).value_or(0), {}}}};
+            if (const Index last = json_.count(object.given("lastLogIndex")).value_or(0); last != 0) {
+                line.log = LogEnding{last - 1, {{json_.count(object.given("lastLogTerm")).value_or(0), {}}}};
                 line.isSnapshot = true;
             }
             return;
         }
-        const Index before = json_.count(object.find("prevLogIndex")).value_or(0);
-        const JsonPiece* snapshot = object.find("snapshot");
+        const Index before = json_.count(object.given("prevLogIndex")).value_or(0);
+        const JsonPiece* snapshot = object.given("snapshot");
         const Index covered = snapshot ? json_.count(snapshot->find("lastIncludedIndex")).value_or(0) : 0;
         if (before > covered) {
             line.log = LogEnding{before, json_.entries(entries)};

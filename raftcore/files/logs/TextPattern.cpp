@@ -69,6 +69,7 @@ Expected<TextPattern> TextPattern::compile(const std::string& expression) {
 std::size_t TextPattern::find(std::string_view text, std::vector<std::string_view>& groups) const {
     const int found = pcre2_match(program_->code, reinterpret_cast<PCRE2_SPTR>(text.data()), text.size(), 0, 0,
                                   program_->found, nullptr);
+    hasGivenUp_ = found == PCRE2_ERROR_MATCHLIMIT;
     if (found <= 0)
         return std::string_view::npos;
     const PCRE2_SIZE* places = pcre2_get_ovector_pointer(program_->found);

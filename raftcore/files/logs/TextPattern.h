@@ -25,12 +25,15 @@ public:
     /// Searches a text. On a match, `groups` holds what each group captured, as views into the text; an unmatched group
     /// is empty. Returns the offset of the end of the match, or npos if there is none.
     std::size_t find(std::string_view text, std::vector<std::string_view>& groups) const;
+    /// True if the last search found nothing because it took too many steps.
+    [[nodiscard]] bool hasGivenUp() const { return hasGivenUp_; }
 
 private:
     struct Program;
 
     std::shared_ptr<const Program> program_;
     std::vector<std::string> names_;
+    mutable bool hasGivenUp_ = false;
 };
 
 } // namespace raft

@@ -126,4 +126,9 @@ TEST(PlainText, AWholeNumberCanHaveADecimalPoint) {
     EXPECT_NE(written("3", "1e300", "2").find("refused"), std::string::npos);
 }
 
+TEST(PlainText, SecondBytesOfGbkMayBeAscii) {
+    EXPECT_EQ(withGbkDecoded("name: \xdf\x78\xc5\x65\xe9\x5f\xca\xbc."), "name: 選舉開始.");
+    EXPECT_FALSE(fromGb18030("\xe9l\xe8ve g\xe9n\xe9ral"));
+}
+
 } // namespace raft

@@ -28,6 +28,9 @@ std::string escaped(const std::string& text) {
         default:
             // XML does not allow control characters.
             result += static_cast<unsigned char>(letter) < 0x20 && letter != '\n' ? ' ' : letter;
+            // Nor U+FFFE and U+FFFF, which become U+FFFD.
+            if (result.ends_with("\xef\xbf\xbe") || result.ends_with("\xef\xbf\xbf"))
+                result.back() = '\xbd';
         }
     }
     return result;

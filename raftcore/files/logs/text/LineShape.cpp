@@ -96,6 +96,16 @@ std::size_t endOfColour(std::string_view line, std::size_t at) {
     return std::min(line.find_first_not_of("[0123456789;", at + 1), line.size() - 1) + 1;
 }
 
+std::string withoutColours(std::string_view text) {
+    std::string plain;
+    for (std::size_t at = text.find('\x1b'); at != std::string_view::npos; at = text.find('\x1b')) {
+        plain += text.substr(0, at);
+        text.remove_prefix(endOfColour(text, at));
+    }
+    plain += text;
+    return plain;
+}
+
 std::size_t LineShape::add(std::size_t begin, std::size_t end, LineValue::Kind kind) {
     values_[size_++] = {static_cast<std::uint32_t>(begin), static_cast<std::uint32_t>(end), kind};
     // An identifier can happen to consist only of digits.

@@ -65,5 +65,7 @@ private:
 
 /// The end of the terminal colour code that begins at `at`.
 std::size_t endOfColour(std::string_view line, std::size_t at);
+/// A text without the codes that colour it in a terminal.
+std::string withoutColours(std::string_view text);
 
 } // namespace raft

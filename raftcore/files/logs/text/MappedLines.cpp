@@ -70,6 +70,7 @@ struct MappedLines::Said {
 
 /// An expression, and the field of each of its groups.
 struct MappedLines::Compiled {
+    std::string expression;
     TextPattern pattern;
     std::vector<std::optional<MappedField>> fields;
     std::vector<std::pair<MappedField, std::string>> says;
@@ -83,7 +84,7 @@ MappedLines::MappedLines(LogMapping mapping)
         auto pattern = compiled(line.match);
         if (!pattern)
             continue;
-        Compiled& each = lines_.emplace_back(Compiled{std::move(*pattern), {}, {}});
+        Compiled& each = lines_.emplace_back(Compiled{line.match, std::move(*pattern), {}, {}});
         for (const std::string& name : each.pattern.names())
             each.fields.push_back(fieldNamed(name));
         for (const auto& [name, value] : line.says) {
@@ -114,6 +115,14 @@ bool MappedLines::find(LogBook& book) {
         // A list of members can give the name of each, and the same line can report more.
         for (std::size_t at = 0, end = 0; at < line.size(); at += std::max<std::size_t>(end, 1)) {
             end = lines_[found_].pattern.find(line.substr(at), groups_);
+            if (lines_[found_].pattern.hasGivenUp()) {
+                book.findings.add(
+                    "line " + number(book.place.line),
+                    {QT_TRANSLATE_NOOP("text", "the expression “%1” is too slow"), {lines_[found_].expression}},
+                    QT_TRANSLATE_NOOP("text", "allowed: one without a repetition inside a repetition"));
+                lines_.clear();
+                return false;
+            }
             if (end == std::string_view::npos)
                 break;
             const Said said = saidBy(lines_[found_]);
