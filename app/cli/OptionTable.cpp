@@ -39,7 +39,7 @@ static constexpr std::array<CommandForm, 8> kCommands{{
      ""},
     {Mode::test, "test", "[--json] [--junit OUT] [--minutes N] FOLDER | -- COMMAND...",
      "plays the situations of the paper with your own Raft, and names the rules that it breaks; exit status 1 if there "
-     "is one, 2 if it cannot be built or started.",
+     "is one, 2 if it cannot be built or started, 3 if a situation was given up.",
      ""},
     {Mode::explore, "explore", "[FILE] [--defect NAME] [--until CONDITION] [OPTION...]",
      "searches all runs within limits for the shortest that breaks a promise or reaches a condition, from a moment of "

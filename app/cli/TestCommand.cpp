@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/TestCommand.h"
 
+#include "app/cli/ExploreJob.h"
 #include "app/cli/Printing.h"
 #include "raftcore/files/Saving.h"
 #include "widgets/live/OwnRaft.h"
@@ -23,7 +24,7 @@ static void printActions(const raft::Trial& trial) {
 }
 
 static void printInWords(const TestResults& all) {
-    std::size_t wrong = 0;
+    using raft::TrialOutcome;
     for (const raft::Trial* trial : all.failed()) {
         const raft::Failure& failure = *trial->failure;
         std::vector<std::string> ids;
@@ -35,13 +36,22 @@ static void printInWords(const TestResults& all) {
         printLine(trial->name + ": " + failure.text + breach);
         if (trial->isWeather)
             printActions(*trial);
-        else
-            ++wrong;
     }
-    std::printf("%zu of %zu situations went as in Raft, in %.1f s; %zu more were not played.\n", all.played() - wrong,
-                all.played(), all.seconds.value_or(0), all.situations - all.played());
-    if (all.seeds > 0)
-        std::printf("Runs with random faults: %s.\n", raft::number(all.seeds).c_str());
+    for (const auto& [reason, names] : all.byReason(TrialOutcome::gaveUp))
+        printLine("Gave up on " + raft::number(names.size()) + ": " + reason + " (" + raft::listOf(names) + ")");
+    for (const auto& [reason, names] : all.byReason(TrialOutcome::notApplicable))
+        printLine("Does not apply, " + raft::number(names.size()) + " times: " + reason);
+    for (const std::string& each : all.unchecked)
+        printLine("Not checked: " + each);
+    std::printf("%zu of %zu situations went as in Raft, in %.1f s: %zu failed, %zu given up; %zu more do not apply.\n",
+                all.count(TrialOutcome::passed), all.played() + all.count(TrialOutcome::gaveUp),
+                all.seconds.value_or(0), all.count(TrialOutcome::failed), all.count(TrialOutcome::gaveUp),
+                all.count(TrialOutcome::notApplicable));
+    if (all.seeds + all.seedsGivenUp > 0)
+        printLine("Runs with random faults: " + raft::number(all.seeds) +
+                  (all.seedsGivenUp > 0 ? "; given up: " + raft::number(all.seedsGivenUp) + "." : "."));
+    if (all.wasStopped)
+        printLine("The test was interrupted.");
 }
 
 int testOwnRaft(const TestArguments& arguments) {
@@ -53,6 +63,10 @@ int testOwnRaft(const TestArguments& arguments) {
         return 2;
     }
     TestJob job(*program, std::chrono::duration<double, std::ratio<60>>(arguments.minutes));
+    const exploring::Watch watch(std::nullopt);
+    while (!job.results().isOver && watch.reasonToStop().empty())
+        std::this_thread::sleep_for(std::chrono::milliseconds(50));
+    job.stop();
     job.wait();
     const TestResults all = job.results();
     if (arguments.asJson)
@@ -63,7 +77,9 @@ int testOwnRaft(const TestArguments& arguments) {
         if (const auto saved = raft::saveFile(systemName(arguments.junit), all.junit().toStdString()); !saved)
             return failWith(saved.error().message());
     }
-    return all.failed().empty() ? 0 : 1;
+    if (!all.failed().empty())
+        return 1;
+    return all.wasStopped || all.count(raft::TrialOutcome::gaveUp) + all.seedsGivenUp > 0 ? 3 : 0;
 }
 
 } // namespace raftarium

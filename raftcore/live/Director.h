@@ -26,10 +26,23 @@ public:
     /// Repairs everything, and checks that a command is committed and applied everywhere.
     void recover();
 
+    /// Keeps the trial from passing. The first reason counts.
+    void giveUp(const Text& reason);
     Trial finish(std::string name, std::string title);
 
 private:
+    /// Consecutive refusals of one follower.
+    struct Refusals {
+        Index prevLogIndex = 0;
+        std::size_t count = 0;
+    };
+
     void look();
+    void countRefusals(const Observation& seen);
+    void repair();
+    [[nodiscard]] bool isFlooded() const;
+    [[nodiscard]] bool knows(std::uint8_t part) const { return (traits().parts & part) != 0; }
+    [[nodiscard]] Text effortWithoutProgress() const;
     [[nodiscard]] bool isAppliedEverywhere(const Command& command) const;
     [[nodiscard]] RuleViolation whyStalled(const std::optional<Command>& command) const;
 
@@ -40,6 +53,14 @@ private:
     /// How many actions of the timeline have been looked at.
     std::size_t looked_ = 0;
     std::uint32_t commands_ = 0;
+    /// Where the budget of events ends.
+    EventIndex lastEvent_ = setting_.mostEvents;
+    std::map<ServerId, Refusals> refusals_;
+    /// The follower that refuses the same again and again; 0 if there is none.
+    ServerId stuck_ = 0;
+    bool wasFlooded_ = false;
+    bool hasRecovered_ = false;
+    Text whyGivenUp_;
 };
 
 } // namespace raft

@@ -62,6 +62,8 @@ struct LiveOutput {
     std::string printed{};
     /// Why its process is gone: how it ended, after which input, and what it printed last. Usually empty.
     Text trouble{};
+    /// True if its term is only that of the last message of this process.
+    bool isTermInferred = false;
 
     /// True if anything happened since `before` besides printing and changes to variables outside Raft.
     [[nodiscard]] bool isNews(const LiveOutput& before) const;
@@ -95,6 +97,11 @@ struct LiveTraits {
     bool isRealTime = false;
     /// Starting a process takes noticeably long.
     bool startsSlowly = false;
+    /// The kinds of messages that it was seen to send, and those of which some had all of the paper's fields.
+    std::uint32_t sentKinds = 0;
+    std::uint32_t understoodKinds = 0;
+
+    static constexpr std::uint32_t bitOf(MessageKind kind) { return 1U << static_cast<unsigned>(kind); }
 };
 
 /// A program. Its functions can be called from several threads.

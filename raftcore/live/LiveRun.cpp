@@ -14,6 +14,8 @@ namespace raft {
 ClusterConfiguration liveCluster(ClusterConfiguration wanted, const LiveTraits& traits) {
     wanted.isLive = true;
     wanted.defects = {};
+    wanted.leader = 0;
+    wanted.committed = 0;
     // Where our server would do the same, its reasons explain what a live server did.
     wanted.options = {};
     wanted.options.entriesPerMessage = kMaximumEntriesPerMessage;
@@ -115,6 +117,13 @@ bool LiveRun::owes(const Cluster& cluster) const {
                       (guest.point == Lives::kUnborn || !lives_.outputAt(guest.point).trouble.empty() ||
                        guest.applied > host.server.state().lastApplied);
            });
+}
+
+bool LiveRun::hasApplied(const Cluster& cluster, ServerId server, const Command& command) const {
+    bool isThere = false;
+    guestsOf(cluster)[server - 1]->promises.commands.forEach(
+        [&](Index, const Shared<Command>& each) { isThere = isThere || *each == command; });
+    return isThere;
 }
 
 NextStep LiveRun::next(const Cluster& cluster) {

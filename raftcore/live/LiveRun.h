@@ -43,6 +43,8 @@ public:
     Expected<Action> interpret(const Cluster& cluster, const Action& action);
     /// True if a server has yet to report something that has already happened.
     [[nodiscard]] bool owes(const Cluster& cluster) const;
+    /// True if a server whose log is unknown has reported that it applied the command.
+    [[nodiscard]] bool hasApplied(const Cluster& cluster, ServerId server, const Command& command) const;
 
     /// Computes nothing beyond this time, and waits for every answer, because an action will happen there. With kNever,
     /// it looks as far as the next event, and polls a slow server again later.

@@ -8,11 +8,20 @@
 
 namespace raft {
 
-/// The log with its snapshot expanded into the entries that the cluster has committed.
-static Log withBeginning(const Log& log, const Log& committed) {
+/// The log with its snapshot expanded. A leader can commit an entry and compact it in one step, and a single server
+/// can even append it then.
+static Log withBeginning(const Log& log, const Log& committed, const Log& previous,
+                         const std::vector<AppliedEntry>& applied) {
     Log whole;
-    for (Index index = 1; index <= log.lastIndex(); ++index)
-        whole.append(log.has(index) ? log.at(index) : committed.has(index) ? committed.at(index) : Entry());
+    for (Index index = 1; index <= log.lastIndex(); ++index) {
+        const Log& source = log.has(index) ? log : committed.has(index) ? committed : previous;
+        const auto told = std::find_if(applied.begin(), applied.end(), [index](const AppliedEntry& each) {
+            return each.index == index && each.command;
+        });
+        whole.append(source.has(index)       ? source.at(index)
+                     : told != applied.end() ? Entry{log.baseTerm(), told->command}
+                                             : Entry());
+    }
     return whole;
 }
 
@@ -69,8 +78,11 @@ void LiveRun::Turn::reportState(LiveDetails& details) {
     }
     const Index covered = output.log ? output.log->baseIndex() : 0;
     if (covered > 0)
-        output.log = withBeginning(*output.log, cluster_.committed());
-    const LiveStep step{cluster_, server_, output, arrived_, post(), isStart_, covered, run_.traits_};
+        output.log =
+            withBeginning(*output.log, cluster_.committed(), cluster_.server(server_).persistent.log, output.applied);
+    LiveStep step{cluster_, server_, output, arrived_, post(), isStart_, covered, run_.traits_};
+    for (const ServerId id : cluster_.servers())
+        step.everybody.push_back(&guestAt(id).promises);
     if (const std::optional<RuleViolation> violation = refereed(step, own.promises)) {
         details.remark = violation->text.in(run_.say_);
         details.breaks = ruleText(violation->rule).id;

@@ -81,7 +81,7 @@ private:
 
     void lookAtStart() {
         const Promises& promised = promises_;
-        if (after_.currentTerm && *after_.currentTerm < promised.term)
+        if (after_.currentTerm && !step_.output.isTermInferred && *after_.currentTerm < promised.term)
             report(Rule::statePersistent,
                    QT_TRANSLATE_NOOP("text", "%1 comes back in term %2, after it has sent messages in term %3."),
                    {number(*after_.currentTerm), number(promised.term)});
@@ -295,7 +295,7 @@ private:
     void lookAtApplied() {
         for (const AppliedEntry& each : step_.output.applied) {
             if (!log_) {
-                promises_.applied = std::max(promises_.applied, each.index);
+                lookAtAgreement(each);
                 continue;
             }
             const auto isIt = [&](Index index) {
@@ -315,6 +315,21 @@ private:
                        QT_TRANSLATE_NOOP("text", "%1 applies “%2”, which does not follow entry %3 in its log."),
                        {each.command->text(), number(promises_.applied)});
         }
+    }
+
+    /// State Machine Safety needs no log.
+    void lookAtAgreement(const AppliedEntry& entry) {
+        promises_.applied = std::max(promises_.applied, entry.index);
+        if (!isOurs(entry.command.get()))
+            return;
+        for (ServerId id = 1; entry.index != 0 && id <= step_.everybody.size(); ++id) {
+            const Shared<Command>* other = step_.everybody[id - 1]->commands.find(entry.index);
+            if (other && !(**other == *entry.command))
+                report(Rule::allServers1,
+                       QT_TRANSLATE_NOOP("text", "%1 applies “%2” at index %3, where %4 has applied “%5”."),
+                       {entry.command->text(), number(entry.index), nameOf(id), (*other)->text()});
+        }
+        promises_.commands.set(entry.index, entry.command);
     }
 
     /// A commitIndex may have been higher for a moment, so only an entry that no majority holds is proof.

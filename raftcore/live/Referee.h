@@ -37,6 +37,8 @@ struct Promises {
     LogEnd acknowledged{};
     /// The last entry that it has applied in this life.
     Index applied = 0;
+    /// The commands that it has applied in any life, by index. Only kept if its log is unknown.
+    PersistentMap<Index, Shared<Command>> commands{};
     /// The rules that it has broken. Each is reported once.
     std::bitset<kRules> broken{};
 };
@@ -56,6 +58,8 @@ struct LiveStep {
     /// The last entry that its own snapshot covers.
     Index covered = 0;
     LiveTraits traits{};
+    /// The promises of all servers, from the first on.
+    std::vector<const Promises*> everybody{};
 };
 
 /// A rule that a step breaks, and how.

@@ -26,7 +26,7 @@ bool needsOnlyFigure2(const ClusterConfiguration& cluster) {
         return each.id == ++position && each.voting && !each.guest && !each.snapshot && each.votedFor == 0 &&
                each.commitIndex == 0;
     };
-    return options == Options() && !cluster.load.isOn() && cluster.weather.isCalm() &&
+    return options == Options() && cluster.leader == 0 && !cluster.load.isOn() && cluster.weather.isCalm() &&
            std::all_of(cluster.servers.begin(), cluster.servers.end(), isPlain);
 }
 
@@ -53,8 +53,12 @@ public:
         , director_(setting, cluster_) {}
 
     Trial play(const std::string& name) {
-        if (!hasBegunRight())
-            return {name, scenario_.title};
+        if (!hasBegunRight()) {
+            director_.giveUp(QT_TRANSLATE_NOOP(
+                "text",
+                "The servers could not be given their starting logs, which come in an AppendEntries from index 1."));
+            return director_.finish(name, scenario_.title);
+        }
         for (const StartingServer& server : scenario_.cluster.servers) {
             if (server.stopped)
                 director_.act(action::Stop{server.id});
@@ -114,7 +118,7 @@ private:
 };
 
 /// A made-up message may be one that these servers would never send, and so need not tolerate.
-bool canPlay(const Scenario& scenario, const LiveProgram& program) {
+bool canPlay(const Scenario& scenario) {
     const auto isPossible = [](const ScenarioStep& step) {
         using namespace action;
         const auto* action = std::get_if<Action>(&step.what);
@@ -126,11 +130,45 @@ bool canPlay(const Scenario& scenario, const LiveProgram& program) {
                           Block, Unblock, Drop, Delay, Duplicate, Deliver, Clock>();
     };
     const std::vector<ScenarioStep>& steps = scenario.branches.front().steps;
-    return !program.traits().isRealTime && needsOnlyFigure2(scenario.cluster) &&
-           std::all_of(steps.begin(), steps.end(), isPossible);
+    return needsOnlyFigure2(scenario.cluster) && std::all_of(steps.begin(), steps.end(), isPossible);
 }
 
 } // namespace
+
+std::vector<Text> whatIsUnchecked(const LiveTraits& traits) {
+    std::vector<Text> all;
+    if ((traits.parts & part::kLog) == 0)
+        all.emplace_back(QT_TRANSLATE_NOOP(
+            "text", "The log was not understood, so Log Matching, Leader Completeness and the rules for entries are "
+                    "not checked. Call it log, and give each entry a term and a command."));
+    if ((traits.parts & part::kCommitIndex) == 0)
+        all.emplace_back(QT_TRANSLATE_NOOP("text", "No commitIndex was found, so Leader Completeness and the rules for "
+                                                   "commits are not checked. Give the variable that name."));
+    if ((traits.parts & part::kVotedFor) == 0)
+        all.emplace_back(QT_TRANSLATE_NOOP("text", "No votedFor was found, so a vote that a crash erases shows only if "
+                                                   "it is given again. Give the variable that name."));
+    if (!traits.tellsApplied)
+        all.emplace_back(QT_TRANSLATE_NOOP(
+            "text",
+            "No server has reported an entry as applied, so the order in which entries are applied is not checked."));
+    if (!traits.tellsVotes)
+        all.emplace_back(
+            QT_TRANSLATE_NOOP("text", "No RequestVoteReply was seen, so the votes of leaders are not counted."));
+    if (traits.isRealTime)
+        all.emplace_back(QT_TRANSLATE_NOOP(
+            "text",
+            "The servers keep their own time, so their answers are not checked against their state at that moment."));
+    for (const auto& [kind, name] : {std::pair(MessageKind::requestVote, "RequestVote"),
+                                     std::pair(MessageKind::requestVoteReply, "RequestVoteReply"),
+                                     std::pair(MessageKind::appendEntries, "AppendEntries"),
+                                     std::pair(MessageKind::appendEntriesReply, "AppendEntriesReply")}) {
+        if ((traits.sentKinds & ~traits.understoodKinds & LiveTraits::bitOf(kind)) != 0)
+            all.push_back({QT_TRANSLATE_NOOP("text", "Not all fields of %1 were understood, so the rules for it are "
+                                                     "not checked. Name them as in Figure 2."),
+                           {name}});
+    }
+    return all;
+}
 
 void tryOneCommand(const std::shared_ptr<const LiveProgram>& program) {
     const TrialSetting setting{program, [](const std::string& words) { return words; }};
@@ -138,7 +176,8 @@ void tryOneCommand(const std::shared_ptr<const LiveProgram>& program) {
     director.wait([&] { return director.now().leader() != 0; }, 2 * kPatience);
     if (!director.act(action::Submit{{CommandKind::set, "x", "1", {}}, 0}))
         return;
-    director.wait([&] { return program->traits().tellsApplied; }, kPatience / 5);
+    director.wait([&] { return director.now().committed().lastIndex() > 0 && program->traits().tellsApplied; },
+                  kPatience / 5);
 }
 
 Trial tryBasics(const TrialSetting& setting) {
@@ -153,7 +192,16 @@ Trial tryBasics(const TrialSetting& setting) {
 }
 
 Trial tryScenario(const TrialSetting& setting, const std::string& name, const Scenario& scenario) {
-    return canPlay(scenario, *setting.program) ? Play(setting, scenario).play(name) : Trial{name, scenario.title};
+    const char* obstacle =
+        !canPlay(scenario)
+            ? QT_TRANSLATE_NOOP(
+                  "text", "It needs more than Figure 2, such as snapshots, membership changes, reads or pre-votes.")
+        : setting.program->traits().isRealTime
+            ? QT_TRANSLATE_NOOP("text", "It needs control of the timers, and these servers keep their own time.")
+            : nullptr;
+    if (obstacle)
+        return {name, scenario.title, TrialOutcome::notApplicable, setting.say(obstacle)};
+    return Play(setting, scenario).play(name);
 }
 
 } // namespace raft

@@ -24,13 +24,26 @@ struct Failure {
     bool isStall = false;
 };
 
+enum class TrialOutcome : std::uint8_t {
+    passed, ///< it was played to its end and judged
+    failed,
+    notApplicable, ///< it needs what these servers are not expected to have
+    gaveUp,        ///< nothing wrong was seen, but it was not played to its end, or could not be judged
+};
+
+/// The events that a situation may take, and then its recovery. Servers that send endlessly need a limit.
+inline constexpr EventIndex kMostTrialEvents = 20'000;
+
 /// One run of a test.
 struct Trial {
     /// The name of its scenario, or "weather-" and the seed.
     std::string name{};
     std::string title{};
-    /// False if these servers cannot be put into the situation.
-    bool isPlayed = false;
+    TrialOutcome outcome = TrialOutcome::gaveUp;
+    /// Why it does not apply, or was given up, as a sentence.
+    std::string reason{};
+    /// True if it has used up its events.
+    bool isFlooded = false;
     std::optional<Failure> failure{};
     /// The run up to its failure, and the object that can continue it. Only a failed trial keeps them.
     std::shared_ptr<Timeline> timeline{};
@@ -43,11 +56,16 @@ struct TrialSetting {
     std::shared_ptr<const LiveProgram> program;
     /// Puts the text of a failure into words.
     Text::Wording say;
-    /// Whether the cluster has to commit a command in the end, when everything is repaired.
+    /// Whether the cluster has to commit a command in the end, when everything is repaired. Without that, no trial
+    /// passes.
     bool mustRecover = true;
-    /// Once it returns false, a trial ends as not played. Can be empty.
+    /// Once it returns false, a trial gives up. Can be empty.
     std::function<bool()> keepRunning{};
+    EventIndex mostEvents = kMostTrialEvents;
 };
+
+/// What of a program was not understood, what is not checked for that reason, and how to correct it.
+std::vector<Text> whatIsUnchecked(const LiveTraits& traits);
 
 /// Lets a program elect a leader and commit a command, as far as it can, to learn its message formats.
 void tryOneCommand(const std::shared_ptr<const LiveProgram>& program);

@@ -265,6 +265,10 @@ bool LiveRun::Turn::start(ServerId id) {
         {id % servers + 1, id, wanted.currentTerm, AppendEntries{0, 0, entriesFrom(wanted.log, 1)}});
     if (message && !give({LiveInput::Kind::deliver, 0, message->wire}))
         return false;
+    // Some followers only adopt the term from its first message.
+    const bool lacksLog = output_->log && output_->log->lastIndex() < wanted.log.lastIndex();
+    if (message && lacksLog && !give({LiveInput::Kind::deliver, 0, message->wire}))
+        return false;
     output_->sent.clear();
     return true;
 }

@@ -76,6 +76,7 @@ TEST(TestCommand, ARaftThatDoesNothingDoesNotPass) {
         run({"test", "--", "/bin/sh", "-c", "while read -r line; do echo '{\"done\": true}'; done"});
     EXPECT_EQ(ran.status, 1);
     EXPECT_TRUE(ran.results.contains("No server has started an election. (followers.2)")) << ran.results.toStdString();
+    EXPECT_TRUE(ran.results.contains("\n0 of ")) << "no situation passes without its recovery";
 }
 
 TEST(TestCommand, ALabOrACommandWorksWithTheOptionsOfANewCluster) {

@@ -23,7 +23,8 @@ TEST(Trials, ACorrectRaftPassesAllThatCanBePlayed) {
     int played = 0;
     for (const QString& name : raftarium::shippedScenarios()) {
         const Trial trial = tryShipped(setting, name);
-        played += trial.isPlayed ? 1 : 0;
+        played += trial.outcome == TrialOutcome::passed ? 1 : 0;
+        EXPECT_NE(trial.outcome, TrialOutcome::gaveUp) << trial.name << ": " << trial.reason;
         EXPECT_FALSE(trial.failure) << trial.name << ": " << trial.failure->text;
     }
     EXPECT_GE(played, 62);

@@ -73,7 +73,6 @@ static std::vector<raft::EventIndex> storyboardOf(const raft::Trial& trial) {
 
 static QLabel* paragraph(const char* name, const QString& text, const char* style = nullptr) {
     auto* label = makeParagraph(name, text);
-    label->setTextFormat(Qt::PlainText);
     label->setTextInteractionFlags(Qt::TextSelectableByMouse);
     if (style)
         label->setProperty(style, true);
@@ -127,7 +126,7 @@ QWidget* FailureView::makeFrame(const raft::Trial& trial, raft::EventIndex event
     auto* picture = new QLabel;
     picture->setPixmap(pixels);
     picture->setAccessibleName(sayText(raft::explainBriefly(shown, after)));
-    picture->setToolTip(Qt::convertFromPlainText(picture->accessibleName()));
+    picture->setToolTip(picture->accessibleName());
     const bool isWrong = event == trial.failure->event || event == trial.failure->broken;
     QLabel* caption =
         paragraph("frameWords", QStringLiteral("%1  %2").arg(number).arg(words), isWrong ? "trouble" : nullptr);

@@ -8,7 +8,8 @@
 
 namespace raftarium {
 
-QByteArray junitReport(const QString& className, const std::vector<JunitCase>& cases) {
+QByteArray junitReport(const QString& className, const std::vector<JunitCase>& cases, const QString& remarks) {
+    const auto isSkipped = [](const JunitCase& each) { return !each.skipped.isEmpty(); };
     const auto hasFailed = [](const JunitCase& each) { return !each.failure.isEmpty(); };
     QByteArray text;
     QXmlStreamWriter xml(&text);
@@ -19,6 +20,8 @@ QByteArray junitReport(const QString& className, const std::vector<JunitCase>& c
     xml.writeAttribute(QStringLiteral("tests"), QString::number(cases.size()));
     xml.writeAttribute(QStringLiteral("failures"),
                        QString::number(std::count_if(cases.begin(), cases.end(), hasFailed)));
+    xml.writeAttribute(QStringLiteral("skipped"),
+                       QString::number(std::count_if(cases.begin(), cases.end(), isSkipped)));
     for (const JunitCase& each : cases) {
         xml.writeStartElement(QStringLiteral("testcase"));
         xml.writeAttribute(QStringLiteral("classname"), className);
@@ -29,9 +32,14 @@ QByteArray junitReport(const QString& className, const std::vector<JunitCase>& c
             xml.writeAttribute(QStringLiteral("message"), each.text.section(QLatin1Char('\n'), 0, 0));
             xml.writeCharacters(each.text);
             xml.writeEndElement();
+        } else if (isSkipped(each)) {
+            xml.writeEmptyElement(QStringLiteral("skipped"));
+            xml.writeAttribute(QStringLiteral("message"), each.skipped);
         }
         xml.writeEndElement();
     }
+    if (!remarks.isEmpty())
+        xml.writeTextElement(QStringLiteral("system-out"), remarks);
     xml.writeEndDocument();
     return text;
 }

@@ -13,8 +13,11 @@ struct JunitCase {
     QString failure{};
     /// What went wrong. The first line is the failure's message.
     QString text{};
+    /// Why it has neither passed nor failed; usually empty.
+    QString skipped{};
 };
 
-QByteArray junitReport(const QString& className, const std::vector<JunitCase>& cases);
+/// `remarks` are about all cases.
+QByteArray junitReport(const QString& className, const std::vector<JunitCase>& cases, const QString& remarks = {});
 
 } // namespace raftarium

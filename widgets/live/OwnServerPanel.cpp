@@ -15,11 +15,7 @@
 
 namespace raftarium {
 
-static QLabel* plainLabel(const char* name, const char* style) {
-    auto* label = styled(style, named(name, new QLabel));
-    label->setTextFormat(Qt::PlainText);
-    return label;
-}
+static QLabel* plainLabel(const char* name, const char* style) { return styled(style, named(name, new QLabel)); }
 
 OwnServerPanel::OwnServerPanel(const Session& session, const ViewState& view, LiveNotes& notes, QWidget* parent)
     : QWidget(parent)
@@ -91,12 +87,13 @@ void OwnServerPanel::refresh() {
                                                                                : name);
     end_->setText(QString::fromStdString(server.end.text()));
     end_->setVisible(!server.end.empty());
-    showVariables(server, session_.cluster().server(id).role);
+    showVariables(server, *session_.cluster().findHost(id));
     printsTitle_->setText(allServers_->isChecked() ? tr("What all printed") : tr("What %1 printed").arg(name));
     showPrints(allServers_->isChecked() ? 0 : id);
 }
 
-void OwnServerPanel::showVariables(const LiveNotes::Server& server, raft::Role role) {
+void OwnServerPanel::showVariables(const LiveNotes::Server& server, const raft::Host& host) {
+    const QString role = host.stopped ? tr("stopped") : tr("role: %1").arg(roleWords(host.server.state().role));
     const auto rows = static_cast<int>(server.variables.size());
     while (variables_->topLevelItemCount() > rows)
         delete variables_->topLevelItem(rows);
@@ -111,9 +108,9 @@ void OwnServerPanel::showVariables(const LiveNotes::Server& server, raft::Role r
         const QString value = QString::fromStdString(isChanged ? variable.before + " → " + now.value : now.value);
         item->setText(0, QString::fromStdString(now.name));
         item->setText(1, value);
-        item->setToolTip(1, Qt::convertFromPlainText(value));
+        item->setToolTip(1, value);
         item->setText(2, now.meaning == "role"
-                             ? tr("role: %1").arg(roleWords(role))
+                             ? role
                              : QString::fromStdString(now.meaning == now.name ? std::string() : now.meaning));
         item->setTextAlignment(2, Qt::AlignRight | Qt::AlignVCenter);
         item->setForeground(2, toQColor(view_.theme().soft));

@@ -26,7 +26,7 @@ public:
 
 private:
     void refresh();
-    void showVariables(const LiveNotes::Server& server, raft::Role role);
+    void showVariables(const LiveNotes::Server& server, const raft::Host& host);
     void showPrints(raft::ServerId server);
 
     const Session& session_;

@@ -2,6 +2,7 @@
 #include "widgets/live/ProcessProgram.h"
 
 #include "raftcore/files/live/ServerLines.h"
+#include "raftcore/files/logs/text/LineShape.h"
 #include "raftcore/live/Trial.h"
 
 #include <deque>
@@ -72,7 +73,7 @@ public:
         if (trouble_.empty() && !(isRealTime() ? listen(isPatient) : awaitDone(isPatient)))
             return std::nullopt;
         raft::LiveOutput output = lines_.finish(given_.front().time);
-        printed_ += withoutHeaders(process_.takeErrors());
+        printed_ += raft::withoutColours(withoutHeaders(process_.takeErrors()));
         raft::addPrinted(output.printed, std::exchange(printed_, {}));
         output.trouble = trouble_;
         given_.pop_front();
@@ -110,6 +111,8 @@ private:
                         {QT_TRANSLATE_NOOP("text", "(%1)."), {raft::asWords(error.allowed.source.c_str())}}};
             if (!error.allowed.arguments.empty())
                 why.next.back().arguments = {error.allowed.english()};
+            if (error.allowed.empty())
+                why.next.pop_back();
             giveUp(why);
         }
         return isDone.value_or(true);
@@ -179,7 +182,7 @@ private:
         constexpr std::size_t kLongest = 160;
         trouble_.next.push_back({QT_TRANSLATE_NOOP("text", "Its last input: %1"),
                                  {raft::printable(raft::shortened(given_.front().line, kLongest))}});
-        printed_ += withoutHeaders(process_.takeErrors());
+        printed_ += raft::withoutColours(withoutHeaders(process_.takeErrors()));
         if (printed_.find_first_not_of("\r\n") != std::string::npos)
             trouble_.next.push_back({QT_TRANSLATE_NOOP("text", "It printed: %1"), {lastWords(printed_)}});
         return true;

@@ -29,6 +29,7 @@ TestPanel::TestPanel(const ViewState& view, QWidget* parent)
     , compare_(named("compareWithCorrect", new QPushButton(tr("Compare with a correct Raft"))))
     , command_(named("testCommand", new ElidedLabel)) {
     list_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    list_->setWordWrap(true);
     list_->setResizeMode(QListView::Adjust);
     list_->setAccessibleName(tr("Situations"));
     show_->setProperty("primary", true);
@@ -75,7 +76,6 @@ TestPanel::TestPanel(const ViewState& view, QWidget* parent)
 QLayout* TestPanel::makeFoot() {
     auto* where = styled("quiet", new ElidedLabel(tr("In continuous integration")));
     where->setWhole(true);
-    command_->setTextFormat(Qt::PlainText);
     QToolButton* copy = makeQuietButton("copyTestCommand", tr("Copy"));
     connect(copy, &QToolButton::clicked, this, [this] { QGuiApplication::clipboard()->setText(command_->text()); });
     QToolButton* save = makeQuietButton("saveReport", tr("Save the report…"));
@@ -130,6 +130,12 @@ void TestPanel::showHeading() {
     const auto seeds = static_cast<int>(results_.seeds);
     if (!results_.seconds)
         heading_->setText(job_ ? tr("Testing: %n situations played so far", nullptr, played) : QString());
+    else if (const auto open = static_cast<int>(results_.count(raft::TrialOutcome::gaveUp)); open > 0)
+        heading_->setText(tr("%1 of %2 situations went as in Raft; failed: %3, given up: %4")
+                              .arg(played - wrong)
+                              .arg(played + open)
+                              .arg(wrong)
+                              .arg(open));
     else if (wrong == 0)
         heading_->setText(tr("All %n situations went as in Raft", nullptr, played));
     else
@@ -140,10 +146,21 @@ void TestPanel::showHeading() {
                       : job_             ? tr("Random faults go on: %n runs so far.", nullptr, seeds)
                                          : tr("Random faults: %n runs.", nullptr, seeds));
     stop_->setVisible(job_ != nullptr);
-    left_->setText(results_.seconds ? tr("%n more were not played; most need membership changes, snapshots, reads or "
+    left_->setText(results_.seconds ? tr("%n more do not apply; most need membership changes, snapshots, reads or "
                                          "pre-votes.",
-                                         nullptr, static_cast<int>(results_.situations) - played)
+                                         nullptr, static_cast<int>(results_.count(raft::TrialOutcome::notApplicable)))
                                     : QString());
+}
+
+void TestPanel::listWhatIsOpen() {
+    const auto addOpen = [this](const QString& title, const std::string& why) {
+        (new QListWidgetItem(QStringLiteral("? %1\n%2").arg(title, QString::fromStdString(why)), list_))
+            ->setFlags(Qt::ItemIsEnabled);
+    };
+    for (const std::string& each : results_.unchecked)
+        addOpen(tr("Not checked"), each);
+    for (const auto& [reason, names] : results_.byReason(raft::TrialOutcome::gaveUp))
+        addOpen(tr("Given up: %1").arg(names.size()), reason);
 }
 
 void TestPanel::fillList() {
@@ -168,8 +185,9 @@ void TestPanel::fillList() {
             if (list_->count() == 1 || item->data(Qt::UserRole) == kept)
                 list_->setCurrentItem(item);
         }
+        listWhatIsOpen();
         for (const raft::Trial& trial : results_.trials) {
-            if (!trial.isPlayed || trial.failure)
+            if (trial.outcome != raft::TrialOutcome::passed)
                 continue;
             const QString title = isAboutMistake(trial) ? tr("Avoided: %1").arg(titleOf(trial)) : titleOf(trial);
             (new QListWidgetItem(QStringLiteral("✓ ") + title, list_))->setFlags(Qt::ItemIsEnabled);

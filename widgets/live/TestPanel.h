@@ -44,6 +44,7 @@ private:
     void poll();
     void showHeading();
     void fillList();
+    void listWhatIsOpen();
     void showChosen();
     [[nodiscard]] const raft::Trial* chosen() const;
 

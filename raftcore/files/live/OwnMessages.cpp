@@ -128,7 +128,8 @@ bool setAppend(Json& fields, const AppendEntries& append, const Dialect& dialect
     auto index = static_cast<std::int64_t>(append.prevLogIndex) - shift;
     for (const Entry& each : append.entries) {
         Json entry = Json::parse(dialect.entry, nullptr, false);
-        if (!set(entry, "term", each.term) || !set(entry, "command", each.command() ? each.command()->text() : "noop"))
+        if (!set(entry, "entryTerm", each.term) ||
+            !set(entry, "command", each.command() ? each.command()->text() : "noop"))
             return false;
         set(entry, "index", ++index);
         entries.push_back(std::move(entry));
@@ -159,7 +160,7 @@ Expected<LiveMessage> messageOf(const Json& json, ServerId from, std::uint32_t s
         return wrongValue("send/type", type, QT_TRANSLATE_NOOP("text", "allowed: a name such as \"RequestVote\""));
     const Json& fields = fieldsOf(json);
     if (const auto term = fields.find("term"); term != fields.end() && !wholeOf(&*term))
-        return wrongValue("send/term", *term, QT_TRANSLATE_NOOP("text", "allowed: a whole number"));
+        return wrongValue("send/term", *term, allowedWhole());
     LiveMessage sent{{from, static_cast<ServerId>(receiver), 0, emptyBody(kindOf(json))}};
     if (dialect.isLearning)
         learn(json, sent.message, dialect);
@@ -167,6 +168,10 @@ Expected<LiveMessage> messageOf(const Json& json, ServerId from, std::uint32_t s
     sent.message.term = reader.count("term");
     sent.isExact = sent.isExact || sent.message.isReply();
     std::visit(reader, sent.message.body);
+    if (dialect.isLearning) {
+        dialect.traits.sentKinds |= LiveTraits::bitOf(sent.message.kind());
+        dialect.traits.understoodKinds |= sent.isExact ? LiveTraits::bitOf(sent.message.kind()) : 0;
+    }
     const Json call = json.value("call", Json());
     sent.call = static_cast<std::uint64_t>(wholeOf(&call).value_or(-1) + 1);
     Json wire = json;

@@ -10,22 +10,24 @@
 
 namespace raft::own {
 
-/// The paper's name, then its aliases, the likeliest first.
+/// The paper's name, then its aliases, the likeliest first. An alias that begins with a star is the end of a name.
 static constexpr const char* kNames[] = {
-    "currentTerm curterm currterm termid nowterm term",
-    "votedFor votefor votedfore votesfor votedto voteto vote voted",
-    "commitIndex commitidx committedindex commitedindex committed commited commit commitid",
-    "lastApplied lastappliedindex appliedindex lastapply applyindex applied",
-    "log logs raftlog logentries logentry entries loglist logbuf",
+    "currentTerm curterm currterm termid nowterm term *currentterm",
+    "votedFor votefor votedfore votesfor votedto voteto vote voted *votedfor *votefor",
+    "commitIndex commitidx committedindex commitedindex committed commited commit commitid commitlength *commitindex "
+    "*commitidx *committedindex *commitedindex *committed *commited",
+    "lastApplied lastappliedindex appliedindex lastapply applyindex applied *lastapplied *appliedindex",
+    "log logs raftlog logentries logentry entries loglist logbuf *log *logs *entries",
     "role state status raftstate serverstate currentstate curstate nodestate identity currentrole serverrole noderole "
     "raftrole mystate myrole character position",
-    "nextIndex nextindexes nextindices nextidx next",
-    "matchIndex matchindexes matchindices matchidx match",
+    "nextIndex nextindexes nextindices nextidx next *nextindex",
+    "matchIndex matchindexes matchindices matchidx match *matchindex",
     "lastIncludedIndex lastincludeindex lastincludedidx snapshotindex lastsnapshotindex lastsnapshotidx "
     "snapshotlastindex snapshotlastincludeindex lastincludedlogindex",
     "lastIncludedTerm lastincludeterm snapshotterm lastsnapshotterm snapshotlastterm snapshotlastincludeterm",
     "term currentterm curterm leaderterm candidateterm candidatesterm replyterm followerterm logterm entryterm "
     "receivedterm termreceived termid",
+    "entryTerm term logterm currentterm termreceived termid *term epoch view ballot",
     "candidateId candidate candidateindex",
     "leaderId leader leaderindex",
     "lastLogIndex lastlogidx lastindex",
@@ -36,7 +38,7 @@ static constexpr const char* kNames[] = {
     "entries logentries logs log entry",
     "leaderCommit leadercommitindex leadercommitidx leadercommitted commitindex commit",
     "success succeeded succeed issuccess ok",
-    "command cmd data op value content",
+    "command cmd data op value content *command",
     "index commandindex logindex idx",
     "logTerms logterm terms entryterms",
     "preVote isprevote ispre",
@@ -57,12 +59,14 @@ std::optional<std::size_t> rankOf(std::string_view name, std::string_view meanin
         for (std::string_view row : kNames) {
             std::vector<std::string>& names = all[std::string(row.substr(0, row.find(' ')))];
             while (!row.empty())
-                names.push_back(plain(takeUntil(row, ' ')));
+                names.push_back(lowerCase(std::string(takeUntil(row, ' '))));
         }
         return all;
     }();
     const std::vector<std::string>& names = table.find(meaning)->second;
-    const auto found = std::find(names.begin(), names.end(), plain(name));
+    const auto found = std::find_if(names.begin(), names.end(), [own = plain(name)](std::string_view each) {
+        return each.starts_with('*') ? own.ends_with(each.substr(1)) : own == each;
+    });
     return found == names.end() ? std::nullopt : std::optional(static_cast<std::size_t>(found - names.begin()));
 }
 
@@ -93,6 +97,10 @@ tl::unexpected<Error> wrongValue(std::string field, const Json& value, Text allo
     return failure(std::move(field), {"%1", {printable(shortened(onOneLine(value), kLongest))}}, std::move(allowed));
 }
 
+Text allowedWhole() {
+    return {QT_TRANSLATE_NOOP("text", "allowed: a whole number from -%1 to %1"), {number(kMaximumSeed)}};
+}
+
 Entry OwnEntry::entry() const {
     Entry made{notNegative(term)};
     if (Command named = command ? Command::named(*command) : Command(); named.kind != CommandKind::noOp)
@@ -116,7 +124,7 @@ std::optional<std::string> commandOf(const Json& object) {
 static std::optional<OwnEntry> entryOf(const Json& value) {
     if (value.is_null())
         return OwnEntry();
-    if (const auto term = wholeOf(value.is_object() ? fieldOf(value, "term") : &value))
+    if (const auto term = wholeOf(value.is_object() ? fieldOf(value, "entryTerm") : &value))
         return OwnEntry{*term, commandOf(value)};
     return std::nullopt;
 }

@@ -43,4 +43,7 @@ Expected<LiveMessage> messageOf(const Json& json, ServerId from, std::uint32_t s
 /// An error that names a field, shows its value and says what is allowed.
 tl::unexpected<Error> wrongValue(std::string field, const Json& value, Text allowed);
 
+/// What `wholeOf` takes, for an error.
+Text allowedWhole();
+
 } // namespace raft::own

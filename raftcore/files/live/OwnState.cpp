@@ -73,8 +73,7 @@ static Expected<void> checkTypes(const Json& state) {
         return wrongValue("state", state, QT_TRANSLATE_NOOP("text", "allowed: an object"));
     for (const char* name : {"currentTerm", "commitIndex", "lastApplied"}) {
         if (const auto value = state.find(name); value != state.end() && !value->is_object() && !wholeOf(&*value))
-            return wrongValue(std::string("state/") + name, *value,
-                              QT_TRANSLATE_NOOP("text", "allowed: a whole number"));
+            return wrongValue(std::string("state/") + name, *value, allowedWhole());
     }
     if (const auto log = state.find("log"); log != state.end() && !log->is_structured() && !log->is_null())
         return wrongValue("state/log", *log, QT_TRANSLATE_NOOP("text", "allowed: a list of entries"));
@@ -227,6 +226,7 @@ void StateReader::addTo(LiveOutput& output) {
     output.log = log_;
     output.variables = variables_;
     KnownState& state = output.state;
+    output.isTermInferred = !said_.currentTerm;
     state.currentTerm = said_.currentTerm.value_or(shownTerm_);
     if (!state.role)
         state.role = state.currentTerm == shownTerm_ && roleValue_ == shownValue_ ? shown_ : Role::follower;

@@ -3,6 +3,7 @@
 
 #include "raftcore/files/JsonReading.h"
 #include "raftcore/files/live/OwnState.h"
+#include "raftcore/values/Letters.h"
 
 #include <algorithm>
 #include <utility>
@@ -49,9 +50,9 @@ void readResults(const Json& line, Dialect& dialect, LiveOutput& output) {
     for (const Json* each : itemsAt(line, "applied")) {
         const Entry entry = own::OwnEntry{1, own::commandOf(*each)}.entry();
         output.applied.push_back({indexIn(*each), entry.command() ? Shared(*entry.command()) : Shared<Command>()});
-        if (dialect.isLearning)
-            dialect.traits.tellsApplied = true;
     }
+    if (dialect.isLearning && (!output.applied.empty() || line.value("reportsApplied", Json()) == true))
+        dialect.traits.tellsApplied = true;
     for (const Json* each : itemsAt(line, "answer"))
         output.index = each->value("leader", Json(true)) == false ? 0 : indexIn(*each);
     if (const auto words = line.find("text"); words != line.end() && words->is_string())
@@ -62,6 +63,8 @@ void readResults(const Json& line, Dialect& dialect, LiveOutput& output) {
 Expected<Json> parseLine(std::string_view text) {
     std::vector<Error> duplicateKeys;
     Expected<Json> line = readJson(text, duplicateKeys);
+    if (!line && trimmed(text).starts_with("{\""))
+        return line;
     if (!line || !line->is_object()) {
         constexpr std::size_t kLongest = 80;
         return failure({},
