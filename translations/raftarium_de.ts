@@ -926,6 +926,10 @@ Szenario: %3
         <source>The run had no unsaved changes.</source>
         <translation>Im Lauf war nichts ungespeichert.</translation>
     </message>
+    <message>
+        <source>Raftarium has to quit: the system has no more memory or threads for it.</source>
+        <translation>Raftarium muss enden: Das System hat keinen Speicher oder keine Threads mehr dafür.</translation>
+    </message>
 </context>
 <context>
     <name>Lesson</name>
@@ -1377,10 +1381,6 @@ Szenario: %3
         <translation>Nein</translation>
     </message>
     <message>
-        <source>How often will S5 refuse again?</source>
-        <translation>Wie oft lehnt S5 noch ab?</translation>
-    </message>
-    <message>
         <source>With nothing before it, the first entry always fits.</source>
         <translation>Vor dem ersten Eintrag steht nichts, also passt er immer.</translation>
     </message>
@@ -1423,10 +1423,6 @@ Szenario: %3
     <message>
         <source>Their logs are prefixes of S1&apos;s, so S1&apos;s is at least as up to date.</source>
         <translation>Ihre Logs sind Anfangsstücke des Logs von S1. Also ist das von S1 mindestens so aktuell.</translation>
-    </message>
-    <message>
-        <source>How often will follower a refuse?</source>
-        <translation>Wie oft lehnt Follower a ab?</translation>
     </message>
     <message>
         <source>That entry is the same on S1 and c. Only what conflicts is deleted.</source>
@@ -2021,48 +2017,12 @@ Szenario: %3
         <translation>15 Minuten, „warum Raft knifflig ist“</translation>
     </message>
     <message>
-        <source>Q9 and Q10, what a majority is (4)</source>
-        <translation>Q9 und Q10, was eine Mehrheit ist (4)</translation>
-    </message>
-    <message>
-        <source>Q15 and Q16, what &quot;committed&quot; means (4)</source>
-        <translation>Q15 und Q16, was „committet“ heißt (4)</translation>
-    </message>
-    <message>
-        <source>Figure 8: Q33, vote, discuss, vote again; then Q34 and Q35 (6)</source>
-        <translation>Abbildung 8: Q33, abstimmen, besprechen, noch einmal abstimmen; dann Q34 und Q35 (6)</translation>
-    </message>
-    <message>
         <source>one sentence each: what surprised you? (1)</source>
         <translation>jeder ein Satz: Was hat dich überrascht? (1)</translation>
     </message>
     <message>
         <source>45 minutes, one lecture, after reading §5</source>
         <translation>45 Minuten, eine Vorlesung, nachdem §5 gelesen wurde</translation>
-    </message>
-    <message>
-        <source>Q4, Q5 and Q7, terms (6)</source>
-        <translation>Q4, Q5 und Q7, Terme (6)</translation>
-    </message>
-    <message>
-        <source>Q11 and Q14, split votes (6)</source>
-        <translation>Q11 und Q14, Stimmenpatt (6)</translation>
-    </message>
-    <message>
-        <source>Q15 to Q18, replication (9)</source>
-        <translation>Q15 bis Q18, Replikation (9)</translation>
-    </message>
-    <message>
-        <source>Q28 and Q29, who may lead (6)</source>
-        <translation>Q28 und Q29, wer Leader werden darf (6)</translation>
-    </message>
-    <message>
-        <source>Q33 to Q37, Figure 8 both ways (13)</source>
-        <translation>Q33 bis Q37, Abbildung 8 auf beide Arten (13)</translation>
-    </message>
-    <message>
-        <source>Q74, switch one rule off (3)</source>
-        <translation>Q74, eine Regel ausschalten (3)</translation>
     </message>
     <message>
         <source>the class writes down one open question (2)</source>
@@ -2073,28 +2033,8 @@ Szenario: %3
         <translation>90 Minuten, eine Doppelvorlesung</translation>
     </message>
     <message>
-        <source>The 45 minutes above without the end: Q4, Q5, Q7, Q11, Q14, Q15 to Q18, Q28, Q29, Q33 to Q37, Q74 (40)</source>
-        <translation>Die 45 Minuten von oben ohne den Schluss: Q4, Q5, Q7, Q11, Q14, Q15 bis Q18, Q28, Q29, Q33 bis Q37, Q74 (40)</translation>
-    </message>
-    <message>
-        <source>Figure 7 on paper in pairs, then Q21 to Q26 (14)</source>
-        <translation>Abbildung 7 zu zweit auf Papier, dann Q21 bis Q26 (14)</translation>
-    </message>
-    <message>
         <source>break (5)</source>
         <translation>Pause (5)</translation>
-    </message>
-    <message>
-        <source>Q47 to Q49, Figure 10 (9)</source>
-        <translation>Q47 bis Q49, Abbildung 10 (9)</translation>
-    </message>
-    <message>
-        <source>Q59 and Q60, exactly once; Q62, a stale read (10)</source>
-        <translation>Q59 und Q60, genau einmal; Q62, eine veraltete Antwort (10)</translation>
-    </message>
-    <message>
-        <source>Q66 to Q69, half a partition (8)</source>
-        <translation>Q66 bis Q69, eine halbe Partition (8)</translation>
     </message>
     <message>
         <source>open questions, replayed on the stage (4)</source>
@@ -2461,10 +2401,6 @@ Szenario: %3
         <translation>Zwei Leute schreiben gleichzeitig, und die Kopien widersprechen sich. Welche stimmt?</translation>
     </message>
     <message>
-        <source>One of them has to decide: the leader.</source>
-        <translation>Einer von ihnen muss entscheiden: der Leader.</translation>
-    </message>
-    <message>
         <source>All writes go to the leader. **Send it one.** `{&quot;do&quot;:&quot;submit&quot;,&quot;server&quot;:2,&quot;command&quot;:&quot;set x 5&quot;}`</source>
         <translation>Geschrieben wird nur beim Leader. **Schick ihm etwas.** `{&quot;do&quot;:&quot;submit&quot;,&quot;server&quot;:2,&quot;command&quot;:&quot;set x 5&quot;}`</translation>
     </message>
@@ -2491,10 +2427,6 @@ Szenario: %3
     <message>
         <source>S2 is back, with a 1 where the others have a 2. This number is the term: it counts the elections.</source>
         <translation>S2 ist zurück, mit einer 1, wo die anderen eine 2 haben. Diese Zahl ist der Term: Sie zählt die Wahlen.</translation>
-    </message>
-    <message>
-        <source>The higher term wins. So S2 follows the new leader.</source>
-        <translation>Der höhere Term gewinnt. Also folgt S2 dem neuen Leader.</translation>
     </message>
     <message>
         <source>These three no longer hear from S1. They are a majority, so they elect a leader of their own.</source>
@@ -2617,10 +2549,6 @@ Szenario: %3
         <translation>Fünf Kandidaten, jeder mit einer Stimme: Niemand gewinnt. Mit gleichen, festen Timeouts würde das immer wieder passieren.</translation>
     </message>
     <message>
-        <source>S1 leads, and all five logs are empty: these leaders write no empty entry. For now only S2 hears from it: what S1 sends to S3, S4 and S5 is lost. **You:** send S1 the command `set x 1`: `{&quot;do&quot;:&quot;submit&quot;,&quot;server&quot;:1,&quot;command&quot;:&quot;set x 1&quot;}`</source>
-        <translation>S1 ist Leader, und alle fünf Logs sind leer: Diese Leader schreiben keinen leeren Eintrag. Vorerst hört ihn nur S2: Was S1 an S3, S4 und S5 schickt, geht verloren. **Du:** Schick S1 den Befehl `set x 1`: `{&quot;do&quot;:&quot;submit&quot;,&quot;server&quot;:1,&quot;command&quot;:&quot;set x 1&quot;}`</translation>
-    </message>
-    <message>
         <source>S1 has written the command at index 1 of its log, with its term, 1. It does not execute the command yet: first the entry must be committed, which means that it can no longer be lost. Until then, its box is dashed.</source>
         <translation>S1 hat den Befehl an Index 1 in sein Log geschrieben, mit seinem Term, 1. Er führt ihn noch nicht aus: Zuerst muss der Eintrag committet sein. Das heißt, dass er nicht mehr verloren gehen kann. Bis dahin ist sein Kästchen gestrichelt.</translation>
     </message>
@@ -2685,10 +2613,6 @@ Szenario: %3
         <translation>Das Log von S5 war leer, also fehlte ihm auch Index 1.</translation>
     </message>
     <message>
-        <source>Four logs are the same, and S2 knows it: its matchIndex is 2 for S3, S4 and S5. Its nextIndex is 3 for S3, S4 and S5. Its commitIndex is still 1, though. Lesson 7 shows why.</source>
-        <translation>Vier Logs sind gleich, und S2 weiß es: Sein matchIndex für S3, S4 und S5 ist 2. Sein nextIndex für sie ist 3. Sein commitIndex ist trotzdem noch 1. Lektion 7 zeigt, warum.</translation>
-    </message>
-    <message>
         <source>Another cluster. S2 holds entries 1 and 2. A message to it is late, and still in flight. It carries entry 1 only.</source>
         <translation>Ein anderer Cluster. S2 hat die Einträge 1 und 2. Eine Nachricht an ihn ist verspätet und noch unterwegs. Sie enthält nur Eintrag 1.</translation>
     </message>
@@ -2739,10 +2663,6 @@ Szenario: %3
     <message>
         <source>Now b hears from S1, too. Its log ends at index 4. S1 does not know that, and begins with the same message as for a. In the table of logs, the triangle below a log marks its nextIndex, and the bracket its matchIndex.</source>
         <translation>Jetzt hört auch b von S1. Das Log von b endet an Index 4. S1 weiß das nicht und beginnt mit derselben Nachricht wie bei a. In der Tabelle der Logs zeigt das Dreieck unter einem Log seinen nextIndex und die Klammer seinen matchIndex.</translation>
-    </message>
-    <message>
-        <source>How often will b refuse?</source>
-        <translation>Wie oft lehnt b ab?</translation>
     </message>
     <message>
         <source>At indexes 10, 9, 8, 7, 6 and 5: plain Raft goes back one index at a time. A smarter refusal saves most of these rounds (end of §5.3).</source>
@@ -2859,10 +2779,6 @@ Szenario: %3
     <message>
         <source>S1&apos;s entry of term 2 is still on its disk. **You:** restart S1: `{&quot;do&quot;:&quot;restart&quot;,&quot;server&quot;:1}`</source>
         <translation>Der Eintrag von S1 aus Term 2 steht noch auf seiner Platte. **Du:** Starte S1 neu: `{&quot;do&quot;:&quot;restart&quot;,&quot;server&quot;:1}`</translation>
-    </message>
-    <message>
-        <source>S1 leads again. It lost term 3, where S3 and S4 had already voted, and won term 4. Its commitIndex is 0: the crash has erased it. Now it copies its old entry, of term 2, to S3.</source>
-        <translation>S1 ist wieder Leader. Term 3 hat er verloren, denn S3 und S4 hatten schon abgestimmt, und Term 4 hat er gewonnen. Sein commitIndex ist 0: Der Absturz hat ihn gelöscht. Jetzt kopiert er seinen alten Eintrag aus Term 2 auf S3.</translation>
     </message>
     <message>
         <source>Index 2 is on three servers, and not committed: (c) of Figure 8. S1 has just written index 3, of its own term 4, on itself only. **You:** stop S1: `{&quot;do&quot;:&quot;stop&quot;,&quot;server&quot;:1}`</source>
@@ -3872,6 +3788,94 @@ Szenario: %3
         <source>S1 steps down when one of these entries is committed. Which one?</source>
         <translation>S1 tritt zurück, sobald einer dieser Einträge committet ist. Welcher?</translation>
     </message>
+    <message>
+        <source>One of them has to decide: the leader. It puts the writes in order, and the copies agree.</source>
+        <translation>Einer muss entscheiden: der Leader. Er bringt die Schreibzugriffe in eine Reihenfolge, und die Kopien stimmen überein.</translation>
+    </message>
+    <message>
+        <source>The higher term wins. So S2 follows the new leader, and has its 5 again.</source>
+        <translation>Der höhere Term gewinnt. Also folgt S2 dem neuen Leader und hat seine 5 wieder.</translation>
+    </message>
+    <message>
+        <source>S1 leads, and all five logs are empty. For now only S2 hears from it: what S1 sends to S3, S4 and S5 is lost. **You:** send S1 the command `set x 1`: `{&quot;do&quot;:&quot;submit&quot;,&quot;server&quot;:1,&quot;command&quot;:&quot;set x 1&quot;}`</source>
+        <translation>S1 ist Leader, und alle fünf Logs sind leer. Vorerst hört ihn nur S2: Was S1 an S3, S4 und S5 schickt, geht verloren. **Du:** Schick S1 den Befehl `set x 1`: `{&quot;do&quot;:&quot;submit&quot;,&quot;server&quot;:1,&quot;command&quot;:&quot;set x 1&quot;}`</translation>
+    </message>
+    <message>
+        <source>How many times will S5 refuse again?</source>
+        <translation>Wie oft lehnt S5 noch ab?</translation>
+    </message>
+    <message>
+        <source>The four running servers have the same log, and S2 knows it: its matchIndex is 2 for S3, S4 and S5. Its nextIndex is 3 for S3, S4 and S5. Its commitIndex is still 1, though. Lesson 7 shows why.</source>
+        <translation>Die vier laufenden Server haben dasselbe Log, und S2 weiß es: Sein matchIndex für S3, S4 und S5 ist 2. Sein nextIndex für sie ist 3. Sein commitIndex ist trotzdem noch 1. Lektion 7 zeigt, warum.</translation>
+    </message>
+    <message>
+        <source>How many times will follower a refuse?</source>
+        <translation>Wie oft lehnt Follower a ab?</translation>
+    </message>
+    <message>
+        <source>How many times will b refuse?</source>
+        <translation>Wie oft lehnt b ab?</translation>
+    </message>
+    <message>
+        <source>S1 leads again. It lost term 3, where S3 and S4 had already voted, and won term 4. Its commitIndex is 0, as after every restart. Now it copies its old entry, of term 2, to S3.</source>
+        <translation>S1 ist wieder Leader. Term 3 hat er verloren, denn S3 und S4 hatten schon abgestimmt, und Term 4 hat er gewonnen. Sein commitIndex ist 0, wie nach jedem Neustart. Jetzt kopiert er seinen alten Eintrag aus Term 2 auf S3.</translation>
+    </message>
+    <message>
+        <source>what a majority is (4)</source>
+        <translation>was eine Mehrheit ist (4)</translation>
+    </message>
+    <message>
+        <source>what &quot;committed&quot; means (4)</source>
+        <translation>was „committet“ heißt (4)</translation>
+    </message>
+    <message>
+        <source>Figure 8: vote, discuss, vote again (6)</source>
+        <translation>Abbildung 8: abstimmen, besprechen, noch einmal abstimmen (6)</translation>
+    </message>
+    <message>
+        <source>terms (6)</source>
+        <translation>Terme (6)</translation>
+    </message>
+    <message>
+        <source>split votes (6)</source>
+        <translation>Stimmenpatt (6)</translation>
+    </message>
+    <message>
+        <source>replication (9)</source>
+        <translation>Replikation (9)</translation>
+    </message>
+    <message>
+        <source>who may lead (6)</source>
+        <translation>wer Leader werden darf (6)</translation>
+    </message>
+    <message>
+        <source>Figure 8 both ways (13)</source>
+        <translation>Abbildung 8 auf beide Arten (13)</translation>
+    </message>
+    <message>
+        <source>switch one rule off (3)</source>
+        <translation>eine Regel ausschalten (3)</translation>
+    </message>
+    <message>
+        <source>elections, replication and Figure 8 (40)</source>
+        <translation>Wahlen, Replikation und Abbildung 8 (40)</translation>
+    </message>
+    <message>
+        <source>Figure 7, first on paper in pairs (14)</source>
+        <translation>Abbildung 7, zuerst zu zweit auf Papier (14)</translation>
+    </message>
+    <message>
+        <source>changing the cluster: Figure 10 (9)</source>
+        <translation>den Cluster ändern: Abbildung 10 (9)</translation>
+    </message>
+    <message>
+        <source>exactly once, and a stale read (10)</source>
+        <translation>genau einmal, und eine veraltete Antwort (10)</translation>
+    </message>
+    <message>
+        <source>half a partition (8)</source>
+        <translation>eine halbe Partition (8)</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::AboutDialog</name>
@@ -4320,6 +4324,18 @@ Szenario: %3
     <message>
         <source>How likely is each future?</source>
         <translation>Wie wahrscheinlich ist welche Zukunft?</translation>
+    </message>
+    <message>
+        <source>Heartbeat</source>
+        <translation>Heartbeat</translation>
+    </message>
+    <message>
+        <source>Entry %1</source>
+        <translation>Eintrag %1</translation>
+    </message>
+    <message>
+        <source>Entries %1 to %2</source>
+        <translation>Einträge %1 bis %2</translation>
     </message>
 </context>
 <context>
@@ -4770,10 +4786,6 @@ Szenario: %3
         <translation>Befehl für den Speicher</translation>
     </message>
     <message>
-        <source>set x 1</source>
-        <translation>set x 1</translation>
-    </message>
-    <message>
         <source>set KEY VALUE, get KEY, del KEY, cas KEY EXPECTED NEW (press : to come here)</source>
         <translation>set SCHLÜSSEL WERT, get SCHLÜSSEL, del SCHLÜSSEL, cas SCHLÜSSEL ERWARTET NEU (mit : kommst du hierher)</translation>
     </message>
@@ -4796,6 +4808,10 @@ Szenario: %3
     <message>
         <source>⏎ to %1 · ⇧⏎ to %2</source>
         <translation>⏎ an %1 · ⇧⏎ an %2</translation>
+    </message>
+    <message>
+        <source>Send</source>
+        <translation>Senden</translation>
     </message>
 </context>
 <context>
@@ -5963,6 +5979,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>The run</source>
         <translation>Der Lauf</translation>
     </message>
+    <message>
+        <source>%1 is open, with a warning about its start.</source>
+        <translation>%1 ist geöffnet, mit einer Warnung zum Anfangszustand.</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::FindBar</name>
@@ -6361,6 +6381,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>This is the end. Ctrl+G shows all lessons.</source>
         <translation>Das ist das Ende. Strg+G zeigt alle Lektionen.</translation>
     </message>
+    <message>
+        <source>Start again</source>
+        <translation>Von vorn beginnen</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::LessonEditor</name>
@@ -6502,6 +6526,21 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Leave</source>
         <translation>Verlassen</translation>
+    </message>
+    <message>
+        <source>Next lesson</source>
+        <translation>Nächste Lektion</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::LessonPlayer</name>
+    <message>
+        <source>Start the task again, and discard your solution?</source>
+        <translation>Die Aufgabe von vorn beginnen und deine Lösung verwerfen?</translation>
+    </message>
+    <message>
+        <source>Start the lesson again, and discard your answers and your solution?</source>
+        <translation>Die Lektion von vorn beginnen und deine Antworten und deine Lösung verwerfen?</translation>
     </message>
 </context>
 <context>
@@ -7621,6 +7660,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>custom options</source>
         <translation>eigene Optionen</translation>
     </message>
+    <message>
+        <source>Start from logs…</source>
+        <translation>Mit Logs beginnen…</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::OwnServerPanel</name>
@@ -7659,6 +7702,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>%1 s</source>
         <translation>%1 s</translation>
+    </message>
+    <message>
+        <source>stopped</source>
+        <translation>angehalten</translation>
     </message>
 </context>
 <context>
@@ -8194,6 +8241,37 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
 </context>
 <context>
+    <name>raftarium::TableNotesFields</name>
+    <message>
+        <source>nobody</source>
+        <translation>niemand</translation>
+    </message>
+    <message>
+        <source>any</source>
+        <translation>beliebig</translation>
+    </message>
+    <message>
+        <source>One currentTerm for all servers, or one for each</source>
+        <translation>Ein currentTerm für alle Server oder einer für jeden</translation>
+    </message>
+    <message>
+        <source>Leader</source>
+        <translation>Leader</translation>
+    </message>
+    <message>
+        <source>Terms</source>
+        <translation>Terme</translation>
+    </message>
+    <message>
+        <source>Committed up to</source>
+        <translation>Committet bis</translation>
+    </message>
+    <message>
+        <source>First index</source>
+        <translation>Erster Index</translation>
+    </message>
+</context>
+<context>
     <name>raftarium::TermTable</name>
     <message>
         <source>Terms of the entries</source>
@@ -8274,13 +8352,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
             <numerusform>Zufällige Störungen: %n Läufe.</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%n more were not played; most need membership changes, snapshots, reads or pre-votes.</source>
-        <translation>
-            <numerusform>%n weitere wurde nicht gespielt; die meisten brauchen Konfigurationswechsel, Snapshots, Lesezugriffe oder PreVote.</numerusform>
-            <numerusform>%n weitere wurden nicht gespielt; die meisten brauchen Konfigurationswechsel, Snapshots, Lesezugriffe oder PreVote.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>A server&apos;s process has ended</source>
         <translation>Der Prozess eines Servers ist beendet</translation>
@@ -8296,6 +8367,25 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Avoided: %1</source>
         <translation>Vermieden: %1</translation>
+    </message>
+    <message>
+        <source>%1 of %2 situations went as in Raft; failed: %3, given up: %4</source>
+        <translation>%1 von %2 Situationen verliefen wie in Raft; fehlgeschlagen: %3, aufgegeben: %4</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more do not apply; most need membership changes, snapshots, reads or pre-votes.</source>
+        <translation>
+            <numerusform>%n weitere passt nicht; die meisten brauchen Konfigurationswechsel, Snapshots, Lesezugriffe oder PreVote.</numerusform>
+            <numerusform>%n weitere passen nicht; die meisten brauchen Konfigurationswechsel, Snapshots, Lesezugriffe oder PreVote.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Not checked</source>
+        <translation>Nicht geprüft</translation>
+    </message>
+    <message>
+        <source>Given up: %1</source>
+        <translation>Aufgegeben: %1</translation>
     </message>
 </context>
 <context>
@@ -10736,10 +10826,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>S3 ersetzt den Eintrag an Index 2 durch den von S1 und behält Index 3, der zum alten gehört. S2 hat noch das alte Paar: Log Matching ist verletzt (§5.3; AppendEntries, Empfänger 3).</translation>
     </message>
     <message>
-        <source>S1 leads term 3. S2 and S3 have different entries after index 1</source>
-        <translation>S1 ist Leader in Term 3. S2 und S3 haben hinter Index 1 andere Einträge</translation>
-    </message>
-    <message>
         <source>S3 holds S1&apos;s entry at index 2, and its own old entry after it</source>
         <translation>S3 hat an Index 2 den Eintrag von S1 und dahinter, was vorher dort stand</translation>
     </message>
@@ -11386,6 +11472,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>The leader crashes three times with each of three ranges of election timeouts; the red lines on the timeline show how long nobody led (§5.6, §9.3).</source>
         <translation>Mit jeder von drei Spannen für den Wahl-Timeout stürzt der Leader dreimal ab; die roten Linien auf der Zeitleiste zeigen, wie lange es keinen Leader gab (§5.6, §9.3).</translation>
+    </message>
+    <message>
+        <source>S1 leads term 4. S2 and S3 have different entries after index 1</source>
+        <translation>S1 ist Leader in Term 4. S2 und S3 haben hinter Index 1 andere Einträge</translation>
     </message>
 </context>
 <context>
@@ -13811,32 +13901,16 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 erhält die Stimme von %2 und hat %3 von %4 nötigen Stimmen der neuen Wähler und %5 von %6 der alten.</translation>
     </message>
     <message>
-        <source>receives %2&apos;s vote, %3 of %4 and %5 of %6 needed</source>
-        <translation>erhält von %2 die Stimme: %3 von %4 und %5 von %6 nötigen</translation>
-    </message>
-    <message>
         <source>%1 receives %2&apos;s vote and has %3 of the %4 that it needs.</source>
         <translation>%1 erhält die Stimme von %2 und hat %3 von %4 nötigen Stimmen.</translation>
-    </message>
-    <message>
-        <source>receives %2&apos;s vote, %3 of %4 needed</source>
-        <translation>erhält von %2 die Stimme: %3 von %4 nötigen</translation>
     </message>
     <message>
         <source>%1 is denied %2&apos;s vote and has %3 of the %4 that it needs from the new voters, and %5 of the %6 from the old ones.</source>
         <translation>%1 erhält die Stimme von %2 nicht und hat %3 von %4 nötigen Stimmen der neuen Wähler und %5 von %6 der alten.</translation>
     </message>
     <message>
-        <source>is denied %2&apos;s vote, %3 of %4 and %5 of %6 needed</source>
-        <translation>erhält von %2 keine Stimme: %3 von %4 und %5 von %6 nötigen</translation>
-    </message>
-    <message>
         <source>%1 is denied %2&apos;s vote and has %3 of the %4 that it needs.</source>
         <translation>%1 erhält die Stimme von %2 nicht und hat %3 von %4 nötigen Stimmen.</translation>
-    </message>
-    <message>
-        <source>is denied %2&apos;s vote, %3 of %4 needed</source>
-        <translation>erhält von %2 keine Stimme: %3 von %4 nötigen</translation>
     </message>
     <message>
         <source>%1 ignores %2&apos;s answer: it is no longer a candidate.</source>
@@ -14587,32 +14661,16 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 erfährt, dass %2 für ihn stimmen würde, und hat %3 von %4 nötigen Zusagen der neuen Wähler und %5 von %6 der alten.</translation>
     </message>
     <message>
-        <source>gets %2&apos;s pre-vote, %3 of %4 and %5 of %6 needed</source>
-        <translation>bekommt von %2 eine Zusage: %3 von %4 und %5 von %6 nötigen</translation>
-    </message>
-    <message>
         <source>%1 learns that %2 would vote for it and has %3 of the %4 pre-votes that it needs.</source>
         <translation>%1 erfährt, dass %2 für ihn stimmen würde, und hat %3 von %4 nötigen Zusagen.</translation>
-    </message>
-    <message>
-        <source>gets %2&apos;s pre-vote, %3 of %4 needed</source>
-        <translation>bekommt von %2 eine Zusage: %3 von %4 nötigen</translation>
     </message>
     <message>
         <source>%1 learns that %2 would not vote for it and has %3 of the %4 pre-votes that it needs from the new voters, and %5 of the %6 from the old ones.</source>
         <translation>%1 erfährt, dass %2 nicht für ihn stimmen würde, und hat %3 von %4 nötigen Zusagen der neuen Wähler und %5 von %6 der alten.</translation>
     </message>
     <message>
-        <source>is denied %2&apos;s pre-vote, %3 of %4 and %5 of %6 needed</source>
-        <translation>bekommt von %2 keine Zusage: %3 von %4 und %5 von %6 nötigen</translation>
-    </message>
-    <message>
         <source>%1 learns that %2 would not vote for it and has %3 of the %4 pre-votes that it needs.</source>
         <translation>%1 erfährt, dass %2 nicht für ihn stimmen würde, und hat %3 von %4 nötigen Zusagen.</translation>
-    </message>
-    <message>
-        <source>is denied %2&apos;s pre-vote, %3 of %4 needed</source>
-        <translation>bekommt von %2 keine Zusage: %3 von %4 nötigen</translation>
     </message>
     <message>
         <source>%1 starts an election in term %3 and votes for itself: a majority said that it would vote for it; votes needed: %4.</source>
@@ -15241,10 +15299,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>%1 sends no answer.</source>
         <translation>%1 sendet keine Antwort.</translation>
-    </message>
-    <message>
-        <source>already has all of %2&apos;s entries</source>
-        <translation>hat alle Einträge von %2 schon</translation>
     </message>
     <message>
         <source>%1 finds nothing new in %2&apos;s AppendEntries: it has the entry at index %7, and those after it stay.</source>
@@ -17461,10 +17515,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>No entries yet</source>
         <translation>Noch keine Einträge</translation>
-    </message>
-    <message>
-        <source>▲ next and ] match of %1</source>
-        <translation>▲ nextIndex und ] matchIndex von %1</translation>
     </message>
     <message>
         <source>direct</source>
@@ -20202,10 +20252,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>erlaubt: ein Name wie &quot;RequestVote&quot;</translation>
     </message>
     <message>
-        <source>allowed: a whole number</source>
-        <translation>erlaubt: eine ganze Zahl</translation>
-    </message>
-    <message>
         <source>allowed: a list of entries</source>
         <translation>erlaubt: eine Liste von Einträgen</translation>
     </message>
@@ -20858,44 +20904,16 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>.</translation>
     </message>
     <message>
-        <source>No: %1 would hold term %2 after term %3</source>
-        <translation>Nein: %1 hätte Term %2 nach Term %3</translation>
-    </message>
-    <message>
         <source>Terms never decrease along a log: a leader appends entries of its own term, and holds none of a later one.</source>
         <translation>Die Terme in einem Log werden nie kleiner: Ein Leader hängt Einträge seines eigenen Terms an und hat keine aus einem späteren.</translation>
-    </message>
-    <message>
-        <source>No: %1 and %2 would share entry %3, but not entry %4</source>
-        <translation>Nein: %1 und %2 hätten Eintrag %3 gemeinsam, aber nicht Eintrag %4</translation>
     </message>
     <message>
         <source>Two logs with the same term at one index are the same up to that index.</source>
         <translation>Zwei Logs mit demselben Term an einem Index sind bis zu diesem Index gleich.</translation>
     </message>
     <message>
-        <source>No: term %1 would need two leaders</source>
-        <translation>Nein: Term %1 bräuchte zwei Leader</translation>
-    </message>
-    <message>
         <source>Term %1 begins at index %2 on %3, but at index %4 on %5. A term has one leader, and all its entries come from that leader&apos;s log.</source>
         <translation>Term %1 beginnt auf %3 an Index %2, auf %5 aber an Index %4. Ein Term hat einen Leader, und alle seine Einträge stammen aus dessen Log.</translation>
-    </message>
-    <message>
-        <source>No: the leader of term %1 could not have been elected</source>
-        <translation>Nein: Der Leader von Term %1 hätte nicht gewählt werden können</translation>
-    </message>
-    <message>
-        <source>Each marked entry of an earlier term was on a different server, whose log was more up to date than that leader&apos;s. So at most %1 of the %2 servers could vote for it, and it needed %3.</source>
-        <translation>Jeder markierte Eintrag eines früheren Terms lag auf einem anderen Server, dessen Log aktueller war als das dieses Leaders. Also konnte er höchstens %1 von %2 Stimmen bekommen, und er brauchte %3.</translation>
-    </message>
-    <message>
-        <source>No: no order of leaders leaves these logs</source>
-        <translation>Nein: Keine Folge von Leadern hinterlässt diese Logs</translation>
-    </message>
-    <message>
-        <source>Every choice of leaders and voters among these %1 servers was tried, with any number of terms. Each needs a vote for a log that is less up to date, or a server that loses an entry without a conflict.</source>
-        <translation>Jede Auswahl von Leadern und Wählern unter diesen %1 Servern wurde probiert, mit beliebig vielen Termen. Jede braucht eine Stimme für ein weniger aktuelles Log oder einen Server, der ohne Konflikt einen Eintrag verliert.</translation>
     </message>
     <message>
         <source>allowed: terms from 1 to %1</source>
@@ -21615,6 +21633,402 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>%1, %2</source>
         <extracomment>Two parts of a sentence: &quot;leader, term 2&quot;</extracomment>
         <translation>%1, %2</translation>
+    </message>
+    <message>
+        <source>The cause may be the start, which Raft cannot reach:</source>
+        <translation>Die Ursache kann der Anfangszustand sein, den Raft nicht erreichen kann:</translation>
+    </message>
+    <message>
+        <source>The cause is the start, which Raft cannot reach:</source>
+        <translation>Die Ursache ist der Anfangszustand, den Raft nicht erreichen kann:</translation>
+    </message>
+    <message>
+        <source>%1 leads term %2 without the entry of term %3 at index %4, which was committed before the start</source>
+        <translation>%1 ist Leader in Term %2 ohne den Eintrag aus Term %3 an Index %4, der schon vor dem Anfang committet war</translation>
+    </message>
+    <message>
+        <source>Raft cannot reach this start:</source>
+        <translation>Raft kann diesen Anfangszustand nicht erreichen:</translation>
+    </message>
+    <message>
+        <source>This start keeps Raft&apos;s invariants, but whether a run reaches it could not be decided</source>
+        <translation>Dieser Anfangszustand hält Rafts Invarianten ein, aber ob ein Lauf ihn erreicht, ließ sich nicht entscheiden</translation>
+    </message>
+    <message>
+        <source>%1 would hold term %2 after term %3</source>
+        <translation>%1 hätte Term %2 nach Term %3</translation>
+    </message>
+    <message>
+        <source>%1 and %2 would share entry %3, but not entry %4</source>
+        <translation>%1 und %2 hätten Eintrag %3 gemeinsam, aber nicht Eintrag %4</translation>
+    </message>
+    <message>
+        <source>term %1 would need two leaders</source>
+        <translation>Term %1 bräuchte zwei Leader</translation>
+    </message>
+    <message>
+        <source>%1 has voted for %2, which has not campaigned in term %3</source>
+        <translation>%1 hat für %2 gestimmt, der in Term %3 nicht kandidiert hat</translation>
+    </message>
+    <message>
+        <source>A candidate begins a new term, and votes for itself.</source>
+        <translation>Ein Kandidat beginnt einen neuen Term und stimmt für sich selbst.</translation>
+    </message>
+    <message>
+        <source>term %1 had a leader, but the currentTerm of only %2 of the %3 voters has reached it</source>
+        <translation>Term %1 hatte einen Leader, aber nur bei %2 der %3 Wähler hat currentTerm ihn erreicht</translation>
+    </message>
+    <message>
+        <source>term %1 had a leader, but votedFor shows a vote of only %2 of the %3 voters</source>
+        <translation>Term %1 hatte einen Leader, aber votedFor zeigt nur bei %2 der %3 Wähler eine Stimme</translation>
+    </message>
+    <message>
+        <source>A majority has voted for that leader and remembers it, so that nobody can win the same term again.</source>
+        <translation>Eine Mehrheit hat für diesen Leader gestimmt und weiß es noch, sodass niemand denselben Term noch einmal gewinnen kann.</translation>
+    </message>
+    <message>
+        <source>%1 would lead term %2 without that term&apos;s entry at index %3</source>
+        <translation>%1 wäre Leader in Term %2 ohne den Eintrag dieses Terms an Index %3</translation>
+    </message>
+    <message>
+        <source>All entries of a term come from its leader, which deletes none.</source>
+        <translation>Alle Einträge eines Terms stammen von seinem Leader, und der löscht keinen.</translation>
+    </message>
+    <message>
+        <source>%1 cannot lead: at most %2 of the %3 voters have voted for it</source>
+        <translation>%1 kann nicht Leader sein: Höchstens %2 der %3 Wähler haben für ihn gestimmt</translation>
+    </message>
+    <message>
+        <source>A leader&apos;s voters have reached its term, remember their vote, and had no log that was more up to date.</source>
+        <translation>Die Wähler eines Leaders haben seinen Term erreicht, wissen ihre Stimme noch und hatten kein aktuelleres Log.</translation>
+    </message>
+    <message>
+        <source>no leader can have committed index %1</source>
+        <translation>Kein Leader kann Index %1 committet haben</translation>
+    </message>
+    <message>
+        <source>A leader commits when a majority holds an entry of its own term, and then every later leader holds that entry, too.</source>
+        <translation>Ein Leader committet, wenn eine Mehrheit einen Eintrag seines eigenen Terms hat, und dann hat ihn auch jeder spätere Leader.</translation>
+    </message>
+    <message>
+        <source>the snapshot of %1 has different keys than %2 has after index %3</source>
+        <translation>Der Snapshot von %1 hat andere Schlüssel, als %2 nach Index %3 hat</translation>
+    </message>
+    <message>
+        <source>The same entries give the same state. An entry without a command changes no key.</source>
+        <translation>Dieselben Einträge ergeben denselben Zustand. Ein Eintrag ohne Befehl ändert keinen Schlüssel.</translation>
+    </message>
+    <message>
+        <source>the leader of term %1 could not have been elected</source>
+        <translation>Der Leader von Term %1 hätte nicht gewählt werden können</translation>
+    </message>
+    <message>
+        <source>Logs of earlier terms were more up to date than that of the leader of term %4. So at most %1 of the %2 servers could vote for it, and it needed %3.</source>
+        <translation>Logs früherer Terme waren aktueller als das des Leaders von Term %4. Also konnte er höchstens %1 von %2 Stimmen bekommen, und er brauchte %3.</translation>
+    </message>
+    <message>
+        <source>no order of leaders leaves these logs, terms and votes</source>
+        <translation>Keine Folge von Leadern hinterlässt diese Logs, Terme und Stimmen</translation>
+    </message>
+    <message>
+        <source>no order of leaders leaves these logs</source>
+        <translation>Keine Folge von Leadern hinterlässt diese Logs</translation>
+    </message>
+    <message>
+        <source>Every choice of leaders and voters among these %1 servers was tried. Each needs a vote that the rules forbid, or a server that loses an entry without a conflict.</source>
+        <translation>Jede Auswahl von Leadern und Wählern unter diesen %1 Servern wurde probiert. Jede braucht eine Stimme, die die Regeln verbieten, oder einen Server, der ohne Konflikt einen Eintrag verliert.</translation>
+    </message>
+    <message>
+        <source>The cluster is partitioned: %1 cannot reach %2.</source>
+        <translation>Der Cluster ist partitioniert: Zwischen %1 und %2 kommt nichts durch.</translation>
+    </message>
+    <message>
+        <source>a partition cuts %1 off from %2</source>
+        <translation>eine Partition trennt %1 von %2</translation>
+    </message>
+    <message>
+        <source>the cluster splits into %1</source>
+        <translation>der Cluster zerfällt in %1</translation>
+    </message>
+    <message>
+        <source>receives %2&apos;s vote: has %3, needs %4</source>
+        <translation>erhält von %2 die Stimme: hat %3, braucht %4</translation>
+    </message>
+    <message>
+        <source>receives %2&apos;s vote: has %3 and %5, needs %4 and %6</source>
+        <translation>erhält von %2 die Stimme: hat %3 und %5, braucht %4 und %6</translation>
+    </message>
+    <message>
+        <source>is denied %2&apos;s vote: has %3, needs %4</source>
+        <translation>erhält von %2 keine Stimme: hat %3, braucht %4</translation>
+    </message>
+    <message>
+        <source>is denied %2&apos;s vote: has %3 and %5, needs %4 and %6</source>
+        <translation>erhält von %2 keine Stimme: hat %3 und %5, braucht %4 und %6</translation>
+    </message>
+    <message>
+        <source>already has entry %7</source>
+        <translation>hat Eintrag %7 schon</translation>
+    </message>
+    <message>
+        <source>already has entries %7 to %8</source>
+        <translation>hat die Einträge %7 bis %8 schon</translation>
+    </message>
+    <message>
+        <source>gets %2&apos;s pre-vote: has %3, needs %4</source>
+        <translation>bekommt von %2 eine Zusage: hat %3, braucht %4</translation>
+    </message>
+    <message>
+        <source>gets %2&apos;s pre-vote: has %3 and %5, needs %4 and %6</source>
+        <translation>bekommt von %2 eine Zusage: hat %3 und %5, braucht %4 und %6</translation>
+    </message>
+    <message>
+        <source>is denied %2&apos;s pre-vote: has %3, needs %4</source>
+        <translation>bekommt von %2 keine Zusage: hat %3, braucht %4</translation>
+    </message>
+    <message>
+        <source>is denied %2&apos;s pre-vote: has %3 and %5, needs %4 and %6</source>
+        <translation>bekommt von %2 keine Zusage: hat %3 und %5, braucht %4 und %6</translation>
+    </message>
+    <message>
+        <source>%1 was removed and does not know it.</source>
+        <translation>%1 wurde entfernt und weiß es nicht.</translation>
+    </message>
+    <message>
+        <source>%1 has not heard of %2&apos;s configuration.</source>
+        <translation>%1 kennt die Konfiguration von %2 noch nicht.</translation>
+    </message>
+    <message>
+        <source>%1&apos;s voters are %2.</source>
+        <translation>Die Wähler von %1 sind %2.</translation>
+    </message>
+    <message>
+        <source>%1&apos;s voters are %2, so it needs %3.</source>
+        <translation>Die Wähler von %1 sind %2, also braucht er %3.</translation>
+    </message>
+    <message>
+        <source>%1&apos;s voters are %2, so it needs votes from among %3.</source>
+        <translation>Die Wähler von %1 sind %2, also braucht er Stimmen aus %3.</translation>
+    </message>
+    <message>
+        <source>the first index is %1</source>
+        <translation>der erste Index ist %1</translation>
+    </message>
+    <message>
+        <source>there are %1 terms</source>
+        <translation>es sind %1 Terme</translation>
+    </message>
+    <message>
+        <source>allowed: one for all servers, or one for each</source>
+        <translation>erlaubt: einer für alle Server oder einer für jeden</translation>
+    </message>
+    <message>
+        <source>a table cannot leave entries open</source>
+        <translation>eine Tabelle kann keine Einträge offenlassen</translation>
+    </message>
+    <message>
+        <source>Not now: %1 of its %2 voters runs</source>
+        <translation>Jetzt nicht: %1 seiner %2 Wähler läuft</translation>
+    </message>
+    <message>
+        <source>Not now: %1 of its %2 voters run</source>
+        <translation>Jetzt nicht: %1 seiner %2 Wähler laufen</translation>
+    </message>
+    <message>
+        <source>It could after repairs.</source>
+        <translation>Nach Reparaturen könnte er es.</translation>
+    </message>
+    <message>
+        <source>In all, it can get the votes of %1.</source>
+        <translation>Insgesamt kann er die Stimmen von %1 bekommen.</translation>
+    </message>
+    <message>
+        <source>No:</source>
+        <translation>Nein:</translation>
+    </message>
+    <message>
+        <source>Yes, but only if term %1 has begun</source>
+        <translation>Ja, aber nur wenn Term %1 begonnen hat</translation>
+    </message>
+    <message>
+        <source>Yes, if term %1 has begun</source>
+        <translation>Ja, wenn Term %1 begonnen hat</translation>
+    </message>
+    <message>
+        <source>The run takes %2 steps, and has a leader of term %1 that leaves no entry of its own.</source>
+        <translation>Der Lauf hat %2 Schritte und in Term %1 einen Leader, der keinen eigenen Eintrag hinterlässt.</translation>
+    </message>
+    <message>
+        <source>No with %1 servers, Yes with %2</source>
+        <translation>Nein mit %1 Servern, Ja mit %2</translation>
+    </message>
+    <message>
+        <source>Yes with %1 servers, No with %2</source>
+        <translation>Ja mit %1 Servern, Nein mit %2</translation>
+    </message>
+    <message>
+        <source>The servers with empty rows vote, too.</source>
+        <translation>Auch die Server mit leeren Zeilen stimmen ab.</translation>
+    </message>
+    <message>
+        <source>No: safe since %1 s, committed since %2 s</source>
+        <translation>Nein: sicher seit %1 s, committet seit %2 s</translation>
+    </message>
+    <message>
+        <source>No: safe since %1 s, but not committed yet</source>
+        <translation>Nein: sicher seit %1 s, aber noch nicht committet</translation>
+    </message>
+    <message>
+        <source>there are %1 lines</source>
+        <translation>es sind %1 Zeilen</translation>
+    </message>
+    <message>
+        <source>the servers stand side by side</source>
+        <translation>die Server stehen nebeneinander</translation>
+    </message>
+    <message>
+        <source>this line is not a log</source>
+        <translation>diese Zeile ist kein Log</translation>
+    </message>
+    <message>
+        <source>allowed: a whole number from -%1 to %1</source>
+        <translation>erlaubt: eine ganze Zahl von -%1 bis %1</translation>
+    </message>
+    <message>
+        <source>the expression “%1” is too slow</source>
+        <translation>der Ausdruck „%1“ ist zu langsam</translation>
+    </message>
+    <message>
+        <source>allowed: one without a repetition inside a repetition</source>
+        <translation>erlaubt: einer ohne Wiederholung in einer Wiederholung</translation>
+    </message>
+    <message>
+        <source>The file was read as GBK, which is a guess. If its text looks wrong, save it as UTF-8.</source>
+        <translation>Die Datei wurde als GBK gelesen; das ist geraten. Wenn ihr Text falsch aussieht, speichere sie als UTF-8.</translation>
+    </message>
+    <message>
+        <source>allowed: a start that Raft can reach</source>
+        <translation>erlaubt: ein Anfangszustand, den Raft erreichen kann</translation>
+    </message>
+    <message>
+        <source>%1 and %2 cannot be combined</source>
+        <translation>%1 und %2 lassen sich nicht verbinden</translation>
+    </message>
+    <message>
+        <source>allowed: one condition at a time</source>
+        <translation>erlaubt: eine Bedingung auf einmal</translation>
+    </message>
+    <message>
+        <source>The cluster got nowhere in earlier situations, so it was not asked to recover.</source>
+        <translation>Der Cluster kam in früheren Situationen nicht voran, also wurde nicht verlangt, dass er sich erholt.</translation>
+    </message>
+    <message>
+        <source>The servers sent so many messages that it could not be played to its end.</source>
+        <translation>Die Server schickten so viele Nachrichten, dass sie nicht zu Ende gespielt werden konnte.</translation>
+    </message>
+    <message>
+        <source>The servers show neither what they apply nor what they commit, so their progress is unknown.</source>
+        <translation>Die Server zeigen weder, was sie anwenden, noch, was sie committen; ihr Fortschritt ist also unbekannt.</translation>
+    </message>
+    <message>
+        <source>The messages multiply: more than %1 are in flight at once.</source>
+        <translation>Die Nachrichten vermehren sich: Mehr als %1 sind zugleich unterwegs.</translation>
+    </message>
+    <message>
+        <source>%1 has refused prevLogIndex %2 more than %3 times in a row.</source>
+        <translation>%1 hat prevLogIndex %2 mehr als %3-mal hintereinander abgelehnt.</translation>
+    </message>
+    <message>
+        <source>All servers and links have worked for %1 events.</source>
+        <translation>Alle Server und Verbindungen funktionieren seit %1 Ereignissen.</translation>
+    </message>
+    <message>
+        <source>%1 has not applied the command that %2 was given.</source>
+        <translation>%1 hat den Befehl nicht angewendet, den %2 bekommen hat.</translation>
+    </message>
+    <message>
+        <source>The test was stopped.</source>
+        <translation>Der Test wurde angehalten.</translation>
+    </message>
+    <message>
+        <source>The clients&apos; requests have too many possible orders to try.</source>
+        <translation>Die Anfragen der Clients haben zu viele mögliche Reihenfolgen, um sie zu probieren.</translation>
+    </message>
+    <message>
+        <source>%1 applies “%2” at index %3, where %4 has applied “%5”.</source>
+        <translation>%1 wendet „%2“ an Index %3 an, wo %4 „%5“ angewendet hat.</translation>
+    </message>
+    <message>
+        <source>The servers could not be given their starting logs, which come in an AppendEntries from index 1.</source>
+        <translation>Die Server ließen sich ihre Anfangslogs nicht geben, die in einem AppendEntries ab Index 1 kommen.</translation>
+    </message>
+    <message>
+        <source>The log was not understood, so Log Matching, Leader Completeness and the rules for entries are not checked. Call it log, and give each entry a term and a command.</source>
+        <translation>Das Log wurde nicht verstanden, also werden Log Matching, Leader Completeness und die Regeln für Einträge nicht geprüft. Nenne es log, und gib jedem Eintrag die Felder term und command.</translation>
+    </message>
+    <message>
+        <source>No commitIndex was found, so Leader Completeness and the rules for commits are not checked. Give the variable that name.</source>
+        <translation>Es wurde kein commitIndex gefunden, also werden Leader Completeness und die Regeln für Commits nicht geprüft. Gib der Variablen diesen Namen.</translation>
+    </message>
+    <message>
+        <source>No votedFor was found, so a vote that a crash erases shows only if it is given again. Give the variable that name.</source>
+        <translation>Es wurde kein votedFor gefunden, also fällt eine beim Absturz verlorene Stimme nur auf, wenn sie noch einmal vergeben wird. Gib der Variablen diesen Namen.</translation>
+    </message>
+    <message>
+        <source>No server has reported an entry as applied, so the order in which entries are applied is not checked.</source>
+        <translation>Kein Server hat einen Eintrag als angewendet gemeldet, also wird die Reihenfolge des Anwendens nicht geprüft.</translation>
+    </message>
+    <message>
+        <source>No RequestVoteReply was seen, so the votes of leaders are not counted.</source>
+        <translation>Es wurde kein RequestVoteReply gesehen, also werden die Stimmen der Leader nicht gezählt.</translation>
+    </message>
+    <message>
+        <source>The servers keep their own time, so their answers are not checked against their state at that moment.</source>
+        <translation>Die Server haben ihre eigene Zeit, also werden ihre Antworten nicht mit ihrem Zustand in diesem Moment verglichen.</translation>
+    </message>
+    <message>
+        <source>Not all fields of %1 were understood, so the rules for it are not checked. Name them as in Figure 2.</source>
+        <translation>Nicht alle Felder von %1 wurden verstanden, also werden die Regeln dafür nicht geprüft. Nenne sie wie in Abbildung 2.</translation>
+    </message>
+    <message>
+        <source>It needs more than Figure 2, such as snapshots, membership changes, reads or pre-votes.</source>
+        <translation>Sie braucht mehr als Abbildung 2, etwa Snapshots, Konfigurationswechsel, Lesezugriffe oder PreVote.</translation>
+    </message>
+    <message>
+        <source>It needs control of the timers, and these servers keep their own time.</source>
+        <translation>Sie muss die Timer steuern, und diese Server haben ihre eigene Zeit.</translation>
+    </message>
+    <message>
+        <source>guests report this themselves</source>
+        <translation>Gäste melden das selbst</translation>
+    </message>
+    <message>
+        <source>server %1 cannot lead</source>
+        <translation>Server %1 kann nicht Leader sein</translation>
+    </message>
+    <message>
+        <source>allowed: a running voter, in a term from 1, that has voted for no other server</source>
+        <translation>erlaubt: ein laufender Wähler in einem Term ab 1, der für keinen anderen Server gestimmt hat</translation>
+    </message>
+    <message>
+        <source>Servers hung or ran out of time in earlier situations.</source>
+        <translation>In früheren Situationen hingen Server, oder die Zeit lief ab.</translation>
+    </message>
+    <message>
+        <source>It ran out of time after %1 s.</source>
+        <translation>Nach %1 s lief die Zeit ab.</translation>
+    </message>
+    <message>
+        <source>Now let it play: %1 s are left.</source>
+        <translation>Jetzt lass es laufen: noch %1 s.</translation>
+    </message>
+    <message>
+        <source>nothing yet</source>
+        <translation>noch nichts</translation>
+    </message>
+    <message>
+        <source>%1&apos;s ▲ nextIndex, ] matchIndex</source>
+        <translation>▲ nextIndex, ] matchIndex von %1</translation>
     </message>
 </context>
 </TS>

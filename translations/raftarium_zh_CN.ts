@@ -921,6 +921,10 @@ Scenario: %3
         <source>Raftarium has to quit because of a bug.</source>
         <translation>Raftarium 遇到程序错误，必须退出。</translation>
     </message>
+    <message>
+        <source>Raftarium has to quit: the system has no more memory or threads for it.</source>
+        <translation>Raftarium 必须退出：系统已没有更多内存或线程可用。</translation>
+    </message>
 </context>
 <context>
     <name>Lesson</name>
@@ -1122,10 +1126,6 @@ Scenario: %3
         <translation>两个人同时写入，副本就不一致了。哪一份才对？</translation>
     </message>
     <message>
-        <source>One of them has to decide: the leader.</source>
-        <translation>得有一台来做决定：这就是领导者。</translation>
-    </message>
-    <message>
         <source>How do they find one? Each waits for a random time, and the first to wake up asks the others for their vote.</source>
         <translation>怎么选出领导者呢？每台都等待一段随机的时间，最先醒来的那台请其他计算机投票给它。</translation>
     </message>
@@ -1160,10 +1160,6 @@ Scenario: %3
     <message>
         <source>S2 is back, with a 1 where the others have a 2. This number is the term: it counts the elections.</source>
         <translation>S2 回来了，它上面的数字是 1，而其他两台是 2。这个数字就是任期：它记录选举进行到了第几次。</translation>
-    </message>
-    <message>
-        <source>The higher term wins. So S2 follows the new leader.</source>
-        <translation>任期高的说了算，所以 S2 跟随新的领导者。</translation>
     </message>
     <message>
         <source>Here are five, and S1 leads. **Draw along the dashed line: it cuts the network in two.** `{&quot;do&quot;:&quot;partition&quot;,&quot;groups&quot;:[[1,2],[3,4,5]]}`</source>
@@ -1590,10 +1586,6 @@ Scenario: %3
         <translation>§5.3</translation>
     </message>
     <message>
-        <source>S1 leads, and all five logs are empty: these leaders write no empty entry. For now only S2 hears from it: what S1 sends to S3, S4 and S5 is lost. **You:** send S1 the command `set x 1`: `{&quot;do&quot;:&quot;submit&quot;,&quot;server&quot;:1,&quot;command&quot;:&quot;set x 1&quot;}`</source>
-        <translation>S1 是领导者，五份日志都为空：这里的领导者不写空条目。目前只有 S2 能收到它的消息：S1 发给 S3、S4 和 S5 的消息都会丢失。**你来：**向 S1 发送命令 `set x 1`：`{&quot;do&quot;:&quot;submit&quot;,&quot;server&quot;:1,&quot;command&quot;:&quot;set x 1&quot;}`</translation>
-    </message>
-    <message>
         <source>S1 has written the command at index 1 of its log, with its term, 1. It does not execute the command yet: first the entry must be committed, which means that it can no longer be lost. Until then, its box is dashed.</source>
         <translation>S1 把命令连同自己的任期 1 写到了日志的索引 1 处。它还不会执行这条命令：条目必须先提交，也就是再也不会丢失。在此之前，它的方框是虚线的。</translation>
     </message>
@@ -1686,10 +1678,6 @@ Scenario: %3
         <translation>S5 拒绝了，于是 S2 把 S5 的 nextIndex 从 3 降到 2，再试一次：“前一个条目是索引 1、任期 1”。</translation>
     </message>
     <message>
-        <source>How often will S5 refuse again?</source>
-        <translation>S5 还会再拒绝几次？</translation>
-    </message>
-    <message>
         <source>S5 lacked index 1, too. A leader goes back one index after each refusal, and nothing comes before the first entry, so that one always fits.</source>
         <translation>S5 也没有索引 1。领导者每被拒绝一次就回退一个索引，而第一个条目前面什么都没有，所以它总能接得上。</translation>
     </message>
@@ -1700,10 +1688,6 @@ Scenario: %3
     <message>
         <source>With nothing before it, the first entry always fits.</source>
         <translation>第一个条目前面什么都没有，所以总能接得上。</translation>
-    </message>
-    <message>
-        <source>Four logs are the same, and S2 knows it: its matchIndex is 2 for S3, S4 and S5. Its nextIndex is 3 for S3, S4 and S5. Its commitIndex is still 1, though. Lesson 7 shows why.</source>
-        <translation>四份日志已经相同，S2 也知道这一点：它为 S3、S4 和 S5 记录的 matchIndex 都是 2，nextIndex 都是 3。不过它的 commitIndex 仍然是 1，第 7 课会说明原因。</translation>
     </message>
     <message>
         <source>Another cluster. S2 holds entries 1 and 2. A message to it is late, and still in flight. It carries entry 1 only.</source>
@@ -1794,10 +1778,6 @@ Scenario: %3
         <translation>S1 是领导者，任期 8 一开始，它就在索引 11 处写入了一个空条目。目前它只能联系到跟随者 a。S1 先发送这个条目，每被拒绝一次就回退一个索引。</translation>
     </message>
     <message>
-        <source>How often will follower a refuse?</source>
-        <translation>跟随者 a 会拒绝几次？</translation>
-    </message>
-    <message>
         <source>a lacked index 10 and refused. At index 9 the logs agreed, and from there on a got everything that it lacked.</source>
         <translation>a 缺少索引 10，所以拒绝了。两份日志在索引 9 处一致，a 从那里起补齐了缺少的全部内容。</translation>
     </message>
@@ -1808,10 +1788,6 @@ Scenario: %3
     <message>
         <source>Now b hears from S1, too. Its log ends at index 4. S1 does not know that, and begins with the same message as for a. In the table of logs, the triangle below a log marks its nextIndex, and the bracket its matchIndex.</source>
         <translation>现在 b 也能收到 S1 的消息了。它的日志止于索引 4。S1 并不知道这一点，起初发送的消息与发给 a 的相同。在日志表中，日志下方的三角形标出它的 nextIndex，括号标出它的 matchIndex。</translation>
-    </message>
-    <message>
-        <source>How often will b refuse?</source>
-        <translation>b 会拒绝几次？</translation>
     </message>
     <message>
         <source>At indexes 10, 9, 8, 7, 6 and 5: plain Raft goes back one index at a time. A smarter refusal saves most of these rounds (end of §5.3).</source>
@@ -2068,10 +2044,6 @@ Scenario: %3
     <message>
         <source>S1&apos;s entry of term 2 is still on its disk. **You:** restart S1: `{&quot;do&quot;:&quot;restart&quot;,&quot;server&quot;:1}`</source>
         <translation>S1 在任期 2 的条目还在它的磁盘上。**你来：**重启 S1：`{&quot;do&quot;:&quot;restart&quot;,&quot;server&quot;:1}`</translation>
-    </message>
-    <message>
-        <source>S1 leads again. It lost term 3, where S3 and S4 had already voted, and won term 4. Its commitIndex is 0: the crash has erased it. Now it copies its old entry, of term 2, to S3.</source>
-        <translation>S1 再次成为领导者。它在任期 3 落选了，因为 S3 和 S4 已经投过票；随后赢得了任期 4。它的 commitIndex 是 0：崩溃把它清除了。现在它把任期 2 的旧条目复制给 S3。</translation>
     </message>
     <message>
         <source>Then S1, S2 and S3 hold index 2: three of five. What will S1&apos;s commitIndex be?</source>
@@ -3754,48 +3726,12 @@ Scenario: %3
         <translation>15 分钟，“Raft 微妙在哪里”</translation>
     </message>
     <message>
-        <source>Q9 and Q10, what a majority is (4)</source>
-        <translation>Q9 和 Q10，什么是多数派（4）</translation>
-    </message>
-    <message>
-        <source>Q15 and Q16, what &quot;committed&quot; means (4)</source>
-        <translation>Q15 和 Q16，“已提交”是什么意思（4）</translation>
-    </message>
-    <message>
-        <source>Figure 8: Q33, vote, discuss, vote again; then Q34 and Q35 (6)</source>
-        <translation>图 8：Q33，投票、讨论、再投票；然后是 Q34 和 Q35（6）</translation>
-    </message>
-    <message>
         <source>one sentence each: what surprised you? (1)</source>
         <translation>每人一句话：什么出乎你的意料？（1）</translation>
     </message>
     <message>
         <source>45 minutes, one lecture, after reading §5</source>
         <translation>45 分钟，一节课，课前阅读 §5</translation>
-    </message>
-    <message>
-        <source>Q4, Q5 and Q7, terms (6)</source>
-        <translation>Q4、Q5 和 Q7，任期（6）</translation>
-    </message>
-    <message>
-        <source>Q11 and Q14, split votes (6)</source>
-        <translation>Q11 和 Q14，选票瓜分（6）</translation>
-    </message>
-    <message>
-        <source>Q15 to Q18, replication (9)</source>
-        <translation>Q15 到 Q18，复制（9）</translation>
-    </message>
-    <message>
-        <source>Q28 and Q29, who may lead (6)</source>
-        <translation>Q28 和 Q29，谁有资格当领导者（6）</translation>
-    </message>
-    <message>
-        <source>Q33 to Q37, Figure 8 both ways (13)</source>
-        <translation>Q33 到 Q37，图 8 的两种结局（13）</translation>
-    </message>
-    <message>
-        <source>Q74, switch one rule off (3)</source>
-        <translation>Q74，关闭一条规则（3）</translation>
     </message>
     <message>
         <source>the class writes down one open question (2)</source>
@@ -3806,28 +3742,8 @@ Scenario: %3
         <translation>90 分钟，两节连堂课</translation>
     </message>
     <message>
-        <source>The 45 minutes above without the end: Q4, Q5, Q7, Q11, Q14, Q15 to Q18, Q28, Q29, Q33 to Q37, Q74 (40)</source>
-        <translation>上面 45 分钟的内容，去掉结尾：Q4、Q5、Q7、Q11、Q14、Q15 到 Q18、Q28、Q29、Q33 到 Q37、Q74（40）</translation>
-    </message>
-    <message>
-        <source>Figure 7 on paper in pairs, then Q21 to Q26 (14)</source>
-        <translation>两人一组在纸上推导图 7，然后是 Q21 到 Q26（14）</translation>
-    </message>
-    <message>
         <source>break (5)</source>
         <translation>休息（5）</translation>
-    </message>
-    <message>
-        <source>Q47 to Q49, Figure 10 (9)</source>
-        <translation>Q47 到 Q49，图 10（9）</translation>
-    </message>
-    <message>
-        <source>Q59 and Q60, exactly once; Q62, a stale read (10)</source>
-        <translation>Q59 和 Q60，恰好一次；Q62，过期读（10）</translation>
-    </message>
-    <message>
-        <source>Q66 to Q69, half a partition (8)</source>
-        <translation>Q66 到 Q69，半个分区（8）</translation>
     </message>
     <message>
         <source>open questions, replayed on the stage (4)</source>
@@ -3864,6 +3780,94 @@ Scenario: %3
     <message>
         <source>three puzzles on the projector (10)</source>
         <translation>用投影仪演示三道谜题（10）</translation>
+    </message>
+    <message>
+        <source>One of them has to decide: the leader. It puts the writes in order, and the copies agree.</source>
+        <translation>必须有一台说了算：领导者。它给写入排好顺序，各个副本就一致了。</translation>
+    </message>
+    <message>
+        <source>The higher term wins. So S2 follows the new leader, and has its 5 again.</source>
+        <translation>任期高的说了算，所以 S2 跟随新的领导者，它的 5 也回来了。</translation>
+    </message>
+    <message>
+        <source>S1 leads, and all five logs are empty. For now only S2 hears from it: what S1 sends to S3, S4 and S5 is lost. **You:** send S1 the command `set x 1`: `{&quot;do&quot;:&quot;submit&quot;,&quot;server&quot;:1,&quot;command&quot;:&quot;set x 1&quot;}`</source>
+        <translation>S1 是领导者，五份日志都为空。目前只有 S2 能收到它的消息：S1 发给 S3、S4 和 S5 的消息都会丢失。**你来：**向 S1 发送命令 `set x 1`：`{&quot;do&quot;:&quot;submit&quot;,&quot;server&quot;:1,&quot;command&quot;:&quot;set x 1&quot;}`</translation>
+    </message>
+    <message>
+        <source>How many times will S5 refuse again?</source>
+        <translation>S5 还会再拒绝几次？</translation>
+    </message>
+    <message>
+        <source>The four running servers have the same log, and S2 knows it: its matchIndex is 2 for S3, S4 and S5. Its nextIndex is 3 for S3, S4 and S5. Its commitIndex is still 1, though. Lesson 7 shows why.</source>
+        <translation>四台运行中的服务器日志已经相同，S2 也知道这一点：它为 S3、S4 和 S5 记录的 matchIndex 都是 2，nextIndex 都是 3。不过它的 commitIndex 仍然是 1，第 7 课会说明原因。</translation>
+    </message>
+    <message>
+        <source>How many times will follower a refuse?</source>
+        <translation>跟随者 a 会拒绝几次？</translation>
+    </message>
+    <message>
+        <source>How many times will b refuse?</source>
+        <translation>b 会拒绝几次？</translation>
+    </message>
+    <message>
+        <source>S1 leads again. It lost term 3, where S3 and S4 had already voted, and won term 4. Its commitIndex is 0, as after every restart. Now it copies its old entry, of term 2, to S3.</source>
+        <translation>S1 再次成为领导者。它在任期 3 落选了，因为 S3 和 S4 已经投过票；随后赢得了任期 4。它的 commitIndex 是 0，每次重启后都是如此。现在它把任期 2 的旧条目复制给 S3。</translation>
+    </message>
+    <message>
+        <source>what a majority is (4)</source>
+        <translation>什么是多数派（4）</translation>
+    </message>
+    <message>
+        <source>what &quot;committed&quot; means (4)</source>
+        <translation>“已提交”是什么意思（4）</translation>
+    </message>
+    <message>
+        <source>Figure 8: vote, discuss, vote again (6)</source>
+        <translation>图 8：投票、讨论、再投票（6）</translation>
+    </message>
+    <message>
+        <source>terms (6)</source>
+        <translation>任期（6）</translation>
+    </message>
+    <message>
+        <source>split votes (6)</source>
+        <translation>选票瓜分（6）</translation>
+    </message>
+    <message>
+        <source>replication (9)</source>
+        <translation>复制（9）</translation>
+    </message>
+    <message>
+        <source>who may lead (6)</source>
+        <translation>谁有资格当领导者（6）</translation>
+    </message>
+    <message>
+        <source>Figure 8 both ways (13)</source>
+        <translation>图 8 的两种结局（13）</translation>
+    </message>
+    <message>
+        <source>switch one rule off (3)</source>
+        <translation>关闭一条规则（3）</translation>
+    </message>
+    <message>
+        <source>elections, replication and Figure 8 (40)</source>
+        <translation>选举、复制和图 8（40）</translation>
+    </message>
+    <message>
+        <source>Figure 7, first on paper in pairs (14)</source>
+        <translation>图 7，先两人一组在纸上推导（14）</translation>
+    </message>
+    <message>
+        <source>changing the cluster: Figure 10 (9)</source>
+        <translation>变更集群：图 10（9）</translation>
+    </message>
+    <message>
+        <source>exactly once, and a stale read (10)</source>
+        <translation>恰好一次，以及过期读（10）</translation>
+    </message>
+    <message>
+        <source>half a partition (8)</source>
+        <translation>半个分区（8）</translation>
     </message>
 </context>
 <context>
@@ -4313,6 +4317,18 @@ Scenario: %3
         <source>one at a time (D 4.1)</source>
         <translation>单步变更（D 4.1）</translation>
     </message>
+    <message>
+        <source>Heartbeat</source>
+        <translation>心跳</translation>
+    </message>
+    <message>
+        <source>Entry %1</source>
+        <translation>条目 %1</translation>
+    </message>
+    <message>
+        <source>Entries %1 to %2</source>
+        <translation>条目 %1 到 %2</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::ActionPrompts</name>
@@ -4760,10 +4776,6 @@ Scenario: %3
         <translation>发给存储的命令</translation>
     </message>
     <message>
-        <source>set x 1</source>
-        <translation>set x 1</translation>
-    </message>
-    <message>
         <source>set KEY VALUE, get KEY, del KEY, cas KEY EXPECTED NEW (press : to come here)</source>
         <translation>set KEY VALUE、get KEY、del KEY、cas KEY EXPECTED NEW（按 : 可跳到这里）</translation>
     </message>
@@ -4786,6 +4798,10 @@ Scenario: %3
     <message>
         <source>⏎ to %1 · ⇧⏎ to %2</source>
         <translation>⏎ 发给 %1 · ⇧⏎ 发给 %2</translation>
+    </message>
+    <message>
+        <source>Send</source>
+        <translation>发送</translation>
     </message>
 </context>
 <context>
@@ -5947,6 +5963,10 @@ Click to go to the event that wrote it.</source>
         <source>Raftarium</source>
         <translation>Raftarium</translation>
     </message>
+    <message>
+        <source>%1 is open, with a warning about its start.</source>
+        <translation>%1 已打开，但它的初始状态有一条警告。</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::FindBar</name>
@@ -6345,6 +6365,10 @@ Click to go to the event that wrote it.</source>
         <source>This is the end. Ctrl+G shows all lessons.</source>
         <translation>到这里就结束了。按 Ctrl+G 查看所有课程。</translation>
     </message>
+    <message>
+        <source>Start again</source>
+        <translation>重新开始</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::LessonEditor</name>
@@ -6486,6 +6510,21 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Leave</source>
         <translation>退出</translation>
+    </message>
+    <message>
+        <source>Next lesson</source>
+        <translation>下一课</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::LessonPlayer</name>
+    <message>
+        <source>Start the task again, and discard your solution?</source>
+        <translation>要重新开始这个任务，并丢弃你的解法吗？</translation>
+    </message>
+    <message>
+        <source>Start the lesson again, and discard your answers and your solution?</source>
+        <translation>要重新开始这一课，并丢弃你的回答和解法吗？</translation>
     </message>
 </context>
 <context>
@@ -7600,6 +7639,10 @@ Click to go to the event that wrote it.</source>
         <source>custom options</source>
         <translation>自定义选项</translation>
     </message>
+    <message>
+        <source>Start from logs…</source>
+        <translation>从日志开始…</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::OwnServerPanel</name>
@@ -7638,6 +7681,10 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>%1 s</source>
         <translation>%1 s</translation>
+    </message>
+    <message>
+        <source>stopped</source>
+        <translation>已停止</translation>
     </message>
 </context>
 <context>
@@ -8171,6 +8218,37 @@ Click to go to the event that wrote it.</source>
     </message>
 </context>
 <context>
+    <name>raftarium::TableNotesFields</name>
+    <message>
+        <source>nobody</source>
+        <translation>无人</translation>
+    </message>
+    <message>
+        <source>any</source>
+        <translation>不限</translation>
+    </message>
+    <message>
+        <source>One currentTerm for all servers, or one for each</source>
+        <translation>所有服务器共用一个 currentTerm，或每台各一个</translation>
+    </message>
+    <message>
+        <source>Leader</source>
+        <translation>领导者</translation>
+    </message>
+    <message>
+        <source>Terms</source>
+        <translation>任期</translation>
+    </message>
+    <message>
+        <source>Committed up to</source>
+        <translation>已提交到</translation>
+    </message>
+    <message>
+        <source>First index</source>
+        <translation>起始索引</translation>
+    </message>
+</context>
+<context>
     <name>raftarium::TermTable</name>
     <message>
         <source>Terms of the entries</source>
@@ -8247,12 +8325,6 @@ Click to go to the event that wrote it.</source>
             <numerusform>随机故障：运行了 %n 次。</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%n more were not played; most need membership changes, snapshots, reads or pre-votes.</source>
-        <translation>
-            <numerusform>另有 %n 个没有运行，其中大多需要成员变更、快照、读请求或预投票。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Also in “%1”</source>
         <translation>也出现在“%1”中</translation>
@@ -8268,6 +8340,24 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Your servers are put into the situations of the paper. A situation fails only at a step that no correct Raft could take, a broken promise, or a cluster that gets nowhere although all of it works.</source>
         <translation>你的服务器会被置于论文中的各种局面。只有以下情况才算失败：走出了正确的 Raft 不可能走的一步，违反了某项保证，或者集群各部分都正常却毫无进展。</translation>
+    </message>
+    <message>
+        <source>%1 of %2 situations went as in Raft; failed: %3, given up: %4</source>
+        <translation>%2 个情形中有 %1 个符合 Raft；失败：%3，放弃：%4</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more do not apply; most need membership changes, snapshots, reads or pre-votes.</source>
+        <translation>
+            <numerusform>另有 %n 个不适用，其中大多需要成员变更、快照、读请求或预投票。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Not checked</source>
+        <translation>未检查</translation>
+    </message>
+    <message>
+        <source>Given up: %1</source>
+        <translation>已放弃：%1</translation>
     </message>
 </context>
 <context>
@@ -9958,10 +10048,6 @@ Click to go to the event that wrote it.</source>
         <translation>S3 用 S1 的条目替换了索引 2，却保留了索引 3 处的旧条目。S2 仍持有这两个旧条目：日志匹配被违反（§5.3；AppendEntries，接收方 3）。</translation>
     </message>
     <message>
-        <source>S1 leads term 3. S2 and S3 have different entries after index 1</source>
-        <translation>S1 是任期 3 的领导者。S2 和 S3 在索引 1 之后的条目与它不同</translation>
-    </message>
-    <message>
         <source>S3 holds S1&apos;s entry at index 2, and its own old entry after it</source>
         <translation>S3 在索引 2 处是 S1 的条目，后面却是自己的旧条目</translation>
     </message>
@@ -11356,6 +11442,10 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>S2 has crashed and is back; it knows the term, but not its vote</source>
         <translation>S2 崩溃后已回来；它记得任期，却不记得投过票</translation>
+    </message>
+    <message>
+        <source>S1 leads term 4. S2 and S3 have different entries after index 1</source>
+        <translation>S1 是任期 4 的领导者。S2 和 S3 在索引 1 之后的条目与它不同</translation>
     </message>
 </context>
 <context>
@@ -13181,32 +13271,16 @@ Click to go to the event that wrote it.</source>
         <translation>%1 得到 %2 的选票；当选需要 %4 票，现在有 %3 票。</translation>
     </message>
     <message>
-        <source>receives %2&apos;s vote, %3 of %4 needed</source>
-        <translation>得到 %2 的选票，已有 %3/%4 票</translation>
-    </message>
-    <message>
         <source>%1 receives %2&apos;s vote and has %3 of the %4 that it needs from the new voters, and %5 of the %6 from the old ones.</source>
         <translation>%1 得到 %2 的选票；新投票成员中需要 %4 票，已有 %3 票；旧投票成员中需要 %6 票，已有 %5 票。</translation>
-    </message>
-    <message>
-        <source>receives %2&apos;s vote, %3 of %4 and %5 of %6 needed</source>
-        <translation>得到 %2 的选票，已有 %3/%4 和 %5/%6 票</translation>
     </message>
     <message>
         <source>%1 is denied %2&apos;s vote and has %3 of the %4 that it needs.</source>
         <translation>%1 没有得到 %2 的选票；当选需要 %4 票，现在有 %3 票。</translation>
     </message>
     <message>
-        <source>is denied %2&apos;s vote, %3 of %4 needed</source>
-        <translation>被 %2 拒绝，已有 %3/%4 票</translation>
-    </message>
-    <message>
         <source>%1 is denied %2&apos;s vote and has %3 of the %4 that it needs from the new voters, and %5 of the %6 from the old ones.</source>
         <translation>%1 没有得到 %2 的选票；新投票成员中需要 %4 票，已有 %3 票；旧投票成员中需要 %6 票，已有 %5 票。</translation>
-    </message>
-    <message>
-        <source>is denied %2&apos;s vote, %3 of %4 and %5 of %6 needed</source>
-        <translation>被 %2 拒绝，已有 %3/%4 和 %5/%6 票</translation>
     </message>
     <message>
         <source>%1 has already been denied %2&apos;s vote.</source>
@@ -13416,10 +13490,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>%1 accepts %2&apos;s AppendEntries: its snapshot matches at its end, index %7, term %8; now the logs agree up to index %3.</source>
         <translation>%1 接受 %2 的 AppendEntries：它的快照末尾（索引 %7，任期 %8）与之匹配；现在双方的日志到索引 %3 为止一致。</translation>
-    </message>
-    <message>
-        <source>already has all of %2&apos;s entries</source>
-        <translation>已有 %2 发来的全部条目</translation>
     </message>
     <message>
         <source>%1 finds nothing new in %2&apos;s AppendEntries: it has the entry at index %7, and those after it stay.</source>
@@ -14346,32 +14416,16 @@ Click to go to the event that wrote it.</source>
         <translation>%1 得知 %2 愿意投票给自己；需要 %4 张预投票，现在有 %3 张。</translation>
     </message>
     <message>
-        <source>gets %2&apos;s pre-vote, %3 of %4 needed</source>
-        <translation>得到 %2 的预投票，已有 %3/%4 张</translation>
-    </message>
-    <message>
         <source>%1 learns that %2 would vote for it and has %3 of the %4 pre-votes that it needs from the new voters, and %5 of the %6 from the old ones.</source>
         <translation>%1 得知 %2 愿意投票给自己；新投票成员中需要 %4 张预投票，已有 %3 张；旧投票成员中需要 %6 张，已有 %5 张。</translation>
-    </message>
-    <message>
-        <source>gets %2&apos;s pre-vote, %3 of %4 and %5 of %6 needed</source>
-        <translation>得到 %2 的预投票，已有 %3/%4 和 %5/%6 张</translation>
     </message>
     <message>
         <source>%1 learns that %2 would not vote for it and has %3 of the %4 pre-votes that it needs.</source>
         <translation>%1 得知 %2 不愿投票给自己；需要 %4 张预投票，现在有 %3 张。</translation>
     </message>
     <message>
-        <source>is denied %2&apos;s pre-vote, %3 of %4 needed</source>
-        <translation>未得到 %2 的预投票，已有 %3/%4 张</translation>
-    </message>
-    <message>
         <source>%1 learns that %2 would not vote for it and has %3 of the %4 pre-votes that it needs from the new voters, and %5 of the %6 from the old ones.</source>
         <translation>%1 得知 %2 不愿投票给自己；新投票成员中需要 %4 张预投票，已有 %3 张；旧投票成员中需要 %6 张，已有 %5 张。</translation>
-    </message>
-    <message>
-        <source>is denied %2&apos;s pre-vote, %3 of %4 and %5 of %6 needed</source>
-        <translation>未得到 %2 的预投票，已有 %3/%4 和 %5/%6 张</translation>
     </message>
     <message>
         <source>%1 starts an election in term %3 and votes for itself: a majority said that it would vote for it; votes needed: %4.</source>
@@ -15779,44 +15833,16 @@ Click to go to the event that wrote it.</source>
         <translation>,</translation>
     </message>
     <message>
-        <source>No: %1 would hold term %2 after term %3</source>
-        <translation>不可能：%1 的日志会在任期 %3 之后出现任期 %2</translation>
-    </message>
-    <message>
         <source>Terms never decrease along a log: a leader appends entries of its own term, and holds none of a later one.</source>
         <translation>日志中的任期不会变小：领导者只追加当前任期的条目，也不会持有更晚任期的条目。</translation>
-    </message>
-    <message>
-        <source>No: %1 and %2 would share entry %3, but not entry %4</source>
-        <translation>不可能：%1 和 %2 的条目 %3 相同，条目 %4 却不同</translation>
     </message>
     <message>
         <source>Two logs with the same term at one index are the same up to that index.</source>
         <translation>如果两份日志在某个索引处的任期相同，那么到该索引为止，它们完全相同。</translation>
     </message>
     <message>
-        <source>No: term %1 would need two leaders</source>
-        <translation>不可能：任期 %1 需要两个领导者</translation>
-    </message>
-    <message>
         <source>Term %1 begins at index %2 on %3, but at index %4 on %5. A term has one leader, and all its entries come from that leader&apos;s log.</source>
         <translation>任期 %1 在 %3 上从索引 %2 开始，在 %5 上却从索引 %4 开始。一个任期只有一个领导者，该任期的所有条目都来自它的日志。</translation>
-    </message>
-    <message>
-        <source>No: the leader of term %1 could not have been elected</source>
-        <translation>不可能：任期 %1 的领导者不可能当选</translation>
-    </message>
-    <message>
-        <source>Each marked entry of an earlier term was on a different server, whose log was more up to date than that leader&apos;s. So at most %1 of the %2 servers could vote for it, and it needed %3.</source>
-        <translation>每个标出的较早任期的条目都在不同的服务器上，而这些服务器的日志都比该领导者的新。所以 %2 台服务器中最多只有 %1 台能投票给它，而它需要 %3 票。</translation>
-    </message>
-    <message>
-        <source>No: no order of leaders leaves these logs</source>
-        <translation>不可能：领导者无论按什么顺序出现，都不会留下这些日志</translation>
-    </message>
-    <message>
-        <source>Every choice of leaders and voters among these %1 servers was tried, with any number of terms. Each needs a vote for a log that is less up to date, or a server that loses an entry without a conflict.</source>
-        <translation>已经试过这 %1 台服务器中领导者和投票成员的所有组合，任期数不限。每种组合都需要有人投票给较旧的日志，或者有服务器在没有冲突时丢失条目。</translation>
     </message>
     <message>
         <source>allowed: terms from 1 to %1</source>
@@ -16526,10 +16552,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>allowed: a name such as &quot;RequestVote&quot;</source>
         <translation>允许：形如 &quot;RequestVote&quot; 的名称</translation>
-    </message>
-    <message>
-        <source>allowed: a whole number</source>
-        <translation>允许：整数</translation>
     </message>
     <message>
         <source>allowed: a list of entries</source>
@@ -20778,10 +20800,6 @@ Click to go to the event that wrote it.</source>
         <translation>还没有条目，也没有领导者。</translation>
     </message>
     <message>
-        <source>▲ next and ] match of %1</source>
-        <translation>%1 的 ▲ next 和 ] match</translation>
-    </message>
-    <message>
         <source>Settings</source>
         <translation>设置</translation>
     </message>
@@ -21585,6 +21603,402 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Unknown: there are too many possible orders to try.</source>
         <translation>未知：可能的顺序太多，无法逐一尝试。</translation>
+    </message>
+    <message>
+        <source>The cause may be the start, which Raft cannot reach:</source>
+        <translation>原因可能是 Raft 无法到达的初始状态：</translation>
+    </message>
+    <message>
+        <source>The cause is the start, which Raft cannot reach:</source>
+        <translation>原因是 Raft 无法到达的初始状态：</translation>
+    </message>
+    <message>
+        <source>%1 leads term %2 without the entry of term %3 at index %4, which was committed before the start</source>
+        <translation>%1 是任期 %2 的领导者，却没有索引 %4 处任期 %3 的条目，而它在开始之前就已提交</translation>
+    </message>
+    <message>
+        <source>Raft cannot reach this start:</source>
+        <translation>Raft 无法到达这个初始状态：</translation>
+    </message>
+    <message>
+        <source>This start keeps Raft&apos;s invariants, but whether a run reaches it could not be decided</source>
+        <translation>这个初始状态满足 Raft 的不变式，但无法判定是否有运行能到达它</translation>
+    </message>
+    <message>
+        <source>%1 would hold term %2 after term %3</source>
+        <translation>%1 的日志会在任期 %3 之后出现任期 %2</translation>
+    </message>
+    <message>
+        <source>%1 and %2 would share entry %3, but not entry %4</source>
+        <translation>%1 和 %2 的条目 %3 相同，条目 %4 却不同</translation>
+    </message>
+    <message>
+        <source>term %1 would need two leaders</source>
+        <translation>任期 %1 需要两个领导者</translation>
+    </message>
+    <message>
+        <source>%1 has voted for %2, which has not campaigned in term %3</source>
+        <translation>%1 投票给了 %2，但后者没有在任期 %3 参选</translation>
+    </message>
+    <message>
+        <source>A candidate begins a new term, and votes for itself.</source>
+        <translation>候选人会开始新的任期，并投票给自己。</translation>
+    </message>
+    <message>
+        <source>term %1 had a leader, but the currentTerm of only %2 of the %3 voters has reached it</source>
+        <translation>任期 %1 有过领导者，但 %3 个投票成员中只有 %2 个的 currentTerm 达到了它</translation>
+    </message>
+    <message>
+        <source>term %1 had a leader, but votedFor shows a vote of only %2 of the %3 voters</source>
+        <translation>任期 %1 有过领导者，但从 votedFor 看，%3 个投票成员中只有 %2 个投过票</translation>
+    </message>
+    <message>
+        <source>A majority has voted for that leader and remembers it, so that nobody can win the same term again.</source>
+        <translation>多数派投票给了该领导者并记得此事，所以没有谁能再次赢得同一个任期。</translation>
+    </message>
+    <message>
+        <source>%1 would lead term %2 without that term&apos;s entry at index %3</source>
+        <translation>%1 会成为任期 %2 的领导者，却没有该任期在索引 %3 处的条目</translation>
+    </message>
+    <message>
+        <source>All entries of a term come from its leader, which deletes none.</source>
+        <translation>一个任期的所有条目都来自它的领导者，而领导者从不删除条目。</translation>
+    </message>
+    <message>
+        <source>%1 cannot lead: at most %2 of the %3 voters have voted for it</source>
+        <translation>%1 不可能是领导者：%3 个投票成员中最多有 %2 个投票给它</translation>
+    </message>
+    <message>
+        <source>A leader&apos;s voters have reached its term, remember their vote, and had no log that was more up to date.</source>
+        <translation>选出领导者的投票成员都已达到它的任期，记得自己的投票，而且当时的日志不比它新。</translation>
+    </message>
+    <message>
+        <source>no leader can have committed index %1</source>
+        <translation>不可能有领导者提交过索引 %1</translation>
+    </message>
+    <message>
+        <source>A leader commits when a majority holds an entry of its own term, and then every later leader holds that entry, too.</source>
+        <translation>多数派持有领导者本任期的条目时，它才会提交；此后的每个领导者也都持有该条目。</translation>
+    </message>
+    <message>
+        <source>the snapshot of %1 has different keys than %2 has after index %3</source>
+        <translation>%1 的快照中的键，与 %2 执行到索引 %3 后的不同</translation>
+    </message>
+    <message>
+        <source>The same entries give the same state. An entry without a command changes no key.</source>
+        <translation>相同的条目得到相同的状态。没有命令的条目不会改变任何键。</translation>
+    </message>
+    <message>
+        <source>the leader of term %1 could not have been elected</source>
+        <translation>任期 %1 的领导者不可能当选</translation>
+    </message>
+    <message>
+        <source>Logs of earlier terms were more up to date than that of the leader of term %4. So at most %1 of the %2 servers could vote for it, and it needed %3.</source>
+        <translation>较早任期的一些日志比任期 %4 的领导者的更新。所以 %2 台服务器中最多只有 %1 台能投票给它，而它需要 %3 票。</translation>
+    </message>
+    <message>
+        <source>no order of leaders leaves these logs, terms and votes</source>
+        <translation>领导者无论按什么顺序出现，都不会留下这些日志、任期和投票</translation>
+    </message>
+    <message>
+        <source>no order of leaders leaves these logs</source>
+        <translation>领导者无论按什么顺序出现，都不会留下这些日志</translation>
+    </message>
+    <message>
+        <source>Every choice of leaders and voters among these %1 servers was tried. Each needs a vote that the rules forbid, or a server that loses an entry without a conflict.</source>
+        <translation>已经试过这 %1 台服务器中领导者和投票成员的所有组合。每种组合都需要一次违反规则的投票，或者有服务器在没有冲突时丢失条目。</translation>
+    </message>
+    <message>
+        <source>The cluster is partitioned: %1 cannot reach %2.</source>
+        <translation>集群发生分区：%1 无法联系 %2。</translation>
+    </message>
+    <message>
+        <source>a partition cuts %1 off from %2</source>
+        <translation>分区把 %1 与 %2 隔开</translation>
+    </message>
+    <message>
+        <source>the cluster splits into %1</source>
+        <translation>集群分裂为 %1</translation>
+    </message>
+    <message>
+        <source>receives %2&apos;s vote: has %3, needs %4</source>
+        <translation>得到 %2 的选票：已有 %3 票，需要 %4 票</translation>
+    </message>
+    <message>
+        <source>receives %2&apos;s vote: has %3 and %5, needs %4 and %6</source>
+        <translation>得到 %2 的选票：已有 %3 和 %5 票，需要 %4 和 %6 票</translation>
+    </message>
+    <message>
+        <source>is denied %2&apos;s vote: has %3, needs %4</source>
+        <translation>被 %2 拒绝：已有 %3 票，需要 %4 票</translation>
+    </message>
+    <message>
+        <source>is denied %2&apos;s vote: has %3 and %5, needs %4 and %6</source>
+        <translation>被 %2 拒绝：已有 %3 和 %5 票，需要 %4 和 %6 票</translation>
+    </message>
+    <message>
+        <source>already has entry %7</source>
+        <translation>已有条目 %7</translation>
+    </message>
+    <message>
+        <source>already has entries %7 to %8</source>
+        <translation>已有条目 %7 到 %8</translation>
+    </message>
+    <message>
+        <source>gets %2&apos;s pre-vote: has %3, needs %4</source>
+        <translation>得到 %2 的预投票：已有 %3 张，需要 %4 张</translation>
+    </message>
+    <message>
+        <source>gets %2&apos;s pre-vote: has %3 and %5, needs %4 and %6</source>
+        <translation>得到 %2 的预投票：已有 %3 和 %5 张，需要 %4 和 %6 张</translation>
+    </message>
+    <message>
+        <source>is denied %2&apos;s pre-vote: has %3, needs %4</source>
+        <translation>未得到 %2 的预投票：已有 %3 张，需要 %4 张</translation>
+    </message>
+    <message>
+        <source>is denied %2&apos;s pre-vote: has %3 and %5, needs %4 and %6</source>
+        <translation>未得到 %2 的预投票：已有 %3 和 %5 张，需要 %4 和 %6 张</translation>
+    </message>
+    <message>
+        <source>%1 was removed and does not know it.</source>
+        <translation>%1 已被移除，但自己还不知道。</translation>
+    </message>
+    <message>
+        <source>%1 has not heard of %2&apos;s configuration.</source>
+        <translation>%1 还不知道 %2 的配置。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s voters are %2.</source>
+        <translation>%1 的投票成员是 %2。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s voters are %2, so it needs %3.</source>
+        <translation>%1 的投票成员是 %2，所以它需要 %3。</translation>
+    </message>
+    <message>
+        <source>%1&apos;s voters are %2, so it needs votes from among %3.</source>
+        <translation>%1 的投票成员是 %2，所以它需要从 %3 中得到选票。</translation>
+    </message>
+    <message>
+        <source>the first index is %1</source>
+        <translation>起始索引是 %1</translation>
+    </message>
+    <message>
+        <source>there are %1 terms</source>
+        <translation>有 %1 个任期</translation>
+    </message>
+    <message>
+        <source>allowed: one for all servers, or one for each</source>
+        <translation>允许：所有服务器共用一个，或每台各一个</translation>
+    </message>
+    <message>
+        <source>a table cannot leave entries open</source>
+        <translation>表格中不能有未定的条目</translation>
+    </message>
+    <message>
+        <source>Not now: %1 of its %2 voters runs</source>
+        <translation>现在不能：%2 个投票成员中只有 %1 个在运行</translation>
+    </message>
+    <message>
+        <source>Not now: %1 of its %2 voters run</source>
+        <translation>现在不能：%2 个投票成员中只有 %1 个在运行</translation>
+    </message>
+    <message>
+        <source>It could after repairs.</source>
+        <translation>修复之后可以。</translation>
+    </message>
+    <message>
+        <source>In all, it can get the votes of %1.</source>
+        <translation>它总共可以得到 %1 的选票。</translation>
+    </message>
+    <message>
+        <source>No:</source>
+        <translation>不可能：</translation>
+    </message>
+    <message>
+        <source>Yes, but only if term %1 has begun</source>
+        <translation>可能，但前提是任期 %1 已经开始</translation>
+    </message>
+    <message>
+        <source>Yes, if term %1 has begun</source>
+        <translation>可能，只要任期 %1 已经开始</translation>
+    </message>
+    <message>
+        <source>The run takes %2 steps, and has a leader of term %1 that leaves no entry of its own.</source>
+        <translation>这次运行有 %2 步，其中任期 %1 的领导者没有留下自己的条目。</translation>
+    </message>
+    <message>
+        <source>No with %1 servers, Yes with %2</source>
+        <translation>%1 台服务器时不可能，%2 台时可能</translation>
+    </message>
+    <message>
+        <source>Yes with %1 servers, No with %2</source>
+        <translation>%1 台服务器时可能，%2 台时不可能</translation>
+    </message>
+    <message>
+        <source>The servers with empty rows vote, too.</source>
+        <translation>空行对应的服务器也会投票。</translation>
+    </message>
+    <message>
+        <source>No: safe since %1 s, committed since %2 s</source>
+        <translation>不会：自 %1 s 起安全，自 %2 s 起已提交</translation>
+    </message>
+    <message>
+        <source>No: safe since %1 s, but not committed yet</source>
+        <translation>不会：自 %1 s 起安全，但尚未提交</translation>
+    </message>
+    <message>
+        <source>there are %1 lines</source>
+        <translation>有 %1 行</translation>
+    </message>
+    <message>
+        <source>the servers stand side by side</source>
+        <translation>服务器是按列排列的</translation>
+    </message>
+    <message>
+        <source>this line is not a log</source>
+        <translation>这一行不是日志</translation>
+    </message>
+    <message>
+        <source>allowed: a whole number from -%1 to %1</source>
+        <translation>允许：从 -%1 到 %1 的整数</translation>
+    </message>
+    <message>
+        <source>the expression “%1” is too slow</source>
+        <translation>表达式“%1”太慢</translation>
+    </message>
+    <message>
+        <source>allowed: one without a repetition inside a repetition</source>
+        <translation>允许：不含嵌套重复的表达式</translation>
+    </message>
+    <message>
+        <source>The file was read as GBK, which is a guess. If its text looks wrong, save it as UTF-8.</source>
+        <translation>文件是按 GBK 读取的，这只是猜测。如果文字显示不对，请把它另存为 UTF-8。</translation>
+    </message>
+    <message>
+        <source>allowed: a start that Raft can reach</source>
+        <translation>允许：Raft 能够到达的初始状态</translation>
+    </message>
+    <message>
+        <source>%1 and %2 cannot be combined</source>
+        <translation>%1 和 %2 不能同时使用</translation>
+    </message>
+    <message>
+        <source>allowed: one condition at a time</source>
+        <translation>允许：一次一个条件</translation>
+    </message>
+    <message>
+        <source>The cluster got nowhere in earlier situations, so it was not asked to recover.</source>
+        <translation>集群在之前的情形中毫无进展，所以没有再要求它恢复。</translation>
+    </message>
+    <message>
+        <source>The servers sent so many messages that it could not be played to its end.</source>
+        <translation>服务器发送的消息太多，无法运行到结束。</translation>
+    </message>
+    <message>
+        <source>The servers show neither what they apply nor what they commit, so their progress is unknown.</source>
+        <translation>服务器既不显示应用了什么，也不显示提交了什么，所以无法得知进展。</translation>
+    </message>
+    <message>
+        <source>The messages multiply: more than %1 are in flight at once.</source>
+        <translation>消息不断增多：同时在途的超过 %1 条。</translation>
+    </message>
+    <message>
+        <source>%1 has refused prevLogIndex %2 more than %3 times in a row.</source>
+        <translation>%1 已连续拒绝 prevLogIndex %2 超过 %3 次。</translation>
+    </message>
+    <message>
+        <source>All servers and links have worked for %1 events.</source>
+        <translation>所有服务器和链路已正常工作了 %1 个事件。</translation>
+    </message>
+    <message>
+        <source>%1 has not applied the command that %2 was given.</source>
+        <translation>%1 没有应用发给 %2 的命令。</translation>
+    </message>
+    <message>
+        <source>The test was stopped.</source>
+        <translation>测试已停止。</translation>
+    </message>
+    <message>
+        <source>The clients&apos; requests have too many possible orders to try.</source>
+        <translation>客户端请求可能的顺序太多，无法一一尝试。</translation>
+    </message>
+    <message>
+        <source>%1 applies “%2” at index %3, where %4 has applied “%5”.</source>
+        <translation>%1 在索引 %3 应用了“%2”，而 %4 在那里应用的是“%5”。</translation>
+    </message>
+    <message>
+        <source>The servers could not be given their starting logs, which come in an AppendEntries from index 1.</source>
+        <translation>无法把初始日志交给服务器；这些日志通过一条从索引 1 开始的 AppendEntries 送达。</translation>
+    </message>
+    <message>
+        <source>The log was not understood, so Log Matching, Leader Completeness and the rules for entries are not checked. Call it log, and give each entry a term and a command.</source>
+        <translation>未能识别日志，所以不检查日志匹配、领导者完整性和有关条目的规则。请把它命名为 log，并让每个条目带有任期 term 和命令 command。</translation>
+    </message>
+    <message>
+        <source>No commitIndex was found, so Leader Completeness and the rules for commits are not checked. Give the variable that name.</source>
+        <translation>没有找到 commitIndex，所以不检查领导者完整性和有关提交的规则。请给该变量使用这个名字。</translation>
+    </message>
+    <message>
+        <source>No votedFor was found, so a vote that a crash erases shows only if it is given again. Give the variable that name.</source>
+        <translation>没有找到 votedFor，所以崩溃时丢失的投票只有再次投出才会被发现。请给该变量使用这个名字。</translation>
+    </message>
+    <message>
+        <source>No server has reported an entry as applied, so the order in which entries are applied is not checked.</source>
+        <translation>没有服务器报告应用了条目，所以不检查应用条目的顺序。</translation>
+    </message>
+    <message>
+        <source>No RequestVoteReply was seen, so the votes of leaders are not counted.</source>
+        <translation>没有见到 RequestVoteReply，所以不清点领导者的票数。</translation>
+    </message>
+    <message>
+        <source>The servers keep their own time, so their answers are not checked against their state at that moment.</source>
+        <translation>服务器使用自己的时钟，所以不把它们的回复与当时的状态对照。</translation>
+    </message>
+    <message>
+        <source>Not all fields of %1 were understood, so the rules for it are not checked. Name them as in Figure 2.</source>
+        <translation>未能识别 %1 的全部字段，所以不检查相关规则。请按图 2 命名它们。</translation>
+    </message>
+    <message>
+        <source>It needs more than Figure 2, such as snapshots, membership changes, reads or pre-votes.</source>
+        <translation>它需要图 2 之外的功能，例如快照、成员变更、读请求或预投票。</translation>
+    </message>
+    <message>
+        <source>It needs control of the timers, and these servers keep their own time.</source>
+        <translation>它需要控制计时器，而这些服务器使用自己的时钟。</translation>
+    </message>
+    <message>
+        <source>guests report this themselves</source>
+        <translation>外部服务器会自己报告这一项</translation>
+    </message>
+    <message>
+        <source>server %1 cannot lead</source>
+        <translation>服务器 %1 不能当领导者</translation>
+    </message>
+    <message>
+        <source>allowed: a running voter, in a term from 1, that has voted for no other server</source>
+        <translation>允许：正在运行、任期至少为 1、且没有投票给其他服务器的投票成员</translation>
+    </message>
+    <message>
+        <source>Servers hung or ran out of time in earlier situations.</source>
+        <translation>在之前的情形中，服务器卡住了或时间已用完。</translation>
+    </message>
+    <message>
+        <source>It ran out of time after %1 s.</source>
+        <translation>%1 s 后时间已用完。</translation>
+    </message>
+    <message>
+        <source>Now let it play: %1 s are left.</source>
+        <translation>现在让它继续运行：还剩 %1 s。</translation>
+    </message>
+    <message>
+        <source>nothing yet</source>
+        <translation>还没有</translation>
+    </message>
+    <message>
+        <source>%1&apos;s ▲ nextIndex, ] matchIndex</source>
+        <translation>%1 的 ▲ nextIndex，] matchIndex</translation>
     </message>
 </context>
 </TS>

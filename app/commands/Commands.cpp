@@ -83,7 +83,9 @@ QAction* Commands::command(const QString& group, const QString& text, const QLis
 QAction* Commands::stageCommand(const QString& group, const QString& text, const QList<QKeySequence>& keys,
                                 std::function<void()> run) {
     QAction* action = command(group, text, keys, [this, run = std::move(run)] {
-        if (qobject_cast<StageView*>(QApplication::focusWidget()))
+        const QWidget* focus = QApplication::focusWidget();
+        const bool takesLetters = focus && (focus->inherits("QAbstractItemView") || focus->inherits("QComboBox"));
+        if (qobject_cast<const StageView*>(focus) || (view_.selected() && !takesLetters))
             run();
         else
             emit statusMessage(tr("This key works only on the stage. Press Esc to go there."));

@@ -46,8 +46,8 @@ public:
                      std::function<void()> run);
     /// Sets whether the run is visible. While it is not, keys without Ctrl or Alt are disabled.
     void setRunShown(bool isShown);
-    /// Like `command`, for letters that change the cluster: they work only while the stage has the focus, so that
-    /// typing elsewhere changes nothing.
+    /// Like `command`, for letters that change the cluster: they work only on the stage, or with a selection
+    /// and outside lists, so that stray typing changes nothing.
     QAction* stageCommand(const QString& group, const QString& text, const QList<QKeySequence>& keys,
                           std::function<void()> run);
     /// Lists a key that a view handles itself.

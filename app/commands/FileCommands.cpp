@@ -3,8 +3,10 @@
 
 #include "app/storage/OpeningProgress.h"
 #include "app/storage/Settings.h"
+#include "raftcore/check/start/Reachability.h"
 #include "raftcore/files/LogFiles.h"
 #include "raftcore/files/OpenFile.h"
+#include "raftcore/files/PlainText.h"
 #include "raftcore/files/RunText.h"
 #include "raftcore/files/Saving.h"
 #include "raftcore/trace/Trace.h"
@@ -20,6 +22,7 @@
 #include "widgets/settings/NewRunDialog.h"
 #include "widgets/text/Catalogue.h"
 #include "widgets/text/FileNames.h"
+#include "widgets/text/JoinedText.h"
 
 #include <QClipboard>
 #include <QFileDialog>
@@ -118,6 +121,7 @@ void FileCommands::askNew() {
             // A name that was being typed is in the run only since the dialog took the focus.
             begin(configuration);
         });
+        connect(dialog, &NewRunDialog::logsWanted, this, &FileCommands::logsWanted);
         connect(dialog, &NewRunDialog::putAside, this,
                 [this](const raft::ClusterConfiguration& configuration) { draft_ = configuration; });
         dialog->open();
@@ -169,9 +173,14 @@ void FileCommands::openFiles(const QStringList& paths, const std::optional<raft:
     const QString& path = paths.constFirst();
     if (!file && !isExplained && raft::saysNothing(file.error()))
         return explainLines(paths);
+    const auto nameEncoding = [&] {
+        if (file && file->isEncodingGuessed)
+            commands_.say(sayText(raft::kReadAsGbk));
+    };
     if (file && file->kind == raft::FileKind::lessons) {
         remember(path);
         emit lessonOpened(path, file->text);
+        nameEncoding();
         return;
     }
     const QStringList problems = document_.open(path, file);
@@ -181,6 +190,7 @@ void FileCommands::openFiles(const QStringList& paths, const std::optional<raft:
             remember(path);
     }
     showOutcome(QFileInfo(path).fileName(), problems);
+    nameEncoding();
     if (problems.isEmpty() && file->saysLittle && !isExplained)
         explainLines(paths);
 }
@@ -252,7 +262,10 @@ void FileCommands::saveMapping(const QString& path, const raft::LogMapping& mapp
 /// Shows what is wrong with the file, or where the run differs from what the file expects.
 void FileCommands::showOutcome(const QString& name, const QStringList& problems) {
     if (!problems.isEmpty())
-        complain(tr("%1 cannot be opened.").arg(name), problems);
+        return complain(tr("%1 cannot be opened.").arg(name), problems);
+    if (const raft::Text warning = raft::warningAboutStart(session_.timeline().configuration()); !warning.empty())
+        complain(tr("%1 is open, with a warning about its start.").arg(name),
+                 QStringList(withFullStop(sayText(warning))) + document_.differences());
     else if (!document_.differences().isEmpty())
         complain(tr("%1 is open, but the run differs from what the file expects.").arg(name), document_.differences());
 }
@@ -439,7 +452,6 @@ void FileCommands::complain(const QString& what, const QStringList& problems) {
     static constexpr qsizetype kShown = 5;
     auto* box = makeMessageBox("problems", QMessageBox::Warning, tr("Raftarium"), what, window_);
     box->setStandardButtons(QMessageBox::Close);
-    box->setTextFormat(Qt::PlainText);
     box->setInformativeText(problems.mid(0, kShown).join(QLatin1Char('\n')));
     if (problems.size() > kShown)
         box->setDetailedText(problems.join(QLatin1Char('\n')));

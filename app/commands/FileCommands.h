@@ -63,6 +63,8 @@ public:
     void complain(const QString& what, const QStringList& problems);
 
 signals:
+    /// The user wants a new cluster to start from a table of logs.
+    void logsWanted();
     /// The opened file holds lessons, not a run; `text` is its content.
     void lessonOpened(const QString& path, const std::string& text);
 

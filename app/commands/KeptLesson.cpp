@@ -45,7 +45,7 @@ static raft::LessonPosition standingIn(const QJsonObject& json) {
 
 QByteArray keptLesson(const LessonPlayer& lessons) {
     const raft::Guide* guide = lessons.guide();
-    if (guide == nullptr || guide->isOver() || lessons.source().key.isEmpty())
+    if (guide == nullptr || (guide->isOver() && !lessons.isSolved()) || lessons.source().key.isEmpty())
         return {};
     const QJsonObject json{{QStringLiteral("what"), lessons.source().key},
                            {QStringLiteral("where"), jsonOf(lessons.standing())}};

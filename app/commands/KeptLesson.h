@@ -9,7 +9,7 @@
 namespace raftarium {
 
 /// The data needed to reopen the lesson at the same place on the next start; empty if there is no lesson, it is
-/// finished, or it was never saved.
+/// finished without a solution to hand in, or it was never saved.
 QByteArray keptLesson(const LessonPlayer& lessons);
 
 /// Reopens a lesson at its stored position; false if none is stored or it can no longer be found.

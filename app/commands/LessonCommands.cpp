@@ -7,6 +7,7 @@
 #include "raftcore/files/ScenarioFile.h"
 #include "raftcore/history/Recording.h"
 #include "raftcore/history/ScenarioRun.h"
+#include "widgets/controls/MessageBox.h"
 #include "widgets/controls/SaveDialog.h"
 #include "widgets/export/BrowserProgram.h"
 #include "widgets/export/Export.h"
@@ -36,11 +37,37 @@ LessonCommands::LessonCommands(Session& session, LessonPlayer& lessons, FileComm
     , window_(window)
     , kept_(Settings().openLesson()) {
     connect(&lessons, &LessonPlayer::changed, this, &LessonCommands::remember);
+    connect(&lessons, &LessonPlayer::discardWanted, this, &LessonCommands::askToDiscard);
+    connect(&lessons, &LessonPlayer::keepingFailed, this, [this](const raft::Error& error) {
+        files_.complain(tr("The result could not be saved."), {errorText(error)});
+    });
     connect(&files, &FileCommands::lessonOpened, this, &LessonCommands::openFile);
     connect(&lessons, &LessonPlayer::opened, this, [this](bool isOpen) {
         if (!isOpen && editor_)
             editor_->show();
     });
+}
+
+void LessonCommands::askToDiscard(const QString& question, const std::function<void()>& proceed) {
+    auto* box = makeMessageBox("discardQuestion", QMessageBox::Question, tr("Lesson"), question, window_);
+    named("discardSolution", addAnswer(*box, tr("Start again"), QMessageBox::DestructiveRole, proceed));
+    box->setDefaultButton(box->addButton(QMessageBox::Cancel));
+    box->open();
+}
+
+void LessonCommands::adopt(LessonEditor* editor) {
+    editor_ = editor;
+    connect(editor_, &LessonEditor::tryWanted, this, &LessonCommands::tryOut);
+}
+
+void LessonCommands::takeEditorFrom(LessonCommands& other) {
+    LessonEditor* editor = std::exchange(other.editor_, nullptr);
+    if (!editor)
+        return;
+    const bool isShown = editor->isVisible();
+    editor->setParent(window_, editor->windowFlags());
+    adopt(editor);
+    editor->setVisible(isShown);
 }
 
 /// Adds an entry that is enabled only while a lesson is open.
@@ -67,8 +94,7 @@ void LessonCommands::write(bool isNew) {
             editor_->hide();
             editor_->deleteLater();
         }
-        editor_ = new LessonEditor(session_, window_);
-        connect(editor_, &LessonEditor::tryWanted, this, &LessonCommands::tryOut);
+        adopt(new LessonEditor(session_, window_));
         if (!isNew && lessons_.guide() != nullptr)
             editor_->edit(*lessons_.guide()->stop().lesson);
         else

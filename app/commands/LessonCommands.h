@@ -45,6 +45,8 @@ public:
     void saveResult();
     /// True if the lesson being written has unsaved changes.
     [[nodiscard]] bool isUnsaved() const { return editor_ && editor_->isUnsaved(); }
+    /// Takes over the lesson being written, from a window with the same session that is about to go.
+    void takeEditorFrom(LessonCommands& other);
     /// Calls `proceed` once no unsaved lesson can be lost: at once, or after asking the user.
     void whenWritten(const std::function<void()>& proceed);
     /// The next lesson of the course; none after the last lesson or after a lesson from outside the course.
@@ -57,6 +59,8 @@ public:
 
 private:
     void remember();
+    void askToDiscard(const QString& question, const std::function<void()>& proceed);
+    void adopt(LessonEditor* editor);
     void write(bool isNew);
     void tryOut(const std::string& text);
     void askWhere(const QString& title, const QString& filter, const QString& ending,

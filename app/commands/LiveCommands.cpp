@@ -87,7 +87,7 @@ void LiveCommands::showRun() {
         action->setVisible(isThere);
     }
     if (live) {
-        const QString name = nameOf(document_.program()).replace(QLatin1Char('&'), QStringLiteral("&&"));
+        const QString name = nameOf(document_.program());
         const bool isBuilt = document_.program().command.empty() && built_.lock() == live->program();
         name_->setText(isBuilt ? tr("%1 · built %2").arg(name, builtAt_.toString(QStringLiteral("HH:mm"))) : name);
     }
@@ -157,7 +157,6 @@ void LiveCommands::askToRun(const raft::ProgramSource& source, const std::functi
                              ? tr("Build the lab in %1 with “go build”, and run it?").arg(folder)
                              : tr("Run this command in %1?").arg(folder) + QStringLiteral("\n\n") + command;
     auto* question = makeMessageBox("runQuestion", QMessageBox::Question, title, text, window_);
-    question->setTextFormat(Qt::PlainText);
     question->setInformativeText(tr("It can do all that you can do on this computer. Run only what you trust."));
     addAnswer(*question, tr("Run it"), QMessageBox::AcceptRole, then);
     question->setDefaultButton(question->addButton(QMessageBox::Cancel));

@@ -10,7 +10,6 @@
 namespace raftarium {
 
 NotesCard::NotesCard(QWidget* parent) : QScrollArea(parent), text_(makeParagraph("presenterNotes")) {
-    text_->setTextFormat(Qt::PlainText);
     text_->setAlignment(Qt::AlignLeft | Qt::AlignTop);
     text_->setContentsMargins(16, 8, 16, 8);
     putInto(*this, text_);

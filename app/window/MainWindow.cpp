@@ -433,6 +433,7 @@ void MainWindow::connectAll() {
     connect(&events_->list(), &EventsView::eventWanted, this, &MainWindow::goTo);
     connect(why_, &WhyPanel::eventWanted, this, &MainWindow::goTo);
     connect(why_, &WhyPanel::originWanted, this, &MainWindow::goToOrigin);
+    connect(&lessons_, &LessonPlayer::opened, this, &MainWindow::showRun);
     connect(command_, &CommandField::left, this, [this] { stage().setFocus(); });
     connect(command_, &CommandField::answered, this, &MainWindow::showMessage);
     connectDocument();
@@ -549,7 +550,9 @@ void MainWindow::answerKey(const QString& message) {
 void MainWindow::showRun() {
     const raft::ClusterConfiguration& configuration = session_.timeline().configuration();
     const auto servers = static_cast<int>(session_.cluster().hosts().size());
-    QString words = document_.title();
+    // A scenario's title can give a lesson's answer away.
+    const raft::Guide* guide = lessons_.guide();
+    QString words = guide ? QString::fromStdString(guide->stops().back().lesson->lesson.title) : document_.title();
     if (words.isEmpty())
         words = clauses({tr("%n servers", nullptr, servers), tr("seed %1").arg(configuration.seed)});
     if (session_.branches().size() > 1)

@@ -1,5 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/window/ProgramWindow.h"
+#include "app/window/QuestionsPanel.h"
+#include "widgets/actions/CommandField.h"
+#include "widgets/explore/LogsQuestionView.h"
 
 #include <QEvent>
 
@@ -31,6 +34,10 @@ void ProgramWindow::replaceWindow() {
     if (window_->welcome().isVisible())
         next->welcome().open();
     next->activateWindow();
+    next->learning().takeEditorFrom(window_->learning());
+    if (const auto* table = window_->findChild<LogsQuestionView*>())
+        next->findChild<QuestionsPanel*>()->openLogs().takeTableFrom(*table);
+    next->findChild<CommandField*>()->setText(window_->findChild<CommandField*>()->text());
     const bool isPresented = window_->presenting().presentation() != nullptr;
     window_ = std::move(next);
     if (isPresented)

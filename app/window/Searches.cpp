@@ -27,6 +27,7 @@ Searches::Searches(MainWindow& window, BreakPanel* rules, WhyPanel& why)
     addBreakPanel();
     addQuestionsPanel();
     answerIn(why);
+    connect(&window.files(), &FileCommands::logsWanted, this, &Searches::askAboutLogs);
 }
 
 void Searches::addBreakPanel() {
@@ -85,10 +86,7 @@ void Searches::answerIn(WhyPanel& why) {
 
 void Searches::answer(const ActionMenus& menus) {
     connect(&menus, &ActionMenus::searchWanted, this, &Searches::ask);
-    connect(&menus, &ActionMenus::logsSearchWanted, this, [this] {
-        questions_->openLogs();
-        enlarge(questionsPanel_);
-    });
+    connect(&menus, &ActionMenus::logsSearchWanted, this, &Searches::askAboutLogs);
     connect(&menus, &ActionMenus::likelihoodWanted, this, [this](raft::ServerId server, raft::Index index) {
         window_.player().pause();
         LikelihoodView& view = questions_->openLikelihood();
@@ -112,6 +110,11 @@ void Searches::ask(const raft::explore::Question& question) {
     MomentQuestions& page = questions_->openMoment();
     enlarge(questionsPanel_);
     page.ask(question);
+}
+
+void Searches::askAboutLogs() {
+    questions_->openLogs();
+    enlarge(questionsPanel_);
 }
 
 void Searches::makeDisasterView() {

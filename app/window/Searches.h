@@ -37,6 +37,7 @@ private:
     void followLesson();
     void enlarge(Panel* panel);
     void ask(const raft::explore::Question& question);
+    void askAboutLogs();
     void makeDisasterView();
     void findDisaster(raft::Defect defect);
     void showDisaster(bool isShown);

@@ -216,16 +216,20 @@ void WelcomePage::readPlans() {
     const std::vector<raft::Plan> plans = shippedPlans();
     for (std::uint32_t i = 0; i < plans.size(); ++i) {
         QStringList lines;
-        static const QRegularExpression minutes(QStringLiteral("\\(([0-9]+)\\)$"));
-        for (const raft::PlanItem& item : plans[i].items)
-            lines += QString::fromStdString(item.text).replace(minutes, QStringLiteral("(\\1 min)"));
+        static const QRegularExpression minutes(QStringLiteral(" ?[(（]([0-9]+)[)）]$"));
+        QStringList subjects;
+        for (const raft::PlanItem& item : plans[i].items) {
+            if (!item.questions.empty() || !item.lessons.empty())
+                subjects += QString::fromStdString(item.text).remove(minutes);
+            lines += QString::fromStdString(item.text).replace(minutes, QStringLiteral(" (\\1 min)"));
+        }
         entries_.push_back(
             {WelcomeEntry::Kind::plan,
              kPlans,
              {},
              i,
              QString::fromStdString(plans[i].title),
-             lines.value(0),
+             subjects.join(QStringLiteral(" · ")),
              tr("The plan's questions, one after another. F5 shows them on the projector, Enter shows the answers."),
              {},
              lines});
@@ -345,7 +349,8 @@ void WelcomePage::fillList() {
         const bool isLesson = entry.kind == WelcomeEntry::Kind::lesson;
         if (wanted.isEmpty() && ((isLesson && next < 0 && !isDone(entry)) || isToContinue(entry)))
             next = list_->count();
-        auto* item = new QListWidgetItem(entry.title, list_);
+        auto* item = new QListWidgetItem(
+            isLesson ? QStringLiteral("%1. %2").arg(entry.number).arg(entry.title) : entry.title, list_);
         item->setData(CardRow::kSentence, entry.sentence);
         item->setData(CardRow::kNote, (isDone(entry) ? QStringLiteral("✓ ") : QString()) + entry.note);
         item->setData(CardRow::kKey, static_cast<int>(i));

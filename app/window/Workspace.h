@@ -3,6 +3,7 @@
 
 #include "app/storage/Document.h"
 #include "app/theme/Appearance.h"
+#include "widgets/controls/LiteralText.h"
 #include "widgets/lessons/LessonPlayer.h"
 #include "widgets/playback/Player.h"
 #include "widgets/playback/ViewState.h"
@@ -17,6 +18,7 @@ struct Workspace {
     /// A run at its beginning. The configuration must be valid (`raft::problemsOf` finds nothing).
     explicit Workspace(const raft::ClusterConfiguration& configuration) : session(configuration) {}
 
+    LiteralText literalText;
     Session session;
     Player player{session};
     ViewState view;

@@ -178,8 +178,12 @@ public:
                       QT_TRANSLATE_NOOP("text", "link %1 – %2 healed"), ends);
     }
     OptionalPhrase operator()(const action::Partition& partition) const {
+        const std::vector<std::string> all = sides(partition);
+        if (all.size() == 2)
+            return phrase(QT_TRANSLATE_NOOP("text", "The cluster is partitioned: %1 cannot reach %2."),
+                          QT_TRANSLATE_NOOP("text", "a partition cuts %1 off from %2"), all);
         return phrase(QT_TRANSLATE_NOOP("text", "The cluster is partitioned: nothing passes between %1."),
-                      QT_TRANSLATE_NOOP("text", "partition %1"), {sides(partition)});
+                      QT_TRANSLATE_NOOP("text", "the cluster splits into %1"), {listOf(all, " | ")});
     }
     OptionalPhrase operator()(const action::HealAll&) const {
         return phrase(QT_TRANSLATE_NOOP("text", "All links work again: every cut and partition is healed."),
@@ -358,7 +362,7 @@ public:
 
 private:
     /// The sides of a partition: "S1 S2 | S3 S4 S5". Servers that were not named form one more side.
-    [[nodiscard]] std::string sides(const action::Partition& partition) const {
+    [[nodiscard]] std::vector<std::string> sides(const action::Partition& partition) const {
         ServerSet rest = explainer_.after.servers();
         std::vector<std::string> sides;
         const auto add = [&](const auto& group) {
@@ -367,7 +371,7 @@ private:
             for (const ServerId id : group)
                 names.push_back(explainer_.name(id));
             if (!names.empty())
-                sides.push_back(listOf(names, " "));
+                sides.push_back(listOf(names, asWords(QT_TRANSLATE_NOOP("text", ", ")).c_str()));
         };
         for (const auto& group : partition.groups) {
             add(group);
@@ -375,7 +379,7 @@ private:
                 rest.erase(id);
         }
         add(rest);
-        return listOf(sides, " | ");
+        return sides;
     }
 
     [[nodiscard]] Phrase blockade(const BlockadeTemplates& templates, const char* brief, const char* briefForAll,

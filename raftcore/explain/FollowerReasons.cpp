@@ -28,7 +28,8 @@ const char* coveredTemplate(const AppendEntries& request, Index snapshotIndex) {
 Words nothingNew(const AppendEntries& request, Index ownLast) {
     const Index first = request.prevLogIndex + 1;
     const Index last = request.prevLogIndex + request.entries.size();
-    const char* brief = QT_TRANSLATE_NOOP("text", "already has all of %2's entries");
+    const char* brief = first == last ? QT_TRANSLATE_NOOP("text", "already has entry %7")
+                                      : QT_TRANSLATE_NOOP("text", "already has entries %7 to %8");
     std::vector<std::string> range{number(first), number(last)};
     // Later entries may come from a newer message, and the reader will wonder whether they are deleted.
     if (ownLast > last) {

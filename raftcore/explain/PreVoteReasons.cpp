@@ -62,18 +62,18 @@ static constexpr ReasonRow kPreVoteRows[]{
     {{Reason::preVoteReceived, 70, Rule::preVote},
      ifAny<3>,
      {{QT_TRANSLATE_NOOP("text", "%1 learns that %2 would vote for it and has %3 of the %4 pre-votes that it needs."),
-       QT_TRANSLATE_NOOP("text", "gets %2's pre-vote, %3 of %4 needed")},
+       QT_TRANSLATE_NOOP("text", "gets %2's pre-vote: has %3, needs %4")},
       {QT_TRANSLATE_NOOP("text", "%1 learns that %2 would vote for it and has %3 of the %4 pre-votes that it needs "
                                  "from the new voters, and %5 of the %6 from the old ones."),
-       QT_TRANSLATE_NOOP("text", "gets %2's pre-vote, %3 of %4 and %5 of %6 needed")}}},
+       QT_TRANSLATE_NOOP("text", "gets %2's pre-vote: has %3 and %5, needs %4 and %6")}}},
     {{Reason::preVoteDenied, 70, Rule::preVote},
      ifAny<3>,
      {{QT_TRANSLATE_NOOP("text",
                          "%1 learns that %2 would not vote for it and has %3 of the %4 pre-votes that it needs."),
-       QT_TRANSLATE_NOOP("text", "is denied %2's pre-vote, %3 of %4 needed")},
+       QT_TRANSLATE_NOOP("text", "is denied %2's pre-vote: has %3, needs %4")},
       {QT_TRANSLATE_NOOP("text", "%1 learns that %2 would not vote for it and has %3 of the %4 pre-votes that it needs "
                                  "from the new voters, and %5 of the %6 from the old ones."),
-       QT_TRANSLATE_NOOP("text", "is denied %2's pre-vote, %3 of %4 and %5 of %6 needed")}}},
+       QT_TRANSLATE_NOOP("text", "is denied %2's pre-vote: has %3 and %5, needs %4 and %6")}}},
     {{Reason::electionAfterPreVote, 90, Rule::preVote},
      ifAny<2>,
      {{QT_TRANSLATE_NOOP("text", "%1 starts an election in term %3 and votes for itself: a majority said that it would "

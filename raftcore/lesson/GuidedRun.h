@@ -59,6 +59,8 @@ public:
     [[nodiscard]] LessonPosition standing() const;
     /// The answer that is picked or typed, as Guide takes it; empty if there is none.
     [[nodiscard]] const std::string& picked() const { return picked_; }
+    /// The logical time that is left until a goal about time is reached, if nothing is needed but to wait.
+    [[nodiscard]] std::optional<Time> timeToGoal() const;
     /// What the step points at, while the run is there.
     [[nodiscard]] std::vector<Highlight> highlights() const;
 
@@ -112,6 +114,7 @@ private:
 
     void follow(Way way);
     void openRun();
+    void lookAhead();
     [[nodiscard]] bool hasNothingToAdd() const;
     [[nodiscard]] bool isAtPlace() const;
 
@@ -122,6 +125,9 @@ private:
     /// True if the picked answer was typed rather than clicked, so further digits extend it.
     bool isTyped_ = false;
     bool isComing_ = false;
+    /// When waiting reaches the goal, and the branch and undo revision for which that was found.
+    std::optional<Time> goalAt_;
+    std::pair<BranchId, std::uint64_t> lookedAt_{};
     /// True while this object itself moves the run.
     bool isMoving_ = false;
 };

@@ -23,6 +23,8 @@ void add(std::vector<std::uint32_t>& numbers, std::uint32_t number, bool isRange
 PlanItem itemOf(std::string_view text) {
     PlanItem item;
     item.text = text;
+    if (const std::size_t begin = text.find(" [Q"); begin != std::string_view::npos)
+        item.text.erase(begin, text.find(']', begin) - begin + 1);
     if (const std::size_t bracket = text.rfind('('); bracket != std::string_view::npos)
         item.minutes = leadingNumber(text.substr(bracket + 1));
     for (std::size_t at = text.find('Q'); at != std::string_view::npos; at = text.find('Q', at + 1)) {

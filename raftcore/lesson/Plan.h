@@ -10,9 +10,9 @@
 
 namespace raft {
 
-/// A part of a plan: "Q9 and Q10, what a majority is (4)".
+/// A part of a plan: "what a majority is [Q9 and Q10] (4)".
 struct PlanItem {
-    /// The whole text.
+    /// The text without the questions in square brackets.
     std::string text{};
     /// 0 if unspecified.
     std::uint32_t minutes = 0;

@@ -133,6 +133,15 @@ Expected<Command> Command::parse(std::string_view line) {
     // A wide space may be part of a key or value, so it separates words only where the line makes no sense otherwise.
     if (!command)
         command = commandOfWords(wordsOf(withNarrowSpaces(line)));
+    // "x=2" is how logs show a write.
+    if (const std::size_t equals = line.find('='); !command && equals != std::string_view::npos) {
+        const std::string apart = std::string(line).replace(equals, 1, " ");
+        for (const std::string& longer : {"set " + apart, apart}) {
+            if (auto write = commandOfWords(wordsOf(longer));
+                write && write->kind == CommandKind::set && write->key != "set")
+                return write;
+        }
+    }
     return command;
 }
 

@@ -130,12 +130,13 @@ function showLesson() {
     }
     if (card.hint) ways.append(way(card.hint, "", "hint"));
     if (card.next) ways.append(way(card.next, card.isNextUsual ? "usual last" : "last", "next"));
+    // Not where "Next" was, if one click too many would discard a solution.
+    if (card.again) ways.append(way(card.again, card.save ? "" : "last", "again"));
     if (card.save) {
-      const save = button(card.save, saveResult);
+      const save = button(card.save, saveResult, card.again ? "last" : "");
       save.id = "save";
       ways.append(save);
     }
-    if (card.again) ways.append(way(card.again, "last", "again"));
     const head = element("header", "");
     head.append(element("h1", "", [[card.title, false]]), element("div", "place", [[card.place, false]]), bars);
     section.replaceChildren(head,

@@ -7,6 +7,7 @@
 #include "tests/monkey/Clock.h"
 #include "tests/monkey/Shown.h"
 #include "widgets/lessons/Shipped.h"
+#include "widgets/lessons/Solutions.h"
 
 #include <QAbstractButton>
 #include <QApplication>
@@ -14,6 +15,7 @@
 #include <QMessageBox>
 #include <QStandardPaths>
 
+#include <QFileDialog>
 #include <algorithm>
 #include <cstdio>
 #include <cstdlib>
@@ -36,6 +38,8 @@ void fail(const QString& what) {
 void Promises::lookAtQuestions() {
     if (!program_.isOpen())
         return;
+    const QWidget* modal = QApplication::activeModalWidget();
+    wasAsked_ = qobject_cast<const QMessageBox*>(modal) || qobject_cast<const QFileDialog*>(modal);
     for (const auto* question : program_.window().findChildren<QMessageBox*>(QStringLiteral("unsavedQuestion"))) {
         // Connect before the program receives the answer.
         for (const QAbstractButton* button : question->buttons())
@@ -43,7 +47,22 @@ void Promises::lookAtQuestions() {
     }
 }
 
+void Promises::checkLessonWork() {
+    const bool isOpen = program_.isOpen();
+    if (hadDraft_ && !wasAsked_ && !(isOpen && program_.window().findChild<raftarium::LessonEditor*>()))
+        fail(QStringLiteral("a lesson that was being written is gone without a question"));
+    hadDraft_ = isOpen && program_.window().learning().isUnsaved();
+    if (isOpen && program_.window().lessons().isSolved()) {
+        const raftarium::LessonPlayer& lessons = program_.window().lessons();
+        solved_ += raftarium::solutionPath(lessons.source(), lessons.guide()->stop());
+        solved_ -= QString();
+    }
+    if (solved_.removeIf([](const QString& path) { return !QFile::exists(path); }) > 0 && !wasAsked_)
+        fail(QStringLiteral("a solved task is gone without a question"));
+}
+
 void Promises::check() {
+    checkLessonWork();
     if (!program_.isOpen())
         return;
     if (session_ != &program_.window().session())

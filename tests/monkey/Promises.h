@@ -47,6 +47,7 @@ private:
     [[nodiscard]] bool isUndone(raft::BranchId branch) const;
     [[nodiscard]] bool canComeBack(const raft::Bookmark& bookmark) const;
     void checkCopy();
+    void checkLessonWork();
 
     Program& program_;
     QPointer<raftarium::Session> session_;
@@ -56,6 +57,11 @@ private:
     /// The work done in the run, and how much of it the user has agreed to discard.
     std::uint64_t done_ = 0;
     std::optional<std::uint64_t> answered_;
+    /// What the last check found: a lesson that was being written, and the files of solved tasks.
+    bool hadDraft_ = false;
+    QSet<QString> solved_;
+    /// Whether a question about such work was open before the last gesture.
+    bool wasAsked_ = false;
     /// Since when there has been unsaved work.
     std::optional<std::chrono::nanoseconds> changedSince_;
 };

@@ -202,11 +202,11 @@ TEST_F(LogsTest, TheChosenLeadersViewIsShownIfThereAreTwo) {
     act(raft::action::Partition{{{3, 4}, {1, 2, 5}}});
     act(raft::action::Timeout{1});
     settle();
-    EXPECT_EQ(progressNote(frame, words), "▲ next and ] match of S1");
+    EXPECT_EQ(progressNote(frame, words), "S1's ▲ nextIndex, ] matchIndex");
 
     frame.selected = serverId(3);
 
-    EXPECT_EQ(progressNote(frame, words), "▲ next and ] match of S3");
+    EXPECT_EQ(progressNote(frame, words), "S3's ▲ nextIndex, ] matchIndex");
 }
 
 TEST_F(LogsTest, CommittedAppliedAndOpenEntriesDiffer) {

@@ -153,4 +153,28 @@ TEST_F(CommandTest, WithoutALeaderItSaysSoAndDoesNothing) {
     EXPECT_EQ(field().text(), "set x 1");
 }
 
+TEST_F(CommandTest, RightAndSpaceWorkAtOnceAfterACommand) {
+    electLeader();
+    submit("x=2");
+    EXPECT_EQ(cluster().requestAt(1).command->text(), "set x 2");
+    const raft::EventIndex before = session().events();
+
+    key(Qt::Key_Right);
+    EXPECT_EQ(session().events(), before + 1);
+    key(Qt::Key_Space);
+    EXPECT_TRUE(window().player().isPlaying());
+    key(Qt::Key_Colon);
+    EXPECT_EQ(field().text(), "");
+}
+
+TEST_F(CommandTest, EnterAndTheSendButtonSendTheSuggestion) {
+    electLeader();
+    submit("");
+    QTest::mouseClick(find<QToolButton>("sendCommand"), Qt::LeftButton);
+
+    ASSERT_EQ(cluster().requests().size(), 2U);
+    EXPECT_EQ(cluster().requestAt(1).command->text(), "set x 1");
+    EXPECT_EQ(cluster().requestAt(2).command->text(), "set x 2");
+}
+
 } // namespace raftarium

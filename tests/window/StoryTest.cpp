@@ -182,7 +182,7 @@ TEST_F(StoryTest, EachChangeIsAskedAboutOnce) {
     EXPECT_FALSE(window().document().isChanged()) << "all of it was taken back";
 }
 
-TEST_F(StoryTest, LettersTypedOutsideTheStageNeverActOnTheCluster) {
+TEST_F(StoryTest, LettersInAListOrWithoutASelectionChangeNothing) {
     key(Qt::Key_1);
     key(Qt::Key_B, Qt::ControlModifier);
     auto* list = find<QTreeWidget>("branchList");
@@ -200,11 +200,13 @@ TEST_F(StoryTest, LettersTypedOutsideTheStageNeverActOnTheCluster) {
     activate();
     window().panels().bringUp("whyPanel");
     window().findChild<EventsView*>()->setFocus();
+    window().view().select({});
     typeAll();
 
     EXPECT_EQ(cluster().hash(), hash);
     EXPECT_TRUE(status().contains("stage")) << status().toStdString();
     stage().setFocus();
+    key(Qt::Key_1);
     key(Qt::Key_S);
     EXPECT_TRUE(host(1).stopped);
 }

@@ -125,24 +125,24 @@ TEST_F(WelcomeTest, ListsTheBestMatchFirst) {
     const auto expectFirst = [&](const char* words, const char* title) {
         EXPECT_EQ(titles(words, 1).join('|').toStdString(), title) << words;
     };
-    expectFirst("figure 8", "Figure 8, both ways");
+    expectFirst("figure 8", "7. Figure 8, both ways");
     for (const QString& title : titles("figure 8", 4))
         EXPECT_TRUE(title.contains("Figure 8")) << title.toStdString();
     expectFirst("figure 7", "Figure 7: logs of every kind");
     expectFirst("log compaction", "Snapshots keep logs short");
     expectFirst("split vote", "A split vote");
     expectFirst("the first election", "The first election");
-    expectFirst("snapshots", "Snapshots");
-    expectFirst("CRASHES", "Crashes");
-    expectFirst("28", "Figure 8, hands on");
+    expectFirst("snapshots", "11. Snapshots");
+    expectFirst("CRASHES", "8. Crashes");
+    expectFirst("28", "28. Figure 8, hands on");
     EXPECT_TRUE(titles("nothing of this kind", 1).isEmpty());
 
     const MainWindow* before = &window();
     speak(QStringLiteral("de"));
     ASSERT_TRUE(tests::eventually([&] { return &window() != before && window().isActiveWindow(); }));
     window().welcome().open();
-    expectFirst("abbildung 8", "Abbildung 8, beide Ausgänge");
-    expectFirst("abbildung 7", "Abbildung 7 reparieren");
+    expectFirst("abbildung 8", "7. Abbildung 8, beide Ausgänge");
+    expectFirst("abbildung 7", "5. Abbildung 7 reparieren");
     expectFirst("split vote", "Stimmenpatt (Split Vote)");
     expectFirst("log compaction", "Snapshots halten Logs kurz");
     speak({});
@@ -225,6 +225,8 @@ TEST_F(WelcomeTest, TicksAChallengeOnlyWhenItWasMet) {
     EXPECT_TRUE(window().lessons().guide()->isPassed());
 
     window().lessons().startAgain();
+    pressButton(find<QWidget>("discardQuestion"), "Start again");
+    activate();
     key(Qt::Key_G, Qt::ControlModifier);
     chooseSide("Challenges");
     EXPECT_EQ(note(), "✓ ★");
@@ -252,7 +254,7 @@ TEST_F(WelcomeTest, OpensALecturersPlan) {
     const raft::Guide* guide = window().lessons().guide();
     ASSERT_NE(guide, nullptr);
     EXPECT_EQ(guide->question()->number, 9U);
-    EXPECT_EQ(guide->stop().note, "Q9 and Q10, what a majority is (4)");
+    EXPECT_EQ(guide->stop().note, "what a majority is (4)");
     EXPECT_EQ(guide->stops().size(), 6U);
 }
 

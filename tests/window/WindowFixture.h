@@ -24,6 +24,7 @@ class WindowTest : public testing::Test, public PictureTexts {
 protected:
     void SetUp() override {
         QStandardPaths::setTestModeEnabled(true);
+        QDir(QStandardPaths::writableLocation(QStandardPaths::AppDataLocation) + "/solved").removeRecursively();
         open(raft::ClusterConfiguration::ofSize(5, 7));
     }
     void TearDown() override { program_.reset(); }

@@ -88,8 +88,7 @@ void ActionMenus::popup(const scene::Id& id, const QPoint& globalPlace) {
 void ActionMenus::addQuestions(QMenu& menu, const scene::Id& id) {
     const std::vector<scene::Question> questions = scene::questionsAbout(session_.cluster(), id, pictureWords());
     for (const scene::Question& each : questions) {
-        // The text may contain a command with an ampersand, which would underline the next letter.
-        menu.addAction(QString::fromStdString(each.text).replace(QLatin1Char('&'), QLatin1String("&&")), this,
+        menu.addAction(QString::fromStdString(each.text), this,
                        [this, answer = QString::fromStdString(each.answer)] { emit asked(answer); });
     }
     if (offersDetails_)
@@ -386,9 +385,24 @@ void ActionMenus::fillClient(QMenu& menu, std::uint64_t number) {
     addDetails(menu, scene::clientId(number));
 }
 
+QString ActionMenus::titleOf(const raft::Message& message) const {
+    QString what = messageKindWords(message.kind());
+    if (const auto* append = std::get_if<raft::AppendEntries>(&message.body)) {
+        const raft::Index first = append->prevLogIndex + 1;
+        const raft::Index last = append->prevLogIndex + append->entries.size();
+        what = last < first    ? tr("Heartbeat")
+               : last == first ? tr("Entry %1").arg(first)
+                               : tr("Entries %1 to %2").arg(first).arg(last);
+    }
+    return QStringLiteral("%1 · %2 → %3")
+        .arg(what, nameOf(session_.cluster(), message.from), nameOf(session_.cluster(), message.to));
+}
+
 void ActionMenus::fillMessage(QMenu& menu, std::uint64_t number) {
     raft::action::MessageChoice choice;
     choice.id = number;
+    if (const raft::InFlight* flight = session_.cluster().findMessage(number))
+        menu.addAction(titleOf(*flight->message))->setEnabled(false);
     add(menu, tr("Deliver now"), raft::action::Deliver{choice});
     add(menu, tr("Drop"), raft::action::Drop{choice});
     add(menu, tr("Duplicate"), raft::action::Duplicate{choice});

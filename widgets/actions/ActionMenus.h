@@ -80,6 +80,7 @@ private:
     void fillPriority(QMenu& menu, raft::ServerId server);
     void fillDirection(QMenu& menu, raft::ServerId from, raft::ServerId to);
     void fillClient(QMenu& menu, std::uint64_t number);
+    [[nodiscard]] QString titleOf(const raft::Message& message) const;
     void fillMessage(QMenu& menu, std::uint64_t number);
     void addBlocks(QMenu& menu, raft::ServerId from, raft::ServerId to);
     void addDetails(QMenu& menu, const scene::Id& id);

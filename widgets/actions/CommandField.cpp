@@ -4,6 +4,7 @@
 #include "raftcore/explain/Explain.h"
 #include "raftcore/simulation/ClientActions.h"
 #include "widgets/controls/Handlers.h"
+#include "widgets/controls/Setup.h"
 #include "widgets/paint/PicturePainter.h"
 #include "widgets/text/ActionWords.h"
 #include "widgets/text/Catalogue.h"
@@ -14,6 +15,7 @@
 #include <QPainter>
 #include <QStringListModel>
 
+#include <QToolButton>
 #include <set>
 #include <utility>
 
@@ -30,20 +32,28 @@ CommandField::CommandField(Session& session, const ViewState& view, QWidget* par
     : QLineEdit(parent)
     , session_(session)
     , view_(view)
-    , completions_(new QStringListModel(this)) {
+    , completions_(new QStringListModel(this))
+    , send_(makeQuietButton("sendCommand", tr("Send"))) {
     setObjectName(QStringLiteral("command"));
     setAccessibleName(tr("Command for the store"));
-    setPlaceholderText(tr("set x 1"));
+    setPlaceholderText(QStringLiteral("set x 1"));
+    send_->setParent(this);
+    send_->setCursor(Qt::ArrowCursor);
+    send_->setFocusPolicy(Qt::NoFocus);
+    connect(send_, &QToolButton::clicked, this, [this] { submit(target_); });
     setToolTip(tr("set KEY VALUE, get KEY, del KEY, cas KEY EXPECTED NEW (press : to come here)"));
     setMinimumWidth(240);
-    setMaximumWidth(420);
+    setMaximumWidth(470);
     auto* completer = new QCompleter(completions_, this);
     completer->setCompletionMode(QCompleter::PopupCompletion);
     setCompleter(completer);
     connect(this, &QLineEdit::textEdited, this, [this] { completions_->setStringList(candidates()); });
     connect(&view, &ViewState::selectionChanged, this, &CommandField::makeRoom);
     connect(&session, &Session::momentChanged, this, &CommandField::lookForAnswer);
-    connect(&session, &Session::runReplaced, this, [this] { request_ = 0; });
+    connect(&session, &Session::runReplaced, this, [this] {
+        request_ = 0;
+        setPlaceholderText(QStringLiteral("set x 1"));
+    });
     // The destination changes with the leader.
     connect(&session, &Session::momentChanged, this, [this, shown = QString()]() mutable {
         if (std::exchange(shown, destination()) != shown)
@@ -59,7 +69,7 @@ QString CommandField::destination() const {
     const raft::ServerId chosen = view_.selectedServer();
     const raft::ServerId leader = session_.cluster().leader();
     const auto fits = [this](const QString& text) {
-        return width() - fontMetrics().horizontalAdvance(text) > kRoomForText;
+        return width() - send_->sizeHint().width() - fontMetrics().horizontalAdvance(text) > kRoomForText;
     };
     if (leader == 0)
         return fits(tr("⏎ to the leader, once there is one")) ? tr("⏎ to the leader, once there is one")
@@ -73,15 +83,22 @@ QString CommandField::destination() const {
 }
 
 void CommandField::makeRoom() {
-    setTextMargins(4, 0, fontMetrics().horizontalAdvance(destination()) + kHintGap + 6, 0);
+    const int button = send_->sizeHint().width();
+    send_->setGeometry(width() - button - 2, 2, button, height() - 4);
+    const int both = button + fontMetrics().horizontalAdvance(destination()) + kHintGap + 6;
+    setTextMargins(
+        4, 0, width() - both > fontMetrics().horizontalAdvance(placeholderText()) + 2 * kHintGap ? both : button, 0);
     update();
 }
 
 void CommandField::paintEvent(QPaintEvent* event) {
     QLineEdit::paintEvent(event);
+    if (textMargins().right() <= send_->width())
+        return;
     QPainter painter(this);
     painter.setPen(toQColor(view_.theme().soft));
-    painter.drawText(rect().adjusted(0, 0, -kHintGap, 0), Qt::AlignRight | Qt::AlignVCenter, destination());
+    painter.drawText(rect().adjusted(0, 0, -kHintGap - send_->width(), 0), Qt::AlignRight | Qt::AlignVCenter,
+                     destination());
 }
 
 void CommandField::openFor(raft::ServerId server) {
@@ -102,6 +119,17 @@ void CommandField::focusOutEvent(QFocusEvent* event) {
         target_ = 0;
         makeRoom();
     }
+}
+
+bool CommandField::event(QEvent* event) {
+    constexpr std::array kPassedOn{Qt::Key_Right, Qt::Key_Left, Qt::Key_Space,
+                                   Qt::Key_Home,  Qt::Key_End,  Qt::Key_Colon};
+    if (event->type() == QEvent::ShortcutOverride && text().isEmpty() &&
+        std::find(kPassedOn.begin(), kPassedOn.end(), static_cast<QKeyEvent*>(event)->key()) != kPassedOn.end()) {
+        event->ignore();
+        return true;
+    }
+    return QLineEdit::event(event);
 }
 
 void CommandField::keyPressEvent(QKeyEvent* event) {
@@ -133,9 +161,7 @@ void CommandField::keyPressEvent(QKeyEvent* event) {
 }
 
 void CommandField::submit(raft::ServerId server) {
-    const QString line = text().trimmed();
-    if (line.isEmpty())
-        return;
+    const QString line = text().trimmed().isEmpty() ? placeholderText() : text().trimmed();
     const auto command = raft::Command::parse(line.toStdString());
     if (!command) {
         answer(errorText(command.error(), session_.cluster()));
@@ -152,7 +178,11 @@ void CommandField::submit(raft::ServerId server) {
     recalled_ = history_.size();
     clear();
     request_ = session_.cluster().requests().size();
+    setPlaceholderText(QStringLiteral("set x %1").arg(request_ + 1));
     lookForAnswer();
+    // There, Enter has another job.
+    if (view_.options().presentation || view_.options().lesson.isOpen)
+        emit left();
 }
 
 void CommandField::recall(int step) {

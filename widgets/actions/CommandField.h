@@ -8,12 +8,14 @@
 #include <QStringList>
 
 class QStringListModel;
+class QToolButton;
 
 /// Commands for the replicated store.
 namespace raftarium {
 
 /// A line for entering commands: Enter sends them to the leader, Shift+Enter to the selected server. Up and Down recall
-/// earlier commands, and words are completed.
+/// earlier commands, and words are completed. While it is empty, Enter sends what it suggests, and the keys that step
+/// and play go to the window.
 class CommandField : public QLineEdit {
     Q_OBJECT
 
@@ -31,10 +33,11 @@ public slots:
 signals:
     /// The result of the last command, or why it could not be submitted.
     void answered(const QString& answer);
-    /// Esc was pressed.
+    /// The user is done with the field.
     void left();
 
 protected:
+    bool event(QEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
     void paintEvent(QPaintEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
@@ -51,6 +54,7 @@ private:
     Session& session_;
     const ViewState& view_;
     QStringListModel* completions_;
+    QToolButton* send_;
     QStringList history_;
     /// The history line being shown; the size of the history if none.
     qsizetype recalled_ = 0;

@@ -23,7 +23,6 @@ void askAboutChangedFile(QWidget* window, const QString& path, const ChangedFile
     auto* box =
         makeMessageBox("changedFileQuestion", QMessageBox::Warning, ChangedFileQuestion::tr("Changed file"),
                        ChangedFileQuestion::tr("%1 has been changed by another window or program.").arg(path), window);
-    box->setTextFormat(Qt::PlainText);
     box->setInformativeText(ChangedFileQuestion::tr("If you replace the file, those changes are lost."));
     QPushButton* safest = addAnswer(*box, ChangedFileQuestion::tr("Save as a copy…"), QMessageBox::AcceptRole,
                                     [path, answers] { answers.saveCopy(freePath(path)); });

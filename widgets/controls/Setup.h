@@ -30,7 +30,13 @@ inline QLabel* makeParagraph(const char* name, const QString& text = {}) {
     return label;
 }
 
-/// Makes a label for text with links, which can be selected.
+/// Lets a label show markup. Whoever sets its text escapes what comes from users.
+inline QLabel* withMarkup(QLabel* label) {
+    label->setTextFormat(Qt::RichText);
+    return label;
+}
+
+/// Makes a label whose text can be selected, and whose links can be followed.
 inline QLabel* makeLinkLabel(const char* name) {
     auto* label = makeParagraph(name);
     label->setTextInteractionFlags(Qt::TextBrowserInteraction | Qt::TextSelectableByKeyboard);

@@ -122,7 +122,7 @@ QWidget* LessonEditor::makeForm() {
         shown_->addItem(say(each.words), QString::fromLatin1(each.expression));
     why_ = named("newWhy", new QLineEdit);
     why_->setPlaceholderText(tr("Why this is the right answer"));
-    answer_ = makeParagraph("newAnswer");
+    answer_ = withMarkup(makeParagraph("newAnswer"));
     add_ = named("addQuestion", new QPushButton(tr("Add question here")));
     add_->setAutoDefault(false);
     connect(add_, &QPushButton::clicked, this, &LessonEditor::addQuestion);
@@ -287,7 +287,7 @@ void LessonEditor::refreshAnswer() {
         if (!shown)
             text = tr("That moment is never reached.");
         else if (!played)
-            text = errorText({{}, played.error().problem, played.error().allowed});
+            text = errorText({{}, played.error().problem, played.error().allowed}).toHtmlEscaped();
         else
             text = tr("<b>%1</b>, after event %2")
                        .arg(QString::fromStdString(raft::answerText(asked, *played)).toHtmlEscaped())

@@ -274,11 +274,6 @@ void LessonPanel::fillOutcome(const scene::LessonOutcome& outcome) {
 
 /// The back and next buttons, and the one that returns to the lesson from wherever the learner has gone.
 void LessonPanel::fillNavigation(const scene::LessonCard& card) {
-    if (card.at == card.steps && !following_.isEmpty()) {
-        auto* following = named("followingLesson", new WrappingButton(tr("Next lesson: %1").arg(following_)));
-        connect(following, &QPushButton::clicked, this, &LessonPanel::followingWanted, Qt::QueuedConnection);
-        content_->layout()->addWidget(styled("primary", following));
-    }
     if (!card.save.empty()) {
         auto* keep = named("saveResult", new WrappingButton(QString::fromStdString(card.save)));
         connect(keep, &QPushButton::clicked, this, &LessonPanel::resultWanted, Qt::QueuedConnection);
@@ -290,7 +285,7 @@ void LessonPanel::fillNavigation(const scene::LessonCard& card) {
         column->addWidget(makeText(card.waits, "lessonWaits"));
     // In a narrow panel or with large text, the buttons take several lines.
     auto* row = new FlowLayout(8);
-    row->setLastAtEnd(!card.next.empty() || !card.again.empty());
+    row->setLastAtEnd(!card.next.empty() || (!card.again.empty() && !following_.isEmpty()));
     addNavigation(card, *row);
     column->addLayout(row);
     layout()->addWidget(navigation_);
@@ -311,6 +306,14 @@ void LessonPanel::addNavigation(const scene::LessonCard& card, FlowLayout& row) 
     add(tr("Leave").toStdString(), "leaveLesson", &LessonPlayer::leave, false)->setProperty("quietChoice", true);
     add(card.next, "lessonNext", &LessonPlayer::next, card.isNextUsual);
     add(card.again, "startLessonAgain", &LessonPlayer::startAgain, false);
+    // Where "Next" was, so that one click too many does no harm.
+    if (card.at == card.steps && !following_.isEmpty()) {
+        content_->layout()->addWidget(
+            styled("quiet", makeParagraph("followingTitle", tr("Next lesson: %1").arg(following_))));
+        auto* following = named("followingLesson", new WrappingButton(tr("Next lesson")));
+        connect(following, &QPushButton::clicked, this, &LessonPanel::followingWanted, Qt::QueuedConnection);
+        row.addWidget(styled("primary", following));
+    }
 }
 
 /// Marks the button that Enter presses.

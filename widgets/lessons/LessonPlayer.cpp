@@ -1,12 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/lessons/LessonPlayer.h"
 
+#include "widgets/lessons/Solutions.h"
 #include "widgets/scene/frame/Pace.h"
 #include "widgets/scene/frame/Pointing.h"
 #include "widgets/text/Catalogue.h"
 
 #include <QScopedValueRollback>
 
+#include <QFile>
 #include <utility>
 
 // Passes everything on to raft::GuidedRun, and shows the result.
@@ -97,6 +99,8 @@ void LessonPlayer::begin(LessonSource source, const raft::LessonPosition& from) 
     {
         const QScopedValueRollback<bool> moving(isMoving_, true);
         step_ = nullptr;
+        task_.clear();
+        unhurried_.reset();
         wasThere_ = true;
         lesson_.emplace(static_cast<raft::ShownRun&>(*this), std::move(stops), from);
     }
@@ -157,10 +161,55 @@ bool LessonPlayer::isUnseen() const {
            !arrived_.hasExpired(kReactionTime);
 }
 
+/// A task is kept as soon as it is solved, and is solved again whenever the learner comes back to it.
+void LessonPlayer::followTask() {
+    const raft::EventIndex begin = guide()->part().steps[guide()->stop().step].at;
+    const QString path = isComing() && !isSolved() ? QString() : solutionPath(source_, guide()->stop());
+    if (std::exchange(task_, path) != path && !isSolved() && QFile::exists(path))
+        restoreSolution(path, begin);
+    if (std::exchange(isTaskKept_, isSolved()) || !isSolved() || path.isEmpty())
+        return;
+    if (const auto written = keepSolution(path, session_.timeline(), begin); !written)
+        emit keepingFailed(written.error());
+}
+
+void LessonPlayer::restoreSolution(const QString& path, raft::EventIndex begin) {
+    const std::optional<Solution> solution = keptSolution(path, session_.timeline(), begin);
+    if (!solution)
+        return;
+    const QScopedValueRollback<bool> moving(isMoving_, true);
+    const raft::EventIndex known = session_.timeline().history(raft::kMainBranch).known();
+    player_.pause();
+    open(solution->run, known);
+    session_.seek(known);
+    for (const raft::BranchInfo& branch : session_.timeline().tree().branches()) {
+        if (branch.name == solution->branch)
+            session_.go({branch.id, branch.known, 0});
+    }
+    session_.seek(solution->events);
+    session_.go({session_.timeline().branch(), session_.events(), solution->time});
+    isTaskKept_ = lesson_->watch();
+}
+
+/// Two logical seconds would take minutes at the speed of a lesson.
+void LessonPlayer::followCountdown() {
+    constexpr double kHurried = 0.5;
+    if (lesson_->timeToGoal() && !unhurried_) {
+        unhurried_ = player_.speed();
+        player_.setSpeed(std::max(kHurried, player_.speed()));
+    } else if (!lesson_->timeToGoal() && unhurried_) {
+        player_.setSpeed(*unhurried_);
+        unhurried_.reset();
+    }
+}
+
 /// Highlights what the step names, opens its panels, and signals the change.
 void LessonPlayer::show() {
+    followTask();
+    followCountdown();
     view_.setLesson(scene::lessonView(*lesson_, session_.cluster()));
-    view_.setCaptionsUntil(lesson_->guide().place());
+    // Captions can give an answer away.
+    view_.setCaptionsUntil(guide()->question() ? 0 : guide()->place());
     if (const raft::LessonStep* step = &lesson_->guide().step(); std::exchange(step_, step) != step) {
         for (const raft::Highlight& each : step->highlights) {
             if (each.kind == raft::Highlight::Kind::panel)
@@ -177,9 +226,32 @@ void LessonPlayer::next() {
         callLesson(&raft::GuidedRun::next);
 }
 
-void LessonPlayer::back() { callLesson(&raft::GuidedRun::back); }
+void LessonPlayer::back() {
+    if (!isSolved() || guide()->isOver())
+        return callLesson(&raft::GuidedRun::back);
+    emit discardWanted(tr("Start the task again, and discard your solution?"), [this] {
+        if (QFile::exists(task_))
+            QFile::remove(task_);
+        callLesson(&raft::GuidedRun::back);
+    });
+}
 void LessonPlayer::showAgain() { callLesson(&raft::GuidedRun::showAgain); }
-void LessonPlayer::startAgain() { callLesson(&raft::GuidedRun::startAgain); }
+void LessonPlayer::startAgain() {
+    if (!lesson_)
+        return;
+    QStringList solved;
+    for (const raft::Stop& stop : guide()->stops()) {
+        if (const QString path = solutionPath(source_, stop); QFile::exists(path))
+            solved += path;
+    }
+    if (solved.isEmpty() && !isSolved())
+        return callLesson(&raft::GuidedRun::startAgain);
+    emit discardWanted(tr("Start the lesson again, and discard your answers and your solution?"), [this, solved] {
+        for (const QString& path : solved)
+            QFile::remove(path);
+        callLesson(&raft::GuidedRun::startAgain);
+    });
+}
 void LessonPlayer::confirm() { callLesson(&raft::GuidedRun::confirm); }
 void LessonPlayer::dontKnow() { callLesson(&raft::GuidedRun::dontKnow); }
 void LessonPlayer::showHint() { callLesson(&raft::GuidedRun::showHint); }
@@ -202,7 +274,8 @@ bool LessonPlayer::takeDigit(int digit) {
 }
 
 bool LessonPlayer::leavesEnter() const {
-    const bool isOwnTurn = lesson_ && (lesson_->guide().phase() == raft::Guide::Phase::acts || !lesson_->isThere());
+    const bool isOwnTurn = lesson_ && !isSolved() && !guide()->isOver() &&
+                           (lesson_->guide().phase() == raft::Guide::Phase::acts || !lesson_->isThere());
     return isOwnTurn && view_.selected() && lesson_->picked().empty();
 }
 

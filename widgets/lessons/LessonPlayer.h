@@ -37,6 +37,8 @@ public:
     [[nodiscard]] QString picked() const { return lesson_ ? QString::fromStdString(lesson_->picked()) : QString(); }
     /// True if the lesson is for complete beginners; such a lesson has its own page.
     [[nodiscard]] bool isIntroduction() const { return lesson_ && raft::isIntroduction(lesson_->guide().lesson()); }
+    /// True at a task whose goal is reached.
+    [[nodiscard]] bool isSolved() const { return lesson_ && guide()->isDone() && guide()->step().goal; }
     /// What the lesson shows now; nothing while there is no lesson.
     [[nodiscard]] std::optional<scene::LessonCard> card() const;
     /// Changes whenever the card does, apart from the answer that is picked; never empty.
@@ -77,6 +79,10 @@ public slots:
 signals:
     /// The step, the question or the answer has changed, or the run has left or reached the lesson's place.
     void changed();
+    /// The learner's next move would discard their work; `proceed` makes it, if they agree to `question`.
+    void discardWanted(const QString& question, const std::function<void()>& proceed);
+    /// A solved task could not be written to the disk.
+    void keepingFailed(const raft::Error& error);
     void panelWanted(const QString& name);
     /// The learner wants to return to the lesson and read it.
     void textWanted();
@@ -101,6 +107,9 @@ private:
     template <typename Verb>
     void callLesson(Verb verb);
     void show();
+    void followTask();
+    void restoreSolution(const QString& path, raft::EventIndex begin);
+    void followCountdown();
     /// Handles a click on an object: as an answer, or as the action that the step asks for.
     void take(const scene::Id& thing);
     [[nodiscard]] bool isUnseen() const;
@@ -121,6 +130,11 @@ private:
     bool hidFuture_ = false;
     /// The speed before the lesson.
     double speed_ = 0;
+    /// The speed before a countdown, while there is one.
+    std::optional<double> unhurried_;
+    /// The file for the present task's solution, and whether it has been written or read.
+    QString task_;
+    bool isTaskKept_ = false;
     /// The time since playback reached its target; invalid until it first does.
     QElapsedTimer arrived_;
 };

@@ -26,7 +26,6 @@ LineAnswers::LineAnswers(QWidget* parent)
     addWidgets(*column_, {expression_, problem_});
     expression_->setAccessibleName(tr("Regular expression"));
     expression_->hide();
-    problem_->setTextFormat(Qt::PlainText);
     typing_.setSingleShot(true);
     typing_.setInterval(kTypingPause);
     connect(expression_, &QLineEdit::textEdited, &typing_, qOverload<>(&QTimer::start));
@@ -66,7 +65,6 @@ void LineAnswers::setTable(const raft::LineTable& table) {
         auto* line = questions_.emplace_back(new QWidget);
         line->setLayout(new FlowLayout(4));
         auto* label = new QLabel(QString::fromStdString(question.label) + QLatin1Char(' '));
-        label->setTextFormat(Qt::PlainText);
         line->layout()->addWidget(styled("heading", label));
         for (const raft::LineChoice& each : question.choices) {
             auto* button = add(QString::fromStdString(each.id), QString::fromStdString(each.label), each.isChosen);

@@ -88,7 +88,6 @@ private:
 template <typename Label = QLabel>
 QLabel* plainLabel(const char* name, const char* look, bool wraps = false) {
     QLabel* label = styled(look, named(name, new Label));
-    label->setTextFormat(Qt::PlainText);
     label->setWordWrap(wraps);
     return label;
 }
@@ -108,7 +107,7 @@ MappingDialog::MappingDialog(std::vector<raft::LogFile> files, const raft::LogRe
     , next_(named("nextRun", new QToolButton))
     , wrong_(plainLabel("firstWrongStep", "trouble", true))
     , unsure_(plainLabel("firstUnsureStep", "quiet", true))
-    , missing_(makeParagraph("stillMissing"))
+    , missing_(withMarkup(makeParagraph("stillMissing")))
     , hint_(plainLabel("mappingHint", "quiet", true)) {
     setObjectName(QStringLiteral("mappingDialog"));
     setWindowTitle(tr("What lines mean"));

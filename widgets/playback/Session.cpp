@@ -247,7 +247,8 @@ std::optional<raft::EventIndex> Session::leaderChange(raft::TimelineCursor& curs
         cursor.seek(timeline_.branch(), event);
         const raft::ServerId before = cursor.cluster().leader();
         cursor.seek(timeline_.branch(), event + 1);
-        if (cursor.cluster().leader() != before)
+        // A second leader of the same term, or a late one of an earlier term, counts too.
+        if (cursor.cluster().leader() != before || (record.marks & raft::mark::kLeader) != 0)
             found = event;
     }
     return found;

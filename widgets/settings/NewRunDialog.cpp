@@ -19,6 +19,7 @@
 #include <QTabWidget>
 #include <QVBoxLayout>
 
+#include <QPushButton>
 #include <algorithm>
 
 // A form with pages that accepts only valid values.
@@ -112,6 +113,13 @@ QWidget* NewRunDialog::makeServersPage(const raft::ClusterConfiguration& proposa
     form->addRow(tr("Servers"), servers_);
     form->addRow(tr("Learners among them"), learners_);
     form->addRow(tr("Seed"), seed_);
+    auto* fromLogs = named("startFromLogs", new QPushButton(tr("Start from logs…")));
+    fromLogs->setAutoDefault(false);
+    connect(fromLogs, &QPushButton::clicked, this, [this] {
+        reject();
+        emit logsWanted();
+    });
+    form->addRow(QString(), fromLogs);
     return page;
 }
 

@@ -34,6 +34,8 @@ public:
     void reject() override;
 
 signals:
+    /// The user wants a new cluster to start from a table of logs.
+    void logsWanted();
     /// The user wants to start a new run.
     void chosen(const raft::ClusterConfiguration& configuration);
 

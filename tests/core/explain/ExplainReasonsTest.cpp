@@ -206,7 +206,7 @@ TEST(ExplainActions, HaveASentenceEach) {
         {Cut{1, 2, false}, "The link between S1 and S2 is cut."},
         {Heal{1, 2, true}, "The link from S1 to S2 works again in this direction."},
         {Heal{1, 2, false}, "The link between S1 and S2 works again."},
-        {Partition{{{1, 2}, {}}}, "The cluster is partitioned: nothing passes between S1 S2 | S3 S4 S5."},
+        {Partition{{{1, 2}, {}}}, "The cluster is partitioned: S1, S2 cannot reach S3, S4, S5."},
         {HealAll{}, "All links work again: every cut and partition is healed."},
         {Block{{}}, "Every message is lost from now on."},
         {Unblock{{}}, "Messages are no longer blocked."},

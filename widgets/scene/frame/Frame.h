@@ -52,6 +52,8 @@ struct LessonView {
     bool isAsking = false;
     /// Whether the lesson asks about values, so that the stage shows the stores and the entries' commands.
     bool showsValues = false;
+    /// Whether there is a lesson. It says what to do, so the stage gives no hints of its own.
+    bool isOpen = false;
 
     friend bool operator==(const LessonView&, const LessonView&) = default;
 };

@@ -48,6 +48,7 @@ LessonView lessonView(const raft::GuidedRun& lesson, const raft::Cluster& cluste
         view.wantedGroups = wanted->groups;
     view.isAsking = guide.question() != nullptr && lesson.isThere() && !lesson.isComing();
     view.showsValues = raft::asksAboutValues(guide.lesson().parts[guide.stop().part]);
+    view.isOpen = true;
     return view;
 }
 

@@ -81,6 +81,12 @@ raft::Text hintFor(raft::QuestionKind kind) {
     return {};
 }
 
+/// In tenths of a second; 0 if there is no countdown.
+std::uint64_t tenthsToGoal(const raft::GuidedRun& run) {
+    const std::optional<raft::Time> left = run.timeToGoal();
+    return left ? static_cast<std::uint64_t>(std::max<raft::Time>(1, (*left - 1) / 100'000)) : 0;
+}
+
 class CardMaker {
 public:
     CardMaker(const raft::GuidedRun& run, const raft::Cluster& cluster, const Words& words, Medium medium)
@@ -153,6 +159,9 @@ private:
             return QT_TRANSLATE_NOOP("text", "You have moved away from the lesson. It waits for your answer.");
         if (guide_.phase() != Guide::Phase::acts)
             return QT_TRANSLATE_NOOP("text", "You have moved away from the lesson. It waits where you left it.");
+        if (run_.timeToGoal())
+            return {QT_TRANSLATE_NOOP("text", "Now let it play: %1 s are left."),
+                    {raft::asFigure(raft::decimalText(tenthsToGoal(run_), 10))}};
         if (guide_.step().goal)
             return medium_ == Medium::window
                        ? QT_TRANSLATE_NOOP("text",
@@ -319,7 +328,8 @@ std::string cardKey(const raft::GuidedRun& run) {
     return raft::listOf(std::vector<std::uint64_t>{static_cast<std::uint64_t>(guide.phase()), guide.at(),
                                                    guide.questionNumber(), guide.place(), guide.isDone(),
                                                    guide.isOver(), run.isThere(), run.isComing(), guide.isHintShown(),
-                                                   guide.detour() == nullptr ? 0 : guide.detour()->line},
+                                                   guide.detour() == nullptr ? 0 : guide.detour()->line,
+                                                   tenthsToGoal(run)},
                         "-");
 }
 

@@ -185,7 +185,7 @@ private:
         const Rect row{geometry_.cells.x, y, geometry_.cells.width, height};
         if (committed.baseIndex() > 0)
             drawBlock({Subject::committed, 0, 0, 0}, committed, y, row);
-        if (committed.lastIndex() > 0 && committed.lastIndex() < firstIndex())
+        if (committed.lastIndex() < firstIndex() && (committed.lastIndex() > 0 || !frame_.cluster.hasGuests()))
             drawCommittedBefore(committed.lastIndex(), row);
         const raft::Index last = std::min(lastIndex(), committed.lastIndex());
         for (raft::Index index = std::max(firstIndex(), committed.baseIndex() + 1); index <= last; ++index) {
@@ -203,10 +203,11 @@ private:
         }
     }
 
-    /// Shows how far the committed log goes when all of it is scrolled out to the left.
+    /// Shows how far the committed log goes when it is empty, or scrolled out to the left.
     void drawCommittedBefore(raft::Index last, const Rect& row) {
-        const std::string text =
-            canvas_.words.say({QT_TRANSLATE_NOOP("text", "← up to index %1"), {std::to_string(last)}});
+        const std::string text = canvas_.words.say(
+            {last == 0 ? QT_TRANSLATE_NOOP("text", "nothing yet") : QT_TRANSLATE_NOOP("text", "← up to index %1"),
+             {std::to_string(last)}});
         const Font plain{geometry_.texts.least, Weight::regular};
         words_.show({Subject::committed, 0, 0, last});
         words_.centeredText({row.left(), row.center().y}, elided(canvas_.measure, text, plain, row.width - kCellGap),
@@ -565,9 +566,9 @@ Picture logs(const Frame& frame, const LogGeometry& geometry, const Canvas& canv
 
 std::string progressNote(const Frame& frame, const Words& words) {
     const raft::ServerId leader = shownLeader(frame);
-    return leader == 0
-               ? std::string()
-               : words.say({QT_TRANSLATE_NOOP("text", "▲ next and ] match of %1"), {frame.cluster.nameOf(leader)}});
+    return leader == 0 ? std::string()
+                       : words.say({QT_TRANSLATE_NOOP("text", "%1's ▲ nextIndex, ] matchIndex"),
+                                    {frame.cluster.nameOf(leader)}});
 }
 
 } // namespace scene

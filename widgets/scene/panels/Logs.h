@@ -42,7 +42,7 @@ LogGeometry logGeometry(const Frame& frame, LogScroll scroll, const Canvas& canv
 /// The picture of the logs. Pure: equal arguments give equal pictures.
 Picture logs(const Frame& frame, const LogGeometry& geometry, const Canvas& canvas);
 
-/// Whose nextIndex and matchIndex the table shows: "▲ next and ] match of S1"; empty without a leader.
+/// Whose nextIndex and matchIndex the table shows: "S1's ▲ nextIndex, ] matchIndex"; empty without a leader.
 std::string progressNote(const Frame& frame, const Words& words);
 
 } // namespace scene

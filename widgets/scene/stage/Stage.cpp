@@ -13,6 +13,7 @@
 #include <algorithm>
 #include <cmath>
 #include <numbers>
+#include <span>
 
 // Draws the stage, layer by layer from back to front, and defines the areas that the pointer can hit.
 
@@ -33,6 +34,8 @@ struct DrawnMessage {
     double angle;
     double reach;
     std::size_t count = 1;
+    /// Its centre before it gave way to others.
+    Point onRoute = center;
 };
 
 /// Whether two messages look alike and go the same way.
@@ -108,9 +111,12 @@ public:
         }
         for (const ClientSeat& seat : layout_.clients)
             picture.hits.push_back({seat.place, kServerRank, idOf(seat)});
-        for (const DrawnMessage& drawn : drawn_)
-            picture.hits.push_back(
-                {Disc{drawn.center, std::max(kSmallestHit / 2, drawn.reach)}, kMessageRank, messageId(drawn.fact.id)});
+        // Of two in one place, the first is hit.
+        const std::vector<const DrawnMessage*> stacked = fromBottomToTop();
+        std::for_each(stacked.rbegin(), stacked.rend(), [&picture](const DrawnMessage* drawn) {
+            picture.hits.push_back({Disc{drawn->center, std::max(kSmallestHit / 2, drawn->reach)}, kMessageRank,
+                                    messageId(drawn->fact.id)});
+        });
         return picture;
     }
 
@@ -164,12 +170,37 @@ private:
         constexpr std::ptrdiff_t kLookBack = 64;
         const auto first = drawn_.end() - std::min(kLookBack, std::ssize(drawn_));
         const auto alike = std::find_if(first, drawn_.end(), [&](const DrawnMessage& each) {
-            return isAlike(each.fact, drawn.fact) && distance(each.center, drawn.center) < layout_.sizes.glyph * 0.9;
+            return isAlike(each.fact, drawn.fact) && distance(each.onRoute, drawn.center) < layout_.sizes.glyph * 0.9;
         });
         if (alike == drawn_.end())
-            drawn_.push_back(drawn);
+            drawn_.push_back(besideOthers(drawn, {first, drawn_.end()}));
         else
             ++alike->count;
+    }
+
+    /// Different messages on one link pass each other sideways, so that each can be seen and clicked.
+    DrawnMessage besideOthers(DrawnMessage drawn, std::span<const DrawnMessage> others) const {
+        const double gap = layout_.sizes.glyph * 0.9;
+        double aside = 0;
+        for (const DrawnMessage& each : others) {
+            const double apart = distance(each.onRoute, drawn.onRoute);
+            if (each.fact.from == drawn.fact.from && each.fact.to == drawn.fact.to && drawn.fact.queued <= 1 &&
+                apart < gap)
+                aside += std::sqrt(gap * gap - apart * apart);
+        }
+        drawn.center =
+            drawn.center + turned(Point{std::cos(drawn.angle), std::sin(drawn.angle)}) * std::min(aside, 2 * gap);
+        return drawn;
+    }
+
+    std::vector<const DrawnMessage*> fromBottomToTop() const {
+        std::vector<const DrawnMessage*> byWeight;
+        for (const DrawnMessage& drawn : drawn_)
+            byWeight.push_back(&drawn);
+        std::stable_sort(byWeight.begin(), byWeight.end(), [](const DrawnMessage* a, const DrawnMessage* b) {
+            return weightOf(a->fact.shape) < weightOf(b->fact.shape);
+        });
+        return byWeight;
     }
 
     MessagePose poseOf(const DrawnMessage& drawn) const {
@@ -366,13 +397,7 @@ private:
 
     Layer messages() const {
         Sketch sketch = this->sketch();
-        std::vector<const DrawnMessage*> byWeight;
-        for (const DrawnMessage& drawn : drawn_)
-            byWeight.push_back(&drawn);
-        std::stable_sort(byWeight.begin(), byWeight.end(), [](const DrawnMessage* a, const DrawnMessage* b) {
-            return weightOf(a->fact.shape) < weightOf(b->fact.shape);
-        });
-        for (const DrawnMessage* drawn : byWeight) {
+        for (const DrawnMessage* drawn : fromBottomToTop()) {
             sketch.show(messageId(drawn->fact.id));
             drawMessage(sketch, drawn->fact, poseOf(*drawn));
             if (drawn->count > 1)

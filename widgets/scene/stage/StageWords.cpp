@@ -298,7 +298,7 @@ private:
         // The audience of a presentation presses no keys.
         const ViewOptions& options = frame_.options;
         const bool givesHint =
-            frame_.hint.empty() && options.inWindow && !options.presentation && !options.lesson.reveals;
+            frame_.hint.empty() && options.inWindow && !options.presentation && !options.lesson.isOpen;
         const std::string hint = givesHint ? canvas_.words.say(stageHint(facts_)) : frame_.hint;
         if (hint.empty())
             return;

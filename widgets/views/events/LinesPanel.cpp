@@ -31,7 +31,6 @@ LinesPanel::LinesPanel(Session& session, const Player& player, scene::EventBook&
     find_ = new FindBar(*list_);
     auto* column = makeColumn(this, {}, 4);
     summary_->setProperty("quiet", true);
-    summary_->setTextFormat(Qt::PlainText);
     summary_->setContentsMargins(15, 8, 15, 0);
     column->addWidget(summary_);
     auto* framed = new QVBoxLayout;

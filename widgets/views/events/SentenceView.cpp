@@ -28,7 +28,6 @@ SentenceView::SentenceView(const Session& session, const Player& player, scene::
     , view_(view)
     , updater_(new ThrottledUpdate(*this, [this] { refresh(); })) {
     setObjectName(QStringLiteral("sentence"));
-    setTextFormat(Qt::PlainText);
     setAttribute(Qt::WA_OpaquePaintEvent);
     setMouseTracking(true);
     newsTimer_.setSingleShot(true);

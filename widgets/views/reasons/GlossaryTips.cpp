@@ -86,9 +86,7 @@ static QString wordIn(const QLabel& label, QPoint place) {
     QTextDocument document;
     document.setDefaultFont(label.font());
     document.setDocumentMargin(0);
-    const bool isRich =
-        label.textFormat() == Qt::RichText || (label.textFormat() == Qt::AutoText && Qt::mightBeRichText(label.text()));
-    isRich ? document.setHtml(label.text()) : document.setPlainText(label.text());
+    label.textFormat() == Qt::RichText ? document.setHtml(label.text()) : document.setPlainText(label.text());
     const QRect inside =
         label.contentsRect().adjusted(label.margin(), label.margin(), -label.margin(), -label.margin());
     document.setTextWidth(label.wordWrap() ? inside.width() : -1);

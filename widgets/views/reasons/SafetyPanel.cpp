@@ -28,10 +28,10 @@ SafetyPanel::SafetyPanel(Session& session, scene::EventBook& book, const ViewSta
     , book_(book)
     , view_(view)
     , heading_(styled("heading", makeLinkLabel("safetyHeading")))
-    , steps_(makeLinkLabel("wrongSteps"))
-    , summary_(makeLinkLabel("whatIsTold"))
+    , steps_(withMarkup(makeLinkLabel("wrongSteps")))
+    , summary_(withMarkup(makeLinkLabel("whatIsTold")))
     , card_(makeCard())
-    , properties_(makeLinkLabel("properties"))
+    , properties_(withMarkup(makeLinkLabel("properties")))
     , updater_(new ThrottledUpdate(*this, [this] { refresh(); })) {
     setObjectName(QStringLiteral("safety"));
     auto* inside = new QWidget;
@@ -48,8 +48,8 @@ SafetyPanel::SafetyPanel(Session& session, scene::EventBook& book, const ViewSta
 
 QFrame* SafetyPanel::makeCard() {
     auto* card = named("violation", new QFrame);
-    broken_ = makeLinkLabel("brokenProperty");
-    witnesses_ = makeLinkLabel("witnesses");
+    broken_ = withMarkup(makeLinkLabel("brokenProperty"));
+    witnesses_ = withMarkup(makeLinkLabel("witnesses"));
     leftOut_ = makeLinkLabel("leftOut");
     follow_ = named("followRules", new QPushButton(tr("Run with the rule")));
     follow_->setToolTip(tr("Branches off from before the rule was left out, and repeats the later actions"));
@@ -161,9 +161,12 @@ void SafetyPanel::showViolation(const raft::Violation& violation) {
     QStringList rules;
     for (const scene::MistakeFact& fact : scene::mistakesIn(session_.cluster()))
         rules += QString::fromStdString(scene::mistakeWords(fact, pictureWords()));
-    leftOut_->setText(rules.isEmpty()
-                          ? tr("No rule is left out here.")
-                          : tr("This is against Raft's rules. %1.").arg(rules.join(translatedTemplate("; "))));
+    QStringList causes;
+    if (!rules.isEmpty())
+        causes += tr("This is against Raft's rules. %1.").arg(rules.join(translatedTemplate("; ")));
+    if (!violation.cause.empty())
+        causes += withFullStop(sayText(violation.cause));
+    leftOut_->setText(causes.isEmpty() ? tr("No rule is left out here.") : causes.join(u'\n'));
     follow_->setVisible(!rules.isEmpty());
 }
 

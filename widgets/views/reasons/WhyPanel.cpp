@@ -30,16 +30,16 @@ WhyPanel::WhyPanel(const Session& session, scene::EventBook& book, const ViewSta
     , session_(session)
     , book_(book)
     , view_(view)
-    , answer_(makeLinkLabel("whyForetold"))
+    , answer_(withMarkup(makeLinkLabel("whyForetold")))
     , sentence_(makeLinkLabel("whySentence"))
     , more_(makeLinkLabel("whyMore"))
     , chips_(new QWidget)
     , rule_(makeLinkLabel("whyRule"))
-    , lesson_(makeLinkLabel("whyLesson"))
+    , lesson_(withMarkup(makeLinkLabel("whyLesson")))
     , otherChips_(new QWidget)
     , otherRule_(makeLinkLabel("whyOtherRule"))
-    , changes_(makeLinkLabel("whyChanges"))
-    , links_(makeLinkLabel("whyLinks"))
+    , changes_(withMarkup(makeLinkLabel("whyChanges")))
+    , links_(withMarkup(makeLinkLabel("whyLinks")))
     , updater_(new ThrottledUpdate(*this, [this] { refresh(); })) {
     setObjectName(QStringLiteral("why"));
     for (QWidget* row : {chips_, otherChips_})
@@ -94,7 +94,8 @@ QString WhyPanel::diagnosis() const {
         return {};
     QString pattern = QStringLiteral("%1");
     if (chosen.subject == scene::Subject::entry)
-        pattern = tr("Entry %1 of %2: %3").arg(chosen.number).arg(nameOf(cluster, chosen.server), pattern);
+        pattern =
+            tr("Entry %1 of %2: %3").arg(chosen.number).arg(nameOf(cluster, chosen.server).toHtmlEscaped(), pattern);
     const std::uint32_t number = lessonAbout(answer->rule);
     return sentences({pattern.arg(sayText(answer->text).toHtmlEscaped()), link(number, lessonName(number))});
 }
@@ -135,7 +136,7 @@ void WhyPanel::answerChosen() {
         chosen && chosen->subject == scene::Subject::message && session_.cluster().findMessage(chosen->number);
     QString words;
     if (!session_.hidesFuture())
-        words = isMessage ? prediction(chosen->number) : diagnosis();
+        words = isMessage ? prediction(chosen->number).toHtmlEscaped() : diagnosis();
     answer_->setText(words);
     answer_->setVisible(!words.isEmpty());
 }
@@ -151,7 +152,7 @@ void WhyPanel::refresh() {
     shown_ = explained.event;
     const scene::WhyContent why = scene::whyContent(explained.explanation, pictureWords());
     sentence_->setText(QString::fromStdString(why.sentence));
-    sentence_->setVisible(!isSentenceElsewhere_());
+    sentence_->setVisible(!isSentenceElsewhere_() || (why.rules.empty() && why.changes.empty()));
     more_->setText(QString::fromStdString(raft::listOf(why.more, "\n")));
     more_->setVisible(!why.more.empty());
     showRules(explained.explanation.rules, why.rules);

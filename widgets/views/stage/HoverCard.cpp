@@ -27,7 +27,6 @@ HoverCard::HoverCard(Player& player, const ViewState& view, Describe describe, F
     setObjectName(QStringLiteral("hoverCard"));
     setAttribute(Qt::WA_TransparentForMouseEvents);
     setContentsMargins(12, 8, 12, 8);
-    setTextFormat(Qt::PlainText);
     setWordWrap(true);
     hide();
     delay_.setSingleShot(true);

@@ -45,7 +45,7 @@ BranchesPanel::BranchesPanel(Session& session, const ViewState& view, QWidget* p
     , session_(session)
     , view_(view)
     , list_(named("branchList", new QTreeWidget))
-    , comparison_(makeParagraph("branchComparison"))
+    , comparison_(withMarkup(makeParagraph("branchComparison")))
     , updater_(new ThrottledUpdate(*this, [this] { compare(); })) {
     setObjectName(QStringLiteral("branches"));
     auto* inside = new QWidget;
