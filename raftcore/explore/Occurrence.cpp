@@ -11,8 +11,6 @@
 
 namespace raft::explore {
 
-namespace {
-
 /// The answer for one number of servers.
 class TableSolver {
 public:
@@ -74,8 +72,6 @@ private:
     Reachability judge_;
     std::unique_ptr<Enactment> enactment_;
 };
-
-} // namespace
 
 class Occurrence::Work {
 public:

@@ -150,7 +150,7 @@ raft::ClusterConfiguration NewRunDialog::configuration() const {
 /// Makes room for every page but the longest, which scrolls. The size stays when another page is opened, so that
 /// nothing moves under the pointer.
 void NewRunDialog::fit(const QTabWidget& pages) {
-    static constexpr QSize kAround(48, 40);
+    static constexpr QSize kFrameAndMargins(48, 40);
     int width = 0;
     int longest = 0;
     int height = 0;
@@ -162,8 +162,9 @@ void NewRunDialog::fit(const QTabWidget& pages) {
         longest = std::max(longest, wanted.height());
     }
     const int rest = sizeHint().height() - pages.sizeHint().height() + pages.tabBar()->sizeHint().height();
-    setMinimumWidth(width + kAround.width());
-    resize(minimumWidth(), std::min(height + rest + kAround.height(), screen()->availableSize().height() * 9 / 10));
+    setMinimumWidth(width + kFrameAndMargins.width());
+    resize(minimumWidth(),
+           std::min(height + rest + kFrameAndMargins.height(), screen()->availableSize().height() * 9 / 10));
 }
 
 /// Summarizes on one line what will start, so that nothing on another page comes as a surprise.
