@@ -82,8 +82,9 @@ private:
             return false;
         if (variable_.field == Field::key && !isKeyUntouched(before, after))
             return false;
+        const BranchHistory& history = timeline_.history();
         for (EventIndex i = before.eventCount(); i < after.eventCount(); ++i) {
-            const EventRecord record = timeline_.history().record(i);
+            const EventRecord record = history.record(i);
             const bool isHere = record.server == variable_.server || record.server == 0;
             const bool mayRun = record.kind == EventKind::timeout && variable_.field == Field::role;
             if (isHere && ((record.marks & revertingMarks()) != 0 || mayRun))
@@ -133,8 +134,9 @@ private:
         TimelineCursor cursor(timeline_);
         cursor.seek(timeline_.branch(), begin);
         std::uint64_t value = fingerprintOf(cursor.cluster(), variable_);
+        const BranchHistory& history = timeline_.history();
         for (EventIndex i = begin; i < end; ++i) {
-            const ServerId server = timeline_.history().record(i).server;
+            const ServerId server = history.record(i).server;
             if (server != variable_.server && server != 0)
                 continue;
             cursor.seek(timeline_.branch(), i + 1);
