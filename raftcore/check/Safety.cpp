@@ -111,7 +111,7 @@ void Safety::noteCause(const Cluster& cluster, std::size_t known) {
         } else if (const StartVerdict start = judgeStart(cluster.configuration()); start.reachable == Reachable::no) {
             const bool hasDefects = std::any_of(cluster.hosts().begin(), cluster.hosts().end(),
                                                 [](const Host& each) { return !each.server.defects().empty(); });
-            violation.cause = hasDefects
+            violation.cause = hasDefects || keepsInvariants(cluster.configuration())
                                   ? QT_TRANSLATE_NOOP("text", "The cause may be the start, which Raft cannot reach:")
                                   : QT_TRANSLATE_NOOP("text", "The cause is the start, which Raft cannot reach:");
             violation.cause.next.push_back(start.refusal.reason);

@@ -32,7 +32,7 @@ bool startsOutsideRaft(const ClusterConfiguration& start) {
                        [&start](const StartingServer& server) {
                            return server.guest || !server.defects.value_or(start.defects).empty();
                        }) ||
-           judgeStart(start).reachable == Reachable::no;
+           !keepsInvariants(start);
 }
 
 /// Halves the events from `low` to `high`, after which `holds` is true, to find where it turns true.

@@ -154,11 +154,17 @@ static StartVerdict verdictOnStart(ClusterConfiguration start) {
     return judge.verdict();
 }
 
-StartVerdict judgeStart(const ClusterConfiguration& start) {
-    ClusterConfiguration whole = start;
-    for (StartingServer& server : whole.servers)
+static ClusterConfiguration withLastTerms(ClusterConfiguration start) {
+    for (StartingServer& server : start.servers)
         server.currentTerm = server.currentTerm.value_or(server.lastTerm());
-    return verdictOnStart(std::move(whole));
+    return start;
+}
+
+StartVerdict judgeStart(const ClusterConfiguration& start) { return verdictOnStart(withLastTerms(start)); }
+
+bool keepsInvariants(const ClusterConfiguration& start) {
+    const ClusterConfiguration whole = withLastTerms(start);
+    return !refusalOfSnapshots(whole) && !refusalOfInvariants(StartTable(whole, kAnyTerm, {}));
 }
 
 tl::expected<ClusterConfiguration, Refusal> withChosenTerms(ClusterConfiguration start) {

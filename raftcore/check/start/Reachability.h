@@ -66,6 +66,9 @@ private:
 /// Judges a valid configuration as a Cluster starts it. Guests are judged by their steps, not here.
 StartVerdict judgeStart(const ClusterConfiguration& start);
 
+/// The quick part of `judgeStart`: whether the start has what the proofs of Raft's safety rely on.
+bool keepsInvariants(const ClusterConfiguration& start);
+
 /// A valid configuration with its missing terms chosen so that it can be reached, or why none will do. It is unchanged
 /// if the last term of each log will do.
 tl::expected<ClusterConfiguration, Refusal> withChosenTerms(ClusterConfiguration start);
