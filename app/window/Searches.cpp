@@ -113,8 +113,9 @@ void Searches::ask(const raft::explore::Question& question) {
 }
 
 void Searches::askAboutLogs() {
-    questions_->openLogs();
+    LogsQuestionView& view = questions_->openLogs();
     enlarge(questionsPanel_);
+    view.setFocus();
 }
 
 void Searches::makeDisasterView() {

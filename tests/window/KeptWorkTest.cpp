@@ -57,7 +57,7 @@ TEST_F(KeptWork, ATableFromNewClusterOutlivesAChangeOfLanguage) {
     key(Qt::Key_N, Qt::ControlModifier);
     QTest::mouseClick(find<QPushButton>("startFromLogs"), Qt::LeftButton);
     ASSERT_TRUE(find<TermTable>("logsTable")->isVisible());
-    QTest::keyClicks(find<TermTable>("logsTable"), "1 2");
+    QTest::keyClicks(window().focusWidget(), "1 2");
     switchToGerman();
 
     EXPECT_EQ(find<TermTable>("logsTable")->logs().front(), (std::vector<raft::Term>{1, 2}));
