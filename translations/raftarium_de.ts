@@ -2641,8 +2641,8 @@ Szenario: %3
         <translation>Dass nichts committet wird, liegt hier nicht an den angehaltenen Servern. Heile die Verbindungen, und nimm zurück, was du sonst geändert hast.</translation>
     </message>
     <message>
-        <source>These are the logs of Figure 7 in the Raft paper. The followers a to f lack entries, have extra ones, or both. S1 needs four of seven votes. **You:** let S1 campaign: `{&quot;do&quot;:&quot;timeout&quot;,&quot;server&quot;:1}`</source>
-        <translation>Das sind die Logs aus Abbildung 7 des Raft-Papers. Den Followern a bis f fehlen Einträge, oder sie haben überzählige, oder beides. S1 braucht vier von sieben Stimmen. **Du:** Lass S1 kandidieren: `{&quot;do&quot;:&quot;timeout&quot;,&quot;server&quot;:1}`</translation>
+        <source>These are the logs of Figure 7 in the Raft paper. The followers a to f lack entries, have extra ones, or both. S1 needs four of seven votes. A server refuses if its own log ends with a later term, or with the same term and is longer. **You:** let S1 campaign: `{&quot;do&quot;:&quot;timeout&quot;,&quot;server&quot;:1}`</source>
+        <translation>Das sind die Logs aus Abbildung 7 des Raft-Papers. Den Followern a bis f fehlen Einträge, oder sie haben überzählige, oder beides. S1 braucht vier von sieben Stimmen. Ein Server lehnt ab, wenn sein eigenes Log mit einem späteren Term endet oder bei gleichem Term länger ist. **Du:** Lass S1 kandidieren: `{&quot;do&quot;:&quot;timeout&quot;,&quot;server&quot;:1}`</translation>
     </message>
     <message>
         <source>c had S1&apos;s last term and a longer log, d had a later last term. A server refuses a candidate whose log is less up to date than its own.</source>

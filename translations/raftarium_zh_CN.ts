@@ -1742,8 +1742,8 @@ Scenario: %3
         <translation>§5.3，图 7</translation>
     </message>
     <message>
-        <source>These are the logs of Figure 7 in the Raft paper. The followers a to f lack entries, have extra ones, or both. S1 needs four of seven votes. **You:** let S1 campaign: `{&quot;do&quot;:&quot;timeout&quot;,&quot;server&quot;:1}`</source>
-        <translation>这些是 Raft 论文图 7 中的日志。跟随者 a 到 f 有的缺少条目，有的多出条目，有的两者兼有。S1 需要七票中的四票。**你来：**让 S1 参选：`{&quot;do&quot;:&quot;timeout&quot;,&quot;server&quot;:1}`</translation>
+        <source>These are the logs of Figure 7 in the Raft paper. The followers a to f lack entries, have extra ones, or both. S1 needs four of seven votes. A server refuses if its own log ends with a later term, or with the same term and is longer. **You:** let S1 campaign: `{&quot;do&quot;:&quot;timeout&quot;,&quot;server&quot;:1}`</source>
+        <translation>这些是 Raft 论文图 7 中的日志。跟随者 a 到 f 有的缺少条目，有的多出条目，有的两者兼有。S1 需要七票中的四票。如果一台服务器自己的日志以更晚的任期结尾，或任期相同但更长，它就会拒绝。**你来：**让 S1 参选：`{&quot;do&quot;:&quot;timeout&quot;,&quot;server&quot;:1}`</translation>
     </message>
     <message>
         <source>Which two will refuse S1?</source>

@@ -45,6 +45,12 @@ TEST(Chapters, HaveEachScenarioOnce) {
     EXPECT_EQ(named.join(' ').toStdString(), shipped.join(' ').toStdString());
 }
 
+TEST(ShippedLessons, AreListedInTheOrderOfTheirNumbers) {
+    std::vector<raft::Lesson> lessons = shippedLessons();
+    std::erase_if(lessons, raft::isChallenge);
+    EXPECT_TRUE(std::ranges::is_sorted(lessons, {}, &raft::Lesson::number));
+}
+
 TEST_F(WelcomeTest, BeginsWithTheFirstUnfinishedLesson) {
     EXPECT_EQ(list().count(), 17);
     EXPECT_EQ(list().currentRow(), 0);

@@ -83,9 +83,6 @@ std::vector<std::string> shippedLessonTexts() {
     // Only the names of lesson files begin with a number.
     for (const QFileInfo& file : QDir(QStringLiteral(":/lessons")).entryInfoList({QStringLiteral("[0-9]*.md")}))
         texts.push_back(contentOf(file.filePath()));
-    // Lesson 5 needs the rule that lesson 6 teaches. Both keep their numbers, since URLs and teachers' notes refer to
-    // them.
-    std::swap(texts.at(4), texts.at(5));
     // The last lesson is numbered after the challenges, but listed before them.
     constexpr std::ptrdiff_t kBeforeChallenges = 16;
     constexpr std::ptrdiff_t kYourOwnRaft = 29;
