@@ -152,9 +152,15 @@ void Searches::showDisaster(bool isShown) {
 
 /// Opens a run at a moment. From its beginning, it plays to its last caption.
 void Searches::openRun(const raft::Scenario& scenario, raft::EventIndex at, Panel* from) {
-    window_.files().openMade(scenario, [this, at, from] {
+    const bool isOnlyAStart = scenario.branches.front().steps.empty();
+    window_.files().openMade(scenario, [this, at, from, isOnlyAStart] {
         Session& session = window_.session();
         enlarge(from);
+        // A start without events has nothing to follow in the panel: the user goes on from it, on the stage.
+        if (isOnlyAStart) {
+            window_.panels().toggleBig(from);
+            window_.stage().setFocus();
+        }
         session.seek(at);
         if (session.events() == 0)
             playCaptions(session, window_.player());

@@ -63,6 +63,20 @@ TEST_F(KeptWork, ATableFromNewClusterOutlivesAChangeOfLanguage) {
     EXPECT_EQ(find<TermTable>("logsTable")->logs().front(), (std::vector<raft::Term>{1, 2}));
 }
 
+TEST_F(KeptWork, ATableBecomesAStartOnTheFullStage) {
+    key(Qt::Key_N, Qt::ControlModifier);
+    QTest::mouseClick(find<QPushButton>("startFromLogs"), Qt::LeftButton);
+    QTest::keyClicks(window().focusWidget(), "1 2");
+    QTest::keyClick(window().focusWidget(), Qt::Key_Return);
+    auto* begin = find<QPushButton>("logsStart");
+    ASSERT_TRUE(QTest::qWaitFor([begin] { return begin->isVisible() && begin->isEnabled(); }, tests::kPatience));
+    QTest::mouseClick(begin, Qt::LeftButton);
+
+    EXPECT_EQ(session().cluster().server(1).persistent.log.lastTerm(), 2U);
+    EXPECT_EQ(window().panels().big(), nullptr);
+    EXPECT_EQ(window().focusWidget(), &stage());
+}
+
 TEST_F(KeptWork, ASolvedTaskIsThereAfterARestartAndAnotherLesson) {
     solveLesson4();
     const raft::EventIndex events = session().events();
