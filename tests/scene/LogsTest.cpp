@@ -40,6 +40,14 @@ TEST_F(LogsTest, IndexAndPlaceAreInverse) {
     }
 }
 
+TEST_F(LogsTest, AnEmptyRowOfCommittedEntriesSaysSo) {
+    elect(1);
+    submit("set x 1");
+    EXPECT_NE(allTexts(table()).find("|nothing yet|"), std::string::npos);
+    settle();
+    EXPECT_EQ(allTexts(table()).find("|nothing yet|"), std::string::npos);
+}
+
 TEST_F(LogsTest, ASnapshotIsOneBlockInThePlaceOfTheEntriesThatItCovers) {
     // §7
     raft::ClusterConfiguration compacting = configuration(1);

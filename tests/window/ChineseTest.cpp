@@ -2,6 +2,7 @@
 #include "app/theme/Translations.h"
 #include "raftcore/explore/Limits.h"
 #include "raftcore/explore/Occurrence.h"
+#include "tests/Needs.h"
 #include "tests/Sizes.h"
 #include "tests/scene/PictureChecks.h"
 #include "tests/window/ChineseText.h"
@@ -157,6 +158,7 @@ TEST_F(Chinese, ATableOfLogsMayHaveFullWidthPunctuation) {
 }
 
 TEST_F(Chinese, TextIsDrawnAsWideAsItIsMeasured) {
+    SKIP_WITHOUT(tests::kChineseFont);
     const std::string text = "S1 把 nextIndex[S3] 回退到 4：日志不匹配，任期";
     const scene::Font font{40, scene::Weight::bold};
     QImage image(1400, 60, QImage::Format_Grayscale8);
@@ -174,6 +176,7 @@ TEST_F(Chinese, TextIsDrawnAsWideAsItIsMeasured) {
 }
 
 TEST_F(Chinese, CharactersHaveTheirSimplifiedShapes) {
+    SKIP_WITHOUT(tests::kChineseFont);
     QTextLayout layout(QStringLiteral("直"), widgetFont({20}));
     layout.beginLayout();
     layout.createLine();

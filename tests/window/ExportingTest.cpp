@@ -64,6 +64,15 @@ protected:
     QTemporaryDir folder_;
 };
 
+TEST_F(ExportingTest, WithoutAFolderForDocumentsTheHomeIsProposed) {
+    const QByteArray home = qgetenv("HOME");
+    qputenv("HOME", folder_.path().toLocal8Bit());
+    key(Qt::Key_E, Qt::ControlModifier);
+    qputenv("HOME", home);
+
+    EXPECT_EQ(QFileInfo(fileOf(*find<QDialog>("exportDialog"))).path(), folder_.path());
+}
+
 TEST_F(ExportingTest, EverythingBecomesAWebPageInAFolder) {
     SKIP_WITHOUT(tests::kPages);
     chooseFromBar(QStringLiteral("File"), {QStringLiteral("Export everything as a web page…")});
