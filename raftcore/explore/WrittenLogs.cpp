@@ -43,6 +43,9 @@ struct RowLabel {
     [[nodiscard]] bool namesFigure() const {
         return has({"fig", "table", "question", "exercise", "problem", "aufgabe", "图", "题"});
     }
+    [[nodiscard]] bool namesTotal() const {
+        return stem == "sum" || stem == "count" || has({"total", "copies", "summe", "gesamt", "合计", "总计"});
+    }
     [[nodiscard]] bool isShort() const { return number || stem.size() <= 1; }
 
     std::string stem;
@@ -78,6 +81,20 @@ void moveCellToLabel(TableLine& line) {
     line.cells.erase(line.cells.begin(), line.cells.begin() + (hasRemark ? 2 : 1));
 }
 
+/// Data frames write the columns that have empty cells as "1.0". Among other decimals, that is a term with its index.
+void dropZeroDecimals(TableLines& lines) {
+    TableLines whole = lines;
+    for (TableLine& line : whole) {
+        for (std::string& cell : line.cells) {
+            if (cell.ends_with(".0"))
+                cell.resize(cell.size() - 2);
+            else if (cell.find('.') != std::string::npos && isDigit(cell.back()))
+                return;
+        }
+    }
+    lines = std::move(whole);
+}
+
 class WrittenLogsReader {
 public:
     explicit WrittenLogsReader(std::string_view text) : lines_(tableLinesOf(text)) {}
@@ -87,6 +104,7 @@ public:
             return failure({}, {QT_TRANSLATE_NOOP("text", "there are %1 lines"), {number(lines_.size())}}, usualForm());
         if (std::any_of(lines_.begin(), lines_.end(), listsServers))
             return failure({}, QT_TRANSLATE_NOOP("text", "the servers stand side by side"), usualForm());
+        dropZeroDecimals(lines_);
         std::erase_if(lines_, [this](const TableLine& line) { return takeNote(line); });
         takeHeadings();
         const TableLines written = lines_;
@@ -171,7 +189,9 @@ private:
             !holdsBelow([&label](const TableLine& each) { return RowLabel(each.label).stem != label.stem; });
         if (first.label.empty() || areOthersAlike)
             return !hasTerm && isFirstLabelOdd();
-        return label.namesFigure() || (isProse && !first.isLabelClosed && !label.namesRole()) ||
+        const bool isComment = first.label.starts_with("# ") && !label.isShort() && !label.namesIndexes() &&
+                               !lines_.back().label.starts_with('#');
+        return label.namesFigure() || isComment || (isProse && !first.isLabelClosed && !label.namesRole()) ||
                (!hasTerm && (isProse || isFirstLabelOdd() || label.has({"log", "日志"})));
     }
 
@@ -252,7 +272,7 @@ private:
             WrittenLog log{line.label.empty() ? "S" + number(server) : printable(line.label), server, isNumbered};
             const bool isProse =
                 std::count(line.label.begin(), line.label.end(), ' ') > 1 && line.cells.empty() && !line.isLabelClosed;
-            if (isProse || label.namesIndexes() || label.has({"commit", "voted", "applied"}) ||
+            if (isProse || label.namesIndexes() || label.namesTotal() || label.has({"commit", "voted", "applied"}) ||
                 (label.stem.starts_with("term") && label.stem != stem))
                 return failure(log.name, QT_TRANSLATE_NOOP("text", "this line is not a log"), usualForm());
             if (!seen.insert(server).second)

@@ -49,6 +49,8 @@ TEST(WrittenLogs, LabelsAndHeadingsAreNotTakenForTerms) {
                              "(1) 1 1 2\n(2) 1 1\n(3) 1 1 2",
                              "Server A 1 1 2\nServer B 1 1\nServer C 1 1 2",
                              "Nr.;1;2;3\nS1;1;1;2\nS2;1;1;\nS3;1;1;2",
+                             ",0,1,2\nS1,1,1,2.0\nS2,1,1,\nS3,1,1,2.0",
+                             "# Exported: 2022-03-10\n# Source: quiz\nserver,1,2,3\nS1,1,1,2\nS2,1,1,\nS3,1,1,2",
                              "log 1 2 3\nalice 1 1 2\nbob 1 1\ncarol 1 1 2",
                              "Server,Index 1,Index 2,Index 3\nS1,1,1,2\nS2,1,1,\nS3,1,1,2",
                              "leader for term 8  1 1 2\n(a) 1 1\n(b) 1 1 2"})
@@ -85,10 +87,10 @@ TEST(WrittenLogs, NotesAreReadAndWrittenAgain) {
 }
 
 TEST(WrittenLogs, WhatCannotBeReadIsRefusedNotGuessed) {
-    for (const char* text :
-         {"index S1 S2 S3\n1 1 1 1\n2 1 1 1", "A,B,C\n1,1,1\n1,1,2", "S1: (1,1) (2,1)\nS2: (1,1)",
-          "S1: [[1,1],[2,1]]\nS2: [[1,1]]", "3.1 4.2\n3.1", "S1: 1\nS2: 1\ncommitIndex: 1 0", "S1: 1\nleader: S7",
-          "S1: 1 ?", "S1: 1 2\ncurrentTerm: 1", "S1: 1 1\nS2: 1\nCould these logs occur", "S1: 1 1\nS2: 1\nterm: 2 2"})
+    for (const char* text : {"index S1 S2 S3\n1 1 1 1\n2 1 1 1", "A,B,C\n1,1,1\n1,1,2", "S1: (1,1) (2,1)\nS2: (1,1)",
+                             "S1: [[1,1],[2,1]]\nS2: [[1,1]]", "3.1 4.2\n3.1", "S1: 1\nS2: 1\ncommitIndex: 1 0",
+                             "S1: 1\nleader: S7", "S1: 1 ?", "S1,1,1\nS2,1,1\nTotal,2,2", "S1: 1 2\ncurrentTerm: 1",
+                             "S1: 1 1\nS2: 1\nCould these logs occur", "S1: 1 1\nS2: 1\nterm: 2 2"})
         EXPECT_FALSE(tableFrom(text)) << text << "\n" << tableAsRead(text);
 }
 
