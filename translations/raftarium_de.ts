@@ -22030,5 +22030,9 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>%1&apos;s ▲ nextIndex, ] matchIndex</source>
         <translation>▲ nextIndex, ] matchIndex von %1</translation>
     </message>
+    <message>
+        <source>The .raftmap file was read as GBK, which is a guess. If it does not fit, save it as UTF-8.</source>
+        <translation>Die .raftmap-Datei wurde als GBK gelesen; das ist geraten. Wenn sie nicht passt, speichere sie als UTF-8.</translation>
+    </message>
 </context>
 </TS>

@@ -22000,5 +22000,9 @@ Click to go to the event that wrote it.</source>
         <source>%1&apos;s ▲ nextIndex, ] matchIndex</source>
         <translation>%1 的 ▲ nextIndex，] matchIndex</translation>
     </message>
+    <message>
+        <source>The .raftmap file was read as GBK, which is a guess. If it does not fit, save it as UTF-8.</source>
+        <translation>映射文件是按 GBK 读取的，这只是猜测。如果它不匹配，请把它另存为 UTF-8。</translation>
+    </message>
 </context>
 </TS>

@@ -5,7 +5,10 @@
 #include "app/cli/Printing.h"
 #include "raftcore/check/start/Reachability.h"
 #include "raftcore/files/PlainText.h"
+#include "widgets/lessons/Shipped.h"
 #include "widgets/text/FileNames.h"
+
+#include <QFileInfo>
 
 #include <set>
 
@@ -17,6 +20,10 @@ tl::expected<raft::OpenedFile, Problems> openInput(const QString& file) {
     auto opened = raft::openFile(systemName(file));
     if (opened && opened->isEncodingGuessed)
         printLine(systemName(file) + ": warning: " + raft::kReadAsGbk, stderr);
+    if (opened && opened->kind == raft::FileKind::lessons) {
+        for (const QString& scenario : scenariosReadAsGbk(opened->text, QFileInfo(file).absolutePath()))
+            printLine(systemName(scenario) + ": warning: " + raft::kReadAsGbk, stderr);
+    }
     return std::move(opened).map_error([](raft::Error error) {
         error.where.clear();
         return Problems{std::move(error)};

@@ -17,6 +17,7 @@
 #include "widgets/export/BrowserProgram.h"
 #include "widgets/export/ExportDialog.h"
 #include "widgets/export/SiteFile.h"
+#include "widgets/lessons/Shipped.h"
 #include "widgets/live/OwnRaft.h"
 #include "widgets/mapping/MappingDialog.h"
 #include "widgets/settings/NewRunDialog.h"
@@ -180,6 +181,8 @@ void FileCommands::openFiles(const QStringList& paths, const std::optional<raft:
     if (file && file->kind == raft::FileKind::lessons) {
         remember(path);
         emit lessonOpened(path, file->text);
+        for (const QString& scenario : scenariosReadAsGbk(file->text, QFileInfo(path).absolutePath()))
+            commands_.say(QFileInfo(scenario).fileName() + QStringLiteral(": ") + sayText(raft::kReadAsGbk));
         nameEncoding();
         return;
     }

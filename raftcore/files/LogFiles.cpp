@@ -100,13 +100,14 @@ tl::expected<LogReading, std::vector<Error>> readingOf(const std::string& path, 
         return LogReading();
     if (!text)
         return tl::unexpected(std::vector<Error>{text.error()});
-    auto read = readMapping(withGbkDecoded(*text));
+    const auto chinese = fromGb18030(*text);
+    auto read = readMapping(chinese.value_or(*text));
     if (!read) {
         for (Error& error : read.error())
             error.where = from + (error.where.empty() ? "" : ": ") + error.where;
         return tl::unexpected(std::move(read.error()));
     }
-    return LogReading{{}, std::move(*read), {}};
+    return LogReading{.mapping = std::move(*read), .isMappingEncodingGuessed = chinese.has_value()};
 }
 
 } // namespace raft

@@ -142,6 +142,9 @@ tl::expected<LogContent, std::vector<Error>> readLog(std::vector<LogFile> files,
     LogContent content;
     if (std::any_of(files.begin(), files.end(), [](const LogFile& file) { return file.isEncodingGuessed; }))
         content.remarks.emplace_back(kReadAsGbk);
+    if (how.isMappingEncodingGuessed)
+        content.remarks.emplace_back(QT_TRANSLATE_NOOP(
+            "text", "The .raftmap file was read as GBK, which is a guess. If it does not fit, save it as UTF-8."));
     std::unique_ptr<LineReader> reader;
     if (how.mapping) {
         reader = readerOfMapping(*how.mapping);

@@ -34,6 +34,8 @@ struct LogReading {
     GoOn keepReading{};
     /// False if the log is only checked: the text of its lines takes more memory than their parsed content.
     bool keepsText = true;
+    /// True if the mapping's file was taken for GBK.
+    bool isMappingEncodingGuessed = false;
 };
 
 struct LogContent {

@@ -30,6 +30,18 @@ TEST(Warnings, AGuessedEncodingIsNamed) {
     EXPECT_EQ(run({"check", runWithVerdict("markup")}).errors, "");
 }
 
+TEST(Warnings, TheGuessedEncodingOfALessonsScenarioIsNamed) {
+    const QTemporaryDir folder;
+    ASSERT_TRUE(QFile::copy(runWithVerdict("korean-cp949"), folder.filePath("own.raft")));
+    QFile lesson(folder.filePath("lesson.md"));
+    ASSERT_TRUE(lesson.open(QIODevice::WriteOnly));
+    lesson.write("# Mine\nScenario **`own`**\n1. `{\"event\":0}` [S1] Text\n");
+    lesson.close();
+
+    const ProcessResult ran = run({"check", lesson.fileName()});
+    EXPECT_TRUE(ran.errors.contains("own.raft: warning: The file was read as GBK")) << ran.errors.toStdString();
+}
+
 TEST(OddNames, AnSvgIsWellFormedWhateverItsCaptionHolds) {
     const QTemporaryDir folder;
     ASSERT_EQ(run({"export", runWithVerdict("markup"), "-o", folder.filePath("s%d.svg"), "--text", "letters"}).status,

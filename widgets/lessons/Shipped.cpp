@@ -113,22 +113,41 @@ std::vector<raft::Plan> shippedPlans() {
     return plans;
 }
 
+/// Empty if the part's scenario is not in a file of this folder.
+static QString fileOfScenario(const raft::LessonPart& part, const QString& folder) {
+    for (const char* place : {"%1/%2.raft", "%1/scenarios/%2.raft"}) {
+        QString path = QString::fromLatin1(place).arg(folder, QString::fromStdString(part.scenario));
+        if (part.run.empty() && !folder.isEmpty() && QFile::exists(path))
+            return path;
+    }
+    return {};
+}
+
+QStringList scenariosReadAsGbk(const std::string& lessons, const QString& folder) {
+    QStringList files;
+    for (const raft::Lesson& lesson : raft::readLessons(lessons).value_or(std::vector<raft::Lesson>())) {
+        for (const raft::LessonPart& part : lesson.parts) {
+            const QString path = fileOfScenario(part, folder);
+            if (!path.isEmpty() && !files.contains(path) &&
+                raft::fromGb18030(raft::loadFile(systemName(path)).value_or("")))
+                files.append(path);
+        }
+    }
+    return files;
+}
+
 raft::ScenarioFinder scenariosFrom(const QString& folder) {
     using Found = tl::expected<raft::Scenario, std::vector<raft::Error>>;
     return [folder](const raft::LessonPart& part) -> Found {
         if (!part.run.empty())
             return raft::readScenario(part.run);
-        const QString name = QString::fromStdString(part.scenario);
-        for (const char* place : {"%1/%2.raft", "%1/scenarios/%2.raft"}) {
-            const QString path = QString::fromLatin1(place).arg(folder, name);
-            if (folder.isEmpty() || !QFile::exists(path))
-                continue;
+        if (const QString path = fileOfScenario(part, folder); !path.isEmpty()) {
             const auto text = raft::loadFile(systemName(path));
             if (!text)
                 return tl::unexpected(std::vector<raft::Error>{text.error()});
             return raft::readScenario(raft::withGbkDecoded(*text));
         }
-        if (auto shipped = shippedScenario(name))
+        if (auto shipped = shippedScenario(QString::fromStdString(part.scenario)))
             return std::move(*shipped);
         return tl::unexpected(std::vector<raft::Error>{
             {{},

@@ -44,6 +44,9 @@ std::vector<raft::Plan> shippedPlans();
 /// ones. The folder can be empty.
 raft::ScenarioFinder scenariosFrom(const QString& folder);
 
+/// The files that it finds for the lessons in this text, and takes for GBK.
+QStringList scenariosReadAsGbk(const std::string& lessons, const QString& folder);
+
 /// A lesson with its answers. Null on errors, which are added to `problems`.
 std::shared_ptr<const raft::PlayedLesson> playedLesson(const raft::Lesson& lesson, const QString& folder,
                                                        std::vector<raft::Error>& problems);

@@ -91,6 +91,7 @@ TEST_F(OpenFileTest, AMappingInGbkIsReadAsChinese) {
 
     ASSERT_TRUE(reading) << reading.error().front().message();
     EXPECT_EQ(reading->mapping->title, "任期");
+    EXPECT_TRUE(reading->isMappingEncodingGuessed);
 }
 
 TEST_F(OpenFileTest, ARunThatIsTooLargeIsNotTakenForALog) {
