@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/simulation/NetworkActions.h"
+#include "tests/Places.h"
 #include "tests/window/WindowFixture.h"
 
 #include <QMessageBox>
