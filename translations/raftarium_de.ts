@@ -22034,5 +22034,9 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>The .raftmap file was read as GBK, which is a guess. If it does not fit, save it as UTF-8.</source>
         <translation>Die .raftmap-Datei wurde als GBK gelesen; das ist geraten. Wenn sie nicht passt, speichere sie als UTF-8.</translation>
     </message>
+    <message>
+        <source>It begins with given logs, and the servers ignore messages that none of them wrote.</source>
+        <translation>Sie beginnt mit vorgegebenen Logs, und die Server ignorieren Nachrichten, die keiner von ihnen geschrieben hat.</translation>
+    </message>
 </context>
 </TS>

@@ -22004,5 +22004,9 @@ Click to go to the event that wrote it.</source>
         <source>The .raftmap file was read as GBK, which is a guess. If it does not fit, save it as UTF-8.</source>
         <translation>映射文件是按 GBK 读取的，这只是猜测。如果它不匹配，请把它另存为 UTF-8。</translation>
     </message>
+    <message>
+        <source>It begins with given logs, and the servers ignore messages that none of them wrote.</source>
+        <translation>它从给定的日志开始，而这些服务器会忽略不是由它们自己写的消息。</translation>
+    </message>
 </context>
 </TS>

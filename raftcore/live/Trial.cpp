@@ -54,10 +54,17 @@ public:
 
     Trial play(const std::string& name) {
         if (!hasBegunRight()) {
+            const bool applies = !ignoresOurMessages();
+            if (!applies)
+                director_.giveUp(QT_TRANSLATE_NOOP(
+                    "text", "It begins with given logs, and the servers ignore messages that none of them wrote."));
             director_.giveUp(QT_TRANSLATE_NOOP(
                 "text",
                 "The servers could not be given their starting logs, which come in an AppendEntries from index 1."));
-            return director_.finish(name, scenario_.title);
+            Trial trial = director_.finish(name, scenario_.title);
+            if (!applies && !trial.failure)
+                trial.outcome = TrialOutcome::notApplicable;
+            return trial;
         }
         for (const StartingServer& server : scenario_.cluster.servers) {
             if (server.stopped)
@@ -86,6 +93,16 @@ private:
             return disk.currentTerm == 0 || (director_.traits().parts == part::kAll && director_.goesOn() &&
                                              own.currentTerm == disk.currentTerm && own.log.hash() == disk.log.hash());
         });
+    }
+
+    /// True if all is understood, and yet no server has even taken the term: an adapter may read only its library's own
+    /// bytes.
+    [[nodiscard]] bool ignoresOurMessages() const {
+        const LiveTraits& traits = director_.traits();
+        return director_.goesOn() && traits.parts == part::kAll &&
+               (traits.understoodKinds & LiveTraits::bitOf(MessageKind::appendEntries)) != 0 &&
+               std::all_of(now().hosts().begin(), now().hosts().end(),
+                           [](const Host& host) { return host.server.state().persistent.currentTerm == 0; });
     }
 
     void reach(const placement::Next&) {}

@@ -104,6 +104,16 @@ TEST_F(Outcomes, AFollowerThatRefusesANewTermGetsItsLogAgain) {
               TrialOutcome::passed);
 }
 
+TEST_F(Outcomes, GivenLogsDoNotApplyToServersThatReadOnlyTheirOwnBytes) {
+    beforeReport("for each in raft.outbox: each['raw'] = json.dumps(each)");
+    change(R"(self.raft.on_message(line["message"]))",
+           "if 'raw' in line['message']: self.raft.on_message(json.loads(line['message']['raw']))");
+    EXPECT_EQ(tryBasics(setting()).outcome, TrialOutcome::passed);
+    const Trial trial = situation("figure-7");
+    EXPECT_EQ(trial.outcome, TrialOutcome::notApplicable);
+    EXPECT_TRUE(trial.reason.starts_with("It begins with given logs")) << trial.reason;
+}
+
 TEST_F(Outcomes, ALineThatCannotBeReadIsToldWithItsReason) {
     beforeReport("state['deadline'] = float('inf') if raft.role == 'leader' else 0");
     expectFailure(tryBasics(setting()), "line 1, column");

@@ -146,6 +146,10 @@ void TestPanel::showHeading() {
                       : job_             ? tr("Random faults go on: %n runs so far.", nullptr, seeds)
                                          : tr("Random faults: %n runs.", nullptr, seeds));
     stop_->setVisible(job_ != nullptr);
+    QStringList reasons;
+    for (const auto& [reason, names] : results_.byReason(raft::TrialOutcome::notApplicable))
+        reasons.append(QStringLiteral("%1: %2").arg(names.size()).arg(QString::fromStdString(reason)));
+    left_->setToolTip(reasons.join(u'\n'));
     left_->setText(results_.seconds ? tr("%n more do not apply; most need membership changes, snapshots, reads or "
                                          "pre-votes.",
                                          nullptr, static_cast<int>(results_.count(raft::TrialOutcome::notApplicable)))
