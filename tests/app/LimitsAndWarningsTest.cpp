@@ -35,7 +35,7 @@ TEST(Warnings, TheGuessedEncodingOfALessonsScenarioIsNamed) {
     ASSERT_TRUE(QFile::copy(runWithVerdict("korean-cp949"), folder.filePath("own.raft")));
     QFile lesson(folder.filePath("lesson.md"));
     ASSERT_TRUE(lesson.open(QIODevice::WriteOnly));
-    lesson.write("# Mine\nScenario **`own`**\n1. `{\"event\":0}` [S1] Text\n");
+    lesson.write("# Mine\nScenario **`own`** (seed 0)\n1. `{\"event\":0}` [S1] Text\n");
     lesson.close();
 
     const ProcessResult ran = run({"check", lesson.fileName()});
