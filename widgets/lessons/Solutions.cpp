@@ -5,6 +5,7 @@
 #include "raftcore/files/Saving.h"
 #include "raftcore/files/ScenarioFile.h"
 #include "raftcore/history/Recording.h"
+#include "raftcore/history/ScenarioRun.h"
 #include "widgets/text/FileNames.h"
 
 #include <QDir>
