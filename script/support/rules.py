@@ -46,7 +46,7 @@ STARTS_THREADS = re.compile(r"std::(j?thread|async)\b|QThread::create|\b(QThread
 WITH_THREADS = ("widgets/jobs/BackgroundJob.", "widgets/jobs/ThreadTeam.", "tests/")
 LIBRARY = re.compile(r"raftarium_library\([^)]*?\bLINKS([^)]*)\)")
 # The folders of the scene, each of which may include only those before it.
-SCENE = ("picture", "frame", "stage", "words", "overtime", "panels", "sheet")
+SCENE = ("picture", "frame", "logs", "stage", "words", "overtime", "panels", "sheet")
 WITHOUT_QT = ("raftcore/", "widgets/scene/", "widgets/page/", "tests/raftcore/", "tests/widgets/scene/", "tests/widgets/page/")
 
 # The same run everywhere, byte for byte, and in the browser: what would break that in the core and the scene.

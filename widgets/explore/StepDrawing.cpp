@@ -3,8 +3,8 @@
 
 #include "raftcore/simulation/actions/Actions.h"
 #include "widgets/paint/PicturePainter.h"
+#include "widgets/scene/logs/EntryCell.h"
 #include "widgets/scene/stage/Division.h"
-#include "widgets/scene/stage/EntryCell.h"
 #include "widgets/scene/stage/LinkGlyph.h"
 #include "widgets/scene/stage/MessageGlyph.h"
 #include "widgets/scene/stage/ServerGlyph.h"

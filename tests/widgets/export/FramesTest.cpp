@@ -3,7 +3,7 @@
 #include "tests/Sizes.h"
 #include "tests/support/scene/PictureChecks.h"
 #include "widgets/export/StoryboardFile.h"
-#include "widgets/scene/stage/MentionedCommands.h"
+#include "widgets/scene/logs/MentionedCommands.h"
 #include "widgets/shipped/Shipped.h"
 
 #include <gtest/gtest.h>

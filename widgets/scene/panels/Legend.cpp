@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/scene/panels/Legend.h"
 
+#include "widgets/scene/logs/EntryCell.h"
 #include "widgets/scene/panels/Sentence.h"
 #include "widgets/scene/panels/TimelineStrip.h"
 #include "widgets/scene/stage/Badges.h"
 #include "widgets/scene/stage/Division.h"
-#include "widgets/scene/stage/EntryCell.h"
 #include "widgets/scene/stage/MessageGlyph.h"
 #include "widgets/scene/stage/ServerGlyph.h"
 

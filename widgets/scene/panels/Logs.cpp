@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/scene/panels/Logs.h"
 
+#include "widgets/scene/logs/EntryCell.h"
+#include "widgets/scene/logs/MentionedCommands.h"
 #include "widgets/scene/picture/Sketch.h"
-#include "widgets/scene/stage/EntryCell.h"
-#include "widgets/scene/stage/MentionedCommands.h"
 
 #include <algorithm>
 #include <array>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "widgets/scene/logs/MentionedCommands.h"
 #include "widgets/scene/panels/Logs.h"
-#include "widgets/scene/stage/MentionedCommands.h"
 
 /// The table of logs on a sheet, which has no scroll bars.
 namespace scene {

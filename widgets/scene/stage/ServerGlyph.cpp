@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/scene/stage/ServerGlyph.h"
 
+#include "widgets/scene/logs/EntryCell.h"
 #include "widgets/scene/stage/DiscWords.h"
-#include "widgets/scene/stage/EntryCell.h"
 
 #include <algorithm>
 #include <cmath>

@@ -2,10 +2,10 @@
 #pragma once
 
 #include "widgets/scene/frame/StageFacts.h"
+#include "widgets/scene/logs/MentionedCommands.h"
 #include "widgets/scene/picture/Sketch.h"
 #include "widgets/scene/picture/Words.h"
 #include "widgets/scene/stage/Badges.h"
-#include "widgets/scene/stage/MentionedCommands.h"
 #include "widgets/scene/stage/StageLayout.h"
 
 #include <string_view>

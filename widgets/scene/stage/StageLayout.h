@@ -2,7 +2,7 @@
 #pragma once
 
 #include "widgets/scene/frame/StageFacts.h"
-#include "widgets/scene/stage/MentionedCommands.h"
+#include "widgets/scene/logs/MentionedCommands.h"
 #include "widgets/scene/stage/StageSizes.h"
 
 #include <optional>

@@ -3,9 +3,9 @@
 
 #include "raftcore/check/Mistakes.h"
 #include "raftcore/simulation/Parting.h"
+#include "widgets/scene/logs/EntryCell.h"
 #include "widgets/scene/picture/Joining.h"
 #include "widgets/scene/picture/Sketch.h"
-#include "widgets/scene/stage/EntryCell.h"
 #include "widgets/scene/stage/MajorityRings.h"
 #include "widgets/scene/stage/ServerGlyph.h"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "widgets/scene/stage/EntryCell.h"
+#include "widgets/scene/logs/EntryCell.h"
 
 // Draws one cell: fill, bar and outline show the state; colour and number show the term.
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "widgets/scene/stage/MentionedCommands.h"
+#include "widgets/scene/logs/MentionedCommands.h"
 
 #include "widgets/scene/frame/StageFacts.h"
 
