@@ -61,6 +61,11 @@ Text wordsOf(const FutureQuestion& question, const Cluster& cluster);
 /// The questions worth asking about a moment, at most `most`: who could win, and about the latest entries.
 std::vector<FutureQuestion> questionsNow(const Cluster& cluster, std::size_t most);
 
+/// At most `most` questions whose answers together say what becomes of all entries. Neighbours that share their term
+/// and their holders are one group: if its first entry can be lost, so can the others, and likewise with committing its
+/// last.
+std::vector<FutureQuestion> questionsAboutEntries(const Cluster& cluster, std::size_t most);
+
 /// Bounds that let a question end within a second or two.
 inline constexpr Bounds kQuestionBounds{400'000, std::uint64_t{256} << 20, 20'000};
 

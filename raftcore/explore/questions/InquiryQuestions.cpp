@@ -125,4 +125,44 @@ std::vector<FutureQuestion> questionsNow(const Cluster& cluster, std::size_t mos
     return questions;
 }
 
+static ServerSet holdersOfEntry(const Cluster& cluster, const Log& log, Index index) {
+    ServerSet holders;
+    for (const Host& host : cluster.hosts()) {
+        const Log& other = host.server.state().persistent.log;
+        if (log.has(index) && other.has(index) && other.termAt(index) == log.termAt(index))
+            holders.insert(host.id());
+    }
+    return holders;
+}
+
+std::vector<FutureQuestion> questionsAboutEntries(const Cluster& cluster, std::size_t most) {
+    std::vector<FutureQuestion> questions;
+    for (const Host& host : cluster.hosts()) {
+        const Log& log = host.server.state().persistent.log;
+        const auto isOpen = [&](Index index) {
+            return log.has(index) && !isCommitted(cluster, index, log.termAt(index));
+        };
+        for (Index last = log.lastIndex(), first = last; log.has(last) && questions.size() < most; last = --first) {
+            const ServerSet holders = holdersOfEntry(cluster, log, last);
+            // An earlier server has this entry, and so all before it.
+            if (*holders.begin() != host.id())
+                break;
+            while (isOpen(first - 1) && log.termAt(first - 1) == log.termAt(last) &&
+                   holdersOfEntry(cluster, log, first - 1) == holders)
+                --first;
+            questions.push_back({Topic::loss, host.id(), first});
+            if (!isOpen(last))
+                break;
+            questions.push_back({Topic::commitment, host.id(), last});
+            // Safety and doom carry over in the opposite directions.
+            if (first < last && ruleOutLoss(cluster, last, log.termAt(last), {}))
+                questions.push_back({Topic::loss, host.id(), last});
+            if (first < last && ruleOutCommit(cluster, host.id(), first))
+                questions.push_back({Topic::commitment, host.id(), first});
+        }
+    }
+    questions.resize(std::min(questions.size(), most));
+    return questions;
+}
+
 } // namespace raft::explore

@@ -101,4 +101,37 @@ void logsFrame(benchmark::State& state) {
 }
 BENCHMARK(logsFrame)->Arg(100)->Arg(100'000)->Unit(benchmark::kMillisecond);
 
+/// A frame in rows, against one of the ring with its table. The arguments are the servers, the entries, and 1 for rows.
+void layoutFrame(benchmark::State& state) {
+    const scene::Theme theme = scene::makeTheme(scene::ThemeKind::light);
+    const scene::Words words;
+    const scene::Canvas stage{{1410, 830}, theme, raftarium::pictureMeasure(), words};
+    const scene::Canvas table{{480, 260}, theme, raftarium::pictureMeasure(), words};
+    auto configuration = raft::ClusterConfiguration::ofSize(static_cast<std::size_t>(state.range(0)), 7);
+    for (raft::StartingServer& server : configuration.servers)
+        server.log.assign(static_cast<std::size_t>(state.range(1)), raft::Entry{1, {}});
+    configuration.load = 10;
+    scene::Frame frame{raft::Cluster(configuration)};
+    frame.options.layout = static_cast<scene::Layout>(state.range(2));
+    while (frame.cluster.committed().lastIndex() == 0)
+        letTimePass(frame);
+    QImage screen(1410, 830, QImage::Format_RGB32);
+    std::array<raftarium::PictureSurface, 2> surfaces;
+    const auto paint = [&screen](raftarium::PictureSurface& surface, scene::Picture picture) {
+        const QRegion changed = surface.show(std::move(picture), 1);
+        QPainter painter(&screen);
+        painter.setClipRegion(changed);
+        surface.paint(painter, changed);
+    };
+    for (auto _ : state) {
+        state.PauseTiming();
+        letTimePass(frame);
+        state.ResumeTiming();
+        paint(surfaces[0], scene::stage(frame, stage));
+        if (!frame.options.hasRows())
+            paint(surfaces[1], scene::logs(frame, scene::logGeometry(frame, {1e12, 0}, table), table));
+    }
+}
+BENCHMARK(layoutFrame)->ArgsProduct({{5, 25}, {10, 100'000}, {0, 1}})->Iterations(1'500)->Unit(benchmark::kMillisecond);
+
 } // namespace

@@ -71,6 +71,7 @@ void clickToDisaster(benchmark::State& state) {
         auto window = std::make_unique<raftarium::MainWindow>(workspace);
         window->resize(1440, 900);
         window->show();
+        window->panels().showPart(QStringLiteral("breakPanel"));
         window->panels().toggleBig(window->panels().panel(QStringLiteral("breakPanel")));
         window->findChild<raftarium::BreakPanel*>()->choose(static_cast<std::size_t>(raft::Defect::voteAgain));
         QCoreApplication::processEvents();

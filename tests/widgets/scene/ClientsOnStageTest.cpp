@@ -71,7 +71,7 @@ TEST_F(ClientsOnStage, ArePlacedBesideTheServersAndNothingOverlaps) {
                 SCOPED_TRACE(testing::Message() << servers << " servers, " << clients << " clients, " << size.width);
                 frame.selected = clientId(1);
                 const Picture picture = draw(size);
-                const StageLayout layout = stageLayout(frame, size);
+                const StageLayout layout = stageLayout(frame, canvas(size));
 
                 EXPECT_EQ(joined(whatLeaves(picture)), "");
                 EXPECT_EQ(joined(whatIsTooSmall(picture, 13)), "");
@@ -94,8 +94,8 @@ TEST_F(ClientsOnStage, ArePlacedBesideTheServersAndNothingOverlaps) {
 
 TEST_F(ClientsOnStage, ARunWithoutClientsKeepsTheWholeStage) {
     begin(configuration(3));
-    EXPECT_TRUE(stageLayout(frame, {968, 480}).clients.empty());
-    EXPECT_EQ(stageLayout(frame, {968, 480}).area.x, 8);
+    EXPECT_TRUE(stageLayout(frame, canvas()).clients.empty());
+    EXPECT_EQ(stageLayout(frame, canvas()).area.x, 8);
 }
 
 TEST_F(ClientsOnStage, BecomeOneGroupWhenThereAreTooMany) {
@@ -128,7 +128,7 @@ TEST_F(ClientsOnStage, ShowTheirNamesTheirSessionsAndWhatTheyWaitFor) {
 TEST_F(ClientsOnStage, RequestsAndRepliesTravelBetweenClientAndServerPastTheOthers) {
     for (const std::size_t servers : {1U, 2U, 3U, 5U, 9U}) {
         beginWith(servers, 4);
-        const StageLayout layout = stageLayout(frame, {968, 480});
+        const StageLayout layout = stageLayout(frame, canvas());
         for (const Seat& server : layout.seats) {
             for (std::uint64_t client = 1; client <= 4; ++client) {
                 SCOPED_TRACE(testing::Message() << servers << " servers, C" << client << " to S" << server.id);
@@ -150,7 +150,7 @@ TEST_F(ClientsOnStage, RequestsDoNotStartUnderTheNamesOfSides) {
     beginWith(3, 1);
     act(raft::action::Partition{{{1}, {2, 3}}});
     for (const Size size : {Size{1008, 700}, Size{968, 480}, Size{700, 500}}) {
-        const StageLayout layout = stageLayout(frame, size);
+        const StageLayout layout = stageLayout(frame, canvas(size));
         const Picture picture = draw(size);
         const Point start = layout.route(raft::clientParty(1), 1, false, layout.sizes.glyph / 2).at(0);
         for (std::uint64_t side = 0; side < 2; ++side) {

@@ -25,20 +25,40 @@ protected:
     }
 };
 
-TEST_F(CrampedStageTest, NoMessageCoversALogThatALessonPointsAt) {
+TEST_F(CrampedStageTest, NoMessagePassesOverTheNameOfASide) {
+    begin(configuration(5));
+    act(raft::action::Partition{{{1, 2}}});
+    act(raft::action::Timeout{4});
+    int compared = 0;
+    for (frame.time = 0; frame.cluster.leader() == 0; frame.time += 1000) {
+        while (frame.cluster.nextEventTime() <= frame.time)
+            frame.cluster.step();
+        const Picture picture = draw({390, 350});
+        for (const Primitive& word : picture.layers.back().primitives) {
+            for (const Primitive& message : picture.layers[messagesOf(picture)].primitives) {
+                if (word.id.subject != Subject::side || message.id.subject != Subject::message)
+                    continue;
+                ++compared;
+                ASSERT_FALSE(bounds(word).intersects(bounds(message))) << frame.time;
+            }
+        }
+    }
+    EXPECT_GT(compared, 0);
+}
+
+TEST_F(CrampedStageTest, NoMessageCoversALogExceptInARecording) {
     begin(configuration(5));
     frame.options.inWindow = false;
     elect(1);
     submit("set x 1");
-    frame.options.lesson.pointedAt = {entryId(1, 1)};
 
     const Picture picture = draw({355, 360});
 
     ASSERT_FALSE(layersOf(picture, entryId(1, 1)).empty());
     EXPECT_GT(layersOf(picture, entryId(1, 1)).front(), messagesOf(picture));
-    frame.options.lesson.pointedAt.clear();
+    frame.options.isRecording = true;
     const Picture plain = draw({355, 360});
-    EXPECT_LT(layersOf(plain, entryId(1, 1)).back(), messagesOf(plain)) << "elsewhere nothing hides a message";
+    EXPECT_LT(layersOf(plain, entryId(1, 1)).back(), messagesOf(plain));
 }
 
 } // namespace scene

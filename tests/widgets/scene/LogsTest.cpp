@@ -175,7 +175,7 @@ TEST_F(LogsTest, TheFirstRowIsWhatTheClusterHasCommitted) {
     EXPECT_NE(table().hitShape({Subject::committed, 0, 0, 1}), nullptr) << "no crash undoes it";
 }
 
-TEST_F(LogsTest, ALostEntryAppearsAfterTheEndOfItsRow) {
+TEST_F(LogsTest, ALostEntryStaysInItsColumn) {
     elect(1);
     submit("set x 1");
     frame.lost = {{1, 1, raft::Entry{1, raft::Shared<raft::Command>(*raft::Command::parse("set x 3"))}, 1}};
@@ -183,25 +183,16 @@ TEST_F(LogsTest, ALostEntryAppearsAfterTheEndOfItsRow) {
 
     const HitShape* lost = picture.hitShape({Subject::lostEntry, 1, 0, 1});
     ASSERT_NE(lost, nullptr);
-    EXPECT_GT(bounds(*lost).center().x, geometryAt({}).indexToX(2));
+    EXPECT_NEAR(bounds(*lost).center().x, geometryAt({}).cellAt(1, 0).center().x, 0.5);
     EXPECT_NE(allTexts(picture).find("|lost, never answered|"), std::string::npos) << allTexts(picture);
 }
 
-TEST_F(LogsTest, ReplacedEntriesAreNotReadAsTheEndOfTheLog) {
+TEST_F(LogsTest, CellsNarrowBeforeTheFirstEntryScrollsAway) {
     elect(1);
-    submit("set x 1");
-    const raft::Entry old{1, raft::Shared<raft::Command>(*raft::Command::parse("set x 3"))};
-    const raft::Index after = frame.cluster.server(1).persistent.log.lastIndex() + 1;
-    const auto placeOfLost = [&](raft::Index index) {
-        frame.lost = {{1, index, old, 1}};
-        return bounds(*table().hitShape({Subject::lostEntry, 1, 0, index}));
-    };
-    const LogGeometry geometry = geometryAt({});
-    const double column = geometry.indexToX(after) + geometry.cell.width / 2;
+    for (int i = 0; i < 4; ++i)
+        submit("set x 10");
 
-    EXPECT_NEAR(placeOfLost(after).center().x, column, 1) << "its own column is empty";
-    EXPECT_GT(placeOfLost(1).center().x, column + geometry.columnStep) << "the words come first";
-    EXPECT_LT(allTexts(table()).find("|lost, never answered|"), allTexts(table()).find("|1 x=3|"));
+    EXPECT_EQ(geometryAt({}, {394, 290}).farthest().x, 0);
 }
 
 TEST_F(LogsTest, TheChosenLeadersViewIsShownIfThereAreTwo) {

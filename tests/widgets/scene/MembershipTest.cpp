@@ -111,7 +111,7 @@ TEST_F(MembershipScene, AServerThatWasNeverAddedIsNotAMember) {
 
 TEST_F(MembershipScene, ARemovedServerIsDrawnUnlikeALearner) {
     open("joint-consensus");
-    const StageLayout places = stageLayout(frame, {968, 480});
+    const StageLayout places = stageLayout(frame, canvas());
 
     EXPECT_EQ(places.find(1)->radius, places.find(2)->radius) << "a learner is smaller";
     const std::vector<Primitive> parts = shown(draw(), LayerKind::timers, serverId(1));

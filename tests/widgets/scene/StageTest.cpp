@@ -170,7 +170,7 @@ TEST_F(StageTest, TimePassingChangesOnlyLayersThatMove) {
 
 TEST_F(StageTest, AMessageTravelsFromSenderToReceiver) {
     act(raft::action::Timeout{1});
-    const StageLayout places = stageLayout(frame, {968, 480});
+    const StageLayout places = stageLayout(frame, canvas());
     const std::uint64_t toTwo = factsOf(frame).messages[0].id;
     const auto at = [&](raft::Time later) {
         frame.time = frame.cluster.now() + later;
@@ -252,7 +252,7 @@ TEST_F(StageTest, ThePointerFindsServersMessagesEntriesAndLinks) {
     submit("set x 1");
     frame.time += 5'000;
     const Picture picture = draw();
-    const StageLayout places = stageLayout(frame, {968, 480});
+    const StageLayout places = stageLayout(frame, canvas());
     const std::uint64_t message = factsOf(frame).messages[0].id;
     const Point onWay = std::get<Disc>(picture.hitShape(messageId(message))->shape).center;
     const Point entry = bounds(*picture.hitShape(entryId(1, 1))).center();
@@ -292,7 +292,7 @@ TEST_F(StageTest, ALostMessageLeavesACrossThatFades) {
 
 TEST_F(StageTest, TheLineBeingDrawnNamesBothSides) {
     const Size size{968, 480};
-    const StageLayout places = stageLayout(frame, size);
+    const StageLayout places = stageLayout(frame, canvas(size));
     const Point one = places.find(1)->center;
     frame.partingLine = {{one.x - 200, one.y + 110}, {one.x + 200, one.y + 110}};
 
@@ -308,7 +308,7 @@ TEST_F(StageTest, TheLineBeingDrawnNamesBothSides) {
 TEST_F(StageTest, ALoopSeparatesTheServersInsideFromThoseOutside) {
     const Size size{968, 480};
     begin(configuration(5));
-    const StageLayout places = stageLayout(frame, size);
+    const StageLayout places = stageLayout(frame, canvas(size));
     const Point middle = places.find(3)->center;
     std::vector<Point> loop;
     loop.reserve(20);
@@ -324,7 +324,7 @@ TEST_F(StageTest, ALoopSeparatesTheServersInsideFromThoseOutside) {
 TEST_F(StageTest, ACurveSeparatesTheServersOnItsTwoSides) {
     const Size size{968, 480};
     begin(configuration(5));
-    const StageLayout places = stageLayout(frame, size);
+    const StageLayout places = stageLayout(frame, canvas(size));
     // Around S2 from the right edge and back to it: no straight line does that without S3.
     const Point two = places.find(2)->center;
     const double reach = 1.4 * places.sizes.radius;
@@ -341,7 +341,7 @@ TEST_F(StageTest, APartitionKeepsItsLineAndTheNamesOfItsSides) {
     act(raft::action::Partition{{{3, 4}, {1, 2, 5}}});
     const Size size{968, 480};
     const StageFacts facts = factsOf(frame);
-    const StageLayout places = stageLayout(frame, size);
+    const StageLayout places = stageLayout(frame, canvas(size));
     const Division division = divisionOf(facts, places, frame.options, size);
 
     for (const Seat& seat : places.seats)
@@ -357,7 +357,7 @@ TEST_F(StageTest, APartitionKeepsItsLineAndTheNamesOfItsSides) {
 TEST_F(StageTest, ADrawnLineIsShownAsLongAsItMatchesThePartition) {
     begin(configuration(5));
     const Size size{968, 480};
-    const StageLayout places = stageLayout(frame, size);
+    const StageLayout places = stageLayout(frame, canvas(size));
     const double y = (places.find(2)->center.y + places.find(3)->center.y) / 2;
     const std::vector<Point> drawn{{100, y}, {500, y + 9}, {800, y}};
     frame.options.partingLines = {asShares(drawn, size)};
@@ -384,7 +384,7 @@ TEST_F(StageTest, AnyPartitionIsDrawnFromItsLinks) {
         act(raft::action::Partition{groups});
         const Size size{968, 480};
         const StageFacts facts = factsOf(frame);
-        const StageLayout places = stageLayout(frame, size);
+        const StageLayout places = stageLayout(frame, canvas(size));
         const Division division = divisionOf(facts, places, frame.options, size);
         for (const Seat& seat : places.seats)
             EXPECT_EQ(division.isShaded(seat.center), facts.sideOf(seat.id) > 0) << seat.id;
@@ -399,7 +399,7 @@ TEST_F(StageTest, TheNameOfEachOfThreeSidesAppearsBesideItsServers) {
     act(raft::action::Partition{{{1}, {2}, {3, 4, 5}}});
     const StageFacts facts = factsOf(frame);
     for (const Size size : {Size{900, 600}, Size{968, 480}, Size{700, 500}}) {
-        const StageLayout places = stageLayout(frame, size);
+        const StageLayout places = stageLayout(frame, canvas(size));
         const Division division = divisionOf(facts, places, frame.options, size);
         const auto isParted = [&division](Point from, Point to) {
             for (double part = 0; part <= 1; part += 0.01) {
@@ -469,7 +469,7 @@ TEST_F(StageTest, LastingConditionsHangAtTheRim) {
     EXPECT_NE(allTexts(picture).find("|full|"), std::string::npos);
     const HitShape* hit = picture.hitShape({Subject::condition, 3, 0, 0});
     ASSERT_NE(hit, nullptr);
-    const StageLayout places = stageLayout(frame, {968, 480});
+    const StageLayout places = stageLayout(frame, canvas());
     EXPECT_LT(bounds(*hit).center().x, places.find(3)->center.x);
     EXPECT_EQ(joined(whatOverlaps(picture)), "");
 }
@@ -566,7 +566,7 @@ TEST_F(StageTest, AmongDotsOnlyTheLeaderAndTheSelectedServerAreNamed) {
 TEST_F(StageTest, APlacedServerStaysWhereItWasPut) {
     const Size size{968, 480};
     frame.options.places[2] = asShare({300, 250}, size);
-    const StageLayout places = stageLayout(frame, size);
+    const StageLayout places = stageLayout(frame, canvas(size));
 
     EXPECT_NEAR(places.find(2)->center.x, 300, 1e-9);
     EXPECT_NEAR(places.find(2)->center.y, 250, 1e-9);

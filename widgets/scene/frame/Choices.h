@@ -2,6 +2,7 @@
 #pragma once
 
 #include "raftcore/simulation/Cluster.h"
+#include "raftcore/simulation/Parting.h"
 #include "raftcore/simulation/actions/MembershipActions.h"
 #include "raftcore/simulation/actions/NetworkActions.h"
 #include "raftcore/simulation/actions/ServerActions.h"
@@ -24,6 +25,38 @@ inline raft::Action toggledLink(const raft::Network& network, raft::ServerId one
     if (network.isCut(one, other) || network.isCut(other, one))
         return raft::action::Heal{one, other, false};
     return raft::action::Cut{one, other, false};
+}
+
+/// Moves a server to the next side of the partition, or cuts it off if there is none.
+inline raft::Action movedAcross(const raft::Cluster& cluster, raft::ServerId server) {
+    raft::Sides sides = raft::sidesOf(cluster.network(), cluster.servers());
+    sides.resize(std::max<std::size_t>(sides.size(), 2));
+    const auto own = std::find_if(sides.begin(), sides.end(), [server](const auto& side) {
+        return std::count(side.begin(), side.end(), server) > 0;
+    });
+    if (own != sides.end()) {
+        auto& next = own + 1 == sides.end() ? sides.front() : own[1];
+        std::erase(*own, server);
+        next.insert(std::lower_bound(next.begin(), next.end(), server), server);
+    }
+    std::erase_if(sides, [](const auto& side) { return side.empty(); });
+    return sides.size() < 2 ? raft::Action(raft::action::HealAll{}) : raft::action::Partition{sides};
+}
+
+/// The entry this many servers below and this many indexes after the selected one, clamped to the log. From anything
+/// else, it is the last entry. Servers without entries are passed over.
+inline std::optional<Id> entryBeside(const raft::Cluster& cluster, const Id& selected, int servers, int indexes) {
+    const auto& hosts = cluster.hosts();
+    const raft::Host* own = cluster.findHost(selected.server);
+    std::ptrdiff_t row = own ? own - &hosts.front() + servers : 0;
+    for (std::size_t tries = 0; tries < hosts.size(); ++tries, row += servers < 0 ? -1 : 1) {
+        const raft::Host& host = hosts[static_cast<std::size_t>(row + std::ssize(hosts)) % hosts.size()];
+        const raft::Log& log = host.server.state().persistent.log;
+        const raft::Index wanted = selected.subject == Subject::entry ? selected.number + indexes : log.lastIndex();
+        if (log.has(log.lastIndex()))
+            return entryId(host.id(), std::clamp(wanted, log.baseIndex() + 1, log.lastIndex()));
+    }
+    return std::nullopt;
 }
 
 /// The keys to offer for reading: the first `most` of the server's store.

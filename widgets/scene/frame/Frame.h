@@ -3,6 +3,7 @@
 
 #include "raftcore/lesson/Lesson.h"
 #include "raftcore/simulation/Cluster.h"
+#include "widgets/scene/frame/StageAnswers.h"
 #include "widgets/scene/picture/Geometry.h"
 #include "widgets/scene/picture/Id.h"
 
@@ -58,6 +59,14 @@ struct LessonView {
     friend bool operator==(const LessonView&, const LessonView&) = default;
 };
 
+/// The ring shows who talks to whom, the rows who holds what.
+enum class Layout : std::uint8_t { ring, rows };
+
+/// As files and the command line write them.
+inline constexpr std::array kLayoutNames{"ring", "rows"};
+
+constexpr Layout otherLayout(Layout layout) { return layout == Layout::ring ? Layout::rows : Layout::ring; }
+
 struct ViewOptions {
     /// Scale factor for all text, from 1 to 3.
     double textScale = 1;
@@ -83,6 +92,15 @@ struct ViewOptions {
     std::vector<std::vector<Point>> partingLines{};
     /// Empty without a lesson.
     LessonView lesson{};
+    Layout layout = Layout::ring;
+    /// Only rows have room for them.
+    StageAnswers answers{};
+
+    /// Whether this is an exported picture or a frame of a video.
+    bool isRecording = false;
+
+    /// An introduction has not explained logs yet, and stays in the ring.
+    [[nodiscard]] bool hasRows() const { return layout == Layout::rows && !lesson.reveals; }
 
     /// Whether a lesson points at this thing.
     [[nodiscard]] bool pointsAt(const Id& id) const {
@@ -121,6 +139,12 @@ struct Frame {
     raft::ServerSet differing{};
     /// A sentence that says what to do next, in the user's language; if empty, the stage may supply one.
     std::string hint{};
+    /// Whether the user goes from event to event. Rows then open the next message to arrive.
+    bool isStepping = false;
+    /// Whether an open message must not tell how its comparison comes out.
+    bool hidesFuture = false;
+    /// By how many columns the user has scrolled long rows back from their end.
+    raft::Index columnsBack = 0;
 };
 
 } // namespace scene

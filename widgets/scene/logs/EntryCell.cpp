@@ -62,14 +62,14 @@ void drawEntry(Sketch& sketch, const Rect& cell, const EntryFact& entry, std::st
     const bool isFilled = isOnPaper || entry.state == EntryState::known || entry.state == EntryState::applied;
     const Color ink = isFilled ? theme.term(entry.term).ink : theme.ink;
     drawState(sketch, cell, entry);
+    if (entry.state == EntryState::lost)
+        sketch.line({cell.left() + 1, cell.top() + cell.height * 0.82},
+                    {cell.right() - 1, cell.top() + cell.height * 0.18},
+                    {theme.danger, std::max(1.4, cell.height * 0.07), {}});
     if (entry.isConfiguration)
         sketch.disc(cell.center(), cell.height * 0.22, {}, {ink, std::max(1.8, cell.height * 0.08), {}});
     else
         sketch.centeredText(cell.center(), label, font, ink);
-    if (entry.state == EntryState::lost)
-        sketch.line({cell.left() + 1, cell.top() + cell.height * 0.82},
-                    {cell.right() - 1, cell.top() + cell.height * 0.18},
-                    {theme.danger, std::max(2.0, cell.height * 0.07), {}});
 }
 
 void drawSnapshot(Sketch& sketch, const Rect& place, raft::Term term, std::string_view label, Font font) {
@@ -97,6 +97,11 @@ std::string snapshotLabel(raft::Index last, double room, Font font, const TextMe
     const std::string number = std::to_string(last);
     const std::string whole = "1–" + number;
     return measure.width(whole, font) <= room ? whole : elided(measure, number, font, room);
+}
+
+raft::Text lostCount(std::size_t entries) {
+    return {entries == 1 ? QT_TRANSLATE_NOOP("text", "lost") : QT_TRANSLATE_NOOP("text", "%1 lost"),
+            {std::to_string(entries)}};
 }
 
 } // namespace scene

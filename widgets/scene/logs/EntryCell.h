@@ -23,4 +23,7 @@ void drawMatchSign(Sketch& sketch, double x, double top, double bottom, double h
 /// The label of a snapshot's block: "1–12", or only the last index if there is little room.
 std::string snapshotLabel(raft::Index last, double room, Font font, const TextMeasure& measure);
 
+/// "lost", or "3 lost".
+raft::Text lostCount(std::size_t entries);
+
 } // namespace scene

@@ -28,18 +28,25 @@ public:
     Picture picture() {
         const auto groups = ruleGroups();
         for (std::size_t i = 0; i < groups.size(); ++i) {
+            std::vector<Rule> rules = groups[i].rules;
+            std::erase_if(rules, [this](Rule rule) { return frame_.filter && foundAbout(rule).empty(); });
+            if (rules.empty())
+                continue;
             beginGroup(i, kFigureTwoGroups);
             const bool isNumbered = i < kFigureTwoGroups;
             heading(canvas_.words.say(groups[i].title),
                     isNumbered ? std::string() : canvas_.words.section(groups[i].section));
-            for (const Rule rule : groups[i].rules)
+            for (const Rule rule : rules)
                 drawRule(rule, isNumbered ? numberOf(rule) : std::string());
         }
+        const std::vector<std::size_t> settings = found(raft::kDefects, raft::kMistakes);
+        if (settings.empty())
+            return finish();
         beginGroup(groups.size(), 0);
         heading(canvas_.words.say(QT_TRANSLATE_NOOP("text", "Settings")), {});
         drawText(canvas_.words.say(QT_TRANSLATE_NOOP("text", "Not rules, but mistakes here cost as much.")), "·");
-        for (std::size_t i = raft::kDefects; i < raft::kMistakes; ++i)
-            drawMistake(i);
+        for (const std::size_t position : settings)
+            drawMistake(position);
         return finish();
     }
 
@@ -47,16 +54,34 @@ private:
     [[nodiscard]] double indent() const { return 20 * unit_; }
     [[nodiscard]] double step() const { return font_.size * 1.3; }
 
+    /// The mistakes between two positions that the search finds.
+    [[nodiscard]] std::vector<std::size_t> found(std::size_t from, std::size_t end) const {
+        const Words& words = canvas_.words;
+        std::vector<std::size_t> positions;
+        for (; from < end; ++from) {
+            const raft::Mistake& each = raft::mistakeAt(from);
+            const char* cost = each.breaks ? raft::propertyText(*each.breaks).title : "";
+            if (!frame_.filter || frame_.filter(words.say(each.mistake) + " " + words.say(each.how) + " " +
+                                                words.say(cost) + " " + searchedText(each.rule, words)))
+                positions.push_back(from);
+        }
+        return positions;
+    }
+
+    [[nodiscard]] std::vector<std::size_t> foundAbout(Rule rule) const {
+        std::vector<std::size_t> positions = defects_;
+        std::erase_if(positions, [rule](std::size_t each) { return raft::mistakeAt(each).rule != rule; });
+        return positions;
+    }
+
     /// Draws a rule and, if no mistake leaves it out, the reason why.
     void drawRule(Rule rule, const std::string& number) {
         drawText(canvas_.words.say(raft::ruleText(rule).sentence), number.empty() ? "·" : number);
         const std::string kept = canvas_.words.say(raft::whyKept(rule));
         if (!kept.empty())
             drawText(kept, "–");
-        for (const raft::Defect defect : raft::defectsAbout(rule)) {
-            if (raft::mistakeOf(defect).rule == rule)
-                drawMistake(static_cast<std::size_t>(defect));
-        }
+        for (const std::size_t position : foundAbout(rule))
+            drawMistake(position);
         y() += 4 * unit_;
     }
 
@@ -97,6 +122,7 @@ private:
     }
 
     const MistakePageFrame& frame_;
+    std::vector<std::size_t> defects_ = found(0, raft::kDefects);
     Font stepsFont_;
     double stepsColumn_ = 0;
 };

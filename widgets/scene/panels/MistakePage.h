@@ -2,6 +2,7 @@
 #pragma once
 
 #include "raftcore/check/Mistakes.h"
+#include "widgets/scene/panels/RulePage.h"
 #include "widgets/scene/stage/Stage.h"
 
 #include <optional>
@@ -17,6 +18,7 @@ struct MistakePageFrame {
     double textScale = 1;
     /// By defect: the length of its shortest known disaster, in words; empty if there is none.
     std::array<std::string, raft::kDefects> steps{};
+    TextFilter filter{};
 };
 
 /// The picture, as tall as it needs to be at this width. Mistakes are hit-testable, as Subject::mistake.

@@ -71,7 +71,8 @@ public:
         , frame_(frame) {}
 
     Picture picture() {
-        drawState();
+        if (!frame_.filter)
+            drawState();
         const auto groups = ruleGroups();
         for (std::size_t i = 0; i < groups.size(); ++i) {
             beginGroup(i, kFigureTwoGroups);
@@ -112,7 +113,10 @@ private:
     }
 
     void drawGroup(const RuleGroup& group, bool isNumbered) {
-        const std::vector<Rule> rules = rulesInUse(group, frame_.options);
+        // A search also finds the rules of features that are off.
+        std::vector<Rule> rules = frame_.filter ? group.rules : rulesInUse(group, frame_.options);
+        std::erase_if(rules,
+                      [this](Rule rule) { return frame_.filter && !frame_.filter(searchedText(rule, canvas_.words)); });
         if (rules.empty())
             return;
         heading(canvas_.words.say(group.title), isNumbered ? std::string() : canvas_.words.section(group.section));
@@ -169,6 +173,11 @@ std::string termsText(const raft::Log& log) {
 } // namespace
 
 std::span<const RuleGroup> ruleGroups() { return kGroups; }
+
+std::string searchedText(Rule rule, const Words& words) {
+    const raft::RuleText& text = raft::ruleText(rule);
+    return words.say(text.title) + " " + words.section(text.section) + " " + words.say(text.sentence);
+}
 
 std::string numberOf(Rule rule) {
     const std::string id = raft::ruleText(rule).id;

@@ -5,6 +5,7 @@
 #include "raftcore/history/Origin.h"
 #include "widgets/scene/stage/Stage.h"
 
+#include <functional>
 #include <optional>
 #include <span>
 #include <string>
@@ -49,6 +50,12 @@ struct StateLine {
 std::vector<StateLine> stateLines(const raft::Cluster& cluster, raft::ServerId server,
                                   const std::vector<raft::Change>& changes);
 
+/// Whether a text has what the user searches for; null while there is no search.
+using TextFilter = std::function<bool(const std::string&)>;
+
+/// All by which a rule can be found: its name, its place in the paper and its text.
+std::string searchedText(raft::Rule rule, const Words& words);
+
 struct RulePageFrame {
     std::string server;
     std::vector<StateLine> state;
@@ -57,6 +64,7 @@ struct RulePageFrame {
     std::vector<raft::Rule> lit;
     raft::Options options;
     double textScale = 1;
+    TextFilter filter{};
 };
 
 /// The picture, as tall as it needs to be at this width, but at least `canvas.size.height`.

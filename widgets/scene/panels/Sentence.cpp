@@ -267,32 +267,6 @@ private:
 
 } // namespace
 
-std::vector<std::string> wrapped(const TextMeasure& measure, const std::string& text, Font font, double room,
-                                 std::size_t most) {
-    std::vector<std::string> lines;
-    std::size_t begin = 0;
-    while (begin < text.size() && lines.size() < most) {
-        const std::string rest = text.substr(begin);
-        if (lines.size() + 1 == most || measure.width(rest, font) <= room) {
-            lines.push_back(elided(measure, rest, font, room));
-            break;
-        }
-        std::size_t end = std::string::npos;
-        for (std::size_t next = raft::nextLineEnd(rest, 0); next < rest.size(); next = raft::nextLineEnd(rest, next)) {
-            if (measure.width(std::string_view(rest).substr(0, next), font) > room)
-                break;
-            end = next;
-        }
-        if (end == std::string::npos) {
-            lines.push_back(elided(measure, rest, font, room));
-            break;
-        }
-        lines.push_back(rest.substr(0, end));
-        begin += end + (rest[end] == ' ' ? 1 : 0);
-    }
-    return lines;
-}
-
 Picture foot(const Narration& texts, const FootStyle& style, const Canvas& canvas) {
     return FootPainter(texts, style, canvas).picture();
 }

@@ -29,8 +29,4 @@ struct FootStyle {
 /// lines.
 Picture foot(const Narration& texts, const FootStyle& style, const Canvas& canvas);
 
-/// The text broken between words into at most `most` lines; the last one is cut if the text is longer.
-std::vector<std::string> wrapped(const TextMeasure& measure, const std::string& text, Font font, double room,
-                                 std::size_t most);
-
 } // namespace scene

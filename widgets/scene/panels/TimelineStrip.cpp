@@ -22,6 +22,8 @@ namespace {
 constexpr double kSides = 12;
 constexpr double kNamesShare = 0.2;
 constexpr double kStub = 6;
+/// Room for a term of one digit.
+constexpr double kLeastBand = 24;
 // Heights at a text scale of 1.
 constexpr double kCaptions = 23;
 constexpr double kNoCaptions = 8;
@@ -153,10 +155,16 @@ private:
         const auto& all = branch.facts->bands;
         auto band =
             std::partition_point(all.begin(), all.end(), [&](const LeadingBand& b) { return b.to <= frame_.from; });
+        const auto last = std::partition_point(
+            band, all.end(), [&](const LeadingBand& b) { return b.from <= end && b.from < frame_.to; });
+        // A leader that is stopped at once takes no time, and gets room all the same, unless there are many.
+        const double least =
+            std::min(kLeastBand * unit_, geometry_.strip.width / 4 / static_cast<double>(last - band + 1));
         double drawnTo = geometry_.strip.left();
-        for (; band != all.end() && band->from < std::min(end, frame_.to); ++band) {
+        for (; band != last; ++band) {
             const double left = std::max(drawnTo, clampedX(band->from));
-            const double right = clampedX(std::min(band->to, end));
+            const double right = std::clamp(band->to <= end && least >= 2 ? left + least : 0,
+                                            clampedX(std::min(band->to, end)), geometry_.strip.right());
             if (right - left < 1)
                 continue;
             drawBand(number, static_cast<std::size_t>(band - all.begin()),
@@ -515,7 +523,10 @@ static std::string describeTrouble(const TroubleSpan& span, const Words& words) 
 std::string describe(const TimelineFrame& frame, const Id& id, const Words& words) {
     const auto number = static_cast<std::size_t>(id.number);
     if (id.subject == Subject::branch && number < frame.branches.size())
-        return words.say({QT_TRANSLATE_NOOP("text", "branch %1"), {branchName(frame.branches[number].name, words)}});
+        return words.say(
+            frame.branches[number].name == "main"
+                ? raft::Text(QT_TRANSLATE_NOOP("text", "the main branch"))
+                : raft::Text(QT_TRANSLATE_NOOP("text", "branch %1"), {branchName(frame.branches[number].name, words)}));
     if (id.subject == Subject::present)
         return words.say({QT_TRANSLATE_NOOP("text", "now: %1 ms"), {raft::milliseconds(frame.present)}});
     if (id.server >= frame.branches.size())

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <vector>
 
@@ -38,6 +39,19 @@ inline double angleOf(Point p) { return std::atan2(p.y, p.x); }
 
 /// The point at `share` (0 to 1) of the way from `a` to `b`.
 inline Point between(Point a, Point b, double share) { return a + (b - a) * share; }
+
+/// The control points of a cubic curve from `a` to `b`, whose middle lies `bulge` to the left of the straight line.
+inline std::array<Point, 4> arcBetween(Point a, Point b, double bulge) {
+    const Point aside{-bulge * 4 / 3, 0};
+    return {a, between(a, b, 0.16) + aside, between(a, b, 0.84) + aside, b};
+}
+
+/// The point at `share` (0 to 1) of a cubic curve.
+inline Point onCurve(const std::array<Point, 4>& curve, double share) {
+    const double rest = 1 - share;
+    return curve[0] * (rest * rest * rest) + curve[1] * (3 * rest * rest * share) +
+           curve[2] * (3 * rest * share * share) + curve[3] * (share * share * share);
+}
 
 /// The distance from `p` to the nearest point of the segment from `a` to `b`.
 inline double distanceToSegment(Point p, Point a, Point b) {
@@ -101,6 +115,13 @@ struct Rect {
         const double l = std::min(x, other.x);
         const double t = std::min(y, other.y);
         return {l, t, std::max(right(), other.right()) - l, std::max(bottom(), other.bottom()) - t};
+    }
+    /// The part that both cover; empty if there is none.
+    [[nodiscard]] Rect intersected(const Rect& other) const {
+        const double l = std::max(x, other.x);
+        const double t = std::max(y, other.y);
+        return {l, t, std::max(0.0, std::min(right(), other.right()) - l),
+                std::max(0.0, std::min(bottom(), other.bottom()) - t)};
     }
     /// The point of the rectangle closest to `p`.
     Point nearest(Point p) const { return {std::clamp(p.x, x, right()), std::clamp(p.y, y, bottom())}; }

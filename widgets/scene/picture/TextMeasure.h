@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
+#include <vector>
 
 /// Measures text without knowing who will draw it.
 namespace scene {
@@ -45,5 +46,9 @@ public:
 
 /// The text, cut and ended with "…" if it is wider than `room` pixels; empty if not even "…" fits.
 std::string elided(const TextMeasure& measure, std::string_view text, Font font, double room);
+
+/// The text broken between words into at most `most` lines; the last one is cut if the text is longer.
+std::vector<std::string> wrapped(const TextMeasure& measure, const std::string& text, Font font, double room,
+                                 std::size_t most);
 
 } // namespace scene

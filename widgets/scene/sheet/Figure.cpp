@@ -19,9 +19,10 @@ Rect contentOf(const Sheet& sheet) {
     for (const PlacedPicture& placed : sheet.parts) {
         for (const Layer& layer : placed.picture.layers) {
             const bool isGround = layer.kind == LayerKind::ground;
-            if (isGround && placed.part == Part::stage)
-                continue;
             for (const Primitive& each : layer.primitives) {
+                // Only the arcs of rows reach beyond their servers.
+                if (isGround && placed.part == Part::stage && !std::holds_alternative<Curve>(each.shape))
+                    continue;
                 const Rect drawn = bounds(each).moved({placed.place.x, placed.place.y});
                 const bool isBand = isGround && placed.part == Part::logs && drawn.width > 0.9 * placed.place.width;
                 if (!isBand && (each.fill.visible() || each.stroke.visible()))
@@ -57,7 +58,8 @@ static std::size_t informationOn(const Sheet& sheet) {
                     const auto* text = std::get_if<Text>(&each.shape);
                     const bool isRepeated =
                         logs != nullptr && placed.part == Part::stage && each.id.subject == Subject::entry;
-                    return text != nullptr && !isRepeated && !text->text.ends_with("…");
+                    return text != nullptr && !isRepeated && each.id.subject != Subject::tail &&
+                           !text->text.ends_with("…");
                 }));
         }
     }

@@ -21,7 +21,7 @@ constexpr double kLowUpright = 560;
 constexpr double kLowTitle = 34;
 constexpr double kLowWords = 44;
 constexpr double kUprightWords = 108;
-constexpr double kControls = 164;
+constexpr double kControls = 216;
 constexpr double kSpeedControl = 52;
 constexpr double kBelowStrip = 3;
 constexpr double kNarrowColumn = 230;
@@ -215,8 +215,6 @@ const std::vector<const char*>& partNames() {
 std::map<Part, Rect> arranged(const SheetLook& look, const SheetNeeds& needs) { return Arranger(look, needs).places(); }
 
 bool isNarrow(const SheetLook& look) { return isUpright(look) || look.size.width < kWide * look.options.textScale; }
-
-bool isSmall(const SheetLook& look) { return isNarrow(look) && isLow(look); }
 
 const PlacedPicture* Sheet::find(Part part) const {
     const auto found =

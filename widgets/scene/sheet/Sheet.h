@@ -29,7 +29,7 @@ using Parts = std::set<Part>;
 const std::vector<const char*>& partNames();
 
 /// The buttons, in their order.
-enum class Control : std::uint8_t { back, play, forward, logs, speed };
+enum class Control : std::uint8_t { back, play, forward, layout, speed };
 
 constexpr Id controlId(Control control) { return {Subject::control, 0, 0, static_cast<std::uint64_t>(control)}; }
 constexpr Id captionId(std::size_t number) { return {Subject::caption, 0, 0, number}; }
@@ -65,8 +65,6 @@ std::map<Part, Rect> arranged(const SheetLook& look, const SheetNeeds& needs);
 
 /// Whether the parts are stacked: on a sheet that is taller than wide, or has no room for a column.
 bool isNarrow(const SheetLook& look);
-/// True if the stage leaves no room for the logs, as on a phone.
-bool isSmall(const SheetLook& look);
 
 struct PlacedPicture {
     Part part = Part::stage;

@@ -100,9 +100,14 @@ static Size roomFor(const SheetLook& look, const SheetNeeds& needs) {
 Sheet SheetMaker::sheet(const SheetLook& wanted, const SheetWords& said, const SheetState& state) {
     SheetLook look = wanted;
     look.options.inWindow = false;
+    // Rows are a table of logs already.
+    if (look.options.hasRows() && look.parts.count(Part::stage) != 0)
+        look.parts.erase(Part::logs);
     frame_ = frames_.frame();
     frame_->options = look.options;
     frame_->selected = state.selected;
+    frame_->isStepping = !state.isPlaying && !state.isStill;
+    frame_->hidesFuture = state.hidesFuture;
     facts_.reset();
     said_ = said;
     state_ = state;
@@ -111,21 +116,7 @@ Sheet SheetMaker::sheet(const SheetLook& wanted, const SheetWords& said, const S
     const SheetNeeds needs = this->needs(look, *frame_);
     look.size = roomFor(look, needs);
     Sheet sheet{look.size, look.theme.stage, {}};
-    std::map<Part, Rect> places = arranged(look, needs);
-    const auto heightOf = [&places](Part part) { return places.count(part) == 0 ? 0 : places.at(part).height; };
-    const bool lacksLogs = heightOf(Part::logs) <= 0 || (isNarrow(look) && heightOf(Part::logs) < needs.allLogs() - 1);
-    logsInstead_.reset();
-    if (look.parts.count(Part::logs) != 0 && look.parts.count(Part::controls) != 0 && heightOf(Part::stage) > 0 &&
-        lacksLogs) {
-        if (!state.prefersLogs)
-            logsInstead_ = state.showsLogs;
-        if (logsInstead_ == true)
-            look.parts.erase(Part::captions);
-        if (state.showsLogs || state.prefersLogs) {
-            look.parts.erase(Part::stage);
-            places = arranged(look, needs);
-        }
-    }
+    const std::map<Part, Rect> places = arranged(look, needs);
     const auto logs = places.find(Part::logs);
     surroundings_.hasLogs = logs != places.end() && !logs->second.empty();
     surroundings_.isStill = state.isStill;
@@ -138,6 +129,18 @@ Sheet SheetMaker::sheet(const SheetLook& wanted, const SheetWords& said, const S
     if (look.theme.kind == ThemeKind::paper)
         return hatched(std::move(sheet), look.theme);
     return sheet;
+}
+
+StageLayout SheetMaker::layout(Size size) const {
+    // No place depends on colours.
+    return stageLayout(*frame_, {size, Theme(), measure_, words_}, surroundings_);
+}
+
+/// Rows scroll by whole columns, and no further than there are any.
+void SheetMaker::scrollRows(Size size) {
+    const double back = std::max(0.0, -state_.logsMoved.x / kSmallestHit);
+    frame_->columnsBack = static_cast<raft::Index>(back);
+    state_.logsMoved = {-kSmallestHit * std::min(back, static_cast<double>(layout(size).rows->logs.beyond) + 1), 0};
 }
 
 /// Removes what this sheet does not show.
@@ -175,6 +178,8 @@ Picture SheetMaker::picture(Part part, const SheetLook& look, Size size) {
         return titleLine(said_.title, said_.note, scale, canvas);
     case Part::stage:
         frame_->options.committedRow = size.width >= kRoomForCommitted * scale;
+        if (look.options.hasRows() && state_.logsMoved != Point{})
+            scrollRows(size);
         return stage(*frame_, canvas, surroundings_);
     case Part::sentence: {
         if (said_.text) {
@@ -210,7 +215,7 @@ Picture SheetMaker::picture(Part part, const SheetLook& look, Size size) {
     case Part::controls:
         break;
     }
-    return controls({state_.isPlaying, logsInstead_, state_.speed}, scale, canvas);
+    return controls({state_.isPlaying, look.options.layout, state_.speed}, scale, canvas);
 }
 
 /// The commands that captions mention. For a still picture, the sentence about its moment counts too. In a video,
@@ -283,7 +288,8 @@ std::string SheetMaker::nameOf(const Sheet::Hit& hit) const {
 std::string SheetMaker::describe(const Sheet::Hit& hit, const SheetState& state) {
     const std::vector<const raft::Bookmark*> all = timeline_.tree().captions();
     if (hit.id.subject == Subject::control)
-        return controlWords(static_cast<Control>(hit.id.number), {state.isPlaying, logsInstead_, state_.speed}, words_);
+        return controlWords(static_cast<Control>(hit.id.number),
+                            {state.isPlaying, frame_ ? frame_->options.layout : Layout::ring, state_.speed}, words_);
     if (hit.id.subject == Subject::caption)
         return hit.id.number < all.size() ? all[static_cast<std::size_t>(hit.id.number)]->caption : std::string();
     if (hit.id.subject == Subject::rule)

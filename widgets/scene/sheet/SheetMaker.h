@@ -56,14 +56,10 @@ struct SheetState {
     /// The time span that fills the space-time diagram, which then has no current moment; none for the span around the
     /// current moment.
     std::optional<Stretch> range{};
-    /// Whether the logs replace the stage, on a sheet that cannot show both in full.
-    bool showsLogs = false;
     /// Whether the picture stands alone, as in a paper. It shows no traces of earlier events.
     bool isStill = false;
     /// Whether lost messages have faded out, although the moment is the same.
     bool isSettled = false;
-    /// Like `showsLogs`, but with the captions, and without a button that leads back.
-    bool prefersLogs = false;
     /// Messages that are left out; null for none. Must outlive the call.
     const std::set<MessageWay>* hidden = nullptr;
     /// The speed of playback; none for no button that shows it.
@@ -94,7 +90,7 @@ public:
     void changeBookmarks() { captions_.clear(); }
 
     /// The layout of a stage of this size, for the last sheet.
-    [[nodiscard]] StageLayout layout(Size size) const { return stageLayout(*frame_, size, surroundings_); }
+    [[nodiscard]] StageLayout layout(Size size) const;
     /// A machine-readable name for an object on the last sheet: "server-S1", or the name of a part.
     [[nodiscard]] std::string nameOf(const Sheet::Hit& hit) const;
     /// One sentence about a thing on the last sheet; empty if there is nothing to say.
@@ -117,6 +113,7 @@ public:
 
 private:
     void leaveOut(Frame& frame) const;
+    void scrollRows(Size size);
     [[nodiscard]] SheetNeeds needs(const SheetLook& look, const Frame& frame);
     [[nodiscard]] SheetNeeds needsNow(const SheetLook& look, const Frame& frame) const;
     [[nodiscard]] SheetNeeds greatestNeeds(const SheetLook& look) const;
@@ -147,8 +144,6 @@ private:
     StageSurroundings surroundings_;
     SheetWords said_;
     SheetState state_;
-    /// Whether the logs are shown instead of the stage; none if that is not needed.
-    std::optional<bool> logsInstead_;
     TimelineFrame stripFrame_;
     TimelineGeometry geometry_;
 };

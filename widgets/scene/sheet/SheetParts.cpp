@@ -137,8 +137,8 @@ public:
         , color_(color) {}
 
     void draw(Control control, const ControlState& state) {
-        if (control == Control::logs) {
-            state.showsLogs.value_or(false) ? servers() : rows();
+        if (control == Control::layout) {
+            state.layout == Layout::rows ? servers() : rows();
         } else if (control == Control::back) {
             triangle(2, 9.5);
             bar(11.3, 2.2);
@@ -208,9 +208,7 @@ Picture controls(const ControlState& state, double textScale, const Canvas& canv
     Sketch sketch(canvas.theme, canvas.measure);
     std::vector<HitShape> hits;
     const double height = std::min(kHighest * textScale, canvas.size.height - 2 * kGap);
-    std::vector<Control> shown{Control::back, Control::play, Control::forward};
-    if (state.showsLogs)
-        shown.push_back(Control::logs);
+    std::vector<Control> shown{Control::back, Control::play, Control::forward, Control::layout};
     if (state.speed)
         shown.push_back(Control::speed);
     const double top = canvas.size.height - (std::min(canvas.size.height, kControlsRow * textScale) + height) / 2;
@@ -240,11 +238,11 @@ Picture controls(const ControlState& state, double textScale, const Canvas& canv
 std::string controlWords(Control control, const ControlState& state, const Words& words) {
     static constexpr std::array kControlWords{
         QT_TRANSLATE_NOOP("text", "One event back"), QT_TRANSLATE_NOOP("text", "Play"),
-        QT_TRANSLATE_NOOP("text", "One event forward"), QT_TRANSLATE_NOOP("text", "Show the logs")};
+        QT_TRANSLATE_NOOP("text", "One event forward"), QT_TRANSLATE_NOOP("text", "Show rows")};
     if (control == Control::speed)
         return words.say({QT_TRANSLATE_NOOP("text", "Speed: %1"), {speedLabel(state.speed.value_or(1), words)}});
-    if (control == Control::logs && state.showsLogs.value_or(false))
-        return words.say(QT_TRANSLATE_NOOP("text", "Show the servers"));
+    if (control == Control::layout && state.layout == Layout::rows)
+        return words.say(QT_TRANSLATE_NOOP("text", "Show the ring"));
     if (control == Control::play && state.isPlaying)
         return words.say(QT_TRANSLATE_NOOP("text", "Pause"));
     return words.say(kControlWords[static_cast<std::size_t>(control)]);

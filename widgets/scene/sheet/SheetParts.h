@@ -19,8 +19,7 @@ Picture captionList(const std::vector<TimelineBookmark>& captions, std::optional
 /// What the buttons do now.
 struct ControlState {
     bool isPlaying = false;
-    /// Whether the logs are shown instead of the stage; none if there is room for both, and no need for a button.
-    std::optional<bool> showsLogs{};
+    Layout layout = Layout::ring;
     /// None for no button.
     std::optional<double> speed{};
 };
@@ -33,8 +32,8 @@ std::string speedLabel(double speed, const Words& words);
 /// Its number alone, with a decimal only below 10: "49", "1.5".
 std::string speedFactor(double speed, const Words& words);
 
-/// The buttons, side by side: a step back, play or pause, a step forward, and those for the logs and the speed if they
-/// are needed. They keep their distance from the lower edge, however high the picture is.
+/// The buttons, side by side: a step back, play or pause, a step forward, the other layout, and the speed if it is
+/// needed. They keep their distance from the lower edge, however high the picture is.
 Picture controls(const ControlState& state, double textScale, const Canvas& canvas);
 
 std::string controlWords(Control control, const ControlState& state, const Words& words);

@@ -49,15 +49,31 @@ public:
             sketch_.disc({place_.right() - kInset, middle}, 3.5 * unit_, theme_.soft);
     }
 
-    void group(const std::vector<ClientFact>& clients) const {
+    /// On one line, as in rows.
+    void flat(const std::string& name, const std::string& state, bool waits) const {
+        frame(waits);
+        const double middle = place_.center().y;
+        const double room = place_.width - 2 * kInset;
+        const double used = line(name, Weight::bold, place_.left() + kInset, middle, theme_.ink, room) + kInset;
+        line(state, Weight::regular, place_.left() + kInset + used, middle, waits ? theme_.ink : theme_.soft,
+             room - used);
+    }
+
+    void flat(const ClientFact& client) const { flat(client.name, wordsOf(client), client.waits()); }
+
+    void group(const std::vector<ClientFact>& clients, bool isFlat) const {
         const auto waiting =
             std::count_if(clients.begin(), clients.end(), [](const auto& each) { return each.waits(); });
+        const std::string name =
+            words_.say({QT_TRANSLATE_NOOP("text", "%1 clients"), {std::to_string(clients.size())}});
+        const std::string state = words_.say({QT_TRANSLATE_NOOP("text", "%1 wait"), {std::to_string(waiting)}});
+        if (isFlat)
+            return flat(name, state, waiting > 0);
         frame(waiting > 0);
         const double room = place_.width - 2 * kInset;
-        line(words_.say({QT_TRANSLATE_NOOP("text", "%1 clients"), {std::to_string(clients.size())}}), Weight::bold,
-             place_.left() + kInset, place_.top() + place_.height * 0.3, theme_.ink, room);
-        line(words_.say({QT_TRANSLATE_NOOP("text", "%1 wait"), {std::to_string(waiting)}}), Weight::regular,
-             place_.left() + kInset, place_.top() + place_.height * 0.72, waiting > 0 ? theme_.ink : theme_.soft, room);
+        line(name, Weight::bold, place_.left() + kInset, place_.top() + place_.height * 0.3, theme_.ink, room);
+        line(state, Weight::regular, place_.left() + kInset, place_.top() + place_.height * 0.72,
+             waiting > 0 ? theme_.ink : theme_.soft, room);
     }
 
 private:
@@ -92,11 +108,13 @@ void drawClient(Sketch& sketch, const StageFacts& facts, const ClientSeat& seat,
     const ClientPainter painter(sketch, seat, layout, words);
     if (seat.client == 0) {
         sketch.show(clientsId());
-        painter.group(facts.clients);
+        painter.group(facts.clients, layout.rows.has_value());
         return;
     }
     const ClientFact& client = facts.clients[static_cast<std::size_t>(seat.client - 1)];
     sketch.show(clientId(client.id));
+    if (layout.rows)
+        return painter.flat(client);
     painter.frame(client.waits());
     if (layout.wideClients)
         painter.wide(client);

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <set>
 
 // A column of lines in a circle. Tries the fullest version first, then shorter ones until the lines fit.
 
@@ -38,9 +39,6 @@ public:
                     attempts.push_back({name(), term(withWord)});
             }
             attempts.push_back({name(), term(false)});
-            // If a long name leaves no room for the term, try a smaller name.
-            if (const DiscLine narrow = name(0.7); narrow.text == fact_.name)
-                attempts.push_back({narrow, term(false)});
         }
         for (auto& attempt : attempts) {
             if (auto lines = fitted(std::move(attempt)); !lines.empty())
@@ -90,8 +88,8 @@ private:
         return {DiscPart::sign, {}, {}, size};
     }
     /// Shrinks the name instead of truncating it: "server-1" and "server-2" differ at the end.
-    DiscLine name(double share = 0.86) const {
-        const double room = 2 * inner_ * share;
+    DiscLine name() const {
+        const double room = inner_ * kNameRoom + 0.1;
         Font font{fontSize(26, sizes_.texts.leastName), Weight::bold};
         const double fitting = 0.99 * font.size * room / std::max(1.0, measure_.width(fact_.name, font));
         font.size = std::clamp(fitting, sizes_.texts.leastName, font.size);
@@ -194,6 +192,44 @@ std::string voteCount(const ServerFact& fact, const Words& words) {
 std::vector<DiscLine> discWords(const ServerFact& fact, double radius, const StageSizes& sizes,
                                 const TextMeasure& measure, const Words& words) {
     return Column(fact, radius, sizes, measure, words).best();
+}
+
+/// The first `head` and the last `tail` characters of a name.
+static std::string abridged(const std::string& name, std::size_t head, std::size_t tail) {
+    std::vector<std::size_t> starts;
+    for (std::size_t at = 0; at <= name.size(); ++at) {
+        if ((static_cast<unsigned char>(name[at]) & 0xC0) != 0x80)
+            starts.push_back(at);
+    }
+    const bool hasDots = head > 2;
+    if (starts.size() <= head + tail + (hasDots ? 2 : 1))
+        return name;
+    return name.substr(0, starts[head]) + (hasDots ? "…" : "") + name.substr(starts[starts.size() - 1 - tail]);
+}
+
+std::vector<std::string> fittingNames(const StageFacts& facts, const TextMeasure& measure, Font font, double room) {
+    constexpr std::size_t kLongestHead = 8;
+    constexpr std::size_t kLongestTail = 4;
+    std::vector<std::string> names;
+    const auto fit = [&](const auto& nameOf) {
+        names.clear();
+        return std::all_of(facts.servers.begin(), facts.servers.end(), [&](const ServerFact& fact) {
+            return measure.width(names.emplace_back(nameOf(fact)), font) <= room;
+        });
+    };
+    if (fit([](const ServerFact& fact) { return fact.name; }))
+        return names;
+    for (std::size_t head = kLongestHead; head > 0; --head) {
+        for (std::size_t tail = 0; tail <= kLongestTail; ++tail) {
+            if (fit([&](const ServerFact& fact) { return abridged(fact.name, head, tail); }) &&
+                std::set(names.begin(), names.end()).size() == names.size())
+                return names;
+        }
+    }
+    names.clear();
+    for (const ServerFact& fact : facts.servers)
+        names.push_back(std::to_string(fact.id));
+    return names;
 }
 
 } // namespace scene

@@ -11,6 +11,9 @@
 /// Chooses and places the text in a server's disc: as much as fits, in a fixed order.
 namespace scene {
 
+/// The width that a name may take above the term, relative to the radius inside the rim.
+inline constexpr double kNameRoom = 1.4;
+
 /// The parts of the text in a disc, from top to bottom.
 enum class DiscPart : std::uint8_t { sign, name, role, term };
 
@@ -36,5 +39,9 @@ std::string membershipWord(Membership membership, const Words& words);
 
 /// The vote count of a candidate, like "3 of 9 ✓".
 std::string voteCount(const ServerFact& fact, const Words& words);
+
+/// The names of all servers in at most this width. If one is too wide, all are shortened alike, and stay different:
+/// "fra…1", "dub…2"; then "f1", "d2"; at last their numbers.
+std::vector<std::string> fittingNames(const StageFacts& facts, const TextMeasure& measure, Font font, double room);
 
 } // namespace scene

@@ -273,12 +273,8 @@ std::vector<Point> gentleCurve(Point one, Point other, double wave, Size size) {
     const std::array<Point, 4> curve{from, between(from, to, 0.32) - aside, between(from, to, 0.64) + aside, to};
     std::vector<Point> points;
     constexpr int kPieces = 40;
-    for (int i = 0; i <= kPieces; ++i) {
-        const double t = static_cast<double>(i) / kPieces;
-        const double s = 1 - t;
-        points.push_back(curve[0] * (s * s * s) + curve[1] * (3 * s * s * t) + curve[2] * (3 * s * t * t) +
-                         curve[3] * (t * t * t));
-    }
+    for (int i = 0; i <= kPieces; ++i)
+        points.push_back(onCurve(curve, static_cast<double>(i) / kPieces));
     points.front() = from;
     points.back() = to;
     return points;
@@ -403,6 +399,17 @@ std::array<std::vector<raft::ServerId>, 2> partedBy(const StageLayout& layout, c
     if (sides[0].empty() || (!sides[1].empty() && sides[1].front() < sides[0].front()))
         std::swap(sides[0], sides[1]);
     return sides;
+}
+
+raft::ServerId clickedRow(const StageLayout& layout, const std::vector<Point>& line) {
+    const auto isFar = [&line](Point each) { return distance(each, line.front()) > kSmallestHit / 2; };
+    if (!layout.rows || line.empty() || std::any_of(line.begin(), line.end(), isFar))
+        return 0;
+    for (const Seat& seat : layout.seats) {
+        if (std::abs(seat.center.y - line.front().y) <= layout.rows->logs.rowStep / 2)
+            return seat.id;
+    }
+    return 0;
 }
 
 Point asShare(Point place, Size size) {

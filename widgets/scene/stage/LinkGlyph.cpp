@@ -75,7 +75,9 @@ struct LinkGlyph {
         const double reach = std::clamp(layout.sizes.scaled(4.5), 3.5, 8.0);
         const Point along = unit(line.to - line.from) * (up ? 1.0 : -1.0);
         const Point start = up ? line.from : line.to;
-        const Point center = start + along * std::max(reach * 3.4, std::min(line.length() * 0.25, reach * 5));
+        const Point center = line.bulge > 0
+                                 ? line.at(up ? 0.4 : 0.6)
+                                 : start + along * std::max(reach * 3.4, std::min(line.length() * 0.25, reach * 5));
         const Point aside = turned(along) * (reach * 1.8);
         const Stroke stroke = trouble(sketch);
         sketch.line(center - aside, center + aside, stroke);
@@ -88,14 +90,15 @@ struct LinkGlyph {
         const bool slow = link.up.latency > 0 || link.down.latency > 0 || link.up.loss > 0 || link.down.loss > 0;
         const Stroke stroke = slow ? Stroke{theme.soft, 1.8, {10, 6}} : Stroke{theme.line, 1.2, {}};
         if (link.up.cut && link.down.cut) {
-            sketch.line(line.from, line.to, {theme.faint, 1.6, {0, 7}});
+            drawRoute(sketch, line, {theme.faint, 1.6, {0, 7}});
             sketch.cross(line.at(place), signReach(layout) * 0.8, trouble(sketch));
             return;
         }
-        sketch.line(line.from, line.to, stroke);
+        drawRoute(sketch, line, stroke);
         if (link.up.cut || link.down.cut)
             drawOneWayBreak(sketch, link.up.cut);
-        if (isIdle)
+        // In rows, the block is the reason why the link is drawn at all.
+        if (isIdle && !layout.rows)
             return;
         if (link.up.blocked && !link.up.cut)
             drawBlock(sketch, true);
@@ -106,9 +109,22 @@ struct LinkGlyph {
 
 } // namespace
 
+void drawRoute(Sketch& sketch, const Route& route, Stroke stroke) {
+    if (route.bulge <= 0)
+        return sketch.line(route.from, route.to, stroke);
+    // In two halves, whose control points do not reach beyond the arc.
+    for (const Route& each : {route, route.reversed()}) {
+        const auto whole = arcBetween(each.from, each.to, each.bulge);
+        const Point first = between(whole[0], whole[1], 0.5);
+        sketch.curve({{whole[0], first, between(first, between(whole[1], whole[2], 0.5), 0.5), route.at(0.5)}}, stroke);
+    }
+}
+
 bool drawsPlainLinks(const StageFacts& facts) { return facts.servers.size() <= kMostWithLinks; }
 
 Route linkLine(const StageLayout& layout, raft::ServerId low, raft::ServerId high) {
+    if (layout.rows)
+        return layout.arc(low, high, false);
     const Seat& a = *layout.find(low);
     const Seat& b = *layout.find(high);
     const Point along = unit(b.center - a.center);
@@ -118,7 +134,21 @@ Route linkLine(const StageLayout& layout, raft::ServerId low, raft::ServerId hig
     return {a.center + along * layout.edgeOf(a), b.center - along * layout.edgeOf(b)};
 }
 
+std::vector<Id> busyLinks(const StageFacts& facts) {
+    std::vector<Id> links;
+    for (const MessageFact& message : facts.messages)
+        links.push_back(linkId(message.from, message.to));
+    for (const LinkFact& link : facts.links) {
+        if (facts.sideOf(link.low) == facts.sideOf(link.high))
+            links.push_back(linkId(link.low, link.high));
+    }
+    std::sort(links.begin(), links.end());
+    return links;
+}
+
 void drawLinks(Sketch& sketch, const StageFacts& facts, const StageLayout& layout, const Division& division) {
+    const bool drawsAll = drawsPlainLinks(facts) && !layout.rows;
+    const std::vector<Id> busy = layout.rows ? busyLinks(facts) : std::vector<Id>();
     std::vector<Point> signs;
     auto remarkable = facts.links.begin();
     const auto isNext = [&](raft::ServerId low, raft::ServerId high) {
@@ -131,7 +161,7 @@ void drawLinks(Sketch& sketch, const StageFacts& facts, const StageLayout& layou
             const bool isParted = !facts.sides.empty() && facts.sideOf(low) != facts.sideOf(high);
             if (isNext(low, high)) {
                 const LinkFact& link = *remarkable++;
-                if (isParted && !drawsPlainLinks(facts))
+                if (isParted && !drawsAll)
                     continue;
                 const Route line = linkLine(layout, low, high);
                 const double place = isParted ? crossing(line, division) : freePlace(line, layout, signs);
@@ -139,10 +169,10 @@ void drawLinks(Sketch& sketch, const StageFacts& facts, const StageLayout& layou
                 const bool isIdle =
                     facts.servers[i].health == Health::stopped || facts.servers[j].health == Health::stopped;
                 LinkGlyph{link, line, layout, place, isIdle}.draw(sketch);
-            } else if (drawsPlainLinks(facts)) {
+            } else if (drawsAll || std::binary_search(busy.begin(), busy.end(), linkId(low, high))) {
                 const Route line = linkLine(layout, low, high);
                 sketch.show(linkId(low, high));
-                sketch.line(line.from, line.to, {sketch.theme().line, 1.2, {}});
+                drawRoute(sketch, line, {sketch.theme().line, 1.2, {}});
             }
         }
     }
@@ -155,6 +185,8 @@ void drawChosenLink(Sketch& sketch, const StageLayout& layout, const Id& link, b
     const Point aside = turned(unit(line.to - line.from)) * 4;
     const Stroke stroke{sketch.theme().accent, 2, {}};
     sketch.show(link);
+    if (layout.rows)
+        return drawRoute(sketch, line, {stroke.color, selected ? 3.6 : 2, {}});
     sketch.line(line.from + aside, line.to + aside, stroke);
     if (selected)
         sketch.line(line.from - aside, line.to - aside, stroke);

@@ -22,4 +22,9 @@ void drawChosenLink(Sketch& sketch, const StageLayout& layout, const Id& link, b
 /// Whether to draw links with nothing unusual on them.
 bool drawsPlainLinks(const StageFacts& facts);
 
+void drawRoute(Sketch& sketch, const Route& route, Stroke stroke);
+
+/// The links that rows show, sorted: those that carry something or are unusual. A partition has its shade instead.
+std::vector<Id> busyLinks(const StageFacts& facts);
+
 } // namespace scene

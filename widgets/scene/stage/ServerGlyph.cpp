@@ -88,6 +88,11 @@ void drawPill(Sketch& sketch, const DiscLine& line, Point center, const ServerFa
     sketch.centeredText(center, line.text, line.font, ink);
 }
 
+std::size_t lostBy(raft::ServerId server, const std::vector<LostFact>& lost) {
+    return static_cast<std::size_t>(
+        std::count_if(lost.begin(), lost.end(), [server](const LostFact& each) { return each.server == server; }));
+}
+
 /// The label of a lost entry's cell: its command, else its term.
 std::string lostLabel(const NamedEntry& lost) {
     return lost.command.empty() ? std::to_string(lost.entry.term) : lost.command;
@@ -95,7 +100,9 @@ std::string lostLabel(const NamedEntry& lost) {
 
 void drawWords(Sketch& sketch, const ServerGlyph& glyph, const DiscColors& colors) {
     const ServerFact& fact = glyph.fact;
-    const auto lines = discWords(fact, glyph.seat.radius, glyph.layout.sizes, sketch.measure(), glyph.words);
+    const bool isBare = glyph.layout.rows && !glyph.layout.rows->areNamesInDiscs;
+    const auto lines = isBare ? std::vector<DiscLine>()
+                              : discWords(fact, glyph.seat.radius, glyph.layout.sizes, sketch.measure(), glyph.words);
     for (const DiscLine& line : lines) {
         const Point center = glyph.seat.center + Point{0, line.y};
         if (line.part == DiscPart::term)
@@ -110,7 +117,7 @@ void drawWords(Sketch& sketch, const ServerGlyph& glyph, const DiscColors& color
     if (!fact.leads() || isCrowned || glyph.layout.sizes.detail == Detail::dot)
         return;
     // A crown that does not fit into the disc sits on top of it.
-    const double scale = std::max(0.42, glyph.seat.radius / 58 * 0.7);
+    const double scale = std::max(0.42, glyph.seat.radius / 58 * (glyph.layout.rows ? 1.4 : 0.7));
     drawCrown(sketch, glyph.seat.center - Point{0, glyph.layout.edgeOf(glyph.seat)}, scale, sketch.theme().ink);
 }
 
@@ -256,7 +263,7 @@ Rect ServerGlyph::placeBeside(Size size) const {
 }
 
 void ServerGlyph::drawCount(Sketch& sketch) const {
-    if (fact.votes.empty() || fact.health == Health::stopped)
+    if (fact.votes.empty() || fact.health == Health::stopped || layout.rows)
         return;
     const auto lines = discWords(fact, seat.radius, layout.sizes, sketch.measure(), words);
     if (!lines.empty() && lines.front().part == DiscPart::sign)
@@ -357,7 +364,11 @@ void ServerGlyph::drawTail(Sketch& sketch, const std::vector<LostFact>& lost) co
     if (!shown.dots.empty()) {
         sketch.show(tailId(fact.id));
         hideBehind(shown.dots);
-        sketch.centeredText(shown.dots.center(), "…", font, sketch.theme().soft);
+        // Their number keeps a long log from looking shorter than one that is shown whole.
+        const raft::Index first = shown.cells.empty() ? fact.tail.back().index + 1 : shown.cells.front().second.index;
+        const std::string count = std::to_string(first - 1 - fact.snapshotIndex) + "+";
+        const bool fits = sketch.measure().width(count, font) <= shown.dots.width;
+        sketch.centeredText(shown.dots.center(), fits ? count : "…", font, sketch.theme().soft);
     }
     for (const auto& [cell, entry] : shown.cells) {
         sketch.show(entryId(fact.id, entry.index));
@@ -366,9 +377,10 @@ void ServerGlyph::drawTail(Sketch& sketch, const std::vector<LostFact>& lost) co
         const bool fits = sketch.measure().width(label, font) <= cell.width;
         drawEntry(sketch, cell, entry, fits ? label : std::to_string(entry.term), font);
     }
-    const std::string word = words.say(QT_TRANSLATE_NOOP("text", "lost"));
+    const std::string word = words.say(lostCount(lostBy(fact.id, lost)));
     const double wordWidth = sketch.measure().width(word, font);
-    for (const auto& [cell, entry] : lostCells(lost, sketch.measure())) {
+    if (const auto mark = lostCell(lost, sketch.measure())) {
+        const auto& [cell, entry] = *mark;
         sketch.show({Subject::lostEntry, fact.id, 0, entry.entry.index});
         drawEntry(sketch, cell, entry.entry, lostLabel(entry), font);
         const double beside =
@@ -377,28 +389,25 @@ void ServerGlyph::drawTail(Sketch& sketch, const std::vector<LostFact>& lost) co
     }
 }
 
-std::vector<std::pair<Rect, NamedEntry>> ServerGlyph::lostCells(const std::vector<LostFact>& lost,
-                                                                const TextMeasure& measure) const {
-    std::vector<std::pair<Rect, NamedEntry>> cells;
-    if (seat.tail.empty())
-        return cells;
+std::optional<std::pair<Rect, NamedEntry>> ServerGlyph::lostCell(const std::vector<LostFact>& lost,
+                                                                 const TextMeasure& measure) const {
+    const auto first =
+        std::find_if(lost.begin(), lost.end(), [this](const LostFact& each) { return each.server == fact.id; });
+    if (seat.tail.empty() || first == lost.end())
+        return std::nullopt;
     const Font font{layout.sizes.tailFont, Weight::semiBold};
-    const double word = measure.width(words.say(QT_TRANSLATE_NOOP("text", "lost")), font) + font.size * 0.4;
-    double y = seat.tail.bottom() + 4;
-    for (const LostFact& each : lost) {
-        if (each.server != fact.id)
-            continue;
-        const double width = measure.width(lostLabel(each.lost), font) + font.size;
-        const double whole = width + word;
-        const Rect place{seat.tailOnRight ? seat.tail.left() : seat.tail.right() - whole, y, whole,
-                         seat.tail.height - 2};
-        if (!layout.isClear(place))
-            break;
-        cells.emplace_back(Rect{seat.tailOnRight ? place.left() : place.right() - width, y, width, place.height},
-                           each.lost);
-        y += place.height + 4;
+    const double width = measure.width(lostLabel(first->lost), font) + font.size;
+    const double whole = width + measure.width(words.say(lostCount(lostBy(fact.id, lost))), font) + font.size * 0.4;
+    for (const double y : {seat.tail.bottom() + 4, seat.tail.top() - seat.tail.height - 2}) {
+        for (const double away : {0.0, font.size, 2 * font.size}) {
+            const Rect place{seat.tailOnRight ? seat.tail.left() + away : seat.tail.right() - whole - away, y, whole,
+                             seat.tail.height - 2};
+            if (layout.isClear(place))
+                return std::pair(Rect{seat.tailOnRight ? place.left() : place.right() - width, y, width, place.height},
+                                 first->lost);
+        }
     }
-    return cells;
+    return std::nullopt;
 }
 
 std::pair<Rect, double> ServerGlyph::badgesPlace(const std::vector<Badge>& badges, const TextMeasure& measure) const {
@@ -449,7 +458,7 @@ void ServerGlyph::drawDifference(Sketch& sketch) const {
     const double least = 11 * layout.sizes.texts.unit;
     const double size = std::max(least, layout.sizes.scaled(10));
     // On the edge, from the upper left downwards, they cover neither name nor crown.
-    const double distance = 1.1 * layout.edgeOf(seat);
+    const double distance = std::max(1.1 * layout.edgeOf(seat), layout.rows ? 2 * size : 0);
     const double apart = 2 * std::asin(std::min(1.0, (size + 1) / distance));
     const auto placeOf = [&](std::size_t position) {
         const double angle = -0.75 * std::numbers::pi - apart * static_cast<double>(position);

@@ -58,9 +58,9 @@ struct ServerGlyph {
         std::vector<std::pair<Rect, EntryFact>> cells;
     };
     Tail tail(const TextMeasure& measure) const;
-    /// The places of the entries that this server lost, each with its entry; those without room are left out.
-    std::vector<std::pair<Rect, NamedEntry>> lostCells(const std::vector<LostFact>& lost,
-                                                       const TextMeasure& measure) const;
+    /// The first entry that this server lost, which stands for all of them, and its place; nothing without room.
+    std::optional<std::pair<Rect, NamedEntry>> lostCell(const std::vector<LostFact>& lost,
+                                                        const TextMeasure& measure) const;
     /// The place of the signs, empty if none is shown; and the size of their text, 0 if only the signs fit.
     std::pair<Rect, double> badgesPlace(const std::vector<Badge>& badges, const TextMeasure& measure) const;
 

@@ -3,10 +3,12 @@
 
 #include "widgets/scene/picture/Sketch.h"
 #include "widgets/scene/stage/ClientGlyph.h"
+#include "widgets/scene/stage/DiscWords.h"
 #include "widgets/scene/stage/Division.h"
 #include "widgets/scene/stage/LinkGlyph.h"
 #include "widgets/scene/stage/MajorityRings.h"
 #include "widgets/scene/stage/MessageGlyph.h"
+#include "widgets/scene/stage/Rows.h"
 #include "widgets/scene/stage/ServerGlyph.h"
 #include "widgets/scene/stage/StageWords.h"
 
@@ -66,42 +68,37 @@ int weightOf(MessageShape shape) {
     return 4;
 }
 
+StageLayout layoutFor(const StageFacts& facts, const ShownLogs& logs, const Frame& frame, const Canvas& canvas,
+                      const StageSurroundings& surroundings) {
+    return frame.options.hasRows() ? rowsLayout(facts, logs, frame, canvas)
+                                   : stageLayout(facts, frame.options, canvas.size, surroundings);
+}
+
 class StagePainter {
 public:
-    StagePainter(const StageFacts& facts, const Frame& frame, const Canvas& canvas,
+    StagePainter(StageFacts facts, const ShownLogs& logs, const Frame& frame, const Canvas& canvas,
                  const StageSurroundings& surroundings = {})
-        : facts_(facts)
+        : facts_(std::move(facts))
+        , logs_(logs)
         , frame_(frame)
         , canvas_(canvas)
         , labels_(surroundings.labels)
-        , layout_(stageLayout(facts, frame.options, canvas.size, surroundings))
-        , division_(divisionOf(facts, layout_, frame.options, canvas.size))
+        , layout_(layoutFor(facts_, logs, frame, canvas, surroundings))
+        , division_(layout_.rows ? Division() : divisionOf(facts_, layout_, frame.options, canvas.size))
         , wantedLines_(wantedLines()) {
-        for (std::size_t i = 0; i < facts.servers.size(); ++i)
-            glyphs_.push_back({facts.servers[i], layout_.seats[i], layout_, canvas.words, &labels_});
+        shortenNames();
+        for (std::size_t i = 0; i < facts_.servers.size(); ++i)
+            glyphs_.push_back({facts_.servers[i], layout_.seats[i], layout_, canvas.words, &labels_});
         if (surroundings.isStill)
             taken_ = placesOfEntries();
-        for (const MessageFact& message : facts.messages) {
+        for (const MessageFact& message : facts_.messages) {
             if (const auto drawn = drawnMessage(message))
                 addMessage(*drawn);
         }
     }
 
     Picture picture() const {
-        Picture picture{canvas_.size, canvas_.theme.stage, {}, {}};
-        // Rings around the selection pass behind votes. On a cramped stage, messages pass behind servers, but not
-        // behind the ends of logs below them, except for those that a lesson points at.
-        picture.layers = {ground(), selection()};
-        if (layout_.isCramped) {
-            picture.layers.push_back(tails(false));
-            picture.layers.push_back(messages());
-            picture.layers.push_back(tails(true));
-        }
-        picture.layers.push_back(bodies());
-        picture.layers.push_back(timers());
-        if (!layout_.isCramped)
-            picture.layers.push_back(messages());
-        picture.layers.push_back(stageWords(facts_, frame_, layout_, division_, canvas_));
+        Picture picture = layout_.rows ? inRows() : inRing();
         addLinkHits(picture.hits);
         addServerHits(picture.hits);
         for (const std::vector<Point>& line : wantedLines_) {
@@ -123,6 +120,69 @@ public:
 private:
     Sketch sketch() const { return {canvas_.theme, canvas_.measure}; }
 
+    /// Rings around the selection pass behind votes. On a cramped stage, messages pass behind servers and their logs.
+    [[nodiscard]] Picture inRing() const {
+        Picture picture{canvas_.size, canvas_.theme.stage, {ground(), selection()}, {}};
+        if (layout_.isCramped) {
+            picture.layers.push_back(messages());
+            // In a recording, nobody can step until a message comes out again.
+            picture.layers.insert(picture.layers.end() - (frame_.options.isRecording ? 1 : 0), tails());
+        }
+        picture.layers.push_back(bodies());
+        picture.layers.push_back(timers());
+        if (!layout_.isCramped)
+            picture.layers.push_back(messages());
+        picture.layers.push_back(stageWords(facts_, frame_, layout_, division_, canvas_));
+        return picture;
+    }
+
+    [[nodiscard]] Picture inRows() const {
+        Picture picture = rowsPicture(facts_, logs_, frame_, layout_, canvas_);
+        for (const auto layer : {&StagePainter::ground, &StagePainter::selection, &StagePainter::bodies,
+                                 &StagePainter::timers, &StagePainter::messages})
+            picture.layers.insert(picture.layers.end() - 1, (this->*layer)());
+        return picture;
+    }
+
+    void shortenNames() {
+        const StageSizes& sizes = layout_.sizes;
+        const bool isBeside = layout_.rows && !layout_.rows->areNamesInDiscs;
+        if (!isBeside && sizes.detail == Detail::dot)
+            return;
+        const double inner = sizes.radius - sizes.rim / 2;
+        const double room =
+            isBeside ? layout_.area.width / 6 : inner * (sizes.detail == Detail::name ? 1.8 : kNameRoom);
+        const Font font =
+            isBeside ? labelFont(layout_.rows->logs, Weight::bold) : Font{sizes.texts.leastName, Weight::bold};
+        const std::vector<std::string> names = fittingNames(facts_, canvas_.measure, font, room);
+        // A vote stands where the disc is narrow, or after a term.
+        const Font small{sizes.texts.least, Weight::medium};
+        const std::vector<std::string> votes = fittingNames(
+            facts_, canvas_.measure, small, layout_.rows ? 2.4 * small.size : std::max(2.4 * small.size, 0.62 * inner));
+        for (std::size_t i = 0; i < names.size(); ++i) {
+            ServerFact& fact = facts_.servers[i];
+            fact.name = names[i];
+            if (const ServerFact* chosen = facts_.find(fact.votedFor))
+                fact.votedForName = votes[static_cast<std::size_t>(chosen - facts_.servers.data())];
+        }
+    }
+
+    /// In rows, no message reaches the discs or the logs beyond them.
+    [[nodiscard]] DrawnMessage keptOnArcs(DrawnMessage drawn) const {
+        if (!layout_.rows)
+            return drawn;
+        const double half = layout_.sizes.glyph / 2 + 2;
+        const Rect& arcs = layout_.rows->arcs;
+        const auto across = [&] {
+            return drawn.reach * std::abs(std::cos(drawn.angle)) + half * std::abs(std::sin(drawn.angle));
+        };
+        if (2 * across() > arcs.width)
+            drawn.angle = std::copysign(std::numbers::pi / 2, std::sin(drawn.angle));
+        drawn.center.x = std::max(std::min(drawn.center.x, arcs.right() - across()), arcs.left() + across());
+        drawn.center.y = std::max(std::min(drawn.center.y, arcs.bottom() - drawn.reach), arcs.top() + drawn.reach);
+        return drawn;
+    }
+
     std::optional<DrawnMessage> drawnMessage(const MessageFact& message) const {
         if (!layout_.hasRoute(message.from, message.to))
             return std::nullopt;
@@ -131,8 +191,12 @@ private:
         // Messages queued at a paused server line up behind one another.
         const double back = message.queued > 1 ? (message.queued - 1) * layout_.sizes.glyph * 0.4 : 0;
         const double whole = std::max(1.0, route.length());
-        const double part = freePart(route, std::clamp(message.part - back / whole, 0.0, 1.0), reach);
-        return DrawnMessage{message, route.at(part), std::round(route.angle(part) / kAngleStep) * kAngleStep, reach};
+        const double gone = std::clamp(message.part - back / whole, 0.0, 1.0);
+        // All arcs of a server meet at its disc, where their messages would cover each other.
+        const double part = layout_.rows ? 0.34 + 0.5 * gone : freePart(route, gone, reach);
+        // On an arc the angle changes all the time, and each one needs an image of its own.
+        const double step = layout_.rows ? 5 * kAngleStep : kAngleStep;
+        return keptOnArcs({message, route.at(part), std::round(route.angle(part) / step) * step, reach});
     }
 
     /// The places of all entries beside the servers, and of those that they lost.
@@ -141,8 +205,8 @@ private:
         for (const ServerGlyph& glyph : glyphs_) {
             for (const auto& [cell, entry] : glyph.tail(canvas_.measure).cells)
                 places.push_back(cell);
-            for (const auto& [cell, entry] : glyph.lostCells(facts_.lost, canvas_.measure))
-                places.push_back(cell);
+            if (const auto lost = glyph.lostCell(facts_.lost, canvas_.measure))
+                places.push_back(lost->first);
         }
         return places;
     }
@@ -173,7 +237,7 @@ private:
             return isAlike(each.fact, drawn.fact) && distance(each.onRoute, drawn.center) < layout_.sizes.glyph * 0.9;
         });
         if (alike == drawn_.end())
-            drawn_.push_back(besideOthers(drawn, {first, drawn_.end()}));
+            drawn_.push_back(keptOnArcs(besideOthers(drawn, {first, drawn_.end()})));
         else
             ++alike->count;
     }
@@ -211,7 +275,8 @@ private:
         Sketch sketch = this->sketch();
         drawDivision(sketch, division_, layout_, canvas_.size);
         drawLinks(sketch, facts_, layout_, division_);
-        drawMajorityRings(sketch, facts_, layout_, canvas_.words);
+        if (!layout_.rows)
+            drawMajorityRings(sketch, facts_, layout_, canvas_.words);
         sketch.show(wantedLineId());
         for (const std::vector<Point>& line : wantedLines_) {
             const double width = std::max(4.0, layout_.sizes.scaled(6));
@@ -246,7 +311,8 @@ private:
     bool isNamedBeside(const ServerFact& fact) const {
         constexpr std::size_t kFew = 5;
         const bool isChosen = frame_.selected && frame_.selected->server == fact.id;
-        return layout_.sizes.detail == Detail::dot && (facts_.servers.size() <= kFew || isChosen || fact.leads());
+        return !layout_.rows && layout_.sizes.detail == Detail::dot &&
+               (facts_.servers.size() <= kFew || isChosen || fact.leads());
     }
 
     Layer bodies() const {
@@ -267,17 +333,12 @@ private:
         return std::move(sketch).layer(LayerKind::bodies, true);
     }
 
-    /// The ends of logs, where they lie between the servers: either those that a lesson points at, or the others.
-    Layer tails(bool isPointedAt) const {
+    /// The ends of logs, where they lie between the servers.
+    [[nodiscard]] Layer tails() const {
         Sketch sketch = this->sketch();
-        for (const ServerGlyph& glyph : glyphs_) {
-            const auto isMeant = [&](const Id& id) { return id.server == glyph.fact.id && !cellsOf(id).empty(); };
-            const auto& pointedAt = frame_.options.lesson.pointedAt;
-            if (std::any_of(pointedAt.begin(), pointedAt.end(), isMeant) == isPointedAt)
-                glyph.drawTail(sketch, facts_.lost);
-        }
-        if (isPointedAt)
-            markEntries(sketch);
+        for (const ServerGlyph& glyph : glyphs_)
+            glyph.drawTail(sketch, facts_.lost);
+        markEntries(sketch);
         return std::move(sketch).layer(LayerKind::bodies, true);
     }
 
@@ -346,8 +407,7 @@ private:
     void mark(Sketch& sketch, const Id& id) const {
         sketch.show(id);
         if (id.subject == Subject::link && layout_.find(id.server) != nullptr && layout_.find(id.peer) != nullptr) {
-            const Route line = linkLine(layout_, id.server, id.peer);
-            sketch.line(line.from, line.to, marker(10));
+            drawRoute(sketch, linkLine(layout_, id.server, id.peer), marker(10));
         }
         for (const ClientSeat& seat : layout_.clients) {
             if (id == idOf(seat))
@@ -362,11 +422,31 @@ private:
         Sketch sketch = this->sketch();
         for (const Id& id : frame_.options.lesson.pointedAt)
             mark(sketch, id);
+        if (layout_.rows && !logs_.isBoard())
+            drawChosenArcs(sketch);
         if (frame_.hovered && frame_.hovered != frame_.selected)
             drawChosen(sketch, *frame_.hovered, false);
         if (frame_.selected)
             drawChosen(sketch, *frame_.selected, true);
         return std::move(sketch).layer(LayerKind::selection, true);
+    }
+
+    /// The selected server shows its links, so that they can be found and cut; the open message shows its way.
+    void drawChosenArcs(Sketch& sketch) const {
+        const bool isServer = frame_.selected && frame_.selected->subject == Subject::server;
+        for (const Seat& other : layout_.seats) {
+            if (!isServer || !layout_.hasRoute(frame_.selected->server, other.id) ||
+                layout_.seats.size() > kMostLinksToHit ||
+                frame_.cluster.network().isCut(frame_.selected->server, other.id))
+                continue;
+            sketch.show(linkId(frame_.selected->server, other.id));
+            drawRoute(sketch, layout_.arc(frame_.selected->server, other.id, false), {canvas_.theme.line, 1.2, {}});
+        }
+        if (const auto open = openMessage(frame_); open && layout_.hasRoute(open->message->from, open->message->to)) {
+            sketch.show({Subject::opened, 0, 0, open->id});
+            drawRoute(sketch, layout_.arc(open->message->from, open->message->to, open->message->isReply()),
+                      {canvas_.theme.accent, 1.8, {}});
+        }
     }
 
     void drawChosen(Sketch& sketch, const Id& id, bool selected) const {
@@ -441,16 +521,26 @@ private:
             return;
         sketch.show({Subject::loss, 0, 0, loss.message.id});
         sketch.fade(0.5 * (1 - loss.faded));
-        drawMessage(sketch, loss.message, poseOf(*drawn));
+        // Arcs lie so close together that lost messages would hide the others.
+        if (!layout_.rows)
+            drawMessage(sketch, loss.message, poseOf(*drawn));
         sketch.fade(std::min(1.0, 2 * (1 - loss.faded)));
-        sketch.cross(drawn->center, layout_.sizes.glyph * 0.3, {canvas_.theme.danger, layout_.sizes.glyph * 0.12, {}});
+        const double size = layout_.sizes.glyph * (layout_.rows ? 0.7 : 1);
+        sketch.cross(drawn->center, size * 0.3, {canvas_.theme.danger, size * 0.12, {}});
         sketch.fade(1);
     }
 
     void addLinkHits(std::vector<HitShape>& hits) const {
+        if (logs_.isBoard())
+            return;
+        const std::vector<Id> busy = layout_.rows ? busyLinks(facts_) : std::vector<Id>();
         const auto add = [&](raft::ServerId low, raft::ServerId high) {
+            // Among arcs, one that is drawn wins over one that appears only under the pointer.
+            const bool isDrawn = !layout_.rows || std::binary_search(busy.begin(), busy.end(), linkId(low, high)) ||
+                                 frame_.selected == serverId(low) || frame_.selected == serverId(high);
             const Route line = linkLine(layout_, low, high);
-            hits.push_back({HitShape::Band{line.from, line.to, kSmallestHit / 2}, kLinkRank, linkId(low, high)});
+            hits.push_back({HitShape::Band{line.from, line.to, kSmallestHit / 2, line.bulge}, isDrawn ? kLinkRank : 0,
+                            linkId(low, high)});
         };
         if (facts_.servers.size() > kMostLinksToHit) {
             for (const LinkFact& link : facts_.links)
@@ -475,15 +565,17 @@ private:
                      kPartRank, voteId(fact.id, fact.votes[v].voter)});
             for (const auto& [cell, entry] : glyph.tail(canvas_.measure).cells)
                 hits.push_back({hitArea(cell), kPartRank, entryId(fact.id, entry.index)});
-            for (const auto& [cell, lost] : glyph.lostCells(facts_.lost, canvas_.measure))
-                hits.push_back({hitArea(cell), kPartRank, {Subject::lostEntry, fact.id, 0, lost.entry.index}});
+            if (const auto lost = glyph.lostCell(facts_.lost, canvas_.measure))
+                hits.push_back(
+                    {hitArea(lost->first), kPartRank, {Subject::lostEntry, fact.id, 0, lost->second.entry.index}});
             const Rect badges = glyph.badgesPlace(badgesOf(fact, canvas_.words), canvas_.measure).first;
-            if (!badges.empty())
+            if (!badges.empty() && !layout_.rows)
                 hits.push_back({hitArea(badges), kPartRank, {Subject::condition, fact.id, 0, 0}});
         }
     }
 
-    const StageFacts& facts_;
+    StageFacts facts_;
+    const ShownLogs& logs_;
     const Frame& frame_;
     const Canvas& canvas_;
     EntryLabels labels_;
@@ -499,19 +591,23 @@ private:
 } // namespace
 
 Picture stage(const StageFacts& facts, const Frame& frame, const Canvas& canvas) {
-    return StagePainter(facts, frame, canvas).picture();
+    return StagePainter(facts, logsOf(frame), frame, canvas).picture();
 }
 
 Picture stage(const Frame& frame, const Canvas& canvas, const StageSurroundings& surroundings) {
     if (!frame.options.lesson.reveals)
-        return StagePainter(factsOf(frame), frame, canvas, surroundings).picture();
+        return StagePainter(factsOf(frame), logsOf(frame), frame, canvas, surroundings).picture();
     StageSurroundings plain = surroundings;
     plain.labels = commandLabels(frame.cluster);
-    return StagePainter(factsOf(frame), frame, canvas, plain).picture();
+    return StagePainter(factsOf(frame), logsOf(frame), frame, canvas, plain).picture();
 }
 
-StageLayout stageLayout(const Frame& frame, Size size, const StageSurroundings& surroundings) {
-    return stageLayout(factsOf(frame), frame.options, size, surroundings);
+Picture stage(const StageFacts& facts, const ShownLogs& logs, const Frame& frame, const Canvas& canvas) {
+    return StagePainter(facts, logs, frame, canvas).picture();
+}
+
+StageLayout stageLayout(const Frame& frame, const Canvas& canvas, const StageSurroundings& surroundings) {
+    return layoutFor(factsOf(frame), logsOf(frame), frame, canvas, surroundings);
 }
 
 } // namespace scene

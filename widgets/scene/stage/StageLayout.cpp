@@ -109,9 +109,7 @@ std::vector<double> equalParts(std::size_t count, double rx, double ry) {
     return angles;
 }
 
-bool hasTails(const StageSizes& sizes) {
-    return sizes.detail == Detail::full || (sizes.tailsBelow && sizes.detail == Detail::term);
-}
+bool hasTails(const StageSizes& sizes) { return sizes.detail >= Detail::term; }
 
 /// The rectangle of a tail relative to its server's centre: to one side, at half the angle at which the server faces up
 /// or down, and outside everything around the server. On a narrow stage it is below the server.
@@ -385,6 +383,17 @@ std::optional<StageLayout> withTailsBelow(Task task, double most) {
     return found;
 }
 
+/// The layout for a low stage, such as the one above a lesson: no room for roles, but for logs beside the discs.
+std::optional<StageLayout> lowWithTails(Task task, double most) {
+    const double least = kTermRadius * task.texts.unit;
+    if (!task.mayBeCramped || task.hasLogsBeside || task.crowd.servers > kMostWithTailsBelow || most < least ||
+        task.area.width < 2 * task.area.height)
+        return std::nullopt;
+    task.isTight = task.crowd.isCramped = true;
+    task.flattest = 3;
+    return withTails(task, least, std::min(most, 1.2 * least));
+}
+
 StageLayout bestLayout(const Task& task) {
     const double unit = task.texts.unit;
     const double most = std::min(task.area.width, task.area.height) * (task.crowd.servers == 1 ? 0.24 : 0.18);
@@ -409,6 +418,8 @@ StageLayout bestLayout(const Task& task) {
         if (auto found = largest(tight, kFullRadius * unit, most, 0))
             return *found;
     }
+    if (auto low = lowWithTails(task, most))
+        return *low;
     const std::array<double, 5> steps{kLeastRadius, kNameRadius * unit, kTermRadius * unit, kFullRadius * unit, most};
     for (std::size_t band = steps.size() - 1; band > 0; --band) {
         const double high = band + 1 == steps.size() ? most : std::min(most, std::nextafter(steps[band], 0.0));
@@ -476,6 +487,8 @@ bool StageLayout::hasRoute(raft::ServerId from, raft::ServerId to) const {
 }
 
 Route StageLayout::route(raft::ServerId from, raft::ServerId to, bool reply, double reach) const {
+    if (rows)
+        return arc(from, to, reply);
     if (const ClientSeat* client = findClient(from))
         return clientRoute(*client, *find(to), reply, reach);
     if (const ClientSeat* client = findClient(to))

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "widgets/scene/frame/StageFacts.h"
+#include "widgets/scene/logs/LogGeometry.h"
 #include "widgets/scene/logs/MentionedCommands.h"
 #include "widgets/scene/stage/StageSizes.h"
 
@@ -33,14 +34,20 @@ enum class Clearance : std::uint8_t {
     names, ///< the text on servers
 };
 
-/// The path of a message: straight, or with one corner.
+/// The path of a message: straight, with one corner, or an arc.
 struct Route {
     Point from;
     Point to;
     std::optional<Point> via{};
+    /// Above 0 for an arc; see `arcBetween`.
+    double bulge = 0;
 
-    double length() const { return via ? distance(from, *via) + distance(*via, to) : distance(from, to); }
+    double length() const {
+        return via ? distance(from, *via) + distance(*via, to) : std::hypot(distance(from, to), 2 * bulge);
+    }
     Point at(double part) const {
+        if (bulge > 0)
+            return onCurve(arcBetween(from, to, bulge), part);
         if (!via)
             return between(from, to, part);
         const double first = distance(from, *via);
@@ -49,12 +56,28 @@ struct Route {
                              : between(*via, to, (gone - first) / std::max(1e-9, length() - first));
     }
     double angle(double part = 0) const {
+        if (bulge > 0)
+            return angleOf(at(part + 0.01) - at(part - 0.01));
         if (!via)
             return angleOf(to - from);
         return part * length() <= distance(from, *via) ? angleOf(*via - from) : angleOf(to - *via);
     }
     /// The same path in the other direction.
-    Route reversed() const { return {to, from, via}; }
+    Route reversed() const { return {to, from, via, bulge}; }
+};
+
+/// The parts of a stage in rows, from left to right. The discs stand between the arcs and the labels.
+struct RowsPlaces {
+    Rect arcs;
+    /// For role and term; without width on a narrow stage.
+    Rect labels;
+    LogGeometry logs;
+    /// For answers, or else for the signs of lasting conditions; without width if there are none.
+    Rect notes;
+    /// Below all of them, for hints.
+    Rect foot;
+    /// False if the names stand among the labels.
+    bool areNamesInDiscs = true;
 };
 
 /// The positions of everything on the stage.
@@ -69,6 +92,8 @@ struct StageLayout {
     std::vector<Seat> seats;         ///< by number
     std::vector<ClientSeat> clients; ///< by number, or one box for all
     bool wideClients = false;        ///< whether clients have room for more than their name
+    /// Nothing in the ring.
+    std::optional<RowsPlaces> rows;
 
     const Seat* find(raft::ServerId id) const;
     /// The radius of a server's disc including its ring.
@@ -81,6 +106,8 @@ struct StageLayout {
     /// The path of messages between two ends, which must have places and differ. `reach` is half the length of the
     /// message along its path. Replies run beside requests.
     Route route(raft::ServerId from, raft::ServerId to, bool reply, double reach) const;
+    /// The arc between two ends in rows.
+    [[nodiscard]] Route arc(raft::ServerId from, raft::ServerId to, bool reply) const;
     /// The path through the inside of the ellipse, deep enough for both tracks: for servers that are too close together
     /// or have others between them.
     Route innerRoute(const Seat& a, const Seat& b, bool reply, double half) const;
@@ -109,7 +136,7 @@ struct StageSurroundings {
     EntryLabels labels{};
 };
 
-/// The layout for these servers and clients in a picture of this size.
+/// The ring for these servers and clients in a picture of this size.
 StageLayout stageLayout(const StageFacts& facts, const ViewOptions& options, Size size,
                         const StageSurroundings& surroundings = {});
 

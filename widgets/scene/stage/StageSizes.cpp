@@ -11,16 +11,6 @@ namespace scene {
 /// With this many servers or more, gaps are narrow and selection rings are tight.
 static constexpr std::size_t kCrowded = 26;
 
-TextSizes textSizes(const ViewOptions& options, double height) {
-    TextSizes sizes;
-    sizes.unit = std::clamp(options.textScale, 1.0, 3.0);
-    if (options.presentation)
-        sizes.unit = std::max(sizes.unit, height / 40 / kSmallestText);
-    sizes.least = kSmallestText * sizes.unit;
-    sizes.leastName = options.presentation ? std::max(sizes.least, height / 28) : sizes.least;
-    return sizes;
-}
-
 static Detail detailOf(double radius, double unit) {
     if (radius >= kFullRadius * unit)
         return Detail::full;

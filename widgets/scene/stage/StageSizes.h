@@ -2,6 +2,7 @@
 #pragma once
 
 #include "widgets/scene/frame/Frame.h"
+#include "widgets/scene/frame/TextSizes.h"
 #include "widgets/scene/picture/Geometry.h"
 #include "widgets/scene/picture/TextMeasure.h"
 
@@ -32,19 +33,6 @@ inline constexpr double kCornerHeight = 2;
 
 /// With more voters than this, a candidate's votes are counted instead of shown one by one.
 inline constexpr std::size_t kMostPips = 7;
-
-/// The required text sizes.
-struct TextSizes {
-    /// Scale factor for everything that grows with text.
-    double unit = 1;
-    double least = kSmallestText;     ///< any text
-    double leastName = kSmallestText; ///< names, terms and captions
-
-    friend bool operator==(const TextSizes&, const TextSizes&) = default;
-};
-
-/// The required text sizes in a picture of this height.
-TextSizes textSizes(const ViewOptions& options, double height);
 
 /// The properties of the cluster that affect sizes.
 struct Crowd {

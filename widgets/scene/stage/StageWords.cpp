@@ -7,6 +7,7 @@
 #include "widgets/scene/picture/Joining.h"
 #include "widgets/scene/picture/Sketch.h"
 #include "widgets/scene/stage/MajorityRings.h"
+#include "widgets/scene/stage/MessageCard.h"
 #include "widgets/scene/stage/ServerGlyph.h"
 
 #include <algorithm>
@@ -49,6 +50,12 @@ public:
         // Badges go above the messages, so that they stay readable while one passes.
         for (std::size_t i = 0; i < facts_.servers.size(); ++i)
             ServerGlyph{facts_.servers[i], layout_.seats[i], layout_, canvas_.words}.drawBadges(sketch_);
+        for (std::size_t i = 0; layout_.sizes.pips && i < facts_.servers.size(); ++i) {
+            const std::size_t votes = facts_.servers[i].votes.size();
+            for (std::size_t vote = 0; vote < votes; ++vote)
+                taken_.push_back(
+                    around(layout_.pip(layout_.seats[i], vote, votes), 0, 0).grown(layout_.sizes.pipRadius + 2));
+        }
         if (const auto rings = majorityRingsPlace(facts_, layout_, canvas_.measure, canvas_.words))
             taken_.push_back(rings->whole);
         // A lesson can pause just as a request is leaving its client.
@@ -67,6 +74,8 @@ public:
             for (std::size_t i = 0; i < facts_.sides.size(); ++i)
                 drawSide(i);
         }
+        if (const auto open = openMessage(frame_))
+            drawMessageCard(sketch_, *open, wordsOf(*open, frame_.cluster, canvas_.words), layout_);
         return std::move(sketch_).layer(LayerKind::words, true);
     }
 
@@ -292,54 +301,22 @@ private:
         const Rect line{kFromEdge, y, 0, font.size};
         if (!facts_.blocked.empty()) {
             sketch_.show({Subject::condition, 0, 0, 0});
-            drawLines(blockedWords(), font, line, canvas_.theme.danger);
+            drawLines(blockedWords(facts_, canvas_.words), font, line, canvas_.theme.danger);
             return;
         }
-        // The audience of a presentation presses no keys.
-        const ViewOptions& options = frame_.options;
-        const bool givesHint =
-            frame_.hint.empty() && options.inWindow && !options.presentation && !options.lesson.isOpen;
-        const std::string hint = givesHint ? canvas_.words.say(stageHint(facts_)) : frame_.hint;
+        const std::string hint = shownHint(facts_, frame_, canvas_.words);
         if (hint.empty())
             return;
         sketch_.show({Subject::hint, 0, 0, 0});
         drawLines(hint, font, line, canvas_.theme.ink);
     }
 
-    std::string blockedWords() const {
-        if (std::find(facts_.blocked.begin(), facts_.blocked.end(), "") != facts_.blocked.end())
-            return canvas_.words.say(QT_TRANSLATE_NOOP("text", "All messages are blocked"));
-        return canvas_.words.say(
-            {QT_TRANSLATE_NOOP("text", "Blocked: %1"), {enumeration(facts_.blocked, canvas_.words)}});
-    }
-
-    std::string namesOf(const std::vector<raft::ServerId>& side, Font font, double room) const {
-        std::string names;
-        for (const raft::ServerId id : side) {
-            const ServerFact* fact = facts_.find(id);
-            names += (names.empty() ? "" : " ") + (fact != nullptr ? fact->name : std::string());
-        }
-        return elided(canvas_.measure, names, font, room);
-    }
-
     /// Labels the sides that the line being drawn would create, beside its end.
     void drawPreview() {
-        const auto sides = partedBy(layout_, frame_.partingLine, canvas_.size);
-        if (sides[0].empty() || sides[1].empty())
-            return;
         const Font font{std::max(layout_.sizes.texts.leastName, 15 * layout_.sizes.texts.unit), Weight::semiBold};
-        raft::Sides parts{sides[0], sides[1]};
-        if (!facts_.sides.empty()) {
-            raft::Sides present;
-            for (const SideFact& side : facts_.sides)
-                present.push_back(side.servers);
-            parts = raft::divided(present, parts);
-        }
-        const double room = canvas_.size.width * 0.7 / static_cast<double>(parts.size());
-        std::vector<std::string> names;
-        for (const auto& part : parts)
-            names.push_back(namesOf(part, font, room));
-        const std::string text = raft::listOf(names, " | ");
+        const std::string text = partingPreview(facts_, frame_, layout_, canvas_, font);
+        if (text.empty())
+            return;
         const Size size{canvas_.measure.width(text, font) + 12, font.size * 1.5};
         const Point end = frame_.partingLine.back();
         sketch_.show({Subject::partition, 0, 0, 0});
@@ -402,6 +379,19 @@ private:
         });
     }
 
+    /// Whether messages between neighbours, which fly furthest out, would pass over a place.
+    bool isAmongMessages(const Rect& place) const {
+        const Rect near = place.grown(layout_.sizes.track + layout_.sizes.glyph / 2);
+        const std::vector<Seat>& seats = layout_.seats;
+        for (std::size_t i = 0; i < seats.size(); ++i) {
+            for (const double part : {0.3, 0.4, 0.5, 0.6, 0.7}) {
+                if (near.contains(between(seats[i].center, seats[(i + 1) % seats.size()].center, part)))
+                    return true;
+            }
+        }
+        return false;
+    }
+
     /// Writes what a side can do at the free place nearest to the left end of the line between the sides.
     void drawSide(std::size_t number) {
         const SideFact& side = facts_.sides[number];
@@ -413,9 +403,12 @@ private:
         const double second = canvas_.measure.width(numbers, plain);
         const Point end = leftEnd(side);
         for (const bool isWhole : {true, false}) {
-            const double width = first + (isWhole ? size * 0.5 + second : 0);
-            const auto place =
-                nearestClear({width, size * 1.15}, end, [&](const Rect& each) { return isIn(number, each.grown(4)); });
+            const Size room{first + (isWhole ? size * 0.5 + second : 0), size * 1.15};
+            const auto isOnSide = [&](const Rect& each) { return isIn(number, each.grown(4)); };
+            auto place =
+                nearestClear(room, end, [&](const Rect& each) { return isOnSide(each) && !isAmongMessages(each); });
+            if (!place)
+                place = nearestClear(room, end, isOnSide);
             if (!place)
                 continue;
             const double middle = place->center().y;
@@ -468,6 +461,49 @@ raft::Text stageHint(const StageFacts& facts) {
         return QT_TRANSLATE_NOOP("text",
                                  "Election timers are manual. Select a server and press T to trigger its timeout.");
     return {};
+}
+
+std::string shownHint(const StageFacts& facts, const Frame& frame, const Words& words) {
+    // The audience of a presentation presses no keys.
+    const ViewOptions& options = frame.options;
+    const bool givesHint = frame.hint.empty() && options.inWindow && !options.presentation && !options.lesson.isOpen;
+    return givesHint ? words.say(stageHint(facts)) : frame.hint;
+}
+
+std::string blockedWords(const StageFacts& facts, const Words& words) {
+    if (facts.blocked.empty())
+        return {};
+    if (std::find(facts.blocked.begin(), facts.blocked.end(), "") != facts.blocked.end())
+        return words.say(QT_TRANSLATE_NOOP("text", "All messages are blocked"));
+    return words.say({QT_TRANSLATE_NOOP("text", "Blocked: %1"), {enumeration(facts.blocked, words)}});
+}
+
+std::string namesOn(const std::vector<raft::ServerId>& side, const StageFacts& facts) {
+    std::string names;
+    for (const raft::ServerId id : side) {
+        const ServerFact* fact = facts.find(id);
+        names += (names.empty() ? "" : " ") + (fact != nullptr ? fact->name : std::string());
+    }
+    return names;
+}
+
+std::string partingPreview(const StageFacts& facts, const Frame& frame, const StageLayout& layout, const Canvas& canvas,
+                           Font font) {
+    const auto sides = partedBy(layout, frame.partingLine, canvas.size);
+    if (sides[0].empty() || sides[1].empty())
+        return {};
+    raft::Sides parts{sides[0], sides[1]};
+    if (!facts.sides.empty()) {
+        raft::Sides present;
+        for (const SideFact& side : facts.sides)
+            present.push_back(side.servers);
+        parts = raft::divided(present, parts);
+    }
+    const double room = canvas.size.width * 0.7 / static_cast<double>(parts.size());
+    std::vector<std::string> names;
+    for (const auto& part : parts)
+        names.push_back(elided(canvas.measure, namesOn(part, facts), font, room));
+    return raft::listOf(names, " | ");
 }
 
 std::string mistakeWords(const MistakeFact& fact, const Words& words) {

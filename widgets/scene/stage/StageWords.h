@@ -22,4 +22,17 @@ std::array<std::string, 2> sideWords(const StageFacts& facts, std::size_t number
 /// A rule that is turned off, in words: "S3: A heartbeat clears its vote".
 std::string mistakeWords(const MistakeFact& fact, const Words& words);
 
+/// The frame's own hint, or else the stage's where it gives any.
+std::string shownHint(const StageFacts& facts, const Frame& frame, const Words& words);
+
+/// Which messages are blocked everywhere; empty if none are.
+std::string blockedWords(const StageFacts& facts, const Words& words);
+
+/// "S1 S4 S5"
+std::string namesOn(const std::vector<raft::ServerId>& side, const StageFacts& facts);
+
+/// The sides that the line being drawn would create: "S1 S4 S5 | S2 S3"; empty if it separates nothing.
+std::string partingPreview(const StageFacts& facts, const Frame& frame, const StageLayout& layout, const Canvas& canvas,
+                           Font font);
+
 } // namespace scene

@@ -2,6 +2,9 @@
 #include "widgets/scene/words/Describe.h"
 
 #include "raftcore/check/Mistakes.h"
+#include "raftcore/values/Typesetting.h"
+#include "widgets/scene/logs/EntryFates.h"
+#include "widgets/scene/logs/OpenMessage.h"
 #include "widgets/scene/picture/Joining.h"
 #include "widgets/scene/stage/DiscWords.h"
 #include "widgets/scene/stage/MajorityRings.h"
@@ -229,6 +232,20 @@ public:
         return {};
     }
 
+    [[nodiscard]] std::string answer(const Id& id) const {
+        const StageAnswers& answers = frame_.options.answers;
+        const std::vector<std::string> values{cluster_.nameOf(id.server), std::to_string(id.number)};
+        if (const EntryFate fate = fateOf(answers, cluster_, id.server, id.number); fate != EntryFate::unknown)
+            return labelled(words_.say({QT_TRANSLATE_NOOP("text", "%1 from index %2 on"), values}),
+                            words_.say(fateWords(fate)), words_);
+        for (const ServerAnswer& each : answers.servers) {
+            if (each.server == id.server && id.number == 0)
+                return raft::sideBySide(words_.say({QT_TRANSLATE_NOOP("text", "Could %1 win?"), values}),
+                                        Clauses(words_).addSpoken(each.verdict).addSpoken(each.voters).line());
+        }
+        return {};
+    }
+
     /// The conditions of a server, or what is blocked everywhere.
     std::string conditions(raft::ServerId id) const {
         const StageFacts& facts = this->facts();
@@ -286,6 +303,8 @@ private:
     std::string commandOf(const raft::Entry& entry) const {
         if (entry.configuration())
             return words_.say(QT_TRANSLATE_NOOP("text", "a configuration"));
+        if (entry.command() && !entry.command()->isNamed())
+            return words_.say(QT_TRANSLATE_NOOP("text", "a command"));
         return entry.command() ? entry.command()->text() : words_.say(QT_TRANSLATE_NOOP("text", "a no-op"));
     }
 
@@ -345,6 +364,10 @@ private:
             line.add({QT_TRANSLATE_NOOP("text", "entries %1 to %2"),
                       {std::to_string(append->prevLogIndex + 1),
                        std::to_string(append->prevLogIndex + append->entries.size())}});
+        if (const auto open = openMessage(frame_); open && open->id == flight.id && open->comparison) {
+            const MessageWords said = wordsOf(*open, cluster_, words_);
+            line.addSpoken(said.index).addSpoken(said.term).addSpoken(said.rest).addSpoken(said.outcome);
+        }
         if (message.isReply())
             line.add(message.isUndecided() ? raft::Text(QT_TRANSLATE_NOOP("text", "outcome unknown"))
                      : message.isDenial()  ? raft::Text(QT_TRANSLATE_NOOP("text", "no"))
@@ -417,6 +440,11 @@ std::string describe(const Frame& frame, std::optional<StageFacts>& facts, const
         return formatter.server(id.server);
     case Subject::message:
         return formatter.message(id.number);
+    case Subject::answer:
+        return formatter.answer(id);
+    case Subject::folded:
+        return words.say({QT_TRANSLATE_NOOP("text", "entries 1 to %2 of %1; scroll back to see them"),
+                          {frame.cluster.nameOf(id.server), std::to_string(id.number)}});
     case Subject::loss:
         return formatter.loss(id.number);
     case Subject::client:

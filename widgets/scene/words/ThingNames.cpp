@@ -11,13 +11,13 @@
 namespace scene {
 
 /// In the order of `Subject`.
-static constexpr std::array<const char*, 39> kKinds{
-    "",           "server",    "message",    "link",      "entry",       "timer",      "vote",       "votes",
-    "log",        "nextIndex", "matchIndex", "index",     "commitIndex", "loss",       "partition",  "sentence",
-    "rule",       "hint",      "band",       "bookmark",  "trouble",     "branch",     "present",    "snapshot",
-    "majorities", "client",    "clients",    "lostEntry", "committed",   "conditions", "difference", "event",
-    "side",       "operation", "value",      "witness",   "caption",     "control",    "mistake"};
-static_assert(static_cast<std::size_t>(Subject::mistake) + 1 == kKinds.size());
+static constexpr std::array<const char*, 43> kKinds{
+    "",          "server",     "message",    "link",        "entry",   "timer",     "vote",       "votes",  "log",
+    "nextIndex", "matchIndex", "index",      "commitIndex", "loss",    "partition", "sentence",   "rule",   "hint",
+    "band",      "bookmark",   "trouble",    "branch",      "present", "snapshot",  "majorities", "client", "clients",
+    "lostEntry", "committed",  "conditions", "difference",  "event",   "side",      "operation",  "value",  "witness",
+    "caption",   "control",    "mistake",    "answer",      "folded",  "term",      "fields"};
+static_assert(static_cast<std::size_t>(Subject::opened) + 1 == kKinds.size());
 
 /// A name without characters that are special to other programs; letters of all languages are kept.
 static std::string simple(std::string name) {

@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "widgets/scene/logs/LogGeometry.h"
+#include "widgets/scene/logs/OpenMessage.h"
+#include "widgets/scene/picture/Sketch.h"
+
+/// Draws a message above its receiver's log, each entry in its column.
+namespace scene {
+
+/// `lane` lies just above the receiver's row, whose upper edge is at `y`.
+void drawLane(Sketch& sketch, const OpenMessage& open, const MessageWords& said, const LogGeometry& geometry,
+              const Rect& lane, double y);
+
+} // namespace scene

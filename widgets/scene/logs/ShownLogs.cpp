@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "widgets/scene/logs/ShownLogs.h"
+
+#include "widgets/scene/frame/StageFacts.h"
+
+namespace scene {
+
+const raft::Log& ShownLogs::longest() const {
+    const auto isShorter = [](const auto* a, const auto* b) {
+        return a->persistent.log.lastIndex() < b->persistent.log.lastIndex();
+    };
+    return (*std::max_element(servers.begin(), servers.end(), isShorter))->persistent.log;
+}
+
+/// Logs that agree at an index agree before it (Log Matching), so long ones are bisected. Short ones are compared
+/// whole: runs that leave out a rule are there to show that this can fail.
+raft::Index ShownLogs::common() const {
+    constexpr raft::Index kComparedWhole = 100;
+    const auto agreeAt = [this](raft::Index index) {
+        std::optional<raft::Term> term;
+        return std::all_of(servers.begin(), servers.end(), [&](const raft::ServerState* server) {
+            const raft::Log& log = server->persistent.log;
+            if (!log.has(index))
+                return index <= log.baseIndex();
+            term = term.value_or(log.termAt(index));
+            return term == log.termAt(index);
+        });
+    };
+    raft::Index low = 0;
+    raft::Index high = longest().lastIndex();
+    for (const bool isShort = high <= kComparedWhole; low < high;) {
+        const raft::Index next = isShort ? low + 1 : (low + high + 1) / 2;
+        if (agreeAt(next))
+            low = next;
+        else
+            high = next - 1;
+    }
+    return low;
+}
+
+ShownLogs logsOf(const Frame& frame) {
+    ShownLogs logs;
+    for (const raft::Host& host : frame.cluster.hosts())
+        logs.servers.push_back(&host.server.state());
+    logs.committed = &frame.cluster.committed();
+    if (const raft::ServerId leader = shownLeader(frame); leader != 0)
+        logs.leader = &frame.cluster.server(leader);
+    return logs;
+}
+
+} // namespace scene
