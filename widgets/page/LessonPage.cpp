@@ -4,6 +4,7 @@
 #include "raftcore/files/ScenarioFile.h"
 #include "raftcore/history/scenario/ScenarioTexts.h"
 #include "raftcore/simulation/actions/ActionPlace.h"
+#include "widgets/page/RunView.h"
 #include "widgets/scene/frame/Pointing.h"
 #include "widgets/scene/words/OrderWords.h"
 
@@ -14,9 +15,11 @@ namespace scene {
 /// A sheet that is narrower than this has no room for the strip, at a text scale of 1.
 static constexpr double kPhone = 420;
 
-LessonPage::LessonPage(const raft::Lesson& lesson, bool isShipped, const TextMeasure& measure, const Words& words)
+LessonPage::LessonPage(const raft::Lesson& lesson, bool isShipped, const TextMeasure& measure, const Words& words,
+                       std::optional<Layout> layout)
     : measure_(measure)
-    , words_(words) {
+    , words_(words)
+    , layout_(layout) {
     std::vector<raft::Error> problems;
     const auto find = [&](const raft::LessonPart& part) {
         auto run = raft::readScenario(part.run);
@@ -40,7 +43,7 @@ void LessonPage::open(const raft::Scenario& scenario, raft::EventIndex events) {
         next->setSpeed(page_->speed());
     }
     page_ = std::move(next);
-    arrangedFor_.reset();
+    isNewPage_ = true;
     page_->setOnlyWishes(true);
 }
 
@@ -60,67 +63,28 @@ void LessonPage::call(const std::function<void(raft::GuidedRun&)>& verb) {
     arrange();
 }
 
-/// Whether the stage shows every log from its first entry on.
-static bool areLogsOnStage(Page& page) {
-    const PlacedPicture* stage = page.sheet().find(Part::stage);
-    const raft::Cluster& cluster = page.timeline().present();
-    for (const raft::ServerId id : cluster.servers()) {
-        const raft::Log& log = cluster.server(id).persistent.log;
-        if (log.lastIndex() > log.baseIndex() &&
-            (stage == nullptr || stage->picture.hitShape(entryId(id, log.baseIndex() + 1)) == nullptr))
-            return false;
-    }
-    return true;
-}
-
-/// Whether the table of logs has room for every server.
-static bool hasAllLogs(Page& page) {
-    const PlacedPicture* table = page.sheet().find(Part::logs);
-    if (table == nullptr)
-        return false;
-    for (const raft::ServerId id : page.timeline().present().servers()) {
-        if (table->picture.hitShape(serverId(id)) == nullptr)
-            return false;
-    }
-    return true;
-}
-
 static bool pointsAtPanel(const raft::LessonStep& step) {
     return std::any_of(step.highlights.begin(), step.highlights.end(),
                        [](const raft::Highlight& each) { return each.kind == raft::Highlight::Kind::panel; });
 }
 
-/// Shows the logs where the lesson needs them. A narrow sheet has them on the stage, below their servers. Long logs do
-/// not fit there, so they get a table until the step ends; the table replaces the stage if both do not fit. On a phone,
-/// the buttons also take priority over the strip.
+/// A lesson about logs has them in rows, or beside the ring where there is room. On a phone, the buttons take priority
+/// over the strip.
 void LessonPage::arrange() {
     const SheetLook& look = page_->look();
-    const raft::Stop& stop = lesson_->guide().stop();
-    const bool isWide = !isNarrow(look);
-    if (raft::isIntroduction(lesson_->guide().lesson()))
+    const raft::Guide& guide = lesson_->guide();
+    if (raft::isIntroduction(guide.lesson()))
         return page_->setParts({Part::stage});
-    const ArrangedFor now{stop.part, stop.step, look.size};
-    if (arrangedFor_ != now) {
-        arrangedFor_ = now;
-        Parts parts{Part::stage, Part::sentence, Part::controls};
-        // Of the panels that a step can point at, a page has only the strip.
-        if (look.size.width >= kPhone * look.options.textScale || pointsAtPanel(lesson_->guide().step()))
-            parts.insert(Part::strip);
-        if (isWide && raft::looksAtLogs(stop.lesson->lesson.parts[stop.part]))
-            parts.insert(Part::logs);
-        page_->setParts(std::move(parts));
-    }
-    if (isWide || !raft::looksAtLogs(lesson_->guide().step()) || look.parts.count(Part::stage) == 0)
-        return;
-    Parts parts = look.parts;
-    if (parts.count(Part::logs) == 0 && !areLogsOnStage(*page_)) {
+    const raft::LessonPart& part = guide.lesson().parts[guide.stop().part];
+    if (std::exchange(isNewPage_, false))
+        page_->setLayout(layout_.value_or(layoutOf(part, guide.part().scenario->view)));
+    Parts parts{Part::stage, Part::sentence, Part::controls};
+    // Of the panels that a step can point at, a page has only the strip.
+    if (look.size.width >= kPhone * look.options.textScale || pointsAtPanel(guide.step()))
+        parts.insert(Part::strip);
+    if (!isNarrow(look) && raft::looksAtLogs(part))
         parts.insert(Part::logs);
-        page_->setParts(parts);
-    }
-    if (parts.count(Part::logs) != 0 && (isSmall(look) || !hasAllLogs(*page_))) {
-        parts.erase(Part::stage);
-        page_->setParts(std::move(parts));
-    }
+    page_->setParts(std::move(parts));
 }
 
 void LessonPage::watch() {

@@ -29,7 +29,8 @@ class LessonPage : private raft::ShownRun {
 public:
     /// Starts a lesson that contains its scenarios. The measure and the words must outlive this object. The runs of a
     /// shipped lesson are in English, and are translated with these words.
-    LessonPage(const raft::Lesson& lesson, bool isShipped, const TextMeasure& measure, const Words& words);
+    LessonPage(const raft::Lesson& lesson, bool isShipped, const TextMeasure& measure, const Words& words,
+               std::optional<Layout> layout = {});
 
     [[nodiscard]] Page& page() { return *page_; }
     [[nodiscard]] LessonCard card() const {
@@ -53,25 +54,18 @@ private:
     void go(raft::EventIndex events) override { page_->goTo(events); }
     void playTo(raft::EventIndex events, raft::Tempo tempo) override;
     void arrange();
-    /// A step, identified by its part's index and its own, and a size.
-    struct ArrangedFor {
-        std::size_t part = 0;
-        std::size_t step = 0;
-        Size size;
-
-        friend bool operator==(const ArrangedFor&, const ArrangedFor&) = default;
-    };
     void deselect() override { page_->select({}); }
 
     const TextMeasure& measure_;
     const Words& words_;
+    /// The layout of all parts, if the author has chosen one.
+    std::optional<Layout> layout_;
     std::shared_ptr<const raft::PlayedLesson> played_;
     /// True if the run jumped to its playback target instead of playing there.
     bool hasJumped_ = false;
     /// The event count at which the reader last did what a step asks for.
     raft::EventIndex doneAt_ = 0;
-    /// The step and size that the current page's parts were chosen for; none for a new page.
-    std::optional<ArrangedFor> arrangedFor_;
+    bool isNewPage_ = true;
     std::unique_ptr<Page> page_;
     std::optional<raft::GuidedRun> lesson_;
 };

@@ -6,6 +6,7 @@
 #include "raftcore/simulation/actions/NetworkActions.h"
 #include "widgets/page/RunView.h"
 #include "widgets/scene/frame/BranchNames.h"
+#include "widgets/scene/frame/Choices.h"
 #include "widgets/scene/picture/Joining.h"
 #include "widgets/scene/sheet/Story.h"
 #include "widgets/scene/stage/Division.h"
@@ -47,6 +48,7 @@ Page::Page(const raft::Scenario& scenario, PageSettings settings, const TextMeas
     maker_.keepRoom(timeline_.moment().events, end_);
     const RunView view = readView(scenario.view, timeline_.present());
     look_.options.places = view.places;
+    look_.options.layout = settings_.layout.value_or(view.layout);
     look_.parts = settings_.parts;
     playback_.pace().setSpeed(settings_.speed);
     said_ = pageWords(scenario.title, settings_.watchOnly, words_);
@@ -60,6 +62,8 @@ void Page::setLook(SheetLook look) {
     look.parts = look_.parts;
     look.options.places = look_.options.places;
     look.options.lesson = look_.options.lesson;
+    look.options.layout = look_.options.layout;
+    look.options.answers = look_.options.answers;
     if (look == look_)
         return;
     look_ = std::move(look);
@@ -69,9 +73,23 @@ void Page::setLook(SheetLook look) {
 void Page::setParts(Parts parts, bool logsFirst) {
     if (parts == look_.parts && logsFirst == logsFirst_)
         return;
-    logsFirst_ = logsFirst;
+    if (!std::exchange(logsFirst_, logsFirst) && logsFirst && isNarrow(look_))
+        setLayout(Layout::rows);
     look_.parts = std::move(parts);
     touch();
+}
+
+void Page::setLayout(Layout layout) {
+    look_.options.layout = layout;
+    logsMoved_ = {};
+    sheet_.reset();
+}
+
+void Page::setAnswers(StageAnswers answers) {
+    if (look_.options.answers.empty() && !answers.empty())
+        setLayout(Layout::rows);
+    look_.options.answers = std::move(answers);
+    sheet_.reset();
 }
 
 SheetWords pageWords(const std::string& title, bool watchOnly, const Words& words) {
@@ -108,10 +126,8 @@ const Sheet& Page::sheet() {
     } else if (!sheet_) {
         said_.news = news_;
         SheetState state{isPlaying_, selected_, span(), settings_.hidesFuture};
-        state.showsLogs = showsLogs_;
         state.speed = speed();
         state.logsMoved = logsMoved_;
-        state.prefersLogs = logsFirst_;
         sheet_ = maker_.sheet(look_, said_, state);
         logsMoved_ = maker_.logsMoved();
     }
@@ -437,7 +453,10 @@ std::string Page::partition(std::vector<Point> line) {
     for (Point& each : line)
         each = each - Point{stage->place.x, stage->place.y};
     const Size size{stage->place.width, stage->place.height};
-    const auto sides = partedBy(maker_.layout(size), line, size);
+    const StageLayout layout = maker_.layout(size);
+    if (const raft::ServerId clicked = clickedRow(layout, line); clicked != 0)
+        return act(movedAcross(timeline_.present(), clicked));
+    const auto sides = partedBy(layout, line, size);
     if (line.size() < 2 || sides[0].empty() || sides[1].empty()) {
         showNews(words_.say(
             QT_TRANSLATE_NOOP("text", "That line separates nothing: all servers are on the same side of it.")));
@@ -458,10 +477,9 @@ std::optional<Id> Page::press(const Sheet::Hit& hit, Point place) {
     }
     if (hit.id.subject == Subject::control) {
         const auto control = static_cast<Control>(hit.id.number);
-        if (control == Control::logs) {
-            showsLogs_ = !showsLogs_;
-            touch();
-        } else if (control == Control::play)
+        if (control == Control::layout)
+            setLayout(otherLayout(look_.options.layout));
+        else if (control == Control::play)
             toggle();
         else
             step(control == Control::forward ? 1 : -1);

@@ -33,6 +33,8 @@ struct PageSettings {
     bool offersAll = false;
     /// The moment shown until the reader does something; none for the moment where the page begins.
     std::optional<raft::EventIndex> preview{};
+    /// None for that of the run's file.
+    std::optional<Layout> layout{};
 
     friend bool operator==(const PageSettings&, const PageSettings&) = default;
 };
@@ -81,9 +83,13 @@ public:
     /// Size, colours and text size; the parts stay.
     void setLook(SheetLook look);
     [[nodiscard]] const SheetLook& look() const { return look_; }
-    /// Shows these parts instead of those in the settings. With `logsFirst`, the stage gives way where the logs do not
-    /// fit beside it; otherwise a button switches between the two.
+    /// Shows these parts instead of those in the settings. With `logsFirst`, a sheet that has no room for them beside
+    /// the
+    /// ring changes to rows.
     void setParts(Parts parts, bool logsFirst = false);
+    void setLayout(Layout layout);
+    /// Writes answers into the rows; whoever does so takes them away when the moment changes.
+    void setAnswers(StageAnswers answers);
     /// The sheet of the present moment.
     [[nodiscard]] const Sheet& sheet();
 
@@ -148,7 +154,7 @@ public:
     std::optional<Id> press(const Sheet::Hit& hit, Point place);
     /// Goes to a moment on the strip.
     void scrub(double x);
-    /// Scrolls the table of logs, as far as it goes.
+    /// Scrolls the rows or the table of logs, as far as it goes.
     void scrollLogs(Point by);
 
     /// Everything that can be named, part by part.
@@ -182,8 +188,6 @@ private:
     bool hasArrived_ = false;
     /// Whether the preview is still shown.
     bool isPreview_ = false;
-    /// Whether the logs are shown instead of the stage, where there is no room for both.
-    bool showsLogs_ = false;
     bool logsFirst_ = false;
     std::optional<Id> selected_;
     std::string news_;

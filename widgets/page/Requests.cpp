@@ -12,6 +12,7 @@
 #include "raftcore/trace/Trace.h"
 #include "widgets/page/Explaining.h"
 #include "widgets/page/RequestFields.h"
+#include "widgets/page/RunView.h"
 #include "widgets/page/Touch.h"
 #include "widgets/scene/words/PanelContent.h"
 
@@ -49,6 +50,7 @@ PageSettings settingsOf(const Json& json) {
     settings.to = event(json, "to");
     settings.preview = event(json, "preview");
     settings.speed = number(json, "speed", settings.speed);
+    settings.layout = layoutNamed(text(json, "layout"));
     settings.watchOnly = flag(json, "watchOnly");
     settings.isOwn = flag(json, "own");
     settings.offersAll = flag(json, "all");
@@ -77,6 +79,8 @@ std::string settingsJson(const PageSettings& settings) {
         json["from"] = *settings.from;
     if (settings.to)
         json["to"] = *settings.to;
+    if (settings.layout)
+        json["layout"] = kLayoutNames[static_cast<std::size_t>(*settings.layout)];
     if (settings.preview)
         json["preview"] = *settings.preview;
     for (const Part part : settings.parts)
@@ -204,7 +208,8 @@ struct Answering {
             }
             if (isShipped)
                 raft::forEachText(lesson, translate);
-            link.lesson_ = std::make_unique<LessonPage>(lesson, isShipped, link.measure_, link.words_);
+            link.lesson_ = std::make_unique<LessonPage>(lesson, isShipped, link.measure_, link.words_,
+                                                        settingsOf(said.value("settings", Json::object())).layout);
             link.page_.reset();
             return;
         }
@@ -305,6 +310,10 @@ struct Answering {
         look.options.reducedMotion = flag(said, "reducedMotion");
         look.keptFree = std::clamp(number(said, "keptFree"), 0.0, look.size.height / 2);
         page().setLook(look);
+    }
+    /// Without a `name`, changes to the other one.
+    void layout() const {
+        page().setLayout(layoutNamed(text(said, "name")).value_or(otherLayout(page().look().options.layout)));
     }
     void play() const { page().play(); }
     void pause() const { page().pause(); }
@@ -466,6 +475,11 @@ struct Answering {
         link.offers_.clear();
         if (!id)
             return;
+        if (id->subject == Subject::answer) {
+            // The script has the proofs.
+            answer["provesFor"] = id->number == 0 ? page().timeline().present().nameOf(id->server) : "";
+            return;
+        }
         if (id->subject == Subject::rule || id->subject == Subject::sentence) {
             if (const auto rule = page().rule())
                 answer["rule"] = {{"title", rule->title}, {"text", rule->text}};
@@ -511,6 +525,7 @@ struct Answering {
         answer["branch"] = timeline.tree().nameOf(timeline.branch());
         answer["isPlaying"] = page().isPlaying();
         answer["speed"] = page().speed();
+        answer["layout"] = kLayoutNames[page().look().options.hasRows() ? 1 : 0];
         const auto& selected = page().selected();
         answer["selected"] = selected && selected->subject == Subject::server ? selected->server : 0;
         answer["news"] = page().news();
@@ -544,6 +559,7 @@ std::string Requests::answer(std::string_view request) {
         {"redo", &Answering::redo},         {"parts", &Answering::parts},
         {"cluster", &Answering::cluster},   {"scroll", &Answering::scroll},
         {"explain", &Answering::explain},   {"question", &Answering::question},
+        {"layout", &Answering::layout},
     };
     const Json said = Json::parse(request, nullptr, false);
     Json answer = Json::object();

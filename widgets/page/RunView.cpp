@@ -10,11 +10,23 @@
 
 namespace scene {
 
+std::optional<Layout> layoutNamed(const std::string& name) {
+    const auto found = std::find(kLayoutNames.begin(), kLayoutNames.end(), name);
+    return found == kLayoutNames.end() ? std::nullopt
+                                       : std::optional(static_cast<Layout>(found - kLayoutNames.begin()));
+}
+
+Layout layoutOf(const raft::LessonPart& part, const std::string& json) {
+    const auto said = layoutNamed(text(nlohmann::ordered_json::parse(json, nullptr, false), "layout"));
+    return said.value_or(raft::looksAtLogs(part) ? Layout::rows : Layout::ring);
+}
+
 RunView readView(const std::string& json, const raft::Cluster& cluster) {
     RunView view;
     const nlohmann::ordered_json said = nlohmann::ordered_json::parse(json, nullptr, false);
     if (const double speed = number(said, "speed"); speed > 0)
         view.speed = speed;
+    view.layout = layoutNamed(text(said, "layout")).value_or(Layout::ring);
     const auto places = said.find("servers");
     if (places == said.end())
         return view;

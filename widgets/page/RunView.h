@@ -2,6 +2,7 @@
 #pragma once
 
 #include "raftcore/history/Timeline.h"
+#include "widgets/scene/frame/Frame.h"
 #include "widgets/scene/picture/Geometry.h"
 
 #include <map>
@@ -16,7 +17,14 @@ struct RunView {
     /// Servers placed by hand, as shares of the stage.
     std::map<raft::ServerId, Point> places{};
     std::optional<double> speed{};
+    Layout layout = Layout::ring;
 };
+
+/// Nothing for a name that is not one of `kLayoutNames`.
+std::optional<Layout> layoutNamed(const std::string& name);
+
+/// A part of a lesson has the layout that the `view` of its run names; otherwise rows if it points at logs.
+Layout layoutOf(const raft::LessonPart& part, const std::string& json);
 
 /// Reads a `view`, a JSON object on one line; empty text gives nothing.
 RunView readView(const std::string& json, const raft::Cluster& cluster);

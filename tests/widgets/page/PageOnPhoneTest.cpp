@@ -251,7 +251,7 @@ TEST_F(PageOnPhone, AMessageBesideAnEntryLeavesItItsTaps) {
 
 TEST_F(PageOnPhone, TheMiddleOfAnEntryIsHitThoughAMarkStandsBelowIt) {
     openLesson("05-repairing-figure-7.md", 4);
-    const Point middle = placeOf(Part::logs, entryId(7, 11)).center();
+    const Point middle = placeOf(Part::stage, entryId(7, 11)).center();
 
     EXPECT_EQ(page().sheet().hitTest(middle)->id, entryId(7, 11));
     EXPECT_EQ(tappedAt(page().sheet(), middle + Point{0, 12}, false)->id, entryId(7, 11));

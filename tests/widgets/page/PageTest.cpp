@@ -352,7 +352,7 @@ TEST_F(PageTest, APageOpensWithItsPreviewAndPlaysFromTheBeginning) {
         });
     };
     const auto hasEntries = [this] {
-        return page->sheet().find(Part::logs)->picture.hitShape(entryId(1, 1)) != nullptr;
+        return page->sheet().find(Part::stage)->picture.hitShape(entryId(1, 1)) != nullptr;
     };
     EXPECT_TRUE(says("Press Play to see how it came to this."));
     EXPECT_TRUE(hasEntries());
@@ -375,18 +375,15 @@ TEST_F(PageTest, OnAPhoneAButtonShowsTheLogs) {
                                 "actions": [{"when": {"committed": 2}, "do": "expect", "servers": "all"}]})"),
         PageSettings(), measure, words);
     page->toEnd();
-    page->setLook({{914, 621}, makeTheme(ThemeKind::light), {}, {}});
-    EXPECT_EQ(page->sheet().find(Part::controls)->picture.hitShape(controlId(Control::logs)), nullptr);
-    for (const Size size : {Size{375, 480}, Size{375, 667}}) {
+    for (const Size size : {Size{375, 480}, Size{375, 667}, Size{914, 621}}) {
         page->setLook({size, makeTheme(ThemeKind::light), {}, {}});
-        press(Part::controls, controlId(Control::logs));
-        ASSERT_NE(page->sheet().find(Part::logs), nullptr) << size.height;
+        press(Part::controls, controlId(Control::layout));
+        EXPECT_EQ(page->sheet().find(Part::logs), nullptr);
         for (raft::ServerId server = 1; server <= 5; ++server)
-            EXPECT_NE(page->sheet().find(Part::logs)->picture.hitShape(serverId(server)), nullptr)
+            EXPECT_NE(page->sheet().find(Part::stage)->picture.hitShape(entryId(server, 1)), nullptr)
                 << server << " at " << size.height;
-        EXPECT_EQ(page->sheet().find(Part::stage), nullptr);
-        press(Part::controls, controlId(Control::logs));
-        EXPECT_NE(page->sheet().find(Part::stage), nullptr);
+        press(Part::controls, controlId(Control::layout));
+        EXPECT_EQ(page->look().options.layout, Layout::ring);
     }
 }
 
@@ -436,7 +433,7 @@ TEST_F(PageTest, EverythingOnTheStageHasAName) {
         names += item.words + "\n";
         EXPECT_GT(item.place.width, 0);
     }
-    for (const char* expected : {"S1, ", "Play", "One event back", "branch main"})
+    for (const char* expected : {"S1, ", "Play", "One event back", "the main branch"})
         EXPECT_NE(names.find(expected), std::string::npos) << expected << " in " << names;
 }
 
@@ -483,7 +480,7 @@ std::string problemsOfStep(Page& page) {
 
 TEST_F(PageTest, OnPhonesAndInFramesLessonsShowAllServersAndKeyEntries) {
     const std::string folder = std::string(tests::resourcesFolder()) + "/";
-    std::set<std::string> withoutStage;
+
     for (const auto& file : std::filesystem::directory_iterator(folder + "lessons")) {
         auto lessons = raft::readLessons(*raft::loadFile(file.path().string()));
         if (!lessons || file.path().filename() == "plans.md")
@@ -504,14 +501,11 @@ TEST_F(PageTest, OnPhonesAndInFramesLessonsShowAllServersAndKeyEntries) {
                 EXPECT_EQ(problemsOfStep(*requests.page()), "")
                     << lesson.title << ", step " << (card.is_null() ? 0 : card.value("at", 0)) << ", " << size.width
                     << " wide";
-                if (requests.page()->sheet().find(Part::stage) == nullptr)
-                    withoutStage.insert(lesson.title);
+                EXPECT_NE(requests.page()->sheet().find(Part::stage), nullptr) << lesson.title;
                 card = ask({{"do", "lesson"}, {"verb", "next"}})["card"];
             }
         }
     }
-    // These lessons' logs are too long, so their steps show a table.
-    EXPECT_EQ(withoutStage, (std::set<std::string>{"Changing the cluster", "Repairing Figure 7"}));
 }
 
 TEST_F(PageTest, TheCommandThatALessonAsksForIsSentByItsMenuEntry) {

@@ -118,8 +118,7 @@ export function paint(canvas, n, text, isMoving) {
     } else if (kind === 6) {
       const [x, y, size, weight, begin, end] = n.subarray(i + 5, i + 11);
       context.fillStyle = color(n[i]);
-      context.font = `${weights[weight]} ${size}px ${family}`;
-      context.fillText(text.slice(begin, end), x, y);
+      write(text.slice(begin, end), x, y, size, weight);
       i += 11;
     } else {
       context.beginPath();
@@ -135,6 +134,21 @@ export function paint(canvas, n, text, isMoving) {
       i = next;
     }
   }
+  context.restore();
+}
+
+/** @type {boolean | undefined} */
+let roundsWidths;
+
+/** WebKit rounds each letter's width to whole pixels, so the pieces of a text would not meet. It gets a large font, scaled down.
+ * @param {string} text @param {number} x @param {number} y @param {number} size @param {number} weight */
+function write(text, x, y, size, weight) {
+  roundsWidths ??= [..."mS1"].every(letter => Number.isInteger(widthOf(letter, 100, 0)));
+  context.font = `${weights[weight]} ${roundsWidths ? 100 : size}px ${family}`;
+  if (!roundsWidths) return context.fillText(text, x, y);
+  context.save();
+  context.transform(size / 100, 0, 0, size / 100, x, y);
+  context.fillText(text, 0, 0);
   context.restore();
 }
 

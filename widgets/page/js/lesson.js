@@ -102,6 +102,7 @@ export function show() {
   if (!now().lesson) return;
   const section = find("lesson");
   if (now().lesson !== cardKey) {
+    const isFirst = !cardKey;
     cardKey = now().lesson;
     const card = peek("lesson").card;
     site?.noteCard(card);
@@ -145,6 +146,8 @@ export function show() {
       ...(card.showAgain ? [way(card.showAgain, "", "showAgain")] : []),
       ...(card.waits ? [element("p", "quiet waits", [[card.waits, false]])] : []), ways);
     scrollToWhatMatters(section);
+    // A lesson is read from its beginning.
+    if (isFirst && card.at === 0) section.scrollTop = 0;
     if (hadFocus) section.focus({ preventScroll: true });
   }
   const picked = now().picked ?? "";

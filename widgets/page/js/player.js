@@ -160,6 +160,7 @@ function settle() {
 /** Shows what an answer offers: actions, or the rule behind the sentence. */
 export function offer(answer, byKey) {
   close();
+  if (answer.provesFor !== undefined) return site?.prove(answer.provesFor);
   if (answer.rule) {
     find("ruleTitle").textContent = answer.rule.title;
     find("ruleText").textContent = answer.rule.text;
@@ -262,6 +263,7 @@ const keys = {
   s: () => actOnSelected("stop", "restart"),
   t: () => actOnSelected("timeout"),
   h: () => ask("act", { action: { do: "healAll" } }),
+  y: () => ask("layout"),
   ":": askForLeader,
   "/": askForLeader,
 };
@@ -295,6 +297,12 @@ function onKey(event) {
   event.preventDefault();
 }
 
+/** Rows scroll like the table of logs. */
+function partAt(place) {
+  const { part } = peek("part", place);
+  return part === "stage" && moment.layout === "rows" ? "logs" : part;
+}
+
 /** A press acts when it ends, like every click, so that a finger can scroll the page around this one. */
 function listenToPointer() {
   const place = event => ({ x: event.offsetX, y: event.offsetY });
@@ -307,7 +315,7 @@ function listenToPointer() {
   canvas.addEventListener("pointermove", event => {
     const here = place(event), far = touch ? 10 : 5;
     if (!dragged && pressed && event.buttons && Math.hypot(here.x - pressed.x, here.y - pressed.y) > far) {
-      const { part } = peek("part", pressed);
+      const part = partAt(pressed);
       dragged = part === "timeline" || part === "logs" ? part : "";
       if (dragged) canvas.setPointerCapture(event.pointerId);
       else pressed = null;
@@ -324,9 +332,15 @@ function listenToPointer() {
     if (!dragged && !isPlay) offer(ask("press", { ...place(event), touch }));
     press();
   });
+  // Where there is nothing to offer, the browser has its own menu.
+  canvas.addEventListener("contextmenu", event => {
+    if (touch || !/^(stage|logs)$/.test(partAt(place(event)))) return;
+    offer(ask("press", place(event)));
+    if (isBoxOpen()) event.preventDefault();
+  });
   // Around a single run there can be a page of somebody else's, which the wheel scrolls.
   if (site) canvas.addEventListener("wheel", event => {
-    if (peek("part", place(event)).part === "logs") ask("scroll", { x: event.deltaX, y: event.deltaY });
+    if (partAt(place(event)) === "logs") ask("scroll", { x: event.deltaX || (moment.layout === "rows" ? event.deltaY : 0), y: event.deltaY });
   }, { passive: true });
 }
 
@@ -361,12 +375,13 @@ export function look() {
   settle();
 }
 
-/** An address can end in #event=120&branch=NAME&play&theme=dark. */
+/** An address can end in #event=120&branch=NAME&play&theme=dark&layout=rows. */
 export function obeyAddress() {
   const wanted = new URLSearchParams(location.hash.slice(1));
   const theme = wanted.get("theme") ?? settings.theme;
   if (theme === "light" || theme === "dark") root.dataset.theme = theme;
   look();
+  if (/^(rows|ring)$/.test(wanted.get("layout") ?? "")) ask("layout", { name: wanted.get("layout") });
   if (wanted.has("branch")) ask("branch", { name: wanted.get("branch") });
   if (wanted.has("event")) ask("seek", { event: Number(wanted.get("event")) });
   if (wanted.has("play")) ask("play");

@@ -27,7 +27,9 @@ function open(title, ...content) {
   box.setAttribute("aria-label", title);
   box.addEventListener("close", () => {
     abandon();
+    const wasAsked = asked;
     asked = "";
+    if (wasAsked) ask("question", { verb: "write" });
     if (box.contains(document.activeElement)) find("canvas").focus({ preventScroll: true });
   });
   return box;
@@ -60,6 +62,7 @@ function claimOf(claim, isWhole, show) {
     words.append(plain("small", "", `${title} · ${isWhole && !claim.detail.includes(text) ? say("labelled", section, text) : section}`));
   }
   made.append(sign, words);
+  made.dataset.server = server ?? "";
   if (claim.proof === undefined) return made;
   made.append(button(say("showMe"), show, isWhole ? "usual" : ""));
   if (server) made.lastChild.setAttribute("aria-label", `${say("showMe")}: ${server}`);
@@ -131,7 +134,7 @@ function askAboutFuture(question) {
   // A sheet grows upwards, so the lists stay in place below an answer whose height changes.
   open(posed.title, box, ...posed.choices ? [choices] : []);
   asked = keyOf(posed);
-  search(posed.job, box, show);
+  search(posed.job, box, show, claim => ask("question", { verb: "write", ...claim.stage }));
 }
 
 // ---- Could these logs occur?
@@ -204,6 +207,13 @@ function askAboutLogs(title) {
 }
 
 export const pose = question => question.topic === "logs" ? askAboutLogs(question.label) : askAboutFuture(question);
+
+/** Plays the proof of an answer on the stage: the one about a server, or without a name the one about an entry. */
+export function prove(server) {
+  /** @type {HTMLElement | null} */
+  const shows = document.querySelector(`.asking .claim[data-server="${CSS.escape(server)}"] button`);
+  shows?.click();
+}
 
 /** An answer belongs to its moment. */
 export function follow(moment) {

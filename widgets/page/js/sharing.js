@@ -5,7 +5,7 @@ import { button, element, find, give } from "./elements.js";
 import { say } from "./library.js";
 import { now } from "./player.js";
 import { peek } from "./program.js";
-import { notice, sheet } from "./sheets.js";
+import { closeSheet, notice, sheet } from "./sheets.js";
 import { enter, go, logNow, openLog, visitNow } from "./site.js";
 
 const mostBytes = 8e6, mostLogBytes = 64e6;
@@ -114,13 +114,14 @@ export async function linked(code) {
 
 /** The branch that is shown, at this moment, and without what follows from it. */
 export function ownRun() {
-  const { run: text, error, event, time } = peek("run");
+  const { run: text, error, event, time, layout } = peek("run");
   if (error) throw new Error(error);
   const run = JSON.parse(text), view = visitNow().source.view;
   delete run.outcome;
   delete run.waypoints;
   run.title = visitNow().title;
   run.view = { ...view?.servers ? { servers: view.servers } : {}, moment: { branch: "main", event, time: time / 1000 } };
+  if (layout === "rows") run.view.layout = layout;
   return JSON.stringify(run);
 }
 
@@ -135,20 +136,30 @@ async function ending() {
 
 export const link = async () => location.href.split("#")[0] + await ending();
 
+/** Copies a text that is still being made. Safari allows copying only during the click, so it gets the promise.
+ * @param {Promise<string>} coming */
+async function copy(coming) {
+  try {
+    await navigator.clipboard.write([new ClipboardItem({ "text/plain": coming.then(text => new Blob([text], { type: "text/plain" })) })]);
+  } catch {
+    await navigator.clipboard.writeText(await coming);
+  }
+}
+
 /** Copies the link. From a file, where an address leads nowhere, it copies a text that every such page opens. */
 async function share() {
   const isAddress = location.protocol.startsWith("http"), isLesson = Boolean(now().lesson), run = ownRun();
-  const text = isAddress ? await link() : isLesson ? "raftarium.html" + await ending() : run;
+  const coming = isAddress ? link() : isLesson ? ending().then(end => "raftarium.html" + end) : Promise.resolve(run);
+  const isCopied = await copy(coming).then(() => true, () => false), text = await coming;
   const ways = element("p", "ways");
   if (isAddress && navigator.share) ways.append(button(say("sendLink"), () => navigator.share({ title: document.title, url: text }).catch(() => {}), "usual"));
   ways.append(button(say(isLesson ? "saveRun" : "save"), () => give("raft.raft", new Blob([run], { type: "application/json" }))));
-  try {
-    await navigator.clipboard.writeText(text);
-  } catch {
+  if (!isCopied) {
     const area = document.createElement("textarea");
     area.value = text;
     area.readOnly = true;
     area.setAttribute("aria-label", say("share"));
+    ways.prepend(button(say("copy"), () => copy(coming).then(closeSheet, () => area.select())));
     sheet(element("p", "", [[say("copyByHand"), false]]), area, ways);
     area.select();
     return;

@@ -41,7 +41,7 @@ function keepVisit() {
   } else {
     const { run } = isEdited ? peek("whole") : { run: "" };
     if (run) Object.assign(visit, { source: { text: run, view: visit.source.view }, isChanged: true, isOwn: true });
-    Object.assign(visit, { place: peek("place").place, tab: panels.tab });
+    Object.assign(visit, { place: peek("place").place, tab: panels.tab, layout: now().layout });
   }
   isEdited = false;
   if (store.keepVisit(visit) || isTooLarge) return;
@@ -125,6 +125,7 @@ function show(next) {
     if (opened.isLog) log = { files, mapping: source.mapping ?? "", isExplained: opened.isExplained };
     panels.reset(opened.isLog === true, next.tab);
     if (next.place) peek("resume", { place: next.place });
+    if (next.layout) peek("layout", { name: next.layout });
   });
   // Words that nobody else uses can still be explained.
   if (answer.error && (!answer.saysNothing || source.mapping)) {
@@ -308,11 +309,12 @@ function drawLine(isOn) {
   if (isOn === isDrawing) return;
   isDrawing = isOn;
   find("player").classList.toggle("drawing", isOn);
-  isOn ? notice(say("drawLine")) : find("notice").hidden = true;
+  isOn ? notice(say(now().layout === "rows" ? "moveRows" : "drawLine")) : find("notice").hidden = true;
 }
 function takeLine(line) {
-  const answer = ask("partition", { line });
-  drawLine(false);
+  const answer = ask("partition", { line }), isClick = line.every((place, i) => Math.abs(place - line[i % 2]) < 9);
+  // Rows are moved one at a time.
+  if (answer.error || answer.layout !== "rows" || !isClick) drawLine(false);
   if (answer.error) notice(answer.error);
   return true;
 }
@@ -416,4 +418,4 @@ export async function run() {
 export const layout = () => find("player").matches(".explaining, .taught") ? {} : panels.layout();
 export const open = text => sharing.openText(String(text), say("sharedRun"));
 export { link } from "./sharing.js";
-export { pose } from "./questions.js";
+export { pose, prove } from "./questions.js";

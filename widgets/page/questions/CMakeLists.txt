@@ -1,2 +1,2 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-raftarium_library(widgets_page_questions PRECOMPILED ${page_headers} LINKS raftcore_explore widgets_page)
+raftarium_library(widgets_page_questions PRECOMPILED ${page_headers} LINKS widgets_page)

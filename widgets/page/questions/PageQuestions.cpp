@@ -146,6 +146,8 @@ raft::Expected<void> PageQuestions::answer(Page* page, const Json& said, const W
     }
     if (isShown && verb == "tell")
         tellCaptions(*page);
+    else if (isShown && verb == "write")
+        page->setAnswers(answersIn(said));
     else if (job_ && verb == "advance")
         answer["isDone"] = !job_->advance(std::max<std::size_t>(1, count(said, "effort").value_or(1)));
     else if (job_ && verb == "report")

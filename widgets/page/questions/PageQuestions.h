@@ -13,6 +13,7 @@ namespace scene {
 ///   pose     a question from a menu        → its `title`, a `job`, and `choices` if it counts futures
 ///   table    logs, as `text` or `from`     → their `text` and `rows`, a `job`, and the run to `start` with, if any
 ///   show     a `witness` and a `name`        plays it as a branch of that name
+///   write    the `stage` of a claim          writes it into the rows
 ///   tell                                   plays to the last caption
 ///
 /// And for the one that searches:

@@ -4,6 +4,7 @@
 #include "raftcore/explore/likelihood/OddsWords.h"
 #include "raftcore/files/ScenarioFile.h"
 #include "widgets/page/RequestFields.h"
+#include "widgets/scene/words/Answering.h"
 #include "widgets/scene/words/OrderWords.h"
 
 #include <algorithm>
@@ -24,7 +25,8 @@ constexpr std::array kTopicNames{"election", "loss", "commitment"};
 template <class Whole>
 Whole wholeIn(const Json& json, const char* name) {
     const auto found = json.find(name);
-    return found != json.end() && found->is_number_unsigned() ? static_cast<Whole>(found->get<std::uint64_t>()) : 0;
+    return found != json.end() && found->is_number_unsigned() ? static_cast<Whole>(found->get<std::uint64_t>())
+                                                              : Whole{};
 }
 
 /// Differs between any two moments at which a witness could begin.
@@ -61,10 +63,22 @@ Json jsonOfClaim(const explore::Claim& claim, const Words& words) {
     return json;
 }
 
+Json jsonOfAnswers(const StageAnswers& answers) {
+    Json json = Json::object();
+    for (const ServerAnswer& each : answers.servers)
+        json["servers"].push_back(
+            {{"server", each.server}, {"verdict", each.verdict}, {"voters", each.voters}, {"isYes", each.isYes}});
+    for (const EntryAnswer& each : answers.entries)
+        json["entries"].push_back(
+            {{"server", each.server}, {"index", each.index}, {"fate", static_cast<unsigned>(each.fate)}});
+    return json;
+}
+
 class InquiryJob final : public SearchJob {
 public:
     InquiryJob(const raft::Timeline& timeline, const explore::FutureQuestion& question)
         : cluster_(timeline.present())
+        , question_(question)
         , inquiry_(cluster_, explore::backgroundOf(timeline, question), question, kPageBounds) {}
 
     bool advance(std::size_t effort) override { return inquiry_.advance(effort, {}); }
@@ -80,6 +94,8 @@ public:
 
 private:
     Json claimsOf(explore::Reply reply, const Words& words) {
+        StageAnswers onStage;
+        addAnswer(onStage, question_, reply, cluster_, words);
         reply.servers.insert(reply.servers.begin(), reply.answer);
         Json claims = Json::array();
         for (const explore::Claim& claim : reply.servers) {
@@ -90,6 +106,7 @@ private:
                 json["proof"] = positionOf(claim.witness);
             claims.push_back(std::move(json));
         }
+        claims[0]["stage"] = jsonOfAnswers(onStage);
         return claims;
     }
 
@@ -103,6 +120,7 @@ private:
     }
 
     raft::Cluster cluster_;
+    explore::FutureQuestion question_;
     explore::Inquiry inquiry_;
     std::vector<raft::Shared<explore::Witness>> witnesses_;
 };
@@ -242,6 +260,17 @@ raft::Expected<Json> inquiryJob(const raft::Timeline& timeline, const explore::F
     job["time"] = moment.time;
     job["moment"] = momentKeyOf(timeline.present());
     return job;
+}
+
+StageAnswers answersIn(const Json& json) {
+    StageAnswers answers;
+    for (const Json& each : list(json, "servers"))
+        answers.servers.push_back({wholeIn<raft::ServerId>(each, "server"), text(each, "verdict"), text(each, "voters"),
+                                   flag(each, "isYes")});
+    for (const Json& each : list(json, "entries"))
+        answers.entries.push_back({wholeIn<raft::ServerId>(each, "server"), wholeIn<raft::Index>(each, "index"),
+                                   std::min(wholeIn<EntryFate>(each, "fate"), EntryFate::doomed)});
+    return answers;
 }
 
 Json oddsChoices(const Words& words) {

@@ -3,6 +3,7 @@
 
 #include "raftcore/explore/logtable/Occurrence.h"
 #include "raftcore/explore/questions/Inquiry.h"
+#include "widgets/scene/frame/StageAnswers.h"
 #include "widgets/scene/picture/Words.h"
 
 #include <memory>
@@ -43,5 +44,8 @@ raft::Expected<raft::explore::FutureQuestion> questionIn(const nlohmann::ordered
 
 /// A witness from a report; an error unless it begins at this cluster. Its captions are already translated.
 raft::Expected<raft::explore::Witness> witnessIn(const nlohmann::ordered_json& json, const raft::Cluster& cluster);
+
+/// Reads the `stage` of a report's first claim.
+StageAnswers answersIn(const nlohmann::ordered_json& json);
 
 } // namespace scene

@@ -27,6 +27,11 @@ needs_firefox = unittest.skipUnless(HAS_FIREFOX, "it needs firefox-esr and pytho
 # Scenarios whose clusters must be the same in a browser and in the program.
 COMPARED = ["first-election", "minority-leader", "figure-8-d", "log-replication", "stormy-minute", "split-vote", "leader-crash",
             "figure-7", "joint-consensus", "exactly-once"]
+# Keeps what the page copies, and the event during which it asks to.
+CATCH_COPY = """navigator.clipboard.write = async ([item]) => {
+  window.copiedDuring = window.event?.type;
+  window.copied = await (await item.getType("text/plain")).text();
+}"""
 # Goes through the lesson that is open, without an answer to any question; tells how many questions there were.
 WALK = """
 async () => {

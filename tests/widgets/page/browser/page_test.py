@@ -68,7 +68,7 @@ class PageTest(BrowserTest):
         self.assertEqual(self.js("raftarium.event"), after, "it is paused")
         self.click(*self.place("One event forward"))
         self.assertEqual(self.js("raftarium.event"), after + 1)
-        x, y = self.place("branch main")
+        x, y = self.place("the main branch")
         self.click(x, y)
         self.assertNotEqual(self.js("raftarium.event"), after + 1)
         self.press(Keys.HOME)
@@ -371,7 +371,7 @@ class PageTest(BrowserTest):
                 self.open("#event=40", (width, height))
                 self.assertEqual(self.js("[document.documentElement.scrollWidth, document.documentElement.scrollHeight]"),
                                  [width, height])
-                for name in ("S1, ", "Play", "branch main"):
+                for name in ("S1, ", "Play", "the main branch"):
                     x, y = self.place(name)
                     self.assertTrue(0 < x < width and 0 < y < height, name)
                 self.click(*self.place("S1, "))

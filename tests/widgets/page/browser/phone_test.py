@@ -17,7 +17,7 @@ import threading
 import time
 import unittest
 
-from browsing import IS_FULL_SIZE, SCENARIOS, needs_chromium, needs_firefox, program, questions, run
+from browsing import CATCH_COPY, IS_FULL_SIZE, SCENARIOS, needs_chromium, needs_firefox, program, questions, run
 from devices import Chromium, Firefox
 
 PHONE, SMALL, TABLET, LAPTOP = (390, 844), (360, 640), (820, 1180), (1366, 768)
@@ -246,7 +246,7 @@ class InBothBrowsers(Phone):
         self.tap("Speed")
         self.tap("1/20 of")
         state = f"[raftarium.branch, raftarium.event, raftarium.events, raftarium.hash(), location.hash, {SPOKEN}.filter(" \
-                "each => /^(branch|Speed)/.test(each)), document.querySelector('#tabs [aria-selected=true]').textContent]"
+                "each => /^(branch|the main branch|Speed)/.test(each)), document.querySelector('#tabs [aria-selected=true]').textContent]"
         before = self.js(state)
         self.assertEqual(len(before[5]), 3, "two branches and the speed")
         self.phone.reload()
@@ -387,9 +387,69 @@ class InChromium(InBothBrowsers):
         self.open("#lesson=5&step=4")
         said = self.text("#lesson")
         self.assertIn("4 of 8", said)
-        self.js("navigator.clipboard.writeText = async text => { window.copied = text; }")
+        self.js(CATCH_COPY)
         self.tap("Share")
         self.assertEqual(self.phone.until("window.copied"), self.site + "index.html#lesson=5&step=4")
+
+    def test_share_copies_during_the_click_as_safari_demands(self):
+        self.open("#scenario=figure-8&event=30")
+        self.js(CATCH_COPY)
+        self.tap("Share")
+        self.assertEqual(self.phone.until("window.copied"), self.js("raftarium.link()"))
+        self.assertEqual(self.js("window.copiedDuring"), "click")
+
+    def test_a_link_that_was_not_copied_has_a_button(self):
+        self.open("#scenario=figure-8&event=30")
+        self.js("void (navigator.clipboard.write = navigator.clipboard.writeText = () => Promise.reject(new Error()))")
+        self.tap("Share")
+        self.until_shown("textarea[readonly]")
+        self.js(CATCH_COPY)
+        self.tap("Copy$")
+        self.assertEqual(self.phone.until("window.copied"), self.js("raftarium.link()"))
+
+    def has_rows(self):
+        return abs(self.box("S1, ")[0] - self.box("S2, ")[0]) < 1
+
+    def test_a_scenario_has_its_title_and_keeps_its_layout(self):
+        self.open("#scenario=figure-8&event=79")
+        self.assertTrue(self.has("#runTitle"))
+        self.assertTrue(self.has_rows())
+        self.tap("Show the ring")
+        self.assertFalse(self.has_rows())
+        self.phone.reload()
+        self.assertFalse(self.has_rows())
+        self.open("#scenario=split-vote&layout=rows")
+        self.assertTrue(self.has_rows())
+
+    def test_an_answer_in_the_rows_plays_its_proof(self):
+        self.open("#scenario=figure-7", LAPTOP)
+        self.tap("S1, ")
+        self.tap("Who could win")
+        self.tap(r"Could d win\? Yes")
+        self.assertEqual(self.js("raftarium.branch"), "d wins")
+
+    def test_a_right_click_on_an_entry_offers_its_questions(self):
+        self.open("#scenario=figure-7", LAPTOP)
+        x, y, width, height = self.box("entry 11 of c")
+        self.phone.send("Emulation.setTouchEmulationEnabled", enabled=False)
+        self.addCleanup(self.phone.send, "Emulation.setTouchEmulationEnabled", enabled=True)
+        for kind in ("mousePressed", "mouseReleased"):
+            self.phone.send("Input.dispatchMouseEvent", type=kind, x=x + width / 2, y=y + height / 2, button="right", clickCount=1)
+        self.assertTrue(self.box("Can this entry still be lost"))
+
+    def test_a_lesson_opens_at_its_first_sentence(self):
+        self.open("#lesson=5")
+        self.assertEqual(self.js("(each => [each.scrollTop, each.scrollHeight > each.clientHeight])(document.getElementById('lesson'))"),
+                         [0, True])
+
+    def test_back_keeps_its_place_in_the_introduction(self):
+        self.open()
+        self.tap("Raft in five")
+        places = set()
+        for _ in range(12):
+            self.phone.send("Input.dispatchKeyEvent", type="keyDown", key="ArrowRight")
+            places.add((*self.box("Back$")[:2], self.has("#lesson .usual")))
+        self.assertEqual((len(places), len({each[:2] for each in places})), (2, 1), f"with Next and without: {places}")
 
     def test_an_attempt_at_a_challenge_survives_a_reload(self):
         self.open("#lesson=17")

@@ -8,7 +8,7 @@ import pathlib
 import threading
 import time
 
-from browsing import COMPARED, GO, HAS_CHROMIUM, SCENARIOS, WALK, BrowserTest, program, questions, run, some_of
+from browsing import CATCH_COPY, COMPARED, GO, HAS_CHROMIUM, SCENARIOS, WALK, BrowserTest, program, questions, run, some_of
 
 if HAS_CHROMIUM:
     from selenium.webdriver.common.by import By
@@ -398,7 +398,7 @@ class SiteTest(BrowserTest):
               }
             })().then(done, error => done(error.message));""")
         before = self.js("[raftarium.event, raftarium.hash()]")
-        self.browser.execute_script("navigator.clipboard.writeText = async text => { window.copied = text; }")
+        self.browser.execute_script(CATCH_COPY)
         self.button("Share").click()
         self.until("window.copied")
         link = self.js("window.copied")
@@ -759,7 +759,7 @@ class SiteTest(BrowserTest):
         self.own_cluster()
         self.browser.execute_async_script("raftarium.act({do: 'stop', server: 2}).then(arguments[0])")
         event, state = self.js("[raftarium.event, raftarium.hash()]")
-        self.browser.execute_script(CATCH_DOWNLOAD + "navigator.clipboard.writeText = async text => { window.copied = text; }")
+        self.browser.execute_script(CATCH_DOWNLOAD + CATCH_COPY)
         self.button("Share").click()
         self.until("window.copied")
         self.button("Save as a file").click()
