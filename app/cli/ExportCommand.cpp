@@ -183,6 +183,10 @@ static std::vector<Option> lookOptions(ExportArguments& to) {
          "text in an .svg or .pdf: letters can be searched and changed, outlines look the same in every program; "
          "otherwise an .svg has outlines",
          letters, kForStills},
+        {kExport, "layout", "L", "the stage as a ring, or as rows with whole logs; otherwise as the file says",
+         named(scene::kLayoutNames,
+               [&settings](auto position) { settings.layout = static_cast<scene::Layout>(position); }),
+         kForAllDrawn},
         {kExport, "panels", "P,...", "what is shown; charts are exported on their own", partsInto(settings),
          kForAllDrawn},
         {kExport, "every", "E",

@@ -49,8 +49,11 @@ void printInWords(const std::vector<Judged>& all, const std::vector<std::string>
             continue;
         const std::string name = raft::printable(judged.run.title.empty() ? files.front() : judged.run.title);
         const bool isTermKnown = judged.verdict.term > 0 || (judged.verdict.said & raft::part::kCurrentTerm) != 0;
-        std::printf("%s: no wrong step: %zu servers, %zu leaders, term %s\n", name.c_str(), judged.run.names.size(),
-                    judged.verdict.leaders.size(), isTermKnown ? raft::number(judged.verdict.term).c_str() : "unknown");
+        const std::size_t servers = judged.run.names.size();
+        const std::size_t leaders = judged.verdict.leaders.size();
+        std::printf("%s: no wrong step: %zu server%s, %zu leader%s, term %s\n", name.c_str(), servers,
+                    servers == 1 ? "" : "s", leaders, leaders == 1 ? "" : "s",
+                    isTermKnown ? raft::number(judged.verdict.term).c_str() : "unknown");
         for (const raft::UnsureStep& each : judged.verdict.unsure)
             printLine(placeOf(judged, each.step, files) + each.text.english());
         if (const auto& silence = judged.verdict.silence)

@@ -77,6 +77,7 @@ scene::SheetLook lookOf(const ExportSettings& settings, const QSize& pixels, con
     look.size = settings.paper ? sheetSizeOnPaper(*settings.paper) : sheetSize(pixels);
     look.theme = scene::makeTheme(settings.theme.value_or(scene::ThemeKind::light));
     look.parts = settings.parts.value_or(usual);
+    look.options.isRecording = true;
     return look;
 }
 

@@ -99,6 +99,8 @@ struct ExportSettings {
     /// and real text in a PDF, which embeds the font.
     std::optional<TextForm> text{};
     std::optional<scene::Parts> parts{};
+    /// None means that of the run's file, or the ring if the parts have the table of logs.
+    std::optional<scene::Layout> layout{};
     /// Whether the picture shows the charts, and nothing else.
     bool showsCharts = false;
     ExportEach each = ExportEach::bookmark;

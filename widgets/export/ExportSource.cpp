@@ -84,6 +84,8 @@ raft::Expected<void> ExportSource::open(const ExportProgress& progress) {
         maker_.keepRoom(from_, to_);
     const scene::RunView view = scene::readView(scenario_.view, timeline_.present());
     places_ = view.places;
+    const bool wantsTable = settings_.parts && settings_.parts->contains(scene::Part::logs);
+    layout_ = settings_.layout.value_or(wantsTable ? scene::Layout::ring : view.layout);
     pace_.setSpeed(settings_.speed.value_or(view.speed.value_or(scene::kOpeningSpeed)));
     return {};
 }
@@ -154,6 +156,7 @@ std::string ExportSource::title() const {
 scene::SheetLook ExportSource::look(const QSize& pixels, const scene::Parts& usual) const {
     scene::SheetLook look = lookOf(settings_, pixels, usual);
     look.options.places = places_;
+    look.options.layout = layout_;
     return look;
 }
 

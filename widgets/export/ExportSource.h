@@ -35,6 +35,7 @@ public:
     [[nodiscard]] raft::EventIndex to() const { return to_; }
     [[nodiscard]] scene::Stretch shown() const { return stretch(from_, to_); }
     [[nodiscard]] double speed() const { return pace_.speed(); }
+    [[nodiscard]] scene::Layout layout() const { return layout_; }
     /// The event count at the moment used as the run's preview.
     [[nodiscard]] raft::EventIndex preview() const;
     /// The event counts within the exported span at which a caption begins or something notable happened.
@@ -77,6 +78,7 @@ private:
     scene::Pace pace_;
     scene::SheetMaker maker_;
     std::map<raft::ServerId, scene::Point> places_;
+    scene::Layout layout_ = scene::Layout::ring;
     /// The exact requested times, keyed by the number of events before them; only times later than the last of those
     /// events.
     std::map<raft::EventIndex, raft::Time> exact_;

@@ -10,6 +10,7 @@
 #include "widgets/export/PageWords.h"
 #include "widgets/export/PictureFile.h"
 #include "widgets/page/Requests.h"
+#include "widgets/page/RunView.h"
 #include "widgets/scene/sheet/Svg.h"
 #include "widgets/text/Languages.h"
 
@@ -140,6 +141,7 @@ scene::PageSettings pageSettings(const ExportSource& source, const ExportSetting
     page.to = source.to();
     page.preview = source.preview();
     page.speed = source.speed();
+    page.layout = source.layout();
     page.watchOnly = settings.watchOnly;
     if (settings.parts) {
         page.parts = *settings.parts;
@@ -321,6 +323,8 @@ static raft::Expected<QByteArray> lessonBoard(const raft::PlayedLesson& played, 
             return tl::unexpected(source.error());
         scene::SheetLook look = (*source)->look({960, 540}, {});
         look.parts = {scene::Part::stage};
+        look.options.layout =
+            settings.layout.value_or(scene::layoutOf(lesson.parts[part], played.parts[part].scenario->view));
         const auto& steps = lesson.parts[part].steps;
         for (std::size_t i = 0; i < steps.size(); ++i) {
             const std::string picture = scene::svg((*source)->sheet(played.parts[part].steps[i].at, look), {});
@@ -349,9 +353,14 @@ raft::Expected<QByteArray> lessonPageFile(const raft::PlayedLesson& played, cons
     if (!board)
         return tl::unexpected(board.error());
     const std::string text = raft::jsonText(raft::writeLesson(wholeLesson(played)));
-    return assembled(*program,
-                     {played.lesson.title, played.lesson.aim, *board, asData(text), "{\"lesson\":true}", {}, true},
-                     settings.theme);
+    const std::string layout =
+        settings.layout
+            ? ",\"layout\":" + raft::jsonText(scene::kLayoutNames[static_cast<std::size_t>(*settings.layout)])
+            : "";
+    return assembled(
+        *program,
+        {played.lesson.title, played.lesson.aim, *board, asData(text), "{\"lesson\":true" + layout + "}", {}, true},
+        settings.theme);
 }
 
 } // namespace raftarium

@@ -133,6 +133,9 @@ constexpr std::pair<const char*, const char*> kWords[]{
     {"until-trouble", QT_TRANSLATE_NOOP("text", "A server stops, or a message or a link is lost")},
     {"until-deletion", QT_TRANSLATE_NOOP("text", "A log deletes entries")},
     {"notSoon", QT_TRANSLATE_NOOP("text", "That will not happen soon.")},
+    {"moveRows", QT_TRANSLATE_NOOP(
+                     "text", "Choose the rows to cut off, or draw a line between them. “Partition” again ends this.")},
+    {"copy", QT_TRANSLATE_NOOP("text", "Copy")},
     {"drawLine", QT_TRANSLATE_NOOP("text", "Draw a line between the servers.")},
     {"order", QT_TRANSLATE_NOOP("text", "A command for the leader")},
     {"more", QT_TRANSLATE_NOOP("text", "Actions")},
@@ -163,6 +166,7 @@ constexpr std::pair<const char*, const char*> kKeys[]{
     {"S", QT_TRANSLATE_NOOP("text", "stop or restart it")},
     {"T", QT_TRANSLATE_NOOP("text", "let its election timer run out")},
     {"H", QT_TRANSLATE_NOOP("text", "heal all links")},
+    {"Y", QT_TRANSLATE_NOOP("text", "rows or ring")},
     {":", QT_TRANSLATE_NOOP("text", "a command for the leader")},
     {"Ctrl + Z", QT_TRANSLATE_NOOP("text", "undo")},
     {"Ctrl + Y", QT_TRANSLATE_NOOP("text", "redo")},

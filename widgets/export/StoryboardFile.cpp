@@ -91,7 +91,7 @@ public:
         , settings_(settings)
         , form_(settings.text.value_or(TextForm::letters))
         , look_(boardLook(settings)) {
-        look_.options.places = source.look({960, 540}, {}).options.places;
+        look_.options = source.look({960, 540}, {}).options;
     }
 
     raft::Expected<QByteArray> file(const ExportProgress& progress) {

@@ -210,6 +210,21 @@ TEST_F(ExportTest, VectorsLookTheSameElsewhereAndTheirTextIsText) {
     EXPECT_LT(difference(png, QImage(path("svg.png"))), 6) << "without the font, too";
 }
 
+TEST_F(ExportTest, TheLayoutIsThatOfTheFileUnlessOneIsChosen) {
+    const auto hasRows = [this](const char* name, const std::string& options) {
+        expectWritten(name, ("--text letters --panels stage --from #60 --to #60 " + options).c_str());
+        QFile svg(path(name));
+        return svg.open(QIODevice::ReadOnly) && svg.readAll().contains(">index</text>");
+    };
+    file = scenario("minority-leader");
+    EXPECT_FALSE(hasRows("a.svg", ""));
+    EXPECT_TRUE(hasRows("b.svg", "--layout rows"));
+    file = scenario("figure-7");
+    EXPECT_TRUE(hasRows("c.svg", ""));
+    EXPECT_FALSE(hasRows("d.svg", "--layout ring"));
+    EXPECT_TRUE(write("e.svg", "--layout table").errors.contains("ring, rows"));
+}
+
 TEST_F(ExportTest, AnSvgLooksTheSameInProgramsThatLackTheFont) {
     SKIP_WITHOUT("rsvg-convert");
     expectWritten("a.png", "--size 960x540 --from #30 --to #30");

@@ -152,7 +152,9 @@ TEST_F(FigureTest, ASeriesHasOneLayoutAndItsOwnTitles) {
 }
 
 TEST_F(FigureTest, WholeLogsAreShownOrDotsStandForTheRest) {
-    open(QStringLiteral("figure-8-d"), column({Part::stage}));
+    ExportSettings ring = column({Part::stage});
+    ring.layout = scene::Layout::ring;
+    open(QStringLiteral("figure-8-d"), ring);
     const raft::Moment last = source->bookmarked().back();
     const auto textsAt = [&](const scene::SheetLook& look) {
         const scene::Sheet sheet = source->picture(last, look, false);

@@ -189,6 +189,8 @@ void ExportChoices::addFields() {
     length_->setSpecialValueText(QStringLiteral("…"));
     length_->setKeyboardTracking(false);
     addField("length", tr("Length"), length_, {Kind::video});
+    layout_ = addChoice("layout", tr("Layout"), {tr("As in this window"), tr("Ring"), tr("Rows")},
+                        {Kind::page, Kind::video, Kind::picture, Kind::storyboard});
     looks_ = addChoice("looks", tr("Theme"), {QString(), tr("Light"), tr("Dark"), tr("Grey, for paper")},
                        {Kind::page, Kind::video, Kind::picture, Kind::storyboard});
 }
@@ -327,6 +329,7 @@ void ExportChoices::applyChoices() {
         // A story gives each event its own time, and each caption as long as it takes to read.
         const bool isStory = videoContent_->currentIndex() == 0;
         pauses_->setVisible(!isStory);
+        logs_->setVisible(chosenLayout() == scene::Layout::ring);
         pace_->parentWidget()->setVisible(!isStory);
     }
     // Only the two lists of events offer a start moment.
@@ -365,6 +368,10 @@ QString ExportChoices::ending() const {
     return QStringLiteral("html");
 }
 
+scene::Layout ExportChoices::chosenLayout() const {
+    return entryOf(*layout_, std::array{view_.options().layout, scene::Layout::ring, scene::Layout::rows});
+}
+
 bool ExportChoices::isSeries() const { return kind_ == Kind::picture && each_->currentIndex() > 0; }
 
 ExportSettings ExportChoices::settings() const {
@@ -382,6 +389,7 @@ ExportSettings ExportChoices::settings() const {
                                     scene::ThemeKind::paper}[static_cast<std::size_t>(looks_->currentIndex() - 1)];
     else if (kind_ == Kind::video || kind_ == Kind::picture)
         settings.theme = view_.theme().kind;
+    settings.layout = chosenLayout();
     settings.watchOnly = !acts_->isChecked();
     settings.wholeRun = whole_->isChecked();
     if (kind_ == Kind::video)

@@ -63,6 +63,7 @@ private:
     void followLength();
     void applyPreset();
     void applyChoices();
+    [[nodiscard]] scene::Layout chosenLayout() const;
     void fillVideo(ExportSettings& settings) const;
     void fillPicture(ExportSettings& settings) const;
 
@@ -86,6 +87,7 @@ private:
     QComboBox* to_ = nullptr;
     QComboBox* pace_ = nullptr;
     QDoubleSpinBox* length_ = nullptr;
+    QComboBox* layout_ = nullptr;
     QComboBox* looks_ = nullptr;
     QCheckBox* logs_ = nullptr;
     QCheckBox* strip_ = nullptr;

@@ -44,6 +44,7 @@ scene::SheetLook ExportPreview::look(const ExportFormat& format, const ExportSet
     if (format.kind == ExportKind::storyboard)
         look = boardLook(settings);
     look.options.places = view_.options().places;
+    look.options.layout = settings.layout.value_or(view_.options().layout);
     return look;
 }
 
