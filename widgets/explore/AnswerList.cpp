@@ -83,18 +83,13 @@ void AnswerList::Row::arrange() {
     }
     for (QWidget* button : {more_, rule_})
         flow->addWidget(button);
-    auto* reasons = makeColumn(nullptr, {}, 4);
-    addWidgets(*reasons, {brief_, detail_, buttons_, ruleText_});
-    QSizePolicy kept = show_->sizePolicy();
-    // The columns of all rows stay in line.
-    kept.setRetainSizeWhenHidden(true);
-    show_->setSizePolicy(kept);
-    subject_->setAlignment(Qt::AlignTop | Qt::AlignLeading);
-    auto* row = makeRow(nullptr, {0, 2, 0, 2}, 12);
-    row->addWidget(subject_, 1);
-    row->addLayout(reasons, 2);
-    row->addWidget(show_, 0, Qt::AlignTop);
-    column->addLayout(row);
+    auto* head = makeRow(nullptr, {}, 8);
+    head->addWidget(subject_, 1);
+    head->addWidget(show_);
+    column->addLayout(head);
+    addWidgets(*column, {brief_, detail_, buttons_, ruleText_});
+    // The name of a rule must not widen the column.
+    buttons_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
 }
 
 void AnswerList::Row::showRule(const std::optional<raft::Rule>& rule) {
@@ -120,7 +115,7 @@ void AnswerList::Row::fill(const QString& subject, const raft::explore::FutureQu
     claim_ = claim;
     line_->setVisible(!isBelow && !isBrief);
     subject_->setText(subject);
-    subject_->setContentsMargins(isBelow ? fontMetrics().height() : 0, 0, 0, 0);
+    setContentsMargins(isBelow ? fontMetrics().height() : 0, 0, 0, 0);
     QString brief = sayText(claim.brief);
     QString detail = sayText(claim.detail);
     if (isOpen && list_.inquirer_->isStopped()) {

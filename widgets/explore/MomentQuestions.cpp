@@ -1,8 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/explore/MomentQuestions.h"
 
+#include "widgets/controls/FlowLayout.h"
+#include "widgets/controls/Handlers.h"
 #include "widgets/controls/Setup.h"
 #include "widgets/explore/AnswerList.h"
+#include "widgets/playback/ViewState.h"
+#include "widgets/scene/logs/EntryFates.h"
+#include "widgets/scene/words/Answering.h"
 #include "widgets/text/ActionWords.h"
 #include "widgets/text/Catalogue.h"
 #include "widgets/text/TimeWords.h"
@@ -22,13 +27,15 @@ using raft::explore::Topic;
 /// Each question can take seconds, and is asked again at every moment.
 static constexpr std::size_t kMostAskedQuestions = 4;
 static constexpr std::size_t kMostRaisedQuestions = 5;
+static constexpr std::size_t kMostEntryQuestions = 40;
 /// The menu offers the latest entries of each log; the others have menus of their own in the logs.
 static constexpr raft::Index kMostOfferedEntries = 6;
 
-MomentQuestions::MomentQuestions(Session& session, Player& player, QWidget* parent)
+MomentQuestions::MomentQuestions(Session& session, Player& player, ViewState& view, QWidget* parent)
     : QWidget(parent)
     , session_(session)
     , player_(player)
+    , view_(view)
     , state_(styled("quiet", makeParagraph("askedMoment")))
     , other_(named("askElse", new QPushButton(tr("Ask something else"))))
     , area_(new QScrollArea)
@@ -38,9 +45,18 @@ MomentQuestions::MomentQuestions(Session& session, Player& player, QWidget* pare
     setAccessibleName(tr("At this moment"));
     area_->setAccessibleName(tr("Answers"));
     other_->setFocusPolicy(Qt::TabFocus);
-    auto* head = makeRow(nullptr, {15, 8, 15, 8}, 8);
-    head->addWidget(state_, 1);
-    addWidgets(*head, {list_->stopButton(), other_});
+    auto* entries = named("askEntries", new QPushButton(tr("Which entries are safe?")));
+    entries->setFocusPolicy(Qt::TabFocus);
+    connect(entries, &QPushButton::clicked, this, &MomentQuestions::askAboutEntries);
+    auto* buttons = new FlowLayout(6);
+    buttons->addWidget(entries);
+    buttons->addWidget(other_);
+    auto* progress = makeRow(nullptr, {}, 8);
+    progress->addWidget(state_, 1);
+    progress->addWidget(list_->stopButton());
+    auto* head = makeColumn(nullptr, {15, 8, 15, 8}, 6);
+    head->addLayout(buttons);
+    head->addLayout(progress);
     auto* inside = new QWidget;
     auto* rows = makeColumn(inside, {15, 0, 15, 8}, 0);
     rows->addWidget(list_);
@@ -54,6 +70,19 @@ MomentQuestions::MomentQuestions(Session& session, Player& player, QWidget* pare
     connect(&list_->inquirer(), &Inquirer::changed, this, &MomentQuestions::showState);
     connect(&player, &Player::stateChanged, this, &MomentQuestions::showState);
     connect(&session, &Session::runReplaced, this, [this] { asked_.clear(); });
+    connect(&list_->inquirer(), &Inquirer::changed, this, &MomentQuestions::writeOnStage);
+    connect(&view, &ViewState::optionsChanged, this, [this, entries] {
+        if (entries->isHidden() == view_.options().hasRows())
+            return;
+        entries->setHidden(view_.options().hasRows());
+        list_->inquirer().refresh();
+    });
+    entries->setHidden(view.options().hasRows());
+    connect(&view, &ViewState::proofWanted, this, &MomentQuestions::prove);
+    new EventHandler(*this, *this, QEvent::Hide, [this](QEvent& /*event*/) {
+        view_.setAnswers({});
+        return false;
+    });
 }
 
 /// Nothing if the present moment lacks the server or the entry.
@@ -88,6 +117,12 @@ std::vector<raft::explore::FutureQuestion> MomentQuestions::questions() const {
         if (!isAsked(each))
             add(each);
     }
+    // Rows mark every entry. With only some of the answers, their marks would tell half the truth.
+    for (const auto& each : raft::explore::questionsAboutEntries(session_.cluster(),
+                                                                 view_.options().hasRows() ? kMostEntryQuestions : 0)) {
+        if (!isAsked(each))
+            add(each);
+    }
     return all;
 }
 
@@ -96,12 +131,51 @@ void MomentQuestions::ask(const raft::explore::FutureQuestion& question) {
     const auto wanted = resolve(question);
     if (!wanted)
         return;
+    view_.setLayout(scene::Layout::rows);
     std::erase_if(asked_, [&question](const Asked& each) { return each.question == question; });
     asked_.insert(asked_.begin(), *wanted);
     asked_.resize(std::min(asked_.size(), kMostAskedQuestions));
     list_->inquirer().refresh();
     list_->inquirer().searchNow();
     area_->verticalScrollBar()->setValue(0);
+}
+
+void MomentQuestions::askAboutEntries() {
+    player_.pause();
+    view_.setLayout(scene::Layout::rows);
+    list_->inquirer().refresh();
+    list_->inquirer().searchNow();
+}
+
+void MomentQuestions::writeOnStage() {
+    scene::StageAnswers answers;
+    for (const Inquirer::Answer& each : list_->inquirer().answers())
+        scene::addAnswer(answers, each.question, each.reply, session_.cluster(), pictureWords());
+    view_.setAnswers(isVisible() ? answers : scene::StageAnswers());
+}
+
+/// Plays the run behind a mark on the stage, or says the rule behind it.
+void MomentQuestions::prove(const scene::Id& mark) {
+    using scene::EntryFate;
+    const raft::Cluster& cluster = session_.cluster();
+    const EntryFate fate = scene::fateOf(view_.options().answers, cluster, mark.server, mark.number);
+    const auto show = [this](const raft::explore::FutureQuestion& question, const raft::explore::Claim& claim) {
+        if (!claim.witness)
+            emit session_.statusMessage(sayText(claim.detail.empty() ? claim.brief : claim.detail));
+        else if (list_->inquirer().play(question, claim))
+            emit played();
+    };
+    for (const Inquirer::Answer& each : list_->inquirer().answers()) {
+        for (const raft::explore::Claim& claim : each.reply.servers) {
+            if (mark.number == 0 && claim.server == mark.server)
+                return show({Topic::election, claim.server}, claim);
+        }
+        // Of an open entry, the surprise is that it can be lost.
+        const scene::EntryAnswer entry = scene::entryAnswerOf(each.question, each.reply);
+        if (entry.fate == (fate == EntryFate::open ? EntryFate::losable : fate) &&
+            scene::holdsFor(entry, cluster, mark.server, mark.number))
+            return show(each.question, each.reply.answer);
+    }
 }
 
 void MomentQuestions::showState() {

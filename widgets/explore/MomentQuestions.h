@@ -3,6 +3,7 @@
 
 #include "raftcore/explore/questions/FutureQuestion.h"
 #include "widgets/playback/Player.h"
+#include "widgets/scene/picture/Id.h"
 
 #include <QWidget>
 
@@ -18,17 +19,21 @@ class QScrollArea;
 namespace raftarium {
 
 class AnswerList;
+class ViewState;
 
-/// Answers the questions that the user has asked, latest first, and those that the present moment raises.
+/// Answers the questions that the user has asked, latest first, and those that the present moment raises. While it
+/// is visible, the answers also stand in the rows.
 class MomentQuestions : public QWidget {
     Q_OBJECT
 
 public:
     /// The arguments must outlive this object.
-    MomentQuestions(Session& session, Player& player, QWidget* parent = nullptr);
+    MomentQuestions(Session& session, Player& player, ViewState& view, QWidget* parent = nullptr);
 
     /// Pauses playback, and answers this question first. It stays in the list at every moment at which it makes sense.
     void ask(const raft::explore::FutureQuestion& question);
+    /// The same for what becomes of all entries.
+    void askAboutEntries();
 
 signals:
     /// A witness has begun to play.
@@ -44,11 +49,14 @@ private:
     [[nodiscard]] std::optional<Asked> resolve(const raft::explore::FutureQuestion& question) const;
     [[nodiscard]] std::vector<raft::explore::FutureQuestion> questions() const;
     void showState();
+    void writeOnStage();
+    void prove(const scene::Id& mark);
     void offerQuestions();
     void offer(QMenu& menu, const raft::explore::FutureQuestion& question);
 
     Session& session_;
     Player& player_;
+    ViewState& view_;
     std::vector<Asked> asked_;
     QLabel* state_;
     QPushButton* other_;

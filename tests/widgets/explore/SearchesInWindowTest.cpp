@@ -5,6 +5,8 @@
 #include "widgets/explore/StepPictures.h"
 #include "widgets/views/reasons/BreakPanel.h"
 
+#include <QTabBar>
+
 // Questions, the shortest disaster and hints, in the real window.
 
 namespace raftarium {
@@ -53,7 +55,7 @@ protected:
         return leader;
     }
     void findDisasterOf(raft::Defect defect) {
-        window().panels().bringUp(window().panels().panel("breakPanel"));
+        window().panels().bringUp("breakPanel");
         find<BreakPanel>("break")->choose(static_cast<std::size_t>(defect));
         clickIn("break", "findDisaster");
     }
@@ -98,9 +100,9 @@ TEST_F(SearchesInWindow, TheStageAsksWhoCouldWinAndHowLikelyThatIs) {
 
 TEST_F(SearchesInWindow, ARunThatLeadsToLogsOpensOnTheStage) {
     choose(menuAt({5, 5}), {"Could these logs occur?"});
-    pressButton(find<QWidget>("questions"), "Figure 7");
-    ASSERT_TRUE(comesToSay("questions", "Yes, in "));
-    pressButton(find<QWidget>("questions"), "Show me");
+    pressButton(find<QWidget>("boardPage"), "Figure 7");
+    ASSERT_TRUE(comesToSay("boardPage", "Yes, in "));
+    pressButton(find<QWidget>("boardPage"), "Show me");
     ASSERT_TRUE(tests::eventually([this] { return cluster().hosts().size() == 7; }));
     goToLastCaption();
     EXPECT_EQ(cluster().server(7).persistent.log.lastIndex(), 11U);
@@ -139,6 +141,10 @@ TEST_F(SearchesInWindow, BreakItFindsTheShortestDisasterAndPlaysIt) {
     ASSERT_EQ(session().violations().size(), 1U);
     EXPECT_EQ(session().violations()[0].property, raft::Property::electionSafety);
 
+    EXPECT_EQ(window().panels().big(), nullptr);
+    auto* pages = find<QTabBar>("ruleTabs");
+    window().panels().bringUp("rulesPanel");
+    QTest::mouseClick(pages, Qt::LeftButton, {}, pages->tabRect(1).center());
     clickIn("disaster", "disasterWithRule");
     goToLastCaption();
     EXPECT_EQ(session().caption().toStdString(), "With the rule, the same actions break no promise.");

@@ -3,38 +3,52 @@
 
 #include "raftcore/explore/logtable/Occurrence.h"
 #include "raftcore/history/scenario/Scenario.h"
+#include "widgets/controls/CoveringPage.h"
+#include "widgets/playback/Player.h"
 #include "widgets/playback/Session.h"
+#include "widgets/playback/ViewState.h"
 
+#include <QTimer>
 #include <QWidget>
 
 class QBoxLayout;
 class QLabel;
 class QPushButton;
 class QScrollArea;
+class QSpinBox;
 
 namespace raftarium {
 
 class BackgroundTask;
 class StepPictures;
-class TableNotesFields;
-class TermTable;
+class BoardView;
 
-/// "Could these logs occur?": a table of terms, and a run that leads to it or the rule that forbids it.
-class LogsQuestionView : public QWidget {
+/// "Start from logs…": a board, and a run that leads to its logs or the rule that forbids them.
+class BoardPage : public CoveringPage {
     Q_OBJECT
 
 public:
-    explicit LogsQuestionView(Session& session, QWidget* parent = nullptr);
+    /// The arguments must outlive this object.
+    BoardPage(const Session& session, const Player& player, const ViewState& view, QWidget* window);
+
+    /// Shows the board as it was left.
+    void open();
+    /// Writes the logs of the present moment on the board.
+    void takePresentLogs();
+    /// True until the board has its answer.
+    [[nodiscard]] bool isSearching() const;
 
     /// Copies what was typed into another one.
-    void takeTableFrom(const LogsQuestionView& other);
+    void takeTableFrom(const BoardPage& other);
 
 signals:
+    void closed();
     /// The user wants to open a run: the one that leads to the logs, or one that starts with them.
     void runWanted(const raft::Scenario& scenario);
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
+    void keyPressEvent(QKeyEvent* event) override;
 
 private:
     struct Answer {
@@ -51,14 +65,14 @@ private:
         QLabel* rule = nullptr;
     };
 
-    QWidget* makeTableSide();
+    QLayout* makeTools();
+    QLayout* makeFoot();
     QWidget* makeAnswerSide();
     static Card makeCard(const QString& name);
     QPushButton* addButton(QLayout& layout, const char* name, const QString& text, const std::function<void()>& act);
-    void arrange();
 
+    void leave();
     void followTable();
-    void ask(const raft::Expected<raft::LogTable>& logs);
     void search();
     void showAnswers();
     static void showIn(const Card& card, const raft::explore::OccurrenceReply& reply);
@@ -67,21 +81,26 @@ private:
     void showRun();
     void startWithLogs();
 
-    Session& session_;
+    const Session& session_;
     BackgroundTask* background_;
     QScrollArea* area_;
-    TermTable* table_;
-    TableNotesFields* notes_;
+    BoardView* board_;
+    QSpinBox* firstIndex_;
     StepPictures* pictures_;
     QBoxLayout* sides_ = nullptr;
+    QLabel* verdict_ = nullptr;
     QLabel* problem_ = nullptr;
     QLabel* earlierTitle_ = nullptr;
     Card present_;
     Card earlier_;
     QPushButton* showMe_ = nullptr;
     QPushButton* startWith_ = nullptr;
-    /// They add and remove a server, and add and remove an index.
-    std::array<QPushButton*, 4> shapeButtons_{};
+    QPushButton* addServer_ = nullptr;
+    QPushButton* removeServer_ = nullptr;
+    /// Waits for the second digit of a term.
+    QTimer delay_;
+    /// True if Play was pressed by key before the answer came.
+    bool isPlayWanted_ = false;
     /// Invariant: `answer_` is about the logs that the table shows.
     std::optional<Answer> answer_;
     std::optional<Answer> earlierAnswer_;
