@@ -9,8 +9,8 @@
 
 namespace tests {
 
-/// In milliseconds.
-inline constexpr int kPatience = 180'000;
+/// In milliseconds. RAFTARIUM_PATIENCE, in seconds, shortens the wait while one works on failing tests.
+inline const int kPatience = 1000 * qEnvironmentVariable("RAFTARIUM_PATIENCE", QStringLiteral("180")).toInt();
 
 /// Handles events until the condition holds; false if it never does.
 [[nodiscard]] inline bool eventually(const std::function<bool()>& condition, int milliseconds = kPatience) {

@@ -72,16 +72,17 @@ FileCommands::FileCommands(Session& session, Document& document, Player& player,
     });
 }
 
+void FileCommands::add(QMenu& menu, const QString& text, const QList<QKeySequence>& keys,
+                       void (FileCommands::*verb)()) {
+    menu.addAction(commands_.command(tr("Files"), text, keys, [this, verb] { (this->*verb)(); }));
+}
+
 void FileCommands::fill(QMenu& menu) {
     const QString group = tr("Files");
-    const auto add = [&](const QString& text, const QList<QKeySequence>& keys, auto verb) {
-        menu.addAction(commands_.command(group, text, keys, [this, verb] { (this->*verb)(); }));
-    };
-    add(tr("New…"), {QKeySequence::New}, &FileCommands::askNew);
-    add(tr("Open…"), {QKeySequence::Open}, &FileCommands::askOpen);
-    add(tr("Describe a log format…"), {}, &FileCommands::explainLog);
-    add(tr("Compare with another log…"), {}, &FileCommands::compareLogs);
-    add(tr("Lessons and scenarios"), {Qt::CTRL | Qt::Key_G}, &FileCommands::welcomeWanted);
+    add(menu, tr("New cluster…"), {QKeySequence::New}, &FileCommands::askNew);
+    add(menu, tr("Start from logs…"), {}, &FileCommands::logsWanted);
+    add(menu, tr("Open…"), {QKeySequence::Open}, &FileCommands::askOpen);
+    add(menu, tr("Lessons and scenarios"), {Qt::CTRL | Qt::Key_G}, &FileCommands::welcomeWanted);
     QMenu* recent = menu.addMenu(tr("Open recent"));
     connect(recent, &QMenu::aboutToShow, this, [this, recent] { fillRecent(*recent); });
     menu.addSeparator();
@@ -89,11 +90,22 @@ void FileCommands::fill(QMenu& menu) {
     menu.addAction(
         commands_.command(group, tr("Save as…"), {Qt::CTRL | Qt::SHIFT | Qt::Key_S}, [this] { saveAs({}); }));
     menu.addSeparator();
-    add(tr("Export…"), {Qt::CTRL | Qt::Key_E}, &FileCommands::askExport);
-    add(tr("Export again"), {Qt::CTRL | Qt::SHIFT | Qt::Key_E}, &FileCommands::exportAgain);
-    add(tr("Export everything as a web page…"), {}, &FileCommands::askExportAll);
-    add(tr("Copy run"), {Qt::CTRL | Qt::SHIFT | Qt::Key_C}, &FileCommands::copyRun);
-    add(tr("Paste run"), {Qt::CTRL | Qt::SHIFT | Qt::Key_V}, &FileCommands::pasteRun);
+    add(menu, tr("Export…"), {Qt::CTRL | Qt::Key_E}, &FileCommands::askExport);
+}
+
+void FileCommands::fillExports(QMenu& menu) {
+    add(menu, tr("Export again"), {Qt::CTRL | Qt::SHIFT | Qt::Key_E}, &FileCommands::exportAgain);
+    add(menu, tr("Export everything as a web page…"), {}, &FileCommands::askExportAll);
+}
+
+void FileCommands::fillLogs(QMenu& menu) {
+    add(menu, tr("Log format…"), {}, &FileCommands::explainLog);
+    add(menu, tr("Compare with another log…"), {}, &FileCommands::compareLogs);
+}
+
+void FileCommands::fillClipboard(QMenu& menu) {
+    add(menu, tr("Copy run"), {Qt::CTRL | Qt::SHIFT | Qt::Key_C}, &FileCommands::copyRun);
+    add(menu, tr("Paste run"), {Qt::CTRL | Qt::SHIFT | Qt::Key_V}, &FileCommands::pasteRun);
 }
 
 void FileCommands::whenSettled(const std::function<void()>& proceed) {

@@ -28,6 +28,9 @@ public:
                  QWidget* window);
 
     void fill(QMenu& menu);
+    void fillExports(QMenu& menu);
+    void fillLogs(QMenu& menu);
+    void fillClipboard(QMenu& menu);
 
     /// Asks for a new cluster, or for a file to open.
     void askNew();
@@ -66,7 +69,7 @@ public:
     void exportPages(const PageWriter& write, const QString& success, const QString& failure);
 
 signals:
-    /// The user wants a new cluster to start from a table of logs.
+    /// The user wants a new cluster to start from logs.
     void logsWanted();
     /// The opened file holds lessons, not a run; `text` is its content.
     void lessonOpened(const QString& path, const std::string& text);
@@ -80,6 +83,7 @@ signals:
     void comparisonWanted();
 
 private:
+    void add(QMenu& menu, const QString& text, const QList<QKeySequence>& keys, void (FileCommands::*verb)());
     using Reading = std::function<raft::Expected<raft::OpenedFile>(const raft::GoOn& keepReading)>;
     /// Reads with a progress display if it takes long; returns nothing if another read is in progress.
     std::optional<raft::Expected<raft::OpenedFile>> readWithProgress(const Reading& reading);

@@ -30,7 +30,7 @@ GoCommands::GoCommands(Session& session, Player& player, Commands& commands, QWi
     , commands_(commands)
     , window_(window) {}
 
-void GoCommands::fill(QMenu& menu) {
+void GoCommands::fill(QMenu& menu, QMenu& forward, QMenu& back) {
     const Stop stops[]{
         {tr("Next message delivery"),
          tr("Previous message delivery"),
@@ -47,7 +47,6 @@ void GoCommands::fill(QMenu& menu) {
         {tr("Next action"), tr("Previous action"), Qt::Key_A, {raft::mark::kAction, 0}},
     };
     menu.addAction(commands_.command(tr("Go"), tr("Run until…"), {Qt::Key_U}, [this] { askUntil(); }));
-    menu.addSeparator();
     const auto noneLater = [this] {
         return session_.timeline().nextTime() == raft::kNever
                    ? tr("No such event ahead: nothing more happens unless you act.")
@@ -59,14 +58,13 @@ void GoCommands::fill(QMenu& menu) {
         return answer.outlook == raft::Outlook::reached ? noneLater() : sayText(answer.text);
     };
     addJump(
-        menu, tr("Next change of leader"), Qt::Key_N, [this] { return session_.seekNextLeader(); }, noLeader);
+        forward, tr("Next change of leader"), Qt::Key_N, [this] { return session_.seekNextLeader(); }, noLeader);
     for (const Stop& stop : stops) {
         addJump(
-            menu, stop.forward, stop.key, [this, filter = stop.filter] { return session_.seekNext(filter); },
+            forward, stop.forward, stop.key, [this, filter = stop.filter] { return session_.seekNext(filter); },
             noneLater);
     }
     commands_.listKey(tr("Go"), tr("Shift+letter"), tr("Previous one"));
-    QMenu& back = *menu.addMenu(tr("Go back"));
     addJump(
         back, tr("Previous change of leader"), {Qt::SHIFT | Qt::Key_N},
         [this] { return session_.seekPreviousLeader(); }, noneEarlier);

@@ -12,7 +12,7 @@ namespace raftarium {
 
 class UntilDialog;
 
-/// The entries of the Go menu: jump to the next or previous event of a kind, or run until a condition holds.
+/// Entries of the Time menu: jump to the next or previous event of a kind, or run until a condition holds.
 class GoCommands : public QObject {
     Q_OBJECT
 
@@ -20,7 +20,7 @@ public:
     /// The arguments must outlive this object; dialogs belong to `window`.
     GoCommands(Session& session, Player& player, Commands& commands, QWidget* window);
 
-    void fill(QMenu& menu);
+    void fill(QMenu& menu, QMenu& forward, QMenu& back);
 
 private:
     void askUntil();

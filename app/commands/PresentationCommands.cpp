@@ -35,10 +35,11 @@ PresentationCommands::PresentationCommands(Session& session, Player& player, Vie
 
 PresentationCommands::~PresentationCommands() { delete presentation_.data(); }
 
-void PresentationCommands::fill(QMenu& menu) {
+void PresentationCommands::fillTime(QMenu& menu) {
+    QMenu* bookmarks = menu.addMenu(tr("Bookmarks"));
     const QString group = tr("Present");
     const auto add = [&](const QString& text, const QKeySequence& key, auto verb) {
-        menu.addAction(commands_.command(group, text, {key}, [this, verb] { (this->*verb)(); }));
+        bookmarks->addAction(commands_.command(group, text, {key}, [this, verb] { (this->*verb)(); }));
     };
     add(tr("Bookmark…"), Qt::Key_B, &PresentationCommands::askCaption);
     add(tr("Remove bookmark"), Qt::SHIFT | Qt::Key_B, &PresentationCommands::removeBookmark);
@@ -53,11 +54,15 @@ void PresentationCommands::fill(QMenu& menu) {
     connect(hide, &QAction::toggled, &session_, &Session::setHidesFuture);
     // A lesson can hide the future, too.
     connect(&session_, &Session::structureChanged, hide, [this, hide] { hide->setChecked(session_.hidesFuture()); });
-    menu.addSeparator();
-    add(tr("Start presentation"), Qt::Key_F5, &PresentationCommands::togglePresentation);
-    QMenu* screens = menu.addMenu(tr("Present on screen"));
+}
+
+void PresentationCommands::fill(QMenu& menu) {
+    const QString group = tr("Present");
+    menu.addAction(commands_.command(group, tr("Start presentation"), {Qt::Key_F5}, [this] { togglePresentation(); }));
+    QMenu* more = menu.addMenu(tr("Presentation"));
+    QMenu* screens = more->addMenu(tr("Present on screen"));
     connect(screens, &QMenu::aboutToShow, this, [this, screens] { fillScreens(*screens); });
-    add(tr("Black screen"), Qt::Key_Period, &PresentationCommands::toggleBlack);
+    more->addAction(commands_.command(group, tr("Black screen"), {Qt::Key_Period}, [this] { toggleBlack(); }));
     showsNotes_ = commands_.command(group, tr("Show your notes"), {Qt::Key_I}, [this] {
         if (showsNotes_->isChecked() && notes().isEmpty())
             commands_.say(tr("There are no notes for this moment. B adds some."));
@@ -65,8 +70,8 @@ void PresentationCommands::fill(QMenu& menu) {
     showsNotes_->setObjectName(QStringLiteral("showNotes"));
     showsNotes_->setCheckable(true);
     connect(showsNotes_, &QAction::toggled, this, &PresentationCommands::refreshNotes);
-    menu.addAction(showsNotes_);
-    QAction* logs = named("presentLogs", menu.addAction(tr("Show logs in the presentation")));
+    more->addAction(showsNotes_);
+    QAction* logs = named("presentLogs", more->addAction(tr("Show logs below the ring")));
     logs->setCheckable(true);
     logs->setChecked(presentsLogs_);
     connect(logs, &QAction::toggled, this, &PresentationCommands::setPresentsLogs);
@@ -153,7 +158,7 @@ QString PresentationCommands::nextWords() const {
     if (session_.hidesFuture())
         return {};
     const raft::Bookmark* next = session_.nextBookmark();
-    return next ? tr("Next (Page Down): %1").arg(QString::fromStdString(next->caption)) : tr("No more captions");
+    return next ? tr("Next (Page Down): %1").arg(QString::fromStdString(next->caption)) : tr("No more bookmarks");
 }
 
 /// The notes of the caption at this moment, or of the last one before it.

@@ -24,6 +24,8 @@ public:
                          scene::EventBook& book, LessonPlayer& lessons, Commands& commands, QWidget* window);
     ~PresentationCommands() override;
 
+    /// Adds bookmarks, and hiding the future.
+    void fillTime(QMenu& menu);
     void fill(QMenu& menu);
     /// The open presentation, or null.
     [[nodiscard]] PresentationWindow* presentation() const { return presentation_; }

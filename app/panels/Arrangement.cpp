@@ -17,12 +17,14 @@ struct RoomRow {
 };
 
 /// In the order of `Room`.
-constexpr RoomRow kRooms[]{{{0, 0}, 340}, {{960, 560}, 340}, {{1280, 720}, 400}, {{1760, 1000}, 480}};
+constexpr RoomRow kRooms[]{{{0, 0}, 340}, {{960, 560}, 340}, {{1280, 660}, 400}, {{1760, 1000}, 480}};
 
 constexpr QSize kLeastWindow{640, 400};
 constexpr QSize kLeastBeside{853, 480};
 /// With more servers than this, a panel fits beside the stage only in a window of at least the usual size.
 constexpr std::size_t kManyServers = 9;
+constexpr int kLessonColumn = 440;
+constexpr int kLessonBelow = 336;
 constexpr int kAboveStrip = 240;
 constexpr int kLeastAboveStrip = 140;
 /// The stage keeps at least this share of the width and of the height.
@@ -47,7 +49,8 @@ bool isStageLargest(const Arrangement& places) {
 }
 
 int usualColumn(const LayoutNeeds& needs) {
-    return scaled(kRooms[static_cast<int>(needs.room)].column, needs.textScale);
+    const int forLesson = needs.hasLesson && needs.room >= Room::usual ? kLessonColumn : 0;
+    return scaled(std::max(forLesson, kRooms[static_cast<int>(needs.room)].column), needs.textScale);
 }
 
 /// The widest column that keeps the stage larger than the footer and each card in the column.
@@ -67,7 +70,11 @@ Arrangement divide(QSize area, const LayoutNeeds& needs, int mostColumn) {
     rest.setBottom(places.foot.top() - kCardGap - 1);
     const bool hasColumn = needs.upper > 0 || needs.lower || needs.hasBig;
     QRect column;
-    if (hasColumn) {
+    if (needs.hasLesson && !needs.hasBig && needs.room == Room::tight && area.height() > 0.85 * area.width()) {
+        const int height = std::min(scaled(kLessonBelow, needs.textScale), rest.height() * 3 / 5);
+        column = {rest.left(), rest.bottom() + 1 - height, rest.width(), height};
+        rest.setBottom(column.top() - kCardGap - 1);
+    } else if (hasColumn) {
         const int usual = usualColumn(needs);
         const int most = std::max(usual, static_cast<int>(rest.width() * (1 - kStageShare)));
         const int wanted = needs.column > 0 ? std::clamp(needs.column, usual / 2, most) : usual;
@@ -122,7 +129,7 @@ bool hasRoomBeside(QSize window, double textScale, std::size_t servers) {
 
 Arrangement arrange(QSize area, const LayoutNeeds& needs) {
     const Arrangement places = divide(area, needs, area.width());
-    if (needs.hasBig || isStageLargest(places))
+    if (needs.hasBig || needs.hasLesson || isStageLargest(places))
         return places;
     LayoutNeeds modest = needs;
     modest.above =

@@ -11,7 +11,7 @@ namespace raftarium {
 enum class Room {
     tight, ///< less than 960×560: the whole footer in one row
     small, ///< the column is closed; a panel's name opens that panel alone
-    usual, ///< from 1280×720: the logs above one group of tabs
+    usual, ///< from 1280×660, which a laptop leaves between title bar and task bar: a column of tabs
     wide,  ///< from 1760×1000: a wider column, and a panel above the strip
 };
 
@@ -41,6 +41,9 @@ struct LayoutNeeds {
     /// The column's width, and the upper card's share of its height, if the user has set them; else 0.
     int column = 0;
     double upperShare = 0;
+    /// Whether the column has a lesson, which gets the room that it needs. In an upright window, that is below the
+    /// stage.
+    bool hasLesson = false;
 };
 
 /// The places of all parts. An empty rectangle means that the part is not shown.
@@ -60,8 +63,8 @@ inline constexpr int kCardGap = 8;
 /// The stage keeps off the rounded corners at the top of its card.
 inline QRect stageIn(const QRect& card) { return card.adjusted(3, 3, -3, 0); }
 
-/// Lays out an area of this size. The stage always stays the largest part, unless a panel is in the main area: first a
-/// wide column shrinks, then the card above the strip gives way, then the rest of the column.
+/// Lays out an area of this size. The stage always stays the largest part, unless there is a lesson or a panel is in
+/// the main area: first a wide column shrinks, then the card above the strip gives way, then the rest of the column.
 Arrangement arrange(QSize area, const LayoutNeeds& needs);
 
 } // namespace raftarium

@@ -101,6 +101,8 @@ bool Card::holds(const QList<Panel*>& panels) const {
 
 Panel* Card::current() const { return panels_.value(tabs_->currentIndex()); }
 
+void Card::setHeadShown(bool isShown) { tabs_->parentWidget()->setVisible(isShown); }
+
 int Card::wantedHeight() const {
     const QMargins margins = layout()->contentsMargins();
     const int page = current() ? current()->content()->sizeHint().height() : 0;

@@ -27,6 +27,8 @@ public:
     [[nodiscard]] bool holds(const QList<Panel*>& panels) const;
     /// The panel in front, or null.
     [[nodiscard]] Panel* current() const;
+    /// A lesson below the stage has no height to spare for a single tab.
+    void setHeadShown(bool isShown);
     /// The preferred height of the panel in front, including the tabs.
     [[nodiscard]] int wantedHeight() const;
 

@@ -11,7 +11,6 @@ namespace raftarium {
 enum class PanelHome {
     column,     ///< beside the stage
     aboveStrip, ///< under the stage, above the timeline strip
-    mainArea,   ///< nowhere: it needs that much room
     window,     ///< in a window of its own
 };
 

@@ -68,6 +68,10 @@ PanelArea::PanelArea(QWidget* stage, QWidget* sentence, QWidget* foot, const Vie
         });
     }
     foot->installEventFilter(this);
+    connect(&view, &ViewState::optionsChanged, this, [this, hadRows = view.options().hasRows()]() mutable {
+        if (std::exchange(hadRows, view_.options().hasRows()) != view_.options().hasRows())
+            rearrange();
+    });
     connect(&view, &ViewState::themeChanged, this, qOverload<>(&QWidget::update));
     connect(&view, &ViewState::optionsChanged, this, [this, scale = view.options().textScale]() mutable {
         if (scale != view_.options().textScale)
@@ -89,7 +93,11 @@ Panel* PanelArea::addPanel(PanelInfo info, QWidget* content) {
 Panel* PanelArea::panel(const QString& name) const {
     const auto found =
         std::find_if(panels_.begin(), panels_.end(), [&](const Panel* each) { return each->info().name == name; });
-    return found == panels_.end() ? nullptr : *found;
+    return found == panels_.end() ? parts_.value(name).first : *found;
+}
+
+bool PanelArea::isOffered(const Panel* panel) const {
+    return panel->isEnabled() && (panel != panels_.constFirst() || !view_.options().hasRows());
 }
 
 void PanelArea::setServerCount(std::size_t servers) {
@@ -99,8 +107,7 @@ void PanelArea::setServerCount(std::size_t servers) {
 
 /// In a window of the usual size, panels that belong above the strip fit only in the main area.
 bool PanelArea::needsMainArea(const Panel* panel) const {
-    const PanelHome home = panel->info().home;
-    return home == PanelHome::mainArea || (home == PanelHome::aboveStrip && room_ == Room::usual);
+    return panel->info().home == PanelHome::aboveStrip && room_ == Room::usual;
 }
 
 bool PanelArea::isOpen(const Panel* panel) const {
@@ -112,7 +119,8 @@ bool PanelArea::isOpen(const Panel* panel) const {
 QList<Panel*> PanelArea::openIn(PanelHome home) const {
     QList<Panel*> open;
     for (Panel* panel : panels_) {
-        if (panel->info().home == home && panel != big_ && isOpen(panel) && !panel->isWindow())
+        if (panel->info().home == home && panel != big_ && panel != below_ && isOpen(panel) && isOffered(panel) &&
+            !panel->isWindow())
             open.append(panel);
     }
     return open;
@@ -127,7 +135,7 @@ Panel* PanelArea::temporaryPanel() const {
 /// The panel beside the stage in a small window, or null.
 Panel* PanelArea::besideStage() const {
     const bool hasRoom = hasRoomBeside(window()->size(), view_.options().textScale, servers_);
-    Panel* wanted = beside_ && !beside_->isWindow() && hasRoom ? beside_ : temporaryPanel();
+    Panel* wanted = beside_ && !beside_->isWindow() && isOffered(beside_) && hasRoom ? beside_ : temporaryPanel();
     return wanted == big_ ? nullptr : wanted;
 }
 
@@ -186,6 +194,8 @@ void PanelArea::setOpen(Panel* panel, bool open) {
         emit changed();
         return;
     }
+    if (below_ == panel)
+        below_ = nullptr;
     if (!open && big_ == panel)
         big_ = nullptr;
     if (needsMainArea(panel)) {
@@ -201,7 +211,7 @@ void PanelArea::setOpen(Panel* panel, bool open) {
             closed_.append(panel);
         if (open && panel->info().isTemporary)
             beside_ = nullptr;
-        if (open && panel->info().home == PanelHome::column && panel != panels_.constFirst())
+        if (open && panel->info().home == PanelHome::column && (panel != panels_.constFirst() || !hasLogsAbove()))
             front_ = panel;
         if (open && panel->info().home == PanelHome::aboveStrip)
             frontAbove_ = panel;
@@ -214,13 +224,23 @@ void PanelArea::bringUp(Panel* panel) {
         setOpen(panel, true);
 }
 
+void PanelArea::bringUp(const QString& name) {
+    showPart(name);
+    bringUp(panel(name));
+}
+
+void PanelArea::showPart(const QString& name) {
+    if (parts_.contains(name))
+        parts_[name].second();
+}
+
 void PanelArea::fill(QMenu& menu) {
     for (Panel* panel : panels_) {
         QAction* entry = menu.addAction(panel->info().title, this, [this, panel] { toggle(panel); });
         entry->setCheckable(true);
-        connect(&menu, &QMenu::aboutToShow, entry, [entry, panel] {
+        connect(&menu, &QMenu::aboutToShow, entry, [this, entry, panel] {
             entry->setChecked(panel->isVisible());
-            entry->setVisible(panel->isEnabled());
+            entry->setVisible(isOffered(panel));
         });
     }
 }
@@ -287,8 +307,17 @@ void PanelArea::focusNext() {
     target->setFocus(Qt::TabFocusReason);
 }
 
-void PanelArea::setFirstAbove(bool isAbove) {
-    if (std::exchange(isFirstAbove_, isAbove) != isAbove)
+void PanelArea::setLesson(Panel* lesson) {
+    if (std::exchange(lesson_, lesson) != lesson)
+        rearrange();
+}
+
+void PanelArea::setBelowStage(const QString& name) {
+    Panel* wanted = panel(name);
+    showPart(name);
+    if (wanted && (wanted->info().home == PanelHome::window || wanted->info().isTemporary))
+        bringUp(std::exchange(wanted, nullptr));
+    if (std::exchange(below_, wanted) != wanted)
         rearrange();
 }
 
@@ -303,13 +332,20 @@ void PanelArea::setReplacement(QWidget* widget) {
     rearrange();
 }
 
+/// In a tall window the logs have a card above the others, unless the stage is there or a lesson needs the room.
+bool PanelArea::hasLogsAbove() const {
+    constexpr int kTall = 860;
+    return !big_ && !lesson_ && window()->height() >= kTall * view_.options().textScale;
+}
+
 void PanelArea::fillCards() {
+    if (big_ && !isOffered(big_))
+        big_ = nullptr;
     QList<Panel*> column = openIn(PanelHome::column);
     QList<Panel*> first;
     if (isSmall()) {
         column = besideStage() ? QList<Panel*>{besideStage()} : QList<Panel*>{};
-    } else if (!big_ && isFirstAbove_ && column.size() > 1 && column.constFirst() == panels_.constFirst()) {
-        // The logs have a card above the others, unless the stage is there.
+    } else if (hasLogsAbove() && column.size() > 1 && column.constFirst() == panels_.constFirst()) {
         first = {column.takeFirst()};
     }
     if (replacement_) {
@@ -318,7 +354,9 @@ void PanelArea::fillCards() {
     }
     // Temporary panels come first.
     std::stable_partition(column.begin(), column.end(), [](const Panel* panel) { return panel->info().isTemporary; });
-    const QList<Panel*> above = room_ == Room::wide && !replacement_ ? openIn(PanelHome::aboveStrip) : QList<Panel*>{};
+    QList<Panel*> above = room_ == Room::wide && !replacement_ ? openIn(PanelHome::aboveStrip) : QList<Panel*>{};
+    if (below_ && isOffered(below_) && !below_->isWindow() && !column.contains(below_) && !big_ && !replacement_)
+        above = {below_};
     const QList<Panel*> big = hasBig() ? QList<Panel*>{big_} : QList<Panel*>{};
     // Take panels off their old cards before others get them.
     for (const auto& [card, panels] : {std::pair{upper_, first}, {lower_, column}, {above_, above}, {bigCard_, big}}) {
@@ -354,6 +392,7 @@ void PanelArea::rearrange() {
     needs.upper = upper_->panels().isEmpty() ? 0 : upper_->wantedHeight();
     needs.lower = !lower_->panels().isEmpty();
     needs.hasBig = hasBig();
+    needs.hasLesson = lower_->panels().contains(lesson_);
     needs.above = !above_->panels().isEmpty();
     needs.column = columnWidth_;
     needs.upperShare = upperShare_;
@@ -395,6 +434,7 @@ void PanelArea::place(const Arrangement& places) {
     if (!hasBig())
         upper_->setGeometry(places_.upper);
     lower_->setGeometry(places_.lower);
+    lower_->setHeadShown(places_.lower.left() > places_.big.left());
     above_->setGeometry(places_.above);
     above_->setVisible(!places_.above.isEmpty() && !above_->panels().isEmpty());
     bigCard_->setGeometry(places_.big);
@@ -437,13 +477,15 @@ void PanelArea::restoreLayout(const QByteArray& state) {
     if (!json.isObject())
         return;
     for (const auto& name : json[QStringLiteral("closed")].toArray()) {
-        if (Panel* each = panel(name.toString()); each && !each->info().isTemporary && !closed_.contains(each))
+        // A part that was closed while it was a panel does not close the others.
+        if (Panel* each = panel(name.toString());
+            each && each->info().name == name.toString() && !each->info().isTemporary && !closed_.contains(each))
             closed_.append(each);
     }
     if (Panel* front = panel(json[QStringLiteral("front")].toString()))
         front_ = front;
     beside_ = panel(json[QStringLiteral("beside")].toString());
-    if (beside_ && (beside_->info().isTemporary || beside_->info().home == PanelHome::mainArea))
+    if (beside_ && beside_->info().isTemporary)
         beside_ = nullptr;
     columnWidth_ = json[QStringLiteral("column")].toInt();
     upperShare_ = json[QStringLiteral("upper")].toDouble();
@@ -474,7 +516,7 @@ bool PanelArea::eventFilter(QObject* watched, QEvent* event) {
 
 PanelArea::Border PanelArea::borderAt(QPoint place) const {
     const int column = std::max(places_.upper.left(), places_.lower.left());
-    const bool hasColumn = !places_.upper.isEmpty() || !places_.lower.isEmpty();
+    const bool hasColumn = column > places_.big.left();
     if (hasColumn && place.x() >= column - kCardGap && place.x() < column && place.y() < places_.foot.top())
         return Border::column;
     const bool hasBoth = !places_.upper.isEmpty() && !places_.lower.isEmpty();

@@ -8,8 +8,10 @@
 
 #include <QByteArray>
 #include <QList>
+#include <QMap>
 #include <QPointer>
 #include <QWidget>
+#include <functional>
 
 class QMenu;
 
@@ -28,7 +30,11 @@ public:
     /// Adds a panel after the existing ones.
     Panel* addPanel(PanelInfo info, QWidget* content);
     [[nodiscard]] const QList<Panel*>& panels() const { return panels_; }
-    /// The panel with this name, or null.
+    /// Names a part of a panel, for keys, files and lessons. `show` brings it to the front within its panel.
+    void addPart(const QString& name, Panel* panel, const std::function<void()>& show) { parts_[name] = {panel, show}; }
+    /// Whether a panel has something to show. The first one, the table of logs, has nothing beside rows.
+    [[nodiscard]] bool isOffered(const Panel* panel) const;
+    /// The panel with this name, or with a part of this name; else null.
     [[nodiscard]] Panel* panel(const QString& name) const;
     /// Sets the number of servers; many leave no room beside the stage.
     void setServerCount(std::size_t servers);
@@ -39,23 +45,27 @@ public:
     void setOpen(Panel* panel, bool open);
     /// Shows a panel, in front of those that share its place.
     void bringUp(Panel* panel);
-    void bringUp(const QString& name) { bringUp(panel(name)); }
+    void bringUp(const QString& name);
+    /// Brings a part to the front within its panel; does nothing for other names.
+    void showPart(const QString& name);
     /// Adds one menu entry per panel, which shows or closes that panel.
     void fill(QMenu& menu);
     /// Shows a panel, or closes it if it is already in front.
     void toggle(Panel* panel);
     /// Moves a panel to the main area and the stage to the top of the column, or swaps them back.
     void toggleBig(Panel* panel);
+    /// Gives the main area back to the stage.
+    void showStage() { toggleBig(big_); }
     [[nodiscard]] Panel* big() const { return big_; }
     /// Closes the panel that was opened beside the stage in a small window, if there is one.
     void closeBeside();
     /// Moves the keyboard focus to the next part: the stage, each card, the strip.
     void focusNext();
 
-    /// Sets whether the first panel, the logs, has a card of its own above the others. If not, it shares their card,
-    /// which then has more room.
-    void setFirstAbove(bool isAbove);
-
+    /// Says which panel has a lesson that is open; null for none. That panel gets the whole column.
+    void setLesson(Panel* lesson);
+    /// Shows the panel or part of this name below the stage, as a lesson asks; any other name shows none there.
+    void setBelowStage(const QString& name);
     /// Opens these panels and closes the others, as a file requests. The stage stays the largest part: no panel takes
     /// the main area, and if a column does not fit, none opens beside the stage or as a window.
     void setOpenPanels(const QList<Panel*>& open);
@@ -97,6 +107,7 @@ private:
     [[nodiscard]] Panel* temporaryPanel() const;
     [[nodiscard]] Panel* besideStage() const;
     void setRoom(Room room);
+    [[nodiscard]] bool hasLogsAbove() const;
     void fillCards();
     void place(const Arrangement& places);
     void openWindow(Panel* panel);
@@ -111,7 +122,9 @@ private:
     NotesCard* notes_;
     QPointer<QWidget> replacement_;
     QList<Panel*> panels_;
-    bool isFirstAbove_ = true;
+    QMap<QString, std::pair<Panel*, std::function<void()>>> parts_;
+    Panel* lesson_ = nullptr;
+    Panel* below_ = nullptr;
     Card* upper_;
     Card* lower_;
     Card* above_;

@@ -79,6 +79,7 @@ std::vector<scene::KeyHint> KeyHints::keys() const {
             {"S", tr("stop").toStdString()},
             {"P", tr("partition").toStdString()},
             {":", tr("command").toStdString()},
+            {"Y", tr("rows").toStdString()},
             {"?", tr("legend").toStdString()},
             close};
 }
@@ -152,6 +153,7 @@ PresentationWindow::PresentationWindow(Session& session, Player& player, ViewSta
     });
     for (const auto signal : {&ViewState::selectionChanged, &ViewState::optionsChanged, &ViewState::themeChanged})
         connect(&view_, signal, this, &PresentationWindow::follow);
+    connect(&own_, &ViewState::proofWanted, &view_, &ViewState::proofWanted);
     connect(&own_, &ViewState::selectionChanged, this, [this] { view_.select(own_.selected()); });
     follow();
     idleTimer_.setSingleShot(true);
@@ -192,6 +194,9 @@ void PresentationWindow::follow() {
     own_.setEvenTime(view_.options().evenTime);
     own_.setReducedMotion(view_.options().reducedMotion);
     own_.setTheme(scene::presented(view_.theme()));
+    own_.setLayout(view_.options().layout);
+    own_.setAnswers(view_.options().answers);
+    logs_->setVisible(wantsLogs_ && !view_.options().hasRows());
     own_.setPlaces(view_.options().places);
     own_.setPartingLines(view_.options().partingLines);
     own_.setLesson(view_.options().lesson);
@@ -235,7 +240,8 @@ void PresentationWindow::setShowsLogs(bool shows) {
     auto* column = static_cast<QVBoxLayout*>(layout());
     column->setStretchFactor(stage_, kMostRows);
     column->setStretchFactor(logs_, std::clamp(servers, kMostRows / 2, kMostRows));
-    logs_->setVisible(shows);
+    wantsLogs_ = shows;
+    follow();
 }
 
 void PresentationWindow::toggleBlack() {

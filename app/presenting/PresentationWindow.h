@@ -113,6 +113,8 @@ private:
     QWidget* black_;
     /// The answer to the last question asked from a menu.
     QString answer_;
+    /// Whether the ring has the table of logs below it.
+    bool wantsLogs_ = false;
     QTimer idleTimer_;
     ScreenAwake awake_;
 };

@@ -16,6 +16,7 @@ namespace raftarium {
 
 static const QString kPlaces = QStringLiteral("servers");
 static const QString kPanels = QStringLiteral("panels");
+static const QString kLayout = QStringLiteral("layout");
 static const QString kSpeed = QStringLiteral("speed");
 
 /// Four decimals: finer than a pixel, and they survive a write and read unchanged.
@@ -38,6 +39,8 @@ QByteArray viewJson(const QByteArray& before, const ViewState& view, const Playe
             shown.append(nameInFiles(*panel));
     }
     json[kPanels] = shown;
+    if (view.options().hasRows() || json.contains(kLayout))
+        json[kLayout] = QLatin1String(scene::kLayoutNames[static_cast<std::size_t>(view.options().layout)]);
     json[kSpeed] = rounded(player.speed());
     return QJsonDocument(json).toJson(QJsonDocument::Compact);
 }
@@ -47,6 +50,7 @@ void applyView(const QByteArray& json, const raft::Cluster& cluster, ViewState& 
     const QJsonObject stored = QJsonDocument::fromJson(json).object();
     const scene::RunView wanted = scene::readView(json.toStdString(), cluster);
     view.setPlaces(wanted.places);
+    view.setLayout(wanted.layout);
     if (wanted.speed)
         player.setSpeed(*wanted.speed);
     if (!stored.value(kPanels).isArray())
@@ -55,8 +59,12 @@ void applyView(const QByteArray& json, const raft::Cluster& cluster, ViewState& 
     // Ignore lists from older versions, which had different panels. Such a list always contains the panel "transport".
     if (shown.contains(QStringLiteral("transport")))
         return;
-    QList<Panel*> open = panels.panels();
-    open.removeIf([&shown](const Panel* panel) { return !shown.contains(nameInFiles(*panel)); });
+    QList<Panel*> open;
+    for (const auto& name : shown)
+        open += panels.panel(name.toString() + QStringLiteral("Panel"));
+    // While the Inspector was a panel, Ask had no place in the column.
+    if (shown.contains(QStringLiteral("inspector")))
+        open += panels.panel(QStringLiteral("questionsPanel"));
     panels.setOpenPanels(open);
 }
 

@@ -11,8 +11,8 @@ namespace raftarium {
 
 class PanelArea;
 
-/// The `view` of a file: the positions of the servers, the visible panels and the playback speed. Anything else in
-/// `before`, the file's previous `view`, is kept.
+/// The `view` of a file: the layout, the positions of the servers, the visible panels and the playback speed. Anything
+/// else in `before`, the file's previous `view`, is kept.
 QByteArray viewJson(const QByteArray& before, const ViewState& view, const Player& player, const PanelArea& panels);
 
 /// Applies the `view` of a file. Missing or invalid values change nothing.

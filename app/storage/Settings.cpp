@@ -21,9 +21,11 @@ static const QStringList kThemes{QStringLiteral("system"), QStringLiteral("light
 
 /// Centres a window on the main screen, and shrinks it to fit.
 static void putInMiddle(QWidget& window, QSize size) {
-    const QRect room = QGuiApplication::primaryScreen()->availableGeometry();
+    // The height of the title bar is not known before the window manager has shown the window.
+    constexpr int kTitleBar = 36;
+    const QRect room = QGuiApplication::primaryScreen()->availableGeometry().adjusted(0, 0, 0, -kTitleBar);
     window.resize(size.boundedTo(room.size()));
-    window.move(room.center() - QPoint(window.width() / 2, window.height() / 2));
+    window.move(room.topLeft() + QPoint((room.width() - window.width()) / 2, (room.height() - window.height()) / 2));
 }
 
 /// Whether the user can grab the window: its top edge is on a screen.

@@ -64,7 +64,7 @@ void PanelNames::refresh() {
     for (const auto& [name, panel] : names_) {
         const bool isOpen = showsAll ? panel->isVisible() : panels_->isOpen(panel);
         name->setChecked(showsAll && isOpen);
-        name->setProperty("listed", panel->isEnabled() && (showsAll || !isOpen));
+        name->setProperty("listed", panels_->isOffered(panel) && (showsAll || !isOpen));
     }
     showWhatFits();
 }

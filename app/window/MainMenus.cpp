@@ -5,7 +5,9 @@
 #include "app/window/AboutDialog.h"
 #include "app/window/KeysDialog.h"
 #include "app/window/MainWindow.h"
+#include "app/window/ManualWindow.h"
 #include "app/window/MissingFont.h"
+#include "app/window/RulesTabs.h"
 #include "raftcore/simulation/actions/NetworkActions.h"
 #include "widgets/actions/PartitionDialog.h"
 #include "widgets/charts/ChartsView.h"
@@ -59,7 +61,8 @@ void MainWindow::makeKeys() {
     commands_.command(tr("Window"), tr("Cancel, close, or clear the selection"), {Qt::Key_Escape},
                       [this] { cancel(); });
     commands_.listKey(tr("Window"), tr("Ctrl+wheel"), tr("Zoom the stage"));
-    commands_.command(tr("Window"), tr("Find in events"), {QKeySequence::Find}, [this] { findInEvents(); });
+    commands_.command(tr("Window"), tr("Find in events"), {QKeySequence::Find},
+                      [this] { rules_->isAncestorOf(focusWidget()) ? rules_->beginSearch() : findInEvents(); });
 }
 
 void MainWindow::findInEvents() {
@@ -67,20 +70,46 @@ void MainWindow::findInEvents() {
     events_->find().open();
 }
 
+/// The number shows a part of a panel, or closes the panel if that is in sight already.
+void MainWindow::addPanelKeys(int number, const QString& name, const QString& title, QWidget* part) {
+    const auto key = static_cast<Qt::Key>(Qt::Key_0 + number);
+    const auto show = [this, name, part](bool isBig) {
+        Panel* panel = panels_->panel(name);
+        if (panel == panel_.logs && view_.options().hasRows()) {
+            view_.setLayout(scene::Layout::ring);
+            isBig ? panels_->toggleBig(panel) : panels_->bringUp(panel);
+            return;
+        }
+        const bool isOtherPart = panel->isVisible() && !part->isVisible();
+        panels_->showPart(name);
+        if (isBig && (!isOtherPart || panels_->big() != panel))
+            panels_->toggleBig(panel);
+        else if (!isOtherPart)
+            panels_->toggle(panel);
+        if (!isBig && panel->isVisible())
+            part->setFocus(Qt::ShortcutFocusReason);
+    };
+    commands_.command(tr("Panels"), title, {Qt::CTRL | key}, [show] { show(false); });
+    commands_.command({}, title, {Qt::CTRL | Qt::SHIFT | key}, [show] { show(true); });
+}
+
 void MainWindow::makePanelKeys() {
     const QString group = tr("Panels");
     for (Panel* panel : panels_->panels()) {
-        const int number = panel->info().number;
-        if (number == 0)
-            continue;
-        const Qt::Key key = static_cast<Qt::Key>(Qt::Key_0 + number);
-        commands_.command(group, panel->info().title, {Qt::CTRL | key}, [this, panel] {
-            panels_->toggle(panel);
-            if (panel->isVisible())
-                panel->content()->setFocus(Qt::ShortcutFocusReason);
-        });
-        commands_.command({}, panel->info().title, {Qt::CTRL | Qt::SHIFT | key},
-                          [this, panel] { panels_->toggleBig(panel); });
+        const PanelInfo& info = panel->info();
+        if (panel == panel_.rules) {
+            commands_.command(group, tr("The fields of the selection"), {Qt::CTRL | Qt::Key_3}, [this] {
+                panels_->bringUp(panel_.why);
+                if (!view_.selected())
+                    showMessage(tr("Click a server, a message, a link or a log entry to see all its fields."));
+            });
+            commands_.command({}, info.title, {Qt::CTRL | Qt::SHIFT | Qt::Key_3},
+                              [this] { panels_->toggleBig(panel_.why); });
+            addPanelKeys(4, info.name, tr("Rules: Figure 2"), rules_->page(RulesTabs::figure2));
+            addPanelKeys(5, QStringLiteral("safetyPanel"), tr("Rules: Safety"), rules_->page(RulesTabs::safety));
+        } else if (info.number != 0) {
+            addPanelKeys(info.number, info.name, info.title, panel->content());
+        }
     }
     commands_.listKey(group, tr("Ctrl+Shift+number"), tr("Move that panel to the main area, or back"));
     commands_.command(group, tr("Next panel"), {Qt::Key_F6}, [this] { panels_->focusNext(); });
@@ -91,9 +120,7 @@ void MainWindow::makeMenus() {
     makeEditMenu();
     makeClusterMenu();
     makeTimeMenu();
-    makeGoMenu();
     makeViewMenu();
-    makePresentMenu();
     makeHelpMenu();
 }
 
@@ -101,20 +128,18 @@ void MainWindow::makeFileMenu() {
     QMenu* menu = menuBar()->addMenu(tr("&File"));
     const QString group = tr("Window");
     files_.fill(*menu);
+    QMenu* exports = menu->addMenu(tr("More exports"));
+    files_.fillExports(*exports);
+    exports->addAction(commands_.command(group, tr("Save chart data as CSV…"), {}, [this] { charts_->page().save(); }));
     menu->addSeparator();
-    live_->fill(*menu);
-    menu->addSeparator();
-    learning_.fillWriting(*menu);
-    menu->addSeparator();
-    menu->addAction(commands_.command(group, tr("Save chart data as CSV…"), {}, [this] { charts_->page().save(); }));
-    menu->addSeparator();
-    startAgain_ = commands_.command(group, tr("Start again"), {Qt::CTRL | Qt::Key_R}, [this] {
-        if (lessons_.guide() != nullptr)
-            return lessons_.startAgain();
-        player_.pause();
-        session_.startAgain();
-    });
-    menu->addAction(startAgain_);
+    QMenu* lesson = menu->addMenu(tr("Lesson"));
+    learning_.fill(*lesson);
+    lesson->addSeparator();
+    learning_.fillWriting(*lesson);
+    QMenu* own = menu->addMenu(tr("Your own Raft"));
+    live_->fill(*own);
+    own->addSeparator();
+    files_.fillLogs(*own);
     menu->addSeparator();
     menu->addAction(commands_.command(group, tr("Quit"), {Qt::CTRL | Qt::Key_Q}, [this] { close(); }));
 }
@@ -128,6 +153,8 @@ void MainWindow::makeEditMenu() {
     menu->addSeparator();
     menu->addAction(commands_.command(group, tr("Copy picture"), {}, [this] { copyPicture(); }));
     menu->addAction(tr("Copy the sentence"), this, [this] { events_->list().copySentence(); });
+    files_.fillClipboard(*menu);
+    menu->addSeparator();
     menu->addAction(tr("Find in events…"), this, &MainWindow::findInEvents);
 }
 
@@ -163,8 +190,27 @@ void MainWindow::makeTimeMenu() {
     const TransportActions& transport = commands_.transport();
     menu->addActions({transport.play, transport.forward, transport.back});
     menu->addSeparator();
-    menu->addActions({transport.nextInteresting, transport.previousInteresting, transport.toStart, transport.toEnd});
+    QMenu* forward = menu->addMenu(tr("Go forward"));
+    QMenu* back = menu->addMenu(tr("Go back"));
+    forward->addActions({transport.toEnd, transport.nextInteresting});
+    back->addActions({transport.toStart, transport.previousInteresting});
+    go_.fill(*menu, *forward, *back);
+    menu->addAction(commands_.command(tr("Window"), tr("Start again"), {Qt::CTRL | Qt::Key_R}, [this] {
+        if (lessons_.guide() != nullptr)
+            return lessons_.startAgain();
+        player_.pause();
+        session_.startAgain();
+    }));
     menu->addSeparator();
+    const QString group = tr("Branches");
+    QMenu* branches = menu->addMenu(group);
+    branches_->fill(*branches);
+    branches->addSeparator();
+    branches->addAction(
+        commands_.command(group, tr("Two branches side by side"), {Qt::Key_V}, [this] { toggleComparison(); }));
+    branches->addAction(commands_.command(group, tr("Next difference"), {Qt::Key_J}, [this] { toNextDifference(); }));
+    menu->setToolTipsVisible(true);
+    presenting_.fillTime(*menu);
     QAction* idle = named("skipIdle", menu->addAction(tr("Skip idle time")));
     idle->setCheckable(true);
     connect(idle, &QAction::toggled, &player_, &Player::setSkipsIdle);
@@ -172,24 +218,17 @@ void MainWindow::makeTimeMenu() {
     idle->setChecked(player_.skipsIdle());
 }
 
-void MainWindow::makeGoMenu() {
-    QMenu* menu = menuBar()->addMenu(tr("&Go"));
-    go_.fill(*menu);
-    menu->addSeparator();
-    branches_->fill(*menu);
-    menu->addSeparator();
-    const QString group = tr("Branches");
-    menu->addAction(
-        commands_.command(group, tr("Two futures side by side"), {Qt::Key_V}, [this] { toggleComparison(); }));
-    menu->addAction(commands_.command(group, tr("Next difference"), {Qt::Key_J}, [this] { toNextDifference(); }));
-    menu->addSeparator();
-    learning_.fill(*menu);
-}
-
 void MainWindow::makeViewMenu() {
     QMenu* menu = menuBar()->addMenu(tr("&View"));
-    panels_->fill(*menu);
-    menu->addAction(tr("Reset layout"), panels_, &PanelArea::resetLayout);
+    menu->addAction(layout_);
+    layout_->setCheckable(true);
+    connect(menu, &QMenu::aboutToShow, this, [this] { layout_->setChecked(view_.options().hasRows()); });
+    QMenu* panels = menu->addMenu(tr("Panels"));
+    panels_->fill(*panels);
+    panels->addSeparator();
+    panels->addAction(tr("Reset panels"), panels_, &PanelArea::resetLayout);
+    menu->addSeparator();
+    presenting_.fill(*menu);
     menu->addSeparator();
     const auto addSwitch = [this, menu](const char* name, const QString& text, bool scene::ViewOptions::*option,
                                         void (ViewState::*set)(bool)) {
@@ -216,7 +255,7 @@ void MainWindow::makeViewMenu() {
     menu->addSeparator();
     makeThemeMenu(*menu->addMenu(tr("Theme")));
     makeLanguageMenu(*menu->addMenu(tr("Language")));
-    makeTextSizes(*menu);
+    makeTextSizes(*menu->addMenu(tr("Text size")));
 }
 
 void MainWindow::makeThemeMenu(QMenu& menu) {
@@ -266,17 +305,12 @@ void MainWindow::makeTextSizes(QMenu& menu) {
                                      [this] { view_.setTextScale(ViewState::kSmallestScale); }));
 }
 
-void MainWindow::makePresentMenu() {
-    QMenu* menu = menuBar()->addMenu(tr("&Present"));
-    menu->setToolTipsVisible(true);
-    presenting_.fill(*menu);
-    menu->addSeparator();
-    // For restarting before the next audience.
-    menu->addAction(startAgain_);
-}
-
 void MainWindow::makeHelpMenu() {
     QMenu* menu = menuBar()->addMenu(tr("&Help"));
+    menu->addAction(tr("Manual"), this, [this] {
+        auto* manual = findChild<ManualWindow*>();
+        (manual ? manual : new ManualWindow(this))->bringUp();
+    });
     menu->addAction(commands_.command(tr("Window"), tr("All keys"), {Qt::Key_F1},
                                       [this] { (new KeysDialog(commands_.keys(), this))->show(); }));
     menu->addAction(tr("Legend"), this, &MainWindow::showLegend);

@@ -7,32 +7,21 @@
 #include "app/window/Searches.h"
 #include "raftcore/simulation/actions/NetworkActions.h"
 #include "widgets/actions/CommandField.h"
-#include "widgets/charts/ChartsView.h"
 #include "widgets/controls/DialogBehaviour.h"
 #include "widgets/controls/Handlers.h"
 #include "widgets/controls/Setup.h"
-#include "widgets/explore/ChallengeHint.h"
-#include "widgets/inspector/Inspector.h"
 #include "widgets/lessons/IntroductionPage.h"
-#include "widgets/lessons/LessonPanel.h"
-#include "widgets/lessons/LongLogs.h"
 #include "widgets/scene/words/PanelContent.h"
-#include "widgets/settings/TimingPanel.h"
 #include "widgets/text/Catalogue.h"
 #include "widgets/text/EditWords.h"
 #include "widgets/text/JoinedText.h"
 #include "widgets/views/events/EventsPanel.h"
 #include "widgets/views/events/LinesPanel.h"
-#include "widgets/views/logs/ClientsView.h"
 #include "widgets/views/logs/LogsView.h"
-#include "widgets/views/reasons/BreakPanel.h"
 #include "widgets/views/reasons/GlossaryTips.h"
-#include "widgets/views/reasons/RulesPanel.h"
 #include "widgets/views/reasons/SafetyPanel.h"
 #include "widgets/views/reasons/WhyPanel.h"
 #include "widgets/views/stage/LegendView.h"
-#include "widgets/views/time/BranchesPanel.h"
-#include "widgets/views/time/SpaceTimeView.h"
 #include "widgets/views/time/TimelineView.h"
 #include "widgets/views/time/TransportBar.h"
 
@@ -41,9 +30,10 @@
 #include <QDragEnterEvent>
 #include <QMenuBar>
 
+#include <QRandomGenerator>
 #include <utility>
 
-// Creates and connects the parts of the window; its menus are in MainMenus.cpp.
+// Creates and connects the parts of the window; its menus and panels have files of their own.
 
 namespace raftarium {
 
@@ -109,123 +99,20 @@ MainWindow::~MainWindow() {
     }
 }
 
-/// Creates the panels in the order of their numbers, then those with windows of their own.
-void MainWindow::makePanels() {
-    why_ = new WhyPanel(session_, book_, view_);
-    events_ = new EventsPanel(session_, player_, book_, view_);
-    logs_ = new LogsView(session_, player_, view_, frames_);
-    why_->setSentenceShownElsewhere(*sentence_, [this] { return sentence_->isVisible() && sentence_->isWhole(); });
-    auto* because = new QWidget;
-    auto* column = makeColumn(because, {}, 0);
-    column->addWidget(why_, 1);
-    column->addWidget(events_, 1);
-    panel_.logs = panels_->addPanel({QStringLiteral("logsPanel"), tr("Logs"), PanelHome::column, 1}, logs_);
-    panel_.why = panels_->addPanel({QStringLiteral("whyPanel"), tr("Why"), PanelHome::column, 2}, because);
-    auto* inspector = new Inspector(session_, view_);
-    auto* rules = new RulesPanel(session_, player_, book_, view_);
-    const auto toOrigin = [this](const raft::Variable& variable) { goToOrigin(session_.events(), variable); };
-    connect(why_, &WhyPanel::lessonWanted, &learning_, &LessonCommands::open);
-    connect(&rules->page(), &RulePageView::lessonWanted, &learning_, &LessonCommands::open);
-    connect(inspector, &Inspector::originWanted, this, toOrigin);
-    connect(&rules->page(), &RulePageView::originWanted, this, toOrigin);
-    connect(&rules->page(), &RulePageView::ruleWanted, this, [this](raft::Rule rule) {
-        player_.pause();
-        session_.jump([this, rule] { return session_.seekNextRule(rule); }, [] {});
-    });
-    panel_.inspector =
-        panels_->addPanel({QStringLiteral("inspectorPanel"), tr("Inspector"), PanelHome::column, 3}, inspector);
-    panels_->addPanel({QStringLiteral("rulesPanel"), tr("Figure 2"), PanelHome::column, 4}, rules);
-    auto* breaking = new BreakPanel(session_, player_, view_);
-    connect(breaking, &BreakPanel::scenarioWanted, &files_, &FileCommands::openShipped);
-    connect(breaking, &BreakPanel::clusterWanted, &files_, &FileCommands::begin);
-    searches_ = new Searches(*this, breaking, *why_);
-    searches_->answer(menus_);
-    panel_.breakIt = searches_->breakPanel();
-    safety_ = new SafetyPanel(session_, book_, view_);
-    connect(safety_, &SafetyPanel::eventWanted, this, &MainWindow::goTo);
-    panel_.safety = panels_->addPanel({QStringLiteral("safetyPanel"), tr("Safety"), PanelHome::column, 5}, safety_);
-    makeLessonPanel();
-    makeLinesPanel();
-    makeLivePanels();
-    panels_->addPanel({QStringLiteral("spaceTimePanel"), tr("Space-time"), PanelHome::aboveStrip, 7},
-                      new SpaceTimePanel(session_, player_, view_, book_));
-    panels_->addPanel({QStringLiteral("clientsPanel"), tr("Clients"), PanelHome::aboveStrip, 8},
-                      new ClientsView(session_, player_, view_));
-    charts_ = new ChartsView(session_, player_, view_);
-    connect(&charts_->page(), &ChartsPage::statusMessage, this, &MainWindow::showMessage);
-    panels_->addPanel({QStringLiteral("chartsPanel"), tr("Charts"), PanelHome::aboveStrip, 9}, charts_);
-    panel_.timing =
-        panels_->addPanel({QStringLiteral("timingPanel"), tr("Timing"), PanelHome::window}, new TimingPanel(session_));
-    auto* branches = new BranchesPanel(session_, view_);
-    panels_->addPanel({QStringLiteral("branchesPanel"), tr("Branches"), PanelHome::window}, branches);
-    branches_ = new BranchCommands(session_, player_, commands_, *panels_, *branches);
-    connect(branches_, &BranchCommands::compareWanted, this, &MainWindow::compareWith);
-    connect(&foot_->strip(), &TimelineView::branchMenuWanted, branches_, &BranchCommands::popup);
-    foot_->names().follow(*panels_);
-    connect(panels_, &PanelArea::changed, this, &MainWindow::fitRoom);
-}
-
-/// The panel is open only during a lesson.
-void MainWindow::makeLessonPanel() {
-    auto* lesson = new LessonPanel(lessons_, view_);
-    lesson->addBelowText(new ChallengeHint(session_, player_, lessons_));
-    panel_.lesson =
-        panels_->addPanel({QStringLiteral("lessonPanel"), tr("Lesson"), PanelHome::column, 6, true}, lesson);
-    if (lessons_.guide() != nullptr)
-        lesson->setFollowing(learning_.followingTitle());
-    connect(&lessons_, &LessonPlayer::opened, this, [this, lesson](bool isOpen) {
-        panels_->setOpen(panel_.lesson, isOpen && !lessons_.isIntroduction());
-        lesson->setFollowing(learning_.followingTitle());
-    });
-    connect(&lessons_, &LessonPlayer::textWanted, this, [this] {
-        if (comparison_)
-            compareWith({});
-        if (welcome_->isVisible()) {
-            welcome_->hide();
-            stage().setFocus();
-        }
-        panels_->bringUp(panel_.lesson);
-    });
-    connect(&lessons_, &LessonPlayer::left, this, [this](const QString& waits) {
-        // If the panel is visible, it already shows this.
-        if (!panel_.lesson->isVisible())
-            showMessage(waits);
-    });
-    connect(&lessons_, &LessonPlayer::kept, this, &MainWindow::showMessage);
-    connect(&lessons_, &LessonPlayer::followingWanted, &learning_, &LessonCommands::openFollowing);
-    connect(lesson, &LessonPanel::chooseWanted, this, [this] { welcome_->openLessons(); });
-    connect(&lessons_, &LessonPlayer::changed, this, [this] {
-        const raft::Guide* guide = lessons_.guide();
-        panels_->setFirstAbove(guide == nullptr || raft::looksAtLogs(guide->lesson().parts[guide->stop().part]));
-        // The full sentence gives the reason, which could give away the answer.
-        sentence_->setBrief(guide != nullptr && guide->question() != nullptr);
-    });
-    // A small window has no room for logs beside the lesson, so long ones borrow the main area.
-    connect(&lessons_, &LessonPlayer::changed, this, [this, isLent = false]() mutable {
-        const bool isWanted = panels_->room() == Room::small && needsTableOfLogs(lessons_.guide());
-        if (std::exchange(isLent, isWanted) != isWanted && (panels_->big() == panel_.logs) != isWanted)
-            panels_->toggleBig(panel_.logs);
-    });
-    connect(lesson, &LessonPanel::followingWanted, &learning_, &LessonCommands::openFollowing);
-    connect(lesson, &LessonPanel::resultWanted, &learning_, &LessonCommands::saveResult);
-    connect(&lessons_, &LessonPlayer::panelWanted, this, [this](const QString& name) {
-        Panel* wanted = panels_->panel(name.toLower() + QStringLiteral("Panel"));
-        if (wanted == nullptr)
-            return;
-        // In a small window, the panel would hide the lesson's text.
-        if (panels_->room() >= Room::usual)
-            panels_->bringUp(wanted);
-        else if (panels_->room() == Room::small && panels_->big() != wanted)
-            panels_->toggleBig(wanted);
-    });
-}
-
 /// The page closes as soon as something is opened.
 void MainWindow::makeWelcome() {
     welcome_ = new WelcomePage(view_, this);
     welcome_->installEventFilter(this);
     connect(&files_, &FileCommands::welcomeWanted, welcome_, &WelcomePage::open);
     connect(&files_, &FileCommands::comparisonWanted, this, &MainWindow::toggleComparison);
+    connect(welcome_, &WelcomePage::playWanted, this, [this] {
+        files_.whenSettled([this] {
+            document_.begin(raft::ClusterConfiguration::ofSize(5, QRandomGenerator::global()->bounded(1, 100'000)));
+            player_.play();
+        });
+    });
+    connect(welcome_, &WelcomePage::boardWanted, &files_, &FileCommands::logsWanted);
+    makeLanguageMenu(welcome_->languageMenu());
     connect(welcome_, &WelcomePage::newWanted, &files_, &FileCommands::askNew);
     connect(welcome_, &WelcomePage::fileDialogWanted, &files_, &FileCommands::askOpen);
     connect(welcome_, &WelcomePage::fileWanted, &files_, &FileCommands::open);
@@ -252,7 +139,7 @@ void MainWindow::makeIntroduction() {
     connect(page, &IntroductionPage::courseWanted, this, [this] { learning_.open(1); });
     connect(page, &IntroductionPage::breakingWanted, this, [this] {
         lessons_.leave();
-        panels_->bringUp(panel_.breakIt);
+        searches_->openMistakes();
     });
 }
 
@@ -285,14 +172,28 @@ void MainWindow::makeTopBar() {
     present->setIconText(QStringLiteral("F5"));
     present->setToolTip(tr("Show the stage to an audience"));
     connect(present, &QAction::triggered, &presenting_, &PresentationCommands::togglePresentation);
+    layout_ = named("rows", commands_.command(tr("Window"), tr("Rows instead of the ring"), {Qt::Key_Y},
+                                              [this] { view_.setLayout(scene::otherLayout(view_.options().layout)); }));
+    auto* switchLayout = named("switchLayout", new QAction(this));
+    switchLayout->setToolTip(tr("The ring shows who talks to whom, rows show whole logs (Y)"));
+    connect(switchLayout, &QAction::triggered, layout_, &QAction::trigger);
     safe_ = named("safe", new QAction(this));
     connect(safe_, &QAction::triggered, this, [this] {
         if (const auto& wrong = live_->notes().wrongSteps(); !wrong.empty() && session_.violations().empty())
             return goTo(wrong.back());
-        panels_->bringUp(panel_.safety);
+        panels_->bringUp(QStringLiteral("safetyPanel"));
         safety_->showVerdict();
     });
-    top_ = new TopBar(menuBar_, tools_, command_, {safe_, legend, present});
+    top_ = new TopBar(menuBar_, tools_, command_, {safe_, switchLayout, legend, present});
+    const auto nameLayout = [this, switchLayout] {
+        const QString other = view_.options().layout == scene::Layout::rows ? tr("Ring") : tr("Rows");
+        if (switchLayout->text() == other)
+            return;
+        switchLayout->setText(other);
+        fitRoom();
+    };
+    connect(&view_, &ViewState::optionsChanged, this, nameLayout);
+    nameLayout();
     qApp->installEventFilter(new GlossaryTips(this));
     setMenuWidget(top_);
 }
@@ -347,11 +248,16 @@ static bool isShifted(const QEvent& key) {
     return (static_cast<const QKeyEvent&>(key).modifiers() & Qt::ShiftModifier) != 0;
 }
 
+bool MainWindow::isCovered() const {
+    const auto pages = findChildren<CoveringPage*>(Qt::FindDirectChildrenOnly);
+    return std::any_of(pages.begin(), pages.end(), [](const CoveringPage* page) { return !page->isHidden(); });
+}
+
 /// In a lesson, Enter answers and continues instead of opening a menu on the stage, unless the learner is to act there.
 bool MainWindow::eventFilter(QObject* watched, QEvent* event) {
     if (qobject_cast<CoveringPage*>(watched) != nullptr) {
         if (event->type() == QEvent::Show || event->type() == QEvent::Hide)
-            commands_.setRunShown(event->type() == QEvent::Hide);
+            commands_.setRunShown(!isCovered());
         return QMainWindow::eventFilter(watched, event);
     }
     return (isEnterPress(*event) && !lessons_.leavesEnter() && lessons_.takeEnter()) ||
@@ -427,6 +333,9 @@ void MainWindow::connectAll() {
     connect(&session_, &Session::runReplaced, this, [this] {
         view_.select({});
         view_.resetPlaces();
+        // A lab that is built again is still the same subject.
+        if (!session_.live())
+            view_.setLayout(scene::Layout::ring);
         // Partition lines between the servers of the old run mean nothing here.
         view_.setPartingLines({});
         panels_->rearrange();
@@ -474,7 +383,8 @@ void MainWindow::showLegend() {
                                            {"H", tr("heal").toStdString()},
                                            {":", tr("command").toStdString()},
                                            {"B", tr("bookmark").toStdString()},
-                                           {"V", tr("two futures").toStdString()},
+                                           {"Y", tr("rows, ring").toStdString()},
+                                           {"V", tr("two branches").toStdString()},
                                            {"F1", tr("all keys").toStdString()}};
     new LegendView(keys, place == this ? view_ : presentation->view(), place);
 }
@@ -485,12 +395,12 @@ void MainWindow::toggleComparison() {
     else if (const auto other = session_.otherFuture())
         compareWith(other);
     else
-        answerKey(tr("There is only one future so far: go back in time and do something else."));
+        answerKey(tr("There is only one branch so far: go back in time and do something else."));
 }
 
 void MainWindow::compareWith(std::optional<raft::BranchId> branch) {
     if (branch && session_.hidesFuture()) {
-        answerKey(tr("Futures cannot be compared while the future is hidden."));
+        answerKey(tr("Branches cannot be compared while the future is hidden."));
         return;
     }
     // Clear comparison_ before the session signals that the comparison has ended: showRun would end it once more.
@@ -504,7 +414,7 @@ void MainWindow::compareWith(std::optional<raft::BranchId> branch) {
         panels_->setReplacement(comparison_);
         stage().setFocus();
         if (presenting_.presentation() && presenting_.presentation()->coversControls())
-            answerKey(tr("The main window shows two futures; Esc goes there."));
+            answerKey(tr("The main window shows two branches; Esc goes there."));
     } else if (ended) {
         panels_->setReplacement(nullptr);
         ended->deleteLater();
@@ -539,7 +449,7 @@ void MainWindow::goToOrigin(raft::EventIndex before, const raft::Variable& varia
 
 void MainWindow::showDetails(const scene::Id& id) {
     view_.select(id);
-    panels_->bringUp(panel_.inspector);
+    panels_->bringUp(panel_.why);
 }
 
 void MainWindow::showMessage(const QString& message) { sentence_->setNews(message); }
@@ -615,6 +525,7 @@ void MainWindow::restore() {
     isRestored_ = true;
     panels_->restoreLayout(settings.layout());
     panels_->setOpen(panel_.lesson, lessons_.guide() != nullptr && !lessons_.isIntroduction());
+    arrangeLesson();
     showLines();
     showLivePanels();
     chooseTheme(settings.theme());

@@ -33,6 +33,7 @@ class ChartsView;
 class LinesPanel;
 class LiveCommands;
 class LogsView;
+class RulesTabs;
 class SafetyPanel;
 class Searches;
 class TestPanel;
@@ -66,6 +67,7 @@ public:
     [[nodiscard]] PresentationCommands& presenting() { return presenting_; }
     [[nodiscard]] LessonPlayer& lessons() { return lessons_; }
     [[nodiscard]] LessonCommands& learning() { return learning_; }
+    [[nodiscard]] Searches& searches() { return *searches_; }
     [[nodiscard]] WelcomePage& welcome() { return *welcome_; }
 
     /// Restores position, layout and options from the settings, or the defaults.
@@ -84,7 +86,10 @@ protected:
 
 private:
     void makePanels();
+    void makeColumnPanels();
     void makeLessonPanel();
+    void arrangeLesson();
+    [[nodiscard]] bool isCovered() const;
     void makeLinesPanel();
     void makeLivePanels();
     void showLivePanels();
@@ -97,16 +102,15 @@ private:
     void makeTopBar();
     void makeKeys();
     void makePanelKeys();
+    void addPanelKeys(int number, const QString& name, const QString& title, QWidget* part);
     void makeMenus();
     void makeFileMenu();
-    void makePresentMenu();
     void makeEditMenu();
     void copyPicture();
     void makeClusterMenu();
     void askConfiguration();
     void offerJointConsensus();
     void makeTimeMenu();
-    void makeGoMenu();
     void makeViewMenu();
     void makeThemeMenu(QMenu& menu);
     void makeLanguageMenu(QMenu& menu);
@@ -167,18 +171,19 @@ private:
     ChartsView* charts_ = nullptr;
     EventsPanel* events_ = nullptr;
     WhyPanel* why_ = nullptr;
+    RulesTabs* rules_ = nullptr;
     SafetyPanel* safety_ = nullptr;
     LinesPanel* lines_ = nullptr;
     TestPanel* test_ = nullptr;
     /// The panels that the window opens by itself.
     struct {
-        Panel *logs, *why, *inspector, *breakIt, *safety, *lesson, *lines, *server, *test, *timing;
+        Panel *logs, *why, *rules, *lesson, *lines, *server, *test, *timing;
     } panel_{};
     CommandField* command_ = nullptr;
     /// Why the last step was impossible; shown until the moment changes.
     QString stuck_;
     QAction* undo_ = nullptr;
-    QAction* startAgain_ = nullptr;
+    QAction* layout_ = nullptr;
     QAction* redo_ = nullptr;
     /// The top bar's buttons, and their replacements while a log is shown.
     QList<QAction*> tools_;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/window/ProgramWindow.h"
-#include "app/window/QuestionsPanel.h"
+#include "app/window/Searches.h"
 #include "widgets/actions/CommandField.h"
-#include "widgets/explore/LogsQuestionView.h"
+#include "widgets/explore/BoardPage.h"
 
 #include <QEvent>
 
@@ -36,8 +36,8 @@ void ProgramWindow::replaceWindow() {
         next->welcome().open();
     next->activateWindow();
     next->learning().takeEditorFrom(window_->learning());
-    if (const auto* table = window_->findChild<LogsQuestionView*>())
-        next->findChild<QuestionsPanel*>()->openLogs().takeTableFrom(*table);
+    if (const auto* board = window_->findChild<BoardPage*>())
+        next->searches().board().takeTableFrom(*board);
     next->findChild<CommandField*>()->setText(window_->findChild<CommandField*>()->text());
     const bool isPresented = window_->presenting().presentation() != nullptr;
     window_ = std::move(next);

@@ -3,7 +3,6 @@
 
 #include "widgets/controls/Setup.h"
 #include "widgets/explore/LikelihoodView.h"
-#include "widgets/explore/LogsQuestionView.h"
 #include "widgets/explore/MomentQuestions.h"
 
 #include <QTabBar>
@@ -12,14 +11,15 @@
 
 namespace raftarium {
 
-QuestionsPanel::QuestionsPanel(Session& session, Player& player)
+QuestionsPanel::QuestionsPanel(Session& session, Player& player, ViewState& view)
     : session_(session)
     , player_(player)
+    , view_(view)
     , tabs_(named("questionTabs", new QTabBar))
     , withheld_(makeParagraph("answersWithheld")) {
     setObjectName(QStringLiteral("questions"));
     setWindowTitle(tr("each answer with a run or a rule as its proof"));
-    for (const QString& title : {tr("At this moment"), tr("Could these logs occur?"), tr("How likely?")})
+    for (const QString& title : {tr("At this moment"), tr("How likely?")})
         tabs_->addTab(title);
     tabs_->setAccessibleName(tr("Questions"));
     tabs_->setExpanding(false);
@@ -31,17 +31,13 @@ QuestionsPanel::QuestionsPanel(Session& session, Player& player)
     column->addWidget(withheld_, 1);
     withheld_->hide();
     connect(tabs_, &QTabBar::currentChanged, this, &QuestionsPanel::showPage);
+    connect(tabs_, &QTabBar::currentChanged, this, [this](int page) { emit roomWanted(page == likelihood); });
 }
 
 QWidget* QuestionsPanel::makePage(Page page) {
     if (page == likelihood)
         return new LikelihoodView(session_, this);
-    if (page == logs) {
-        auto* view = new LogsQuestionView(session_, this);
-        connect(view, &LogsQuestionView::runWanted, this, &QuestionsPanel::runWanted);
-        return view;
-    }
-    auto* view = new MomentQuestions(session_, player_, this);
+    auto* view = new MomentQuestions(session_, player_, view_, this);
     connect(view, &MomentQuestions::played, this, &QuestionsPanel::played);
     return view;
 }
@@ -66,8 +62,6 @@ QWidget* QuestionsPanel::open(Page page) {
 }
 
 MomentQuestions& QuestionsPanel::openMoment() { return *static_cast<MomentQuestions*>(open(moment)); }
-
-LogsQuestionView& QuestionsPanel::openLogs() { return *static_cast<LogsQuestionView*>(open(logs)); }
 
 LikelihoodView& QuestionsPanel::openLikelihood() { return *static_cast<LikelihoodView*>(open(likelihood)); }
 

@@ -11,12 +11,12 @@
 class QLabel;
 class QTabBar;
 
-/// The panel "Can this happen?".
+/// The panel "Ask".
 namespace raftarium {
 
 class LikelihoodView;
-class LogsQuestionView;
 class MomentQuestions;
+class ViewState;
 
 /// One page for each kind of question. A page is built when it is first shown.
 class QuestionsPanel : public QWidget {
@@ -24,11 +24,10 @@ class QuestionsPanel : public QWidget {
 
 public:
     /// The arguments must outlive this object.
-    QuestionsPanel(Session& session, Player& player);
+    QuestionsPanel(Session& session, Player& player, ViewState& view);
 
     // ---- Each of these brings its page to the front.
     MomentQuestions& openMoment();
-    LogsQuestionView& openLogs();
     LikelihoodView& openLikelihood();
 
     /// Shows this reason instead of any page; an empty one shows the pages again.
@@ -38,14 +37,14 @@ public:
 signals:
     /// A proof has begun to play as a branch.
     void played();
-    /// The user wants to open a different run.
-    void runWanted(const raft::Scenario& scenario);
+    /// The user chose a page that needs the main area, or one that needs the stage there.
+    void roomWanted(bool isMuch);
 
 protected:
     void showEvent(QShowEvent* event) override;
 
 private:
-    enum Page { moment, logs, likelihood, pageCount };
+    enum Page { moment, likelihood, pageCount };
 
     QWidget* makePage(Page page);
     QWidget* open(Page page);
@@ -53,6 +52,7 @@ private:
 
     Session& session_;
     Player& player_;
+    ViewState& view_;
     QTabBar* tabs_;
     QLabel* withheld_;
     std::array<QWidget*, pageCount> pages_{};

@@ -3,38 +3,50 @@
 
 #include "app/window/MainWindow.h"
 #include "app/window/QuestionsPanel.h"
+#include "app/window/RulesTabs.h"
 #include "raftcore/explore/search/Disasters.h"
 #include "widgets/controls/Handlers.h"
 #include "widgets/controls/Setup.h"
 #include "widgets/explore/AnswerList.h"
+#include "widgets/explore/BoardPage.h"
 #include "widgets/explore/DisasterView.h"
 #include "widgets/explore/LikelihoodView.h"
-#include "widgets/explore/LogsQuestionView.h"
 #include "widgets/explore/MomentQuestions.h"
 #include "widgets/explore/WitnessPlayback.h"
 #include "widgets/views/reasons/BreakPanel.h"
 #include "widgets/views/reasons/WhyPanel.h"
 
-// Searches need the main area; the stage then stands beside them, and plays what they find.
+// Lists and charts borrow the main area; whatever plays a run gives it back to the stage.
 
 namespace raftarium {
 
-Searches::Searches(MainWindow& window, BreakPanel* rules, WhyPanel& why)
+Searches::Searches(MainWindow& window, RulesTabs& tabs, BreakPanel* rules, WhyPanel& why)
     : QObject(&window)
     , window_(window)
+    , tabs_(tabs)
     , rules_(rules)
-    , questions_(new QuestionsPanel(window.session(), window.player())) {
-    addBreakPanel();
+    , questions_(new QuestionsPanel(window.session(), window.player(), window.view()))
+    , breakPanel_(window.panels().panel(QStringLiteral("breakPanel"))) {
+    connectMistakes();
     addQuestionsPanel();
     answerIn(why);
-    connect(&window.files(), &FileCommands::logsWanted, this, &Searches::askAboutLogs);
+    connect(&window.files(), &FileCommands::logsWanted, this, &Searches::openBoard);
 }
 
-void Searches::addBreakPanel() {
-    auto* place = new QWidget;
-    place->setWindowTitle(rules_->windowTitle());
-    makeColumn(place, {}, 0)->addWidget(rules_);
-    breakPanel_ = window_.panels().addPanel({QStringLiteral("breakPanel"), tr("Break it"), PanelHome::column}, place);
+void Searches::openMistakes() {
+    tabs_.open(RulesTabs::breakIt);
+    enlarge(breakPanel_);
+}
+
+void Searches::connectMistakes() {
+    // The column would show only a few of the mistakes. A lesson keeps the stage, though.
+    connect(&tabs_, &RulesTabs::chosen, this, [this](RulesTabs::Page page) {
+        if (page == RulesTabs::breakIt && !breakPanel_->isWindow() && !window_.lessons().guide())
+            enlarge(breakPanel_);
+    });
+    connect(rules_, &BreakPanel::scenarioWanted, this, &Searches::showStage);
+    connect(rules_, &BreakPanel::clusterWanted, this, &Searches::showStage);
+    connect(rules_, &BreakPanel::acted, this, &Searches::showStage);
     rules_->setKnownSteps(raft::explore::knownSteps);
     connect(rules_, &BreakPanel::disasterWanted, this, &Searches::findDisaster);
     // Making the view takes longer than most searches, so that is done while the user still reads the rules.
@@ -44,17 +56,19 @@ void Searches::addBreakPanel() {
     });
     // The column is too narrow for a disaster.
     connect(&window_.panels(), &PanelArea::changed, this, [this] {
-        if (disaster_ && window_.panels().big() != breakPanel_)
-            showDisaster(false);
+        if (disaster_)
+            showDisaster(wantsDisaster_ && window_.panels().big() == breakPanel_);
     });
 }
 
 void Searches::addQuestionsPanel() {
-    questionsPanel_ = window_.panels().addPanel(
-        {QStringLiteral("questionsPanel"), tr("Can this happen?"), PanelHome::mainArea}, questions_);
-    connect(questions_, &QuestionsPanel::played, this, [this] { window_.stage().setFocus(); });
-    connect(questions_, &QuestionsPanel::runWanted, this,
-            [this](const raft::Scenario& scenario) { openRun(scenario, 0, questionsPanel_); });
+    questionsPanel_ =
+        window_.panels().addPanel({QStringLiteral("questionsPanel"), tr("Ask"), PanelHome::column}, questions_);
+    connect(questions_, &QuestionsPanel::played, this, &Searches::showStage);
+    connect(questions_, &QuestionsPanel::roomWanted, this, [this](bool isMuch) {
+        if (questionsPanel_->isVisible() && !questionsPanel_->isWindow())
+            isMuch ? enlarge(questionsPanel_) : openQuestions();
+    });
     connect(&window_.lessons(), &LessonPlayer::changed, this, &Searches::followLesson);
     connect(&window_.lessons(), &LessonPlayer::opened, this, &Searches::followLesson);
     followLesson();
@@ -80,13 +94,21 @@ void Searches::answerIn(WhyPanel& why) {
     why.addSearched(answers);
     connect(&window_.view(), &ViewState::selectionChanged, &answers->inquirer(), &Inquirer::refresh);
     connect(&window_.lessons(), &LessonPlayer::changed, &answers->inquirer(), &Inquirer::refresh);
-    connect(answers, &AnswerList::played, this, [this] { window_.stage().setFocus(); });
+    connect(answers, &AnswerList::played, this, &Searches::showStage);
     connect(answers, &AnswerList::moreWanted, this, &Searches::ask);
 }
 
 void Searches::answer(const ActionMenus& menus) {
     connect(&menus, &ActionMenus::searchWanted, this, &Searches::ask);
-    connect(&menus, &ActionMenus::logsSearchWanted, this, &Searches::askAboutLogs);
+    connect(&menus, &ActionMenus::logsSearchWanted, this, [this] {
+        openBoard();
+        board().takePresentLogs();
+    });
+    connect(&menus, &ActionMenus::entriesSearchWanted, this, [this] {
+        openQuestions();
+        if (!questions_->isWithheld())
+            questions_->openMoment().askAboutEntries();
+    });
     connect(&menus, &ActionMenus::likelihoodWanted, this, [this](raft::ServerId server, raft::Index index) {
         window_.player().pause();
         LikelihoodView& view = questions_->openLikelihood();
@@ -96,45 +118,81 @@ void Searches::answer(const ActionMenus& menus) {
     });
 }
 
-/// Puts a panel into the main area, whatever is there now.
-void Searches::enlarge(Panel* panel) {
-    if (window_.welcome().isVisible())
-        window_.welcome().hide();
+void Searches::uncover() {
+    window_.welcome().hide();
     if (window_.comparison())
         window_.session().compareWith({});
+}
+
+/// Puts a panel into the main area, whatever is there now.
+void Searches::enlarge(Panel* panel) {
+    uncover();
     if (window_.panels().big() != panel)
         window_.panels().toggleBig(panel);
 }
 
-void Searches::ask(const raft::explore::FutureQuestion& question) {
-    MomentQuestions& page = questions_->openMoment();
-    enlarge(questionsPanel_);
-    page.ask(question);
+void Searches::showStage() {
+    window_.panels().showStage();
+    window_.stage().setFocus();
 }
 
-void Searches::askAboutLogs() {
-    LogsQuestionView& view = questions_->openLogs();
-    enlarge(questionsPanel_);
-    view.setFocus();
+void Searches::openQuestions() {
+    uncover();
+    questions_->openMoment();
+    window_.panels().showStage();
+    window_.panels().bringUp(questionsPanel_);
+}
+
+void Searches::ask(const raft::explore::FutureQuestion& question) {
+    openQuestions();
+    if (questions_->isWithheld())
+        return;
+    questions_->openMoment().ask(question);
+    // Up, Down and Enter then choose and play a proof.
+    if (question.topic == raft::explore::Topic::election)
+        window_.view().select(scene::Id{
+            scene::Subject::answer, std::max(question.server, window_.session().cluster().hosts().front().id()), 0, 0});
+}
+
+BoardPage& Searches::board() {
+    if (board_)
+        return *board_;
+    board_ = new BoardPage(window_.session(), window_.player(), window_.view(), &window_);
+    board_->installEventFilter(&window_);
+    connect(board_, &BoardPage::runWanted, this,
+            [this](const raft::Scenario& scenario) { openRun(scenario, 0, scene::Layout::rows); });
+    connect(&window_.session(), &Session::runReplaced, board_, &QWidget::hide);
+    connect(board_, &BoardPage::closed, this,
+            [this] { window_.welcome().isVisible() ? window_.welcome().open() : window_.stage().setFocus(); });
+    return *board_;
+}
+
+void Searches::openBoard() {
+    window_.player().pause();
+    board().open();
 }
 
 void Searches::makeDisasterView() {
     if (disaster_)
         return;
-    disaster_ = new DisasterView(window_.session(), breakPanel_->content());
+    disaster_ = new DisasterView(window_.session(), tabs_.page(RulesTabs::breakIt));
     disaster_->hide();
-    breakPanel_->content()->layout()->addWidget(disaster_);
+    tabs_.page(RulesTabs::breakIt)->layout()->addWidget(disaster_);
     disaster_->ensurePolished();
-    connect(disaster_, &DisasterView::backWanted, this, [this] { showDisaster(false); });
-    connect(disaster_, &DisasterView::playWanted, this, [this] { playCaptions(window_.session(), window_.player()); });
-    connect(disaster_, &DisasterView::runWanted, this,
-            [this](const raft::Scenario& scenario, raft::EventIndex at) { openRun(scenario, at, breakPanel_); });
+    connect(disaster_, &DisasterView::backWanted, this, [this] { showDisaster(wantsDisaster_ = false); });
+    connect(disaster_, &DisasterView::playWanted, this, [this] {
+        showStage();
+        playCaptions(window_.session(), window_.player());
+    });
+    connect(disaster_, &DisasterView::runWanted, this, [this](const raft::Scenario& scenario, raft::EventIndex at) {
+        openRun(scenario, at, window_.view().options().layout);
+    });
 }
 
 void Searches::findDisaster(raft::Defect defect) {
     makeDisasterView();
     enlarge(breakPanel_);
-    showDisaster(true);
+    showDisaster(wantsDisaster_ = true);
     disaster_->search(defect);
 }
 
@@ -144,26 +202,24 @@ void Searches::showDisaster(bool isShown) {
     QWidget* next = isShown ? static_cast<QWidget*>(disaster_) : rules_;
     (isShown ? static_cast<QWidget*>(rules_) : disaster_)->hide();
     next->show();
-    breakPanel_->content()->setWindowTitle(next->windowTitle());
+    tabs_.setWindowTitle(next->windowTitle());
     // The button that was pressed is gone.
     if (window_.panels().big() == breakPanel_)
         (isShown ? next : &rules_->page())->setFocus();
 }
 
-/// Opens a run at a moment. From its beginning, it plays to its last caption.
-void Searches::openRun(const raft::Scenario& scenario, raft::EventIndex at, Panel* from) {
+/// Opens a run at a moment. From its beginning, it plays to its last caption, on the full stage.
+void Searches::openRun(const raft::Scenario& scenario, raft::EventIndex at, scene::Layout layout) {
     const bool isOnlyAStart = scenario.branches.front().steps.empty();
-    window_.files().openMade(scenario, [this, at, from, isOnlyAStart] {
+    window_.files().openMade(scenario, [this, at, layout, isOnlyAStart] {
         Session& session = window_.session();
-        enlarge(from);
-        // A start without events has nothing to follow in the panel: the user goes on from it, on the stage.
-        if (isOnlyAStart) {
-            window_.panels().toggleBig(from);
-            window_.stage().setFocus();
-        }
+        if (layout == scene::Layout::rows)
+            window_.view().setLayout(layout);
         session.seek(at);
-        if (session.events() == 0)
-            playCaptions(session, window_.player());
+        if (at > 0)
+            return enlarge(breakPanel_);
+        showStage();
+        isOnlyAStart ? window_.player().play() : playCaptions(session, window_.player());
     });
 }
 

@@ -3,6 +3,7 @@
 
 #include "raftcore/explore/questions/FutureQuestion.h"
 #include "raftcore/history/scenario/Scenario.h"
+#include "widgets/scene/frame/Frame.h"
 
 #include <QObject>
 
@@ -10,45 +11,57 @@
 namespace raftarium {
 
 class ActionMenus;
+class BoardPage;
 class BreakPanel;
 class DisasterView;
 class MainWindow;
 class Panel;
 class QuestionsPanel;
+class RulesTabs;
 class WhyPanel;
 
-/// Opens "Can this happen?" for the questions of the menus, puts the answers of searches into Why, shows the shortest
-/// disaster in the place of "Break it", and opens the runs that were found.
+/// Opens "Ask" or the board for the questions of the menus, puts the answers of searches into Why, shows the shortest
+/// disaster in the place of "Break it", and plays the runs that were found.
 class Searches : public QObject {
     Q_OBJECT
 
 public:
-    /// Adds the panels "Break it", which shows `rules`, and "Can this happen?" to the window, which owns this object.
-    Searches(MainWindow& window, BreakPanel* rules, WhyPanel& why);
+    /// Adds the panel "Ask" to the window, which owns this object. `rules` is the page "Break it" of `tabs`.
+    Searches(MainWindow& window, RulesTabs& tabs, BreakPanel* rules, WhyPanel& why);
 
-    [[nodiscard]] Panel* breakPanel() const { return breakPanel_; }
+    /// Shows "Break it" in the main area.
+    void openMistakes();
+    /// It is made when it is first needed.
+    BoardPage& board();
     /// Answers the questions of these menus.
     void answer(const ActionMenus& menus);
 
 private:
-    void addBreakPanel();
+    void connectMistakes();
     void addQuestionsPanel();
     void answerIn(WhyPanel& why);
     void followLesson();
     void enlarge(Panel* panel);
     void ask(const raft::explore::FutureQuestion& question);
-    void askAboutLogs();
+    void openBoard();
+    void openQuestions();
+    void uncover();
+    void showStage();
     void makeDisasterView();
     void findDisaster(raft::Defect defect);
     void showDisaster(bool isShown);
-    void openRun(const raft::Scenario& scenario, raft::EventIndex at, Panel* from);
+    void openRun(const raft::Scenario& scenario, raft::EventIndex at, scene::Layout layout);
 
     MainWindow& window_;
+    RulesTabs& tabs_;
     BreakPanel* rules_;
     QuestionsPanel* questions_;
     /// Null until the rules are first shown.
     DisasterView* disaster_ = nullptr;
-    Panel* breakPanel_ = nullptr;
+    /// Whether the disaster comes back when "Break it" has the main area again.
+    bool wantsDisaster_ = false;
+    BoardPage* board_ = nullptr;
+    Panel* breakPanel_;
     Panel* questionsPanel_ = nullptr;
 };
 

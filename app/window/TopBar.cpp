@@ -85,7 +85,7 @@ QToolButton* TopBar::addButton(QAction* action, bool isQuiet) {
 void TopBar::setRoom(Room room, double textScale) {
     room_ = room;
     for (qsizetype i = 0; i < rightButtons_.size(); ++i)
-        rightButtons_[i]->setVisible(room > Room::tight || i == 0);
+        rightButtons_[i]->setVisible(room > Room::tight || i < 2);
     const double height = room >= Room::usual ? 48 : room == Room::small ? 44 : 42;
     setFixedHeight(static_cast<int>(std::lround(height * textScale)));
     fit();

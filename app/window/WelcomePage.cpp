@@ -2,6 +2,7 @@
 #include "app/window/WelcomePage.h"
 
 #include "app/storage/Settings.h"
+#include "app/theme/Translations.h"
 #include "raftcore/history/scenario/ScenarioRun.h"
 #include "widgets/controls/CardList.h"
 #include "widgets/controls/Setup.h"
@@ -12,6 +13,7 @@
 #include "widgets/shipped/Chapters.h"
 #include "widgets/shipped/Shipped.h"
 #include "widgets/text/Catalogue.h"
+#include "widgets/text/Languages.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>
@@ -24,6 +26,7 @@
 #include <QRegularExpression>
 #include <QVBoxLayout>
 
+#include <QMenu>
 #include <algorithm>
 #include <map>
 #include <utility>
@@ -34,6 +37,7 @@ namespace raftarium {
 
 /// The keys of the entries on the left. A chapter's key is its position, a recent file's its path.
 static const QString kNew = QStringLiteral("new");
+static const QString kBoard = QStringLiteral("board");
 static const QString kOpen = QStringLiteral("open");
 static const QString kContinue = QStringLiteral("continue");
 static const QString kLessons = QStringLiteral("lessons");
@@ -117,6 +121,17 @@ QWidget* WelcomePage::makeSide() {
     connect(side_, &QListWidget::itemClicked, this, &WelcomePage::openSide);
     column->addWidget(name);
     column->addWidget(side_, 1);
+    // Whoever needs it may not be able to read the present language.
+    QStringList names;
+    for (const QString& each : languages()) {
+        if (hasFontFor(each))
+            names += languageName(each);
+    }
+    QToolButton* language = makeQuietButton("welcomeLanguage", names.join(QStringLiteral(" · ")));
+    language->setAccessibleName(tr("Language"));
+    language->setMenu(languages_ = new QMenu(language));
+    language->setPopupMode(QToolButton::InstantPopup);
+    column->addWidget(language);
     return place;
 }
 
@@ -128,7 +143,11 @@ QWidget* WelcomePage::makeIntroduction() {
     auto* start = styled("primary", named("welcomeStart", new QPushButton(tr("Raft in five minutes"))));
     connect(start, &QPushButton::clicked, this, &WelcomePage::introductionWanted);
     row->addWidget(about, 1);
-    row->addWidget(start);
+    auto* play = named("welcomePlay", new QPushButton(tr("Play with a cluster")));
+    connect(play, &QPushButton::clicked, this, &WelcomePage::playWanted);
+    auto* buttons = makeColumn(nullptr, {}, 6);
+    addWidgets(*buttons, {start, play});
+    row->addLayout(buttons);
     return place;
 }
 
@@ -297,6 +316,7 @@ void WelcomePage::fillSide() {
     }
     addSide(tr("New cluster…"), kNew);
     addSide(tr("Open…"), kOpen);
+    addSide(tr("Start from logs…"), kBoard);
     addSide(tr("Learn"), {});
     const auto progress = [&count](const QString& key) { return tr("%1 of %2").arg(count(key, true), count(key)); };
     addSide(tr("Lessons"), kLessons, progress(kLessons));
@@ -321,6 +341,8 @@ void WelcomePage::openSide(const QListWidgetItem* item) {
     const QString key = item != nullptr ? item->data(NotedRow::kKey).toString() : QString();
     if (key == kNew)
         emit newWanted();
+    else if (key == kBoard)
+        emit boardWanted();
     else if (key == kOpen)
         emit fileDialogWanted();
     else if (key == kContinue)

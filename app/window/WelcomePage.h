@@ -12,6 +12,7 @@ class QLabel;
 class QLineEdit;
 class QListWidget;
 class QListWidgetItem;
+class QMenu;
 class QPushButton;
 
 /// The page that the program starts with.
@@ -49,10 +50,15 @@ public:
     /// Shows the page as it was left, brought up to date.
     void open();
     void openLessons();
+    /// The page covers the menus, so it has this one of its own; the window fills it.
+    [[nodiscard]] QMenu& languageMenu() const { return *languages_; }
 
 signals:
     void introductionWanted();
+    /// The user wants a running cluster, without any question.
+    void playWanted();
     void newWanted();
+    void boardWanted();
     void fileDialogWanted();
     void fileWanted(const QString& path);
     void lessonWanted(std::uint32_t number);
@@ -93,6 +99,7 @@ private:
     std::optional<raft::Cluster> moment_;
     /// The key of the chosen category.
     QString key_;
+    QMenu* languages_ = nullptr;
     QListWidget* side_ = nullptr;
     QLineEdit* search_ = nullptr;
     QLabel* heading_ = nullptr;

@@ -118,8 +118,10 @@ void ActionMenus::addSearches(QMenu& menu, const scene::Id& id) {
                            [this, server = host->id(), index = id.number] { emit likelihoodWanted(server, index); });
         }
     }
-    if (isEntry || id == scene::Id())
+    if (isEntry || id == scene::Id()) {
+        menu.addAction(tr("Which entries are safe?"), this, &ActionMenus::entriesSearchWanted);
         menu.addAction(tr("Could these logs occur?"), this, &ActionMenus::logsSearchWanted);
+    }
     if (id == scene::Id())
         menu.addAction(tr("How likely is each future?"), this, [this] { emit likelihoodWanted(0, 0); });
 }
@@ -154,7 +156,6 @@ void ActionMenus::fillEntry(QMenu& menu, const scene::Id& id) {
 void ActionMenus::fillServer(QMenu& menu, raft::ServerId server) {
     const QString who = nameOf(session_.cluster(), server);
     const raft::Host& host = *session_.cluster().findHost(server);
-    addQuestions(menu, scene::serverId(server));
     const raft::Action stop = scene::stopOrRestart(host);
     add(menu, withKey(labelOf(stop), "S"), stop);
     const raft::Action pause = scene::pauseOrResume(host);
@@ -172,6 +173,7 @@ void ActionMenus::fillServer(QMenu& menu, raft::ServerId server) {
     fillFaults(*menu.addMenu(tr("Faults")), host);
     fillSettings(*menu.addMenu(tr("Snapshot, name and options")), server);
     menu.addSeparator();
+    addQuestions(menu, scene::serverId(server));
     addDetails(menu, scene::serverId(server));
 }
 
@@ -427,7 +429,6 @@ void ActionMenus::fillMessage(QMenu& menu, std::uint64_t number) {
 }
 
 void ActionMenus::fillCluster(QMenu& menu) {
-    addQuestions(menu, {});
     const raft::ServerId leader = session_.cluster().leader();
     if (leader != 0)
         add(menu, tr("Stop the leader, %1").arg(nameOf(session_.cluster(), leader)), raft::action::Stop{leader});
@@ -438,8 +439,9 @@ void ActionMenus::fillCluster(QMenu& menu) {
     menu.addSeparator();
     fillGrowth(*menu.addMenu(tr("Membership")));
     fillLoad(*menu.addMenu(tr("Load")));
-    fillWeather(*menu.addMenu(tr("Random faults")));
-    addBlocks(*menu.addMenu(tr("Block messages")), 0, 0);
+    QMenu* faults = menu.addMenu(tr("Faults"));
+    fillWeather(*faults->addMenu(tr("Random faults")));
+    addBlocks(*faults->addMenu(tr("Block messages")), 0, 0);
     QMenu* timers = menu.addMenu(tr("Election timers"));
     for (const raft::Action& each : raft::plainActions()) {
         // Actions with their own key or menu are listed there instead.
@@ -447,6 +449,7 @@ void ActionMenus::fillCluster(QMenu& menu) {
             add(*timers, labelOf(each), each);
     }
     menu.addSeparator();
+    addQuestions(menu, {});
     menu.addAction(tr("Timing and options…"), this, &ActionMenus::timingWanted);
 }
 

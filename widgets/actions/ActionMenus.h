@@ -15,7 +15,7 @@ class QPoint;
 /// Context menus for objects on the stage and in the logs.
 namespace raftarium {
 
-/// Creates menus with every action on an object: questions first, then frequent actions; the rest is in submenus.
+/// Creates menus with every action on an object: frequent ones first, the rest in submenus, and questions last.
 /// Impossible actions are disabled, with the reason as tool tip. An open menu pauses playback.
 class ActionMenus : public QObject {
     Q_OBJECT
@@ -47,6 +47,8 @@ signals:
     void searchWanted(const raft::explore::FutureQuestion& question);
     /// The user asked how likely the futures are, and what becomes of this entry; 0 and 0 for no particular one.
     void likelihoodWanted(raft::ServerId server, raft::Index index);
+    /// The user asked what becomes of all entries.
+    void entriesSearchWanted();
     /// The user wants to ask whether logs could occur.
     void logsSearchWanted();
     void partitionWanted();

@@ -1,2 +1,2 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-raftarium_library(widgets_actions MOC PRECOMPILED widget_headers LINKS raftcore_explore widgets_settings)
+raftarium_library(widgets_actions MOC PRECOMPILED widget_headers LINKS widgets_settings)

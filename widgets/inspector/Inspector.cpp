@@ -34,7 +34,7 @@ Inspector::Inspector(Session& session, const ViewState& view, QWidget* parent)
     , updater_(new ThrottledUpdate(*this, [this] { refresh(); })) {
     setObjectName(QStringLiteral("inspector"));
     priorityRow_->hide();
-    auto* column = makeColumn(this, {18, 8, 8, 8}, 6);
+    auto* column = makeColumn(this, {15, 8, 8, 0}, 6);
     addWidgets(*column, {title_, hint_, priorityRow_});
     column->addWidget(table_, 1);
     column->addStretch(0);
@@ -44,6 +44,7 @@ Inspector::Inspector(Session& session, const ViewState& view, QWidget* parent)
             emit originWanted(*model_->variableAt(index.row()));
     });
     connect(&session, &Session::momentStays, updater_, &ThrottledUpdate::ask);
+    connect(&view, &ViewState::optionsChanged, updater_, &ThrottledUpdate::ask);
     connect(&view, &ViewState::selectionChanged, updater_, &ThrottledUpdate::ask);
 }
 
@@ -53,7 +54,7 @@ QTableView* Inspector::makeTable() {
     table->setFrameShape(QFrame::NoFrame);
     table->setShowGrid(false);
     table->verticalHeader()->hide();
-    table->verticalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
+    table->verticalHeader()->setMinimumSectionSize(1);
     table->horizontalHeader()->hide();
     table->horizontalHeader()->setSectionResizeMode(0, QHeaderView::ResizeToContents);
     table->horizontalHeader()->setStretchLastSection(true);
@@ -103,10 +104,10 @@ void Inspector::refresh() {
             : std::vector<FieldLine>();
     title_->setText(view_.selected() ? titleOf(session_.cluster(), *view_.selected()) : QString());
     title_->setVisible(!title_->text().isEmpty());
-    hint_->setText(view_.selected() ? tr("This does not exist at this moment.")
-                                    : tr("Click a server, a message, a link or a log entry to see all its fields."));
+    hint_->setText(tr("This does not exist at this moment."));
     hint_->setVisible(lines.empty());
     table_->setVisible(!lines.empty());
+    table_->verticalHeader()->setDefaultSectionSize(fontMetrics().height() * 4 / 3);
     model_->setLines(lines);
     showPriority();
     spanHeadings(lines);

@@ -77,9 +77,11 @@ LessonPanel::LessonPanel(LessonPlayer& lessons, const ViewState& view, QWidget* 
     setObjectName(QStringLiteral("lesson"));
     makeColumn(this, {}, 0)->addWidget(area_, 1);
     auto* inside = new QWidget;
-    column_ = makeColumn(inside, {15, 12, 15, 12}, 8);
-    auto* head = makeColumn(nullptr, {}, 1);
-    addWidgets(*head, {title_, place_});
+    column_ = makeColumn(inside, {15, 8, 15, 2}, 6);
+    auto* head = makeRow(nullptr, {}, 8);
+    head->addWidget(title_, 3);
+    head->addWidget(place_, 2);
+    place_->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     column_->addLayout(head);
     column_->addWidget(bars_);
     column_->addStretch(1);
@@ -149,7 +151,7 @@ void LessonPanel::fill(const scene::LessonCard* card) {
     delete content_;
     delete std::exchange(navigation_, nullptr);
     content_ = new QWidget;
-    auto* column = makeColumn(content_, {0, 4, 0, 0}, 10);
+    auto* column = makeColumn(content_, {0, 2, 0, 0}, 7);
     column_->insertWidget(2, content_);
     bars_->setVisible(card != nullptr);
     place_->setVisible(card != nullptr);
@@ -227,24 +229,28 @@ void LessonPanel::fillNone() {
 
 void LessonPanel::fillQuestion(const scene::LessonQuestion& question) {
     auto* frame = named("question", new QFrame);
-    auto* column = makeColumn(frame, {14, 10, 14, 10}, 5);
+    auto* column = makeColumn(frame, {10, 7, 10, 7}, 4);
     column->addWidget(makeText(question.text, "questionText"));
+    QBoxLayout* answers = makeColumn(nullptr, {}, 4);
+    column->addLayout(answers);
+    // Below the stage, the panel is wide and low.
+    const auto turn = [this, answers, count = static_cast<int>(question.choices.size())] {
+        const bool isLow = width() > 1.5 * height() && width() > 8 * count * fontMetrics().height();
+        answers->setDirection(isLow ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+        return false;
+    };
+    turn();
+    new EventHandler(*frame, *this, QEvent::Resize, [turn](QEvent& /*event*/) { return turn(); });
     for (std::size_t i = 0; i < question.choices.size(); ++i) {
         const QString key = QString::number(i + 1);
         auto* button = new ChoiceButton(key, QString::fromStdString(question.choices[i]));
         button->setFocusPolicy(Qt::TabFocus);
         connect(button, &QPushButton::clicked, this, [this, key] { lessons_.pick(key); });
-        column->addWidget(button);
+        answers->addWidget(button, 1);
         choices_.append(button);
     }
     if (question.choices.empty())
         fillNumber(question, *column);
-    // In a small window with large text, the buttons are one below the other.
-    auto* row = new FlowLayout(8);
-    confirm_ = styled("primary", makeButton(question.confirm, "confirm", &LessonPlayer::confirm));
-    row->addWidget(confirm_);
-    row->addWidget(styled("quietChoice", makeButton(question.skip, "dontKnow", &LessonPlayer::dontKnow)));
-    column->addLayout(row);
     content_->layout()->addWidget(frame);
 }
 
@@ -262,7 +268,7 @@ void LessonPanel::fillNumber(const scene::LessonQuestion& question, QVBoxLayout&
 
 void LessonPanel::fillOutcome(const scene::LessonOutcome& outcome) {
     auto* frame = styled("explained", named("outcome", new QFrame));
-    auto* column = makeColumn(frame, {14, 10, 14, 10}, 4);
+    auto* column = makeColumn(frame, {10, 6, 10, 6}, 3);
     column->addWidget(styled("quiet", makeText(outcome.question, "explainedQuestion")));
     column->addWidget(makeText(outcome.verdict, "explainedAnswer"));
     // The rule comes last, so that it is remembered best.
@@ -280,12 +286,12 @@ void LessonPanel::fillNavigation(const scene::LessonCard& card) {
         content_->layout()->addWidget(keep);
     }
     navigation_ = new QWidget;
-    auto* column = makeColumn(navigation_, {15, 6, 15, 10}, 6);
+    auto* column = makeColumn(navigation_, {15, 4, 15, 2}, 6);
     if (!card.waits.empty())
         column->addWidget(makeText(card.waits, "lessonWaits"));
     // In a narrow panel or with large text, the buttons take several lines.
     auto* row = new FlowLayout(8);
-    row->setLastAtEnd(!card.next.empty() || (!card.again.empty() && !following_.isEmpty()));
+    row->setLastAtEnd(card.question || !card.next.empty() || (!card.again.empty() && !following_.isEmpty()));
     addNavigation(card, *row);
     column->addLayout(row);
     layout()->addWidget(navigation_);
@@ -304,6 +310,10 @@ void LessonPanel::addNavigation(const scene::LessonCard& card, FlowLayout& row) 
     if (QPushButton* back = add(card.back, "lessonBack", &LessonPlayer::back, false))
         back->setEnabled(card.canGoBack);
     add(tr("Leave").toStdString(), "leaveLesson", &LessonPlayer::leave, false)->setProperty("quietChoice", true);
+    if (card.question) {
+        add(card.question->skip, "dontKnow", &LessonPlayer::dontKnow, false)->setProperty("quietChoice", true);
+        confirm_ = add(card.question->confirm, "confirm", &LessonPlayer::confirm, true);
+    }
     add(card.next, "lessonNext", &LessonPlayer::next, card.isNextUsual);
     add(card.again, "startLessonAgain", &LessonPlayer::startAgain, false);
     // Where "Next" was, so that one click too many does no harm.

@@ -2,6 +2,7 @@
 #include "widgets/lessons/LessonPlayer.h"
 
 #include "widgets/lessons/Solutions.h"
+#include "widgets/page/RunView.h"
 #include "widgets/scene/frame/Pace.h"
 #include "widgets/scene/frame/Pointing.h"
 #include "widgets/text/Catalogue.h"
@@ -132,6 +133,7 @@ void LessonPlayer::leave() {
 
 void LessonPlayer::open(const raft::Scenario& scenario, raft::EventIndex events) {
     open_(scenario, events);
+    isNewRun_ = true;
     session_.setKeepsMain(true);
     session_.setHidesFuture(true);
 }
@@ -207,14 +209,13 @@ void LessonPlayer::followCountdown() {
 void LessonPlayer::show() {
     followTask();
     followCountdown();
+    if (std::exchange(isNewRun_, false) && !isIntroduction())
+        view_.setLayout(scene::layoutOf(guide()->lesson().parts[guide()->stop().part], guide()->part().scenario->view));
     view_.setLesson(scene::lessonView(*lesson_, session_.cluster()));
     // Captions can give an answer away.
     view_.setCaptionsUntil(guide()->question() ? 0 : guide()->place());
     if (const raft::LessonStep* step = &lesson_->guide().step(); std::exchange(step_, step) != step) {
-        for (const raft::Highlight& each : step->highlights) {
-            if (each.kind == raft::Highlight::Kind::panel)
-                emit panelWanted(QString::fromStdString(each.panel));
-        }
+        emit stepChanged();
     }
     emit changed();
     if (const bool isThere = lesson_->isThere(); std::exchange(wasThere_, isThere) && !isThere)

@@ -83,7 +83,7 @@ signals:
     void discardWanted(const QString& question, const std::function<void()>& proceed);
     /// A solved task could not be written to the disk.
     void keepingFailed(const raft::Error& error);
-    void panelWanted(const QString& name);
+    void stepChanged();
     /// The learner wants to return to the lesson and read it.
     void textWanted();
     /// The run has left the lesson's moment; `waits` says what the lesson is waiting for.
@@ -126,6 +126,8 @@ private:
     bool wasThere_ = true;
     /// The step whose panels were opened last.
     const raft::LessonStep* step_ = nullptr;
+    /// True from opening the run of a part until it has its layout.
+    bool isNewRun_ = false;
     /// Whether the future was hidden before the lesson.
     bool hidFuture_ = false;
     /// The speed before the lesson.

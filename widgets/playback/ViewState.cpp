@@ -62,6 +62,12 @@ void ViewState::setTextLimit(double limit) {
     setTextScale(wantedScale_);
 }
 
+void ViewState::setLayout(scene::Layout layout) { set(options_.layout, layout, &ViewState::optionsChanged); }
+
+void ViewState::setAnswers(const scene::StageAnswers& answers) {
+    set(options_.answers, answers, &ViewState::optionsChanged);
+}
+
 void ViewState::setHideHeartbeats(bool hide) { set(options_.hideHeartbeats, hide, &ViewState::optionsChanged); }
 
 void ViewState::setShowKeys(bool show) { set(options_.showKeys, show, &ViewState::optionsChanged); }

@@ -54,6 +54,9 @@ public slots:
     void setTextScale(double scale);
     /// The largest scale factor that the window has room for.
     void setTextLimit(double limit);
+    void setLayout(scene::Layout layout);
+    /// Writes answers about the present moment into the rows.
+    void setAnswers(const scene::StageAnswers& answers);
     void setHideHeartbeats(bool hide);
     void setShowKeys(bool show);
     /// Makes the strip linear in time even for a log; otherwise the log's lines are evenly spaced.
@@ -90,6 +93,8 @@ signals:
     void optionsChanged();
     void themeChanged();
     void stretchesChanged();
+    /// The user wants to see the run behind an answer on the stage.
+    void proofWanted(const scene::Id& answer);
 
 private:
     template <typename Value>

@@ -47,23 +47,17 @@ static constexpr std::array kChapters{
             "leadership-transfer transfer-to-the-slow transfer-to-the-dead pipelining leader-sends-before-it-writes "
             "group-commit production"},
     Chapter{QT_TRANSLATE_NOOP("Chapters", "Break a rule"),
-            QT_TRANSLATE_NOOP("Chapters", "Each run leaves out one rule, and a term has two leaders."),
+            QT_TRANSLATE_NOOP("Chapters", "Each run leaves out one rule, and shows what it is for."),
             "without-the-vote-on-disk votes-for-everybody forgets-its-term heartbeat-clears-the-vote "
             "leads-on counts-old-votes counts-a-vote-twice half-is-enough forgets-its-own-vote "
-            "votes-in-an-old-term"},
-    Chapter{QT_TRANSLATE_NOOP("Chapters", "Break a rule: logs"),
-            QT_TRANSLATE_NOOP("Chapters", "Each run leaves out one rule, and committed entries are lost, or differ."),
+            "votes-in-an-old-term "
             "without-prev-log-term without-the-log-comparison without-the-own-term-rule "
             "answers-before-writing compares-lengths compares-terms compares-lengths-first cuts-its-log "
             "counts-old-answers any-yes-means-all trusts-what-it-knew snapshot-drops-the-rest "
             "appends-at-the-end keeps-the-rest snapshot-keeps-the-rest obeys-an-old-leader "
-            "commits-all-it-holds applies-at-once deletes-its-own-entries"},
-    Chapter{QT_TRANSLATE_NOOP("Chapters", "Break a rule: changes and reads"),
-            QT_TRANSLATE_NOOP("Chapters", "Each run leaves out one rule, while the cluster changes or a client reads."),
+            "commits-all-it-holds applies-at-once deletes-its-own-entries "
             "skips-the-joint-configuration changes-twice leaves-joint-early counts-one-majority "
-            "counts-learners counts-itself reads-without-asking reads-too-early answers-before-commit"},
-    Chapter{QT_TRANSLATE_NOOP("Chapters", "Break a rule: progress"),
-            QT_TRANSLATE_NOOP("Chapters", "Each run leaves out one rule, and the cluster makes no progress."),
+            "counts-learners counts-itself reads-without-asking reads-too-early answers-before-commit "
             "any-request-restarts-the-timer refusal-restarts-no-timer stepping-down-starts-no-timer "
             "ignores-the-leader denies-a-repeated-request ignores-lower-pre-votes pre-vote-raises-the-term "
             "successor-asks-first learners-never-vote never-steps-back names-its-commit-index stays-joint "

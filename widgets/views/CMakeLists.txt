@@ -1,2 +1,2 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-raftarium_library(widgets_views MOC PRECOMPILED widget_headers LINKS raftcore_explore widgets_controls widgets_playback)
+raftarium_library(widgets_views MOC PRECOMPILED widget_headers LINKS widgets_controls widgets_playback)

@@ -247,7 +247,7 @@ TEST_F(BranchTest, WhileTheFutureIsHiddenNothingRevealsIt) {
     session().seek(forked_ + 1);
     session().switchTo(raft::kMainBranch);
     session().seekTime(300'000, 1000);
-    chooseFromBar("Present", {"Hide the future"});
+    chooseFromBar("Time", {"Hide the future"});
     waitForRefresh();
 
     EXPECT_EQ(list().topLevelItem(0)->childCount(), 0);

@@ -75,7 +75,7 @@ TEST_F(ExportingTest, WithoutAFolderForDocumentsTheHomeIsProposed) {
 
 TEST_F(ExportingTest, EverythingBecomesAWebPageInAFolder) {
     SKIP_WITHOUT(tests::kPages);
-    chooseFromBar(QStringLiteral("File"), {QStringLiteral("Export everything as a web page…")});
+    chooseFromBar(QStringLiteral("File"), {"More exports", "Export everything as a web page…"});
     fillIn(folder_.path());
 
     ASSERT_TRUE(tests::eventually([this] { return status().startsWith("raftarium.html is in"); }));
@@ -115,7 +115,7 @@ TEST_F(ExportingTest, APageWaitsForTheBrowsersProgramAndCanBeCancelled) {
 TEST_F(ExportingTest, TheWindowGoesOnWhileTheSiteWaitsForItsProgram) {
     tests::WebFolder web;
     web.beginBuild();
-    chooseFromBar(QStringLiteral("File"), {QStringLiteral("Export everything as a web page…")});
+    chooseFromBar(QStringLiteral("File"), {"More exports", "Export everything as a web page…"});
     fillIn(folder_.path());
     waitForRefresh();
     EXPECT_EQ(left(), QStringList());
@@ -130,7 +130,7 @@ TEST_F(ExportingTest, ALessonIsExportedThoughItIsLeftMeanwhile) {
     tests::WebFolder web;
     web.beginBuild();
     window().learning().open(1);
-    chooseFromBar(QStringLiteral("File"), {QStringLiteral("Export the lesson…")});
+    chooseFromBar(QStringLiteral("File"), {"Lesson", "Export the lesson…"});
     fillIn(path("lesson.html"));
     window().workspace().lessons.leave();
 

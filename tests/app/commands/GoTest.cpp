@@ -52,11 +52,11 @@ TEST_F(GoTest, AnEntryForEveryKindOfJumpIsInTheMenuAndAmongTheKeys) {
                              "Next election", "Previous one"})
         EXPECT_TRUE(listed.contains(what)) << what;
 
-    chooseFromBar("Go", {"Next change of leader"});
+    chooseFromBar("Time", {"Go forward", "Next change of leader"});
     EXPECT_NE(cluster().leader(), 0U);
     const raft::EventIndex elected = session().events();
-    chooseFromBar("Go", {"Next message delivery"});
-    chooseFromBar("Go", {"Go back", "Previous change of leader"});
+    chooseFromBar("Time", {"Go forward", "Next message delivery"});
+    chooseFromBar("Time", {"Go back", "Previous change of leader"});
 
     EXPECT_EQ(session().events(), elected);
 }

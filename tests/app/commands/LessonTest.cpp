@@ -148,13 +148,10 @@ TEST_P(EveryLesson, HasRoomInASmallWindowWithLargeText) {
 
 TEST_F(LessonTest, ASmallWindowShowsTheLogsOfFigure7) {
     window().resize(1024, 640);
-    const auto* logs = window().findChild<QWidget*>("logsPanel");
     openLesson(5);
-    EXPECT_TRUE(logs->isVisible());
+    EXPECT_FALSE(stage().placeOf(scene::entryId(7, 1)).isEmpty());
+    EXPECT_FALSE(stage().placeOf(scene::entryId(5, 12)).isEmpty());
     EXPECT_TRUE(panel().isVisible());
-
-    openLesson(2);
-    EXPECT_FALSE(logs->isVisible());
 }
 
 TEST_F(LessonTest, NoTextOfAButtonIsCutOff) {
@@ -458,7 +455,7 @@ TEST_F(LessonTest, ALessonIsMadeFromARunAndItsAnswersAreComputed) {
     electLeader();
     session().setBookmark("Somebody leads");
     const std::string leader = std::to_string(cluster().leader());
-    chooseFromBar("File", {"New lesson from this run…"});
+    chooseFromBar("File", {"Lesson", "New lesson from this run…"});
     auto* editor = find<LessonEditor>("lessonEditor");
     ASSERT_NE(editor, nullptr);
     EXPECT_TRUE(editor->findChild<QPlainTextEdit*>("lessonSource")->toPlainText().contains("Somebody leads"));
@@ -487,7 +484,7 @@ TEST_F(LessonTest, ALessonIsMadeFromARunAndItsAnswersAreComputed) {
 
 TEST_F(LessonTest, QuestionsAreAddedToALessonThatIsOpen) {
     openLesson(2);
-    chooseFromBar("File", {"Edit the lesson…"});
+    chooseFromBar("File", {"Lesson", "Edit the lesson…"});
     auto* editor = find<LessonEditor>("lessonEditor");
     auto* source = editor->findChild<QPlainTextEdit*>("lessonSource");
     const QString before = source->toPlainText();
@@ -506,7 +503,7 @@ TEST_F(LessonTest, QuestionsAreAddedToALessonThatIsOpen) {
 
 TEST_F(LessonTest, TheEditorKeepsHints) {
     openLesson(18);
-    chooseFromBar("File", {"Edit the lesson…"});
+    chooseFromBar("File", {"Lesson", "Edit the lesson…"});
     auto* editor = find<LessonEditor>("lessonEditor");
     ASSERT_NE(editor, nullptr);
 
@@ -517,7 +514,7 @@ TEST_F(LessonTest, TheEditorKeepsHints) {
 
 TEST_F(LessonTest, ALessonThatIsNotSavedIsNotLost) {
     electLeader();
-    chooseFromBar("File", {"New lesson from this run…"});
+    chooseFromBar("File", {"Lesson", "New lesson from this run…"});
     auto* editor = find<LessonEditor>("lessonEditor");
 
     editor->activateWindow();
@@ -535,7 +532,7 @@ TEST_F(LessonTest, ALessonChangedInAnotherEditorIsNotReplacedWithoutAsking) {
     QTemporaryDir folder;
     const QString path = folder.filePath("lesson.md");
     electLeader();
-    chooseFromBar("File", {"New lesson from this run…"});
+    chooseFromBar("File", {"Lesson", "New lesson from this run…"});
     auto* editor = find<LessonEditor>("lessonEditor");
     pressButton(editor, "Save");
     fillIn(path);
@@ -556,7 +553,7 @@ TEST_F(LessonTest, QuestionsCannotBeAskedAboutActionsOutsideTheLessonsRun) {
     raft::ClusterConfiguration quiet = raft::ClusterConfiguration::ofSize(3, 1);
     quiet.timing.electionTimers = raft::TimerMode::manual;
     open(quiet);
-    chooseFromBar("File", {"New lesson from this run…"});
+    chooseFromBar("File", {"Lesson", "New lesson from this run…"});
     auto* editor = find<LessonEditor>("lessonEditor");
     window().document().begin(quiet);
     const auto* answer = editor->findChild<QLabel*>("newAnswer");
@@ -571,7 +568,7 @@ TEST_F(LessonTest, QuestionsCannotBeAskedAboutActionsOutsideTheLessonsRun) {
 
 TEST_F(LessonTest, ALessonBeingWrittenDoesNotHoldUpPlayback) {
     electLeader();
-    chooseFromBar("File", {"New lesson from this run…"});
+    chooseFromBar("File", {"Lesson", "New lesson from this run…"});
     auto* editor = find<LessonEditor>("lessonEditor");
     const auto* answer = editor->findChild<QLabel*>("newAnswer");
     const raft::EventIndex last = session().events();
@@ -587,7 +584,7 @@ TEST_F(LessonTest, ALessonBeingWrittenDoesNotHoldUpPlayback) {
 
 TEST_F(LessonTest, AMistakeInALessonIsReportedWhileItIsWritten) {
     electLeader();
-    chooseFromBar("File", {"New lesson from this run…"});
+    chooseFromBar("File", {"Lesson", "New lesson from this run…"});
     auto* editor = find<LessonEditor>("lessonEditor");
     auto* source = editor->findChild<QPlainTextEdit*>("lessonSource");
     ASSERT_TRUE(source->find("event"));

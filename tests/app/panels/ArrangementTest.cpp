@@ -34,7 +34,8 @@ TEST(Arrangement, HasTheRowsOfTheTableAndCountsByTheTextSize) {
     EXPECT_EQ(roomOf({1760, 1000}, 1), Room::wide);
     EXPECT_EQ(roomOf({1759, 1000}, 1), Room::usual);
     EXPECT_EQ(roomOf({1280, 720}, 1), Room::usual);
-    EXPECT_EQ(roomOf({1920, 700}, 1), Room::small) << "both numbers must be reached";
+    EXPECT_EQ(roomOf({1366, 690}, 1), Room::usual);
+    EXPECT_EQ(roomOf({1920, 650}, 1), Room::small) << "both numbers must be reached";
     EXPECT_EQ(roomOf({960, 560}, 1), Room::small);
     EXPECT_EQ(roomOf({1280, 720}, 1.5), Room::tight) << "it counts as 853×480";
     EXPECT_EQ(roomOf({1920, 1080}, 1.5), Room::usual);
@@ -276,7 +277,7 @@ TEST_F(ArrangementTest, TheMenusAreInTheButtonWhereThereIsNoRoomForThem) {
 
     QTest::mouseClick(find<QToolButton>("menuButton"), Qt::LeftButton);
 
-    EXPECT_EQ(titles, QStringList({"File", "Edit", "Cluster", "Time", "Go", "View", "Present", "Help"}));
+    EXPECT_EQ(titles, QStringList({"File", "Edit", "Cluster", "Time", "View", "Help"}));
 }
 
 } // namespace raftarium

@@ -30,7 +30,7 @@ protected:
         key(Qt::Key_F5);
         QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
         activate();
-        chooseFromBar("Present", {"Present on screen", "HDMI, 1920 × 1080"});
+        chooseFromBar("View", {"Presentation", "Present on screen", "HDMI, 1920 × 1080"});
         ASSERT_NE(window().presenting().presentation(), nullptr);
         ASSERT_TRUE(QTest::qWaitForWindowActive(&shown(), tests::kPatience));
     }

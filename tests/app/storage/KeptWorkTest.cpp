@@ -2,7 +2,7 @@
 #include "app/theme/Translations.h"
 #include "raftcore/simulation/actions/ServerActions.h"
 #include "tests/support/window/LessonFixture.h"
-#include "widgets/explore/TermTable.h"
+#include "widgets/explore/BoardView.h"
 
 #include <QMessageBox>
 #include <QPlainTextEdit>
@@ -43,7 +43,7 @@ protected:
 };
 
 TEST_F(KeptWork, ALessonBeingWrittenOutlivesAChangeOfLanguage) {
-    chooseFromBar("File", {"New lesson from this run…"});
+    chooseFromBar("File", {"Lesson", "New lesson from this run…"});
     QTest::keyClicks(window().findChild<LessonEditor*>()->findChild<QPlainTextEdit*>(), "my own words");
     switchToGerman();
 
@@ -56,11 +56,13 @@ TEST_F(KeptWork, ALessonBeingWrittenOutlivesAChangeOfLanguage) {
 TEST_F(KeptWork, ATableFromNewClusterOutlivesAChangeOfLanguage) {
     key(Qt::Key_N, Qt::ControlModifier);
     QTest::mouseClick(find<QPushButton>("startFromLogs"), Qt::LeftButton);
-    ASSERT_TRUE(find<TermTable>("logsTable")->isVisible());
+    ASSERT_TRUE(find<BoardView>("board")->isVisible());
     QTest::keyClicks(window().focusWidget(), "1 2");
+    QTest::keyClick(window().focusWidget(), Qt::Key_Escape);
+
     switchToGerman();
 
-    EXPECT_EQ(find<TermTable>("logsTable")->logs().front(), (std::vector<raft::Term>{1, 2}));
+    EXPECT_EQ(find<BoardView>("board")->board().table.logs.front(), (std::vector<raft::Term>{1, 2}));
 }
 
 TEST_F(KeptWork, ATableBecomesAStartOnTheFullStage) {
@@ -74,6 +76,9 @@ TEST_F(KeptWork, ATableBecomesAStartOnTheFullStage) {
 
     EXPECT_EQ(session().cluster().server(1).persistent.log.lastTerm(), 2U);
     EXPECT_EQ(window().panels().big(), nullptr);
+    EXPECT_TRUE(window().view().options().hasRows());
+    EXPECT_TRUE(window().player().isPlaying());
+    EXPECT_FALSE(find<QWidget>("boardPage")->isVisible());
     EXPECT_EQ(window().focusWidget(), &stage());
 }
 

@@ -181,7 +181,8 @@ protected:
         for (const auto* inner : whole.findChildren<QWidget*>())
             widgets += inner;
         for (const QWidget* widget : widgets) {
-            if (!isInSight(*widget))
+            // The manual is in English.
+            if (!isInSight(*widget) || widget->objectName() == "manualContents" || widget->objectName() == "manualPage")
                 continue;
             const QString where = QString::fromLatin1(widget->metaObject()->className()) + u' ' + widget->objectName();
             for (const QString& text : textsOf(*widget))
@@ -323,14 +324,24 @@ TEST_P(LanguageTest, EveryDialogIsTranslatedAndHasRoom) {
     int opened = 0;
     for (QAction* title : window().menuBar()->actions()) {
         const QMenu* menu = openFromBar(title);
-        QStringList entries;
+        QList<QStringList> entries;
         for (const QAction* entry : menu->actions()) {
             if (entry->isEnabled() && (entry->text().contains(u'…') || title == window().menuBar()->actions().last()))
-                entries += plain(*entry);
+                entries += QStringList{plain(*entry)};
+            for (const QAction* inner : entry->menu() ? entry->menu()->actions() : QList<QAction*>()) {
+                if (inner->isEnabled() && inner->text().contains(u'…'))
+                    entries += QStringList{plain(*entry), plain(*inner)};
+            }
         }
         openFromBar(title);
-        for (const QString& entry : entries) {
-            chooseFromBar(plain(*title), {entry});
+        for (const QStringList& entry : entries) {
+            chooseFromBar(plain(*title), entry);
+            for (QWidget* page : {find<QWidget>("boardPage"), static_cast<QWidget*>(&window().welcome())}) {
+                if (page && page->isVisible()) {
+                    look(*page);
+                    QTest::keyClick(page, Qt::Key_Escape);
+                }
+            }
             auto* dialog = findDialog();
             if (!dialog)
                 continue;

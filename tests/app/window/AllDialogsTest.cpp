@@ -91,6 +91,8 @@ protected:
                 window().presenting().togglePresentation();
             if (window().welcome().isVisible())
                 QTest::keyClick(&window().welcome(), Qt::Key_Escape);
+            if (auto* board = find<QWidget>("boardPage"); board && board->isVisible())
+                QTest::keyClick(board, Qt::Key_Escape);
             // A question opens its panel where the next menu is expected. Closing the panel ends its search.
             if (Panel* big = window().panels().big())
                 window().panels().toggleBig(big);

@@ -82,7 +82,7 @@ TEST_F(WindowTest, WithOneFutureTheKeyForTwoSaysWhatToDo) {
     key(Qt::Key_V);
 
     EXPECT_EQ(window().comparison(), nullptr);
-    EXPECT_TRUE(status().contains("only one future")) << status().toStdString();
+    EXPECT_TRUE(status().contains("only one branch")) << status().toStdString();
 }
 
 } // namespace raftarium

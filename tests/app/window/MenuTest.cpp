@@ -40,18 +40,16 @@ protected:
         }
         return texts;
     }
-    /// The number of questions at the top of a menu; the menu must have no others and be short.
+    /// The number of questions in a menu, which must be short and have them in one group.
     static int checkedQuestions(QMenu* menu) {
         if (menu == nullptr) {
             ADD_FAILURE() << "no menu";
             return 0;
         }
         const QStringList texts = textsOf(*menu);
-        int questions = 0;
-        while (questions < texts.size() && texts[questions].endsWith('?'))
-            ++questions;
-        for (qsizetype i = questions; i < texts.size(); ++i)
-            EXPECT_FALSE(texts[i].endsWith('?')) << texts.join(" | ").toStdString();
+        const QStringList asked = texts.filter(QRegularExpression("\\?$"));
+        const auto questions = static_cast<int>(asked.size());
+        EXPECT_TRUE(texts.join('|').contains(asked.join('|'))) << texts.join(" | ").toStdString();
         EXPECT_LE(texts.size(), kMostEntries) << texts.join(" | ").toStdString();
         menu->close();
         return questions;
@@ -60,17 +58,17 @@ protected:
     raft::ServerId leader_ = 0;
 };
 
-TEST_F(MenuTest, EveryMenuIsShortAndBeginsWithItsQuestions) {
+TEST_F(MenuTest, EveryMenuIsShortAndKeepsItsQuestionsTogether) {
     const auto index = host(leader_).server.state().persistent.log.lastIndex();
 
-    EXPECT_EQ(checkedQuestions(logMenuOf(scene::entryId(leader_, index))), 5);
+    EXPECT_EQ(checkedQuestions(logMenuOf(scene::entryId(leader_, index))), 6);
     EXPECT_GE(checkedQuestions(menuOf(scene::serverId(leader_))), 3) << "its command has no answer";
     EXPECT_EQ(checkedQuestions(menuOf(scene::clientId(1))), 1);
     EXPECT_EQ(checkedQuestions(menuOf(scene::linkId(1, 2))), 0);
     ASSERT_FALSE(cluster().inFlight().empty());
     EXPECT_EQ(checkedQuestions(menuOf(scene::messageId(cluster().inFlight().front().id))), 0);
     ASSERT_TRUE(session().act(raft::action::Stop{leader_}));
-    EXPECT_EQ(checkedQuestions(menuAt({5, 5})), 4) << "nobody leads";
+    EXPECT_EQ(checkedQuestions(menuAt({5, 5})), 5) << "nobody leads";
 }
 
 TEST_F(MenuTest, AnEntrysMenuHasItsServersMenuInsideIt) {

@@ -88,11 +88,11 @@ TEST_F(NetworkTest, AServersMenuBlocksWhatItSendsAndWhatItGets) {
 }
 
 TEST_F(NetworkTest, TheClusterMenuBlocksAKindEverywhereSoThatNobodyIsElected) {
-    chooseFromBar("Cluster", {"Block messages", "reply to RequestVote"});
+    chooseFromBar("Cluster", {"Faults", "Block messages", "reply to RequestVote"});
     session().seekTime(800'000, 1000);
     EXPECT_EQ(cluster().leader(), 0U);
 
-    chooseFromBar("Cluster", {"Block messages", "reply to RequestVote"});
+    chooseFromBar("Cluster", {"Faults", "Block messages", "reply to RequestVote"});
     session().seekTime(2'500'000, 1000);
 
     EXPECT_NE(cluster().leader(), 0U);

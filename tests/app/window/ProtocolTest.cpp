@@ -224,7 +224,7 @@ TEST_F(ProtocolTest, APriorityBeingTypedSurvivesPlaybackButNotDeselection) {
     stage().setFocus();
     key(Qt::Key_Escape);
 
-    EXPECT_TRUE(tests::eventually([&] { return !field->isVisibleTo(inspector); }));
+    EXPECT_TRUE(tests::eventually([&] { return !field->isVisible(); }));
     for (std::size_t i = actions; i < session().timeline().history().actions().size(); ++i)
         EXPECT_EQ(session().timeline().history().actions()[i].action, raft::Action(raft::action::SetPriority{2, 7}));
 }

@@ -258,7 +258,7 @@ TEST_F(WindowTest, HidingTheFutureShowsNothingBeyondThePresent) {
     electLeader();
     session().seek(10);
 
-    chooseFromBar("Present", {"Hide the future"});
+    chooseFromBar("Time", {"Hide the future"});
 
     EXPECT_EQ(session().shown(), 10U);
     EXPECT_FALSE(find<QLabel>("eventCount")->text().contains("of"));
@@ -267,7 +267,7 @@ TEST_F(WindowTest, HidingTheFutureShowsNothingBeyondThePresent) {
 TEST_F(WindowTest, StartAgainBringsTheRunBackToItsBeginning) {
     electLeader();
 
-    chooseFromBar("File", {"Start again"});
+    chooseFromBar("Time", {"Start again"});
 
     EXPECT_EQ(session().events(), 0U);
 }

@@ -92,7 +92,7 @@ TEST_F(TimingTest, RandomFaultsAreChosenByNameAndTheirRatesOneByOne) {
 }
 
 TEST_F(TimingTest, TheMenuSetsRandomFaultsAndTheyOccurWhileTheRunPlays) {
-    chooseFromBar("Cluster", {"Random faults", "heavy"});
+    chooseFromBar("Cluster", {"Faults", "Random faults", "heavy"});
     EXPECT_EQ(cluster().weather(), raft::weatherAt(2));
     EXPECT_TRUE(tests::eventually([this] { return find<QSpinBox>("crashes")->value() == 60; }));
 
@@ -100,7 +100,7 @@ TEST_F(TimingTest, TheMenuSetsRandomFaultsAndTheyOccurWhileTheRunPlays) {
     const std::size_t actions = session().timeline().history().actions().size();
     EXPECT_GT(actions, 20U);
 
-    chooseFromBar("Cluster", {"Random faults", "none"});
+    chooseFromBar("Cluster", {"Faults", "Random faults", "none"});
     EXPECT_TRUE(cluster().weather().isCalm());
     session().seekTime(20'000'000, 5000);
     EXPECT_EQ(session().timeline().history().actions().size(), actions + 1)

@@ -79,8 +79,7 @@ TEST_F(TrueWords, AnImpossibleStartIsAWarningAndThenTheCause) {
     ASSERT_TRUE(warning && warning->informativeText().startsWith("Raft cannot reach this start"));
     warning->close();
     pass(1'000'000);
-    if (auto* safety = find<Panel>("safetyPanel"); !safety->isVisible())
-        window().panels().toggle(safety);
+    window().panels().bringUp("safetyPanel");
     waitForRefresh();
     EXPECT_TRUE(find<QLabel>("leftOut")->text().startsWith("The cause is the start"));
 }

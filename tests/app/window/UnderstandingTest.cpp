@@ -86,6 +86,7 @@ protected:
     /// The panel in which rules are left out, opened in the main area.
     BreakPanel* openBreakIt() {
         Panel* panel = window().panels().panel("breakPanel");
+        window().panels().showPart("breakPanel");
         window().panels().toggleBig(panel);
         waitForRefresh();
         return find<BreakPanel>("break");
@@ -118,6 +119,7 @@ TEST_F(UnderstandingTest, ABrokenPromiseIsExplainedVisiblyWithoutBlockingTheMenu
     openScenario("without-the-vote-on-disk");
     clickTool("safe");
     auto* safety = find<QScrollArea>("safety");
+    safety->setMaximumHeight(200);
     const raft::EventIndex end = session().timeline().history().known();
     // The narrowest window in which the menus fit in a row, and some wider ones.
     int width = 1100;

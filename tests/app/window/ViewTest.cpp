@@ -55,7 +55,7 @@ TEST_F(WindowTest, AClosedPanelComesBackWithResetLayout) {
     key(Qt::Key_1, Qt::ControlModifier);
     ASSERT_FALSE(logs->isVisible());
 
-    chooseFromBar("View", {"Reset layout"});
+    chooseFromBar("View", {"Panels", "Reset panels"});
 
     EXPECT_TRUE(logs->isVisible());
 }

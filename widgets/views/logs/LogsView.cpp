@@ -2,6 +2,7 @@
 #include "widgets/views/logs/LogsView.h"
 
 #include "widgets/controls/Handlers.h"
+#include "widgets/scene/frame/Choices.h"
 #include "widgets/scene/words/Describe.h"
 #include "widgets/text/Catalogue.h"
 #include "widgets/views/stage/AccessibleItems.h"
@@ -206,24 +207,10 @@ void LogsView::keyPressEvent(QKeyEvent* event) {
     }
 }
 
-/// Selects the entry this many servers below and this many indices after the selected one, clamped to the log.
 void LogsView::chooseBeside(int servers, int indices) {
-    const auto& hosts = session_.cluster().hosts();
-    const auto count = static_cast<int>(hosts.size());
-    int row = 0;
-    while (row < count && hosts[static_cast<std::size_t>(row)].id() != view_.selectedServer())
-        ++row;
-    row = row == count ? 0 : (row + servers + count) % count;
-    const raft::Host& host = hosts[static_cast<std::size_t>(row)];
-    const raft::Log& log = host.server.state().persistent.log;
-    const auto first = static_cast<std::int64_t>(log.baseIndex() + 1);
-    const auto last = static_cast<std::int64_t>(log.lastIndex());
-    if (last < first)
-        return;
-    const bool isEntry = view_.selected() && view_.selected()->subject == scene::Subject::entry;
-    const std::int64_t wanted = isEntry ? static_cast<std::int64_t>(view_.selected()->number) + indices : last;
-    const std::int64_t index = std::clamp(wanted, first, last);
-    view_.select(scene::entryId(host.id(), static_cast<raft::Index>(index)));
+    if (const auto next =
+            scene::entryBeside(session_.cluster(), view_.selected().value_or(scene::Id()), servers, indices))
+        view_.select(next);
 }
 
 void LogsView::wheelEvent(QWheelEvent* event) {

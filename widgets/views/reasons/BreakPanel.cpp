@@ -15,6 +15,7 @@
 #include <QScrollArea>
 #include <QSignalBlocker>
 
+#include <QTimer>
 #include <algorithm>
 
 // The list of rules, and a card beside it or, where it is narrow, below it.
@@ -120,6 +121,8 @@ void BreakPanel::resizeEvent(QResizeEvent* event) {
     auto* card = findChild<QWidget*>(QStringLiteral("mistakeCard"));
     card->setMaximumWidth(isBeside ? kCard : QWIDGETSIZE_MAX);
     card->setMinimumWidth(isBeside ? kCard : 0);
+    // The list has its new height only after the layout has run.
+    QTimer::singleShot(0, this, [this] { page_->reveal({scene::Subject::mistake, 0, 0, chosen_}); });
     // The list also names the safety property, and the steps.
     cost_->setVisible(isBeside);
     known_->setVisible(isBeside && !known_->text().isEmpty());
@@ -152,6 +155,12 @@ QString BreakPanel::stepsAt(std::size_t position) const {
     return steps ? tr("%n steps", nullptr, static_cast<int>(*steps)) : QString();
 }
 
+std::size_t BreakPanel::search(const scene::TextFilter& filter) {
+    filter_ = filter;
+    refresh();
+    return page_->picture().hits.size();
+}
+
 void BreakPanel::refresh() {
     const raft::Cluster& cluster = session_.cluster();
     scene::MistakePageFrame frame{cluster.defects(), chosen_, view_.options().textScale};
@@ -163,6 +172,7 @@ void BreakPanel::refresh() {
     }
     for (std::size_t i = 0; i < raft::kDefects; ++i)
         frame.steps[i] = stepsAt(i).toStdString();
+    frame.filter = filter_;
     page_->show(frame);
     const QSignalBlocker quiet(who_);
     const QVariant before = who_->currentData();
@@ -185,6 +195,7 @@ void BreakPanel::makeHere() {
         if (session_.whyNot(action).isEmpty())
             session_.act(action);
     }
+    emit acted();
 }
 
 /// A cluster of the same size, with everything turned on that the rule is about.
@@ -216,6 +227,9 @@ void BreakPanel::showCost() {
 
 void BreakPanel::findDisaster() { emit disasterWanted(static_cast<raft::Defect>(chosen_)); }
 
-void BreakPanel::followRules() { session_.followRules(session_.events()); }
+void BreakPanel::followRules() {
+    session_.followRules(session_.events());
+    emit acted();
+}
 
 } // namespace raftarium

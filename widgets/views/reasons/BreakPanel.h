@@ -3,6 +3,7 @@
 
 #include "widgets/playback/Session.h"
 #include "widgets/scene/panels/MistakePage.h"
+#include "widgets/scene/panels/RulePage.h"
 #include "widgets/views/reasons/PageView.h"
 
 #include <functional>
@@ -30,11 +31,15 @@ public:
     [[nodiscard]] PageView& page() const;
     /// Explains a mistake, by its position in the catalogue.
     void choose(std::size_t position);
+    /// Shows only what the filter accepts, and returns how much that is.
+    std::size_t search(const scene::TextFilter& filter);
     /// The steps of the shortest run known in which a mistake breaks a promise, if there is one.
     using KnownSteps = std::function<std::optional<std::size_t>(raft::Defect)>;
     void setKnownSteps(KnownSteps knownSteps);
 
 signals:
+    /// A rule was left out of the run that is shown, or put back.
+    void acted();
     /// The user wants the shortest run in which this mistake breaks a promise.
     void disasterWanted(raft::Defect defect);
     void clusterWanted(const raft::ClusterConfiguration& configuration);
@@ -73,6 +78,7 @@ private:
     QPushButton* follow_;
     std::size_t chosen_ = 0;
     KnownSteps knownSteps_;
+    scene::TextFilter filter_;
     ThrottledUpdate* updater_;
 };
 

@@ -72,14 +72,18 @@ void PageView::keyPressEvent(QKeyEvent* event) {
         QWidget::keyPressEvent(event);
 }
 
+void PageView::reveal(const scene::Id& id) {
+    if (const scene::HitShape* hit = picture_.hitShape(id))
+        area_->ensureVisible(0, placeOf(*hit).center().y(), 0, placeOf(*hit).height());
+}
+
 void PageView::moveSelection(int steps) {
     if (picture_.hits.empty())
         return;
     const auto last = static_cast<int>(picture_.hits.size()) - 1;
     const int wanted = current_ ? static_cast<int>(*current_) + steps : 0;
     current_ = static_cast<std::size_t>(std::clamp(wanted, 0, last));
-    const QRect place = placeOf(picture_.hits[*current_]);
-    area_->ensureVisible(place.center().x(), place.center().y(), 0, place.height());
+    reveal(picture_.hits[*current_].id);
     update();
 }
 

@@ -27,6 +27,8 @@ public:
     void showIn(QScrollArea& area, const Session& session, const Player& player);
 
     [[nodiscard]] const scene::Picture& picture() const { return picture_; }
+    /// Scrolls until a line is in sight.
+    void reveal(const scene::Id& id);
     /// Does what a click on this line does.
     virtual void choose(const scene::Id& id) = 0;
 

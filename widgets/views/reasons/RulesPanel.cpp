@@ -94,12 +94,19 @@ raft::ServerId RulesPanel::shownServer() const {
     return cluster.leader() != 0 ? cluster.leader() : cluster.hosts().front().id();
 }
 
+std::size_t RulesPanel::search(const scene::TextFilter& filter) {
+    filter_ = filter;
+    refresh();
+    return page_->picture().hits.size();
+}
+
 void RulesPanel::refresh() {
     const raft::Cluster& cluster = session_.cluster();
     const raft::ServerId server = shownServer();
     scene::RulePageFrame frame;
     frame.server = cluster.nameOf(server);
     frame.options = cluster.options();
+    frame.filter = filter_;
     frame.textScale = view_.options().textScale;
     std::vector<raft::Change> changes;
     if (session_.events() > 0) {

@@ -53,6 +53,8 @@ public:
                QWidget* parent = nullptr);
 
     [[nodiscard]] RulePageView& page() const { return *page_; }
+    /// Shows only what the filter accepts, and returns how much that is.
+    std::size_t search(const scene::TextFilter& filter);
 
 private:
     void refresh();
@@ -62,6 +64,7 @@ private:
     scene::EventBook& book_;
     const ViewState& view_;
     raft::RuleCounts counts_;
+    scene::TextFilter filter_;
     RulePageView* page_;
     ThrottledUpdate* updater_;
 };

@@ -107,8 +107,15 @@ void SafetyPanel::showLog(const std::vector<const raft::Bookmark*>& wrong) {
     showSummary();
 }
 
+std::size_t SafetyPanel::search(const scene::TextFilter& filter) {
+    filter_ = filter;
+    refresh();
+    return found_;
+}
+
 void SafetyPanel::refresh() {
     const scene::SafetyState safety(session_.timeline());
+    found_ = 0;
     steps_->setVisible(safety.isLog);
     summary_->setVisible(safety.isLog);
     properties_->setVisible(!safety.isLog);
@@ -175,6 +182,9 @@ void SafetyPanel::showProperties(const scene::SafetyState& safety) {
     const QString soft = toQColor(theme.soft).name();
     QString table = QStringLiteral("<table cellspacing='0' width='100%'>");
     for (const scene::PropertyContent& property : scene::propertyContents(safety, pictureWords())) {
+        if (filter_ && !filter_(property.title + " " + property.text))
+            continue;
+        ++found_;
         const bool isBroken = property.finding == scene::Finding::broken;
         const bool isUnknown = property.finding == scene::Finding::unknown;
         const QString mark = isBroken ? QStringLiteral("×") : isUnknown ? QStringLiteral("?") : QStringLiteral("✓");

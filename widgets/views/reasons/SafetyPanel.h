@@ -4,6 +4,7 @@
 #include "widgets/playback/Session.h"
 #include "widgets/playback/ViewState.h"
 #include "widgets/scene/frame/EventBook.h"
+#include "widgets/scene/panels/RulePage.h"
 #include "widgets/scene/words/PanelContent.h"
 
 #include <QScrollArea>
@@ -30,6 +31,8 @@ public:
 
     /// Scrolls to the result: the broken property, or that all hold.
     void showVerdict();
+    /// Shows only what the filter accepts, and returns how much that is.
+    std::size_t search(const scene::TextFilter& filter);
     /// Sets the summary of what a log's lines contain and lack.
     void setSummary(const QString& summary);
 
@@ -53,6 +56,8 @@ private:
     QLabel* steps_;
     QLabel* summary_;
     QString summaryText_;
+    scene::TextFilter filter_;
+    std::size_t found_ = 0;
     QFrame* card_;
     QLabel* broken_;
     QLabel* witnesses_;

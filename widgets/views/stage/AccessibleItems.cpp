@@ -136,6 +136,7 @@ AccessibleItems::AccessibleItems(QWidget& view, const Session& session, const Pl
             refresh();
     });
     connect(&player, &Player::stateChanged, this, &AccessibleItems::refresh);
+    connect(&state, &ViewState::optionsChanged, this, &AccessibleItems::refresh);
     connect(&state, &ViewState::selectionChanged, this, &AccessibleItems::refresh);
 }
 

@@ -60,9 +60,10 @@ public:
     /// The same for the selected item; null if there is none.
     QAccessibleInterface* selectedInterface();
 
-private:
+    /// For a view whose items change with something other than the run or the view state.
     void refresh();
 
+private:
     QWidget& view_;
     const Player& player_;
     Find find_;

@@ -3,6 +3,7 @@
 
 #include "raftcore/simulation/Parting.h"
 #include "raftcore/simulation/actions/NetworkActions.h"
+#include "widgets/controls/Handlers.h"
 #include "widgets/scene/frame/Choices.h"
 #include "widgets/scene/stage/Division.h"
 #include "widgets/scene/words/Describe.h"
@@ -45,6 +46,12 @@ StageView::StageView(Session& session, Player& player, ViewState& view, const sc
     connect(&view, &ViewState::optionsChanged, this, onChange);
     connect(&view, &ViewState::themeChanged, this, onChange);
     connect(card_, &HoverCard::thingChanged, this, onChange);
+    connect(&session, &Session::runReplaced, this, [this] { columnsBack_ = 0; });
+    // The full stop also makes a presentation black, so it moves only from an entry.
+    claimKeys(*this, [this](const QKeyEvent& key) {
+        return key.key() == Qt::Key_Period && hasRows() &&
+               view_.selected().value_or(kBackground).subject == scene::Subject::entry;
+    });
     new AccessibleItems(
         *this, session, player, view, [this] { return findItems(); },
         [this](const scene::Id& id) { view_.select(id); });
@@ -56,7 +63,14 @@ std::vector<AccessibleItem> StageView::findItems() {
     const scene::Frame shown = frame();
     std::optional<scene::StageFacts> facts;
     std::vector<AccessibleItem> parts;
-    for (const scene::Id& id : scene::spokenIds(shown)) {
+    std::vector<scene::Id> ids = scene::spokenIds(shown);
+    using enum scene::Subject;
+    for (const scene::Subject inRows : {answer, snapshot, folded, entry, nextIndex}) {
+        const std::vector<scene::Id> more = hasRows() ? things(inRows) : std::vector<scene::Id>();
+        ids.insert(ids.end(), more.begin(), more.end());
+    }
+    parts.reserve(ids.size());
+    for (const scene::Id& id : ids) {
         parts.push_back({id, QString::fromStdString(scene::describe(shown, facts, id, pictureWords())), placeOf(id),
                          view_.selected() == id});
     }
@@ -70,10 +84,15 @@ scene::Frame StageView::frame() const {
     frame.options = view_.options();
     frame.partingLine = line_;
     frame.differing = differing_;
+    frame.isStepping = !player_.isPlaying();
+    frame.hidesFuture = session_.hidesFuture();
+    frame.columnsBack = static_cast<raft::Index>(columnsBack_);
     // An introduction gives its own instructions on what to draw.
     if (partitionTool_ && line_.empty() && !frame.options.lesson.reveals)
         frame.hint =
-            tr("Draw a line between the servers to separate, or a loop around some; Esc cancels.").toStdString();
+            (hasRows() ? tr("Click the rows to cut off, or draw a line between them; Esc ends.")
+                       : tr("Draw a line between the servers to separate, or a loop around some; Esc cancels."))
+                .toStdString();
     return frame;
 }
 
@@ -141,7 +160,10 @@ std::vector<scene::Id> StageView::things(scene::Subject subject) const {
         if (hit.id.subject == subject)
             found.push_back(hit.id);
     }
-    std::sort(found.begin(), found.end());
+    // The answers about servers come before those about entries.
+    std::sort(found.begin(), found.end(), [](const scene::Id& a, const scene::Id& b) {
+        return std::pair(a.number > 0, a) < std::pair(b.number > 0, b);
+    });
     return found;
 }
 
@@ -181,13 +203,16 @@ void StageView::mouseMoveEvent(QMouseEvent* event) {
 }
 
 void StageView::drag(QPointF place) {
-    const bool movable = pressed_->subject == scene::Subject::server || viewport_.isZoomed();
+    const bool movesServer = pressed_->subject == scene::Subject::server && !hasRows();
+    const bool movable = movesServer || hasRows() || viewport_.isZoomed();
     const bool far = (place - pressPlace_).manhattanLength() >= QApplication::startDragDistance();
     if (!movable || (!dragging_ && !far))
         return;
     dragging_ = true;
-    if (pressed_->subject == scene::Subject::server) {
+    if (movesServer) {
         view_.place(pressed_->server, scene::asShare(viewport_.toPicture(place), pictureSize()));
+    } else if (!viewport_.isZoomed()) {
+        scrollRows((place - std::exchange(pressPlace_, place)).x() / scene::kSmallestHit);
     } else {
         viewport_.pan(place - pressPlace_, size());
         pressPlace_ = place;
@@ -218,13 +243,18 @@ void StageView::mouseDoubleClickEvent(QMouseEvent* event) {
         return;
     if (thing->subject == scene::Subject::link)
         toggleLink(*thing);
+    else if (thing->subject == scene::Subject::answer)
+        emit view_.proofWanted(*thing);
     else
         emit detailsWanted(*thing);
 }
 
 void StageView::wheelEvent(QWheelEvent* event) {
     if (!event->modifiers().testFlag(Qt::ControlModifier)) {
-        event->ignore();
+        constexpr double kPerColumn = 40;
+        event->setAccepted(hasRows());
+        if (hasRows())
+            scrollRows((event->angleDelta().x() + event->angleDelta().y()) / kPerColumn);
         return;
     }
     card_->dismiss();
@@ -232,19 +262,49 @@ void StageView::wheelEvent(QWheelEvent* event) {
     update();
 }
 
+void StageView::scrollRows(double columns) {
+    columnsBack_ = std::max(0.0, columnsBack_ + columns);
+    const raft::Index reached = scene::stageLayout(frame(), view_.canvasFor(*this)).rows->logs.beyond;
+    columnsBack_ = std::min(columnsBack_, static_cast<double>(reached) + 0.9);
+    refresh();
+}
+
+/// After the last entry of a row comes its answer, if there is one.
+void StageView::chooseEntry(int servers, int indexes) {
+    const auto next = scene::entryBeside(session_.cluster(), view_.selected().value_or(kBackground), servers, indexes);
+    if (!next || !hasRows())
+        return;
+    const scene::Id answer{scene::Subject::answer, next->server, 0, 0};
+    view_.select(indexes > 0 && next == view_.selected() && picture().hitShape(answer) ? answer : *next);
+}
+
+/// Does what Enter and the right button do: mostly, that is to open a menu.
+void StageView::activate(const scene::Id& thing, QPoint globalPlace) {
+    if (thing.subject == scene::Subject::answer)
+        emit view_.proofWanted(thing);
+    else if (partitionTool_ && hasRows() && thing.subject == scene::Subject::server)
+        session_.act(scene::movedAcross(session_.cluster(), thing.server));
+    else
+        emit menuWanted(thing, globalPlace);
+}
+
 void StageView::keyPressEvent(QKeyEvent* event) {
     const scene::Subject subject = view_.selected() ? view_.selected()->subject : scene::Subject::server;
     switch (event->key()) {
     case Qt::Key_Up:
-        chooseNext(subject, -1);
+    case Qt::Key_Down: {
+        const int step = event->key() == Qt::Key_Up ? -1 : 1;
+        subject == scene::Subject::entry&& hasRows() ? chooseEntry(step, 0) : chooseNext(subject, step);
         break;
-    case Qt::Key_Down:
-        chooseNext(subject, 1);
+    }
+    case Qt::Key_Comma:
+    case Qt::Key_Period:
+        chooseEntry(0, event->key() == Qt::Key_Comma ? -1 : 1);
         break;
     case Qt::Key_Return:
     case Qt::Key_Enter: {
         const scene::Id thing = view_.selected().value_or(kBackground);
-        emit menuWanted(thing, mapToGlobal(placeOf(thing).isEmpty() ? rect().center() : placeOf(thing).center()));
+        activate(thing, mapToGlobal(placeOf(thing).isEmpty() ? rect().center() : placeOf(thing).center()));
         break;
     }
     default:
@@ -260,8 +320,7 @@ void StageView::contextMenuEvent(QContextMenuEvent* event) {
     if (thing != kBackground)
         view_.select(thing);
     const QRect place = placeOf(thing);
-    emit menuWanted(thing,
-                    byKey ? mapToGlobal(place.isEmpty() ? rect().center() : place.center()) : event->globalPos());
+    activate(thing, byKey ? mapToGlobal(place.isEmpty() ? rect().center() : place.center()) : event->globalPos());
 }
 
 void StageView::leaveEvent(QEvent* /*event*/) { card_->pointAt({}, {}); }
@@ -291,7 +350,7 @@ void StageView::toggleLink(const scene::Id& link) {
 
 void StageView::startPartition() {
     card_->dismiss();
-    setTool(true);
+    setTool(!partitionTool_ || !hasRows());
     setFocus();
 }
 
@@ -328,8 +387,13 @@ void StageView::setLine(std::vector<scene::Point> line) {
 
 void StageView::finishLine() {
     const std::vector<scene::Point> line = line_;
-    const auto sides = scene::partedBy(scene::stageLayout(frame(), pictureSize()), line, pictureSize());
+    const scene::StageLayout layout = scene::stageLayout(frame(), view_.canvasFor(*this));
+    const auto sides = scene::partedBy(layout, line, pictureSize());
     setLine({});
+    if (const raft::ServerId clicked = scene::clickedRow(layout, line); clicked != 0) {
+        session_.act(scene::movedAcross(session_.cluster(), clicked));
+        return;
+    }
     if (line.size() < 2) {
         // Clicking the line that a lesson asks for counts as drawing it.
         if (thingAt(pressPlace_) == scene::wantedLineId())

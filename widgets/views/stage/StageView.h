@@ -50,7 +50,8 @@ public:
     [[nodiscard]] QSize minimumSizeHint() const override { return {160, 120}; }
 
 public slots:
-    /// Makes the next drag draw the line of a partition.
+    /// Makes the next drag draw the line of a partition. In rows, clicks move servers across it, until this is called
+    /// again.
     void startPartition();
     /// Cancels whatever is in progress: a line, a drag, a zoom, a selection.
     void cancel();
@@ -87,6 +88,10 @@ private:
     [[nodiscard]] scene::Size pictureSize() const;
     void drag(QPointF place);
     void finishLine();
+    void scrollRows(double columns);
+    void chooseEntry(int servers, int indexes);
+    void activate(const scene::Id& thing, QPoint globalPlace);
+    [[nodiscard]] bool hasRows() const { return view_.options().hasRows(); }
     void setLine(std::vector<scene::Point> line);
     void goToBranch();
     void setTool(bool active);
@@ -112,6 +117,8 @@ private:
     std::vector<scene::Point> line_;
     std::optional<raft::BranchVersion> version_;
     raft::ServerSet differing_;
+    /// How far long rows are scrolled back from their end, in columns.
+    double columnsBack_ = 0;
 };
 
 } // namespace raftarium
