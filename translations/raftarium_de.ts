@@ -174,34 +174,6 @@
         <translation>Eine Regel brechen</translation>
     </message>
     <message>
-        <source>Each run leaves out one rule, and a term has two leaders.</source>
-        <translation>In jedem fehlt eine Regel, und ein Term hat zwei Leader.</translation>
-    </message>
-    <message>
-        <source>Break a rule: logs</source>
-        <translation>Eine Regel brechen: Logs</translation>
-    </message>
-    <message>
-        <source>Each run leaves out one rule, and committed entries are lost, or differ.</source>
-        <translation>In jedem fehlt eine Regel, und Committetes geht verloren oder unterscheidet sich.</translation>
-    </message>
-    <message>
-        <source>Break a rule: changes and reads</source>
-        <translation>Eine Regel brechen: Änderungen und Lesen</translation>
-    </message>
-    <message>
-        <source>Each run leaves out one rule, while the cluster changes or a client reads.</source>
-        <translation>In jedem fehlt eine Regel, während sich der Cluster ändert oder jemand liest.</translation>
-    </message>
-    <message>
-        <source>Break a rule: progress</source>
-        <translation>Eine Regel brechen: Fortschritt</translation>
-    </message>
-    <message>
-        <source>Each run leaves out one rule, and the cluster makes no progress.</source>
-        <translation>In jedem fehlt eine Regel, und der Cluster kommt nicht voran.</translation>
-    </message>
-    <message>
         <source>Other people&apos;s logs</source>
         <translation>Logs von anderen</translation>
     </message>
@@ -212,6 +184,10 @@
     <message>
         <source>Committed entries survive crashes. What a majority holds may not: see Figure 8.</source>
         <translation>Committete Einträge überstehen Abstürze. Was nur auf einer Mehrheit liegt, vielleicht nicht: siehe Abbildung 8.</translation>
+    </message>
+    <message>
+        <source>Each run leaves out one rule, and shows what it is for.</source>
+        <translation>In jedem Lauf fehlt eine Regel, und er zeigt, wozu sie da ist.</translation>
     </message>
 </context>
 <context>
@@ -2661,10 +2637,6 @@ Szenario: %3
         <translation>Die erste Nachricht von S1 setzte Index 10 voraus, und den hatte a nicht.</translation>
     </message>
     <message>
-        <source>Now b hears from S1, too. Its log ends at index 4. S1 does not know that, and begins with the same message as for a. In the table of logs, the triangle below a log marks its nextIndex, and the bracket its matchIndex.</source>
-        <translation>Jetzt hört auch b von S1. Das Log von b endet an Index 4. S1 weiß das nicht und beginnt mit derselben Nachricht wie bei a. In der Tabelle der Logs zeigt das Dreieck unter einem Log seinen nextIndex und die Klammer seinen matchIndex.</translation>
-    </message>
-    <message>
         <source>At indexes 10, 9, 8, 7, 6 and 5: plain Raft goes back one index at a time. A smarter refusal saves most of these rounds (end of §5.3).</source>
         <translation>Bei Index 10, 9, 8, 7, 6 und 5: Raft in seiner Grundform geht Index für Index zurück. Eine klügere Ablehnung spart die meisten dieser Runden (Ende von §5.3).</translation>
     </message>
@@ -3261,8 +3233,8 @@ Szenario: %3
         <translation>S4 und S5 sind als Learner dazugekommen: Sie bekommen das Log, haben aber noch keine Stimme. Der Eintrag mit dem Zeichen ○ ist eine Konfiguration: Darin steht, welche Server es gibt und wer abstimmen darf.</translation>
     </message>
     <message>
-        <source>S3, S4 and S5 have the joint configuration at index 3. While it is used, every decision needs two majorities: two of the old three servers, and three of the new five. The two rings count who has confirmed the entry.</source>
-        <translation>S3, S4 und S5 haben an Index 3 die gemeinsame Konfiguration. Solange sie gilt, braucht jede Entscheidung zwei Mehrheiten: zwei der alten drei Server und drei der neuen fünf. Die beiden Ringe zählen, wer den Eintrag bestätigt hat.</translation>
+        <source>S3, S4 and S5 have the joint configuration at index 3. While it is used, every decision needs two majorities: two of the old three servers, and three of the new five. The stage counts who has confirmed the entry.</source>
+        <translation>S3, S4 und S5 haben an Index 3 die gemeinsame Konfiguration. Solange sie gilt, braucht jede Entscheidung zwei Mehrheiten: zwei der alten drei Server und drei der neuen fünf. Die Bühne zählt, wer den Eintrag bestätigt hat.</translation>
     </message>
     <message>
         <source>With the new configuration alone, three of five would be enough.</source>
@@ -3876,6 +3848,10 @@ Szenario: %3
         <source>half a partition (8)</source>
         <translation>eine halbe Partition (8)</translation>
     </message>
+    <message>
+        <source>Now b hears from S1, too. Its log ends at index 4. S1 does not know that, and begins with the same message as for a. The triangle below a log marks its nextIndex, and the bracket its matchIndex.</source>
+        <translation>Jetzt hört auch b von S1. Das Log von b endet an Index 4. S1 weiß das nicht und beginnt mit derselben Nachricht wie bei a. Das Dreieck unter einem Log zeigt seinen nextIndex und die Klammer seinen matchIndex.</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::AboutDialog</name>
@@ -4337,6 +4313,10 @@ Szenario: %3
         <source>Entries %1 to %2</source>
         <translation>Einträge %1 bis %2</translation>
     </message>
+    <message>
+        <source>Which entries are safe?</source>
+        <translation>Welche Einträge sind sicher?</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::ActionPrompts</name>
@@ -4414,6 +4394,156 @@ Szenario: %3
     <message>
         <source>Search again</source>
         <translation>Erneut suchen</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::BoardPage</name>
+    <message>
+        <source>Could these logs occur?</source>
+        <translation>Können diese Logs entstehen?</translation>
+    </message>
+    <message>
+        <source>The text cannot be pasted. %1</source>
+        <translation>Der Text lässt sich nicht einfügen. %1</translation>
+    </message>
+    <message>
+        <source>Figure 7</source>
+        <translation>Abbildung 7</translation>
+    </message>
+    <message>
+        <source>The logs now</source>
+        <translation>Die jetzigen Logs</translation>
+    </message>
+    <message>
+        <source>Clear</source>
+        <translation>Leeren</translation>
+    </message>
+    <message>
+        <source>Add server</source>
+        <translation>Server hinzufügen</translation>
+    </message>
+    <message>
+        <source>Remove server</source>
+        <translation>Server entfernen</translation>
+    </message>
+    <message>
+        <source>Answer</source>
+        <translation>Antwort</translation>
+    </message>
+    <message>
+        <source>Previous answer</source>
+        <translation>Vorige Antwort</translation>
+    </message>
+    <message>
+        <source>Show me</source>
+        <translation>Zeig es mir</translation>
+    </message>
+    <message>
+        <source>Asked before, with different logs</source>
+        <translation>Vorher gefragt, mit anderen Logs</translation>
+    </message>
+    <message>
+        <source>Asked before, with an empty log for %1</source>
+        <translation>Vorher gefragt, mit einem leeren Log für %1</translation>
+    </message>
+    <message>
+        <source>Asked before, with %1 for %2</source>
+        <translation>Vorher gefragt, mit %1 für %2</translation>
+    </message>
+    <message>
+        <source>How these logs can occur</source>
+        <translation>Wie diese Logs entstehen können</translation>
+    </message>
+    <message>
+        <source>This run ends with these logs: %1. Its timers are manual, and each message that it does not need is lost.</source>
+        <translation>Dieser Lauf endet mit diesen Logs: %1. Seine Timer laufen nur von Hand ab, und jede Nachricht, die er nicht braucht, geht verloren.</translation>
+    </message>
+    <message>
+        <source>Logs from a table</source>
+        <translation>Logs aus einer Tabelle</translation>
+    </message>
+    <message>
+        <source>The servers start with these logs: %1.</source>
+        <translation>Die Server beginnen mit diesen Logs: %1.</translation>
+    </message>
+    <message>
+        <source>Start from logs</source>
+        <translation>Mit Logs beginnen</translation>
+    </message>
+    <message>
+        <source>First index</source>
+        <translation>Erster Index</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Schließen</translation>
+    </message>
+    <message>
+        <source>Plays a run that leads to these logs</source>
+        <translation>Spielt einen Lauf ab, der zu diesen Logs führt</translation>
+    </message>
+    <message>
+        <source>Play</source>
+        <translation>Abspielen</translation>
+    </message>
+    <message>
+        <source>Starts a cluster with these logs (Ctrl+Enter)</source>
+        <translation>Startet einen Cluster mit diesen Logs (Strg+Eingabe)</translation>
+    </message>
+    <message>
+        <source>These logs do not fit on the board. %1</source>
+        <translation>Diese Logs passen nicht auf die Tafel. %1</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::BoardView</name>
+    <message>
+        <source>Terms of the entries</source>
+        <translation>Terme der Einträge</translation>
+    </message>
+    <message>
+        <source>marked</source>
+        <translation>markiert</translation>
+    </message>
+    <message>
+        <source>Type a term, then Space for the next cell and Enter for the next row; or paste lines such as “S1: 1 1 2”. L makes the leader, S stops a server, C commits up to here.</source>
+        <translation>Tippe einen Term, dann die Leertaste für die nächste Zelle und die Eingabetaste für die nächste Zeile; oder füge Zeilen wie „S1: 1 1 2“ ein. L macht zum Leader, S hält einen Server an, C setzt die Commit-Marke.</translation>
+    </message>
+    <message>
+        <source>empty</source>
+        <translation>leer</translation>
+    </message>
+    <message>
+        <source>term %1</source>
+        <translation>Term %1</translation>
+    </message>
+    <message>
+        <source>stopped</source>
+        <translation>angehalten</translation>
+    </message>
+    <message>
+        <source>leader</source>
+        <translation>Leader</translation>
+    </message>
+    <message>
+        <source>index %1</source>
+        <translation>Index %1</translation>
+    </message>
+    <message>
+        <source>Committed up to here</source>
+        <translation>Committet bis hier</translation>
+    </message>
+    <message>
+        <source>S%1 leads</source>
+        <translation>S%1 führt</translation>
+    </message>
+    <message>
+        <source>S%1 is stopped</source>
+        <translation>S%1 ist angehalten</translation>
+    </message>
+    <message>
+        <source>Paste</source>
+        <translation>Einfügen</translation>
     </message>
 </context>
 <context>
@@ -5648,6 +5778,18 @@ Szenario: %3
         <source>Each bookmark of all branches</source>
         <translation>Jedes Lesezeichen aller Zweige</translation>
     </message>
+    <message>
+        <source>Layout</source>
+        <translation>Anordnung</translation>
+    </message>
+    <message>
+        <source>Ring</source>
+        <translation>Kreis</translation>
+    </message>
+    <message>
+        <source>Rows</source>
+        <translation>Zeilen</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::ExportDialog</name>
@@ -5791,10 +5933,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Files</source>
         <translation>Dateien</translation>
-    </message>
-    <message>
-        <source>New…</source>
-        <translation>Neu…</translation>
     </message>
     <message>
         <source>Open…</source>
@@ -5944,10 +6082,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Logs deines eigenen Raft und alle anderen Dateien (*)</translation>
     </message>
     <message>
-        <source>Describe a log format…</source>
-        <translation>Was die Zeilen eines Logs bedeuten …</translation>
-    </message>
-    <message>
         <source>Open the log of your own Raft</source>
         <translation>Das Log des eigenen Raft öffnen</translation>
     </message>
@@ -5982,6 +6116,18 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>%1 is open, with a warning about its start.</source>
         <translation>%1 ist geöffnet, mit einer Warnung zum Anfangszustand.</translation>
+    </message>
+    <message>
+        <source>New cluster…</source>
+        <translation>Neuer Cluster…</translation>
+    </message>
+    <message>
+        <source>Start from logs…</source>
+        <translation>Mit Logs beginnen…</translation>
+    </message>
+    <message>
+        <source>Log format…</source>
+        <translation>Was Zeilen bedeuten …</translation>
     </message>
 </context>
 <context>
@@ -6112,10 +6258,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>Previous change of leader</source>
         <translation>Voriger Leader-Wechsel</translation>
     </message>
-    <message>
-        <source>Go back</source>
-        <translation>Zum vorigen</translation>
-    </message>
 </context>
 <context>
     <name>raftarium::Inquirer</name>
@@ -6141,10 +6283,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>This does not exist at this moment.</source>
         <translation>In diesem Moment gibt es das nicht.</translation>
-    </message>
-    <message>
-        <source>Click a server, a message, a link or a log entry to see all its fields.</source>
-        <translation>Klicke auf einen Server, eine Nachricht, eine Verbindung oder einen Log-Eintrag, um alle Felder zu sehen.</translation>
     </message>
 </context>
 <context>
@@ -6212,6 +6350,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>again, slowly</source>
         <translation>noch einmal, langsam</translation>
+    </message>
+    <message>
+        <source>rows</source>
+        <translation>Zeilen</translation>
     </message>
 </context>
 <context>
@@ -6880,101 +7022,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
 </context>
 <context>
-    <name>raftarium::LogsQuestionView</name>
-    <message>
-        <source>Could these logs occur?</source>
-        <translation>Können diese Logs entstehen?</translation>
-    </message>
-    <message>
-        <source>Write the terms of the entries, as in Figure 7.</source>
-        <translation>Schreibe die Terme der Einträge, wie in Abbildung 7.</translation>
-    </message>
-    <message>
-        <source>The text cannot be pasted. %1</source>
-        <translation>Der Text lässt sich nicht einfügen. %1</translation>
-    </message>
-    <message>
-        <source>Search</source>
-        <translation>Suchen</translation>
-    </message>
-    <message>
-        <source>Figure 7</source>
-        <translation>Abbildung 7</translation>
-    </message>
-    <message>
-        <source>The logs now</source>
-        <translation>Die jetzigen Logs</translation>
-    </message>
-    <message>
-        <source>Clear</source>
-        <translation>Leeren</translation>
-    </message>
-    <message>
-        <source>Add server</source>
-        <translation>Server hinzufügen</translation>
-    </message>
-    <message>
-        <source>Remove server</source>
-        <translation>Server entfernen</translation>
-    </message>
-    <message>
-        <source>Add index</source>
-        <translation>Index hinzufügen</translation>
-    </message>
-    <message>
-        <source>Remove index</source>
-        <translation>Index entfernen</translation>
-    </message>
-    <message>
-        <source>Answer</source>
-        <translation>Antwort</translation>
-    </message>
-    <message>
-        <source>Previous answer</source>
-        <translation>Vorige Antwort</translation>
-    </message>
-    <message>
-        <source>Show me</source>
-        <translation>Zeig es mir</translation>
-    </message>
-    <message>
-        <source>Start with these logs</source>
-        <translation>Mit diesen Logs beginnen</translation>
-    </message>
-    <message>
-        <source>These logs do not fit into the table. %1</source>
-        <translation>Diese Logs passen nicht in die Tabelle. %1</translation>
-    </message>
-    <message>
-        <source>Asked before, with different logs</source>
-        <translation>Vorher gefragt, mit anderen Logs</translation>
-    </message>
-    <message>
-        <source>Asked before, with an empty log for %1</source>
-        <translation>Vorher gefragt, mit einem leeren Log für %1</translation>
-    </message>
-    <message>
-        <source>Asked before, with %1 for %2</source>
-        <translation>Vorher gefragt, mit %1 für %2</translation>
-    </message>
-    <message>
-        <source>How these logs can occur</source>
-        <translation>Wie diese Logs entstehen können</translation>
-    </message>
-    <message>
-        <source>This run ends with these logs: %1. Its timers are manual, and each message that it does not need is lost.</source>
-        <translation>Dieser Lauf endet mit diesen Logs: %1. Seine Timer laufen nur von Hand ab, und jede Nachricht, die er nicht braucht, geht verloren.</translation>
-    </message>
-    <message>
-        <source>Logs from a table</source>
-        <translation>Logs aus einer Tabelle</translation>
-    </message>
-    <message>
-        <source>The servers start with these logs: %1.</source>
-        <translation>Die Server beginnen mit diesen Logs: %1.</translation>
-    </message>
-</context>
-<context>
     <name>raftarium::LogsView</name>
     <message>
         <source>Logs</source>
@@ -7172,16 +7219,8 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Leerlauf überspringen</translation>
     </message>
     <message>
-        <source>&amp;Go</source>
-        <translation>&amp;Gehe zu</translation>
-    </message>
-    <message>
         <source>Branches</source>
         <translation>Zweige</translation>
-    </message>
-    <message>
-        <source>Two futures side by side</source>
-        <translation>Zwei Zukünfte nebeneinander</translation>
     </message>
     <message>
         <source>Next difference</source>
@@ -7190,10 +7229,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>&amp;View</source>
         <translation>&amp;Ansicht</translation>
-    </message>
-    <message>
-        <source>Reset layout</source>
-        <translation>Anordnung zurücksetzen</translation>
     </message>
     <message>
         <source>Hide heartbeats</source>
@@ -7248,10 +7283,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Normale Schrift</translation>
     </message>
     <message>
-        <source>&amp;Present</source>
-        <translation>&amp;Präsentieren</translation>
-    </message>
-    <message>
         <source>&amp;Help</source>
         <translation>&amp;Hilfe</translation>
     </message>
@@ -7274,18 +7305,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Why</source>
         <translation>Warum</translation>
-    </message>
-    <message>
-        <source>Inspector</source>
-        <translation>Inspektor</translation>
-    </message>
-    <message>
-        <source>Figure 2</source>
-        <translation>Abbildung 2</translation>
-    </message>
-    <message>
-        <source>Safety</source>
-        <translation>Safety</translation>
     </message>
     <message>
         <source>Space-time</source>
@@ -7400,20 +7419,8 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Lesezeichen</translation>
     </message>
     <message>
-        <source>two futures</source>
-        <translation>zwei Zukünfte</translation>
-    </message>
-    <message>
         <source>all keys</source>
         <translation>alle Tasten</translation>
-    </message>
-    <message>
-        <source>There is only one future so far: go back in time and do something else.</source>
-        <translation>Bisher gibt es nur eine Zukunft: Geh in der Zeit zurück und mach etwas anderes.</translation>
-    </message>
-    <message>
-        <source>Futures cannot be compared while the future is hidden.</source>
-        <translation>Solange die Zukunft verborgen ist, werden Zukünfte nicht verglichen.</translation>
     </message>
     <message>
         <source>Nothing else differs within the next %L1 events.</source>
@@ -7478,16 +7485,119 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Zeitleiste zeigt Zeit, nicht Zeilen</translation>
     </message>
     <message>
-        <source>The main window shows two futures; Esc goes there.</source>
-        <translation>Das Hauptfenster zeigt zwei Zukünfte; Esc führt dorthin.</translation>
-    </message>
-    <message>
         <source>Your server</source>
         <translation>Dein Server</translation>
     </message>
     <message>
         <source>Test it</source>
         <translation>Testen</translation>
+    </message>
+    <message>
+        <source>The fields of the selection</source>
+        <translation>Die Felder der Auswahl</translation>
+    </message>
+    <message>
+        <source>Click a server, a message, a link or a log entry to see all its fields.</source>
+        <translation>Klicke auf einen Server, eine Nachricht, eine Verbindung oder einen Log-Eintrag, um alle Felder zu sehen.</translation>
+    </message>
+    <message>
+        <source>Rules: Figure 2</source>
+        <translation>Regeln: Abbildung 2</translation>
+    </message>
+    <message>
+        <source>Rules: Safety</source>
+        <translation>Regeln: Safety</translation>
+    </message>
+    <message>
+        <source>More exports</source>
+        <translation>Weitere Exporte</translation>
+    </message>
+    <message>
+        <source>Your own Raft</source>
+        <translation>Ein eigenes Raft</translation>
+    </message>
+    <message>
+        <source>Go forward</source>
+        <translation>Vorwärts springen</translation>
+    </message>
+    <message>
+        <source>Go back</source>
+        <translation>Zurück springen</translation>
+    </message>
+    <message>
+        <source>Two branches side by side</source>
+        <translation>Zwei Zweige nebeneinander</translation>
+    </message>
+    <message>
+        <source>Reset panels</source>
+        <translation>Bereiche zurücksetzen</translation>
+    </message>
+    <message>
+        <source>Text size</source>
+        <translation>Schriftgröße</translation>
+    </message>
+    <message>
+        <source>Manual</source>
+        <translation>Handbuch</translation>
+    </message>
+    <message>
+        <source>Rules</source>
+        <translation>Regeln</translation>
+    </message>
+    <message>
+        <source>Rows instead of the ring</source>
+        <translation>Zeilen statt Kreis</translation>
+    </message>
+    <message>
+        <source>The ring shows who talks to whom, rows show whole logs (Y)</source>
+        <translation>Der Kreis zeigt, wer mit wem spricht, Zeilen zeigen ganze Logs (Y)</translation>
+    </message>
+    <message>
+        <source>Ring</source>
+        <translation>Kreis</translation>
+    </message>
+    <message>
+        <source>Rows</source>
+        <translation>Zeilen</translation>
+    </message>
+    <message>
+        <source>rows, ring</source>
+        <translation>Zeilen, Kreis</translation>
+    </message>
+    <message>
+        <source>two branches</source>
+        <translation>zwei Zweige</translation>
+    </message>
+    <message>
+        <source>There is only one branch so far: go back in time and do something else.</source>
+        <translation>Bisher gibt es nur einen Zweig: Geh in der Zeit zurück und mach etwas anderes.</translation>
+    </message>
+    <message>
+        <source>Branches cannot be compared while the future is hidden.</source>
+        <translation>Solange die Zukunft verborgen ist, werden Zweige nicht verglichen.</translation>
+    </message>
+    <message>
+        <source>The main window shows two branches; Esc goes there.</source>
+        <translation>Das Hauptfenster zeigt zwei Zweige; Esc führt dorthin.</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::ManualWindow</name>
+    <message>
+        <source>Manual</source>
+        <translation>Handbuch</translation>
+    </message>
+    <message>
+        <source>Contents</source>
+        <translation>Inhalt</translation>
+    </message>
+    <message>
+        <source>Find on this page</source>
+        <translation>Auf dieser Seite suchen</translation>
+    </message>
+    <message>
+        <source>Find next</source>
+        <translation>Weitersuchen</translation>
     </message>
 </context>
 <context>
@@ -7581,6 +7691,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Raftarium&apos;s own servers take over from those of the log, and may behave differently.</source>
         <translation>Die Server von Raftarium übernehmen von denen des Logs und können sich anders verhalten.</translation>
+    </message>
+    <message>
+        <source>Which entries are safe?</source>
+        <translation>Welche Einträge sind sicher?</translation>
     </message>
 </context>
 <context>
@@ -7807,10 +7921,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Schwarzer Bildschirm</translation>
     </message>
     <message>
-        <source>Show logs in the presentation</source>
-        <translation>Logs in der Präsentation zeigen</translation>
-    </message>
-    <message>
         <source>There is no bookmark at this moment.</source>
         <translation>Dieser Moment hat kein Lesezeichen.</translation>
     </message>
@@ -7821,10 +7931,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>There is no earlier bookmark.</source>
         <translation>Davor gibt es kein Lesezeichen.</translation>
-    </message>
-    <message>
-        <source>No more captions</source>
-        <translation>Es kommt kein Bildtext mehr</translation>
     </message>
     <message>
         <source>Next (Page Down): %1</source>
@@ -7866,6 +7972,22 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>There are no notes for this moment. B adds some.</source>
         <translation>Für diesen Moment gibt es keine Notizen. B fügt welche hinzu.</translation>
+    </message>
+    <message>
+        <source>Bookmarks</source>
+        <translation>Lesezeichen</translation>
+    </message>
+    <message>
+        <source>Presentation</source>
+        <translation>Präsentation</translation>
+    </message>
+    <message>
+        <source>Show logs below the ring</source>
+        <translation>Logs unter dem Kreis zeigen</translation>
+    </message>
+    <message>
+        <source>No more bookmarks</source>
+        <translation>Keine weiteren Lesezeichen</translation>
     </message>
 </context>
 <context>
@@ -8012,10 +8134,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>In diesem Moment</translation>
     </message>
     <message>
-        <source>Could these logs occur?</source>
-        <translation>Können diese Logs entstehen?</translation>
-    </message>
-    <message>
         <source>How likely?</source>
         <translation>Wie wahrscheinlich?</translation>
     </message>
@@ -8056,6 +8174,33 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>click a rule for its next use</source>
         <translation>ein Klick springt zum nächsten Ereignis mit der Regel</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::RulesTabs</name>
+    <message>
+        <source>Figure 2</source>
+        <translation>Abbildung 2</translation>
+    </message>
+    <message>
+        <source>Break it</source>
+        <translation>Mach es kaputt</translation>
+    </message>
+    <message>
+        <source>Safety</source>
+        <translation>Safety</translation>
+    </message>
+    <message>
+        <source>Rules</source>
+        <translation>Regeln</translation>
+    </message>
+    <message>
+        <source>Search</source>
+        <translation>Suchen</translation>
+    </message>
+    <message>
+        <source>Search in rules, mistakes and promises</source>
+        <translation>In Regeln, Fehlern und Versprechen suchen</translation>
     </message>
 </context>
 <context>
@@ -8111,16 +8256,12 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
 <context>
     <name>raftarium::Searches</name>
     <message>
-        <source>Break it</source>
-        <translation>Mach es kaputt</translation>
-    </message>
-    <message>
-        <source>Can this happen?</source>
-        <translation>Geht das?</translation>
-    </message>
-    <message>
         <source>Nothing is answered here while the lesson waits for you.</source>
         <translation>Solange die Lektion auf dich wartet, gibt es hier keine Antworten.</translation>
+    </message>
+    <message>
+        <source>Ask</source>
+        <translation>Fragen</translation>
     </message>
 </context>
 <context>
@@ -8243,58 +8384,16 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>That line separates nothing: all servers are on the same side of it.</source>
         <translation>Diese Linie trennt niemanden: Alle Server liegen auf derselben Seite.</translation>
     </message>
+    <message>
+        <source>Click the rows to cut off, or draw a line between them; Esc ends.</source>
+        <translation>Klicke auf die Zeilen, die du abtrennen willst, oder ziehe eine Linie; Esc beendet das.</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::StepPictures</name>
     <message>
         <source>Steps of the run</source>
         <translation>Schritte des Laufs</translation>
-    </message>
-</context>
-<context>
-    <name>raftarium::TableNotesFields</name>
-    <message>
-        <source>nobody</source>
-        <translation>niemand</translation>
-    </message>
-    <message>
-        <source>any</source>
-        <translation>beliebig</translation>
-    </message>
-    <message>
-        <source>One currentTerm for all servers, or one for each</source>
-        <translation>Ein currentTerm für alle Server oder einer für jeden</translation>
-    </message>
-    <message>
-        <source>Leader</source>
-        <translation>Leader</translation>
-    </message>
-    <message>
-        <source>Terms</source>
-        <translation>Terme</translation>
-    </message>
-    <message>
-        <source>Committed up to</source>
-        <translation>Committet bis</translation>
-    </message>
-    <message>
-        <source>First index</source>
-        <translation>Erster Index</translation>
-    </message>
-</context>
-<context>
-    <name>raftarium::TermTable</name>
-    <message>
-        <source>Terms of the entries</source>
-        <translation>Terme der Einträge</translation>
-    </message>
-    <message>
-        <source>Type a term, then Space for the next cell. Enter searches. You can paste lines such as “S1: 1 1 2”.</source>
-        <translation>Tippe einen Term, dann die Leertaste für die nächste Zelle. Die Eingabetaste sucht. Du kannst Zeilen wie „S1: 1 1 2“ einfügen.</translation>
-    </message>
-    <message>
-        <source>marked</source>
-        <translation>markiert</translation>
     </message>
 </context>
 <context>
@@ -8825,6 +8924,18 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Lesson %1</source>
         <translation>Lektion %1</translation>
+    </message>
+    <message>
+        <source>Language</source>
+        <translation>Sprache</translation>
+    </message>
+    <message>
+        <source>Play with a cluster</source>
+        <translation>Mit einem Cluster spielen</translation>
+    </message>
+    <message>
+        <source>Start from logs…</source>
+        <translation>Mit Logs beginnen…</translation>
     </message>
 </context>
 <context>
@@ -19697,14 +19808,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Ein kürzerer Abschnitt würde einzelne Nachrichten zeigen.</translation>
     </message>
     <message>
-        <source>Show the logs</source>
-        <translation>Logs zeigen</translation>
-    </message>
-    <message>
-        <source>Show the servers</source>
-        <translation>Server zeigen</translation>
-    </message>
-    <message>
         <source>only a series of pictures shows all branches</source>
         <translation>nur eine Bilderserie zeigt alle Zweige</translation>
     </message>
@@ -21239,10 +21342,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Nicht binnen %3 Schritten; längere Läufe sind offen: %1; Grenzen: %2.</translation>
     </message>
     <message>
-        <source>Press Enter to search</source>
-        <translation>Drücke die Eingabetaste, um zu suchen</translation>
-    </message>
-    <message>
         <source>The answer is a run that leads to these logs, or the rule that forbids them. It is about Raft as in Figure 2, with fixed members.</source>
         <translation>Die Antwort ist ein Lauf, der zu diesen Logs führt, oder die Regel, die sie verbietet. Sie gilt für Raft wie in Abbildung 2, mit festen Mitgliedern.</translation>
     </message>
@@ -22052,6 +22151,114 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>The start was cancelled.</source>
         <translation>Der Start wurde abgebrochen.</translation>
+    </message>
+    <message>
+        <source>Choose the rows to cut off, or draw a line between them. “Partition” again ends this.</source>
+        <translation>Wähle die Zeilen, die du abtrennen willst, oder ziehe eine Linie. Derselbe Knopf beendet das.</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>Kopieren</translation>
+    </message>
+    <message>
+        <source>rows or ring</source>
+        <translation>Zeilen oder Kreis</translation>
+    </message>
+    <message>
+        <source>%1 lost</source>
+        <translation>%1 verloren</translation>
+    </message>
+    <message>
+        <source>safe</source>
+        <translation>sicher</translation>
+    </message>
+    <message>
+        <source>can be committed</source>
+        <translation>kann committet werden</translation>
+    </message>
+    <message>
+        <source>can be lost</source>
+        <translation>kann verloren gehen</translation>
+    </message>
+    <message>
+        <source>doomed</source>
+        <translation>chancenlos</translation>
+    </message>
+    <message>
+        <source>%1 is in term %2 already</source>
+        <translation>%1 ist schon in Term %2</translation>
+    </message>
+    <message>
+        <source>%1&apos;s log ends at index %2, term %3</source>
+        <translation>das Log von %1 endet an Index %2, Term %3</translation>
+    </message>
+    <message>
+        <source>all logs agree at index 0</source>
+        <translation>an Index 0 stimmen alle Logs überein</translation>
+    </message>
+    <message>
+        <source>%1 has term %3 at index %2</source>
+        <translation>%1 hat Term %3 an Index %2</translation>
+    </message>
+    <message>
+        <source>%1&apos;s snapshot covers index %2</source>
+        <translation>der Snapshot von %1 umfasst Index %2</translation>
+    </message>
+    <message>
+        <source>%1 has no entry at index %2</source>
+        <translation>%1 hat keinen Eintrag an Index %2</translation>
+    </message>
+    <message>
+        <source>%1 from %2, term %3</source>
+        <translation>%1 von %2, Term %3</translation>
+    </message>
+    <message>
+        <source>the main branch</source>
+        <translation>der Hauptzweig</translation>
+    </message>
+    <message>
+        <source>Show rows</source>
+        <translation>Zeilen zeigen</translation>
+    </message>
+    <message>
+        <source>Show the ring</source>
+        <translation>Kreis zeigen</translation>
+    </message>
+    <message>
+        <source>Who could win?</source>
+        <translation>Wer könnte gewinnen?</translation>
+    </message>
+    <message>
+        <source>committed up to %1</source>
+        <translation>committet bis %1</translation>
+    </message>
+    <message>
+        <source>with this log, no vote but its own</source>
+        <translation>mit diesem Log nur die eigene Stimme</translation>
+    </message>
+    <message>
+        <source>votes from %1</source>
+        <translation>Stimmen von %1</translation>
+    </message>
+    <message>
+        <source>after repairs, votes from %2</source>
+        <translation>nach Reparaturen Stimmen von %2</translation>
+    </message>
+    <message>
+        <source>votes from %1; after repairs, %2</source>
+        <translation>Stimmen von %1; nach Reparaturen %2</translation>
+    </message>
+    <message>
+        <source>%1 from index %2 on</source>
+        <translation>%1 ab Index %2</translation>
+    </message>
+    <message>
+        <source>Could %1 win?</source>
+        <translation>Könnte %1 gewinnen?</translation>
+    </message>
+    <message>
+        <source>entries 1 to %2 of %1; scroll back to see them</source>
+        <translation>Einträge 1 bis %2 von %1; blättere zurück, um sie zu sehen</translation>
     </message>
 </context>
 </TS>

@@ -178,40 +178,16 @@
         <translation>破坏一条规则</translation>
     </message>
     <message>
-        <source>Each run leaves out one rule, and a term has two leaders.</source>
-        <translation>每次运行省去一条规则，结果一个任期出现两个领导者。</translation>
-    </message>
-    <message>
-        <source>Break a rule: logs</source>
-        <translation>破坏一条规则：日志</translation>
-    </message>
-    <message>
-        <source>Each run leaves out one rule, and committed entries are lost, or differ.</source>
-        <translation>每次运行省去一条规则，结果已提交的条目丢失或不一致。</translation>
-    </message>
-    <message>
-        <source>Break a rule: changes and reads</source>
-        <translation>破坏一条规则：变更与读请求</translation>
-    </message>
-    <message>
-        <source>Each run leaves out one rule, while the cluster changes or a client reads.</source>
-        <translation>每次运行省去一条规则，此时集群正在变更，或客户端正在读取。</translation>
-    </message>
-    <message>
-        <source>Break a rule: progress</source>
-        <translation>破坏一条规则：进展</translation>
-    </message>
-    <message>
-        <source>Each run leaves out one rule, and the cluster makes no progress.</source>
-        <translation>每次运行省去一条规则，结果集群停滞不前。</translation>
-    </message>
-    <message>
         <source>Other people&apos;s logs</source>
         <translation>别人的日志</translation>
     </message>
     <message>
         <source>What other people&apos;s servers have printed, and the first wrong step.</source>
         <translation>别人的服务器打印了什么，第一步错在哪里。</translation>
+    </message>
+    <message>
+        <source>Each run leaves out one rule, and shows what it is for.</source>
+        <translation>每次运行省去一条规则，展示这条规则的作用。</translation>
     </message>
 </context>
 <context>
@@ -1786,10 +1762,6 @@ Scenario: %3
         <translation>S1 的第一条消息以索引 10 为前提，而跟随者 a 没有这个索引。</translation>
     </message>
     <message>
-        <source>Now b hears from S1, too. Its log ends at index 4. S1 does not know that, and begins with the same message as for a. In the table of logs, the triangle below a log marks its nextIndex, and the bracket its matchIndex.</source>
-        <translation>现在 b 也能收到 S1 的消息了。它的日志止于索引 4。S1 并不知道这一点，起初发送的消息与发给 a 的相同。在日志表中，日志下方的三角形标出它的 nextIndex，括号标出它的 matchIndex。</translation>
-    </message>
-    <message>
         <source>At indexes 10, 9, 8, 7, 6 and 5: plain Raft goes back one index at a time. A smarter refusal saves most of these rounds (end of §5.3).</source>
         <translation>分别在索引 10、9、8、7、6 和 5：基本的 Raft 每次只回退一个索引。更聪明的拒绝方式能省去其中大部分往返（§5.3 末尾）。</translation>
     </message>
@@ -2462,8 +2434,8 @@ Scenario: %3
         <translation>S4 和 S5 已作为学习者加入：它们接收日志，但还没有投票权。标有 ○ 的条目是一份配置：它列出有哪些服务器，以及谁可以投票。</translation>
     </message>
     <message>
-        <source>S3, S4 and S5 have the joint configuration at index 3. While it is used, every decision needs two majorities: two of the old three servers, and three of the new five. The two rings count who has confirmed the entry.</source>
-        <translation>S3、S4 和 S5 在索引 3 处有联合配置。使用它期间，每个决定都需要两个多数派：原来三台中的两台，以及新的五台中的三台。两个圆环统计谁已确认了该条目。</translation>
+        <source>S3, S4 and S5 have the joint configuration at index 3. While it is used, every decision needs two majorities: two of the old three servers, and three of the new five. The stage counts who has confirmed the entry.</source>
+        <translation>S3、S4 和 S5 在索引 3 处有联合配置。使用它期间，每个决定都需要两个多数派：原来三台中的两台，以及新的五台中的三台。舞台上会统计谁已确认了该条目。</translation>
     </message>
     <message>
         <source>S1 and S2 are cut off before they hear of this. They know only the old configuration, of three voters.</source>
@@ -3869,6 +3841,10 @@ Scenario: %3
         <source>half a partition (8)</source>
         <translation>半个分区（8）</translation>
     </message>
+    <message>
+        <source>Now b hears from S1, too. Its log ends at index 4. S1 does not know that, and begins with the same message as for a. The triangle below a log marks its nextIndex, and the bracket its matchIndex.</source>
+        <translation>现在 b 也能收到 S1 的消息了。它的日志止于索引 4。S1 并不知道这一点，起初发送的消息与发给 a 的相同。日志下方的三角形标出它的 nextIndex，括号标出它的 matchIndex。</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::AboutDialog</name>
@@ -4329,6 +4305,10 @@ Scenario: %3
         <source>Entries %1 to %2</source>
         <translation>条目 %1 到 %2</translation>
     </message>
+    <message>
+        <source>Which entries are safe?</source>
+        <translation>哪些条目是安全的？</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::ActionPrompts</name>
@@ -4406,6 +4386,156 @@ Scenario: %3
     <message>
         <source>Search again</source>
         <translation>重新搜索</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::BoardPage</name>
+    <message>
+        <source>Could these logs occur?</source>
+        <translation>这些日志可能出现吗？</translation>
+    </message>
+    <message>
+        <source>The text cannot be pasted. %1</source>
+        <translation>无法粘贴这段文本。%1</translation>
+    </message>
+    <message>
+        <source>Figure 7</source>
+        <translation>图 7</translation>
+    </message>
+    <message>
+        <source>The logs now</source>
+        <translation>当前的日志</translation>
+    </message>
+    <message>
+        <source>Clear</source>
+        <translation>清空</translation>
+    </message>
+    <message>
+        <source>Add server</source>
+        <translation>添加服务器</translation>
+    </message>
+    <message>
+        <source>Remove server</source>
+        <translation>删除服务器</translation>
+    </message>
+    <message>
+        <source>Answer</source>
+        <translation>答案</translation>
+    </message>
+    <message>
+        <source>Previous answer</source>
+        <translation>上一个答案</translation>
+    </message>
+    <message>
+        <source>Show me</source>
+        <translation>演示给我看</translation>
+    </message>
+    <message>
+        <source>Asked before, with different logs</source>
+        <translation>之前问过，当时的日志不同</translation>
+    </message>
+    <message>
+        <source>Asked before, with an empty log for %1</source>
+        <translation>之前问过，当时 %1 的日志为空</translation>
+    </message>
+    <message>
+        <source>Asked before, with %1 for %2</source>
+        <translation>之前问过，当时 %2 为 %1</translation>
+    </message>
+    <message>
+        <source>How these logs can occur</source>
+        <translation>这些日志是如何产生的</translation>
+    </message>
+    <message>
+        <source>This run ends with these logs: %1. Its timers are manual, and each message that it does not need is lost.</source>
+        <translation>这次运行结束时的日志为：%1。其中的计时器由手动触发，用不到的消息都会丢失。</translation>
+    </message>
+    <message>
+        <source>Logs from a table</source>
+        <translation>来自表格的日志</translation>
+    </message>
+    <message>
+        <source>The servers start with these logs: %1.</source>
+        <translation>服务器启动时的日志为：%1。</translation>
+    </message>
+    <message>
+        <source>Start from logs</source>
+        <translation>从日志开始</translation>
+    </message>
+    <message>
+        <source>First index</source>
+        <translation>起始索引</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Plays a run that leads to these logs</source>
+        <translation>播放一次能产生这些日志的运行</translation>
+    </message>
+    <message>
+        <source>Play</source>
+        <translation>播放</translation>
+    </message>
+    <message>
+        <source>Starts a cluster with these logs (Ctrl+Enter)</source>
+        <translation>用这些日志启动集群（Ctrl+Enter）</translation>
+    </message>
+    <message>
+        <source>These logs do not fit on the board. %1</source>
+        <translation>白板放不下这些日志。%1</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::BoardView</name>
+    <message>
+        <source>Terms of the entries</source>
+        <translation>各条目的任期</translation>
+    </message>
+    <message>
+        <source>marked</source>
+        <translation>已标记</translation>
+    </message>
+    <message>
+        <source>Type a term, then Space for the next cell and Enter for the next row; or paste lines such as “S1: 1 1 2”. L makes the leader, S stops a server, C commits up to here.</source>
+        <translation>输入任期，按空格键进入下一格，按回车键进入下一行；也可以粘贴“S1: 1 1 2”这样的行。L 设为领导者，S 停止服务器，C 提交到此处。</translation>
+    </message>
+    <message>
+        <source>empty</source>
+        <translation>空</translation>
+    </message>
+    <message>
+        <source>term %1</source>
+        <translation>任期 %1</translation>
+    </message>
+    <message>
+        <source>stopped</source>
+        <translation>已停止</translation>
+    </message>
+    <message>
+        <source>leader</source>
+        <translation>领导者</translation>
+    </message>
+    <message>
+        <source>index %1</source>
+        <translation>索引 %1</translation>
+    </message>
+    <message>
+        <source>Committed up to here</source>
+        <translation>已提交到此处</translation>
+    </message>
+    <message>
+        <source>S%1 leads</source>
+        <translation>S%1 是领导者</translation>
+    </message>
+    <message>
+        <source>S%1 is stopped</source>
+        <translation>S%1 已停止</translation>
+    </message>
+    <message>
+        <source>Paste</source>
+        <translation>粘贴</translation>
     </message>
 </context>
 <context>
@@ -5634,6 +5764,18 @@ Scenario: %3
         <source>For paper</source>
         <translation>用于打印</translation>
     </message>
+    <message>
+        <source>Layout</source>
+        <translation>布局</translation>
+    </message>
+    <message>
+        <source>Ring</source>
+        <translation>环形</translation>
+    </message>
+    <message>
+        <source>Rows</source>
+        <translation>分行</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::ExportDialog</name>
@@ -5774,16 +5916,8 @@ Click to go to the event that wrote it.</source>
         <translation>文件</translation>
     </message>
     <message>
-        <source>New…</source>
-        <translation>新建…</translation>
-    </message>
-    <message>
         <source>Open…</source>
         <translation>打开…</translation>
-    </message>
-    <message>
-        <source>Describe a log format…</source>
-        <translation>描述日志格式…</translation>
     </message>
     <message>
         <source>Compare with another log…</source>
@@ -5967,6 +6101,18 @@ Click to go to the event that wrote it.</source>
         <source>%1 is open, with a warning about its start.</source>
         <translation>%1 已打开，但它的初始状态有一条警告。</translation>
     </message>
+    <message>
+        <source>New cluster…</source>
+        <translation>新建集群…</translation>
+    </message>
+    <message>
+        <source>Start from logs…</source>
+        <translation>从日志开始…</translation>
+    </message>
+    <message>
+        <source>Log format…</source>
+        <translation>日志格式…</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::FindBar</name>
@@ -6093,10 +6239,6 @@ Click to go to the event that wrote it.</source>
         <translation>上一个</translation>
     </message>
     <message>
-        <source>Go back</source>
-        <translation>往回跳转</translation>
-    </message>
-    <message>
         <source>Previous change of leader</source>
         <translation>上一次领导者更替</translation>
     </message>
@@ -6125,10 +6267,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>This does not exist at this moment.</source>
         <translation>此刻它不存在。</translation>
-    </message>
-    <message>
-        <source>Click a server, a message, a link or a log entry to see all its fields.</source>
-        <translation>点击服务器、消息、链路或日志条目，查看它的所有字段。</translation>
     </message>
 </context>
 <context>
@@ -6196,6 +6334,10 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>legend</source>
         <translation>图例</translation>
+    </message>
+    <message>
+        <source>rows</source>
+        <translation>分行</translation>
     </message>
 </context>
 <context>
@@ -6863,101 +7005,6 @@ Click to go to the event that wrote it.</source>
     </message>
 </context>
 <context>
-    <name>raftarium::LogsQuestionView</name>
-    <message>
-        <source>Could these logs occur?</source>
-        <translation>这些日志可能出现吗？</translation>
-    </message>
-    <message>
-        <source>Write the terms of the entries, as in Figure 7.</source>
-        <translation>像图 7 那样，写出各条目的任期。</translation>
-    </message>
-    <message>
-        <source>The text cannot be pasted. %1</source>
-        <translation>无法粘贴这段文本。%1</translation>
-    </message>
-    <message>
-        <source>Search</source>
-        <translation>搜索</translation>
-    </message>
-    <message>
-        <source>Figure 7</source>
-        <translation>图 7</translation>
-    </message>
-    <message>
-        <source>The logs now</source>
-        <translation>当前的日志</translation>
-    </message>
-    <message>
-        <source>Clear</source>
-        <translation>清空</translation>
-    </message>
-    <message>
-        <source>Add server</source>
-        <translation>添加服务器</translation>
-    </message>
-    <message>
-        <source>Remove server</source>
-        <translation>删除服务器</translation>
-    </message>
-    <message>
-        <source>Add index</source>
-        <translation>添加索引</translation>
-    </message>
-    <message>
-        <source>Remove index</source>
-        <translation>删除索引</translation>
-    </message>
-    <message>
-        <source>Answer</source>
-        <translation>答案</translation>
-    </message>
-    <message>
-        <source>Previous answer</source>
-        <translation>上一个答案</translation>
-    </message>
-    <message>
-        <source>Show me</source>
-        <translation>演示给我看</translation>
-    </message>
-    <message>
-        <source>Start with these logs</source>
-        <translation>从这些日志开始</translation>
-    </message>
-    <message>
-        <source>These logs do not fit into the table. %1</source>
-        <translation>表格放不下这些日志。%1</translation>
-    </message>
-    <message>
-        <source>Asked before, with different logs</source>
-        <translation>之前问过，当时的日志不同</translation>
-    </message>
-    <message>
-        <source>Asked before, with an empty log for %1</source>
-        <translation>之前问过，当时 %1 的日志为空</translation>
-    </message>
-    <message>
-        <source>Asked before, with %1 for %2</source>
-        <translation>之前问过，当时 %2 为 %1</translation>
-    </message>
-    <message>
-        <source>How these logs can occur</source>
-        <translation>这些日志是如何产生的</translation>
-    </message>
-    <message>
-        <source>This run ends with these logs: %1. Its timers are manual, and each message that it does not need is lost.</source>
-        <translation>这次运行结束时的日志为：%1。其中的计时器由手动触发，用不到的消息都会丢失。</translation>
-    </message>
-    <message>
-        <source>Logs from a table</source>
-        <translation>来自表格的日志</translation>
-    </message>
-    <message>
-        <source>The servers start with these logs: %1.</source>
-        <translation>服务器启动时的日志为：%1。</translation>
-    </message>
-</context>
-<context>
     <name>raftarium::LogsView</name>
     <message>
         <source>Logs</source>
@@ -7167,16 +7214,8 @@ Click to go to the event that wrote it.</source>
         <translation>跳过空闲时间</translation>
     </message>
     <message>
-        <source>&amp;Go</source>
-        <translation>跳转(&amp;G)</translation>
-    </message>
-    <message>
         <source>Branches</source>
         <translation>分支</translation>
-    </message>
-    <message>
-        <source>Two futures side by side</source>
-        <translation>并排比较两种未来</translation>
     </message>
     <message>
         <source>Next difference</source>
@@ -7185,10 +7224,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>&amp;View</source>
         <translation>视图(&amp;V)</translation>
-    </message>
-    <message>
-        <source>Reset layout</source>
-        <translation>重置布局</translation>
     </message>
     <message>
         <source>Hide heartbeats</source>
@@ -7251,10 +7286,6 @@ Click to go to the event that wrote it.</source>
         <translation>默认文字大小</translation>
     </message>
     <message>
-        <source>&amp;Present</source>
-        <translation>演示(&amp;P)</translation>
-    </message>
-    <message>
         <source>&amp;Help</source>
         <translation>帮助(&amp;H)</translation>
     </message>
@@ -7277,18 +7308,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Why</source>
         <translation>原因</translation>
-    </message>
-    <message>
-        <source>Inspector</source>
-        <translation>详情</translation>
-    </message>
-    <message>
-        <source>Figure 2</source>
-        <translation>图 2</translation>
-    </message>
-    <message>
-        <source>Safety</source>
-        <translation>安全性</translation>
     </message>
     <message>
         <source>Space-time</source>
@@ -7425,24 +7444,8 @@ Click to go to the event that wrote it.</source>
         <translation>书签</translation>
     </message>
     <message>
-        <source>two futures</source>
-        <translation>两种未来</translation>
-    </message>
-    <message>
         <source>all keys</source>
         <translation>所有快捷键</translation>
-    </message>
-    <message>
-        <source>There is only one future so far: go back in time and do something else.</source>
-        <translation>目前只有一种未来：回到过去，换一种做法试试。</translation>
-    </message>
-    <message>
-        <source>Futures cannot be compared while the future is hidden.</source>
-        <translation>未来已隐藏，无法进行比较。</translation>
-    </message>
-    <message>
-        <source>The main window shows two futures; Esc goes there.</source>
-        <translation>主窗口正在显示两种未来；按 Esc 转到那里。</translation>
     </message>
     <message>
         <source>Nothing else differs within the next %L1 events.</source>
@@ -7469,6 +7472,113 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Select a link first: click it, or press L.</source>
         <translation>请先选择一条链路：点击它，或按 L。</translation>
+    </message>
+    <message>
+        <source>The fields of the selection</source>
+        <translation>所选对象的字段</translation>
+    </message>
+    <message>
+        <source>Click a server, a message, a link or a log entry to see all its fields.</source>
+        <translation>点击服务器、消息、链路或日志条目，查看它的所有字段。</translation>
+    </message>
+    <message>
+        <source>Rules: Figure 2</source>
+        <translation>规则：图 2</translation>
+    </message>
+    <message>
+        <source>Rules: Safety</source>
+        <translation>规则：安全性</translation>
+    </message>
+    <message>
+        <source>More exports</source>
+        <translation>更多导出</translation>
+    </message>
+    <message>
+        <source>Your own Raft</source>
+        <translation>你自己的 Raft</translation>
+    </message>
+    <message>
+        <source>Go forward</source>
+        <translation>往前跳转</translation>
+    </message>
+    <message>
+        <source>Go back</source>
+        <translation>往回跳转</translation>
+    </message>
+    <message>
+        <source>Two branches side by side</source>
+        <translation>并排比较两个分支</translation>
+    </message>
+    <message>
+        <source>Reset panels</source>
+        <translation>重置面板</translation>
+    </message>
+    <message>
+        <source>Text size</source>
+        <translation>文字大小</translation>
+    </message>
+    <message>
+        <source>Manual</source>
+        <translation>手册</translation>
+    </message>
+    <message>
+        <source>Rules</source>
+        <translation>规则</translation>
+    </message>
+    <message>
+        <source>Rows instead of the ring</source>
+        <translation>用分行代替环形</translation>
+    </message>
+    <message>
+        <source>The ring shows who talks to whom, rows show whole logs (Y)</source>
+        <translation>环形显示谁与谁通信，分行显示完整的日志（Y）</translation>
+    </message>
+    <message>
+        <source>Ring</source>
+        <translation>环形</translation>
+    </message>
+    <message>
+        <source>Rows</source>
+        <translation>分行</translation>
+    </message>
+    <message>
+        <source>rows, ring</source>
+        <translation>分行、环形</translation>
+    </message>
+    <message>
+        <source>two branches</source>
+        <translation>两个分支</translation>
+    </message>
+    <message>
+        <source>There is only one branch so far: go back in time and do something else.</source>
+        <translation>目前只有一个分支：回到过去，换一种做法试试。</translation>
+    </message>
+    <message>
+        <source>Branches cannot be compared while the future is hidden.</source>
+        <translation>隐藏未来时无法比较分支。</translation>
+    </message>
+    <message>
+        <source>The main window shows two branches; Esc goes there.</source>
+        <translation>主窗口正在显示两个分支；按 Esc 转到那里。</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::ManualWindow</name>
+    <message>
+        <source>Manual</source>
+        <translation>手册</translation>
+    </message>
+    <message>
+        <source>Contents</source>
+        <translation>目录</translation>
+    </message>
+    <message>
+        <source>Find on this page</source>
+        <translation>在本页查找</translation>
+    </message>
+    <message>
+        <source>Find next</source>
+        <translation>查找下一个</translation>
     </message>
 </context>
 <context>
@@ -7562,6 +7672,10 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Raftarium&apos;s own servers take over from those of the log, and may behave differently.</source>
         <translation>Raftarium 自己的服务器会接替日志中的服务器，行为可能有所不同。</translation>
+    </message>
+    <message>
+        <source>Which entries are safe?</source>
+        <translation>哪些条目是安全的？</translation>
     </message>
 </context>
 <context>
@@ -7798,10 +7912,6 @@ Click to go to the event that wrote it.</source>
         <translation>此刻没有备注。按 B 添加。</translation>
     </message>
     <message>
-        <source>Show logs in the presentation</source>
-        <translation>演示时显示日志</translation>
-    </message>
-    <message>
         <source>There is no bookmark at this moment.</source>
         <translation>此刻没有书签。</translation>
     </message>
@@ -7820,10 +7930,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Next (Page Down): %1</source>
         <translation>下一条（Page Down）：%1</translation>
-    </message>
-    <message>
-        <source>No more captions</source>
-        <translation>没有更多字幕</translation>
     </message>
     <message>
         <source>Black screen (.)</source>
@@ -7845,6 +7951,22 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>%1, %2 × %3</source>
         <translation>%1，%2 × %3</translation>
+    </message>
+    <message>
+        <source>Bookmarks</source>
+        <translation>书签</translation>
+    </message>
+    <message>
+        <source>Presentation</source>
+        <translation>演示</translation>
+    </message>
+    <message>
+        <source>Show logs below the ring</source>
+        <translation>在环形下方显示日志</translation>
+    </message>
+    <message>
+        <source>No more bookmarks</source>
+        <translation>没有更多书签</translation>
     </message>
 </context>
 <context>
@@ -7991,10 +8113,6 @@ Click to go to the event that wrote it.</source>
         <translation>此刻</translation>
     </message>
     <message>
-        <source>Could these logs occur?</source>
-        <translation>这些日志可能出现吗？</translation>
-    </message>
-    <message>
         <source>How likely?</source>
         <translation>可能性多大？</translation>
     </message>
@@ -8034,6 +8152,33 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>click a rule for its next use</source>
         <translation>点击规则，跳转到下一次用到它的地方</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::RulesTabs</name>
+    <message>
+        <source>Figure 2</source>
+        <translation>图 2</translation>
+    </message>
+    <message>
+        <source>Break it</source>
+        <translation>破坏规则</translation>
+    </message>
+    <message>
+        <source>Safety</source>
+        <translation>安全性</translation>
+    </message>
+    <message>
+        <source>Rules</source>
+        <translation>规则</translation>
+    </message>
+    <message>
+        <source>Search</source>
+        <translation>搜索</translation>
+    </message>
+    <message>
+        <source>Search in rules, mistakes and promises</source>
+        <translation>在规则、错误和保证中搜索</translation>
     </message>
 </context>
 <context>
@@ -8088,16 +8233,12 @@ Click to go to the event that wrote it.</source>
 <context>
     <name>raftarium::Searches</name>
     <message>
-        <source>Break it</source>
-        <translation>破坏规则</translation>
-    </message>
-    <message>
-        <source>Can this happen?</source>
-        <translation>这可能发生吗？</translation>
-    </message>
-    <message>
         <source>Nothing is answered here while the lesson waits for you.</source>
         <translation>课程在等你作答时，这里不提供答案。</translation>
+    </message>
+    <message>
+        <source>Ask</source>
+        <translation>提问</translation>
     </message>
 </context>
 <context>
@@ -8220,58 +8361,16 @@ Click to go to the event that wrote it.</source>
         <source>That line separates nothing: all servers are on the same side of it.</source>
         <translation>这条线什么也没有分开：所有服务器都在同一侧。</translation>
     </message>
+    <message>
+        <source>Click the rows to cut off, or draw a line between them; Esc ends.</source>
+        <translation>点击要隔开的行，或在行之间画一条线；按 Esc 结束。</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::StepPictures</name>
     <message>
         <source>Steps of the run</source>
         <translation>运行的步骤</translation>
-    </message>
-</context>
-<context>
-    <name>raftarium::TableNotesFields</name>
-    <message>
-        <source>nobody</source>
-        <translation>无人</translation>
-    </message>
-    <message>
-        <source>any</source>
-        <translation>不限</translation>
-    </message>
-    <message>
-        <source>One currentTerm for all servers, or one for each</source>
-        <translation>所有服务器共用一个 currentTerm，或每台各一个</translation>
-    </message>
-    <message>
-        <source>Leader</source>
-        <translation>领导者</translation>
-    </message>
-    <message>
-        <source>Terms</source>
-        <translation>任期</translation>
-    </message>
-    <message>
-        <source>Committed up to</source>
-        <translation>已提交到</translation>
-    </message>
-    <message>
-        <source>First index</source>
-        <translation>起始索引</translation>
-    </message>
-</context>
-<context>
-    <name>raftarium::TermTable</name>
-    <message>
-        <source>Terms of the entries</source>
-        <translation>各条目的任期</translation>
-    </message>
-    <message>
-        <source>Type a term, then Space for the next cell. Enter searches. You can paste lines such as “S1: 1 1 2”.</source>
-        <translation>输入任期，按空格键进入下一格，按回车键搜索。也可以粘贴“S1: 1 1 2”这样的行。</translation>
-    </message>
-    <message>
-        <source>marked</source>
-        <translation>已标记</translation>
     </message>
 </context>
 <context>
@@ -8795,6 +8894,18 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Raft paper, %1</source>
         <translation>Raft 论文，%1</translation>
+    </message>
+    <message>
+        <source>Language</source>
+        <translation>语言</translation>
+    </message>
+    <message>
+        <source>Play with a cluster</source>
+        <translation>动手玩集群</translation>
+    </message>
+    <message>
+        <source>Start from logs…</source>
+        <translation>从日志开始…</translation>
     </message>
 </context>
 <context>
@@ -19154,10 +19265,6 @@ Click to go to the event that wrote it.</source>
         <translation>它</translation>
     </message>
     <message>
-        <source>Press Enter to search</source>
-        <translation>按回车键搜索</translation>
-    </message>
-    <message>
         <source>The answer is a run that leads to these logs, or the rule that forbids them. It is about Raft as in Figure 2, with fixed members.</source>
         <translation>答案要么是一次产生这些日志的运行，要么是禁止它们出现的规则。这里针对的是图 2 中的 Raft，成员固定不变。</translation>
     </message>
@@ -20949,16 +21056,8 @@ Click to go to the event that wrote it.</source>
         <translation>前进一个事件</translation>
     </message>
     <message>
-        <source>Show the logs</source>
-        <translation>显示日志</translation>
-    </message>
-    <message>
         <source>Speed: %1</source>
         <translation>速度：%1</translation>
-    </message>
-    <message>
-        <source>Show the servers</source>
-        <translation>显示服务器</translation>
     </message>
     <message>
         <source>Pause</source>
@@ -22022,6 +22121,114 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>The start was cancelled.</source>
         <translation>启动已取消。</translation>
+    </message>
+    <message>
+        <source>Choose the rows to cut off, or draw a line between them. “Partition” again ends this.</source>
+        <translation>选择要隔开的行，或在行之间画一条线。再按一次“分区”即可结束。</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>复制</translation>
+    </message>
+    <message>
+        <source>rows or ring</source>
+        <translation>分行或环形</translation>
+    </message>
+    <message>
+        <source>%1 lost</source>
+        <translation>丢失 %1 个</translation>
+    </message>
+    <message>
+        <source>safe</source>
+        <translation>安全</translation>
+    </message>
+    <message>
+        <source>can be committed</source>
+        <translation>可能被提交</translation>
+    </message>
+    <message>
+        <source>can be lost</source>
+        <translation>可能丢失</translation>
+    </message>
+    <message>
+        <source>doomed</source>
+        <translation>注定丢失</translation>
+    </message>
+    <message>
+        <source>%1 is in term %2 already</source>
+        <translation>%1 已处于任期 %2</translation>
+    </message>
+    <message>
+        <source>%1&apos;s log ends at index %2, term %3</source>
+        <translation>%1 的日志止于索引 %2，任期 %3</translation>
+    </message>
+    <message>
+        <source>all logs agree at index 0</source>
+        <translation>所有日志在索引 0 处都一致</translation>
+    </message>
+    <message>
+        <source>%1 has term %3 at index %2</source>
+        <translation>%1 在索引 %2 处是任期 %3</translation>
+    </message>
+    <message>
+        <source>%1&apos;s snapshot covers index %2</source>
+        <translation>%1 的快照已涵盖索引 %2</translation>
+    </message>
+    <message>
+        <source>%1 has no entry at index %2</source>
+        <translation>%1 在索引 %2 处没有条目</translation>
+    </message>
+    <message>
+        <source>%1 from %2, term %3</source>
+        <translation>来自 %2 的 %1，任期 %3</translation>
+    </message>
+    <message>
+        <source>the main branch</source>
+        <translation>主分支</translation>
+    </message>
+    <message>
+        <source>Show rows</source>
+        <translation>分行显示</translation>
+    </message>
+    <message>
+        <source>Show the ring</source>
+        <translation>环形显示</translation>
+    </message>
+    <message>
+        <source>Who could win?</source>
+        <translation>谁能当选？</translation>
+    </message>
+    <message>
+        <source>committed up to %1</source>
+        <translation>已提交到 %1</translation>
+    </message>
+    <message>
+        <source>with this log, no vote but its own</source>
+        <translation>凭这份日志只有自己的一票</translation>
+    </message>
+    <message>
+        <source>votes from %1</source>
+        <translation>可得 %1 的选票</translation>
+    </message>
+    <message>
+        <source>after repairs, votes from %2</source>
+        <translation>修复后可得 %2 的选票</translation>
+    </message>
+    <message>
+        <source>votes from %1; after repairs, %2</source>
+        <translation>可得 %1 的选票；修复后还有 %2</translation>
+    </message>
+    <message>
+        <source>%1 from index %2 on</source>
+        <translation>%1 从索引 %2 起</translation>
+    </message>
+    <message>
+        <source>Could %1 win?</source>
+        <translation>%1 能当选吗？</translation>
+    </message>
+    <message>
+        <source>entries 1 to %2 of %1; scroll back to see them</source>
+        <translation>%1 的条目 1 到 %2；往回滚动即可查看</translation>
     </message>
 </context>
 </TS>
