@@ -7,6 +7,8 @@
 #include "widgets/paint/PictureFont.h"
 #include "widgets/views/stage/AccessibleItems.h"
 
+#include <QClipboard>
+#include <QPainter>
 #include <QtTest/QtTest>
 #include <QtWidgets/QtWidgets>
 
@@ -29,6 +31,30 @@ static void press(MainWindow& window, const QStringList& keys) {
         QTest::keyClick(focused ? focused : &window, key.key(), key.keyboardModifiers());
         settle();
     }
+}
+
+/// Numbers the parts of the window with these object names, each at its upper edge. False if one is missing.
+static bool label(QPixmap& picture, const MainWindow& window, const QStringList& names) {
+    QPainter painter(&picture);
+    painter.setRenderHint(QPainter::Antialiasing);
+    QFont font = window.font();
+    font.setPixelSize(18);
+    font.setBold(true);
+    painter.setFont(font);
+    painter.setBrush(QColor(0xC2, 0x18, 0x5B));
+    painter.setPen(QPen(Qt::white, 2));
+    for (qsizetype i = 0; i < names.size(); ++i) {
+        const auto* part = window.findChild<QWidget*>(names[i]);
+        if (!part)
+            return false;
+        const int x = part->height() > 100 && part->width() > part->height() ? 10
+                      : part->width() == window.width()                      ? part->width() * 54 / 100
+                                                                             : part->width() * 3 / 4;
+        const QRect place(part->mapTo(&window, QPoint(x, 3)), QSize(30, 30));
+        painter.drawEllipse(place);
+        painter.drawText(place, Qt::AlignCenter, QString::number(i + 1));
+    }
+    return true;
 }
 
 static int takePicture(const QCommandLineParser& parser) {
@@ -69,12 +95,19 @@ static int takePicture(const QCommandLineParser& parser) {
             entry->trigger();
     }
     settle();
+    if (parser.isSet("paste")) {
+        QGuiApplication::clipboard()->setText(parser.value("paste"));
+        press(window, {"Ctrl+V", "wait"});
+    }
     QWidget* shown = &window;
     for (QWidget* each : QApplication::topLevelWidgets()) {
         if (parser.isSet("of") && each->isVisible() && each->objectName() == parser.value("of"))
             shown = each;
     }
-    return shown->grab().save(names.value(0)) ? 0 : 1;
+    QPixmap picture = shown->grab();
+    return label(picture, window, parser.value("label").split(',', Qt::SkipEmptyParts)) && picture.save(names.value(0))
+               ? 0
+               : 1;
 }
 
 } // namespace raftarium
@@ -104,6 +137,8 @@ int main(int argc, char** argv) {
          {"key", "Presses a key at the end, or waits until a lesson has shown what happens (wait); can be repeated",
           "key"},
          {"menu", "Chooses the menu entry whose text begins so", "text"},
+         {"paste", "Pastes a text after that", "text"},
+         {"label", "Numbers the parts with these object names", "name,..."},
          {"of", "Takes the window with this object name instead", "name"}});
     parser.process(application);
     return raftarium::takePicture(parser);
