@@ -35,6 +35,7 @@ public:
         drawCone(true);
         drawCone(false);
         drawTimeAxis(ground_, canvas_.words, axis_, (kTimeTop - 4) * unit_, canvas_.size.height - 4, font_);
+        drawUnit();
         drawOperations();
         drawSplit();
         double labelled = -1000;
@@ -68,6 +69,13 @@ private:
     bool isSeen(const Instant& instant) const {
         const double x = axis_.x(instant);
         return x >= axis_.left - 1 && x <= axis_.right + 1;
+    }
+
+    void drawUnit() {
+        const std::string word = canvas_.words.say(QT_TRANSLATE_NOOP("text", "seconds"));
+        const bool fits = canvas_.measure.width(word, font_) <= axis_.left - kTimeSides - 8;
+        if (axis_.steps.empty())
+            ground_.text({kTimeSides, (kTimeTop - 4) * unit_ - 6}, fits ? word : "s", font_, canvas_.theme.soft);
     }
 
     // ---- Clients.
@@ -224,8 +232,14 @@ private:
         lines_.line({left, y}, {right, y}, {canvas_.theme.danger, 2, {7, 5}});
         const std::string text = canvas_.words.say(QT_TRANSLATE_NOOP("text", "the network is split"));
         const Font font{font_.size, Weight::semiBold};
-        if (step_ > 3 * font.size && canvas_.measure.width(text, font) + 12 < right - left)
-            lines_.text({left + 6, y - 5}, text, font, canvas_.theme.danger);
+        const double width = canvas_.measure.width(text, font);
+        if (step_ > 3 * font.size && width + 12 < right - left) {
+            // In a figure, most words stand near the two ends.
+            const double x = frame_.hasPresent ? left + 6 : (left + right - width) / 2;
+            splitWords_ = {x - 2, y - 5 - font.size, width + 4, font.size};
+            lines_.box(splitWords_, 3, canvas_.theme.panel);
+            lines_.text({x, y - 7}, text, font, canvas_.theme.danger);
+        }
         if (isHealed && isSeen(*frame_.splitTo))
             lines_.disc({right, y}, 4 * unit_, canvas_.theme.panel, {canvas_.theme.danger, 2, {}});
     }
@@ -241,7 +255,13 @@ private:
         const Point begin{axis_.x(arrow.sent), rowY(*from) + direction * gap};
         Point end{axis_.x(arrow.ended), rowY(*to) - direction * gap};
         const bool isLostAtOnce = arrow.isLost && arrow.ended.time == arrow.sent.time;
-        if (isLostAtOnce)
+        // Anywhere else, the cross could seem to belong to a message that does arrive.
+        const bool hitsSplit = !frame_.hasPresent && (*from < frame_.splitAfter) != (*to < frame_.splitAfter) &&
+                               arrow.ended.events >= frame_.splitFrom.events &&
+                               (!frame_.splitTo || arrow.ended.events <= frame_.splitTo->events);
+        if (arrow.isLost && hitsSplit)
+            end.y = rowY(frame_.splitAfter) - step_ / 2;
+        else if (isLostAtOnce)
             end.y = begin.y + direction * std::min(14 * unit_, step_ * 0.3);
         else if (arrow.isLost || !arrow.event)
             end.y = begin.y + (end.y - begin.y) * std::clamp(arrow.message.part, 0.0, 1.0);
@@ -326,7 +346,7 @@ private:
         };
         std::stable_sort(all.begin(), all.end(),
                          [&](const EventMarker* a, const EventMarker* b) { return rank(a) > rank(b); });
-        std::vector<Rect> taken;
+        std::vector<Rect> taken{splitWords_};
         for (const EventMarker* happening : all)
             placeWords(*happening, taken);
     }
@@ -405,6 +425,7 @@ private:
     Font font_;
     double top_ = 0;
     double step_ = 0;
+    Rect splitWords_;
     Sketch ground_{canvas_.theme, canvas_.measure};
     Sketch lines_{canvas_.theme, canvas_.measure};
     Sketch arrows_{canvas_.theme, canvas_.measure};

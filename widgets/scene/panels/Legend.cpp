@@ -308,6 +308,22 @@ public:
                 {}};
     }
 
+    Picture some(const LegendMarks& marks) {
+        const auto columns = static_cast<std::size_t>(std::max(1.0, canvas_.size.width / kColumn));
+        const double width = canvas_.size.width / static_cast<double>(columns);
+        double top = 0;
+        double bottom = marks.empty() ? 0 : 8;
+        std::size_t count = 0;
+        for (const auto& [group, item] : marks) {
+            const std::size_t column = count++ % columns;
+            top = column == 0 ? bottom : top;
+            bottom = std::max(bottom, top + drawItem(kSamples[group], kSamples[group].items[item],
+                                                     {static_cast<double>(column) * width, top}, width));
+        }
+        return {
+            {canvas_.size.width, bottom}, canvas_.theme.stage, {std::move(sketch_).layer(LayerKind::bodies, true)}, {}};
+    }
+
 private:
     void line(double y, double left, double width) {
         sketch_.line({left, y}, {left + width, y}, {canvas_.theme.line, 2, {}});
@@ -369,24 +385,28 @@ private:
         return most;
     }
 
+    /// Returns its height.
+    double drawItem(const Group& group, const Item& item, Point corner, double width) {
+        const double sample = sampleWidth(group);
+        const double left = corner.x + sample + kSampleGap * unit_;
+        const double y = corner.y;
+        const double height = heightOf(group, item, width);
+        samples_.draw({corner.x, y, sample, height}, item.sample);
+        const Font plain{13 * unit_, Weight::regular};
+        const auto lines =
+            wrapped(canvas_.measure, canvas_.words.say(item.words), plain, width - sample - 2 * kSampleGap * unit_, 4);
+        const double baseline = y + height / 2 - 8.5 * unit_ * static_cast<double>(lines.size()) + 4 * unit_;
+        sketch_.text({left, baseline}, canvas_.words.say(item.name), {13.5 * unit_, Weight::bold}, canvas_.theme.ink);
+        sketch_.lines({left, baseline}, lines, plain, canvas_.theme.soft, 17 * unit_, 17 * unit_);
+        return height;
+    }
+
     double drawGroup(const Group& group, Point corner, double width, double gap) {
         const Font heading{15 * unit_, Weight::bold};
         sketch_.text({corner.x, corner.y + 8 * unit_}, canvas_.words.say(group.name), heading, canvas_.theme.ink);
         double y = corner.y + 22 * unit_;
-        const double sample = sampleWidth(group);
-        const double left = corner.x + sample + kSampleGap * unit_;
-        for (const Item& item : group.items) {
-            const double height = heightOf(group, item, width);
-            samples_.draw({corner.x, y, sample, height}, item.sample);
-            const Font plain{13 * unit_, Weight::regular};
-            const auto lines = wrapped(canvas_.measure, canvas_.words.say(item.words), plain,
-                                       width - sample - 2 * kSampleGap * unit_, 4);
-            const double baseline = y + height / 2 - 8.5 * unit_ * static_cast<double>(lines.size()) + 4 * unit_;
-            sketch_.text({left, baseline}, canvas_.words.say(item.name), {13.5 * unit_, Weight::bold},
-                         canvas_.theme.ink);
-            sketch_.lines({left, baseline}, lines, plain, canvas_.theme.soft, 17 * unit_, 17 * unit_);
-            y += height + gap;
-        }
+        for (const Item& item : group.items)
+            y += drawItem(group, item, {corner.x, y}, width) + gap;
         return y + 22 * unit_;
     }
 
@@ -425,5 +445,65 @@ double drawKeys(Sketch& sketch, const std::vector<KeyHint>& keys, const Rect& pl
 Picture legend(const std::vector<KeyHint>& keys, double textScale, const Canvas& canvas) {
     return LegendPainter(textScale, canvas).picture(keys);
 }
+
+/// The samples that explain what is drawn for a thing.
+static std::vector<Samples::Sample> samplesFor(const Id& id, const raft::Cluster& cluster, const StageFacts& facts) {
+    std::vector<Samples::Sample> samples;
+    const auto addIf = [&samples](bool isUsed, const Samples::Sample& sample) {
+        if (isUsed)
+            samples.push_back(sample);
+    };
+    addIf(id.subject == Subject::lostEntry, EntryState::lost);
+    addIf(id.subject == Subject::snapshot, &Samples::snapshot);
+    addIf(id.subject == Subject::nextIndex || id.subject == Subject::matchIndex, &Samples::progress);
+    addIf(id.subject == Subject::loss, &Samples::lostMessage);
+    addIf(id.subject == Subject::side, &Samples::partition);
+    for (const MessageFact& message : facts.messages)
+        addIf(id == messageId(message.id), message.shape);
+    const ServerFact* server = facts.find(id.server);
+    if (!server)
+        return samples;
+    addIf(id.subject == Subject::server && server->timer == TimerKind::manual, &Samples::manualTimer);
+    for (const Badge& badge : badgesOf(*server, Words()))
+        addIf(id.subject == Subject::condition, badge);
+    const raft::ServerState& state = cluster.server(id.server);
+    if (id.subject == Subject::entry && state.persistent.log.has(id.number)) {
+        samples.emplace_back(entryState(state, cluster.committed(), id.number));
+        addIf(state.persistent.log.at(id.number).configuration() != nullptr, &Samples::configuration);
+    }
+    return samples;
+}
+
+LegendMarks marksIn(const Picture& picture, const raft::Cluster& cluster) {
+    const StageFacts facts = factsOf(Frame{cluster, cluster.now()});
+    std::set<Id> things;
+    for (const Layer& layer : picture.layers) {
+        for (const Primitive& each : layer.primitives)
+            things.insert(each.id);
+    }
+    const auto isAlike = []<class One, class Other>(const One& one, const Other& other) {
+        if constexpr (!std::is_same_v<One, Other>)
+            return false;
+        else if constexpr (std::is_same_v<One, Badge>)
+            return one.kind == other.kind;
+        else
+            return one == other;
+    };
+    LegendMarks marks;
+    for (const Id& id : things) {
+        for (const Samples::Sample& sample : samplesFor(id, cluster, facts)) {
+            for (std::size_t group = 0; group < kSamples.size(); ++group) {
+                const std::vector<Item>& items = kSamples[group].items;
+                const auto found = std::ranges::find_if(
+                    items, [&](const Item& item) { return std::visit(isAlike, item.sample, sample); });
+                if (found != items.end())
+                    marks.emplace(group, static_cast<std::size_t>(found - items.begin()));
+            }
+        }
+    }
+    return marks;
+}
+
+Picture legendOf(const LegendMarks& marks, const Canvas& canvas) { return LegendPainter(1, canvas).some(marks); }
 
 } // namespace scene

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "widgets/scene/frame/Frame.h"
 #include "widgets/scene/picture/Sketch.h"
 #include "widgets/scene/stage/Stage.h"
 
+#include <set>
 #include <string>
 #include <vector>
 
@@ -23,5 +25,14 @@ Picture legend(const std::vector<KeyHint>& keys, double textScale, const Canvas&
 /// Draws key caps with their descriptions, in lines that begin at the top of `place`; returns their lower edge. Leaves
 /// out lines that do not fit into `place`, unless its height is 0.
 double drawKeys(Sketch& sketch, const std::vector<KeyHint>& keys, const Rect& place, double font);
+
+/// Items of the legend, by their group and their place in it.
+using LegendMarks = std::set<std::pair<std::size_t, std::size_t>>;
+
+/// The marks in a picture of this cluster's stage or logs. Roles are not among them.
+LegendMarks marksIn(const Picture& picture, const raft::Cluster& cluster);
+
+/// Only these items, as wide as the canvas and as high as they need.
+Picture legendOf(const LegendMarks& marks, const Canvas& canvas);
 
 } // namespace scene

@@ -97,6 +97,19 @@ static Size roomFor(const SheetLook& look, const SheetNeeds& needs) {
     return {look.size.width * factor, look.size.height * factor};
 }
 
+/// Entries that differ from another server's at their index are the point of a figure, so they get the room for
+/// commands.
+static void spellOutConflicts(const raft::Cluster& cluster, EntryLabels& labels) {
+    EntryLabels all = labelsOf(cluster, MentionedCommands::all());
+    std::map<raft::Index, std::set<std::string>> versions;
+    for (const auto& [place, label] : all)
+        versions[place.second].insert(label.text);
+    for (auto& [place, label] : all)
+        label.isMentioned = versions[place.second].size() > 1;
+    if (std::ranges::any_of(all, [](const auto& each) { return each.second.isMentioned; }))
+        labels = std::move(all);
+}
+
 Sheet SheetMaker::sheet(const SheetLook& wanted, const SheetWords& said, const SheetState& state) {
     SheetLook look = wanted;
     look.options.inWindow = false;
@@ -122,6 +135,8 @@ Sheet SheetMaker::sheet(const SheetLook& wanted, const SheetWords& said, const S
     surroundings_.isStill = state.isStill;
     // A table of logs names the commands already.
     surroundings_.labels = surroundings_.hasLogs ? EntryLabels() : labelsOf(frame_->cluster, commands_);
+    if (state.isStill && !surroundings_.hasLogs)
+        spellOutConflicts(frame_->cluster, surroundings_.labels);
     for (const auto& [part, place] : places) {
         if (!place.empty())
             sheet.parts.push_back({part, place, picture(part, look, {place.width, place.height})});

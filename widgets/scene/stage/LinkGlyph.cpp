@@ -94,11 +94,13 @@ struct LinkGlyph {
             sketch.cross(line.at(place), signReach(layout) * 0.8, trouble(sketch));
             return;
         }
+        // Rows have only the links that matter.
+        if (layout.rows && isIdle && !slow && !link.up.cut && !link.down.cut)
+            return;
         drawRoute(sketch, line, stroke);
         if (link.up.cut || link.down.cut)
             drawOneWayBreak(sketch, link.up.cut);
-        // In rows, the block is the reason why the link is drawn at all.
-        if (isIdle && !layout.rows)
+        if (isIdle)
             return;
         if (link.up.blocked && !link.up.cut)
             drawBlock(sketch, true);

@@ -59,8 +59,12 @@ double notesWidth(const StageFacts& facts, const Frame& frame, const LogGeometry
         return std::min(19 * text, canvas.size.width * 0.28);
     double widest = 0;
     for (const ServerFact& fact : facts.servers) {
-        if (const auto badges = badgesOf(fact, canvas.words); !badges.empty())
-            widest = std::max(widest, badgesSize(badges, 0.7 * text, text, canvas.measure).width);
+        const auto badges = badgesOf(fact, canvas.words);
+        if (badges.empty())
+            continue;
+        const double whole = badgesSize(badges, 0.7 * text, text, canvas.measure).width;
+        widest = std::max(
+            widest, whole <= canvas.size.width / 4 ? whole : badgesSize(badges, 0.7 * text, 0, canvas.measure).width);
     }
     return std::min(widest, canvas.size.width / 4);
 }

@@ -305,7 +305,8 @@ ServerGlyph::Tail ServerGlyph::tail(const TextMeasure& measure) const {
         const double wanted = widthFor(labelOf(entry, onlyMentioned));
         return wanted <= room ? std::max(width, wanted) : width;
     };
-    const double block = fact.snapshotIndex > 0 ? width : 0;
+    const double labelled = measure.width(std::to_string(fact.snapshotIndex), font) + 17.5;
+    const double block = fact.snapshotIndex > 0 ? std::max(width, std::min(labelled, room - width)) : 0;
     const auto widthOfAll = [&] {
         double all = block;
         for (const EntryFact& entry : fact.tail)
