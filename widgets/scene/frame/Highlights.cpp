@@ -86,7 +86,11 @@ std::string commandOutcomes(const raft::Timeline& timeline, raft::EventIndex fro
     }
     lost.remove(committed);
     lost.remove(waiting);
-    std::string all = committed.sentence(QT_TRANSLATE_NOOP("text", "Committed: %1."), words);
+    // The commands in a snapshot can no longer be counted.
+    std::string all =
+        log.baseIndex() > 0
+            ? words.say({QT_TRANSLATE_NOOP("text", "Committed up to index %1."), {raft::number(log.lastIndex())}})
+            : committed.sentence(QT_TRANSLATE_NOOP("text", "Committed: %1."), words);
     all = raft::sideBySide(all, waiting.sentence(QT_TRANSLATE_NOOP("text", "Not committed: %1."), words));
     return raft::sideBySide(all, lost.sentence(QT_TRANSLATE_NOOP("text", "Lost: %1."), words));
 }

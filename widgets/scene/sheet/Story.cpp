@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/scene/sheet/Story.h"
 
+#include "raftcore/history/Faults.h"
+#include "raftcore/simulation/actions/ActionPlace.h"
 #include "raftcore/simulation/actions/NetworkActions.h"
+#include "raftcore/simulation/actions/ServerActions.h"
 #include "raftcore/values/Typesetting.h"
 #include "widgets/scene/frame/Announcing.h"
 #include "widgets/scene/frame/Highlights.h"
@@ -50,6 +53,10 @@ constexpr std::array<std::pair<std::uint16_t, int>, 2> kMoreTurns{
     {{raft::mark::kDeleted, 5}, {raft::mark::kCommit, 2}}};
 /// With at most this many changes before the next caption, that caption is enough.
 constexpr std::size_t kSoon = 3;
+/// More actions and leaders than this would take over five minutes to name.
+constexpr std::size_t kMostTold = 100;
+constexpr int kSnapshotWeight = 5;
+constexpr std::size_t kFewTexts = 12;
 
 /// What a viewer can see of a server.
 auto looksOf(const raft::Host& host) {
@@ -67,6 +74,10 @@ struct News {
     raft::EventIndex event = 0;
     raft::Time from = 0;
     raft::Time to = 0;
+    /// Whether it is a new leader, or an action that has to be named.
+    bool isKey = false;
+    /// Whether a server catches up by a snapshot.
+    bool isSnapshot = false;
 };
 
 /// A text, the moment that it describes, and its timing.
@@ -79,6 +90,8 @@ struct Beat {
     double still = 0;
     /// The seconds for what happens until the next text.
     double moves = 0;
+    /// The last event count at which the text is true.
+    raft::EventIndex until = raft::kNoEvent;
 };
 
 /// A stretch between two texts in which messages travel, or nothing new happens.
@@ -115,6 +128,7 @@ public:
         addCaptions();
         addTurns();
         addEnd();
+        findEnds();
         giveTimes();
         story_.from = begin_;
         story_.to = end_;
@@ -132,6 +146,10 @@ private:
         if (plan_.beginsThere || history_.stateAfter(plan_.from).leader() != 0)
             return plan_.from;
         for (raft::EventIndex event = plan_.from; event < plan_.to; ++event) {
+            // An author's timeout only chooses the first leader.
+            if (plan_.namesAll && isNamedAction(event) &&
+                (captions_.empty() || !history_.actionAt(event)->action.is<raft::action::Timeout>()))
+                return plan_.from;
             if ((history_.record(event).marks & raft::mark::kLeader) == 0)
                 continue;
             const bool isSubject = captions_.empty() ? !hasTurnsAfter(event) : captions_.front()->events <= event + 1;
@@ -161,13 +179,37 @@ private:
                 return host == nullptr ? std::nullopt : std::optional(looksOf(*host));
             };
             const auto before = looks();
+            const bool isKey =
+                (record.marks & raft::mark::kLeader) != 0 || (isNamedAction(event) && !isRandomFault(cursor.cluster()));
+            const auto log = [&] { return &cursor.cluster().server(record.server).persistent.log; };
+            const raft::Index last = before ? log()->lastIndex() : 0;
             cursor.seek(timeline_.branch(), event + 1);
-            note(record, before != looks());
+            const auto after = looks();
+            note(record, before != after);
+            if (plan_.namesAll && !news_.empty() && news_.back().event == event) {
+                news_.back().isKey = isKey;
+                news_.back().isSnapshot = before && after && log()->baseIndex() > last;
+            }
         }
         for (const News& each : news_)
             story_.hidden.erase(wayOf(history_.record(each.event)));
         return true;
     }
+    /// An author who writes captions steers single messages only to set up what the captions describe.
+    bool isNamedAction(raft::EventIndex event) const {
+        using namespace raft::action;
+        const raft::PlacedAction* placed =
+            history_.record(event).kind == raft::EventKind::action ? history_.actionAt(event) : nullptr;
+        return placed && (captions_.empty() || !(placed->action.is<Block, Unblock, Heartbeat>() ||
+                                                 raft::placeOf(placed->action) == raft::ActionPlace::message));
+    }
+
+    /// Whether the action that comes next was drawn from the seed. Files do not say so.
+    bool isRandomFault(const raft::Cluster& before) const {
+        const auto fault = raft::nextFault(before, timeline_.configuration().seed).action;
+        return fault && fault->action == history_.actionAt(before.eventCount())->action;
+    }
+
     static MessageWay wayOf(const raft::EventRecord& record) { return {record.cause, record.server}; }
     void note(const raft::EventRecord& record, bool hasChanged) {
         const bool isMessage = (record.kind == raft::EventKind::deliver || record.kind == raft::EventKind::lose) &&
@@ -203,9 +245,20 @@ private:
     void addTurns() {
         std::vector<Beat> turns;
         Captions shown;
+        const bool namesKeys = std::ranges::count_if(news_, &News::isKey) <= static_cast<std::ptrdiff_t>(kMostTold);
+        bool hasCommitted = false;
         for (auto news = news_.begin(); news != news_.end(); ++news) {
-            const int weight = weightOf(history_.record(news->event));
+            const raft::EventRecord record = history_.record(news->event);
+            const int weight = news->isSnapshot ? kSnapshotWeight : weightOf(record);
             const raft::EventIndex events = news->event + 1;
+            if (news->isKey && namesKeys) {
+                addKey(events);
+                hasCommitted = false;
+                continue;
+            }
+            // One commit shows that the cluster works again.
+            if (plan_.namesAll && (record.marks & raft::mark::kCommit) != 0 && std::exchange(hasCommitted, true))
+                continue;
             if (weight == 0 || isCaptionedSoon(news))
                 continue;
             timeline_.seek(events);
@@ -224,6 +277,39 @@ private:
         std::stable_sort(beats_.begin(), beats_.end(),
                          [](const Beat& a, const Beat& b) { return a.events < b.events; });
     }
+    /// Names an event, below the caption if one begins with it.
+    void addKey(raft::EventIndex events) {
+        const std::string text = textOf(book_.at(events - 1));
+        const auto same = std::ranges::find(beats_, events, &Beat::events);
+        if (same == beats_.end())
+            beats_.push_back({events, {text, {}}});
+        else if (same->text.main != text)
+            same->text.below = text;
+    }
+
+    /// A caption ends as it does in the window; any other text at the next turning point.
+    void findEnds() {
+        for (Beat& beat : beats_) {
+            const auto isThis = [&beat](const raft::Bookmark* each) { return each->caption == beat.text.main; };
+            const bool isCaption = std::ranges::any_of(captions_, isThis);
+            Captions shown;
+            for (auto news = std::ranges::lower_bound(news_, beat.events, {}, &News::event); news != news_.end();
+                 ++news) {
+                if (isCaption)
+                    timeline_.seek(news->event + 1);
+                if (isCaption ? captionNow(shown) != beat.text.main : isTurn(history_.record(news->event))) {
+                    beat.until = news->event;
+                    break;
+                }
+            }
+        }
+    }
+
+    bool isTurn(const raft::EventRecord& record) const {
+        return weightOf(record) > 0 &&
+               std::ranges::any_of(kTurns, [&record](const auto& turn) { return (record.marks & turn.first) != 0; });
+    }
+
     /// Drops the least important turning points of a long run, which would not fit even if nothing else were narrated.
     void dropHopeless(std::vector<Beat>& turns) const {
         const auto most = static_cast<std::size_t>(plan_.longest / kShortestText);
@@ -277,7 +363,7 @@ private:
         const std::string outcome = outcomeOf(timeline_, begin_, book_, words_);
         Captions shown;
         const std::string last = captionNow(shown);
-        const bool isLast = !beats_.empty() && beats_.back().events == end_;
+        const bool isLast = !beats_.empty() && beats_.back().events == end_ && beats_.back().text == SheetText{last};
         if (last.empty())
             beats_.push_back({end_, {outcome, {}}});
         else if (isLast)
@@ -342,9 +428,12 @@ private:
     /// Keeps texts up during playback, counting this share of that time as reading time. The total reading time does
     /// not shrink.
     void setStills(double share, double times = 1) {
-        for (Beat& beat : beats_) {
+        for (std::size_t i = 0; i < beats_.size(); ++i) {
+            Beat& beat = beats_[i];
             const double reading = readingTimeOf(beat.text);
-            beat.still = times * std::max(std::min(reading, kStill), reading - share * beat.moves);
+            const bool endsEarly = i + 1 < beats_.size() && beat.until != raft::kNoEvent &&
+                                   history_.timeAfter(beat.until + 1) < history_.timeAfter(beats_[i + 1].events);
+            beat.still = times * std::max(std::min(reading, kStill), reading - (endsEarly ? 0 : share) * beat.moves);
         }
     }
     void prepare() {
@@ -373,17 +462,25 @@ private:
         prepare();
         if (plan_.speed)
             return;
+        // Half as long as the texts take is left for the messages between them.
+        double texts = opening_;
+        for (const Beat& beat : beats_)
+            texts += beat.weight == 0 ? beat.still : 0;
+        const double longest = std::max(plan_.longest, plan_.namesAll ? 1.5 * texts : 0);
         // Texts that are not the author's are dropped first.
-        for (auto least = lightest(); length() > plan_.longest && least != beats_.end(); least = lightest()) {
+        for (auto least = lightest(); length() > longest && least != beats_.end(); least = lightest()) {
+            // The move of a busy run can be shortened instead.
+            if (plan_.namesAll && least->weight >= kSnapshotWeight && beats_.size() < kFewTexts)
+                break;
             beats_.erase(least);
             prepare();
         }
-        if (length() > plan_.longest) {
-            reach(plan_.longest, -kFastMessages, -kOpeningSpeed, [this](double speed) { setMoves(-speed); });
-            if (length() > plan_.longest)
-                reach(plan_.longest, kShortestMove, kLongestMove, [this](double most) { setMoves(speed_, most); });
-            if (length() > plan_.longest)
-                reach(plan_.longest, -1, 0, [this](double share) { setStills(-share); });
+        if (length() > longest) {
+            reach(longest, -kFastMessages, -kOpeningSpeed, [this](double speed) { setMoves(-speed); });
+            if (length() > longest)
+                reach(longest, kShortestMove, kLongestMove, [this](double most) { setMoves(speed_, most); });
+            if (length() > longest)
+                reach(longest, -1, 0, [this](double share) { setStills(-share); });
         } else if (length() < plan_.shortest) {
             reach(plan_.shortest, -kOpeningSpeed, -kSlowMessages, [this](double speed) { setMoves(-speed); });
             if (const double missing = plan_.shortest - length(); missing > 0)
@@ -436,6 +533,7 @@ private:
             const double at = std::max(0.0, static_cast<double>(story_.frames.size()) / plan_.rate - begin);
             goTo(timeIn(pieces_[beat], at < skipsFrom ? at : at + skips), end);
             addFrame();
+            story_.frames.back().isSilent = timeline_.moment().events > beats_[beat].until;
         }
     }
     /// The moment after this many seconds of these pieces.

@@ -33,6 +33,16 @@ struct StoryPlan {
     double longest = 40;
     /// Logical seconds per second of video.
     std::optional<double> speed{};
+    /// Whether it takes the time to name each action of the user and each new leader, even beyond `longest`.
+    bool namesAll = false;
+};
+
+/// Another branch that a video goes on to show. The fields are those of `Story`.
+struct StoryEnding {
+    raft::BranchId branch = raft::kMainBranch;
+    raft::EventIndex from = 0;
+    raft::EventIndex to = 0;
+    std::set<MessageWay> hidden{};
 };
 
 /// The frames of a story, and what they show.
@@ -45,6 +55,8 @@ struct Story {
     std::vector<SheetText> texts{};
     /// The messages that only repeat what was shown before.
     std::set<MessageWay> hidden{};
+    /// By `VideoFrame::ending` from 1 on.
+    std::vector<StoryEnding> endings{};
 };
 
 /// The story of a run. It is longer than planned if its texts need more time. Moves the current moment of the timeline;

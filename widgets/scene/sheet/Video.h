@@ -42,6 +42,10 @@ struct VideoFrame {
     std::size_t text = 0;
     /// Whether the moment has been shown long enough for lost messages to fade out.
     bool isSettled = false;
+    /// Whether its text has stopped being true, and is no longer shown.
+    bool isSilent = false;
+    /// The number of the other branch that it shows, from 1; 0 for the video's first.
+    std::size_t ending = 0;
 
     friend bool operator==(const VideoFrame&, const VideoFrame&) = default;
 };
