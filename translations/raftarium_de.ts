@@ -5790,6 +5790,26 @@ Szenario: %3
         <source>Rows</source>
         <translation>Zeilen</translation>
     </message>
+    <message>
+        <source>Subtitles: VTT</source>
+        <translation>Untertitel: VTT</translation>
+    </message>
+    <message>
+        <source>All bookmarks in one figure</source>
+        <translation>Alle Lesezeichen in einer Abbildung</translation>
+    </message>
+    <message>
+        <source>Each bookmark, as slides in 16:9</source>
+        <translation>Jedes Lesezeichen, als Folien in 16:9</translation>
+    </message>
+    <message>
+        <source>Legend</source>
+        <translation>Legende</translation>
+    </message>
+    <message>
+        <source>Show all branches</source>
+        <translation>Alle Zweige zeigen</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::ExportDialog</name>
@@ -5832,10 +5852,6 @@ Szenario: %3
     <message>
         <source>Storyboard</source>
         <translation>Storyboard</translation>
-    </message>
-    <message>
-        <source>PDF, a picture for each bookmark</source>
-        <translation>PDF, ein Bild je Lesezeichen</translation>
     </message>
     <message>
         <source>Data</source>
@@ -5891,6 +5907,14 @@ Szenario: %3
     <message>
         <source>Moment of the video</source>
         <translation>Moment des Videos</translation>
+    </message>
+    <message>
+        <source>PDF, to print or as slides</source>
+        <translation>PDF, zum Drucken oder als Folien</translation>
+    </message>
+    <message>
+        <source>Title</source>
+        <translation>Titel</translation>
     </message>
 </context>
 <context>
@@ -6526,6 +6550,14 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Start again</source>
         <translation>Von vorn beginnen</translation>
+    </message>
+    <message>
+        <source>Export the lesson as slides…</source>
+        <translation>Lektion als Folien exportieren…</translation>
+    </message>
+    <message>
+        <source>Slides (*.pdf)</source>
+        <translation>Folien (*.pdf)</translation>
     </message>
 </context>
 <context>
@@ -15731,10 +15763,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>eine Lektion wird als Seite exportiert</translation>
     </message>
     <message>
-        <source>allowed ending: .html</source>
-        <translation>erlaubte Endung: .html</translation>
-    </message>
-    <message>
         <source>the export was cancelled</source>
         <translation>der Export wurde abgebrochen</translation>
     </message>
@@ -19808,10 +19836,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Ein kürzerer Abschnitt würde einzelne Nachrichten zeigen.</translation>
     </message>
     <message>
-        <source>only a series of pictures shows all branches</source>
-        <translation>nur eine Bilderserie zeigt alle Zweige</translation>
-    </message>
-    <message>
         <source>allowed: the name of one branch</source>
         <translation>erlaubt: der Name eines Zweigs</translation>
     </message>
@@ -22259,6 +22283,50 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>entries 1 to %2 of %1; scroll back to see them</source>
         <translation>Einträge 1 bis %2 von %1; blättere zurück, um sie zu sehen</translation>
+    </message>
+    <message>
+        <source>slides are one PDF</source>
+        <translation>Folien sind ein einziges PDF</translation>
+    </message>
+    <message>
+        <source>slides have one size</source>
+        <translation>Folien haben eine feste Größe</translation>
+    </message>
+    <message>
+        <source>a figure is a picture</source>
+        <translation>eine Abbildung ist ein Bild</translation>
+    </message>
+    <message>
+        <source>slides and panels show the key moments</source>
+        <translation>Folien und Teilbilder zeigen die wichtigsten Momente</translation>
+    </message>
+    <message>
+        <source>this export shows one branch</source>
+        <translation>dieser Export zeigt einen Zweig</translation>
+    </message>
+    <message>
+        <source>only a picture has a legend</source>
+        <translation>nur ein Bild hat eine Legende</translation>
+    </message>
+    <message>
+        <source>allowed ending: .html, or .pdf with --content slides</source>
+        <translation>erlaubte Endung: .html, oder .pdf mit --content slides</translation>
+    </message>
+    <message>
+        <source>only a video of one branch can be fitted to a length</source>
+        <translation>nur ein Video eines einzigen Zweigs lässt sich an eine Länge anpassen</translation>
+    </message>
+    <message>
+        <source>Back to this moment, for another ending: %1</source>
+        <translation>Zurück zu diesem Moment, für ein anderes Ende: %1</translation>
+    </message>
+    <message>
+        <source>seconds</source>
+        <translation>Sekunden</translation>
+    </message>
+    <message>
+        <source>Committed up to index %1.</source>
+        <translation>Committet bis Index %1.</translation>
     </message>
 </context>
 </TS>

@@ -5776,6 +5776,26 @@ Scenario: %3
         <source>Rows</source>
         <translation>分行</translation>
     </message>
+    <message>
+        <source>Subtitles: VTT</source>
+        <translation>字幕：VTT</translation>
+    </message>
+    <message>
+        <source>All bookmarks in one figure</source>
+        <translation>所有书签合成一张图</translation>
+    </message>
+    <message>
+        <source>Each bookmark, as slides in 16:9</source>
+        <translation>每个书签，作为 16:9 幻灯片</translation>
+    </message>
+    <message>
+        <source>Legend</source>
+        <translation>图例</translation>
+    </message>
+    <message>
+        <source>Show all branches</source>
+        <translation>显示所有分支</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::ExportDialog</name>
@@ -5818,10 +5838,6 @@ Scenario: %3
     <message>
         <source>Storyboard</source>
         <translation>分镜</translation>
-    </message>
-    <message>
-        <source>PDF, a picture for each bookmark</source>
-        <translation>PDF，每个书签一张图</translation>
     </message>
     <message>
         <source>Data</source>
@@ -5876,6 +5892,14 @@ Scenario: %3
         <translation>
             <numerusform>%p%，还剩 %n 秒</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>PDF, to print or as slides</source>
+        <translation>PDF，用于打印或作为幻灯片</translation>
+    </message>
+    <message>
+        <source>Title</source>
+        <translation>标题</translation>
     </message>
 </context>
 <context>
@@ -6510,6 +6534,14 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Start again</source>
         <translation>重新开始</translation>
+    </message>
+    <message>
+        <source>Export the lesson as slides…</source>
+        <translation>将课程导出为幻灯片…</translation>
+    </message>
+    <message>
+        <source>Slides (*.pdf)</source>
+        <translation>幻灯片 (*.pdf)</translation>
     </message>
 </context>
 <context>
@@ -19349,10 +19381,6 @@ Click to go to the event that wrote it.</source>
         <translation>这样会有 %1 张图片</translation>
     </message>
     <message>
-        <source>only a series of pictures shows all branches</source>
-        <translation>只有图片序列才能显示所有分支</translation>
-    </message>
-    <message>
         <source>allowed: the name of one branch</source>
         <translation>允许：一个分支的名称</translation>
     </message>
@@ -19383,10 +19411,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>a lesson is exported as a page</source>
         <translation>课程只能导出为网页</translation>
-    </message>
-    <message>
-        <source>allowed ending: .html</source>
-        <translation>允许的扩展名：.html</translation>
     </message>
     <message>
         <source>the export was cancelled</source>
@@ -22229,6 +22253,50 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>entries 1 to %2 of %1; scroll back to see them</source>
         <translation>%1 的条目 1 到 %2；往回滚动即可查看</translation>
+    </message>
+    <message>
+        <source>slides are one PDF</source>
+        <translation>幻灯片是一个 PDF 文件</translation>
+    </message>
+    <message>
+        <source>slides have one size</source>
+        <translation>幻灯片只有一种尺寸</translation>
+    </message>
+    <message>
+        <source>a figure is a picture</source>
+        <translation>插图是一张图片</translation>
+    </message>
+    <message>
+        <source>slides and panels show the key moments</source>
+        <translation>幻灯片和子图显示关键时刻</translation>
+    </message>
+    <message>
+        <source>this export shows one branch</source>
+        <translation>这种导出只显示一个分支</translation>
+    </message>
+    <message>
+        <source>only a picture has a legend</source>
+        <translation>只有图片才有图例</translation>
+    </message>
+    <message>
+        <source>allowed ending: .html, or .pdf with --content slides</source>
+        <translation>允许的扩展名：.html，或配合 --content slides 使用 .pdf</translation>
+    </message>
+    <message>
+        <source>only a video of one branch can be fitted to a length</source>
+        <translation>只有单个分支的视频才能调整到指定时长</translation>
+    </message>
+    <message>
+        <source>Back to this moment, for another ending: %1</source>
+        <translation>回到这一时刻，看另一种结局：%1</translation>
+    </message>
+    <message>
+        <source>seconds</source>
+        <translation>秒</translation>
+    </message>
+    <message>
+        <source>Committed up to index %1.</source>
+        <translation>已提交到索引 %1。</translation>
     </message>
 </context>
 </TS>

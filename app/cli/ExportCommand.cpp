@@ -112,15 +112,18 @@ Value partsInto(ExportSettings& settings) {
     return parts;
 }
 
-/// The content of a video or a data file.
 Value contentInto(ExportSettings& settings) {
-    return named(std::array{"story", "everything", "events", "clients", "states", "etcd"}, [&settings](auto position) {
-        constexpr std::ptrdiff_t kVideoContents = 2;
-        if (position < kVideoContents)
-            settings.videoContent = static_cast<VideoContent>(position);
-        else
-            settings.content = static_cast<ExportContent>(position - kVideoContents);
-    });
+    return named(std::array{"story", "everything", "events", "clients", "states", "etcd", "slides", "figure"},
+                 [&settings](auto position) {
+                     constexpr std::ptrdiff_t kVideoContents = 2;
+                     constexpr std::ptrdiff_t kFirstHandout = 6;
+                     if (position >= kFirstHandout)
+                         settings.handout = static_cast<Handout>(position - kFirstHandout);
+                     else if (position < kVideoContents)
+                         settings.videoContent = static_cast<VideoContent>(position);
+                     else
+                         settings.content = static_cast<ExportContent>(position - kVideoContents);
+                 });
 }
 
 Value languageInto(ExportArguments& to) {
@@ -194,9 +197,9 @@ static std::vector<Option> lookOptions(ExportArguments& to) {
          "that change little",
          oneOf(settings.each, {"bookmark", "event"}), kForStills},
         {kExport, "content", "C",
-         "what a video tells: a story, by its captions, or everything, as without captions and with --speed, "
-         "--event-time, --pause or --length; what a .csv or .jsonl file holds: states, which check --trace reads, "
-         "and etcd, the trace of etcd's raft, are .jsonl only",
+         "what a video tells: a story of at most 40 seconds, or everything, as with --speed, --event-time, --pause or "
+         "--length; what a .csv or .jsonl file holds: states, which check --trace reads, and etcd, the trace of etcd's "
+         "raft, are .jsonl only; slides in one .pdf; a figure with a panel for each bookmark",
          contentInto(settings), kForVideos | bitOf(ExportKind::data)},
         {kExport, "language", "L", "the language of the texts", languageInto(to)},
         {kExport, "watch-only", "", "the reader of a page cannot act", chosen(settings.watchOnly, true), kForPages},
@@ -210,10 +213,21 @@ std::vector<Option> exportOptions(ExportArguments& to) {
     static const char* const kPlaces = "'#K' for after K events, or a time such as 1.5s";
     std::vector<Option> options{
         {kExport, "o", "OUT", "the file to write; with %d in the name of a picture, one for each bookmark",
-         someText(to.path, ".html .mp4 .webm .gif .png .svg .pdf .csv .jsonl .json")},
-        {kExport, "branch", "B",
-         "the branch of the file to show, instead of the first; all for a series with the bookmarks of all branches",
+         someText(to.path, ".html .mp4 .webm .gif .vtt .png .svg .pdf .csv .jsonl .json")},
+        {kExport, "branch", "B", "the branch of the file to show, instead of the first; all for one after another",
          branchName(settings.branch)},
+        {kExport,
+         "title",
+         "TEXT",
+         "the title, instead of the file's",
+         {"a text",
+          [&settings](const std::string& text) {
+              settings.ownTitle = QString::fromStdString(text).simplified().toStdString();
+              return !settings.ownTitle.empty();
+          }},
+         kForAllDrawn},
+        {kExport, "legend", "", "a picture explains the marks that it uses", chosen(settings.hasLegend, true),
+         kForStills},
         {kExport, "from", "T", "where the export starts", parsedBy(kPlaces, takePlace, settings.from)},
         {kExport, "to", "T",
          "where it ends, and the moment that a single picture shows; if both are the same, a .pdf is one picture",
@@ -239,6 +253,8 @@ bool isUsed(const Option& option, const ExportArguments& arguments) {
     const ExportFormat* format = formatOf(arguments.path);
     if (format != nullptr && std::string_view(option.name) == "text" && std::string_view(format->ending) == "png")
         return false;
+    if (std::string_view(option.name) == "content" && arguments.settings.handout)
+        return true;
     return format == nullptr || (option.kinds & bitOf(format->kind)) != 0;
 }
 
@@ -283,7 +299,8 @@ int exportFile(const ExportArguments& arguments, int& argc, char** argv) {
     const auto application = applicationFor(arguments.language, argc, argv);
     // Pages and data are read with the fonts of whoever opens them.
     const ExportFormat* format = formatOf(arguments.path);
-    const bool isDrawn = format != nullptr && format->kind != ExportKind::page && format->kind != ExportKind::data;
+    const bool isDrawn = format != nullptr && format->kind != ExportKind::page && format->kind != ExportKind::data &&
+                         std::string_view(format->ending) != "vtt";
     if (isDrawn && !hasFontFor(spokenLanguage()))
         return failWith(std::string("raftarium: --language: ") + kChineseFontIsMissing);
     const QString& file = arguments.settings.source;

@@ -82,6 +82,9 @@ void LessonCommands::fillWriting(QMenu& menu) {
     menu.addAction(commands_.command(group, tr("New lesson from this run…"), {}, [this] { write(true); }));
     addWhileOpen(menu, commands_.command(group, tr("Edit the lesson…"), {}, [this] { write(false); }));
     addWhileOpen(menu, commands_.command(group, tr("Export the lesson…"), {}, [this] { askExport(); }));
+    addWhileOpen(menu, commands_.command(group, tr("Export the lesson as slides…"), {}, [this] {
+        askWhere(tr("Export the lesson"), tr("Slides (*.pdf)"), QStringLiteral("pdf"), &LessonCommands::exportTo);
+    }));
 }
 
 void LessonCommands::write(bool isNew) {
@@ -136,8 +139,11 @@ void LessonCommands::askExport() {
 void LessonCommands::exportTo(const QString& path) {
     if (lessons_.guide() == nullptr)
         return;
-    const auto write = [path, lesson = lessons_.guide()->stop().lesson](const ExportProgress& progress) {
-        return exportLesson(*lesson, ExportSettings(), path, progress);
+    ExportSettings settings;
+    if (path.endsWith(QLatin1String(".pdf"), Qt::CaseInsensitive))
+        settings.handout = Handout::slides;
+    const auto write = [path, settings, lesson = lessons_.guide()->stop().lesson](const ExportProgress& progress) {
+        return exportLesson(*lesson, settings, path, progress);
     };
     files_.exportPages(write, tr("The lesson was saved to %1. It opens in any browser.").arg(path),
                        tr("The lesson could not be exported."));

@@ -4,6 +4,7 @@
 #include "widgets/export/DataFile.h"
 #include "widgets/export/PageFile.h"
 #include "widgets/export/PictureFile.h"
+#include "widgets/export/SlidesFile.h"
 #include "widgets/export/StagedFiles.h"
 #include "widgets/export/StoryboardFile.h"
 #include "widgets/export/VideoFile.h"
@@ -76,6 +77,25 @@ raft::Expected<void> checkContent(const ExportSettings& settings, const ExportFo
     return {};
 }
 
+raft::Expected<void> checkHandout(const ExportSettings& settings, const ExportFormat& format) {
+    const bool isPdf = format.kind == ExportKind::storyboard;
+    if (settings.handout == Handout::slides && !isPdf)
+        return raft::failure("--content", QT_TRANSLATE_NOOP("text", "slides are one PDF"),
+                             {QT_TRANSLATE_NOOP("text", "allowed endings: %1"), {".pdf"}});
+    if (settings.handout == Handout::slides && (settings.paper || settings.size.value_or(kSlide) != kSlide))
+        return raft::failure("--size", QT_TRANSLATE_NOOP("text", "slides have one size"),
+                             {QT_TRANSLATE_NOOP("text", "allowed: %1"), {"slide"}});
+    if (settings.handout == Handout::figure && !isPdf && format.kind != ExportKind::picture)
+        return raft::failure("--content", QT_TRANSLATE_NOOP("text", "a figure is a picture"),
+                             QT_TRANSLATE_NOOP("text", "allowed endings: .png, .svg, .pdf"));
+    if (settings.handout && settings.showsCharts)
+        return raft::failure("--panels", QT_TRANSLATE_NOOP("text", "charts are exported on their own"));
+    if (settings.handout && settings.each == ExportEach::event)
+        return raft::failure("--every", QT_TRANSLATE_NOOP("text", "slides and panels show the key moments"),
+                             {QT_TRANSLATE_NOOP("text", "allowed: %1"), {"bookmark"}});
+    return {};
+}
+
 raft::Expected<void> checkSize(const ExportSettings& settings, const ExportFormat& format) {
     if (settings.paper)
         return checkPaper(*settings.paper, format);
@@ -119,7 +139,7 @@ raft::Expected<void> writeSeries(ExportSource& source, const ExportSettings& set
     for (std::size_t i = 0; i < moments.size(); ++i) {
         if (!progress(static_cast<double>(i) / static_cast<double>(moments.size())))
             return cancelled();
-        const auto picture = pictureOf(source, settings, layout, moments[i]);
+        const auto picture = pictureOf(source, settings, layout, moments[i], progress);
         if (!picture)
             return tl::unexpected(picture.error());
         const QString number = QStringLiteral("%1").arg(i + 1, digits, 10, QLatin1Char('0'));
@@ -135,12 +155,21 @@ raft::Expected<void> writeAll(ExportSource& source, const ExportSettings& settin
         return content ? staged.write(path, *content) : tl::unexpected(content.error());
     };
     const bool isPicture = format.kind == ExportKind::picture || format.kind == ExportKind::storyboard;
-    if (isPicture && path.contains(kNumber))
+    if (isPicture && path.contains(kNumber) && !settings.handout)
         return writeSeries(source, settings, format, path, staged, progress);
-    if (source.showsAllBranches())
-        return raft::failure("--branch", QT_TRANSLATE_NOOP("text", "only a series of pictures shows all branches"),
-                             QT_TRANSLATE_NOOP("text", "allowed: the name of one branch"));
     const bool isOneMoment = settings.from && settings.to && source.from() == source.to();
+    // A space-time diagram shows the whole time span in one picture.
+    const bool isStoryboard = format.kind == ExportKind::storyboard && !settings.handout && !isOneMoment &&
+                              !settings.showsCharts && settings.parts != scene::Parts{scene::Part::spaceTime};
+    const bool holdsBranches =
+        settings.handout || format.kind == ExportKind::video || (isStoryboard && settings.each == ExportEach::bookmark);
+    if (source.showsAllBranches() && !holdsBranches)
+        return raft::failure("--branch", QT_TRANSLATE_NOOP("text", "this export shows one branch"),
+                             QT_TRANSLATE_NOOP("text", "allowed: the name of one branch"));
+    if (settings.hasLegend && (isStoryboard || settings.handout == Handout::slides))
+        return raft::failure("--legend", QT_TRANSLATE_NOOP("text", "only a picture has a legend"));
+    if (settings.handout == Handout::slides)
+        return keep(slidesFile(source, settings, progress));
     switch (format.kind) {
     case ExportKind::page:
         return keep(pageFile(source, settings, progress));
@@ -149,8 +178,7 @@ raft::Expected<void> writeAll(ExportSource& source, const ExportSettings& settin
     case ExportKind::data:
         return writeData(source, settings, format, staged.place(path), path, progress);
     case ExportKind::storyboard:
-        // A space-time diagram shows the whole time span in one picture.
-        if (isOneMoment || settings.showsCharts || settings.parts == scene::Parts{scene::Part::spaceTime})
+        if (!isStoryboard)
             break;
         if (settings.size || settings.paper)
             return raft::failure("--size", QT_TRANSLATE_NOOP("text", "a storyboard is as large as its paper"),
@@ -160,7 +188,7 @@ raft::Expected<void> writeAll(ExportSource& source, const ExportSettings& settin
         break;
     }
     const raft::Moment moment = source.moment(settings.from && !settings.to ? source.from() : source.to());
-    return keep(pictureOf(source, settings, layoutOf(source, settings, format, {moment}, false), moment));
+    return keep(pictureOf(source, settings, layoutOf(source, settings, format, {moment}, false), moment, progress));
 }
 
 } // namespace
@@ -172,7 +200,7 @@ raft::Expected<QStringList> exportRun(const raft::Scenario& scenario, const Expo
         return raft::failure(path.toStdString(),
                              QT_TRANSLATE_NOOP("text", "the name does not say what kind of file this is"),
                              {QT_TRANSLATE_NOOP("text", "allowed endings: %1"), {endings()}});
-    for (const auto& check : {checkSize, checkRate, checkTheme, checkContent}) {
+    for (const auto& check : {checkSize, checkRate, checkTheme, checkContent, checkHandout}) {
         if (auto checked = check(settings, *format); !checked)
             return tl::unexpected(checked.error());
     }
@@ -189,14 +217,21 @@ raft::Expected<QStringList> exportRun(const raft::Scenario& scenario, const Expo
 raft::Expected<QStringList> exportLesson(const raft::PlayedLesson& lesson, const ExportSettings& settings,
                                          const QString& path, const ExportProgress& progress) {
     const ExportFormat* format = formatOf(path);
-    if (format == nullptr || format->kind != ExportKind::page)
+    const bool isSlides = settings.handout == Handout::slides;
+    if (format == nullptr || (format->kind != ExportKind::page && !isSlides))
         return raft::failure(path.toStdString(), QT_TRANSLATE_NOOP("text", "a lesson is exported as a page"),
-                             QT_TRANSLATE_NOOP("text", "allowed ending: .html"));
-    if (auto checked = checkTheme(settings, *format); !checked)
+                             QT_TRANSLATE_NOOP("text", "allowed ending: .html, or .pdf with --content slides"));
+    if (auto checked = checkTheme(settings, *format).and_then([&] { return checkHandout(settings, *format); });
+        !checked)
         return tl::unexpected(checked.error());
+    raft::PlayedLesson titled = lesson;
+    if (!settings.ownTitle.empty())
+        titled.lesson.title = QString::fromStdString(settings.ownTitle).simplified().toStdString();
     StagedFiles staged(path, settings.source);
     return staged.check()
-        .and_then([&] { return lessonPageFile(lesson, settings, progress); })
+        .and_then([&] {
+            return isSlides ? slidesFile(titled, settings, progress) : lessonPageFile(titled, settings, progress);
+        })
         .and_then([&](const QByteArray& page) { return staged.write(path, page); })
         .and_then([&] { return staged.deliver(); });
 }

@@ -15,7 +15,7 @@ namespace raftarium {
 raft::Expected<QStringList> exportRun(const raft::Scenario& scenario, const ExportSettings& settings,
                                       const QString& path, const ExportProgress& progress);
 
-/// The same for a lesson, which can only be exported as a page.
+/// The same for a lesson, which becomes a page or slides.
 raft::Expected<QStringList> exportLesson(const raft::PlayedLesson& lesson, const ExportSettings& settings,
                                          const QString& path, const ExportProgress& progress);
 

@@ -17,6 +17,7 @@ const std::vector<ExportFormat>& exportFormats() {
         {"mp4", ExportKind::video, {1920, 1080}, 30, video},
         {"webm", ExportKind::video, {1920, 1080}, 30, video},
         {"gif", ExportKind::video, {960, 540}, 12, video},
+        {"vtt", ExportKind::video, {1920, 1080}, 30, video},
         {"png", ExportKind::picture, {1920, 1080}, 0, stage},
         {"svg", ExportKind::picture, {960, 540}, 0, stage},
         {"pdf", ExportKind::storyboard, {960, 540}, 0, {Part::stage, Part::sentence}},

@@ -62,6 +62,9 @@ enum class VideoContent : std::uint8_t { story, everything };
 /// the trace of etcd's raft. A .log file is always in ShiViz format.
 enum class ExportContent : std::uint8_t { events, clients, states, etcd };
 
+/// How one file holds the pictures of several moments, other than as a storyboard.
+enum class Handout : std::uint8_t { slides, figure };
+
 /// Selects all branches, unless a branch has this name.
 inline constexpr const char* kAllBranches = "all";
 
@@ -71,14 +74,16 @@ struct ExportSettings {
     QString source{};
     /// The title, for a run whose file has none.
     std::string title{};
-    /// The branch to show; empty for the first one, and kAllBranches for a series with the bookmarks of all branches.
+    /// The title that the user gave, whatever the file has.
+    std::string ownTitle{};
+    /// The branch to show; empty for the first one, and kAllBranches for one after the other.
     std::string branch{};
     std::optional<ExportPlace> from{};
     std::optional<ExportPlace> to{};
     /// The moment that a video opens with, and that a page shows before it plays. None means the most representative
     /// one.
     std::optional<ExportPlace> preview{};
-    /// None means a story, if the run has captions and no pace is chosen.
+    /// None means a story that names every action, if no pace is chosen.
     std::optional<VideoContent> videoContent{};
     /// Logical seconds per second of video.
     std::optional<double> speed{};
@@ -103,6 +108,9 @@ struct ExportSettings {
     std::optional<scene::Layout> layout{};
     /// Whether the picture shows the charts, and nothing else.
     bool showsCharts = false;
+    std::optional<Handout> handout{};
+    /// Whether a picture explains the marks that it uses.
+    bool hasLegend = false;
     ExportEach each = ExportEach::bookmark;
     ExportContent content = ExportContent::events;
     /// Whether the reader of a page can only watch.

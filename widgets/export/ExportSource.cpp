@@ -7,6 +7,7 @@
 #include "widgets/scene/frame/Highlights.h"
 #include "widgets/text/Catalogue.h"
 
+#include <QRegularExpression>
 #include <algorithm>
 
 // Replays the run's actions, which reproduces the run in the window.
@@ -145,10 +146,22 @@ raft::EventIndex ExportSource::preview() const {
     std::vector<raft::EventIndex> some;
     for (std::size_t i = 0; i < moments.size(); i += moments.size() / kMost + 1)
         some.push_back(moments[i]);
+    // Of moments that show equally much, the title stands over the one whose caption has most of its words.
+    const QStringList words =
+        QString::fromStdString(title()).split(QRegularExpression(QStringLiteral("[ ,:;]")), Qt::SkipEmptyParts);
+    std::ranges::stable_sort(some, std::greater(), [&](raft::EventIndex events) {
+        const QString caption = QString::fromStdString(captionAt(moment(events)));
+        qsizetype shared = 0;
+        for (const QString& word : words)
+            shared += caption.contains(word) ? word.size() : 0;
+        return shared;
+    });
     return some.empty() ? from_ : scene::mostInformativeMoment(timeline_, some);
 }
 
 std::string ExportSource::title() const {
+    if (!settings_.ownTitle.empty())
+        return settings_.ownTitle;
     const std::string& given = scenario_.title.empty() ? settings_.title : scenario_.title;
     return given.empty() ? "Raft" : given;
 }
@@ -177,8 +190,8 @@ scene::SheetState ExportSource::stillState() const {
     return state;
 }
 
-scene::Sheet ExportSource::sheet(raft::EventIndex events, const scene::SheetLook& look) {
-    go(moment(events));
+scene::Sheet ExportSource::sheet(const raft::Moment& moment, const scene::SheetLook& look) {
+    go(moment);
     return maker_.sheet(look, {title(), {}, {}, {}}, stillState());
 }
 
@@ -211,7 +224,38 @@ scene::Sheet ExportSource::picture(const raft::Moment& moment, const scene::Shee
     };
     if (!isSeries && timeOf(from_) < timeOf(to_))
         state.range = scene::Stretch{timeOf(from_), timeOf(to_)};
+    if (state.range && look.parts == scene::Parts{scene::Part::spaceTime})
+        goToLongestPartition();
     return maker_.sheet(look, words, state);
+}
+
+/// A space-time diagram orders its lines by the partition of the present moment, and draws that one.
+void ExportSource::goToLongestPartition() {
+    const raft::BranchHistory& history = timeline_.history();
+    const std::size_t servers = timeline_.present().hosts().size();
+    raft::EventIndex best = timeline_.moment().events;
+    raft::Time longest = 0;
+    for (raft::EventIndex end = to_; end > from_;) {
+        const auto change = history.previous(end, {raft::mark::kCut | raft::mark::kHeal});
+        if (!change)
+            break;
+        const raft::Time lasts = history.timeAfter(end) - history.timeAfter(std::max(from_, *change + 1));
+        if (lasts > longest) {
+            const raft::Cluster then = history.stateAfter(end);
+            if (then.network().hasCuts() && then.hosts().size() == servers) {
+                longest = lasts;
+                best = end;
+            }
+        }
+        end = *change;
+    }
+    if (best != timeline_.moment().events)
+        timeline_.seek(best);
+}
+
+raft::Moment ExportSource::momentOf(const scene::Story& video, std::size_t number) const {
+    const scene::VideoFrame& shown = video.frames[number];
+    return {shown.ending == 0 ? branch_ : video.endings[shown.ending - 1].branch, shown.events, 0};
 }
 
 /// The time span between two moments, with a small margin after it.
@@ -223,14 +267,18 @@ scene::Stretch ExportSource::stretch(raft::EventIndex from, raft::EventIndex to)
 
 scene::Sheet ExportSource::frame(const scene::Story& video, std::size_t number, const scene::SheetLook& look) {
     const scene::VideoFrame& shown = video.frames[number];
+    if (const raft::BranchId branch = momentOf(video, number).branch; branch != timeline_.branch())
+        timeline_.go({branch, 0, 0});
     timeline_.seek(shown.events);
     timeline_.advanceTo(std::max(shown.time, timeline_.moment().time));
     pace_.setSpeed(shown.speed);
     scene::SheetWords words{title(), {}, {}, {}};
     if (shown.text > 0)
-        words.text = video.texts[shown.text - 1];
-    scene::SheetState state{true, {}, stretch(video.from, video.to)};
-    state.hidden = &video.hidden;
+        words.text = shown.isSilent ? scene::SheetText() : video.texts[shown.text - 1];
+    const scene::StoryEnding* other = shown.ending == 0 ? nullptr : &video.endings[shown.ending - 1];
+    scene::SheetState state{
+        true, {}, other ? stretch(std::min(video.from, other->from), other->to) : stretch(video.from, video.to)};
+    state.hidden = other ? &other->hidden : &video.hidden;
     state.isSettled = shown.isSettled;
     return maker_.sheet(look, words, state);
 }

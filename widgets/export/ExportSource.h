@@ -54,7 +54,10 @@ public:
     /// The look of sheets with this many pixels; `usual` are the parts to show if none are chosen.
     [[nodiscard]] scene::SheetLook look(const QSize& pixels, const scene::Parts& usual) const;
     /// The sheet after this many events, for a still picture.
-    [[nodiscard]] scene::Sheet sheet(raft::EventIndex events, const scene::SheetLook& look);
+    [[nodiscard]] scene::Sheet sheet(raft::EventIndex events, const scene::SheetLook& look) {
+        return sheet(moment(events), look);
+    }
+    scene::Sheet sheet(const raft::Moment& moment, const scene::SheetLook& look);
     /// The same for a standalone picture. In a series, its own caption is its title and text; otherwise a space-time
     /// diagram shows the whole span.
     [[nodiscard]] scene::Sheet picture(const raft::Moment& moment, const scene::SheetLook& look, bool isSeries);
@@ -64,7 +67,11 @@ public:
     [[nodiscard]] scene::Sheet playingSheet(const scene::SheetLook& look, double speed);
     [[nodiscard]] scene::Sheet frame(const scene::Story& video, std::size_t number, const scene::SheetLook& look);
 
+    /// The moment that a frame shows.
+    [[nodiscard]] raft::Moment momentOf(const scene::Story& video, std::size_t number) const;
+
 private:
+    void goToLongestPartition();
     ExportSource(const raft::Scenario& scenario, const ExportSettings& settings);
     raft::Expected<void> open(const ExportProgress& progress);
     [[nodiscard]] scene::Stretch stretch(raft::EventIndex from, raft::EventIndex to) const;

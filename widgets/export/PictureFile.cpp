@@ -2,6 +2,7 @@
 #include "widgets/export/PictureFile.h"
 
 #include "widgets/charts/ChartsView.h"
+#include "widgets/export/FigureSheet.h"
 #include "widgets/export/SearchablePdf.h"
 #include "widgets/paint/SheetPainter.h"
 #include "widgets/scene/sheet/Figure.h"
@@ -192,23 +193,22 @@ PictureLayout layoutOf(ExportSource& source, const ExportSettings& settings, con
     for (const raft::Moment& moment : moments)
         content = content.united(scene::contentOf(source.picture(moment, layout.look, layout.isSeries)));
     layout.content = content;
-    const double ratio = content.height / content.width;
-    layout.form.pixels.setHeight(std::max(1, qRound(layout.form.pixels.width() * ratio)));
-    if (layout.form.paper)
-        layout.form.paper->setHeight(layout.form.paper->width() * ratio);
+    layout.form = fittedTo(layout.form, {{content.width, content.height}, {}, {}});
     return layout;
 }
 
 raft::Expected<QByteArray> pictureOf(ExportSource& source, const ExportSettings& settings, const PictureLayout& layout,
-                                     const raft::Moment& moment) {
+                                     const raft::Moment& moment, const ExportProgress& progress) {
     QByteArray content;
     const auto draw = [&] { content = chartsFile(source, layout.form, moment.events); };
     if (!settings.showsCharts) {
-        scene::Sheet sheet = source.picture(moment, layout.look, layout.isSeries);
-        if (layout.content)
-            sheet = scene::cropped(std::move(sheet), *layout.content);
+        const auto sheet = settings.handout ? panelsOf(source, settings, layout, progress)
+                                            : figureOf(source, settings, layout, moment);
+        if (!sheet)
+            return tl::unexpected(sheet.error());
+        const PictureForm form = settings.handout || settings.hasLegend ? fittedTo(layout.form, *sheet) : layout.form;
         const std::string title = layout.isSeries ? source.captionAt(moment) : source.title();
-        content = pictureFile(sheet, layout.form, title, &source.maker());
+        content = pictureFile(*sheet, form, title, &source.maker());
     } else if (QThread::currentThread() == qApp->thread()) {
         draw();
     } else {

@@ -45,8 +45,8 @@ struct PictureLayout {
 PictureLayout layoutOf(ExportSource& source, const ExportSettings& settings, const ExportFormat& format,
                        const std::vector<raft::Moment>& moments, bool isSeries);
 
-/// A moment of the run as a picture. Draws charts on the GUI thread.
+/// A moment of the run as a picture, or all key moments as its panels. Draws charts on the GUI thread.
 raft::Expected<QByteArray> pictureOf(ExportSource& source, const ExportSettings& settings, const PictureLayout& layout,
-                                     const raft::Moment& moment);
+                                     const raft::Moment& moment, const ExportProgress& progress);
 
 } // namespace raftarium

@@ -3,6 +3,7 @@
 
 #include "widgets/export/PageFile.h"
 #include "widgets/export/SearchablePdf.h"
+#include "widgets/export/VideoPlanning.h"
 #include "widgets/paint/PictureFont.h"
 #include "widgets/paint/SheetPainter.h"
 #include "widgets/scene/panels/Sentence.h"
@@ -98,9 +99,16 @@ public:
         const auto run = runText(source_, settings_.wholeRun);
         if (!run)
             return tl::unexpected(run.error());
-        std::vector<raft::EventIndex> moments = source_.captions();
-        if (moments.empty() || settings_.each == ExportEach::event)
-            moments = source_.notable();
+        std::vector<raft::Moment> moments;
+        if (settings_.each == ExportEach::event) {
+            for (const raft::EventIndex events : source_.notable())
+                moments.push_back(source_.moment(events));
+        } else if (const auto keys = keyMomentsOf(source_, settings_, progress)) {
+            for (const KeyMoment& each : *keys)
+                moments.push_back(each.moment);
+        } else {
+            return tl::unexpected(keys.error());
+        }
         if (moments.size() > kMostPrinted)
             return raft::failure("--from",
                                  {QT_TRANSLATE_NOOP("text", "the storyboard would have %1 pictures"),
@@ -120,7 +128,7 @@ public:
 
 private:
     /// False if it was cancelled.
-    bool paintPages(QPdfWriter& writer, const std::vector<raft::EventIndex>& moments, const ExportProgress& progress) {
+    bool paintPages(QPdfWriter& writer, const std::vector<raft::Moment>& moments, const ExportProgress& progress) {
         QPainter painter(&writer);
         paintGround(painter);
         paintTitle(painter, moments.size());
@@ -186,20 +194,23 @@ private:
         return tr("%1 s").arg(figureText(scene::secondsText(source_.timeline().history().timeAfter(events), 1'000)));
     }
 
-    void paintBoard(QPainter& painter, std::size_t number, raft::EventIndex events) {
+    void paintBoard(QPainter& painter, std::size_t number, const raft::Moment& moment) {
         const double top = kMargin + kRow * static_cast<double>(number % kRows);
         const double width = kWidth - 2 * kMargin;
         const double scale = width / look_.size.width;
         painter.save();
         painter.translate(kMargin, top);
         painter.scale(scale, scale);
-        paintSheet(painter, source_.sheet(events, look_), form_);
+        paintSheet(painter, source_.sheet(moment, look_), form_);
         painter.setPen(QPen(toQColor(look_.theme.line), 1));
         painter.setBrush(Qt::NoBrush);
         painter.drawRect(QRectF(0, 0, look_.size.width, look_.size.height));
         painter.restore();
         Column column(look_.theme, kMargin, top + look_.size.height * scale + 2, width);
-        column.add(tr("%1 · event %2").arg(seconds(events)).arg(events).toStdString(), {10, Weight::medium}, 1);
+        std::string when = tr("%1 · event %2").arg(seconds(moment.events)).arg(moment.events).toStdString();
+        if (source_.showsAllBranches() && moment.branch != raft::kMainBranch)
+            when += " · " + source_.timeline().tree().nameOf(moment.branch);
+        column.add(when, {10, Weight::medium}, 1);
         std::move(column).paint(painter, form_);
     }
 

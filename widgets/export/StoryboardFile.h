@@ -10,8 +10,8 @@ namespace raftarium {
 
 scene::SheetLook boardLook(const ExportSettings& settings);
 
-/// A PDF with a title page and a picture for each bookmark, or for each notable event if requested or if there are no
-/// bookmarks. The run is attached, so that the program can open the storyboard.
+/// A PDF with a title page and a picture for each key moment, or for each notable event if requested. The run is
+/// attached, so that the program can open the storyboard.
 raft::Expected<QByteArray> storyboardFile(ExportSource& source, const ExportSettings& settings,
                                           const ExportProgress& progress);
 

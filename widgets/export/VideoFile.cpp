@@ -3,6 +3,7 @@
 
 #include "raftcore/system/Files.h"
 #include "widgets/export/StagedFiles.h"
+#include "widgets/export/Subtitles.h"
 #include "widgets/export/VideoPlanning.h"
 #include "widgets/paint/SheetPainter.h"
 #include "widgets/paint/VideoPlanes.h"
@@ -111,6 +112,15 @@ public:
         const auto video = videoOf(source_, settings_, format_, progress_);
         if (!video)
             return tl::unexpected(video.error());
+        if (QLatin1String(format_.ending) == QLatin1String("vtt"))
+            return writeText(path, subtitlesOf(source_, *video, rate_));
+        // Chapters are a second stream, which scripts that set a pace have never had to expect.
+        const bool isPaced = hasOwnPace(settings_) && settings_.videoContent != VideoContent::story;
+        if (QLatin1String(format_.ending) == QLatin1String("mp4") && !isPaced) {
+            chapters_ = path + QStringLiteral(".chapters");
+            if (auto written = writeText(chapters_, chaptersOf(source_, *video, rate_)); !written)
+                return written;
+        }
         QSize size = settings_.size.value_or(format_.size);
         for (int tries = 1;; ++tries) {
             if (auto made = encode(*video, size, path); !made)
@@ -132,6 +142,12 @@ public:
 private:
     [[nodiscard]] bool goesOn() const { return progress_(share_); }
 
+    [[nodiscard]] raft::Expected<void> writeText(const QString& path, const QByteArray& text) const {
+        StreamedFile file(path, shown_);
+        file.add(text.toStdString());
+        return file.finish();
+    }
+
     [[nodiscard]] QStringList options(const QString& palette) const {
         const QString ending = QLatin1String(format_.ending);
         // Set on the frames themselves: since version 7, ffmpeg treats these options on the output as a request to
@@ -144,8 +160,10 @@ private:
         if (ending == QLatin1String("webm"))
             return optionsIn(kColors) +
                    optionsIn("-c:v libvpx-vp9 -crf 30 -b:v 0 -deadline realtime -cpu-used 6 -row-mt 1 -f webm");
-        return optionsIn(kColors) + optionsIn(kH264Encoders.at(h264Encoder_)) +
-               optionsIn("-movflags +faststart -f mp4");
+        const QStringList chapters =
+            optionsIn("-f ffmetadata -i") + QStringList(chapters_) + optionsIn("-map_metadata 1");
+        return (chapters_.isEmpty() ? QStringList() : chapters) + optionsIn(kColors) +
+               optionsIn(kH264Encoders.at(h264Encoder_)) + optionsIn("-movflags +faststart -f mp4");
     }
 
     raft::Expected<void> encode(const scene::Story& video, const QSize& size, const QString& path) {
@@ -223,6 +241,8 @@ private:
     const ExportProgress& progress_;
     int rate_;
     double share_ = 0;
+    /// The file from which ffmpeg reads them; empty for none.
+    QString chapters_;
     /// An index into kH264Encoders.
     std::size_t h264Encoder_ = 0;
     bool lacksEncoder_ = false;
@@ -239,7 +259,7 @@ QString howToEncode() {
 
 raft::Expected<void> writeVideo(ExportSource& source, const ExportSettings& settings, const ExportFormat& format,
                                 const QString& path, const QString& shown, const ExportProgress& progress) {
-    if (!canEncode())
+    if (QLatin1String(format.ending) != QLatin1String("vtt") && !canEncode())
         return raft::failure("ffmpeg", {QT_TRANSLATE_NOOP("text", "%1"), {howToEncode().toStdString()}});
     return VideoMaker(source, settings, format, shown, progress).write(path);
 }

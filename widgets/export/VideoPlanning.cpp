@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/export/VideoPlanning.h"
 
+#include "widgets/scene/picture/Joining.h"
 #include "widgets/text/Catalogue.h"
 
 #include <algorithm>
@@ -79,6 +80,7 @@ raft::Expected<scene::Story> story(ExportSource& source, const ExportSettings& s
     plan.title = source.title();
     plan.rate = rate;
     plan.speed = settings.speed;
+    plan.namesAll = !settings.videoContent;
     if (settings.length)
         plan.shortest = plan.longest = *settings.length;
     scene::Story made = scene::storyOf(source.timeline(), plan, pictureWords(), goesOn);
@@ -94,9 +96,39 @@ raft::Expected<scene::Story> story(ExportSource& source, const ExportSettings& s
     return made;
 }
 
-bool isStory(const ExportSource& source, const ExportSettings& settings) {
-    const bool isUsual = !hasOwnPace(settings) && !source.captions().empty();
-    return settings.videoContent ? *settings.videoContent == VideoContent::story : isUsual;
+bool isStory(const ExportSettings& settings) {
+    return settings.videoContent ? *settings.videoContent == VideoContent::story : !hasOwnPace(settings);
+}
+
+/// Appends the other branches if all are wanted, each from where it leaves its parent.
+raft::Expected<void> addEndings(ExportSource& source, const ExportSettings& settings, const ExportFormat& format,
+                                const ExportProgress& progress, scene::Story& video) {
+    for (const raft::BranchInfo& branch : source.timeline().tree().branches()) {
+        if (!source.showsAllBranches() || branch.id == raft::kMainBranch)
+            continue;
+        if (settings.length)
+            return raft::failure("--length",
+                                 QT_TRANSLATE_NOOP("text", "only a video of one branch can be fitted to a length"));
+        ExportSettings own = settings;
+        own.branch = branch.name;
+        own.from = own.preview = ExportPlace{branch.fork, 0};
+        own.to.reset();
+        own.ownTitle = pictureWords().say(
+            {QT_TRANSLATE_NOOP("text", "Back to this moment, for another ending: %1"), {branch.name}});
+        auto other = ExportSource::make(source.scenario(), own, progress).and_then([&](const auto& each) {
+            return videoOf(*each, own, format, progress);
+        });
+        if (!other)
+            return tl::unexpected(other.error());
+        video.endings.push_back({branch.id, other->from, other->to, std::move(other->hidden)});
+        for (scene::VideoFrame frame : other->frames) {
+            frame.text += frame.text > 0 ? video.texts.size() : 0;
+            frame.ending = video.endings.size();
+            video.frames.push_back(frame);
+        }
+        video.texts.insert(video.texts.end(), other->texts.begin(), other->texts.end());
+    }
+    return {};
 }
 
 } // namespace
@@ -106,7 +138,7 @@ raft::Expected<scene::Story> videoOf(ExportSource& source, const ExportSettings&
     const int rate = settings.rate.value_or(format.rate);
     const auto goesOn = [&] { return progress(0); };
     scene::Story video;
-    if (isStory(source, settings)) {
+    if (isStory(settings)) {
         auto planned = story(source, settings, rate, goesOn);
         if (!planned)
             return planned;
@@ -121,6 +153,8 @@ raft::Expected<scene::Story> videoOf(ExportSource& source, const ExportSettings&
         if (!hasOwnPace(settings) || settings.preview)
             addOpening(source, rate, video);
     }
+    if (auto added = addEndings(source, settings, format, progress, video); !added)
+        return tl::unexpected(added.error());
     if (!progress(0))
         return cancelled();
     if (video.frames.size() <= scene::kLongestVideo)
@@ -132,6 +166,37 @@ raft::Expected<scene::Story> videoOf(ExportSource& source, const ExportSettings&
         QT_TRANSLATE_NOOP(
             "text",
             "allowed: a higher speed, less time for each event, fewer frames per second, or a shorter stretch"));
+}
+
+raft::Expected<std::vector<KeyMoment>> keyMomentsOf(ExportSource& source, const ExportSettings& settings,
+                                                    const ExportProgress& progress) {
+    std::vector<KeyMoment> moments;
+    std::set<raft::BranchId> captioned;
+    for (const raft::Moment& moment : source.bookmarked()) {
+        moments.push_back({moment, source.captionAt(moment)});
+        captioned.insert(moment.branch);
+    }
+    if (captioned.size() == (source.showsAllBranches() ? source.timeline().tree().branches().size() : 1))
+        return moments;
+    ExportSettings usual;
+    usual.from = settings.from;
+    const auto video = videoOf(source, usual, *formatOf(QStringLiteral("a.gif")), progress);
+    if (!video)
+        return tl::unexpected(video.error());
+    for (std::size_t i = 1; i < video->frames.size(); ++i) {
+        const scene::VideoFrame& frame = video->frames[i];
+        const raft::Moment moment = source.momentOf(*video, i);
+        const bool isTitle = frame.ending != video->frames[i - 1].ending;
+        if (isTitle || frame.text == video->frames[i - 1].text || captioned.contains(moment.branch))
+            continue;
+        const std::string& text = video->texts[frame.text - 1].main;
+        if (moments.empty() || moments.back().moment != moment)
+            moments.push_back({moment, text});
+        else if (moments.back().text != text)
+            moments.back().text = scene::beforeSentence(moments.back().text, text, pictureWords());
+    }
+    std::ranges::stable_sort(moments, {}, [](const KeyMoment& each) { return each.moment.branch; });
+    return moments;
 }
 
 } // namespace raftarium

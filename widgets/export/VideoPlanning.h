@@ -11,4 +11,14 @@ namespace raftarium {
 raft::Expected<scene::Story> videoOf(ExportSource& source, const ExportSettings& settings, const ExportFormat& format,
                                      const ExportProgress& progress);
 
+/// A moment that is worth a picture of its own.
+struct KeyMoment {
+    raft::Moment moment;
+    std::string text;
+};
+
+/// The bookmarks; of a branch without any, the moments that its story names.
+raft::Expected<std::vector<KeyMoment>> keyMomentsOf(ExportSource& source, const ExportSettings& settings,
+                                                    const ExportProgress& progress);
+
 } // namespace raftarium

@@ -211,7 +211,7 @@ TEST_F(ExportingTest, TheNameFollowsWhatIsChosen) {
     chooseKind(*dialog, 2);
     auto* each = dialog->findChild<QComboBox*>(QStringLiteral("each"));
     each->setFocus();
-    QTest::keyClick(each, Qt::Key_End);
+    QTest::keyClick(each, Qt::Key_Down);
     EXPECT_EQ(fileOf(*dialog), path("lecture-%d.png"));
     QTest::keyClick(each, Qt::Key_Home);
     EXPECT_EQ(fileOf(*dialog), path("lecture.png"));
@@ -232,6 +232,7 @@ TEST_F(ExportingTest, AVideoHasATargetPresetThatCanBeChanged) {
     EXPECT_EQ(settings().size, QSize(1920, 1080));
     press("video", Qt::Key_End);
     press("video", Qt::Key_Up);
+    press("video", Qt::Key_Up);
     EXPECT_EQ(fileOf(*dialog), path("a.gif"));
     EXPECT_EQ(settings().size, QSize(960, 540));
     EXPECT_EQ(settings().rate, 12);
@@ -251,6 +252,9 @@ TEST_F(ExportingTest, TheDialogShowsAVideosDurationAndAcceptsAnother) {
     chooseKind(*dialog, 1);
     auto* length = dialog->findChild<QDoubleSpinBox*>(QStringLiteral("length"));
     ASSERT_NE(length, nullptr);
+    auto* content = dialog->findChild<QComboBox*>("telling");
+    EXPECT_EQ(content->currentText(), "Story") << "also without captions";
+    QTest::keyClick(content, Qt::Key_Down);
     ASSERT_TRUE(tests::eventually([length] { return length->value() > 0; }));
     const double before = length->value();
     auto* pace = dialog->findChild<QComboBox*>(QStringLiteral("pace"));
@@ -376,6 +380,22 @@ TEST_F(ExportingTest, AnExportCanBeCancelledAndLeavesNothing) {
     ASSERT_TRUE(tests::eventually([progress] { return progress->isVisible() && progress->value() > 0; }));
     delete dialog;
     EXPECT_TRUE(tests::eventually([this] { return left().isEmpty(); }));
+}
+
+TEST_F(ExportingTest, TheDialogTakesATitleAndRemembersOnlyChanges) {
+    SKIP_WITHOUT("ffmpeg");
+    electLeader();
+    const QPointer<QDialog> dialog = openDialog("raft.html");
+    chooseKind(*dialog, 1);
+    QTest::keyClick(dialog->findChild<QComboBox*>("video"), Qt::Key_End);
+    QTest::keyClicks(dialog->findChild<QLineEdit*>("exportTitle"), "Week 3");
+    pressExport(*dialog);
+    ASSERT_TRUE(tests::eventually([&] { return !dialog || !dialog->isVisible(); }));
+
+    QFile subtitles(path("week-3.vtt"));
+    ASSERT_TRUE(subtitles.open(QIODevice::ReadOnly));
+    EXPECT_TRUE(subtitles.readAll().contains("\nWeek 3\n"));
+    EXPECT_EQ(Settings().lastExport().keys().join(' ').toStdString(), "file frame kind rate source title video");
 }
 
 TEST_F(ExportingTest, AFileIsReplacedOnlyWhenTheUserAgrees) {

@@ -38,7 +38,7 @@ protected:
         return layoutOf(*source, settings, *formatOf(QStringLiteral("a.svg")), moments, isSeries);
     }
     std::string svgOf(const raft::Moment& moment, const PictureLayout& layout) {
-        return pictureOf(*source, settings, layout, moment)->toStdString();
+        return pictureOf(*source, settings, layout, moment, [](double) { return true; })->toStdString();
     }
 
     [[nodiscard]] raft::Moment end() const { return source->moment(source->to()); }

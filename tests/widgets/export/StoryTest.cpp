@@ -1,11 +1,18 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/files/ScenarioFile.h"
+#include "raftcore/history/scenario/Recording.h"
+#include "raftcore/simulation/actions/ClientActions.h"
+#include "raftcore/simulation/actions/NetworkActions.h"
+#include "raftcore/simulation/actions/ServerActions.h"
+#include "tests/Sizes.h"
 #include "widgets/export/VideoPlanning.h"
 #include "widgets/shipped/Shipped.h"
 
 #include <gtest/gtest.h>
 
+#include <QRegularExpression>
 #include <algorithm>
+#include <random>
 
 // Videos that narrate a run with its captions.
 
@@ -43,12 +50,33 @@ protected:
     [[nodiscard]] std::vector<double> stays() const {
         std::vector<double> found(video.texts.size(), 0);
         for (const scene::VideoFrame& frame : video.frames)
-            found.at(frame.text - 1) += 1.0 / kRate;
+            found.at(frame.text - 1) += frame.isSilent ? 0 : 1.0 / kRate;
         return found;
     }
     [[nodiscard]] bool says(const std::string& text) const {
         return std::any_of(video.texts.begin(), video.texts.end(),
                            [&text](const scene::SheetText& each) { return each.main == text; });
+    }
+
+    /// Holds what a text says about leaders, crashes and links against the cluster, and counts those claims.
+    static int checkedClaims(const std::string& text, const raft::Cluster& cluster) {
+        static const QRegularExpression claim(
+            R"(S(\d) (?:(?:leads|becomes leader of) term (\d+)|(stops|crashed)|restarts)|(is partitioned)|All links work)");
+        int count = 0;
+        for (const auto& found : claim.globalMatch(QString::fromStdString(text))) {
+            ++count;
+            if (!found.hasCaptured(1)) {
+                EXPECT_EQ(cluster.network().hasCuts(), found.hasCaptured(4)) << text;
+                continue;
+            }
+            const raft::Host& host = *cluster.findHost(found.captured(1).toUInt());
+            const raft::ServerState& state = host.server.state();
+            EXPECT_EQ(host.stopped, found.hasCaptured(3)) << text;
+            EXPECT_TRUE(!found.hasCaptured(2) || (state.role == raft::Role::leader &&
+                                                  state.persistent.currentTerm == found.captured(2).toUInt()))
+                << text;
+        }
+        return count;
     }
 
     raft::Scenario run;
@@ -58,8 +86,10 @@ protected:
 };
 
 TEST_F(StoryTest, EveryShippedScenarioTakesTwentyToFortySeconds) {
+    ExportSettings chosen;
+    chosen.videoContent = VideoContent::story;
     for (const QString& name : shippedScenarios()) {
-        open(*shippedScenario(name));
+        open(*shippedScenario(name), chosen);
         EXPECT_GE(seconds(), 19.9) << name.toStdString();
         EXPECT_LE(seconds(), 40.1) << name.toStdString();
     }
@@ -131,6 +161,8 @@ TEST_F(StoryTest, ItEndsWithTheOutcome) {
     EXPECT_EQ(video.texts.back().below, "S3 leads term 2. Committed: x=1, x=2. Lost: x=9.");
     open("deaf-leader");
     EXPECT_EQ(video.texts.back().below, "S1 leads term 1. Not committed: x=1.");
+    open("log-compaction");
+    EXPECT_NE((video.texts.back().main + video.texts.back().below).find("Committed up to index"), std::string::npos);
     open("half-is-enough");
     EXPECT_EQ(video.texts.back().below, "Election Safety is broken.");
     open("needless-snapshots");
@@ -178,17 +210,63 @@ TEST_F(StoryTest, ItHasExactlyTheLengthThatIsAskedFor) {
     EXPECT_NE(planned.error().message().find("allowed: "), std::string::npos);
 }
 
-TEST_F(StoryTest, ARunWithoutCaptionsIsNarratedPerEventUnlessAStoryIsRequested) {
-    open(plainRun());
-    EXPECT_EQ(video.texts.size(), 1U) << "the title";
-    EXPECT_GT(std::count_if(video.frames.begin(), video.frames.end(), [](const auto& each) { return each.text == 0; }),
-              100);
-    ExportSettings chosen;
-    chosen.videoContent = VideoContent::story;
-    open(plainRun(), chosen);
-    EXPECT_TRUE(std::all_of(video.frames.begin(), video.frames.end(), [](const auto& each) { return each.text > 0; }));
-    const auto stops = [](const scene::SheetText& text) { return text.main.ends_with(" stops"); };
-    EXPECT_TRUE(std::any_of(video.texts.begin(), video.texts.end(), stops));
+TEST_F(StoryTest, RandomRunsNameEveryActionAndSayNothingFalse) {
+    using namespace raft::action;
+    int claims = 0;
+    for (std::uint32_t seed = 1; seed <= tests::runsHere(60); ++seed) {
+        SCOPED_TRACE("seed " + std::to_string(seed));
+        std::mt19937 random(seed);
+        raft::Timeline made(raft::ClusterConfiguration::ofSize(5, seed));
+        for (int i = 0; i < 12; ++i) {
+            made.seek(made.moment().events + random() % 3 * 25);
+            const auto server = static_cast<raft::ServerId>(1 + random() % 5);
+            const std::array<raft::Action, 6> actions{
+                Stop{server},          Restart{server}, Timeout{server},
+                Partition{{{server}}}, HealAll{},       Submit{*raft::Command::parse("set x 1"), server}};
+            if (const raft::Action& action = actions[random() % actions.size()]; made.present().check(action)) {
+                ASSERT_TRUE(made.act(action));
+            }
+        }
+        open(raft::recordingOf(made));
+        raft::Timeline& timeline = source->timeline();
+        std::map<raft::EventIndex, double> told;
+        const std::vector<double> stay = stays();
+        for (std::size_t i = 1; i < video.frames.size(); ++i) {
+            const scene::VideoFrame& frame = video.frames[i];
+            if (frame.text != video.frames[i - 1].text)
+                told[frame.events] = stay[frame.text - 1];
+            timeline.seek(frame.events);
+            claims += frame.isSilent ? 0 : checkedClaims(video.texts[frame.text - 1].main, timeline.present());
+        }
+        for (raft::EventIndex event = 0; event < source->to(); ++event) {
+            const bool isKey =
+                (timeline.history().record(event).marks & (raft::mark::kAction | raft::mark::kLeader)) != 0;
+            EXPECT_GE(told[event + 1], isKey ? 1.45 : 0) << "event " << event;
+        }
+    }
+    EXPECT_GT(claims, 0);
+}
+
+TEST_F(StoryTest, TheCaptionsOfFigure8EndWhenTheyAreOvertaken) {
+    for (const auto content : {std::optional<VideoContent>(), std::optional(VideoContent::story)}) {
+        ExportSettings chosen;
+        chosen.videoContent = content;
+        open("figure-8", chosen);
+        int claims = 0;
+        for (const scene::VideoFrame& frame : video.frames) {
+            source->timeline().seek(frame.events);
+            claims +=
+                frame.isSilent ? 0 : checkedClaims(video.texts[frame.text - 1].main, source->timeline().present());
+        }
+        EXPECT_GT(claims, 100);
+        EXPECT_EQ(source->captionAt(source->momentOf(video, 0)).substr(0, 3), "(c)") << "which the title is about";
+    }
+}
+
+TEST_F(StoryTest, RandomFaultsAreNotTakenForActionsOfTheUser) {
+    open(*raft::readScenario(R"({"format": "raftarium", "version": "1.0", "cluster": {"servers": 5, "seed": 3,
+        "weather": "storm"}, "actions": [{"at": 20000, "do": "expect", "servers": "all"}]})"));
+    EXPECT_LT(video.texts.size(), source->timeline().history().actions().size());
 }
 
 TEST_F(StoryTest, TheOldOptionsGiveWhatTheyGave) {

@@ -41,6 +41,7 @@ const std::array kVideos{
         QT_TRANSLATE_NOOP("raftarium::ExportChoices", "README: GIF below 10 MB"), "gif", {960, 540}, 12, kForReadme},
     VideoPreset{
         QT_TRANSLATE_NOOP("raftarium::ExportChoices", "README: MP4 below 10 MB"), "mp4", {1280, 720}, 30, kForReadme},
+    VideoPreset{QT_TRANSLATE_NOOP("raftarium::ExportChoices", "Subtitles: VTT"), "vtt", {1920, 1080}, 30, 0},
 };
 /// The sizes of a video, in pixels: landscape, square and portrait.
 constexpr std::array kFrames{QSize(1920, 1080), QSize(3840, 2160), QSize(1280, 720),
@@ -63,6 +64,9 @@ constexpr int kKey = Qt::UserRole + 1;
 constexpr int kSpaceTime = 3;
 /// The row in the list of moments that takes all branches.
 constexpr int kAllBookmarks = 3;
+/// The rows for one figure with panels, and for slides instead of a storyboard.
+constexpr int kAsPanels = 4;
+constexpr int kAsSlides = 2;
 /// The row in the list of themes that is for paper.
 constexpr int kOnPaper = 3;
 
@@ -110,6 +114,7 @@ ExportChoices::ExportChoices(const Session& session, const ViewState& view, QWid
     for (const QCheckBox* box : findChildren<QCheckBox*>())
         connect(box, &QCheckBox::toggled, this, &ExportChoices::applyChoices);
     setKind(kind_);
+    usual_ = chosen();
 }
 
 /// Puts a field into the row, with its label above it.
@@ -164,11 +169,13 @@ void ExportChoices::addFields() {
                           tr("Stage, captions and logs")},
                          {Kind::picture});
     each_ = addChoice("each", tr("Which moment"),
-                      {tr("This moment"), tr("Each bookmark"), tr("Each event"), tr("Each bookmark of all branches")},
+                      {tr("This moment"), tr("Each bookmark"), tr("Each event"), tr("Each bookmark of all branches"),
+                       tr("All bookmarks in one figure")},
                       {Kind::picture});
     size_ = addChoice("size", tr("Size"), {}, {Kind::picture});
-    boards_ =
-        addChoice("boards", tr("A picture for"), {tr("Each bookmark"), tr("Each notable event")}, {Kind::storyboard});
+    boards_ = addChoice("boards", tr("A picture for"),
+                        {tr("Each bookmark"), tr("Each notable event"), tr("Each bookmark, as slides in 16:9")},
+                        {Kind::storyboard});
     data_ = addChoice("data", tr("Content"),
                       {tr("Events, as a table"), tr("Events, as JSON Lines"), tr("Client operations, as a table"),
                        tr("The final state"), tr("Servers' states, as JSON Lines"), tr("A log for ShiViz"),
@@ -202,6 +209,8 @@ void ExportChoices::addChecks() {
     pauses_ = addCheck("pauses", tr("Pause at captions"), true, {Kind::video});
     outlines_ = addCheck("outlines", tr("Text as outlines"), false, {Kind::picture});
     outlines_->setToolTip(tr("Looks the same in every program, but can no longer be searched or changed"));
+    legend_ = addCheck("withLegend", tr("Legend"), false, {Kind::picture});
+    branches_ = addCheck("allBranches", tr("Show all branches"), false, {});
     acts_ = addCheck("acts", tr("The reader may stop servers and submit commands"), true, {Kind::page});
     whole_ =
         addCheck("whole", tr("Include all branches, and what comes after “To”"), true, {Kind::page, Kind::storyboard});
@@ -232,7 +241,6 @@ void ExportChoices::fillMoments() {
     if (from_->count() == 1) {
         rowOf(*each_, 1).setEnabled(false);
         rowOf(*each_, kAllBookmarks).setEnabled(false);
-        videoContent_->setCurrentIndex(1);
         pauses_->setEnabled(false);
         pauses_->setToolTip(tr("There are no captions"));
     }
@@ -251,14 +259,24 @@ QVariantMap ExportChoices::chosen() const {
         all[box->objectName()] = box->isChecked();
     if (pace_->currentIndex() == kByLength)
         all[length_->objectName()] = length_->value();
+    // A preset and a format set other fields, whose usual values are then choices, too.
+    QStringList kept;
+    if (video_->currentIndex() > 0)
+        kept += {frame_->objectName(), rate_->objectName()};
+    if (picture_->currentIndex() > 0)
+        kept += outlines_->objectName();
+    for (auto each = usual_.begin(); each != usual_.end(); ++each) {
+        if (all.value(each.key()) == each.value() && !kept.contains(each.key()))
+            all.remove(each.key());
+    }
     return all;
 }
 
 void ExportChoices::choose(const QVariantMap& before) {
-    const bool hasCaptions = pauses_->isEnabled();
+    // Earlier versions kept every choice, so their "Everything" may never have been chosen.
+    const bool isOlder = before.value(data_->objectName()) == usual_.value(data_->objectName());
     const auto choose = [&](QComboBox* box) {
-        // A run without captions is exported as a story only if the user chooses that.
-        if (box == videoContent_ && !hasCaptions)
+        if (box == videoContent_ && isOlder)
             return;
         const QVariant value = before.value(box->objectName());
         const bool isMoment = value.typeId() == QMetaType::QString && !value.toString().isEmpty();
@@ -319,7 +337,18 @@ void ExportChoices::showLength(double seconds) {
     length_->setValue(seconds);
 }
 
+bool ExportChoices::offersBranches() const {
+    return session_.branches().size() > 1 &&
+           (kind_ == Kind::video || (kind_ == Kind::storyboard && boards_->currentIndex() != 1) ||
+            (kind_ == Kind::picture && each_->currentIndex() == kAsPanels));
+}
+
 void ExportChoices::applyChoices() {
+    branches_->setVisible(offersBranches());
+    for (QComboBox* moments : {from_, to_, preview_})
+        moments->setEnabled(!offersBranches() || !branches_->isChecked());
+    if (kind_ == Kind::storyboard)
+        whole_->setVisible(boards_->currentIndex() != kAsSlides);
     if (kind_ == Kind::picture) {
         outlines_->setVisible(picture_->currentIndex() > 0);
         for (const QComboBox* moments : {from_, to_})
@@ -372,7 +401,9 @@ scene::Layout ExportChoices::chosenLayout() const {
     return entryOf(*layout_, std::array{view_.options().layout, scene::Layout::ring, scene::Layout::rows});
 }
 
-bool ExportChoices::isSeries() const { return kind_ == Kind::picture && each_->currentIndex() > 0; }
+bool ExportChoices::isSeries() const {
+    return kind_ == Kind::picture && each_->currentIndex() > 0 && each_->currentIndex() != kAsPanels;
+}
 
 ExportSettings ExportChoices::settings() const {
     ExportSettings settings;
@@ -403,6 +434,13 @@ ExportSettings ExportChoices::settings() const {
             entryOf(*data_, std::array{ExportContent::events, ExportContent::events, ExportContent::clients,
                                        ExportContent::events, ExportContent::states, ExportContent::events,
                                        ExportContent::etcd});
+    if (kind_ == Kind::storyboard && boards_->currentIndex() == kAsSlides)
+        settings.handout = Handout::slides;
+    // The moments are those of the shown branch.
+    if (offersBranches() && branches_->isChecked()) {
+        settings.branch = kAllBranches;
+        settings.from = settings.to = settings.preview = std::nullopt;
+    }
     return settings;
 }
 
@@ -418,6 +456,8 @@ void ExportChoices::fillVideo(ExportSettings& settings) const {
         settings.eventTakes = 0.5 * pace_->currentIndex();
     if (!pauses_->isChecked() && settings.videoContent == VideoContent::everything)
         settings.captionPause = 0;
+    if (settings.videoContent == VideoContent::story && !settings.length)
+        settings.videoContent.reset();
     settings.parts = scene::Parts{Part::stage, Part::sentence};
     for (const auto& [check, part] :
          {std::pair{logs_, Part::logs}, {strip_, Part::strip}, {spaceTime_, Part::spaceTime}}) {
@@ -446,11 +486,14 @@ void ExportChoices::fillPicture(ExportSettings& settings) const {
         settings.size = size_->currentData().toSize();
     if (picture_->currentIndex() > 0)
         settings.text = outlines_->isChecked() ? TextForm::outlines : TextForm::letters;
+    settings.hasLegend = legend_->isChecked();
+    if (each_->currentIndex() == kAsPanels)
+        settings.handout = Handout::figure;
     if (content_->currentIndex() == kSpaceTime && !isSeries())
         return;
     const ExportPlace present{session_.events(), session_.cluster().now()};
-    settings.from = isSeries() ? ExportPlace{0, 0} : present;
-    settings.to = isSeries() ? ExportPlace{session_.shown(), 0} : present;
+    settings.from = each_->currentIndex() > 0 ? ExportPlace{0, 0} : present;
+    settings.to = each_->currentIndex() > 0 ? ExportPlace{session_.shown(), 0} : present;
 }
 
 } // namespace raftarium

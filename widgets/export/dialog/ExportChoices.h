@@ -33,8 +33,8 @@ public:
     [[nodiscard]] bool isSeries() const;
     /// The chosen settings, without title and source.
     [[nodiscard]] ExportSettings settings() const;
-    /// All choices, by field name. Moments are stored by their meaning, so "the end" is still the end after the run has
-    /// grown.
+    /// The choices that differ from the usual ones, by field name. Moments are stored by their meaning, so "the end" is
+    /// still the end after the run has grown.
     [[nodiscard]] QVariantMap chosen() const;
     /// Restores these choices, where they still exist.
     void choose(const QVariantMap& before);
@@ -57,6 +57,7 @@ private:
     QCheckBox* addCheck(const char* name, const QString& label, bool isChecked, const std::vector<ExportKind>& kinds);
     void addFields();
     void addChecks();
+    [[nodiscard]] bool offersBranches() const;
     void fillMoments();
     void addMoment(const QString& words, raft::EventIndex events, const QString& key);
     void applyFormat();
@@ -96,6 +97,10 @@ private:
     QCheckBox* outlines_ = nullptr;
     QCheckBox* acts_ = nullptr;
     QCheckBox* whole_ = nullptr;
+    QCheckBox* branches_ = nullptr;
+    QCheckBox* legend_ = nullptr;
+    /// All choices as the dialog opens without earlier ones.
+    QVariantMap usual_;
 };
 
 } // namespace raftarium

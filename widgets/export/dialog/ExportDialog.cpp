@@ -99,7 +99,7 @@ ExportDialog::ExportDialog(Session& session, const ViewState& view, RunMaker run
     const std::array<std::pair<QString, QString>, 5> all{{{tr("Web page"), tr("one file, runs in any current browser")},
                                                           {tr("Video"), tr("MP4, WebM or GIF, up to 4K")},
                                                           {tr("Picture"), tr("SVG, PDF or PNG")},
-                                                          {tr("Storyboard"), tr("PDF, a picture for each bookmark")},
+                                                          {tr("Storyboard"), tr("PDF, to print or as slides")},
                                                           {tr("Data"), tr("events, clients, final state")}}};
     for (const auto& [name, words] : all) {
         auto* item = new QListWidgetItem(name, kinds_);
@@ -110,7 +110,7 @@ ExportDialog::ExportDialog(Session& session, const ViewState& view, RunMaker run
     grid->setContentsMargins(18, 18, 18, 14);
     grid->setSpacing(14);
     frame_->setAccessibleName(tr("Moment of the video"));
-    grid->addWidget(kinds_, 0, 0, 3, 1);
+    grid->addLayout(makeTitle(), 0, 0, 3, 1);
     grid->addWidget(preview_, 0, 1);
     grid->addWidget(frame_, 1, 1);
     grid->addWidget(choices_, 2, 1);
@@ -147,6 +147,26 @@ void ExportDialog::resizeEvent(QResizeEvent* event) {
     QDialog::resizeEvent(event);
 }
 
+/// The title stands below the kinds, where it takes no room from the preview.
+QLayout* ExportDialog::makeTitle() {
+    ownTitle_ = named("exportTitle", new QLineEdit(title_));
+    ownTitle_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    ownTitle_->setMaxLength(200);
+    ownTitle_->setCursorPosition(0);
+    auto* label = new QLabel(tr("Title"));
+    label->setBuddy(ownTitle_);
+    // The file is named after the title until the user names it otherwise.
+    connect(ownTitle_, &QLineEdit::textEdited, this, [this, name = fileNameFor(title_)](const QString& title) mutable {
+        const QFileInfo file(path());
+        if (file.completeBaseName().remove(QStringLiteral("-%d")) == std::exchange(name, fileNameFor(title)))
+            path_->setText(file.dir().filePath(name + u'.' + file.suffix()));
+        renew();
+    });
+    QVBoxLayout* column = makeColumn(nullptr, {}, 4);
+    addWidgets(*column, {kinds_, label, ownTitle_});
+    return column;
+}
+
 QLayout* ExportDialog::makeFoot() {
     auto* foot = new QHBoxLayout;
     path_->setAccessibleName(tr("File"));
@@ -172,6 +192,8 @@ QLayout* ExportDialog::makeFoot() {
 ExportSettings ExportDialog::settings() const {
     ExportSettings settings = choices_->settings();
     settings.title = title_.toStdString();
+    if (ownTitle_->isModified())
+        settings.ownTitle = ownTitle_->text().simplified().toStdString();
     settings.source = file_;
     return settings;
 }
@@ -206,8 +228,8 @@ void ExportDialog::renew() {
     preview_->show(format, settings());
     const ExportKind kind = choices_->kind();
     const QString missing = whatIsMissingFor(kind);
-    const bool hasPlan = kind == ExportKind::video || kind == ExportKind::page ||
-                         (kind == ExportKind::picture && !settings().showsCharts);
+    const bool hasPlan = settings().handout == Handout::slides || kind == ExportKind::video ||
+                         kind == ExportKind::page || (kind == ExportKind::picture && !settings().showsCharts);
     plan_.reset();
     frame_->setVisible(kind == ExportKind::video);
     frame_->setEnabled(false);
@@ -244,6 +266,8 @@ QVariantMap ExportDialog::chosen() const {
     QVariantMap all = choices_->chosen();
     all[QStringLiteral("kind")] = kinds_->currentRow();
     all[QStringLiteral("file")] = path();
+    if (ownTitle_->isModified())
+        all[QStringLiteral("title")] = ownTitle_->text();
     return all;
 }
 
@@ -256,6 +280,8 @@ void ExportDialog::choose(const QVariantMap& before) {
 
 void ExportDialog::repeat(const QVariantMap& before) {
     choose(before);
+    ownTitle_->setText(before.value(QStringLiteral("title"), title_).toString());
+    ownTitle_->setModified(before.contains(QStringLiteral("title")));
     path_->setText(before.value(QStringLiteral("file")).toString());
     run();
 }
@@ -324,7 +350,7 @@ void ExportDialog::end(const QStringList& files, const QString& problem) {
 /// During an export, only Cancel is enabled.
 void ExportDialog::setBusy(bool isBusy) {
     auto* browse = findChild<QWidget*>(QStringLiteral("browse"));
-    for (QWidget* each : std::initializer_list<QWidget*>{kinds_, choices_, path_, browse})
+    for (QWidget* each : std::initializer_list<QWidget*>{kinds_, ownTitle_, choices_, path_, browse})
         each->setEnabled(!isBusy);
     export_->setEnabled(!isBusy && whatIsMissingFor(choices_->kind()).isEmpty());
     // Make room for the remaining time.

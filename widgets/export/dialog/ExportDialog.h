@@ -60,6 +60,7 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
+    QLayout* makeTitle();
     QLayout* makeFoot();
     void renew();
     void renameFile();
@@ -82,6 +83,7 @@ private:
     QSlider* frame_;
     /// The plan that the exact preview shows, once there is one.
     std::shared_ptr<PlannedExport> plan_;
+    QLineEdit* ownTitle_ = nullptr;
     QLineEdit* path_;
     QLabel* news_;
     QProgressBar* progress_;

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/export/dialog/ExportPlanner.h"
 
+#include "widgets/export/FigureSheet.h"
 #include "widgets/export/PageFile.h"
 #include "widgets/export/PictureFile.h"
+#include "widgets/export/SlidesFile.h"
 #include "widgets/export/VideoPlanning.h"
 #include "widgets/export/dialog/ExportJob.h"
-#include "widgets/scene/sheet/Figure.h"
 #include "widgets/text/Catalogue.h"
 
 // Runs the export's own steps, up to the first picture.
@@ -18,14 +19,18 @@ namespace {
 /// times a second.
 constexpr int kSettling = 120;
 
-scene::Sheet pictureIn(PlannedExport& plan) {
+raft::Expected<scene::Sheet> pictureIn(PlannedExport& plan, const ExportProgress& goesOn) {
     ExportSource& source = *plan.source;
+    if (plan.settings.handout == Handout::slides)
+        return keyMomentsOf(source, plan.settings, goesOn).map([&source](const std::vector<KeyMoment>& all) {
+            return all.empty() ? scene::Sheet() : slideOf(source, all.front().moment, all.front().text);
+        });
     const std::vector<raft::Moment> captions = source.bookmarked();
     const bool hasCaptions = plan.isSeries && plan.settings.each == ExportEach::bookmark && !captions.empty();
     const std::vector<raft::Moment> moments = hasCaptions ? captions : std::vector{source.moment(source.to())};
     const PictureLayout layout = layoutOf(source, plan.settings, plan.format, moments, plan.isSeries);
-    scene::Sheet sheet = source.picture(moments.front(), layout.look, layout.isSeries);
-    return layout.content ? scene::cropped(std::move(sheet), *layout.content) : sheet;
+    return plan.settings.handout ? panelsOf(source, plan.settings, layout, goesOn)
+                                 : figureOf(source, plan.settings, layout, moments.front());
 }
 
 /// A page as it opens in a frame of the usual size.
@@ -55,7 +60,10 @@ QString complete(PlannedExport& plan, const ExportProgress& goesOn) {
             return exportErrorText(video.error());
         plan.video = std::move(*video);
     } else {
-        plan.sheet = pictureIn(plan);
+        auto sheet = pictureIn(plan, goesOn);
+        if (!sheet)
+            return exportErrorText(sheet.error());
+        plan.sheet = std::move(*sheet);
     }
     return {};
 }

@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "widgets/export/FigureSheet.h"
+
+#include "widgets/export/VideoPlanning.h"
+#include "widgets/paint/PictureFont.h"
+#include "widgets/scene/panels/Legend.h"
+#include "widgets/scene/picture/Sketch.h"
+#include "widgets/scene/sheet/Figure.h"
+#include "widgets/text/Catalogue.h"
+
+namespace raftarium {
+
+static void addMarksOf(const scene::Sheet& sheet, const raft::Cluster& cluster, scene::LegendMarks& marks) {
+    for (const scene::PlacedPicture& each : sheet.parts) {
+        if (each.part == scene::Part::stage || each.part == scene::Part::logs)
+            marks.merge(scene::marksIn(each.picture, cluster));
+    }
+}
+
+static scene::Sheet withLegend(scene::Sheet sheet, const scene::LegendMarks& marks, const scene::Theme& theme) {
+    if (marks.empty())
+        return sheet;
+    scene::Picture legend = scene::legendOf(marks, {sheet.size, theme, pictureMeasure(), pictureWords()});
+    const scene::Rect place{0, sheet.size.height, sheet.size.width, legend.size.height};
+    sheet.parts.push_back({scene::Part::captions, place, std::move(legend)});
+    sheet.size.height = place.bottom();
+    return sheet;
+}
+
+scene::Sheet figureOf(ExportSource& source, const ExportSettings& settings, const PictureLayout& layout,
+                      const raft::Moment& moment) {
+    scene::Sheet sheet = source.picture(moment, layout.look, layout.isSeries);
+    scene::LegendMarks marks;
+    if (settings.hasLegend)
+        addMarksOf(sheet, source.timeline().present(), marks);
+    if (layout.content)
+        sheet = scene::cropped(std::move(sheet), *layout.content);
+    return withLegend(std::move(sheet), marks, layout.look.theme);
+}
+
+raft::Expected<scene::Sheet> panelsOf(ExportSource& source, const ExportSettings& settings, const PictureLayout& layout,
+                                      const ExportProgress& progress) {
+    constexpr std::size_t kLetters = 26;
+    constexpr double kPanelGap = 10;
+    constexpr raft::Index kShortLog = 4;
+    const auto moments = keyMomentsOf(source, settings, progress);
+    if (!moments)
+        return tl::unexpected(moments.error());
+    if (moments->size() > kLetters)
+        return raft::failure(
+            "--from", {QT_TRANSLATE_NOOP("text", "these would be %1 pictures"), {std::to_string(moments->size())}},
+            {QT_TRANSLATE_NOOP("text", "allowed: at most %1; show a shorter stretch"), {std::to_string(kLetters)}});
+    raft::Index longest = 0;
+    std::size_t servers = 1;
+    for (const KeyMoment& each : *moments) {
+        source.go(each.moment);
+        servers = std::max(servers, source.timeline().present().hosts().size());
+        for (const raft::Host& host : source.timeline().present().hosts())
+            longest = std::max(longest, host.server.state().persistent.log.lastIndex());
+    }
+    scene::SheetLook look = layout.look;
+    const double least = look.options.hasRows() && longest <= kShortLog ? 255 : 400;
+    const std::size_t columns =
+        std::max<std::size_t>(1, std::min(moments->size(), static_cast<std::size_t>(look.size.width / least)));
+    look.size.width /= static_cast<double>(columns);
+    look.size.height = look.options.hasRows() ? 70 + 44 * static_cast<double>(servers) : 400;
+
+    const scene::Font font{14, scene::Weight::semiBold};
+    const bool isLettered = std::ranges::all_of(
+        *moments, [](const KeyMoment& each) { return each.text.starts_with('(') || each.text.starts_with("（"); });
+    scene::Sketch sketch(look.theme, pictureMeasure());
+    scene::LegendMarks marks;
+    scene::Point corner;
+    double bottom = 0;
+    for (std::size_t i = 0; i < moments->size(); ++i) {
+        const KeyMoment& each = (*moments)[i];
+        corner = i % columns == 0 ? scene::Point{0, bottom} : corner + scene::Point{look.size.width, 0};
+        const scene::Sheet panel = source.picture(each.moment, look, true);
+        if (settings.hasLegend)
+            addMarksOf(panel, source.timeline().present(), marks);
+        for (const scene::PlacedPicture& part : panel.parts)
+            sketch.picture(part.picture, corner + scene::Point{part.place.x, part.place.y});
+        const std::string text = (isLettered ? "" : std::string{'(', static_cast<char>('a' + i), ')', ' '}) + each.text;
+        const auto lines = scene::wrapped(pictureMeasure(), text, font, look.size.width - 2 * kPanelGap, text.size());
+        bottom = std::max(bottom, sketch.lines(corner + scene::Point{kPanelGap, look.size.height}, lines, font,
+                                               look.theme.ink, 1.3 * font.size, font.size) +
+                                      2 * kPanelGap);
+    }
+    const scene::Size size{layout.look.size.width, bottom};
+    const scene::Picture all{size, look.theme.stage, {std::move(sketch).layer(scene::LayerKind::bodies, true)}, {}};
+    return withLegend({size, look.theme.stage, {{scene::Part::stage, {0, 0, size.width, size.height}, all}}}, marks,
+                      look.theme);
+}
+
+PictureForm fittedTo(PictureForm form, const scene::Sheet& sheet) {
+    const double ratio = sheet.size.height / sheet.size.width;
+    form.pixels.setHeight(std::max(1, qRound(form.pixels.width() * ratio)));
+    if (form.paper)
+        form.paper->setHeight(form.paper->width() * ratio);
+    return form;
+}
+
+} // namespace raftarium

@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "raftcore/lesson/PlayedLesson.h"
+#include "widgets/export/ExportSource.h"
+
+#include <QByteArray>
+
+/// Exports slides: one PDF in 16:9, with an outline.
+namespace raftarium {
+
+/// The stage of one moment below its caption.
+scene::Sheet slideOf(ExportSource& source, const raft::Moment& moment, const std::string& caption);
+
+/// A title, and a slide for each key moment.
+raft::Expected<QByteArray> slidesFile(ExportSource& source, const ExportSettings& settings,
+                                      const ExportProgress& progress);
+
+/// A title, and a slide for each step. Each question has one, and its answer the next.
+raft::Expected<QByteArray> slidesFile(const raft::PlayedLesson& played, const ExportSettings& settings,
+                                      const ExportProgress& progress);
+
+} // namespace raftarium

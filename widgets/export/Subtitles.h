@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "widgets/export/ExportSource.h"
+
+#include <QByteArray>
+
+/// The texts of a video with their times.
+namespace raftarium {
+
+/// A WebVTT file.
+QByteArray subtitlesOf(ExportSource& source, const scene::Story& video, int rate);
+
+/// A chapter for each caption or text of the story, in ffmpeg's format for metadata.
+QByteArray chaptersOf(ExportSource& source, const scene::Story& video, int rate);
+
+} // namespace raftarium
