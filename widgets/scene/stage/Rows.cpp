@@ -143,7 +143,8 @@ private:
         }
         const std::string term = canvas_.words.say({QT_TRANSLATE_NOOP("text", "term %1"), {number}});
         at.x = write(fits(term, bold_, end - at.x) ? term : number, at, end, apart > 0 ? bold_ : font, ink);
-        if (const std::string vote = voteWords(fact); fits(vote, plain_, end - at.x))
+        // In one line, only servers with short names would have room, as if the others had not voted.
+        if (const std::string vote = voteWords(fact); apart > 0 && fits(vote, plain_, end - at.x))
             write(vote, at, end, plain_, fact.votes.empty() ? theme_.soft : theme_.ink);
         const double height = std::max(geometry_.cell.height, 2 * apart + 1.3 * font.size);
         const Rect place{rows_.labels.x - 4, disc.y - height / 2, rows_.labels.width, height};
