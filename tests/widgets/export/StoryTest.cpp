@@ -263,6 +263,13 @@ TEST_F(StoryTest, TheCaptionsOfFigure8EndWhenTheyAreOvertaken) {
     }
 }
 
+TEST_F(StoryTest, ACaptionWithoutAnyEventIsAStory) {
+    raft::Scenario still = plainRun();
+    still.branches.front().steps = {{{}, raft::BookmarkStep{"Who will win?"}}};
+    open(still);
+    EXPECT_TRUE(says("Who will win?"));
+}
+
 TEST_F(StoryTest, RandomFaultsAreNotTakenForActionsOfTheUser) {
     open(*raft::readScenario(R"({"format": "raftarium", "version": "1.0", "cluster": {"servers": 5, "seed": 3,
         "weather": "storm"}, "actions": [{"at": 20000, "do": "expect", "servers": "all"}]})"));

@@ -230,7 +230,7 @@ private:
 
     // ---- Narration.
     void addCaptions() {
-        if (captions_.empty() || !isCaptionedSoon(news_.begin())) {
+        if (captions_.empty() || (!news_.empty() && !isCaptionedSoon(news_.begin()))) {
             timeline_.seek(begin_);
             if (const std::string leaders = leadersOf(timeline_.present(), words_); !leaders.empty())
                 beats_.push_back({begin_, {leaders, {}}});
