@@ -439,7 +439,8 @@ ExportSettings ExportChoices::settings() const {
     // The moments are those of the shown branch.
     if (offersBranches() && branches_->isChecked()) {
         settings.branch = kAllBranches;
-        settings.from = settings.to = settings.preview = std::nullopt;
+        settings.from = settings.preview = std::nullopt;
+        settings.to = ExportPlace{timeline.history(raft::kMainBranch).known(), 0};
     }
     return settings;
 }
