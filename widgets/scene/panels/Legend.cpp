@@ -494,8 +494,9 @@ LegendMarks marksIn(const Picture& picture, const raft::Cluster& cluster) {
         for (const Samples::Sample& sample : samplesFor(id, cluster, facts)) {
             for (std::size_t group = 0; group < kSamples.size(); ++group) {
                 const std::vector<Item>& items = kSamples[group].items;
-                const auto found = std::ranges::find_if(
-                    items, [&](const Item& item) { return std::visit(isAlike, item.sample, sample); });
+                const auto found = std::find_if(items.begin(), items.end(), [&](const Item& item) {
+                    return std::visit(isAlike, item.sample, sample);
+                });
                 if (found != items.end())
                     marks.emplace(group, static_cast<std::size_t>(found - items.begin()));
             }

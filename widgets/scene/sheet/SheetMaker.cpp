@@ -106,7 +106,7 @@ static void spellOutConflicts(const raft::Cluster& cluster, EntryLabels& labels)
         versions[place.second].insert(label.text);
     for (auto& [place, label] : all)
         label.isMentioned = versions[place.second].size() > 1;
-    if (std::ranges::any_of(all, [](const auto& each) { return each.second.isMentioned; }))
+    if (std::any_of(all.begin(), all.end(), [](const auto& each) { return each.second.isMentioned; }))
         labels = std::move(all);
 }
 

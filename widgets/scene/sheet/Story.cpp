@@ -245,7 +245,8 @@ private:
     void addTurns() {
         std::vector<Beat> turns;
         Captions shown;
-        const bool namesKeys = std::ranges::count_if(news_, &News::isKey) <= static_cast<std::ptrdiff_t>(kMostTold);
+        const bool namesKeys = std::count_if(news_.begin(), news_.end(), [](const News& each) { return each.isKey; }) <=
+                               static_cast<std::ptrdiff_t>(kMostTold);
         bool hasCommitted = false;
         for (auto news = news_.begin(); news != news_.end(); ++news) {
             const raft::EventRecord record = history_.record(news->event);
@@ -280,7 +281,8 @@ private:
     /// Names an event, below the caption if one begins with it.
     void addKey(raft::EventIndex events) {
         const std::string text = textOf(book_.at(events - 1));
-        const auto same = std::ranges::find(beats_, events, &Beat::events);
+        const auto same =
+            std::find_if(beats_.begin(), beats_.end(), [events](const Beat& each) { return each.events == events; });
         if (same == beats_.end())
             beats_.push_back({events, {text, {}}});
         else if (same->text.main != text)
@@ -291,10 +293,10 @@ private:
     void findEnds() {
         for (Beat& beat : beats_) {
             const auto isThis = [&beat](const raft::Bookmark* each) { return each->caption == beat.text.main; };
-            const bool isCaption = std::ranges::any_of(captions_, isThis);
+            const bool isCaption = std::any_of(captions_.begin(), captions_.end(), isThis);
             Captions shown;
-            for (auto news = std::ranges::lower_bound(news_, beat.events, {}, &News::event); news != news_.end();
-                 ++news) {
+            const auto isBefore = [&beat](const News& each) { return each.event < beat.events; };
+            for (auto news = std::partition_point(news_.begin(), news_.end(), isBefore); news != news_.end(); ++news) {
                 if (isCaption)
                     timeline_.seek(news->event + 1);
                 if (isCaption ? captionNow(shown) != beat.text.main : isTurn(history_.record(news->event))) {
@@ -306,8 +308,9 @@ private:
     }
 
     bool isTurn(const raft::EventRecord& record) const {
-        return weightOf(record) > 0 &&
-               std::ranges::any_of(kTurns, [&record](const auto& turn) { return (record.marks & turn.first) != 0; });
+        return weightOf(record) > 0 && std::any_of(kTurns.begin(), kTurns.end(), [&record](const auto& turn) {
+                   return (record.marks & turn.first) != 0;
+               });
     }
 
     /// Drops the least important turning points of a long run, which would not fit even if nothing else were narrated.
