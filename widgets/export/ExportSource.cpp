@@ -187,6 +187,7 @@ void ExportSource::go(const raft::Moment& moment) {
 scene::SheetState ExportSource::stillState() const {
     scene::SheetState state{false, {}, stretch(0, timeline_.history().known())};
     state.isStill = true;
+    state.speed = speed();
     return state;
 }
 
