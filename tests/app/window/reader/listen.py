@@ -95,7 +95,7 @@ def listen():
     step_until("a message", lambda: [t for t in heard(window, "Stage") if "RequestVote" in t])
     leads = step_until("a leader", lambda: [t for t in heard(window, "Stage") if "leader" in t and t.startswith("S")])
     leader = leads[0].split()[0].rstrip(":,")
-    step_until("an entry", lambda: [t for t in heard(window, "Logs") if "set x" in t or "x=" in t])
+    step_until("an entry", lambda: [t for t in heard(window, "Stage") if t.startswith("entry") and "set x" in t])
     told = [node.name for node in inside(window) if node.getRoleName() == "label"]
     assert any(text.startswith("S") and text.endswith(".") for text in told), told
 
