@@ -81,8 +81,7 @@ void readTimer(const raft::Host& host, const raft::Timing& timing, raft::Time ti
 }
 
 EntryFact entryFact(const raft::Log& log, raft::Index index, EntryState state) {
-    const raft::Entry& entry = log.at(index);
-    return {index, entry.term, state, entry.configuration() != nullptr};
+    return scene::entryFact(index, log.at(index), state);
 }
 
 void readTail(const raft::ServerState& state, const raft::Log& committed, ServerFact& fact) {

@@ -32,9 +32,15 @@ struct EntryFact {
     raft::Term term = 0;
     EntryState state = EntryState::uncommitted;
     bool isConfiguration = false;
+    bool isJoint = false;
 
     friend bool operator==(const EntryFact&, const EntryFact&) = default;
 };
+
+inline EntryFact entryFact(raft::Index index, const raft::Entry& entry, EntryState state) {
+    const raft::Configuration* configuration = entry.configuration();
+    return {index, entry.term, state, configuration != nullptr, configuration && !configuration->outgoing.empty()};
+}
 
 /// An entry that is committed in the cluster, or was lost, with its command in short form.
 struct NamedEntry {

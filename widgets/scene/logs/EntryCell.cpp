@@ -53,6 +53,17 @@ static void drawState(Sketch& sketch, const Rect& cell, const EntryFact& entry) 
     }
 }
 
+/// By its name in the paper if that fits; otherwise as a ring for each set of voters.
+static void drawConfiguration(Sketch& sketch, const Rect& cell, bool isJoint, std::optional<Font> font, Color ink) {
+    if (font && sketch.measure().width("old+new", {0.8 * font->size, font->weight}) <= cell.width - 6)
+        return sketch.centeredText(cell.center(), isJoint ? "old+new" : "new", {0.8 * font->size, font->weight}, ink);
+    const Stroke rim{ink, std::max(1.8, cell.height * 0.08), {}};
+    const Point shift{isJoint ? cell.height * 0.13 : 0, 0};
+    sketch.disc(cell.center() + shift, cell.height * 0.22, {}, rim);
+    if (isJoint)
+        sketch.disc(cell.center() - shift, cell.height * 0.22, {}, rim);
+}
+
 void drawEntry(Sketch& sketch, const Rect& cell, const EntryFact& entry, std::string_view label, Font font) {
     const Theme& theme = sketch.theme();
     // An external log says only that this entry exists.
@@ -67,7 +78,7 @@ void drawEntry(Sketch& sketch, const Rect& cell, const EntryFact& entry, std::st
                     {cell.right() - 1, cell.top() + cell.height * 0.18},
                     {theme.danger, std::max(1.4, cell.height * 0.07), {}});
     if (entry.isConfiguration)
-        sketch.disc(cell.center(), cell.height * 0.22, {}, {ink, std::max(1.8, cell.height * 0.08), {}});
+        drawConfiguration(sketch, cell, entry.isJoint, label.empty() ? std::nullopt : std::optional(font), ink);
     else
         sketch.centeredText(cell.center(), label, font, ink);
 }

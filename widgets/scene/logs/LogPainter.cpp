@@ -133,8 +133,7 @@ void LogPainter::drawCell(const raft::ServerState& server, raft::Index index, do
     const Id id = entryId(server.id, index);
     cells_.show(id);
     const bool isWhole = seen.width > whole.width - 0.5 && seen.height > whole.height - 0.5;
-    drawEntry(cells_, seen,
-              {index, entry.term, entryState(server, *logs_.committed, index), entry.configuration() != nullptr},
+    drawEntry(cells_, seen, entryFact(index, entry, entryState(server, *logs_.committed, index)),
               isWhole ? cellLabel(entry, whole, canvas_.measure, font_) : std::string(), font_);
     addPart(id, seen);
 }
@@ -165,6 +164,9 @@ void LogPainter::drawLost(const raft::ServerState& server, double y) {
         if (entry.index <= geometry_.folded || !geometry_.cells.grown(0.5).contains(place))
             continue;
         if (entry.index <= end) {
+            // Answers are written in the same gap.
+            if (!frame_.options.answers.entries.empty())
+                continue;
             place.height = std::min(std::max(geometry_.rowGap() - 2, 2.0), 1.5 * plain_.size);
             place.y -= place.height + 1;
         }

@@ -56,7 +56,7 @@ private:
         for (raft::Index index = std::max(named.index, geometry_.folded) + 1; index <= last; ++index) {
             const raft::Entry& entry = entries[static_cast<std::size_t>(index - named.index - 1)];
             const Rect cell = inLane(index);
-            drawEntry(sketch_, cell, {index, entry.term, EntryState::uncommitted, entry.configuration() != nullptr},
+            drawEntry(sketch_, cell, entryFact(index, entry, EntryState::uncommitted),
                       cellLabel(entry, cell, sketch_.measure(), font_), font_);
             taken = taken.united(cell);
         }

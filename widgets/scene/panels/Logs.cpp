@@ -122,7 +122,7 @@ private:
             const raft::Entry& entry = committed.at(index);
             const Id id{Subject::committed, 0, 0, index};
             cells_.show(id);
-            drawEntry(cells_, seen, {index, entry.term, EntryState::known, entry.configuration() != nullptr},
+            drawEntry(cells_, seen, entryFact(index, entry, EntryState::known),
                       seen.width > whole.width - 0.5 ? cellLabel(entry, whole, canvas_.measure, font_) : std::string(),
                       font_);
             outlineWitness(id, seen);
