@@ -73,8 +73,13 @@ LessonEditor::LessonEditor(Session& session, QWidget* window)
     auto* tryIt = named("tryLesson", new QPushButton(tr("Try it")));
     connect(tryIt, &QPushButton::clicked, this, [this] {
         // If something is wrong, check() says so below the text.
-        if (check())
-            emit tryWanted(text());
+        auto played = check();
+        if (!played)
+            return;
+        // It is tried without its file, so it must hold the runs that lie beside that.
+        for (std::size_t i = 0; i < played->parts.size(); ++i)
+            played->lesson.parts[i].run = raft::writeScenario(*played->parts[i].scenario);
+        emit tryWanted(raft::writeLesson(played->lesson));
     });
     auto* keep = named("saveLesson", new QPushButton(tr("Save")));
     keep->setShortcut(QKeySequence::Save);
@@ -363,7 +368,8 @@ void LessonEditor::addQuestion() {
 raft::ScenarioFinder LessonEditor::finder() const {
     return [this](const raft::LessonPart& part) {
         const auto kept = runs_.find(part.scenario);
-        return kept == runs_.end() ? scenariosFrom({})(part) : raft::readScenario(kept->second);
+        return kept == runs_.end() ? scenariosFrom(path_.isEmpty() ? QString() : QFileInfo(path_).absolutePath())(part)
+                                   : raft::readScenario(kept->second);
     };
 }
 
@@ -438,7 +444,6 @@ void LessonEditor::saveAs(const std::function<void()>& then, const QString& prop
 }
 
 void LessonEditor::saveTo(const QString& path, const std::function<void()>& then) {
-    const bool isValid = check().has_value();
     const std::string file = text();
     const auto saved = raft::saveFile(systemName(path), file);
     if (!saved) {
@@ -448,7 +453,7 @@ void LessonEditor::saveTo(const QString& path, const std::function<void()>& then
     path_ = path;
     known_ = raft::KnownContent(file);
     lesson_->document()->setModified(false);
-    news_->setText(isValid ? tr("Saved: %1").arg(path) : tr("Saved with errors: %1").arg(path));
+    news_->setText(check() ? tr("Saved: %1").arg(path) : tr("Saved with errors: %1").arg(path));
     if (then)
         then();
 }
