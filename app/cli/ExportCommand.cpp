@@ -314,8 +314,9 @@ int exportFile(const ExportArguments& arguments, int& argc, char** argv) {
     // The texts of shipped scenarios are translated into all languages.
     if (content->run && !arguments.language.isEmpty())
         translate(*content->run);
-    const auto written = content->run
-                             ? exportRun(*content->run, arguments.settings, arguments.path, goesOn)
+    const auto written = content->run ? exportRun(*content->run, arguments.settings, arguments.path, goesOn)
+                         : content->lecture
+                             ? exportLecture(*content->lecture, arguments.settings, arguments.path, goesOn)
                              : exportLesson(content->lessons.front(), arguments.settings, arguments.path, goesOn);
     if (!written && written.error().where.find("/actions") != std::string::npos)
         return printErrors(file, {written.error()});

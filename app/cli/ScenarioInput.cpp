@@ -4,6 +4,7 @@
 #include "app/cli/LessonCommand.h"
 #include "app/cli/Printing.h"
 #include "raftcore/check/Reachability.h"
+#include "raftcore/files/LectureFile.h"
 #include "raftcore/files/PlainText.h"
 #include "widgets/shipped/Shipped.h"
 #include "widgets/text/FileNames.h"
@@ -52,9 +53,12 @@ tl::expected<FileContent, Problems> loadContent(const QString& file) {
     if (found->kind == raft::FileKind::run)
         return found->run().map([](raft::Scenario&& run) { return FileContent{std::move(run)}; });
     LessonsInFile read = playLessons(file, found->text);
-    if (read.problems.empty())
-        return FileContent{{}, std::move(read.lessons)};
-    return tl::unexpected(std::move(read.problems));
+    if (!read.problems.empty())
+        return tl::unexpected(std::move(read.problems));
+    FileContent content{{}, std::move(read.lessons)};
+    if (content.lessons.size() > 1 || raft::isLecture(found->text, {content.lessons.front().lesson}))
+        content.lecture = raft::lectureOf(found->text, content.lessons);
+    return content;
 }
 
 int printErrors(const QString& file, const Problems& problems) {

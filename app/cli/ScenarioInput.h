@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "raftcore/lesson/Lecture.h"
 #include "raftcore/lesson/PlayedLesson.h"
 #include "raftcore/loading/OpenFile.h"
 
@@ -28,6 +29,8 @@ std::optional<std::string> branchIn(const raft::Scenario& scenario, const std::s
 struct FileContent {
     std::optional<raft::Scenario> run{};
     std::vector<raft::PlayedLesson> lessons{};
+    /// The same lessons, if there are several or they are a lecture.
+    std::optional<raft::Lecture> lecture{};
 };
 tl::expected<FileContent, Problems> loadContent(const QString& file);
 

@@ -250,8 +250,9 @@ private:
     /// "Scenario **`name`** (seed 7)", also with a typo in the first word: otherwise its questions would be lost
     /// silently.
     static bool isScenarioLine(std::string_view line) {
-        return line.starts_with("Scenario **`") || (!line.starts_with("- ") && line.find(" **`") == line.find(' ') &&
-                                                    line.find("`** (seed ") != std::string_view::npos);
+        return line.starts_with("Scenario **`") ||
+               (!line.starts_with("- ") && !line.starts_with('>') && line.find(" **`") == line.find(' ') &&
+                line.find("`** (seed ") != std::string_view::npos);
     }
 
     void readLine() {

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/export/Export.h"
 
+#include "raftcore/files/LectureFile.h"
 #include "widgets/export/DataFile.h"
+#include "widgets/export/LectureVideo.h"
 #include "widgets/export/PageFile.h"
 #include "widgets/export/PictureFile.h"
 #include "widgets/export/SlidesFile.h"
@@ -174,7 +176,10 @@ raft::Expected<void> writeAll(ExportSource& source, const ExportSettings& settin
     case ExportKind::page:
         return keep(pageFile(source, settings, progress));
     case ExportKind::video:
-        return writeVideo(source, settings, format, staged.place(path), path, progress);
+        return videoOf(source, settings, format, progress).and_then([&](const scene::Story& story) {
+            return writeVideo({source.title(), {{&source, story}}}, settings, format, staged.place(path), path,
+                              progress);
+        });
     case ExportKind::data:
         return writeData(source, settings, format, staged.place(path), path, progress);
     case ExportKind::storyboard:
@@ -217,10 +222,13 @@ raft::Expected<QStringList> exportRun(const raft::Scenario& scenario, const Expo
 raft::Expected<QStringList> exportLesson(const raft::PlayedLesson& lesson, const ExportSettings& settings,
                                          const QString& path, const ExportProgress& progress) {
     const ExportFormat* format = formatOf(path);
+    if (format != nullptr && format->kind == ExportKind::video)
+        return exportLecture(raft::lectureOf({}, {lesson}), settings, path, progress);
     const bool isSlides = settings.handout == Handout::slides;
     if (format == nullptr || (format->kind != ExportKind::page && !isSlides))
-        return raft::failure(path.toStdString(), QT_TRANSLATE_NOOP("text", "a lesson is exported as a page"),
-                             QT_TRANSLATE_NOOP("text", "allowed ending: .html, or .pdf with --content slides"));
+        return raft::failure(
+            path.toStdString(), QT_TRANSLATE_NOOP("text", "a lesson is exported as a page, as slides or as a video"),
+            QT_TRANSLATE_NOOP("text", "allowed ending: .html, .mp4, .webm, .gif, .vtt, or .pdf with --content slides"));
     if (auto checked = checkTheme(settings, *format).and_then([&] { return checkHandout(settings, *format); });
         !checked)
         return tl::unexpected(checked.error());
@@ -234,6 +242,47 @@ raft::Expected<QStringList> exportLesson(const raft::PlayedLesson& lesson, const
         })
         .and_then([&](const QByteArray& page) { return staged.write(path, page); })
         .and_then([&] { return staged.deliver(); });
+}
+
+static raft::Expected<void> checkWholeLecture(const ExportSettings& settings, const ExportFormat& /*format*/) {
+    for (const auto& [option, isSet] : {std::pair("--from", settings.from.has_value()),
+                                        {"--to", settings.to.has_value()},
+                                        {"--preview", settings.preview.has_value()},
+                                        {"--length", settings.length.has_value()},
+                                        {"--branch", !settings.branch.empty() && settings.branch != kAllBranches}}) {
+        if (isSet)
+            return raft::failure(
+                option, QT_TRANSLATE_NOOP("text", "this is for a single run; lessons and lectures are exported whole"));
+    }
+    return {};
+}
+
+raft::Expected<QStringList> exportLecture(raft::Lecture lecture, const ExportSettings& settings, const QString& path,
+                                          const ExportProgress& progress) {
+    if (lecture.examples.empty())
+        return raft::failure({}, QT_TRANSLATE_NOOP("text", "no lesson found"));
+    const ExportFormat* format = formatOf(path);
+    if (format == nullptr || (format->kind != ExportKind::video && settings.handout != Handout::slides))
+        return raft::handoutOf(lecture).and_then(
+            [&](const raft::PlayedLesson& lesson) { return exportLesson(lesson, settings, path, progress); });
+    for (const auto& check : {checkSize, checkRate, checkContent, checkHandout, checkWholeLecture}) {
+        if (auto checked = check(settings, *format); !checked)
+            return tl::unexpected(checked.error());
+    }
+    if (!settings.ownTitle.empty())
+        lecture.title = settings.ownTitle;
+    StagedFiles staged(path, settings.source);
+    const auto write = [&] {
+        if (settings.handout)
+            return slidesFile(lecture, settings, progress).and_then([&](const QByteArray& deck) {
+                return staged.write(path, deck);
+            });
+        LectureVideo video;
+        return video.plan(lecture, settings, *format, progress).and_then([&] {
+            return writeVideo(video.clips(), settings, *format, staged.place(path), path, progress);
+        });
+    };
+    return staged.check().and_then(write).and_then([&] { return staged.deliver(); });
 }
 
 } // namespace raftarium

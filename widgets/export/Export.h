@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "raftcore/lesson/Lecture.h"
 #include "raftcore/lesson/PlayedLesson.h"
 #include "widgets/export/ExportSource.h"
 
@@ -15,8 +16,12 @@ namespace raftarium {
 raft::Expected<QStringList> exportRun(const raft::Scenario& scenario, const ExportSettings& settings,
                                       const QString& path, const ExportProgress& progress);
 
-/// The same for a lesson, which becomes a page or slides.
+/// The same for a lesson, which becomes a page, slides or a video.
 raft::Expected<QStringList> exportLesson(const raft::PlayedLesson& lesson, const ExportSettings& settings,
                                          const QString& path, const ExportProgress& progress);
+
+/// The same for a lecture, without its notes and what-ifs.
+raft::Expected<QStringList> exportLecture(raft::Lecture lecture, const ExportSettings& settings, const QString& path,
+                                          const ExportProgress& progress);
 
 } // namespace raftarium

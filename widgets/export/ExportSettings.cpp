@@ -82,4 +82,10 @@ scene::SheetLook lookOf(const ExportSettings& settings, const QSize& pixels, con
     return look;
 }
 
+ExportSettings settingsForExample(ExportSettings lecture) {
+    lecture.branch = kAllBranches;
+    lecture.ownTitle.clear();
+    return lecture;
+}
+
 } // namespace raftarium

@@ -142,4 +142,7 @@ inline constexpr int kPrinted = 300;
 /// The look of sheets with this many pixels; `usual` are the parts to show if none are chosen.
 scene::SheetLook lookOf(const ExportSettings& settings, const QSize& pixels, const scene::Parts& usual);
 
+/// The settings for one example of a lecture: all its branches, under its own title.
+ExportSettings settingsForExample(ExportSettings lecture);
+
 } // namespace raftarium

@@ -157,10 +157,9 @@ raft::Expected<QByteArray> slidesFile(ExportSource& source, const ExportSettings
     return deckOf(slides, settings, progress);
 }
 
-raft::Expected<QByteArray> slidesFile(const raft::PlayedLesson& played, const ExportSettings& settings,
-                                      const ExportProgress& progress) {
+static raft::Expected<void> addLessonSlides(const raft::PlayedLesson& played, const ExportSettings& settings,
+                                            const ExportProgress& progress, std::vector<Slide>& slides) {
     const raft::Lesson& lesson = played.lesson;
-    std::vector<Slide> slides{titleSlide(lesson.title, lesson.aim, lesson.section, settings)};
     ExportSettings whole;
     whole.theme = settings.theme;
     for (std::size_t i = 0; i < lesson.parts.size(); ++i) {
@@ -174,6 +173,39 @@ raft::Expected<QByteArray> slidesFile(const raft::PlayedLesson& played, const Ex
         look.options.lesson.showsValues = raft::asksAboutValues(part);
         for (std::size_t step = 0; step < part.steps.size(); ++step)
             addStepSlides(**source, look, part.steps[step], played.parts[i].steps[step], slides);
+    }
+    return {};
+}
+
+raft::Expected<QByteArray> slidesFile(const raft::PlayedLesson& played, const ExportSettings& settings,
+                                      const ExportProgress& progress) {
+    std::vector<Slide> slides{titleSlide(played.lesson.title, played.lesson.aim, played.lesson.section, settings)};
+    return addLessonSlides(played, settings, progress, slides).and_then([&] {
+        return deckOf(slides, settings, progress);
+    });
+}
+
+static raft::Expected<void> addRunSlides(const raft::Scenario& run, const ExportSettings& settings,
+                                         const ExportProgress& progress, std::vector<Slide>& slides) {
+    const ExportSettings own = settingsForExample(settings);
+    return ExportSource::make(run, own, progress).map([&](const auto& source) {
+        slides.push_back({slideOf(*source, {}, run.title), run.title});
+        for (const raft::Moment& moment : source->bookmarked())
+            slides.push_back({slideOf(*source, moment, source->captionAt(moment)), source->captionAt(moment)});
+    });
+}
+
+raft::Expected<QByteArray> slidesFile(const raft::Lecture& lecture, const ExportSettings& settings,
+                                      const ExportProgress& progress) {
+    std::vector<Slide> slides{titleSlide(lecture.title, withoutMarkup(raft::listOf(lecture.about, " ")), {}, settings)};
+    std::string title = lecture.title;
+    for (const raft::Example& example : lecture.examples) {
+        if (std::exchange(title, example.title) != example.title && example.hasSteps())
+            slides.push_back(titleSlide(title, example.lesson.aim, example.lesson.section, settings));
+        const auto added = example.hasSteps() ? addLessonSlides(*raft::playedOf(example), settings, progress, slides)
+                                              : addRunSlides(raft::handoutOf(example), settings, progress, slides);
+        if (!added)
+            return tl::unexpected(added.error());
     }
     return deckOf(slides, settings, progress);
 }

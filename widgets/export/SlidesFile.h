@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "raftcore/lesson/Lecture.h"
 #include "raftcore/lesson/PlayedLesson.h"
 #include "widgets/export/ExportSource.h"
 
@@ -18,6 +19,10 @@ raft::Expected<QByteArray> slidesFile(ExportSource& source, const ExportSettings
 
 /// A title, and a slide for each step. Each question has one, and its answer the next.
 raft::Expected<QByteArray> slidesFile(const raft::PlayedLesson& played, const ExportSettings& settings,
+                                      const ExportProgress& progress);
+
+/// A title, and the slides of each example, with all its endings.
+raft::Expected<QByteArray> slidesFile(const raft::Lecture& lecture, const ExportSettings& settings,
                                       const ExportProgress& progress);
 
 } // namespace raftarium

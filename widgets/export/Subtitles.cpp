@@ -27,7 +27,7 @@ scene::SheetText textUnder(ExportSource& source, const scene::Story& video, std:
 /// next.
 std::vector<Cue> cuesOf(ExportSource& source, const scene::Story& video, bool isWhole) {
     const auto keyOf = [](const scene::VideoFrame& frame) {
-        return std::tuple(frame.events, frame.text, frame.ending);
+        return std::tuple(frame.events, frame.text, frame.ending, frame.isSilent);
     };
     std::vector<Cue> cues;
     for (std::size_t i = 0; i < video.frames.size(); ++i) {
@@ -43,6 +43,17 @@ std::vector<Cue> cuesOf(ExportSource& source, const scene::Story& video, bool is
     return cues;
 }
 
+std::vector<Cue> cuesOf(const Clips& clips, bool isWhole) {
+    std::vector<Cue> cues(1);
+    for (const Clip& clip : clips.all) {
+        const std::size_t begin = cues.back().frame;
+        cues.pop_back();
+        for (const Cue& cue : cuesOf(*clip.source, clip.story, isWhole))
+            cues.push_back({begin + cue.frame, cue.lines});
+    }
+    return cues;
+}
+
 QString cueTime(std::size_t frame, int rate) {
     const auto time = static_cast<int>(frame * 1000 / static_cast<std::size_t>(rate));
     return QString::asprintf("%02d:%02d:%02d.%03d", time / 3'600'000, time / 60'000 % 60, time / 1000 % 60,
@@ -51,8 +62,8 @@ QString cueTime(std::size_t frame, int rate) {
 
 } // namespace
 
-QByteArray subtitlesOf(ExportSource& source, const scene::Story& video, int rate) {
-    const std::vector<Cue> cues = cuesOf(source, video, true);
+QByteArray subtitlesOf(const Clips& clips, int rate) {
+    const std::vector<Cue> cues = cuesOf(clips, true);
     QString file = QStringLiteral("WEBVTT\n");
     for (std::size_t i = 0; i + 1 < cues.size(); ++i) {
         // Many players know no escape for the quotation mark, which needs none.
@@ -65,7 +76,7 @@ QByteArray subtitlesOf(ExportSource& source, const scene::Story& video, int rate
     return file.toUtf8();
 }
 
-QByteArray chaptersOf(ExportSource& source, const scene::Story& video, int rate) {
+QByteArray chaptersOf(const Clips& clips, int rate) {
     const auto titled = [](QString text) {
         // ffmpeg takes even an escaped backslash at the end of a line for a continuation.
         if (text.endsWith(u'\\'))
@@ -73,14 +84,14 @@ QByteArray chaptersOf(ExportSource& source, const scene::Story& video, int rate)
         return QStringLiteral("title=%1\n")
             .arg(text.replace(QRegularExpression(QStringLiteral(R"(([=;#\\]))")), QStringLiteral(R"(\\1)")));
     };
-    const std::vector<Cue> cues = cuesOf(source, video, false);
-    QString file = QStringLiteral(";FFMETADATA1\n") + titled(asOneLine(source.title()));
+    const std::vector<Cue> cues = cuesOf(clips, false);
+    QString file = QStringLiteral(";FFMETADATA1\n") + titled(asOneLine(clips.title));
     for (std::size_t i = 0; i + 1 < cues.size(); ++i)
         file += QStringLiteral("[CHAPTER]\nTIMEBASE=1/%1\nSTART=%2\nEND=%3\n")
                     .arg(rate)
                     .arg(cues[i].frame)
                     .arg(cues[i + 1].frame) +
-                titled(cues[i].lines.value(0, asOneLine(source.title())));
+                titled(cues[i].lines.value(0, asOneLine(clips.title)));
     return file.toUtf8();
 }
 

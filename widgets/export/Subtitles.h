@@ -2,6 +2,7 @@
 #pragma once
 
 #include "widgets/export/ExportSource.h"
+#include "widgets/export/VideoPlanning.h"
 
 #include <QByteArray>
 
@@ -9,9 +10,9 @@
 namespace raftarium {
 
 /// A WebVTT file.
-QByteArray subtitlesOf(ExportSource& source, const scene::Story& video, int rate);
+QByteArray subtitlesOf(const Clips& clips, int rate);
 
 /// A chapter for each caption or text of the story, in ffmpeg's format for metadata.
-QByteArray chaptersOf(ExportSource& source, const scene::Story& video, int rate);
+QByteArray chaptersOf(const Clips& clips, int rate);
 
 } // namespace raftarium

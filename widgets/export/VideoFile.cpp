@@ -99,31 +99,27 @@ private:
 /// Paints and encodes one video.
 class VideoMaker {
 public:
-    VideoMaker(ExportSource& source, const ExportSettings& settings, const ExportFormat& format, const QString& shown,
+    VideoMaker(const ExportSettings& settings, const ExportFormat& format, const QString& shown,
                const ExportProgress& progress)
-        : source_(source)
-        , settings_(settings)
+        : settings_(settings)
         , format_(format)
         , shown_(shown)
         , progress_(progress)
         , rate_(settings.rate.value_or(format.rate)) {}
 
-    raft::Expected<void> write(const QString& path) {
-        const auto video = videoOf(source_, settings_, format_, progress_);
-        if (!video)
-            return tl::unexpected(video.error());
+    raft::Expected<void> write(const Clips& video, const QString& path) {
         if (QLatin1String(format_.ending) == QLatin1String("vtt"))
-            return writeText(path, subtitlesOf(source_, *video, rate_));
+            return writeText(path, subtitlesOf(video, rate_));
         // Chapters are a second stream, which scripts that set a pace have never had to expect.
         const bool isPaced = hasOwnPace(settings_) && settings_.videoContent != VideoContent::story;
         if (QLatin1String(format_.ending) == QLatin1String("mp4") && !isPaced) {
             chapters_ = path + QStringLiteral(".chapters");
-            if (auto written = writeText(chapters_, chaptersOf(source_, *video, rate_)); !written)
+            if (auto written = writeText(chapters_, chaptersOf(video, rate_)); !written)
                 return written;
         }
         QSize size = settings_.size.value_or(format_.size);
         for (int tries = 1;; ++tries) {
-            if (auto made = encode(*video, size, path); !made)
+            if (auto made = encode(video, size, path); !made)
                 return made;
             const qint64 bytes = QFileInfo(path).size();
             if (settings_.mostBytes <= 0 || bytes <= settings_.mostBytes)
@@ -166,16 +162,17 @@ private:
                optionsIn(kH264Encoders.at(h264Encoder_)) + optionsIn("-movflags +faststart -f mp4");
     }
 
-    raft::Expected<void> encode(const scene::Story& video, const QSize& size, const QString& path) {
+    raft::Expected<void> encode(const Clips& video, const QSize& size, const QString& path) {
         const bool isGif = QLatin1String(format_.ending) == QLatin1String("gif");
         // It is written and read as a stream: as a picture, a "%" in its path would be a pattern for numbers.
         const QString palette = path + QStringLiteral(".png");
         if (isGif) {
-            scene::Story some = video;
-            some.frames.clear();
-            const std::size_t step = std::max<std::size_t>(1, video.frames.size() / kSampled);
-            for (std::size_t i = 0; i < video.frames.size(); i += step)
-                some.frames.push_back(video.frames[i]);
+            Clips some = video;
+            for (Clip& clip : some.all) {
+                const std::vector<scene::VideoFrame> frames = std::exchange(clip.story.frames, {});
+                for (std::size_t i = 0; i < frames.size(); i += std::max<std::size_t>(1, frames.size() / kSampled))
+                    clip.story.frames.push_back(frames[i]);
+            }
             if (auto chosen =
                     paint(some, size, optionsIn("-vf palettegen -frames:v 1 -c:v png -f image2pipe"), palette);
                 !chosen)
@@ -191,30 +188,35 @@ private:
                              QT_TRANSLATE_NOOP("text", "export a .webm instead, or install an ffmpeg with libx264"));
     }
 
-    raft::Expected<void> paint(const scene::Story& video, const QSize& size, const QStringList& options,
-                               const QString& path) {
-        const std::vector<scene::VideoFrame>& frames = video.frames;
+    raft::Expected<void> paint(const Clips& video, const QSize& size, const QStringList& options, const QString& path) {
+        std::size_t count = 0;
+        for (const Clip& clip : video.all)
+            count += clip.story.frames.size();
+        std::size_t done = 0;
         // A GIF has a palette of its own; all other formats store colours in planes.
         const bool isGif = QLatin1String(format_.ending) == QLatin1String("gif");
         Encoder encoder(isGif ? QStringLiteral("bgr0") : QStringLiteral("yuv420p"), size, rate_, options, path);
         SheetSurface surface(size);
         VideoPlanes planes(size);
         QByteArray bytes;
-        const scene::SheetLook look = source_.look(size, format_.parts);
-        for (std::size_t i = 0; i < frames.size(); ++i) {
-            share_ = static_cast<double>(i) / static_cast<double>(frames.size());
-            if (!goesOn())
-                return cancelled();
-            // While the picture doesn't change, send the same frame again.
-            if (i == 0 || frames[i] != frames[i - 1]) {
-                const QImage& image = surface.draw(source_.frame(video, i, look));
-                if (!isGif)
-                    planes.take(image, surface.changed());
-                bytes = isGif ? QByteArray(reinterpret_cast<const char*>(image.constBits()), image.sizeInBytes())
-                              : planes.bytes();
+        for (const auto& [source, story] : video.all) {
+            const std::vector<scene::VideoFrame>& frames = story.frames;
+            const scene::SheetLook look = source->look(size, format_.parts);
+            for (std::size_t i = 0; i < frames.size(); ++i) {
+                share_ = static_cast<double>(done++) / static_cast<double>(count);
+                if (!goesOn())
+                    return cancelled();
+                // While the picture doesn't change, send the same frame again.
+                if (i == 0 || frames[i] != frames[i - 1]) {
+                    const QImage& image = surface.draw(source->frame(story, i, look));
+                    if (!isGif)
+                        planes.take(image, surface.changed());
+                    bytes = isGif ? QByteArray(reinterpret_cast<const char*>(image.constBits()), image.sizeInBytes())
+                                  : planes.bytes();
+                }
+                if (!encoder.put(bytes, [this] { return goesOn(); }))
+                    return goesOn() ? failed(encoder, path) : cancelled();
             }
-            if (!encoder.put(bytes, [this] { return goesOn(); }))
-                return goesOn() ? failed(encoder, path) : cancelled();
         }
         if (!encoder.finish([this] { return goesOn(); }))
             return goesOn() ? failed(encoder, path) : cancelled();
@@ -234,7 +236,6 @@ private:
         return cannotWrite(shown_, QString(reason).replace(path, shown_));
     }
 
-    ExportSource& source_;
     const ExportSettings& settings_;
     const ExportFormat& format_;
     const QString& shown_;
@@ -257,11 +258,11 @@ QString howToEncode() {
                                                "and Ubuntu: sudo apt install ffmpeg");
 }
 
-raft::Expected<void> writeVideo(ExportSource& source, const ExportSettings& settings, const ExportFormat& format,
+raft::Expected<void> writeVideo(const Clips& clips, const ExportSettings& settings, const ExportFormat& format,
                                 const QString& path, const QString& shown, const ExportProgress& progress) {
     if (QLatin1String(format.ending) != QLatin1String("vtt") && !canEncode())
         return raft::failure("ffmpeg", {QT_TRANSLATE_NOOP("text", "%1"), {howToEncode().toStdString()}});
-    return VideoMaker(source, settings, format, shown, progress).write(path);
+    return VideoMaker(settings, format, shown, progress).write(clips, path);
 }
 
 } // namespace raftarium

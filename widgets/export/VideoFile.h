@@ -2,6 +2,7 @@
 #pragma once
 
 #include "widgets/export/ExportSource.h"
+#include "widgets/export/VideoPlanning.h"
 
 /// Exports runs as videos.
 namespace raftarium {
@@ -12,7 +13,7 @@ bool canEncode();
 QString howToEncode();
 
 /// Paints the video frame by frame and encodes it to `path`; errors refer to the file as `shown`.
-raft::Expected<void> writeVideo(ExportSource& source, const ExportSettings& settings, const ExportFormat& format,
+raft::Expected<void> writeVideo(const Clips& clips, const ExportSettings& settings, const ExportFormat& format,
                                 const QString& path, const QString& shown, const ExportProgress& progress);
 
 } // namespace raftarium

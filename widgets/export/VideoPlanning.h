@@ -21,4 +21,16 @@ struct KeyMoment {
 raft::Expected<std::vector<KeyMoment>> keyMomentsOf(ExportSource& source, const ExportSettings& settings,
                                                     const ExportProgress& progress);
 
+/// The frames of a video that show one run. Its source must outlive it.
+struct Clip {
+    ExportSource* source = nullptr;
+    scene::Story story;
+};
+
+/// What a video file shows.
+struct Clips {
+    std::string title;
+    std::vector<Clip> all{};
+};
+
 } // namespace raftarium

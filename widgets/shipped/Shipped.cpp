@@ -272,4 +272,18 @@ std::vector<raft::Stop> planStops(const raft::Plan& plan) {
     return stops;
 }
 
+raft::Lecture lectureOf(const raft::Plan& plan) {
+    raft::Lecture lecture{plan.title};
+    for (const raft::PlanItem& item : plan.items) {
+        std::vector<raft::Example> examples = raft::examplesOf(planStops({{}, {item}}));
+        if (examples.empty() && !lecture.examples.empty())
+            lecture.examples.back().notes += "\n→ " + item.text;
+        for (raft::Example& example : examples) {
+            example.notes = item.text;
+            lecture.examples.push_back(std::move(example));
+        }
+    }
+    return lecture;
+}
+
 } // namespace raftarium

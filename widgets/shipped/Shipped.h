@@ -2,6 +2,7 @@
 #pragma once
 
 #include "raftcore/lesson/Guide.h"
+#include "raftcore/lesson/Lecture.h"
 #include "raftcore/lesson/Plan.h"
 
 #include <QString>
@@ -66,5 +67,8 @@ std::uint32_t lessonWith(const QString& scenario);
 std::vector<raft::Stop> questionStops(const std::vector<std::uint32_t>& questions);
 /// All questions and lessons of a plan, each with what the plan says about it.
 std::vector<raft::Stop> planStops(const raft::Plan& plan);
+
+/// The same as a lecture. What the class does without the program stands in the notes.
+raft::Lecture lectureOf(const raft::Plan& plan);
 
 } // namespace raftarium

@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "raftcore/lesson/Lecture.h"
+
+#include "raftcore/history/scenario/Recording.h"
+#include "raftcore/history/scenario/ScenarioRun.h"
+#include "raftcore/values/Letters.h"
+
+namespace raft {
+
+/// A condition is searched for from the step before it, which an example may lack; so its steps name their events.
+static LessonStep stepAtEvents(const Stop& stop) {
+    const PlayedStep& played = stop.lesson->parts[stop.part].steps[stop.step];
+    LessonStep step = stop.lesson->lesson.parts[stop.part].steps[stop.step];
+    step.moment = placement::AtEvent{played.at, {}};
+    step.reveals.clear();
+    const std::vector<Question> all = std::exchange(step.questions, {});
+    for (const std::size_t position : stop.questions)
+        step.questions.emplace_back(all[position]).shown = placement::AtEvent{played.questions[position].shown, {}};
+    return step;
+}
+
+std::vector<Example> examplesOf(const std::vector<Stop>& stops) {
+    std::vector<Example> examples;
+    const Stop* last = nullptr;
+    for (const Stop& stop : stops) {
+        const Lesson& lesson = stop.lesson->lesson;
+        if (!last || last->lesson != stop.lesson || last->part != stop.part || last->step >= stop.step) {
+            Example example{lesson.title, *stop.lesson->parts[stop.part].scenario, lesson};
+            example.lesson.number = 0;
+            example.lesson.parts = {{lesson.parts[stop.part].scenario, lesson.parts[stop.part].seed}};
+            if (stop.part + stop.step > 0) {
+                example.lesson.aim.clear();
+                example.lesson.notes.clear();
+            }
+            examples.push_back(std::move(example));
+        }
+        examples.back().lesson.parts.front().steps.push_back(stepAtEvents(stop));
+        last = &stop;
+    }
+    return examples;
+}
+
+std::shared_ptr<const PlayedLesson> playedOf(const Example& example) {
+    Lesson lesson = example.lesson;
+    lesson.title = example.title;
+    // Its steps were checked when they became an example.
+    std::vector<Error> problems;
+    return std::make_shared<const PlayedLesson>(play(
+        std::move(lesson), [&example](const LessonPart&) { return example.run; }, problems));
+}
+
+Timeline timelineOf(const Scenario& scenario) {
+    Timeline timeline(scenario.cluster);
+    run(scenario, timeline, WhenRefuted::keepRunning);
+    timeline.go({kMainBranch, 0, 0});
+    return timeline;
+}
+
+Scenario handoutOf(const Example& example) {
+    Timeline timeline = timelineOf(example.run);
+    const std::vector<BranchInfo> branches = timeline.tree().branches();
+    // The latest first: a branch that stays inherits bookmarks from the one that it was forked from.
+    for (auto branch = branches.rbegin(); branch != branches.rend(); ++branch) {
+        const std::vector<Moment> moments = momentsOf(timeline, {branch->id});
+        if (branch->id != kMainBranch &&
+            (example.hasSteps() || example.whatIfs.contains(branch->name) || moments.size() == 1))
+            static_cast<void>(timeline.editor().remove(branch->id));
+    }
+    Scenario handout = recordingOf(timeline);
+    handout.title = example.title;
+    handout.description = example.run.description;
+    handout.author = example.run.author;
+    handout.license = example.run.license;
+    handout.view = example.run.view;
+    for (ScenarioBookmark& bookmark : handout.bookmarks)
+        bookmark.notes.clear();
+    return handout;
+}
+
+std::vector<Moment> momentsOf(const Timeline& timeline, const std::set<BranchId>& branches) {
+    std::vector<Moment> moments{{kMainBranch, 0, 0}};
+    for (const Bookmark& bookmark : timeline.tree().bookmarks()) {
+        const Moment moment{bookmark.branch, bookmark.events, 0};
+        if (branches.contains(bookmark.branch) && moment != moments.back())
+            moments.push_back(moment);
+    }
+    return moments;
+}
+
+std::vector<LessonStep> captionSteps(const Timeline& timeline, EventIndex from, const std::string& opening) {
+    std::vector<LessonStep> steps{{placement::AtEvent{from, {}}, {}, {}, literalLine(opening)}};
+    for (const Bookmark* bookmark : timeline.tree().captions()) {
+        if (bookmark->events > from)
+            steps.push_back({placement::AtEvent{bookmark->events, {}}});
+        if (bookmark->events >= from)
+            steps.back().text = literalLine(bookmark->caption);
+    }
+    return steps;
+}
+
+std::string literalLine(std::string_view text) {
+    std::string line;
+    // Lessons have no escapes, so their signs are replaced by ones that look the same.
+    for (const char sign : trimmed(text)) {
+        if (sign == '`')
+            line += "ˋ";
+        else if (sign == '*')
+            line += "∗";
+        else
+            line += static_cast<unsigned char>(sign) < ' ' ? ' ' : sign;
+    }
+    return line;
+}
+
+} // namespace raft

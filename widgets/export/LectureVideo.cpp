@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "widgets/export/LectureVideo.h"
+
+#include "widgets/export/PageFile.h"
+#include "widgets/page/RunView.h"
+
+#include <QTextBoundaryFinder>
+
+namespace raftarium {
+namespace {
+
+/// How long a question or a board stays after it is read, in seconds.
+constexpr double kTimeToThink = 4;
+
+/// Makes a story of texts at chosen moments. The run stands still while they are read, and plays in between.
+class StepStory {
+public:
+    StepStory(ExportSource& source, int rate, raft::EventIndex from) : source_(source), rate_(rate) {
+        story_.from = story_.to = from;
+    }
+
+    void show(const scene::SheetText& text, double longer = 0) {
+        story_.texts.push_back(text);
+        const double seconds = scene::readingTime(text.main + " " + text.below) + longer;
+        story_.frames.insert(story_.frames.end(), static_cast<std::size_t>(seconds * rate_),
+                             {story_.to, timeAfter(story_.to), source_.speed(), story_.texts.size(), true});
+    }
+
+    void add(const raft::LessonStep& step, const raft::PlayedStep& played) {
+        playTo(played.at);
+        const raft::StepText text = raft::partsOf(step);
+        for (const std::string& paragraph : {text.before, text.request, step.goal ? std::string() : text.after})
+            tell(paragraph);
+        std::multimap<raft::EventIndex, std::size_t> answers;
+        for (std::size_t i = 0; i < step.questions.size(); ++i) {
+            std::vector<std::string> labels;
+            for (const raft::Choice& choice : step.questions[i].choices)
+                labels.push_back(choice.label);
+            std::erase(labels, "");
+            show({withoutMarkup(step.questions[i].text), raft::listOf(labels, " · ")}, kTimeToThink);
+            answers.emplace(played.questions[i].shown, i);
+        }
+        for (const auto& [shown, i] : answers) {
+            const raft::Question& question = step.questions[i];
+            const raft::Choice right =
+                question.choices.empty() ? raft::Choice() : question.choices[played.questions[i].right];
+            playTo(shown);
+            show({"✓ " + (right.label.empty() ? raft::answerText(question, played.questions[i]) : right.label),
+                  withoutMarkup(question.text)});
+            tell(right.text);
+        }
+    }
+
+    [[nodiscard]] const scene::Story& story() const { return story_; }
+
+private:
+    raft::Time timeAfter(raft::EventIndex events) {
+        source_.go(source_.moment(events));
+        return source_.timeline().history().timeAfter(events);
+    }
+
+    /// Sentence by sentence: a frame has no room for a paragraph.
+    void tell(const std::string& paragraph) {
+        const QString text = QString::fromStdString(withoutMarkup(paragraph));
+        QTextBoundaryFinder sentences(QTextBoundaryFinder::Sentence, text);
+        for (qsizetype begin = 0; sentences.toNextBoundary() > begin; begin = sentences.position())
+            show({text.mid(begin, sentences.position() - begin).trimmed().toStdString()});
+    }
+
+    void playTo(raft::EventIndex to) {
+        const auto events = static_cast<double>(to - story_.to);
+        const auto count = static_cast<int>(std::min(4.0, 0.4 * events) * rate_);
+        for (int frame = 0; frame < count; ++frame) {
+            const double passed = events * frame / count;
+            const raft::EventIndex at = story_.to + static_cast<raft::EventIndex>(passed);
+            const raft::Time time = timeAfter(at);
+            const auto more =
+                static_cast<raft::Time>((passed - std::floor(passed)) * static_cast<double>(timeAfter(at + 1) - time));
+            story_.frames.push_back({at, time + more, source_.speed(), story_.texts.size(), false, true});
+        }
+        story_.to = to;
+    }
+
+    ExportSource& source_;
+    int rate_;
+    scene::Story story_;
+};
+
+} // namespace
+
+raft::Expected<void> LectureVideo::plan(const raft::Lecture& lecture, const ExportSettings& settings,
+                                        const ExportFormat& format, const ExportProgress& progress) {
+    clips_ = {lecture.title};
+    const int rate = settings.rate.value_or(format.rate);
+    for (const raft::Example& example : lecture.examples) {
+        Run& run = runs_.emplace_back(Run{raft::handoutOf(example), settingsForExample(settings)});
+        const auto played = example.hasSteps() ? raft::playedOf(example) : nullptr;
+        if (played)
+            run.settings.layout =
+                settings.layout.value_or(scene::layoutOf(example.lesson.parts.front(), example.run.view));
+        auto source = ExportSource::make(run.scenario, run.settings, progress);
+        if (!source)
+            return tl::unexpected(source.error());
+        run.source = std::move(*source);
+        StepStory steps(*run.source, rate, played ? played->parts.front().steps.front().at : 0);
+        if (clips_.all.empty() && lecture.title != example.title)
+            steps.show({lecture.title});
+        const bool isBoard = run.source->to() == 0 && run.source->bookmarked().empty();
+        if (played || isBoard)
+            steps.show({example.title}, played ? 0 : kTimeToThink);
+        for (std::size_t i = 0; played && i < played->parts.front().steps.size(); ++i)
+            steps.add(example.lesson.parts.front().steps[i], played->parts.front().steps[i]);
+        clips_.all.push_back({run.source.get(), steps.story()});
+        if (played || isBoard)
+            continue;
+        auto story = videoOf(*run.source, run.settings, format, progress);
+        if (!story)
+            return tl::unexpected(story.error());
+        clips_.all.push_back({run.source.get(), std::move(*story)});
+    }
+    return {};
+}
+
+} // namespace raftarium
