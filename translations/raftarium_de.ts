@@ -4494,6 +4494,14 @@ Szenario: %3
         <source>These logs do not fit on the board. %1</source>
         <translation>Diese Logs passen nicht auf die Tafel. %1</translation>
     </message>
+    <message>
+        <source>Add to lecture</source>
+        <translation>Zur Vorlesung hinzufügen</translation>
+    </message>
+    <message>
+        <source>✓ Added</source>
+        <translation>✓ Hinzugefügt</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::BoardView</name>
@@ -6308,6 +6316,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>This does not exist at this moment.</source>
         <translation>In diesem Moment gibt es das nicht.</translation>
     </message>
+    <message>
+        <source>Click a server, a message, a link or a log entry to see all its fields.</source>
+        <translation>Klicke auf einen Server, eine Nachricht, eine Verbindung oder einen Log-Eintrag, um alle Felder zu sehen.</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::KeyHints</name>
@@ -6379,6 +6391,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>rows</source>
         <translation>Zeilen</translation>
     </message>
+    <message>
+        <source>who can win</source>
+        <translation>wer gewinnt</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::KeysDialog</name>
@@ -6432,6 +6448,163 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>The lab does not compile.</source>
         <translation>Das Lab lässt sich nicht übersetzen.</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::LectureCommands</name>
+    <message>
+        <source>Export the lecture</source>
+        <translation>Vorlesung exportieren</translation>
+    </message>
+    <message>
+        <source>Export as slides…</source>
+        <translation>Als Folien exportieren…</translation>
+    </message>
+    <message>
+        <source>Slides (*.pdf)</source>
+        <translation>Folien (*.pdf)</translation>
+    </message>
+    <message>
+        <source>Export as a video…</source>
+        <translation>Als Video exportieren…</translation>
+    </message>
+    <message>
+        <source>Videos and subtitles (*.mp4 *.webm *.vtt)</source>
+        <translation>Videos und Untertitel (*.mp4 *.webm *.vtt)</translation>
+    </message>
+    <message>
+        <source>Export as a page…</source>
+        <translation>Als Seite exportieren…</translation>
+    </message>
+    <message>
+        <source>Pages (*.html)</source>
+        <translation>Seiten (*.html)</translation>
+    </message>
+    <message>
+        <source>Save the lecture as…</source>
+        <translation>Vorlesung speichern unter…</translation>
+    </message>
+    <message>
+        <source>Close the lecture</source>
+        <translation>Vorlesung schließen</translation>
+    </message>
+    <message>
+        <source>A run of my own</source>
+        <translation>Ein eigener Lauf</translation>
+    </message>
+    <message>
+        <source>A lecture on Raft</source>
+        <translation>Eine Vorlesung über Raft</translation>
+    </message>
+    <message>
+        <source>Added to the lecture as example %1.</source>
+        <translation>Als Beispiel %1 zur Vorlesung hinzugefügt.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be opened.</source>
+        <translation>%1 lässt sich nicht öffnen.</translation>
+    </message>
+    <message>
+        <source>Raftarium ended unexpectedly, and a lecture was not saved. It is in the panel Lecture again.</source>
+        <translation>Raftarium wurde unerwartet beendet, und eine Vorlesung war nicht gespeichert. Sie steht wieder unter „Vorlesung“.</translation>
+    </message>
+    <message>
+        <source>Unsaved lecture</source>
+        <translation>Ungespeicherte Vorlesung</translation>
+    </message>
+    <message>
+        <source>This lecture has not been saved. Save it first?</source>
+        <translation>Diese Vorlesung ist nicht gespeichert. Zuerst speichern?</translation>
+    </message>
+    <message>
+        <source>Save the lecture</source>
+        <translation>Vorlesung speichern</translation>
+    </message>
+    <message>
+        <source>Lessons (*.md)</source>
+        <translation>Lektionen (*.md)</translation>
+    </message>
+    <message>
+        <source>%1 could not be saved.</source>
+        <translation>%1 ließ sich nicht speichern.</translation>
+    </message>
+    <message>
+        <source>Saved: %1</source>
+        <translation>Gespeichert: %1</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::LecturePanel</name>
+    <message>
+        <source>Title of the lecture</source>
+        <translation>Titel der Vorlesung</translation>
+    </message>
+    <message>
+        <source>Title of the example</source>
+        <translation>Titel des Beispiels</translation>
+    </message>
+    <message>
+        <source>Your notes; the class does not see them</source>
+        <translation>Eigene Notizen; das Publikum sieht sie nicht</translation>
+    </message>
+    <message>
+        <source>Examples</source>
+        <translation>Beispiele</translation>
+    </message>
+    <message>
+        <source>Ctrl+D adds what the window shows. Drag to reorder, double-click to show.</source>
+        <translation>Strg+D fügt hinzu, was das Fenster zeigt. Ziehen ordnet um, ein Doppelklick zeigt an.</translation>
+    </message>
+    <message>
+        <source>Present from the start</source>
+        <translation>Von vorn präsentieren</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>Speichern</translation>
+    </message>
+    <message>
+        <source>More…</source>
+        <translation>Mehr…</translation>
+    </message>
+    <message>
+        <source>Show this example</source>
+        <translation>Dieses Beispiel zeigen</translation>
+    </message>
+    <message>
+        <source>Move up</source>
+        <translation>Nach oben</translation>
+    </message>
+    <message>
+        <source>Move down</source>
+        <translation>Nach unten</translation>
+    </message>
+    <message>
+        <source>Remove this example</source>
+        <translation>Dieses Beispiel entfernen</translation>
+    </message>
+    <message>
+        <source>Bring back the removed example</source>
+        <translation>Entferntes Beispiel zurückholen</translation>
+    </message>
+    <message>
+        <source>not saved</source>
+        <translation>nicht gespeichert</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::LecturePlayer</name>
+    <message>
+        <source>This is the end of the lecture.</source>
+        <translation>Das ist das Ende der Vorlesung.</translation>
+    </message>
+    <message>
+        <source>This is the beginning of the lecture.</source>
+        <translation>Das ist der Anfang der Vorlesung.</translation>
     </message>
 </context>
 <context>
@@ -7609,8 +7782,20 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Solange die Zukunft verborgen ist, werden Zweige nicht verglichen.</translation>
     </message>
     <message>
-        <source>The main window shows two branches; Esc goes there.</source>
-        <translation>Das Hauptfenster zeigt zwei Zweige; Esc führt dorthin.</translation>
+        <source>Who could win the next election?</source>
+        <translation>Wer könnte die nächste Wahl gewinnen?</translation>
+    </message>
+    <message>
+        <source>Present</source>
+        <translation>Präsentieren</translation>
+    </message>
+    <message>
+        <source>Add to lecture</source>
+        <translation>Zur Vorlesung hinzufügen</translation>
+    </message>
+    <message>
+        <source>Lecture</source>
+        <translation>Vorlesung</translation>
     </message>
 </context>
 <context>
@@ -8027,6 +8212,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Raftarium: presentation</source>
         <translation>Raftarium: Präsentation</translation>
+    </message>
+    <message>
+        <source>%1 is broken</source>
+        <translation>%1 ist verletzt</translation>
     </message>
 </context>
 <context>
@@ -15759,10 +15948,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>erlaubte Endungen: .png, .svg, .pdf</translation>
     </message>
     <message>
-        <source>a lesson is exported as a page</source>
-        <translation>eine Lektion wird als Seite exportiert</translation>
-    </message>
-    <message>
         <source>the export was cancelled</source>
         <translation>der Export wurde abgebrochen</translation>
     </message>
@@ -22309,10 +22494,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>nur ein Bild hat eine Legende</translation>
     </message>
     <message>
-        <source>allowed ending: .html, or .pdf with --content slides</source>
-        <translation>erlaubte Endung: .html, oder .pdf mit --content slides</translation>
-    </message>
-    <message>
         <source>only a video of one branch can be fitted to a length</source>
         <translation>nur ein Video eines einzigen Zweigs lässt sich an eine Länge anpassen</translation>
     </message>
@@ -22327,6 +22508,18 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Committed up to index %1.</source>
         <translation>Committet bis Index %1.</translation>
+    </message>
+    <message>
+        <source>a lesson is exported as a page, as slides or as a video</source>
+        <translation>eine Lektion wird als Seite, als Folien oder als Video exportiert</translation>
+    </message>
+    <message>
+        <source>allowed ending: .html, .mp4, .webm, .gif, .vtt, or .pdf with --content slides</source>
+        <translation>erlaubte Endung: .html, .mp4, .webm, .gif, .vtt, oder .pdf mit --content slides</translation>
+    </message>
+    <message>
+        <source>this is for a single run; lessons and lectures are exported whole</source>
+        <translation>das gilt für einen einzelnen Lauf; Lektionen und Vorlesungen werden ganz exportiert</translation>
     </message>
 </context>
 </TS>

@@ -4486,6 +4486,14 @@ Scenario: %3
         <source>These logs do not fit on the board. %1</source>
         <translation>白板放不下这些日志。%1</translation>
     </message>
+    <message>
+        <source>Add to lecture</source>
+        <translation>添加到讲义</translation>
+    </message>
+    <message>
+        <source>✓ Added</source>
+        <translation>✓ 已添加</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::BoardView</name>
@@ -6292,6 +6300,10 @@ Click to go to the event that wrote it.</source>
         <source>This does not exist at this moment.</source>
         <translation>此刻它不存在。</translation>
     </message>
+    <message>
+        <source>Click a server, a message, a link or a log entry to see all its fields.</source>
+        <translation>点击服务器、消息、链路或日志条目，查看它的所有字段。</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::KeyHints</name>
@@ -6363,6 +6375,10 @@ Click to go to the event that wrote it.</source>
         <source>rows</source>
         <translation>分行</translation>
     </message>
+    <message>
+        <source>who can win</source>
+        <translation>谁能当选</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::KeysDialog</name>
@@ -6416,6 +6432,163 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>The lab does not compile.</source>
         <translation>实验无法通过编译。</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::LectureCommands</name>
+    <message>
+        <source>Export the lecture</source>
+        <translation>导出讲义</translation>
+    </message>
+    <message>
+        <source>Export as slides…</source>
+        <translation>导出为幻灯片…</translation>
+    </message>
+    <message>
+        <source>Slides (*.pdf)</source>
+        <translation>幻灯片 (*.pdf)</translation>
+    </message>
+    <message>
+        <source>Export as a video…</source>
+        <translation>导出为视频…</translation>
+    </message>
+    <message>
+        <source>Videos and subtitles (*.mp4 *.webm *.vtt)</source>
+        <translation>视频和字幕 (*.mp4 *.webm *.vtt)</translation>
+    </message>
+    <message>
+        <source>Export as a page…</source>
+        <translation>导出为网页…</translation>
+    </message>
+    <message>
+        <source>Pages (*.html)</source>
+        <translation>网页 (*.html)</translation>
+    </message>
+    <message>
+        <source>Save the lecture as…</source>
+        <translation>将讲义另存为…</translation>
+    </message>
+    <message>
+        <source>Close the lecture</source>
+        <translation>关闭讲义</translation>
+    </message>
+    <message>
+        <source>A run of my own</source>
+        <translation>我自己的运行</translation>
+    </message>
+    <message>
+        <source>A lecture on Raft</source>
+        <translation>Raft 讲义</translation>
+    </message>
+    <message>
+        <source>Added to the lecture as example %1.</source>
+        <translation>已作为示例 %1 添加到讲义。</translation>
+    </message>
+    <message>
+        <source>%1 cannot be opened.</source>
+        <translation>无法打开“%1”。</translation>
+    </message>
+    <message>
+        <source>Raftarium ended unexpectedly, and a lecture was not saved. It is in the panel Lecture again.</source>
+        <translation>Raftarium 意外退出，有一份讲义未保存。它已恢复到“讲义”面板中。</translation>
+    </message>
+    <message>
+        <source>Unsaved lecture</source>
+        <translation>未保存的讲义</translation>
+    </message>
+    <message>
+        <source>This lecture has not been saved. Save it first?</source>
+        <translation>这份讲义尚未保存。要先保存吗？</translation>
+    </message>
+    <message>
+        <source>Save the lecture</source>
+        <translation>保存讲义</translation>
+    </message>
+    <message>
+        <source>Lessons (*.md)</source>
+        <translation>课程 (*.md)</translation>
+    </message>
+    <message>
+        <source>%1 could not be saved.</source>
+        <translation>无法保存“%1”。</translation>
+    </message>
+    <message>
+        <source>Saved: %1</source>
+        <translation>已保存：%1</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::LecturePanel</name>
+    <message>
+        <source>Title of the lecture</source>
+        <translation>讲义标题</translation>
+    </message>
+    <message>
+        <source>Title of the example</source>
+        <translation>示例标题</translation>
+    </message>
+    <message>
+        <source>Your notes; the class does not see them</source>
+        <translation>你的备注；听众看不到</translation>
+    </message>
+    <message>
+        <source>Examples</source>
+        <translation>示例</translation>
+    </message>
+    <message>
+        <source>Ctrl+D adds what the window shows. Drag to reorder, double-click to show.</source>
+        <translation>Ctrl+D 添加窗口当前显示的内容。拖动可排序，双击可显示。</translation>
+    </message>
+    <message>
+        <source>Present from the start</source>
+        <translation>从头演示</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>保存</translation>
+    </message>
+    <message>
+        <source>More…</source>
+        <translation>更多…</translation>
+    </message>
+    <message>
+        <source>Show this example</source>
+        <translation>显示此示例</translation>
+    </message>
+    <message>
+        <source>Move up</source>
+        <translation>上移</translation>
+    </message>
+    <message>
+        <source>Move down</source>
+        <translation>下移</translation>
+    </message>
+    <message>
+        <source>Remove this example</source>
+        <translation>删除此示例</translation>
+    </message>
+    <message>
+        <source>Bring back the removed example</source>
+        <translation>恢复已删除的示例</translation>
+    </message>
+    <message>
+        <source>not saved</source>
+        <translation>未保存</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::LecturePlayer</name>
+    <message>
+        <source>This is the end of the lecture.</source>
+        <translation>已到讲义末尾。</translation>
+    </message>
+    <message>
+        <source>This is the beginning of the lecture.</source>
+        <translation>已到讲义开头。</translation>
     </message>
 </context>
 <context>
@@ -7590,8 +7763,20 @@ Click to go to the event that wrote it.</source>
         <translation>隐藏未来时无法比较分支。</translation>
     </message>
     <message>
-        <source>The main window shows two branches; Esc goes there.</source>
-        <translation>主窗口正在显示两个分支；按 Esc 转到那里。</translation>
+        <source>Who could win the next election?</source>
+        <translation>谁可能赢得下一次选举？</translation>
+    </message>
+    <message>
+        <source>Present</source>
+        <translation>演示</translation>
+    </message>
+    <message>
+        <source>Add to lecture</source>
+        <translation>添加到讲义</translation>
+    </message>
+    <message>
+        <source>Lecture</source>
+        <translation>讲义</translation>
     </message>
 </context>
 <context>
@@ -8006,6 +8191,10 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Raftarium: presentation</source>
         <translation>Raftarium：演示</translation>
+    </message>
+    <message>
+        <source>%1 is broken</source>
+        <translation>违反了 %1</translation>
     </message>
 </context>
 <context>
@@ -19409,10 +19598,6 @@ Click to go to the event that wrote it.</source>
         <translation>允许的扩展名：.png、.svg、.pdf</translation>
     </message>
     <message>
-        <source>a lesson is exported as a page</source>
-        <translation>课程只能导出为网页</translation>
-    </message>
-    <message>
         <source>the export was cancelled</source>
         <translation>导出已取消</translation>
     </message>
@@ -22279,10 +22464,6 @@ Click to go to the event that wrote it.</source>
         <translation>只有图片才有图例</translation>
     </message>
     <message>
-        <source>allowed ending: .html, or .pdf with --content slides</source>
-        <translation>允许的扩展名：.html，或配合 --content slides 使用 .pdf</translation>
-    </message>
-    <message>
         <source>only a video of one branch can be fitted to a length</source>
         <translation>只有单个分支的视频才能调整到指定时长</translation>
     </message>
@@ -22297,6 +22478,18 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Committed up to index %1.</source>
         <translation>已提交到索引 %1。</translation>
+    </message>
+    <message>
+        <source>a lesson is exported as a page, as slides or as a video</source>
+        <translation>课程只能导出为网页、幻灯片或视频</translation>
+    </message>
+    <message>
+        <source>allowed ending: .html, .mp4, .webm, .gif, .vtt, or .pdf with --content slides</source>
+        <translation>允许的扩展名：.html、.mp4、.webm、.gif、.vtt，或配合 --content slides 的 .pdf</translation>
+    </message>
+    <message>
+        <source>this is for a single run; lessons and lectures are exported whole</source>
+        <translation>此选项用于单次运行；课程和讲义总是整体导出</translation>
     </message>
 </context>
 </TS>

@@ -46,8 +46,9 @@ void startWith(MainWindow& window, const WindowArguments& arguments) {
         window.files().openAll(arguments.files);
     else if (!arguments.welcomes)
         window.player().play();
-    else if (!window.learning().resume())
+    else if (!window.lecturing().resume() && !window.learning().resume())
         window.welcome().open();
+    window.lecturing().recover();
     window.files().offerRecovery();
 }
 

@@ -4,6 +4,8 @@
 #include "app/storage/OpeningProgress.h"
 #include "app/storage/Settings.h"
 #include "raftcore/check/Reachability.h"
+#include "raftcore/files/LectureFile.h"
+#include "raftcore/files/LessonFile.h"
 #include "raftcore/files/PlainText.h"
 #include "raftcore/loading/LogFiles.h"
 #include "raftcore/loading/OpenFile.h"
@@ -80,13 +82,16 @@ void FileCommands::add(QMenu& menu, const QString& text, const QList<QKeySequenc
 void FileCommands::fill(QMenu& menu) {
     const QString group = tr("Files");
     add(menu, tr("New cluster…"), {QKeySequence::New}, &FileCommands::askNew);
-    add(menu, tr("Start from logs…"), {}, &FileCommands::logsWanted);
+    add(menu, tr("Start from logs…"), {Qt::CTRL | Qt::Key_T}, &FileCommands::logsWanted);
     add(menu, tr("Open…"), {QKeySequence::Open}, &FileCommands::askOpen);
     add(menu, tr("Lessons and scenarios"), {Qt::CTRL | Qt::Key_G}, &FileCommands::welcomeWanted);
     QMenu* recent = menu.addMenu(tr("Open recent"));
     connect(recent, &QMenu::aboutToShow, this, [this, recent] { fillRecent(*recent); });
     menu.addSeparator();
-    menu.addAction(commands_.command(group, tr("Save"), {QKeySequence::Save}, [this] { save({}); }));
+    menu.addAction(commands_.command(group, tr("Save"), {QKeySequence::Save}, [this] {
+        if (!takeSave_ || !takeSave_())
+            save({});
+    }));
     menu.addAction(
         commands_.command(group, tr("Save as…"), {Qt::CTRL | Qt::SHIFT | Qt::Key_S}, [this] { saveAs({}); }));
     menu.addSeparator();
@@ -193,7 +198,9 @@ void FileCommands::openFiles(const QStringList& paths, const std::optional<raft:
     };
     if (file && file->kind == raft::FileKind::lessons) {
         remember(path);
-        emit lessonOpened(path, file->text);
+        const auto lessons = raft::readLessons(file->text);
+        lessons&& raft::isLecture(file->text, *lessons) ? emit lectureOpened(path)
+                                                        : emit lessonOpened(path, file->text);
         for (const QString& scenario : scenariosReadAsGbk(file->text, QFileInfo(path).absolutePath()))
             commands_.say(QFileInfo(scenario).fileName() + QStringLiteral(": ") + sayText(raft::kReadAsGbk));
         nameEncoding();

@@ -62,6 +62,10 @@ public:
     [[nodiscard]] static bool canTake(const QMimeData& data);
     /// Opens what was dropped or pasted.
     void take(const QMimeData& data);
+    /// Sets a function that Save calls first. It returns true if it saves something else in place of the run.
+    void setSaveTaker(std::function<bool()> taker) { takeSave_ = std::move(taker); }
+    /// Puts a file first among the recent ones.
+    void remember(const QString& path);
     /// Shows an error dialog with one problem per line.
     void complain(const QString& what, const QStringList& problems);
     using PageWriter = std::function<raft::Expected<QStringList>(const std::function<bool(double)>& progress)>;
@@ -74,6 +78,7 @@ signals:
     /// The opened file holds lessons, not a run; `text` is its content.
     void lessonOpened(const QString& path, const std::string& text);
 
+    void lectureOpened(const QString& path);
     /// The folder to open is a lab, whose Raft has to be built and run.
     void labWanted(const QString& folder);
 
@@ -102,7 +107,6 @@ private:
     void askFiles(const QString& title, const QString& beside, const QString& filter,
                   void (FileCommands::*then)(const QStringList&));
     void fillRecent(QMenu& menu);
-    void remember(const QString& path);
     void showOutcome(const QString& name, const QStringList& problems);
     void openFiles(const QStringList& paths, const std::optional<raft::LogMapping>& mapping, bool isExplained = false);
     void explainLines(const QStringList& paths);
@@ -116,6 +120,7 @@ private:
     const ViewState& view_;
     Commands& commands_;
     QWidget* window_;
+    std::function<bool()> takeSave_;
     /// The files of the log that is open; none for any other run.
     QStringList logs_;
     /// The run that was exported last.

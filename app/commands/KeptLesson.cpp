@@ -52,12 +52,16 @@ QByteArray keptLesson(const LessonPlayer& lessons) {
     return QJsonDocument(json).toJson(QJsonDocument::Compact);
 }
 
-bool openKept(const QByteArray& kept, LessonPlayer& lessons) {
+std::pair<QJsonObject, raft::LessonPosition> readKept(const QByteArray& kept) {
     const QJsonObject json = QJsonDocument::fromJson(kept).object();
-    if (json.isEmpty())
+    return {json[u"what"].toObject(), standingIn(json[u"where"].toObject())};
+}
+
+bool openKept(const QByteArray& kept, LessonPlayer& lessons) {
+    const auto [key, position] = readKept(kept);
+    if (key.isEmpty())
         return false;
-    lessons.begin(lessonFrom(json[QStringLiteral("what")].toObject()),
-                  standingIn(json[QStringLiteral("where")].toObject()));
+    lessons.begin(lessonFrom(key), position);
     return lessons.guide() != nullptr;
 }
 

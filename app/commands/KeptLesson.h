@@ -15,4 +15,7 @@ QByteArray keptLesson(const LessonPlayer& lessons);
 /// Reopens a lesson at its stored position; false if none is stored or it can no longer be found.
 bool openKept(const QByteArray& kept, LessonPlayer& lessons);
 
+/// The key of the lesson's source, and the position in it.
+std::pair<QJsonObject, raft::LessonPosition> readKept(const QByteArray& kept);
+
 } // namespace raftarium

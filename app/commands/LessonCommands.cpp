@@ -220,10 +220,6 @@ void LessonCommands::open(std::uint32_t number) {
     });
 }
 
-void LessonCommands::openPlan(std::size_t position) {
-    files_.whenSettled([this, position] { lessons_.begin(lecturersPlan(position)); });
-}
-
 void LessonCommands::openFile(const QString& path, const std::string& text) {
     std::vector<raft::Error> problems;
     LessonSource lesson = lessonInFile(path, text, problems);

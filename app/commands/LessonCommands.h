@@ -33,8 +33,6 @@ public:
     void openIntroduction();
     /// Opens a lesson of the course, by its number from 1, where it was left.
     void open(std::uint32_t number);
-    /// Opens the questions of a lecturer's plan, by its position in `shippedPlans()`.
-    void openPlan(std::size_t position);
     /// Opens the first lesson of a file, or reports what is wrong with the file.
     void openFile(const QString& path, const std::string& text);
     /// Opens the next lesson, or reports that there is none.

@@ -17,7 +17,8 @@ namespace raftarium {
 
 PresentationCommands::PresentationCommands(Session& session, Player& player, ViewState& view,
                                            const scene::FrameMaker& frames, scene::EventBook& book,
-                                           LessonPlayer& lessons, Commands& commands, QWidget* window)
+                                           LessonPlayer& lessons, LecturePlayer& lecture, Commands& commands,
+                                           QWidget* window)
     : QObject(window)
     , session_(session)
     , player_(player)
@@ -25,6 +26,7 @@ PresentationCommands::PresentationCommands(Session& session, Player& player, Vie
     , frames_(frames)
     , book_(book)
     , lessons_(lessons)
+    , lecture_(lecture)
     , commands_(commands)
     , window_(window)
     , presentsLogs_(Settings().presentsLogs()) {
@@ -76,6 +78,7 @@ void PresentationCommands::fill(QMenu& menu) {
     logs->setChecked(presentsLogs_);
     connect(logs, &QAction::toggled, this, &PresentationCommands::setPresentsLogs);
     connect(&session_, &Session::momentChanged, this, &PresentationCommands::refreshPrompter);
+    connect(&lecture_, &LecturePlayer::changed, this, &PresentationCommands::refreshPrompter);
 }
 
 void PresentationCommands::askCaption() {
@@ -95,6 +98,8 @@ void PresentationCommands::removeBookmark() {
 }
 
 void PresentationCommands::toNextBookmark() {
+    if (lecture_.shown())
+        return lecture_.next();
     if (lessons_.guide() != nullptr)
         return lessons_.next();
     player_.pause();
@@ -102,15 +107,21 @@ void PresentationCommands::toNextBookmark() {
     if (session_.isExcursion() ? session_.returnToMainBranch()
                                : session_.seekNextBookmark() || session_.returnToMainBranch())
         return;
-    commands_.say(tr("There is no later bookmark."));
+    reportEnd(tr("There is no later bookmark."));
 }
 
 void PresentationCommands::toPreviousBookmark() {
+    if (lecture_.shown())
+        return lecture_.back();
     if (lessons_.guide() != nullptr)
         return lessons_.back();
     player_.pause();
     if (!session_.seekPreviousBookmark())
-        commands_.say(tr("There is no earlier bookmark."));
+        reportEnd(tr("There is no earlier bookmark."));
+}
+
+void PresentationCommands::reportEnd(const QString& words) {
+    presentation_&& lecture_.position() >= 0 ? emit lectureWanted() : commands_.say(words);
 }
 
 void PresentationCommands::togglePresentation() {
@@ -157,14 +168,19 @@ QString PresentationCommands::nextWords() const {
     // The presenter's screen can be visible to the class too.
     if (session_.hidesFuture())
         return {};
+    if (lecture_.shown())
+        return lecture_.nextWords().isEmpty() ? tr("No more bookmarks")
+                                              : tr("Next (Page Down): %1").arg(lecture_.nextWords());
     const raft::Bookmark* next = session_.nextBookmark();
     return next ? tr("Next (Page Down): %1").arg(QString::fromStdString(next->caption)) : tr("No more bookmarks");
 }
 
-/// The notes of the caption at this moment, or of the last one before it.
+/// The notes of the caption at this moment, or of the last one before it; else those of the lecture's example.
 QString PresentationCommands::notes() const {
     const raft::Bookmark* last = session_.timeline().tree().bookmarkAt(session_.timeline().moment());
-    return last == nullptr || lessons_.guide() != nullptr ? QString() : QString::fromStdString(last->notes);
+    if (last && !lessons_.guide() && !last->notes.empty())
+        return QString::fromStdString(last->notes);
+    return lecture_.shown() ? QString::fromStdString(lecture_.shown()->notes) : QString();
 }
 
 void PresentationCommands::refreshNotes() {
@@ -182,6 +198,8 @@ void PresentationCommands::refreshPrompter() {
         emit promptChanged(session_.isExcursion() ? nextWords() : QString());
         return;
     }
+    const bool isAtStart = lecture_.shown() && !lessons_.guide() && session_.events() == 0;
+    presentation_->setHeading(isAtStart ? QString::fromStdString(lecture_.shown()->title) : QString());
     // Most important first: the audience sees nothing, or less than this screen shows.
     QStringList parts;
     if (presentation_->isBlack())

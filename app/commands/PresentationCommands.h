@@ -2,6 +2,7 @@
 #pragma once
 
 #include "app/commands/Commands.h"
+#include "app/lecture/LecturePlayer.h"
 #include "app/presenting/PresentationWindow.h"
 
 #include <QElapsedTimer>
@@ -21,7 +22,8 @@ class PresentationCommands : public QObject {
 public:
     /// The arguments must outlive this object. Dialogs belong to `window`, whose keys also work in the presentation.
     PresentationCommands(Session& session, Player& player, ViewState& view, const scene::FrameMaker& frames,
-                         scene::EventBook& book, LessonPlayer& lessons, Commands& commands, QWidget* window);
+                         scene::EventBook& book, LessonPlayer& lessons, LecturePlayer& lecture, Commands& commands,
+                         QWidget* window);
     ~PresentationCommands() override;
 
     /// Adds bookmarks, and hiding the future.
@@ -34,6 +36,8 @@ public slots:
     void togglePresentation();
 
 signals:
+    /// The presenter has finished with a run that is not in the lecture.
+    void lectureWanted();
     void opened(raftarium::PresentationWindow& presentation);
     /// The presenter's note. During a presentation: what the audience does not see, the time, and which caption comes
     /// next. Otherwise the way back from an excursion, or nothing.
@@ -43,6 +47,7 @@ signals:
 
 private:
     void askCaption();
+    void reportEnd(const QString& words);
     void removeBookmark();
     void toNextBookmark();
     void toPreviousBookmark();
@@ -62,6 +67,7 @@ private:
     const scene::FrameMaker& frames_;
     scene::EventBook& book_;
     LessonPlayer& lessons_;
+    LecturePlayer& lecture_;
     Commands& commands_;
     QWidget* window_;
     QPointer<PresentationWindow> presentation_;

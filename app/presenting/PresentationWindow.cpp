@@ -3,6 +3,7 @@
 
 #include "widgets/controls/Handlers.h"
 #include "widgets/controls/Setup.h"
+#include "widgets/text/Catalogue.h"
 
 #include <QAction>
 #include <QApplication>
@@ -28,6 +29,8 @@ static constexpr int kMostRows = 8;
 /// How long the key hints stay visible, and how long they take to fade, in milliseconds.
 static constexpr int kHintsStay = 6000;
 static constexpr int kHintsFade = 600;
+/// Panels have the letters that they would have in a window of this height, enlarged to the screen.
+static constexpr double kPanelHeight = 480;
 // Shares of the window's height.
 static constexpr double kBarHeight = 0.085;
 static constexpr double kFootHeight = 0.145;
@@ -75,10 +78,11 @@ std::vector<scene::KeyHint> KeyHints::keys() const {
                 close};
     return {{tr("Space").toStdString(), tr("play").toStdString()},
             {"→", tr("next").toStdString()},
-            {"←", tr("back").toStdString()},
+
             {"S", tr("stop").toStdString()},
             {"P", tr("partition").toStdString()},
             {":", tr("command").toStdString()},
+            {"Q", tr("who can win").toStdString()},
             {"Y", tr("rows").toStdString()},
             {"?", tr("legend").toStdString()},
             close};
@@ -113,12 +117,17 @@ PresentationWindow::PresentationWindow(Session& session, Player& player, ViewSta
     , command_(new CommandField(session, own_))
     , hints_(new KeyHints(own_, lessons))
     , sign_(new FutureSign(session, own_, bar_))
-    , black_(new QWidget(this)) {
+    , black_(new QWidget(this))
+    , heading_(makeParagraph("presentedHeading"))
+    , middle_(makeRow(nullptr, {}, 0)) {
     setObjectName(QStringLiteral("presentation"));
     setWindowTitle(tr("Raftarium: presentation"));
     own_.setPresentation(true);
     auto* column = makeColumn(this, {}, 0);
-    addWidgets(*column, {stage_, logs_, question_, sentence_, notes_, bar_});
+    column->addWidget(heading_);
+    column->addLayout(middle_);
+    middle_->addWidget(stage_, 5);
+    addWidgets(*column, {logs_, question_, sentence_, notes_, bar_});
     auto* row = new QHBoxLayout(bar_);
     row->addWidget(command_);
     row->addWidget(hints_, 1);
@@ -131,10 +140,8 @@ PresentationWindow::PresentationWindow(Session& session, Player& player, ViewSta
         stage_->setFocus();
     });
     connect(command_, &CommandField::answered, sentence_, &SentenceView::setNews);
-    // In a lesson the event's sentence could give the answer away.
-    const auto makeRoom = [this] { sentence_->setVisible(question_->isHidden()); };
-    connect(&lessons, &LessonPlayer::changed, this, makeRoom);
-    makeRoom();
+    connect(&lessons, &LessonPlayer::changed, this, &PresentationWindow::showSentence);
+    showSentence();
     connect(stage_, &StageView::statusMessage, sentence_, &SentenceView::setNews);
     connect(&session, &Session::refused, sentence_, &SentenceView::setNews);
     connect(&lessons, &LessonPlayer::kept, sentence_, &SentenceView::setNews);
@@ -164,23 +171,20 @@ PresentationWindow::PresentationWindow(Session& session, Player& player, ViewSta
     wakeCursor();
 }
 
+/// Panels release what they share when they are hidden, and the views must still exist then.
+PresentationWindow::~PresentationWindow() { hide(); }
+
 void PresentationWindow::connectMenus() {
-    const auto popup = [this](const scene::Id& id, const QPoint& place) {
-        menus_->setOffersDetails(!coversControls());
-        menus_->popup(id, place);
-    };
-    const auto showDetails = [this](const scene::Id& id) {
-        if (!coversControls())
-            emit menus_->detailsWanted(id);
-    };
-    connect(stage_, &StageView::menuWanted, this, popup);
-    connect(logs_, &LogsView::menuWanted, this, popup);
-    connect(stage_, &StageView::detailsWanted, this, showDetails);
-    connect(logs_, &LogsView::detailsWanted, this, showDetails);
+    connect(stage_, &StageView::menuWanted, menus_, &ActionMenus::popup);
+    connect(logs_, &LogsView::menuWanted, menus_, &ActionMenus::popup);
+    connect(stage_, &StageView::detailsWanted, menus_, &ActionMenus::detailsWanted);
+    connect(logs_, &LogsView::detailsWanted, menus_, &ActionMenus::detailsWanted);
     connect(menus_, &ActionMenus::asked, this, [this](const QString& answer) {
+        setPanel(nullptr);
         answer_ = answer;
         sentence_->setNews(answer);
     });
+    connect(&large_, &ViewState::selectionChanged, this, [this] { view_.select(large_.selected()); });
     connect(menus_, &ActionMenus::submitWanted, this, &PresentationWindow::openCommand);
     connect(menus_, &ActionMenus::partitionWanted, stage_, &StageView::startPartition);
 }
@@ -189,12 +193,15 @@ bool PresentationWindow::coversControls() const { return screen() == controls_.s
 
 void PresentationWindow::follow() {
     own_.select(view_.selected());
+    large_.select(view_.selected());
+    large_.setTheme(scene::presented(view_.theme()));
     own_.setHideHeartbeats(view_.options().hideHeartbeats);
     own_.setShowKeys(view_.options().showKeys);
     own_.setEvenTime(view_.options().evenTime);
     own_.setReducedMotion(view_.options().reducedMotion);
     own_.setTheme(scene::presented(view_.theme()));
     own_.setLayout(view_.options().layout);
+    large_.setLayout(view_.options().layout);
     own_.setAnswers(view_.options().answers);
     logs_->setVisible(wantsLogs_ && !view_.options().hasRows());
     own_.setPlaces(view_.options().places);
@@ -216,9 +223,55 @@ void PresentationWindow::setNotes(const QString& notes) {
     fitSizes();
 }
 
+/// In a lesson the event's sentence could give the answer away.
+void PresentationWindow::showSentence() {
+    sentence_->setVisible(question_->isHidden() && (!panel_ || (!stage_->isHidden() && layout()->indexOf(panel_) < 0)));
+}
+
+void PresentationWindow::setHeading(const QString& title) {
+    const std::vector<raft::Violation> broken = session_.violations();
+    const QString text =
+        broken.empty() ? title
+                       : tr("%1 is broken").arg(translatedTemplate(raft::propertyText(broken.front().property).title));
+    const scene::Theme& theme = own_.theme();
+    const QString look =
+        QStringLiteral("font-size: %1px; font-weight: 700; padding: 8px %1px; color: %2; background: %3")
+            .arg(height() / 22)
+            .arg(toQColor(broken.empty() ? theme.ink : theme.danger).name(), toQColor(theme.stage).name());
+    if (look != heading_->styleSheet())
+        heading_->setStyleSheet(look);
+    heading_->setText(text);
+    heading_->setVisible(!text.isEmpty());
+}
+
+void PresentationWindow::enlarge(QWidget& widget) const {
+    widget.setStyleSheet(QStringLiteral("* { font-size: %1px }").arg(std::max(13, height() / 36)));
+}
+
+void PresentationWindow::setPanel(QWidget* panel, Place place) {
+    if (QWidget* before = std::exchange(panel_, panel)) {
+        before->hide();
+        before->deleteLater();
+    }
+    stage_->setVisible(place != Place::instead);
+    if (panel) {
+        enlarge(*panel);
+        // No content may make the window larger than the screen.
+        panel->setSizePolicy(QSizePolicy::Ignored,
+                             place == Place::below ? QSizePolicy::Preferred : QSizePolicy::Ignored);
+        panel->setMinimumHeight(sentence_->height());
+        place == Place::below ? static_cast<QBoxLayout*>(layout())->insertWidget(layout()->indexOf(sentence_), panel)
+                              : middle_->addWidget(panel, 3);
+        panel->show();
+    }
+    showSentence();
+    (place == Place::instead ? panel : stage_)->setFocus();
+}
+
 /// All sizes are shares of the height, so that the text is readable from the last row on any projector.
 void PresentationWindow::fitSizes() {
     const double whole = height();
+    large_.setTextScale(whole / kPanelHeight);
     sentence_->setFixedHeight(static_cast<int>(whole * kFootHeight));
     question_->setLetters(static_cast<int>(whole / 28));
     notes_->setLetters(std::max(20, static_cast<int>(whole / 36)));
@@ -238,7 +291,7 @@ void PresentationWindow::setShowsLogs(bool shows) {
     // The logs take a third of the height for up to four servers, and half of it for eight or more.
     const auto servers = static_cast<int>(session_.cluster().hosts().size());
     auto* column = static_cast<QVBoxLayout*>(layout());
-    column->setStretchFactor(stage_, kMostRows);
+    column->setStretchFactor(middle_, kMostRows);
     column->setStretchFactor(logs_, std::clamp(servers, kMostRows / 2, kMostRows));
     wantsLogs_ = shows;
     follow();
@@ -258,9 +311,11 @@ void PresentationWindow::showOn(QScreen* screen) {
     activateWindow();
 }
 
-/// Cancels what is in progress on the stage; otherwise ends the presentation.
+/// Closes the panel, or cancels what is in progress on the stage; otherwise ends the presentation.
 void PresentationWindow::escape() {
-    if (stage_->isBusy())
+    if (panel_)
+        setPanel(nullptr);
+    else if (stage_->isBusy())
         stage_->cancel();
     else
         close();

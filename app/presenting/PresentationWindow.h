@@ -19,6 +19,8 @@
 #include <QWidget>
 
 /// The stage on a projector.
+class QHBoxLayout;
+
 namespace raftarium {
 
 /// A row of key hints that fades out when the mouse has not moved for a while.
@@ -57,6 +59,7 @@ public:
     /// window only if it covers `controls`.
     PresentationWindow(Session& session, Player& player, ViewState& view, const scene::FrameMaker& frames,
                        scene::EventBook& book, LessonPlayer& lessons, QWidget& controls);
+    ~PresentationWindow() override;
 
     [[nodiscard]] StageView& stage() { return *stage_; }
     /// The menus of the stage. The main window handles any of their requests that this window cannot show.
@@ -65,6 +68,18 @@ public:
     [[nodiscard]] bool coversControls() const;
     /// Shows the presenter's notes below the stage; empty ones take no room.
     void setNotes(const QString& notes);
+    /// Shows a title above the stage. A broken promise takes its place.
+    void setHeading(const QString& title);
+
+    enum class Place { beside, instead, below };
+    /// Shows a panel at a place relative to the stage, and deletes the one before it; null for none.
+    void setPanel(QWidget* panel, Place place = Place::beside);
+    [[nodiscard]] QWidget* panel() const { return panel_; }
+    /// The view for panels, whose letters are large.
+    [[nodiscard]] ViewState& panelView() { return large_; }
+    /// Gives the controls in a widget large letters.
+    void enlarge(QWidget& widget) const;
+
     /// How this window shows the run: in large type, in a projector's colours.
     [[nodiscard]] const ViewState& view() const { return own_; }
     [[nodiscard]] bool isBlack() const { return black_->isVisibleTo(this); }
@@ -91,6 +106,7 @@ private:
     void follow();
     void wakeCursor();
     void fitSizes();
+    void showSentence();
     void escape();
     void raiseAbove(QWidget& dialog);
 
@@ -99,6 +115,7 @@ private:
     ViewState& view_;
     /// The view of this window: follows the main window's, with settings for a projector.
     ViewState own_;
+    ViewState large_;
     QWidget& controls_;
     StageView* stage_;
     ActionMenus* menus_;
@@ -111,6 +128,9 @@ private:
     KeyHints* hints_;
     FutureSign* sign_;
     QWidget* black_;
+    QLabel* heading_;
+    QHBoxLayout* middle_;
+    QWidget* panel_ = nullptr;
     /// The answer to the last question asked from a menu.
     QString answer_;
     /// Whether the ring has the table of logs below it.

@@ -71,8 +71,9 @@ void Document::begin(const raft::ClusterConfiguration& configuration) {
 
 void Document::beginWith(raft::Timeline timeline, std::shared_ptr<raft::LiveRun> live,
                          const raft::ProgramSource& program, const QString& title) {
+    emit closing();
     const QScopedValueRollback<bool> loading(loading_, true);
-    isLesson_ = false;
+    isLesson_ = isExample_ = false;
     *metadata_ = {};
     metadata_->title = title.toStdString();
     metadata_->program = program;
@@ -164,15 +165,18 @@ QStringList Document::show(const raft::Scenario& scenario, raft::EventIndex even
     const raft::RunResult result = computed ? raft::RunResult() : compute(scenario, timeline);
     if (result.status == raft::RunStatus::impossible || result.status == raft::RunStatus::notReached)
         return errorTexts(result.problems);
-    if (timeline.branch() == raft::kMainBranch && timeline.history().known() < events)
+    if (timeline.history(raft::kMainBranch).known() < events) {
+        timeline.go({raft::kMainBranch, 0, 0});
         timeline.seek(events, static_cast<std::size_t>(events));
+    }
     // The run may have been saved at a moment after its last action.
     const raft::Moment moment = scene::readMoment(scenario.view, timeline).value_or(raft::Moment{});
     timeline.go({moment.branch, 0, 0});
     timeline.seek(std::min(moment.events, raft::maximumEvents(scenario.cluster)));
     timeline.go({moment.branch, timeline.moment().events, moment.time});
+    emit closing();
     const QScopedValueRollback<bool> loading(loading_, true);
-    isLesson_ = false;
+    isLesson_ = isExample_ = false;
     *metadata_ = scenario;
     shipped_.clear();
     differences_ = errorTexts(result.problems);
@@ -235,7 +239,7 @@ void Document::noteChange() {
     if (isChanged != changed_)
         setState(path_, isChanged);
     // Do not restart the timer on each change, or someone who never pauses would never get a copy.
-    if (isChanged && !copyTimer_.isActive())
+    if (isChanged && !isExample_ && !copyTimer_.isActive())
         copyTimer_.start();
 }
 
@@ -260,10 +264,10 @@ void Document::removeCopy() {
     lock_.reset();
 }
 
-QStringList Document::leftBehind() {
+QStringList Document::leftBehind(const QString& pattern) {
     QStringList found;
     const QDir folder(copiesFolder());
-    for (const QFileInfo& copy : folder.entryInfoList({QStringLiteral("*.raft")}, QDir::Files, QDir::Time)) {
+    for (const QFileInfo& copy : folder.entryInfoList({pattern}, QDir::Files, QDir::Time)) {
         QLockFile lock(lockOf(copy.absoluteFilePath()));
         lock.setStaleLockTime(0);
         // A program that saves in the meantime removes its copy and then releases the lock.

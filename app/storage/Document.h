@@ -46,10 +46,14 @@ public:
     [[nodiscard]] bool isChanged() const { return changed_; }
     /// True if there are changes since then that the user has not chosen to discard.
     [[nodiscard]] bool isWorthSaving() const {
-        return changed_ && discarded_ != session_.timeline().undoStack().revision();
+        return changed_ && !isExample_ && discarded_ != session_.timeline().undoStack().revision();
     }
     /// Marks everything done so far as not worth saving: the user has chosen to discard it.
     void giveUp() { discarded_ = session_.timeline().undoStack().revision(); }
+
+    /// True if a lecture keeps the run, so that nobody has to save it by itself. That ends when another run is opened.
+    [[nodiscard]] bool isExample() const { return isExample_; }
+    void setExample(bool isExample) { isExample_ = isExample; }
 
     /// Creates a file's `view` (a JSON object) from the previous one.
     using ViewWriter = std::function<QByteArray(const QByteArray& before)>;
@@ -101,7 +105,7 @@ public:
     [[nodiscard]] const QString& copy() const { return copy_; }
     /// The paths of the copies of unsaved runs that a crash left behind, latest first. Copies of programs that are
     /// still running are not included.
-    [[nodiscard]] static QStringList leftBehind();
+    [[nodiscard]] static QStringList leftBehind(const QString& pattern = QStringLiteral("*.raft"));
     /// Removes such copies.
     static void forget(const QStringList& copies);
     /// Opens a run that a crash left behind. It counts as changed, and the old copy is removed only after this program
@@ -113,6 +117,8 @@ public:
     void setCopyDelay(int milliseconds) { copyTimer_.setInterval(delay_ = milliseconds); }
 
 signals:
+    /// The session still has the run that is about to be replaced.
+    void closing();
     /// The path, the title or `isChanged` has changed.
     void stateChanged();
     /// The opened file has a `view`, which says how to show its run.
@@ -157,6 +163,7 @@ private:
     std::optional<std::uint64_t> discarded_;
     /// True while the run is that of a lesson.
     bool isLesson_ = false;
+    bool isExample_ = false;
     /// True while a run is being loaded, which does not count as a change.
     bool loading_ = false;
     /// True while a file's run is computed. The window stays responsive meanwhile, but cannot open another file.

@@ -7,11 +7,13 @@
 #include "app/window/MainWindow.h"
 #include "app/window/ManualWindow.h"
 #include "app/window/MissingFont.h"
+#include "app/window/ProjectorPanels.h"
 #include "app/window/RulesTabs.h"
 #include "raftcore/simulation/actions/NetworkActions.h"
 #include "widgets/actions/PartitionDialog.h"
 #include "widgets/charts/ChartsView.h"
 #include "widgets/controls/Setup.h"
+#include "widgets/explore/BoardPage.h"
 #include "widgets/export/PictureFile.h"
 #include "widgets/paint/SheetPainter.h"
 #include "widgets/text/Languages.h"
@@ -53,6 +55,8 @@ void MainWindow::makeKeys() {
     commands_.listKey(servers, tr("Enter  Menu"), tr("Open the menu of the selection"));
     const QString cluster = tr("Cluster");
     commands_.listKey(cluster, tr("Shift+drag"), tr("Draw a partition across the stage"));
+    commands_.command(cluster, tr("Who could win the next election?"), {Qt::Key_Q},
+                      [this] { emit(projector() ? presenting_.presentation()->menus() : menus_).searchWanted({}); });
     commands_.stageCommand(cluster, tr("Heal all links"), {Qt::Key_H},
                            [this] { session_.act(raft::action::HealAll{}); });
     commands_.stageCommand(cluster, tr("Change the configuration"), {Qt::Key_R}, [this] { askConfiguration(); });
@@ -66,6 +70,8 @@ void MainWindow::makeKeys() {
 }
 
 void MainWindow::findInEvents() {
+    if (projector())
+        return projector()->toggle(QStringLiteral("events"), false);
     panels_->bringUp(panel_.why);
     events_->find().open();
 }
@@ -74,6 +80,8 @@ void MainWindow::findInEvents() {
 void MainWindow::addPanelKeys(int number, const QString& name, const QString& title, QWidget* part) {
     const auto key = static_cast<Qt::Key>(Qt::Key_0 + number);
     const auto show = [this, name, part](bool isBig) {
+        if (projector())
+            return projector()->toggle(name, isBig);
         Panel* panel = panels_->panel(name);
         if (panel == panel_.logs && view_.options().hasRows()) {
             view_.setLayout(scene::Layout::ring);
@@ -99,12 +107,16 @@ void MainWindow::makePanelKeys() {
         const PanelInfo& info = panel->info();
         if (panel == panel_.rules) {
             commands_.command(group, tr("The fields of the selection"), {Qt::CTRL | Qt::Key_3}, [this] {
+                if (projector())
+                    return projector()->toggle(QStringLiteral("inspectorPanel"), false);
                 panels_->bringUp(panel_.why);
                 if (!view_.selected())
                     showMessage(tr("Click a server, a message, a link or a log entry to see all its fields."));
             });
-            commands_.command({}, info.title, {Qt::CTRL | Qt::SHIFT | Qt::Key_3},
-                              [this] { panels_->toggleBig(panel_.why); });
+            commands_.command({}, info.title, {Qt::CTRL | Qt::SHIFT | Qt::Key_3}, [this] {
+                projector() ? projector()->toggle(QStringLiteral("inspectorPanel"), true)
+                            : panels_->toggleBig(panel_.why);
+            });
             addPanelKeys(4, info.name, tr("Rules: Figure 2"), rules_->page(RulesTabs::figure2));
             addPanelKeys(5, QStringLiteral("safetyPanel"), tr("Rules: Safety"), rules_->page(RulesTabs::safety));
         } else if (info.number != 0) {
@@ -132,6 +144,13 @@ void MainWindow::makeFileMenu() {
     files_.fillExports(*exports);
     exports->addAction(commands_.command(group, tr("Save chart data as CSV…"), {}, [this] { charts_->page().save(); }));
     menu->addSeparator();
+    menu->addAction(commands_.command(tr("Present"), tr("Add to lecture"), {Qt::CTRL | Qt::Key_D}, [this] {
+        auto* board = stageInUse().window()->findChild<BoardPage*>();
+        if (board && board->isVisible())
+            board->addToLecture();
+        else if (!welcome_->isVisible())
+            lecturing_.addShown();
+    }));
     QMenu* lesson = menu->addMenu(tr("Lesson"));
     learning_.fill(*lesson);
     lesson->addSeparator();

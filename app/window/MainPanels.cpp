@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/lecture/LecturePanel.h"
 #include "app/window/MainWindow.h"
 #include "app/window/RulesTabs.h"
 #include "app/window/Searches.h"
@@ -73,6 +74,7 @@ void MainWindow::makeColumnPanels() {
 void MainWindow::makePanels() {
     makeColumnPanels();
     makeLessonPanel();
+    makeLecturePanel();
     makeLinesPanel();
     makeLivePanels();
     panels_->addPanel({QStringLiteral("spaceTimePanel"), tr("Space-time"), PanelHome::aboveStrip, 7},
@@ -123,7 +125,13 @@ void MainWindow::makeLessonPanel() {
             showMessage(waits);
     });
     connect(&lessons_, &LessonPlayer::kept, this, &MainWindow::showMessage);
-    connect(&lessons_, &LessonPlayer::followingWanted, &learning_, &LessonCommands::openFollowing);
+    LecturePlayer& lecture = workspace_.lecturePlayer;
+    const auto openFollowing = [this, &lecture] { lecture.shown() ? lecture.next() : learning_.openFollowing(); };
+    connect(&lecture, &LecturePlayer::changed, lesson, [lesson, &lecture] {
+        if (lecture.shown() && lecture.position() + 1 < lecture.document().count())
+            lesson->setFollowing(QString::fromStdString(lecture.document().at(lecture.position() + 1).title));
+    });
+    connect(&lessons_, &LessonPlayer::followingWanted, this, openFollowing);
     connect(lesson, &LessonPanel::chooseWanted, this, [this] { welcome_->openLessons(); });
     connect(&lessons_, &LessonPlayer::changed, this, [this] {
         const raft::Guide* guide = lessons_.guide();
@@ -131,7 +139,7 @@ void MainWindow::makeLessonPanel() {
         // The full sentence gives the reason, which could give away the answer.
         sentence_->setBrief(guide != nullptr && guide->question() != nullptr);
     });
-    connect(lesson, &LessonPanel::followingWanted, &learning_, &LessonCommands::openFollowing);
+    connect(lesson, &LessonPanel::followingWanted, this, openFollowing);
     connect(lesson, &LessonPanel::resultWanted, &learning_, &LessonCommands::saveResult);
     connect(&lessons_, &LessonPlayer::stepChanged, this, &MainWindow::arrangeLesson);
     connect(&lessons_, &LessonPlayer::opened, this, &MainWindow::arrangeLesson);
@@ -154,6 +162,32 @@ void MainWindow::arrangeLesson() {
     panels_->setBelowStage(below);
     if (guide && below != panel_.logs->info().name && !below.isEmpty())
         panels_->showStage();
+}
+
+/// The panel is offered while there is a lecture.
+void MainWindow::makeLecturePanel() {
+    auto* list = new LecturePanel(workspace_.lecturePlayer);
+    panel_.lecture =
+        panels_->addPanel({QStringLiteral("lecturePanel"), tr("Lecture"), PanelHome::column, 0, true}, list);
+    lecturing_.fill(list->more());
+    const auto offer = [this] { offerPanel(panel_.lecture, workspace_.lecture.count() > 0); };
+    offer();
+    connect(&workspace_.lecture, &LectureDocument::opened, this, offer);
+    connect(&lecturing_, &LectureCommands::added, this, [this, offer] {
+        offer();
+        panels_->bringUp(lessons_.guide() && !lessons_.isIntroduction() ? panel_.lesson : panel_.lecture);
+    });
+    connect(&workspace_.lecture, &LectureDocument::changed, this, &MainWindow::showRun);
+    connect(&workspace_.lecturePlayer, &LecturePlayer::changed, this, &MainWindow::showRun);
+    connect(&presenting_, &PresentationCommands::lectureWanted, &lecturing_, &LectureCommands::comeBack);
+    connect(list, &LecturePanel::exampleWanted, this, [this](int position) { lecturing_.show(position); });
+    connect(list, &LecturePanel::saveWanted, this, [this] { lecturing_.save(); });
+    connect(list, &LecturePanel::presentWanted, this, [this] {
+        lecturing_.show(0, [this] {
+            if (!presenting_.presentation())
+                presenting_.togglePresentation();
+        });
+    });
 }
 
 } // namespace raftarium

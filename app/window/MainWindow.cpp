@@ -4,6 +4,7 @@
 #include "app/commands/LiveCommands.h"
 #include "app/storage/FileView.h"
 #include "app/storage/Settings.h"
+#include "app/window/ProjectorPanels.h"
 #include "app/window/Searches.h"
 #include "raftcore/simulation/actions/NetworkActions.h"
 #include "widgets/actions/CommandField.h"
@@ -51,8 +52,9 @@ MainWindow::MainWindow(Workspace& workspace)
     , menus_(session_, player_, this)
     , files_(session_, document_, player_, view_, commands_, this)
     , go_(session_, player_, commands_, this)
-    , presenting_(session_, player_, view_, frames_, book_, lessons_, commands_, this)
+    , presenting_(session_, player_, view_, frames_, book_, lessons_, workspace.lecturePlayer, commands_, this)
     , learning_(session_, lessons_, files_, document_, commands_, this)
+    , lecturing_(workspace.lecturePlayer, lessons_, session_, document_, files_, commands_, this)
     , stage_(new StageView(session_, player_, view_, frames_))
     , sentence_(new SentenceView(session_, player_, book_, view_))
     , foot_(new FootBar(new TimelineView(session_, player_, view_),
@@ -91,34 +93,48 @@ MainWindow::~MainWindow() {
     // get no signals.
     QObjectList parts = findChildren<QObject*>();
     parts += this;
-    const std::initializer_list<const QObject*> shared{&session_,    &player_,   &view_,
-                                                       &appearance_, &document_, &lessons_};
+    const std::initializer_list<const QObject*> shared{&session_,
+                                                       &player_,
+                                                       &view_,
+                                                       &appearance_,
+                                                       &document_,
+                                                       &lessons_,
+                                                       &workspace_.lecture,
+                                                       &workspace_.lecturePlayer};
     for (const QObject* each : shared) {
         for (const QObject* part : parts)
             each->disconnect(part);
     }
 }
 
-/// The page closes as soon as something is opened.
-void MainWindow::makeWelcome() {
-    welcome_ = new WelcomePage(view_, this);
-    welcome_->installEventFilter(this);
-    connect(&files_, &FileCommands::welcomeWanted, welcome_, &WelcomePage::open);
-    connect(&files_, &FileCommands::comparisonWanted, this, &MainWindow::toggleComparison);
-    connect(welcome_, &WelcomePage::playWanted, this, [this] {
+void MainWindow::connectWelcome(WelcomePage& page) {
+    connect(&page, &WelcomePage::playWanted, this, [this] {
         files_.whenSettled([this] {
             document_.begin(raft::ClusterConfiguration::ofSize(5, QRandomGenerator::global()->bounded(1, 100'000)));
             player_.play();
         });
     });
-    connect(welcome_, &WelcomePage::boardWanted, &files_, &FileCommands::logsWanted);
-    makeLanguageMenu(welcome_->languageMenu());
-    connect(welcome_, &WelcomePage::newWanted, &files_, &FileCommands::askNew);
-    connect(welcome_, &WelcomePage::fileDialogWanted, &files_, &FileCommands::askOpen);
-    connect(welcome_, &WelcomePage::fileWanted, &files_, &FileCommands::open);
-    connect(welcome_, &WelcomePage::scenarioWanted, &files_, &FileCommands::openShipped);
-    connect(welcome_, &WelcomePage::lessonWanted, &learning_, &LessonCommands::open);
-    connect(welcome_, &WelcomePage::planWanted, &learning_, &LessonCommands::openPlan);
+    connect(&page, &WelcomePage::boardWanted, &files_, &FileCommands::logsWanted);
+    makeLanguageMenu(page.languageMenu());
+    connect(&page, &WelcomePage::newWanted, &files_, &FileCommands::askNew);
+    connect(&page, &WelcomePage::fileDialogWanted, &files_, &FileCommands::askOpen);
+    connect(&page, &WelcomePage::fileWanted, &files_, &FileCommands::open);
+    connect(&page, &WelcomePage::scenarioWanted, &files_, &FileCommands::openShipped);
+    connect(&page, &WelcomePage::lessonWanted, &learning_, &LessonCommands::open);
+    connect(&page, &WelcomePage::planWanted, this, [this](std::size_t position) {
+        lecturing_.open({{QStringLiteral("plan"), static_cast<int>(position)}});
+    });
+    connect(&page, &WelcomePage::introductionWanted, &learning_, &LessonCommands::openIntroduction);
+}
+
+/// The page closes as soon as something is opened.
+void MainWindow::makeWelcome() {
+    welcome_ = new WelcomePage(view_, this);
+    welcome_->installEventFilter(this);
+    connect(&files_, &FileCommands::welcomeWanted, this,
+            [this] { projector() ? projector()->openWelcome() : welcome_->open(); });
+    connect(&files_, &FileCommands::comparisonWanted, this, &MainWindow::toggleComparison);
+    connectWelcome(*welcome_);
     connect(&session_, &Session::runReplaced, welcome_, [this] {
         welcome_->hide();
         stage().setFocus();
@@ -135,7 +151,6 @@ void MainWindow::makeWelcome() {
 void MainWindow::makeIntroduction() {
     auto* page = new IntroductionPage(lessons_, session_, player_, view_, frames_, this);
     page->installEventFilter(this);
-    connect(welcome_, &WelcomePage::introductionWanted, &learning_, &LessonCommands::openIntroduction);
     connect(page, &IntroductionPage::courseWanted, this, [this] { learning_.open(1); });
     connect(page, &IntroductionPage::breakingWanted, this, [this] {
         lessons_.leave();
@@ -278,16 +293,20 @@ void MainWindow::connectStage(StageView& stage) {
     connect(&stage, &StageView::statusMessage, this, &MainWindow::showMessage);
 }
 
-/// Whatever the presentation's menus request appears here, on the presenter's screen.
+/// The dialogs that the presentation's menus request appear here, on the presenter's screen.
 void MainWindow::connectPresentation(PresentationWindow& presentation) {
     ActionMenus& menus = presentation.menus();
     menus.setChangesJointly(menus_.changesJointly());
-    searches_->answer(menus);
+    new ProjectorPanels(*this, presentation);
     connect(&presentation.stage(), &StageView::partitioningChanged, partition_, &QAction::setChecked);
-    connect(&menus, &ActionMenus::detailsWanted, this, &MainWindow::showDetails);
     connect(&menus, &ActionMenus::timingWanted, &menus_, &ActionMenus::timingWanted);
     connect(&menus, &ActionMenus::partitionByNameWanted, &menus_, &ActionMenus::partitionByNameWanted);
     connect(&menus, &ActionMenus::configurationWanted, &menus_, &ActionMenus::configurationWanted);
+}
+
+ProjectorPanels* MainWindow::projector() const {
+    const PresentationWindow* presentation = presenting_.presentation();
+    return presentation && presentation->isActiveWindow() ? presentation->findChild<ProjectorPanels*>() : nullptr;
 }
 
 /// The stage that the user is looking at: the presentation's while that has the keyboard focus.
@@ -413,8 +432,7 @@ void MainWindow::compareWith(std::optional<raft::BranchId> branch) {
         connect(comparison_, &ComparisonView::nextWanted, this, &MainWindow::toNextDifference);
         panels_->setReplacement(comparison_);
         stage().setFocus();
-        if (presenting_.presentation() && presenting_.presentation()->coversControls())
-            answerKey(tr("The main window shows two branches; Esc goes there."));
+
     } else if (ended) {
         panels_->setReplacement(nullptr);
         ended->deleteLater();
@@ -467,12 +485,14 @@ void MainWindow::showRun() {
     // A scenario's title can give a lesson's answer away.
     const raft::Guide* guide = lessons_.guide();
     QString words = guide ? QString::fromStdString(guide->stops().back().lesson->lesson.title) : document_.title();
+    if (const raft::Example* example = workspace_.lecturePlayer.shown())
+        words = QString::fromStdString(example->title);
     if (words.isEmpty())
         words = clauses({tr("%n servers", nullptr, servers), tr("seed %1").arg(configuration.seed)});
     if (session_.branches().size() > 1)
         words += QStringLiteral(" · ") + branchWords(session_.timeline(), session_.timeline().branch());
     setWindowTitle(words + QStringLiteral("[*] – Raftarium"));
-    setWindowModified(document_.isChanged());
+    setWindowModified(document_.isExample() ? workspace_.lecture.isUnsaved() : document_.isChanged());
     if (comparison_ && !session_.compared())
         compareWith({});
     refreshUndo();
@@ -549,12 +569,14 @@ void MainWindow::remember() const {
 }
 
 void MainWindow::closeEvent(QCloseEvent* event) {
-    if (!settled_ && (document_.isWorthSaving() || learning_.isUnsaved())) {
+    if (!settled_ && (document_.isWorthSaving() || learning_.isUnsaved() || lecturing_.isUnsaved())) {
         event->ignore();
         learning_.whenWritten([this] {
             files_.whenSettled([this] {
-                settled_ = true;
-                close();
+                lecturing_.whenSettled([this] {
+                    settled_ = true;
+                    close();
+                });
             });
         });
         return;

@@ -5,6 +5,7 @@
 #include "app/commands/Commands.h"
 #include "app/commands/FileCommands.h"
 #include "app/commands/GoCommands.h"
+#include "app/commands/LectureCommands.h"
 #include "app/commands/LessonCommands.h"
 #include "app/commands/PresentationCommands.h"
 #include "app/panels/PanelArea.h"
@@ -33,6 +34,7 @@ class ChartsView;
 class LinesPanel;
 class LiveCommands;
 class LogsView;
+class ProjectorPanels;
 class RulesTabs;
 class SafetyPanel;
 class Searches;
@@ -67,8 +69,14 @@ public:
     [[nodiscard]] PresentationCommands& presenting() { return presenting_; }
     [[nodiscard]] LessonPlayer& lessons() { return lessons_; }
     [[nodiscard]] LessonCommands& learning() { return learning_; }
+    [[nodiscard]] LectureCommands& lecturing() { return lecturing_; }
     [[nodiscard]] Searches& searches() { return *searches_; }
     [[nodiscard]] WelcomePage& welcome() { return *welcome_; }
+
+    /// The panels of the presentation while that has the keyboard focus; else null.
+    [[nodiscard]] ProjectorPanels* projector() const;
+    /// Opens whatever is chosen on this page.
+    void connectWelcome(WelcomePage& page);
 
     /// Restores position, layout and options from the settings, or the defaults.
     void restore();
@@ -88,6 +96,7 @@ private:
     void makePanels();
     void makeColumnPanels();
     void makeLessonPanel();
+    void makeLecturePanel();
     void arrangeLesson();
     [[nodiscard]] bool isCovered() const;
     void makeLinesPanel();
@@ -156,6 +165,7 @@ private:
     GoCommands go_;
     PresentationCommands presenting_;
     LessonCommands learning_;
+    LectureCommands lecturing_;
     StageView* stage_;
     SentenceView* sentence_;
     FootBar* foot_;
@@ -177,7 +187,7 @@ private:
     TestPanel* test_ = nullptr;
     /// The panels that the window opens by itself.
     struct {
-        Panel *logs, *why, *rules, *lesson, *lines, *server, *test, *timing;
+        Panel *logs, *why, *rules, *lesson, *lecture, *lines, *server, *test, *timing;
     } panel_{};
     CommandField* command_ = nullptr;
     /// Why the last step was impossible; shown until the moment changes.

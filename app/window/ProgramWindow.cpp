@@ -30,6 +30,7 @@ void ProgramWindow::replaceWindow() {
     next->installEventFilter(this);
     next->restore();
     next->show();
+    workspace_.lecture.translate();
     workspace_.lessons.translate();
     workspace_.document.translate();
     if (window_->welcome().isVisible())

@@ -2,6 +2,7 @@
 #include "app/window/Searches.h"
 
 #include "app/window/MainWindow.h"
+#include "app/window/ProjectorPanels.h"
 #include "app/window/QuestionsPanel.h"
 #include "app/window/RulesTabs.h"
 #include "raftcore/explore/search/Disasters.h"
@@ -30,7 +31,8 @@ Searches::Searches(MainWindow& window, RulesTabs& tabs, BreakPanel* rules, WhyPa
     connectMistakes();
     addQuestionsPanel();
     answerIn(why);
-    connect(&window.files(), &FileCommands::logsWanted, this, &Searches::openBoard);
+    connect(&window.files(), &FileCommands::logsWanted, this,
+            [this] { window_.projector() ? static_cast<void>(window_.projector()->openBoard()) : openBoard(); });
 }
 
 void Searches::openMistakes() {
@@ -75,12 +77,14 @@ void Searches::addQuestionsPanel() {
 }
 
 /// A search would give away the answer to a lesson's question, or do its task.
-void Searches::followLesson() {
+QString Searches::whyWithheld() const {
     using Phase = raft::Guide::Phase;
     const raft::Guide* guide = window_.lessons().guide();
     const bool waits = guide && !guide->isOver() && (guide->phase() == Phase::asks || guide->phase() == Phase::acts);
-    questions_->setWithheld(waits ? tr("Nothing is answered here while the lesson waits for you.") : QString());
+    return waits ? tr("Nothing is answered here while the lesson waits for you.") : QString();
 }
+
+void Searches::followLesson() { questions_->setWithheld(whyWithheld()); }
 
 void Searches::answerIn(WhyPanel& why) {
     const auto questions = [this, &why] {
@@ -154,14 +158,21 @@ void Searches::ask(const raft::explore::FutureQuestion& question) {
             scene::Subject::answer, std::max(question.server, window_.session().cluster().hosts().front().id()), 0, 0});
 }
 
+void Searches::connectBoard(BoardPage& board) {
+    connect(&board, &BoardPage::runWanted, this,
+            [this](const raft::Scenario& scenario) { openRun(scenario, 0, scene::Layout::rows); });
+    connect(&window_.session(), &Session::runReplaced, &board, &QWidget::hide);
+    connect(&board, &BoardPage::exampleWanted, this, [this](const raft::Scenario& scenario) {
+        window_.lecturing().add({scenario.title, scenario});
+    });
+}
+
 BoardPage& Searches::board() {
     if (board_)
         return *board_;
     board_ = new BoardPage(window_.session(), window_.player(), window_.view(), &window_);
     board_->installEventFilter(&window_);
-    connect(board_, &BoardPage::runWanted, this,
-            [this](const raft::Scenario& scenario) { openRun(scenario, 0, scene::Layout::rows); });
-    connect(&window_.session(), &Session::runReplaced, board_, &QWidget::hide);
+    connectBoard(*board_);
     connect(board_, &BoardPage::closed, this,
             [this] { window_.welcome().isVisible() ? window_.welcome().open() : window_.stage().setFocus(); });
     return *board_;

@@ -33,6 +33,10 @@ public:
     void openMistakes();
     /// It is made when it is first needed.
     BoardPage& board();
+    /// Plays the runs of a board, and adds them to the lecture.
+    void connectBoard(BoardPage& board);
+    /// Why nothing is answered now; empty if questions are.
+    [[nodiscard]] QString whyWithheld() const;
     /// Answers the questions of these menus.
     void answer(const ActionMenus& menus);
 

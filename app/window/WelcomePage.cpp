@@ -469,7 +469,7 @@ void WelcomePage::open() {
     fillSide();
     cover();
     fillList();
-    search_->setFocus();
+    search_->setFocus(Qt::ShortcutFocusReason);
 }
 
 void WelcomePage::openLessons() {
@@ -487,7 +487,7 @@ void WelcomePage::keyPressEvent(QKeyEvent* event) {
     if (event->key() == Qt::Key_Escape)
         search_->text().isEmpty() ? close() : search_->clear();
     else if (event->matches(QKeySequence::Find))
-        search_->setFocus();
+        search_->setFocus(Qt::ShortcutFocusReason);
     else if (auto* button = qobject_cast<QPushButton*>(focusWidget()); isEnterPress(*event) && button != nullptr)
         button->click();
     else if (isEnterPress(*event))

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "app/lecture/LecturePlayer.h"
 #include "app/storage/Document.h"
 #include "app/theme/Appearance.h"
 #include "widgets/controls/LiteralText.h"
@@ -29,6 +30,8 @@ struct Workspace {
     LessonPlayer lessons{session, player, view, [this](const raft::Scenario& scenario, raft::EventIndex events) {
                              document.openLesson(scenario, events);
                          }};
+    LectureDocument lecture{document};
+    LecturePlayer lecturePlayer{lecture, document, session, player, lessons};
 };
 
 } // namespace raftarium

@@ -92,8 +92,7 @@ void ActionMenus::addQuestions(QMenu& menu, const scene::Id& id) {
         menu.addAction(QString::fromStdString(each.text), this,
                        [this, answer = QString::fromStdString(each.answer)] { emit asked(answer); });
     }
-    if (offersDetails_)
-        addSearches(menu, id);
+    addSearches(menu, id);
     if (!menu.isEmpty())
         menu.addSeparator();
 }
@@ -127,8 +126,7 @@ void ActionMenus::addSearches(QMenu& menu, const scene::Id& id) {
 }
 
 void ActionMenus::addDetails(QMenu& menu, const scene::Id& id) {
-    if (offersDetails_)
-        menu.addAction(tr("Show all fields"), this, [this, id] { emit detailsWanted(id); });
+    menu.addAction(tr("Show all fields"), this, [this, id] { emit detailsWanted(id); });
 }
 
 /// Adds questions about an entry and the event that wrote or committed it, then the actions on its server or on the

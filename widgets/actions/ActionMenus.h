@@ -34,8 +34,6 @@ public:
     /// Whether membership changes use joint consensus or one server at a time, if both are allowed.
     [[nodiscard]] bool changesJointly() const { return changesJointly_; }
     void setChangesJointly(bool joint) { changesJointly_ = joint; }
-    /// Sets whether menus offer what only a panel can show: every field of the object, and searches. On by default.
-    void setOffersDetails(bool offers) { offersDetails_ = offers; }
 
 signals:
     /// The user wants to enter a command for this server; 0 means the leader.
@@ -100,7 +98,6 @@ private:
     ActionPrompts prompts_;
     /// By default one server at a time, like the simple actions in files.
     bool changesJointly_ = false;
-    bool offersDetails_ = true;
 };
 
 } // namespace raftarium

@@ -117,6 +117,8 @@ QLayout* BoardPage::makeFoot() {
         label->setMinimumHeight(3 * fontMetrics().height());
         row->addWidget(label, 1);
     }
+    addExample_ = addButton(*row, "logsToLecture", {}, [this] { addToLecture(); });
+    addExample_->setFocusPolicy(Qt::TabFocus);
     showMe_ = addButton(*row, "logsShowMe", tr("Show me"), [this] { showRun(); });
     showMe_->setToolTip(tr("Plays a run that leads to these logs"));
     startWith_ = styled("primary", addButton(*row, "logsStart", tr("Play"), [this] { startWithLogs(); }));
@@ -178,7 +180,8 @@ void BoardPage::followTable() {
     removeServer_->setEnabled(table.logs.size() > 1);
     firstIndex_->setValue(static_cast<int>(table.notes.firstIndex));
     showProblem({});
-    isPlayWanted_ = false;
+    isPlayWanted_ = isExampleWanted_ = false;
+    addExample_->setText(tr("Add to lecture"));
     if (answer_ && answer_->logs == table.logs && answer_->notes == table.notes)
         return board_->mark(answer_->reply.cells);
     delay_.start();
@@ -227,6 +230,8 @@ void BoardPage::search() {
             answer_ = {logs, notes, reply};
             board_->mark(reply.cells);
             showAnswers();
+            if (std::exchange(isExampleWanted_, false))
+                addToLecture();
             if (std::exchange(isPlayWanted_, false) && isVisible())
                 startWithLogs();
         });
@@ -262,6 +267,7 @@ void BoardPage::showAnswers() {
     present_.brief->hide();
     showMe_->setEnabled(verdict == LogsVerdict::yes);
     startWith_->setEnabled(verdict == LogsVerdict::yes || verdict == LogsVerdict::unknown);
+    addExample_->setEnabled(startWith_->isEnabled());
     earlier_.frame->setVisible(answer_ && earlierAnswer_ && verdict != LogsVerdict::searching &&
                                earlierAnswer_->reply.verdict != verdict && earlierAnswer_->logs != answer_->logs);
     if (earlierAnswer_) {
@@ -314,8 +320,19 @@ void BoardPage::showRun() {
 }
 
 void BoardPage::startWithLogs() {
-    if (!answer_ || !answer_->reply.start)
+    if (answer_ && answer_->reply.start)
+        emit runWanted(startScenario());
+}
+
+void BoardPage::addToLecture() {
+    isExampleWanted_ = !answer_ || !answer_->reply.start;
+    if (isExampleWanted_)
         return;
+    addExample_->setText(tr("✓ Added"));
+    emit exampleWanted(startScenario());
+}
+
+raft::Scenario BoardPage::startScenario() const {
     raft::Scenario scenario;
     scenario.title = tr("Logs from a table").toStdString();
     scenario.description =
@@ -323,7 +340,9 @@ void BoardPage::startWithLogs() {
     scenario.cluster = *answer_->reply.start;
     for (raft::StartingServer& server : scenario.cluster.servers)
         server.stopped = board_->board().stopped.contains(server.id);
-    emit runWanted(scenario);
+    scenario.minorVersion = raft::minorVersionFor(scenario.cluster);
+    scenario.view = R"({"layout":"rows"})";
+    return scenario;
 }
 
 } // namespace raftarium

@@ -41,7 +41,11 @@ public:
     /// Copies what was typed into another one.
     void takeTableFrom(const BoardPage& other);
 
+    /// Offers the logs as an example, as soon as they are known to be a possible start.
+    void addToLecture();
+
 signals:
+    void exampleWanted(const raft::Scenario& scenario);
     void closed();
     /// The user wants to open a run: the one that leads to the logs, or one that starts with them.
     void runWanted(const raft::Scenario& scenario);
@@ -80,6 +84,7 @@ private:
     [[nodiscard]] QString earlierWords(const Answer& earlier) const;
     void showRun();
     void startWithLogs();
+    [[nodiscard]] raft::Scenario startScenario() const;
 
     const Session& session_;
     BackgroundTask* background_;
@@ -93,6 +98,7 @@ private:
     QLabel* earlierTitle_ = nullptr;
     Card present_;
     Card earlier_;
+    QPushButton* addExample_ = nullptr;
     QPushButton* showMe_ = nullptr;
     QPushButton* startWith_ = nullptr;
     QPushButton* addServer_ = nullptr;
@@ -101,6 +107,7 @@ private:
     QTimer delay_;
     /// True if Play was pressed by key before the answer came.
     bool isPlayWanted_ = false;
+    bool isExampleWanted_ = false;
     /// Invariant: `answer_` is about the logs that the table shows.
     std::optional<Answer> answer_;
     std::optional<Answer> earlierAnswer_;

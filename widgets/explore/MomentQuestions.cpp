@@ -178,11 +178,28 @@ void MomentQuestions::prove(const scene::Id& mark) {
     }
 }
 
+void MomentQuestions::showOnlyAnswer() {
+    area_->hide();
+    // The buttons show themselves when they are needed, so they move to where they cannot be seen.
+    for (auto* button : findChildren<QPushButton*>(Qt::FindDirectChildrenOnly))
+        button->setParent(area_);
+    state_->setProperty("quiet", false);
+}
+
 void MomentQuestions::showState() {
     const QString time = timeWords(session_.cluster().now());
     QString state = player_.isPlaying()               ? tr("Pause to see what can happen from there.")
                     : list_->inquirer().isSearching() ? tr("Searching what can happen after %1…").arg(time)
                                                       : tr("What can happen after %1").arg(time);
+    const std::vector<Inquirer::Answer>& answers = list_->inquirer().answers();
+    if (area_->isHidden() && !asked_.empty() && !answers.empty() && answers.front().isOver) {
+        const raft::explore::Reply& reply = answers.front().reply;
+        state = sayText(reply.question);
+        // About all servers, the details repeat the brief answer.
+        if (reply.servers.size() <= 1)
+            state = sentences({state, withFullStop(sayText(reply.answer.brief))});
+        state = sentences({state, sayText(reply.answer.detail)});
+    }
     if (session_.cluster().hasGuests() && !session_.cluster().isLive())
         state += u'\n' + tr("Raftarium's own servers take over from those of the log, and may behave differently.");
     state_->setText(state);

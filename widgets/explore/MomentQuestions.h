@@ -34,6 +34,8 @@ public:
     void ask(const raft::explore::FutureQuestion& question);
     /// The same for what becomes of all entries.
     void askAboutEntries();
+    /// Leaves all to the rows, except the answer to the question that was asked.
+    void showOnlyAnswer();
 
 signals:
     /// A witness has begun to play.

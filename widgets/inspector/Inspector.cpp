@@ -104,7 +104,8 @@ void Inspector::refresh() {
             : std::vector<FieldLine>();
     title_->setText(view_.selected() ? titleOf(session_.cluster(), *view_.selected()) : QString());
     title_->setVisible(!title_->text().isEmpty());
-    hint_->setText(tr("This does not exist at this moment."));
+    hint_->setText(view_.selected() ? tr("This does not exist at this moment.")
+                                    : tr("Click a server, a message, a link or a log entry to see all its fields."));
     hint_->setVisible(lines.empty());
     table_->setVisible(!lines.empty());
     table_->verticalHeader()->setDefaultSectionSize(fontMetrics().height() * 4 / 3);

@@ -38,7 +38,8 @@ LessonSource courseLesson(std::uint32_t number, const std::vector<std::uint32_t>
     return {stops, number, questionStops(missed).size(), {{kLesson, static_cast<int>(number)}, {kMissed, questions}}};
 }
 
-LessonSource lecturersPlan(std::size_t position) {
+/// Plans open as lectures, but older settings can hold a place in one as a single lesson.
+static LessonSource lecturersPlan(std::size_t position) {
     const auto stops = [position] {
         const std::vector<raft::Plan> plans = shippedPlans();
         return position < plans.size() ? planStops(plans[position]) : std::vector<raft::Stop>();

@@ -28,8 +28,6 @@ struct LessonSource {
 LessonSource introduction();
 /// A lesson of the course, by its number from 1. It starts with these questions, which are asked again.
 LessonSource courseLesson(std::uint32_t number, const std::vector<std::uint32_t>& missed);
-/// The questions and lessons of a lecturer's plan, by its position in `shippedPlans()`.
-LessonSource lecturersPlan(std::size_t position);
 /// The first lesson of a file with this text; the path is empty if it was never saved. Errors are added to `problems`;
 /// the lesson then has no stops.
 LessonSource lessonInFile(const QString& path, const std::string& text, std::vector<raft::Error>& problems);

@@ -151,6 +151,8 @@ public:
     void setHidesFuture(bool hides);
     /// Whether the main branch stays unchanged even by actions at its end, because a lesson continues there.
     void setKeepsMain(bool keeps) { kept_ = keeps ? std::vector{raft::kMainBranch} : std::vector<raft::BranchId>(); }
+    /// The same for several branches.
+    void setKeptBranches(std::vector<raft::BranchId> branches) { kept_ = std::move(branches); }
 
     // ---- Two futures.
     /// The branch that the present one is compared with; none if nothing is compared. It is computed as far as the

@@ -337,4 +337,62 @@ TEST_F(PresentationTest, TheLegendIsShownToTheClass) {
     EXPECT_EQ(window().centralWidget()->findChild<LegendView*>(), nullptr);
 }
 
+TEST_F(PresentationTest, HasTheMenusAndKeysOfTheWindow) {
+    const auto entriesOf = [](QMenu* menu) {
+        QStringList texts;
+        for (const QAction* entry : menu->findChildren<QAction*>())
+            texts += entry->text();
+        menu->close();
+        return texts;
+    };
+    presentHere();
+    window().files().openShipped("figure-7", {});
+    session().seek(4);
+    for (const scene::Id& id : {scene::serverId(2), scene::entryId(5, 12),
+                                scene::messageId(cluster().inFlight().front().id), scene::linkId(1, 2), scene::Id()}) {
+        emit stage().menuWanted(id, {});
+        const QStringList inWindow = entriesOf(qobject_cast<QMenu*>(QApplication::activePopupWidget()));
+        EXPECT_EQ(entriesOf(shown().menus().menuFor(id)), inWindow);
+    }
+    for (QAction* action : window().actions())
+        EXPECT_TRUE(shown().actions().contains(action) || action->shortcut() == Qt::Key_Escape)
+            << qPrintable(action->text());
+}
+
+TEST_F(PresentationTest, EachKeyOfAPanelShowsItInLargeLetters) {
+    for (int number = 1; number <= 9; ++number) {
+        key(static_cast<Qt::Key>(Qt::Key_0 + number), Qt::ControlModifier);
+        waitForRefresh();
+        ASSERT_TRUE(shown().panel() && shown().panel()->isVisible()) << number;
+        EXPECT_GE(shown().panel()->font().pixelSize(), 20) << number;
+        EXPECT_GT(shown().panel()->width(), shown().width() / 3) << number;
+    }
+    key(Qt::Key_Escape);
+    EXPECT_EQ(shown().panel(), nullptr);
+    EXPECT_TRUE(shown().stage().isVisible());
+}
+
+TEST_F(PresentationTest, FigureSevenFitsWithWhoCouldWin) {
+    shown().showNormal();
+    shown().resize(1280, 720);
+    window().files().openShipped("figure-7", {});
+    key(Qt::Key_Q);
+
+    ASSERT_TRUE(
+        tests::eventually([&] { return shown().findChild<QLabel*>("askedMoment")->text().contains("could win."); }));
+    shown().stage().repaint();
+    EXPECT_FALSE(textsIn(shown().stage().picture()).filter("Yes").empty());
+    for (const scene::Id& id : {scene::entryId(5, 12), scene::entryId(7, 1)})
+        EXPECT_TRUE(shown().stage().rect().contains(shown().stage().placeOf(id)));
+    key(Qt::Key_Right);
+    EXPECT_TRUE(shown().view().options().answers.empty());
+}
+
+TEST_F(PresentationTest, NamesABrokenPromise) {
+    window().files().openShipped("without-the-vote-on-disk", {});
+    EXPECT_FALSE(shown().findChild<QLabel*>("presentedHeading")->isVisible());
+    key(Qt::Key_End);
+    EXPECT_EQ(shown().findChild<QLabel*>("presentedHeading")->text(), "Election Safety is broken");
+}
+
 } // namespace raftarium

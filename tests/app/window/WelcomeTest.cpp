@@ -260,8 +260,11 @@ TEST_F(WelcomeTest, OpensALecturersPlan) {
     const raft::Guide* guide = window().lessons().guide();
     ASSERT_NE(guide, nullptr);
     EXPECT_EQ(guide->question()->number, 9U);
-    EXPECT_EQ(guide->stop().note, "what a majority is (4)");
-    EXPECT_EQ(guide->stops().size(), 6U);
+    EXPECT_EQ(window().workspace().lecture.at(0).notes, "what a majority is (4)");
+    std::size_t steps = 0;
+    for (const raft::Example& each : window().workspace().lecture.lecture().examples)
+        steps += each.lesson.parts.front().steps.size();
+    EXPECT_EQ(steps, 6U);
 }
 
 TEST_F(WelcomeTest, KeepsItsKeysFromTheClusterBelow) {

@@ -7,6 +7,7 @@
 
 #include <QContextMenuEvent>
 #include <QMenu>
+#include <QTimer>
 
 // Counting how often each rule fired in a long run takes a while, so it is done in chunks.
 
@@ -117,7 +118,16 @@ void RulesPanel::refresh() {
     frame.state = scene::stateLines(cluster, server, changes);
     const bool isCounted = counts_.countTo(session_.events(), kCountedAtOnce);
     frame.counts = counts_.counts();
+    const std::uint64_t lit = frame.lit.empty() ? 0 : static_cast<std::uint64_t>(frame.lit.front()) + 1;
     page_->show(std::move(frame));
+    // A projector has room for only a few rules. The page has its size once it is laid out.
+    if (view_.options().presentation && lit != 0)
+        QTimer::singleShot(0, this, [this, lit] {
+            for (const scene::HitShape& hit : page_->picture().hits) {
+                if (hit.id == scene::Id{scene::Subject::rule, 0, 0, lit})
+                    ensureVisible(0, static_cast<int>(scene::bounds(hit).center().y), 0, height() / 3);
+            }
+        });
     if (!isCounted)
         QMetaObject::invokeMethod(updater_, &ThrottledUpdate::ask, Qt::QueuedConnection);
 }

@@ -1,0 +1,2 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+raftarium_library(app_lecture MOC PRECOMPILED widget_headers LINKS app_storage)

@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// The window's panels, on the projector.
+
+#include <QObject>
+
+namespace raftarium {
+
+class BoardPage;
+class MainWindow;
+class MomentQuestions;
+class PresentationWindow;
+struct Workspace;
+
+/// Answers the presentation's keys and menus with the window's own views, made anew in large letters.
+class ProjectorPanels : public QObject {
+    Q_OBJECT
+
+public:
+    /// The presentation owns this object, and the window outlives both.
+    ProjectorPanels(MainWindow& window, PresentationWindow& presentation);
+
+    /// Shows the panel of this name beside the stage or instead of it, or closes it if it is shown.
+    void toggle(const QString& name, bool isBig);
+    BoardPage& openBoard();
+    void openWelcome();
+
+private:
+    [[nodiscard]] QWidget* make(const QString& name);
+    [[nodiscard]] bool mayAnswer();
+    MomentQuestions& openAnswers();
+    void followComparison();
+
+    MainWindow& window_;
+    Workspace& work_;
+    PresentationWindow& presentation_;
+};
+
+} // namespace raftarium

@@ -1,0 +1,240 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "raftcore/files/LectureFile.h"
+#include "raftcore/simulation/actions/ServerActions.h"
+#include "tests/Needs.h"
+#include "tests/support/window/WindowFixture.h"
+#include "widgets/explore/BoardPage.h"
+#include "widgets/export/Export.h"
+#include "widgets/shipped/Shipped.h"
+
+#include <QListWidget>
+#include <QMessageBox>
+#include <QPlainTextEdit>
+#include <QProcess>
+#include <QTemporaryDir>
+
+// Making a lecture, giving it, and handing it out.
+
+namespace raftarium {
+
+class Lectures : public WindowTest {
+protected:
+    LectureDocument& lecture() { return window().workspace().lecture; }
+    LecturePlayer& talk() { return window().workspace().lecturePlayer; }
+    void addShown() { key(Qt::Key_D, Qt::ControlModifier); }
+
+    void addScenario(const char* name) {
+        window().files().openShipped(name, {});
+        key(Qt::Key_End);
+        addShown();
+    }
+
+    void addQuestion() {
+        window().learning().open(5);
+        addShown();
+    }
+
+    void present() {
+        find<QPushButton>("giveLecture")->click();
+        ASSERT_TRUE(QTest::qWaitForWindowActive(window().presenting().presentation(), tests::kPatience));
+    }
+
+    void saveAndReopen() {
+        talk().keep();
+        ASSERT_TRUE(lecture().save(path));
+        lecture().open({});
+        window().files().open(path);
+    }
+
+    QString exported(const char* name, const ExportSettings& settings = {}) {
+        const auto written =
+            exportLecture(lecture().lecture(), settings, folder.filePath(name), [](double) { return true; });
+        QFile file(folder.filePath(name));
+        EXPECT_TRUE(written && file.open(QIODevice::ReadOnly));
+        return file.readAll();
+    }
+
+    void makeOneWithSecrets() {
+        addScenario("figure-8");
+        QTest::keyClicks(find<QPlainTextEdit>("exampleNotes"), "xyzzy");
+        activate();
+        addQuestion();
+        talk().show(0);
+        session().setBookmark("The start", "xyzzy");
+        session().act(raft::action::Stop{3});
+        session().setBookmark("xyzzy");
+        talk().keep();
+    }
+
+    QTemporaryDir folder;
+    QString path = folder.filePath("week 3.md");
+};
+
+TEST_F(Lectures, HoldRunsBoardsScenariosAndQuestions) {
+    session().act(raft::action::Stop{electLeader()});
+    pass(1'000'000);
+    addShown();
+    key(Qt::Key_T, Qt::ControlModifier);
+    find<QPushButton>("logsFigure7")->click();
+    addShown();
+    ASSERT_TRUE(tests::eventually([&] { return lecture().count() == 2; }));
+    addScenario("figure-8");
+    addQuestion();
+    saveAndReopen();
+
+    ASSERT_EQ(find<QListWidget>("examples")->count(), 4);
+    EXPECT_GE(lecture().at(0).run.bookmarks.size(), 2U);
+    EXPECT_EQ(lecture().at(1).run.cluster.servers.size(), 7U);
+    for (int i = 0; i < 4; ++i)
+        EXPECT_EQ(lecture().at(i).hasSteps(), i == 3);
+    EXPECT_EQ(window().findChild<QMessageBox*>(), nullptr);
+}
+
+TEST_F(Lectures, PageDownShowsBothEndingsAndThenTheNextStart) {
+    addScenario("figure-8");
+    addScenario("figure-7");
+    present();
+    QString seen;
+    for (int press = 0; press < 6; ++press) {
+        key(Qt::Key_PageDown);
+        seen += session().caption().left(3);
+    }
+
+    EXPECT_EQ(seen, "(a)(b)(c)(d)(e)");
+    EXPECT_EQ(cluster().hosts().size(), 7U);
+    EXPECT_EQ(session().events(), 0U);
+    key(Qt::Key_PageUp);
+    EXPECT_TRUE(session().caption().startsWith("(e)"));
+}
+
+TEST_F(Lectures, WhatIfsAreKeptWithoutAQuestionAndNotPresentedAgain) {
+    addScenario("figure-7");
+    addQuestion();
+    addScenario("figure-8");
+    present();
+    for (const int example : {0, 1}) {
+        session().act(raft::action::Stop{3});
+        session().setBookmark("What if?");
+        ASSERT_TRUE(tests::eventually([&] {
+            if (talk().position() == example)
+                key(Qt::Key_PageDown);
+            return talk().position() == example + 1;
+        }));
+    }
+    EXPECT_EQ(window().findChild<QMessageBox*>(), nullptr);
+    saveAndReopen();
+
+    EXPECT_EQ(session().branches().size(), 2U);
+    for (int press = 0; press < 5; ++press)
+        key(Qt::Key_PageDown);
+    ASSERT_EQ(talk().position(), 1);
+    EXPECT_EQ(session().timeline().tree().branches().size(), 2U);
+    EXPECT_NE(window().lessons().guide()->question(), nullptr);
+}
+
+TEST_F(Lectures, AfterANewBoardPageDownReturnsToTheLecture) {
+    addScenario("figure-8");
+    present();
+    key(Qt::Key_PageDown);
+    key(Qt::Key_T, Qt::ControlModifier);
+    window().presenting().presentation()->findChild<QPushButton*>("logsFigure7")->click();
+    key(Qt::Key_Return, Qt::ControlModifier);
+    ASSERT_TRUE(tests::eventually([&] { return cluster().hosts().size() == 7; }));
+    session().act(raft::action::Stop{3});
+    key(Qt::Key_PageDown);
+
+    EXPECT_TRUE(session().caption().startsWith("(a)"));
+    EXPECT_EQ(lecture().count(), 2);
+}
+
+TEST_F(Lectures, TheShownExampleFollowsWhenTheListIsReordered) {
+    for (const char* name : {"figure-7", "figure-8", "without-the-vote-on-disk"})
+        addScenario(name);
+    talk().show(1);
+    auto* list = find<QListWidget>("examples");
+    // What a drop does; there is no dragging without a screen.
+    list->model()->moveRow({}, 0, {}, 3);
+    EXPECT_TRUE(lecture().at(2).title.starts_with("Figure 7"));
+    EXPECT_EQ(talk().position(), 0);
+    list->setFocus();
+    key(Qt::Key_Up, Qt::AltModifier);
+    key(Qt::Key_Delete);
+    EXPECT_EQ(lecture().count(), 2);
+    list->actions().constLast()->trigger();
+    EXPECT_TRUE(list->item(1)->text().startsWith("2  Figure 7"));
+}
+
+TEST_F(Lectures, TitlesNotesAndCaptionsStayText) {
+    const std::string odd = "3. `{\"do\"` **x** <b>选举";
+    session().setBookmark(QString::fromStdString(odd + "\n# two"));
+    const raft::Example example{odd, window().document().recording(), {}, "# one\n\n```\n**`a`** (seed 1)\n- *two*"};
+    window().lecturing().add(example);
+    window().document().giveUp();
+    saveAndReopen();
+
+    ASSERT_EQ(lecture().count(), 1);
+    EXPECT_EQ(lecture().at(0), example);
+}
+
+TEST_F(Lectures, EveryPlaylistCanBeSavedWithTheSameAnswers) {
+    const auto answersOf = [](const std::vector<raft::Stop>& stops) {
+        std::string answers;
+        for (const raft::Stop& stop : stops) {
+            for (const std::size_t i : stop.questions)
+                answers += raft::answerText(stop.lesson->lesson.parts[stop.part].steps[stop.step].questions[i],
+                                            stop.lesson->parts[stop.part].steps[stop.step].questions[i]);
+        }
+        return answers;
+    };
+    for (int plan = 0; plan < 4; ++plan) {
+        window().lecturing().open({{"plan", plan}});
+        saveAndReopen();
+        const auto whole = raft::handoutOf(lecture().lecture());
+        ASSERT_TRUE(whole) << whole.error().message();
+        EXPECT_EQ(answersOf(raft::stopsOf(std::make_shared<raft::PlayedLesson>(*whole))),
+                  answersOf(planStops(shippedPlans()[plan])));
+    }
+}
+
+TEST_F(Lectures, APlaylistGoesOnAfterARestart) {
+    window().lecturing().open({{"plan", 0}});
+    talk().show(1);
+    restart();
+    EXPECT_EQ(talk().position(), 1);
+    window().lessons().leave();
+}
+
+TEST_F(Lectures, AnUnsavedOneSurvivesClosingAndACrash) {
+    addScenario("figure-7");
+    EXPECT_FALSE(window().close());
+    const QString copy = window().document().copy() + ".md";
+    ASSERT_TRUE(tests::eventually([&] { return QFile::copy(copy, copy + ".md"); }));
+    open(raft::ClusterConfiguration::ofSize(3, 1));
+    window().lecturing().recover();
+
+    EXPECT_TRUE(lecture().isUnsaved());
+    EXPECT_TRUE(find<QListWidget>("examples")->isVisible());
+}
+
+TEST_F(Lectures, SlidesAndVideoHaveAllEndingsButNoNotesOrWhatIfs) {
+    SKIP_WITHOUT("pdftotext");
+    makeOneWithSecrets();
+    exported("a.pdf", {.handout = Handout::slides});
+    QProcess reader;
+    reader.start("pdftotext", {"-raw", folder.filePath("a.pdf"), "-"});
+    reader.waitForFinished();
+    for (const QString& text : {QString(reader.readAll()).simplified(), exported("a.vtt")}) {
+        EXPECT_TRUE(
+            text.contains(QRegularExpression(R"((?s)A lecture on Raft.*\(d\).*\(e\) The.*Which two.*c and d)")));
+        EXPECT_FALSE(text.contains("xyzzy"));
+    }
+}
+
+TEST_F(Lectures, ThePageHasAllEndingsButNoNotesOrWhatIfs) {
+    makeOneWithSecrets();
+    const QString page = exported("a.html");
+    EXPECT_TRUE(page.contains("(e) The entry") && page.contains("Which two"));
+    EXPECT_FALSE(page.contains("xyzzy"));
+}
+
+} // namespace raftarium
