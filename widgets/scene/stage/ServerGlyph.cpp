@@ -463,7 +463,14 @@ void ServerGlyph::drawDifference(Sketch& sketch) const {
     const double apart = 2 * std::asin(std::min(1.0, (size + 1) / distance));
     const auto placeOf = [&](std::size_t position) {
         const double angle = -0.75 * std::numbers::pi - apart * static_cast<double>(position);
-        const Point place = seat.center + Point{std::cos(angle), std::sin(angle)} * distance;
+        Point place = seat.center + Point{std::cos(angle), std::sin(angle)} * distance;
+        // In a crowded ring, a mark reaches no further into a neighbour's disc than into its own.
+        for (const Seat& other : layout.seats) {
+            const Point away = place - other.center;
+            const double gap = std::hypot(away.x, away.y);
+            if (!layout.rows && gap > 0 && gap < distance - 1)
+                place = other.center + away * (distance / gap);
+        }
         return Point{std::max(place.x, size + 2), std::max(place.y, size + 2)};
     };
     for (std::size_t i = 0; i < fact.witnesses.size(); ++i)
