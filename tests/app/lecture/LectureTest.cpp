@@ -173,7 +173,16 @@ TEST_F(Lectures, TitlesNotesAndCaptionsStayText) {
     saveAndReopen();
 
     ASSERT_EQ(lecture().count(), 1);
-    EXPECT_EQ(lecture().at(0), example);
+    raft::Example read = lecture().at(0);
+    // Reading spaces the JSON of the view differently.
+    const auto viewOf = [](const raft::Example& each) { return QJsonDocument::fromJson(each.run.view.c_str()); };
+    EXPECT_EQ(viewOf(read), viewOf(example));
+    read.run.view = example.run.view;
+    EXPECT_EQ(read.title, example.title);
+    EXPECT_EQ(read.notes, example.notes);
+    EXPECT_EQ(read.run.bookmarks, example.run.bookmarks);
+    EXPECT_FALSE(read.hasSteps());
+    EXPECT_EQ(read, example);
 }
 
 TEST_F(Lectures, EveryPlaylistCanBeSavedWithTheSameAnswers) {

@@ -330,6 +330,9 @@ TEST_F(AllDialogsTest, HaveTheFocusInTheirFirstFieldConfirmByEnterAndKeepTheirSi
     log.close();
     window().document().giveUp();
     window().files().open(log.fileName());
+    // Once any test has pointed at a term, an earlier entry of this menu opens its lesson in place of the log.
+    chooseEntry(window().menuBar()->actions().constFirst()->menu(), {"Your own Raft", "Log format…"});
+    lookAround("the format of a log");
     walkMenuBar();
     // A file that was changed elsewhere since it was saved.
     open(raft::ClusterConfiguration::ofSize(5, 7));
