@@ -253,7 +253,8 @@ void PresentationWindow::setPanel(QWidget* panel, Place place) {
         before->hide();
         before->deleteLater();
     }
-    stage_->setVisible(place != Place::instead);
+    const bool replacesStage = panel && place == Place::instead;
+    stage_->setVisible(!replacesStage);
     if (panel) {
         enlarge(*panel);
         // No content may make the window larger than the screen.
@@ -265,7 +266,7 @@ void PresentationWindow::setPanel(QWidget* panel, Place place) {
         panel->show();
     }
     showSentence();
-    (place == Place::instead ? panel : stage_)->setFocus();
+    (replacesStage ? panel : stage_)->setFocus();
 }
 
 /// All sizes are shares of the height, so that the text is readable from the last row on any projector.
