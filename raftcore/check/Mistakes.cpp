@@ -230,6 +230,34 @@ constexpr std::array<Mistake, kMistakes> kCatalogue{{
      std::nullopt, QT_TRANSLATE_NOOP("text", "It transfers leadership before the successor has caught up"),
      QT_TRANSLATE_NOOP("text", "The successor campaigns with a log that lacks entries, and nobody votes for it. But "
                                "the old leader is deposed.")},
+    {"leaveAtOnce", "leaves-at-once", Rule::leaderLeaves, Rule::leaderLeaves, std::nullopt,
+     QT_TRANSLATE_NOOP("text", "A leader that leaves steps down at once"),
+     QT_TRANSLATE_NOOP("text", "It does not wait until the configuration without it is committed. If the others need "
+                               "its vote and lack that entry, only it can win, and it steps down each time.")},
+    {"voteForBetterOnly", "wants-a-better-log", Rule::electionRestriction, Rule::requestVoteReceiver2, std::nullopt,
+     QT_TRANSLATE_NOOP("text", "It votes only for a better log than its own"),
+     QT_TRANSLATE_NOOP("text",
+                       "A log that is just as up to date gets no vote. When all logs are the same, nobody can win.")},
+    {"commitWaitsForAll", "waits-for-all", Rule::leaders4, Rule::leaders4, std::nullopt,
+     QT_TRANSLATE_NOOP("text", "It commits only what all servers hold"),
+     QT_TRANSLATE_NOOP("text", "A majority is not enough for it. While one server is down, nothing is committed.")},
+    {"commitStopsAtOldTerm", "stops-at-an-old-entry", Rule::ownTermCommit, Rule::leaders4, std::nullopt,
+     QT_TRANSLATE_NOOP("text", "It does not commit past an entry of an old term"),
+     QT_TRANSLATE_NOOP("text", "It goes through its log in order, and stops at the first entry that it may not commit "
+                               "by counting. So it never gets to its own entries.")},
+    {"writeOnlyCommitted", "writes-only-committed", Rule::statePersistent, Rule::restartFromDisk,
+     Property::leaderCompleteness, QT_TRANSLATE_NOOP("text", "It writes only committed entries to disk"),
+     QT_TRANSLATE_NOOP("text", "The leader counts a copy that is only in memory. If that follower crashes before it "
+                               "hears of the commit, the copy is gone.")},
+    {"writeVoteBeforeTerm", "writes-vote-then-term", Rule::statePersistent, Rule::restartFromDisk,
+     Property::electionSafety, QT_TRANSLATE_NOOP("text", "It writes its vote first, and then its term"),
+     QT_TRANSLATE_NOOP("text", "A new term clears votedFor. After a crash between the two writes, it is in the old "
+                               "term without its vote, and can vote again.")},
+    {"noOwnVote", "no-vote-for-itself", Rule::candidates1, Rule::candidates1, std::nullopt,
+     QT_TRANSLATE_NOOP("text", "A candidate does not vote for itself"),
+     QT_TRANSLATE_NOOP(
+         "text",
+         "It needs a majority of all servers from the others alone. With one of three servers down, nobody can win.")},
     {"equalTimeouts", "aligned-timers", Rule::randomizedTimeouts, Rule::randomizedTimeouts, std::nullopt,
      QT_TRANSLATE_NOOP("text", "All wait equally long"),
      QT_TRANSLATE_NOOP("text", "All election timers run out together. Each server votes for itself, again and again.")},

@@ -183,6 +183,7 @@ void Server::deleteFrom(Index next, Effects& effects) {
     state_.persistent.log.truncateFrom(next);
     rollBackConfiguration(next, effects);
     state_.durableIndex = std::min(state_.durableIndex, next - 1);
+    state_.loadedIndex = std::min(state_.loadedIndex, next - 1);
     for (PendingWrite& write : state_.pendingWrites)
         write.lastIndex = std::min(write.lastIndex, next - 1);
 }

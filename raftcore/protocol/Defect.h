@@ -64,6 +64,13 @@ enum class Defect : std::uint8_t {
     stayJoint,                 ///< a joint configuration is never left
     waitForTransfer,           ///< a leader waits for its successor without a limit
     transferWithoutCatchUp,    ///< a successor campaigns before it has caught up
+    leaveAtOnce,               ///< a leader that leaves steps down as soon as it has stored the new configuration
+    voteForBetterOnly,         ///< a voter denies a candidate whose log is just as up to date as its own
+    commitWaitsForAll,         ///< a leader commits only what all voters hold
+    commitStopsAtOldTerm,      ///< a leader does not commit past an uncommitted entry of an older term
+    writeOnlyCommitted,        ///< entries that are not known to be committed do not survive a crash
+    writeVoteBeforeTerm,       ///< a crash can come after votedFor is written, and before currentTerm is
+    noOwnVote,                 ///< a candidate neither votes for itself nor counts itself
     end,                       ///< the number of defects
 };
 

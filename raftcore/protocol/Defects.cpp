@@ -71,10 +71,37 @@ void Server::noteEarlyApply(Index last, Effects& effects) const {
         noteDefect(Defect::applyAtOnce, effects);
 }
 
-/// Without the vote on disk a restarted server can vote twice in one term (persistent state, Figure 2).
-void Server::forgetVote() {
+void Server::startWrongly() {
+    // Without the vote on disk a restarted server can vote twice in one term (persistent state, Figure 2).
     if (defects_.has(Defect::forgetVote))
         state_.persistent.votedFor = 0;
+    if (defects_.has(Defect::writeOnlyCommitted))
+        state_.loadedIndex = state_.persistent.log.lastIndex();
+}
+
+bool Server::loseInCrash(PersistentState& disk, Effects& effects) const {
+    const Index written = std::max({state_.commitIndex, state_.loadedIndex, disk.snapshotIndex()});
+    const bool losesEntries = written < disk.log.lastIndex() && errs(Defect::writeOnlyCommitted, effects);
+    if (losesEntries) {
+        disk.log.truncateFrom(written + 1);
+        disk.appliedConfiguration = std::min(disk.appliedConfiguration, written);
+    }
+    const Term term =
+        state_.termBeforeWrite == 0 ? disk.currentTerm : std::min(disk.currentTerm, state_.termBeforeWrite);
+    if (term >= state_.persistent.currentTerm || !errs(Defect::writeVoteBeforeTerm, effects))
+        return losesEntries;
+    disk.currentTerm = term;
+    disk.votedFor = state_.persistent.votedFor;
+    return true;
+}
+
+/// Follows each message that the rules have handled.
+void Server::finishWrongly(Term termBefore, Effects& effects) {
+    // Even a write that takes no time may count as unfinished, as long as the server has done nothing since.
+    if (defects_.has(Defect::writeVoteBeforeTerm) && effects.messages.empty() && state_.role == Role::follower &&
+        termBefore < state_.persistent.currentTerm)
+        state_.termBeforeWrite = termBefore;
+    leaveAtOnce(effects);
 }
 
 /// Without the term on disk, a restarted server falls back to the term of its last entry.
@@ -107,6 +134,13 @@ bool Server::receiveWrongly(const Message& message, Effects& effects) {
 }
 
 // ---- Elections.
+
+void Server::withholdOwnVote(Effects& effects) {
+    if (errs(Defect::noOwnVote, effects))
+        state_.persistent.votedFor = 0;
+}
+
+bool Server::countsItself() const { return !defects_.has(Defect::noOwnVote); }
 
 /// Grants a RequestVote of an older term, or denies a repeated one. True if it has replied.
 bool Server::voteWrongly(const Message& message, Effects& effects) const {
@@ -161,8 +195,10 @@ bool Server::misjudgesLog(Index lastLogIndex, Term lastLogTerm, bool isRight, Ef
     const bool isAsLong = lastLogIndex >= log.lastIndex();
     const bool isAsNew = lastLogTerm >= log.lastTerm();
     const auto isMisjudged = [&](Defect defect, bool verdict) { return verdict != isRight && errs(defect, effects); };
-    return isMisjudged(Defect::ignoreLogComparison, true) || isMisjudged(Defect::compareLengthOnly, isAsLong) ||
-           isMisjudged(Defect::compareTermOnly, isAsNew) ||
+    const bool isEqual = lastLogIndex == log.lastIndex() && lastLogTerm == log.lastTerm();
+    return isMisjudged(Defect::ignoreLogComparison, true) ||
+           isMisjudged(Defect::voteForBetterOnly, isRight && !isEqual) ||
+           isMisjudged(Defect::compareLengthOnly, isAsLong) || isMisjudged(Defect::compareTermOnly, isAsNew) ||
            isMisjudged(Defect::compareLengthFirst, lastLogIndex != log.lastIndex() ? isAsLong : isAsNew);
 }
 
@@ -326,7 +362,30 @@ Index Server::wrongReplicatedIndex(Index right, Effects& effects) const {
     return careless;
 }
 
+/// How far this leader is willing to commit, when a majority holds the entries up to `replicated`.
+Index Server::heldBackIndex(Index replicated, Effects& effects) const {
+    if (replicated <= state_.commitIndex)
+        return replicated;
+    const Log& log = state_.persistent.log;
+    if (log.termAt(state_.commitIndex + 1) < log.termAt(replicated) && errs(Defect::commitStopsAtOldTerm, effects))
+        return state_.commitIndex;
+    Index everywhere = replicated;
+    for (const ServerId id : state_.configuration.allVoters())
+        everywhere = std::min(everywhere, heldBy(id));
+    return everywhere < replicated && errs(Defect::commitWaitsForAll, effects) ? everywhere : replicated;
+}
+
 // ---- Configuration changes and leadership transfer.
+
+/// Steps down although the configuration without this leader is not committed yet.
+void Server::leaveAtOnce(Effects& effects) {
+    if (state_.role != Role::leader || state_.configuration.isVoter(state_.id) || !state_.pendingWrites.empty() ||
+        !errs(Defect::leaveAtOnce, effects))
+        return;
+    state_.leader = 0;
+    effects.changed |= change::kLeader;
+    becomeFollower(effects);
+}
 
 /// Appends the new configuration right after the joint one, without waiting for that to be committed.
 void Server::leaveJointEarly(const Configuration& appended, Effects& effects) {

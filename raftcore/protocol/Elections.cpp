@@ -8,6 +8,7 @@
 namespace raft {
 
 void Server::electionTimeout(Effects& effects) {
+    state_.termBeforeWrite = 0;
     if (const auto obstacle = obstacleToElection()) {
         effects.reasons.add(Reason::timeoutWithoutEffect, {reasonValue(*obstacle)});
         // Leaders and non-voters have no timer.
@@ -198,7 +199,7 @@ void Server::noteVotes(Reason reason, Effects& effects) const {
 
 /// Candidates 2: a majority of distinct voters elects a leader. Its own vote counts once it is on disk.
 void Server::countVotes(Effects& effects) {
-    if (state_.pendingWrites.empty() && state_.votesGranted.insert(state_.id))
+    if (state_.pendingWrites.empty() && (!hasDefects() || countsItself()) && state_.votesGranted.insert(state_.id))
         effects.changed |= change::kVotes;
     if (state_.configuration.isMajority(state_.votesGranted))
         becomeLeader(effects);

@@ -317,7 +317,7 @@ void Server::advanceCommit(Effects& effects) {
         return; // nobody can hold more
     Index index = replicatedIndex(state_.configuration);
     if (hasDefects())
-        index = wrongReplicatedIndex(index, effects);
+        index = heldBackIndex(wrongReplicatedIndex(index, effects), effects);
     if (index <= state_.commitIndex)
         return;
     const Term term = state_.persistent.log.termAt(index);

@@ -61,7 +61,7 @@ Server::Server(ServerId id, PersistentState disk, Configuration configuration, O
     state_.id = id;
     state_.persistent = std::move(disk);
     if (hasDefects())
-        forgetVote();
+        startWrongly();
     const PersistentState& own = state_.persistent;
     RAFT_ASSERT(own.log.baseIndex() <= own.snapshotIndex() && own.snapshotIndex() <= own.log.lastIndex());
     state_.configuration = own.snapshot ? own.snapshot->configuration : configuration;
@@ -96,6 +96,7 @@ void Server::findInLog(Index index, const Configuration& configuration) {
 void Server::receive(const Message& message, Effects& effects) {
     RAFT_ASSERT(message.to == state_.id);
     RAFT_ASSERT(!message.isClients());
+    state_.termBeforeWrite = 0;
     if (hasDefects() && receiveWrongly(message, effects))
         return;
     // §6: check this before the term, or the candidate would depose the leader anyway.
@@ -119,6 +120,8 @@ void Server::receive(const Message& message, Effects& effects) {
             },
             message.body);
     }
+    if (hasDefects())
+        finishWrongly(before, effects);
     issueWrite(effects);
 }
 
@@ -183,6 +186,8 @@ void Server::becomeCandidate(Effects& effects) {
     RAFT_ASSERT(state_.role != Role::leader);
     ++state_.persistent.currentTerm;
     state_.persistent.votedFor = follows(Rule::candidates1, effects) ? state_.id : 0;
+    if (hasDefects())
+        withholdOwnVote(effects);
     state_.role = Role::candidate;
     failReads(effects);
     state_.leader = 0;
@@ -243,6 +248,8 @@ void Server::persisted(std::uint64_t number, Effects& effects) {
         countVotes(effects);
     if (state_.role == Role::leader)
         advanceCommit(effects);
+    if (hasDefects())
+        leaveAtOnce(effects);
     issueWrite(effects);
 }
 

@@ -95,6 +95,8 @@ public:
     void read(std::uint64_t number, ReadMode mode, Effects& effects);
     /// The server restarted after a crash, and has forgotten what it knew of leaders.
     void restarted();
+    /// Changes `disk` to what a crash at this moment leaves of it. False if that is all of it, as for a correct server.
+    bool loseInCrash(PersistentState& disk, Effects& effects) const;
     /// A server that has just started knows that the entries up to `commitIndex` are committed, and has applied them.
     /// The log must hold them, or its snapshot cover them.
     void startWith(Index commitIndex) { state_.commitIndex = state_.lastApplied = commitIndex; }
@@ -299,8 +301,13 @@ private:
     [[nodiscard]] bool leavesOut(Rule rule) const;
     [[nodiscard]] bool leavesOut(Rule rule, Effects& effects) const;
     void noteEarlyApply(Index last, Effects& effects) const;
-    void forgetVote();
+    void startWrongly();
     void forgetTerm();
+    void finishWrongly(Term termBefore, Effects& effects);
+    void leaveAtOnce(Effects& effects);
+    void withholdOwnVote(Effects& effects);
+    bool countsItself() const;
+    Index heldBackIndex(Index replicated, Effects& effects) const;
     [[nodiscard]] bool receiveWrongly(const Message& message, Effects& effects);
     [[nodiscard]] bool voteWrongly(const Message& message, Effects& effects) const;
     [[nodiscard]] bool countWrongly(const Message& message, Effects& effects);

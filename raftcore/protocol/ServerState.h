@@ -231,6 +231,10 @@ struct ServerState {
     bool diskFull = false;
     /// How many votes this candidate has counted twice; 0 unless it makes that mistake (Defect::countReplies).
     std::uint64_t repeatedVotes = 0;
+    /// With Defect::writeOnlyCommitted: the entries up to here came from the disk at the start. Otherwise 0.
+    Index loadedIndex = 0;
+    /// With Defect::writeVoteBeforeTerm: the previous term, until something shows that the new one was written.
+    Term termBeforeWrite = 0;
 
     /// See Hasher::addFields.
     static constexpr std::size_t kEarlyFields = 26;

@@ -48,6 +48,11 @@ public:
         host.reads.clear();
         if (stop.lostEntries > 0 || stop.lostVote)
             loseWrites(host, stop);
+        if (PersistentState left = host.durable(); host.server.loseInCrash(left, cluster_.effects_)) {
+            if (left.log.lastIndex() < host.durable().log.lastIndex())
+                context_.record.marks |= mark::kDeleted;
+            host.disk = std::move(left);
+        }
         // Only the disk survives a crash.
         loadFromDisk(host);
         host.store = {};

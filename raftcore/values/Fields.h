@@ -21,7 +21,7 @@ constexpr bool takesFields(std::index_sequence<places...>) {
 
 /// How many fields a struct has: `T::kFields` if it defines that, because it has constructors; else the most values
 /// that can initialise it.
-template <typename T, std::size_t most = 27>
+template <typename T, std::size_t most = 29>
 constexpr std::size_t fieldCount() {
     if constexpr (requires { T::kFields; })
         return T::kFields;
@@ -66,6 +66,8 @@ constexpr void withFields(const T& value, const Visit& visit) {
     RAFT_FIELDS(25, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r, s, t, u, v, w, x, y)
     RAFT_FIELDS(26, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r, s, t, u, v, w, x, y, z)
     RAFT_FIELDS(27, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r, s, t, u, v, w, x, y, z, a2)
+    RAFT_FIELDS(28, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r, s, t, u, v, w, x, y, z, a2, b2)
+    RAFT_FIELDS(29, a, b, c, d, e, f, g, h, i, j, k, l, m, n, o, p, q, r, s, t, u, v, w, x, y, z, a2, b2, c2)
 #undef RAFT_FIELDS
     // clang-format on
 }

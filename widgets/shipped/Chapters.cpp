@@ -61,7 +61,9 @@ static constexpr std::array kChapters{
             "any-request-restarts-the-timer refusal-restarts-no-timer stepping-down-starts-no-timer "
             "ignores-the-leader denies-a-repeated-request ignores-lower-pre-votes pre-vote-raises-the-term "
             "successor-asks-first learners-never-vote never-steps-back names-its-commit-index stays-joint "
-            "waits-for-its-successor successor-lacks-entries"},
+            "waits-for-its-successor successor-lacks-entries "
+            "leaves-at-once wants-a-better-log waits-for-all stops-at-an-old-entry writes-only-committed "
+            "writes-vote-then-term no-vote-for-itself"},
     Chapter{QT_TRANSLATE_NOOP("Chapters", "Other people's logs"),
             QT_TRANSLATE_NOOP("Chapters", "What other people's servers have printed, and the first wrong step."),
             "a-log-with-two-leaders a-log-after-a-crash"},

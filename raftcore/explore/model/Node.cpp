@@ -134,6 +134,7 @@ void Node::restart(std::uint32_t lostEntries, Effects& effects) {
         disk.log.truncateFrom(last + 1);
         disk.appliedConfiguration = std::min(disk.appliedConfiguration, last);
     }
+    server_.loseInCrash(disk, effects);
     store_ = disk.snapshot ? Store::fromBytes(disk.snapshot->data) : Store();
     server_ =
         Server(host.id(), std::move(disk), *host.initial, server_.options(), server_.defects(), world_->priorities);
