@@ -189,6 +189,18 @@ private:
             if (explore.walk && has(name))
                 return refuse(dashed(name), "this has no effect with --walk", "fewer seeds, or --seconds");
         }
+        for (const char* name : {"until", "walk", "allow", "o"}) {
+            if (has("ask") && has(name))
+                return refuse(dashed(name), "this has no effect with --ask", "--at, --branch, --term, --since, --json");
+        }
+        for (const char* name : {"walk", "allow", "max-states", "memory"}) {
+            if (exploring::meansStuck(explore.until) && has(name))
+                return refuse(dashed(name), "this has no effect with --until stuck", "--seconds");
+        }
+        if (has("since") && !has("ask"))
+            return refuse("--since", "this has no effect without --ask", "--ask winners, --ask entries");
+        if (has("term") && explore.ask != "winners")
+            return refuse("--term", "this has no effect without --ask winners", "--ask winners --term T");
         if (file.isEmpty() && has("at"))
             return refuse("--at", "only a file has a run to start in", "explore FILE --at K");
         explore.file = file;

@@ -11,6 +11,7 @@
 #include "raftcore/system/SystemLimits.h"
 #include "widgets/jobs/ThreadTeam.h"
 
+#include "raftcore/explore/search/StallSearch.h"
 #include <QJsonArray>
 
 // Searches all runs within the limits, and prints the answer for people or for scripts.
@@ -171,7 +172,30 @@ void printSteps(const raft::explore::Witness& witness) {
     printLine("");
 }
 
-void printForPeople(const Job& job, const Outcome& outcome) {
+struct Stall {
+    Outcome outcome;
+    std::string coverage;
+};
+
+raft::Expected<Stall> searchStall(const Job& job, const Watch& watch) {
+    return raft::explore::StallSearch::begin(job.start.cluster).map([&watch](raft::explore::StallSearch search) {
+        const bool hasEnded = runTask(
+            search, [&watch] { return watch.reasonToStop().empty(); }, 1);
+        return Stall{{search.finding(), hasEnded ? nameOfEnding(search.finding().ending) : watch.reasonToStop(),
+                      watch.seconds()},
+                     search.finding().states == 0 ? "Progress was not checked." : search.coverage().english()};
+    });
+}
+
+void printStall(const Stall& stall) {
+    printLine("Can a connected majority get stuck?");
+    const auto& witness = stall.outcome.finding.witness;
+    printLine(witness ? "Yes:" : stall.coverage);
+    if (witness)
+        printSteps(*witness);
+}
+
+void printForPeople(const Job& job, const Outcome& outcome, const std::optional<Stall>& stall, const char* verdict) {
     const raft::explore::Finding& finding = outcome.finding;
     const raft::explore::Witness* witness = finding.witness.get();
     printLine("Can it happen that " + statementOf(job.goal, job.start.cluster) + "?");
@@ -193,7 +217,12 @@ void printForPeople(const Job& job, const Outcome& outcome) {
         printLine(why);
     if (job.earlier)
         printLine(earlierText(*job.earlier));
-    printLine("");
+    if (stall)
+        printStall(*stall);
+    if (!stall || !stall->outcome.finding.witness)
+        printLine("");
+    if (verdict)
+        printLine(std::string("verdict   ") + verdict);
     printLine("cluster   " + wordsOfCluster(job.start.cluster));
     printLine("allowed   " + job.allowed);
     printLine("covered   " + counted(finding.states, "situation") + ", " + counted(finding.depth, "step") + " deep");
@@ -206,6 +235,18 @@ void printTableAnswer(const Job& job, const Outcome& outcome, const raft::explor
         QJsonObject json = resultForScripts(job, outcome);
         json["answer"] = QString::fromStdString(reply.brief.english());
         json["reason"] = QString::fromStdString(reply.detail.english());
+        QJsonArray cells;
+        for (std::size_t i = 0; job.table && i < reply.fitting.size(); ++i) {
+            const raft::TableCell cell = raft::explore::openCellsOf(*job.table)[i];
+            QJsonArray terms;
+            for (const raft::Term term : reply.fitting[i])
+                terms.append(static_cast<qint64>(term));
+            cells.append(QJsonObject{{"server", static_cast<qint64>(cell.server)},
+                                     {"index", static_cast<qint64>(cell.index)},
+                                     {"terms", terms}});
+        }
+        if (!cells.empty())
+            json["open"] = cells;
         return printJson(json);
     }
     printLine("Can it happen that " + statementOf(job.goal, job.start.cluster) + "?");
@@ -221,7 +262,7 @@ void printTableAnswer(const Job& job, const Outcome& outcome, const raft::explor
 
 int solveTable(const ExploreArguments& arguments, Job& job, const raft::explore::Table& table) {
     const Watch watch(arguments.seconds);
-    raft::explore::Occurrence solver(table, job.unnamed);
+    raft::explore::Occurrence solver(table);
     const bool hasEnded = runTask(
         solver, [&watch] { return watch.reasonToStop().empty(); }, 1);
     raft::explore::OccurrenceReply reply = solver.reply();
@@ -244,20 +285,68 @@ int solveTable(const ExploreArguments& arguments, Job& job, const raft::explore:
     return statusAfterWriting(writeRun(job, *reply.witness, reply.brief.english() + ".", arguments.path), kFound);
 }
 
+int statusAfterStall(const ExploreArguments& arguments, Job& job, const Stall& stall, Status status) {
+    const auto& witness = stall.outcome.finding.witness;
+    if (!witness || arguments.path.isEmpty())
+        return statusAfterWriting({}, status);
+    return statusAfterWriting(writeRun(job, *witness, witness->captions.back().text.english(), arguments.path), status);
+}
+
+int searchOnlyStall(const ExploreArguments& arguments, Job& job) {
+    const auto stall = searchStall(job, Watch(arguments.seconds));
+    if (!stall)
+        return failWith("raftarium: " + stall.error().message());
+    job.allowed.clear();
+    arguments.asJson ? printJson(resultForScripts(job, stall->outcome)) : printStall(*stall);
+    const raft::explore::Finding& finding = stall->outcome.finding;
+    return statusAfterStall(arguments, job, *stall,
+                            finding.witness                                      ? kFound
+                            : finding.ending == raft::explore::Ending::exhausted ? kNothing
+                                                                                 : kStopped);
+}
+
+/// True if the question is what a change to Figure 2 costs.
+bool wantsVerdict(const Job& job) {
+    const auto* broken = std::get_if<raft::explore::goal::Broken>(&job.goal);
+    return broken && !broken->property && std::ranges::any_of(job.start.cluster.hosts(), [](const raft::Host& host) {
+               return !host.server.defects().empty() || host.server.options() != raft::Options();
+           });
+}
+
+void printResult(const Job& job, const Outcome& outcome, const std::optional<Stall>& stall, bool asJson) {
+    const bool isStuck = stall && stall->outcome.finding.witness;
+    const char* verdict = outcome.finding.witness ? "unsafe"
+                          : isStuck               ? "stuck"
+                          : asJson                ? "nothing-found"
+                                                  : "nothing found within these limits";
+    if (!asJson)
+        return printForPeople(job, outcome, stall, wantsVerdict(job) ? verdict : nullptr);
+    QJsonObject json = resultForScripts(job, outcome);
+    if (wantsVerdict(job))
+        json["verdict"] = verdict;
+    if (stall) {
+        const QJsonObject all = resultForScripts(job, stall->outcome);
+        json["stall"] =
+            QJsonObject{{"ending", all["ending"]}, {"situations", all["situations"]}, {"captions", all["captions"]}};
+    }
+    printJson(json);
+}
+
 int searchAllRuns(const ExploreArguments& arguments, Job& job) {
     Watch watch(arguments.seconds);
     auto search = raft::explore::Search::begin(job.start, job.goal, job.limits, boundsOf(arguments));
     if (!search)
         return printErrors(arguments.file.isEmpty() ? QStringLiteral("raftarium") : arguments.file, {search.error()});
     const Outcome outcome = outcomeOf(*search, watch, arguments.threads);
-    if (arguments.asJson)
-        printJson(resultForScripts(job, outcome));
-    else
-        printForPeople(job, outcome);
+    std::optional<Stall> stall;
+    if (wantsVerdict(job) && !outcome.finding.witness)
+        searchStall(job, watch).map([&stall](Stall found) { stall = std::move(found); });
+    printResult(job, outcome, stall, arguments.asJson);
     std::fflush(stdout);
     const raft::explore::Finding& finding = outcome.finding;
     if (!finding.witness)
-        return statusAfterWriting({}, finding.ending == raft::explore::Ending::exhausted ? kNothing : kStopped);
+        return statusAfterStall(arguments, job, stall.value_or(Stall()),
+                                finding.ending == raft::explore::Ending::exhausted ? kNothing : kStopped);
     if (arguments.path.isEmpty())
         return statusAfterWriting({}, kFound);
     const std::string origin = "Found by a search with the limits " + job.allowed + ". " + shortestText(finding);
@@ -272,6 +361,10 @@ int raftarium::exploreRuns(const ExploreArguments& arguments) {
     std::optional<exploring::Job> job = exploring::jobOf(arguments);
     if (!job)
         return exploring::kBadInput;
+    if (!arguments.ask.empty())
+        return exploring::askAboutMoment(arguments, *job);
+    if (exploring::meansStuck(arguments.until))
+        return exploring::searchOnlyStall(arguments, *job);
     if (const auto table = job->table)
         return exploring::solveTable(arguments, *job, *table);
     return arguments.walk ? exploring::walkSeeds(arguments, *job) : exploring::searchAllRuns(arguments, *job);

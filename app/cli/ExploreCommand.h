@@ -32,6 +32,10 @@ struct ExploreArguments {
     raft::Defects defects{};
     /// What to look for, as it was typed: it can name servers, so it is read once the cluster is known.
     std::string until = "broken";
+    /// "winners" or "entries", to ask about the moment instead; `term` is the one to win, or 0 for the next election.
+    std::string ask{};
+    raft::Term term = 0;
+    bool asksSince = false;
     /// Lists that change the usual limits, in order.
     std::vector<std::string> allowed{};
     std::optional<std::uint64_t> states{};

@@ -115,6 +115,29 @@ raft::Expected<Goal> goalOfJson(const QString& text, const raft::Cluster& cluste
     return *condition;
 }
 
+/// Tables can have arrows, and rules of equals signs.
+bool looksLikeExpression(const QString& text) {
+    return !text.startsWith(u'{') &&
+           text.contains(QRegularExpression(QStringLiteral(R"([\w)\]"] *(==|!=|<=?|>=?)(?![=>]))"))) &&
+           (raft::parseExpression(text.simplified().toStdString()) || !text.contains(u'\n'));
+}
+
+raft::Expected<Goal> goalOfExpression(const QString& text, const raft::Cluster& cluster) {
+    // Challenges write a broken promise this way.
+    const QString dense = text.simplified().remove(u' ');
+    if (dense == u"broken!=null")
+        return goal::Broken{};
+    for (std::size_t i = 0; i < raft::kProperties; ++i) {
+        const auto property = static_cast<raft::Property>(i);
+        if (dense.toStdString() == "broken==\"" + std::string(raft::propertyText(property).id) + '"')
+            return goal::Broken{property};
+    }
+    auto formula = raft::explore::Formula::read(text.simplified().toStdString(), cluster);
+    if (!formula)
+        return raft::failure("--until", formula.error().problem, formula.error().allowed);
+    return raft::Shared(std::move(*formula));
+}
+
 std::string wordsOfLog(const goal::PartialLog& log, const raft::Cluster& cluster) {
     std::vector<std::string> entries;
     entries.reserve(log.terms.size() + 1);
@@ -132,11 +155,13 @@ bool looksLikeLogs(const std::string& text) {
     // No condition has a list, and a single word or number is more likely a mistyped promise or time.
     const QRegularExpression form(written.startsWith(u'{') ? QStringLiteral(R"(\A\{\s*"(?!logs")[^"]*"\s*:\s*\[)")
                                                            : QStringLiteral(R"([=:：\[\n]|\d[\s,;|/]+\d)"));
-    return written.contains(form);
+    return written.contains(form) && !looksLikeExpression(written);
 }
 
+bool meansStuck(const std::string& text) { return QString::fromStdString(text).trimmed().toLower() == u"stuck"; }
+
 std::vector<std::string> goalNames() {
-    std::vector<std::string> names{"broken"};
+    std::vector<std::string> names{"broken", "stuck"};
     for (std::size_t i = 0; i < raft::kProperties; ++i)
         names.emplace_back(raft::propertyText(static_cast<raft::Property>(i)).id);
     return names;
@@ -144,13 +169,14 @@ std::vector<std::string> goalNames() {
 
 std::string goalForms() {
     return raft::listOf(goalNames()) + R"(, a condition of files such as '{"server":2,"role":"leader"}', )" +
+           "an expression of lessons such as 'S1.commitIndex>S2.last', "
            "logs such as 'S1=1,1,2 S2=1,?,*', or a time such as 2s";
 }
 
 raft::Expected<Goal> readGoal(const std::string& text, const raft::Cluster& cluster, raft::explore::TableNotes& notes) {
     const QString written = QString::fromStdString(text).trimmed();
     const std::string word = written.toLower().toStdString();
-    if (word == "broken")
+    if (word == "broken" || meansStuck(text))
         return goal::Broken{};
     for (std::size_t i = 0; i < raft::kProperties; ++i) {
         if (word == raft::propertyText(static_cast<raft::Property>(i)).id)
@@ -159,6 +185,8 @@ raft::Expected<Goal> readGoal(const std::string& text, const raft::Cluster& clus
     // As with `simulate`, a time counts from the start of the run.
     if (const auto time = parseDuration(word))
         return raft::Condition(raft::condition::Elapsed{std::max<raft::Time>(0, *time - cluster.now())});
+    if (looksLikeExpression(written))
+        return goalOfExpression(written, cluster);
     if (written.startsWith(u'{') && !looksLikeLogs(text))
         return goalOfJson(written, cluster);
     if (looksLikeLogs(text))
@@ -172,6 +200,8 @@ std::string statementOf(const Goal& wanted, const raft::Cluster& cluster) {
                " is broken";
     if (const auto* condition = std::get_if<raft::Condition>(&wanted))
         return raft::describe(*condition, cluster).english();
+    if (const auto* formula = raft::explore::formulaOf(wanted))
+        return formula->text();
     std::vector<std::string> logs;
     for (const goal::PartialLog& log : std::get<goal::Logs>(wanted).logs)
         logs.push_back(wordsOfLog(log, cluster));

@@ -126,22 +126,19 @@ raft::Expected<void> takeTable(Job& job, const ExploreArguments& arguments, cons
     const bool hasNotes = notes != raft::explore::TableNotes();
     if (wanted && suitsTableSolver(arguments)) {
         raft::explore::Table table{raft::LogTable(job.start.cluster.hosts().size()), notes};
-        job.unnamed = job.start.cluster.servers();
-        for (const raft::explore::goal::PartialLog& log : wanted->logs) {
-            table.logs[log.server - 1] = log.terms;
-            job.unnamed.erase(log.server);
-        }
+        table.notes.premises.open = job.start.cluster.servers();
+        for (const raft::explore::goal::PartialLog& log : wanted->logs)
+            table.setRow(log.server, log.terms, log.isOpen);
         const auto valid = raft::explore::validate(table);
         if (!valid && hasNotes)
             return raft::failure("--until", raft::Text("%1", {valid.error().message()}));
-        if (valid && (!hasNotes || job.unnamed.empty()) &&
-            std::none_of(wanted->logs.begin(), wanted->logs.end(), [](const auto& log) { return log.isOpen; }))
+        if (valid)
             job.table = std::move(table);
     }
     if (job.table || !hasNotes)
         return {};
-    return badArgument("--until", "this search takes no first index, leader, currentTerm or commit mark",
-                       "those with the whole logs of all servers of a new cluster, without options, defects or limits");
+    return badArgument("--until", "this search takes no first index, leader, currentTerm, commit mark or premise",
+                       "those with a new cluster, without options, defects or limits");
 }
 
 raft::Expected<void> takeQuestion(Job& job, const ExploreArguments& arguments) {
@@ -243,7 +240,9 @@ raft::Expected<void> writeRun(Job& job, const raft::explore::Witness& witness, c
     raft::Scenario run = recordingWithCaptions(job.timeline);
     const raft::explore::Goal reached =
         witness.violation ? raft::explore::goal::Broken{witness.violation->property} : job.goal;
-    run.title = "After " + counted(witness.steps, "step") + ", " + statementOf(reached, job.start.cluster);
+    const bool isStall = std::holds_alternative<raft::explore::goal::Broken>(reached) && !witness.violation;
+    run.title = "After " + counted(witness.steps, "step") + ", " +
+                (isStall ? "a connected majority is stuck" : statementOf(reached, job.start.cluster));
     run.description = (witness.violation ? witness.violation->text.english() + " " : "") + origin;
     run.author = job.author;
     run.license = job.license;

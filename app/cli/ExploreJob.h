@@ -30,9 +30,8 @@ struct Job {
     /// Those of the file, which a run that is made from it keeps.
     std::string author{};
     std::string license{};
-    /// The goal as a table, if the table's solver can answer the question. The rows of `unnamed` stand for any log.
+    /// The goal as a table, if the table's solver can answer the question.
     std::optional<raft::explore::Table> table{};
-    raft::ServerSet unnamed{};
 };
 
 /// Nothing if an argument or the file is bad; it has then printed why.
@@ -83,6 +82,9 @@ private:
     /// The length of the line on the terminal.
     std::size_t shown_ = 0;
 };
+
+/// Answers `arguments.ask`, and returns the exit status.
+int askAboutMoment(const ExploreArguments& arguments, const Job& job);
 
 /// Tries the random runs of `arguments.walk`. Returns the exit status, or ends the program with it if it is stopped.
 int walkSeeds(const ExploreArguments& arguments, Job& job);

@@ -114,8 +114,17 @@ std::vector<raftarium::Option> raftarium::exploreOptions(ExploreArguments& to) {
     time.kind = "a number from ";
     Value threads = whole(to.threads, 1, 1024);
     threads.usual = "one per core";
+    const std::vector<const char*> topics{"winners", "entries"};
+    Value term = whole(to.term, 1, raft::kMaximumStartTerm);
+    term.usual = "the next election";
     return {
         {kExplore, "until", "CONDITION", "what to look for", exploring::goalInto(to)},
+        {kExplore, "ask", "WHAT",
+         "instead, says who could win, or which entries can be lost and committed; exit status 3 if an answer is "
+         "unknown",
+         named(topics, [&to, topics](auto position) { to.ask = topics[position]; })},
+        {kExplore, "term", "T", "with --ask winners, the term to win", term},
+        {kExplore, "since", "", "with --ask, also the event at which each answer turned", chosen(to.asksSince, true)},
         {kExplore, "allow", "LIMITS",
          "how often each thing may happen, as in elections=2,crashes=1; the other limits keep their usual values, "
          "which follow the defects and options; can be repeated",

@@ -30,13 +30,15 @@ LeaderOrderSearch::LeaderOrderSearch(const StartTable& table, const LogTree& tre
     const auto kindOf = [&](std::size_t row) {
         const StartTable::Row& own = table.rows[row];
         const bool isNamed = std::any_of(table.rows.begin(), table.rows.end(),
-                                         [&own](const auto& each) { return each.votedFor == own.id; });
+                                         [&own](const auto& each) { return each.votedFor == own.id; }) ||
+                             std::any_of(table.leaders.begin(), table.leaders.end(),
+                                         [&own](const auto& led) { return led.second == own.id; });
         return std::tuple(own.term, own.votedFor, own.hasNoVoteLeft, own.voting, isNamed ? own.id : 0,
                           tree.logs[committed_].extensions.has(tree.rows[row]));
     };
     Sets sets;
     for (std::size_t row = 0; row < servers_; ++row) {
-        sets[row] = table.rows[row].isKnown ? LogSet::of(tree.rows[row]) : LogSet::below(tree.logs.size());
+        sets[row] = table.rows[row].isKnown ? LogSet::of(tree.rows[row]) : tree.logs[tree.rows[row]].extensions;
         while (kindOf(kinds_[row]) != kindOf(row))
             ++kinds_[row];
     }
@@ -116,9 +118,10 @@ void LeaderOrderSearch::work(Job job) {
     const Sets sets = setsOf(stage);
     const TreeTerm& own = tree_.at(stage.term);
     const bool isAfterwards = stage.term == tree_.afterwards();
+    const bool isLed = table_.leaders.contains(own.number);
     const auto tryLogs = [&](std::size_t base, std::size_t end, std::size_t cost) {
         const Term earlier = isAfterwards ? stage.term : stage.term - 1;
-        if (end != 0)
+        if (end != 0 || (isLed && base == 0 && own.end == 0))
             tryLeaders(sets, {{}, earlier, job.stage, {0, base, end, true}, stage.cost + cost},
                        job.choices == Choices::holders);
     };
@@ -128,7 +131,8 @@ void LeaderOrderSearch::work(Job job) {
         if (job.choices == Choices::shown)
             tryLeader(sets, {{}, stage.term - 1, job.stage, lead, stage.cost});
     } else if (job.choices == Choices::shown && own.end == 0) {
-        add(sets, {{}, stage.term - 1, job.stage, {}, stage.cost});
+        if (!isLed)
+            add(sets, {{}, stage.term - 1, job.stage, {}, stage.cost});
     } else if (job.choices == Choices::shown) {
         tryLogs(own.base, own.end, 0);
     } else if (own.end != 0) {
@@ -173,7 +177,7 @@ void LeaderOrderSearch::tryLeader(Sets sets, const Stage& next) {
     const LogSet offered = offeredBy(lead);
     const LogSet& willing = tree_.logs[lead.base].voters;
     const LogSet existing = next.term == tree_.afterwards() ? ~LogSet() : tree_.at(next.term + 1).earlier;
-    bool hasEffect = lead.base != lead.end || isLedNow(stages_[next.later].term);
+    bool hasEffect = lead.base != lead.end || table_.leaders.contains(term) || isLedNow(stages_[next.later].term);
     std::size_t votes = 1;
     std::uint32_t open = 0;
     for (std::size_t row = 0; row < servers_; ++row) {

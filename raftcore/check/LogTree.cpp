@@ -73,6 +73,8 @@ LogTree::LogTree(const StartTable& table) : logs(1), terms(1), rows(table.rows.s
         mentioned.insert(table.logs[row].begin(), table.logs[row].end());
         mentioned.insert(table.rows[row].term);
     }
+    for (const auto& led : table.leaders)
+        mentioned.insert(led.first);
     mentioned.erase(kAnyTerm);
     mentioned.insert(*mentioned.rbegin() + 1);
     std::size_t room = LogSet::kCapacity - 1 - differentEntriesIn(table.logs);

@@ -79,11 +79,11 @@ static bool isLeadersTermMissing(const ClusterConfiguration& start) {
                        [&start](const StartingServer& each) { return each.id == start.leader && !each.currentTerm; });
 }
 
-Reachability::Reachability(ClusterConfiguration start, ServerSet unknown, std::size_t mostTries)
+Reachability::Reachability(ClusterConfiguration start, Premises premises, std::size_t mostTries)
     : start_(std::move(start))
-    , unknown_(std::move(unknown))
+    , premises_(std::move(premises))
     , mostTries_(mostTries)
-    , attempt_(std::make_unique<Attempt>(StartTable(start_, kAnyTerm, unknown_), mostTries)) {}
+    , attempt_(std::make_unique<Attempt>(StartTable(start_, kAnyTerm, premises_), mostTries)) {}
 
 Reachability::~Reachability() = default;
 
@@ -106,12 +106,15 @@ bool Reachability::takeFirst(StartVerdict found) {
     }
     // A leader is not deposed unless the start says so, and a candidate has reached the term of its voters.
     const bool leadsLastTerm = isLeadersTermMissing(start_);
+    lowest_ = premises_.lastLed();
     for (const StartingServer& each : servers) {
         const bool counts = leadsLastTerm || each.id == start_.leader || each.votedFor != 0;
         lowest_ = std::max({lowest_, each.lastTerm(), counts ? each.currentTerm.value_or(1) : 0});
     }
     highest_ =
         std::min(kMaximumStartTerm, std::max(lowest_, found.termPlans.empty() ? 0 : found.termPlans.back().term) + 1);
+    if (premises_.lastTerm != 0)
+        highest_ = found.reachable == Reachable::yes ? std::min(highest_, premises_.lastTerm) : premises_.lastTerm;
     open_ = std::move(found);
     verdict_.reachable = Reachable::no;
     return tryTerm(lowest_);
@@ -121,9 +124,9 @@ bool Reachability::tryTerm(Term term) {
     term_ = term;
     const auto isPlain = [](const StartingServer& each) { return !each.currentTerm && each.votedFor == 0; };
     if (start_.leader == 0 && std::all_of(start_.servers.begin(), start_.servers.end(), isPlain) &&
-        open_.reachable == Reachable::yes && term + 1 >= highest_)
+        open_.reachable == Reachable::yes && (open_.termPlans.empty() || term >= open_.termPlans.back().term))
         return takeNext(open_);
-    attempt_ = std::make_unique<Attempt>(StartTable(start_, term, unknown_), mostTries_ / 10);
+    attempt_ = std::make_unique<Attempt>(StartTable(start_, term, premises_), mostTries_ / 10);
     return true;
 }
 
@@ -138,8 +141,8 @@ bool Reachability::takeNext(StartVerdict found) {
         return tryTerm(term_ < lowest_ + kMostTermsTried ? term_ + 1 : highest_);
     // If the first search gave up, more terms might do.
     const Term later = std::min(kMaximumStartTerm, term_ + kMostTermsTried);
-    if (verdict_.reachable == Reachable::no && open_.reachable == Reachable::undecided &&
-        !refusalOfInvariants(StartTable(start_, later, unknown_)))
+    if (verdict_.reachable == Reachable::no && open_.reachable == Reachable::undecided && premises_.lastTerm == 0 &&
+        !refusalOfInvariants(StartTable(start_, later, premises_)))
         verdict_ = {.missingTerm = later, .isLowest = false};
     return false;
 }

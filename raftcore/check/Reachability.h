@@ -32,8 +32,7 @@ public:
     /// A few seconds.
     static constexpr std::size_t kMostTries = 3'000'000;
 
-    /// The logs of the `unknown` servers must be empty, and stand for any.
-    explicit Reachability(ClusterConfiguration start, ServerSet unknown = {}, std::size_t mostTries = kMostTries);
+    explicit Reachability(ClusterConfiguration start, Premises premises = {}, std::size_t mostTries = kMostTries);
     ~Reachability();
 
     /// False once the verdict stands.
@@ -50,7 +49,7 @@ private:
     bool tryTerm(Term term);
 
     ClusterConfiguration start_;
-    ServerSet unknown_;
+    Premises premises_;
     std::size_t mostTries_;
     std::size_t tries_ = 0;
     std::unique_ptr<Attempt> attempt_;

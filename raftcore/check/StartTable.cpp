@@ -22,10 +22,11 @@ static std::vector<Index> indexesThatMatter(const ClusterConfiguration& start) {
     return {indexes.begin(), indexes.end()};
 }
 
-StartTable::StartTable(const ClusterConfiguration& start, Term missingTerm, const ServerSet& unknown)
+StartTable::StartTable(const ClusterConfiguration& start, Term missingTerm, const Premises& premises)
     : logs(start.servers.size())
     , indexes(indexesThatMatter(start))
     , rows(start.servers.size())
+    , leaders(premises.leaders)
     , mostUpToDate(start.mostUpToDate())
     , committed(lengthUpTo(start.committed)) {
     for (const std::size_t row : byBeginningOfLog(start.servers)) {
@@ -40,7 +41,7 @@ StartTable::StartTable(const ClusterConfiguration& start, Term missingTerm, cons
                      .term = term,
                      .votedFor = term == kAnyTerm ? 0 : server.votedFor,
                      .voting = server.voting,
-                     .isKnown = !unknown.contains(server.id),
+                     .isKnown = !premises.open.contains(server.id),
                      .committed = lengthUpTo(std::max(server.commitIndex, server.covered()))};
         committed = std::max(committed, rows[row].committed);
         voters += server.voting ? 1 : 0;
@@ -103,6 +104,8 @@ bool StartTable::holds(std::size_t row, std::size_t length) const {
 }
 
 bool StartTable::mayHaveVoted(std::size_t row, Term term, std::size_t candidate) const {
+    if (const auto led = leaders.find(term); led != leaders.end() && led->second != rows[candidate].id)
+        return false;
     const Row& own = rows[row];
     return own.voting && (own.term > term || (own.term == term && own.hasNoVoteLeft &&
                                               (own.votedFor == 0 || own.votedFor == rows[candidate].id)));

@@ -21,6 +21,21 @@ struct TableCell {
     bool operator==(const TableCell&) const = default;
 };
 
+/// What a question says about the past, besides the state that it has led to.
+struct Premises {
+    /// The servers whose logs may go on with any entries. If such a log is empty, it is unknown.
+    ServerSet open{};
+    /// No later term has begun; 0 if any may have.
+    Term lastTerm = 0;
+    /// Who has led which term.
+    std::map<Term, ServerId> leaders{};
+
+    bool operator==(const Premises&) const = default;
+
+    /// The highest term with a known leader, or 0.
+    Term lastLed() const { return leaders.empty() ? 0 : leaders.rbegin()->first; }
+};
+
 /// Rows and columns count from 0, and lengths are numbers of columns.
 struct StartTable {
     struct Row {
@@ -33,14 +48,14 @@ struct StartTable {
         /// past needs.
         bool hasNoVoteLeft = false;
         bool voting = true;
-        /// False if its log may be any.
+        /// False if its log may go on.
         bool isKnown = true;
         /// The length that it knows to be committed.
         std::size_t committed = 0;
     };
 
     /// Servers without a currentTerm get `missingTerm`. If that is kAnyTerm, their votes and roles are left open, too.
-    StartTable(const ClusterConfiguration& start, Term missingTerm, const ServerSet& unknown);
+    StartTable(const ClusterConfiguration& start, Term missingTerm, const Premises& premises);
 
     /// `rows.size()` if there is no such server.
     [[nodiscard]] std::size_t rowOf(ServerId id) const;
@@ -65,6 +80,8 @@ struct StartTable {
     LogTable logs;
     std::vector<Index> indexes;
     std::vector<Row> rows;
+    /// As in Premises.
+    std::map<Term, ServerId> leaders;
     std::size_t voters = 0;
     std::size_t mostUpToDate = 0;
     std::optional<std::size_t> leader;

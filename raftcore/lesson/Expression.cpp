@@ -248,7 +248,8 @@ Expected<LessonValue> asNumbers(const std::vector<LessonValue>& items) {
 }
 
 struct Evaluation {
-    const RunFacts& names;
+    const NameValues& names;
+    bool allowsNull = false;
 
     [[nodiscard]] Expected<LessonValue> of(const Expression& expression) const {
         using Kind = Expression::Kind;
@@ -262,6 +263,12 @@ struct Evaluation {
             return tl::unexpected(values.error());
         if (kind == Kind::list)
             return asNumbers(*values);
+        if (allowsNull && std::find(values->begin(), values->end(), LessonValue()) != values->end()) {
+            if (kind == Kind::sum)
+                return LessonValue();
+            if (expression.operands[1].sign.find_first_of("<>") == 0)
+                return LessonValue(false);
+        }
         const auto combined = kind == Kind::sum ? added : kind == Kind::comparison ? compared : connected;
         Expected<LessonValue> value = values->front();
         for (std::size_t i = 1; value && i < values->size(); ++i)
@@ -288,7 +295,7 @@ struct Evaluation {
                 return tl::unexpected(values.error());
             parts.emplace_back(each.part).values = std::move(*values);
         }
-        return names.valueOf(parts);
+        return names(parts);
     }
 };
 
@@ -297,9 +304,14 @@ struct Evaluation {
 Expected<Expression> parseExpression(std::string_view text) { return ExpressionParser(text).run(); }
 
 Expected<LessonValue> evaluate(std::string_view expression, const RunFacts& names) {
-    return parseExpression(expression).and_then([&names](const Expression& tree) {
-        return Evaluation{names}.of(tree);
+    const NameValues values = [&names](const std::vector<PathPart>& path) { return names.valueOf(path); };
+    return parseExpression(expression).and_then([&values](const Expression& tree) {
+        return Evaluation{values}.of(tree);
     });
+}
+
+Expected<LessonValue> evaluateWithNulls(const Expression& expression, const NameValues& names) {
+    return Evaluation{names, true}.of(expression);
 }
 
 } // namespace raft

@@ -4,6 +4,7 @@
 #include "raftcore/values/Error.h"
 
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <string_view>
 #include <variant>
@@ -41,6 +42,13 @@ struct Expression {
 
 /// Errors quote the place.
 Expected<Expression> parseExpression(std::string_view text);
+
+/// The value of a path of names, or an error that says what is allowed there.
+using NameValues = std::function<Expected<LessonValue>(const std::vector<PathPart>&)>;
+
+/// As below, but for states in which a name may have no value: a sum with null is null, and null is neither less nor
+/// greater than anything.
+Expected<LessonValue> evaluateWithNulls(const Expression& expression, const NameValues& names);
 
 class RunFacts;
 

@@ -3,13 +3,13 @@
 
 #include "raftcore/history/Condition.h"
 #include "raftcore/lesson/RulesKept.h"
-#include "raftcore/protocol/MessageFields.h"
 #include "raftcore/simulation/ServerVariables.h"
 #include "raftcore/simulation/actions/NetworkActions.h"
 #include "raftcore/simulation/actions/ServerActions.h"
 #include "raftcore/simulation/actions/SettingActions.h"
 #include "raftcore/values/Letters.h"
 
+#include "raftcore/lesson/MessageSelection.h"
 #include <algorithm>
 #include <map>
 
@@ -42,8 +42,8 @@ std::optional<std::uint64_t> countIn(const Values& values) {
 LessonValue termAt(const Log& log, Index index) { return log.has(index) ? whole(log.termAt(index)) : LessonValue(); }
 
 /// A field that has one value.
-Expected<LessonValue> plainField(const Cluster& cluster, const Host& host, const std::string& name, bool isLast) {
-    const ServerState& state = host.server.state();
+Expected<LessonValue> plainField(const Cluster& cluster, const Host& host, const ServerState& state,
+                                 const std::string& name, bool isLast) {
     const Log& log = state.persistent.log;
     // Collects the names on the way, for the error.
     std::string names;
@@ -84,15 +84,17 @@ Expected<LessonValue> plainField(const Cluster& cluster, const Host& host, const
                    {QT_TRANSLATE_NOOP("text", "allowed: %1log[N], keys.NAME, nextIndex[N], matchIndex[N]"), {names}});
 }
 
-Expected<LessonValue> fieldOf(const Cluster& cluster, const Host& host, const std::vector<PathPart>& path,
-                              std::size_t at) {
+} // namespace
+
+Expected<LessonValue> serverField(const Cluster& cluster, const ServerState& state, const std::vector<PathPart>& path,
+                                  std::size_t at) {
+    const Host& host = *cluster.findHost(state.id);
     const std::string name = at < path.size() ? path[at].name : std::string();
     if (name == "keys" && at + 2 == path.size() && path[at + 1].kind == PathPart::Kind::name) {
         const std::string* value = host.store.find(path[at + 1].name);
         return value != nullptr ? LessonValue(*value) : LessonValue();
     }
     if (at + 2 == path.size() && path[at + 1].kind == PathPart::Kind::place) {
-        const ServerState& state = host.server.state();
         const auto place = countIn(path[at + 1].values);
         if (place && name == "log")
             return termAt(state.persistent.log, *place);
@@ -103,72 +105,16 @@ Expected<LessonValue> fieldOf(const Cluster& cluster, const Host& host, const st
                 return peer == nullptr ? LessonValue() : whole(peer->*each.member);
         }
     }
-    return plainField(cluster, host, name, at + 1 == path.size());
+    return plainField(cluster, host, state, name, at + 1 == path.size());
 }
 
-/// A field of a message as `--json` prints it; a list by its length.
-struct FieldText {
-    std::string operator()(bool value) const { return value ? "true" : "false"; }
-    std::string operator()(std::uint64_t value) const { return number(value); }
-    std::string operator()(std::uint32_t value) const { return number(value); }
-    std::string operator()(const std::string& value) const { return value; }
-    std::string operator()(NamedServer value) const { return value.id == 0 ? "null" : number(value.id); }
-    std::string operator()(const NumberedEntries& value) const { return number(value.entries.size()); }
-    template <typename T>
-    std::string operator()(const Unless0<T>& value) const {
-        return (*this)(value.value);
+LessonValue firstLostIndex(const Log& old, const Log& log) {
+    for (Index index = old.baseIndex() + 1; index <= old.lastIndex(); ++index) {
+        if (termAt(log, index) != termAt(old, index))
+            return whole(index);
     }
-    template <typename T>
-    std::string operator()(const std::optional<T>& value) const {
-        return value ? (*this)(*value) : "null";
-    }
-    std::string operator()(const auto& /*other*/) const { return {}; }
-};
-
-/// Which messages a text selects: "AppendEntriesReply 2>1 success=true".
-struct Selection {
-    action::MessageChoice choice{};
-    std::vector<std::pair<std::string, std::string>> fields{};
-
-    [[nodiscard]] bool fits(const Message& message) const {
-        if (!choice.fits(0, message))
-            return false;
-        std::map<std::string, std::string> values{{"term", number(message.term)}};
-        forEachField(message, [&values](const char* name, const auto& value) { values[name] = FieldText()(value); });
-        return std::all_of(fields.begin(), fields.end(), [&values](const auto& wanted) {
-            const auto found = values.find(wanted.first);
-            return found != values.end() && found->second == wanted.second;
-        });
-    }
-};
-
-Expected<Selection> selectionOf(const std::string& text) {
-    Selection selection;
-    std::size_t at = std::min(text.find(' '), text.size());
-    const auto kind = messageKindNamed(std::string_view(text).substr(0, at));
-    if (!kind)
-        return tl::unexpected(kind.error());
-    selection.choice.message = *kind;
-    while (at < text.size()) {
-        const std::size_t end = std::min(text.find(' ', at + 1), text.size());
-        const std::string word = text.substr(at + 1, end - at - 1);
-        const std::size_t arrow = word.find('>');
-        const std::size_t equals = word.find('=');
-        if (arrow != std::string::npos) {
-            selection.choice.from = leadingNumber(std::string_view(word).substr(0, arrow));
-            selection.choice.to = leadingNumber(std::string_view(word).substr(arrow + 1));
-        } else if (equals != std::string::npos) {
-            selection.fields.emplace_back(word.substr(0, equals), word.substr(equals + 1));
-        } else {
-            return failure({}, {QT_TRANSLATE_NOOP("text", "“%1” selects no messages"), {printable(word)}},
-                           QT_TRANSLATE_NOOP("text", "allowed: a kind, then 1>2 and FIELD=VALUE"));
-        }
-        at = end;
-    }
-    return selection;
+    return {};
 }
-
-} // namespace
 
 /// The names of the run. A function gets the values in its brackets.
 struct Facts {
@@ -277,7 +223,7 @@ struct Facts {
         const auto* text = values.size() == 1 ? std::get_if<std::string>(&values[0]) : nullptr;
         if (text == nullptr)
             return needs("\"AppendEntries 1>2 term=3\"");
-        const auto selection = selectionOf(*text);
+        const auto selection = messageSelectionOf(*text);
         if (!selection)
             return tl::unexpected(selection.error());
         if (!run.delivered_) {
@@ -316,13 +262,7 @@ struct Facts {
         const Host* before = run.then_.findHost(static_cast<ServerId>(countIn(values).value_or(0)));
         if (before == nullptr)
             return needs("a server's number");
-        const Log& old = before->server.state().persistent.log;
-        const Log& log = run.now_.server(before->id()).persistent.log;
-        for (Index index = old.baseIndex() + 1; index <= old.lastIndex(); ++index) {
-            if (termAt(log, index) != termAt(old, index))
-                return whole(index);
-        }
-        return LessonValue();
+        return firstLostIndex(before->server.state().persistent.log, run.now_.server(before->id()).persistent.log);
     }
     /// spread(2): the most servers that ever held the first entry that S2 has lost; 0 if it has lost none.
     [[nodiscard]] Result spread() const {
@@ -435,7 +375,7 @@ Expected<LessonValue> RunFacts::valueOf(const std::vector<PathPart>& path) const
         const ServerId id = leadingNumber(std::string_view(name).substr(1));
         const Host* host = cluster.findHost(id);
         if (host != nullptr)
-            return fieldOf(cluster, *host, path, at + 1);
+            return serverField(cluster, host->server.state(), path, at + 1);
         return failure({}, {QT_TRANSLATE_NOOP("text", "there is no server %1"), {printable(name)}},
                        {QT_TRANSLATE_NOOP("text", "allowed: %1"), {"S" + listOf(cluster.servers(), ", S")}});
     }

@@ -35,4 +35,11 @@ private:
     mutable std::optional<std::vector<InFlight>> delivered_;
 };
 
+/// The field that a path names from position `at` on. The cluster tells what is not part of the server's state.
+Expected<LessonValue> serverField(const Cluster& cluster, const ServerState& state, const std::vector<PathPart>& path,
+                                  std::size_t at);
+
+/// The first index at which a log no longer has the entry that it had; null if there is none.
+LessonValue firstLostIndex(const Log& old, const Log& log);
+
 } // namespace raft

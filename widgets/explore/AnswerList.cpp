@@ -9,6 +9,8 @@
 
 #include <QPushButton>
 
+#include "raftcore/explore/questions/TurningPoint.h"
+#include "widgets/jobs/ThreadTeam.h"
 #include <algorithm>
 
 // One row for each claim: what it is about, the answer in brief, the details, and its witness.
@@ -39,6 +41,7 @@ public:
 
 private:
     void arrange();
+    void askSince();
     void showRule(const std::optional<raft::Rule>& rule);
 
     AnswerList& list_;
@@ -52,7 +55,10 @@ private:
     QPushButton* rule_ = styled("chip", makeClaimButton("claimRule", {}));
     QPushButton* show_ = makeClaimButton("showMe", AnswerList::tr("Show me"));
     QPushButton* more_ = makeClaimButton("wholeAnswer", AnswerList::tr("Show all servers"));
+    QPushButton* since_ = styled("chip", makeClaimButton("sinceWhen", AnswerList::tr("Since when?")));
+    QLabel* sinceText_ = makeClaimLabel("claimSince");
     QWidget* buttons_ = new QWidget;
+    BackgroundTask turning_;
 };
 
 AnswerList::Row::Row(AnswerList& list) : QWidget(&list), list_(list) {
@@ -61,6 +67,8 @@ AnswerList::Row::Row(AnswerList& list) : QWidget(&list), list_(list) {
     show_->setToolTip(AnswerList::tr("Play a run in which this happens, as a new branch"));
     arrange();
     ruleText_->hide();
+    sinceText_->hide();
+    connect(since_, &QPushButton::clicked, this, &Row::askSince);
     connect(rule_, &QPushButton::clicked, this, [this] { ruleText_->setVisible(ruleText_->isHidden()); });
     connect(more_, &QPushButton::clicked, this,
             [this] { emit list_.moreWanted(raft::explore::FutureQuestion(question_)); });
@@ -70,24 +78,39 @@ AnswerList::Row::Row(AnswerList& list) : QWidget(&list), list_(list) {
     });
 }
 
+void AnswerList::Row::askSince() {
+    using raft::explore::TurningPoint;
+    constexpr double kMostSeconds = 20;
+    sinceText_->setText(AnswerList::tr("Searching…"));
+    sinceText_->show();
+    turning_.start(
+        std::make_shared<TurningPoint>(list_.session_.timeline(), question_,
+                                       withinMemory(raft::explore::kQuestionBounds)),
+        kMostSeconds, [](const TurningPoint& point) { return point.turning(); },
+        [this](const raft::explore::Turning& turning, const TaskState& state) {
+            if (state.isOver)
+                sinceText_->setText(sayText(turning.text));
+        });
+}
+
 void AnswerList::Row::arrange() {
     auto* flow = new FlowLayout(6);
     buttons_->setLayout(flow);
     auto* column = makeColumn(this, {}, 4);
     column->addWidget(line_);
     if (list_.extent_ == Extent::brief) {
-        for (QWidget* button : {show_, more_, rule_})
+        for (QWidget* button : {show_, more_, rule_, since_})
             flow->addWidget(button);
-        addWidgets(*column, {subject_, brief_, detail_, buttons_, ruleText_});
+        addWidgets(*column, {subject_, brief_, detail_, sinceText_, buttons_, ruleText_});
         return;
     }
-    for (QWidget* button : {more_, rule_})
+    for (QWidget* button : {more_, rule_, since_})
         flow->addWidget(button);
     auto* head = makeRow(nullptr, {}, 8);
     head->addWidget(subject_, 1);
     head->addWidget(show_);
     column->addLayout(head);
-    addWidgets(*column, {brief_, detail_, buttons_, ruleText_});
+    addWidgets(*column, {brief_, detail_, sinceText_, buttons_, ruleText_});
     // The name of a rule must not widen the column.
     buttons_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
 }
@@ -111,6 +134,14 @@ void AnswerList::Row::fill(const QString& subject, const raft::explore::FutureQu
     const bool isOpen = claim.certainty == raft::explore::Certainty::searching;
     const bool hasMore = isBrief && !isOpen && question.topic == raft::explore::Topic::election;
     showRule(claim.rule);
+    // Each new moment begins with answers that are open.
+    if (isOpen || question != question_) {
+        turning_.cancel();
+        sinceText_->hide();
+    }
+    const bool hasPast = !isBrief && !isOpen && claim.certainty != raft::explore::Certainty::unknown &&
+                         question.server != 0 && list_.session_.events() > 0;
+    since_->setVisible(hasPast);
     question_ = question;
     claim_ = claim;
     line_->setVisible(!isBelow && !isBrief);
@@ -130,7 +161,7 @@ void AnswerList::Row::fill(const QString& subject, const raft::explore::FutureQu
     show_->setVisible(static_cast<bool>(claim.witness));
     show_->setAccessibleDescription(sayText(raft::explore::wordsOf(question, list_.session_.cluster())));
     more_->setVisible(hasMore);
-    buttons_->setVisible(claim.rule || hasMore || (isBrief && claim.witness));
+    buttons_->setVisible(claim.rule || hasMore || hasPast || (isBrief && claim.witness));
     show();
 }
 

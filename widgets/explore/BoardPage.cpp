@@ -103,6 +103,13 @@ QLayout* BoardPage::makeTools() {
     firstIndex_->setRange(1, static_cast<int>(raft::explore::kHighestFirstIndex));
     connect(firstIndex_, &QSpinBox::valueChanged, this, [this](int index) { board_->setFirstIndex(index); });
     tools->addWidget(firstIndex_);
+    lastTerm_ = named("logsLastTerm", new QSpinBox);
+    lastTerm_->setAccessibleName(tr("No term after"));
+    lastTerm_->setPrefix(tr("No term after") + u' ');
+    lastTerm_->setSpecialValueText(tr("Any later terms"));
+    lastTerm_->setRange(0, static_cast<int>(raft::explore::kHighestTableTerm));
+    connect(lastTerm_, &QSpinBox::valueChanged, this, [this](int term) { board_->setLastTerm(term); });
+    tools->addWidget(lastTerm_);
     tools->setLastAtEnd(true);
     add("logsClose", tr("Close"), [this] { leave(); });
     return tools;
@@ -179,6 +186,7 @@ void BoardPage::followTable() {
     addServer_->setEnabled(table.logs.size() < raft::kMostTableServers);
     removeServer_->setEnabled(table.logs.size() > 1);
     firstIndex_->setValue(static_cast<int>(table.notes.firstIndex));
+    lastTerm_->setValue(static_cast<int>(table.notes.premises.lastTerm));
     showProblem({});
     isPlayWanted_ = isExampleWanted_ = false;
     addExample_->setText(tr("Add to lecture"));
@@ -204,7 +212,8 @@ static std::vector<raft::TableCell> cellsWithoutValidTerm(const raft::LogTable& 
     std::vector<raft::TableCell> cells;
     for (std::size_t row = 0; row < logs.size(); ++row) {
         for (std::size_t column = 0; column < logs[row].size(); ++column) {
-            if (logs[row][column] == 0 || logs[row][column] > raft::explore::kHighestTableTerm)
+            if (const raft::Term term = logs[row][column];
+                term == 0 || (term > raft::explore::kHighestTableTerm && term != raft::explore::kOpenCell))
                 cells.push_back({static_cast<raft::ServerId>(row + 1), column + firstIndex});
         }
     }
@@ -263,10 +272,15 @@ void BoardPage::showAnswers() {
     invitation.detail = QT_TRANSLATE_NOOP("text", "The answer is a run that leads to these logs, or the rule that "
                                                   "forbids them. It is about Raft as in Figure 2, with fixed members.");
     showIn(present_, answer_ ? answer_->reply : invitation);
-    verdict_->setText(sentences({tr("Could these logs occur?"), present_.brief->text()}));
+    QStringList led;
+    for (const auto& [term, leader] : board_->board().table.notes.premises.leaders)
+        led += BoardView::tr("S%1 led term %2").arg(leader).arg(term);
+    const QString asked = tr("Could these logs occur?");
+    verdict_->setText(
+        sentences({led.empty() ? asked : sentences({withFullStop(clauses(led)), asked}), present_.brief->text()}));
     present_.brief->hide();
     showMe_->setEnabled(verdict == LogsVerdict::yes);
-    startWith_->setEnabled(verdict == LogsVerdict::yes || verdict == LogsVerdict::unknown);
+    startWith_->setEnabled(answer_ && answer_->reply.start);
     addExample_->setEnabled(startWith_->isEnabled());
     earlier_.frame->setVisible(answer_ && earlierAnswer_ && verdict != LogsVerdict::searching &&
                                earlierAnswer_->reply.verdict != verdict && earlierAnswer_->logs != answer_->logs);
@@ -293,7 +307,8 @@ QString BoardPage::earlierWords(const Answer& earlier) const {
         if (logs[row] != earlier.logs[row])
             different.push_back(row);
     }
-    if (different.size() != 1 || logs.size() != earlier.logs.size())
+    if (different.size() != 1 || !raft::explore::openCellsOf({earlier.logs}).empty() ||
+        logs.size() != earlier.logs.size())
         return tr("Asked before, with different logs");
     const std::vector<raft::Term>& log = earlier.logs[different.front()];
     const QString name = QStringLiteral("S%1").arg(different.front() + 1);
@@ -301,7 +316,13 @@ QString BoardPage::earlierWords(const Answer& earlier) const {
                        : tr("Asked before, with %1 for %2").arg(QString::fromStdString(raft::listOf(log, " ")), name);
 }
 
-static QString logsOnOneLine(const raft::LogTable& logs) {
+static QString logsOnOneLine(const raft::explore::OccurrenceReply& reply, raft::Index firstIndex) {
+    raft::LogTable logs;
+    for (const raft::StartingServer& server : reply.start->servers) {
+        logs.emplace_back();
+        for (raft::Index index = firstIndex; index <= server.lastIndex(); ++index)
+            logs.back().push_back(server.termAt(index));
+    }
     return QString::fromStdString(raft::explore::textOf(logs)).trimmed().replace(u'\n', QStringLiteral("; "));
 }
 
@@ -314,7 +335,7 @@ void BoardPage::showRun() {
     recording->title = tr("How these logs can occur").toStdString();
     recording->description = tr("This run ends with these logs: %1. Its timers are manual, and each message that it "
                                 "does not need is lost.")
-                                 .arg(logsOnOneLine(answer_->logs))
+                                 .arg(logsOnOneLine(answer_->reply, answer_->notes.firstIndex))
                                  .toStdString();
     emit runWanted(*recording);
 }
@@ -335,8 +356,9 @@ void BoardPage::addToLecture() {
 raft::Scenario BoardPage::startScenario() const {
     raft::Scenario scenario;
     scenario.title = tr("Logs from a table").toStdString();
-    scenario.description =
-        tr("The servers start with these logs: %1.").arg(logsOnOneLine(board_->board().table.logs)).toStdString();
+    scenario.description = tr("The servers start with these logs: %1.")
+                               .arg(logsOnOneLine(answer_->reply, answer_->notes.firstIndex))
+                               .toStdString();
     scenario.cluster = *answer_->reply.start;
     for (raft::StartingServer& server : scenario.cluster.servers)
         server.stopped = board_->board().stopped.contains(server.id);

@@ -92,6 +92,7 @@ private:
     BoardView* board_;
     QSpinBox* firstIndex_;
     StepPictures* pictures_;
+    QSpinBox* lastTerm_ = nullptr;
     QBoxLayout* sides_ = nullptr;
     QLabel* verdict_ = nullptr;
     QLabel* problem_ = nullptr;

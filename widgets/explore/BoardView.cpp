@@ -21,7 +21,8 @@ using scene::Subject;
 BoardView::BoardView(const Session& session, const Player& player, const ViewState& view) : view_(view) {
     setAccessibleName(tr("Terms of the entries"));
     setAccessibleDescription(tr("Type a term, then Space for the next cell and Enter for the next row; or paste lines "
-                                "such as “S1: 1 1 2”. L makes the leader, S stops a server, C commits up to here."));
+                                "such as “S1: 1 1 2”. L makes the leader, S stops a server, C commits up to here. ? "
+                                "asks which terms fit, and * leaves the rest of a row unknown."));
     setFocusPolicy(Qt::StrongFocus);
     claimKeys(*this, [](const QKeyEvent& key) { return key.matches(QKeySequence::Undo); });
     connect(&view, &ViewState::themeChanged, this, &BoardView::refresh);
@@ -65,11 +66,17 @@ void BoardView::setFirstIndex(raft::Index index) {
     edit([&] { board_.table.notes.firstIndex = index; });
 }
 
+void BoardView::setLastTerm(raft::Term term) {
+    edit([&] { board_.table.notes.premises.lastTerm = term; });
+}
+
 void BoardView::setServers(std::size_t servers) {
     edit([&] {
         raft::explore::TableNotes& notes = board_.table.notes;
         board_.table.logs.resize(servers);
         board_.stopped.erase(static_cast<raft::ServerId>(servers + 1));
+        notes.premises.open.erase(static_cast<raft::ServerId>(servers + 1));
+        std::erase_if(notes.premises.leaders, [servers](const auto& led) { return led.second > servers; });
         if (notes.leader > servers)
             notes.leader = 0;
         if (notes.currentTerms.size() > 1)
@@ -101,8 +108,14 @@ std::vector<AccessibleItem> BoardView::findItems() const {
     std::vector<AccessibleItem> items;
     for (raft::ServerId server = 1; server <= board_.table.logs.size(); ++server) {
         const auto add = [&](const scene::Id& id, const QString& what, const QString& state) {
+            const bool isOpen =
+                termAt(id) == raft::explore::kOpenCell ||
+                (termAt(id) == 0 && id.subject == Subject::entry && board_.table.notes.premises.open.contains(server));
             QStringList words{QStringLiteral("S%1").arg(server), what,
-                              termAt(id) == 0 ? tr("empty") : tr("term %1").arg(termAt(id)), state};
+                              isOpen            ? tr("unknown")
+                              : termAt(id) == 0 ? tr("empty")
+                                                : tr("term %1").arg(termAt(id)),
+                              state};
             words.removeAll(QString());
             items.push_back({id, clauses(words), placeOf(id), id == board_.cursor});
         };
@@ -177,9 +190,30 @@ void BoardView::contextMenuEvent(QContextMenuEvent* event) {
     add(tr("S%1 is stopped").arg(at.server), Qt::Key_S, board_.stopped.contains(at.server));
     if (at.subject == Subject::entry)
         add(tr("Committed up to here"), Qt::Key_C, board_.table.notes.committed == at.number);
+    add(tr("The rest of this row is unknown"), Qt::Key_Asterisk, board_.table.notes.premises.open.contains(at.server));
+    offerLedTerms(*menu->addMenu(tr("Terms that S%1 led").arg(at.server)));
     menu->addAction(tr("Paste"), this, &BoardView::paste);
     menu->popup(event->reason() == QContextMenuEvent::Keyboard ? mapToGlobal(placeOf(at).center())
                                                                : event->globalPos());
+}
+
+void BoardView::offerLedTerms(QMenu& menu) {
+    const raft::ServerId server = board_.cursor.server;
+    const raft::Premises& premises = board_.table.notes.premises;
+    const raft::Term last = std::max(premises.lastTerm, raft::explore::highestTermOf(board_.table) + 1);
+    for (raft::Term term = 1; term <= std::min(last, raft::explore::kHighestTableTerm); ++term) {
+        const bool hasLed = premises.leaders.contains(term) && premises.leaders.at(term) == server;
+        QAction* entry = menu.addAction(tr("S%1 led term %2").arg(server).arg(term), this, [=, this] {
+            edit([&] {
+                auto& leaders = board_.table.notes.premises.leaders;
+                leaders.erase(term);
+                if (!hasLed)
+                    leaders[term] = server;
+            });
+        });
+        entry->setCheckable(true);
+        entry->setChecked(hasLed);
+    }
 }
 
 void BoardView::keyPressEvent(QKeyEvent* event) {
@@ -208,11 +242,18 @@ bool BoardView::takeKey(int key) {
     } else if (key == Qt::Key_Return || key == Qt::Key_Enter) {
         moveTo(row() + 1, std::min(0, column()));
     } else if (key == Qt::Key_Delete || key == Qt::Key_Backspace) {
+        if (column() >= 0 && termAt(board_.cursor) == 0 &&
+            board_.table.notes.premises.open.contains(board_.cursor.server))
+            return takeKey(Qt::Key_Asterisk);
         if (key == Qt::Key_Backspace && termAt(board_.cursor) == 0 && column() > 0)
             moveTo(row(), column() - 1);
         write(0);
     } else if (key == Qt::Key_L || key == Qt::Key_S) {
         key == Qt::Key_L ? toggleLeader() : toggleStopped();
+    } else if (key == Qt::Key_Question && column() >= 0) {
+        write(raft::explore::kOpenCell);
+    } else if (key == Qt::Key_Asterisk) {
+        toggleOpen();
     } else if (key == Qt::Key_C) {
         toggleCommitted(board_.cursor.number);
     } else {
@@ -237,6 +278,13 @@ void BoardView::write(raft::Term term) {
             terms.resize(board_.table.logs.size(), raft::Term{terms.back()});
             terms[row()] = term;
         }
+    });
+}
+
+void BoardView::toggleOpen() {
+    edit([this, server = board_.cursor.server] {
+        if (raft::ServerSet& open = board_.table.notes.premises.open; !open.erase(server))
+            open.insert(server);
     });
 }
 
@@ -271,11 +319,13 @@ void BoardView::paste() {
         return;
     }
     const std::vector<raft::explore::WrittenLog> written = raft::explore::readLogs(text)->logs;
-    if (written.size() > 1 || pasted->notes != raft::explore::TableNotes())
+    if (written.size() > 1 || pasted->notes != raft::explore::TableNotes{.premises = {pasted->notes.premises.open}})
         return setBoard({*pasted});
     const std::size_t server = written.front().isNumbered ? written.front().server : board_.cursor.server;
     setServers(std::max(server, board_.table.logs.size()));
-    edit([&] { board_.table.logs[server - 1] = written.front().terms; });
+    edit([&] {
+        board_.table.setRow(static_cast<raft::ServerId>(server), written.front().terms, written.front().isOpen);
+    });
 }
 
 } // namespace raftarium

@@ -8,6 +8,8 @@
 
 #include <QWidget>
 
+class QMenu;
+
 namespace raftarium {
 
 struct AccessibleItem;
@@ -27,6 +29,8 @@ public:
     // ---- Each of these is an edit, within the limits of a table.
     void setBoard(scene::Board board);
     void setFirstIndex(raft::Index index);
+    /// 0 allows any.
+    void setLastTerm(raft::Term term);
     void setServers(std::size_t servers);
 
     /// Marks these cells as the cause of a "no" or an error, until the next edit.
@@ -61,6 +65,8 @@ private:
     void write(raft::Term term);
     void toggleLeader();
     void toggleStopped();
+    void toggleOpen();
+    void offerLedTerms(QMenu& menu);
     void toggleCommitted(raft::Index index);
     void paste();
 

@@ -86,9 +86,9 @@ void DisasterCard::present(const DisasterSearch& search, bool isSelected, bool s
     setAccessibleName(search.title());
     setAccessibleDescription(search.verdict());
     offer(Order::play, isBroken || showsDeepest);
-    offer(Order::withRule, isBroken && search.question().defect && search.witness()->steps > 0);
+    offer(Order::withRule, isBroken && canBreak && search.question().defect && search.witness()->steps > 0);
     offer(Order::save, isBroken);
-    offer(Order::cost, !canBreak);
+    offer(Order::cost, !canBreak && !isBroken && !search.isRunning());
     offer(Order::search, canBreak && !search.hasBegun());
     offer(Order::stop, search.isRunning());
     offer(Order::pause, search.isRunning());

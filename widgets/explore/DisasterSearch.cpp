@@ -7,6 +7,7 @@
 #include "widgets/jobs/ThreadTeam.h"
 #include "widgets/text/Catalogue.h"
 
+#include "raftcore/explore/search/StallSearch.h"
 #include <QLocale>
 
 // A search that has ended keeps only its runs and numbers, so that several can stay in sight.
@@ -90,6 +91,8 @@ void DisasterSearch::start() {
     finding_ = {};
     state_ = {};
     bounds_ = withinMemory({});
+    if (!question_.canBreak())
+        return startStallSearch();
     auto begun = prepare().and_then([this](explore::Start start) {
         return explore::Search::begin(std::move(start), explore::goal::Broken{}, question_.limits, bounds_);
     });
@@ -105,12 +108,30 @@ void DisasterSearch::start() {
     emit changed();
 }
 
+void DisasterSearch::startStallSearch() {
+    auto begun =
+        prepare().and_then([](const explore::Start& start) { return explore::StallSearch::begin(start.cluster); });
+    if (begun) {
+        background_.start(
+            std::make_shared<explore::StallSearch>(std::move(*begun)), question_.seconds,
+            [](const explore::StallSearch& search) { return std::pair(search.finding(), search.coverage()); },
+            [this](const auto& report, const TaskState& state) {
+                coverage_ = report.second;
+                take(report.first, state);
+            });
+    } else {
+        refusal_ = begun.error();
+        state_.isOver = true;
+    }
+    emit changed();
+}
+
 void DisasterSearch::take(const explore::Finding& finding, const TaskState& state) {
     if (finding.witness && (!finding_.witness || &*finding_.witness != &*finding.witness))
         witness_ = fromStart(*finding.witness);
     finding_ = finding;
     state_ = state;
-    if (state.isOver) {
+    if (state.isOver && search_) {
         background_.start(
             std::make_shared<SearchCleanup>(std::move(search_)), kDisasterSeconds,
             [](const SearchCleanup& cleanup) { return cleanup.deepest(); },
@@ -141,7 +162,7 @@ static explore::Limits deeperLimits(explore::Limits limits) {
 }
 
 bool DisasterSearch::canGoDeeper() const {
-    if (!state_.isOver || refusal_ || witness_)
+    if (!state_.isOver || refusal_ || witness_ || !question_.canBreak())
         return false;
     return finding_.ending == explore::Ending::none ||
            (finding_.ending == explore::Ending::exhausted && deeperLimits(question_.limits) != question_.limits);
@@ -172,10 +193,12 @@ QString DisasterSearch::title() const {
 }
 
 QString DisasterSearch::verdict() const {
-    if (!question_.canBreak())
-        return tr("This mistake breaks none of Raft's promises. It only costs progress.");
     if (refusal_)
         return tr("This cluster cannot be searched: %1").arg(errorText(*refusal_));
+    if (!question_.canBreak())
+        return witness_      ? tr("Stuck: a connected majority gets nowhere.")
+               : isRunning() ? tr("Searching…")
+                             : tr("Nothing was found within these limits.");
     if (!hasBegun_)
         return tr("The same cluster and limits, with every rule.");
     if (witness_ && witness_->violation) {
@@ -221,6 +244,8 @@ QString DisasterSearch::whyItEnded() const {
 QStringList DisasterSearch::details() const {
     if (!hasBegun_ || refusal_ || (isRunning() && finding_.states == 0))
         return {};
+    if (!question_.canBreak())
+        return {sayText(witness_ ? witness_->captions.back().text : coverage_)};
     const auto states = static_cast<double>(finding_.states);
     const QString count = finding_.states == 1 ? tr("1 situation") : tr("%1 situations").arg(roughCount(states));
     QStringList lines;

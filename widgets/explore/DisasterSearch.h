@@ -6,7 +6,7 @@
 
 #include <QString>
 
-/// One search for a broken promise, and what it says so far.
+/// One search for a broken promise or a stall, and what it says so far.
 namespace raftarium {
 
 inline constexpr double kDisasterSeconds = 60;
@@ -68,6 +68,7 @@ signals:
 
 private:
     raft::Expected<raft::explore::Start> prepare();
+    void startStallSearch();
     void take(const raft::explore::Finding& finding, const TaskState& state);
     [[nodiscard]] raft::Shared<raft::explore::Witness> fromStart(raft::explore::Witness witness) const;
     [[nodiscard]] QString whyItEnded() const;
@@ -83,6 +84,8 @@ private:
     TaskState state_;
     bool hasBegun_ = false;
     bool isPaused_ = false;
+    /// What a search for a stall has tried.
+    raft::Text coverage_;
     std::shared_ptr<raft::explore::Search> search_;
     BackgroundTask background_;
 };

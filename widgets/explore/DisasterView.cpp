@@ -153,15 +153,15 @@ void DisasterView::ask(DisasterQuestion question) {
     DisasterSearch& search = *pair.mistake;
     pair_ = 0;
     // Before the cards are filled, so that both happen at once.
-    if (search.question().canBreak())
-        search.start();
+    search.start();
     for (const DisasterSearch* each : {pair.mistake.get(), pair.raft.get()})
         connect(each, &DisasterSearch::changed, this, &DisasterView::refresh);
     connect(&search, &DisasterSearch::changed, this, [this, &search] {
         const Pair& latest = pairs_.front();
         const auto isBusy = [](const Pair& each) { return each.mistake->isRunning() || each.raft->isRunning(); };
-        if (latest.mistake.get() == &search && search.finding().ending == explore::Ending::found &&
-            !latest.raft->hasBegun() && std::none_of(pairs_.begin(), pairs_.end(), isBusy))
+        if (latest.mistake.get() == &search && search.question().canBreak() &&
+            search.finding().ending == explore::Ending::found && !latest.raft->hasBegun() &&
+            std::none_of(pairs_.begin(), pairs_.end(), isBusy))
             firstLook_.start();
     });
     select(search);
@@ -270,8 +270,8 @@ void DisasterView::showRun() {
     pictures_->setVisible(static_cast<bool>(run));
     if (!selected_)
         empty_->setText(tr("Choose a mistake in the list of all rules."));
-    else if (!selected_->question().canBreak())
-        empty_->setText(tr("There is no disaster to search for; a scenario shows what it costs."));
+    else if (!selected_->question().canBreak() && !selected_->isRunning())
+        empty_->setText(tr("The search has found no stall; a scenario shows what this mistake costs."));
     else if (selected_->isRunning())
         empty_->setText(tr("A run appears here as soon as one is known."));
     else
@@ -287,6 +287,8 @@ void DisasterView::showRun() {
         pictures_->setClosing(
             tr("%1 is broken").arg(translatedTemplate(raft::propertyText(run->violation->property).title)),
             sayText(run->violation->text));
+    } else if (!wantsDeepest_) {
+        pictures_->setClosing(tr("Stuck"), tr("This mistake breaks none of Raft's promises. It only costs progress."));
     } else {
         pictures_->setClosing(tr("The deepest run"), tr("It leads to the last situation that the search has visited."));
     }

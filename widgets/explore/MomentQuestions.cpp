@@ -30,6 +30,7 @@ static constexpr std::size_t kMostRaisedQuestions = 5;
 static constexpr std::size_t kMostEntryQuestions = 40;
 /// The menu offers the latest entries of each log; the others have menus of their own in the logs.
 static constexpr raft::Index kMostOfferedEntries = 6;
+static constexpr raft::Term kMostOfferedTerms = 6;
 
 MomentQuestions::MomentQuestions(Session& session, Player& player, ViewState& view, QWidget* parent)
     : QWidget(parent)
@@ -167,7 +168,7 @@ void MomentQuestions::prove(const scene::Id& mark) {
     };
     for (const Inquirer::Answer& each : list_->inquirer().answers()) {
         for (const raft::explore::Claim& claim : each.reply.servers) {
-            if (mark.number == 0 && claim.server == mark.server)
+            if (mark.number == 0 && each.question.term == 0 && claim.server == mark.server)
                 return show({Topic::election, claim.server}, claim);
         }
         // Of an open entry, the surprise is that it can be lost.
@@ -218,6 +219,10 @@ void MomentQuestions::offerQuestions() {
     for (const raft::Host& host : session_.cluster().hosts()) {
         QMenu* own = menu->addMenu(nameOf(session_.cluster(), host.id()));
         offer(*own, {Topic::election, host.id()});
+        const raft::Term latest = raft::explore::highestTermIn(session_.cluster());
+        QMenu* terms = own->addMenu(tr("In a given term"));
+        for (raft::Term term = latest + 1; term > 0 && latest + 1 - term < kMostOfferedTerms; --term)
+            offer(*terms, {Topic::election, host.id(), 0, term});
         const raft::Log& log = host.server.state().persistent.log;
         for (raft::Index index = log.lastIndex(); log.has(index) && log.lastIndex() - index < kMostOfferedEntries;
              --index) {

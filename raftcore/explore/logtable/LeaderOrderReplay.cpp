@@ -3,67 +3,24 @@
 
 #include "raftcore/explain/Reach.h"
 #include "raftcore/explore/search/WitnessReplay.h"
-#include "raftcore/simulation/actions/Actions.h"
 
 #include <algorithm>
-
-// Timers are manual, and a message that the present step does not need is dropped as soon as it is sent.
 
 namespace raft::explore {
 
 static constexpr std::size_t kMostLogScenes = 6;
 
-static ClusterConfiguration clusterToReplay(std::size_t servers) {
-    ClusterConfiguration cluster = ClusterConfiguration::ofSize(servers, 1);
-    cluster.timing.link.latency = {kStepTime, kStepTime};
-    cluster.timing.electionTimers = cluster.timing.heartbeats = TimerMode::manual;
-    return cluster;
-}
-
-static bool isNeverWanted(const Message& /*message*/) { return false; }
-
 LeaderOrderReplay::LeaderOrderReplay(std::size_t servers, std::vector<TermPlan> termPlans)
-    : cluster_(clusterToReplay(servers))
-    , safety_(cluster_)
+    : run_(withManualTimers(ClusterConfiguration::ofSize(servers, 1)))
     , termPlans_(std::move(termPlans)) {}
-
-bool LeaderOrderReplay::act(const Action& action) {
-    PlacedAction placed{cluster_.eventCount(), cluster_.now(), action};
-    const auto record = cluster_.act(action);
-    if (!record)
-        return false;
-    witness_.actions.push_back(std::move(placed));
-    safety_.observe(cluster_, *record);
-    return true;
-}
-
-/// Runs until nothing is in flight.
-void LeaderOrderReplay::exchange(const std::function<bool(const Message&)>& isWanted) {
-    for (;;) {
-        for (const InFlight& flight : std::vector(cluster_.inFlight())) {
-            if (!isWanted(*flight.message))
-                act(action::Drop{{flight.id, {}}});
-        }
-        if (cluster_.isQuiet())
-            return;
-        const EventRecord record = cluster_.step();
-        safety_.observe(cluster_, record);
-    }
-}
-
-/// Ends a step. The next one begins a little later, so that each can be seen by itself.
-void LeaderOrderReplay::caption(Text text) {
-    witness_.captions.push_back({cluster_.eventCount(), cluster_.now(), std::move(text)});
-    cluster_.advanceTo(std::min(cluster_.now() + kStepTime, cluster_.nextEventTime()));
-}
 
 /// A bare majority without the candidate. The next leader is asked first: it then needs only one timeout.
 ServerSet LeaderOrderReplay::votersFor(const TermPlan& plan) const {
     const auto rankOf = [this](ServerId id) {
-        const Log& log = cluster_.server(id).persistent.log;
+        const Log& log = cluster().server(id).persistent.log;
         return std::pair(log.lastTerm(), log.lastIndex());
     };
-    const std::size_t servers = cluster_.hosts().size();
+    const std::size_t servers = cluster().hosts().size();
     const std::size_t first = termPlans_[std::min(chapters_.size() + 1, termPlans_.size() - 1)].leader - std::size_t{1};
     ServerSet voters;
     for (std::size_t i = 0; i < servers && voters.size() < servers / 2; ++i) {
@@ -74,79 +31,25 @@ ServerSet LeaderOrderReplay::votersFor(const TermPlan& plan) const {
     return voters;
 }
 
-bool LeaderOrderReplay::elect(const TermPlan& plan) {
-    const ServerId id = plan.leader;
-    const ServerSet voters = votersFor(plan);
-    while (cluster_.server(id).persistent.currentTerm < plan.term) {
-        // A leader has no election timer.
-        if (cluster_.server(id).role == Role::leader && !(act(action::Stop{id}) && act(action::Restart{id})))
-            return false;
-        if (!act(action::Timeout{id}))
-            return false;
-        exchange([&](const Message& message) {
-            return message.kind() == MessageKind::requestVoteReply ||
-                   (message.kind() == MessageKind::requestVote && message.term == plan.term &&
-                    voters.contains(message.to));
-        });
-    }
-    caption({voters.empty()       ? QT_TRANSLATE_NOOP("text", "%1 wins the election, and leads term %3.")
-             : voters.size() == 1 ? QT_TRANSLATE_NOOP("text", "%1 wins term %3 with the vote of %2.")
-                                  : QT_TRANSLATE_NOOP("text", "%1 wins term %3 with the votes of %2."),
-             {cluster_.nameOf(id), explaining::namesOf(voters, cluster_), number(plan.term)}});
-    return cluster_.server(id).role == Role::leader;
-}
-
-bool LeaderOrderReplay::submit(const TermPlan& plan) {
-    const Command command{CommandKind::set, "x", number(++commands_), {}};
-    if (!act(action::Submit{command, plan.leader}))
-        return false;
-    exchange(isNeverWanted);
-    caption({QT_TRANSLATE_NOOP("text", "%1 appends “%2” at index %3."),
-             {cluster_.nameOf(plan.leader), command.text(),
-              number(cluster_.server(plan.leader).persistent.log.lastIndex())}});
-    return true;
-}
-
-bool LeaderOrderReplay::replicate(const TermPlan& plan, ServerId follower) {
-    const Index length = plan.lengths[follower - std::size_t{1}];
-    const Log source = cluster_.server(plan.leader).persistent.log;
-    const Log former = cluster_.server(follower).persistent.log;
-    const auto agreesAt = [&source](const Log& log, Index index) {
-        return log.has(index) && log.termAt(index) == source.termAt(index);
-    };
-    if (!source.has(length) || !act(action::Heartbeat{plan.leader}))
-        return false;
-    exchange([&](const Message& message) {
-        return message.from == follower ||
-               (message.to == follower && !agreesAt(cluster_.server(follower).persistent.log, length));
-    });
-    const bool isKept =
-        former.lastIndex() == 0 || (source.has(former.lastIndex()) && agreesAt(former, former.lastIndex()));
-    caption({isKept ? QT_TRANSLATE_NOOP("text", "%1 accepts %2's entries up to index %4.")
-                    : QT_TRANSLATE_NOOP("text", "%1 replaces its conflicting entries by %2's, up to index %4."),
-             {cluster_.nameOf(follower), cluster_.nameOf(plan.leader), {}, number(length)}});
-    return true;
-}
-
 bool LeaderOrderReplay::advance() {
     if (chapters_.size() == termPlans_.size())
         return false;
     const TermPlan& plan = termPlans_[chapters_.size()];
-    if (!elect(plan))
+    if (!run_.elect(plan.leader, plan.term, votersFor(plan)))
         return false;
     for (std::size_t i = 0; i < plan.commands; ++i) {
-        if (!submit(plan))
+        if (!run_.submit(plan.leader))
             return false;
     }
-    Chapter chapter{plan, witness_.captions.back(), {}, {}};
-    for (const ServerId id : cluster_.servers()) {
+    Chapter chapter{plan, run_.witness().captions.back(), {}, {}};
+    for (const ServerId id : cluster().servers()) {
         if (plan.lengths[id - std::size_t{1}] == 0)
             continue;
-        if (!replicate(plan, id))
+        if (!run_.replicate(plan.leader, id, plan.lengths[id - std::size_t{1}]))
             return false;
         chapter.followers.insert(id);
     }
-    chapter.ended = witness_.captions.back();
+    chapter.ended = run_.witness().captions.back();
     chapters_.push_back(std::move(chapter));
     return true;
 }
@@ -158,11 +61,11 @@ Text LeaderOrderReplay::summaryOf(std::size_t first, std::size_t end) const {
         return {plan.commands == 0   ? QT_TRANSLATE_NOOP("text", "%1 leads term %2.")
                 : plan.commands == 1 ? QT_TRANSLATE_NOOP("text", "%1 leads term %2 and takes one command.")
                                      : QT_TRANSLATE_NOOP("text", "%1 leads term %2 and takes %3 commands."),
-                {cluster_.nameOf(plan.leader), number(plan.term), number(plan.commands)}};
+                {cluster().nameOf(plan.leader), number(plan.term), number(plan.commands)}};
     }
     std::vector<std::string> leaders;
     for (std::size_t each = first; each < end; ++each)
-        leaders.push_back(cluster_.nameOf(chapters_[each].plan.leader));
+        leaders.push_back(cluster().nameOf(chapters_[each].plan.leader));
     return {QT_TRANSLATE_NOOP("text", "The leaders from term %1 to term %2 are %3."),
             {number(plan.term), number(chapters_[end - 1].plan.term),
              listOf(leaders, asWords(QT_TRANSLATE_NOOP("text", ", ")).c_str())}};
@@ -171,7 +74,7 @@ Text LeaderOrderReplay::summaryOf(std::size_t first, std::size_t end) const {
 Text LeaderOrderReplay::followersOf(const Chapter& chapter) const {
     return {chapter.followers.size() == 1 ? QT_TRANSLATE_NOOP("text", "%2 accepts entries from %1.")
                                           : QT_TRANSLATE_NOOP("text", "%2 accept entries from %1."),
-            {cluster_.nameOf(chapter.plan.leader), explaining::namesOf(chapter.followers, cluster_)}};
+            {cluster().nameOf(chapter.plan.leader), explaining::namesOf(chapter.followers, cluster())}};
 }
 
 /// A scene for each term, and one more for its followers while there is room. With too many terms, the early ones
@@ -200,43 +103,50 @@ static std::string countedInRun(std::size_t count, const char* one, const char* 
     return count == 1 ? asWords(one) : number(count) + " " + asWords(many);
 }
 
-static bool hasReachedStart(const Cluster& cluster, const ClusterConfiguration& wanted, const ServerSet& unknown) {
+static bool hasReachedStart(const Cluster& cluster, const ClusterConfiguration& wanted, const ServerSet& open) {
     const auto isReached = [&](const StartingServer& server) {
         const ServerState& state = cluster.server(server.id);
-        bool isSame = state.persistent.log.lastIndex() == server.lastIndex();
+        const Index last = state.persistent.log.lastIndex();
+        bool isSame = last == server.lastIndex() || (last > server.lastIndex() && open.contains(server.id));
         for (Index index = 1; isSame && index <= server.lastIndex(); ++index)
             isSame = state.persistent.log.termAt(index) == server.termAt(index);
-        return unknown.contains(server.id) || (isSame && (server.id != wanted.leader || state.role == Role::leader));
+        return isSame && (server.id != wanted.leader || state.role == Role::leader);
     };
     return cluster.committed().lastIndex() >= wanted.committed &&
            std::all_of(wanted.servers.begin(), wanted.servers.end(), isReached);
 }
 
-std::optional<OccurrenceReply> LeaderOrderReplay::finish(const ClusterConfiguration& wanted, const ServerSet& unknown) {
-    if (chapters_.size() != termPlans_.size() || !hasReachedStart(cluster_, wanted, unknown) ||
-        !safety_.conclude(cluster_) || !safety_.holds())
+std::optional<OccurrenceReply> LeaderOrderReplay::finish(const ClusterConfiguration& wanted, const ServerSet& open) {
+    if (chapters_.size() != termPlans_.size() || !hasReachedStart(cluster(), wanted, open) || !run_.keepsPromises())
         return std::nullopt;
     OccurrenceReply reply{OccurrenceReply::Verdict::yes};
-    witness_.steps = witness_.captions.size();
-    const std::size_t accepted = witness_.steps - termPlans_.size() - commands_;
+
+    const std::size_t accepted = run_.witness().steps - termPlans_.size() - run_.commands();
     reply.scenes = scenes();
-    reply.brief = {QT_TRANSLATE_NOOP("text", "Yes, in %1 steps"), {number(witness_.steps)}};
+    reply.brief = {QT_TRANSLATE_NOOP("text", "Yes, in %1 steps"), {number(run_.witness().steps)}};
     reply.detail = {
         accepted == 0   ? QT_TRANSLATE_NOOP("text", "%1 and %2")
         : accepted == 1 ? QT_TRANSLATE_NOOP("text", "%1, %2, and a follower accepts entries once")
                         : QT_TRANSLATE_NOOP("text", "%1, %2, and followers accept entries %3 times"),
         {countedInRun(termPlans_.size(), QT_TRANSLATE_NOOP("text", "1 election"),
                       QT_TRANSLATE_NOOP("text", "elections")),
-         countedInRun(commands_, QT_TRANSLATE_NOOP("text", "1 command"), QT_TRANSLATE_NOOP("text", "commands")),
+         countedInRun(run_.commands(), QT_TRANSLATE_NOOP("text", "1 command"), QT_TRANSLATE_NOOP("text", "commands")),
          number(accepted)}};
     if (termPlans_.empty()) {
         reply.brief = QT_TRANSLATE_NOOP("text", "Yes, at the start");
         reply.detail = QT_TRANSLATE_NOOP("text", "Every cluster starts with empty logs.");
-        caption(reply.detail);
-        reply.scenes = witness_.captions;
+        run_.caption(reply.detail);
+        reply.scenes = run_.witness().captions;
     }
-    reply.cluster = cluster_.configuration();
-    reply.witness = Shared(std::move(witness_));
+    reply.cluster = cluster().configuration();
+    reply.witness = Shared(run_.finish());
+    reply.witness.own().steps -= termPlans_.empty() ? 1 : 0;
+    reply.start = wanted;
+    for (StartingServer& server : reply.start->servers) {
+        const Log& log = cluster().server(server.id).persistent.log;
+        while (server.lastIndex() < log.lastIndex())
+            server.log.push_back({log.termAt(server.lastIndex() + 1)});
+    }
     return reply;
 }
 

@@ -4,6 +4,7 @@
 #include "raftcore/check/LeaderOrderSearch.h"
 #include "raftcore/check/Safety.h"
 #include "raftcore/explore/logtable/Occurrence.h"
+#include "raftcore/explore/search/DirectedRun.h"
 
 // Makes a real Cluster do what LeaderOrderSearch found for each leader, with ordinary actions.
 
@@ -16,8 +17,8 @@ public:
     /// Executes the next term; false when none is left, or the cluster did something else.
     bool advance();
     /// The "yes" with its run; nothing unless the cluster has ended with the wanted logs, leader and commits, and kept
-    /// all promises.
-    std::optional<OccurrenceReply> finish(const ClusterConfiguration& wanted, const ServerSet& unknown);
+    /// all promises. The logs of the `open` servers may be longer; the reply's start has them.
+    std::optional<OccurrenceReply> finish(const ClusterConfiguration& wanted, const ServerSet& open);
 
 private:
     /// What has happened in a term, for the scenes.
@@ -29,23 +30,16 @@ private:
         ServerSet followers;
     };
 
-    bool act(const Action& action);
-    void exchange(const std::function<bool(const Message&)>& isWanted);
-    void caption(Text text);
+    const Cluster& cluster() const { return run_.cluster(); }
     [[nodiscard]] ServerSet votersFor(const TermPlan& plan) const;
-    bool elect(const TermPlan& plan);
-    bool submit(const TermPlan& plan);
-    bool replicate(const TermPlan& plan, ServerId follower);
+
     [[nodiscard]] std::vector<Caption> scenes() const;
     [[nodiscard]] Text summaryOf(std::size_t first, std::size_t end) const;
     [[nodiscard]] Text followersOf(const Chapter& chapter) const;
 
-    Cluster cluster_;
-    Safety safety_;
+    DirectedRun run_;
     std::vector<TermPlan> termPlans_;
     std::vector<Chapter> chapters_;
-    Witness witness_;
-    std::size_t commands_ = 0;
 };
 
 } // namespace raft::explore

@@ -42,13 +42,62 @@ static Expected<void> checkTableLogs(const LogTable& table, Index firstIndex) {
                                 {number(firstIndex + column)}},
                                allowedTableTerms());
             }
-            if (term > kHighestTableTerm) {
+            if (term > kHighestTableTerm && term != kOpenCell) {
                 return failure(placeInTable(row, firstIndex + column),
                                {QT_TRANSLATE_NOOP("text", "term %1"), {number(term)}}, allowedTableTerms());
             }
         }
     }
     return {};
+}
+
+std::vector<TableCell> openCellsOf(const Table& table) {
+    std::vector<TableCell> cells;
+    for (std::size_t row = 0; row < table.logs.size(); ++row) {
+        for (std::size_t column = 0; column < table.logs[row].size(); ++column) {
+            if (table.logs[row][column] == kOpenCell)
+                cells.push_back({static_cast<ServerId>(row + 1), table.notes.firstIndex + column});
+        }
+    }
+    return cells;
+}
+
+Term highestTermOf(const Table& table) {
+    Term highest = table.notes.premises.lastLed();
+    for (const std::vector<Term>& log : table.logs) {
+        for (const Term term : log)
+            highest = std::max(highest, term == kOpenCell ? 0 : term);
+    }
+    return highest;
+}
+
+static Expected<void> checkPremises(const Table& table) {
+    const TableNotes& notes = table.notes;
+    const Premises& premises = notes.premises;
+    for (const auto& [term, leader] : premises.leaders) {
+        if (auto valid =
+                firstFailure({mustBeWithin("led", QT_TRANSLATE_NOOP("text", "term %1"), term, 1, kHighestTableTerm),
+                              mustBeWithin("led", QT_TRANSLATE_NOOP("text", "there is no server %1"), leader, 1,
+                                           table.logs.size())});
+            !valid)
+            return valid;
+    }
+    Term highest = highestTermOf(table);
+    for (const Term term : notes.currentTerms)
+        highest = std::max(highest, term);
+    if (premises.lastTerm != 0 && (premises.lastTerm < highest || premises.lastTerm > kHighestTableTerm))
+        return failure({}, {QT_TRANSLATE_NOOP("text", "no term after %1"), {number(premises.lastTerm)}},
+                       {QT_TRANSLATE_NOOP("text", "allowed: from the table's highest term, %1, to %2"),
+                        {number(highest), number(kHighestTableTerm)}});
+    // These are judged by counting the servers that hold an entry, or are behind.
+    if (premises.open.contains(notes.leader) ||
+        (!premises.open.empty() && (notes.committed != 0 || notes.currentTerms.size() > 1)))
+        return failure(
+            "*", QT_TRANSLATE_NOOP("text", "this needs whole logs"),
+            QT_TRANSLATE_NOOP("text",
+                              "allowed: * in the rows of followers, without a commit mark or a currentTerm for each"));
+    return mustBeWithin("?", QT_TRANSLATE_NOOP("text", "%1 cells are open"), openCellsOf(table).size(), 0,
+                        kMostOpenCells);
 }
 
 Expected<void> validate(const Table& table) {
@@ -65,6 +114,8 @@ Expected<void> validate(const Table& table) {
                        {QT_TRANSLATE_NOOP("text", "there are %1 terms"), {number(notes.currentTerms.size())}},
                        QT_TRANSLATE_NOOP("text", "allowed: one for all servers, or one for each"));
     }
+    if (auto valid = checkPremises(table); !valid)
+        return valid;
     const ClusterConfiguration start = startOf(table);
     for (const StartingServer& server : start.servers) {
         const Term lowest = std::max<Term>(server.lastTerm(), server.id == start.leader ? 1 : 0);
@@ -75,6 +126,9 @@ Expected<void> validate(const Table& table) {
                             {number(lowest), number(kHighestTableTerm)}});
         }
     }
+    // Which log is the most up to date depends on the open cells.
+    if (!openCellsOf(table).empty())
+        return {};
     return mustBeWithin("committed", QT_TRANSLATE_NOOP("text", "index %1"), notes.committed, 0,
                         start.servers[start.mostUpToDate()].lastIndex());
 }
@@ -113,7 +167,7 @@ ClusterConfiguration startOf(const Table& table) {
         StartingServer& server = start.servers[row];
         server.log.resize(static_cast<std::size_t>(table.notes.firstIndex - 1), Entry{1});
         for (const Term term : table.logs[row])
-            server.log.push_back({term});
+            server.log.push_back({term == kOpenCell ? 0 : term});
         if (!terms.empty())
             server.currentTerm = terms[std::min(row, terms.size() - 1)];
     }
@@ -122,8 +176,16 @@ ClusterConfiguration startOf(const Table& table) {
 
 std::string textOf(const LogTable& logs, const TableNotes& notes) {
     std::string text = notes.firstIndex == 1 ? "" : "index: " + number(notes.firstIndex) + "\n";
-    for (std::size_t row = 0; row < logs.size(); ++row)
-        text += "S" + number(row + 1) + (logs[row].empty() ? ":" : ": ") + listOf(logs[row], " ") + "\n";
+    for (std::size_t row = 0; row < logs.size(); ++row) {
+        text += "S" + number(row + 1) + ":";
+        for (const Term term : logs[row])
+            text += term == kOpenCell ? " ?" : " " + number(term);
+        text += notes.premises.open.contains(static_cast<ServerId>(row + 1)) ? " *\n" : "\n";
+    }
+    if (notes.premises.lastTerm != 0)
+        text += "no term after " + number(notes.premises.lastTerm) + "\n";
+    for (const auto& [term, leader] : notes.premises.leaders)
+        text += "S" + number(leader) + " led term " + number(term) + "\n";
     if (notes.leader != 0)
         text += "leader: S" + number(notes.leader) + "\n";
     if (!notes.currentTerms.empty())
@@ -131,6 +193,12 @@ std::string textOf(const LogTable& logs, const TableNotes& notes) {
     if (notes.committed != 0)
         text += "committed: " + number(notes.committed) + "\n";
     return text;
+}
+
+void Table::setRow(ServerId server, std::vector<Term> terms, bool isOpen) {
+    std::replace(terms.begin(), terms.end(), Term{0}, kOpenCell);
+    logs[server - 1] = std::move(terms);
+    isOpen ? notes.premises.open.insert(server) : notes.premises.open.erase(server);
 }
 
 Expected<Table> tableFrom(std::string_view text) {
@@ -143,11 +211,9 @@ Expected<Table> tableFrom(std::string_view text) {
             return failure(log.name, QT_TRANSLATE_NOOP("text", "a table has no such server"),
                            {QT_TRANSLATE_NOOP("text", "allowed: S1 to S%1"), {number(kMostTableServers)}});
         }
-        if (!log.isWhole())
-            return failure(log.name, QT_TRANSLATE_NOOP("text", "a table cannot leave entries open"),
-                           allowedTableTerms());
+
         table.logs.resize(std::max<std::size_t>(table.logs.size(), log.server));
-        table.logs[log.server - 1] = log.terms;
+        table.setRow(log.server, log.terms, log.isOpen);
     }
     return validate(table).map([&table] { return table; });
 }

@@ -14,10 +14,10 @@ namespace raft::explore {
 /// The answer for one number of servers.
 class TableSolver {
 public:
-    TableSolver(const Table& table, const ServerSet& unknown, std::size_t mostTries)
+    TableSolver(const Table& table, std::size_t mostTries)
         : start_(startOf(table))
-        , unknown_(unknown)
-        , judge_(start_, unknown, mostTries) {}
+        , premises_(table.notes.premises)
+        , judge_(start_, premises_, mostTries) {}
 
     [[nodiscard]] std::size_t servers() const { return start_.servers.size(); }
 
@@ -32,10 +32,13 @@ public:
             replay_ = std::make_unique<LeaderOrderReplay>(servers(), verdict.termPlans);
         if (replay_ && replay_->advance())
             return std::nullopt;
-        OccurrenceReply reply = (replay_ ? replay_->finish(start_, unknown_) : std::nullopt).value_or(givenUp());
-        if (reply.witness && verdict.missingTerm > start_.servers[start_.mostUpToDate()].lastTerm())
+        OccurrenceReply reply = (replay_ ? replay_->finish(start_, premises_.open) : std::nullopt).value_or(givenUp());
+        if (reply.witness && verdict.missingTerm > std::max({start_.servers[start_.mostUpToDate()].lastTerm(),
+                                                             premises_.lastLed(), premises_.lastTerm}))
             nameLaterTerm(verdict, reply);
-        reply.start = start_;
+        if (!reply.start && !premises_.open.empty())
+            return reply;
+        reply.start = reply.start.value_or(start_);
         for (StartingServer& server : reply.start->servers)
             server.currentTerm = server.currentTerm.value_or(verdict.missingTerm);
         return reply;
@@ -68,17 +71,17 @@ private:
     }
 
     ClusterConfiguration start_;
-    ServerSet unknown_;
+    Premises premises_;
     Reachability judge_;
     std::unique_ptr<LeaderOrderReplay> replay_;
 };
 
 class Occurrence::Work {
 public:
-    Work(Table table, ServerSet unknown)
+    explicit Work(Table table)
         : table_(std::move(table))
-        , unknown_(std::move(unknown))
-        , solver_(std::make_unique<TableSolver>(table_, unknown_, Reachability::kMostTries)) {}
+
+        , solver_(std::make_unique<TableSolver>(table_, Reachability::kMostTries)) {}
 
     [[nodiscard]] OccurrenceReply reply() const {
         return isOver() ? reply_ : OccurrenceReply{Answer::searching, QT_TRANSLATE_NOOP("text", "Searching…")};
@@ -95,7 +98,7 @@ public:
         if (isFirst)
             reply_ = *found;
         // Notes are about exactly these servers.
-        if (table_.notes != TableNotes{table_.notes.firstIndex})
+        if (table_.notes != TableNotes{.firstIndex = table_.notes.firstIndex, .premises = {table_.notes.premises.open}})
             return;
         if (reply_.verdict == Answer::yes && isFirst)
             askWithoutEmptyRows();
@@ -115,19 +118,25 @@ private:
     static constexpr std::size_t kTriesForPremise = Reachability::kMostTries / 20;
 
     void askWithoutEmptyRows() {
-        Table fewer{table_.logs};
-        if (std::erase(fewer.logs, std::vector<Term>()) > 0 && !fewer.logs.empty())
-            solver_ = std::make_unique<TableSolver>(fewer, ServerSet(), kTriesForPremise);
+        Table fewer;
+        for (ServerId id = 1; id <= table_.logs.size(); ++id) {
+            if (table_.logs[id - 1].empty())
+                continue;
+            fewer.logs.emplace_back();
+            fewer.setRow(static_cast<ServerId>(fewer.logs.size()), table_.logs[id - 1],
+                         table_.notes.premises.open.contains(id));
+        }
+        if (fewer.logs.size() < table_.logs.size() && !fewer.logs.empty())
+            solver_ = std::make_unique<TableSolver>(fewer, kTriesForPremise);
     }
 
     void askWith(std::size_t servers) {
-        Table more{table_.logs};
-        ServerSet unknown = unknown_;
+        Table more{table_.logs, {.premises = table_.notes.premises}};
         while (more.logs.size() < servers) {
             more.logs.emplace_back();
-            unknown.insert(static_cast<ServerId>(more.logs.size()));
+            more.notes.premises.open.insert(static_cast<ServerId>(more.logs.size()));
         }
-        solver_ = std::make_unique<TableSolver>(more, unknown, kTriesForPremise);
+        solver_ = std::make_unique<TableSolver>(more, kTriesForPremise);
     }
 
     void nameFewerServers(std::size_t servers) {
@@ -139,24 +148,129 @@ private:
     }
 
     Table table_;
-    ServerSet unknown_;
+
     OccurrenceReply reply_;
     std::unique_ptr<TableSolver> solver_;
 };
 
-Occurrence::Occurrence(Table table, ServerSet unknown) {
+/// Tries every term in every open cell.
+class Occurrence::Fillings {
+public:
+    explicit Fillings(Table table)
+        : table_(std::move(table))
+        , cells_(openCellsOf(table_))
+        , fitting_(cells_.size())
+        , highest_(table_.notes.premises.lastTerm) {
+        // With this many new terms, each open cell can have one of its own.
+        if (highest_ == 0)
+            highest_ = std::min<Term>(kHighestTableTerm, highestTermOf(table_) + cells_.size());
+        for (std::size_t i = 0; i < cells_.size(); ++i)
+            termOf(i) = 1;
+    }
+
+    bool isOver() const { return isOver_; }
+
+    void advance() {
+        if (!solver_ && isWorthTrying())
+            solver_ = std::make_unique<TableSolver>(table_, Reachability::kMostTries / 10);
+        if (solver_) {
+            std::optional<OccurrenceReply> found = solver_->advance();
+            if (!found)
+                return;
+            solver_.reset();
+            take(std::move(*found));
+        }
+        std::size_t i = cells_.size();
+        for (; i > 0 && termOf(i - 1) == highest_; --i)
+            termOf(i - 1) = 1;
+        isOver_ = i == 0;
+        if (!isOver_)
+            ++termOf(i - 1);
+    }
+
+    OccurrenceReply reply() const {
+        using Answer = OccurrenceReply::Verdict;
+        if (!isOver_)
+            return {Answer::searching, QT_TRANSLATE_NOOP("text", "Searching…")};
+        OccurrenceReply reply = first_.value_or(
+            isComplete_ ? OccurrenceReply{Answer::no,
+                                          {QT_TRANSLATE_NOOP("text", "No: no term up to %1 fits"), {number(highest_)}}}
+                        : OccurrenceReply{Answer::unknown, QT_TRANSLATE_NOOP("text", "Unknown: no run was found")});
+        std::vector<std::string> parts;
+        for (std::size_t i = 0; i < cells_.size(); ++i)
+            parts.push_back("S" + number(cells_[i].server) + "[" + number(cells_[i].index) +
+                            "] = " + listOf(fitting_[i], "/"));
+        if (first_)
+            reply.brief = {QT_TRANSLATE_NOOP("text", "Yes, with %1"),
+                           {listOf(parts, asWords(QT_TRANSLATE_NOOP("text", ", ")).c_str())}};
+        reply.detail = {QT_TRANSLATE_NOOP("text", "Each open cell was tried with the terms up to %1."),
+                        {number(highest_)}};
+        if (table_.notes.premises.lastTerm == 0 && table_.notes.currentTerms.empty())
+            addSentences(reply.detail,
+                         QT_TRANSLATE_NOOP("text", "Later terms may have begun, unless you add “no term after”."));
+        if (first_ && cells_.size() > 1)
+            addSentences(reply.detail, QT_TRANSLATE_NOOP("text", "Not every combination need fit."));
+        if (!isComplete_)
+            addSentences(reply.detail,
+                         QT_TRANSLATE_NOOP("text", "The search gave up on some terms, which may fit, too."));
+        reply.fitting = fitting_;
+        return reply;
+    }
+
+private:
+    Term& termOf(std::size_t cell) {
+        return table_
+            .logs[cells_[cell].server - 1][static_cast<std::size_t>(cells_[cell].index - table_.notes.firstIndex)];
+    }
+
+    bool isWorthTrying() {
+        bool isNew = false;
+        for (std::size_t i = 0; i < cells_.size(); ++i)
+            isNew = isNew || !fitting_[i].contains(termOf(i));
+        const auto isInOrder = [](const std::vector<Term>& log) { return std::is_sorted(log.begin(), log.end()); };
+        return isNew && std::all_of(table_.logs.begin(), table_.logs.end(), isInOrder) && validate(table_);
+    }
+
+    void take(OccurrenceReply found) {
+        isComplete_ = isComplete_ && found.verdict != OccurrenceReply::Verdict::unknown;
+        if (!found.witness)
+            return;
+        for (std::size_t i = 0; i < cells_.size(); ++i)
+            fitting_[i].insert(termOf(i));
+        if (!first_)
+            first_ = std::move(found);
+    }
+
+    /// With the terms that are being tried.
+    Table table_;
+    std::vector<TableCell> cells_;
+    std::vector<std::set<Term>> fitting_;
+    Term highest_;
+    std::unique_ptr<TableSolver> solver_;
+    std::optional<OccurrenceReply> first_;
+    bool isComplete_ = true;
+    bool isOver_ = false;
+};
+
+Occurrence::Occurrence(Table table) {
     RAFT_ASSERT(validate(table).has_value());
-    work_ = std::make_unique<Work>(std::move(table), std::move(unknown));
+    if (openCellsOf(table).empty())
+        work_ = std::make_unique<Work>(std::move(table));
+    else
+        fillings_ = std::make_unique<Fillings>(std::move(table));
 }
 
 Occurrence::~Occurrence() = default;
 
 bool Occurrence::advance(std::size_t effort, const Workers& /*workers*/) {
-    for (; effort > 0 && !work_->isOver(); --effort)
-        work_->advance();
-    return !work_->isOver();
+    const auto run = [&effort](auto& work) {
+        for (; effort > 0 && !work.isOver(); --effort)
+            work.advance();
+        return !work.isOver();
+    };
+    return work_ ? run(*work_) : run(*fillings_);
 }
 
-OccurrenceReply Occurrence::reply() const { return work_->reply(); }
+OccurrenceReply Occurrence::reply() const { return work_ ? work_->reply() : fillings_->reply(); }
 
 } // namespace raft::explore

@@ -7,6 +7,7 @@
 #include "raftcore/protocol/Rule.h"
 
 #include <memory>
+#include <set>
 
 // Could these logs occur? Answered by construction: who led each term, with which log, and who voted.
 
@@ -34,13 +35,14 @@ struct OccurrenceReply {
     std::vector<Caption> scenes{};
     /// With `yes` and `unknown`: a cluster that starts with the table.
     std::optional<ClusterConfiguration> start{};
+    /// For each of `openCellsOf`, the terms that fit. The run and the start are those of the first that do.
+    std::vector<std::set<Term>> fitting{};
 };
 
 class Occurrence final : public Task {
 public:
-    /// The table must be valid. Takes no time; all work is done in `advance`. The rows of the `unknown` servers are
-    /// empty, and stand for any log; there are none in a table with notes.
-    explicit Occurrence(Table table, ServerSet unknown = {});
+    /// The table must be valid. Takes no time; all work is done in `advance`.
+    explicit Occurrence(Table table);
     ~Occurrence() override;
 
     bool advance(std::size_t effort, const Workers& workers) override;
@@ -48,6 +50,9 @@ public:
 
 private:
     class Work;
+    class Fillings;
+    /// One of the two is null.
+    std::unique_ptr<Fillings> fillings_;
     std::unique_ptr<Work> work_;
 };
 

@@ -95,9 +95,38 @@ void dropZeroDecimals(TableLines& lines) {
     lines = std::move(whole);
 }
 
+/// A premise in a few words: "S5 led term 2", or "no term after 8", which names no server.
+struct WrittenPremise {
+    std::string server;
+    Term term = 0;
+};
+
+/// Takes them out of the text, wherever they stand.
+std::vector<WrittenPremise> takePremises(std::string& text) {
+    std::vector<WrittenPremise> found;
+    for (const std::string_view phrase :
+         {"no term after", "kein term nach", " led term", " leads term", " führte term"}) {
+        for (std::size_t at = 0;
+             (at = lowerCase(text).find(phrase)) != std::string::npos && found.size() <= 2 * kHighestTableTerm;) {
+            const std::size_t digits = std::min(text.find_first_not_of(" :=", at + phrase.size()), text.size());
+            const std::size_t end = std::min(text.find_first_not_of("0123456789", digits), text.size());
+            const auto before = [&text](std::size_t place) { return std::string_view(text).substr(0, place); };
+            std::size_t begin = phrase[0] == ' ' ? before(at).find_last_of(" ,;\t\r\n") + 1 : at;
+            // The label of "Server 5" has two words.
+            if (begin > 1 && isDigit(text[begin]) && isAsciiLetter(text[begin - 2]))
+                begin = before(begin - 1).find_last_of(" ,;\t\r\n") + 1;
+            found.push_back({phrase[0] == ' ' && begin == at ? "?" : text.substr(begin, at - begin),
+                             numberIn(text.substr(digits, end - digits)).value_or(0)});
+            begin = before(begin).find_last_not_of(" ,;/") + 1;
+            text.replace(begin, std::min(text.find_first_not_of(" .,;\t", end), text.size()) - begin, "\n");
+        }
+    }
+    return found;
+}
+
 class WrittenLogsReader {
 public:
-    explicit WrittenLogsReader(std::string_view text) : lines_(tableLinesOf(text)) {}
+    explicit WrittenLogsReader(std::string text) : premises_(takePremises(text)), lines_(tableLinesOf(text)) {}
 
     Expected<WrittenLogs> read() {
         if (lines_.size() > 2 * kMaximumServers)
@@ -117,7 +146,7 @@ public:
         if (lines_.empty())
             return failure({}, QT_TRANSLATE_NOOP("text", "there is no log"), usualForm());
         takeIndexesFromEntries();
-        return takeLogs().map([this] { return result_; });
+        return takeLogs().and_then([this] { return notePremises(); }).map([this] { return result_; });
     }
 
 private:
@@ -290,6 +319,33 @@ private:
         return {};
     }
 
+    Expected<void> notePremises() {
+        Premises& premises = result_.notes.premises;
+        for (const WrittenPremise& each : premises_) {
+            if (auto valid = mustBeWithin(each.server.empty() ? "no term after" : "led",
+                                          QT_TRANSLATE_NOOP("text", "term %1"), each.term, 1, kHighestTableTerm);
+                !valid)
+                return valid;
+            if (each.server.empty()) {
+                premises.lastTerm = each.term;
+                continue;
+            }
+            const RowLabel wanted(each.server);
+            const auto log = std::find_if(result_.logs.begin(), result_.logs.end(), [&wanted](const WrittenLog& own) {
+                return RowLabel(own.name).stem == wanted.stem && RowLabel(own.name).number == wanted.number;
+            });
+            if (log == result_.logs.end())
+                return failure(
+                    "led",
+                    {QT_TRANSLATE_NOOP("text", "there is no server %1"), {printable(shortened(each.server, 20))}},
+                    usualForm());
+            if (premises.leaders.emplace(each.term, log->server).first->second != log->server)
+                return failure("led",
+                               {QT_TRANSLATE_NOOP("text", "term %1 would need two leaders"), {number(each.term)}});
+        }
+        return {};
+    }
+
     Expected<void> takeTerms(const TableLine& line, WrittenLog& log) const {
         log.isOpen = !line.cells.empty() && line.cells.back() == "*";
         for (const std::string& cell : std::span(line.cells).first(line.cells.size() - (log.isOpen ? 1 : 0))) {
@@ -307,6 +363,7 @@ private:
         return {};
     }
 
+    std::vector<WrittenPremise> premises_;
     TableLines lines_;
     std::string leader_;
     WrittenLogs result_;
@@ -314,6 +371,6 @@ private:
 
 } // namespace
 
-Expected<WrittenLogs> readLogs(std::string_view text) { return WrittenLogsReader(text).read(); }
+Expected<WrittenLogs> readLogs(std::string_view text) { return WrittenLogsReader(std::string(text)).read(); }
 
 } // namespace raft::explore

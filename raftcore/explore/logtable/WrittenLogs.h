@@ -18,8 +18,6 @@ struct WrittenLog {
     std::vector<Term> terms{};
     /// True if it ends with "*", which is any further entries.
     bool isOpen = false;
-
-    [[nodiscard]] bool isWhole() const { return !isOpen && std::find(terms.begin(), terms.end(), 0) == terms.end(); }
 };
 
 struct WrittenLogs {

@@ -32,6 +32,8 @@ ServerSet serversOf(const Goal& goal) {
         named.insert(serverAt(wins->server));
     if (const auto* loses = std::get_if<goal::Loses>(&goal))
         named.insert(serverAt(loses->server));
+    if (const Formula* formula = formulaOf(goal))
+        named = formula->servers();
     named.erase(0);
     return named;
 }
@@ -57,6 +59,18 @@ bool mayHold(const Log& log, Index index, Term term, const Log& committed) {
     if (index >= log.baseIndex())
         return index <= log.lastIndex() && log.termAt(index) == term;
     return committed.has(index) ? committed.termAt(index) == term : log.baseTerm() >= term;
+}
+
+Term highestTermIn(const Cluster& cluster) {
+    Term highest = 0;
+    for (const Host& host : cluster.hosts())
+        highest = std::max(highest, host.server.state().persistent.currentTerm);
+    return highest;
+}
+
+const Formula* formulaOf(const Goal& goal) {
+    const auto* formula = std::get_if<Shared<Formula>>(&goal);
+    return formula ? formula->get() : nullptr;
 }
 
 } // namespace raft::explore

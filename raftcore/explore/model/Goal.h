@@ -5,6 +5,7 @@
 #include "raftcore/history/Condition.h"
 #include "raftcore/simulation/Cluster.h"
 
+#include "raftcore/explore/model/Formula.h"
 #include <optional>
 #include <variant>
 #include <vector>
@@ -38,6 +39,8 @@ struct Logs {
 /// This server wins the next election: one of a later term than any present leader's, and before anybody else.
 struct Wins {
     ServerId server = 0;
+    /// If not 0, it wins this term instead, whoever wins others.
+    Term term = 0;
 };
 
 /// The entry of this index and term is committed.
@@ -56,13 +59,17 @@ struct Loses {
 
 } // namespace goal
 
-using Goal = std::variant<goal::Broken, Condition, goal::Logs, goal::Wins, goal::Commits, goal::Loses>;
+using Goal = std::variant<goal::Broken, Condition, goal::Logs, goal::Wins, goal::Commits, goal::Loses, Shared<Formula>>;
+
+/// Null for other goals.
+const Formula* formulaOf(const Goal& goal);
 
 /// The servers that a goal names.
 ServerSet serversOf(const Goal& goal);
 
 /// The term of the cluster's latest leader that still leads; 0 if nobody does.
 Term leadersTerm(const Cluster& cluster);
+Term highestTermIn(const Cluster& cluster);
 
 bool fits(const goal::PartialLog& wanted, const Log& log);
 

@@ -94,7 +94,8 @@ std::uint32_t Model::numberOf(const Configuration& configuration) {
 /// An old request never expires: its refusal can tell the sender of a newer term.
 Model::Expiry Model::expiryOf(const Message& message) const {
     const Defects& defects = world_->defects;
-    if (!world_->reductions.irrelevance || defects.has(Defect::forgetTerm) || isMarked(message))
+    if (!world_->reductions.irrelevance || defects.has(Defect::forgetTerm) ||
+        defects.has(Defect::writeVoteBeforeTerm) || isMarked(message))
         return Expiry::never;
     switch (message.kind()) {
     case MessageKind::requestVoteReply:
@@ -174,12 +175,15 @@ std::uint32_t Model::outcomeOf(const State& state, const Move& move) {
 Model::Outcome Model::compute(const State& state, const Move& move) {
     const Node& before = node(state.nodes[move.place]);
     Node after = before;
-    Reaction reaction = after.take(stepOf(state, move));
+    const Step step = stepOf(state, move);
+    Reaction reaction = after.take(step);
     Outcome outcome;
     outcome.isRefused = reaction.isRefused;
     if (outcome.isRefused)
         return outcome;
     judge(before, after, reaction, outcome);
+    if (formula_)
+        outcome.counts = formula_->countsOf(before.state(), after.state(), step.message.get());
     outcome.node = numberOf(std::move(after));
     outcome.firstSent = static_cast<std::uint32_t>(sent_.size());
     for (Message& message : reaction.sent) {
@@ -201,7 +205,8 @@ std::uint64_t Model::bytes() const {
     const std::uint64_t past = sizeof(KnownPast) + 1024;
     return nodes_.size() * node + messages_.size() * message + pasts_.size() * past + clients_.size() * 256 +
            outcomes_.capacity() * sizeof(Outcome) + sent_.capacity() * sizeof(std::uint32_t) + nodeNumbers_.bytes() +
-           messageNumbers_.bytes() + pastNumbers_.bytes() + outcomeNumbers_.bytes() + nextPasts_.bytes();
+           messageNumbers_.bytes() + pastNumbers_.bytes() + outcomeNumbers_.bytes() + nextPasts_.bytes() +
+           verdicts_.bytes();
 }
 
 } // namespace raft::explore

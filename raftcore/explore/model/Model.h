@@ -26,6 +26,7 @@ struct State {
     std::uint32_t past = 0;
     /// What the limits still allow.
     std::array<std::uint8_t, kAllowances> left{};
+    Formula::Counts counts{};
 };
 
 /// A step, in the numbers of a Model.
@@ -127,6 +128,7 @@ private:
         bool takesLead = false;
         bool changesLog = false;
         bool changesPast = false;
+        Formula::Counts counts{};
     };
     struct KnownPast {
         SafetyHistory past;
@@ -163,6 +165,7 @@ private:
     [[nodiscard]] bool isMarked(const Message& message) const;
     void judge(const Node& before, const Node& after, const Reaction& reaction, Outcome& outcome) const;
     [[nodiscard]] bool isHeld(const State& state, Index index) const;
+    Arrival judgeByFormula(const State& from, const Move& move, State& to, Arrival arrival);
     bool breaksPromise(std::uint32_t number, std::uint32_t before, std::size_t place, State& state);
 
     // ModelFingerprints.cpp
@@ -172,6 +175,7 @@ private:
     [[nodiscard]] std::uint64_t plainFingerprint(const State& state) const;
 
     const World* world_;
+    const Formula* formula_ = formulaOf(world_->goal);
     /// Whether the order of the messages on a link matters: only if losses are limited.
     bool isOrdered_;
     /// Whether anything with a number names servers.
@@ -194,6 +198,8 @@ private:
     NumberTable outcomeNumbers_;
     /// By a past and an outcome: twice the number of the next past, plus 1 if a promise is broken.
     NumberTable nextPasts_;
+    /// By all that the goal's formula depends on: 1 if it holds.
+    NumberTable verdicts_;
     State start_;
 };
 

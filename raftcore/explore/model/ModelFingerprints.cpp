@@ -93,6 +93,8 @@ std::uint64_t Model::fingerprintOf(const State& state) const {
     std::uint64_t fingerprint = (this->*kBySize[isSymmetric && size < kBySize.size() ? size : 0])(state);
     std::array<std::uint64_t, 2> left{};
     std::memcpy(left.data(), state.left.data(), kAllowances);
+    for (const std::uint8_t count : state.counts)
+        left[1] = std::rotl(left[1], 8) ^ count;
     fingerprint = mixBits(fingerprint + past.hash + mixBits(left[0] + kFirstFactor) + kSecondFactor * left[1]);
     return fingerprint == 0 ? 1 : fingerprint;
 }

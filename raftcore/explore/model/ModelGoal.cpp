@@ -46,6 +46,8 @@ bool Model::isMarked(const Node& node) const {
 }
 
 bool Model::isMarked(const Message& message) const {
+    if (formula_)
+        return formula_->seesMessages();
     const auto* before = conditionOf<condition::Before>(world_->goal);
     return before && before->choice.fits(before->choice.id, message);
 }
@@ -84,6 +86,36 @@ bool Model::isGoal(const State& state) const {
     return marked > 0 || conditionOf<condition::Quiet>(goal);
 }
 
+/// Adds a step to the counts of the new state, and evaluates the goal there.
+Arrival Model::judgeByFormula(const State& from, const Move& move, State& to, Arrival arrival) {
+    const bool isDelivery = move.kind == StepKind::delivery;
+    if (arrival == Arrival::refused && !(isDelivery && formula_->seesMessages()))
+        return arrival;
+    Hasher key;
+    const bool hasServer = move.kind != StepKind::silence;
+    if (hasServer) {
+        const std::uint32_t outcome = outcomeOf(from, move);
+        to.counts = formula_->combined(from.counts, outcomes_[outcome].counts);
+        key.add(formula_->seesSteps() ? outcome : 0);
+    }
+    for (std::size_t place = 0; place < to.nodes.size(); ++place)
+        key.add(formula_->servers().contains(world_->host(place).id()) ? to.nodes[place] : 0);
+    std::uint32_t verdict = verdicts_.find(key.add(to.counts).value());
+    if (verdict == NumberTable::kAbsent) {
+        Formula::Situation situation{{},
+                                     hasServer ? &node(from.nodes[move.place]).state() : nullptr,
+                                     isDelivery ? messages_[move.argument].get() : nullptr,
+                                     to.counts};
+        for (const std::uint32_t number : to.nodes)
+            situation.servers.push_back(&node(number).state());
+        verdict = formula_->holds(situation) ? 1 : 0;
+        verdicts_.insert(key.value(), verdict);
+    }
+    if (verdict != 0)
+        return Arrival::goal;
+    return to.counts == from.counts ? arrival : Arrival::ordinary;
+}
+
 /// Decides what follows from one server's step alone.
 void Model::judge(const Node& before, const Node& after, const Reaction& reaction, Outcome& outcome) const {
     const ServerState& old = before.state();
@@ -97,7 +129,8 @@ void Model::judge(const Node& before, const Node& after, const Reaction& reactio
     if ((world_->watched & bitOf(Property::leaderAppendOnly)) != 0) {
         outcome.isGoal = outcome.changesLog && !hasOnlyAppended(before, after);
     } else if (const auto* wins = std::get_if<goal::Wins>(&goal)) {
-        const bool isNext = outcome.takesLead && term > leadersTerm(world_->start);
+        const bool isNext =
+            outcome.takesLead && (wins->term != 0 ? term == wins->term : term > leadersTerm(world_->start));
         outcome.isGoal = isNext && wins->server == now.id;
         outcome.isRefused = isNext && !outcome.isGoal;
     } else if (const auto* commits = std::get_if<goal::Commits>(&goal)) {

@@ -162,6 +162,8 @@ Arrival Model::play(const State& from, const Move& move, State& to) {
         if (world_->host(place).isActive())
             arrival = std::max(arrival, takeOutcome(outcomeOf(from, {StepKind::silence, place}), place, to));
     }
+    if (formula_)
+        return judgeByFormula(from, move, to, arrival);
     return arrival == Arrival::ordinary && world_->watched == 0 && isGoal(to) ? Arrival::goal : arrival;
 }
 

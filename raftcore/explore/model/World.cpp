@@ -47,6 +47,9 @@ World::World(Cluster start_, Goal goal_, const Limits& limits_, const Reductions
     if (const auto* broken = std::get_if<goal::Broken>(&goal))
         watched = broken->property ? bitOf(*broken->property) : (1U << kProperties) - 1;
     hasClients = (watched & bitOf(Property::linearizability)) != 0 && limits[Allowance::reads] > 0;
+    // Both orders of two steps lead to the same state, but not by the same last step.
+    if (const Formula* formula = formulaOf(goal); formula && formula->seesSteps())
+        reductions.partialOrder = false;
     std::uint32_t fastest = 0;
     for (const Host& each : start.hosts())
         fastest = std::max(fastest, each.clock.speed());

@@ -19,6 +19,8 @@ struct FutureQuestion {
     ServerId server = 0;
     /// The entry, which that server's log must hold.
     Index index = 0;
+    /// About an election: the term to win, or 0 for the next election.
+    Term term = 0;
     bool operator==(const FutureQuestion&) const = default;
 };
 

@@ -97,9 +97,19 @@ private:
                 continue;
             approach_ = 0;
             subquestion_ = (subquestion_ + 1) % subquestions_.size();
-            if (subquestion_ == 0)
+            if (subquestion_ == 0) {
+                takeRunByTerms(subquestions_.front());
                 isOver_ = std::exchange(isThorough_, true);
+            }
         }
+    }
+
+    void takeRunByTerms(Subquestion& subquestion) const {
+        if (subquestion.needs || !subquestion.byTerms)
+            return;
+        subquestion.needs = needsOf(cluster_, subquestion.goal, subquestion.byTerms);
+        // The approaches without repairs could still do better.
+        subquestion.foundBy = subquestion.byTerms->repairs.empty() ? 0 : subquestion.approaches.size() / 2;
     }
 
     /// This search's part of the bounds.

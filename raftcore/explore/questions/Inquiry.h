@@ -29,6 +29,8 @@ struct Claim {
     std::optional<Rule> rule{};
     /// What "Show me" plays.
     Shared<Witness> witness{};
+    /// With `yes`: false if repairs have to come first, or the server has to catch up.
+    bool isAsThingsStand = true;
 };
 
 struct Reply {

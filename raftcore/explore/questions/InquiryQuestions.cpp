@@ -74,6 +74,11 @@ Background backgroundOf(const Timeline& timeline, const FutureQuestion& question
 
 Text wordsOf(const FutureQuestion& question, const Cluster& cluster) {
     if (question.topic == Topic::election) {
+        if (question.term != 0 && question.server == 0)
+            return {QT_TRANSLATE_NOOP("text", "Who could win term %1?"), {number(question.term)}};
+        if (question.term != 0)
+            return {QT_TRANSLATE_NOOP("text", "Could %1 win term %2?"),
+                    {cluster.nameOf(question.server), number(question.term)}};
         if (question.server == 0)
             return QT_TRANSLATE_NOOP("text", "Who could win the next election?");
         return {QT_TRANSLATE_NOOP("text", "Could %1 win the next election?"), {cluster.nameOf(question.server)}};

@@ -187,6 +187,7 @@ Needs needsOf(const Cluster& cluster, const Goal& goal, const Shared<Witness>& w
         needs.first = Precondition::repairs;
     else if (run.hasCaughtUp())
         needs.first = Precondition::catchingUp;
+    needs.claim.isAsThingsStand = needs.first == Precondition::nothing;
     if (run.hasOlderTermCommit())
         needs.claim.rule = Rule::ownTermCommit;
     needs.claim.brief = briefOfRun(goal, needs.first, witness->steps);

@@ -293,6 +293,52 @@ std::optional<Claim> ruleOutWin(const Cluster& cluster, ServerId server) {
     return ruledOut(std::move(detail), Rule::electionRestriction, server);
 }
 
+std::optional<Claim> decideTerm(const Cluster& cluster, ServerId server, Term term) {
+    const Host& own = *cluster.findHost(server);
+    const ServerState& state = own.server.state();
+    const std::vector<std::string> words{cluster.nameOf(server), number(term)};
+    const bool isInTerm = state.persistent.currentTerm == term;
+    if (isInTerm && state.role == Role::leader)
+        return Claim{Certainty::yes,
+                     server,
+                     QT_TRANSLATE_NOOP("text", "Yes: it has won"),
+                     {QT_TRANSLATE_NOOP("text", "%1 leads term %2."), words}};
+    if (own.durable().currentTerm >= term && !(isInTerm && state.role == Role::candidate))
+        return ruledOut(
+            {QT_TRANSLATE_NOOP("text", "%1 is not a candidate of term %2, and its next election has a later term."),
+             words},
+            Rule::candidates1, server);
+    const Configuration* configuration = settledConfiguration(cluster);
+    if (!configuration)
+        return std::nullopt;
+    // A new leader of an earlier term could still change the logs.
+    const bool isNext = std::all_of(cluster.hosts().begin(), cluster.hosts().end(), [term](const Host& each) {
+        return each.durable().currentTerm + (each.server.state().role == Role::candidate ? 0 : 1) >= term;
+    });
+    const auto messages = messagesToCome(cluster);
+    ServerSet refusing;
+    for (const ServerId id : configuration->voters.without(isInTerm ? votesGivenTo(state, messages) : ServerSet())) {
+        const Host* voter = cluster.findHost(id);
+        if (!voter || id == server)
+            continue;
+        const PersistentState& disk = voter->durable();
+        if (disk.currentTerm > term || (disk.currentTerm == term && disk.votedFor != 0 && disk.votedFor != server) ||
+            (isNext && lowestTipOf(cluster, *voter, messages) > highestTipOf(cluster, own, messages)))
+            refusing.insert(id);
+    }
+    if (configuration->isMajority(configuration->voters.without(refusing)))
+        return std::nullopt;
+    return ruledOut({QT_TRANSLATE_NOOP("text", "%1 has no majority without %3. Each of them has given its vote of term "
+                                               "%2 away, is in a later term, or has a more up-to-date log."),
+                     {words[0], words[1], namesIn(refusing, cluster)}},
+                    Rule::requestVoteReceiver2, server);
+}
+
+bool hasFixedVoters(const Cluster& cluster) {
+    const Configuration* configuration = settledConfiguration(cluster);
+    return configuration && configuration->voters == cluster.servers();
+}
+
 bool isCutOffFromVotes(const Cluster& cluster, ServerId server) {
     const Configuration* configuration = settledConfiguration(cluster);
     if (!configuration)

@@ -11,6 +11,12 @@ namespace raft::explore {
 /// Why a server cannot win the next election, whatever is repaired.
 std::optional<Claim> ruleOutWin(const Cluster& cluster, ServerId server);
 
+/// Whether a server leads this term, or why it cannot win it any more.
+std::optional<Claim> decideTerm(const Cluster& cluster, ServerId server, Term term);
+
+/// True if all servers are voters, and no change of that is in progress.
+bool hasFixedVoters(const Cluster& cluster);
+
 /// True if a server cannot get the votes of a majority unless something is repaired.
 bool isCutOffFromVotes(const Cluster& cluster, ServerId server);
 

@@ -6,6 +6,7 @@
 #include "raftcore/explore/questions/RuleDeductions.h"
 #include "raftcore/explore/search/Captions.h"
 
+#include "raftcore/explore/questions/TermSearch.h"
 #include <algorithm>
 
 // Plans the searches for a question, and puts their results into words.
@@ -45,11 +46,17 @@ std::vector<Approach> thenWithRepairs(const std::vector<Approach>& asItIs, const
     return all;
 }
 
-Subquestion subquestionOfWin(const Cluster& cluster, bool trustsRules, ServerId server) {
-    Subquestion subquestion{goal::Wins{server}, server, trustsRules ? ruleOutWin(cluster, server) : std::nullopt};
+Subquestion subquestionOfWin(const Cluster& cluster, bool trustsRules, ServerId server, Term term) {
+    Subquestion subquestion{goal::Wins{server, term}, server};
+    if (trustsRules)
+        subquestion.deduction = term == 0 ? ruleOutWin(cluster, server) : decideTerm(cluster, server, term);
     if (subquestion.deduction)
         return subquestion;
-    subquestion.approaches = thenWithRepairs({{limitsOfQuestions(cluster)}}, cluster);
+    Limits limits = limitsOfQuestions(cluster);
+    const Term timeouts = term - std::min(term, cluster.server(server).persistent.currentTerm);
+    limits[Allowance::elections] =
+        static_cast<std::uint8_t>(std::clamp<Term>(timeouts + 1, limits[Allowance::elections], kHighestLimit));
+    subquestion.approaches = thenWithRepairs({{limits}}, cluster);
     subquestion.approaches.front().isHopeless =
         subquestion.approaches.size() > 1 &&
         (!cluster.findHost(server)->isActive() || (trustsRules && isCutOffFromVotes(cluster, server)));
@@ -73,6 +80,22 @@ Subquestion subquestionOfCommit(const Cluster& cluster, Index index, Term term) 
     Limits calm = limitsOfQuestions(cluster);
     calm[Allowance::elections] = calm[Allowance::crashes] = calm[Allowance::silences] = 0;
     return {goal::Commits{index, term}, 0, {}, thenWithRepairs({{calm}, {limitsOfQuestions(cluster)}}, cluster)};
+}
+
+void askByTerms(Subquestion& subquestion, const Cluster& cluster, const FutureQuestion& question) {
+    const TermFinding finding = searchByTerms(cluster, question);
+    subquestion.byTerms = finding.witness;
+    if (!finding.isImpossible)
+        return;
+    const bool isLoss = question.topic == Topic::loss;
+    subquestion.deduction = {
+        Certainty::no, 0,
+        isLoss ? QT_TRANSLATE_NOOP("text", "No: safe, but not committed yet") : QT_TRANSLATE_NOOP("text", "No"),
+        isLoss ? QT_TRANSLATE_NOOP("text",
+                                   "Whichever leaders come first, no server can win an election without this entry.")
+               : QT_TRANSLATE_NOOP(
+                     "text", "Whichever leaders come first, no server can win an election while it holds this entry."),
+        Rule::electionRestriction};
 }
 
 Claim alreadyCommitted(const Background& background) {
@@ -199,7 +222,7 @@ Expected<std::vector<Subquestion>> subquestionsOf(const Cluster& cluster, const 
     if (question.topic == Topic::election) {
         for (const ServerId id : cluster.servers()) {
             if (isAboutAll || id == question.server)
-                subquestions.push_back(subquestionOfWin(cluster, trustsRules, id));
+                subquestions.push_back(subquestionOfWin(cluster, trustsRules, id, question.term));
         }
         return subquestions;
     }
@@ -219,6 +242,8 @@ Expected<std::vector<Subquestion>> subquestionsOf(const Cluster& cluster, const 
         subquestion.deduction = ruleOutLoss(cluster, index, term, background);
     else if (trustsRules)
         subquestion.deduction = ruleOutCommit(cluster, question.server, index);
+    if (!subquestion.deduction && trustsRules && hasFixedVoters(cluster))
+        askByTerms(subquestion, cluster, question);
     if (subquestion.deduction)
         subquestion.approaches.clear();
     subquestions.push_back(std::move(subquestion));
@@ -258,6 +283,11 @@ Claim claimOf(const Subquestion& subquestion, const Cluster& cluster, bool isOve
 
 Claim summaryOf(const std::vector<Subquestion>& subquestions, const std::vector<Claim>& claims,
                 const Cluster& cluster) {
+    for (const Claim& claim : claims) {
+        // It has already won the term in question.
+        if (claim.certainty == Certainty::yes && !claim.witness)
+            return {Certainty::yes, 0, {"%1", {cluster.nameOf(claim.server)}}, claim.detail};
+    }
     Contenders field;
     for (std::size_t i = 0; i < subquestions.size(); ++i)
         field.add(subquestions[i], claims[i]);

@@ -30,6 +30,8 @@ struct Subquestion {
     /// The run of the earliest approach that has found one, and that approach's position.
     std::optional<Needs> needs{};
     std::size_t foundBy = 0;
+    /// A run of whole terms, in case the approaches do not quickly find a shorter one.
+    Shared<Witness> byTerms{};
 
     /// How many of the approaches could still give a better answer.
     [[nodiscard]] std::size_t worthTrying() const { return needs ? foundBy : approaches.size(); }

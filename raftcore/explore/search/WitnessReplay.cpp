@@ -90,7 +90,16 @@ static std::optional<Violation> violationOf(const Safety& safety, const goal::Br
     return std::nullopt;
 }
 
+Formula::Counts WitnessReplay::countsNow(const Formula& formula) const {
+    return before_ ? formula.combined(counts_,
+                                      formula.countsOf(*before_, cluster_.server(before_->id), step_.message.get()))
+                   : counts_;
+}
+
 bool WitnessReplay::holdsNow() const {
+    if (const Formula* formula = formulaOf(goal_))
+        return formula->holds({Formula::situationOf(cluster_).servers, before_ ? &*before_ : nullptr,
+                               step_.message.get(), countsNow(*formula)});
     const auto& hosts = cluster_.hosts();
     if (const auto* broken = std::get_if<goal::Broken>(&goal_)) {
         Safety concluded = safety_;
@@ -106,7 +115,8 @@ bool WitnessReplay::holdsNow() const {
     }
     if (const auto* wins = std::get_if<goal::Wins>(&goal_)) {
         const ServerState& state = cluster_.server(wins->server);
-        return state.role == Role::leader && state.persistent.currentTerm > leadersTerm_;
+        const Term term = state.persistent.currentTerm;
+        return state.role == Role::leader && (wins->term != 0 ? term == wins->term : term > leadersTerm_);
     }
     const Log& committed = cluster_.committed();
     if (const auto* commits = std::get_if<goal::Commits>(&goal_))
@@ -253,6 +263,11 @@ bool WitnessReplay::execute(const Plan& plan) {
         if (isReached_)
             return false;
         reasons_.clear();
+        if (const Formula* formula = formulaOf(goal_)) {
+            counts_ = countsNow(*formula);
+            step_ = plan[step];
+            before_ = step_.server == 0 ? std::nullopt : std::optional(cluster_.server(step_.server));
+        }
         runUntil(times_[step], step);
         if (!take(step))
             return false;

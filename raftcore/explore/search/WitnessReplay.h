@@ -37,6 +37,9 @@ public:
 
     [[nodiscard]] const Cluster& cluster() const { return cluster_; }
     [[nodiscard]] bool isReached() const { return isReached_; }
+    const Witness& witness() const { return witness_; }
+    /// The actions that give the cluster its settings back, to be taken from the last to the first.
+    const std::vector<Action>& restoring() const { return restoring_; }
     /// Gives the cluster its settings back, and returns the run.
     Witness finish();
 
@@ -52,6 +55,7 @@ private:
     void next();
     void note(const EventRecord& record);
     [[nodiscard]] bool holdsNow() const;
+    Formula::Counts countsNow(const Formula& formula) const;
     [[nodiscard]] std::vector<Time> timesOf(const Plan& plan) const;
     void dispatch(std::size_t from);
     [[nodiscard]] Message asPlanned(Message message) const;
@@ -80,6 +84,10 @@ private:
     std::uint64_t dispatched_ = 0;
     /// Why things were done in the present step.
     std::vector<Because> reasons_;
+    /// For a goal that is a formula: the present step, its server before it, and the counts of the earlier steps.
+    Step step_{};
+    std::optional<ServerState> before_;
+    Formula::Counts counts_{};
 };
 
 } // namespace raft::explore

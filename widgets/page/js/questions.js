@@ -144,7 +144,7 @@ function tableOf({ rows, firstIndex }) {
   made.insertRow().append(element("td", ""), ...Array.from({ length: longest }, (_, i) => plain("th", "", String(firstIndex + i))));
   rows.forEach((row, i) => made.insertRow().append(plain("th", "", "S" + (i + 1)), ...row.map(({ term, fill, ink }) => {
     const cell = plain("td", "", String(term));
-    Object.assign(cell.style, { background: `rgb(${fill})`, color: `rgb(${ink})` });
+    if (fill) Object.assign(cell.style, { background: `rgb(${fill})`, color: `rgb(${ink})` });
     return cell;
   })));
   return made;

@@ -54,11 +54,17 @@ raft::Expected<void> describeTable(const Page& page, const Json& said, Json& ans
     for (const std::vector<raft::Term>& log : table->logs) {
         Json row = Json::array();
         for (const raft::Term term : log) {
+            if (term == explore::kOpenCell) {
+                row.push_back({{"term", "?"}});
+                continue;
+            }
             const TermColors& colors = page.look().theme.term(term);
             row.push_back({{"term", term},
                            {"fill", {colors.fill.red, colors.fill.green, colors.fill.blue}},
                            {"ink", {colors.ink.red, colors.ink.green, colors.ink.blue}}});
         }
+        if (table->notes.premises.open.contains(static_cast<raft::ServerId>(answer["rows"].size() + 1)))
+            row.push_back({{"term", "*"}});
         answer["rows"].push_back(std::move(row));
     }
     return {};

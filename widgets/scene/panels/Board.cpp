@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/scene/panels/Board.h"
+#include "widgets/scene/picture/Sketch.h"
 
 namespace scene {
 
@@ -8,6 +9,22 @@ raft::Index Board::lastToType() const {
     for (const std::vector<raft::Term>& log : table.logs)
         columns = std::max(columns, log.size() + 1);
     return table.notes.firstIndex - 1 + std::min(columns, raft::explore::kMostTableEntries);
+}
+
+static void markOpenCells(const raft::explore::Table& table, const Canvas& canvas, Picture& picture) {
+    Sketch sketch(canvas.theme, canvas.measure);
+    const auto write = [&](const Id& id, const char* sign) {
+        if (const HitShape* cell = picture.hitShape(id)) {
+            sketch.show(id);
+            sketch.centeredText(bounds(*cell).center(), sign, {0.55 * bounds(*cell).height, Weight::bold},
+                                canvas.theme.ink);
+        }
+    };
+    for (const raft::TableCell& cell : raft::explore::openCellsOf(table))
+        write(entryId(cell.server, cell.index), "?");
+    for (const raft::ServerId id : table.notes.premises.open)
+        write(entryId(id, table.notes.firstIndex + table.logs[id - 1].size()), "*");
+    picture.layers.push_back(std::move(sketch).layer(LayerKind::words, true));
 }
 
 Picture boardPicture(const Board& board, const ViewOptions& options, const Canvas& canvas) {
@@ -41,7 +58,9 @@ Picture boardPicture(const Board& board, const ViewOptions& options, const Canva
     frame.selected = board.cursor;
     for (const raft::TableCell& cell : board.marked)
         frame.witnesses.push_back({cell.server, cell.index});
-    return stage(facts, logs, frame, canvas);
+    Picture picture = stage(facts, logs, frame, canvas);
+    markOpenCells(board.table, canvas, picture);
+    return picture;
 }
 
 } // namespace scene

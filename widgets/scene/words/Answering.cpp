@@ -57,7 +57,9 @@ void addAnswer(StageAnswers& answers, const raft::explore::FutureQuestion& quest
         answers.entries.push_back(entry);
     for (const raft::explore::Claim& claim : reply.servers) {
         const auto isKnown = [&claim](const ServerAnswer& each) { return each.server == claim.server; };
-        if (cluster.findHost(claim.server) && std::none_of(answers.servers.begin(), answers.servers.end(), isKnown))
+        // The rows speak of the next election.
+        if (question.term == 0 && cluster.findHost(claim.server) &&
+            std::none_of(answers.servers.begin(), answers.servers.end(), isKnown))
             answers.servers.push_back({claim.server, words.say(claim.brief), votersOf(claim.server, cluster, words),
                                        claim.certainty == raft::explore::Certainty::yes});
     }

@@ -95,7 +95,8 @@ QWidget* BreakPanel::makeCard() {
     column->addLayout(row);
     find_ = makeButton(*row, "findDisaster", tr("Find the shortest disaster"), &BreakPanel::findDisaster);
     find_->setProperty("primary", true);
-    find_->setToolTip(tr("Searches for the shortest run in which this mistake breaks a promise"));
+    find_->setToolTip(
+        tr("Searches for the shortest run in which this mistake breaks a promise, or stops all progress"));
     row->addWidget(who_);
     here_ = makeButton(*row, "errHere", tr("Leave it out from now on"), &BreakPanel::makeHere);
     makeButton(*row, "errAnew", tr("In a new cluster"), &BreakPanel::makeAnew);
@@ -140,7 +141,7 @@ void BreakPanel::choose(std::size_t position) {
     const QString steps = stepsAt(chosen_);
     known_->setText(steps.isEmpty() ? QString() : tr("Shortest run known: %1").arg(steps));
     known_->setVisible(width() >= kBeside && !steps.isEmpty());
-    find_->setVisible(chosen_ < raft::kDefects && mistake.breaks);
+    find_->setVisible(chosen_ < raft::kDefects);
     refresh();
 }
 
