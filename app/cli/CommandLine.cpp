@@ -98,6 +98,8 @@ public:
             return refuse("site", files.empty() ? "no folder is given" : "there are several folders", "site FOLDER");
         if (mode_ == Mode::site)
             return SiteArguments{files.front()};
+        if (mode_ == Mode::exercises)
+            return exercises(files);
         if (files.size() > 1 && mode_ != Mode::window)
             return refuse(quoted(files[1]), "a file is already given", "one file, " + names(kCluster, kProgram));
         if (auto taken = takeOptions(!files.empty()); !taken)
@@ -105,7 +107,7 @@ public:
         for (const QString& file : files) {
             if (!QFileInfo::exists(file))
                 return refuse(quoted(file), "there is no such file",
-                              "simulate, check, lesson, export, site, test, explore, or a file");
+                              "simulate, check, lesson, export, site, test, explore, exercises, or a file");
         }
         if (mode_ == Mode::lesson)
             return LessonArguments{files.front(), given_.run.output == Output::json};
@@ -170,6 +172,15 @@ private:
         }
         return check;
     }
+    Expected<Command> exercises(const QStringList& files) {
+        if (!files.empty())
+            return refuse(quoted(files.front()), "exercises reads no file", "-o OUT, --key OUT");
+        return takeOptions(false).map([this]() -> Command {
+            given_.exercises.asJson = given_.run.output == Output::json;
+            return given_.exercises;
+        });
+    }
+
     Expected<Command> exported(const QStringList& files) {
         if (given_.exported.path.isEmpty())
             return refuse("-o", "this option is missing", "-o OUT");
@@ -319,6 +330,8 @@ int runCommandLine(int& argc, char** argv) {
         return testOwnRaft(*test);
     if (const auto* explored = std::get_if<ExploreArguments>(&*command))
         return exploreRuns(*explored);
+    if (const auto* exercises = std::get_if<ExercisesArguments>(&*command))
+        return writeExercises(*exercises, argc, argv);
     if (const auto* site = std::get_if<SiteArguments>(&*command))
         return exportSite(site->folder, argc, argv);
     return openWindow(std::get<WindowArguments>(*command), argc, argv);

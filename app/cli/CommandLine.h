@@ -10,6 +10,7 @@
 #include "app/cli/TraceCommand.h"
 #include "app/cli/WindowCommand.h"
 
+#include "app/cli/ExercisesCommand.h"
 #include <QStringList>
 #include <variant>
 
@@ -28,7 +29,7 @@ struct SiteArguments {
 
 /// What the command line asks for: one alternative for each thing the program can do.
 using Command = std::variant<ShowText, WindowArguments, SimulateArguments, CheckArguments, LessonArguments,
-                             ExportArguments, SiteArguments, TestArguments, ExploreArguments>;
+                             ExportArguments, SiteArguments, TestArguments, ExploreArguments, ExercisesArguments>;
 
 /// Parses the arguments, without the program's name. An error names the argument and what is allowed.
 raft::Expected<Command> parseCommandLine(const QStringList& arguments);

@@ -126,22 +126,6 @@ Value contentInto(ExportSettings& settings) {
                  });
 }
 
-Value languageInto(ExportArguments& to) {
-    std::vector<std::string> codes;
-    for (const QString& each : languages())
-        codes.push_back(each.toStdString());
-    Value value = named(codes, [&to](auto position) { to.language = languages()[position]; });
-    // Systems and browsers spell a language in many ways: "zh", "zh-CN", "de_AT.UTF-8".
-    value.take = [take = value.take](const std::string& text) {
-        const QLocale wanted(QString::fromStdString(text));
-        const QString language = languageAmong({wanted.name()});
-        const QLocale spoken(language);
-        return spoken.language() == wanted.language() && spoken.script() == wanted.script() &&
-               take(language.toStdString());
-    };
-    return value;
-}
-
 // The kinds of file on which an option has an effect.
 constexpr unsigned bitOf(ExportKind kind) { return 1U << static_cast<unsigned>(kind); }
 constexpr unsigned kForPages = bitOf(ExportKind::page);
@@ -201,7 +185,7 @@ static std::vector<Option> lookOptions(ExportArguments& to) {
          "--length; what a .csv or .jsonl file holds: states, which check --trace reads, and etcd, the trace of etcd's "
          "raft, are .jsonl only; slides in one .pdf; a figure with a panel for each bookmark",
          contentInto(settings), kForVideos | bitOf(ExportKind::data)},
-        {kExport, "language", "L", "the language of the texts", languageInto(to)},
+        {kExport, "language", "L", "the language of the texts", languageInto(to.language)},
         {kExport, "watch-only", "", "the reader of a page cannot act", chosen(settings.watchOnly, true), kForPages},
         {kExport, "cut", "", "a page or storyboard holds only what leads to --to, in one branch",
          chosen(settings.wholeRun, false), kForPages | bitOf(ExportKind::storyboard)},
@@ -258,8 +242,23 @@ bool isUsed(const Option& option, const ExportArguments& arguments) {
     return format == nullptr || (option.kinds & bitOf(format->kind)) != 0;
 }
 
-/// Prepares an export, which needs no screen, even where there is one.
-static std::unique_ptr<QApplication> applicationFor(const QString& language, int& argc, char** argv) {
+Value languageInto(QString& into) {
+    std::vector<std::string> codes;
+    for (const QString& each : languages())
+        codes.push_back(each.toStdString());
+    Value value = named(codes, [&into](auto position) { into = languages()[position]; });
+    // Systems and browsers spell a language in many ways: "zh", "zh-CN", "de_AT.UTF-8".
+    value.take = [take = value.take](const std::string& text) {
+        const QLocale wanted(QString::fromStdString(text));
+        const QString language = languageAmong({wanted.name()});
+        const QLocale spoken(language);
+        return spoken.language() == wanted.language() && spoken.script() == wanted.script() &&
+               take(language.toStdString());
+    };
+    return value;
+}
+
+std::unique_ptr<QApplication> applicationFor(const QString& language, int& argc, char** argv) {
     qputenv("QT_QPA_PLATFORM", "offscreen");
     // Keep stderr for our own errors: Qt would also warn about missing folders.
     qInstallMessageHandler([](QtMsgType type, const QMessageLogContext&, const QString& message) {
@@ -274,8 +273,7 @@ static std::unique_ptr<QApplication> applicationFor(const QString& language, int
     return application;
 }
 
-/// Prints the names of the written files, or the error. Returns the exit status.
-static int report(const raft::Expected<QStringList>& written) {
+int reportWritten(const raft::Expected<QStringList>& written) {
     if (!written)
         return failWith("raftarium: " + written.error().message());
     for (const QString& path : *written)
@@ -291,7 +289,7 @@ static void sayIfPagesWait() {
 int exportSite(const QString& folder, int& argc, char** argv) {
     const auto application = applicationFor({}, argc, argv);
     sayIfPagesWait();
-    return report(writeSite(folder, [](double /*share*/) { return true; }));
+    return reportWritten(writeSite(folder, [](double /*share*/) { return true; }));
 }
 
 int exportFile(const ExportArguments& arguments, int& argc, char** argv) {
@@ -320,7 +318,7 @@ int exportFile(const ExportArguments& arguments, int& argc, char** argv) {
                              : exportLesson(content->lessons.front(), arguments.settings, arguments.path, goesOn);
     if (!written && written.error().where.find("/actions") != std::string::npos)
         return printErrors(file, {written.error()});
-    return report(written);
+    return reportWritten(written);
 }
 
 } // namespace raftarium

@@ -3,6 +3,7 @@
 
 #include "widgets/export/ExportSettings.h"
 
+#include <QApplication>
 #include <QString>
 
 /// `raftarium export`.
@@ -23,5 +24,11 @@ int exportFile(const ExportArguments& arguments, int& argc, char** argv);
 
 /// Writes the whole program as web pages, and prints their names. Returns the exit status.
 int exportSite(const QString& folder, int& argc, char** argv);
+
+/// Prepares an export, which needs no screen, even where there is one.
+std::unique_ptr<QApplication> applicationFor(const QString& language, int& argc, char** argv);
+
+/// Prints the names of the written files, or the error. Returns the exit status.
+int reportWritten(const raft::Expected<QStringList>& written);
 
 } // namespace raftarium

@@ -19,7 +19,7 @@ namespace raftarium {
 
 /// Groups of options, in the order of the help text. At most one option of kLimit and one of kOutput can be given.
 /// Errors that list the allowed options leave out kWritten, which is for the shell and for packages.
-enum Group { kCluster, kLoad, kRun, kLimit, kOutput, kCheck, kTest, kExport, kExplore, kProgram, kWritten };
+enum Group { kCluster, kLoad, kRun, kLimit, kOutput, kCheck, kTest, kExport, kExplore, kExercises, kProgram, kWritten };
 
 struct Value {
     /// The allowed values, as messages show them; empty for an option without a value.
@@ -124,6 +124,9 @@ Value chosen(Choice& into, Choice choice) {
                 return true;
             }};
 }
+
+/// One of the languages that the program speaks.
+Value languageInto(QString& into);
 
 struct ExportArguments;
 /// The options of `raftarium export`. They store their values in `to`, which must outlive them.

@@ -11,7 +11,7 @@
 
 namespace raftarium {
 
-static constexpr std::array<CommandForm, 8> kCommands{{
+static constexpr std::array<CommandForm, 9> kCommands{{
     {Mode::window, "", "[FILE | OPTION...] [FOLDER | -- COMMAND...]",
      "opens the window on the scenario or recording in a file, or on a new cluster; with the folder of a lab, or with "
      "a "
@@ -46,6 +46,8 @@ static constexpr std::array<CommandForm, 8> kCommands{{
      "a file or from a new cluster that suits the defects; exit status 1 if it finds one, 0 if there is none, 3 if it "
      "is stopped before it knows.",
      "'*.raft' '*.html' '*.pdf'"},
+    {Mode::exercises, "exercises", "[--kind K] [--level L] [--count N] [-o OUT] [--key OUT] [OPTION...]",
+     "makes exercises with proved answers: a sheet and its key, a quiz for Moodle, or JSON.", ""},
 }};
 
 std::span<const CommandForm> commandForms() { return kCommands; }
@@ -60,6 +62,7 @@ static constexpr const char* kHeadings[] = {
     "Only for test:",
     "Only for export:",
     "Only for explore, which also takes --json, and --defect even with a file:",
+    "Only for exercises, which also takes --json:",
     "Always:",
     "For the shell and for packages, to stdout:",
 };
@@ -75,9 +78,9 @@ bool accepts(Mode mode, const Option& option) {
     case kLoad:
         return mode == Mode::window || mode == Mode::simulate;
     case kOutput:
-        return mode == Mode::simulate ||
-               ((mode == Mode::lesson || mode == Mode::check || mode == Mode::test || mode == Mode::explore) &&
-                std::string_view(option.name) == "json");
+        return mode == Mode::simulate || ((mode == Mode::lesson || mode == Mode::check || mode == Mode::test ||
+                                           mode == Mode::explore || mode == Mode::exercises) &&
+                                          std::string_view(option.name) == "json");
     case kCheck:
         return mode == Mode::check || (mode == Mode::test && std::string_view(option.name) == "junit");
     case kTest:
@@ -89,6 +92,8 @@ bool accepts(Mode mode, const Option& option) {
         return mode == Mode::exporting;
     case kExplore:
         return mode == Mode::explore;
+    case kExercises:
+        return mode == Mode::exercises;
     case kProgram:
         return true;
     case kWritten:
@@ -206,7 +211,7 @@ std::vector<Option> optionsInto(Given& to) {
     };
     std::vector<Option> options;
     for (const auto& part : {clusterOptions(to), runOptions(to), checkOptions(to), exportOptions(to.exported),
-                             exploreOptions(to.explored), always})
+                             exploreOptions(to.explored), exercisesOptions(to.exercises), always})
         options.insert(options.end(), part.begin(), part.end());
     return options;
 }

@@ -7,6 +7,7 @@
 #include "app/cli/Simulate.h"
 #include "app/cli/TraceCommand.h"
 
+#include "app/cli/ExercisesCommand.h"
 #include <span>
 
 /// The tables of commands and options. Parsing, errors, the help text, the manual page and the completion are all based
@@ -14,7 +15,7 @@
 namespace raftarium {
 
 /// What the program does.
-enum class Mode : std::uint8_t { window, simulate, check, lesson, exporting, site, test, explore };
+enum class Mode : std::uint8_t { window, simulate, check, lesson, exporting, site, test, explore, exercises };
 
 /// One way to call the program.
 struct CommandForm {
@@ -45,6 +46,7 @@ struct Given {
     SimulateArguments run;
     ExportArguments exported;
     ExploreArguments explored;
+    ExercisesArguments exercises;
     CheckArguments check;
     double minutes = 0;
 };

@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-raftarium_library(app_window MOC PRECOMPILED widget_headers LINKS app_commands widgets_explore widgets_inspector)
+raftarium_library(app_window MOC PRECOMPILED widget_headers
+  LINKS app_commands widgets_exercises widgets_explore widgets_inspector)
 target_compile_definitions(app_window PUBLIC RAFTARIUM_VERSION="${PROJECT_VERSION}")
 
 # The manual, with all that it links to: docs/window.md is ":/manual/docs/window.md" in the program.

@@ -19,6 +19,9 @@
 #include "widgets/text/Languages.h"
 #include "widgets/views/events/EventsPanel.h"
 
+#include "app/window/Searches.h"
+#include "widgets/exercises/PracticePage.h"
+#include "widgets/exercises/WorksheetDialog.h"
 #include <QActionGroup>
 #include <QClipboard>
 #include <QGuiApplication>
@@ -148,11 +151,18 @@ void MainWindow::makeFileMenu() {
         auto* board = stageInUse().window()->findChild<BoardPage*>();
         if (board && board->isVisible())
             board->addToLecture();
+        else if (auto* practice = findChild<PracticePage*>(); practice && practice->isVisible())
+            practice->addToLecture();
         else if (!welcome_->isVisible())
             lecturing_.addShown();
     }));
     QMenu* lesson = menu->addMenu(tr("Lesson"));
     learning_.fill(*lesson);
+    lesson->addSeparator();
+    lesson->addAction(commands_.command(tr("Lesson"), tr("Practise"), {}, [this] { practise(); }));
+    lesson->addAction(commands_.command(tr("Lesson"), tr("Exercises for a class…"), {}, [this] {
+        (new WorksheetDialog({}, raft::exercises::WorksheetOrder().level, this))->open();
+    }));
     lesson->addSeparator();
     learning_.fillWriting(*lesson);
     QMenu* own = menu->addMenu(tr("Your own Raft"));

@@ -5,6 +5,7 @@
 #include "app/window/Searches.h"
 #include "widgets/charts/ChartsView.h"
 #include "widgets/controls/Setup.h"
+#include "widgets/exercises/PracticePage.h"
 #include "widgets/explore/ChallengeHint.h"
 #include "widgets/inspector/Inspector.h"
 #include "widgets/lessons/LessonPanel.h"
@@ -132,6 +133,8 @@ void MainWindow::makeLessonPanel() {
             lesson->setFollowing(QString::fromStdString(lecture.document().at(lecture.position() + 1).title));
     });
     connect(&lessons_, &LessonPlayer::followingWanted, this, openFollowing);
+    connect(lesson, &LessonPanel::practiceWanted, this,
+            [this](raft::exercises::Kind kind) { searches_->practice().open(kind); });
     connect(lesson, &LessonPanel::chooseWanted, this, [this] { welcome_->openLessons(); });
     connect(&lessons_, &LessonPlayer::changed, this, [this] {
         const raft::Guide* guide = lessons_.guide();

@@ -31,6 +31,7 @@
 #include <QDragEnterEvent>
 #include <QMenuBar>
 
+#include "widgets/exercises/PracticePage.h"
 #include <QRandomGenerator>
 #include <utility>
 
@@ -107,6 +108,13 @@ MainWindow::~MainWindow() {
     }
 }
 
+void MainWindow::practise() {
+    // The exercises are in this window, which a presentation may hide.
+    if (projector())
+        presenting_.togglePresentation();
+    searches_->practice().open();
+}
+
 void MainWindow::connectWelcome(WelcomePage& page) {
     connect(&page, &WelcomePage::playWanted, this, [this] {
         files_.whenSettled([this] {
@@ -115,6 +123,7 @@ void MainWindow::connectWelcome(WelcomePage& page) {
         });
     });
     connect(&page, &WelcomePage::boardWanted, &files_, &FileCommands::logsWanted);
+    connect(&page, &WelcomePage::practiceWanted, this, &MainWindow::practise);
     makeLanguageMenu(page.languageMenu());
     connect(&page, &WelcomePage::newWanted, &files_, &FileCommands::askNew);
     connect(&page, &WelcomePage::fileDialogWanted, &files_, &FileCommands::askOpen);

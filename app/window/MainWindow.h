@@ -107,6 +107,7 @@ private:
     void showTools();
     bool toWrongStep(bool isBack);
     void makeWelcome();
+    void practise();
     void makeIntroduction();
     void makeTopBar();
     void makeKeys();

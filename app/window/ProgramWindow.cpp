@@ -4,6 +4,7 @@
 #include "widgets/actions/CommandField.h"
 #include "widgets/explore/BoardPage.h"
 
+#include "widgets/exercises/PracticePage.h"
 #include <QEvent>
 
 // A new window restores what the old one saved in the settings.
@@ -39,6 +40,8 @@ void ProgramWindow::replaceWindow() {
     next->learning().takeEditorFrom(window_->learning());
     if (const auto* board = window_->findChild<BoardPage*>())
         next->searches().board().takeTableFrom(*board);
+    if (const auto* practice = window_->findChild<PracticePage*>())
+        next->searches().practice().takeFrom(*practice);
     next->findChild<CommandField*>()->setText(window_->findChild<CommandField*>()->text());
     const bool isPresented = window_->presenting().presentation() != nullptr;
     window_ = std::move(next);

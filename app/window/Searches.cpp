@@ -8,6 +8,7 @@
 #include "raftcore/explore/search/Disasters.h"
 #include "widgets/controls/Handlers.h"
 #include "widgets/controls/Setup.h"
+#include "widgets/exercises/PracticePage.h"
 #include "widgets/explore/AnswerList.h"
 #include "widgets/explore/BoardPage.h"
 #include "widgets/explore/DisasterView.h"
@@ -178,7 +179,46 @@ BoardPage& Searches::board() {
     return *board_;
 }
 
+PracticePage& Searches::practice() {
+    if (practice_)
+        return *practice_;
+    practice_ = new PracticePage(window_.view(), &window_);
+    practice_->installEventFilter(&window_);
+    new EventHandler(*this, *practice_, QEvent::Show, [this](QEvent& /*event*/) {
+        window_.player().pause();
+        if (board_)
+            board_->hide();
+        return false;
+    });
+    connect(&window_.session(), &Session::runReplaced, practice_, &QWidget::hide);
+    connect(practice_, &PracticePage::closed, this,
+            [this] { window_.welcome().isVisible() ? window_.welcome().open() : window_.stage().setFocus(); });
+    connect(practice_, &PracticePage::exampleWanted, &window_.lecturing(), &LectureCommands::add);
+    connect(practice_, &PracticePage::runWanted, this, [this](const raft::Scenario& scenario) {
+        openRun(scenario, 0, scene::Layout::rows, [this] { offerWayBack(); });
+    });
+    return *practice_;
+}
+
+/// A button on the stage, for as long as the run of an exercise is open.
+void Searches::offerWayBack() {
+    QWidget& stage = window_.stage();
+    auto* back = styled("primary", named("backToExercise", new QPushButton(tr("Back to the exercise"), &stage)));
+    const auto place = [back, &stage] {
+        back->adjustSize();
+        back->move(stage.width() - back->width() - 12, stage.height() - back->height() - 8);
+        return false;
+    };
+    new EventHandler(*back, stage, QEvent::Resize, [place](QEvent& /*event*/) { return place(); });
+    connect(back, &QPushButton::clicked, this, [this] { practice().open(); });
+    connect(&window_.session(), &Session::runReplaced, back, &QObject::deleteLater);
+    back->show();
+    place();
+}
+
 void Searches::openBoard() {
+    if (practice_)
+        practice_->hide();
     window_.player().pause();
     board().open();
 }
@@ -220,9 +260,10 @@ void Searches::showDisaster(bool isShown) {
 }
 
 /// Opens a run at a moment. From its beginning, it plays to its last caption, on the full stage.
-void Searches::openRun(const raft::Scenario& scenario, raft::EventIndex at, scene::Layout layout) {
+void Searches::openRun(const raft::Scenario& scenario, raft::EventIndex at, scene::Layout layout,
+                       const std::function<void()>& then) {
     const bool isOnlyAStart = scenario.branches.front().steps.empty();
-    window_.files().openMade(scenario, [this, at, layout, isOnlyAStart] {
+    window_.files().openMade(scenario, [this, at, layout, isOnlyAStart, then] {
         Session& session = window_.session();
         if (layout == scene::Layout::rows)
             window_.view().setLayout(layout);
@@ -231,6 +272,8 @@ void Searches::openRun(const raft::Scenario& scenario, raft::EventIndex at, scen
             return enlarge(breakPanel_);
         showStage();
         isOnlyAStart ? window_.player().play() : playCaptions(session, window_.player());
+        if (then)
+            then();
     });
 }
 

@@ -16,6 +16,7 @@ class BreakPanel;
 class DisasterView;
 class MainWindow;
 class Panel;
+class PracticePage;
 class QuestionsPanel;
 class RulesTabs;
 class WhyPanel;
@@ -35,6 +36,8 @@ public:
     BoardPage& board();
     /// Plays the runs of a board, and adds them to the lecture.
     void connectBoard(BoardPage& board);
+    /// It is made when it is first needed, too.
+    PracticePage& practice();
     /// Why nothing is answered now; empty if questions are.
     [[nodiscard]] QString whyWithheld() const;
     /// Answers the questions of these menus.
@@ -54,7 +57,9 @@ private:
     void makeDisasterView();
     void findDisaster(raft::Defect defect);
     void showDisaster(bool isShown);
-    void openRun(const raft::Scenario& scenario, raft::EventIndex at, scene::Layout layout);
+    void openRun(const raft::Scenario& scenario, raft::EventIndex at, scene::Layout layout,
+                 const std::function<void()>& then = {});
+    void offerWayBack();
 
     MainWindow& window_;
     RulesTabs& tabs_;
@@ -65,6 +70,7 @@ private:
     /// Whether the disaster comes back when "Break it" has the main area again.
     bool wantsDisaster_ = false;
     BoardPage* board_ = nullptr;
+    PracticePage* practice_ = nullptr;
     Panel* breakPanel_;
     Panel* questionsPanel_ = nullptr;
 };

@@ -38,6 +38,7 @@ namespace raftarium {
 /// The keys of the entries on the left. A chapter's key is its position, a recent file's its path.
 static const QString kNew = QStringLiteral("new");
 static const QString kBoard = QStringLiteral("board");
+static const QString kPractice = QStringLiteral("practice");
 static const QString kOpen = QStringLiteral("open");
 static const QString kContinue = QStringLiteral("continue");
 static const QString kLessons = QStringLiteral("lessons");
@@ -321,6 +322,7 @@ void WelcomePage::fillSide() {
     const auto progress = [&count](const QString& key) { return tr("%1 of %2").arg(count(key, true), count(key)); };
     addSide(tr("Lessons"), kLessons, progress(kLessons));
     addSide(tr("Challenges"), kChallenges, progress(kChallenges));
+    addSide(tr("Practise"), kPractice);
     addSide(tr("For a class"), kPlans, count(kPlans));
     addSide(tr("Scenarios"), {});
     addSide(tr("All"), kAll, count(kAll));
@@ -343,6 +345,8 @@ void WelcomePage::openSide(const QListWidgetItem* item) {
         emit newWanted();
     else if (key == kBoard)
         emit boardWanted();
+    else if (key == kPractice)
+        emit practiceWanted();
     else if (key == kOpen)
         emit fileDialogWanted();
     else if (key == kContinue)

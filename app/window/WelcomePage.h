@@ -59,6 +59,7 @@ signals:
     void playWanted();
     void newWanted();
     void boardWanted();
+    void practiceWanted();
     void fileDialogWanted();
     void fileWanted(const QString& path);
     void lessonWanted(std::uint32_t number);

@@ -15,6 +15,7 @@
 #include "widgets/shipped/Shipped.h"
 #include "widgets/text/FileNames.h"
 
+#include "raftcore/exercises/Exercise.h"
 #include <QDir>
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -39,6 +40,15 @@ constexpr std::pair<const char*, const char*> kWords[]{
     {"lesson", QT_TRANSLATE_NOOP("text", "Lesson %1")},
     {"nextLesson", QT_TRANSLATE_NOOP("text", "Next lesson: %1")},
     {"challenges", QT_TRANSLATE_NOOP("text", "Challenges")},
+    {"practise", QT_TRANSLATE_NOOP("text", "Practise")},
+    {"exerciseKind", QT_TRANSLATE_NOOP("text", "Kind of exercise")},
+    {"level", QT_TRANSLATE_NOOP("text", "Level")},
+    {"index", QT_TRANSLATE_NOOP("text", "Index")},
+    {"check", QT_TRANSLATE_NOOP("text", "Check")},
+    {"skip", QT_TRANSLATE_NOOP("text", "Skip")},
+    {"nextExercise", QT_TRANSLATE_NOOP("text", "Next exercise")},
+    {"toExercise", QT_TRANSLATE_NOOP("text", "Back to the exercise")},
+    {"exerciseCopied", QT_TRANSLATE_NOOP("text", "Link copied. It opens this exercise.")},
     {"ofAll", QT_TRANSLATE_NOOP("text", "%1 of %2")},
     {"scenarios", QT_TRANSLATE_NOOP("text", "Scenarios")},
     {"offline",
@@ -199,19 +209,22 @@ QJsonArray lessonsJson() {
         const auto read = raft::readLessons(markdown);
         RAFT_ASSERT(read.has_value());
         const raft::Lesson& lesson = read->front();
+        const auto practice = raft::exercises::kindAfterLesson(lesson.number);
         QJsonArray names;
         for (const raft::LessonPart& part : lesson.parts)
             names.append(QString::fromStdString(part.scenario));
-        lessons.append(QJsonObject{{QStringLiteral("number"), static_cast<int>(lesson.number)},
-                                   {QStringLiteral("title"), QString::fromStdString(lesson.title)},
-                                   {QStringLiteral("text"), QString::fromStdString(lesson.aim)},
-                                   {QStringLiteral("section"), QString::fromStdString(lesson.section)},
-                                   {QStringLiteral("minutes"), static_cast<int>(lesson.minutes)},
-                                   {QStringLiteral("isChallenge"), raft::isChallenge(lesson)},
-                                   {QStringLiteral("scenario"), names[0]},
-                                   {QStringLiteral("begins"), beginningOf(lesson.number)},
-                                   {QStringLiteral("names"), names},
-                                   {QStringLiteral("markdown"), QString::fromStdString(markdown)}});
+        lessons.append(
+            QJsonObject{{QStringLiteral("number"), static_cast<int>(lesson.number)},
+                        {QStringLiteral("title"), QString::fromStdString(lesson.title)},
+                        {QStringLiteral("text"), QString::fromStdString(lesson.aim)},
+                        {QStringLiteral("section"), QString::fromStdString(lesson.section)},
+                        {QStringLiteral("minutes"), static_cast<int>(lesson.minutes)},
+                        {QStringLiteral("isChallenge"), raft::isChallenge(lesson)},
+                        {QStringLiteral("scenario"), names[0]},
+                        {QStringLiteral("begins"), beginningOf(lesson.number)},
+                        {QStringLiteral("names"), names},
+                        {QStringLiteral("practice"), practice ? QJsonValue(static_cast<int>(*practice)) : QJsonValue()},
+                        {QStringLiteral("markdown"), QString::fromStdString(markdown)}});
     }
     return lessons;
 }

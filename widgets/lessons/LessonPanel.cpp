@@ -285,6 +285,11 @@ void LessonPanel::fillNavigation(const scene::LessonCard& card) {
         connect(keep, &QPushButton::clicked, this, &LessonPanel::resultWanted, Qt::QueuedConnection);
         content_->layout()->addWidget(keep);
     }
+    if (const auto kind = raft::exercises::kindAfterLesson(lessons_.source().number); kind && card.at == card.steps) {
+        auto* practise = named("practiseLesson", new WrappingButton(tr("Practise")));
+        connect(practise, &QPushButton::clicked, this, [this, kind = *kind] { emit practiceWanted(kind); });
+        content_->layout()->addWidget(practise);
+    }
     navigation_ = new QWidget;
     auto* column = makeColumn(navigation_, {15, 4, 15, 2}, 6);
     if (!card.waits.empty())

@@ -4,6 +4,7 @@
 #include "widgets/lessons/LessonPlayer.h"
 #include "widgets/scene/panels/LessonCard.h"
 
+#include "raftcore/exercises/Exercise.h"
 #include <QWidget>
 
 class QLabel;
@@ -55,6 +56,7 @@ signals:
     void chooseWanted();
     void followingWanted();
     void resultWanted();
+    void practiceWanted(raft::exercises::Kind kind);
 
 protected:
     void keyPressEvent(QKeyEvent* event) override;

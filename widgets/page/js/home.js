@@ -6,7 +6,7 @@ import * as store from "./keeping.js";
 import { library, say, translated, words } from "./library.js";
 import { ask, drawOn } from "./player.js";
 import { peek } from "./program.js";
-import { begin, introduce, play, remember, reopen } from "./site.js";
+import { begin, introduce, play, practise, remember, reopen } from "./site.js";
 
 const nameOf = entry => entry.id ?? entry.name ?? "lesson " + entry.number;
 /** Whether an entry's details lie over the list, instead of beside it. */
@@ -100,7 +100,7 @@ function showSubjects() {
     const all = entriesOf(key, "");
     add(say(key), say("ofAll", all.filter(each => stateOf(each)?.done).length, all.length), key);
   }
-  subjects.append(plain("h2", "", say("scenarios")));
+  subjects.append(button(say("practise"), () => practise()), plain("h2", "", say("scenarios")));
   for (const chapter of library.chapters) add(translated(chapter.title), chapter.names.length, chapter.title);
   subjects.append(plain("p", "", say(store.isKept ? "offline" : "notKept")));
   if (installation) subjects.append(button(say("install"), () => { installation.prompt(); offerInstallation(null); }, "wide"));

@@ -84,7 +84,7 @@ function sourceOf(text, name) {
   return { title, source: { text, name, mayBeLog: isLog, view: file?.view }, place: file?.view, isOwn: true };
 }
 
-const addressIn = text => /^\s*[{<]/.test(text) ? null : text.match(/(?:^|\S)(#(?:run=|lesson=|scenario=|five-minutes)[\w&=-]*)/)?.[1];
+const addressIn = text => /^\s*[{<]/.test(text) ? null : text.match(/(?:^|\S)(#(?:run=|lesson=|scenario=|exercise=|five-minutes)[\w&=-]*)/)?.[1];
 
 export async function openText(text, name) {
   // A lesson or a log can mention an address, and a link can come with a few words around it.
@@ -138,7 +138,7 @@ export const link = async () => location.href.split("#")[0] + await ending();
 
 /** Copies a text that is still being made. Safari allows copying only during the click, so it gets the promise.
  * @param {Promise<string>} coming */
-async function copy(coming) {
+export async function copy(coming) {
   try {
     await navigator.clipboard.write([new ClipboardItem({ "text/plain": coming.then(text => new Blob([text], { type: "text/plain" })) })]);
   } catch {

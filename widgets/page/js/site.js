@@ -11,6 +11,7 @@ import * as store from "./keeping.js";
 import { library, loadLibrary, say, setLanguage, translated, words } from "./library.js";
 import * as panels from "./panels.js";
 import { ask, listenToLine, now, obeyAddress, offer, openRun } from "./player.js";
+import * as practice from "./practice.js";
 import { peek } from "./program.js";
 import * as questions from "./questions.js";
 import * as sharing from "./sharing.js";
@@ -74,6 +75,7 @@ export function remember(state, replaces = false, address = location.hash || "#"
 function leave() {
   keepVisit();
   closeSheet();
+  practice.hide();
   drawLine(false);
   visit = log = null;
   isEdited = isTooLarge = false;
@@ -88,7 +90,18 @@ function showHome(state = {}) {
   home.show(state);
 }
 
-function goHome(state = {}) {
+/** @param {{ name?: string, kind?: number, isMixed?: boolean }} wanted */
+export function practise(wanted = {}, replaces = false) {
+  practice.open(wanted);
+  leave();
+  find("player").hidden = true;
+  ask("pause");
+  home.hide();
+  practice.show(replaces);
+  scrollTo(0, 0);
+}
+
+export function goHome(state = {}) {
   remember(state, false, "#");
   showHome(state);
 }
@@ -206,6 +219,8 @@ export const reopen = id => sharing.attempt(() => enter(keptVisit(id)));
 let navigations = 0;
 /** Opens what an address names. With `state`, that stands in for the present entry of the history. */
 export async function go(address, state = undefined) {
+  const name = new URLSearchParams(address.slice(1)).get("exercise");
+  if (name !== null) return practise({ name, isMixed: state?.isMixed }, Boolean(state));
   const navigation = ++navigations, named = await namedBy(address);
   // Unpacking a link takes a moment, in which the reader can go elsewhere.
   if (navigation !== navigations) return;
@@ -266,7 +281,9 @@ const leadTo = lesson => button(say("nextLesson", translated(lesson.title)), () 
 export function following() {
   const { lessons } = library, at = lessons.findIndex(each => each.number === visit?.source.lesson), progress = store.progress();
   if (at < 0) return [button(say("home"), () => goHome(), "onward")];
-  return [leadTo(lessons[at + 1] ?? lessons.slice(0, at).find(each => !progress[each.number]?.done) ?? lessons[0])];
+  const kind = lessons[at].practice;
+  return [leadTo(lessons[at + 1] ?? lessons.slice(0, at).find(each => !progress[each.number]?.done) ?? lessons[0]),
+    ...kind === null ? [] : [button(say("practise"), () => practise({ kind }))]];
 }
 
 /** Where a reader can go from the introduction: to the course, or on with the cluster as it is. */

@@ -139,6 +139,8 @@ Json PageQuestions::about(const Page& page, const Id& id, const Words& words) co
 
 raft::Expected<void> PageQuestions::answer(Page* page, const Json& said, const Words& words, Json& answer) {
     const std::string verb = text(said, "verb");
+    if (verb == "practise")
+        return practice_.answer(said, words, answer);
     const bool isShown = page != nullptr && takesQuestions(*page);
     if (isShown && verb == "pose")
         return poseQuestion(*page, said, words, answer);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "widgets/page/Questions.h"
+#include "widgets/page/questions/PagePractice.h"
 #include "widgets/page/questions/SearchJob.h"
 
 /// The requests about questions. Two instances of the program take part: the one that shows the run turns a question
@@ -15,6 +16,7 @@ namespace scene {
 ///   show     a `witness` and a `name`        plays it as a branch of that name
 ///   write    the `stage` of a claim          writes it into the rows
 ///   tell                                   plays to the last caption
+///   practise                               see PagePractice
 ///
 /// And for the one that searches:
 ///
@@ -29,6 +31,7 @@ public:
 
 private:
     std::unique_ptr<SearchJob> job_;
+    PagePractice practice_;
 };
 
 } // namespace scene

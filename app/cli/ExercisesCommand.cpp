@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/cli/ExercisesCommand.h"
+
+#include "app/cli/ExportCommand.h"
+#include "app/cli/Option.h"
+#include "app/cli/Printing.h"
+#include "widgets/exercises/WorksheetFiles.h"
+
+#include <QApplication>
+#include <cstring>
+
+namespace raftarium {
+
+std::vector<Option> exercisesOptions(ExercisesArguments& to) {
+    namespace exercises = raft::exercises;
+    Value kind =
+        named(exercises::kKindNames, [&to](auto position) { to.order.kind = static_cast<exercises::Kind>(position); });
+    kind.usual = "all in turn";
+    return {
+        {kExercises, "kind", "K", "what is asked", kind},
+        {kExercises, "level", "L", "how hard they are", whole(to.order.level, 1, exercises::kLevelTitles.size())},
+        {kExercises, "count", "N", "number of exercises in each variant",
+         whole(to.order.count, 1, exercises::kMostExercises)},
+        {kExercises, "seed", "S", "the same arguments give the same exercises",
+         whole(to.order.seed, 0, raft::kMaximumSeed)},
+        {kExercises, "variants", "V", "number of different sheets that are equally hard",
+         whole(to.order.variants, 1, exercises::kMostVariants)},
+        {kExercises, "o", "OUT", "the sheet, instead of Markdown on stdout; .xml is a quiz for Moodle",
+         someText(to.path, "a .pdf, .md, .xml or .json file")},
+        {kExercises, "key", "OUT", "the answers with their reasons", someText(to.keyPath, "a .pdf or .md file")},
+        {kExercises, "language", "L", "the language of the texts", languageInto(to.language)},
+    };
+}
+
+int writeExercises(const ExercisesArguments& arguments, int& argc, char** argv) {
+    const auto application = applicationFor(arguments.language, argc, argv);
+    const raft::exercises::Worksheet sheet = worksheetOf(arguments.order);
+    const bool hasFiles = !arguments.path.isEmpty() || !arguments.keyPath.isEmpty();
+    const auto written = hasFiles ? writeWorksheet(sheet, arguments.path, arguments.keyPath) : QStringList();
+    if (!written || (!arguments.asJson && !arguments.path.isEmpty()))
+        return reportWritten(written);
+    const QByteArray text = arguments.asJson ? worksheetJson(sheet) : worksheetMarkdown(sheet, SheetSide::questions);
+    if (std::fputs(text.constData(), stdout) < 0 || std::fflush(stdout) != 0)
+        return failWith(std::string("raftarium: stdout: cannot be written: ") + std::strerror(errno));
+    return 0;
+}
+
+} // namespace raftarium

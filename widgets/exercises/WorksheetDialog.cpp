@@ -1,0 +1,84 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "widgets/exercises/WorksheetDialog.h"
+
+#include "widgets/controls/AnswerButtons.h"
+#include "widgets/controls/SaveDialog.h"
+#include "widgets/controls/Setup.h"
+#include "widgets/exercises/WorksheetFiles.h"
+#include "widgets/jobs/BackgroundJob.h"
+
+#include <QFormLayout>
+#include <QPushButton>
+#include <QRandomGenerator>
+
+namespace raftarium {
+
+WorksheetDialog::WorksheetDialog(std::optional<raft::exercises::Kind> kind, std::size_t level, QWidget* parent)
+    : QDialog(parent)
+    , format_(named("sheetFormat", new QComboBox))
+    , news_(makeParagraph("sheetNews", tr("The same seed gives the same exercises. Variants are equally hard. The "
+                                          "answer key is saved beside the sheet."))) {
+    setWindowTitle(tr("Exercises for a class"));
+    setAttribute(Qt::WA_DeleteOnClose);
+    kind_->setKind(kind);
+    level_->setLevel(level);
+    auto* form = new QFormLayout(this);
+    const auto addNumber = [form](const char* name, const QString& label, int most, int value) {
+        auto* box = named(name, new QSpinBox);
+        box->setRange(1, most);
+        box->setValue(value);
+        form->addRow(label, box);
+        return box;
+    };
+    form->addRow(kind_->accessibleName(), kind_);
+    form->addRow(level_->accessibleName(), level_);
+    count_ = addNumber("sheetCount", tr("Exercises"), 200, static_cast<int>(raft::exercises::WorksheetOrder().count));
+    variants_ = addNumber("sheetVariants", tr("Variants"), raft::exercises::kMostVariants, 1);
+    seed_ = addNumber("sheetSeed", tr("Seed"), 999'999'999, QRandomGenerator::global()->bounded(1, 1'000'000));
+    format_->addItem(tr("PDF, to print"), QStringLiteral("pdf"));
+    format_->addItem(tr("Markdown, to edit"), QStringLiteral("md"));
+    format_->addItem(tr("Quiz for Moodle"), QStringLiteral("xml"));
+    format_->addItem(tr("JSON, for scripts"), QStringLiteral("json"));
+    form->addRow(tr("Format"), format_);
+    form->addRow(news_);
+    form->addRow(buttons_ = new AnswerButtons(tr("Save…"), this));
+}
+
+void WorksheetDialog::accept() {
+    const QString ending = format_->currentData().toString();
+    auto* dialog = makeSaveDialog(this, windowTitle(), QStringLiteral("raft-%1.%2").arg(seed_->value()).arg(ending),
+                                  QStringLiteral("%1 (*.%2)").arg(format_->currentText(), ending), ending);
+    connect(dialog, &QFileDialog::fileSelected, this, &WorksheetDialog::write);
+    dialog->open();
+}
+
+/// The user has agreed to replace the sheet at most, so the key replaces no file but the key of that sheet.
+static QString keyPathBeside(const QFileInfo& sheet) {
+    if (sheet.suffix().toLower() != u"pdf" && sheet.suffix().toLower() != u"md")
+        return {};
+    const QString stem = sheet.dir().filePath(sheet.completeBaseName()) + QStringLiteral("-key");
+    QString path = stem + u'.' + sheet.suffix();
+    for (int tried = 2; !sheet.exists() && QFileInfo::exists(path); ++tried)
+        path = stem + QString::number(tried) + u'.' + sheet.suffix();
+    return path;
+}
+
+void WorksheetDialog::write(const QString& path) {
+    const raft::exercises::WorksheetOrder order{
+        kind_->kind(), level_->level(), static_cast<std::size_t>(count_->value()),
+        static_cast<std::uint64_t>(seed_->value()), static_cast<std::size_t>(variants_->value())};
+    buttons_->yes().setEnabled(false);
+    news_->setText(tr("Writing…"));
+    (new BackgroundJob(this))->start([this, order, path](const BackgroundJob::Control& control) {
+        const raft::exercises::Worksheet sheet = worksheetOf(order);
+        const auto written =
+            control.keepRunning() ? writeWorksheet(sheet, path, keyPathBeside(QFileInfo(path))) : QStringList();
+        return [this, written] {
+            buttons_->yes().setEnabled(true);
+            buttons_->button(QDialogButtonBox::Cancel)->setText(tr("Close"));
+            news_->setText(written ? tr("Saved: %1").arg(u'\n' + written->join(u'\n')) : errorText(written.error()));
+        };
+    });
+}
+
+} // namespace raftarium
