@@ -4395,6 +4395,10 @@ Szenario: %3
         <source>Search again</source>
         <translation>Erneut suchen</translation>
     </message>
+    <message>
+        <source>Since when?</source>
+        <translation>Seit wann?</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::BoardPage</name>
@@ -4502,6 +4506,14 @@ Szenario: %3
         <source>✓ Added</source>
         <translation>✓ Hinzugefügt</translation>
     </message>
+    <message>
+        <source>No term after</source>
+        <translation>Kein Term nach</translation>
+    </message>
+    <message>
+        <source>Any later terms</source>
+        <translation>Spätere Terms möglich</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::BoardView</name>
@@ -4512,10 +4524,6 @@ Szenario: %3
     <message>
         <source>marked</source>
         <translation>markiert</translation>
-    </message>
-    <message>
-        <source>Type a term, then Space for the next cell and Enter for the next row; or paste lines such as “S1: 1 1 2”. L makes the leader, S stops a server, C commits up to here.</source>
-        <translation>Tippe einen Term, dann die Leertaste für die nächste Zelle und die Eingabetaste für die nächste Zeile; oder füge Zeilen wie „S1: 1 1 2“ ein. L macht zum Leader, S hält einen Server an, C setzt die Commit-Marke.</translation>
     </message>
     <message>
         <source>empty</source>
@@ -4552,6 +4560,26 @@ Szenario: %3
     <message>
         <source>Paste</source>
         <translation>Einfügen</translation>
+    </message>
+    <message>
+        <source>S%1 led term %2</source>
+        <translation>S%1 führte Term %2</translation>
+    </message>
+    <message>
+        <source>Type a term, then Space for the next cell and Enter for the next row; or paste lines such as “S1: 1 1 2”. L makes the leader, S stops a server, C commits up to here. ? asks which terms fit, and * leaves the rest of a row unknown.</source>
+        <translation>Tippe einen Term, dann die Leertaste für die nächste Zelle und Enter für die nächste Zeile; oder füge Zeilen wie „S1: 1 1 2“ ein. L macht den Leader, S stoppt einen Server, C committet bis hierher. ? fragt, welche Terms passen, und * lässt den Rest einer Zeile offen.</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>unbekannt</translation>
+    </message>
+    <message>
+        <source>The rest of this row is unknown</source>
+        <translation>Der Rest dieser Zeile ist unbekannt</translation>
+    </message>
+    <message>
+        <source>Terms that S%1 led</source>
+        <translation>Terms, die S%1 führte</translation>
     </message>
 </context>
 <context>
@@ -4758,10 +4786,6 @@ Szenario: %3
         <translation>Kürzestes Unglück finden</translation>
     </message>
     <message>
-        <source>Searches for the shortest run in which this mistake breaks a promise</source>
-        <translation>Sucht den kürzesten Lauf, in dem dieser Fehler ein Versprechen bricht</translation>
-    </message>
-    <message>
         <source>Shortest run known: %1</source>
         <translation>Kürzester bekannter Lauf: %1</translation>
     </message>
@@ -4771,6 +4795,10 @@ Szenario: %3
             <numerusform>%n Schritt</numerusform>
             <numerusform>%n Schritte</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Searches for the shortest run in which this mistake breaks a promise, or stops all progress</source>
+        <translation>Sucht den kürzesten Lauf, in dem dieser Fehler ein Versprechen bricht oder jeden Fortschritt verhindert</translation>
     </message>
 </context>
 <context>
@@ -5231,10 +5259,6 @@ Szenario: %3
         <translation>Raft, wie es ist</translation>
     </message>
     <message>
-        <source>This mistake breaks none of Raft&apos;s promises. It only costs progress.</source>
-        <translation>Dieser Fehler bricht kein Versprechen von Raft. Er kostet nur Fortschritt.</translation>
-    </message>
-    <message>
         <source>This cluster cannot be searched: %1</source>
         <translation>Dieser Cluster lässt sich nicht durchsuchen: %1</translation>
     </message>
@@ -5334,6 +5358,14 @@ Szenario: %3
         <source>%1 in %2</source>
         <translation>%1 in %2</translation>
     </message>
+    <message>
+        <source>Stuck: a connected majority gets nowhere.</source>
+        <translation>Stillstand: Eine verbundene Mehrheit kommt nicht weiter.</translation>
+    </message>
+    <message>
+        <source>Nothing was found within these limits.</source>
+        <translation>Innerhalb dieser Grenzen wurde nichts gefunden.</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::DisasterView</name>
@@ -5390,10 +5422,6 @@ Szenario: %3
         <translation>Wähle einen Fehler in der Liste aller Regeln.</translation>
     </message>
     <message>
-        <source>There is no disaster to search for; a scenario shows what it costs.</source>
-        <translation>Hier ist kein Unglück zu suchen; ein Szenario zeigt, was der Fehler kostet.</translation>
-    </message>
-    <message>
         <source>A run appears here as soon as one is known.</source>
         <translation>Sobald ein Lauf bekannt ist, erscheint er hier.</translation>
     </message>
@@ -5412,6 +5440,18 @@ Szenario: %3
     <message>
         <source>It leads to the last situation that the search has visited.</source>
         <translation>Er führt zur letzten Situation, die die Suche besucht hat.</translation>
+    </message>
+    <message>
+        <source>The search has found no stall; a scenario shows what this mistake costs.</source>
+        <translation>Die Suche hat keinen Stillstand gefunden; ein Szenario zeigt, was dieser Fehler kostet.</translation>
+    </message>
+    <message>
+        <source>Stuck</source>
+        <translation>Stillstand</translation>
+    </message>
+    <message>
+        <source>This mistake breaks none of Raft&apos;s promises. It only costs progress.</source>
+        <translation>Dieser Fehler bricht keines der Versprechen von Raft. Er kostet nur Fortschritt.</translation>
     </message>
 </context>
 <context>
@@ -6878,6 +6918,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>Next lesson</source>
         <translation>Nächste Lektion</translation>
     </message>
+    <message>
+        <source>Practise</source>
+        <translation>Üben</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::LessonPlayer</name>
@@ -7797,6 +7841,14 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>Lecture</source>
         <translation>Vorlesung</translation>
     </message>
+    <message>
+        <source>Practise</source>
+        <translation>Üben</translation>
+    </message>
+    <message>
+        <source>Exercises for a class…</source>
+        <translation>Aufgaben für einen Kurs…</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::ManualWindow</name>
@@ -7912,6 +7964,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Which entries are safe?</source>
         <translation>Welche Einträge sind sicher?</translation>
+    </message>
+    <message>
+        <source>In a given term</source>
+        <translation>In einem bestimmten Term</translation>
     </message>
 </context>
 <context>
@@ -8097,6 +8153,53 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>The recording ends here; “Go on live” starts your servers again.</source>
         <translation>Hier endet die Aufzeichnung; „Live fortsetzen“ startet deine Server wieder.</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::PracticePage</name>
+    <message>
+        <source>Practise</source>
+        <translation>Üben</translation>
+    </message>
+    <message>
+        <source>Name of the exercise</source>
+        <translation>Name der Aufgabe</translation>
+    </message>
+    <message>
+        <source>This name gives the same exercise everywhere. Type another one, or paste a link.</source>
+        <translation>Dieser Name ergibt überall dieselbe Aufgabe. Tippe einen anderen, oder füge einen Link ein.</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Schließen</translation>
+    </message>
+    <message>
+        <source>Exercises for a class…</source>
+        <translation>Aufgaben für einen Kurs…</translation>
+    </message>
+    <message>
+        <source>Skip</source>
+        <translation>Überspringen</translation>
+    </message>
+    <message>
+        <source>Show me</source>
+        <translation>Zeig es mir</translation>
+    </message>
+    <message>
+        <source>Add to lecture</source>
+        <translation>Zur Vorlesung hinzufügen</translation>
+    </message>
+    <message>
+        <source>Next exercise ⏎</source>
+        <translation>Nächste Aufgabe ⏎</translation>
+    </message>
+    <message>
+        <source>Check ⏎</source>
+        <translation>Prüfen ⏎</translation>
+    </message>
+    <message>
+        <source>✓ Added</source>
+        <translation>✓ Hinzugefügt</translation>
     </message>
 </context>
 <context>
@@ -8483,6 +8586,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Ask</source>
         <translation>Fragen</translation>
+    </message>
+    <message>
+        <source>Back to the exercise</source>
+        <translation>Zurück zur Aufgabe</translation>
     </message>
 </context>
 <context>
@@ -9158,6 +9265,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>Start from logs…</source>
         <translation>Mit Logs beginnen…</translation>
     </message>
+    <message>
+        <source>Practise</source>
+        <translation>Üben</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::WhyPanel</name>
@@ -9192,6 +9303,65 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Entry %1 of %2: %3</source>
         <translation>Eintrag %1 von %2: %3</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::WorksheetDialog</name>
+    <message>
+        <source>The same seed gives the same exercises. Variants are equally hard. The answer key is saved beside the sheet.</source>
+        <translation>Derselbe Seed ergibt dieselben Aufgaben. Varianten sind gleich schwer. Die Lösungen werden neben dem Blatt gespeichert.</translation>
+    </message>
+    <message>
+        <source>Exercises for a class</source>
+        <translation>Aufgaben für einen Kurs</translation>
+    </message>
+    <message>
+        <source>Exercises</source>
+        <translation>Aufgaben</translation>
+    </message>
+    <message>
+        <source>Variants</source>
+        <translation>Varianten</translation>
+    </message>
+    <message>
+        <source>Seed</source>
+        <translation>Seed</translation>
+    </message>
+    <message>
+        <source>PDF, to print</source>
+        <translation>PDF, zum Drucken</translation>
+    </message>
+    <message>
+        <source>Markdown, to edit</source>
+        <translation>Markdown, zum Bearbeiten</translation>
+    </message>
+    <message>
+        <source>Quiz for Moodle</source>
+        <translation>Test für Moodle</translation>
+    </message>
+    <message>
+        <source>JSON, for scripts</source>
+        <translation>JSON, für Skripte</translation>
+    </message>
+    <message>
+        <source>Format</source>
+        <translation>Format</translation>
+    </message>
+    <message>
+        <source>Save…</source>
+        <translation>Speichern…</translation>
+    </message>
+    <message>
+        <source>Writing…</source>
+        <translation>Wird geschrieben…</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Schließen</translation>
+    </message>
+    <message>
+        <source>Saved: %1</source>
+        <translation>Gespeichert: %1</translation>
     </message>
 </context>
 <context>
@@ -11819,6 +11989,102 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>S1 leads term 4. S2 and S3 have different entries after index 1</source>
         <translation>S1 ist Leader in Term 4. S2 und S3 haben hinter Index 1 andere Einträge</translation>
+    </message>
+    <message>
+        <source>Rule off: a leader that leaves does not wait</source>
+        <translation>Regel aus: Ein Leader, der geht, wartet nicht</translation>
+    </message>
+    <message>
+        <source>S1 removes itself and steps down before S2 has that entry. S2 cannot win without the vote of S1, and S1 steps down whenever it wins (§6).</source>
+        <translation>S1 entfernt sich selbst und tritt zurück, bevor S2 diesen Eintrag hat. S2 kann ohne die Stimme von S1 nicht gewinnen, und S1 tritt nach jedem Sieg zurück (§6).</translation>
+    </message>
+    <message>
+        <source>S1 has stored the configuration without itself, and has stepped down</source>
+        <translation>S1 hat die Konfiguration ohne sich selbst gespeichert und ist zurückgetreten</translation>
+    </message>
+    <message>
+        <source>S2 was denied; S1 has won, and has stepped down again</source>
+        <translation>S2 wurde abgelehnt; S1 hat gewonnen und ist wieder zurückgetreten</translation>
+    </message>
+    <message>
+        <source>Rule off: a candidate does not vote for itself</source>
+        <translation>Regel aus: Ein Kandidat stimmt nicht für sich selbst</translation>
+    </message>
+    <message>
+        <source>S3 is down. S1 and S2 are a majority, but each gets only the vote of the other (Candidates 1).</source>
+        <translation>S3 ist ausgefallen. S1 und S2 sind eine Mehrheit, aber jeder bekommt nur die Stimme des anderen (Kandidaten, Regel 1).</translation>
+    </message>
+    <message>
+        <source>Each candidate has got one vote, and needs two</source>
+        <translation>Jeder Kandidat hat eine Stimme bekommen und braucht zwei</translation>
+    </message>
+    <message>
+        <source>Rule off: an old entry blocks all later ones</source>
+        <translation>Regel aus: Ein alter Eintrag blockiert alle späteren</translation>
+    </message>
+    <message>
+        <source>S2 takes over with an entry of term 1 that it does not know to be committed. It stops there, so it never commits its own entry either (§5.4.2).</source>
+        <translation>S2 übernimmt mit einem Eintrag aus Term 1, von dem er nicht weiß, dass er committet ist. Dort bleibt er stehen und committet deshalb auch seinen eigenen Eintrag nie (§5.4.2).</translation>
+    </message>
+    <message>
+        <source>All servers hold x=2, and it is not committed</source>
+        <translation>Alle Server haben x=2, und es ist nicht committet</translation>
+    </message>
+    <message>
+        <source>Rule off: a majority is not enough to commit</source>
+        <translation>Regel aus: Eine Mehrheit genügt nicht zum Committen</translation>
+    </message>
+    <message>
+        <source>S3 is down. S1 and S2 hold the entry, but S1 waits for all three (Leaders 4).</source>
+        <translation>S3 ist ausgefallen. S1 und S2 haben den Eintrag, aber S1 wartet auf alle drei (Leader, Regel 4).</translation>
+    </message>
+    <message>
+        <source>A majority holds x=1, and it is not committed</source>
+        <translation>Eine Mehrheit hat x=1, und es ist nicht committet</translation>
+    </message>
+    <message>
+        <source>Rule off: an equal log gets no vote</source>
+        <translation>Regel aus: Ein gleiches Log bekommt keine Stimme</translation>
+    </message>
+    <message>
+        <source>All logs are the same, so no candidate has a better one. Each server campaigns in vain (§5.4.1).</source>
+        <translation>Alle Logs sind gleich, also hat kein Kandidat ein besseres. Jeder Server kandidiert vergeblich (§5.4.1).</translation>
+    </message>
+    <message>
+        <source>Three elections, and no server has voted for another</source>
+        <translation>Drei Wahlen, und kein Server hat für einen anderen gestimmt</translation>
+    </message>
+    <message>
+        <source>Rule off: only committed entries are written</source>
+        <translation>Regel aus: Nur committete Einträge werden geschrieben</translation>
+    </message>
+    <message>
+        <source>S1 commits an entry that S2 has only in memory. S2 crashes, and then votes for S3, which lacks the entry (Figure 2, persistent state).</source>
+        <translation>S1 committet einen Eintrag, den S2 nur im Speicher hat. S2 stürzt ab und stimmt dann für S3, dem der Eintrag fehlt (Abbildung 2, „Persistenter Zustand“).</translation>
+    </message>
+    <message>
+        <source>S1 has committed x=1; S2 does not know that yet</source>
+        <translation>S1 hat x=1 committet; S2 weiß das noch nicht</translation>
+    </message>
+    <message>
+        <source>S3 leads without the committed entry</source>
+        <translation>S3 führt ohne den committeten Eintrag</translation>
+    </message>
+    <message>
+        <source>Rule off: vote and term are written separately</source>
+        <translation>Regel aus: Stimme und Term werden getrennt geschrieben</translation>
+    </message>
+    <message>
+        <source>S1 leads term 1, hears of term 2, and crashes between the two writes. Back in term 1 without a vote, it helps S3 to win that term, too (Figure 2, persistent state).</source>
+        <translation>S1 führt Term 1, hört von Term 2 und stürzt zwischen den beiden Schreibvorgängen ab. Zurück in Term 1 und ohne Stimme hilft er S3, diesen Term ebenfalls zu gewinnen (Abbildung 2, „Persistenter Zustand“).</translation>
+    </message>
+    <message>
+        <source>S1 has cleared its vote on disk, but has not written term 2</source>
+        <translation>S1 hat seine Stimme auf der Platte gelöscht, aber Term 2 nicht geschrieben</translation>
+    </message>
+    <message>
+        <source>S3 is the second leader of term 1</source>
+        <translation>S3 ist der zweite Leader von Term 1</translation>
     </message>
 </context>
 <context>
@@ -22142,10 +22408,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>erlaubt: einer für alle Server oder einer für jeden</translation>
     </message>
     <message>
-        <source>a table cannot leave entries open</source>
-        <translation>eine Tabelle kann keine Einträge offenlassen</translation>
-    </message>
-    <message>
         <source>Not now: %1 of its %2 voters runs</source>
         <translation>Jetzt nicht: %1 seiner %2 Wähler läuft</translation>
     </message>
@@ -22520,6 +22782,734 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>this is for a single run; lessons and lectures are exported whole</source>
         <translation>das gilt für einen einzelnen Lauf; Lektionen und Vorlesungen werden ganz exportiert</translation>
+    </message>
+    <message>
+        <source>A leader that leaves steps down at once</source>
+        <translation>Ein Leader, der geht, tritt sofort zurück</translation>
+    </message>
+    <message>
+        <source>It does not wait until the configuration without it is committed. If the others need its vote and lack that entry, only it can win, and it steps down each time.</source>
+        <translation>Er wartet nicht, bis die Konfiguration ohne ihn committet ist. Brauchen die anderen seine Stimme und fehlt ihnen dieser Eintrag, kann nur er gewinnen, und er tritt jedes Mal zurück.</translation>
+    </message>
+    <message>
+        <source>It votes only for a better log than its own</source>
+        <translation>Er stimmt nur für ein besseres Log als sein eigenes</translation>
+    </message>
+    <message>
+        <source>A log that is just as up to date gets no vote. When all logs are the same, nobody can win.</source>
+        <translation>Ein ebenso aktuelles Log bekommt keine Stimme. Sind alle Logs gleich, kann niemand gewinnen.</translation>
+    </message>
+    <message>
+        <source>It commits only what all servers hold</source>
+        <translation>Er committet nur, was alle Server haben</translation>
+    </message>
+    <message>
+        <source>A majority is not enough for it. While one server is down, nothing is committed.</source>
+        <translation>Eine Mehrheit genügt ihm nicht. Solange ein Server ausgefallen ist, wird nichts committet.</translation>
+    </message>
+    <message>
+        <source>It does not commit past an entry of an old term</source>
+        <translation>Er committet nicht über einen alten Eintrag hinaus</translation>
+    </message>
+    <message>
+        <source>It goes through its log in order, and stops at the first entry that it may not commit by counting. So it never gets to its own entries.</source>
+        <translation>Er geht sein Log der Reihe nach durch und hält beim ersten Eintrag an, den er nicht durch Zählen committen darf. So kommt er nie zu seinen eigenen Einträgen.</translation>
+    </message>
+    <message>
+        <source>It writes only committed entries to disk</source>
+        <translation>Er schreibt nur committete Einträge auf die Platte</translation>
+    </message>
+    <message>
+        <source>The leader counts a copy that is only in memory. If that follower crashes before it hears of the commit, the copy is gone.</source>
+        <translation>Der Leader zählt eine Kopie, die nur im Speicher liegt. Stürzt dieser Follower ab, bevor er vom Commit hört, ist die Kopie weg.</translation>
+    </message>
+    <message>
+        <source>It writes its vote first, and then its term</source>
+        <translation>Er schreibt erst seine Stimme und dann seinen Term</translation>
+    </message>
+    <message>
+        <source>A new term clears votedFor. After a crash between the two writes, it is in the old term without its vote, and can vote again.</source>
+        <translation>Ein neuer Term löscht votedFor. Nach einem Absturz zwischen den beiden Schreibvorgängen ist er ohne Stimme im alten Term und kann noch einmal stimmen.</translation>
+    </message>
+    <message>
+        <source>A candidate does not vote for itself</source>
+        <translation>Ein Kandidat stimmt nicht für sich selbst</translation>
+    </message>
+    <message>
+        <source>It needs a majority of all servers from the others alone. With one of three servers down, nobody can win.</source>
+        <translation>Er braucht eine Mehrheit aller Server allein von den anderen. Ist einer von drei Servern ausgefallen, kann niemand gewinnen.</translation>
+    </message>
+    <message>
+        <source>%1 (stopped)</source>
+        <translation>%1 (gestoppt)</translation>
+    </message>
+    <message>
+        <source>Raft as in Figure 2, with exactly these %1 servers. Each cell is the term of an entry. All are followers in term %2, and no message is in flight.</source>
+        <translation>Raft wie in Abbildung 2, mit genau diesen %1 Servern. Jede Zelle ist der Term eines Eintrags. Alle sind Follower in Term %2, und keine Nachricht ist unterwegs.</translation>
+    </message>
+    <message>
+        <source>A stopped server stays stopped.</source>
+        <translation>Ein gestoppter Server bleibt gestoppt.</translation>
+    </message>
+    <message>
+        <source>The longest log need not win: voters compare the last terms first.</source>
+        <translation>Das längste Log muss nicht gewinnen: Wähler vergleichen zuerst die letzten Terms.</translation>
+    </message>
+    <message>
+        <source>The highest last term is not enough: with equal last terms, the longer log is more up to date.</source>
+        <translation>Der höchste letzte Term genügt nicht: Bei gleichem letzten Term ist das längere Log aktueller.</translation>
+    </message>
+    <message>
+        <source>A winner need not have the best log, only one that is as up to date as those of a majority.</source>
+        <translation>Ein Sieger braucht nicht das beste Log, nur eines, das so aktuell ist wie die einer Mehrheit.</translation>
+    </message>
+    <message>
+        <source>Which servers could win the next election?</source>
+        <translation>Welche Server könnten die nächste Wahl gewinnen?</translation>
+    </message>
+    <message>
+        <source>A candidate needs %1 votes, its own included.</source>
+        <translation>Ein Kandidat braucht %1 Stimmen, die eigene eingeschlossen.</translation>
+    </message>
+    <message>
+        <source>For S%1: %2.</source>
+        <translation>Für S%1: %2.</translation>
+    </message>
+    <message>
+        <source>For S%1: only %2.</source>
+        <translation>Für S%1: nur %2.</translation>
+    </message>
+    <message>
+        <source>Which entries are safe, so that every future leader will hold them?</source>
+        <translation>Welche Einträge sind sicher, sodass jeder künftige Leader sie haben wird?</translation>
+    </message>
+    <message>
+        <source>From now on, servers may crash and messages may be lost.</source>
+        <translation>Von nun an können Server abstürzen und Nachrichten verloren gehen.</translation>
+    </message>
+    <message>
+        <source>All servers agree up to index %1.</source>
+        <translation>Alle Server stimmen bis Index %1 überein.</translation>
+    </message>
+    <message>
+        <source>%2 hold the same entries up to index %1. They are a majority, and no log without these entries gets enough of their votes.</source>
+        <translation>%2 haben bis Index %1 dieselben Einträge. Sie sind eine Mehrheit, und kein Log ohne diese Einträge bekommt genug ihrer Stimmen.</translation>
+    </message>
+    <message>
+        <source>The entry of term %2 at index %1 is on a majority, and still not safe (Figure 8): S%3 lacks it, and can win with the votes of %4.</source>
+        <translation>Der Eintrag aus Term %2 bei Index %1 liegt auf einer Mehrheit und ist doch nicht sicher (Abbildung 8): S%3 hat ihn nicht und kann mit den Stimmen von %4 gewinnen.</translation>
+    </message>
+    <message>
+        <source>The entry of term %2 at index %1 can be lost: S%3 lacks it, and can win with the votes of %4.</source>
+        <translation>Der Eintrag aus Term %2 bei Index %1 kann verloren gehen: S%3 hat ihn nicht und kann mit den Stimmen von %4 gewinnen.</translation>
+    </message>
+    <message>
+        <source>With an entry, a log loses all that come after it.</source>
+        <translation>Mit einem Eintrag verliert ein Log auch alle folgenden.</translation>
+    </message>
+    <message>
+        <source>there is no exercise “%1”</source>
+        <translation>es gibt keine Aufgabe „%1“</translation>
+    </message>
+    <message>
+        <source>allowed: a kind (%1), a level from 1 to 3 and a number, as in winners-2-17</source>
+        <translation>erlaubt: eine Art (%1), eine Stufe von 1 bis 3 und eine Zahl, wie in winners-2-17</translation>
+    </message>
+    <message>
+        <source>Only the entry at index 1 is safe.</source>
+        <translation>Nur der Eintrag bei Index 1 ist sicher.</translation>
+    </message>
+    <message>
+        <source>The entries %2 at the indexes 1 to %1 are safe.</source>
+        <translation>Die Einträge %2 bei Index 1 bis %1 sind sicher.</translation>
+    </message>
+    <message>
+        <source>Its log is then %1.</source>
+        <translation>Sein Log ist dann %1.</translation>
+    </message>
+    <message>
+        <source>Which entries are safe?</source>
+        <translation>Welche Einträge sind sicher?</translation>
+    </message>
+    <message>
+        <source>What does it answer?</source>
+        <translation>Was antwortet er?</translation>
+    </message>
+    <message>
+        <source>What does this change cost?</source>
+        <translation>Was kostet diese Änderung?</translation>
+    </message>
+    <message>
+        <source>Level 1: easy</source>
+        <translation>Stufe 1: leicht</translation>
+    </message>
+    <message>
+        <source>Level 2: medium</source>
+        <translation>Stufe 2: mittel</translation>
+    </message>
+    <message>
+        <source>Level 3: hard</source>
+        <translation>Stufe 3: schwer</translation>
+    </message>
+    <message>
+        <source>All kinds</source>
+        <translation>Alle Arten</translation>
+    </message>
+    <message>
+        <source>But %1 has term %2 after term %3.</source>
+        <translation>Aber %1 hat Term %2 nach Term %3.</translation>
+    </message>
+    <message>
+        <source>But %1 and %2 agree at index %3, and differ at index %4.</source>
+        <translation>Aber %1 und %2 stimmen bei Index %3 überein und unterscheiden sich bei Index %4.</translation>
+    </message>
+    <message>
+        <source>In term %2, S%1 leads, and ends with the log %3.</source>
+        <translation>In Term %2 führt S%1 und hat am Ende das Log %3.</translation>
+    </message>
+    <message>
+        <source>That log reaches %1 up to index %2.</source>
+        <translation>Dieses Log erreicht %1 bis Index %2.</translation>
+    </message>
+    <message>
+        <source>Could the servers have these logs at the same moment?</source>
+        <translation>Könnten die Server im selben Moment diese Logs haben?</translation>
+    </message>
+    <message>
+        <source>Raft as in Figure 2, with exactly these %1 servers. Each cell is the term of an entry. Servers may have crashed, and messages may have been lost. A leader may send any number of entries, and need not append one.</source>
+        <translation>Raft wie in Abbildung 2, mit genau diesen %1 Servern. Jede Zelle ist der Term eines Eintrags. Server können abgestürzt und Nachrichten verloren gegangen sein. Ein Leader darf beliebig viele Einträge senden und muss keinen anhängen.</translation>
+    </message>
+    <message>
+        <source>Yes, these logs can occur.</source>
+        <translation>Ja, diese Logs können vorkommen.</translation>
+    </message>
+    <message>
+        <source>No, they cannot occur.</source>
+        <translation>Nein, sie können nicht vorkommen.</translation>
+    </message>
+    <message>
+        <source>Mark each row whose server could win.</source>
+        <translation>Markiere jede Zeile, deren Server gewinnen könnte.</translation>
+    </message>
+    <message>
+        <source>Mark each safe entry.</source>
+        <translation>Markiere jeden sicheren Eintrag.</translation>
+    </message>
+    <message>
+        <source>Choose the answer, and mark exactly the entries that S2 holds afterwards.</source>
+        <translation>Wähle die Antwort, und markiere genau die Einträge, die S2 danach hat.</translation>
+    </message>
+    <message>
+        <source>Choose one answer.</source>
+        <translation>Wähle eine Antwort.</translation>
+    </message>
+    <message>
+        <source>✓ Right.</source>
+        <translation>✓ Richtig.</translation>
+    </message>
+    <message>
+        <source>✗ Not quite. The answer:</source>
+        <translation>✗ Nicht ganz. Die Lösung:</translation>
+    </message>
+    <message>
+        <source>%1 of %2 right</source>
+        <translation>%1 von %2 richtig</translation>
+    </message>
+    <message>
+        <source>picked rightly</source>
+        <translation>richtig gewählt</translation>
+    </message>
+    <message>
+        <source>picked wrongly</source>
+        <translation>falsch gewählt</translation>
+    </message>
+    <message>
+        <source>missing in your answer</source>
+        <translation>fehlt in deiner Antwort</translation>
+    </message>
+    <message>
+        <source>The entry of term %2 at index %1 is gone.</source>
+        <translation>Der Eintrag aus Term %2 bei Index %1 ist weg.</translation>
+    </message>
+    <message>
+        <source>Raft gets this far, but not to the log %2 on S%1.</source>
+        <translation>So weit kommt Raft, aber nicht zum Log %2 auf S%1.</translation>
+    </message>
+    <message>
+        <source>Answer:</source>
+        <translation>Antwort:</translation>
+    </message>
+    <message>
+        <source>The log of %1 has term %4 at index %3, as the message demands. No entry conflicts, so %1 appends those that it lacks.</source>
+        <translation>Das Log von %1 hat Term %4 bei Index %3, wie die Nachricht verlangt. Kein Eintrag widerspricht, also hängt %1 die fehlenden an.</translation>
+    </message>
+    <message>
+        <source>The log of %1 has term %4 at index %3, as the message demands. Its entry at index %5 conflicts, so %1 deletes that entry and all after it, and appends the new ones.</source>
+        <translation>Das Log von %1 hat Term %4 bei Index %3, wie die Nachricht verlangt. Sein Eintrag bei Index %5 widerspricht, also löscht %1 ihn und alle folgenden und hängt die neuen an.</translation>
+    </message>
+    <message>
+        <source>The log of %1 has term %4 at index %3, as the message demands. Only a conflict deletes entries, and the message has none, so the rest of the log stays.</source>
+        <translation>Das Log von %1 hat Term %4 bei Index %3, wie die Nachricht verlangt. Nur ein Widerspruch löscht Einträge, und die Nachricht enthält keinen, also bleibt der Rest des Logs.</translation>
+    </message>
+    <message>
+        <source>The log of %2 is shorter, but it ends with the higher term, so it is more up to date. %1 has not voted in the new term yet.</source>
+        <translation>Das Log von %2 ist kürzer, endet aber mit dem höheren Term und ist deshalb aktueller. %1 hat im neuen Term noch nicht gestimmt.</translation>
+    </message>
+    <message>
+        <source>The log of %1 has no entry at index %3. A refusal changes no entry.</source>
+        <translation>Das Log von %1 hat keinen Eintrag bei Index %3. Eine Ablehnung ändert keinen Eintrag.</translation>
+    </message>
+    <message>
+        <source>The log of %1 is long enough, but its entry at index %3 is not of term %4. A refusal changes no entry.</source>
+        <translation>Das Log von %1 ist lang genug, aber sein Eintrag bei Index %3 ist nicht aus Term %4. Eine Ablehnung ändert keinen Eintrag.</translation>
+    </message>
+    <message>
+        <source>The logs would fit, but the message has an older term than %1. That alone decides.</source>
+        <translation>Die Logs würden passen, aber die Nachricht hat einen älteren Term als %1. Das allein entscheidet.</translation>
+    </message>
+    <message>
+        <source>The log of %2 is longer, but it ends with the lower term, so it is less up to date.</source>
+        <translation>Das Log von %2 ist länger, endet aber mit dem niedrigeren Term und ist deshalb weniger aktuell.</translation>
+    </message>
+    <message>
+        <source>The log of %2 is up to date enough, but %1 has already voted for a different server in this term.</source>
+        <translation>Das Log von %2 ist aktuell genug, aber %1 hat in diesem Term schon für einen anderen Server gestimmt.</translation>
+    </message>
+    <message>
+        <source>In the message</source>
+        <translation>In der Nachricht</translation>
+    </message>
+    <message>
+        <source>S1 sends it AppendEntries with term %1, prevLogIndex %2, prevLogTerm %3 and the entries [%4].</source>
+        <translation>S1 sendet ihm AppendEntries mit Term %1, prevLogIndex %2, prevLogTerm %3 und den Einträgen [%4].</translation>
+    </message>
+    <message>
+        <source>S2 accepts the message.</source>
+        <translation>S2 nimmt die Nachricht an.</translation>
+    </message>
+    <message>
+        <source>S2 refuses the message.</source>
+        <translation>S2 lehnt die Nachricht ab.</translation>
+    </message>
+    <message>
+        <source>S1 sends it RequestVote with term %1, lastLogIndex %2 and lastLogTerm %3.</source>
+        <translation>S1 sendet ihm RequestVote mit Term %1, lastLogIndex %2 und lastLogTerm %3.</translation>
+    </message>
+    <message>
+        <source>S2 grants its vote.</source>
+        <translation>S2 gibt seine Stimme.</translation>
+    </message>
+    <message>
+        <source>S2 denies its vote.</source>
+        <translation>S2 verweigert seine Stimme.</translation>
+    </message>
+    <message>
+        <source>S2 is a follower in term %1, and has voted for S3 in that term.</source>
+        <translation>S2 ist Follower in Term %1 und hat in diesem Term für S3 gestimmt.</translation>
+    </message>
+    <message>
+        <source>S2 is a follower in term %1.</source>
+        <translation>S2 ist Follower in Term %1.</translation>
+    </message>
+    <message>
+        <source>What does S2 answer, and what is its log then?</source>
+        <translation>Was antwortet S2, und wie sieht sein Log dann aus?</translation>
+    </message>
+    <message>
+        <source>Raft as in Figure 2. Entries are written as their terms. The message may have been delayed.</source>
+        <translation>Raft wie in Abbildung 2. Einträge sind als ihre Terms geschrieben. Die Nachricht kann verspätet sein.</translation>
+    </message>
+    <message>
+        <source>A server may vote for several candidates in one term.</source>
+        <translation>Ein Server darf in einem Term für mehrere Kandidaten stimmen.</translation>
+    </message>
+    <message>
+        <source>A server keeps votedFor only in memory.</source>
+        <translation>Ein Server hält votedFor nur im Speicher.</translation>
+    </message>
+    <message>
+        <source>A voter does not look at the candidate&apos;s log.</source>
+        <translation>Ein Wähler sieht sich das Log des Kandidaten nicht an.</translation>
+    </message>
+    <message>
+        <source>A server applies each entry as soon as it is in its log.</source>
+        <translation>Ein Server wendet jeden Eintrag an, sobald dieser in seinem Log steht.</translation>
+    </message>
+    <message>
+        <source>A log counts as up to date enough if it is at least as long as the voter&apos;s.</source>
+        <translation>Ein Log gilt als aktuell genug, wenn es mindestens so lang ist wie das des Wählers.</translation>
+    </message>
+    <message>
+        <source>A follower checks that it has an entry at prevLogIndex, but ignores prevLogTerm.</source>
+        <translation>Ein Follower prüft, dass er bei prevLogIndex einen Eintrag hat, ignoriert aber prevLogTerm.</translation>
+    </message>
+    <message>
+        <source>A voter compares only the last terms of the logs.</source>
+        <translation>Ein Wähler vergleicht nur die letzten Terms der Logs.</translation>
+    </message>
+    <message>
+        <source>A leader commits every entry that a majority holds, whatever its term.</source>
+        <translation>Ein Leader committet jeden Eintrag, den eine Mehrheit hat, gleich aus welchem Term.</translation>
+    </message>
+    <message>
+        <source>A follower acknowledges entries while it is still writing them to disk.</source>
+        <translation>Ein Follower bestätigt Einträge, während er sie noch auf die Platte schreibt.</translation>
+    </message>
+    <message>
+        <source>A follower accepts AppendEntries of an older term, if the logs fit.</source>
+        <translation>Ein Follower nimmt AppendEntries eines älteren Terms an, wenn die Logs passen.</translation>
+    </message>
+    <message>
+        <source>A follower clears votedFor whenever it hears from the leader of its term.</source>
+        <translation>Ein Follower löscht votedFor, sooft er vom Leader seines Terms hört.</translation>
+    </message>
+    <message>
+        <source>A follower that accepts AppendEntries deletes all entries after those of the message.</source>
+        <translation>Ein Follower, der AppendEntries annimmt, löscht alle Einträge nach denen der Nachricht.</translation>
+    </message>
+    <message>
+        <source>A server writes an entry to disk only when it knows that the entry is committed.</source>
+        <translation>Ein Server schreibt einen Eintrag erst auf die Platte, wenn er weiß, dass dieser committet ist.</translation>
+    </message>
+    <message>
+        <source>A server stores votedFor and then currentTerm, in two separate writes.</source>
+        <translation>Ein Server speichert votedFor und dann currentTerm, in zwei getrennten Schreibvorgängen.</translation>
+    </message>
+    <message>
+        <source>A follower that accepts AppendEntries raises commitIndex to leaderCommit, but at most to the end of its log.</source>
+        <translation>Ein Follower, der AppendEntries annimmt, hebt commitIndex auf leaderCommit, aber höchstens bis zum Ende seines Logs.</translation>
+    </message>
+    <message>
+        <source>A leader commits an entry only when all servers hold it.</source>
+        <translation>Ein Leader committet einen Eintrag erst, wenn alle Server ihn haben.</translation>
+    </message>
+    <message>
+        <source>A server votes for another only if that one&apos;s log is strictly more up to date than its own.</source>
+        <translation>Ein Server stimmt nur dann für einen anderen, wenn dessen Log echt aktueller ist als sein eigenes.</translation>
+    </message>
+    <message>
+        <source>A candidate does not vote for itself, but still needs the votes of a majority of all servers.</source>
+        <translation>Ein Kandidat stimmt nicht für sich selbst, braucht aber weiter die Stimmen einer Mehrheit aller Server.</translation>
+    </message>
+    <message>
+        <source>After a refusal, a leader tries again with the same nextIndex.</source>
+        <translation>Nach einer Ablehnung versucht es ein Leader mit demselben nextIndex noch einmal.</translation>
+    </message>
+    <message>
+        <source>A leader raises commitIndex entry by entry, and stops at the first entry of an older term.</source>
+        <translation>Ein Leader hebt commitIndex Eintrag für Eintrag und hält beim ersten Eintrag eines älteren Terms an.</translation>
+    </message>
+    <message>
+        <source>A candidate sends its commitIndex as lastLogIndex.</source>
+        <translation>Ein Kandidat sendet seinen commitIndex als lastLogIndex.</translation>
+    </message>
+    <message>
+        <source>A leader that removes itself (§6) steps down whenever its latest configuration lacks it, committed or not.</source>
+        <translation>Ein Leader, der sich selbst entfernt (§6), tritt zurück, sooft er in seiner neuesten Konfiguration fehlt, ob sie committet ist oder nicht.</translation>
+    </message>
+    <message>
+        <source>A leader that hands over to a successor takes no commands until that one has taken over.</source>
+        <translation>Ein Leader, der an einen Nachfolger übergibt, nimmt keine Befehle an, bis dieser übernommen hat.</translation>
+    </message>
+    <message>
+        <source>A new leader at once appends an entry without a command.</source>
+        <translation>Ein neuer Leader hängt sofort einen Eintrag ohne Befehl an.</translation>
+    </message>
+    <message>
+        <source>That is an ordinary entry of its term, as if a client had sent one. It only lets older entries be committed sooner (§8).</source>
+        <translation>Das ist ein gewöhnlicher Eintrag seines Terms, als hätte ein Client einen gesendet. Ältere Einträge werden dadurch nur früher committet (§8).</translation>
+    </message>
+    <message>
+        <source>After a refusal, a leader lowers nextIndex by a whole term of entries instead of by one.</source>
+        <translation>Nach einer Ablehnung senkt ein Leader nextIndex um die Einträge eines ganzen Terms statt um eins.</translation>
+    </message>
+    <message>
+        <source>nextIndex is only a guess. The follower still checks each message, and keeps the entries that it already has (§5.3).</source>
+        <translation>nextIndex ist nur eine Vermutung. Der Follower prüft weiter jede Nachricht und behält die Einträge, die er schon hat (§5.3).</translation>
+    </message>
+    <message>
+        <source>A server writes several entries to disk in one go, and acknowledges them afterwards.</source>
+        <translation>Ein Server schreibt mehrere Einträge auf einmal auf die Platte und bestätigt sie danach.</translation>
+    </message>
+    <message>
+        <source>No copy is counted before it is on disk. To the others, this looks like a slower network.</source>
+        <translation>Keine Kopie wird gezählt, bevor sie auf der Platte ist. Für die anderen sieht das aus wie ein langsameres Netz.</translation>
+    </message>
+    <message>
+        <source>A leader steps down if it has not heard from a majority for an election timeout.</source>
+        <translation>Ein Leader tritt zurück, wenn er einen Wahl-Timeout lang von keiner Mehrheit gehört hat.</translation>
+    </message>
+    <message>
+        <source>Stepping down is no worse than a crash, and a leader with a connected majority never has to.</source>
+        <translation>Ein Rücktritt ist nicht schlimmer als ein Absturz, und ein Leader mit verbundener Mehrheit muss nie zurücktreten.</translation>
+    </message>
+    <message>
+        <source>A leader sends further entries before the earlier ones are acknowledged, and goes back after a refusal.</source>
+        <translation>Ein Leader sendet weitere Einträge, bevor die früheren bestätigt sind, und geht nach einer Ablehnung zurück.</translation>
+    </message>
+    <message>
+        <source>The follower checks prevLogIndex and prevLogTerm of each message, and matchIndex rises only with its answers.</source>
+        <translation>Der Follower prüft prevLogIndex und prevLogTerm jeder Nachricht, und matchIndex steigt nur mit seinen Antworten.</translation>
+    </message>
+    <message>
+        <source>A server begins an election only after a majority has said that it would vote for it.</source>
+        <translation>Ein Server beginnt eine Wahl erst, wenn eine Mehrheit gesagt hat, dass sie für ihn stimmen würde.</translation>
+    </message>
+    <message>
+        <source>The election itself is unchanged. Without a leader, the most up-to-date server of a connected majority gets that yes.</source>
+        <translation>Die Wahl selbst bleibt unverändert. Ohne Leader bekommt der aktuellste Server einer verbundenen Mehrheit dieses Ja.</translation>
+    </message>
+    <message>
+        <source>A leader sends an entry before its own disk has it, and counts its own copy only afterwards.</source>
+        <translation>Ein Leader sendet einen Eintrag, bevor seine eigene Platte ihn hat, und zählt seine eigene Kopie erst danach.</translation>
+    </message>
+    <message>
+        <source>A committed entry is still on the disks of a majority. The leader need not be among them, and after a crash it cannot lead the same term again.</source>
+        <translation>Ein committeter Eintrag liegt weiter auf den Platten einer Mehrheit. Der Leader muss nicht dazugehören, und nach einem Absturz kann er denselben Term nicht wieder führen.</translation>
+    </message>
+    <message>
+        <source>A server ignores RequestVote for the shortest election timeout after it has heard from a leader.</source>
+        <translation>Ein Server ignoriert RequestVote für den kürzesten Wahl-Timeout, nachdem er von einem Leader gehört hat.</translation>
+    </message>
+    <message>
+        <source>An ignored message is like a lost one. Once the leader is gone, that time passes, and votes are given again (§6).</source>
+        <translation>Eine ignorierte Nachricht ist wie eine verlorene. Ist der Leader weg, vergeht diese Zeit, und es gibt wieder Stimmen (§6).</translation>
+    </message>
+    <message>
+        <source>That can break %1.</source>
+        <translation>Das kann %1 verletzen.</translation>
+    </message>
+    <message>
+        <source>No promise breaks: the change only keeps servers from taking steps that Raft allows.</source>
+        <translation>Kein Versprechen bricht: Die Änderung hält Server nur von Schritten ab, die Raft erlaubt.</translation>
+    </message>
+    <message>
+        <source>All servers make this one change to Raft, in a cluster of any size. Servers may crash, and messages may be lost, late or duplicated. Choose the worst that can happen.</source>
+        <translation>Alle Server ändern Raft in diesem einen Punkt, in einem Cluster beliebiger Größe. Server können abstürzen, Nachrichten verloren gehen, sich verspäten oder doppelt ankommen. Wähle das Schlimmste, was passieren kann.</translation>
+    </message>
+    <message>
+        <source>Unsafe: a property of Figure 3 can break.</source>
+        <translation>Unsicher: Eine Eigenschaft aus Abbildung 3 kann verletzt werden.</translation>
+    </message>
+    <message>
+        <source>Stuck: it is safe, but a connected majority may never commit again.</source>
+        <translation>Stillstand: Es ist sicher, aber eine verbundene Mehrheit committet vielleicht nie wieder.</translation>
+    </message>
+    <message>
+        <source>Harmless: it is safe, and a connected majority goes on.</source>
+        <translation>Harmlos: Es ist sicher, und eine verbundene Mehrheit kommt weiter.</translation>
+    </message>
+    <message>
+        <source>no term after %1</source>
+        <translation>kein Term nach %1</translation>
+    </message>
+    <message>
+        <source>allowed: from the table&apos;s highest term, %1, to %2</source>
+        <translation>erlaubt: vom höchsten Term der Tabelle, %1, bis %2</translation>
+    </message>
+    <message>
+        <source>this needs whole logs</source>
+        <translation>das braucht vollständige Logs</translation>
+    </message>
+    <message>
+        <source>allowed: * in the rows of followers, without a commit mark or a currentTerm for each</source>
+        <translation>erlaubt: * in den Zeilen von Followern, ohne Commit-Marke und ohne eigenen currentTerm für jeden</translation>
+    </message>
+    <message>
+        <source>%1 cells are open</source>
+        <translation>%1 Zellen sind offen</translation>
+    </message>
+    <message>
+        <source>No: no term up to %1 fits</source>
+        <translation>Nein: Kein Term bis %1 passt</translation>
+    </message>
+    <message>
+        <source>Yes, with %1</source>
+        <translation>Ja, mit %1</translation>
+    </message>
+    <message>
+        <source>Each open cell was tried with the terms up to %1.</source>
+        <translation>Jede offene Zelle wurde mit den Terms bis %1 probiert.</translation>
+    </message>
+    <message>
+        <source>Later terms may have begun, unless you add “no term after”.</source>
+        <translation>Spätere Terms können begonnen haben, außer du ergänzt „kein Term nach“.</translation>
+    </message>
+    <message>
+        <source>Not every combination need fit.</source>
+        <translation>Nicht jede Kombination muss passen.</translation>
+    </message>
+    <message>
+        <source>The search gave up on some terms, which may fit, too.</source>
+        <translation>Bei einigen Terms hat die Suche aufgegeben; auch sie könnten passen.</translation>
+    </message>
+    <message>
+        <source>a search does not know “%1”</source>
+        <translation>eine Suche kennt „%1“ nicht</translation>
+    </message>
+    <message>
+        <source>the expression is neither true nor false</source>
+        <translation>der Ausdruck ist weder wahr noch falsch</translation>
+    </message>
+    <message>
+        <source>the expression counts %1 things</source>
+        <translation>der Ausdruck zählt %1 Dinge</translation>
+    </message>
+    <message>
+        <source>Who could win term %1?</source>
+        <translation>Wer könnte Term %1 gewinnen?</translation>
+    </message>
+    <message>
+        <source>Could %1 win term %2?</source>
+        <translation>Könnte %1 Term %2 gewinnen?</translation>
+    </message>
+    <message>
+        <source>Yes: it has won</source>
+        <translation>Ja: Er hat gewonnen</translation>
+    </message>
+    <message>
+        <source>%1 is not a candidate of term %2, and its next election has a later term.</source>
+        <translation>%1 ist kein Kandidat von Term %2, und seine nächste Wahl hat einen späteren Term.</translation>
+    </message>
+    <message>
+        <source>%1 has no majority without %3. Each of them has given its vote of term %2 away, is in a later term, or has a more up-to-date log.</source>
+        <translation>%1 hat ohne %3 keine Mehrheit. Jeder davon hat seine Stimme in Term %2 vergeben, ist in einem späteren Term oder hat ein aktuelleres Log.</translation>
+    </message>
+    <message>
+        <source>Whichever leaders come first, no server can win an election without this entry.</source>
+        <translation>Welche Leader auch zuerst kommen: Kein Server kann ohne diesen Eintrag eine Wahl gewinnen.</translation>
+    </message>
+    <message>
+        <source>Whichever leaders come first, no server can win an election while it holds this entry.</source>
+        <translation>Welche Leader auch zuerst kommen: Kein Server kann eine Wahl gewinnen, solange er diesen Eintrag hat.</translation>
+    </message>
+    <message>
+        <source>There is no answer now, so it is not known since when.</source>
+        <translation>Es gibt jetzt keine Antwort, also ist auch unbekannt, seit wann.</translation>
+    </message>
+    <message>
+        <source>Since the start of the run.</source>
+        <translation>Seit dem Beginn des Laufs.</translation>
+    </message>
+    <message>
+        <source>Since event %1, at %2 s.</source>
+        <translation>Seit Ereignis %1, bei %2 s.</translation>
+    </message>
+    <message>
+        <source>At least since event %1, at %2 s; the answer before that is unknown.</source>
+        <translation>Mindestens seit Ereignis %1, bei %2 s; die Antwort davor ist unbekannt.</translation>
+    </message>
+    <message>
+        <source>%1 campaigns in term %3, and gets too few votes.</source>
+        <translation>%1 kandidiert in Term %3 und bekommt zu wenige Stimmen.</translation>
+    </message>
+    <message>
+        <source>%1 replicates its log, and commits it up to index %2.</source>
+        <translation>%1 repliziert sein Log und committet es bis Index %2.</translation>
+    </message>
+    <message>
+        <source>From now on, timers run and no message is lost.</source>
+        <translation>Von nun an laufen die Timer, und keine Nachricht geht verloren.</translation>
+    </message>
+    <message>
+        <source>From now on, timers run, and no message is lost among %1. Stopped: %2.</source>
+        <translation>Von nun an laufen die Timer, und zwischen %1 geht keine Nachricht verloren. Gestoppt: %2.</translation>
+    </message>
+    <message>
+        <source>%1 are a majority, but have committed no new command in %3 election timeouts.</source>
+        <translation>%1 sind eine Mehrheit, haben aber in %3 Wahl-Timeouts keinen neuen Befehl committet.</translation>
+    </message>
+    <message>
+        <source>The leader begins to remove %1; its messages are lost.</source>
+        <translation>Der Leader beginnt, %1 zu entfernen; seine Nachrichten gehen verloren.</translation>
+    </message>
+    <message>
+        <source>The leader begins a transfer to %1; its messages are lost.</source>
+        <translation>Der Leader beginnt eine Übergabe an %1; seine Nachrichten gehen verloren.</translation>
+    </message>
+    <message>
+        <source>A connected majority went on committing in each case that was tried: %1, after up to %2 large steps such as elections, commands and crashes.</source>
+        <translation>Eine verbundene Mehrheit hat in jedem probierten Fall weiter committet: %1, nach bis zu %2 großen Schritten wie Wahlen, Befehlen und Abstürzen.</translation>
+    </message>
+    <message>
+        <source>Kind of exercise</source>
+        <translation>Art der Aufgabe</translation>
+    </message>
+    <message>
+        <source>Level</source>
+        <translation>Stufe</translation>
+    </message>
+    <message>
+        <source>index %1, term %2</source>
+        <translation>Index %1, Term %2</translation>
+    </message>
+    <message>
+        <source>Index</source>
+        <translation>Index</translation>
+    </message>
+    <message>
+        <source>Name:</source>
+        <translation>Name:</translation>
+    </message>
+    <message>
+        <source>Safe entries (index and term):</source>
+        <translation>Sichere Einträge (Index und Term):</translation>
+    </message>
+    <message>
+        <source>Log afterwards:</source>
+        <translation>Log danach:</translation>
+    </message>
+    <message>
+        <source>Reason:</source>
+        <translation>Begründung:</translation>
+    </message>
+    <message>
+        <source>Exercise %1</source>
+        <translation>Aufgabe %1</translation>
+    </message>
+    <message>
+        <source>%1: answer key</source>
+        <translation>%1: Lösungen</translation>
+    </message>
+    <message>
+        <source>Exercises on Raft</source>
+        <translation>Aufgaben zu Raft</translation>
+    </message>
+    <message>
+        <source>Exercises on Raft, variant %1</source>
+        <translation>Aufgaben zu Raft, Variante %1</translation>
+    </message>
+    <message>
+        <source>exercises cannot be written in this format</source>
+        <translation>Aufgaben lassen sich in diesem Format nicht schreiben</translation>
+    </message>
+    <message>
+        <source>the key needs a file of its own</source>
+        <translation>die Lösungen brauchen eine eigene Datei</translation>
+    </message>
+    <message>
+        <source>Practise</source>
+        <translation>Üben</translation>
+    </message>
+    <message>
+        <source>Check</source>
+        <translation>Prüfen</translation>
+    </message>
+    <message>
+        <source>Skip</source>
+        <translation>Überspringen</translation>
+    </message>
+    <message>
+        <source>Next exercise</source>
+        <translation>Nächste Aufgabe</translation>
+    </message>
+    <message>
+        <source>Back to the exercise</source>
+        <translation>Zurück zur Aufgabe</translation>
+    </message>
+    <message>
+        <source>Link copied. It opens this exercise.</source>
+        <translation>Link kopiert. Er öffnet diese Aufgabe.</translation>
     </message>
 </context>
 </TS>

@@ -4387,6 +4387,10 @@ Scenario: %3
         <source>Search again</source>
         <translation>重新搜索</translation>
     </message>
+    <message>
+        <source>Since when?</source>
+        <translation>从何时起？</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::BoardPage</name>
@@ -4494,6 +4498,14 @@ Scenario: %3
         <source>✓ Added</source>
         <translation>✓ 已添加</translation>
     </message>
+    <message>
+        <source>No term after</source>
+        <translation>任期不超过</translation>
+    </message>
+    <message>
+        <source>Any later terms</source>
+        <translation>任期不限</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::BoardView</name>
@@ -4504,10 +4516,6 @@ Scenario: %3
     <message>
         <source>marked</source>
         <translation>已标记</translation>
-    </message>
-    <message>
-        <source>Type a term, then Space for the next cell and Enter for the next row; or paste lines such as “S1: 1 1 2”. L makes the leader, S stops a server, C commits up to here.</source>
-        <translation>输入任期，按空格键进入下一格，按回车键进入下一行；也可以粘贴“S1: 1 1 2”这样的行。L 设为领导者，S 停止服务器，C 提交到此处。</translation>
     </message>
     <message>
         <source>empty</source>
@@ -4544,6 +4552,26 @@ Scenario: %3
     <message>
         <source>Paste</source>
         <translation>粘贴</translation>
+    </message>
+    <message>
+        <source>S%1 led term %2</source>
+        <translation>S%1 领导过任期 %2</translation>
+    </message>
+    <message>
+        <source>Type a term, then Space for the next cell and Enter for the next row; or paste lines such as “S1: 1 1 2”. L makes the leader, S stops a server, C commits up to here. ? asks which terms fit, and * leaves the rest of a row unknown.</source>
+        <translation>输入任期，按空格到下一格，按 Enter 到下一行；也可以粘贴“S1: 1 1 2”这样的行。L 设为领导者，S 停止服务器，C 提交到此处。输入问号可询问哪些任期合适，输入 * 表示该行其余部分未知。</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>The rest of this row is unknown</source>
+        <translation>该行其余部分未知</translation>
+    </message>
+    <message>
+        <source>Terms that S%1 led</source>
+        <translation>S%1 领导过的任期</translation>
     </message>
 </context>
 <context>
@@ -4713,10 +4741,6 @@ Scenario: %3
         <translation>寻找最短的灾难</translation>
     </message>
     <message>
-        <source>Searches for the shortest run in which this mistake breaks a promise</source>
-        <translation>搜索因这个错误而违反保证的最短运行</translation>
-    </message>
-    <message>
         <source>Leave it out from now on</source>
         <translation>从现在起省去</translation>
     </message>
@@ -4761,6 +4785,10 @@ Scenario: %3
     <message>
         <source>%1 only</source>
         <translation>仅 %1</translation>
+    </message>
+    <message>
+        <source>Searches for the shortest run in which this mistake breaks a promise, or stops all progress</source>
+        <translation>搜索这个错误违反保证或使集群停滞的最短运行</translation>
     </message>
 </context>
 <context>
@@ -5221,10 +5249,6 @@ Scenario: %3
         <translation>原样的 Raft</translation>
     </message>
     <message>
-        <source>This mistake breaks none of Raft&apos;s promises. It only costs progress.</source>
-        <translation>这个错误不违反 Raft 的任何保证，只会妨碍进展。</translation>
-    </message>
-    <message>
         <source>This cluster cannot be searched: %1</source>
         <translation>无法搜索这个集群：%1</translation>
     </message>
@@ -5320,6 +5344,14 @@ Scenario: %3
         <source>%1 in %2</source>
         <translation>%1，用时 %2</translation>
     </message>
+    <message>
+        <source>Stuck: a connected majority gets nowhere.</source>
+        <translation>停滞：连通的多数派毫无进展。</translation>
+    </message>
+    <message>
+        <source>Nothing was found within these limits.</source>
+        <translation>在这些限制内没有发现问题。</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::DisasterView</name>
@@ -5376,10 +5408,6 @@ Scenario: %3
         <translation>请在所有规则的列表中选择一个错误。</translation>
     </message>
     <message>
-        <source>There is no disaster to search for; a scenario shows what it costs.</source>
-        <translation>没有可搜索的灾难；有一个场景展示了它的代价。</translation>
-    </message>
-    <message>
         <source>A run appears here as soon as one is known.</source>
         <translation>一旦找到运行，就会显示在这里。</translation>
     </message>
@@ -5398,6 +5426,18 @@ Scenario: %3
     <message>
         <source>It leads to the last situation that the search has visited.</source>
         <translation>它通向搜索最后访问的局面。</translation>
+    </message>
+    <message>
+        <source>The search has found no stall; a scenario shows what this mistake costs.</source>
+        <translation>搜索没有发现停滞；有一个场景展示这个错误的代价。</translation>
+    </message>
+    <message>
+        <source>Stuck</source>
+        <translation>停滞</translation>
+    </message>
+    <message>
+        <source>This mistake breaks none of Raft&apos;s promises. It only costs progress.</source>
+        <translation>这个错误不违反 Raft 的任何保证，只影响进展。</translation>
     </message>
 </context>
 <context>
@@ -6862,6 +6902,10 @@ Click to go to the event that wrote it.</source>
         <source>Next lesson</source>
         <translation>下一课</translation>
     </message>
+    <message>
+        <source>Practise</source>
+        <translation>练习</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::LessonPlayer</name>
@@ -7778,6 +7822,14 @@ Click to go to the event that wrote it.</source>
         <source>Lecture</source>
         <translation>讲义</translation>
     </message>
+    <message>
+        <source>Practise</source>
+        <translation>练习</translation>
+    </message>
+    <message>
+        <source>Exercises for a class…</source>
+        <translation>为班级出题…</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::ManualWindow</name>
@@ -7893,6 +7945,10 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Which entries are safe?</source>
         <translation>哪些条目是安全的？</translation>
+    </message>
+    <message>
+        <source>In a given term</source>
+        <translation>在指定任期</translation>
     </message>
 </context>
 <context>
@@ -8076,6 +8132,53 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>No interesting event ahead: only heartbeats, or nothing at all.</source>
         <translation>之后没有重要事件：只有心跳，或者什么都没有。</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::PracticePage</name>
+    <message>
+        <source>Practise</source>
+        <translation>练习</translation>
+    </message>
+    <message>
+        <source>Name of the exercise</source>
+        <translation>练习的名称</translation>
+    </message>
+    <message>
+        <source>This name gives the same exercise everywhere. Type another one, or paste a link.</source>
+        <translation>这个名称在任何地方都对应同一道练习。可以输入其他名称，或粘贴链接。</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Exercises for a class…</source>
+        <translation>为班级出题…</translation>
+    </message>
+    <message>
+        <source>Skip</source>
+        <translation>跳过</translation>
+    </message>
+    <message>
+        <source>Show me</source>
+        <translation>演示给我看</translation>
+    </message>
+    <message>
+        <source>Add to lecture</source>
+        <translation>添加到讲义</translation>
+    </message>
+    <message>
+        <source>Next exercise ⏎</source>
+        <translation>下一题 ⏎</translation>
+    </message>
+    <message>
+        <source>Check ⏎</source>
+        <translation>检查 ⏎</translation>
+    </message>
+    <message>
+        <source>✓ Added</source>
+        <translation>✓ 已添加</translation>
     </message>
 </context>
 <context>
@@ -8460,6 +8563,10 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Ask</source>
         <translation>提问</translation>
+    </message>
+    <message>
+        <source>Back to the exercise</source>
+        <translation>返回练习</translation>
     </message>
 </context>
 <context>
@@ -9128,6 +9235,10 @@ Click to go to the event that wrote it.</source>
         <source>Start from logs…</source>
         <translation>从日志开始…</translation>
     </message>
+    <message>
+        <source>Practise</source>
+        <translation>练习</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::WhyPanel</name>
@@ -9162,6 +9273,65 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>→ leads to %1, at %2</source>
         <translation>→ 导致：%1（%2）</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::WorksheetDialog</name>
+    <message>
+        <source>The same seed gives the same exercises. Variants are equally hard. The answer key is saved beside the sheet.</source>
+        <translation>相同的种子生成相同的练习。各卷难度相同。答案保存在试卷旁边。</translation>
+    </message>
+    <message>
+        <source>Exercises for a class</source>
+        <translation>为班级出题</translation>
+    </message>
+    <message>
+        <source>Exercises</source>
+        <translation>题数</translation>
+    </message>
+    <message>
+        <source>Variants</source>
+        <translation>卷数</translation>
+    </message>
+    <message>
+        <source>Seed</source>
+        <translation>种子</translation>
+    </message>
+    <message>
+        <source>PDF, to print</source>
+        <translation>PDF，用于打印</translation>
+    </message>
+    <message>
+        <source>Markdown, to edit</source>
+        <translation>Markdown，用于编辑</translation>
+    </message>
+    <message>
+        <source>Quiz for Moodle</source>
+        <translation>Moodle 测验</translation>
+    </message>
+    <message>
+        <source>JSON, for scripts</source>
+        <translation>JSON，用于脚本</translation>
+    </message>
+    <message>
+        <source>Format</source>
+        <translation>格式</translation>
+    </message>
+    <message>
+        <source>Save…</source>
+        <translation>保存…</translation>
+    </message>
+    <message>
+        <source>Writing…</source>
+        <translation>正在写入…</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Saved: %1</source>
+        <translation>已保存：%1</translation>
     </message>
 </context>
 <context>
@@ -11789,6 +11959,102 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>S1 leads term 4. S2 and S3 have different entries after index 1</source>
         <translation>S1 是任期 4 的领导者。S2 和 S3 在索引 1 之后的条目与它不同</translation>
+    </message>
+    <message>
+        <source>Rule off: a leader that leaves does not wait</source>
+        <translation>省去规则：要离开的领导者不等待</translation>
+    </message>
+    <message>
+        <source>S1 removes itself and steps down before S2 has that entry. S2 cannot win without the vote of S1, and S1 steps down whenever it wins (§6).</source>
+        <translation>S1 移除自己，在 S2 收到该条目之前就退位。没有 S1 的票，S2 无法获胜，而 S1 每次获胜都会退位（§6）。</translation>
+    </message>
+    <message>
+        <source>S1 has stored the configuration without itself, and has stepped down</source>
+        <translation>S1 保存了不含自己的配置，并已退位</translation>
+    </message>
+    <message>
+        <source>S2 was denied; S1 has won, and has stepped down again</source>
+        <translation>S2 被拒绝；S1 获胜后再次退位</translation>
+    </message>
+    <message>
+        <source>Rule off: a candidate does not vote for itself</source>
+        <translation>省去规则：候选人不投票给自己</translation>
+    </message>
+    <message>
+        <source>S3 is down. S1 and S2 are a majority, but each gets only the vote of the other (Candidates 1).</source>
+        <translation>S3 已停机。S1 和 S2 构成多数派，但各自只能得到对方的一票（候选人 1）。</translation>
+    </message>
+    <message>
+        <source>Each candidate has got one vote, and needs two</source>
+        <translation>每个候选人得到一票，却需要两票</translation>
+    </message>
+    <message>
+        <source>Rule off: an old entry blocks all later ones</source>
+        <translation>省去规则：旧条目挡住后面所有条目</translation>
+    </message>
+    <message>
+        <source>S2 takes over with an entry of term 1 that it does not know to be committed. It stops there, so it never commits its own entry either (§5.4.2).</source>
+        <translation>S2 接任时有一个任期 1 的条目，但不知道它已提交。S2 停在那里，因此也永远不会提交自己的条目（§5.4.2）。</translation>
+    </message>
+    <message>
+        <source>All servers hold x=2, and it is not committed</source>
+        <translation>所有服务器都有 x=2，但它没有提交</translation>
+    </message>
+    <message>
+        <source>Rule off: a majority is not enough to commit</source>
+        <translation>省去规则：多数派不足以提交</translation>
+    </message>
+    <message>
+        <source>S3 is down. S1 and S2 hold the entry, but S1 waits for all three (Leaders 4).</source>
+        <translation>S3 已停机。S1 和 S2 都有该条目，但 S1 要等全部三台（领导者 4）。</translation>
+    </message>
+    <message>
+        <source>A majority holds x=1, and it is not committed</source>
+        <translation>多数派已有 x=1，但它没有提交</translation>
+    </message>
+    <message>
+        <source>Rule off: an equal log gets no vote</source>
+        <translation>省去规则：日志相同就得不到票</translation>
+    </message>
+    <message>
+        <source>All logs are the same, so no candidate has a better one. Each server campaigns in vain (§5.4.1).</source>
+        <translation>所有日志都相同，没有哪个候选人的更新。每台服务器参选都是徒劳（§5.4.1）。</translation>
+    </message>
+    <message>
+        <source>Three elections, and no server has voted for another</source>
+        <translation>三次选举，没有服务器投票给别人</translation>
+    </message>
+    <message>
+        <source>Rule off: only committed entries are written</source>
+        <translation>省去规则：只有已提交的条目才写盘</translation>
+    </message>
+    <message>
+        <source>S1 commits an entry that S2 has only in memory. S2 crashes, and then votes for S3, which lacks the entry (Figure 2, persistent state).</source>
+        <translation>S1 提交了一个条目，而 S2 只把它放在内存里。S2 崩溃后投票给缺少该条目的 S3（图 2，持久状态）。</translation>
+    </message>
+    <message>
+        <source>S1 has committed x=1; S2 does not know that yet</source>
+        <translation>S1 已提交 x=1；S2 还不知道</translation>
+    </message>
+    <message>
+        <source>S3 leads without the committed entry</source>
+        <translation>S3 成为领导者，却没有已提交的条目</translation>
+    </message>
+    <message>
+        <source>Rule off: vote and term are written separately</source>
+        <translation>省去规则：投票和任期分开写入</translation>
+    </message>
+    <message>
+        <source>S1 leads term 1, hears of term 2, and crashes between the two writes. Back in term 1 without a vote, it helps S3 to win that term, too (Figure 2, persistent state).</source>
+        <translation>S1 领导任期 1，得知任期 2 后，在两次写入之间崩溃。它回到任期 1 且没有投票记录，于是帮 S3 也赢得该任期（图 2，持久状态）。</translation>
+    </message>
+    <message>
+        <source>S1 has cleared its vote on disk, but has not written term 2</source>
+        <translation>S1 已清除磁盘上的投票记录，但还没写入任期 2</translation>
+    </message>
+    <message>
+        <source>S3 is the second leader of term 1</source>
+        <translation>S3 是任期 1 的第二个领导者</translation>
     </message>
 </context>
 <context>
@@ -22112,10 +22378,6 @@ Click to go to the event that wrote it.</source>
         <translation>允许：所有服务器共用一个，或每台各一个</translation>
     </message>
     <message>
-        <source>a table cannot leave entries open</source>
-        <translation>表格中不能有未定的条目</translation>
-    </message>
-    <message>
         <source>Not now: %1 of its %2 voters runs</source>
         <translation>现在不能：%2 个投票成员中只有 %1 个在运行</translation>
     </message>
@@ -22490,6 +22752,734 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>this is for a single run; lessons and lectures are exported whole</source>
         <translation>此选项用于单次运行；课程和讲义总是整体导出</translation>
+    </message>
+    <message>
+        <source>A leader that leaves steps down at once</source>
+        <translation>要离开的领导者立即退位</translation>
+    </message>
+    <message>
+        <source>It does not wait until the configuration without it is committed. If the others need its vote and lack that entry, only it can win, and it steps down each time.</source>
+        <translation>它不等不含自己的配置提交。如果其他服务器需要它的票又缺少该条目，就只有它能获胜，而它每次都会退位。</translation>
+    </message>
+    <message>
+        <source>It votes only for a better log than its own</source>
+        <translation>只投票给比自己更新的日志</translation>
+    </message>
+    <message>
+        <source>A log that is just as up to date gets no vote. When all logs are the same, nobody can win.</source>
+        <translation>同样新的日志得不到票。所有日志都相同时，谁也无法获胜。</translation>
+    </message>
+    <message>
+        <source>It commits only what all servers hold</source>
+        <translation>只提交所有服务器都有的内容</translation>
+    </message>
+    <message>
+        <source>A majority is not enough for it. While one server is down, nothing is committed.</source>
+        <translation>多数派对它来说还不够。只要有一台服务器停机，就什么也提交不了。</translation>
+    </message>
+    <message>
+        <source>It does not commit past an entry of an old term</source>
+        <translation>提交时越不过旧任期的条目</translation>
+    </message>
+    <message>
+        <source>It goes through its log in order, and stops at the first entry that it may not commit by counting. So it never gets to its own entries.</source>
+        <translation>它按顺序检查日志，遇到第一个不能靠计数提交的条目就停下，因此永远轮不到自己的条目。</translation>
+    </message>
+    <message>
+        <source>It writes only committed entries to disk</source>
+        <translation>只把已提交的条目写入磁盘</translation>
+    </message>
+    <message>
+        <source>The leader counts a copy that is only in memory. If that follower crashes before it hears of the commit, the copy is gone.</source>
+        <translation>领导者把只在内存中的副本也算上。如果该跟随者在得知提交之前崩溃，副本就没了。</translation>
+    </message>
+    <message>
+        <source>It writes its vote first, and then its term</source>
+        <translation>先写投票，再写任期</translation>
+    </message>
+    <message>
+        <source>A new term clears votedFor. After a crash between the two writes, it is in the old term without its vote, and can vote again.</source>
+        <translation>新任期会清除 votedFor。若在两次写入之间崩溃，它就处于旧任期且没有投票记录，可以再次投票。</translation>
+    </message>
+    <message>
+        <source>A candidate does not vote for itself</source>
+        <translation>候选人不投票给自己</translation>
+    </message>
+    <message>
+        <source>It needs a majority of all servers from the others alone. With one of three servers down, nobody can win.</source>
+        <translation>它必须只靠其他服务器凑成全体的多数派。三台中有一台停机时，谁也无法获胜。</translation>
+    </message>
+    <message>
+        <source>%1 (stopped)</source>
+        <translation>%1（已停止）</translation>
+    </message>
+    <message>
+        <source>Raft as in Figure 2, with exactly these %1 servers. Each cell is the term of an entry. All are followers in term %2, and no message is in flight.</source>
+        <translation>按图 2 的 Raft，恰好有这 %1 台服务器。每格是一个条目的任期。它们都是任期 %2 的跟随者，没有消息在途。</translation>
+    </message>
+    <message>
+        <source>A stopped server stays stopped.</source>
+        <translation>已停止的服务器保持停止。</translation>
+    </message>
+    <message>
+        <source>The longest log need not win: voters compare the last terms first.</source>
+        <translation>最长的日志未必获胜：投票成员先比较最后的任期。</translation>
+    </message>
+    <message>
+        <source>The highest last term is not enough: with equal last terms, the longer log is more up to date.</source>
+        <translation>最后的任期最高还不够：最后的任期相同时，更长的日志更新。</translation>
+    </message>
+    <message>
+        <source>A winner need not have the best log, only one that is as up to date as those of a majority.</source>
+        <translation>获胜者不必有最新的日志，只需不比某个多数派的旧。</translation>
+    </message>
+    <message>
+        <source>Which servers could win the next election?</source>
+        <translation>哪些服务器可能赢得下一次选举？</translation>
+    </message>
+    <message>
+        <source>A candidate needs %1 votes, its own included.</source>
+        <translation>候选人需要 %1 票，包括自己的一票。</translation>
+    </message>
+    <message>
+        <source>For S%1: %2.</source>
+        <translation>支持 S%1 的：%2。</translation>
+    </message>
+    <message>
+        <source>For S%1: only %2.</source>
+        <translation>支持 S%1 的：只有 %2。</translation>
+    </message>
+    <message>
+        <source>Which entries are safe, so that every future leader will hold them?</source>
+        <translation>哪些条目是安全的，即今后每个领导者都会有？</translation>
+    </message>
+    <message>
+        <source>From now on, servers may crash and messages may be lost.</source>
+        <translation>从现在起，服务器可能崩溃，消息可能丢失。</translation>
+    </message>
+    <message>
+        <source>All servers agree up to index %1.</source>
+        <translation>所有服务器到索引 %1 为止都一致。</translation>
+    </message>
+    <message>
+        <source>%2 hold the same entries up to index %1. They are a majority, and no log without these entries gets enough of their votes.</source>
+        <translation>%2 到索引 %1 为止有相同的条目。它们构成多数派，缺少这些条目的日志无法从它们那里得到足够的票。</translation>
+    </message>
+    <message>
+        <source>The entry of term %2 at index %1 is on a majority, and still not safe (Figure 8): S%3 lacks it, and can win with the votes of %4.</source>
+        <translation>索引 %1 处任期 %2 的条目已在多数派上，却仍不安全（图 8）：S%3 没有它，而且能凭 %4 的票获胜。</translation>
+    </message>
+    <message>
+        <source>The entry of term %2 at index %1 can be lost: S%3 lacks it, and can win with the votes of %4.</source>
+        <translation>索引 %1 处任期 %2 的条目可能丢失：S%3 没有它，而且能凭 %4 的票获胜。</translation>
+    </message>
+    <message>
+        <source>With an entry, a log loses all that come after it.</source>
+        <translation>日志失去一个条目时，也会失去其后的所有条目。</translation>
+    </message>
+    <message>
+        <source>there is no exercise “%1”</source>
+        <translation>没有名为“%1”的练习</translation>
+    </message>
+    <message>
+        <source>allowed: a kind (%1), a level from 1 to 3 and a number, as in winners-2-17</source>
+        <translation>允许：题型（%1）、1 到 3 的难度和一个数字，例如 winners-2-17</translation>
+    </message>
+    <message>
+        <source>Only the entry at index 1 is safe.</source>
+        <translation>只有索引 1 处的条目是安全的。</translation>
+    </message>
+    <message>
+        <source>The entries %2 at the indexes 1 to %1 are safe.</source>
+        <translation>索引 1 到 %1 的条目 %2 是安全的。</translation>
+    </message>
+    <message>
+        <source>Its log is then %1.</source>
+        <translation>之后它的日志是 %1。</translation>
+    </message>
+    <message>
+        <source>Which entries are safe?</source>
+        <translation>哪些条目是安全的？</translation>
+    </message>
+    <message>
+        <source>What does it answer?</source>
+        <translation>它如何答复？</translation>
+    </message>
+    <message>
+        <source>What does this change cost?</source>
+        <translation>这个改动有什么代价？</translation>
+    </message>
+    <message>
+        <source>Level 1: easy</source>
+        <translation>难度 1：容易</translation>
+    </message>
+    <message>
+        <source>Level 2: medium</source>
+        <translation>难度 2：中等</translation>
+    </message>
+    <message>
+        <source>Level 3: hard</source>
+        <translation>难度 3：困难</translation>
+    </message>
+    <message>
+        <source>All kinds</source>
+        <translation>所有题型</translation>
+    </message>
+    <message>
+        <source>But %1 has term %2 after term %3.</source>
+        <translation>但 %1 的任期 %2 排在任期 %3 之后。</translation>
+    </message>
+    <message>
+        <source>But %1 and %2 agree at index %3, and differ at index %4.</source>
+        <translation>但 %1 和 %2 在索引 %3 处一致，在索引 %4 处却不同。</translation>
+    </message>
+    <message>
+        <source>In term %2, S%1 leads, and ends with the log %3.</source>
+        <translation>在任期 %2，S%1 领导，最后的日志是 %3。</translation>
+    </message>
+    <message>
+        <source>That log reaches %1 up to index %2.</source>
+        <translation>该日志复制给 %1，到索引 %2 为止。</translation>
+    </message>
+    <message>
+        <source>Could the servers have these logs at the same moment?</source>
+        <translation>这些服务器可能在同一时刻有这样的日志吗？</translation>
+    </message>
+    <message>
+        <source>Raft as in Figure 2, with exactly these %1 servers. Each cell is the term of an entry. Servers may have crashed, and messages may have been lost. A leader may send any number of entries, and need not append one.</source>
+        <translation>按图 2 的 Raft，恰好有这 %1 台服务器。每格是一个条目的任期。服务器可能崩溃过，消息可能丢失过。领导者可以发送任意数量的条目，也可以不追加条目。</translation>
+    </message>
+    <message>
+        <source>Yes, these logs can occur.</source>
+        <translation>可能，这些日志会出现。</translation>
+    </message>
+    <message>
+        <source>No, they cannot occur.</source>
+        <translation>不可能出现。</translation>
+    </message>
+    <message>
+        <source>Mark each row whose server could win.</source>
+        <translation>标出每台可能获胜的服务器所在的行。</translation>
+    </message>
+    <message>
+        <source>Mark each safe entry.</source>
+        <translation>标出每个安全的条目。</translation>
+    </message>
+    <message>
+        <source>Choose the answer, and mark exactly the entries that S2 holds afterwards.</source>
+        <translation>选择答复，并且只标出 S2 之后持有的全部条目。</translation>
+    </message>
+    <message>
+        <source>Choose one answer.</source>
+        <translation>选择一个答案。</translation>
+    </message>
+    <message>
+        <source>✓ Right.</source>
+        <translation>✓ 正确。</translation>
+    </message>
+    <message>
+        <source>✗ Not quite. The answer:</source>
+        <translation>✗ 不对。答案是：</translation>
+    </message>
+    <message>
+        <source>%1 of %2 right</source>
+        <translation>%2 题中答对 %1 题</translation>
+    </message>
+    <message>
+        <source>picked rightly</source>
+        <translation>选对了</translation>
+    </message>
+    <message>
+        <source>picked wrongly</source>
+        <translation>选错了</translation>
+    </message>
+    <message>
+        <source>missing in your answer</source>
+        <translation>漏选了</translation>
+    </message>
+    <message>
+        <source>The entry of term %2 at index %1 is gone.</source>
+        <translation>索引 %1 处任期 %2 的条目没有了。</translation>
+    </message>
+    <message>
+        <source>Raft gets this far, but not to the log %2 on S%1.</source>
+        <translation>Raft 能走到这一步，但无法让 S%1 的日志成为 %2。</translation>
+    </message>
+    <message>
+        <source>Answer:</source>
+        <translation>答案：</translation>
+    </message>
+    <message>
+        <source>The log of %1 has term %4 at index %3, as the message demands. No entry conflicts, so %1 appends those that it lacks.</source>
+        <translation>%1 的日志在索引 %3 处是任期 %4，符合消息的要求。没有条目冲突，所以 %1 追加缺少的条目。</translation>
+    </message>
+    <message>
+        <source>The log of %1 has term %4 at index %3, as the message demands. Its entry at index %5 conflicts, so %1 deletes that entry and all after it, and appends the new ones.</source>
+        <translation>%1 的日志在索引 %3 处是任期 %4，符合消息的要求。索引 %5 处的条目冲突，所以 %1 删除它及其后的所有条目，再追加新条目。</translation>
+    </message>
+    <message>
+        <source>The log of %1 has term %4 at index %3, as the message demands. Only a conflict deletes entries, and the message has none, so the rest of the log stays.</source>
+        <translation>%1 的日志在索引 %3 处是任期 %4，符合消息的要求。只有冲突才会删除条目，而这条消息没有冲突，所以日志的其余部分保留。</translation>
+    </message>
+    <message>
+        <source>The log of %2 is shorter, but it ends with the higher term, so it is more up to date. %1 has not voted in the new term yet.</source>
+        <translation>%2 的日志较短，但最后的任期更高，所以更新。%1 在新任期还没有投票。</translation>
+    </message>
+    <message>
+        <source>The log of %1 has no entry at index %3. A refusal changes no entry.</source>
+        <translation>%1 的日志在索引 %3 处没有条目。拒绝不会改变任何条目。</translation>
+    </message>
+    <message>
+        <source>The log of %1 is long enough, but its entry at index %3 is not of term %4. A refusal changes no entry.</source>
+        <translation>%1 的日志足够长，但索引 %3 处的条目不属于任期 %4。拒绝不会改变任何条目。</translation>
+    </message>
+    <message>
+        <source>The logs would fit, but the message has an older term than %1. That alone decides.</source>
+        <translation>日志本来能对上，但消息的任期比 %1 的旧。仅此一点就决定了结果。</translation>
+    </message>
+    <message>
+        <source>The log of %2 is longer, but it ends with the lower term, so it is less up to date.</source>
+        <translation>%2 的日志较长，但最后的任期更低，所以更旧。</translation>
+    </message>
+    <message>
+        <source>The log of %2 is up to date enough, but %1 has already voted for a different server in this term.</source>
+        <translation>%2 的日志足够新，但 %1 在这个任期已经投票给了别的服务器。</translation>
+    </message>
+    <message>
+        <source>In the message</source>
+        <translation>消息中</translation>
+    </message>
+    <message>
+        <source>S1 sends it AppendEntries with term %1, prevLogIndex %2, prevLogTerm %3 and the entries [%4].</source>
+        <translation>S1 向它发送 AppendEntries：任期 %1，prevLogIndex %2，prevLogTerm %3，条目 [%4]。</translation>
+    </message>
+    <message>
+        <source>S2 accepts the message.</source>
+        <translation>S2 接受这条消息。</translation>
+    </message>
+    <message>
+        <source>S2 refuses the message.</source>
+        <translation>S2 拒绝这条消息。</translation>
+    </message>
+    <message>
+        <source>S1 sends it RequestVote with term %1, lastLogIndex %2 and lastLogTerm %3.</source>
+        <translation>S1 向它发送 RequestVote：任期 %1，lastLogIndex %2，lastLogTerm %3。</translation>
+    </message>
+    <message>
+        <source>S2 grants its vote.</source>
+        <translation>S2 同意投票。</translation>
+    </message>
+    <message>
+        <source>S2 denies its vote.</source>
+        <translation>S2 拒绝投票。</translation>
+    </message>
+    <message>
+        <source>S2 is a follower in term %1, and has voted for S3 in that term.</source>
+        <translation>S2 是任期 %1 的跟随者，在该任期已投票给 S3。</translation>
+    </message>
+    <message>
+        <source>S2 is a follower in term %1.</source>
+        <translation>S2 是任期 %1 的跟随者。</translation>
+    </message>
+    <message>
+        <source>What does S2 answer, and what is its log then?</source>
+        <translation>S2 如何答复？之后它的日志是什么？</translation>
+    </message>
+    <message>
+        <source>Raft as in Figure 2. Entries are written as their terms. The message may have been delayed.</source>
+        <translation>按图 2 的 Raft。条目用其任期表示。消息可能有延迟。</translation>
+    </message>
+    <message>
+        <source>A server may vote for several candidates in one term.</source>
+        <translation>服务器可以在一个任期内投票给多个候选人。</translation>
+    </message>
+    <message>
+        <source>A server keeps votedFor only in memory.</source>
+        <translation>服务器只把 votedFor 保存在内存中。</translation>
+    </message>
+    <message>
+        <source>A voter does not look at the candidate&apos;s log.</source>
+        <translation>投票成员不看候选人的日志。</translation>
+    </message>
+    <message>
+        <source>A server applies each entry as soon as it is in its log.</source>
+        <translation>条目一进入日志，服务器就应用它。</translation>
+    </message>
+    <message>
+        <source>A log counts as up to date enough if it is at least as long as the voter&apos;s.</source>
+        <translation>只要日志不比投票成员的短，就算足够新。</translation>
+    </message>
+    <message>
+        <source>A follower checks that it has an entry at prevLogIndex, but ignores prevLogTerm.</source>
+        <translation>跟随者检查 prevLogIndex 处是否有条目，但忽略 prevLogTerm。</translation>
+    </message>
+    <message>
+        <source>A voter compares only the last terms of the logs.</source>
+        <translation>投票成员只比较日志最后的任期。</translation>
+    </message>
+    <message>
+        <source>A leader commits every entry that a majority holds, whatever its term.</source>
+        <translation>只要多数派有某个条目，领导者就提交它，不论其任期。</translation>
+    </message>
+    <message>
+        <source>A follower acknowledges entries while it is still writing them to disk.</source>
+        <translation>跟随者在条目尚未写完磁盘时就确认。</translation>
+    </message>
+    <message>
+        <source>A follower accepts AppendEntries of an older term, if the logs fit.</source>
+        <translation>只要日志能对上，跟随者就接受旧任期的 AppendEntries。</translation>
+    </message>
+    <message>
+        <source>A follower clears votedFor whenever it hears from the leader of its term.</source>
+        <translation>跟随者每次收到本任期领导者的消息，都清除 votedFor。</translation>
+    </message>
+    <message>
+        <source>A follower that accepts AppendEntries deletes all entries after those of the message.</source>
+        <translation>跟随者接受 AppendEntries 时，删除消息所含条目之后的所有条目。</translation>
+    </message>
+    <message>
+        <source>A server writes an entry to disk only when it knows that the entry is committed.</source>
+        <translation>服务器得知条目已提交后，才把它写入磁盘。</translation>
+    </message>
+    <message>
+        <source>A server stores votedFor and then currentTerm, in two separate writes.</source>
+        <translation>服务器分两次写入，先保存 votedFor，再保存 currentTerm。</translation>
+    </message>
+    <message>
+        <source>A follower that accepts AppendEntries raises commitIndex to leaderCommit, but at most to the end of its log.</source>
+        <translation>跟随者接受 AppendEntries 时，把 commitIndex 提高到 leaderCommit，但不超过自己日志的末尾。</translation>
+    </message>
+    <message>
+        <source>A leader commits an entry only when all servers hold it.</source>
+        <translation>所有服务器都有某个条目后，领导者才提交它。</translation>
+    </message>
+    <message>
+        <source>A server votes for another only if that one&apos;s log is strictly more up to date than its own.</source>
+        <translation>只有对方的日志严格比自己的新，服务器才投票给对方。</translation>
+    </message>
+    <message>
+        <source>A candidate does not vote for itself, but still needs the votes of a majority of all servers.</source>
+        <translation>候选人不投票给自己，但仍需要全体服务器中多数派的票。</translation>
+    </message>
+    <message>
+        <source>After a refusal, a leader tries again with the same nextIndex.</source>
+        <translation>被拒绝后，领导者用同一个 nextIndex 重试。</translation>
+    </message>
+    <message>
+        <source>A leader raises commitIndex entry by entry, and stops at the first entry of an older term.</source>
+        <translation>领导者逐个条目提高 commitIndex，遇到第一个旧任期的条目就停下。</translation>
+    </message>
+    <message>
+        <source>A candidate sends its commitIndex as lastLogIndex.</source>
+        <translation>候选人把自己的 commitIndex 当作 lastLogIndex 发送。</translation>
+    </message>
+    <message>
+        <source>A leader that removes itself (§6) steps down whenever its latest configuration lacks it, committed or not.</source>
+        <translation>移除自己的领导者（§6）只要不在自己最新的配置中就退位，不论该配置是否已提交。</translation>
+    </message>
+    <message>
+        <source>A leader that hands over to a successor takes no commands until that one has taken over.</source>
+        <translation>领导者向继任者交接时，在对方接任之前不接受任何命令。</translation>
+    </message>
+    <message>
+        <source>A new leader at once appends an entry without a command.</source>
+        <translation>新领导者立即追加一个不含命令的条目。</translation>
+    </message>
+    <message>
+        <source>That is an ordinary entry of its term, as if a client had sent one. It only lets older entries be committed sooner (§8).</source>
+        <translation>这只是其任期内的一个普通条目，就像客户端发来的一样。它只会让较旧的条目更早提交（§8）。</translation>
+    </message>
+    <message>
+        <source>After a refusal, a leader lowers nextIndex by a whole term of entries instead of by one.</source>
+        <translation>被拒绝后，领导者把 nextIndex 回退整个任期的条目，而不是只减一。</translation>
+    </message>
+    <message>
+        <source>nextIndex is only a guess. The follower still checks each message, and keeps the entries that it already has (§5.3).</source>
+        <translation>nextIndex 只是猜测。跟随者仍会检查每条消息，并保留已有的条目（§5.3）。</translation>
+    </message>
+    <message>
+        <source>A server writes several entries to disk in one go, and acknowledges them afterwards.</source>
+        <translation>服务器把多个条目一次写入磁盘，之后再确认。</translation>
+    </message>
+    <message>
+        <source>No copy is counted before it is on disk. To the others, this looks like a slower network.</source>
+        <translation>副本落盘之前不会被计入。在其他服务器看来，这就像网络慢了一些。</translation>
+    </message>
+    <message>
+        <source>A leader steps down if it has not heard from a majority for an election timeout.</source>
+        <translation>领导者若在一个选举超时内没有收到多数派的消息，就退位。</translation>
+    </message>
+    <message>
+        <source>Stepping down is no worse than a crash, and a leader with a connected majority never has to.</source>
+        <translation>退位不会比崩溃更糟，而与多数派连通的领导者不必退位。</translation>
+    </message>
+    <message>
+        <source>A leader sends further entries before the earlier ones are acknowledged, and goes back after a refusal.</source>
+        <translation>领导者不等先前的条目得到确认就继续发送，被拒绝后再回退。</translation>
+    </message>
+    <message>
+        <source>The follower checks prevLogIndex and prevLogTerm of each message, and matchIndex rises only with its answers.</source>
+        <translation>跟随者检查每条消息的 prevLogIndex 和 prevLogTerm，而 matchIndex 只随它的答复提高。</translation>
+    </message>
+    <message>
+        <source>A server begins an election only after a majority has said that it would vote for it.</source>
+        <translation>多数派表示愿意投票给它之后，服务器才发起选举。</translation>
+    </message>
+    <message>
+        <source>The election itself is unchanged. Without a leader, the most up-to-date server of a connected majority gets that yes.</source>
+        <translation>选举本身没有变。没有领导者时，连通的多数派中日志最新的服务器能得到同意。</translation>
+    </message>
+    <message>
+        <source>A leader sends an entry before its own disk has it, and counts its own copy only afterwards.</source>
+        <translation>领导者在条目写入自己的磁盘之前就发送它，写完之后才计入自己的副本。</translation>
+    </message>
+    <message>
+        <source>A committed entry is still on the disks of a majority. The leader need not be among them, and after a crash it cannot lead the same term again.</source>
+        <translation>已提交的条目仍然在多数派的磁盘上。领导者不必在其中，而且崩溃后它无法再领导同一任期。</translation>
+    </message>
+    <message>
+        <source>A server ignores RequestVote for the shortest election timeout after it has heard from a leader.</source>
+        <translation>收到领导者的消息后，服务器在最短选举超时内忽略 RequestVote。</translation>
+    </message>
+    <message>
+        <source>An ignored message is like a lost one. Once the leader is gone, that time passes, and votes are given again (§6).</source>
+        <translation>被忽略的消息与丢失的消息无异。领导者消失后，这段时间一过，就又可以投票了（§6）。</translation>
+    </message>
+    <message>
+        <source>That can break %1.</source>
+        <translation>这可能违反%1。</translation>
+    </message>
+    <message>
+        <source>No promise breaks: the change only keeps servers from taking steps that Raft allows.</source>
+        <translation>不会违反任何保证：这个改动只是让服务器不去做 Raft 允许的某些事。</translation>
+    </message>
+    <message>
+        <source>All servers make this one change to Raft, in a cluster of any size. Servers may crash, and messages may be lost, late or duplicated. Choose the worst that can happen.</source>
+        <translation>所有服务器只对 Raft 做这一处改动，集群大小不限。服务器可能崩溃，消息可能丢失、迟到或重复。选出可能发生的最坏情况。</translation>
+    </message>
+    <message>
+        <source>Unsafe: a property of Figure 3 can break.</source>
+        <translation>不安全：图 3 的某条性质可能被违反。</translation>
+    </message>
+    <message>
+        <source>Stuck: it is safe, but a connected majority may never commit again.</source>
+        <translation>停滞：虽然安全，但连通的多数派可能再也无法提交。</translation>
+    </message>
+    <message>
+        <source>Harmless: it is safe, and a connected majority goes on.</source>
+        <translation>无害：既安全，连通的多数派也能继续推进。</translation>
+    </message>
+    <message>
+        <source>no term after %1</source>
+        <translation>任期不超过 %1</translation>
+    </message>
+    <message>
+        <source>allowed: from the table&apos;s highest term, %1, to %2</source>
+        <translation>允许：从表中最高的任期 %1 到 %2</translation>
+    </message>
+    <message>
+        <source>this needs whole logs</source>
+        <translation>这需要完整的日志</translation>
+    </message>
+    <message>
+        <source>allowed: * in the rows of followers, without a commit mark or a currentTerm for each</source>
+        <translation>允许：* 用于跟随者的行，且没有提交标记，也不逐台指定 currentTerm</translation>
+    </message>
+    <message>
+        <source>%1 cells are open</source>
+        <translation>有 %1 格待定</translation>
+    </message>
+    <message>
+        <source>No: no term up to %1 fits</source>
+        <translation>不可能：%1 以内没有合适的任期</translation>
+    </message>
+    <message>
+        <source>Yes, with %1</source>
+        <translation>可能，当 %1</translation>
+    </message>
+    <message>
+        <source>Each open cell was tried with the terms up to %1.</source>
+        <translation>每个待定的格都试过了 %1 以内的任期。</translation>
+    </message>
+    <message>
+        <source>Later terms may have begun, unless you add “no term after”.</source>
+        <translation>除非加上“任期不超过”，否则更晚的任期可能已经开始。</translation>
+    </message>
+    <message>
+        <source>Not every combination need fit.</source>
+        <translation>并非每种组合都合适。</translation>
+    </message>
+    <message>
+        <source>The search gave up on some terms, which may fit, too.</source>
+        <translation>搜索放弃了某些任期，它们也可能合适。</translation>
+    </message>
+    <message>
+        <source>a search does not know “%1”</source>
+        <translation>搜索不支持“%1”</translation>
+    </message>
+    <message>
+        <source>the expression is neither true nor false</source>
+        <translation>表达式的值既不是真也不是假</translation>
+    </message>
+    <message>
+        <source>the expression counts %1 things</source>
+        <translation>表达式中有 %1 项计数</translation>
+    </message>
+    <message>
+        <source>Who could win term %1?</source>
+        <translation>谁可能赢得任期 %1？</translation>
+    </message>
+    <message>
+        <source>Could %1 win term %2?</source>
+        <translation>%1 可能赢得任期 %2 吗？</translation>
+    </message>
+    <message>
+        <source>Yes: it has won</source>
+        <translation>是：它已经获胜</translation>
+    </message>
+    <message>
+        <source>%1 is not a candidate of term %2, and its next election has a later term.</source>
+        <translation>%1 不是任期 %2 的候选人，而它的下一次选举属于更晚的任期。</translation>
+    </message>
+    <message>
+        <source>%1 has no majority without %3. Each of them has given its vote of term %2 away, is in a later term, or has a more up-to-date log.</source>
+        <translation>%1 没有 %3 就凑不成多数派。它们或已投出任期 %2 的票，或处于更晚的任期，或有更新的日志。</translation>
+    </message>
+    <message>
+        <source>Whichever leaders come first, no server can win an election without this entry.</source>
+        <translation>无论先出现哪些领导者，没有这个条目的服务器都无法赢得选举。</translation>
+    </message>
+    <message>
+        <source>Whichever leaders come first, no server can win an election while it holds this entry.</source>
+        <translation>无论先出现哪些领导者，持有这个条目的服务器都无法赢得选举。</translation>
+    </message>
+    <message>
+        <source>There is no answer now, so it is not known since when.</source>
+        <translation>现在没有答案，所以也不知道从何时起。</translation>
+    </message>
+    <message>
+        <source>Since the start of the run.</source>
+        <translation>从运行开始时起。</translation>
+    </message>
+    <message>
+        <source>Since event %1, at %2 s.</source>
+        <translation>从事件 %1 起，即 %2 s 时。</translation>
+    </message>
+    <message>
+        <source>At least since event %1, at %2 s; the answer before that is unknown.</source>
+        <translation>最迟从事件 %1 起，即 %2 s 时；此前的答案未知。</translation>
+    </message>
+    <message>
+        <source>%1 campaigns in term %3, and gets too few votes.</source>
+        <translation>%1 在任期 %3 参选，得票不足。</translation>
+    </message>
+    <message>
+        <source>%1 replicates its log, and commits it up to index %2.</source>
+        <translation>%1 复制自己的日志，并提交到索引 %2。</translation>
+    </message>
+    <message>
+        <source>From now on, timers run and no message is lost.</source>
+        <translation>从现在起，计时器正常运行，消息不再丢失。</translation>
+    </message>
+    <message>
+        <source>From now on, timers run, and no message is lost among %1. Stopped: %2.</source>
+        <translation>从现在起，计时器正常运行，%1 之间的消息不再丢失。已停止：%2。</translation>
+    </message>
+    <message>
+        <source>%1 are a majority, but have committed no new command in %3 election timeouts.</source>
+        <translation>%1 构成多数派，却在 %3 个选举超时内没有提交任何新命令。</translation>
+    </message>
+    <message>
+        <source>The leader begins to remove %1; its messages are lost.</source>
+        <translation>领导者开始移除 %1；它的消息丢失了。</translation>
+    </message>
+    <message>
+        <source>The leader begins a transfer to %1; its messages are lost.</source>
+        <translation>领导者开始向 %1 转移领导权；它的消息丢失了。</translation>
+    </message>
+    <message>
+        <source>A connected majority went on committing in each case that was tried: %1, after up to %2 large steps such as elections, commands and crashes.</source>
+        <translation>在试过的每种情况下，连通的多数派都能继续提交：%1，此前最多经过 %2 个大步骤，如选举、命令和崩溃。</translation>
+    </message>
+    <message>
+        <source>Kind of exercise</source>
+        <translation>题型</translation>
+    </message>
+    <message>
+        <source>Level</source>
+        <translation>难度</translation>
+    </message>
+    <message>
+        <source>index %1, term %2</source>
+        <translation>索引 %1，任期 %2</translation>
+    </message>
+    <message>
+        <source>Index</source>
+        <translation>索引</translation>
+    </message>
+    <message>
+        <source>Name:</source>
+        <translation>姓名：</translation>
+    </message>
+    <message>
+        <source>Safe entries (index and term):</source>
+        <translation>安全的条目（索引和任期）：</translation>
+    </message>
+    <message>
+        <source>Log afterwards:</source>
+        <translation>之后的日志：</translation>
+    </message>
+    <message>
+        <source>Reason:</source>
+        <translation>理由：</translation>
+    </message>
+    <message>
+        <source>Exercise %1</source>
+        <translation>练习 %1</translation>
+    </message>
+    <message>
+        <source>%1: answer key</source>
+        <translation>%1：答案</translation>
+    </message>
+    <message>
+        <source>Exercises on Raft</source>
+        <translation>Raft 练习</translation>
+    </message>
+    <message>
+        <source>Exercises on Raft, variant %1</source>
+        <translation>Raft 练习，%1 卷</translation>
+    </message>
+    <message>
+        <source>exercises cannot be written in this format</source>
+        <translation>练习无法写成这种格式</translation>
+    </message>
+    <message>
+        <source>the key needs a file of its own</source>
+        <translation>答案需要单独的文件</translation>
+    </message>
+    <message>
+        <source>Practise</source>
+        <translation>练习</translation>
+    </message>
+    <message>
+        <source>Check</source>
+        <translation>检查</translation>
+    </message>
+    <message>
+        <source>Skip</source>
+        <translation>跳过</translation>
+    </message>
+    <message>
+        <source>Next exercise</source>
+        <translation>下一题</translation>
+    </message>
+    <message>
+        <source>Back to the exercise</source>
+        <translation>返回练习</translation>
+    </message>
+    <message>
+        <source>Link copied. It opens this exercise.</source>
+        <translation>链接已复制，可打开这道练习。</translation>
     </message>
 </context>
 </TS>

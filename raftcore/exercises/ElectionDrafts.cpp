@@ -139,7 +139,7 @@ bool draftEntries(Generator& random, Exercise& exercise) {
     exercise.reason = {isOnAll
                            ? QT_TRANSLATE_NOOP("text", "All servers agree up to index %1.")
                            : QT_TRANSLATE_NOOP("text", "%2 hold the same entries up to index %1. They are a majority, "
-                                                       "and none of them votes for a log without these entries."),
+                                                       "and no log without these entries gets enough of their votes."),
                        {number(last.number), namesOf(holders)}};
     std::set<Pick> told;
     for (const std::vector<Term>& log : history.logs) {

@@ -71,6 +71,11 @@ bool draftAppend(Generator& random, const History& history, ReplyCase wanted, Ex
         (end == previous && exercise.id.level < 3))
         return false;
     exercise.start.leader = 1;
+    // In a file, only their commands show that the message has the same entries as the leader.
+    for (StartingServer& server : exercise.start.servers) {
+        for (std::size_t i = 0; i < server.log.size(); ++i)
+            server.log[i].content = Shared(Command{CommandKind::set, "x", number(i + 1), {}});
+    }
     if (wanted == ReplyCase::oldTerm)
         exercise.start.servers[1].currentTerm = history.term + 1;
     AppendEntries request;

@@ -129,6 +129,7 @@ bool Server::receiveWrongly(const Message& message, Effects& effects) {
         adoptTerm(message.term, effects);
     if (!voteWrongly(message, effects) && !countWrongly(message, effects))
         return false;
+    leaveAtOnce(effects);
     issueWrite(effects);
     return true;
 }

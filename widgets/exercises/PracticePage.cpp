@@ -149,7 +149,8 @@ void PracticePage::showExercise() {
     }
     // Tab goes to the answer first.
     QWidget* previous = this;
-    for (QAbstractButton* button : area_->findChildren<QAbstractButton*>() << skip_ << showMe_ << goOn_) {
+    for (QAbstractButton* button :
+         area_->findChildren<QAbstractButton*>() + QList<QAbstractButton*>{skip_, showMe_, goOn_}) {
         if (button->focusPolicy() != Qt::NoFocus)
             setTabOrder(std::exchange(previous, button), button);
     }

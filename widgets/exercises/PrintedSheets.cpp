@@ -93,9 +93,9 @@ QString answerHtml(const exercises::Exercise& exercise, SheetSide side) {
     QString html;
     for (const raft::Text& choice : exercise.choices)
         html += QStringLiteral("<p>○&nbsp; %1</p>").arg(sayText(choice).toHtmlEscaped());
-    for (const QString& label : blanksOf(exercise) << QString())
+    for (const QString& label : blanksOf(exercise))
         html += blankLineHtml(label);
-    return html;
+    return html + blankLineHtml({});
 }
 
 /// Puts blocks on A4 pages, and never divides one. Lengths are in pixels of 1/96 inch.

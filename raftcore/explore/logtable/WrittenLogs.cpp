@@ -105,7 +105,7 @@ struct WrittenPremise {
 std::vector<WrittenPremise> takePremises(std::string& text) {
     std::vector<WrittenPremise> found;
     for (const std::string_view phrase :
-         {"no term after", "kein term nach", " led term", " leads term", " führte term"}) {
+         {"no term after", "kein term nach", "任期不超过", " 领导过任期", " led term", " leads term", " führte term"}) {
         for (std::size_t at = 0;
              (at = lowerCase(text).find(phrase)) != std::string::npos && found.size() <= 2 * kHighestTableTerm;) {
             const std::size_t digits = std::min(text.find_first_not_of(" :=", at + phrase.size()), text.size());

@@ -46,6 +46,22 @@ TEST(ExploreCommand, SaysWhatItCoveredAndEndsWith0WhenThereIsNone) {
         << ran.results.toStdString();
 }
 
+TEST(ExploreCommand, GivesOneOfThreeVerdictsOnAChangedRule) {
+    for (const auto& [change, verdict] :
+         {std::pair("--defect writeOnlyCommitted", "unsafe"), std::pair("--defect neverStepBack", "stuck"),
+          std::pair("--option acceleratedBackoff", "nothing-found")})
+        EXPECT_EQ(objectIn(exploreWith(QString("--json ") + change).results)["verdict"].toString().toStdString(),
+                  verdict);
+    EXPECT_EQ(exploreWith("--until stuck --defect noOwnVote").status, 1);
+    EXPECT_EQ(exploreWith("--until stuck").status, 0);
+}
+
+TEST(ExploreCommand, TakesTheExpressionsOfLessons) {
+    EXPECT_EQ(askedFor("S2.role==\"leader\" and S2.term == 2"), "4");
+    EXPECT_EQ(askedFor("S1.log==[1]"), "4");
+    EXPECT_NE(askedFor("S1.term>").find("ends too early"), std::string::npos);
+}
+
 TEST(ExploreCommand, EndsWith3WhenALimitStopsIt) {
     for (const auto& [limit, ending] : {std::pair("--max-states 2k", "max-states"), std::pair("--memory 2", "memory"),
                                         std::pair("--seconds 0.05", "seconds")}) {
@@ -75,7 +91,7 @@ TEST(ExploreCommand, WritesARunThatBreaksThePromiseWhenItIsReplayed) {
 TEST(ExploreCommand, LooksForConditionsOfFilesAndForPartialLogs) {
     EXPECT_EQ(askedFor(R"({"server": 2, "role": "leader"})"), "3");
     EXPECT_EQ(askedFor("S1=1,1 S2=1 S3="), "4");
-    EXPECT_EQ(askedFor(R"({"logs": {"1": ["?", "*"], "2": [1]}})"), "5");
+    EXPECT_EQ(askedFor(R"({"logs": {"1": ["?", "*"], "2": [1]}})"), "3");
     EXPECT_EQ(askedFor("S14=1"), "raftarium: --until: there is no server \"S14\"; allowed: S1, S2, S3\n");
 }
 
@@ -126,7 +142,8 @@ TEST(ExploreCommand, LogsFromANewClusterGetTheTablesAnswer) {
     EXPECT_EQ(answerTo("S1=1,1,1 S2=1,1,2,2,2 S3=1,1,3"), "0 No with 3 servers, Yes with 5");
     EXPECT_EQ(answerTo("S1=1,1,1 S2=1,1,2,2,2 S3=1,1,3 S4= S5="), "1 Yes with 5 servers, No with 3");
     EXPECT_EQ(answerTo("S1=1,1", {"-n", "1", "--allow", "commands=1"}), "0 ") << "limits are for the search";
-    EXPECT_EQ(answerTo("S1=1,1,2,2,2,3,*", {"-n", "1"}), "1 ") << "whose usual limits follow the goal";
+    EXPECT_EQ(answerTo("S1=1,1,2,2,2,3,*", {"-n", "1", "--allow", "losses=any"}), "1 ")
+        << "whose usual limits follow the goal";
 }
 
 TEST(ExploreCommand, TwoConditionsAreRefusedByName) {

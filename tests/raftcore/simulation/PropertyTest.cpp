@@ -195,6 +195,9 @@ TEST_P(BrokenRuns, KeepRunningWithAllMistakesAtOnce) {
     settings.afterwards = 1'000;
     for (std::size_t i = 0; i < raft::kDefects; ++i)
         settings.defects.insert(static_cast<Defect>(i));
+    // With these, hardly anybody is elected, and the other mistakes never come into play.
+    settings.defects.erase(Defect::voteForBetterOnly);
+    settings.defects.erase(Defect::noOwnVote);
     std::size_t violations = 0;
     for (std::uint64_t seed = 1; seed <= (isFullSize() ? 40U : 4U); ++seed)
         violations += randomRun(GetParam() * 1'000 + seed, settings).violation ? 1 : 0;

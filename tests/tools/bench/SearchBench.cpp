@@ -15,6 +15,9 @@
 
 #include <benchmark/benchmark.h>
 
+#include "raftcore/exercises/Drafts.h"
+#include "raftcore/exercises/Worksheet.h"
+#include "raftcore/explore/questions/Inquiry.h"
 #include <chrono>
 
 // How fast a search is, how much it keeps, and how long the user waits for it.
@@ -104,5 +107,31 @@ void thousandFutures(benchmark::State& state) {
     }
 }
 BENCHMARK(thousandFutures)->UseRealTime()->Unit(benchmark::kMillisecond);
+
+/// Of each kind, at level 3.
+void thousandExercises(benchmark::State& state) {
+    const auto kind = static_cast<raft::exercises::Kind>(state.range(0));
+    for ([[maybe_unused]] auto each : state)
+        benchmark::DoNotOptimize(raft::exercises::worksheetOf({kind, 3, 1'000}));
+}
+BENCHMARK(thousandExercises)->DenseRange(0, 4)->Unit(benchmark::kMillisecond);
+
+/// The slowest of all questions about the entries of 40 random tables, with 7 servers and up to 13 indexes.
+void slowestEntryQuestion(benchmark::State& state) {
+    for ([[maybe_unused]] auto each : state) {
+        raft::Generator random(1);
+        std::chrono::duration<double> slowest{};
+        for (int table = 0; table < 40; ++table) {
+            const raft::Cluster cluster(raft::exercises::randomHistory(random, 7, 5).start());
+            for (const explore::FutureQuestion& question : explore::questionsAboutEntries(cluster, 100)) {
+                const auto begin = std::chrono::steady_clock::now();
+                explore::Inquiry(cluster, {}, question).finish();
+                slowest = std::max<std::chrono::duration<double>>(slowest, std::chrono::steady_clock::now() - begin);
+            }
+        }
+        state.SetIterationTime(slowest.count());
+    }
+}
+BENCHMARK(slowestEntryQuestion)->UseManualTime()->Iterations(1)->Unit(benchmark::kMillisecond);
 
 } // namespace

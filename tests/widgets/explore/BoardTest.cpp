@@ -11,8 +11,10 @@
 #include <QApplication>
 #include <QClipboard>
 #include <QLabel>
+#include <QMenu>
 #include <QPushButton>
 #include <QShortcut>
+#include <QSpinBox>
 #include <QTest>
 #include <gtest/gtest.h>
 
@@ -83,6 +85,20 @@ TEST_F(Board, AnswersTypedLogsWithAStoryboard) {
     EXPECT_EQ(wordsIn("question"), "3 elections, 7 commands, and followers accept entries 4 times");
     EXPECT_TRUE(pictures.isVisible());
     EXPECT_GE(pictures.sceneCount(), 3);
+}
+
+TEST_F(Board, TakesOpenCellsUnknownRowsAndPremises) {
+    for (const char* row : {"1 2", "1 2", "*", "1", "1 ?"})
+        typeRow(row);
+    EXPECT_EQ(verdict(), "Yes, with S5[2] = 1/2/3");
+    auto* lastTerm = view.findChild<QSpinBox*>("logsLastTerm");
+    QTest::keyClick(lastTerm, Qt::Key_Up);
+    QTest::keyClick(lastTerm, Qt::Key_Up);
+    EXPECT_EQ(verdict(), "Yes, with S5[2] = 1/2");
+    QContextMenuEvent asked(QContextMenuEvent::Keyboard, {}, {});
+    QCoreApplication::sendEvent(&table, &asked);
+    table.findChild<QMenu*>()->findChild<QMenu*>()->actions().at(1)->trigger();
+    EXPECT_EQ(wordsIn("boardVerdict"), "S5 led term 2. Could these logs occur? Yes, with S5[2] = 2");
 }
 
 TEST_F(Board, TakesTermsOfTwoDigitsAndGrowsWithALog) {

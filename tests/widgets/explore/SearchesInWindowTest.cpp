@@ -86,6 +86,17 @@ TEST_F(SearchesInWindow, AnAnswerAboutAnEntryFollowsTheMoment) {
     pass(200'000);
     EXPECT_FALSE(wordsIn("questions").contains("Yes, in ")) << "that was about an earlier moment";
     EXPECT_TRUE(comesToSay("questions", "No: safe since 1.0"));
+    clickIn("questions", "sinceWhen");
+    EXPECT_TRUE(comesToSay("questions", "Since event "));
+}
+
+TEST_F(SearchesInWindow, AMistakeThatCostsProgressGetsARunThatIsStuck) {
+    findDisasterOf(raft::Defect::commitWaitsForAll);
+    ASSERT_TRUE(comesToSay("disaster", "Stuck: a connected majority"));
+    clickIn("disaster", "playDisaster");
+    goToLastCaption();
+    EXPECT_NE(cluster().leader(), 0U);
+    EXPECT_EQ(cluster().committed().lastIndex(), 0U);
 }
 
 TEST_F(SearchesInWindow, TheStageAsksWhoCouldWinAndHowLikelyThatIs) {

@@ -1,0 +1,127 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/support/window/Program.h"
+
+#include <QDir>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+#include <QRegularExpression>
+#include <QTemporaryDir>
+#include <QXmlStreamReader>
+#include <gtest/gtest.h>
+
+namespace raftarium {
+
+namespace {
+
+class ExercisesCommand : public testing::Test {
+protected:
+    /// "@" stands for a new folder.
+    tests::ProcessResult call(const char* arguments) const {
+        return tests::run(QString(arguments).split(' ').replaceInStrings("@", folder.path() + '/'));
+    }
+    QJsonObject jsonFrom(const char* arguments) const {
+        return QJsonDocument::fromJson(call(arguments).results).object();
+    }
+
+    QString textIn(const QString& name) const {
+        QFile file(folder.filePath(name));
+        return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+    }
+
+    void saveStart(const QJsonValue& servers) const {
+        QFile file(folder.filePath("start.raft"));
+        ASSERT_TRUE(file.open(QIODevice::WriteOnly));
+        file.write(QJsonDocument(QJsonObject{{"format", "raftarium"},
+                                             {"version", "1.3"},
+                                             {"cluster", QJsonObject{{"servers", servers}, {"seed", 1}}},
+                                             {"actions", QJsonArray()}})
+                       .toJson());
+    }
+
+    QTemporaryDir folder;
+};
+
+TEST_F(ExercisesCommand, WinnersAreThoseThatExploreNames) {
+    const QJsonArray all = jsonFrom("exercises --kind winners --level 3 --count 2 --json")["exercises"].toArray();
+    ASSERT_EQ(all.size(), 2);
+    for (const QJsonValue each : all) {
+        saveStart(each["servers"]);
+        EXPECT_EQ(jsonFrom("explore @start.raft --ask winners --json").value("winners"), each["answer"]);
+    }
+}
+
+TEST_F(ExercisesCommand, SafeEntriesAreThoseThatExploreNames) {
+    const QJsonValue exercise = jsonFrom("exercises --kind entries --count 1 --json")["exercises"].toArray().at(0);
+    saveStart(exercise["servers"]);
+    QJsonArray safe;
+    for (const QJsonValue entry : jsonFrom("explore @start.raft --ask entries --since --json")["entries"].toArray()) {
+        EXPECT_EQ(entry["loss"]["since"]["events"], 0);
+        if (entry["fate"] == "safe")
+            safe.append(QJsonObject{{"index", entry["index"]}, {"term", entry["term"]}});
+    }
+    EXPECT_EQ(exercise["answer"], safe);
+}
+
+TEST_F(ExercisesCommand, OnlyTheKeyHasReasonsAndNames) {
+    ASSERT_EQ(call("exercises --variants 2 -o @sheet.md --key @key.md").status, 0);
+    const QJsonArray all = jsonFrom("exercises --variants 2 --json")["exercises"].toArray();
+    EXPECT_EQ(all.size(), 20);
+    EXPECT_EQ(textIn("sheet.md").count("\n## "), 20);
+    for (const QJsonValue each : all) {
+        for (const QString& secret : {each["reason"].toString(), each["name"].toString()})
+            EXPECT_TRUE(textIn("key.md").contains(secret) && !textIn("sheet.md").contains(secret))
+                << secret.toStdString();
+    }
+}
+
+TEST_F(ExercisesCommand, PrintsSheetAndKeyInEachLanguage) {
+    for (const auto& [language, word] :
+         {std::pair("en", "Exercise 10"), std::pair("de", "Aufgabe 10"), std::pair("zh", "练习")}) {
+        ASSERT_EQ(call(QByteArray("exercises -o @sheet.pdf --key @key.pdf --language ") + language).status, 0);
+        for (const QString name : {"sheet", "key"}) {
+            ASSERT_EQ(QProcess::execute("pdftotext", {folder.filePath(name + ".pdf")}), 0);
+            EXPECT_TRUE(textIn(name + ".txt").contains(word)) << language;
+            EXPECT_EQ(textIn(name + ".txt").contains(" the "), language == QString("en"));
+            EXPECT_EQ(textIn(name + ".txt").contains("winners"), name == "key");
+        }
+    }
+}
+
+TEST_F(ExercisesCommand, AQuizHasWhatMoodleDemands) {
+    ASSERT_EQ(call("exercises --count 200 --level 3 -o @quiz.xml").status, 0);
+    EXPECT_TRUE(textIn("quiz.xml").startsWith("<?xml"));
+    const QStringList grades = QString("0 10 11.11111 12.5 14.28571 16.66667 20 25 33.33333 50 100").split(' ');
+    QXmlStreamReader xml(textIn("quiz.xml"));
+    ASSERT_TRUE(xml.readNextStartElement() && xml.name() == u"quiz" && xml.readNextStartElement());
+    EXPECT_TRUE(xml.readElementText(QXmlStreamReader::IncludeChildElements).contains("$course$/"));
+    int questions = 0;
+    for (; xml.readNextStartElement(); ++questions) {
+        QStringList parts;
+        double sum = 0;
+        for (; xml.readNextStartElement(); xml.skipCurrentElement()) {
+            parts += xml.name().toString();
+            QString grade = xml.attributes().value("fraction").toString();
+            sum += std::max(0.0, grade.toDouble());
+            EXPECT_EQ(grades.contains(grade.remove('-')), parts.back() == "answer");
+        }
+        EXPECT_NEAR(sum, 100, 0.001);
+        EXPECT_TRUE(parts.contains("name") && parts.contains("questiontext") && parts.contains("single") &&
+                    parts.count("answer") > 1);
+    }
+    EXPECT_FALSE(xml.hasError());
+    EXPECT_EQ(questions, 200);
+}
+
+TEST_F(ExercisesCommand, BadArgumentsWriteNothing) {
+    for (const char* bad : {"--kind log", "--level 4", "--count 0", "-o @a.docx", "-o @a.md --key @a.xml",
+                            "-o @a.md --key @./a.md", "-o @a.md --key @none/b.md", "@a.md"}) {
+        const tests::ProcessResult ran = call(QByteArray("exercises ") + bad);
+        EXPECT_EQ(ran.status, 2) << bad;
+        EXPECT_TRUE(ran.results.isEmpty() && !ran.errors.isEmpty() && QDir(folder.path()).isEmpty()) << bad;
+    }
+}
+
+} // namespace
+
+} // namespace raftarium

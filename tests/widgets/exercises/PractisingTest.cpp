@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/window/Searches.h"
+#include "tests/support/window/LessonFixture.h"
+#include "widgets/exercises/PracticePage.h"
+#include "widgets/exercises/WorksheetDialog.h"
+
+#include <QClipboard>
+#include <QListWidget>
+#include <QTemporaryDir>
+
+namespace raftarium {
+
+namespace {
+
+namespace exercises = raft::exercises;
+
+class Practising : public LessonWindow {
+protected:
+    PracticePage& page() { return window().searches().practice(); }
+    const exercises::Exercise& exercise() { return page().practice().exercise(); }
+    QString said(const char* label) { return find<QLabel>(label)->text(); }
+    void tap(const std::string& name) { QTest::mouseClick(find<QAbstractButton>(name.c_str()), Qt::LeftButton); }
+
+    void openExercise(const QString& name) {
+        page().open();
+        QGuiApplication::clipboard()->setText("raftarium.html#exercise=" + name);
+        key(Qt::Key_V, Qt::ControlModifier);
+    }
+
+    void answerRightly() {
+        for (const exercises::Row& row : exercise().rows) {
+            for (raft::Index index = row.firstIndex; index < row.firstIndex + row.terms.size(); ++index) {
+                const auto pick = exercise().pickAt(row, index);
+                if (pick && exercise().answer.contains(*pick) != page().practice().given().contains(*pick))
+                    tap("cell" + raft::number(row.server) + "." + raft::number(index));
+            }
+        }
+        if (!exercise().choices.empty())
+            type(raft::number(exercise().answer.begin()->number + 1));
+    }
+};
+
+TEST_F(Practising, EachKindIsAnsweredInTheRowsAndTheNextFollows) {
+    window().welcome().open();
+    auto* side = find<QListWidget>("welcomeParts");
+    QTest::mouseClick(side->viewport(), Qt::LeftButton, {},
+                      side->visualItemRect(side->findItems("Practise", Qt::MatchExactly).at(0)).center());
+    ASSERT_TRUE(page().isVisible());
+    openExercise("logs-2-0");
+    for (int i = 0; i < 30; ++i) {
+        ASSERT_EQ(exercise().id.kind, static_cast<exercises::Kind>(i % 5));
+        answerRightly();
+        key(Qt::Key_Return);
+        key(Qt::Key_Return);
+    }
+    EXPECT_EQ(said("exerciseTally").toStdString(), "30 of 30 right");
+}
+
+TEST_F(Practising, AWrongAnswerGetsItsReasonItsRunAndAWayBack) {
+    openExercise("winners-2-17");
+    EXPECT_TRUE(said("exerciseReason").isEmpty());
+    type("12345");
+    key(Qt::Key_Return);
+    EXPECT_TRUE(said("exerciseStatus").startsWith("✗") && said("exerciseReason").contains("needs 3 votes"));
+    tap("exerciseShowMe");
+    ASSERT_FALSE(page().isVisible());
+    EXPECT_TRUE(window().player().isPlaying());
+    session().seek(session().timeline().tree().captions().back()->events);
+    EXPECT_TRUE(exercise().answer.contains({exercises::Pick::Of::server, cluster().leader()}));
+    tap("backToExercise");
+    EXPECT_TRUE(page().isVisible() && page().practice().isChecked());
+    tap("exerciseShowMe");
+    EXPECT_FALSE(page().isVisible()) << "nobody is asked to save the earlier run";
+}
+
+TEST_F(Practising, ABadNameKeepsTheExercise) {
+    openExercise("reply-3-4");
+    openExercise("<b>reply-9");
+    EXPECT_EQ(exercise().id.name(), "reply-3-4");
+    EXPECT_TRUE(said("exerciseStatus").contains("as in winners-2-17"));
+}
+
+TEST_F(Practising, ALessonEndsWithExercisesOfItsKind) {
+    openLesson(6);
+    EXPECT_EQ(panel().findChild<QPushButton*>("practiseLesson"), nullptr);
+    for (int i = 0; i < 100 && !guide().isOver(); ++i) {
+        lessons().dontKnow();
+        lessons().next();
+    }
+    press("practiseLesson");
+    EXPECT_TRUE(page().isVisible() && !page().practice().isMixed());
+    EXPECT_EQ(exercise().id.kind, exercises::Kind::winners);
+}
+
+TEST_F(Practising, ALectureKeepsExercisesWithTheirQuestions) {
+    QStringList questions;
+    for (const char* kind : exercises::kKindNames) {
+        openExercise(kind + QString("-2-3"));
+        questions += said("exerciseQuestion");
+        tap("exerciseToLecture");
+    }
+    const QTemporaryDir place;
+    LectureDocument& lecture = window().workspace().lecture;
+    ASSERT_TRUE(lecture.save(place.filePath("class.md")));
+    ASSERT_EQ(lecture.open({{"file", place.filePath("class.md")}}), QStringList());
+    ASSERT_EQ(lecture.count(), 5);
+    for (int i = 0; i < lecture.count(); ++i) {
+        window().lecturing().show(i);
+        EXPECT_TRUE(session().caption().startsWith(questions[i])) << session().caption().toStdString();
+        EXPECT_FALSE(lecture.at(i).notes.empty());
+    }
+}
+
+TEST_F(Practising, TheDialogWritesASheetAndItsKey) {
+    const QTemporaryDir place;
+    page().open();
+    tap("exerciseSheet");
+    pressButton(window().findChild<WorksheetDialog*>(), "Save…");
+    fillIn(place.filePath("week3.pdf"));
+    EXPECT_TRUE(tests::eventually([this] { return said("sheetNews").startsWith("Saved"); }));
+    EXPECT_EQ(QDir(place.path()).entryList(QDir::Files), (QStringList{"week3-key.pdf", "week3.pdf"}));
+}
+
+} // namespace
+
+} // namespace raftarium
