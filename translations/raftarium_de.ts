@@ -23240,7 +23240,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Ein Leader tritt zurück, wenn er einen Wahl-Timeout lang von keiner Mehrheit gehört hat.</translation>
     </message>
     <message>
-        <source>Stepping down is no worse than a crash, and a leader with a connected majority never has to.</source>
+        <source>Stepping down is as safe as a crash, and a leader with a connected majority never has to.</source>
         <translation>Ein Rücktritt ist nicht schlimmer als ein Absturz, und ein Leader mit verbundener Mehrheit muss nie zurücktreten.</translation>
     </message>
     <message>
@@ -23510,6 +23510,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Link copied. It opens this exercise.</source>
         <translation>Link kopiert. Er öffnet diese Aufgabe.</translation>
+    </message>
+    <message>
+        <source>or</source>
+        <translation>oder</translation>
     </message>
 </context>
 </TS>

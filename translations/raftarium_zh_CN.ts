@@ -23210,7 +23210,7 @@ Click to go to the event that wrote it.</source>
         <translation>领导者若在一个选举超时内没有收到多数派的消息，就退位。</translation>
     </message>
     <message>
-        <source>Stepping down is no worse than a crash, and a leader with a connected majority never has to.</source>
+        <source>Stepping down is as safe as a crash, and a leader with a connected majority never has to.</source>
         <translation>退位不会比崩溃更糟，而与多数派连通的领导者不必退位。</translation>
     </message>
     <message>
@@ -23480,6 +23480,10 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Link copied. It opens this exercise.</source>
         <translation>链接已复制，可打开这道练习。</translation>
+    </message>
+    <message>
+        <source>or</source>
+        <translation>或</translation>
     </message>
 </context>
 </TS>

@@ -46,7 +46,7 @@ static constexpr std::array<CommandForm, 9> kCommands{{
      "a file or from a new cluster that suits the defects; exit status 1 if it finds one, 0 if there is none, 3 if it "
      "is stopped before it knows.",
      "'*.raft' '*.html' '*.pdf'"},
-    {Mode::exercises, "exercises", "[--kind K] [--level L] [--count N] [-o OUT] [--key OUT] [OPTION...]",
+    {Mode::exercises, "exercises", "[--kind K] [-o OUT] [--key OUT] [OPTION...]",
      "makes exercises with proved answers: a sheet and its key, a quiz for Moodle, or JSON.", ""},
 }};
 

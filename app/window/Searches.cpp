@@ -202,18 +202,12 @@ PracticePage& Searches::practice() {
 
 /// A button on the stage, for as long as the run of an exercise is open.
 void Searches::offerWayBack() {
-    QWidget& stage = window_.stage();
-    auto* back = styled("primary", named("backToExercise", new QPushButton(tr("Back to the exercise"), &stage)));
-    const auto place = [back, &stage] {
-        back->adjustSize();
-        back->move(stage.width() - back->width() - 12, stage.height() - back->height() - 8);
-        return false;
-    };
-    new EventHandler(*back, stage, QEvent::Resize, [place](QEvent& /*event*/) { return place(); });
+    auto* back =
+        styled("primary", named("backToExercise", new QPushButton(tr("Back to the exercise"), &window_.stage())));
+    back->move(8, 4);
     connect(back, &QPushButton::clicked, this, [this] { practice().open(); });
     connect(&window_.session(), &Session::runReplaced, back, &QObject::deleteLater);
     back->show();
-    place();
 }
 
 void Searches::openBoard() {

@@ -2,6 +2,7 @@
 #include "raftcore/exercises/Drafts.h"
 
 #include "raftcore/explore/logtable/LogTable.h"
+#include "raftcore/explore/search/Captions.h"
 
 namespace raft::exercises {
 
@@ -53,7 +54,9 @@ History randomHistory(Generator& random, std::size_t servers, std::size_t level)
 }
 
 std::string namesOf(const ServerSet& servers) {
-    return "S" + listOf(servers, (asWords(QT_TRANSLATE_NOOP("text", ", ")) + "S").c_str());
+    // Any cluster gives the usual names to servers that it lacks.
+    static const Cluster unnamed(1, 1);
+    return explore::namesIn(servers, unnamed);
 }
 
 std::vector<Row> rowsOf(const ClusterConfiguration& start) {

@@ -141,6 +141,8 @@ bool draftReply(Generator& random, Exercise& exercise) {
     const ReplyCase wanted = replyCaseFor(exercise.id);
     const bool isVote = wanted == ReplyCase::grants || wanted >= ReplyCase::olderLog;
     const History history = randomHistory(random, 3, exercise.id.level);
+    if (history.logs[1].size() <= exercise.id.level)
+        return false;
     exercise.start = history.start();
     if (!(isVote ? draftVote(history, wanted, exercise) : draftAppend(random, history, wanted, exercise)) ||
         judgeStart(exercise.start).reachable != Reachable::yes)

@@ -92,7 +92,7 @@ constexpr auto kHarmlessChanges = std::to_array<HarmlessChange>({
     {1, [](Options& to) { to.checkQuorum = true; }, "check-quorum",
      QT_TRANSLATE_NOOP("text", "A leader steps down if it has not heard from a majority for an election timeout."),
      QT_TRANSLATE_NOOP("text",
-                       "Stepping down is no worse than a crash, and a leader with a connected majority never has to.")},
+                       "Stepping down is as safe as a crash, and a leader with a connected majority never has to.")},
     {2, [](Options& to) { to.pipelining = 4; }, "pipelining",
      QT_TRANSLATE_NOOP(
          "text",

@@ -145,7 +145,8 @@ static constexpr ReasonRow kElectionRows[]{
     {{Reason::votesRequested, 10, Rule::candidates1},
      [](const Explainer& explainer, const Values& values) -> Words {
          const ServerSet asked = explainer.receivers();
-         if (explainer.state().configuration.members().size() < 2) {
+         if (explainer.state().configuration.members().size() < 2 &&
+             explainer.state().configuration.isVoter(explainer.state().id)) {
              return {QT_TRANSLATE_NOOP("text", "%1 is the only voter and asks nobody."),
                      QT_TRANSLATE_NOOP("text", "asks nobody for votes")};
          }
@@ -232,7 +233,7 @@ static constexpr ReasonRow kElectionRows[]{
                      brief,
                      {number(voters)}};
          }
-         if (voters == 1)
+         if (voters == 1 && explainer.state().configuration.isVoter(explainer.state().id))
              return {QT_TRANSLATE_NOOP("text", "%1 becomes leader of term %3: it is the only voter."), brief};
          return {QT_TRANSLATE_NOOP("text", "%1 becomes leader of term %3: it has the votes of %4 of the %7 "
                                            "voters, a majority."),

@@ -116,7 +116,7 @@ static constexpr ReasonRow kLeaderRows[]{
                      brief,
                      {holders(leader, index), number(voters), number(term)}};
          }
-         if (voters == 1) {
+         if (voters == 1 && explainer.state().configuration.isVoter(explainer.state().id)) {
              return {QT_TRANSLATE_NOOP("text",
                                        "%1 commits up to index %4: it is the only voter, and the entry is on disk."),
                      brief};

@@ -96,12 +96,11 @@ bool Server::loseInCrash(PersistentState& disk, Effects& effects) const {
 }
 
 /// Follows each message that the rules have handled.
-void Server::finishWrongly(Term termBefore, Effects& effects) {
+void Server::noteUnwrittenTerm(Term termBefore, const Effects& effects) {
     // Even a write that takes no time may count as unfinished, as long as the server has done nothing since.
     if (defects_.has(Defect::writeVoteBeforeTerm) && effects.messages.empty() && state_.role == Role::follower &&
         termBefore < state_.persistent.currentTerm)
         state_.termBeforeWrite = termBefore;
-    leaveAtOnce(effects);
 }
 
 /// Without the term on disk, a restarted server falls back to the term of its last entry.
@@ -115,6 +114,7 @@ void Server::forgetTerm() {
 
 /// Sees each message before the rules do. True if it has handled or dropped the message.
 bool Server::receiveWrongly(const Message& message, Effects& effects) {
+    leaveAtOnce(effects);
     const MessageKind kind = message.kind();
     const bool isFromLeader = kind == MessageKind::appendEntries || kind == MessageKind::installSnapshot;
     const bool isOld = message.term < state_.persistent.currentTerm;
@@ -129,7 +129,6 @@ bool Server::receiveWrongly(const Message& message, Effects& effects) {
         adoptTerm(message.term, effects);
     if (!voteWrongly(message, effects) && !countWrongly(message, effects))
         return false;
-    leaveAtOnce(effects);
     issueWrite(effects);
     return true;
 }

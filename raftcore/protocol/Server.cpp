@@ -121,7 +121,7 @@ void Server::receive(const Message& message, Effects& effects) {
             message.body);
     }
     if (hasDefects())
-        finishWrongly(before, effects);
+        noteUnwrittenTerm(before, effects);
     issueWrite(effects);
 }
 

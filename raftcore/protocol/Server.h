@@ -303,7 +303,7 @@ private:
     void noteEarlyApply(Index last, Effects& effects) const;
     void startWrongly();
     void forgetTerm();
-    void finishWrongly(Term termBefore, Effects& effects);
+    void noteUnwrittenTerm(Term termBefore, const Effects& effects);
     void leaveAtOnce(Effects& effects);
     void withholdOwnVote(Effects& effects);
     bool countsItself() const;

@@ -26,7 +26,8 @@ PracticePage::PracticePage(const ViewState& view, QWidget* window)
     , practice_({exercises::Kind::winners, 1, QRandomGenerator::global()->bounded(100'000U)}, true) {
     setAccessibleName(tr("Practise"));
     setFocusPolicy(Qt::StrongFocus);
-    QVBoxLayout* column = makeColumn(this, {20, 10, 20, 12}, 10);
+    QVBoxLayout* column = makeColumn(this, {}, 10);
+    column->setSizeConstraint(QLayout::SetNoConstraint);
     column->addLayout(makeTools());
     area_->setFocusPolicy(Qt::NoFocus);
     putInto(*area_, makeContent(), Qt::ScrollBarAsNeeded);
@@ -179,10 +180,12 @@ void PracticePage::showState() {
 /// The reason stands beside the rows, or below them in a narrow window.
 void PracticePage::arrange() {
     const int line = fontMetrics().height();
+    // On a wide screen, the lines stay short enough to read.
+    const int room = std::min(width() - 40, 80 * line);
+    layout()->setContentsMargins((width() - room) / 2, 10, (width() - room) / 2, 12);
     const bool isBeside = width() > 1.3 * height();
     sides_->setDirection(isBeside ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
-    rows_->fitInto(
-        {isBeside ? width() * 3 / 5 : width(), height() - line * static_cast<int>(12 + 2 * choices_.size())});
+    rows_->fitInto({isBeside ? room * 3 / 5 : room, height() - line * static_cast<int>(9 + 2 * choices_.size())});
 }
 
 void PracticePage::resizeEvent(QResizeEvent* /*event*/) { arrange(); }

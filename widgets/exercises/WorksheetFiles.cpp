@@ -8,87 +8,92 @@
 #include "widgets/text/JoinedText.h"
 
 #include <QFileInfo>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
 #include <filesystem>
-#include <nlohmann/json.hpp>
 
 namespace raftarium {
 
 namespace exercises = raft::exercises;
-using nlohmann::ordered_json;
 
-static ordered_json jsonOfAnswer(const exercises::Exercise& exercise) {
+static QJsonValue jsonOfWhole(std::uint64_t value) { return static_cast<qint64>(value); }
+
+static QJsonValue jsonOfAnswer(const exercises::Exercise& exercise) {
     const std::uint64_t choice = exercise.answer.begin()->number;
     if (exercise.id.kind == exercises::Kind::logs)
         return choice == 0;
     if (exercise.id.kind == exercises::Kind::rule)
         return std::array{"unsafe", "stuck", "harmless"}.at(choice);
     const bool isReply = exercise.id.kind == exercises::Kind::reply;
-    ordered_json list = ordered_json::array();
+    QJsonArray list;
     for (const exercises::Pick& pick : exercise.answer) {
         if (pick.of == exercises::Pick::Of::server)
-            list.push_back(pick.number);
+            list.append(jsonOfWhole(pick.number));
         else if (pick.of == exercises::Pick::Of::entry)
-            list.push_back(isReply ? ordered_json(pick.term)
-                                   : ordered_json{{"index", pick.number}, {"term", pick.term}});
+            list.append(isReply ? jsonOfWhole(pick.term)
+                                : QJsonObject{{"index", jsonOfWhole(pick.number)}, {"term", jsonOfWhole(pick.term)}});
     }
-    return isReply ? ordered_json{{"success", choice == 0}, {"log", list}} : list;
+    return isReply ? QJsonObject{{"success", choice == 0}, {"log", list}} : QJsonValue(list);
 }
 
-static ordered_json termsAsJson(const std::vector<raft::Entry>& entries) {
-    ordered_json terms = ordered_json::array();
+static QJsonArray termsAsJson(const std::vector<raft::Entry>& entries) {
+    QJsonArray terms;
     for (const raft::Entry& entry : entries)
-        terms.push_back(entry.term);
+        terms.append(jsonOfWhole(entry.term));
     return terms;
 }
 
-static ordered_json jsonOfRequest(const raft::Message& message) {
-    ordered_json json{{"type", raft::messageKindName(message.kind())},
-                      {"from", message.from},
-                      {"to", message.to},
-                      {"term", message.term}};
-    if (const auto* vote = std::get_if<raft::RequestVote>(&message.body))
-        json.update({{"lastLogIndex", vote->lastLogIndex}, {"lastLogTerm", vote->lastLogTerm}});
-    if (const auto* append = std::get_if<raft::AppendEntries>(&message.body))
-        json.update({{"prevLogIndex", append->prevLogIndex},
-                     {"prevLogTerm", append->prevLogTerm},
-                     {"entries", termsAsJson(append->entries)}});
+static QJsonObject jsonOfRequest(const raft::Message& message) {
+    QJsonObject json{{"type", raft::messageKindName(message.kind())},
+                     {"from", jsonOfWhole(message.from)},
+                     {"to", jsonOfWhole(message.to)},
+                     {"term", jsonOfWhole(message.term)}};
+    if (const auto* vote = std::get_if<raft::RequestVote>(&message.body)) {
+        json["lastLogIndex"] = jsonOfWhole(vote->lastLogIndex);
+        json["lastLogTerm"] = jsonOfWhole(vote->lastLogTerm);
+    } else if (const auto* append = std::get_if<raft::AppendEntries>(&message.body)) {
+        json["prevLogIndex"] = jsonOfWhole(append->prevLogIndex);
+        json["prevLogTerm"] = jsonOfWhole(append->prevLogTerm);
+        json["entries"] = termsAsJson(append->entries);
+    }
     return json;
 }
 
-static ordered_json jsonOfExercise(const exercises::Exercise& exercise, std::size_t variant) {
-    ordered_json servers = ordered_json::array();
+static QJsonObject jsonOfExercise(const exercises::Exercise& exercise, std::size_t variant) {
+    QJsonArray servers;
     for (const raft::StartingServer& server : exercise.start.servers) {
-        ordered_json& json = servers.emplace_back(ordered_json{{"id", server.id}, {"log", termsAsJson(server.log)}});
+        QJsonObject json{{"id", jsonOfWhole(server.id)}, {"log", termsAsJson(server.log)}};
         if (server.currentTerm)
-            json["currentTerm"] = *server.currentTerm;
+            json["currentTerm"] = jsonOfWhole(*server.currentTerm);
         if (server.votedFor != 0)
-            json["votedFor"] = server.votedFor;
+            json["votedFor"] = jsonOfWhole(server.votedFor);
         if (server.stopped)
             json["stopped"] = true;
+        servers.append(json);
     }
-    ordered_json json{
-        {"kind", exercises::kKindNames.at(static_cast<std::size_t>(exercise.id.kind))},
-        {"question", sentences({sayText(exercise.question), sayText(exercise.assumptions)}).toStdString()},
-        {"servers", servers},
-        {"answer", jsonOfAnswer(exercise)},
-        {"reason", sayText(exercise.reason).toStdString()},
-        {"name", exercise.id.name()},
-        {"level", exercise.id.level},
-        {"variant", variant + 1}};
+    QJsonObject json{{"kind", exercises::kKindNames.at(static_cast<std::size_t>(exercise.id.kind))},
+                     {"question", sentences({sayText(exercise.question), sayText(exercise.assumptions)})},
+                     {"servers", servers},
+                     {"answer", jsonOfAnswer(exercise)},
+                     {"reason", sayText(exercise.reason)},
+                     {"name", QString::fromStdString(exercise.id.name())},
+                     {"level", jsonOfWhole(exercise.id.level)},
+                     {"variant", jsonOfWhole(variant + 1)}};
     if (exercise.message)
         json["message"] = jsonOfRequest(*exercise.message);
     if (!exercise.scenario.empty())
-        json["scenario"] = exercise.scenario;
+        json["scenario"] = QString::fromStdString(exercise.scenario);
     return json;
 }
 
 QByteArray worksheetJson(const exercises::Worksheet& sheet) {
-    ordered_json all = ordered_json::array();
+    QJsonArray all;
     for (std::size_t variant = 0; variant < sheet.size(); ++variant) {
         for (const exercises::Exercise& exercise : sheet[variant])
-            all.push_back(jsonOfExercise(exercise, variant));
+            all.append(jsonOfExercise(exercise, variant));
     }
-    return QByteArray::fromStdString(ordered_json{{"exercises", all}}.dump() + "\n");
+    return QJsonDocument(QJsonObject{{"exercises", all}}).toJson(QJsonDocument::Compact) + '\n';
 }
 
 static raft::Expected<QByteArray> worksheetContent(const exercises::Worksheet& sheet, const QString& path,

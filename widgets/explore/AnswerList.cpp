@@ -139,8 +139,10 @@ void AnswerList::Row::fill(const QString& subject, const raft::explore::FutureQu
         turning_.cancel();
         sinceText_->hide();
     }
-    const bool hasPast = !isBrief && !isOpen && claim.certainty != raft::explore::Certainty::unknown &&
-                         question.server != 0 && list_.session_.events() > 0;
+    // The rows of servers that could simply win stay short.
+    const bool hasPast = !isBrief && !(isBelow && claim.witness) && !isOpen &&
+                         claim.certainty != raft::explore::Certainty::unknown && question.server != 0 &&
+                         list_.session_.events() > 0;
     since_->setVisible(hasPast);
     question_ = question;
     claim_ = claim;

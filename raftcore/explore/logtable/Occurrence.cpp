@@ -198,8 +198,8 @@ public:
                         : OccurrenceReply{Answer::unknown, QT_TRANSLATE_NOOP("text", "Unknown: no run was found")});
         std::vector<std::string> parts;
         for (std::size_t i = 0; i < cells_.size(); ++i)
-            parts.push_back("S" + number(cells_[i].server) + "[" + number(cells_[i].index) +
-                            "] = " + listOf(fitting_[i], "/"));
+            parts.push_back("S" + number(cells_[i].server) + "[" + number(cells_[i].index) + "] = " +
+                            listOf(fitting_[i], (" " + asWords(QT_TRANSLATE_NOOP("text", "or")) + " ").c_str()));
         if (first_)
             reply.brief = {QT_TRANSLATE_NOOP("text", "Yes, with %1"),
                            {listOf(parts, asWords(QT_TRANSLATE_NOOP("text", ", ")).c_str())}};

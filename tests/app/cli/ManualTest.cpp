@@ -80,6 +80,8 @@ TEST(Completion, OffersTheAllowedValuesOfAnOptionAndNoOthers) {
         QStringList command(QStringLiteral("simulate"));
         if (option.group == raftarium::kExport || option.group == raftarium::kExplore)
             command = QStringList(QLatin1String(option.group == raftarium::kExport ? "export" : "explore"));
+        if (option.group == raftarium::kExercises)
+            command = QStringList(QStringLiteral("exercises"));
         const QString name = QString::fromStdString(raftarium::dashed(option.name));
         if (expected.empty())
             continue;

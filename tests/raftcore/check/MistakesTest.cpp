@@ -108,6 +108,17 @@ INSTANTIATE_TEST_SUITE_P(Catalogue, EachMistake, testing::Range(std::size_t{0}, 
 INSTANTIATE_TEST_SUITE_P(Catalogue, EachDefectInItsRun, testing::Range(std::size_t{0}, kDefects),
                          [](const auto& each) { return std::string(mistakeAt(each.param).name); });
 
+TEST(Mistakes, ALeaderThatLeavesIsNotCalledTheOnlyVoter) {
+    const Scenario scenario = scenarioOf(mistakeOf(Defect::leaveAtOnce));
+    Timeline timeline(scenario.cluster);
+    run(scenario, timeline);
+    for (EventIndex index = 0; index < timeline.history().known(); ++index)
+        EXPECT_EQ(explain(timeline.event(index), timeline.history().stateAfter(index + 1))
+                      .sentence.english()
+                      .find("only voter"),
+                  std::string::npos);
+}
+
 TEST(Mistakes, CanBeMadeByOneServerAmongCorrectOnes) {
     TestCluster cluster(manual(3));
     cluster.act(action::SetDefects{Defects(Defect::voteAgain), 2});

@@ -53,7 +53,7 @@ TEST(Exams, OpenCellsGetTheTermsThatFit) {
     std::string figure = textOf(figure7());
     figure.insert(figure.size() - 1, " ? ? ?");
     EXPECT_EQ(tableReply(figure + "no term after 8, S1 led term 8").fitting, std::vector(3, std::set<Term>{3}));
-    EXPECT_EQ(tableReply("1 ? 3 / 1 1 / 1").brief.english(), "Yes, with S1[2] = 1/2/3");
+    EXPECT_EQ(tableReply("1 ? 3 / 1 1 / 1").brief.english(), "Yes, with S1[2] = 1 or 2 or 3");
     EXPECT_EQ(tableReply("2 ? 1 / 2 / 2").brief.english(), "No: no term up to 3 fits");
 }
 

@@ -195,7 +195,7 @@ TEST(Exercises, NamesKeepTheirExercises) {
         EXPECT_EQ(exerciseNamed("https://example.org/raftarium.html#exercise=" + exercise.id.name() + "&a=b"),
                   exercise.id);
     }
-    EXPECT_EQ(hexadecimal(all.value()), "GOLDEN") << "links and printed keys name these exercises";
+    EXPECT_EQ(hexadecimal(all.value()), "bdb3acc693e6838f") << "links and printed keys name these exercises";
     for (const char* bad : {"", "logs", "logs-0-1", "logs-4-1", "log-1-1", "logs-1-", "logs-1-99999999999999999999"})
         EXPECT_FALSE(exerciseNamed(bad)) << bad;
 }

@@ -89,7 +89,7 @@ TEST(WrittenLogs, NotesAreReadAndWrittenAgain) {
 TEST(WrittenLogs, WhatCannotBeReadIsRefusedNotGuessed) {
     for (const char* text : {"index S1 S2 S3\n1 1 1 1\n2 1 1 1", "A,B,C\n1,1,1\n1,1,2", "S1: (1,1) (2,1)\nS2: (1,1)",
                              "S1: [[1,1],[2,1]]\nS2: [[1,1]]", "3.1 4.2\n3.1", "S1: 1\nS2: 1\ncommitIndex: 1 0",
-                             "S1: 1\nleader: S7", "S1: 1 ?", "S1,1,1\nS2,1,1\nTotal,2,2", "S1: 1 2\ncurrentTerm: 1",
+                             "S1: 1\nleader: S7", "S1: 1 * 2", "S1,1,1\nS2,1,1\nTotal,2,2", "S1: 1 2\ncurrentTerm: 1",
                              "S1: 1 1\nS2: 1\nCould these logs occur", "S1: 1 1\nS2: 1\nterm: 2 2"})
         EXPECT_FALSE(tableFrom(text)) << text << "\n" << tableAsRead(text);
 }

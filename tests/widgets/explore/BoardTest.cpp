@@ -90,11 +90,11 @@ TEST_F(Board, AnswersTypedLogsWithAStoryboard) {
 TEST_F(Board, TakesOpenCellsUnknownRowsAndPremises) {
     for (const char* row : {"1 2", "1 2", "*", "1", "1 ?"})
         typeRow(row);
-    EXPECT_EQ(verdict(), "Yes, with S5[2] = 1/2/3");
+    EXPECT_EQ(verdict(), "Yes, with S5[2] = 1 or 2 or 3");
     auto* lastTerm = view.findChild<QSpinBox*>("logsLastTerm");
     QTest::keyClick(lastTerm, Qt::Key_Up);
     QTest::keyClick(lastTerm, Qt::Key_Up);
-    EXPECT_EQ(verdict(), "Yes, with S5[2] = 1/2");
+    EXPECT_EQ(verdict(), "Yes, with S5[2] = 1 or 2");
     QContextMenuEvent asked(QContextMenuEvent::Keyboard, {}, {});
     QCoreApplication::sendEvent(&table, &asked);
     table.findChild<QMenu*>()->findChild<QMenu*>()->actions().at(1)->trigger();

@@ -13,7 +13,8 @@ import { enter, goHome, remember } from "./site.js";
 /** @type {any} */
 let card = null;
 
-/** @param {string} step @param {object} more */
+/** @param {string} step
+ * @param {object} more */
 function request(step, more = {}) {
   const answer = peek("question", { verb: "practise", step, ...more });
   if (answer.error) throw new Error(answer.error);
@@ -21,7 +22,8 @@ function request(step, more = {}) {
   return answer;
 }
 
-/** @param {string} step @param {object} more */
+/** @param {string} step
+ * @param {object} more */
 function take(step, more = {}) {
   const focused = document.activeElement?.id;
   request(step, more);
@@ -33,7 +35,9 @@ function take(step, more = {}) {
   find("outcome").scrollIntoView({ block: "nearest" });
 }
 
-/** A button if it can be picked. @param {Part} part @param {string} id */
+/** A button if it can be picked.
+ * @param {Part} part
+ * @param {string} id */
 function partOf({ text, name, isPicked, sign, mark, fill, ink }, id) {
   const made = plain(isPicked === undefined ? "span" : "button", "part", text);
   made.id = id;
@@ -60,7 +64,9 @@ function tableOf(rows) {
   return table;
 }
 
-/** @param {string} id @param {string[]} options @param {number} chosen */
+/** @param {string} id
+ * @param {string[]} options
+ * @param {number} chosen */
 function listOf(id, options, chosen) {
   const list = document.createElement("select");
   list.append(...options.map(option => new Option(option)));
@@ -74,7 +80,7 @@ function showProof() {
   const { run, scenario } = request("proof");
   enter({ title: card.kinds[card.kind + 1], source: scenario ? { scenario } : { text: run } });
   ask("question", { verb: "tell" });
-  find("scene").append(Object.assign(button(say("toExercise"), () => history.back()), { id: "toExercise" }));
+  find("order").before(Object.assign(button(say("toExercise"), () => history.back()), { id: "toExercise" }));
 }
 
 function share() {
