@@ -115,10 +115,11 @@ raft::Expected<Goal> goalOfJson(const QString& text, const raft::Cluster& cluste
     return *condition;
 }
 
-/// Tables can have arrows, and rules of equals signs.
+/// Tables can have arrows, and rules of equals signs. "S1.term=2" is a mistyped expression, not a log.
 bool looksLikeExpression(const QString& text) {
     return !text.startsWith(u'{') &&
-           text.contains(QRegularExpression(QStringLiteral(R"([\w)\]"] *(==|!=|<=?|>=?)(?![=>]))"))) &&
+           text.contains(
+               QRegularExpression(QStringLiteral(R"([\w)\]"] *(==|!=|<=?|>=?)(?![=>])|S\d+\.(?!log)[a-z]\w* *=)"))) &&
            (raft::parseExpression(text.simplified().toStdString()) || !text.contains(u'\n'));
 }
 

@@ -331,9 +331,15 @@ private:
                 continue;
             }
             const RowLabel wanted(each.server);
-            const auto log = std::find_if(result_.logs.begin(), result_.logs.end(), [&wanted](const WrittenLog& own) {
+            auto log = std::find_if(result_.logs.begin(), result_.logs.end(), [&wanted](const WrittenLog& own) {
                 return RowLabel(own.name).stem == wanted.stem && RowLabel(own.name).number == wanted.number;
             });
+            // A leader without a row of its own may hold any log.
+            const WrittenLog first = result_.logs.front();
+            const auto id = static_cast<ServerId>(wanted.number.value_or(0));
+            if (log == result_.logs.end() && first.isNumbered && first.name == "S" + number(first.server) &&
+                wanted.stem == "s" && id != 0)
+                log = result_.logs.insert(log, {"S" + number(id), id, true, {}, true});
             if (log == result_.logs.end())
                 return failure(
                     "led",

@@ -59,6 +59,8 @@ TEST(ExploreCommand, GivesOneOfThreeVerdictsOnAChangedRule) {
 TEST(ExploreCommand, TakesTheExpressionsOfLessons) {
     EXPECT_EQ(askedFor("S2.role==\"leader\" and S2.term == 2"), "4");
     EXPECT_EQ(askedFor("S1.log==[1]"), "4");
+    EXPECT_NE(askedFor("S1.term=2").find("a comparison"), std::string::npos);
+    EXPECT_EQ(askedFor("S1=1 S2= S3 led term 1"), "3") << "a leader without a row may hold any log";
     EXPECT_NE(askedFor("S1.term>").find("ends too early"), std::string::npos);
 }
 
