@@ -5,6 +5,7 @@
 #include "raftcore/protocol/Message.h"
 
 #include <set>
+#include <tuple>
 
 // An exercise with its answer. It depends on nothing but its id, on every system.
 
@@ -51,7 +52,10 @@ struct Pick {
     std::uint64_t number = 0;
     Term term = 0;
 
-    auto operator<=>(const Pick&) const = default;
+    bool operator==(const Pick&) const = default;
+    bool operator<(const Pick& other) const {
+        return std::tie(of, number, term) < std::tie(other.of, other.number, other.term);
+    }
 };
 using Answer = std::set<Pick>;
 

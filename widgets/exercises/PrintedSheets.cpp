@@ -30,8 +30,9 @@ QList<QStringList> cellsOfExercise(const exercises::Exercise& exercise) {
     for (const exercises::Row& row : exercise.rows) {
         QStringList line(cells.front().size());
         line.front() = sayText(row.label);
-        for (std::size_t i = 0; i < row.terms.size(); ++i)
-            line[static_cast<qsizetype>(row.firstIndex + i)] = QString::number(row.terms[i]);
+        auto column = static_cast<qsizetype>(row.firstIndex);
+        for (const raft::Term term : row.terms)
+            line[column++] = QString::number(term);
         cells += line;
     }
     return cells;
