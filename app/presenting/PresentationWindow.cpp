@@ -127,6 +127,8 @@ PresentationWindow::PresentationWindow(Session& session, Player& player, ViewSta
     column->addWidget(heading_);
     column->addLayout(middle_);
     middle_->addWidget(stage_, 5);
+    // It wraps a long caption by itself, which must not make the window wider than the screen.
+    sentence_->setMinimumWidth(1);
     addWidgets(*column, {logs_, question_, sentence_, notes_, bar_});
     auto* row = new QHBoxLayout(bar_);
     row->addWidget(command_);

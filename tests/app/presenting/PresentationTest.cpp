@@ -53,6 +53,14 @@ protected:
     }
 };
 
+TEST_F(PresentationTest, ALongCaptionDoesNotWidenTheWindow) {
+    const int width = shown().width();
+    session().setBookmark(QString("What does S2 answer? ").repeated(30));
+    EXPECT_TRUE(shownText().contains("What does S2 answer?"));
+    shown().layout()->activate();
+    EXPECT_EQ(shown().width(), width);
+}
+
 TEST_F(PresentationTest, AColonOpensACommandLineInWhichLettersAreLetters) {
     key(Qt::Key_Colon);
     auto* field = shown().findChild<CommandField*>();
