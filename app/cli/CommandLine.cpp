@@ -152,7 +152,8 @@ private:
         if (auto taken = takeOptions(false); !taken)
             return tl::unexpected(taken.error());
         if (mode_ == Mode::test)
-            return TestArguments{program, given_.run.output == Output::json, given_.check.junit, given_.minutes};
+            return TestArguments{program, given_.run.output == Output::json, given_.check.junit, given_.minutes,
+                                 given_.part};
         return clusterOf(given_).map([&program](const raft::ClusterConfiguration& cluster) -> Command {
             return WindowArguments{cluster, {}, false, program};
         });

@@ -37,7 +37,7 @@ static constexpr std::array<CommandForm, 9> kCommands{{
      "writes the whole program as a web page for every device, raftarium.html, and the folder raftarium-site for a web "
      "server.",
      ""},
-    {Mode::test, "test", "[--json] [--junit OUT] [--minutes N] FOLDER | -- COMMAND...",
+    {Mode::test, "test", "[OPTION...] FOLDER | -- COMMAND...",
      "plays the situations of the paper with your own Raft, and names the rules that it breaks; exit status 1 if there "
      "is one, 2 if it cannot be built or started, 3 if a situation was given up.",
      ""},
@@ -196,6 +196,9 @@ static std::vector<Option> checkOptions(Given& to) {
          someText(to.check.group, "a name that the log has for a cluster")},
         {kCheck, "junit", "OUT", "writes the result as JUnit's XML, too; also for test",
          someText(to.check.junit, "the name of a file")},
+        {kTest, "part", "PART", "only this part of the lab: elections, log, persistence or snapshots",
+         named(std::vector<const char*>{"A", "B", "C", "D"},
+               [&to](auto position) { to.part = static_cast<std::size_t>(position); })},
         {kTest, "minutes", "N", "goes on with random faults for so long, or until a seed has failed and is shortened",
          minutes},
     };

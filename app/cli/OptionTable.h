@@ -49,6 +49,7 @@ struct Given {
     ExercisesArguments exercises;
     CheckArguments check;
     double minutes = 0;
+    std::optional<std::size_t> part;
 };
 
 /// All options, group by group. They store their values in `to`, which must outlive them.

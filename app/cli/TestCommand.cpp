@@ -10,7 +10,7 @@
 #include "widgets/text/Catalogue.h"
 #include "widgets/text/FileNames.h"
 
-// Prints one line per failure, and a summary.
+// Prints each finding, and a summary.
 
 namespace raftarium {
 
@@ -23,26 +23,48 @@ static void printActions(const raft::Trial& trial) {
     }
 }
 
+static std::string someOf(std::vector<std::string> names) {
+    constexpr std::size_t kMost = 3;
+    const std::string more = names.size() > kMost ? " and " + raft::number(names.size() - kMost) + " more" : "";
+    names.resize(std::min(names.size(), kMost));
+    return raft::listOf(names) + more;
+}
+
+static void printFinding(const Finding& finding) {
+    const raft::Failure& failure = *finding.front()->failure;
+    std::vector<std::string> ids;
+    if (failure.rule)
+        ids.emplace_back(raft::ruleText(*failure.rule).id);
+    if (failure.property)
+        ids.emplace_back(raft::propertyText(*failure.property).id);
+    const std::string breach = ids.empty() ? std::string() : " (" + raft::listOf(ids) + ")";
+    printLine(failure.text + breach);
+    std::vector<std::string> names;
+    for (const raft::Trial* trial : finding)
+        names.push_back(trial->name);
+    printLine("  Seen in " + someOf(names) + ".");
+    for (const raft::Trial* trial : finding) {
+        if (!trial->isWeather)
+            continue;
+        printLine("  " + trial->name + ":");
+        printActions(*trial);
+    }
+}
+
 static void printInWords(const TestResults& all) {
     using raft::TrialOutcome;
-    for (const raft::Trial* trial : all.failed()) {
-        const raft::Failure& failure = *trial->failure;
-        std::vector<std::string> ids;
-        if (failure.rule)
-            ids.emplace_back(raft::ruleText(*failure.rule).id);
-        if (failure.property)
-            ids.emplace_back(raft::propertyText(*failure.property).id);
-        const std::string breach = ids.empty() ? std::string() : " (" + raft::listOf(ids) + ")";
-        printLine(trial->name + ": " + failure.text + breach);
-        if (trial->isWeather)
-            printActions(*trial);
-    }
+    for (const Finding& each : all.findings())
+        printFinding(each);
+    for (const std::string& each : all.remarks())
+        printLine("Remark: " + each);
     for (const auto& [reason, names] : all.byReason(TrialOutcome::gaveUp))
-        printLine("Gave up on " + raft::number(names.size()) + ": " + reason + " (" + raft::listOf(names) + ")");
+        printLine("Gave up on " + raft::number(names.size()) + ": " + reason + " (" + someOf(names) + ")");
     for (const auto& [reason, names] : all.byReason(TrialOutcome::notApplicable))
         printLine("Does not apply, " + raft::number(names.size()) + " times: " + reason);
     for (const std::string& each : all.unchecked)
         printLine("Not checked: " + each);
+    for (const raft::LabPart part : all.parts)
+        printLine(all.summaryOf(part).english());
     std::printf("%zu of %zu situations went as in Raft, in %.1f s: %zu failed, %zu given up; %zu more do not apply.\n",
                 all.count(TrialOutcome::passed), all.played() + all.count(TrialOutcome::gaveUp),
                 all.seconds.value_or(0), all.count(TrialOutcome::failed), all.count(TrialOutcome::gaveUp),
@@ -64,7 +86,8 @@ int testOwnRaft(const TestArguments& arguments) {
     }
     catchInterrupts();
     LiveTest test(*program, [] { return !isInterrupted(); });
-    const TestResults all = test.run(std::chrono::duration<double, std::ratio<60>>(arguments.minutes));
+    const TestResults all = test.run(std::chrono::duration<double, std::ratio<60>>(arguments.minutes),
+                                     arguments.part ? std::optional(raft::kLabParts[*arguments.part]) : std::nullopt);
     if (arguments.asJson)
         std::printf("%s\n", all.json().constData());
     else
@@ -75,7 +98,7 @@ int testOwnRaft(const TestArguments& arguments) {
     }
     if (!all.failed().empty())
         return 1;
-    return all.wasStopped || all.count(raft::TrialOutcome::gaveUp) + all.seedsGivenUp > 0 ? 3 : 0;
+    return all.wasStopped || all.played() == 0 || all.count(raft::TrialOutcome::gaveUp) + all.seedsGivenUp > 0 ? 3 : 0;
 }
 
 } // namespace raftarium

@@ -4,6 +4,7 @@
 #include "raftcore/history/scenario/Scenario.h"
 
 #include <QString>
+#include <optional>
 
 /// `raftarium test`.
 namespace raftarium {
@@ -15,6 +16,8 @@ struct TestArguments {
     QString junit{};
     /// How long to run with random faults after the situations.
     double minutes = 0;
+    /// The only part to play, from 0 for A.
+    std::optional<std::size_t> part{};
 };
 
 /// Tests the user's own Raft. Returns the exit status: 0 if it behaved like Raft, 1 if not, 2 if it could not be built

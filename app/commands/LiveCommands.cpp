@@ -87,6 +87,7 @@ void LiveCommands::showRun() {
         test_.clear();
     live && live->traits().isRealTime ? realTime_.start() : realTime_.stop();
     difference_ = {};
+    failed_ = nullptr;
     shown_ = session_.events();
     emit toolsChanged();
 }
@@ -213,21 +214,63 @@ void LiveCommands::begin(const Program& program, const raft::ProgramSource& sour
     player_.play();
 }
 
-/// This also continues from a recording, whose program may have changed since.
-void LiveCommands::buildAgain() {
-    const auto script = std::make_shared<const raft::Script>(raft::scriptOf(session_.timeline()));
-    const raft::ProgramSource source = document_.program();
-    whenBuilt(source, [this, script, source](const Program& program, const KeepRunning& keepRunning) -> Then {
-        if (program->traits().isRealTime)
-            return [=, this] { files_.whenSettled([=, this] { begin(program, source, script->cluster); }); };
-        const auto live = std::make_shared<raft::LiveRun>(program, logWording());
-        const auto again = std::make_shared<raft::Repetition>(
-            raft::repeat(*script, live, [&keepRunning](raft::EventIndex) { return keepRunning(); }));
-        return [this, live, again] { showRepetition(*again, live); };
-    });
+/// A verdict is about one build, so its caption is not repeated.
+static raft::Script withoutVerdicts(raft::Script script, const std::vector<std::string>& verdicts) {
+    for (raft::ScriptBranch& branch : script.branches) {
+        std::erase_if(branch.steps, [&verdicts](const raft::ScriptStep& step) {
+            return std::any_of(verdicts.begin(), verdicts.end(), [&step](const std::string& each) {
+                return !each.empty() && step.caption.caption.starts_with(each);
+            });
+        });
+    }
+    return script;
 }
 
-void LiveCommands::showRepetition(raft::Repetition& again, const std::shared_ptr<raft::LiveRun>& live) {
+/// The same actions need not lead a new build into the same situation, and cannot show a lack of progress.
+static QString verdictOn(const raft::Trial& failed, const raft::TrialSetting& setting) {
+    const raft::Trial trial = failed.again(setting);
+    if (trial.outcome == raft::TrialOutcome::passed)
+        return LiveCommands::tr("The failure did not come again.");
+    if (!trial.failure)
+        return LiveCommands::tr("It cannot be told whether the failure is gone: %1")
+            .arg(QString::fromStdString(trial.reason));
+    return (trial.failure->cause == failed.failure->cause ? LiveCommands::tr("The failure came again: %1")
+                                                          : LiveCommands::tr("The run fails: %1"))
+        .arg(QString::fromStdString(trial.failure->text));
+}
+
+/// This also continues from a recording, whose program may have changed since.
+void LiveCommands::buildAgain() {
+    const std::string before = raft::firstFailureOf(session_.timeline().history(), logWording());
+    const auto script = std::make_shared<const raft::Script>(
+        withoutVerdicts(raft::scriptOf(session_.timeline()), {before, failed_ ? failed_->failure->text : ""}));
+    const raft::ProgramSource source = document_.program();
+    whenBuilt(source,
+              [this, script, source, before, failed = failed_](const Program& program,
+                                                               const KeepRunning& keepRunning) -> Then {
+                  if (program->traits().isRealTime)
+                      return [=, this] { files_.whenSettled([=, this] { begin(program, source, script->cluster); }); };
+                  const auto live = std::make_shared<raft::LiveRun>(program, logWording());
+                  const auto again = std::make_shared<raft::Repetition>(
+                      raft::repeat(*script, live, [&keepRunning](raft::EventIndex) { return keepRunning(); }));
+                  const std::string after = raft::firstFailureOf(again->timeline.history(), logWording());
+                  QString verdict;
+                  if (!after.empty())
+                      verdict = (after == before ? tr("The failure came again: %1") : tr("The run fails: %1"))
+                                    .arg(QString::fromStdString(after));
+                  else if (failed)
+                      verdict = verdictOn(*failed, {program, logWording(), true, keepRunning});
+                  else if (!before.empty())
+                      verdict = tr("The failure did not come again.");
+                  return [this, live, again, verdict, failed] {
+                      showRepetition(*again, live, verdict);
+                      failed_ = failed;
+                  };
+              });
+}
+
+void LiveCommands::showRepetition(raft::Repetition& again, const std::shared_ptr<raft::LiveRun>& live,
+                                  const QString& verdict) {
     document_.goOnLive(std::move(again.timeline), live);
     QString news =
         again.difference == raft::kNoEvent
@@ -235,7 +278,7 @@ void LiveCommands::showRepetition(raft::Repetition& again, const std::shared_ptr
             : tr("The same actions were taken again. From event %L1 on, the run is another one.").arg(again.difference);
     if (again.leftOut > 0)
         news = sentences({news, tr("%n actions were not possible.", nullptr, static_cast<int>(again.leftOut))});
-    commands_.say(news);
+    commands_.say(verdict.isEmpty() ? news : sentences({verdict, news}));
 }
 
 void LiveCommands::test() {
@@ -269,6 +312,7 @@ void LiveCommands::showFailure(const raft::Trial& trial, bool isCompared) {
         }
         const raft::ProgramSource source = document_.program();
         document_.beginWith(std::move(timeline), live, source, titleOf(trial));
+        failed_ = std::make_shared<const raft::Trial>(trial);
         emit failureShown(other);
     });
 }

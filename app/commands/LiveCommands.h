@@ -66,7 +66,7 @@ private:
     void inBackground(const QString& label, const Work& work);
     void begin(const Program& program, const raft::ProgramSource& source, const raft::ClusterConfiguration& cluster);
     void buildAgain();
-    void showRepetition(raft::Repetition& again, const std::shared_ptr<raft::LiveRun>& live);
+    void showRepetition(raft::Repetition& again, const std::shared_ptr<raft::LiveRun>& live, const QString& verdict);
     void test();
     void showFailure(const raft::Trial& trial, bool isCompared);
     void saveReport();
@@ -90,6 +90,8 @@ private:
     std::weak_ptr<const raft::LiveProgram> built_;
     QTime builtAt_;
     std::weak_ptr<const raft::LiveProgram> tested_;
+    /// The failed trial that this run came from, if any.
+    std::shared_ptr<const raft::Trial> failed_;
     /// What was already reported about a run that cannot be reproduced.
     raft::Text difference_;
     /// The number of events at the last moment shown.

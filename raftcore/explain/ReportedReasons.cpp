@@ -43,6 +43,9 @@ static constexpr ReasonRow kReportedRows[]{
     {{Reason::appliedReported, 55, Rules::none()},
      QT_TRANSLATE_NOOP("text", "%1 has applied its entries up to index %4."),
      QT_TRANSLATE_NOOP("text", "has applied up to index %4")},
+    {{Reason::snapshotReported, 75, Rules::none()},
+     QT_TRANSLATE_NOOP("text", "%1 has a snapshot in place of its entries up to index %3."),
+     QT_TRANSLATE_NOOP("text", "has a snapshot up to index %3")},
 };
 
 const std::span<const ReasonRow> reportedReasons(kReportedRows);

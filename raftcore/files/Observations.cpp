@@ -72,6 +72,7 @@ void FieldReader::sent(const char* name, std::vector<Sending>& into) const {
         std::uint64_t due = static_cast<std::uint64_t>(kNever);
         reader.count("due", due);
         sending.due = static_cast<Time>(due);
+        reader.words("fields", sending.fields);
         if (auto message = readMessage(object)) {
             sending.message = std::move(*message);
             into.push_back(std::move(sending));
@@ -143,6 +144,7 @@ void FieldWriter::sent(const char* name, const std::vector<Sending>& sent) const
             json.erase("id");
         if (each.due != kNever)
             json["due"] = each.due;
+        FieldWriter(json).words("fields", each.fields);
         json_[name].push_back(std::move(json));
     }
 }

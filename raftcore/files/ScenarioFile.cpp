@@ -138,7 +138,9 @@ private:
             return;
         for (const StartingServer& server : scenario_.cluster.servers)
             servers_.insert(server.id);
-        if (!findings_.problems.empty() || (scenario_.minorVersion < kJudgedSince && !scenario_.cluster.tellsPast()))
+        // A live run can begin with the logs of an older scenario.
+        const bool isAsWritten = scenario_.minorVersion < kJudgedSince || scenario_.cluster.isLive;
+        if (!findings_.problems.empty() || (isAsWritten && !scenario_.cluster.tellsPast()))
             return;
         // In a newer file, fields that this version ignores may explain the start.
         if (auto chosen = withChosenTerms(scenario_.cluster))

@@ -42,6 +42,8 @@ public:
             configuration_.leader = FieldReader(object_, {}).serverOf(*leader).value_or(0);
         FieldReader(object_, {}).count("committed", configuration_.committed);
         FieldReader(object_, {}).boolean("live", configuration_.isLive);
+        if (const auto surroundings = object_.find("surroundings"))
+            configuration_.surroundings = readFields<Surroundings>(*surroundings);
         object_.finish();
         return std::move(configuration_);
     }

@@ -113,6 +113,8 @@ Json fileJson(const Scenario& scenario) {
         json["cluster"]["behaviour"] = static_cast<std::uint32_t>(scenario.cluster.behaviour);
     if (scenario.cluster.isLive)
         json["cluster"]["live"] = true;
+    if (scenario.cluster.surroundings != Surroundings())
+        json["cluster"]["surroundings"] = fieldsJson(scenario.cluster.surroundings);
     if (!scenario.program.empty()) {
         json["program"]["folder"] = scenario.program.folder;
         for (const std::string& word : scenario.program.command)

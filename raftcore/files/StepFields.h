@@ -6,6 +6,7 @@
 #include "raftcore/history/scenario/Scenario.h"
 #include "raftcore/simulation/actions/Actions.h"
 
+#include "raftcore/simulation/ClusterConfiguration.h"
 #include <concepts>
 #include <type_traits>
 
@@ -225,6 +226,13 @@ void fields(auto& io, LiveDetails& it) {
     io.count("index", it.index);
     io.words("remark", it.remark);
     io.words("breaks", it.breaks);
+    io.said("covered", it.covered);
+}
+
+void fields(auto& io, Surroundings& it) {
+    io.numberUnless(0U, "snapshotEvery", it.snapshotEvery, kMaximumSnapshotEntries);
+    io.timeUnless(0, "applyPause", it.applyPause);
+    io.timeUnless(0, "unreachableDelay", it.unreachableDelay);
 }
 
 void fields(auto& io, Observation& it) {

@@ -13,8 +13,8 @@ static bool hasSameState(const LiveOutput& one, const LiveOutput& other) {
 }
 
 bool LiveOutput::isNews(const LiveOutput& before) const {
-    return !sent.empty() || !applied.empty() || !trouble.empty() || !(disk == before.disk) ||
-           !hasSameState(*this, before);
+    return !sent.empty() || !applied.empty() || !trouble.empty() || !started.empty() || !notices.empty() ||
+           !(disk == before.disk) || !hasSameState(*this, before);
 }
 
 bool LiveOutput::isLike(const LiveOutput& other) const {
@@ -34,6 +34,10 @@ void LiveOutput::add(const LiveOutput& later) {
     sent.insert(sent.end(), later.sent.begin(), later.sent.end());
     applied.insert(applied.end(), later.applied.begin(), later.applied.end());
     index = std::max(index, later.index);
+    isMidway = later.isMidway;
+    claimedTerm = later.claimedTerm;
+    started.insert(started.end(), later.started.begin(), later.started.end());
+    notices.insert(notices.end(), later.notices.begin(), later.notices.end());
     addPrinted(printed, later.printed);
     if (trouble.empty())
         trouble = later.trouble;

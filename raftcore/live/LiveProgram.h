@@ -3,6 +3,8 @@
 
 #include "raftcore/simulation/actions/Observation.h"
 
+#include "raftcore/protocol/Rule.h"
+#include "raftcore/simulation/ClusterConfiguration.h"
 #include <memory>
 #include <optional>
 #include <string>
@@ -22,10 +24,12 @@ struct LiveMessage {
     std::uint64_t call = 0;
     /// False if it lacks one of the paper's fields; nothing can then be concluded from the others.
     bool isExact = true;
+    /// As in `Sending`.
+    CompactString fields{};
 };
 
 struct LiveInput {
-    enum class Kind : std::uint8_t { start, until, deliver, lose, client };
+    enum class Kind : std::uint8_t { start, until, deliver, lose, client, snapshot };
 
     Kind kind = Kind::until;
     /// On the server's own clock, which starts with its process.
@@ -36,6 +40,7 @@ struct LiveInput {
     ServerId server = 0;
     std::uint32_t servers = 0;
     std::uint64_t seed = 0;
+    Surroundings surroundings{};
     bool operator==(const LiveInput&) const = default;
 };
 
@@ -43,6 +48,24 @@ struct AppliedEntry {
     Index index = 0;
     /// Null if it has none.
     Shared<Command> command{};
+    /// Not an entry: the state machine starts anew from a snapshot that ends at `index`.
+    bool isSnapshot = false;
+};
+
+/// What a lab's Start has returned.
+struct StartResult {
+    Shared<Command> command{};
+    Index index = 0;
+    Term term = 0;
+    bool leads = false;
+};
+
+/// Something that a lab's service has noticed.
+struct Notice {
+    /// The rule that it breaks; none if it is legal Raft.
+    std::optional<Rule> rule{};
+    /// With a rule, the server is still missing as its first argument.
+    Text text{};
 };
 
 /// A live server's whole response to one input.
@@ -64,6 +87,12 @@ struct LiveOutput {
     Text trouble{};
     /// True if its term is only that of the last message of this process.
     bool isTermInferred = false;
+    /// True if the state is an earlier one, because the server is in the middle of a change.
+    bool isMidway = false;
+    /// The term that a lab's GetState has returned with this state.
+    std::optional<Term> claimedTerm{};
+    std::vector<StartResult> started{};
+    std::vector<Notice> notices{};
 
     /// True if anything happened since `before` besides printing and changes to variables outside Raft.
     [[nodiscard]] bool isNews(const LiveOutput& before) const;
@@ -100,6 +129,16 @@ struct LiveTraits {
     /// The kinds of messages that it was seen to send, and those of which some had all of the paper's fields.
     std::uint32_t sentKinds = 0;
     std::uint32_t understoodKinds = 0;
+    /// It is a lab of MIT's course, whose service we play.
+    bool isLab = false;
+    /// It takes a snapshot when it is asked to.
+    bool takesSnapshots = false;
+    /// It is unknown where its log begins after a snapshot, so the log is not judged in runs with snapshots.
+    bool losesLogInSnapshots = false;
+    /// The indexes for its service do not count no-op entries.
+    bool hidesEntries = false;
+    /// It has panicked because a command was not a number.
+    bool wantsNumbers = false;
 
     static constexpr std::uint32_t bitOf(MessageKind kind) { return 1U << static_cast<unsigned>(kind); }
 };

@@ -11,11 +11,18 @@
 
 namespace raft {
 
+std::uint8_t partsIn(const ClusterConfiguration& cluster, const LiveTraits& traits) {
+    const bool losesLog = traits.losesLogInSnapshots && cluster.surroundings.snapshotEvery > 0;
+    return static_cast<std::uint8_t>(losesLog ? traits.parts & ~part::kLog : traits.parts);
+}
+
 ClusterConfiguration liveCluster(ClusterConfiguration wanted, const LiveTraits& traits) {
     wanted.isLive = true;
     wanted.defects = {};
     wanted.leader = 0;
     wanted.committed = 0;
+    if (wanted.options.snapshots.on && traits.takesSnapshots)
+        wanted.surroundings.snapshotEvery = wanted.options.snapshots.everyEntries;
     // Where our server would do the same, its reasons explain what a live server did.
     wanted.options = {};
     wanted.options.entriesPerMessage = kMaximumEntriesPerMessage;
@@ -25,7 +32,7 @@ ClusterConfiguration liveCluster(ClusterConfiguration wanted, const LiveTraits& 
         wanted.weather.pauses = 0;
     for (StartingServer& server : wanted.servers) {
         server.guest = true;
-        server.known = traits.parts == part::kAll;
+        server.known = partsIn(wanted, traits) == part::kAll;
         server.name = "S" + number(server.id - 1 + traits.first);
     }
     return wanted;
@@ -82,7 +89,7 @@ static bool isFromOutside(const Action& action, const Timing& timing) {
     if (const auto* over = action.as<TakeOver>())
         return over->server == 0;
     return action.is<Restart, Pause, Resume, Timeout, Heartbeat, Submit, Cut, Heal, Partition, HealAll, Block, Unblock,
-                     Drop, Delay, Duplicate, Deliver, SetWeather, SetLoad, Send>();
+                     Drop, Delay, Duplicate, Deliver, SetWeather, SetLoad, Send, TakeSnapshot>();
 }
 
 Expected<void> LiveRun::check(const Cluster& cluster, const Action& action) const {
@@ -90,6 +97,11 @@ Expected<void> LiveRun::check(const Cluster& cluster, const Action& action) cons
         return cluster.check(action);
     if (!isFromOutside(action, cluster.timing()))
         return failure({}, QT_TRANSLATE_NOOP("text", "with your own servers, this is up to your code"));
+    if (action.is<action::TakeSnapshot>() && !traits_.takesSnapshots)
+        return failure({}, QT_TRANSLATE_NOOP("text", "your servers take no snapshots"));
+    if (action.is<action::TakeSnapshot>() && traits_.losesLogInSnapshots &&
+        (partsIn(cluster.configuration(), traits_) & part::kLog) != 0)
+        return failure({}, QT_TRANSLATE_NOOP("text", "it is not known where your log begins after a snapshot"));
     if (traits_.isRealTime && needsClock(action))
         return failure({}, QT_TRANSLATE_NOOP("text", "these servers keep their own time"));
     if (const auto* send = action.as<action::Send>(); send && !program_->madeUp(send->message))
@@ -119,11 +131,23 @@ bool LiveRun::owes(const Cluster& cluster) const {
            });
 }
 
-bool LiveRun::hasApplied(const Cluster& cluster, ServerId server, const Command& command) const {
-    bool isThere = false;
-    guestsOf(cluster)[server - 1]->promises.commands.forEach(
-        [&](Index, const Shared<Command>& each) { isThere = isThere || *each == command; });
-    return isThere;
+Index LiveRun::appliedAt(const Cluster& cluster, ServerId server, const Command& command) const {
+    const Guests guests = guestsOf(cluster);
+    // The server may have got it in a snapshot.
+    for (const Shared<Guest>& each : guests) {
+        const Index* index = each->promises.indexes.find(hashOf(command));
+        if (index && *index <= guests[server - 1]->promises.served)
+            return *index;
+    }
+    return 0;
+}
+
+bool LiveRun::hasStartingLog(const Cluster& cluster, ServerId server) const {
+    return guestsOf(cluster)[server - 1]->hasStartingLog;
+}
+
+const LiveOutput& LiveRun::lastOutput(const Cluster& cluster, ServerId server) const {
+    return tree_.outputAt(guestsOf(cluster)[server - 1]->point);
 }
 
 NextStep LiveRun::next(const Cluster& cluster) {

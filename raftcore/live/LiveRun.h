@@ -6,6 +6,7 @@
 #include "raftcore/live/StepCheck.h"
 
 #include <map>
+#include <set>
 #include <tuple>
 
 // Runs the user's own servers in a cluster of guests.
@@ -14,6 +15,9 @@
 // observation of what the server did, so the run is a recording from the start, and only new events need the program.
 
 namespace raft {
+
+/// The parts of the servers' state that are known in a run: bits of `part`.
+std::uint8_t partsIn(const ClusterConfiguration& cluster, const LiveTraits& traits);
 
 /// A cluster for a program, with the servers, seed, links, load and random faults of `wanted`.
 ClusterConfiguration liveCluster(ClusterConfiguration wanted, const LiveTraits& traits);
@@ -44,8 +48,13 @@ public:
     std::optional<Action> interpret(const Cluster& cluster, const Action& action);
     /// True if a server has yet to report something that has already happened.
     [[nodiscard]] bool owes(const Cluster& cluster) const;
-    /// True if a server whose log is unknown has reported that it applied the command.
-    [[nodiscard]] bool hasApplied(const Cluster& cluster, ServerId server, const Command& command) const;
+    /// The index at which a server has reported the command as applied; 0 if it has not.
+    [[nodiscard]] Index appliedAt(const Cluster& cluster, ServerId server, const Command& command) const;
+    /// True if a server has said yes to the log that it was to start with.
+    [[nodiscard]] bool hasStartingLog(const Cluster& cluster, ServerId server) const;
+    [[nodiscard]] const LiveOutput& lastOutput(const Cluster& cluster, ServerId server) const;
+    /// What was noticed on any branch that is legal Raft, and yet worth knowing.
+    [[nodiscard]] const std::set<std::string>& remarks() const { return remarks_; }
 
     /// Computes nothing beyond this time, because an action will happen there. With kNever, it looks as far as the next
     /// event.
@@ -71,6 +80,7 @@ private:
         Promises promises{};
         /// The last index that it has applied, which can be more than the cluster has heard of.
         Index applied = 0;
+        bool hasStartingLog = false;
     };
     /// By server; copies share everything that is unchanged.
     using Guests = std::vector<Shared<Guest>>;
@@ -90,6 +100,7 @@ private:
     /// same.
     std::map<std::tuple<std::uint32_t, EventIndex, Time>, NextStep> known_;
     Time horizon_ = kNever;
+    std::set<std::string> remarks_;
 };
 
 } // namespace raft

@@ -189,4 +189,12 @@ Expected<BranchId> addCorrectBranch(Timeline& timeline, LiveRun& live, const std
     return branch;
 }
 
+std::string firstFailureOf(const BranchHistory& history, const Text::Wording& say) {
+    for (const PlacedAction& placed : history.actions()) {
+        if (const Observation* seen = liveObservation(placed.action); seen && !seen->live->remark.empty())
+            return seen->live->remark.text();
+    }
+    return history.safety().holds() ? std::string() : history.safety().violations()[0].text.in(say);
+}
+
 } // namespace raft

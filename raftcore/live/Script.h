@@ -69,4 +69,7 @@ Repetition repeat(const Script& script, const std::shared_ptr<LiveRun>& live, co
 /// Adds a branch from the beginning in which our own servers get the actions of the main branch.
 Expected<BranchId> addCorrectBranch(Timeline& timeline, LiveRun& live, const std::string& name);
 
+/// The first wrong step, ended process or broken promise of a branch, in words; empty if it has none.
+std::string firstFailureOf(const BranchHistory& history, const Text::Wording& say);
+
 } // namespace raft

@@ -37,8 +37,13 @@ struct Promises {
     LogEnd acknowledged{};
     /// The last entry that it has applied since it last started.
     Index applied = 0;
-    /// The commands that it has ever applied, by index. Only kept if its log is unknown.
+    /// The same as it has reported it, which differs if it hides entries from its service.
+    Index served = 0;
+    /// The commands that it has ever reported as applied, by index, and their latest indexes, by their hashes.
     PersistentMap<Index, Shared<Command>> commands{};
+    PersistentMap<std::uint64_t, Index> indexes{};
+    /// The commands that a lab's Start has taken in its present term, by the indexes that it returned.
+    PersistentMap<Index, Shared<Command>> taken{};
     /// The rules that it has broken. Each is reported once.
     std::bitset<kRules> broken{};
 };

@@ -180,8 +180,17 @@ void LiveRun::Turn::noteLoss(const InFlight& flight) {
         return;
     const Message& message = *flight.message;
     const ServerId caller = message.isReply() ? message.to : message.from;
-    if (!cluster_.findHost(caller)->stopped)
-        guest(caller).lost.emplace_back(time_ + kCallTimeout, letter);
+    if (cluster_.findHost(caller)->stopped)
+        return;
+    Time due = time_ + kCallTimeout;
+    const ClusterConfiguration& start = cluster_.configuration();
+    const LossReason reason = cluster_.lossOf(flight);
+    if (!message.isReply() && (reason == LossReason::cut || reason == LossReason::stopped))
+        due +=
+            Generator(Hasher().add(start.seed).add(flight.id).value()).between(0, start.surroundings.unreachableDelay);
+    auto& lost = guest(caller).lost;
+    lost.emplace(std::find_if(lost.begin(), lost.end(), [due](const auto& each) { return each.first > due; }), due,
+                 letter);
 }
 
 std::optional<Action> LiveRun::Turn::act(const Action& action, Time time) {
@@ -208,6 +217,9 @@ std::optional<Action> LiveRun::Turn::act(const Action& action, Time time) {
     } else if (const auto* read = action.as<Read>()) {
         server_ = asked(read->server);
         isDone = submit({CommandKind::get, read->key, {}, {}});
+    } else if (const auto* snapshot = action.as<TakeSnapshot>()) {
+        server_ = snapshot->server;
+        isDone = give({LiveInput::Kind::snapshot});
     } else if (const auto* now = action.as<Deliver>()) {
         if (const InFlight* flight = chosen(now->choice); !isClientParty(flight->message->to))
             isDone = deliver(*flight);
@@ -254,7 +266,7 @@ bool LiveRun::Turn::start(ServerId id) {
     constexpr std::uint64_t kSeeds = std::uint64_t{1} << 30;
     const std::uint64_t seed = Hasher().add(cluster_.configuration().seed).add(id).add(each.starts).value() % kSeeds;
     const auto servers = static_cast<std::uint32_t>(cluster_.hosts().size());
-    if (!give({LiveInput::Kind::start, 0, each.disk, id, servers, seed}))
+    if (!give({LiveInput::Kind::start, 0, each.disk, id, servers, seed, cluster_.configuration().surroundings}))
         return false;
     const PersistentState& wanted = cluster_.server(id).persistent;
     // A server that starts in a later term never has entries of the earlier ones.
@@ -265,9 +277,11 @@ bool LiveRun::Turn::start(ServerId id) {
     if (message && !give({LiveInput::Kind::deliver, 0, message->wire}))
         return false;
     // Some followers only adopt the term from its first message.
-    const bool lacksLog = output_->log && output_->log->lastIndex() < wanted.log.lastIndex();
+    const auto hasAgreed = [this] { return !output_->sent.empty() && !output_->sent.back().message.isDenial(); };
+    const bool lacksLog = output_->log ? output_->log->lastIndex() < wanted.log.lastIndex() : !hasAgreed();
     if (message && lacksLog && !give({LiveInput::Kind::deliver, 0, message->wire}))
         return false;
+    guest(id).hasStartingLog = hasAgreed();
     output_->sent.clear();
     return true;
 }
@@ -308,7 +322,8 @@ bool LiveRun::Turn::force(bool isElection) {
         if (isElection)
             return output_->state.currentTerm > term ? hasSent(MessageKind::requestVote) || cluster_.hosts().size() == 1
                                                      : hasSent(MessageKind::preVote);
-        return hasSent(MessageKind::appendEntries) || output_->state.role != Role::leader;
+        return hasSent(MessageKind::appendEntries) || hasSent(MessageKind::installSnapshot) ||
+               output_->state.role != Role::leader;
     });
 }
 

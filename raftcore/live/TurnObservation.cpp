@@ -10,11 +10,23 @@ namespace raft {
 
 /// The log with its snapshot expanded. A leader can commit an entry and compact it in one step, and a single server
 /// can even append it then.
-static Log withBeginning(const Log& log, const Log& committed, const Log& previous,
+static Log withBeginning(const Log& log, const Cluster& cluster, ServerId server,
                          const std::vector<AppliedEntry>& applied) {
+    const Log& previous = cluster.server(server).persistent.log;
+    // Without a commitIndex, what is applied tells what is committed.
+    const Log* committed = &cluster.committed();
+    Index known = committed->lastIndex();
+    for (const Host& host : cluster.hosts()) {
+        const ServerState& state = host.server.state();
+        if (const Index end = std::max(state.lastApplied, host.knowledge->covered);
+            end > known && state.persistent.log.has(end)) {
+            committed = &state.persistent.log;
+            known = end;
+        }
+    }
     Log whole;
     for (Index index = 1; index <= log.lastIndex(); ++index) {
-        const Log& source = log.has(index) ? log : committed.has(index) ? committed : previous;
+        const Log& source = log.has(index) ? log : index <= known ? *committed : previous;
         const auto told = std::find_if(applied.begin(), applied.end(), [index](const AppliedEntry& each) {
             return each.index == index && each.command;
         });
@@ -76,10 +88,17 @@ void LiveRun::Turn::reportState(LiveDetails& details) {
         seen_.log = LogEnding{before.persistent.log.lastIndex(), {}};
         return;
     }
+    if ((partsIn(cluster_.configuration(), run_.traits_) & part::kLog) == 0)
+        output.log.reset();
+    for (const Notice& each : output.notices) {
+        if (!each.rule)
+            run_.remarks_.insert(each.text.in(run_.say_));
+    }
     const Index covered = output.log ? output.log->baseIndex() : 0;
+    if (covered != cluster_.findHost(server_)->knowledge->covered)
+        details.covered = covered;
     if (covered > 0)
-        output.log =
-            withBeginning(*output.log, cluster_.committed(), cluster_.server(server_).persistent.log, output.applied);
+        output.log = withBeginning(*output.log, cluster_, server_, output.applied);
     LiveStep step{cluster_, server_, output, arrived_, post(), isStart_, covered, run_.traits_};
     for (const ServerId id : cluster_.servers())
         step.everybody.push_back(&guestAt(id).promises);
@@ -150,7 +169,8 @@ std::vector<const SentMessage*> LiveRun::Turn::post() {
             answer->prevLogIndex = append->prevLogIndex;
             answer->matchIndex = answer->success ? append->prevLogIndex + append->entries.size() : 0;
         }
-        seen_.sent.push_back({0, letter.sent.message, kNever, static_cast<std::uint32_t>(run_.messages_.size())});
+        seen_.sent.push_back(
+            {0, letter.sent.message, kNever, static_cast<std::uint32_t>(run_.messages_.size()), each.fields});
         sent.push_back(&letter);
     }
     return sent;

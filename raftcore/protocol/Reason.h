@@ -156,6 +156,7 @@ enum class Reason : std::uint8_t {
     deletionReported,        ///< of::Range
     commitReported,          ///< old commitIndex, new commitIndex
     appliedReported,         ///< old lastApplied, new lastApplied
+    snapshotReported,        ///< the last index that it covers
     ruleLeftOut,             ///< of::Why, a Defect
     ownEntriesDropped,       ///< of::Range
     end,                     ///< the number of reasons

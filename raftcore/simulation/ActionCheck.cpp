@@ -236,12 +236,15 @@ public:
     Expected<void> operator()(const action::TakeSnapshot& take) const {
         if (auto active = mustBeActive(take.server); !active)
             return active;
-        if (!cluster_.options().snapshots.on)
+        const Host& host = *cluster_.findHost(take.server);
+        const bool isLive = cluster_.isLive() && host.isGuest();
+        if (!cluster_.options().snapshots.on && !isLive)
             return optionIsOff("snapshots");
-        if (cluster_.findHost(take.server)->diskState == DiskState::full)
+        if (host.diskState == DiskState::full)
             return refuse(take.server, QT_TRANSLATE_NOOP("text", "has no room on its disk"));
         const ServerState& state = cluster_.server(take.server);
-        if (state.settledEnd() <= state.persistent.snapshotIndex())
+        if (isLive ? state.lastApplied <= host.knowledge->covered
+                   : state.settledEnd() <= state.persistent.snapshotIndex())
             return refuse(take.server, QT_TRANSLATE_NOOP("text", "has no applied entries left in its log"));
         return {};
     }

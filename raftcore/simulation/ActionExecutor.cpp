@@ -365,7 +365,8 @@ public:
 private:
     /// True for an action whose effects a live server reports itself.
     static bool isInput(const Action& action) {
-        return action.is<action::Timeout, action::Heartbeat, action::Submit, action::Read, action::Deliver>();
+        return action.is<action::Timeout, action::Heartbeat, action::Submit, action::Read, action::Deliver,
+                         action::TakeSnapshot>();
     }
 
     /// Gives a server an input with these values, and carries out its effects.

@@ -84,6 +84,17 @@ struct StartingServer {
     }
 };
 
+/// How the service and the network treat live servers.
+struct Surroundings {
+    /// The service takes a snapshot whenever it has applied so many entries; 0 means only on request.
+    std::uint32_t snapshotEvery = 0;
+    /// How long the service is busy with each entry.
+    Time applyPause = 0;
+    /// How much later than other lost calls a call to a server that is stopped or cut off returns, at most.
+    Time unreachableDelay = 0;
+    bool operator==(const Surroundings&) const = default;
+};
+
 /// Everything that determines a run, except the user's actions.
 struct ClusterConfiguration {
     /// In any order; at least one is a voter.
@@ -106,6 +117,7 @@ struct ClusterConfiguration {
     ServerId leader = 0;
     /// The last index that is committed, even if no server knows it. The most up-to-date log holds those entries.
     Index committed = 0;
+    Surroundings surroundings{};
     bool operator==(const ClusterConfiguration&) const = default;
 
     /// The position of the first server with the most up-to-date log (§5.4.1).

@@ -74,6 +74,17 @@ std::vector<Input> inputsOf(const Observation& seen, const Message* message, con
     return inputs;
 }
 
+/// Our copy of a live server keeps its whole log, so it cannot explain these.
+bool isAboutSnapshot(const Observation& seen, const Message* message, const std::vector<Host>& hosts) {
+    if (!seen.live)
+        return false;
+    const bool installs = message && (message->kind() == MessageKind::installSnapshot ||
+                                      message->kind() == MessageKind::installSnapshotReply);
+    const auto hasOne = [](const Host& each) { return each.knowledge && each.knowledge->covered > 0; };
+    return seen.live->covered || (seen.action && seen.action->is<action::TakeSnapshot>()) ||
+           (installs && std::any_of(hosts.begin(), hosts.end(), hasOne));
+}
+
 /// Finds the first unknown entry. Entries before the last one found are known.
 void noteUnknown(const Log& log, Index& first) {
     Index index = std::max(first, log.baseIndex() + 1);
@@ -126,7 +137,7 @@ void Cluster::observe(Host& host, const Observation& seen, EventContext& context
         host.inbox.push_back(std::move(*taken));
         return;
     }
-    if (host.knowledge->isComplete) {
+    if (host.knowledge->isComplete && !isAboutSnapshot(seen, message, hosts_)) {
         awake(host);
         for (const Input& input : inputsOf(seen, message, host.server.state())) {
             if (!isExplainedBy(input, host.server, seen))
@@ -179,6 +190,13 @@ void Cluster::adoptReported(Host& host, const Observation& seen, EventContext& c
             answerApplied(host, index, result, context);
     }
     Knowledge& known = *host.knowledge;
+    if (seen.live && seen.live->covered) {
+        known.covered = *seen.live->covered;
+        if (known.covered > 0) {
+            effects_.reasons.add(Reason::snapshotReported, {known.covered});
+            context.routine = false;
+        }
+    }
     // An inferred part without a value is no longer known.
     known.parts = static_cast<std::uint8_t>((known.parts & ~seen.follows) | seen.parts());
     known.follows = static_cast<std::uint8_t>((known.follows & ~seen.parts()) | seen.follows);

@@ -20,6 +20,13 @@ Due Host::nextDue() const {
     return first;
 }
 
+Log Host::compactedLog() const {
+    Log log = server.state().persistent.log;
+    if (knowledge && log.has(knowledge->covered))
+        log.discardUpTo(knowledge->covered);
+    return log;
+}
+
 std::uint64_t Host::hash() const { return Hasher().addFields(*this).value(); }
 
 const char* diskStateName(DiskState state) {

@@ -138,6 +138,8 @@ struct Host {
     /// True if a part of its state, a bit of `part`, is known: always for our own servers; for those of a log, only
     /// what its lines state or imply.
     [[nodiscard]] bool knows(std::uint8_t each) const { return !knowledge || knowledge->has(each); }
+    /// The log without what a live server has replaced by a snapshot.
+    [[nodiscard]] Log compactedLog() const;
     /// True when it runs and is not paused.
     [[nodiscard]] bool isActive() const { return !stopped && !paused; }
     /// The first thing due on this host; not set when it is not running.

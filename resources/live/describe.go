@@ -222,7 +222,11 @@ func (d *describer) shown(v reflect.Value, s *shape) bool {
 			d.text = strconv.AppendInt(d.text, v.Int(), 10)
 		}
 	case reflect.Interface:
-		d.value(v.Elem())
+		if v.Elem().Kind() == reflect.Int && spelled(int(v.Elem().Int())) != "" {
+			d.text = appendString(d.text, spelled(int(v.Elem().Int())))
+		} else {
+			d.value(v.Elem())
+		}
 	case reflect.Ptr:
 		return !v.IsNil() && d.enter(v, func() { d.value(v.Elem()) })
 	case reflect.Slice:

@@ -32,7 +32,7 @@ public:
 
     // ---- Whole objects.
     void addServer(const raft::Host& host);
-    void addMessage(const raft::InFlight& flight, Fate fate);
+    void addMessage(const raft::InFlight& flight, Fate fate, const QString& ownFields = {});
     void addClient(const raft::Client& client);
     void addClients();
     /// One direction of a link.

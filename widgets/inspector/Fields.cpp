@@ -10,6 +10,7 @@
 #include <QLocale>
 #include <QStringList>
 
+#include "raftcore/live/LiveRun.h"
 #include <concepts>
 
 // The fields of messages, links and entries.
@@ -109,13 +110,19 @@ private:
     }
 };
 
-void FieldParts::addMessage(const raft::InFlight& flight, Fate fate) {
+void FieldParts::addMessage(const raft::InFlight& flight, Fate fate, const QString& ownFields) {
     const raft::Message& message = *flight.message;
     add(tr("from"), name(message.from));
     add(tr("to"), name(message.to));
-    if (!message.isClients())
-        add(QStringLiteral("term"), message.term);
-    raft::forEachField(message, MessageLines{*this});
+    for (const QString& line : ownFields.split(u'\n', Qt::SkipEmptyParts))
+        add(line.section(QStringLiteral(": "), 0, 0), line.section(QStringLiteral(": "), 1));
+    if (ownFields.isEmpty()) {
+        if (!message.isClients())
+            add(QStringLiteral("term"), message.term);
+        raft::forEachField(message, MessageLines{*this});
+    } else if (const auto* append = std::get_if<raft::AppendEntries>(&message.body)) {
+        MessageLines{*this}("entries", raft::NumberedEntries{append->entries, append->prevLogIndex});
+    }
     heading(tr("In flight"));
     add(tr("number"), flight.id);
     add(tr("sent"), timeWords(flight.sent));
@@ -286,6 +293,34 @@ QString titleOf(const raft::Cluster& cluster, const scene::Id& id) {
     return FieldParts::tr("%1, %2 → %3")
         .arg(messageKindWords(flight->message->kind()), parts.name(flight->message->from),
              parts.name(flight->message->to));
+}
+
+/// As in `raft::Sending`; empty unless a live server has sent the message.
+static QString ownFieldsOf(const raft::BranchHistory& history, const raft::InFlight& flight) {
+    // A copy leads back to its original.
+    for (raft::EventIndex event = flight.cause; event != raft::kNoEvent; event = history.record(event).cause) {
+        const auto placed = raft::firstActionFrom(history.actions(), event);
+        const raft::Observation* seen = placed != history.actions().end() && placed->event == event
+                                            ? raft::liveObservation(placed->action)
+                                            : nullptr;
+        if (!seen)
+            break;
+        for (const raft::Sending& each : seen->sent) {
+            if (each.message == *flight.message)
+                return QString::fromStdString(each.fields.text());
+        }
+    }
+    return {};
+}
+
+std::vector<FieldLine> fieldsOf(const raft::Timeline& timeline, const scene::Id& id, Fate fate) {
+    const raft::Cluster& cluster = timeline.present();
+    const raft::InFlight* flight = id.subject == scene::Subject::message ? findFlight(cluster, id.number) : nullptr;
+    if (!flight)
+        return fieldsOf(cluster, id, fate);
+    FieldParts parts(cluster);
+    parts.addMessage(*flight, fate, ownFieldsOf(timeline.history(), *flight));
+    return parts.lines();
 }
 
 } // namespace raftarium

@@ -9,6 +9,10 @@
 #include <optional>
 #include <vector>
 
+namespace raft {
+class Timeline;
+}
+
 /// All details of an object, as names and values.
 namespace raftarium {
 
@@ -28,6 +32,8 @@ enum class Fate { shown, hidden };
 
 /// The fields of a server, message, link or entry, named as in the paper; empty if the object does not exist.
 std::vector<FieldLine> fieldsOf(const raft::Cluster& cluster, const scene::Id& id, Fate fate = Fate::shown);
+/// The same at the present moment. A message of a live server has the fields that its sender gave it.
+std::vector<FieldLine> fieldsOf(const raft::Timeline& timeline, const scene::Id& id, Fate fate);
 
 /// The title of an object, for a heading: "S2", "AppendEntries S1 → S3", "Link S1–S2", "Entry 4 of S2".
 QString titleOf(const raft::Cluster& cluster, const scene::Id& id);

@@ -100,7 +100,7 @@ void Inspector::showPriority() {
 void Inspector::refresh() {
     const std::vector<FieldLine> lines =
         view_.selected()
-            ? fieldsOf(session_.cluster(), *view_.selected(), session_.hidesFuture() ? Fate::hidden : Fate::shown)
+            ? fieldsOf(session_.timeline(), *view_.selected(), session_.hidesFuture() ? Fate::hidden : Fate::shown)
             : std::vector<FieldLine>();
     title_->setText(view_.selected() ? titleOf(session_.cluster(), *view_.selected()) : QString());
     title_->setVisible(!title_->text().isEmpty());

@@ -40,8 +40,11 @@ static void addPersistent(FieldParts& parts, const raft::Host& host) {
     parts.heading(FieldParts::tr("On all servers, persistent"));
     for (const raft::ServerVariable& each : raft::kPersistentVariables)
         addVariable(parts, host, each);
-    const raft::Log& log = state.log;
-    if (state.snapshot)
+    const raft::Log log = host.compactedLog();
+    if (log.baseIndex() > state.log.baseIndex())
+        parts.add(FieldParts::tr("snapshot"),
+                  FieldParts::tr("up to index %1, term %2").arg(log.baseIndex()).arg(log.baseTerm()));
+    else if (state.snapshot)
         parts.add(FieldParts::tr("snapshot"), FieldParts::tr("up to index %1, term %2, %n bytes", nullptr,
                                                              static_cast<int>(state.snapshot->data.size()))
                                                   .arg(state.snapshot->lastIncludedIndex)

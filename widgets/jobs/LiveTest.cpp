@@ -1,20 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/jobs/LiveTest.h"
 
-#include "raftcore/check/Mistakes.h"
-#include "widgets/jobs/Junit.h"
 #include "widgets/jobs/ThreadTeam.h"
 #include "widgets/shipped/Shipped.h"
 #include "widgets/text/Catalogue.h"
 
-#include <QJsonArray>
-#include <QJsonDocument>
-#include <QJsonObject>
-
+#include "widgets/jobs/ProcessProgram.h"
 #include <algorithm>
-#include <set>
 
-// Distributes the trials among threads, and writes their results.
+// Distributes the trials among threads, part by part.
 
 namespace raftarium {
 
@@ -24,104 +18,6 @@ static constexpr std::size_t kMostWaits = 3;
 static constexpr std::chrono::seconds kLongestTrial(120);
 
 using raft::TrialOutcome;
-
-std::size_t TestResults::count(TrialOutcome outcome) const {
-    return static_cast<std::size_t>(std::count_if(trials.begin(), trials.end(), [outcome](const raft::Trial& each) {
-        return each.outcome == outcome && !each.isWeather;
-    }));
-}
-
-std::map<std::string, std::vector<std::string>> TestResults::byReason(TrialOutcome outcome) const {
-    std::map<std::string, std::vector<std::string>> names;
-    for (const raft::Trial& each : trials) {
-        if (each.outcome == outcome)
-            names[each.reason].push_back(each.name);
-    }
-    return names;
-}
-
-/// Lower is better: first a scenario about the broken rule, then one where it leads to a safety violation, then a short
-/// one.
-static auto rankOf(const raft::Trial* trial) {
-    const raft::Failure& failure = *trial->failure;
-    bool isAboutIt = false;
-    for (const raft::Defect defect : failure.rule ? raft::defectsAbout(*failure.rule) : std::vector<raft::Defect>())
-        isAboutIt = isAboutIt || trial->name == raft::mistakeOf(defect).scenario;
-    return std::tuple(failure.isStall, !failure.property, !isAboutIt, failure.event);
-}
-
-std::vector<const raft::Trial*> TestResults::failed() const {
-    std::vector<const raft::Trial*> all;
-    for (const raft::Trial& each : trials) {
-        if (each.failure)
-            all.push_back(&each);
-    }
-    std::stable_sort(all.begin(), all.end(), [](const auto* a, const auto* b) { return rankOf(a) < rankOf(b); });
-    std::set<std::optional<raft::Rule>> listed;
-    std::vector<const raft::Trial*> first;
-    std::vector<const raft::Trial*> again;
-    for (const raft::Trial* each : all)
-        (listed.insert(each->failure->rule).second || each->isWeather ? first : again).push_back(each);
-    first.insert(first.end(), again.begin(), again.end());
-    return first;
-}
-
-QByteArray TestResults::json() const {
-    QJsonArray list;
-    for (const raft::Trial* each : failed()) {
-        const raft::Failure& failure = *each->failure;
-        const auto id = [](const auto& what, const auto& textOf) {
-            return what ? QJsonValue(QLatin1String(textOf(*what).id)) : QJsonValue();
-        };
-        list.append(QJsonObject{{QStringLiteral("scenario"), QString::fromStdString(each->name)},
-                                {QStringLiteral("rule"), id(failure.rule, raft::ruleText)},
-                                {QStringLiteral("property"), id(failure.property, raft::propertyText)},
-                                {QStringLiteral("text"), QString::fromStdString(failure.text)}});
-    }
-    QJsonObject all{{QStringLiteral("played"), static_cast<qint64>(played())},
-                    {QStringLiteral("failed"), list},
-                    {QStringLiteral("left"), static_cast<qint64>(situations - played())}};
-    all[u"passed"] = static_cast<qint64>(count(TrialOutcome::passed));
-    all[u"interrupted"] = wasStopped;
-    for (const auto& [field, outcome] :
-         {std::pair(u"gaveUp", TrialOutcome::gaveUp), std::pair(u"notApplicable", TrialOutcome::notApplicable)}) {
-        QJsonArray open;
-        for (const raft::Trial& each : trials) {
-            if (each.outcome == outcome)
-                open.append(QJsonObject{{QStringLiteral("scenario"), QString::fromStdString(each.name)},
-                                        {QStringLiteral("text"), QString::fromStdString(each.reason)}});
-        }
-        all[field] = open;
-    }
-    QJsonArray remarks;
-    for (const std::string& each : unchecked)
-        remarks.append(QString::fromStdString(each));
-    all[u"unchecked"] = remarks;
-    if (seeds + seedsGivenUp > 0) {
-        all[u"seeds"] = static_cast<qint64>(seeds);
-        all[u"seedsGivenUp"] = static_cast<qint64>(seedsGivenUp);
-    }
-    return QJsonDocument(all).toJson(QJsonDocument::Compact);
-}
-
-QByteArray TestResults::junit() const {
-    const auto words = [](const std::string& text) { return QString::fromStdString(raft::printable(text)); };
-    std::vector<JunitCase> cases;
-    for (const raft::Trial& each : trials) {
-        if (const auto& failure = each.failure) {
-            const char* kind = failure->rule       ? raft::ruleText(*failure->rule).id
-                               : failure->property ? raft::propertyText(*failure->property).id
-                                                   : "process";
-            cases.push_back({words(each.name), QLatin1String(kind), words(failure->text)});
-        } else if (each.outcome == TrialOutcome::passed) {
-            cases.push_back({words(each.name)});
-        } else {
-            const char* kind = each.outcome == TrialOutcome::gaveUp ? "gave up: " : "does not apply: ";
-            cases.push_back({.name = words(each.name), .skipped = words(kind + each.reason)});
-        }
-    }
-    return junitReport(QStringLiteral("raftarium"), cases, QString::fromStdString(raft::listOf(unchecked, "\n")));
-}
 
 LiveTest::LiveTest(std::shared_ptr<const raft::LiveProgram> program, std::function<bool()> keepRunning,
                    Listener listener)
@@ -140,12 +36,9 @@ bool LiveTest::keepRunning() {
 
 raft::TrialSetting LiveTest::setting() {
     const std::scoped_lock lock(mutex_);
-    const auto isStall = [](const raft::Trial& each) {
-        return each.isFlooded || (each.failure && each.failure->isStall);
-    };
-    const auto stalls = std::count_if(results_.trials.begin(), results_.trials.end(), isStall);
+    const auto isFlooded = [](const raft::Trial& each) { return each.isFlooded; };
     const bool mustRecover =
-        static_cast<std::size_t>(stalls) < kMostWaits && (results_.trials.empty() || !isStall(results_.trials.front()));
+        static_cast<std::size_t>(std::count_if(results_.trials.begin(), results_.trials.end(), isFlooded)) < kMostWaits;
     return {program_, logWording(), mustRecover, [this] { return keepRunning(); },
             raft::kMostTrialEvents / (mustRecover ? 1 : 20)};
 }
@@ -153,9 +46,10 @@ raft::TrialSetting LiveTest::setting() {
 void LiveTest::add(raft::Trial trial) {
     const std::scoped_lock lock(mutex_);
     std::vector<raft::Trial>& all = results_.trials;
-    const auto isLater = [&trial](const raft::Trial& each) { return each.name > trial.name; };
-    all.insert(all.empty() || trial.isWeather ? all.end() : std::find_if(all.begin() + 1, all.end(), isLater),
-               std::move(trial));
+    const auto isLater = [&trial](const raft::Trial& each) {
+        return std::tie(each.part, each.name) > std::tie(trial.part, trial.name);
+    };
+    all.insert(trial.isWeather ? all.end() : std::find_if(all.begin(), all.end(), isLater), std::move(trial));
 }
 
 /// Each thread holds up to seven processes with four pipe descriptors each, and systems allow about a thousand.
@@ -164,28 +58,47 @@ static void inParallel(const std::function<void()>& work) {
     team.workers().run([&work](std::size_t) { work(); });
 }
 
-TestResults LiveTest::run(Duration faults) {
+static std::map<raft::LabPart, std::vector<raft::LabSituation>> situationsByPart(const raft::LiveTraits& traits) {
+    std::map<raft::LabPart, std::vector<raft::LabSituation>> all;
+    const auto add = [&all](const std::vector<raft::LabSituation>& more) {
+        for (const raft::LabSituation& each : more)
+            all[each.part].push_back(each);
+    };
+    add(raft::ownSituations(traits));
+    for (const QString& name : shippedScenarios())
+        add(raft::situationsOf(name.toStdString(), *shippedScenario(name), traits));
+    return all;
+}
+
+TestResults LiveTest::run(Duration faults, std::optional<raft::LabPart> only) {
     const auto begin = Clock::now();
-    const QStringList names = shippedScenarios();
-    results_.situations = static_cast<std::size_t>(names.size()) + 1;
-    for (const raft::Text& each : raft::whatIsUnchecked(program_->traits()))
+    auto all = situationsByPart(program_->traits());
+    std::erase_if(all, [only](const auto& each) { return only && each.first != *only; });
+    for (const auto& [part, situations] : all) {
+        results_.parts.push_back(part);
+        results_.situations += situations.size();
+    }
+    raft::Text whyNot;
+    std::optional<raft::LabPart> working;
+    for (const auto& [part, situations] : all)
+        working = playPart(situations, whyNot) ? part : working;
+    for (const raft::Text& each :
+         raft::whatIsUnchecked(program_->traits(), std::max(working, only).value_or(raft::LabPart::elections)))
         results_.unchecked.push_back(each.in(logWording()));
-    add(raft::tryBasics(setting()));
-    playSituations(names);
     results_.seconds = Duration(Clock::now() - begin).count();
-    playRandomFaults(faults);
+    if (working)
+        playRandomFaults(faults, *working);
     results_.wasStopped = !keepRunning_();
     return results_;
 }
 
-raft::Trial LiveTest::playSituation(const QString& name, raft::TrialSetting own) {
+raft::Trial LiveTest::playSituation(const raft::LabSituation& situation, raft::TrialSetting own) {
     const auto begin = Clock::now();
     const bool isLeftOut = slow_ >= kMostWaits;
     own.keepRunning = [&] { return keepRunning() && !isLeftOut && Clock::now() - begin < kLongestTrial; };
-    raft::Trial trial = raft::tryScenario(own, name.toStdString(), *shippedScenario(name));
+    raft::Trial trial = raft::play(situation, own);
     const bool isLate = trial.outcome == TrialOutcome::gaveUp && keepRunning() && !own.keepRunning();
-    const bool hasEnded = trial.failure && !trial.failure->rule && !trial.failure->property;
-    slow_ += isLate || (hasEnded && Clock::now() - begin > std::chrono::seconds(2)) ? 1 : 0;
+    slow_ += isLate || (trial.failure && trial.failure->cause.starts_with(kUnfinishedAnswer)) ? 1 : 0;
     if (isLate) {
         trial.reason =
             raft::Text(isLeftOut ? QT_TRANSLATE_NOOP("text", "Servers hung or ran out of time in earlier situations.")
@@ -196,20 +109,38 @@ raft::Trial LiveTest::playSituation(const QString& name, raft::TrialSetting own)
     return trial;
 }
 
-/// In rounds, so that what is asked of a situation does not depend on which thread was faster.
-void LiveTest::playSituations(const QStringList& names) {
-    constexpr qsizetype kRound = 24;
-    for (qsizetype first = 0; first < names.size(); first += kRound) {
-        const raft::TrialSetting common = setting();
-        std::atomic<qsizetype> next = first;
-        inParallel([&] {
-            for (qsizetype i = next++; i < std::min(first + kRound, names.size()); i = next++)
-                add(playSituation(names[i], common));
-        });
-    }
+void LiveTest::leaveOut(raft::LabSituation situation, const raft::Text& why) {
+    situation.run = [why](const raft::TrialSetting& own) { return raft::Trial{.reason = why.in(own.say)}; };
+    add(raft::play(situation, setting()));
 }
 
-void LiveTest::playRandomFaults(Duration faults) {
+/// False if the part does not apply, or if even its plainest situation fails. Then `whyNot` stops all that follows.
+bool LiveTest::playPart(const std::vector<raft::LabSituation>& situations, raft::Text& whyNot) {
+    std::size_t first = 0;
+    if (whyNot.empty()) {
+        raft::Trial plainest = playSituation(situations[first++], setting());
+        if (plainest.failure)
+            whyNot = {
+                QT_TRANSLATE_NOOP("text", "The first situation of part %1 has to pass before the rest is played."),
+                {raft::letterOf(plainest.part)}};
+        add(std::move(plainest));
+    }
+    for (; !whyNot.empty() && first < situations.size(); ++first)
+        leaveOut(situations[first], whyNot);
+    // In rounds, so that what is asked of a situation does not depend on which thread was faster.
+    constexpr std::size_t kRound = 24;
+    for (; first < situations.size(); first += kRound) {
+        const raft::TrialSetting common = setting();
+        std::atomic<std::size_t> next = first;
+        inParallel([&] {
+            for (std::size_t i = next++; i < std::min(first + kRound, situations.size()); i = next++)
+                add(playSituation(situations[i], common));
+        });
+    }
+    return whyNot.empty() && situations.front().obstacle.empty();
+}
+
+void LiveTest::playRandomFaults(Duration faults, raft::LabPart part) {
     const auto begin = Clock::now();
     std::atomic<std::uint64_t> next = 1;
     std::atomic<bool> hasFailed = false;
@@ -221,7 +152,7 @@ void LiveTest::playRandomFaults(Duration faults) {
         while (isWithin({})) {
             raft::TrialSetting own = setting();
             own.keepRunning = [&] { return isWithin(std::chrono::minutes(1)); };
-            raft::Trial trial = raft::tryRandomFaults(own, next++);
+            raft::Trial trial = raft::tryRandomFaults(own, next++, part);
             const bool isJudged = trial.outcome != TrialOutcome::gaveUp;
             if (trial.failure && !hasFailed.exchange(true))
                 add(std::move(trial));

@@ -6,6 +6,7 @@
 #include "widgets/text/FileNames.h"
 #include "widgets/text/JoinedText.h"
 
+#include "widgets/jobs/LabOverlay.h"
 #include <QCoreApplication>
 #include <QDir>
 #include <QJsonDocument>
@@ -21,11 +22,6 @@ namespace {
 
 using Problems = QStringList;
 
-QString textOf(const QString& path) {
-    QFile file(path);
-    return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
-}
-
 QString captured(const char* pattern, const QString& text) {
     return QRegularExpression(QLatin1String(pattern), QRegularExpression::MultilineOption).match(text).captured(1);
 }
@@ -35,10 +31,9 @@ class LabBuild {
 
 public:
     explicit LabBuild(const QString& raftFile)
-        : package_(QFileInfo(raftFile).dir().dirName())
-        , source_(QFileInfo(QFileInfo(raftFile).path()).absolutePath())
+        : source_(QFileInfo(QFileInfo(raftFile).path()).dir().canonicalPath())
+        , overlay_(source_, QFileInfo(raftFile).dir().dirName())
         , place_(std::make_shared<QTemporaryDir>()) {
-        source_.setPath(source_.canonicalPath());
         if (place_->isValid())
             raft::removeAtEnd(systemName(place_->path()));
     }
@@ -52,10 +47,17 @@ public:
             return tl::unexpected(std::move(problems));
         // One thread without preemption, so that the same inputs give the same outputs. Files that a lab writes stay
         // out of its folder.
-        const raft::Launch launch{{systemName(place_->filePath(QStringLiteral("server")))},
-                                  systemName(place_->path()),
-                                  {"GOMAXPROCS=1", "GODEBUG=asyncpreemptoff=1,randseednop=0"}};
-        return startProgram(launch, {}, place_, keepRunning).map_error(&LabBuild::notStarted);
+        raft::Launch launch{{systemName(place_->filePath(QStringLiteral("server")))},
+                            systemName(place_->path()),
+                            {"GOMAXPROCS=1", "GODEBUG=asyncpreemptoff=1,randseednop=0"}};
+        if (overlay_.skipsOldEntries())
+            launch.environment.emplace_back("RAFTARIUM_SKIPS_OLD_ENTRIES=1");
+        auto program = startProgram(launch, {}, place_, keepRunning);
+        if (program && (*program)->traits().wantsNumbers) {
+            launch.environment.emplace_back("RAFTARIUM_NUMBERS=1");
+            program = startProgram(launch, {}, place_, keepRunning);
+        }
+        return program.map_error(&LabBuild::notStarted);
     }
 
     static Problems notStarted(const raft::Error& error) {
@@ -66,19 +68,24 @@ private:
     Problems build(const std::function<bool()>& keepRunning) {
         if (const QString labrpc = source_.filePath(QStringLiteral("labrpc/labrpc.go")); !QFile::exists(labrpc))
             return {tr("%1 is missing: a lab needs its labrpc beside its Raft.").arg(labrpc)};
-        raft::Launch launch{{"go", "build", "-tags", "faketime", "-overlay",
-                             systemName(place_->filePath(QStringLiteral("overlay.json"))), "-o",
+        // The user's settings are for "go test". The race detector needs cgo, which the virtual clock cannot have.
+        raft::Launch launch{{"go", "build", "-buildvcs=false", "-race=false", "-msan=false", "-ldflags=-s -w", "-tags",
+                             "faketime", "-overlay", systemName(place_->filePath(QStringLiteral("overlay.json"))), "-o",
                              systemName(place_->filePath(QStringLiteral("server"))), "./raftarium"},
                             systemName(source_.path()),
-                            {"CGO_ENABLED=0", "PWD=" + systemName(source_.path())}};
-        const QString prefix = importPrefix();
+                            {"CGO_ENABLED=0", "GOWORK=off", "PWD=" + systemName(source_.path())}};
+        const QString prefix = overlay_.importPrefix();
         // The labs of 2020 and earlier are not Go modules.
-        if (prefix.isEmpty() || prefix.startsWith(QLatin1Char('.')))
-            launch.environment.emplace_back("GO111MODULE=off");
+        launch.environment.emplace_back(prefix.isEmpty() || prefix.startsWith(u'.') ? "GO111MODULE=off"
+                                                                                    : "GO111MODULE=on");
         if (prefix.isEmpty())
             launch.environment.push_back("GOPATH=" + systemName(QFileInfo(source_.path()).path()));
-        if (!layOver(prefix))
+        if (!layOver())
             return {tr("Nothing can be written to %1.").arg(QDir::tempPath())};
+        return runGo(launch, keepRunning);
+    }
+
+    Problems runGo(raft::Launch launch, const std::function<bool()>& keepRunning) const {
         raft::ChildProcess go(launch);
         if (!go.hasBegun())
             return {tr("Go is not installed, or “go” is not on the PATH; the lab needs it.")};
@@ -89,24 +96,13 @@ private:
         }
         const raft::Text end = go.end();
         const QString errors = QString::fromStdString(go.takeErrors());
+        // Go has this flag since 1.18.
+        if (errors.contains(u"not defined: -buildvcs") && std::erase(launch.command, "-buildvcs=false") > 0)
+            return runGo(launch, keepRunning);
         return go.hasSucceeded() ? Problems() : explained(errors.trimmed().isEmpty() ? sayText(end) : errors);
     }
 
-    /// The prefix before "labrpc" in the lab's import path.
-    [[nodiscard]] QString importPrefix() const {
-        const QDir package(source_.filePath(package_));
-        static const QRegularExpression kImport(QStringLiteral(R"(^\s*(?:import\s+)?(?:[\w.]+\s+)?"([^"\s]*)labrpc")"),
-                                                QRegularExpression::MultilineOption);
-        for (const QString& name : package.entryList({QStringLiteral("*.go")}, QDir::Files)) {
-            if (const auto found = kImport.match(textOf(package.filePath(name))); found.hasMatch())
-                return found.captured(1);
-        }
-        return captured(R"(^module\s+(\S+))", textOf(source_.filePath(QStringLiteral("go.mod")))) + QLatin1Char('/');
-    }
-
-    /// Adds a main program, redirects the lab's calls to it, and keeps the tester from waiting for signals, which would
-    /// stop the virtual clock.
-    [[nodiscard]] bool layOver(const QString& prefix) const {
+    [[nodiscard]] bool layOver() const {
         QJsonObject replaced;
         bool isWritten = place_->isValid();
         const auto write = [&](const QString& name, const QByteArray& content) {
@@ -114,25 +110,10 @@ private:
             isWritten = isWritten && file.open(QIODevice::WriteOnly) && file.write(content) == content.size();
             return file.fileName();
         };
-        const auto lay = [&](const QString& path, const QString& text) {
-            replaced[source_.filePath(path)] = write(QStringLiteral("%1.go").arg(replaced.size()), text.toUtf8());
-        };
-        const auto forThisLab = [&](const QString& resource) {
-            return textOf(resource)
-                .replace(QStringLiteral("\"lab/raft\""), QLatin1Char('"') + prefix + package_ + QLatin1Char('"'))
-                .replace(QStringLiteral("\"lab/labrpc\""), QLatin1Char('"') + prefix + QStringLiteral("labrpc\""));
-        };
-        lay(QStringLiteral("raftarium/main.go"), forThisLab(QStringLiteral(":/live/server.go")));
-        lay(QStringLiteral("raftarium/describe.go"), forThisLab(QStringLiteral(":/live/describe.go")));
-        lay(QStringLiteral("labrpc/raftarium.go"), textOf(QStringLiteral(":/live/hook.go")));
-        static const QRegularExpression kCall(QStringLiteral(R"((func\s*\(\w+\s+\*ClientEnd\)\s*)Call\()"));
-        lay(QStringLiteral("labrpc/labrpc.go"), textOf(source_.filePath(QStringLiteral("labrpc/labrpc.go")))
-                                                    .replace(kCall, QStringLiteral("\\1callOverNetwork(")));
-        static const QRegularExpression kNotify(QStringLiteral(R"(signal\.Notify\(.*, )"));
-        const QDir tester(source_.filePath(QStringLiteral("tester1")));
-        for (const QString& name : tester.entryList({QStringLiteral("*.go")}, QDir::Files)) {
-            if (QString text = textOf(tester.filePath(name)); text.contains(kNotify))
-                lay(QStringLiteral("tester1/") + name, text.replace(kNotify, QStringLiteral("_ = signal.Ignored(")));
+        const QMap<QString, QString> files = overlay_.files();
+        for (auto each = files.begin(); each != files.end(); ++each) {
+            const QString copy = write(QStringLiteral("%1.go").arg(replaced.size()), each->toUtf8());
+            replaced[source_.filePath(each.key())] = copy;
         }
         write(QStringLiteral("overlay.json"),
               QJsonDocument(QJsonObject{{QStringLiteral("Replace"), replaced}}).toJson());
@@ -141,7 +122,7 @@ private:
 
     /// One sentence about what is missing, or else the compiler's output.
     [[nodiscard]] Problems explained(const QString& errors) const {
-        const QString wanted = captured(R"(^go\s+(\S+))", textOf(source_.filePath(QStringLiteral("go.mod"))));
+        const QString wanted = captured(R"(^go\s+(\S+))", overlay_.textOf(QStringLiteral("go.mod")));
         static const QRegularExpression kTooOld(QStringLiteral(
             "module requires Go|invalid go version|requires go >=|unknown directive: toolchain|toolchain not available|"
             "download go1|is not in (GOROOT|std) .*/(slices|maps|cmp|log/slog|math/rand/v2)\\)"));
@@ -163,8 +144,8 @@ private:
         return QStringList(tr("The lab does not compile.")) + lines;
     }
 
-    QString package_;
     QDir source_;
+    LabOverlay overlay_;
     /// Holds the overlay and the program.
     std::shared_ptr<QTemporaryDir> place_;
 };
@@ -184,7 +165,10 @@ QString raftFileIn(const QString& folder) {
         if (const QFileInfo file(QDir(folder).filePath(QLatin1String(place))); !folder.isEmpty() && file.isFile())
             return file.filePath();
     }
-    return {};
+    const QDir package(QFileInfo(folder).canonicalFilePath());
+    const bool isPackage = !folder.isEmpty() && (package.dirName() == u"raft" || package.dirName() == u"raft1");
+    return isPackage && package.exists(QStringLiteral("raft.go")) ? package.filePath(QStringLiteral("raft.go"))
+                                                                  : QString();
 }
 
 QString nameOf(const raft::ProgramSource& source) {

@@ -12,7 +12,7 @@
 /// The user's own Raft: a lab of MIT's course, or a command.
 namespace raftarium {
 
-/// The `raft.go` of the lab in this folder, or in its `src`; empty if there is none.
+/// The `raft.go` of the lab in this folder or in its `src`, or of the folder `raft` itself; empty if there is none.
 QString raftFileIn(const QString& folder);
 
 /// The display name: "raft.go", or the last word of a command.

@@ -5,6 +5,7 @@
 #include "raftcore/live/wire/ServerLines.h"
 #include "raftcore/logs/lines/LineShape.h"
 
+#include <QRegularExpression>
 #include <deque>
 
 // Exchanges lines with processes, and gives up on those that misbehave.
@@ -46,6 +47,13 @@ std::string causeOfExit(const std::string& printed) {
     return raft::printable(raft::shortened(printed.substr(begin, printed.find('\n', begin) - begin), kLongest));
 }
 
+/// The first frame of a panic that is in a lab's Raft, as file and line; empty if there is none.
+std::string placeOfPanic(const std::string& printed) {
+    const QRegularExpression frame(QStringLiteral(R"((?:panic|fatal error): .*?\n\t[^\n]*/(raft1?/[^/\s]+\.go:\d+))"),
+                                   QRegularExpression::DotMatchesEverythingOption);
+    return frame.match(QString::fromStdString(printed)).captured(1).toStdString();
+}
+
 /// What all servers of a program share.
 struct ProgramSetup {
     raft::Launch launch;
@@ -77,6 +85,10 @@ public:
         raft::LiveOutput output = lines_.finish(given_.front().time);
         printed_ += raft::withoutColours(withoutHeaders(process_.takeErrors()));
         raft::addPrinted(output.printed, std::exchange(printed_, {}));
+        if (trouble_.empty() && !output.trouble.empty()) {
+            trouble_ = output.trouble;
+            process_.end();
+        }
         output.trouble = trouble_;
         given_.pop_front();
         beginWaiting();
@@ -149,9 +161,7 @@ private:
         const auto limit = isStart() ? limits.start : limits.input;
         if (!lacksOnlyDone_ && now - since_ <= limit)
             return false;
-        return giveUp({QT_TRANSLATE_NOOP("text", "It did not finish its answer within %1 ms, and was ended. A loop "
-                                                 "that never sleeps does that, or output that is not flushed."),
-                       {raft::number(limit.count())}});
+        return giveUp({kUnfinishedAnswer, {raft::number(limit.count())}});
     }
 
     /// When an input counts as done for a server on its own clock: once its time is reached, or soon after a reaction.
@@ -184,10 +194,18 @@ private:
         trouble_ = why.empty() ? end : why;
         if (!process_.hasBegun())
             return true;
-        constexpr std::size_t kLongest = 160;
-        trouble_.next.push_back({QT_TRANSLATE_NOOP("text", "Its last input: %1"),
-                                 {raft::printable(raft::shortened(given_.front().line, kLongest))}});
         printed_ += raft::withoutColours(withoutHeaders(process_.takeErrors()));
+        if (const std::string place = setup_->dialect.traits.isLab ? placeOfPanic(printed_) : ""; !place.empty()) {
+            trouble_ = {QT_TRANSLATE_NOOP("text", "It ended at %1:"), {place}};
+            trouble_.next.push_back({"%1", {causeOfExit(printed_)}});
+            if (setup_->dialect.isLearning && printed_.find("is string, not int") != std::string::npos)
+                setup_->dialect.traits.wantsNumbers = true;
+            return true;
+        }
+        constexpr std::size_t kLongest = 160;
+        const std::string& line = given_.front().line;
+        trouble_.next.push_back({QT_TRANSLATE_NOOP("text", "Its last input: %1"),
+                                 {raft::printable(raft::shortened(line.substr(0, line.find(",\"raw\"")), kLongest))}});
         if (printed_.find_first_not_of("\r\n") != std::string::npos)
             trouble_.next.push_back({QT_TRANSLATE_NOOP("text", "It printed: %1"), {causeOfExit(printed_)}});
         return true;
@@ -256,8 +274,9 @@ raft::Expected<std::shared_ptr<const raft::LiveProgram>> startProgram(const raft
             return raft::failure({}, std::move(trouble));
     }
     const auto program = std::make_shared<const ProcessProgram>(setup);
-    raft::tryOneCommand(program, keepRunning);
-    setup->dialect.isLearning = false;
+    raft::playKnownRun(program, keepRunning);
+    raft::learnFromKnownRun(setup->dialect);
+
     return program;
 }
 

@@ -19,6 +19,11 @@ struct AnswerLimits {
     std::chrono::milliseconds done{1'500};
 };
 
+/// The trouble of a process that has hung.
+inline constexpr const char* kUnfinishedAnswer =
+    QT_TRANSLATE_NOOP("text", "It did not finish its answer within %1 ms, and was ended. A loop that never sleeps does "
+                              "that, or output that is not flushed.");
+
 /// Probes a program that speaks the JSON lines protocol in a short run, to detect its traits. The error says why none
 /// of its servers can be started. `kept` lives as long as the program, and can be null.
 raft::Expected<std::shared_ptr<const raft::LiveProgram>> startProgram(const raft::Launch& launch,

@@ -15,9 +15,10 @@
 
 namespace raftarium {
 
-bool isAboutMistake(const raft::Trial& trial) {
+static bool isAboutMistake(const raft::Trial& trial) {
     for (std::size_t i = 0; i < raft::kDefects; ++i) {
-        if (trial.name == raft::mistakeAt(i).scenario)
+        if (const std::string name = raft::mistakeAt(i).scenario;
+            trial.name == name || trial.name == name + "-with-snapshots")
             return true;
     }
     return false;
@@ -28,7 +29,7 @@ QString titleOf(const raft::Trial& trial) {
     // The prefix "Rule off: …" applies only to the built-in servers.
     const QString colon = title.contains(u'：') ? QStringLiteral("：") : QStringLiteral(": ");
     if (const QString rest = title.section(colon, 1); isAboutMistake(trial) && !rest.isEmpty())
-        title = rest.front().toUpper() + rest.mid(1);
+        title = FailureView::tr("The situation of “%1”").arg(rest.front().toUpper() + rest.mid(1));
     return title;
 }
 
@@ -55,6 +56,9 @@ static std::vector<raft::EventIndex> storyboardOf(const raft::Trial& trial) {
         const raft::EventRecord record = timeline.history().record(index);
         constexpr std::uint16_t kTurns =
             raft::mark::kLeader | raft::mark::kElection | raft::mark::kStop | raft::mark::kStart | raft::mark::kClient;
+        // A cluster that gets nowhere is given one command after the other.
+        if (failure.isStall && (record.marks & raft::mark::kClient) != 0)
+            return false;
         if ((record.marks & kTurns) != 0)
             return true;
         if (record.server != culprit || (record.marks & raft::mark::kInteresting) == 0)
@@ -79,12 +83,13 @@ static QLabel* paragraph(const char* name, const QString& text, const char* styl
     return label;
 }
 
-FailureView::FailureView(const raft::Trial& trial, const ViewState& view, QWidget* parent) : QWidget(parent) {
+FailureView::FailureView(const Finding& finding, const ViewState& view, QWidget* parent) : QWidget(parent) {
+    const raft::Trial& trial = *finding.front();
     const raft::Failure& failure = *trial.failure;
     auto* column = new QVBoxLayout(this);
     column->setContentsMargins(4, 0, 4, 4);
-    column->addWidget(paragraph("failureTitle", titleOf(trial), "heading"));
-    column->addWidget(paragraph("failureText", QString::fromStdString(failure.text), "trouble"));
+
+    column->addWidget(paragraph("failureText", QString::fromStdString(failure.text), "heading"));
     if (failure.rule) {
         const QString sentence = translatedTemplate(raft::ruleText(*failure.rule).sentence);
         column->addWidget(paragraph("failureRule", labelled(breachOf(failure), sentence)));
@@ -95,6 +100,14 @@ FailureView::FailureView(const raft::Trial& trial, const ViewState& view, QWidge
             "failureProperty",
             tr("That breaks %1: %2").arg(translatedTemplate(promise.title), translatedTemplate(promise.sentence))));
     }
+    QStringList titles;
+    for (const raft::Trial* each : finding)
+        titles += titleOf(*each);
+    QLabel* seen = paragraph(
+        "failureSituations",
+        tr("Situations with this failure: %1. Shown here: %2").arg(finding.size()).arg(titles.front()), "quiet");
+    seen->setToolTip(titles.join(u'\n'));
+    column->addWidget(seen);
     auto* frames = new FlowLayout(8);
     column->addLayout(frames);
     int number = 0;

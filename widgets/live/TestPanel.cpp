@@ -55,8 +55,8 @@ TestPanel::TestPanel(const ViewState& view, QWidget* parent)
     column->addLayout(makeFoot());
 
     const auto show = [this](bool isCompared) {
-        if (const raft::Trial* trial = chosen())
-            emit showWanted(*trial, isCompared);
+        if (const Finding finding = chosen(); !finding.empty())
+            emit showWanted(*finding.front(), isCompared);
     };
     connect(show_, &QPushButton::clicked, this, [show] { show(false); });
     connect(compare_, &QPushButton::clicked, this, [show] { show(true); });
@@ -108,10 +108,10 @@ void TestPanel::clear() {
 }
 
 void TestPanel::showResults(const TestResults& results) {
-    const std::size_t before = results_.trials.size();
+    const std::pair before(results_.trials.size(), results_.seconds);
     results_ = results;
     showHeading();
-    if (results_.trials.size() != before)
+    if (std::pair(results_.trials.size(), results_.seconds) != before)
         fillList();
 }
 
@@ -149,11 +149,26 @@ void TestPanel::showHeading() {
                                     : QString());
 }
 
+void TestPanel::listParts() {
+    for (const raft::LabPart part : results_.parts) {
+        // A part is finished once the next has begun.
+        if (!results_.seconds && (results_.trials.empty() || results_.trials.back().part <= part))
+            break;
+        const raft::TrialOutcome outcome = results_.outcomeOf(part);
+        const QString sign = outcome == raft::TrialOutcome::passed   ? QStringLiteral("✓ ")
+                             : outcome == raft::TrialOutcome::failed ? QStringLiteral("× ")
+                                                                     : QStringLiteral("? ");
+        (new QListWidgetItem(sign + sayText(results_.summaryOf(part)), list_))->setFlags(Qt::ItemIsEnabled);
+    }
+}
+
 void TestPanel::listWhatIsOpen() {
     const auto addOpen = [this](const QString& title, const std::string& why) {
         (new QListWidgetItem(QStringLiteral("? %1\n%2").arg(title, QString::fromStdString(why)), list_))
             ->setFlags(Qt::ItemIsEnabled);
     };
+    for (const std::string& each : results_.remarks())
+        addOpen(tr("Remark"), each);
     for (const std::string& each : results_.unchecked)
         addOpen(tr("Not checked"), each);
     for (const auto& [reason, names] : results_.byReason(raft::TrialOutcome::gaveUp))
@@ -164,50 +179,48 @@ void TestPanel::fillList() {
     const QListWidgetItem* current = list_->currentItem();
     // The most informative failure stays selected until the user selects a different one.
     const QVariant kept = current && list_->currentRow() > 0 ? current->data(Qt::UserRole) : QVariant();
-    const QVariant shown = current ? current->data(Qt::UserRole) : QVariant();
+    constexpr int kExamples = Qt::UserRole + 1;
+    const auto contentOf = [](const QListWidgetItem* item) {
+        return item ? QVariantList{item->data(Qt::UserRole), item->data(kExamples)} : QVariantList();
+    };
+    const QVariantList shown = contentOf(current);
     {
         const QSignalBlocker quiet(list_);
         list_->clear();
-        QStringList listed;
-        for (const raft::Trial* trial : results_.failed()) {
-            const QString breach = breachOf(*trial->failure);
-            // One mistake shows up in many situations, even in those named after a different mistake.
-            const QString title = listed.contains(breach) ? tr("Also in “%1”").arg(titleOf(*trial)) : titleOf(*trial);
-            listed += breach;
+        for (const Finding& finding : results_.findings()) {
+            const raft::Failure& failure = *finding.front()->failure;
+            constexpr std::size_t kLongest = 110;
             auto* item = new QListWidgetItem(
-                QStringLiteral("× %1\n%2").arg(title, breach.isEmpty() ? tr("A server's process has ended") : breach),
-                list_);
-            item->setData(Qt::UserRole, QString::fromStdString(trial->name));
+                QStringLiteral("× ") + QString::fromStdString(raft::shortened(failure.text, kLongest)), list_);
+            item->setData(Qt::UserRole, QString::fromStdString(failure.cause));
+            item->setData(kExamples, static_cast<int>(finding.size()));
             item->setForeground(toQColor(view_.theme().danger));
             if (list_->count() == 1 || item->data(Qt::UserRole) == kept)
                 list_->setCurrentItem(item);
         }
+        listParts();
         listWhatIsOpen();
-        for (const raft::Trial& trial : results_.trials) {
-            if (trial.outcome != raft::TrialOutcome::passed)
-                continue;
-            const QString title = isAboutMistake(trial) ? tr("Avoided: %1").arg(titleOf(trial)) : titleOf(trial);
-            (new QListWidgetItem(QStringLiteral("✓ ") + title, list_))->setFlags(Qt::ItemIsEnabled);
-        }
     }
     for (int row = 0; row < list_->count(); ++row)
         list_->item(row)->setToolTip(list_->item(row)->text().mid(2));
-    if (list_->currentItem() && list_->currentItem()->data(Qt::UserRole) != shown)
+    if (list_->currentItem() && contentOf(list_->currentItem()) != shown)
         showChosen();
 }
 
-const raft::Trial* TestPanel::chosen() const {
+Finding TestPanel::chosen() const {
     const QListWidgetItem* item = list_->currentItem();
-    const std::string name = item ? item->data(Qt::UserRole).toString().toStdString() : std::string();
-    const auto found = std::find_if(results_.trials.begin(), results_.trials.end(),
-                                    [&name](const raft::Trial& each) { return each.name == name; });
-    return found == results_.trials.end() ? nullptr : &*found;
+    for (const Finding& each : results_.findings()) {
+        if (item && item->data(Qt::UserRole).toString().toStdString() == each.front()->failure->cause)
+            return each;
+    }
+    return {};
 }
 
 void TestPanel::showChosen() {
-    const raft::Trial* trial = chosen();
+    const Finding finding = chosen();
+    const raft::Trial* trial = finding.empty() ? nullptr : finding.front();
     if (trial) {
-        putInto(*details_, new FailureView(*trial, view_));
+        putInto(*details_, new FailureView(finding, view_));
     } else {
         QLabel* about = styled("quiet", makeParagraph("aboutTest"));
         about->setText(
@@ -219,7 +232,8 @@ void TestPanel::showChosen() {
     }
     const bool canGoBack = trial && !trial->live->traits().isRealTime;
     show_->setVisible(trial != nullptr);
-    compare_->setVisible(canGoBack && trial->live->traits().parts == raft::part::kAll);
+    compare_->setVisible(canGoBack &&
+                         raft::partsIn(trial->timeline->configuration(), trial->live->traits()) == raft::part::kAll);
 }
 
 } // namespace raftarium

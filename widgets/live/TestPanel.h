@@ -18,7 +18,7 @@ namespace raftarium {
 
 class ElidedLabel;
 
-/// Runs a test and lists its situations as they finish, failures first. The selected one is shown beside the list.
+/// Runs a test and lists its findings, its parts and its remarks. The selected one is shown beside the list.
 class TestPanel : public QWidget {
     Q_OBJECT
 
@@ -44,9 +44,11 @@ private:
     void showResults(const TestResults& results);
     void showHeading();
     void fillList();
+    void listParts();
     void listWhatIsOpen();
     void showChosen();
-    [[nodiscard]] const raft::Trial* chosen() const;
+    /// Empty if none is selected.
+    [[nodiscard]] Finding chosen() const;
 
     const ViewState& view_;
     BackgroundJob job_;

@@ -114,12 +114,16 @@ inline constexpr std::uint32_t kHashesSince = 1;
 
 /// The minor version from which a start must be one that Raft can reach, and missing terms are chosen for that.
 inline constexpr std::uint32_t kJudgedSince = 3;
+/// The minor version from which live runs have snapshots, surroundings and their own fields of messages.
+inline constexpr std::uint32_t kLiveSnapshotsSince = 4;
 /// The latest minor version of the format. Only files of a later version may have unknown fields.
-inline constexpr std::uint32_t kPresentMinor = 3;
+inline constexpr std::uint32_t kPresentMinor = 4;
 
 /// The minor version in which a run with this start is written. It is the earlier one where that will do, so that a run
 /// from an older file with an impossible start can be saved and opened again.
 inline std::uint32_t minorVersionFor(const ClusterConfiguration& start) {
+    if (start.isLive)
+        return kLiveSnapshotsSince;
     return start.tellsPast() ? kJudgedSince : kJudgedSince - 1;
 }
 

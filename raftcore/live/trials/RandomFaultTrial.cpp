@@ -16,28 +16,43 @@ constexpr TimeRange kGap{2'000, 300'000};
 
 class Storm {
 public:
-    Storm(const TrialSetting& setting, std::uint64_t seed)
+    Storm(const TrialSetting& setting, std::uint64_t seed, LabPart part)
         : setting_(setting)
+        , part_(part)
         , cluster_(ClusterConfiguration::ofSize(seed % 2 == 0 ? 5 : 3, seed))
-        , generator_(seed) {}
+        , generator_(seed) {
+        constexpr std::uint32_t kLoss = kCertain / 10;
+        if (part == LabPart::snapshots)
+            cluster_.surroundings.snapshotEvery = static_cast<std::uint32_t>(1 + seed % 5);
+        if (seed % 3 == 0)
+            cluster_.surroundings.applyPause = kSlowService / 3;
+        if (seed % 4 >= 2)
+            cluster_.timing.link = {{5'000, 30'000}, kLoss};
+    }
 
-    Trial run() {
-        TrialRunner runner(setting_, cluster_);
+    Trial run(bool shrinks) {
+        TrialRunner runner(setting_, cluster_, part_);
         std::vector<TimedAction> taken;
         for (Time time = 0; time < kStorm && runner.goesOn();) {
             // Bugs hide where events come in quick succession.
             time += generator_.between(kGap.low, generator_.below(2) == 0 ? kGap.high / 10 : kGap.high);
             runner.waitUntil(time);
-            if (Action action = draw(runner.now()); runner.act(action))
+            if (Action action = draw(runner.now()); belongs(action) && runner.act(action))
                 taken.push_back({time, std::move(action)});
         }
         Trial trial = finish(runner);
-        if (trial.failure && !runner.traits().isRealTime)
+        if (shrinks && trial.failure && !runner.traits().isRealTime)
             shorten(taken, trial);
         return trial;
     }
 
 private:
+    [[nodiscard]] bool belongs(const Action& action) const {
+        return part_ >= (action.is<action::Stop>()     ? LabPart::persistence
+                         : action.is<action::Submit>() ? LabPart::log
+                                                       : LabPart::elections);
+    }
+
     Action draw(const Cluster& cluster) {
         const auto servers = static_cast<ServerId>(cluster.hosts().size());
         const auto any = [&] { return static_cast<ServerId>(1 + generator_.below(servers)); };
@@ -56,6 +71,8 @@ private:
                                     action::Duplicate{toOne}};
         choices.insert(choices.end(), 3, action::Delay{toOne, generator_.between(kGap.low, kLongestDelay)});
         choices.insert(choices.end(), 2, action::HealAll());
+        if (part_ == LabPart::snapshots)
+            choices.emplace_back(action::TakeSnapshot{one});
         for (const Host& host : cluster.hosts()) {
             if (host.stopped)
                 choices.insert(choices.end(), 3, action::Restart{host.id()});
@@ -69,7 +86,12 @@ private:
     Trial finish(TrialRunner& runner) const {
         runner.recover();
         const Text title{QT_TRANSLATE_NOOP("text", "Random faults, seed %1"), {number(cluster_.seed)}};
-        Trial trial = runner.finish("weather-" + number(cluster_.seed), title.in(setting_.say));
+        Trial trial = runner.finish();
+        trial.name = "weather-" + number(cluster_.seed);
+        trial.title = title.in(setting_.say);
+        trial.again = [seed = cluster_.seed, part = part_](const TrialSetting& other) {
+            return tryRandomFaults(other, seed, part, false);
+        };
         trial.isWeather = true;
         return trial;
     }
@@ -77,7 +99,7 @@ private:
     [[nodiscard]] Trial again(const std::vector<TimedAction>& actions, Time end) const {
         TrialSetting setting = setting_;
         setting.mustRecover = setting.mustRecover && end == kStorm;
-        TrialRunner runner(setting, cluster_);
+        TrialRunner runner(setting, cluster_, part_);
         for (const TimedAction& each : actions) {
             runner.waitUntil(each.time);
             runner.act(each.action);
@@ -91,8 +113,7 @@ private:
         const Time end = std::min(kStorm, trial.timeline->history().record(trial.failure->event).time + 1);
         const auto failsWith = [&](std::vector<TimedAction> fewer) {
             Trial other = again(fewer, end);
-            const bool isSame = other.failure && other.failure->rule == trial.failure->rule &&
-                                (other.failure->rule || other.failure->property == trial.failure->property);
+            const bool isSame = other.failure && other.failure->cause == trial.failure->cause;
             if (isSame) {
                 trial = std::move(other);
                 actions = std::move(fewer);
@@ -114,6 +135,7 @@ private:
     }
 
     const TrialSetting& setting_;
+    LabPart part_;
     ClusterConfiguration cluster_;
     Generator generator_;
     std::uint32_t commands_ = 0;
@@ -121,6 +143,8 @@ private:
 
 } // namespace
 
-Trial tryRandomFaults(const TrialSetting& setting, std::uint64_t seed) { return Storm(setting, seed).run(); }
+Trial tryRandomFaults(const TrialSetting& setting, std::uint64_t seed, LabPart part, bool shrinks) {
+    return Storm(setting, seed, part).run(shrinks);
+}
 
 } // namespace raft

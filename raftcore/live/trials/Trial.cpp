@@ -31,7 +31,8 @@ bool needsOnlyFigure2(const ClusterConfiguration& cluster) {
 }
 
 /// The cluster with a command in every entry, and all servers running, so that they can be given their logs.
-ClusterConfiguration arranged(ClusterConfiguration cluster) {
+ClusterConfiguration arranged(ClusterConfiguration cluster, LabPart part) {
+    cluster.surroundings.snapshotEvery = part == LabPart::snapshots ? 2 : 0;
     for (StartingServer& server : cluster.servers) {
         server.stopped = false;
         server.defects.reset();
@@ -47,12 +48,12 @@ ClusterConfiguration arranged(ClusterConfiguration cluster) {
 
 class Play {
 public:
-    Play(const TrialSetting& setting, const Scenario& scenario)
+    Play(const TrialSetting& setting, const Scenario& scenario, LabPart part)
         : scenario_(scenario)
-        , cluster_(arranged(scenario.cluster))
-        , runner_(setting, cluster_) {}
+        , cluster_(arranged(scenario.cluster, part))
+        , runner_(setting, cluster_, part) {}
 
-    Trial play(const std::string& name) {
+    Trial play() {
         if (!hasBegunRight()) {
             const bool applies = !ignoresOurMessages();
             if (!applies)
@@ -61,7 +62,7 @@ public:
             runner_.giveUp(QT_TRANSLATE_NOOP(
                 "text",
                 "The servers could not be given their starting logs, which come in an AppendEntries from index 1."));
-            Trial trial = runner_.finish(name, scenario_.title);
+            Trial trial = runner_.finish();
             if (!applies && !trial.failure)
                 trial.outcome = TrialOutcome::notApplicable;
             return trial;
@@ -79,7 +80,7 @@ public:
         }
         reach(placement::When{condition::Quiet(), {}});
         runner_.recover();
-        return runner_.finish(name, scenario_.title);
+        return runner_.finish();
     }
 
 private:
@@ -90,8 +91,10 @@ private:
         return std::all_of(wanted.hosts().begin(), wanted.hosts().end(), [this](const Host& host) {
             const PersistentState& own = now().server(host.id()).persistent;
             const PersistentState& disk = host.durable();
-            return disk.currentTerm == 0 || (runner_.traits().parts == part::kAll && runner_.goesOn() &&
-                                             own.currentTerm == disk.currentTerm && own.log.hash() == disk.log.hash());
+            return disk.currentTerm == 0 ||
+                   (runner_.goesOn() && own.currentTerm == disk.currentTerm &&
+                    (runner_.knows(part::kLog) ? own.log.hash() == disk.log.hash()
+                                               : runner_.live().hasStartingLog(now(), host.id())));
         });
     }
 
@@ -150,21 +153,43 @@ bool canPlay(const Scenario& scenario) {
     return needsOnlyFigure2(scenario.cluster) && std::all_of(steps.begin(), steps.end(), isPossible);
 }
 
+template <typename... Kinds>
+bool hasAction(const Scenario& scenario) {
+    const std::vector<ScenarioStep>& steps = scenario.branches.front().steps;
+    return std::any_of(steps.begin(), steps.end(), [](const ScenarioStep& step) {
+        const auto* action = std::get_if<Action>(&step.what);
+        return action && action->is<Kinds...>();
+    });
+}
+
 } // namespace
 
-std::vector<Text> whatIsUnchecked(const LiveTraits& traits) {
+std::string letterOf(LabPart part) { return {static_cast<char>('A' + static_cast<int>(part))}; }
+
+Text titleOf(LabPart part) {
+    constexpr std::array kTitles{QT_TRANSLATE_NOOP("text", "A: elections"), QT_TRANSLATE_NOOP("text", "B: log"),
+                                 QT_TRANSLATE_NOOP("text", "C: persistence"),
+                                 QT_TRANSLATE_NOOP("text", "D: snapshots")};
+    return kTitles[static_cast<std::size_t>(part)];
+}
+
+std::vector<Text> whatIsUnchecked(const LiveTraits& traits, LabPart last) {
     std::vector<Text> all;
-    if ((traits.parts & part::kLog) == 0)
+    const bool hasLog = last != LabPart::elections;
+    if (last == LabPart::snapshots && traits.losesLogInSnapshots && (traits.parts & part::kLog) != 0)
+        all.emplace_back(QT_TRANSLATE_NOOP(
+            "text", "It was not found where the log begins after a snapshot, so part D judges only what is applied."));
+    if (hasLog && (traits.parts & part::kLog) == 0)
         all.emplace_back(QT_TRANSLATE_NOOP(
             "text", "The log was not understood, so Log Matching, Leader Completeness and the rules for entries are "
                     "not checked. Call it log, and give each entry a term and a command."));
-    if ((traits.parts & part::kCommitIndex) == 0)
+    if (hasLog && (traits.parts & part::kCommitIndex) == 0)
         all.emplace_back(QT_TRANSLATE_NOOP("text", "No commitIndex was found, so Leader Completeness and the rules for "
                                                    "commits are not checked. Give the variable that name."));
     if ((traits.parts & part::kVotedFor) == 0)
         all.emplace_back(QT_TRANSLATE_NOOP("text", "No votedFor was found, so a vote that a crash erases shows only if "
                                                    "it is given again. Give the variable that name."));
-    if (!traits.tellsApplied)
+    if (hasLog && !traits.tellsApplied)
         all.emplace_back(QT_TRANSLATE_NOOP(
             "text",
             "No server has reported an entry as applied, so the order in which entries are applied is not checked."));
@@ -187,38 +212,44 @@ std::vector<Text> whatIsUnchecked(const LiveTraits& traits) {
     return all;
 }
 
-void tryOneCommand(const std::shared_ptr<const LiveProgram>& program, const std::function<bool()>& keepRunning) {
-    const TrialSetting setting{program, [](const std::string& words) { return words; }, true, keepRunning};
-    TrialRunner runner(setting, ClusterConfiguration::ofSize(3, 0));
-    runner.wait([&] { return runner.now().leader() != 0; }, 2 * kPatience);
-    if (!runner.act(action::Submit{{CommandKind::set, "x", "1", {}}, 0}))
-        return;
-    runner.wait([&] { return runner.now().committed().lastIndex() > 0 && program->traits().tellsApplied; },
-                kPatience / 5);
+Trial play(const LabSituation& situation, const TrialSetting& setting) {
+    Trial trial = situation.obstacle.empty()
+                      ? situation.run(setting)
+                      : Trial{.outcome = TrialOutcome::notApplicable, .reason = situation.obstacle.in(setting.say)};
+    trial.name = situation.name;
+    trial.title = situation.title.in(setting.say);
+    trial.part = situation.part;
+    trial.isWeather = false;
+    trial.again = situation.run;
+    return trial;
 }
 
-Trial tryBasics(const TrialSetting& setting) {
-    TrialSetting strict = setting;
-    strict.mustRecover = true;
-    TrialRunner runner(strict, ClusterConfiguration::ofSize(3, 0));
-    runner.recover();
-    for (const ServerId id : runner.now().servers())
-        runner.act(action::Stop{id});
-    runner.recover();
-    return runner.finish("basics", setting.say(QT_TRANSLATE_NOOP("text", "A command, and a crash of all servers")));
-}
-
-Trial tryScenario(const TrialSetting& setting, const std::string& name, const Scenario& scenario) {
-    const char* obstacle =
-        !canPlay(scenario)
-            ? QT_TRANSLATE_NOOP(
-                  "text", "It needs more than Figure 2, such as snapshots, membership changes, reads or pre-votes.")
-        : setting.program->traits().isRealTime
-            ? QT_TRANSLATE_NOOP("text", "It needs control of the timers, and these servers keep their own time.")
-            : nullptr;
-    if (obstacle)
-        return {name, scenario.title, TrialOutcome::notApplicable, setting.say(obstacle)};
-    return Play(setting, scenario).play(name);
+std::vector<LabSituation> situationsOf(const std::string& name, const Scenario& scenario, const LiveTraits& traits) {
+    bool crashes = hasAction<action::Stop, action::Restart>(scenario);
+    bool hasLogs = false;
+    for (const StartingServer& each : scenario.cluster.servers) {
+        crashes = crashes || each.stopped;
+        hasLogs = hasLogs || !each.log.empty();
+    }
+    const bool hasEntries =
+        hasLogs || hasAction<action::Submit, action::Read>(scenario) || scenario.cluster.options.noOp;
+    const auto in = [kept = std::make_shared<const Scenario>(scenario)](LabPart each) {
+        return [kept, each](const TrialSetting& setting) { return Play(setting, *kept, each).play(); };
+    };
+    const LabPart part = crashes ? LabPart::persistence : hasEntries ? LabPart::log : LabPart::elections;
+    std::vector<LabSituation> all{{name, {"%1", {scenario.title}}, part, in(part)}};
+    if (!canPlay(scenario))
+        all.front().obstacle = QT_TRANSLATE_NOOP(
+            "text",
+            "It needs what only the built-in servers can be told, such as membership changes, reads or pre-votes.");
+    else if (traits.isRealTime)
+        all.front().obstacle = kNeedsTimers;
+    else if (hasLogs && traits.takesSnapshots)
+        all.push_back({name + "-with-snapshots",
+                       {QT_TRANSLATE_NOOP("text", "%1, with snapshots"), {scenario.title}},
+                       LabPart::snapshots,
+                       in(LabPart::snapshots)});
+    return all;
 }
 
 } // namespace raft

@@ -2,6 +2,8 @@
 #pragma once
 
 #include "raftcore/live/Script.h"
+#include <array>
+#include <set>
 
 // Puts the user's own servers into a situation, and checks that they behave as Raft requires.
 //
@@ -9,6 +11,14 @@
 // that is impossible because these servers behaved differently is skipped.
 
 namespace raft {
+
+/// The parts A to D of MIT's lab. Each needs those before it.
+enum class LabPart : std::uint8_t { elections, log, persistence, snapshots };
+inline constexpr std::array kLabParts{LabPart::elections, LabPart::log, LabPart::persistence, LabPart::snapshots};
+/// "A" to "D".
+std::string letterOf(LabPart part);
+/// "A: elections".
+Text titleOf(LabPart part);
 
 /// Why a trial has failed.
 struct Failure {
@@ -22,6 +32,8 @@ struct Failure {
     EventIndex broken = kNoEvent;
     /// No step was wrong, but a fault-free cluster made no progress.
     bool isStall = false;
+    /// The same for all failures that look like one bug.
+    std::string cause{};
 };
 
 enum class TrialOutcome : std::uint8_t {
@@ -33,6 +45,8 @@ enum class TrialOutcome : std::uint8_t {
 
 /// The events that a situation may take, and then its recovery. Servers that send endlessly need a limit.
 inline constexpr EventIndex kMostTrialEvents = 20'000;
+
+struct TrialSetting;
 
 /// One run of a test.
 struct Trial {
@@ -49,6 +63,11 @@ struct Trial {
     std::shared_ptr<Timeline> timeline{};
     std::shared_ptr<LiveRun> live{};
     bool isWeather = false;
+    LabPart part = LabPart::elections;
+    /// What is legal Raft, but would fail the course or is worth knowing.
+    std::set<std::string> remarks{};
+    /// Plays the same trial, also with another program.
+    std::function<Trial(const TrialSetting&)> again{};
 };
 
 /// What all trials of a program have in common.
@@ -65,18 +84,34 @@ struct TrialSetting {
 };
 
 /// What of a program was not understood, what is not checked for that reason, and how to correct it.
-std::vector<Text> whatIsUnchecked(const LiveTraits& traits);
+std::vector<Text> whatIsUnchecked(const LiveTraits& traits, LabPart last = LabPart::log);
 
-/// Lets a program elect a leader and commit a command, as far as it can, to learn its message formats.
-void tryOneCommand(const std::shared_ptr<const LiveProgram>& program, const std::function<bool()>& keepRunning);
+/// A trial that is yet to be played.
+struct LabSituation {
+    std::string name;
+    Text title;
+    LabPart part = LabPart::elections;
+    /// Leaves the name and the title of its trial to `play`.
+    std::function<Trial(const TrialSetting&)> run{};
+    /// Why it does not apply to the program; usually empty.
+    Text obstacle{};
+};
 
-/// Elects a leader and commits a command; then all servers crash and come back.
-Trial tryBasics(const TrialSetting& setting);
+Trial play(const LabSituation& situation, const TrialSetting& setting);
 
-/// Plays the main branch of a scenario, if it needs no more than Figure 2.
-Trial tryScenario(const TrialSetting& setting, const std::string& name, const Scenario& scenario);
+/// Takes a program through elections, the commands "set k 1" and so on, and snapshots, as far as it can. Nothing is
+/// judged: its variables and fields are learned from that.
+void playKnownRun(const std::shared_ptr<const LiveProgram>& program, const std::function<bool()>& keepRunning);
 
-/// Takes random actions. If the trial fails, the list is shrunk until each action is needed.
-Trial tryRandomFaults(const TrialSetting& setting, std::uint64_t seed);
+/// The situations that wait for what the servers do, and so are not scenarios. The first of each part is its plainest.
+std::vector<LabSituation> ownSituations(const LiveTraits& traits);
+
+/// The main branch of a scenario; and the same with snapshots, if it begins with logs.
+std::vector<LabSituation> situationsOf(const std::string& name, const Scenario& scenario, const LiveTraits& traits);
+
+/// Takes random actions that need no later part. With `shrinks`, a list that fails is shortened until each action is
+/// needed.
+Trial tryRandomFaults(const TrialSetting& setting, std::uint64_t seed, LabPart part = LabPart::persistence,
+                      bool shrinks = true);
 
 } // namespace raft

@@ -9,6 +9,35 @@
 
 namespace raft {
 
+/// A program's own names, by the paper's.
+using OwnNames = std::map<std::string, std::string, std::less<>>;
+
+/// What a program's variables and fields are, by how they behaved. This comes before what their names suggest.
+struct Vocabulary {
+    OwnNames variables{};
+    OwnNames entry{};
+    std::map<MessageKind, OwnNames> messages{};
+    /// What tells the last index that a snapshot covers: a variable, or "#" and a field of the first entry; and what to
+    /// add to it.
+    std::string base{};
+    std::int64_t baseShift = 0;
+    /// How many entries stand before the first real one after a snapshot.
+    std::optional<std::size_t> laterDummies{};
+
+    [[nodiscard]] const OwnNames& fieldsOf(MessageKind kind) const;
+};
+
+/// The lines of all processes, in the order in which they were read.
+struct Transcript {
+    struct Line {
+        /// The position of its process's start.
+        std::size_t process = 0;
+        std::string text{};
+    };
+    std::vector<LiveInput> starts{};
+    std::vector<Line> lines{};
+};
+
 /// The conventions learned from a program's first run, which begins with empty logs. Read-only after that.
 struct Dialect {
     LiveTraits traits{.parts = 0};
@@ -23,7 +52,13 @@ struct Dialect {
     /// The first request of each kind, and an entry with a command, as the program wrote them.
     std::map<MessageKind, std::string> requests{};
     std::string entry{};
+    Vocabulary vocabulary{};
+    /// Only kept while it is learning.
+    Transcript transcript{};
 };
+
+/// Draws the conclusions from the transcript of `playKnownRun`, and ends the learning.
+void learnFromKnownRun(Dialect& dialect);
 
 /// A request in the program's own format; nothing if it has sent none of that kind.
 std::optional<LiveMessage> madeUpIn(const Dialect& dialect, const Message& message);

@@ -9,15 +9,12 @@ namespace raft {
 
 namespace own {
 
-namespace {
-
-/// A lab has its fields in `args`, next to the bytes that it sends.
 const Json& fieldsOf(const Json& message) {
     const auto args = message.find("args");
     return args != message.end() && args->is_object() ? *args : message;
 }
 
-bool isReply(const Json& message, const std::string& type) {
+static bool isReply(const Json& message, const std::string& type) {
     if (const auto said = message.find("reply"); said != message.end() && said->is_boolean())
         return said->get<bool>();
     const auto ends = [&type](const char* word) { return type.ends_with(word); };
@@ -25,8 +22,6 @@ bool isReply(const Json& message, const std::string& type) {
     return std::any_of(kEndings.begin(), kEndings.end(), ends);
 }
 
-/// Identified by name, or else by fields. A message that is not in the paper is carried as a ReadIndex, which changes
-/// nothing.
 MessageKind kindOf(const Json& message) {
     const std::string type = plain(message["type"].get<std::string>());
     const Json& fields = fieldsOf(message);
@@ -38,7 +33,7 @@ MessageKind kindOf(const Json& message) {
         return MessageKind::timeoutNow;
     if (says("prevote") || (isPreVote && *isPreVote == true))
         request = MessageKind::preVote;
-    else if (says("snapshot"))
+    else if (says("snapshot") || (message.contains("snapshotAt") && !has("prevLogIndex")))
         request = MessageKind::installSnapshot;
     else if (says("vote") || (!says("append") && (has("voteGranted") || has("candidateId"))))
         request = MessageKind::requestVote;
@@ -48,20 +43,23 @@ MessageKind kindOf(const Json& message) {
     return static_cast<MessageKind>(static_cast<int>(request) + (isReply(message, type) ? 1 : 0));
 }
 
+namespace {
+
 /// Fills a message's body from its fields, and notes whether they are all there.
 struct BodyReader {
     const Json& fields;
     const Dialect& dialect;
     bool& isExact;
+    const OwnNames& names;
 
     [[nodiscard]] std::uint64_t count(const char* meaning, std::int64_t shift = 0) const {
-        const auto value = wholeOf(fieldOf(fields, meaning));
+        const auto value = wholeOf(fieldOf(fields, meaning, names));
         isExact = isExact && value.has_value();
         return notNegative(value ? *value + shift : 0);
     }
     /// A value that is not understood doesn't count as a refusal.
     [[nodiscard]] bool isYes(const char* meaning, const char* otherwise) const {
-        const Json* value = fieldOf(fields, meaning);
+        const Json* value = fieldOf(fields, meaning, names);
         value = value ? value : fieldOf(fields, otherwise);
         isExact = isExact && value && value->is_boolean();
         return !value || *value != false;
@@ -80,9 +78,10 @@ struct BodyReader {
         } else if constexpr (std::is_same_v<Body, AppendEntriesReply>) {
             body.success = isYes("success", "success");
         } else if constexpr (std::is_same_v<Body, InstallSnapshot>) {
-            body.lastIncludedIndex = count("lastIncludedIndex", shift);
+            body.lastIncludedIndex = count("lastIncludedIndex", dialect.stateShift);
             body.lastIncludedTerm = count("lastIncludedTerm");
             body.configuration = Shared<Configuration>(Configuration());
+            body.done = fields.value("done", fields.value("Done", Json(true))) != false;
         }
     }
 
@@ -90,8 +89,8 @@ struct BodyReader {
         body.prevLogIndex = count("prevLogIndex", shift);
         body.prevLogTerm = body.prevLogIndex == 0 ? 0 : count("prevLogTerm");
         body.leaderCommit = count("leaderCommit", dialect.stateShift);
-        const Json* list = fieldOf(fields, "entries");
-        const auto entries = list ? entriesOf(*list) : std::vector<OwnEntry>();
+        const Json* list = fieldOf(fields, "entries", names);
+        const auto entries = list ? entriesOf(*list, dialect.vocabulary.entry) : std::vector<OwnEntry>();
         isExact = isExact && entries.has_value();
         for (const OwnEntry& each : entries.value_or(std::vector<OwnEntry>())) {
             // Some programs also send the dummy entry before the first one.
@@ -103,20 +102,36 @@ struct BodyReader {
 
 void learn(const Json& json, const Message& message, Dialect& dialect) {
     const Json& fields = fieldsOf(json);
+    const OwnNames& names = dialect.vocabulary.fieldsOf(message.kind());
     if (message.kind() == MessageKind::requestVote && !dialect.messageShift)
-        dialect.messageShift = -wholeOf(fieldOf(fields, "lastLogIndex")).value_or(0);
+        dialect.messageShift = -wholeOf(fieldOf(fields, "lastLogIndex", names)).value_or(0);
     if (message.kind() == MessageKind::requestVoteReply)
         dialect.traits.tellsVotes = true;
     if (message.kind() == MessageKind::requestVote || message.kind() == MessageKind::appendEntries)
         dialect.requests.try_emplace(message.kind(), onOneLine(json));
-    const Json* entries = fieldOf(fields, "entries");
-    if (entries && entries->is_array() && !entries->empty() && commandOf(entries->back()) && dialect.entry.empty())
+    const Json* entries = fieldOf(fields, "entries", names);
+    if (entries && entries->is_array() && !entries->empty() && commandOf(entries->back(), dialect.vocabulary.entry) &&
+        dialect.entry.empty())
         dialect.entry = onOneLine(entries->back());
 }
 
+/// The fields of a message for people, as in `Sending`. Entries are shown in our own way.
+std::string fieldLines(const Json& message, const OwnNames& names) {
+    constexpr std::size_t kLongest = 60;
+    const Json& fields = fieldsOf(message);
+    const Json* entries = fieldOf(fields, "entries", names);
+    std::vector<std::string> lines;
+    for (const StateVariable& each : variablesOf(fields)) {
+        constexpr std::array kEnvelope{"type", "from", "to", "call", "raw"};
+        if (each.value != entries && std::find(kEnvelope.begin(), kEnvelope.end(), each.path) == kEnvelope.end())
+            lines.push_back(printable(shortened(each.path + ": " + onOneLine(*each.value), kLongest)));
+    }
+    return listOf(lines, "\n");
+}
+
 /// Sets a field under the program's name for it; false if there is no such field.
-bool set(Json& object, const char* meaning, Json value) {
-    const Json* field = fieldOf(object, meaning);
+bool set(Json& object, const OwnNames& names, const char* meaning, Json value) {
+    const Json* field = fieldOf(object, meaning, names);
     if (field)
         const_cast<Json&>(*field) = std::move(value);
     return field != nullptr;
@@ -124,23 +139,25 @@ bool set(Json& object, const char* meaning, Json value) {
 
 bool setAppend(Json& fields, const AppendEntries& append, const Dialect& dialect) {
     const std::int64_t shift = dialect.messageShift.value_or(0);
+    const OwnNames& names = dialect.vocabulary.fieldsOf(MessageKind::appendEntries);
+    const OwnNames& inEntry = dialect.vocabulary.entry;
     Json entries = Json::array();
     auto index = static_cast<std::int64_t>(append.prevLogIndex) - shift;
     for (const Entry& each : append.entries) {
         Json entry = Json::parse(dialect.entry, nullptr, false);
-        if (!set(entry, "entryTerm", each.term) ||
-            !set(entry, "command", each.command() ? each.command()->text() : "noop"))
+        if (!set(entry, inEntry, "entryTerm", each.term) ||
+            !set(entry, inEntry, "command", each.command() ? each.command()->text() : "noop"))
             return false;
-        set(entry, "index", ++index);
+        set(entry, inEntry, "index", ++index);
         entries.push_back(std::move(entry));
     }
-    if (!set(fields, "entries", entries))
+    if (!set(fields, names, "entries", entries))
         fields["entries"] = std::move(entries);
-    set(fields, "leaderCommit", static_cast<std::int64_t>(append.leaderCommit) - dialect.stateShift);
+    set(fields, names, "leaderCommit", static_cast<std::int64_t>(append.leaderCommit) - dialect.stateShift);
     // For the beginning of a log, keep the values from the program's own example.
     return append.prevLogIndex == 0 ||
-           (set(fields, "prevLogIndex", static_cast<std::int64_t>(append.prevLogIndex) - shift) &&
-            set(fields, "prevLogTerm", append.prevLogTerm));
+           (set(fields, names, "prevLogIndex", static_cast<std::int64_t>(append.prevLogIndex) - shift) &&
+            set(fields, names, "prevLogTerm", append.prevLogTerm));
 }
 
 } // namespace
@@ -164,10 +181,18 @@ Expected<LiveMessage> messageOf(const Json& json, ServerId from, std::uint32_t s
     LiveMessage sent{{from, static_cast<ServerId>(receiver), 0, emptyBody(kindOf(json))}};
     if (dialect.isLearning)
         learn(json, sent.message, dialect);
-    const BodyReader reader{fields, dialect, sent.isExact};
+    const BodyReader reader{fields, dialect, sent.isExact, dialect.vocabulary.fieldsOf(sent.message.kind())};
     sent.message.term = reader.count("term");
     sent.isExact = sent.isExact || sent.message.isReply();
     std::visit(reader, sent.message.body);
+    sent.fields = fieldLines(json, reader.names);
+    if (const auto at = json.find("snapshotAt"); at != json.end()) {
+        auto* install = std::get_if<InstallSnapshot>(&sent.message.body);
+        if (install && install->lastIncludedIndex == 0)
+            install->lastIncludedIndex = notNegative(wholeOf(&*at).value_or(0));
+        // An AppendEntries that carries a snapshot follows other rules.
+        sent.isExact = sent.isExact && install != nullptr;
+    }
     if (dialect.isLearning) {
         dialect.traits.sentKinds |= LiveTraits::bitOf(sent.message.kind());
         dialect.traits.understoodKinds |= sent.isExact ? LiveTraits::bitOf(sent.message.kind()) : 0;
@@ -184,6 +209,12 @@ Expected<LiveMessage> messageOf(const Json& json, ServerId from, std::uint32_t s
 
 } // namespace own
 
+const OwnNames& Vocabulary::fieldsOf(MessageKind kind) const {
+    static const OwnNames kNone;
+    const auto found = messages.find(kind);
+    return found == messages.end() ? kNone : found->second;
+}
+
 std::optional<LiveMessage> madeUpIn(const Dialect& dialect, const Message& message) {
     const auto example = dialect.requests.find(message.kind());
     if (example == dialect.requests.end())
@@ -195,15 +226,16 @@ std::optional<LiveMessage> madeUpIn(const Dialect& dialect, const Message& messa
     json.erase("raw");
     json.erase("call");
     auto& fields = const_cast<Json&>(own::fieldsOf(json));
-    own::set(fields, "leaderId", sender);
-    own::set(fields, "candidateId", sender);
-    bool isWhole = own::set(fields, "term", message.term);
+    const OwnNames& names = dialect.vocabulary.fieldsOf(message.kind());
+    own::set(fields, names, "leaderId", sender);
+    own::set(fields, names, "candidateId", sender);
+    bool isWhole = own::set(fields, names, "term", message.term);
     if (const auto* append = std::get_if<AppendEntries>(&message.body)) {
         isWhole = isWhole && own::setAppend(fields, *append, dialect);
     } else if (const auto& vote = std::get<RequestVote>(message.body); vote.lastLogIndex != 0) {
         const auto index = static_cast<std::int64_t>(vote.lastLogIndex) - dialect.messageShift.value_or(0);
-        isWhole =
-            isWhole && own::set(fields, "lastLogIndex", index) && own::set(fields, "lastLogTerm", vote.lastLogTerm);
+        isWhole = isWhole && own::set(fields, names, "lastLogIndex", index) &&
+                  own::set(fields, names, "lastLogTerm", vote.lastLogTerm);
     }
     return isWhole ? std::optional(LiveMessage{message, onOneLine(json)}) : std::nullopt;
 }

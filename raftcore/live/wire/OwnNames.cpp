@@ -70,7 +70,9 @@ std::optional<std::size_t> rankOf(std::string_view name, std::string_view meanin
     return found == names.end() ? std::nullopt : std::optional(static_cast<std::size_t>(found - names.begin()));
 }
 
-const Json* fieldOf(const Json& object, std::string_view meaning) {
+const Json* fieldOf(const Json& object, std::string_view meaning, const OwnNames& learned) {
+    if (const auto name = learned.find(meaning); name != learned.end() && object.contains(name->second))
+        return &object[name->second];
     const Json* best = nullptr;
     std::optional<std::size_t> bestRank;
     for (auto each = object.begin(); object.is_object() && each != object.end() && bestRank != 0U; ++each) {
@@ -108,8 +110,8 @@ Entry OwnEntry::entry() const {
     return made;
 }
 
-std::optional<std::string> commandOf(const Json& object) {
-    const Json* command = fieldOf(object, "command");
+std::optional<std::string> commandOf(const Json& object, const OwnNames& learned) {
+    const Json* command = fieldOf(object, "command", learned);
     // Some programs wrap the value that they will apply in an entry.
     for (auto each = object.begin(); !command && object.is_object() && each != object.end(); ++each)
         command = fieldOf(*each, "command");
@@ -121,11 +123,11 @@ std::optional<std::string> commandOf(const Json& object) {
     return text.empty() ? std::nullopt : std::optional(text);
 }
 
-static std::optional<OwnEntry> entryOf(const Json& value) {
+static std::optional<OwnEntry> entryOf(const Json& value, const OwnNames& learned) {
     if (value.is_null())
         return OwnEntry();
-    if (const auto term = wholeOf(value.is_object() ? fieldOf(value, "entryTerm") : &value))
-        return OwnEntry{*term, commandOf(value)};
+    if (const auto term = wholeOf(value.is_object() ? fieldOf(value, "entryTerm", learned) : &value))
+        return OwnEntry{*term, commandOf(value, learned)};
     return std::nullopt;
 }
 
@@ -153,11 +155,11 @@ static std::optional<std::vector<OwnEntry>> zipped(const Json& terms, const Json
     return entries;
 }
 
-std::optional<std::vector<OwnEntry>> entriesOf(const Json& value) {
+std::optional<std::vector<OwnEntry>> entriesOf(const Json& value, const OwnNames& learned) {
     std::vector<OwnEntry> entries;
     if (const auto items = itemsOf(value)) {
         for (const auto& [index, item] : *items) {
-            auto entry = entryOf(*item);
+            auto entry = entryOf(*item, learned);
             if (!entry)
                 return std::nullopt;
             entries.push_back(std::move(*entry));
@@ -170,9 +172,37 @@ std::optional<std::vector<OwnEntry>> entriesOf(const Json& value) {
     if (const Json* terms = fieldOf(value, "logTerms"); named && terms && terms->is_array())
         return zipped(*terms, *named);
     if (named)
-        return entriesOf(*named);
+        return entriesOf(*named, learned);
     const auto list = std::find_if(value.begin(), value.end(), [](const Json& each) { return each.is_array(); });
-    return list == value.end() ? std::nullopt : entriesOf(*list);
+    return list == value.end() ? std::nullopt : entriesOf(*list, learned);
+}
+
+static void addVariables(const Json& object, const std::string& prefix, std::vector<StateVariable>& all) {
+    for (auto each = object.begin(); object.is_object() && each != object.end(); ++each) {
+        const bool isStruct = each->is_object() && !each->empty() && !plain(each->begin().key()).empty();
+        if (isStruct && std::count(prefix.begin(), prefix.end(), '.') < 2)
+            addVariables(*each, prefix + each.key() + ".", all);
+        else
+            all.push_back({prefix + each.key(), each.key(), &*each});
+    }
+}
+
+std::vector<StateVariable> variablesOf(const Json& state) {
+    std::vector<StateVariable> all;
+    addVariables(state, {}, all);
+    return all;
+}
+
+std::vector<const Json*> itemsAt(const Json& line, const char* name) {
+    std::vector<const Json*> items;
+    const auto value = line.find(name);
+    if (value == line.end() || value->is_null())
+        return items;
+    if (!value->is_array())
+        return {&*value};
+    for (const Json& each : *value)
+        items.push_back(&each);
+    return items;
 }
 
 } // namespace raft::own

@@ -15,8 +15,7 @@ std::string plain(std::string_view name);
 std::optional<std::size_t> rankOf(std::string_view name, std::string_view meaning);
 
 /// The field of an object with the best name for `meaning`; null if there is none.
-const Json* fieldOf(const Json& object, std::string_view meaning);
-
+const Json* fieldOf(const Json& object, std::string_view meaning, const OwnNames& learned = {});
 /// A whole number within the range that files hold; nothing for any other value, and for null.
 std::optional<std::int64_t> wholeOf(const Json* value);
 /// A term or an index; programs write "none" as a negative number, which becomes 0.
@@ -32,10 +31,25 @@ struct OwnEntry {
 };
 
 /// The command in an entry, or in a program's report of what it has applied.
-std::optional<std::string> commandOf(const Json& object);
+std::optional<std::string> commandOf(const Json& object, const OwnNames& learned = {});
 
 /// The entries in a value, however deeply nested; nothing if it holds none.
-std::optional<std::vector<OwnEntry>> entriesOf(const Json& value);
+std::optional<std::vector<OwnEntry>> entriesOf(const Json& value, const OwnNames& learned);
+
+/// A lab has the fields of a message in `args`, next to the bytes that it sends.
+const Json& fieldsOf(const Json& message);
+/// Identified by name, or else by fields. A message that is not in the paper is carried as a ReadIndex, which changes
+/// nothing.
+MessageKind kindOf(const Json& message);
+
+/// A variable of a state, or of a struct in it.
+struct StateVariable {
+    std::string path;
+    std::string name;
+    const Json* value = nullptr;
+    const char* meaning = "";
+};
+std::vector<StateVariable> variablesOf(const Json& state);
 
 /// Reads a message of server `from`, and learns from it. An error names the field and what is allowed.
 Expected<LiveMessage> messageOf(const Json& json, ServerId from, std::uint32_t servers, Dialect& dialect);
@@ -45,5 +59,8 @@ tl::unexpected<Error> wrongValue(std::string field, const Json& value, Text allo
 
 /// What `wholeOf` takes, for an error.
 Text allowedWhole();
+
+/// A value, or the items of a list; none for null or a missing field.
+std::vector<const Json*> itemsAt(const Json& line, const char* name);
 
 } // namespace raft::own

@@ -14,18 +14,7 @@ namespace raft {
 
 namespace {
 
-/// A value, or the items of a list; none for null or a missing field.
-std::vector<const Json*> itemsAt(const Json& line, const char* name) {
-    std::vector<const Json*> items;
-    const auto value = line.find(name);
-    if (value == line.end() || value->is_null())
-        return items;
-    if (!value->is_array())
-        return {&*value};
-    for (const Json& each : *value)
-        items.push_back(&each);
-    return items;
-}
+using own::itemsAt;
 
 Index indexIn(const Json& object) { return own::notNegative(own::wholeOf(own::fieldOf(object, "index")).value_or(0)); }
 
@@ -37,7 +26,7 @@ Expected<void> checkShape(const Json& line) {
         return wrong("time", QT_TRANSLATE_NOOP("text", "allowed: a number of microseconds"));
     if (line.contains("done") && !line["done"].is_boolean())
         return wrong("done", QT_TRANSLATE_NOOP("text", "allowed: true or false"));
-    for (const char* name : {"answer", "applied"}) {
+    for (const char* name : {"answer", "applied", "restored"}) {
         const std::vector<const Json*> items = itemsAt(line, name);
         if (!std::all_of(items.begin(), items.end(), [](const Json* each) { return each->is_object(); }))
             return wrong(name, QT_TRANSLATE_NOOP("text", "allowed: an object"));
@@ -45,8 +34,72 @@ Expected<void> checkShape(const Json& line) {
     return {};
 }
 
+struct NoticeKind {
+    const char* name;
+    std::optional<Rule> rule;
+    const char* text;
+};
+
+/// What resources/live/service.go and server.go notice.
+constexpr NoticeKind kNotices[] = {
+    {"notValid", Rule::allServers1,
+     QT_TRANSLATE_NOOP("text", "%1 sends “%2” on applyCh without CommandValid, so its service ignores it.")},
+    {"noSnapshot", Rule::installSnapshotReceiver8,
+     QT_TRANSLATE_NOOP("text", "%1 gives its service a snapshot for index %2, with bytes that no service has made.")},
+    {"otherSnapshot", Rule::installSnapshotReceiver8,
+     QT_TRANSLATE_NOOP("text", "%1 gives its service a snapshot for index %2, with the bytes of the one at index %3.")},
+    {"oldEntry",
+     {},
+     QT_TRANSLATE_NOOP("text", "An entry came on applyCh after a snapshot that covers it. Your tester skips it; those "
+                               "since 2022 fail there.")},
+    {"goesBack",
+     {},
+     QT_TRANSLATE_NOOP("text", "A snapshot on applyCh took the service back to an earlier index. The tests of Raft "
+                               "tolerate that, but your own service may not.")},
+    {"lowerCase",
+     {},
+     QT_TRANSLATE_NOOP("text", "The field %1 begins with a small letter, so its value never arrives.")},
+};
+
+void readNotice(const Json& line, LiveOutput& output) {
+    std::vector<std::string> words;
+    for (const Json* each : itemsAt(line, "notice"))
+        words.push_back(printable(each->is_string() ? each->get<std::string>() : ""));
+    if (words.empty())
+        return;
+    const std::string name = words.front();
+    words.erase(words.begin());
+    if (name == "stuck") {
+        output.trouble = QT_TRANSLATE_NOOP("text", "It is deadlocked.");
+        output.trouble.next.push_back(
+            {QT_TRANSLATE_NOOP("text", "%1 has not returned. Goroutines wait at %2."), words});
+    }
+    for (const NoticeKind& kind : kNotices) {
+        if (name == kind.name)
+            output.notices.push_back({kind.rule, {kind.text, words}});
+    }
+}
+
+/// Adds what only the service of a lab reports.
+void readService(const Json& line, LiveOutput& output) {
+    readNotice(line, output);
+    for (const Json* each : itemsAt(line, "answer")) {
+        output.started.push_back({Shared(Command::named(own::commandOf(*each).value_or(""))), indexIn(*each),
+                                  own::notNegative(own::wholeOf(own::fieldOf(*each, "term")).value_or(0)),
+                                  each->value("leader", Json()) == true});
+    }
+}
+
 /// Adds what a line says was applied, answered and printed.
 void readResults(const Json& line, Dialect& dialect, LiveOutput& output) {
+    if (dialect.isLearning) {
+        dialect.traits.isLab = dialect.traits.isLab || line.value("lab", Json()) == true;
+        dialect.traits.takesSnapshots = dialect.traits.takesSnapshots || line.value("takesSnapshots", Json()) == true;
+    }
+    if (dialect.traits.isLab)
+        readService(line, output);
+    for (const Json* each : itemsAt(line, "restored"))
+        output.applied.push_back({indexIn(*each), {}, true});
     for (const Json* each : itemsAt(line, "applied")) {
         const Entry entry = own::OwnEntry{1, own::commandOf(*each)}.entry();
         output.applied.push_back({indexIn(*each), entry.command() ? Shared(*entry.command()) : Shared<Command>()});
@@ -90,6 +143,8 @@ std::string ServerLines::lineOf(const LiveInput& input) {
     switch (input.kind) {
     case LiveInput::Kind::until:
         return begin("until") + "}";
+    case LiveInput::Kind::snapshot:
+        return begin("snapshot") + "}";
     case LiveInput::Kind::deliver:
     case LiveInput::Kind::lose:
         return begin(input.kind == LiveInput::Kind::lose ? "lose" : "deliver") + R"(,"message":)" + input.text.text() +
@@ -103,12 +158,21 @@ std::string ServerLines::lineOf(const LiveInput& input) {
     server_ = input.server;
     servers_ = input.servers;
     disk_ = input.text;
+    if (dialect_.isLearning) {
+        process_ = dialect_.transcript.starts.size();
+        dialect_.transcript.starts.push_back(input);
+    }
+    std::string service;
+    if (input.surroundings.snapshotEvery > 0)
+        service += R"(,"snapshotEvery":)" + number(input.surroundings.snapshotEvery);
+    if (input.surroundings.applyPause > 0 && dialect_.traits.isLab)
+        service += R"(,"applyPause":)" + number(input.surroundings.applyPause);
     std::vector<std::uint32_t> all;
     for (std::uint32_t each = 0; each < servers_; ++each)
         all.push_back(each + dialect_.traits.first);
     return begin("start") + R"(,"server":)" + number(all[server_ - 1]) + R"(,"servers":[)" + listOf(all, ",") +
            R"(],"seed":)" + number(input.seed) + R"(,"clock":")" + (isTimed ? "virtual" : "real") + R"(","disk":)" +
-           (disk_.empty() ? "null" : disk_.text()) + "}";
+           (disk_.empty() ? "null" : disk_.text()) + service + "}";
 }
 
 Expected<bool> ServerLines::read(std::string_view text) {
@@ -118,6 +182,7 @@ Expected<bool> ServerLines::read(std::string_view text) {
     if (!line)
         return tl::unexpected(line.error());
     const std::size_t outputsBefore = output_.sent.size() + output_.applied.size();
+    isMidway_ = !line->contains("state") && (isMidway_ || line->contains("midway"));
     if (line->contains("state")) {
         if (auto read = state_->read(*line, servers_); !read)
             return tl::unexpected(read.error());
@@ -131,6 +196,9 @@ Expected<bool> ServerLines::read(std::string_view text) {
         output_.sent.push_back(std::move(*message));
     }
     readResults(*line, dialect_, output_);
+    constexpr std::size_t kMostLines = 50'000;
+    if (dialect_.isLearning && dialect_.transcript.lines.size() < kMostLines)
+        dialect_.transcript.lines.push_back({process_, std::string(text)});
     const Json stamp = line->value("time", Json());
     const std::optional<Time> time = dialect_.traits.isRealTime ? std::nullopt : own::wholeOf(&stamp);
     if (!acted_ && output_.sent.size() + output_.applied.size() > outputsBefore)
@@ -145,6 +213,7 @@ LiveOutput ServerLines::finish(Time time) {
     output.time = std::exchange(acted_, std::nullopt).value_or(changed_.value_or(time));
     changed_.reset();
     output.disk = disk_;
+    output.isMidway = isMidway_;
     // Messages that threads send in the same instant have no inherent order.
     std::stable_sort(output.sent.begin(), output.sent.end(),
                      [](const LiveMessage& a, const LiveMessage& b) { return a.message.to < b.message.to; });

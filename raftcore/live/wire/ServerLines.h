@@ -34,6 +34,8 @@ private:
     ServerId server_ = 0;
     std::uint32_t servers_ = 0;
     std::uint64_t calls_ = 0;
+    std::size_t process_ = 0;
+    bool isMidway_ = false;
     CompactString disk_;
     LiveOutput output_;
     /// The time of the first line that sent or applied something, and of the last line with a state.

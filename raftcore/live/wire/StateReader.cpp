@@ -11,27 +11,23 @@ namespace raft::own {
 
 /// The variables of a state, with those of the structs in it, and what each means.
 struct StateReader::Found {
-    struct Variable {
-        std::string path;
-        std::string name;
-        const Json* value;
-        const char* meaning = "";
-    };
+    using Variable = StateVariable;
 
-    explicit Found(const Json& state) { add(state, {}); }
+    Found(const Json& state, const OwnNames& names) : all(variablesOf(state)), learned(names) {}
 
-    void add(const Json& object, const std::string& prefix) {
-        for (auto each = object.begin(); each != object.end(); ++each) {
-            const bool isStruct = each->is_object() && !each->empty() && !plain(each->begin().key()).empty();
-            if (isStruct && std::count(prefix.begin(), prefix.end(), '.') < 2)
-                add(*each, prefix + each.key() + ".");
-            else
-                all.push_back({prefix + each.key(), each.key(), &*each});
-        }
+    Variable* at(const std::string& path) {
+        const auto found =
+            std::find_if(all.begin(), all.end(), [&path](const Variable& each) { return each.path == path; });
+        return found == all.end() ? nullptr : &*found;
     }
 
     /// The variable with the best name among those that `fit`. Variables nested in a struct rank lower.
     const Json* take(const char* meaning, const auto& fits) {
+        const auto name = learned.find(meaning);
+        if (Variable* known = name == learned.end() ? nullptr : at(name->second); known && fits(*known->value)) {
+            known->meaning = meaning;
+            return known->value;
+        }
         Variable* best = nullptr;
         std::size_t bestRank = std::string::npos;
         for (Variable& each : all) {
@@ -55,6 +51,7 @@ struct StateReader::Found {
     }
 
     std::vector<Variable> all;
+    const OwnNames& learned;
 };
 
 static std::optional<Role> roleNamed(const std::string& value) {
@@ -84,7 +81,7 @@ Expected<void> StateReader::read(const Json& line, std::uint32_t servers) {
     const Json& state = line["state"];
     if (auto sound = checkTypes(state); !sound)
         return sound;
-    Found found(state);
+    Found found(state, dialect_.vocabulary.variables);
     readCounts(found, line);
     readVoteAndRole(found, line, servers);
     if (auto read = findLog(found, state); !read)
@@ -99,6 +96,8 @@ void StateReader::readCounts(Found& found, const Json& line) {
     };
     const Json fallbackTerm = line.value("term", Json(said_.currentTerm ? Json(*said_.currentTerm) : Json()));
     const auto term = found.whole("currentTerm");
+    const auto claimed = line.contains("term") ? wholeOf(&fallbackTerm) : std::nullopt;
+    claimedTerm_ = atLeast0(claimed, 0);
     const auto commit = found.whole("commitIndex");
     if (dialect_.isLearning && !dialect_.dummies && commit == -1)
         dialect_.stateShift = 1;
@@ -121,20 +120,35 @@ void StateReader::readVoteAndRole(Found& found, const Json& line, std::uint32_t 
     leads_ = leads.is_boolean() ? std::optional(leads.get<bool>()) : std::nullopt;
 }
 
+std::int64_t StateReader::baseOf(Found& found, const Json* log) const {
+    const Vocabulary& known = dialect_.vocabulary;
+    if (known.base.empty())
+        return dialect_.traits.isLab ? 0 : found.whole("lastIncludedIndex").value_or(0);
+    const Json* value = nullptr;
+    if (Found::Variable* variable = found.at(known.base)) {
+        value = variable->value;
+        variable->meaning = known.baseShift == 0 ? "lastIncludedIndex" : "";
+    } else if (log && !log->empty() && log->front().contains(known.base.substr(1))) {
+        value = &log->front()[known.base.substr(1)];
+    }
+    return wholeOf(value).value_or(-known.baseShift) + known.baseShift;
+}
+
 Expected<void> StateReader::findLog(Found& found, const Json& state) {
-    const std::int64_t base = found.whole("lastIncludedIndex").value_or(0);
-    if (base > static_cast<std::int64_t>(kMaximumStartIndex))
-        return wrongValue("state/lastIncludedIndex", base,
-                          {QT_TRANSLATE_NOOP("text", "allowed: 0 to %1"), {number(kMaximumStartIndex)}});
-    // A log that was unreadable when it had entries is also ignored while it is empty.
     const Json* terms = fieldOf(state, "logTerms");
+    const Json* log = nullptr;
     std::optional<std::vector<OwnEntry>> entries;
+    // A log that was unreadable when it had entries is also ignored while it is empty.
     if (dialect_.isLearning || (dialect_.traits.parts & part::kLog) != 0) {
-        found.take("log", [&](const Json& it) {
-            auto read = entriesOf(terms && terms->is_array() ? state : it);
+        log = found.take("log", [&](const Json& it) {
+            auto read = entriesOf(terms && terms->is_array() ? state : it, dialect_.vocabulary.entry);
             return read && (entries = std::move(read));
         });
     }
+    const std::int64_t base = baseOf(found, log);
+    if (base > static_cast<std::int64_t>(kMaximumStartIndex))
+        return wrongValue("state/lastIncludedIndex", base,
+                          {QT_TRANSLATE_NOOP("text", "allowed: 0 to %1"), {number(kMaximumStartIndex)}});
     if (entries && base <= 0)
         dropDeleted(found.whole("lastLogIndex"), *entries);
     if (entries)
@@ -171,8 +185,9 @@ void StateReader::dropDeleted(std::optional<std::int64_t> last, std::vector<OwnE
 void StateReader::readLog(const std::vector<OwnEntry>& entries, std::int64_t base, std::int64_t baseTerm) {
     if (dialect_.isLearning && !dialect_.dummies)
         dialect_.dummies = entries.size();
+    const std::optional<std::size_t> later = base > 0 ? dialect_.vocabulary.laterDummies : std::nullopt;
+    std::size_t dummies = std::min(later.value_or(dialect_.dummies.value_or(0)), entries.size());
     // Some programs add the dummy entry only with the first real one.
-    std::size_t dummies = std::min(dialect_.dummies.value_or(0), entries.size());
     while (dummies < entries.size() && entries[dummies].term <= 0)
         ++dummies;
     const std::vector<OwnEntry> real(entries.begin() + static_cast<std::ptrdiff_t>(dummies), entries.end());
@@ -224,6 +239,7 @@ void StateReader::addTo(LiveOutput& output) {
         infer(each.message);
     output.state = said_;
     output.log = log_;
+    output.claimedTerm = claimedTerm_;
     output.variables = variables_;
     KnownState& state = output.state;
     output.isTermInferred = !said_.currentTerm;

@@ -23,6 +23,7 @@ private:
 
     void readCounts(Found& found, const Json& line);
     void readVoteAndRole(Found& found, const Json& line, std::uint32_t servers);
+    std::int64_t baseOf(Found& found, const Json* log) const;
     Expected<void> findLog(Found& found, const Json& state);
     void listVariables(Found& found);
     void dropDeleted(std::optional<std::int64_t> last, std::vector<OwnEntry>& entries);
@@ -38,6 +39,7 @@ private:
     Shared<std::vector<OwnVariable>> variables_;
     /// The result of GetState, and the value of the role variable, which is often a number.
     std::optional<bool> leads_;
+    std::optional<Term> claimedTerm_;
     std::string roleValue_;
     /// The role that the server's messages last showed, in which term, and the variable's value at that time.
     Role shown_ = Role::follower;

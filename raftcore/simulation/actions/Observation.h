@@ -23,6 +23,8 @@ struct Sending {
     Time due = 0;
     /// As in `InFlight`.
     std::uint32_t token = 0;
+    /// A live server's own fields, a line of "name: value" for each.
+    CompactString fields{};
     bool operator==(const Sending&) const = default;
 };
 
@@ -80,6 +82,8 @@ struct LiveDetails {
     CompactString breaks{};
     /// Lets the code that runs the servers find their state after the event. Not stored in files.
     std::uint32_t token = 0;
+    /// The last entry that its snapshot covers; absent if that has not changed.
+    std::optional<Index> covered{};
     bool operator==(const LiveDetails&) const = default;
 };
 
@@ -125,6 +129,11 @@ struct Knowledge {
     std::uint8_t follows = 0;
     /// The first unknown entry of its log; 0 if all are known.
     Index firstUnknown = 0;
+    /// The last entry that a live server has replaced by a snapshot. Its log stays whole here, so that it can be
+    /// judged.
+    Index covered = 0;
+    /// See Hasher::addFields.
+    static constexpr std::size_t kEarlyFields = 4;
     bool operator==(const Knowledge&) const = default;
 
     /// True if a part of the state is known.

@@ -4,6 +4,8 @@
 #include "tests/support/window/Labs.h"
 #include "tests/support/window/Program.h"
 
+#include <QProcess>
+#include <QRegularExpression>
 #include <QXmlStreamReader>
 
 // `raftarium test`, and a lab or a command on the command line.
@@ -15,7 +17,7 @@ QJsonObject resultOf(const ProcessResult& ran) { return QJsonDocument::fromJson(
 
 TEST(TestCommand, ACorrectLabPassesAndNoFileOfItChanges) {
     SKIP_WITHOUT("go");
-    for (const char* year : {"2021", "2026"}) {
+    for (const char* year : {"2021", "2025", "2026"}) {
         const LabCopy lab(year);
         const auto before = filesIn(lab.folder());
         const ProcessResult ran = run({"test", lab.folder(), "--json", "--minutes", "0.02"});
@@ -23,28 +25,91 @@ TEST(TestCommand, ACorrectLabPassesAndNoFileOfItChanges) {
         EXPECT_GE(resultOf(ran)["played"].toInt(), 62);
         EXPECT_GT(resultOf(ran)["left"].toInt(), 0);
         EXPECT_GT(resultOf(ran)["seeds"].toInt(), 0);
+        EXPECT_EQ(resultOf(ran)["parts"].toObject()["D"].toString(),
+                  year == QString("2025") ? "passed" : "notApplicable");
         EXPECT_EQ(filesIn(lab.folder()), before);
     }
 }
 
-TEST(TestCommand, EachMistakeInALabIsNamedByItsRule) {
+class ChangedLab : public testing::TestWithParam<int> {};
+
+void expectFinding(const QJsonValue& wanted, const QJsonArray& findings) {
+    ASSERT_EQ(findings.size(), wanted["findings"].toInt(1));
+    EXPECT_EQ(findings[0]["rule"].toString(), wanted["rule"].toString(findings[0]["rule"].toString()));
+    EXPECT_TRUE(findings[0]["text"].toString().contains(QRegularExpression(wanted["text"].toString())));
+}
+
+int failuresIn(const QByteArray& junit) {
+    int failures = 0;
+    QXmlStreamReader xml(junit);
+    while (!xml.atEnd())
+        failures += xml.readNext() == QXmlStreamReader::StartElement && xml.name() == u"failure" ? 1 : 0;
+    return xml.hasError() ? -1 : failures;
+}
+
+TEST_P(ChangedLab, GetsItsVerdict) {
     SKIP_WITHOUT("go");
-    ASSERT_EQ(labMistakes().size(), 6);
-    for (const QJsonValue& mistake : labMistakes()) {
-        SCOPED_TRACE((mistake["lab"].toString() + " " + mistake["name"].toString()).toStdString());
-        const LabCopy lab(mistake["lab"].toString());
-        lab.replace(mistake["from"].toString(), mistake["to"].toString());
-        const ProcessResult ran = run({"test", "--json", "--junit", lab.path("out.xml"), lab.path("src")});
-        EXPECT_EQ(ran.status, 1);
-        const QJsonArray failed = resultOf(ran)["failed"].toArray();
-        EXPECT_EQ(failed.at(0)["rule"], mistake["rule"]) << ran.results.toStdString();
-        int failures = 0;
-        QXmlStreamReader xml(contentOf(lab.path("out.xml")));
-        while (!xml.atEnd())
-            failures += xml.readNext() == QXmlStreamReader::StartElement && xml.name() == u"failure" ? 1 : 0;
-        EXPECT_FALSE(xml.hasError());
-        EXPECT_EQ(failures, failed.size());
-    }
+    const QJsonValue wanted = labMistakes().at(GetParam());
+    if (wanted["needs"].isString() && QProcess::execute("go", {"list", wanted["needs"].toString()}) != 0)
+        GTEST_SKIP() << "it needs a newer Go";
+    const LabCopy lab(wanted["lab"].toString());
+    lab.change(wanted);
+    const QStringList part =
+        wanted["part"].isString() ? QStringList{"--part", wanted["part"].toString()} : QStringList();
+    const ProcessResult ran =
+        run(QStringList{"test", "--json", "--junit", lab.path("out.xml"), lab.path("src")} + part);
+    const QJsonObject result = resultOf(ran);
+    SCOPED_TRACE((ran.errors + QJsonDocument(QJsonArray{result["findings"], result["remarks"], result["unchecked"]})
+                                   .toJson(QJsonDocument::Compact))
+                     .toStdString());
+    const bool fails = wanted["rule"].isString() || wanted["text"].isString();
+    EXPECT_EQ(ran.status, fails ? 1 : 0);
+    EXPECT_EQ(failuresIn(contentOf(lab.path("out.xml"))), result["failed"].toArray().size());
+    EXPECT_TRUE(result["remarks"][0].toString().contains(wanted["remark"].toString()));
+    if (fails)
+        return expectFinding(wanted, result["findings"].toArray());
+    EXPECT_EQ(result["remarks"].toArray().size(), wanted["remark"].isString() ? 1 : 0);
+    EXPECT_TRUE(result["unchecked"].toArray().isEmpty());
+}
+
+INSTANTIATE_TEST_SUITE_P(
+    Each, ChangedLab, testing::Range(0, static_cast<int>(labMistakes().size())), [](const auto& each) {
+        const QJsonValue mistake = labMistakes().at(each.param);
+        return (mistake["name"].toString().replace('-', '_') + "_" + mistake["lab"].toString()).toStdString();
+    });
+
+TEST(TestCommand, ALabWithOnlyElectionsPassesPartAAndFailsOnce) {
+    SKIP_WITHOUT("go");
+    const LabCopy lab("2025");
+    lab.replace("if rf.role != \"leader\" {", "if true {");
+    lab.replace("rf.persister.Save(data.Bytes(), rf.snapshot)", "");
+    EXPECT_EQ(run({"test", "--part", "A", lab.folder()}).status, 0);
+    const QJsonObject all = resultOf(run({"test", "--json", lab.folder()}));
+    EXPECT_EQ(all["parts"].toObject(),
+              (QJsonObject{{"A", "passed"}, {"B", "failed"}, {"C", "gaveUp"}, {"D", "gaveUp"}}));
+    EXPECT_EQ(all["failed"].toArray().size(), 1);
+}
+
+TEST(TestCommand, AnEmptySnapshotMethodDoesNotPassPartD) {
+    SKIP_WITHOUT("go");
+    const LabCopy lab("2021");
+    lab.append("func (rf *Raft) Snapshot(index int, data []byte) {}\n");
+    const ProcessResult ran = run({"test", "--part", "D", lab.folder()});
+    EXPECT_EQ(ran.status, 3);
+    EXPECT_TRUE(ran.results.contains("Part D: snapshots – not tested")) << ran.results.toStdString();
+}
+
+TEST(TestCommand, ALabRunsFromItsOwnFolderWhateverGoIsSetTo) {
+    SKIP_WITHOUT("go");
+    const LabCopy lab("2026");
+    writeFile(lab.path("go.work"), "go 1.18\n");
+    // Git refuses this as it refuses the repository of another user.
+    writeFile(lab.path(".git/HEAD"), "none");
+    QProcess test;
+    test.setWorkingDirectory(lab.path("src/raft1"));
+    test.start("env", {"GOFLAGS=-race", "GO111MODULE=off", program(), "test", "--part", "A", "."});
+    ASSERT_TRUE(test.waitForFinished(600'000));
+    EXPECT_EQ(test.exitCode(), 0) << test.readAllStandardError().toStdString();
 }
 
 void expectRefusal(const QStringList& arguments, const char* words) {
@@ -68,6 +133,7 @@ TEST(TestCommand, AFailureToBuildExitsWithTwo) {
 TEST(TestCommand, AFailureToStartExitsWithTwo) {
     expectRefusal({"--", "no-such-program"}, "“no-such-program” cannot be started");
     expectRefusal({"--", "/bin/sh", "-c", "echo broken >&2; exit 7"}, "exit status 7");
+    expectRefusal({"--part", "E", "--", "true"}, "A, B, C, D");
     expectRefusal({}, "test FOLDER, test -- COMMAND");
 }
 

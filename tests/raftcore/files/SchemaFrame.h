@@ -50,10 +50,12 @@ Json objectSchema(const auto& describe) {
 inline Json clusterSchemas() {
     Load load;
     Weather weather;
+    Surroundings surroundings;
     return {{"options", objectSchema([](FieldSchema& io) { io.options({}); })},
             {"ownOptions", objectSchema([](FieldSchema& io) { io.options({}, /*ofOneServer=*/true); })},
             {"timing", objectSchema([](FieldSchema& io) { io.times({}); })},
             {"load", objectSchema([&](FieldSchema& io) { fields(io, load); })},
+            {"surroundings", objectSchema([&](FieldSchema& io) { fields(io, surroundings); })},
             {"weather", objectSchema([&](FieldSchema& io) { fields(io, weather); })}};
 }
 

@@ -33,7 +33,10 @@ TEST(Trials, ACorrectRaftPassesAllThatCanBePlayed) {
         EXPECT_FALSE(trial.failure) << trial.name << ": " << trial.failure->text;
     }
     EXPECT_GE(played, 62);
-    EXPECT_FALSE(tryBasics(setting).failure);
+    for (const LabSituation& each : ownSituations(setting.program->traits()))
+        EXPECT_EQ(play(each, setting).outcome,
+                  each.part == LabPart::snapshots ? TrialOutcome::notApplicable : TrialOutcome::passed)
+            << each.name;
 }
 
 TEST(Trials, ACorrectRaftPassesUnderRandomFaults) {

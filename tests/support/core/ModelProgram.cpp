@@ -133,4 +133,16 @@ std::string LiveBench::remarks() const {
     return all;
 }
 
+Trial tryOwnSituation(const TrialSetting& setting, const std::string& name) {
+    for (const LabSituation& each : ownSituations(setting.program->traits())) {
+        if (each.name == name)
+            return play(each, setting);
+    }
+    return {.reason = "no situation is called " + name};
+}
+
+Trial tryScenario(const TrialSetting& setting, const std::string& name, const Scenario& scenario) {
+    return play(situationsOf(name, scenario, setting.program->traits()).front(), setting);
+}
+
 } // namespace raft

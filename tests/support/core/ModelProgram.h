@@ -4,6 +4,7 @@
 #include "raftcore/live/Script.h"
 #include "raftcore/protocol/Defect.h"
 
+#include "raftcore/live/trials/Trial.h"
 #include <map>
 
 // Our own server as a stand-in for a user's process.
@@ -35,6 +36,12 @@ private:
 
 /// Leaves texts in English.
 inline std::string inEnglish(const std::string& words) { return words; }
+
+/// Plays one of our own situations.
+Trial tryOwnSituation(const TrialSetting& setting, const std::string& name);
+inline Trial tryBasics(const TrialSetting& setting) { return tryOwnSituation(setting, "basics"); }
+/// Plays a scenario without snapshots.
+Trial tryScenario(const TrialSetting& setting, const std::string& name, const Scenario& scenario);
 
 /// A run of a program, and what tests do to it.
 struct LiveBench {

@@ -11,7 +11,7 @@
 
 #include <gtest/gtest.h>
 
-// Copies of our two labs, into which tests inject mistakes.
+// Copies of our labs, into which tests inject mistakes.
 
 namespace tests {
 
@@ -60,6 +60,17 @@ public:
         QByteArray text = contentOf(path(raft_));
         ASSERT_EQ(text.count(from.toUtf8()), 1) << from.toStdString();
         writeFile(path(raft_), text.replace(from.toUtf8(), to.toUtf8()));
+    }
+    /// Makes the changes of a case in mistakes.json: a text, what replaces it everywhere, and the file if that is not
+    /// raft.go.
+    void change(const QJsonValue& mistake) const {
+        for (const QJsonValue& each : mistake["changes"].toArray()) {
+            const QString file = path(each[2].isString() ? "src/" + each[2].toString() : raft_);
+            const QByteArray from = each[0].toString().toUtf8();
+            const QByteArray to = each[1].toString().toUtf8();
+            ASSERT_TRUE(contentOf(file).contains(from)) << from.toStdString();
+            writeFile(file, from.isEmpty() ? to : contentOf(file).replace(from, to));
+        }
     }
     void append(const QByteArray& code) const { writeFile(path(raft_), contentOf(path(raft_)) + code); }
 

@@ -68,7 +68,7 @@ TEST_F(Outcomes, WithoutAStateProgressIsJudgedByWhatIsApplied) {
     beforeReport("state = {}");
     EXPECT_EQ(tryBasics(setting()).outcome, TrialOutcome::passed);
     EXPECT_EQ(whatIsUnchecked(setting().program->traits()).size(), 3U);
-    EXPECT_EQ(situation("figure-7").outcome, TrialOutcome::gaveUp);
+    EXPECT_EQ(situation("figure-7").outcome, TrialOutcome::passed);
     change("self.advance_commit_index()", "pass");
     EXPECT_EQ(tryBasics(setting()).outcome, TrialOutcome::gaveUp);
     beforeReport("self.say(reportsApplied=True)");
@@ -88,8 +88,15 @@ TEST_F(Outcomes, NamesAreUnderstoodByTheirEnds) {
     EXPECT_EQ(situation("figure-7").outcome, TrialOutcome::passed);
 }
 
+TEST_F(Outcomes, AProgramInAnotherLanguageIsTestedWithSnapshots) {
+    EXPECT_EQ(tryOwnSituation(setting(), "contradicting-snapshot").outcome, TrialOutcome::passed);
+    change("if agrees else []", "");
+    expectFailure(tryOwnSituation(setting(), "contradicting-snapshot"), "it keeps those that follow");
+}
+
 TEST_F(Outcomes, CompactingAtOnceIsNoMistake) {
     beforeReport("state.update(log=state['log'][raft.last_applied:], lastIncludedIndex=raft.last_applied)");
+    EXPECT_EQ(tryOwnSituation(setting(), "behind-the-snapshot").outcome, TrialOutcome::passed);
     EXPECT_EQ(tryBasics(setting()).outcome, TrialOutcome::passed);
 }
 
@@ -152,7 +159,7 @@ TEST_F(Outcomes, CtrlCReportsWhatIsKnownAndEndsWith3) {
     EXPECT_GT(result["passed"].toInt(), 0);
     EXPECT_EQ(junit.count("<skipped message=\"gave up"), result["gaveUp"].toArray().size());
     EXPECT_EQ(junit.count("<skipped"), result["left"].toInt());
-    EXPECT_EQ(junit.count("<testcase"), raftarium::shippedScenarios().size() + 1);
+    EXPECT_EQ(junit.count("<testcase"), result["played"].toInt() + result["left"].toInt());
     EXPECT_TRUE(junit.contains("No votedFor") && result["unchecked"][0].toString().startsWith("No votedFor"));
 }
 

@@ -19,8 +19,8 @@ using namespace std::chrono_literals;
 
 /// A server that does nothing, and that does `misdeed` when a client asks it.
 std::shared_ptr<const raft::LiveProgram> idleUntilAsked(const std::string& misdeed, std::chrono::milliseconds limit) {
-    const std::string script = "while read -r line; do case $line in *'\"client\"'*) echo trouble ahead >&2; " +
-                               misdeed + ";; esac; echo '{\"done\": true}'; done";
+    const std::string script = "while read -r line; do case $line in *'set x'*) echo trouble ahead >&2; " + misdeed +
+                               ";; esac; echo '{\"done\": true}'; done";
     return startProgram({{"/bin/sh", "-c", script}}, {100s, limit}).value();
 }
 
@@ -115,7 +115,7 @@ TEST(Processes, TwentyRandomActionsGiveTheSameEventsAgain) {
 
 TEST(Processes, ALabGivesTheSameEventsAgain) {
     SKIP_WITHOUT("go");
-    for (const char* lab : {"/labs/2021", "/labs/2026/src"})
+    for (const char* lab : {"/labs/2021", "/labs/2025/src/raft1", "/labs/2026/src"})
         expectSameEventsAgain({std::string(tests::dataFolder()) + lab});
 }
 

@@ -7,8 +7,10 @@
 #include "tests/support/window/Labs.h"
 #include "tests/support/window/Program.h"
 #include "tests/support/window/WindowFixture.h"
+#include "widgets/inspector/Fields.h"
 #include "widgets/jobs/ProcessProgram.h"
 #include "widgets/live/TestPanel.h"
+#include <QListWidget>
 
 // A user's own Raft in the real window.
 
@@ -116,13 +118,13 @@ TEST_F(LiveWindow, ThePanelShowsVariablesUnderTheirOwnNamesAndWhatWasPrinted) {
 
 TEST_F(LiveWindow, AStudentFindsAMistakeFixesItAndSeesItPass) {
     SKIP_WITHOUT("go");
-    const QJsonValue mistake = tests::labMistakes().at(0);
+    const QJsonValue mistake = tests::labMistakes().at(0)["changes"][0];
     const tests::LabCopy lab("2021");
-    lab.replace(mistake["from"].toString(), mistake["to"].toString());
+    lab.replace(mistake[0].toString(), mistake[1].toString());
     openLab(lab);
     pressTool("testIt");
-    ASSERT_FALSE(finishSituations().failed().empty());
-    EXPECT_EQ(find<QLabel>("failureTitle")->text(), "A heartbeat clears the vote");
+    ASSERT_EQ(finishSituations().findings().size(), 1U);
+    EXPECT_TRUE(find<QListWidget>("situations")->item(0)->text().startsWith("× S1 votes for S2 in term 1"));
     EXPECT_TRUE(find<QLabel>("failureRule")->text().startsWith("RequestVote, receiver 2"));
     EXPECT_GE(window().findChildren<QWidget*>("storyFrame").size(), 4);
     QTest::mouseClick(find<QPushButton>("compareWithCorrect"), Qt::LeftButton);
@@ -133,21 +135,69 @@ TEST_F(LiveWindow, AStudentFindsAMistakeFixesItAndSeesItPass) {
     find<QPushButton>("showMe")->click();
     EXPECT_FALSE(session().timeline().history().safety().holds());
     EXPECT_TRUE(find<QAction>("safe")->text().startsWith("× 1 wrong step"));
+    pressTool("buildAgain");
+    finishBuild();
+    EXPECT_TRUE(status().startsWith("The failure came again: S1 votes")) << status().toStdString();
 
-    lab.replace(mistake["to"].toString(), "\trf.state = Follower }\n");
+    lab.replace(mistake[1].toString(), "\trf.state = Follower }\n");
     pressTool("buildAgain");
     finishBuild();
     EXPECT_TRUE(find<QMessageBox>("problems")->informativeText().contains("raft/raft.go:"));
     find<QMessageBox>("problems")->close();
-    lab.replace("\trf.state = Follower }\n", mistake["from"].toString());
+    lab.replace("\trf.state = Follower }\n", mistake[0].toString());
     pressTool("buildAgain");
     finishBuild();
-    EXPECT_TRUE(status().startsWith("The same actions were taken again.")) << status().toStdString();
+    EXPECT_TRUE(status().startsWith("The failure did not come again.")) << status().toStdString();
+    EXPECT_TRUE(session().timeline().tree().bookmarks().empty());
     EXPECT_TRUE(session().timeline().history().safety().holds());
     EXPECT_EQ(find<QAction>("safe")->text(), "✓ safe");
     pressTool("testIt");
     EXPECT_TRUE(finishSituations().failed().empty());
     EXPECT_TRUE(find<QLabel>("testHeading")->text().startsWith("All "));
+}
+
+TEST_F(LiveWindow, ASnapshotIsTakenByHandSentAndSaved) {
+    SKIP_WITHOUT("go");
+    const tests::LabCopy lab("2025");
+    openLab(lab);
+    runTo(2'000'000);
+    const raft::ServerId leader = cluster().leader();
+    const raft::ServerId behind = leader % 5 + 1;
+    const auto take = [this](const raft::Action& action) {
+        ASSERT_TRUE(session().act(action));
+        runFor(300'000);
+    };
+    take(raft::action::Stop{behind});
+    EXPECT_NE(session().whyNot(raft::action::TakeSnapshot{leader}), "");
+    for (const char* value : {"1", "2"})
+        take(raft::action::Submit{{raft::CommandKind::set, "x", value, {}}, 0});
+    take(raft::action::TakeSnapshot{leader});
+    take(raft::action::Restart{behind});
+    click(scene::snapshotId(behind));
+    EXPECT_EQ(host(behind).compactedLog().baseIndex(), 2U);
+    EXPECT_EQ(find<QAction>("safe")->text(), "✓ safe");
+    ASSERT_EQ(window().document().save(lab.path("run.raft")), "");
+    window().files().open(lab.path("run.raft"));
+    EXPECT_TRUE(window().document().differences().isEmpty());
+    EXPECT_EQ(host(behind).compactedLog().baseIndex(), 2U);
+}
+
+TEST_F(LiveWindow, AMessageHasTheLabsOwnFields) {
+    SKIP_WITHOUT("go");
+    const tests::LabCopy lab("2026");
+    openLab(lab);
+    const raft::action::MessageChoice reply{0, raft::MessageKind::appendEntriesReply, 0, 0};
+    ASSERT_TRUE(tests::eventually(
+        [&] {
+            runFor(4'000);
+            return cluster().choose(reply).has_value();
+        },
+        kLong));
+    QStringList names;
+    for (const FieldLine& each :
+         fieldsOf(session().timeline(), scene::messageId(*cluster().choose(reply)), Fate::shown))
+        names += each.name;
+    EXPECT_TRUE(names.contains("ConflictIndex") && !names.contains("prevLogIndex")) << names.join(' ').toStdString();
 }
 
 TEST_F(LiveWindow, ASavedRunOpensAsARecordingAndGoesLiveOnlyIfConfirmed) {

@@ -84,15 +84,17 @@ EntryFact entryFact(const raft::Log& log, raft::Index index, EntryState state) {
     return scene::entryFact(index, log.at(index), state);
 }
 
-void readTail(const raft::ServerState& state, const raft::Log& committed, ServerFact& fact) {
-    const raft::Index last = state.persistent.log.lastIndex();
-    const raft::Index base = state.persistent.log.baseIndex();
+void readTail(const raft::Host& host, const raft::Log& committed, ServerFact& fact) {
+    const raft::ServerState& state = host.server.state();
+    const raft::Log log = host.compactedLog();
+    const raft::Index last = log.lastIndex();
+    const raft::Index base = log.baseIndex();
     const raft::Index first = last > base + kMostTailEntries ? last - kMostTailEntries + 1 : base + 1;
     fact.hasMore = first > base + 1;
     fact.snapshotIndex = base;
-    fact.snapshotTerm = state.persistent.log.baseTerm();
+    fact.snapshotTerm = log.baseTerm();
     for (raft::Index index = first; index <= last; ++index)
-        fact.tail.push_back(entryFact(state.persistent.log, index, entryState(state, committed, index)));
+        fact.tail.push_back(entryFact(log, index, entryState(state, committed, index)));
 }
 
 /// The longest write time on a slow disk; 0 if the disk is not slow.
@@ -144,7 +146,7 @@ ServerFact serverFact(const Frame& frame, const Members& members, const raft::Ho
         fact.votedForName = frame.cluster.nameOf(fact.votedFor);
     fact.votes = votesOf(state);
     readTimer(host, frame.cluster.timing(), time, fact);
-    readTail(state, frame.cluster.committed(), fact);
+    readTail(host, frame.cluster.committed(), fact);
     fact.clockSpeed = host.clock.speed();
     fact.disk = {host.diskState == raft::DiskState::full, slowWrite(frame.cluster, host)};
     if ((frame.options.showKeys || frame.options.lesson.showsValues) && !host.stopped)

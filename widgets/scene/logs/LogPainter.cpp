@@ -75,7 +75,8 @@ void LogPainter::drawIndexes(double baseline) {
 }
 
 void LogPainter::drawLog(const raft::ServerState& server, double y) {
-    const raft::Log& log = server.persistent.log;
+    const raft::Host* host = logs_.isBoard() ? nullptr : frame_.cluster.findHost(server.id);
+    const raft::Log log = host && host->isGuest() ? host->compactedLog() : server.persistent.log;
     if (log.baseIndex() < std::min(geometry_.folded, log.lastIndex()))
         drawFolded(server, y);
     else if (log.baseIndex() > 0)

@@ -98,6 +98,11 @@ public:
 
     std::string snapshot(raft::ServerId id) const {
         const raft::Host* host = cluster_.findHost(id);
+        if (host && host->knowledge && host->knowledge->covered > 0)
+            return Clauses(words_)
+                .add({QT_TRANSLATE_NOOP("text", "snapshot of %1 up to index %2"),
+                      {cluster_.nameOf(id), std::to_string(host->knowledge->covered)}})
+                .line();
         if (host == nullptr || !host->server.state().persistent.snapshot)
             return {};
         const raft::Snapshot& snapshot = *host->server.state().persistent.snapshot;

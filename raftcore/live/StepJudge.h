@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "raftcore/live/StepCheck.h"
+
+// What the checks of a step share. Part of the implementation of StepCheck.h.
+
+namespace raft {
+
+/// Judges one step, and keeps the first violation.
+class StepJudge {
+public:
+    StepJudge(const LiveStep& step, Promises& promises);
+
+    std::optional<RuleViolation> judge() &&;
+
+private:
+    static bool holds(const Log& log, const LogEnd& entry) {
+        return entry.index == 0 || (log.has(entry.index) && log.termAt(entry.index) == entry.term);
+    }
+    [[nodiscard]] Term term() const { return before_.persistent.currentTerm; }
+    [[nodiscard]] std::string nameOf(ServerId id) const { return step_.cluster.nameOf(id); }
+    /// False if the state can be reported later than the messages.
+    [[nodiscard]] bool isInStep() const { return !step_.traits.isRealTime && !step_.output.isMidway; }
+
+    // StepCheck.cpp: Figure 2.
+    static const AppendEntries* appendOf(const SentMessage* letter);
+    void report(Rule rule, const char* text, std::vector<std::string> more);
+    void reportOldLeader(const Message& request);
+    void lookAtStart();
+    void countVote();
+    void lookAtSent(const SentMessage& letter);
+    void noteVote(Term voteTerm, ServerId candidate);
+    void lookAtVote(const SentMessage& letter, bool isAtOnce);
+    void lookAtTerm(const Message& request);
+    void lookAtAnswer(const SentMessage& letter, bool isYes);
+    void lookAtRole();
+    void lookAtDeleted();
+    void lookAtCommit();
+    [[nodiscard]] std::size_t holdersOf(const LogEnd& entry) const;
+    void lookAtMajority(Index commit);
+
+    // ServiceCheck.cpp: what it tells its service.
+    void lookAtService();
+    void lookAtGetState();
+    void lookAtStarted(const StartResult& result);
+    void lookAtServed(const AppliedEntry& entry);
+    void lookAtAgreement(const AppliedEntry& entry);
+    void findInLog(const AppliedEntry& entry);
+    void followService();
+    void lookAtAppliedEntry(Index index);
+
+    // SnapshotCheck.cpp: Figure 13.
+    void lookAtSnapshots();
+    void lookAtCovered(Index before);
+    void lookAtLastIncluded(const Message& sent);
+
+    const LiveStep& step_;
+    Promises& promises_;
+    const ServerState& before_;
+    const KnownState& after_;
+    const Log* log_;
+    std::optional<RuleViolation> violation_;
+};
+
+} // namespace raft

@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+
+// The service above a lab's Raft, as the course's tester plays it: it reads applyCh, and asks for snapshots.
+package main
+
+import (
+	"bytes"
+	"encoding/gob"
+	"fmt"
+	"os"
+	"reflect"
+	"strconv"
+	"time"
+)
+
+// The host compares all that is applied, so its index is all that a snapshot has to hold.
+const snapshotMark = "raftarium snapshot "
+
+type snapshotter interface {
+	Snapshot(index int, snapshot []byte)
+}
+
+type conditionalInstaller interface {
+	CondInstallSnapshot(term int, index int, snapshot []byte) bool
+}
+
+type service struct {
+	server *server
+	every  int
+	pause  time.Duration
+	asked  chan struct{} // for a snapshot
+
+	index       int
+	wasRestored bool
+	busy        bool // it does not read applyCh just now
+}
+
+// The index comes first, as in the course since 2022: some labs read it from there.
+func snapshotAt(index int) []byte {
+	var data bytes.Buffer
+	encoder := gob.NewEncoder(&data)
+	_ = encoder.Encode(index)
+	_ = encoder.Encode([]interface{}{snapshotMark + strconv.Itoa(index) + ";"})
+	return data.Bytes()
+}
+
+// The index of the snapshot that is somewhere in these bytes; 0 if there is none.
+func snapshotIn(data []byte) (index int) {
+	if at := bytes.Index(data, []byte(snapshotMark)); at >= 0 {
+		_, _ = fmt.Sscanf(string(data[at+len(snapshotMark):]), "%d;", &index)
+	}
+	return index
+}
+
+func (v *service) run(applyCh reflect.Value) {
+	sources := []reflect.SelectCase{{Dir: reflect.SelectRecv, Chan: applyCh}, {Dir: reflect.SelectRecv, Chan: reflect.ValueOf(v.asked)}}
+	for {
+		if len(v.asked) > 0 { // a select would choose by chance
+			<-v.asked
+			v.takeSnapshot()
+		}
+		v.busy = false
+		source, received, open := reflect.Select(sources)
+		v.busy = true
+		switch {
+		case !open:
+			return
+		case source == 1:
+			v.takeSnapshot()
+		default:
+			v.receive(reflect.Indirect(received))
+		}
+	}
+}
+
+func (v *service) receive(received reflect.Value) {
+	get := func(name string) interface{} {
+		if f := received.FieldByName(name); f.IsValid() {
+			return f.Interface()
+		}
+		return nil
+	}
+	whole := func(name string) int {
+		number, _ := get(name).(int)
+		return number
+	}
+	v.server.watch.progress = time.Now()
+	if v.pause > 0 {
+		time.Sleep(v.pause)
+	}
+	switch {
+	case get("SnapshotValid") == true:
+		data, _ := get("Snapshot").([]byte)
+		v.install(whole("SnapshotTerm"), whole("SnapshotIndex"), data)
+	case get("CommandValid") == true:
+		v.apply(whole("CommandIndex"), get("Command"))
+	case get("CommandValid") == nil: // before 2018
+		v.apply(whole("Index")+whole("CommandIndex"), get("Command"))
+	case verbOf(commandText(get("Command"))) >= 0:
+		v.server.notice("notValid", commandText(get("Command")))
+	}
+}
+
+func (v *service) apply(index int, command interface{}) {
+	if index <= v.index && v.wasRestored && os.Getenv("RAFTARIUM_SKIPS_OLD_ENTRIES") != "" {
+		v.server.notice("oldEntry")
+		return
+	}
+	v.index = index
+	text := appendString([]byte(fmt.Sprintf(`"applied":{"index":%d,"command":`, index)), commandText(command))
+	v.server.emit(-1, append(text, '}'))
+	if v.every > 0 && index%v.every == 0 {
+		v.takeSnapshot()
+	}
+}
+
+// Nobody reads applyCh meanwhile. Only that shows a Raft that sends on it while it holds its lock.
+func (v *service) takeSnapshot() {
+	<-v.server.made
+	if rf, can := v.server.rf.(snapshotter); can && v.index > 0 {
+		v.server.watch.call("Snapshot", func() { rf.Snapshot(v.index, snapshotAt(v.index)) })
+		v.server.emit(-1, []byte(`"snapshotTaken":true`))
+	}
+}
+
+func (v *service) install(term, index int, data []byte) {
+	<-v.server.made
+	agrees := true
+	if rf, asks := v.server.rf.(conditionalInstaller); asks {
+		v.server.watch.call("CondInstallSnapshot", func() { agrees = rf.CondInstallSnapshot(term, index, data) })
+	}
+	switch held := snapshotIn(data); {
+	case !agrees || len(data) == 0 && index <= 0:
+	case held == 0:
+		v.server.notice("noSnapshot", strconv.Itoa(index))
+	case held != index:
+		v.server.notice("otherSnapshot", strconv.Itoa(index), strconv.Itoa(held))
+	default:
+		v.restore(index)
+	}
+}
+
+func (v *service) restore(index int) {
+	if index < v.index {
+		v.server.notice("goesBack")
+	}
+	v.index, v.wasRestored = index, true
+	v.server.emit(-1, []byte(fmt.Sprintf(`"restored":{"index":%d}`, index)))
+}
