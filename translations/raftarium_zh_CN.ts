@@ -846,6 +846,10 @@
         <source>votes denied</source>
         <translation>反对票</translation>
     </message>
+    <message>
+        <source>up to index %1, term %2</source>
+        <translation>截至索引 %1，任期 %2</translation>
+    </message>
 </context>
 <context>
     <name>FieldWords</name>
@@ -5963,6 +5967,14 @@ Scenario: %3
         <source>That breaks %1: %2</source>
         <translation>这违反了%1：%2</translation>
     </message>
+    <message>
+        <source>The situation of “%1”</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Situations with this failure: %1. Shown here: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>raftarium::FieldsModel</name>
@@ -7173,6 +7185,22 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>%1 could not be saved.</source>
         <translation>无法保存“%1”。</translation>
+    </message>
+    <message>
+        <source>The failure did not come again.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It cannot be told whether the failure is gone: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The failure came again: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The run fails: %1</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -8764,18 +8792,6 @@ Click to go to the event that wrote it.</source>
         </translation>
     </message>
     <message>
-        <source>Also in “%1”</source>
-        <translation>也出现在“%1”中</translation>
-    </message>
-    <message>
-        <source>A server&apos;s process has ended</source>
-        <translation>一台服务器的进程已退出</translation>
-    </message>
-    <message>
-        <source>Avoided: %1</source>
-        <translation>已避免：%1</translation>
-    </message>
-    <message>
         <source>Your servers are put into the situations of the paper. A situation fails only at a step that no correct Raft could take, a broken promise, or a cluster that gets nowhere although all of it works.</source>
         <translation>你的服务器会被置于论文中的各种局面。只有以下情况才算失败：走出了正确的 Raft 不可能走的一步，违反了某项保证，或者集群各部分都正常却毫无进展。</translation>
     </message>
@@ -8796,6 +8812,10 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Given up: %1</source>
         <translation>已放弃：%1</translation>
+    </message>
+    <message>
+        <source>Remark</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -18263,10 +18283,6 @@ Click to go to the event that wrote it.</source>
         <translation>%1 重启后忘了自己在任期 %3 投票给了 %2。</translation>
     </message>
     <message>
-        <source>%1 comes back without entry %2, which it has acknowledged.</source>
-        <translation>%1 重启后丢了已确认过的条目 %2。</translation>
-    </message>
-    <message>
         <source>%1 votes for %2 in term %3, in which it has voted for %4.</source>
         <translation>%1 在任期 %3 投票给 %2，而它在该任期已经投给了 %4。</translation>
     </message>
@@ -22542,10 +22558,6 @@ Click to go to the event that wrote it.</source>
         <translation>未能识别 %1 的全部字段，所以不检查相关规则。请按图 2 命名它们。</translation>
     </message>
     <message>
-        <source>It needs more than Figure 2, such as snapshots, membership changes, reads or pre-votes.</source>
-        <translation>它需要图 2 之外的功能，例如快照、成员变更、读请求或预投票。</translation>
-    </message>
-    <message>
         <source>It needs control of the timers, and these servers keep their own time.</source>
         <translation>它需要控制计时器，而这些服务器使用自己的时钟。</translation>
     </message>
@@ -23484,6 +23496,338 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>or</source>
         <translation>或</translation>
+    </message>
+    <message>
+        <source>%1 has a snapshot in place of its entries up to index %3.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>has a snapshot up to index %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>your servers take no snapshots</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>it is not known where your log begins after a snapshot</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 sends messages in term %2, and its GetState returns term %3.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 leads and appends “%2”, but its Start returns false.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 does not lead, but its Start returns true for “%2”.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 leads term %2, but its Start returns term %3.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 takes “%2”, and its Start returns index %3, where it cannot be applied.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 sends index %2 on applyCh, where its service needs index %3.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 applies “%2” at index %3, which its Start has returned for “%4”.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 comes back with a log that begins after index %2, and without a snapshot on its disk.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 replaces its snapshot up to index %2 by an older one, up to index %3.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 deletes entry %2, which it has acknowledged, for a snapshot that ends at index %3.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 installs a snapshot that ends at index %2 of term %3. Its own entry there had term %4, and it keeps those that follow.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1&apos;s snapshot ends at index %2 of term %3, but its %4 names index %5 of term %6.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 comes back without entry %2, which it has acknowledged or counted as stored.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>An election took more than 5 s. That is legal Raft, but the course waits no longer.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 starts an election %2 ms after it has heard from its leader.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The term changes although nothing fails: heartbeats are too rare for the election timeout. That is legal Raft, but can fail the course.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Three idle servers send more than 60 requests a second. That is legal Raft, but fails the course&apos;s count of RPCs.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has not heard from its leader for 10 s, and starts no election: each %2 of an old term restarts its timer.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The first command is not applied at index 1. A no-op entry is legal Raft, but fails the course&apos;s first test of agreement.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The leader sends entries again that its followers have. That is legal Raft, but fails the course&apos;s count of bytes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The leader steps back one entry at a time. That is legal Raft, but too slow for the course&apos;s tests with long logs: let a follower say where the conflict begins.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A leader is elected</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A calm cluster keeps its leader</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A follower hears only an old candidate</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A follower hears only an old leader</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Elections while a minority is cut off</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Commands are applied</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>One command after the other</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Commands while a minority is cut off</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Commands come faster than they are applied</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Long logs that differ</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A deposed leader leads again</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only the leader&apos;s copy of an entry is left</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only a follower&apos;s copy of an entry is left</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The servers take no snapshots, so part D was not tested.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>What is stored keeps growing in spite of snapshots. That is legal Raft, but fails the course&apos;s limit on the size of the log.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Snapshots are taken</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A server is behind the leader&apos;s snapshot</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Snapshots with a slow service</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A crash right after a snapshot has arrived</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>An old snapshot arrives after a newer one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A snapshot arrives again, after later entries</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Late entries that a snapshot covers</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Entries that begin below a snapshot and end beyond it</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>An election while logs are empty after a snapshot</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A snapshot that ends in an earlier term</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>All servers crash twice after a snapshot</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A snapshot is sent after a restart, and passed on</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A snapshot arrives while entries are being applied</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A snapshot contradicts a longer log</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A snapshot matches a longer log</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A snapshot from an old leader</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 keeps answering: %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 of %2 servers work and can reach each other.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Calls to the others take seconds to fail, as in the course, so nothing may wait for them.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>AppendEntries are sent, but no GetState says that its server leads.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 is not in the term of the leader %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A: elections</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>B: log</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>C: persistence</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>D: snapshots</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It was not found where the log begins after a snapshot, so part D judges only what is applied.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It needs what only the built-in servers can be told, such as membership changes, reads or pre-votes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1, with snapshots</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The servers did not send the message that it needs.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 sends “%2” on applyCh without CommandValid, so its service ignores it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 gives its service a snapshot for index %2, with bytes that no service has made.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 gives its service a snapshot for index %2, with the bytes of the one at index %3.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>An entry came on applyCh after a snapshot that covers it. Your tester skips it; those since 2022 fail there.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A snapshot on applyCh took the service back to an earlier index. The tests of Raft tolerate that, but your own service may not.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The field %1 begins with a small letter, so its value never arrives.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It is deadlocked.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has not returned. Goroutines wait at %2.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The first situation of part %1 has to pass before the rest is played.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>It ended at %1:</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Part %1 – not tested</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Part %1 – passed, %2 of %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Part %1 – failed; %2 of %3 passed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Part %1 – not finished; %2 of %3 passed</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 </TS>

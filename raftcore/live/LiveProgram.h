@@ -129,6 +129,8 @@ struct LiveTraits {
     /// The kinds of messages that it was seen to send, and those of which some had all of the paper's fields.
     std::uint32_t sentKinds = 0;
     std::uint32_t understoodKinds = 0;
+    /// The term of a server with an empty disk.
+    Term firstTerm = 0;
     /// It is a lab of MIT's course, whose service we play.
     bool isLab = false;
     /// It takes a snapshot when it is asked to.

@@ -270,7 +270,9 @@ bool LiveRun::Turn::start(ServerId id) {
         return false;
     const PersistentState& wanted = cluster_.server(id).persistent;
     // A server that starts in a later term never has entries of the earlier ones.
-    if (before.starts > 0 || wanted.currentTerm == 0 || servers == 1 || output_->state.currentTerm != 0U)
+    const bool isTooEarly = wanted.currentTerm <= run_.traits_.firstTerm ||
+                            (wanted.log.has(1) && wanted.log.termAt(1) <= run_.traits_.firstTerm);
+    if (before.starts > 0 || isTooEarly || servers == 1 || output_->state.currentTerm != run_.traits_.firstTerm)
         return true;
     const auto message = run_.program_->madeUp(
         {id % servers + 1, id, wanted.currentTerm, AppendEntries{0, 0, entriesFrom(wanted.log, 1)}});

@@ -247,7 +247,7 @@ func (d *describer) shown(v reflect.Value, s *shape) bool {
 
 // Puts the name of a number that has one. String is called on a copy, from which it cannot reach the Raft or its lock.
 func (d *describer) named(v reflect.Value, s *shape, number uint64) bool {
-	if s.names == nil || d.detail == fingerprint {
+	if s.names == nil || d.detail != everything { // the host makes messages up like those it has seen, so theirs stay numbers
 		return false
 	}
 	name, known := s.names[number]

@@ -117,7 +117,10 @@ void playKnownRun(const std::shared_ptr<const LiveProgram>& program, const std::
     if (run.traits().isRealTime)
         return;
     for (const int commands : {3, 1}) {
-        run.act(action::Timeout{run.settle().first});
+        // Twice, so that no term can be taken for the number of a server.
+        const action::Timeout timeout{run.settle().first};
+        run.act(timeout);
+        run.act(timeout);
         give(run.all(), commands);
     }
     const auto [leader, behind, other] = run.settle();

@@ -29,10 +29,18 @@ Trio leaveOneBehind(SituationRunner& run) {
 void moveOn(SituationRunner& run, const Trio& trio, int commands) {
     run.commit(run.allBut(trio.first), commands);
     compact(run, run.allBut(trio.first));
+    // Until all earlier entries on the link are lost.
+    run.pass(kSlowService / 2);
 }
 
+/// Some leaders send a snapshot only after a refusal, so all other messages get through meanwhile.
 std::uint64_t holdSnapshot(SituationRunner& run, const Trio& trio) {
-    return run.hold(MessageKind::installSnapshot, trio.leader, trio.first);
+    run.act(action::Block{{MessageKind::installSnapshot, trio.leader, trio.first}});
+    run.act(action::Heal{trio.leader, trio.first});
+    const std::uint64_t held = run.hold(MessageKind::installSnapshot, trio.leader, trio.first);
+    run.act(action::Cut{trio.leader, trio.first});
+    run.act(action::Unblock());
+    return held;
 }
 
 void firstSnapshots(SituationRunner& run) {
@@ -103,6 +111,8 @@ void entriesAcrossSnapshot(SituationRunner& run) {
     run.act(action::TakeSnapshot{trio.first});
     run.submit(trio.leader, 2);
     run.pass(5 * kSlowService);
+    // Many followers refuse such entries, and wait for the snapshot that the leader takes sooner or later.
+    compact(run, run.all());
 }
 
 void electionWithEmptyLogs(SituationRunner& run) {

@@ -15,6 +15,8 @@ namespace {
 
 /// How long to wait for a scenario's condition.
 constexpr Time kPatience = 3'000'000;
+/// Servers that retry every few milliseconds are never quiet.
+constexpr EventIndex kMostWaitedEvents = 400;
 
 /// True if the scenario only turns on ways to send entries sooner, which are up to each program.
 bool needsOnlyFigure2(const ClusterConfiguration& cluster) {
@@ -31,13 +33,16 @@ bool needsOnlyFigure2(const ClusterConfiguration& cluster) {
 }
 
 /// The cluster with a command in every entry, and all servers running, so that they can be given their logs.
-ClusterConfiguration arranged(ClusterConfiguration cluster, LabPart part) {
+ClusterConfiguration arranged(ClusterConfiguration cluster, LabPart part, Term firstTerm) {
     cluster.surroundings.snapshotEvery = part == LabPart::snapshots ? 2 : 0;
     for (StartingServer& server : cluster.servers) {
         server.stopped = false;
         server.defects.reset();
+        if (server.currentTerm > 0U)
+            *server.currentTerm += firstTerm;
         Index index = 0;
         for (Entry& entry : server.log) {
+            entry.term += firstTerm;
             const std::string name = "e" + number(++index);
             if (!entry.command() || entry.command()->kind == CommandKind::unnamed)
                 entry.content = Shared<Command>(Command{CommandKind::set, name, number(entry.term), {}});
@@ -50,7 +55,7 @@ class Play {
 public:
     Play(const TrialSetting& setting, const Scenario& scenario, LabPart part)
         : scenario_(scenario)
-        , cluster_(arranged(scenario.cluster, part))
+        , cluster_(arranged(scenario.cluster, part, setting.program->traits().firstTerm))
         , runner_(setting, cluster_, part) {}
 
     Trial play() {
@@ -114,7 +119,8 @@ private:
     void reach(const placement::When& when) {
         if (const auto* elapsed = when.condition.as<condition::Elapsed>())
             return runner_.waitUntil(since_.time + elapsed->time);
-        const auto isThere = [&] { return holds(when.condition, now(), since_); };
+        const EventIndex lastEvent = now().eventCount() + kMostWaitedEvents;
+        const auto isThere = [&] { return now().eventCount() > lastEvent || holds(when.condition, now(), since_); };
         const Time deadline = now().now() + kPatience;
         while (runner_.wait([&] { return lacksNoOp() || isThere(); }, deadline - now().now()) && lacksNoOp()) {
             greeted_ = now().server(now().leader()).persistent.currentTerm;

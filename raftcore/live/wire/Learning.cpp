@@ -54,6 +54,8 @@ public:
     }
 
     Dialect learn() && {
+        if (traits_.isLab && !samples_.empty())
+            traits_.firstTerm = notNegative(samples_.front().term.value_or(0));
         findAnswersAndLists();
         findTermAndVote();
         findLog();
