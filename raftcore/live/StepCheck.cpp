@@ -108,8 +108,8 @@ void StepJudge::lookAtSent(const SentMessage& letter) {
                           std::count_if(step_.sent.begin(), step_.sent.end(), isAnswer) == 1;
     if (message.kind() == MessageKind::requestVoteReply && !message.isDenial())
         lookAtVote(*letter.request, isAtOnce);
-    if (message.kind() == MessageKind::appendEntriesReply && isAtOnce)
-        lookAtAnswer(*letter.request, !message.isDenial());
+    if (const auto* answer = std::get_if<AppendEntriesReply>(&message.body); answer && answer->success && isAtOnce)
+        lookAtAnswer(*letter.request, answer->matchIndex);
 }
 
 void StepJudge::noteVote(Term voteTerm, ServerId candidate) {
@@ -152,9 +152,9 @@ void StepJudge::lookAtTerm(const Message& request) {
                {nameOf(request.from), number(request.term), number(*after_.currentTerm)});
 }
 
-void StepJudge::lookAtAnswer(const SentMessage& letter, bool isYes) {
+void StepJudge::lookAtAnswer(const SentMessage& letter, Index matchIndex) {
     const Message& request = letter.sent.message;
-    if (!isYes || request.kind() != MessageKind::appendEntries)
+    if (request.kind() != MessageKind::appendEntries)
         return;
     if (request.term < term())
         return reportOldLeader(request);
@@ -170,6 +170,8 @@ void StepJudge::lookAtAnswer(const SentMessage& letter, bool isYes) {
                       {number(append->prevLogIndex), number(append->prevLogTerm)});
     LogEnd end{append->prevLogIndex, 0};
     for (const Entry& entry : append->entries) {
+        if (end.index == matchIndex)
+            break;
         end = {end.index + 1, entry.term};
         if (holds(*log_, end))
             continue;

@@ -33,7 +33,7 @@ private:
     void noteVote(Term voteTerm, ServerId candidate);
     void lookAtVote(const SentMessage& letter, bool isAtOnce);
     void lookAtTerm(const Message& request);
-    void lookAtAnswer(const SentMessage& letter, bool isYes);
+    void lookAtAnswer(const SentMessage& letter, Index matchIndex);
     void lookAtRole();
     void lookAtDeleted();
     void lookAtCommit();

@@ -167,7 +167,10 @@ std::vector<const SentMessage*> LiveRun::Turn::post() {
         const auto* append = letter.request ? std::get_if<AppendEntries>(&letter.request->sent.message.body) : nullptr;
         if (answer && append && letter.request->sent.isExact) {
             answer->prevLogIndex = append->prevLogIndex;
-            answer->matchIndex = answer->success ? append->prevLogIndex + append->entries.size() : 0;
+            // A follower may take only some of the entries and say so, as etcd's does below its commitIndex.
+            const Index end = append->prevLogIndex + append->entries.size();
+            if (answer->success && (answer->matchIndex <= append->prevLogIndex || answer->matchIndex > end))
+                answer->matchIndex = end;
         }
         seen_.sent.push_back(
             {0, letter.sent.message, kNever, static_cast<std::uint32_t>(run_.messages_.size()), each.fields});

@@ -224,13 +224,17 @@ private:
         std::int64_t last = 0;
         for (const auto& [command, index] : indexes_)
             last = std::max(last, index + hidden_);
+        Numbers named;
         Numbers sums;
         for (const auto& [name, value] : atStart) {
             if (rankOfPath(name, "commitIndex") != std::string::npos)
-                return;
+                named[name] = 1;
             if ((value == 0 || value == -1) && last > 4 && rankOfPath(name, "lastApplied") == std::string::npos)
                 sums[name] = 0;
         }
+        commitPath_ = highestOf(named, "commitIndex");
+        if (!commitPath_.empty())
+            return;
         for (const Sample& sample : samples_) {
             Numbers now = numbersIn(*sample.state);
             for (auto each = sums.begin(); each != sums.end();) {
@@ -239,8 +243,9 @@ private:
                 each = value < sample.applied || value > last ? sums.erase(each) : std::next(each);
             }
         }
-        if (const std::string path = highestOf(sums, "commitIndex"); !path.empty())
-            known_.variables["commitIndex"] = path;
+        commitPath_ = highestOf(sums, "commitIndex");
+        if (!commitPath_.empty())
+            known_.variables["commitIndex"] = commitPath_;
     }
 
     /// What the paper would put into a message of this server.
@@ -256,8 +261,8 @@ private:
             endAt("lastLogIndex", "lastLogTerm", std::ssize(sample.entries));
         if (kind != MessageKind::appendEntries)
             return expected;
-        if (const auto commit = wholeOf(fieldOf(*sample.state, "commitIndex", known_.variables)))
-            expected["leaderCommit"] = std::max<std::int64_t>(*commit, 0);
+        if (!commitPath_.empty())
+            expected["leaderCommit"] = std::max<std::int64_t>(numbersIn(*sample.state)[commitPath_], 0);
         const Json* list = fieldOf(fields, "entries", known_.fieldsOf(kind));
         if (const auto sent = list ? entriesOf(*list, known_.entry) : std::nullopt; sent && !sent->empty())
             endAt("prevLogIndex", "prevLogTerm",
@@ -331,6 +336,7 @@ private:
     /// The index at which each command was applied.
     Numbers indexes_;
     std::set<MessageKind> answered_;
+    std::string commitPath_;
     bool storesSnapshot_ = false;
     /// Of a log without a snapshot: its dummies, the entries that its service does not count, and `offsetIn` at its
     /// end.

@@ -77,6 +77,8 @@ struct BodyReader {
             readAppend(body, shift);
         } else if constexpr (std::is_same_v<Body, AppendEntriesReply>) {
             body.success = isYes("success", "success");
+            if (const auto said = wholeOf(fieldOf(fields, "matchIndex")); said && body.success)
+                body.matchIndex = notNegative(*said + shift);
         } else if constexpr (std::is_same_v<Body, InstallSnapshot>) {
             body.lastIncludedIndex = count("lastIncludedIndex", dialect.stateShift);
             body.lastIncludedTerm = count("lastIncludedTerm");

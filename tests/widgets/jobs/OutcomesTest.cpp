@@ -100,6 +100,23 @@ TEST_F(Outcomes, CompactingAtOnceIsNoMistake) {
     EXPECT_EQ(tryBasics(setting()).outcome, TrialOutcome::passed);
 }
 
+TEST_F(Outcomes, AFollowerMayAcknowledgeOnlySomeEntries) {
+    change("            success = current and self.append_entries(message)\n",
+           "            message = {**message, 'entries': message['entries'][:1]}\n"
+           "            success = current and self.append_entries(message)\n");
+    EXPECT_EQ(tryOwnSituation(setting(), "first-commands").outcome, TrialOutcome::passed);
+    change("            message = {**message, 'entries': message['entries'][:1]}\n", "");
+    change("self.append_entries(message)", "self.append_entries({**message, 'entries': message['entries'][:1]})");
+    expectFailure(tryOwnSituation(setting(), "first-commands"), "which is not in its log");
+}
+
+TEST_F(Outcomes, AFieldIsFoundByAVariableInAStruct) {
+    beforeReport("state['volatile'] = {'commitIndex': state.pop('commitIndex')}");
+    change("leaderCommit=", "safe=");
+    change(R"(request["leaderCommit"])", R"(request["safe"])");
+    EXPECT_TRUE(whatIsUnchecked(setting().program->traits()).empty());
+}
+
 TEST_F(Outcomes, AFollowerThatRefusesANewTermGetsItsLogAgain) {
     SKIP_WITHOUT("go");
     const tests::LabCopy lab("2026");
@@ -135,7 +152,8 @@ TEST_F(Outcomes, OnlyTheLatestPrintsAreSavedAndWithoutColours) {
     const std::string text = writeRecording(recordingOf(bench.timeline)).value();
 
     EXPECT_GT(bench.now().eventCount(), 2'000U);
-    EXPECT_TRUE(text.size() > 4'000'000 && text.size() < 6'000'000) << text.size();
+    const auto printed = 80 * QByteArray::fromStdString(text).count(QByteArray(79, 'x'));
+    EXPECT_TRUE(printed > 3'900'000 && printed <= 4'000'000) << printed;
     EXPECT_EQ(text.find("[31m"), std::string::npos);
     const Scenario saved = readScenario(text).value();
     Timeline again(saved.cluster);
