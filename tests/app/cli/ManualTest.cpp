@@ -77,11 +77,11 @@ TEST(Completion, OffersTheAllowedValuesOfAnOptionAndNoOthers) {
             expected += QString::fromStdString(choice);
         }
         expected.sort();
-        QStringList command(QStringLiteral("simulate"));
-        if (option.group == raftarium::kExport || option.group == raftarium::kExplore)
-            command = QStringList(QLatin1String(option.group == raftarium::kExport ? "export" : "explore"));
-        if (option.group == raftarium::kExercises)
-            command = QStringList(QStringLiteral("exercises"));
+        const QStringList command(option.group == raftarium::kExport      ? "export"
+                                  : option.group == raftarium::kExplore   ? "explore"
+                                  : option.group == raftarium::kExercises ? "exercises"
+                                  : option.group == raftarium::kTest      ? "test"
+                                                                          : "simulate");
         const QString name = QString::fromStdString(raftarium::dashed(option.name));
         if (expected.empty())
             continue;
