@@ -5984,11 +5984,11 @@ Szenario: %3
     </message>
     <message>
         <source>The situation of “%1”</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Situation von „%1“</translation>
     </message>
     <message>
         <source>Situations with this failure: %1. Shown here: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>Situationen mit diesem Fehler: %1. Hier gezeigt: %2</translation>
     </message>
 </context>
 <context>
@@ -7205,19 +7205,19 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
     <message>
         <source>The failure did not come again.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Fehler ist nicht wieder aufgetreten.</translation>
     </message>
     <message>
         <source>It cannot be told whether the failure is gone: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Ob der Fehler behoben ist, lässt sich nicht sagen: %1</translation>
     </message>
     <message>
         <source>The failure came again: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Fehler ist wieder aufgetreten: %1</translation>
     </message>
     <message>
         <source>The run fails: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Lauf schlägt fehl: %1</translation>
     </message>
 </context>
 <context>
@@ -8827,10 +8827,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 von %2 Situationen verliefen wie in Raft; fehlgeschlagen: %3, aufgegeben: %4</translation>
     </message>
     <message numerus="yes">
-        <source>%n more do not apply; most need membership changes, snapshots, reads or pre-votes.</source>
+        <source>%n more do not apply; most need membership changes, reads or pre-votes.</source>
         <translation>
-            <numerusform>%n weitere passt nicht; die meisten brauchen Konfigurationswechsel, Snapshots, Lesezugriffe oder PreVote.</numerusform>
-            <numerusform>%n weitere passen nicht; die meisten brauchen Konfigurationswechsel, Snapshots, Lesezugriffe oder PreVote.</numerusform>
+            <numerusform>%n weitere passt nicht; die meisten brauchen Konfigurationswechsel, Lesezugriffe oder PreVote.</numerusform>
+            <numerusform>%n weitere passen nicht; die meisten brauchen Konfigurationswechsel, Lesezugriffe oder PreVote.</numerusform>
         </translation>
     </message>
     <message>
@@ -8843,7 +8843,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
     <message>
         <source>Remark</source>
-        <translation type="unfinished"></translation>
+        <translation>Hinweis</translation>
     </message>
 </context>
 <context>
@@ -23529,335 +23529,335 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
     <message>
         <source>%1 has a snapshot in place of its entries up to index %3.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 hat einen Snapshot anstelle seiner Einträge bis Index %3.</translation>
     </message>
     <message>
         <source>has a snapshot up to index %3</source>
-        <translation type="unfinished"></translation>
+        <translation>hat einen Snapshot bis Index %3</translation>
     </message>
     <message>
         <source>your servers take no snapshots</source>
-        <translation type="unfinished"></translation>
+        <translation>deine Server machen keine Snapshots</translation>
     </message>
     <message>
         <source>it is not known where your log begins after a snapshot</source>
-        <translation type="unfinished"></translation>
+        <translation>es ist nicht bekannt, wo dein Log nach einem Snapshot beginnt</translation>
     </message>
     <message>
         <source>%1 sends messages in term %2, and its GetState returns term %3.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 sendet Nachrichten in Term %2, und sein GetState liefert Term %3.</translation>
     </message>
     <message>
         <source>%1 leads and appends “%2”, but its Start returns false.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 ist Leader und hängt „%2“ an, aber sein Start liefert false.</translation>
     </message>
     <message>
         <source>%1 does not lead, but its Start returns true for “%2”.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 ist nicht Leader, aber sein Start liefert true für „%2“.</translation>
     </message>
     <message>
         <source>%1 leads term %2, but its Start returns term %3.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 ist Leader von Term %2, aber sein Start liefert Term %3.</translation>
     </message>
     <message>
         <source>%1 takes “%2”, and its Start returns index %3, where it cannot be applied.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 nimmt „%2“ an, und sein Start liefert Index %3, wo der Befehl nicht angewendet werden kann.</translation>
     </message>
     <message>
         <source>%1 sends index %2 on applyCh, where its service needs index %3.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 sendet Index %2 auf applyCh, wo sein Dienst Index %3 braucht.</translation>
     </message>
     <message>
         <source>%1 applies “%2” at index %3, which its Start has returned for “%4”.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 wendet „%2“ an Index %3 an, den sein Start für „%4“ geliefert hat.</translation>
     </message>
     <message>
         <source>%1 comes back with a log that begins after index %2, and without a snapshot on its disk.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 kommt mit einem Log zurück, das nach Index %2 beginnt, und ohne Snapshot auf seiner Platte.</translation>
     </message>
     <message>
         <source>%1 replaces its snapshot up to index %2 by an older one, up to index %3.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 ersetzt seinen Snapshot bis Index %2 durch einen älteren bis Index %3.</translation>
     </message>
     <message>
         <source>%1 deletes entry %2, which it has acknowledged, for a snapshot that ends at index %3.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 löscht Eintrag %2, den er bestätigt hat, für einen Snapshot, der bei Index %3 endet.</translation>
     </message>
     <message>
         <source>%1 installs a snapshot that ends at index %2 of term %3. Its own entry there had term %4, and it keeps those that follow.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 installiert einen Snapshot, der bei Index %2 aus Term %3 endet. Sein eigener Eintrag dort hatte Term %4, und er behält die folgenden.</translation>
     </message>
     <message>
         <source>%1&apos;s snapshot ends at index %2 of term %3, but its %4 names index %5 of term %6.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Snapshot von %1 endet bei Index %2 aus Term %3, aber sein %4 nennt Index %5 aus Term %6.</translation>
     </message>
     <message>
         <source>%1 comes back without entry %2, which it has acknowledged or counted as stored.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 kommt ohne Eintrag %2 zurück, den er bestätigt oder als gespeichert gezählt hat.</translation>
     </message>
     <message>
         <source>An election took more than 5 s. That is legal Raft, but the course waits no longer.</source>
-        <translation type="unfinished"></translation>
+        <translation>Eine Wahl hat länger als 5 s gedauert. Raft erlaubt das, aber der Kurs wartet nicht länger.</translation>
     </message>
     <message>
         <source>%1 starts an election %2 ms after it has heard from its leader.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 beginnt eine Wahl, %2 ms nachdem er von seinem Leader gehört hat.</translation>
     </message>
     <message>
         <source>The term changes although nothing fails: heartbeats are too rare for the election timeout. That is legal Raft, but can fail the course.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Term wechselt, obwohl nichts ausfällt: Die Heartbeats sind für den Wahl-Timeout zu selten. Raft erlaubt das, aber die Tests des Kurses können daran scheitern.</translation>
     </message>
     <message>
         <source>Three idle servers send more than 60 requests a second. That is legal Raft, but fails the course&apos;s count of RPCs.</source>
-        <translation type="unfinished"></translation>
+        <translation>Drei untätige Server senden mehr als 60 Anfragen pro Sekunde. Raft erlaubt das, aber für den Kurs sind es zu viele RPCs.</translation>
     </message>
     <message>
         <source>%1 has not heard from its leader for 10 s, and starts no election: each %2 of an old term restarts its timer.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 hat seit 10 s nichts von seinem Leader gehört und beginnt keine Wahl: Jedes %2 eines alten Terms startet seinen Timer neu.</translation>
     </message>
     <message>
         <source>The first command is not applied at index 1. A no-op entry is legal Raft, but fails the course&apos;s first test of agreement.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der erste Befehl wird nicht an Index 1 angewendet. Raft erlaubt einen No-op-Eintrag, aber der erste Einigungstest des Kurses scheitert daran.</translation>
     </message>
     <message>
         <source>The leader sends entries again that its followers have. That is legal Raft, but fails the course&apos;s count of bytes.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Leader sendet Einträge erneut, die seine Follower schon haben. Raft erlaubt das, aber für den Kurs sind es zu viele Bytes.</translation>
     </message>
     <message>
         <source>The leader steps back one entry at a time. That is legal Raft, but too slow for the course&apos;s tests with long logs: let a follower say where the conflict begins.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Leader geht Eintrag für Eintrag zurück. Raft erlaubt das, aber für die Tests des Kurses mit langen Logs ist es zu langsam: Lass den Follower sagen, wo der Konflikt beginnt.</translation>
     </message>
     <message>
         <source>A leader is elected</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Leader wird gewählt</translation>
     </message>
     <message>
         <source>A calm cluster keeps its leader</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein ruhiger Cluster behält seinen Leader</translation>
     </message>
     <message>
         <source>A follower hears only an old candidate</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Follower hört nur einen alten Kandidaten</translation>
     </message>
     <message>
         <source>A follower hears only an old leader</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Follower hört nur einen alten Leader</translation>
     </message>
     <message>
         <source>Elections while a minority is cut off</source>
-        <translation type="unfinished"></translation>
+        <translation>Wahlen, während eine Minderheit abgeschnitten ist</translation>
     </message>
     <message>
         <source>Commands are applied</source>
-        <translation type="unfinished"></translation>
+        <translation>Befehle werden angewendet</translation>
     </message>
     <message>
         <source>One command after the other</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Befehl nach dem anderen</translation>
     </message>
     <message>
         <source>Commands while a minority is cut off</source>
-        <translation type="unfinished"></translation>
+        <translation>Befehle, während eine Minderheit abgeschnitten ist</translation>
     </message>
     <message>
         <source>Commands come faster than they are applied</source>
-        <translation type="unfinished"></translation>
+        <translation>Befehle kommen schneller, als sie angewendet werden</translation>
     </message>
     <message>
         <source>Long logs that differ</source>
-        <translation type="unfinished"></translation>
+        <translation>Lange Logs, die sich unterscheiden</translation>
     </message>
     <message>
         <source>A deposed leader leads again</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein abgelöster Leader wird wieder Leader</translation>
     </message>
     <message>
         <source>Only the leader&apos;s copy of an entry is left</source>
-        <translation type="unfinished"></translation>
+        <translation>Von einem Eintrag bleibt nur die Kopie des Leaders</translation>
     </message>
     <message>
         <source>Only a follower&apos;s copy of an entry is left</source>
-        <translation type="unfinished"></translation>
+        <translation>Von einem Eintrag bleibt nur die Kopie eines Followers</translation>
     </message>
     <message>
         <source>The servers take no snapshots, so part D was not tested.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Server machen keine Snapshots, deshalb wurde Teil D nicht getestet.</translation>
     </message>
     <message>
         <source>What is stored keeps growing in spite of snapshots. That is legal Raft, but fails the course&apos;s limit on the size of the log.</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Gespeicherte wächst trotz Snapshots weiter. Raft erlaubt das, aber es überschreitet die Grenze des Kurses für die Größe des Logs.</translation>
     </message>
     <message>
         <source>Snapshots are taken</source>
-        <translation type="unfinished"></translation>
+        <translation>Snapshots werden gemacht</translation>
     </message>
     <message>
         <source>A server is behind the leader&apos;s snapshot</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Server liegt hinter dem Snapshot des Leaders zurück</translation>
     </message>
     <message>
         <source>Snapshots with a slow service</source>
-        <translation type="unfinished"></translation>
+        <translation>Snapshots mit einem langsamen Dienst</translation>
     </message>
     <message>
         <source>A crash right after a snapshot has arrived</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Absturz gleich nach der Ankunft eines Snapshots</translation>
     </message>
     <message>
         <source>An old snapshot arrives after a newer one</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein alter Snapshot kommt nach einem neueren an</translation>
     </message>
     <message>
         <source>A snapshot arrives again, after later entries</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Snapshot kommt nach späteren Einträgen noch einmal an</translation>
     </message>
     <message>
         <source>Late entries that a snapshot covers</source>
-        <translation type="unfinished"></translation>
+        <translation>Verspätete Einträge, die ein Snapshot abdeckt</translation>
     </message>
     <message>
         <source>Entries that begin below a snapshot and end beyond it</source>
-        <translation type="unfinished"></translation>
+        <translation>Einträge, die in einem Snapshot beginnen und dahinter enden</translation>
     </message>
     <message>
         <source>An election while logs are empty after a snapshot</source>
-        <translation type="unfinished"></translation>
+        <translation>Eine Wahl, während die Logs nach einem Snapshot leer sind</translation>
     </message>
     <message>
         <source>A snapshot that ends in an earlier term</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Snapshot, der in einem früheren Term endet</translation>
     </message>
     <message>
         <source>All servers crash twice after a snapshot</source>
-        <translation type="unfinished"></translation>
+        <translation>Alle Server stürzen nach einem Snapshot zweimal ab</translation>
     </message>
     <message>
         <source>A snapshot is sent after a restart, and passed on</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Snapshot wird nach einem Neustart gesendet und weitergegeben</translation>
     </message>
     <message>
         <source>A snapshot arrives while entries are being applied</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Snapshot kommt an, während Einträge angewendet werden</translation>
     </message>
     <message>
         <source>A snapshot contradicts a longer log</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Snapshot widerspricht einem längeren Log</translation>
     </message>
     <message>
         <source>A snapshot matches a longer log</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Snapshot passt zu einem längeren Log</translation>
     </message>
     <message>
         <source>A snapshot from an old leader</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Snapshot von einem alten Leader</translation>
     </message>
     <message>
         <source>%1 keeps answering: %2.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 antwortet immer wieder: %2.</translation>
     </message>
     <message>
         <source>%1 of %2 servers work and can reach each other.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 von %2 Servern laufen und erreichen einander.</translation>
     </message>
     <message>
         <source>Calls to the others take seconds to fail, as in the course, so nothing may wait for them.</source>
-        <translation type="unfinished"></translation>
+        <translation>Aufrufe an die anderen scheitern wie im Kurs erst nach Sekunden, also darf nichts auf sie warten.</translation>
     </message>
     <message>
         <source>AppendEntries are sent, but no GetState says that its server leads.</source>
-        <translation type="unfinished"></translation>
+        <translation>Es werden AppendEntries gesendet, aber kein GetState sagt, dass sein Server Leader ist.</translation>
     </message>
     <message>
         <source>%1 is not in the term of the leader %2.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 ist nicht im Term des Leaders %2.</translation>
     </message>
     <message>
         <source>A: elections</source>
-        <translation type="unfinished"></translation>
+        <translation>A: Wahlen</translation>
     </message>
     <message>
         <source>B: log</source>
-        <translation type="unfinished"></translation>
+        <translation>B: Log</translation>
     </message>
     <message>
         <source>C: persistence</source>
-        <translation type="unfinished"></translation>
+        <translation>C: Persistenz</translation>
     </message>
     <message>
         <source>D: snapshots</source>
-        <translation type="unfinished"></translation>
+        <translation>D: Snapshots</translation>
     </message>
     <message>
         <source>It was not found where the log begins after a snapshot, so part D judges only what is applied.</source>
-        <translation type="unfinished"></translation>
+        <translation>Es wurde nicht gefunden, wo das Log nach einem Snapshot beginnt, deshalb beurteilt Teil D nur, was angewendet wird.</translation>
     </message>
     <message>
         <source>It needs what only the built-in servers can be told, such as membership changes, reads or pre-votes.</source>
-        <translation type="unfinished"></translation>
+        <translation>Sie braucht, was sich nur den eingebauten Servern auftragen lässt, etwa Konfigurationswechsel, Lesezugriffe oder PreVote.</translation>
     </message>
     <message>
         <source>%1, with snapshots</source>
-        <translation type="unfinished"></translation>
+        <translation>%1, mit Snapshots</translation>
     </message>
     <message>
         <source>The servers did not send the message that it needs.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Server haben die Nachricht nicht gesendet, die sie braucht.</translation>
     </message>
     <message>
         <source>%1 sends “%2” on applyCh without CommandValid, so its service ignores it.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 sendet „%2“ ohne CommandValid auf applyCh, deshalb ignoriert sein Dienst den Befehl.</translation>
     </message>
     <message>
         <source>%1 gives its service a snapshot for index %2, with bytes that no service has made.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 gibt seinem Dienst einen Snapshot für Index %2 mit Bytes, die kein Dienst erzeugt hat.</translation>
     </message>
     <message>
         <source>%1 gives its service a snapshot for index %2, with the bytes of the one at index %3.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 gibt seinem Dienst einen Snapshot für Index %2 mit den Bytes des Snapshots bei Index %3.</translation>
     </message>
     <message>
         <source>An entry came on applyCh after a snapshot that covers it. Your tester skips it; those since 2022 fail there.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Eintrag kam auf applyCh nach einem Snapshot, der ihn abdeckt. Dein Tester überspringt ihn; die Tester seit 2022 melden dort einen Fehler.</translation>
     </message>
     <message>
         <source>A snapshot on applyCh took the service back to an earlier index. The tests of Raft tolerate that, but your own service may not.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Snapshot auf applyCh hat den Dienst auf einen früheren Index zurückgesetzt. Die Raft-Tests dulden das, dein eigener Dienst vielleicht nicht.</translation>
     </message>
     <message>
         <source>The field %1 begins with a small letter, so its value never arrives.</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Feld %1 beginnt mit einem Kleinbuchstaben, deshalb kommt sein Wert nie an.</translation>
     </message>
     <message>
         <source>It is deadlocked.</source>
-        <translation type="unfinished"></translation>
+        <translation>Er steckt in einem Deadlock.</translation>
     </message>
     <message>
         <source>%1 has not returned. Goroutines wait at %2.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 ist nicht zurückgekehrt. Goroutinen warten bei %2.</translation>
     </message>
     <message>
         <source>The first situation of part %1 has to pass before the rest is played.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die erste Situation von Teil %1 muss bestanden sein, bevor der Rest gespielt wird.</translation>
     </message>
     <message>
         <source>It ended at %1:</source>
-        <translation type="unfinished"></translation>
+        <translation>Er endete bei %1:</translation>
     </message>
     <message>
         <source>Part %1 – not tested</source>
-        <translation type="unfinished"></translation>
+        <translation>Teil %1 – nicht getestet</translation>
     </message>
     <message>
         <source>Part %1 – passed, %2 of %3</source>
-        <translation type="unfinished"></translation>
+        <translation>Teil %1 – bestanden, %2 von %3</translation>
     </message>
     <message>
         <source>Part %1 – failed; %2 of %3 passed</source>
-        <translation type="unfinished"></translation>
+        <translation>Teil %1 – nicht bestanden; %2 von %3 gelungen</translation>
     </message>
     <message>
         <source>Part %1 – not finished; %2 of %3 passed</source>
-        <translation type="unfinished"></translation>
+        <translation>Teil %1 – nicht abgeschlossen; %2 von %3 gelungen</translation>
     </message>
 </context>
 </TS>

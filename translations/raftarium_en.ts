@@ -233,10 +233,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n more do not apply; most need membership changes, snapshots, reads or pre-votes.</source>
+        <source>%n more do not apply; most need membership changes, reads or pre-votes.</source>
         <translation>
-            <numerusform>%n more does not apply; most need membership changes, snapshots, reads or pre-votes.</numerusform>
-            <numerusform>%n more do not apply; most need membership changes, snapshots, reads or pre-votes.</numerusform>
+            <numerusform>%n more does not apply; most need membership changes, reads or pre-votes.</numerusform>
+            <numerusform>%n more do not apply; most need membership changes, reads or pre-votes.</numerusform>
         </translation>
     </message>
 </context>

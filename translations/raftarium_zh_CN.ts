@@ -5969,11 +5969,11 @@ Scenario: %3
     </message>
     <message>
         <source>The situation of “%1”</source>
-        <translation type="unfinished"></translation>
+        <translation>“%1”的局面</translation>
     </message>
     <message>
         <source>Situations with this failure: %1. Shown here: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>出现此错误的局面：%1 个。这里显示的是：%2</translation>
     </message>
 </context>
 <context>
@@ -7188,19 +7188,19 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>The failure did not come again.</source>
-        <translation type="unfinished"></translation>
+        <translation>错误没有再次出现。</translation>
     </message>
     <message>
         <source>It cannot be told whether the failure is gone: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>无法判断错误是否已消除：%1</translation>
     </message>
     <message>
         <source>The failure came again: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>错误再次出现：%1</translation>
     </message>
     <message>
         <source>The run fails: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>运行失败：%1</translation>
     </message>
 </context>
 <context>
@@ -8797,12 +8797,12 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>%1 of %2 situations went as in Raft; failed: %3, given up: %4</source>
-        <translation>%2 个情形中有 %1 个符合 Raft；失败：%3，放弃：%4</translation>
+        <translation>%2 个局面中有 %1 个符合 Raft；失败：%3，放弃：%4</translation>
     </message>
     <message numerus="yes">
-        <source>%n more do not apply; most need membership changes, snapshots, reads or pre-votes.</source>
+        <source>%n more do not apply; most need membership changes, reads or pre-votes.</source>
         <translation>
-            <numerusform>另有 %n 个不适用，其中大多需要成员变更、快照、读请求或预投票。</numerusform>
+            <numerusform>另有 %n 个不适用，其中大多需要成员变更、读请求或预投票。</numerusform>
         </translation>
     </message>
     <message>
@@ -8815,7 +8815,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Remark</source>
-        <translation type="unfinished"></translation>
+        <translation>提示</translation>
     </message>
 </context>
 <context>
@@ -23499,335 +23499,335 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>%1 has a snapshot in place of its entries up to index %3.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 用快照取代了直到索引 %3 的条目。</translation>
     </message>
     <message>
         <source>has a snapshot up to index %3</source>
-        <translation type="unfinished"></translation>
+        <translation>有直到索引 %3 的快照</translation>
     </message>
     <message>
         <source>your servers take no snapshots</source>
-        <translation type="unfinished"></translation>
+        <translation>你的服务器不生成快照</translation>
     </message>
     <message>
         <source>it is not known where your log begins after a snapshot</source>
-        <translation type="unfinished"></translation>
+        <translation>不知道你的日志在快照之后从哪里开始</translation>
     </message>
     <message>
         <source>%1 sends messages in term %2, and its GetState returns term %3.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 在任期 %2 发送消息，而它的 GetState 返回任期 %3。</translation>
     </message>
     <message>
         <source>%1 leads and appends “%2”, but its Start returns false.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 是领导者并追加了“%2”，但它的 Start 返回 false。</translation>
     </message>
     <message>
         <source>%1 does not lead, but its Start returns true for “%2”.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 不是领导者，但它的 Start 对“%2”返回 true。</translation>
     </message>
     <message>
         <source>%1 leads term %2, but its Start returns term %3.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 是任期 %2 的领导者，但它的 Start 返回任期 %3。</translation>
     </message>
     <message>
         <source>%1 takes “%2”, and its Start returns index %3, where it cannot be applied.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 接受了“%2”，它的 Start 返回索引 %3，但该命令不可能在那里应用。</translation>
     </message>
     <message>
         <source>%1 sends index %2 on applyCh, where its service needs index %3.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 向 applyCh 发送索引 %2，而它的服务需要的是索引 %3。</translation>
     </message>
     <message>
         <source>%1 applies “%2” at index %3, which its Start has returned for “%4”.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 在索引 %3 应用了“%2”，而它的 Start 曾为“%4”返回这个索引。</translation>
     </message>
     <message>
         <source>%1 comes back with a log that begins after index %2, and without a snapshot on its disk.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 重启后的日志从索引 %2 之后开始，磁盘上却没有快照。</translation>
     </message>
     <message>
         <source>%1 replaces its snapshot up to index %2 by an older one, up to index %3.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 把直到索引 %2 的快照换成了更旧的、只到索引 %3 的快照。</translation>
     </message>
     <message>
         <source>%1 deletes entry %2, which it has acknowledged, for a snapshot that ends at index %3.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 为了一个止于索引 %3 的快照，删除了已确认过的条目 %2。</translation>
     </message>
     <message>
         <source>%1 installs a snapshot that ends at index %2 of term %3. Its own entry there had term %4, and it keeps those that follow.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 安装了止于索引 %2、任期 %3 的快照。它自己在该处的条目属于任期 %4，却保留了后面的条目。</translation>
     </message>
     <message>
         <source>%1&apos;s snapshot ends at index %2 of term %3, but its %4 names index %5 of term %6.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 的快照止于索引 %2、任期 %3，但它的 %4 写的是索引 %5、任期 %6。</translation>
     </message>
     <message>
         <source>%1 comes back without entry %2, which it has acknowledged or counted as stored.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 重启后丢了条目 %2，而它曾确认过该条目，或把它算作已保存。</translation>
     </message>
     <message>
         <source>An election took more than 5 s. That is legal Raft, but the course waits no longer.</source>
-        <translation type="unfinished"></translation>
+        <translation>一次选举用了超过 5 s。这符合 Raft，但课程的测试不会等更久。</translation>
     </message>
     <message>
         <source>%1 starts an election %2 ms after it has heard from its leader.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 收到领导者的消息 %2 ms 后就发起了选举。</translation>
     </message>
     <message>
         <source>The term changes although nothing fails: heartbeats are too rare for the election timeout. That is legal Raft, but can fail the course.</source>
-        <translation type="unfinished"></translation>
+        <translation>没有任何故障，任期却变了：相对于选举超时，心跳太少。这符合 Raft，但可能通不过课程的测试。</translation>
     </message>
     <message>
         <source>Three idle servers send more than 60 requests a second. That is legal Raft, but fails the course&apos;s count of RPCs.</source>
-        <translation type="unfinished"></translation>
+        <translation>三台空闲的服务器每秒发送超过 60 个请求。这符合 Raft，但通不过课程对 RPC 数量的检查。</translation>
     </message>
     <message>
         <source>%1 has not heard from its leader for 10 s, and starts no election: each %2 of an old term restarts its timer.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 已有 10 s 没收到领导者的消息，却不发起选举：每个旧任期的 %2 都会重置它的计时器。</translation>
     </message>
     <message>
         <source>The first command is not applied at index 1. A no-op entry is legal Raft, but fails the course&apos;s first test of agreement.</source>
-        <translation type="unfinished"></translation>
+        <translation>第一条命令不是在索引 1 应用的。空操作条目符合 Raft，但通不过课程的第一个一致性测试。</translation>
     </message>
     <message>
         <source>The leader sends entries again that its followers have. That is legal Raft, but fails the course&apos;s count of bytes.</source>
-        <translation type="unfinished"></translation>
+        <translation>领导者重复发送跟随者已有的条目。这符合 Raft，但通不过课程对字节数的检查。</translation>
     </message>
     <message>
         <source>The leader steps back one entry at a time. That is legal Raft, but too slow for the course&apos;s tests with long logs: let a follower say where the conflict begins.</source>
-        <translation type="unfinished"></translation>
+        <translation>领导者每次只回退一个条目。这符合 Raft，但对课程中日志很长的测试来说太慢：让跟随者告知冲突从哪里开始。</translation>
     </message>
     <message>
         <source>A leader is elected</source>
-        <translation type="unfinished"></translation>
+        <translation>选出一个领导者</translation>
     </message>
     <message>
         <source>A calm cluster keeps its leader</source>
-        <translation type="unfinished"></translation>
+        <translation>平稳的集群不更换领导者</translation>
     </message>
     <message>
         <source>A follower hears only an old candidate</source>
-        <translation type="unfinished"></translation>
+        <translation>跟随者只收到旧候选人的消息</translation>
     </message>
     <message>
         <source>A follower hears only an old leader</source>
-        <translation type="unfinished"></translation>
+        <translation>跟随者只收到旧领导者的消息</translation>
     </message>
     <message>
         <source>Elections while a minority is cut off</source>
-        <translation type="unfinished"></translation>
+        <translation>少数派被切断时的选举</translation>
     </message>
     <message>
         <source>Commands are applied</source>
-        <translation type="unfinished"></translation>
+        <translation>命令得到应用</translation>
     </message>
     <message>
         <source>One command after the other</source>
-        <translation type="unfinished"></translation>
+        <translation>命令一条接一条</translation>
     </message>
     <message>
         <source>Commands while a minority is cut off</source>
-        <translation type="unfinished"></translation>
+        <translation>少数派被切断时的命令</translation>
     </message>
     <message>
         <source>Commands come faster than they are applied</source>
-        <translation type="unfinished"></translation>
+        <translation>命令来得比应用得快</translation>
     </message>
     <message>
         <source>Long logs that differ</source>
-        <translation type="unfinished"></translation>
+        <translation>互不相同的长日志</translation>
     </message>
     <message>
         <source>A deposed leader leads again</source>
-        <translation type="unfinished"></translation>
+        <translation>被取代的领导者再次当选</translation>
     </message>
     <message>
         <source>Only the leader&apos;s copy of an entry is left</source>
-        <translation type="unfinished"></translation>
+        <translation>条目只剩领导者的那一份</translation>
     </message>
     <message>
         <source>Only a follower&apos;s copy of an entry is left</source>
-        <translation type="unfinished"></translation>
+        <translation>条目只剩一个跟随者的那一份</translation>
     </message>
     <message>
         <source>The servers take no snapshots, so part D was not tested.</source>
-        <translation type="unfinished"></translation>
+        <translation>服务器不生成快照，所以没有测试 D 部分。</translation>
     </message>
     <message>
         <source>What is stored keeps growing in spite of snapshots. That is legal Raft, but fails the course&apos;s limit on the size of the log.</source>
-        <translation type="unfinished"></translation>
+        <translation>尽管有快照，保存的数据仍在增长。这符合 Raft，但超出了课程对日志大小的限制。</translation>
     </message>
     <message>
         <source>Snapshots are taken</source>
-        <translation type="unfinished"></translation>
+        <translation>生成快照</translation>
     </message>
     <message>
         <source>A server is behind the leader&apos;s snapshot</source>
-        <translation type="unfinished"></translation>
+        <translation>一台服务器落后于领导者的快照</translation>
     </message>
     <message>
         <source>Snapshots with a slow service</source>
-        <translation type="unfinished"></translation>
+        <translation>服务很慢时的快照</translation>
     </message>
     <message>
         <source>A crash right after a snapshot has arrived</source>
-        <translation type="unfinished"></translation>
+        <translation>快照刚到达就崩溃</translation>
     </message>
     <message>
         <source>An old snapshot arrives after a newer one</source>
-        <translation type="unfinished"></translation>
+        <translation>旧快照晚于新快照到达</translation>
     </message>
     <message>
         <source>A snapshot arrives again, after later entries</source>
-        <translation type="unfinished"></translation>
+        <translation>快照在后续条目之后再次到达</translation>
     </message>
     <message>
         <source>Late entries that a snapshot covers</source>
-        <translation type="unfinished"></translation>
+        <translation>迟到的条目已被快照覆盖</translation>
     </message>
     <message>
         <source>Entries that begin below a snapshot and end beyond it</source>
-        <translation type="unfinished"></translation>
+        <translation>条目始于快照之内，止于快照之后</translation>
     </message>
     <message>
         <source>An election while logs are empty after a snapshot</source>
-        <translation type="unfinished"></translation>
+        <translation>快照之后日志为空时的选举</translation>
     </message>
     <message>
         <source>A snapshot that ends in an earlier term</source>
-        <translation type="unfinished"></translation>
+        <translation>止于更早任期的快照</translation>
     </message>
     <message>
         <source>All servers crash twice after a snapshot</source>
-        <translation type="unfinished"></translation>
+        <translation>快照之后所有服务器崩溃两次</translation>
     </message>
     <message>
         <source>A snapshot is sent after a restart, and passed on</source>
-        <translation type="unfinished"></translation>
+        <translation>快照在重启后发出，又被转发</translation>
     </message>
     <message>
         <source>A snapshot arrives while entries are being applied</source>
-        <translation type="unfinished"></translation>
+        <translation>快照在应用条目的过程中到达</translation>
     </message>
     <message>
         <source>A snapshot contradicts a longer log</source>
-        <translation type="unfinished"></translation>
+        <translation>快照与更长的日志冲突</translation>
     </message>
     <message>
         <source>A snapshot matches a longer log</source>
-        <translation type="unfinished"></translation>
+        <translation>快照与更长的日志吻合</translation>
     </message>
     <message>
         <source>A snapshot from an old leader</source>
-        <translation type="unfinished"></translation>
+        <translation>来自旧领导者的快照</translation>
     </message>
     <message>
         <source>%1 keeps answering: %2.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 一直回复：%2。</translation>
     </message>
     <message>
         <source>%1 of %2 servers work and can reach each other.</source>
-        <translation type="unfinished"></translation>
+        <translation>%2 台服务器中有 %1 台正常工作且互相连通。</translation>
     </message>
     <message>
         <source>Calls to the others take seconds to fail, as in the course, so nothing may wait for them.</source>
-        <translation type="unfinished"></translation>
+        <translation>和课程中一样，对其余服务器的调用要几秒才会失败，所以不能等待它们。</translation>
     </message>
     <message>
         <source>AppendEntries are sent, but no GetState says that its server leads.</source>
-        <translation type="unfinished"></translation>
+        <translation>有 AppendEntries 发出，但没有哪个 GetState 表明它的服务器是领导者。</translation>
     </message>
     <message>
         <source>%1 is not in the term of the leader %2.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 不在领导者 %2 的任期中。</translation>
     </message>
     <message>
         <source>A: elections</source>
-        <translation type="unfinished"></translation>
+        <translation>A：选举</translation>
     </message>
     <message>
         <source>B: log</source>
-        <translation type="unfinished"></translation>
+        <translation>B：日志</translation>
     </message>
     <message>
         <source>C: persistence</source>
-        <translation type="unfinished"></translation>
+        <translation>C：持久化</translation>
     </message>
     <message>
         <source>D: snapshots</source>
-        <translation type="unfinished"></translation>
+        <translation>D：快照</translation>
     </message>
     <message>
         <source>It was not found where the log begins after a snapshot, so part D judges only what is applied.</source>
-        <translation type="unfinished"></translation>
+        <translation>没能找出日志在快照之后从哪里开始，所以 D 部分只检查应用了什么。</translation>
     </message>
     <message>
         <source>It needs what only the built-in servers can be told, such as membership changes, reads or pre-votes.</source>
-        <translation type="unfinished"></translation>
+        <translation>它需要只有内置服务器才能执行的操作，例如成员变更、读请求或预投票。</translation>
     </message>
     <message>
         <source>%1, with snapshots</source>
-        <translation type="unfinished"></translation>
+        <translation>%1（带快照）</translation>
     </message>
     <message>
         <source>The servers did not send the message that it needs.</source>
-        <translation type="unfinished"></translation>
+        <translation>服务器没有发出它所需要的消息。</translation>
     </message>
     <message>
         <source>%1 sends “%2” on applyCh without CommandValid, so its service ignores it.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 向 applyCh 发送“%2”时没有设置 CommandValid，所以它的服务会忽略这条命令。</translation>
     </message>
     <message>
         <source>%1 gives its service a snapshot for index %2, with bytes that no service has made.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 交给服务一个索引 %2 的快照，其中的字节不是任何服务生成的。</translation>
     </message>
     <message>
         <source>%1 gives its service a snapshot for index %2, with the bytes of the one at index %3.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 交给服务一个索引 %2 的快照，其中却是索引 %3 的快照的字节。</translation>
     </message>
     <message>
         <source>An entry came on applyCh after a snapshot that covers it. Your tester skips it; those since 2022 fail there.</source>
-        <translation type="unfinished"></translation>
+        <translation>一个条目在覆盖它的快照之后才出现在 applyCh 上。你的测试程序会跳过它；2022 年及以后的版本会在这里报错。</translation>
     </message>
     <message>
         <source>A snapshot on applyCh took the service back to an earlier index. The tests of Raft tolerate that, but your own service may not.</source>
-        <translation type="unfinished"></translation>
+        <translation>applyCh 上的一个快照让服务退回到了更早的索引。Raft 的测试容许这样，但你自己的服务未必能承受。</translation>
     </message>
     <message>
         <source>The field %1 begins with a small letter, so its value never arrives.</source>
-        <translation type="unfinished"></translation>
+        <translation>字段 %1 以小写字母开头，所以它的值永远传不到对方。</translation>
     </message>
     <message>
         <source>It is deadlocked.</source>
-        <translation type="unfinished"></translation>
+        <translation>它死锁了。</translation>
     </message>
     <message>
         <source>%1 has not returned. Goroutines wait at %2.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 没有返回。各 goroutine 等待的位置：%2。</translation>
     </message>
     <message>
         <source>The first situation of part %1 has to pass before the rest is played.</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 部分的第一个局面通过之后，才会运行其余局面。</translation>
     </message>
     <message>
         <source>It ended at %1:</source>
-        <translation type="unfinished"></translation>
+        <translation>它终止于 %1：</translation>
     </message>
     <message>
         <source>Part %1 – not tested</source>
-        <translation type="unfinished"></translation>
+        <translation>部分 %1，未测试</translation>
     </message>
     <message>
         <source>Part %1 – passed, %2 of %3</source>
-        <translation type="unfinished"></translation>
+        <translation>部分 %1，通过（%2/%3）</translation>
     </message>
     <message>
         <source>Part %1 – failed; %2 of %3 passed</source>
-        <translation type="unfinished"></translation>
+        <translation>部分 %1，未通过；%3 个中通过 %2 个</translation>
     </message>
     <message>
         <source>Part %1 – not finished; %2 of %3 passed</source>
-        <translation type="unfinished"></translation>
+        <translation>部分 %1，未完成；%3 个中通过 %2 个</translation>
     </message>
 </context>
 </TS>

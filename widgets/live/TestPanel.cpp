@@ -11,8 +11,26 @@
 #include <QGuiApplication>
 #include <QListWidget>
 #include <QPushButton>
+#include <QStyledItemDelegate>
 
 namespace raftarium {
+
+namespace {
+
+/// Qt wraps an item's text as if the style sheet gave it no padding, and then cuts off the line that it did not expect.
+class WrappedItems : public QStyledItemDelegate {
+public:
+    using QStyledItemDelegate::QStyledItemDelegate;
+
+    [[nodiscard]] QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override {
+        constexpr int kPadding = 4;
+        QStyleOptionViewItem narrower = option;
+        narrower.rect.adjust(kPadding, 0, -kPadding, 0);
+        return QStyledItemDelegate::sizeHint(narrower, index);
+    }
+};
+
+} // namespace
 
 TestPanel::TestPanel(const ViewState& view, QWidget* parent)
     : QWidget(parent)
@@ -28,6 +46,7 @@ TestPanel::TestPanel(const ViewState& view, QWidget* parent)
     , command_(named("testCommand", new ElidedLabel)) {
     list_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     list_->setWordWrap(true);
+    list_->setItemDelegate(new WrappedItems(list_));
     list_->setResizeMode(QListView::Adjust);
     list_->setAccessibleName(tr("Situations"));
     show_->setProperty("primary", true);
@@ -143,8 +162,7 @@ void TestPanel::showHeading() {
     for (const auto& [reason, names] : results_.byReason(raft::TrialOutcome::notApplicable))
         reasons.append(QStringLiteral("%1: %2").arg(names.size()).arg(QString::fromStdString(reason)));
     left_->setToolTip(reasons.join(u'\n'));
-    left_->setText(results_.seconds ? tr("%n more do not apply; most need membership changes, snapshots, reads or "
-                                         "pre-votes.",
+    left_->setText(results_.seconds ? tr("%n more do not apply; most need membership changes, reads or pre-votes.",
                                          nullptr, static_cast<int>(results_.count(raft::TrialOutcome::notApplicable)))
                                     : QString());
 }
