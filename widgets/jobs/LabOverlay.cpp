@@ -19,6 +19,14 @@ static void dropSignals(QString& text) {
                  QStringLiteral("if false { \\1 }"));
 }
 
+/// A real sleep takes about a millisecond at least. On the virtual clock, a loop that sleeps for some nanoseconds would
+/// run millions of times in each second.
+static void lengthenSleeps(QString& text) {
+    text.replace(goPattern(QStringLiteral(R"((?<![\w.])time\.Sleep(\((?:[^()\n]++|(?1))*\)))")),
+                 QStringLiteral("time.Sleep(func(d time.Duration) time.Duration { "
+                                "if d < time.Millisecond { return time.Millisecond }; return d }\\1)"));
+}
+
 /// The tester's annotations need a connection that only its own servers have. They are printed instead.
 static void printAnnotations(QString& text) {
     text.replace(goPattern(QStringLiteral(R"(^(func Annotate\w*\([^()]*\) \{))")), QStringLiteral("\\1 return;"));
@@ -88,6 +96,8 @@ QMap<QString, QString> LabOverlay::files() const {
             const QString original = textOf(path);
             QString text = original;
             dropSignals(text);
+            if (folder == package_)
+                lengthenSleeps(text);
             if (folder == u"tester1")
                 printAnnotations(text);
             if (folder == u"labrpc") {

@@ -22,6 +22,8 @@ constexpr auto kOneWait = 2ms;
 constexpr auto kSlowAnswer = 100ms;
 /// How long a server on its own clock has to react for the reaction to count as part of the triggering event.
 constexpr auto kReaction = 2ms;
+/// A server can answer each input in time, and still need many minutes for a short run.
+constexpr auto kLongestKnownRun = 120s;
 
 /// On its virtual clock, Go writes a 16-byte header before everything it sends to stderr.
 std::string withoutHeaders(std::string text) {
@@ -274,7 +276,9 @@ raft::Expected<std::shared_ptr<const raft::LiveProgram>> startProgram(const raft
             return raft::failure({}, std::move(trouble));
     }
     const auto program = std::make_shared<const ProcessProgram>(setup);
-    raft::playKnownRun(program, keepRunning);
+    const auto end = raft::ChildProcess::Clock::now() + kLongestKnownRun;
+    raft::playKnownRun(program,
+                       [&] { return (!keepRunning || keepRunning()) && raft::ChildProcess::Clock::now() < end; });
     raft::learnFromKnownRun(setup->dialect);
 
     return program;

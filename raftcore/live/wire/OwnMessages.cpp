@@ -151,6 +151,11 @@ bool setAppend(Json& fields, const AppendEntries& append, const Dialect& dialect
             !set(entry, inEntry, "command", each.command() ? each.command()->text() : "noop"))
             return false;
         set(entry, inEntry, "index", ++index);
+        // A lab that hides no-op entries from its service has two indexes. Without such entries, they are equal.
+        for (auto field = entry.begin(); field != entry.end(); ++field) {
+            if (field->is_number() && rankOf(field.key(), "index"))
+                *field = index;
+        }
         entries.push_back(std::move(entry));
     }
     if (!set(fields, names, "entries", entries))
