@@ -23,6 +23,8 @@ struct Vocabulary {
     std::int64_t baseShift = 0;
     /// How many entries stand before the first real one after a snapshot.
     std::optional<std::size_t> laterDummies{};
+    /// Its commitIndex is a position in the list that a snapshot has left.
+    bool isCommitRelative = false;
 
     [[nodiscard]] const OwnNames& fieldsOf(MessageKind kind) const;
 };

@@ -327,6 +327,11 @@ private:
         known_.base = match->name;
         known_.baseShift = match->shift;
         known_.laterDummies = static_cast<std::size_t>(*dummies);
+        known_.isCommitRelative =
+            !commitPath_.empty() && std::all_of(samples_.begin(), samples_.end(), [this](const Sample& each) {
+                const std::int64_t dropped = droppedIn(each).value_or(0);
+                return dropped <= 0 || numbersIn(*each.state)[commitPath_] < dropped - 1;
+            });
     }
 
     LiveTraits traits_;

@@ -149,6 +149,8 @@ Expected<void> StateReader::findLog(Found& found, const Json& state) {
     if (base > static_cast<std::int64_t>(kMaximumStartIndex))
         return wrongValue("state/lastIncludedIndex", base,
                           {QT_TRANSLATE_NOOP("text", "allowed: 0 to %1"), {number(kMaximumStartIndex)}});
+    if (const Vocabulary& known = dialect_.vocabulary; known.isCommitRelative && said_.commitIndex && base > 0)
+        *said_.commitIndex += notNegative(base) + dialect_.dummies.value_or(0) - known.laterDummies.value_or(0);
     if (entries && base <= 0)
         dropDeleted(found.whole("lastLogIndex"), *entries);
     if (entries)
