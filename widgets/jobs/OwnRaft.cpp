@@ -95,11 +95,22 @@ private:
             go.readLine(raft::ChildProcess::Clock::now() + std::chrono::milliseconds(50));
         }
         const raft::Text end = go.end();
-        const QString errors = QString::fromStdString(go.takeErrors());
+        const QString errors = withOwnPaths(QString::fromStdString(go.takeErrors()));
         // Go has this flag since 1.18.
         if (errors.contains(u"not defined: -buildvcs") && std::erase(launch.command, "-buildvcs=false") > 0)
             return runGo(launch, keepRunning);
         return go.hasSucceeded() ? Problems() : explained(errors.trimmed().isEmpty() ? sayText(end) : errors);
+    }
+
+    /// Go's errors name the numbered copy of a file that the overlay has changed.
+    [[nodiscard]] QString withOwnPaths(QString errors) const {
+        const QStringList paths = errors.isEmpty() ? QStringList() : overlay_.files().keys();
+        const QString folder = QRegularExpression::escape(QDir(place_->path()).dirName());
+        for (qsizetype i = 0; i < paths.size(); ++i) {
+            const QString copy = QStringLiteral(R"((?m)^\t?\K.*?%1/%2\.go)").arg(folder, QString::number(i));
+            errors.replace(QRegularExpression(copy), paths[i]);
+        }
+        return errors;
     }
 
     [[nodiscard]] bool layOver() const {
