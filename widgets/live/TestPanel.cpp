@@ -6,6 +6,7 @@
 #include "widgets/controls/Setup.h"
 #include "widgets/live/FailureView.h"
 #include "widgets/paint/PicturePainter.h"
+#include "widgets/text/Catalogue.h"
 
 #include <QClipboard>
 #include <QGuiApplication>
