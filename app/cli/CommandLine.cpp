@@ -167,7 +167,8 @@ private:
         const CheckArguments& check = given_.check;
         for (const auto& [option, isGiven] :
              {std::pair("--json", check.asJson), std::pair("--junit", !check.junit.isEmpty()),
-              std::pair("--mapping", !check.mapping.isEmpty()), std::pair("--group", !check.group.isEmpty())}) {
+              std::pair("--mapping", !check.mapping.isEmpty()), std::pair("--group", !check.group.isEmpty()),
+              std::pair("--strict", check.isStrict)}) {
             if (isGiven && !check.isTrace)
                 return refuse(option, "this has no effect without --trace", "check --trace FILE...");
         }

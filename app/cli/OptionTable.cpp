@@ -190,6 +190,8 @@ static std::vector<Option> checkOptions(Given& to) {
         {kCheck, "trace", "",
          "the files are the log of another Raft, one per server or all in one; exit status 1 if a step is wrong",
          chosen(to.check.isTrace, true)},
+        {kCheck, "strict", "", "exit status 3 if a step of the log cannot be told, or nothing could be checked",
+         chosen(to.check.isStrict, true)},
         {kCheck, "mapping", "FILE", "a .raftmap file that says what the lines of the log mean",
          someText(to.check.mapping, "the name of a file")},
         {kCheck, "group", "NAME", "which cluster, if the log has several; otherwise the one with the most lines",

@@ -6,13 +6,14 @@
 #include "raftcore/loading/LogFiles.h"
 #include "raftcore/simulation/actions/Observation.h"
 #include "raftcore/system/Files.h"
-#include "raftcore/trace/LogVerdict.h"
+#include "raftcore/trace/LogChecks.h"
 #include "widgets/jobs/Junit.h"
 #include "widgets/text/FileNames.h"
 
 #include <QJsonArray>
 
 #include <algorithm>
+#include <array>
 
 // Checks logs from the command line; reports use the log's own names.
 
@@ -25,48 +26,105 @@ struct Judged {
     raft::LogVerdict verdict;
 };
 
+/// The worst first.
+enum class LogOutcome : std::uint8_t { wrong, unsure, nothingChecked, noWrongStep };
+
+LogOutcome outcomeOf(const Judged& judged) {
+    if (!judged.verdict.wrong.empty())
+        return LogOutcome::wrong;
+    if (!judged.verdict.unsure.empty())
+        return LogOutcome::unsure;
+    return isNothingChecked(judged.run, judged.verdict) ? LogOutcome::nothingChecked : LogOutcome::noWrongStep;
+}
+
+LogOutcome worstOf(const std::vector<Judged>& all) {
+    LogOutcome worst = LogOutcome::noWrongStep;
+    for (const Judged& judged : all)
+        worst = std::min(worst, outcomeOf(judged));
+    return worst;
+}
+
+QString idOf(LogOutcome outcome) {
+    static constexpr std::array kIds{"wrong", "unsure", "nothingChecked", "noWrongStep"};
+    return QString::fromLatin1(kIds[static_cast<std::size_t>(outcome)]);
+}
+
+std::string headlineOf(const Judged& judged) {
+    const auto counted = [](std::size_t count, const char* noun) {
+        return raft::number(count) + " " + noun + (count == 1 ? "" : "s");
+    };
+    const raft::LogVerdict& verdict = judged.verdict;
+    const std::array<std::string, 4> outcomes{counted(verdict.wrong.size(), "wrong step"),
+                                              counted(verdict.unsure.size(), "step") + " cannot be told",
+                                              "nothing could be checked", "no wrong step"};
+    const bool isTermKnown = verdict.term > 0 || (verdict.said & raft::part::kCurrentTerm) != 0;
+    return outcomes[static_cast<std::size_t>(outcomeOf(judged))] + ": " + counted(judged.run.names.size(), "server") +
+           ", " + counted(verdict.leaders.size(), "leader") + ", term " +
+           (isTermKnown ? raft::number(verdict.term) : "unknown");
+}
+
 QString idOf(const raft::WrongStep& wrong) {
     return QString::fromLatin1(wrong.rule ? ruleText(*wrong.rule).id : propertyText(*wrong.property).id);
 }
 
 /// "out.log:97: "
-std::string placeOf(const Judged& judged, std::size_t step, const std::vector<std::string>& files) {
-    const raft::LogPlace& place = judged.run.places[step];
+std::string placeOf(const raft::LogPlace& place, const std::vector<std::string>& files) {
     return raft::printable(files[place.file]) + ":" + raft::number(std::uint64_t{place.line}) + ": ";
 }
 
 /// "out.log:97: S1 votes …: it voted … at line 27. (request-vote.receiver.2)"
 std::string lineOf(const Judged& judged, const raft::WrongStep& wrong, const std::vector<std::string>& files) {
-    return placeOf(judged, wrong.step, files) + raft::printable(wrong.text.english()) + " (" +
+    return placeOf(judged.run.places[wrong.step], files) + raft::printable(wrong.text.english()) + " (" +
            idOf(wrong).toStdString() + ")";
 }
 
-void printInWords(const std::vector<Judged>& all, const std::vector<std::string>& files) {
+/// All that is said about a run besides its wrong steps.
+std::vector<std::string> reportOn(const Judged& judged, const std::vector<std::string>& files) {
+    const auto& [run, verdict] = judged;
+    const std::string name = (run.title.empty() ? files.front() : run.title) + ": ";
+    std::vector<std::string> lines{name + headlineOf(judged)};
+    for (const raft::UnsureStep& each : verdict.unsure)
+        lines.push_back(placeOf(run.places[each.step], files) + each.text.english());
+    if (verdict.silence)
+        lines.push_back(placeOf(run.places[verdict.silence->step], files) + verdict.silence->text.english());
+    for (const raft::TestVerdict& test : verdict.tests)
+        lines.push_back(name + "the test program says: " + test.text);
+    std::vector<const char*> checked;
+    const auto firstLimit = static_cast<std::ptrdiff_t>(lines.size());
+    for (const raft::LogCheck& check : checksOf(run, verdict)) {
+        if (check.extent == raft::LogCheck::Extent::whole)
+            checked.push_back(check.title);
+        else
+            lines.push_back(name +
+                            (check.extent == raft::LogCheck::Extent::none ? "cannot check " : "partly checked ") +
+                            check.title + ": " + check.limit.english());
+    }
+    if (!checked.empty())
+        lines.insert(lines.begin() + firstLimit, name + "checked " + raft::listOf(checked));
+    return lines;
+}
+
+/// How much of the whole log was understood.
+std::vector<std::string> reportOn(const raft::LogContent& content, const std::vector<std::string>& files) {
+    std::vector<std::string> lines{whatIsUnderstood(content).english()};
+    for (const raft::KindsOfLines::Unread& kind : content.kinds.unread)
+        lines.push_back(placeOf(kind.place, files) + "not understood (" + raft::number(kind.lines) +
+                        " of this kind): " + kind.example);
+    if (!content.kinds.unread.empty())
+        lines.emplace_back("To explain such lines, open the log in the window and choose “Log format…”.");
+    return lines;
+}
+
+void printInWords(const std::vector<Judged>& all, const raft::LogContent& content,
+                  const std::vector<std::string>& files) {
     for (const Judged& judged : all) {
         for (const raft::WrongStep& wrong : judged.verdict.wrong)
             printLine(lineOf(judged, wrong, files), stderr);
-        if (!judged.verdict.wrong.empty())
-            continue;
-        const std::string name = raft::printable(judged.run.title.empty() ? files.front() : judged.run.title);
-        const bool isTermKnown = judged.verdict.term > 0 || (judged.verdict.said & raft::part::kCurrentTerm) != 0;
-        const std::size_t servers = judged.run.names.size();
-        const std::size_t leaders = judged.verdict.leaders.size();
-        std::printf("%s: no wrong step: %zu server%s, %zu leader%s, term %s\n", name.c_str(), servers,
-                    servers == 1 ? "" : "s", leaders, leaders == 1 ? "" : "s",
-                    isTermKnown ? raft::number(judged.verdict.term).c_str() : "unknown");
-        for (const raft::UnsureStep& each : judged.verdict.unsure)
-            printLine(placeOf(judged, each.step, files) + each.text.english());
-        if (const auto& silence = judged.verdict.silence)
-            printLine(placeOf(judged, silence->step, files) + silence->text.english());
-        for (const raft::TestVerdict& test : judged.verdict.tests)
-            printLine(name + ": the test program says: " + test.text);
-        for (std::size_t i = 0; i < raft::kProperties; ++i) {
-            const auto property = static_cast<raft::Property>(i);
-            if (const std::uint8_t missing = raft::missingFor(property, judged.verdict); missing != 0)
-                printLine(name + ": cannot check " + raft::propertyText(property).title + ": print " +
-                          raft::namesOfParts(missing) + " on each line");
-        }
+        for (const std::string& line : reportOn(judged, files))
+            printLine(line);
     }
+    for (const std::string& line : reportOn(content, files))
+        printLine(line);
 }
 
 QJsonObject stepAsJson(const raft::LogPlace& place, const raft::Text& text, const std::vector<std::string>& files) {
@@ -75,8 +133,61 @@ QJsonObject stepAsJson(const raft::LogPlace& place, const raft::Text& text, cons
             {QStringLiteral("text"), QString::fromStdString(text.english())}};
 }
 
-QJsonObject asJson(const std::vector<Judged>& all, const std::vector<std::string>& files,
-                   const std::vector<std::string>& groups) {
+QJsonArray remarksAsJson(const std::vector<Judged>& all, const raft::LogContent& content,
+                         const std::vector<std::string>& files) {
+    QJsonArray remarks;
+    const auto add = [&remarks](const char* kind, QJsonObject remark) {
+        remark[QStringLiteral("kind")] = QString::fromLatin1(kind);
+        remarks.append(remark);
+    };
+    if (const auto damaged = whatIsDamaged(content, files))
+        add("damaged", stepAsJson(content.damaged.front(), *damaged, files));
+    for (const raft::Text& remark : content.remarks)
+        add("reading", {{QStringLiteral("text"), QString::fromStdString(remark.english())}});
+    for (const auto& [run, verdict] : all) {
+        if (verdict.silence)
+            add("campaigns", stepAsJson(run.places[verdict.silence->step], verdict.silence->text, files));
+        for (const raft::TestVerdict& test : verdict.tests)
+            add("test", stepAsJson(run.places[test.step], {"%1", {test.text}}, files));
+    }
+    return remarks;
+}
+
+QJsonObject checksAsJson(const Judged& judged) {
+    QJsonArray checked;
+    QJsonObject partly;
+    QJsonObject unchecked;
+    for (const raft::LogCheck& check : checksOf(judged.run, judged.verdict)) {
+        const QString id = QString::fromLatin1(check.id);
+        if (check.extent == raft::LogCheck::Extent::whole)
+            checked.append(id);
+        else
+            (check.extent == raft::LogCheck::Extent::none ? unchecked : partly)[id] =
+                QString::fromStdString(check.limit.english());
+    }
+    return {{QStringLiteral("title"), QString::fromStdString(judged.run.title)},
+            {QStringLiteral("verdict"), idOf(outcomeOf(judged))},
+            {QStringLiteral("checked"), checked},
+            {QStringLiteral("partly"), partly},
+            {QStringLiteral("unchecked"), unchecked}};
+}
+
+QJsonObject readingAsJson(const raft::LogContent& content, const std::vector<std::string>& files) {
+    QJsonArray unread;
+    for (const raft::KindsOfLines::Unread& kind : content.kinds.unread) {
+        QJsonObject example = stepAsJson(kind.place, {"%1", {kind.example}}, files);
+        example[QStringLiteral("lines")] = static_cast<qint64>(kind.lines);
+        unread.append(example);
+    }
+    return {{QStringLiteral("lines"), static_cast<qint64>(content.lines)},
+            {QStringLiteral("linesUnderstood"), static_cast<qint64>(content.understood)},
+            {QStringLiteral("kinds"), static_cast<qint64>(content.kinds.all)},
+            {QStringLiteral("kindsUnderstood"), static_cast<qint64>(content.kinds.understood)},
+            {QStringLiteral("notUnderstood"), unread}};
+}
+
+QJsonObject asJson(const std::vector<Judged>& all, const raft::LogContent& content,
+                   const std::vector<std::string>& files) {
     QJsonArray leaders;
     QJsonArray wrong;
     QJsonArray unsure;
@@ -102,8 +213,11 @@ QJsonObject asJson(const std::vector<Judged>& all, const std::vector<std::string
         }
     }
     QJsonArray names;
-    for (const std::string& group : groups)
+    for (const std::string& group : content.groups)
         names.append(QString::fromStdString(group));
+    QJsonArray checks;
+    for (const Judged& judged : all)
+        checks.append(checksAsJson(judged));
     const Judged& last = all.back();
     const raft::ServerId leader = last.verdict.leader;
     return {{QStringLiteral("servers"), static_cast<qint64>(servers)},
@@ -116,22 +230,36 @@ QJsonObject asJson(const std::vector<Judged>& all, const std::vector<std::string
             {QStringLiteral("runs"), static_cast<qint64>(all.size())},
             {QStringLiteral("groups"), names},
             {QStringLiteral("wrong"), wrong},
-            {QStringLiteral("unsure"), unsure}};
+            {QStringLiteral("unsure"), unsure},
+            {QStringLiteral("verdict"), idOf(worstOf(all))},
+            {QStringLiteral("checks"), checks},
+            {QStringLiteral("reading"), readingAsJson(content, files)},
+            {QStringLiteral("remarks"), remarksAsJson(all, content, files)}};
 }
 
 /// A JUnit report with one test case per run, for continuous integration.
-QByteArray asJunit(const std::vector<Judged>& all, const std::vector<std::string>& files) {
+QByteArray asJunit(const std::vector<Judged>& all, const raft::LogContent& content,
+                   const std::vector<std::string>& files) {
     std::vector<JunitCase> cases;
+    QString remarks;
+    const auto remark = [&remarks](const std::vector<std::string>& lines) {
+        for (const std::string& line : lines)
+            remarks += QString::fromStdString(raft::printable(line)) + QLatin1Char('\n');
+    };
+    remark(reportOn(content, files));
     for (const Judged& judged : all) {
+        remark(reportOn(judged, files));
         JunitCase& test = cases.emplace_back();
         test.name = judged.run.title.empty() ? QStringLiteral("run %1").arg(cases.size())
                                              : QString::fromStdString(judged.run.title);
         if (!judged.verdict.wrong.empty())
             test.failure = idOf(judged.verdict.wrong.front());
+        else if (outcomeOf(judged) != LogOutcome::noWrongStep)
+            test.skipped = QString::fromStdString(headlineOf(judged));
         for (const raft::WrongStep& wrong : judged.verdict.wrong)
             test.text += QString::fromStdString(lineOf(judged, wrong, files)) + QLatin1Char('\n');
     }
-    return junitReport(QString::fromStdString(raft::printable(files.front())), cases);
+    return junitReport(QString::fromStdString(raft::printable(files.front())), cases, remarks);
 }
 
 } // namespace
@@ -149,6 +277,7 @@ int checkTrace(const CheckArguments& arguments) {
     }
     how->group = arguments.group.toStdString();
     how->keepsText = false;
+    how->countsKinds = true;
     std::vector<std::string> names;
     for (const raft::LogFile& log : *logs)
         names.push_back(log.name);
@@ -163,15 +292,16 @@ int checkTrace(const CheckArguments& arguments) {
     for (const raft::LogRun& run : runs->runs)
         all.push_back({run, judge(run, names)});
     if (arguments.asJson)
-        printJson(asJson(all, names, runs->groups));
+        printJson(asJson(all, *runs, names));
     else
-        printInWords(all, names);
+        printInWords(all, *runs, names);
     if (!arguments.junit.isEmpty()) {
-        const auto saved = raft::saveFile(systemName(arguments.junit), asJunit(all, names).toStdString());
+        const auto saved = raft::saveFile(systemName(arguments.junit), asJunit(all, *runs, names).toStdString());
         if (!saved)
             return failWith(saved.error().message());
     }
-    return std::any_of(all.begin(), all.end(), [](const Judged& each) { return !each.verdict.wrong.empty(); }) ? 1 : 0;
+    const LogOutcome worst = worstOf(all);
+    return worst == LogOutcome::wrong ? 1 : arguments.isStrict && worst != LogOutcome::noWrongStep ? 3 : 0;
 }
 
 } // namespace raftarium

@@ -18,10 +18,13 @@ struct CheckArguments {
     QString mapping{};
     /// The cluster to check if the log covers several; empty for the one with the most lines.
     QString group{};
+    /// A run fails, too, if a step of it cannot be told or nothing could be checked.
+    bool isStrict = false;
 };
 
 /// Looks for steps in a log that no correct Raft could take. Wrong steps go to stderr, one per line: "out.log:97: …".
-/// Returns the exit status: 0 if there is none, 1 if there is, 2 if the log cannot be read.
+/// Returns the exit status: 0 if there is none, 1 if there is, 2 if the log cannot be read, 3 for what only `isStrict`
+/// refuses.
 int checkTrace(const CheckArguments& arguments);
 
 } // namespace raftarium

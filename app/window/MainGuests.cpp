@@ -22,13 +22,15 @@ void MainWindow::makeLinesPanel() {
     panel_.lines->setEnabled(false);
     connect(&lines_->list(), &EventsView::eventWanted, this, &MainWindow::goTo);
     connect(lines_, &LinesPanel::nextWanted, this, [this] { toWrongStep(false); });
+    connect(lines_, &LinesPanel::verdictWanted, this, [this] { safe_->trigger(); });
     connect(lines_, &LinesPanel::goOnWanted, this, [this] {
         if (session_.act(raft::action::TakeOver()))
             player_.play();
     });
     connect(&document_, &Document::stateChanged, lines_, [this] {
-        lines_->setSummary(document_.description());
-        safety_->setSummary(document_.description());
+        const auto summary = raft::LogSummary::of(document_.description().toStdString());
+        lines_->setSummary(summary);
+        safety_->setSummary(summary);
     });
     connect(&session_, &Session::runReplaced, this, &MainWindow::showLines);
 }

@@ -7,6 +7,9 @@
 #include "raftcore/logs/formats/EventLines.h"
 #include "raftcore/logs/formats/TesterPage.h"
 #include "raftcore/logs/lines/LineReader.h"
+#include "raftcore/logs/lines/LineShape.h"
+#include "raftcore/logs/text/LineTemplates.h"
+#include "raftcore/trace/LineText.h"
 
 #include <algorithm>
 #include <utility>
@@ -88,9 +91,51 @@ tl::expected<LogContent, std::vector<Error>> eventsIn(const std::string& text, c
     return content;
 }
 
+void countLines(const std::vector<LogFile>& files, const LogBook& book, LogContent& content) {
+    for (std::size_t file = 0; file < files.size(); ++file) {
+        forEachLine(files[file].text, [&](std::size_t line, std::string_view text) {
+            if (hasWords(text)) {
+                ++content.lines;
+                content.understood += book.isUnderstood({file, line}) ? 1 : 0;
+            }
+            return true;
+        });
+    }
+}
+
+KindsOfLines kindsIn(const std::vector<LogFile>& files, const LogBook& book) {
+    constexpr std::size_t kMostUnread = 3;
+    constexpr std::size_t kLongestExample = 80;
+    KindsOfLines kinds;
+    for (const LogFile& file : files)
+        kinds.isCut = kinds.isCut || explainedPartOf(file.text, files.size()).size() < file.text.size();
+    for (const LineTemplate& each : templatesIn(files, [&book](const LogPlace& at) { return book.isUnderstood(at); })) {
+        ++kinds.all;
+        kinds.understood += each.isUnderstood ? 1 : 0;
+        if (each.isUnderstood || kinds.unread.size() == kMostUnread)
+            continue;
+        std::string example = withoutColours(each.example);
+        std::replace(example.begin(), example.end(), '\t', ' ');
+        kinds.unread.push_back(
+            {each.lines, each.place, shortened(printable(trimmed(messageIn(example))), kLongestExample)});
+    }
+    return kinds;
+}
+
 constexpr const char* kSaysNothing = QT_TRANSLATE_NOOP("text", "no line gives the state of a server");
 
 } // namespace
+
+Text whatIsUnderstood(const LogContent& content) {
+    Text text{QT_TRANSLATE_NOOP("text", "%1 of %2 lines were understood."),
+              {number(content.understood), number(content.lines)}};
+    if (const KindsOfLines& kinds = content.kinds; kinds.all != 0)
+        text.next.push_back({kinds.isCut
+                                 ? QT_TRANSLATE_NOOP("text", "Kinds of lines, in the first part of the log: %1 of %2.")
+                                 : QT_TRANSLATE_NOOP("text", "Kinds of lines: %1 of %2."),
+                             {number(kinds.understood), number(kinds.all)}});
+    return text;
+}
 
 std::optional<Text> whatIsDamaged(const LogContent& content, const std::vector<std::string>& files) {
     if (content.damaged.empty())
@@ -150,13 +195,13 @@ static std::vector<Text> decode(std::vector<LogFile>& files, const LogReading& h
 /// Adds the runs of the wanted group; an error if the book has none.
 static tl::expected<LogContent, std::vector<Error>> withRuns(LogContent content, LogBook&& book,
                                                              const LogReading& how) {
-    content.understood = book.lines.size() + book.repeated - book.silent;
+    const bool hasLines = !book.lines.empty();
     content.damaged = std::move(book.damaged);
     content.groups = groupsIn(book);
     const std::string group = how.group.empty() && !content.groups.empty() ? content.groups.front() : how.group;
     std::erase(content.groups, "");
     content.runs = runsIn(std::move(book), group);
-    if (content.runs.empty() && !how.group.empty() && content.understood > 0)
+    if (content.runs.empty() && !how.group.empty() && hasLines)
         return tl::unexpected(std::vector<Error>{
             {{},
              {QT_TRANSLATE_NOOP("text", "there is no group %1"), {how.group}},
@@ -166,7 +211,11 @@ static tl::expected<LogContent, std::vector<Error>> withRuns(LogContent content,
         return tl::unexpected(std::vector<Error>{
             {{},
              kSaysNothing,
-             QT_TRANSLATE_NOOP("text", "allowed: lines with {\"server\": 1, \"currentTerm\": 3, …}")}});
+             QT_TRANSLATE_NOOP("text", "allowed: lines with {\"server\": 1, \"currentTerm\": 3, …}, or text that you "
+                                       "explain with “Log format…” in the window")}});
+    if (content.groups.size() > 1 && how.group.empty())
+        content.remarks.push_back({QT_TRANSLATE_NOOP("text", "Of %1 groups, only the largest was checked: %2."),
+                                   {number(content.groups.size()), group}});
     return content;
 }
 
@@ -189,19 +238,23 @@ tl::expected<LogContent, std::vector<Error>> readLog(std::vector<LogFile> files,
     LogBook book;
     book.keepsText = how.keepsText;
     bool isStopped = false;
+    std::size_t done = 0;
     const auto mayContinue = [&](std::size_t line) {
-        isStopped = line % kLinesPerProgressCheck == 0 && how.keepReading && !how.keepReading(content.lines + line);
+        isStopped = line % kLinesPerProgressCheck == 0 && how.keepReading && !how.keepReading(done + line);
         return !isStopped;
     };
     for (std::size_t i = 0; i < files.size() && !isStopped; ++i)
-        content.lines += read(*reader, files[i].name, i, files[i].text, book, mayContinue);
+        done += read(*reader, files[i].name, i, files[i].text, book, mayContinue);
     reader->finish(book);
     reader.reset();
-    files.clear();
     if (isStopped)
-        return tl::unexpected(std::vector<Error>{whatWasStopped(content.lines)});
+        return tl::unexpected(std::vector<Error>{whatWasStopped(done)});
     if (!book.findings.problems.empty())
         return tl::unexpected(std::move(book.findings.problems));
+    countLines(files, book, content);
+    if (how.countsKinds)
+        content.kinds = kindsIn(files, book);
+    files.clear();
     return withRuns(std::move(content), std::move(book), how);
 }
 

@@ -29,6 +29,25 @@ struct LogReading {
     bool keepsText = true;
     /// True if the mapping's file was taken for GBK.
     bool isMappingEncodingGuessed = false;
+    /// True to fill `LogContent::kinds`, which takes another pass.
+    bool countsKinds = false;
+};
+
+/// Lines that have the same words but different values are of one kind.
+struct KindsOfLines {
+    /// A kind that was not understood, with its first line.
+    struct Unread {
+        std::size_t lines = 0;
+        LogPlace place{};
+        std::string example{};
+    };
+    /// 0 if they were not counted, or the format has no lines of text.
+    std::size_t all = 0;
+    std::size_t understood = 0;
+    /// The most frequent ones first; a few at most.
+    std::vector<Unread> unread{};
+    /// Only the beginning of a large log was counted.
+    bool isCut = false;
 };
 
 struct LogContent {
@@ -38,12 +57,13 @@ struct LogContent {
     std::vector<std::string> groups{};
     /// How it was read: the `id` of a form, or "mapping".
     std::string form{};
-    /// The number of lines, and how many of them were understood.
+    /// The number of lines with letters or digits, and how many of them were understood.
     std::size_t lines = 0;
     std::size_t understood = 0;
+    KindsOfLines kinds{};
     /// The lines that begin like states but were skipped because they are truncated or garbled.
     std::vector<LogPlace> damaged{};
-    /// Which of its files were left out, and why.
+    /// What was guessed or left out, and why.
     std::vector<Text> remarks{};
 };
 
@@ -58,6 +78,9 @@ bool isTraceText(std::string_view text);
 /// skipped. Errors name the line: any field that is present must be valid. Move large files in: their memory is freed
 /// before the runs are built.
 tl::expected<LogContent, std::vector<Error>> readLog(std::vector<LogFile> files, const LogReading& how = {});
+
+/// Says how many lines, and kinds of lines, were understood.
+Text whatIsUnderstood(const LogContent& content);
 
 /// Reports how many lines were skipped as damaged, and the first one; nothing if there were none. `files` are the names
 /// of the log's files.

@@ -3,10 +3,12 @@
 
 #include "raftcore/files/JsonParts.h"
 #include "raftcore/history/scenario/Recording.h"
-#include "raftcore/trace/LogVerdict.h"
+#include "raftcore/trace/LogChecks.h"
+#include "raftcore/trace/LogSummary.h"
 #include "raftcore/trace/Trace.h"
 
 #include <algorithm>
+#include <array>
 #include <optional>
 #include <utility>
 
@@ -31,7 +33,8 @@ struct ShownRun {
     [[nodiscard]] const std::string& title() const { return log().title.empty() ? files.front() : log().title; }
 };
 
-tl::expected<ShownRun, std::vector<Error>> shownIn(std::vector<LogFile> files, const LogReading& how) {
+tl::expected<ShownRun, std::vector<Error>> shownIn(std::vector<LogFile> files, LogReading how) {
+    how.countsKinds = true;
     ShownRun shown;
     for (const LogFile& file : files)
         shown.files.push_back(file.name.substr(file.name.find_last_of('/') + 1));
@@ -47,10 +50,14 @@ tl::expected<ShownRun, std::vector<Error>> shownIn(std::vector<LogFile> files, c
     // Only the run that is shown is computed.
     const std::size_t runs = shown.content.runs.size();
     for (std::size_t i = 0; i < runs && shown.verdict.wrong.empty() && !isStopped; ++i) {
-        shown.run = i;
-        shown.verdict = judge(shown.log(), shown.files, i + 1 == runs ? &shown.timeline : nullptr, mayContinue);
-        const LogVerdict& found = shown.verdict;
+        std::optional<Timeline> last;
+        LogVerdict found = judge(shown.content.runs[i], shown.files, i + 1 == runs ? &last : nullptr, mayContinue);
         shown.hasActivity |= found.elections + found.leaders.size() + found.wrong.size() + found.unsure.size() > 0;
+        if (found.wrong.empty() && !shown.verdict.unsure.empty())
+            continue;
+        shown.run = i;
+        shown.verdict = std::move(found);
+        shown.timeline = std::move(last);
     }
     if (!shown.timeline && !isStopped)
         follow(shown.timeline.emplace(shown.log().trace.cluster), shown.log().trace, mayContinue);
@@ -59,33 +66,78 @@ tl::expected<ShownRun, std::vector<Error>> shownIn(std::vector<LogFile> files, c
     return shown;
 }
 
-/// The properties that cannot be checked because the log's lines say too little.
-std::optional<Text> whatIsMissing(const LogVerdict& verdict) {
-    std::string properties;
-    std::uint8_t missing = 0;
-    for (std::size_t i = 0; i < kProperties; ++i) {
-        const auto property = static_cast<Property>(i);
-        const std::uint8_t parts = missingFor(property, verdict);
-        if (parts == 0)
-            continue;
-        properties += (properties.empty() ? "" : ", ") + asWords(propertyText(property).title);
-        missing |= parts;
+/// A sentence for the checks that share their extent and their limit.
+std::vector<Text> whatIsChecked(const ShownRun& shown, const Text::Wording& say) {
+    static constexpr std::array kSentences{QT_TRANSLATE_NOOP("text", "Not checked: %1 (%2)."),
+                                           QT_TRANSLATE_NOOP("text", "Checked in part: %1 (%2)."),
+                                           QT_TRANSLATE_NOOP("text", "Checked: %1.")};
+    std::vector<LogCheck> checks = checksOf(shown.log(), shown.verdict);
+    std::stable_sort(checks.begin(), checks.end(),
+                     [](const auto& one, const auto& other) { return one.extent > other.extent; });
+    std::vector<Text> sentences;
+    for (const LogCheck& check : checks) {
+        Text own{kSentences[static_cast<std::size_t>(check.extent)], {asWords(check.title), check.limit.in(say)}};
+        const auto alike = std::find_if(sentences.begin(), sentences.end(), [&own](const Text& each) {
+            return each.source == own.source && each.arguments.back() == own.arguments.back();
+        });
+        if (alike == sentences.end())
+            sentences.push_back(std::move(own));
+        else
+            alike->arguments.front() += asWords(QT_TRANSLATE_NOOP("text", ", ")) + own.arguments.front();
     }
-    if (missing == 0)
-        return std::nullopt;
-    return Text{QT_TRANSLATE_NOOP("text", "Cannot be checked: %1. To check them, print %2 on each line."),
-                {properties, namesOfParts(missing)}};
+    return sentences;
 }
 
-std::string summaryOf(const ShownRun& shown, const Text::Wording& say) {
-    Text summary{QT_TRANSLATE_NOOP("text", "%1 of %2 lines were understood."),
-                 {number(shown.content.understood), number(shown.content.lines)}};
-    if (auto damaged = whatIsDamaged(shown.content, shown.files))
-        summary.next.push_back(std::move(*damaged));
-    if (auto missing = whatIsMissing(shown.verdict); missing && shown.content.form != "history")
-        summary.next.push_back(std::move(*missing));
-    summary.next.insert(summary.next.end(), shown.content.remarks.begin(), shown.content.remarks.end());
-    return summary.in(say);
+Text atLine(const ShownRun& shown, std::size_t step, const std::string& words) {
+    return {QT_TRANSLATE_NOOP("text", "Line %1: %2"), {lineText(shown.log().places[step], shown.files), words}};
+}
+
+LogSummary summaryOf(const ShownRun& shown, const Text::Wording& say) {
+    constexpr std::size_t kMostUnsure = 3;
+    const LogContent& content = shown.content;
+    const LogVerdict& verdict = shown.verdict;
+    std::vector<Text> lines{whatIsUnderstood(content)};
+    std::vector<Text>& remarks = lines.front().next;
+    if (content.runs.size() > 1)
+        remarks.push_back(
+            {QT_TRANSLATE_NOOP("text", "This is run %1 of %2."), {number(shown.run + 1), number(content.runs.size())}});
+    if (auto damaged = whatIsDamaged(content, shown.files))
+        remarks.push_back(std::move(*damaged));
+    remarks.insert(remarks.end(), content.remarks.begin(), content.remarks.end());
+    for (Text& each : whatIsChecked(shown, say))
+        lines.push_back(std::move(each));
+    for (std::size_t i = 0; i < std::min(verdict.unsure.size(), kMostUnsure); ++i)
+        lines.push_back(atLine(shown, verdict.unsure[i].step, verdict.unsure[i].text.in(say)));
+    if (!content.kinds.unread.empty())
+        lines.emplace_back(
+            QT_TRANSLATE_NOOP("text", "Most often not understood; explain such lines with “Log format…”:"));
+    for (const KindsOfLines::Unread& kind : content.kinds.unread)
+        lines.push_back({QT_TRANSLATE_NOOP("text", "%1 × like line %2: %3"),
+                         {number(kind.lines), lineText(kind.place, shown.files), kind.example}});
+    LogSummary summary;
+    if (isNothingChecked(shown.log(), verdict))
+        summary.headline = say(QT_TRANSLATE_NOOP("text", "Nothing could be checked"));
+    else if (verdict.wrong.empty() && !verdict.unsure.empty())
+        summary.headline = say(QT_TRANSLATE_NOOP("text", "It cannot be told whether a step is wrong"));
+    for (const Text& line : lines)
+        summary.lines.push_back(line.in(say));
+    return summary;
+}
+
+/// The summaries of two logs as one, each under the name of its file.
+LogSummary summaryOf(const ShownRun& one, const ShownRun& other, const Text::Wording& say) {
+    LogSummary both;
+    for (const ShownRun* shown : {&one, &other}) {
+        LogSummary own = summaryOf(*shown, say);
+        const auto named = [&](const std::string& words) {
+            return Text{QT_TRANSLATE_NOOP("text", "%1: %2"), {printable(shown->files.front()), words}}.in(say);
+        };
+        if (!own.headline.empty())
+            both.headline += (both.headline.empty() ? "" : " · ") + named(own.headline);
+        own.lines.front() = named(own.lines.front());
+        both.lines.insert(both.lines.end(), own.lines.begin(), own.lines.end());
+    }
+    return both;
 }
 
 /// Adds a caption to the shown branch at each step that needs attention. Returns the number of events up to the first
@@ -118,8 +170,7 @@ std::optional<EventIndex> addCaptions(Timeline& timeline, const ShownRun& shown,
     for (Remark& each : remarks) {
         if (std::exchange(last, each.step) == each.step)
             continue;
-        const std::string line = lineText(shown.log().places[each.step], shown.files);
-        const Text caption{QT_TRANSLATE_NOOP("text", "Line %1: %2"), {line, each.text.in(say)}};
+        const Text caption = atLine(shown, each.step, each.text.in(say));
         timeline.editor().setBookmark({.branch = timeline.branch(),
                                        .events = each.step + 1,
                                        .caption = caption.in(say),
@@ -146,7 +197,7 @@ tl::expected<ComputedLog, std::vector<Error>> computeLog(std::vector<LogFile> fi
     const std::optional<EventIndex> first = addCaptions(*shown->timeline, *shown, say);
     Scenario recording = recordingAt(*shown->timeline, first);
     recording.title = shown->title();
-    recording.description = summaryOf(*shown, say);
+    recording.description = summaryOf(*shown, say).description();
     return ComputedLog{std::move(recording), std::move(*shown->timeline),
                        shown->content.form == "words" && !shown->hasActivity};
 }
@@ -172,7 +223,7 @@ tl::expected<ComputedLog, std::vector<Error>> runsOfLogs(WholeLog one, WholeLog 
     const std::optional<EventIndex> otherPlace = addCaptions(timeline, *second, say);
     Scenario recording = recordingAt(timeline, place ? place : otherPlace);
     recording.title = first->title() + ", " + second->title();
-    recording.description = summaryOf(*first, say) + " " + summaryOf(*second, say);
+    recording.description = summaryOf(*first, *second, say).description();
     return ComputedLog{std::move(recording), std::move(timeline)};
 }
 

@@ -19,10 +19,10 @@ struct ComputedLog {
     bool saysLittle = false;
 };
 
-/// The most relevant run of a log, as a recording: the first with a wrong step, else the last. Its servers are guests,
-/// each wrong step has a caption, and it opens at the first. If no step is wrong, a caption explains why there was no
-/// leader for a long time, or quotes the test program. `say` puts the captions into words. Errors are those of
-/// `readLog`.
+/// The most relevant run of a log, as a recording: the first with a wrong step, else the first with one that cannot be
+/// told, else the last. Its servers are guests, each wrong step has a caption, and it opens at the first. If no step is
+/// wrong, a caption explains why there was no leader for a long time, or quotes the test program. `say` puts the
+/// captions into words. Errors are those of `readLog`.
 tl::expected<ComputedLog, std::vector<Error>> computeLog(std::vector<LogFile> files, const Text::Wording& say,
                                                          const LogReading& how = {});
 

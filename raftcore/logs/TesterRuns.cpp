@@ -361,6 +361,8 @@ tl::expected<LogContent, std::vector<Error>> readWithTesterPages(std::vector<Log
     if (content && !positions.empty()) {
         for (LogPlace& place : content->damaged)
             place.file = positions[place.file];
+        for (KindsOfLines::Unread& kind : content->kinds.unread)
+            kind.place.file = positions[kind.place.file];
         for (LogRun& run : content->runs) {
             for (LogPlace& place : run.places)
                 place.file = positions[place.file];

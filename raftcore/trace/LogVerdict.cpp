@@ -7,7 +7,6 @@
 #include "raftcore/trace/TesterLines.h"
 
 #include <algorithm>
-#include <array>
 #include <map>
 #include <set>
 #include <tuple>
@@ -68,6 +67,7 @@ public:
                 verdict_.wrong.push_back(each);
         }
         verdict_.leavesOut = run_.leavesOut;
+        verdict_.hasClients = hasClients_;
         if (timeline)
             hearClients(timeline->history());
         findLostAppend();
@@ -83,6 +83,8 @@ public:
         verdict_.elections = elections_.size() + termless_.size();
         verdict_.silence = findSilence();
         for (ServerId id = 1; id < servers_.size(); ++id) {
+            verdict_.serversWithState += campaigners_[id].spoke ? 1 : 0;
+            verdict_.serversWithEntries += servers_[id].listsEntries ? 1 : 0;
             const bool leads = servers_[id].role == Role::leader;
             if (leads && (verdict_.leader == 0 || isLater(servers_[id], servers_[verdict_.leader])))
                 verdict_.leader = id;
@@ -323,6 +325,9 @@ private:
                    {names_[id_], number(lost), lineOf(server.logStep)}},
                   server.logStep);
         server.isLogSaid = true;
+        server.listsEntries = server.listsEntries ||
+                              (run_.leavesOut ? !isEndAlone(step_) && server.log.size() > 0
+                                              : !isEndAlone(step_) || observe(step_).what->log->entries.size() > 1);
         server.logStep = step_;
         server.logTerm = server.term.value_or(0);
         compareWithLeader(server);
@@ -374,11 +379,13 @@ private:
                       known->second.step);
             return;
         }
+        verdict_.hasVotes = verdict_.hasVotes || (candidate != id_ && known != server.votes.end());
         if (known == server.votes.end()) {
             // If the candidate doesn't campaign in this term, the vote is from an earlier one.
             if (candidate != id_ && campaigners_[candidate].spoke && campaigns_.count({candidate, term}) == 0)
                 return;
             server.votes[term] = {candidate, step_};
+            verdict_.hasVotes = verdict_.hasVotes || candidate != id_;
             if (isSameLog && (observe(step_).what->follows & part::kVotedFor) == 0)
                 compareLogs(server, candidate);
         } else if (known->second.candidate != candidate) {
@@ -496,6 +503,9 @@ private:
     }
 
     void hearClients(const BranchHistory& history) {
+        const auto appends = [](const ClientCall& call) { return call.kind == ClientCall::Kind::append; };
+        verdict_.hasUncheckedAnswers =
+            history.safety().isUnknown() || std::any_of(run_.calls.begin(), run_.calls.end(), appends);
         for (const Violation& violation : history.safety().firstViolations(history.known())) {
             if (violation.property != Property::linearizability || violation.event >= run_.places.size())
                 continue;
@@ -625,52 +635,6 @@ LogVerdict judge(const LogRun& run, const std::vector<std::string>& files, std::
     if (timeline)
         *timeline = std::move(all);
     return verdict;
-}
-
-/// The parts of a state that must be reported before a property can be judged: bits of `part`.
-static std::uint8_t partsFor(Property property, std::uint8_t said) {
-    constexpr std::uint8_t kLeaders = part::kRole | part::kCurrentTerm;
-    switch (property) {
-    case Property::electionSafety:
-        return kLeaders;
-    case Property::leaderAppendOnly:
-        return kLeaders | part::kLog;
-    case Property::logMatching:
-        return part::kLog;
-    case Property::leaderCompleteness:
-        return kLeaders | part::kLog | part::kCommitIndex;
-    case Property::stateMachineSafety:
-        return part::kLog | ((said & part::kLastApplied) != 0 ? part::kLastApplied : part::kCommitIndex);
-    case Property::linearizability:
-        break;
-    }
-    return part::kAll;
-}
-
-std::uint8_t missingFor(Property property, const LogVerdict& verdict) {
-    // The leader of a term can be inferred from messages.
-    const bool hasLeader = property == Property::electionSafety &&
-                           std::any_of(verdict.leaders.begin(), verdict.leaders.end(),
-                                       [](const auto& each) { return each.second != kUnknownTerm; });
-    return hasLeader || property == Property::linearizability
-               ? std::uint8_t{0}
-               : static_cast<std::uint8_t>(partsFor(property, verdict.said) &
-                                           ~(verdict.leavesOut ? verdict.said & ~part::kLog : verdict.said));
-}
-
-std::string namesOfParts(std::uint8_t parts) {
-    static constexpr std::array<std::pair<std::uint8_t, const char*>, 6> kNames{{{part::kRole, "role"},
-                                                                                 {part::kCurrentTerm, "currentTerm"},
-                                                                                 {part::kVotedFor, "votedFor"},
-                                                                                 {part::kLog, "log"},
-                                                                                 {part::kCommitIndex, "commitIndex"},
-                                                                                 {part::kLastApplied, "lastApplied"}}};
-    std::string names;
-    for (const auto& [bit, name] : kNames) {
-        if ((parts & bit) != 0)
-            names += (names.empty() ? "" : ", ") + std::string(name);
-    }
-    return names;
 }
 
 } // namespace raft

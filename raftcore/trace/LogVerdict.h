@@ -74,6 +74,14 @@ struct LogVerdict {
     std::uint8_t said = 0;
     /// Lines report the end of a log only occasionally, so what happened in between is unchecked.
     bool leavesOut = false;
+    /// Of how many servers anything is known, and how many of them list their entries.
+    std::size_t serversWithState = 0;
+    std::size_t serversWithEntries = 0;
+    /// A vote for another server is known with its term.
+    bool hasVotes = false;
+    /// There are requests of clients; and it was given up, or not tried, to find an order for some answers.
+    bool hasClients = false;
+    bool hasUncheckedAnswers = false;
 };
 
 /// Judges a run. `files` are the names of the files that it was read from; with several, places name them. The run is
@@ -86,8 +94,5 @@ LogVerdict judge(const LogRun& run, const std::vector<std::string>& files = {},
 /// The parts of a state that every line would have to report before a property can be checked: bits of `part`; 0 if it
 /// can be checked.
 std::uint8_t missingFor(Property property, const LogVerdict& verdict);
-
-/// The names that logs use for parts of a state, as a list.
-std::string namesOfParts(std::uint8_t parts);
 
 } // namespace raft

@@ -35,6 +35,8 @@ struct SaidServer {
     SaidLog log;
     /// The log is the one that the server last reported, not inferred from messages or taken from a late line.
     bool isLogSaid = false;
+    /// Some report had more than the end of the log.
+    bool listsEntries = false;
     /// The step and the term of that report.
     std::size_t logStep = 0;
     Term logTerm = 0;

@@ -105,6 +105,7 @@ constexpr std::pair<const char*, const char*> kWords[]{
     {"server", QT_TRANSLATE_NOOP("text", "Server")},
     {"logs", QT_TRANSLATE_NOOP("text", "Logs")},
     {"lines", QT_TRANSLATE_NOOP("text", "Your log")},
+    {"whatWasChecked", QT_TRANSLATE_NOOP("text", "What was checked?")},
     {"meaning", QT_TRANSLATE_NOOP("text", "Log format…")},
     {"explained", QT_TRANSLATE_NOOP("text", "Read with the log format that you defined.")},
     {"mappingAlone", QT_TRANSLATE_NOOP("text", "Open this file together with the log whose lines it explains.")},

@@ -3,6 +3,7 @@
 
 #include "raftcore/explain/Explain.h"
 #include "raftcore/trace/LineText.h"
+#include "raftcore/trace/LogSummary.h"
 #include "raftcore/trace/Trace.h"
 #include "widgets/scene/panels/RulePage.h"
 #include "widgets/scene/words/PanelContent.h"
@@ -68,7 +69,11 @@ Json safetyJson(const raft::Timeline& timeline, const std::string& summary, cons
     for (const raft::Bookmark* step : safety.wrongSteps)
         add({step->caption, Finding::broken, "", step->events - 1});
     if (safety.isLog) {
-        add({"", Finding::unknown, summary});
+        const auto [headline, lines] = raft::LogSummary::of(summary);
+        if (!headline.empty())
+            add({headline, Finding::unknown, ""});
+        for (const std::string& line : lines)
+            add({"", Finding::unknown, line});
         return json;
     }
     for (const PropertyContent& property : propertyContents(safety, words))
@@ -132,7 +137,11 @@ Json linesJson(const raft::Timeline& timeline, const std::string& summary) {
     }
     const bool hasNext = std::any_of(captions.begin(), captions.end(),
                                      [events](const auto* caption) { return caption->events > events; });
-    return {{"summary", summary}, {"next", hasNext}, {"lines", std::move(lines)}};
+    const auto said = raft::LogSummary::of(summary);
+    return {{"headline", said.headline},
+            {"summary", said.lines.empty() ? "" : said.lines.front()},
+            {"next", hasNext},
+            {"lines", std::move(lines)}};
 }
 
 Json serverJson(const raft::Timeline& timeline, raft::ServerId server, const Words& words) {

@@ -225,7 +225,7 @@ struct Answering {
             raft::forEachText(*scenario, translate);
         const auto settings = said.find("settings");
         show(*scenario, settings == said.end() ? PageSettings() : settingsOf(*settings));
-        link.summary_ = logs.empty() ? std::string() : scenario->description;
+        link.summary_ = scenario->description;
         answer["isLog"] = !logs.empty();
         if (!logs.empty() && !scenario->bookmarks.empty())
             page().seek(scenario->bookmarks.front().event);

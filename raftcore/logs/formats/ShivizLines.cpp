@@ -85,6 +85,7 @@ public:
         const std::size_t host = groupOf("host");
         const std::size_t clock = groupOf("clock");
         const std::size_t event = groupOf("event");
+        book.markUnderstood({book.place.file, 1});
         Hosts hosts;
         std::vector<std::string_view> groups;
         const auto linesTo = [](const char* from, const char* to) {
@@ -102,6 +103,8 @@ public:
                 for (const auto& item : said->items())
                     found.clock[item.key()] = countIn(*said, item.key().c_str());
             }
+            if (event < groups.size() && !groups[event].empty())
+                book.markUnderstood({book.place.file, line + linesTo(rest.data(), groups[event].data())});
             hosts[found.line.server].push_back(std::move(found));
             line += linesTo(rest.data(), rest.data() + end);
             rest.remove_prefix(end);

@@ -72,8 +72,10 @@ private:
     void readObject(const JsonPiece& object) {
         if (hasWord(object, "format", "raftarium-trace")) {
             readHeader(object);
+            book_->markUnderstood(book_->place);
         } else if (hasWord(object, "kind", "run")) {
             book_->isRunOver = true;
+            book_->markUnderstood(book_->place);
             if (const JsonPiece* title = object.find("title"); title && title->isText())
                 book_->addTitle(json_.text(title).value_or(""));
         } else if (auto links = linksIn(object)) {

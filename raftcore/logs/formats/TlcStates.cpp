@@ -154,6 +154,8 @@ public:
         } else if (line.starts_with('{') && line.find("\"state\"") != std::string_view::npos) {
             readDump(book);
         }
+        if (file_.open)
+            book.markUnderstood(book.place);
     }
 
     void end(LogBook& book) override {

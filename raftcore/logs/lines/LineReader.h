@@ -63,6 +63,12 @@ void forEachLine(std::string_view text, const auto& take) {
     }
 }
 
+/// False for a line that is not counted: an empty one, a row of dashes, a bracket.
+inline bool hasWords(std::string_view line) {
+    return std::any_of(line.begin(), line.end(),
+                       [](char c) { return isAsciiLetter(c) || isDigit(c) || isBeyondAscii(c); });
+}
+
 /// The object in a line, after any logger prefix; nothing if there is none.
 std::optional<Json> objectIn(std::string_view line);
 

@@ -23,7 +23,21 @@ const std::vector<const char*>& lineKindNames() {
     return names;
 }
 
+void LogBook::markUnderstood(const LogPlace& line, bool isSo) {
+    understood.resize(std::max(understood.size(), line.file + 1));
+    std::vector<bool>& marks = understood[line.file];
+    if (marks.size() <= line.line)
+        marks.resize(2 * line.line + 1);
+    marks[line.line] = isSo;
+}
+
+bool LogBook::isUnderstood(const LogPlace& line) const {
+    return line.file < understood.size() && line.line < understood[line.file].size() &&
+           understood[line.file][line.line];
+}
+
 void LogBook::add(LogLine line) {
+    markUnderstood(place);
     line.place = place;
     // A test's verdict comes after the line that ends the test.
     if (line.kind != LineKind::verdict)
@@ -55,6 +69,8 @@ bool LogBook::takeTestLine() {
         const std::size_t begin = std::min(content.find_first_not_of(" \t"), content.size());
         add({.kind = LineKind::verdict, .text = shortened(printable(content.substr(begin)), kMostShown)});
     }
+    if (kind != TestLine::none)
+        markUnderstood(place);
     return kind != TestLine::none;
 }
 
@@ -64,7 +80,10 @@ bool LogBook::hasTitleBefore(const LogPlace& later) const {
     return first != titles.end() && first->first < later;
 }
 
-void LogBook::addTitle(std::string_view title) { titles.emplace_back(place, shortened(printable(title), kMostTitle)); }
+void LogBook::addTitle(std::string_view title) {
+    markUnderstood(place);
+    titles.emplace_back(place, shortened(printable(title), kMostTitle));
+}
 
 void LogBook::placeProblems(std::size_t before) {
     for (std::size_t i = before; i < findings.problems.size(); ++i)

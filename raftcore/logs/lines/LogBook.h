@@ -32,9 +32,8 @@ struct LogBook {
     bool areFilesRuns = false;
     /// The log mentions shards, but the Raft lines don't say which shard they belong to.
     bool hasUnnamedGroups = false;
-    /// How many lines were skipped as duplicates, and how many were kept that only name a server.
-    std::size_t repeated = 0;
-    std::size_t silent = 0;
+    /// By file and line: whether it was understood. Lines beyond the end were not.
+    std::vector<std::vector<bool>> understood{};
     Findings findings{};
     /// The lines that begin like states but cannot be read.
     std::vector<LogPlace> damaged{};
@@ -52,6 +51,9 @@ struct LogBook {
 
     /// Stores what the current line says.
     void add(LogLine line);
+    /// Notes whether a line was understood; `add` does so for the current one.
+    void markUnderstood(const LogPlace& line, bool isSo = true);
+    [[nodiscard]] bool isUnderstood(const LogPlace& line) const;
     /// Handles a line of a test program: the name of a test, its end, or its verdict. False for any other line.
     bool takeTestLine();
     /// True if a test printed its name earlier in the same file.

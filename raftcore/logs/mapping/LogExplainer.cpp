@@ -15,8 +15,6 @@
 
 namespace raft {
 
-/// How much of a log is read, in bytes.
-static constexpr std::size_t kMostExplained = 4'000'000;
 /// How many rows are shown at first, whatever they say, and how many are added each time.
 static constexpr std::size_t kFirstKinds = 30;
 static constexpr std::size_t kMoreKinds = 100;
@@ -39,12 +37,13 @@ LogExplainer::LogExplainer(std::vector<LogFile> files, const LogReading& how)
     , hadMapping_(how.mapping.has_value()) {
     for (LogFile& file : files_) {
         names_.push_back(file.name.substr(file.name.find_last_of('/') + 1));
-        const std::size_t most = kMostExplained / files_.size();
-        if (file.text.size() > most) {
-            file.text = file.text.substr(0, std::min(file.text.rfind('\n', most), most));
-            isCut_ = true;
-        }
-        forEachLine(file.text, [this](std::size_t, std::string_view) { return ++lines_ > 0; });
+        const std::string_view part = explainedPartOf(file.text, files_.size());
+        isCut_ = isCut_ || part.size() < file.text.size();
+        file.text = std::string(part);
+        forEachLine(file.text, [this](std::size_t, std::string_view line) {
+            lines_ += hasWords(line) ? 1 : 0;
+            return true;
+        });
     }
     if (how.mapping) {
         mapping_ = *how.mapping;

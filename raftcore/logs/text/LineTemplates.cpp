@@ -96,7 +96,7 @@ private:
 
 /// A key that is equal for rows that differ at most in the word at `left`.
 std::string keyWithout(const LineTemplate& row, std::size_t left) {
-    std::string key;
+    std::string key = row.isUnderstood ? "+" : "-";
     for (const auto& [field, value] : row.says)
         key += value + '\n';
     for (std::size_t i = 0; i < row.words.size(); ++i) {
@@ -139,19 +139,22 @@ void joinAlike(std::vector<LineTemplate>& rows) {
 
 } // namespace
 
-std::vector<LineTemplate> templatesIn(const std::vector<LogFile>& files) {
+std::vector<LineTemplate> templatesIn(const std::vector<LogFile>& files,
+                                      const std::function<bool(const LogPlace&)>& isUnderstood) {
     TextStudy study(files);
     std::vector<LineTemplate> rows;
-    std::map<std::uint32_t, std::size_t> positions;
+    std::map<std::pair<std::uint32_t, bool>, std::size_t> positions;
     LineShape shape;
     for (std::size_t file = 0; file < files.size(); ++file) {
-        forEachLine(files[file].text, [&](std::size_t line, std::string_view text) {
-            if (trimmed(text).empty())
+        forEachLine(explainedPartOf(files[file].text, files.size()), [&](std::size_t line, std::string_view text) {
+            if (!hasWords(text))
                 return true;
             const KnownTemplate& known = study.templateOf(text, shape);
-            const auto [position, isNew] = positions.try_emplace(known.kind, rows.size());
+            const bool isRead = isUnderstood && isUnderstood({file, line});
+            const auto [position, isNew] = positions.try_emplace({known.kind, isRead}, rows.size());
             if (isNew) {
-                LineTemplate& row = rows.emplace_back(LineTemplate{.example = text, .place = {file, line}});
+                LineTemplate& row =
+                    rows.emplace_back(LineTemplate{.example = text, .place = {file, line}, .isUnderstood = isRead});
                 Describer(row, shape, known.meaning, study.usesOf(shape, known)).describe();
                 if (known.meaning.isAboutRaft() && !known.meaning.speaker && !study.sourceOf(file, shape).owner.empty())
                     row.says["server"] = "auto";

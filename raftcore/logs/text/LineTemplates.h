@@ -4,6 +4,7 @@
 #include "raftcore/logs/lines/LogFile.h"
 #include "raftcore/trace/Doubt.h"
 
+#include <functional>
 #include <map>
 #include <string>
 #include <string_view>
@@ -38,13 +39,25 @@ struct LineTemplate {
     std::map<std::string, std::string> says{};
     /// If the role is a number: the roles that numbers stand for.
     std::map<std::string, std::string> roles{};
+    bool isUnderstood = false;
 };
 
 inline std::string_view wordText(const LineTemplate& kind, const TemplateWord& word) {
     return kind.example.substr(word.begin, word.end - word.begin);
 }
 
-/// The templates of a log, the most frequent first.
-std::vector<LineTemplate> templatesIn(const std::vector<LogFile>& files);
+/// How much of a large log is sorted into templates, in bytes.
+inline constexpr std::size_t kMostExplained = 4'000'000;
+
+/// That part of a text, if it is one of so many files.
+inline std::string_view explainedPartOf(std::string_view text, std::size_t files) {
+    const std::size_t most = kMostExplained / files;
+    return text.size() <= most ? text : text.substr(0, std::min(text.rfind('\n', most), most));
+}
+
+/// The templates of that part of a log, the most frequent first. Lines for which `isUnderstood` differs never share
+/// one.
+std::vector<LineTemplate> templatesIn(const std::vector<LogFile>& files,
+                                      const std::function<bool(const LogPlace&)>& isUnderstood = {});
 
 } // namespace raft

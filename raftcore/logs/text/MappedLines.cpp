@@ -126,6 +126,8 @@ bool MappedLines::find(LogBook& book) {
             if (end == std::string_view::npos)
                 break;
             const Said said = saidBy(lines_[found_]);
+            if (said.has(MappedField::name))
+                book.markUnderstood(book.place);
             if (!said.has(MappedField::name) || !said.has(MappedField::server))
                 return true;
             book.names[printable(said[MappedField::server])] = printable(said[MappedField::name]);

@@ -80,8 +80,10 @@ public:
         const bool isMapped = mapped_.find(book);
         if (!isMapped && others_)
             return others_->read(book);
-        if (!isMapped && mapped_.endsRun(book.content))
+        if (!isMapped && mapped_.endsRun(book.content)) {
             book.isRunOver = true;
+            book.markUnderstood(book.place);
+        }
         if (!isMapped && !isGeneral_) {
             book.takeTestLine();
             return;
@@ -224,8 +226,8 @@ private:
             if (numberIn(line.server) && !numberIn(*other))
                 other->clear();
         }
-        book.silent += meaning.isAboutRaft() ? 0 : 1;
         book.add(std::move(line));
+        book.markUnderstood(book.place, meaning.isAboutRaft());
     }
 
     /// True for a line that repeats what its server said before, or has only a known name. Most lines are like that.
@@ -250,7 +252,7 @@ private:
         const bool isRoutine = meaning.claim <= Claim::acts && meaning.role != Role::candidate && !meaning.vote &&
                                !isEvent && (meaning.terms.empty() || termAt(meaning.terms.front()) > 0U);
         const bool isSame = found->second.repeats(hasher.value(), isRoutine) && !isEvent;
-        book.repeated += isSame ? 1 : 0;
+        book.markUnderstood(book.place, isSame);
         return isSame;
     }
 

@@ -22,6 +22,7 @@ export const row = (cells, kind = "") => {
 };
 export const table = rows => { const made = element("table", ""); made.append(...rows); return made; };
 const paragraph = (text, kind = "") => element("p", kind, [[text, false]]);
+const logFormat = () => logNow() ? [button(say("meaning"), explainLog)] : [];
 const rule = each => {
   const made = element("p", each.isLit ? "lit" : "", [[each.title, true], [" " + each.section, false]]);
   made.append(element("br", ""), element("small", "", [[each.text, false]]));
@@ -31,8 +32,9 @@ const rule = each => {
 const pictures = {
   why: said => [paragraph(said.sentence || say("nothingYet")), ...said.more.map(each => paragraph(each)),
     ...(said.changes.length ? [table(said.changes.map(each => row(each)))] : []), ...said.rules.map(rule)],
-  lines: said => said ? [paragraph(said.summary), ...(logNow()?.isExplained ? [paragraph(say("explained"))] : []),
-    ...(said.next ? [button(say("nextWrong"), () => ask("caption", { by: 1 }), "usual")] : []), ...(logNow() ? [button(say("meaning"), explainLog)] : []),
+  lines: said => said ? [...(said.headline ? [element("p", "", [[said.headline, true]])] : []), paragraph(said.summary),
+    ...(logNow()?.isExplained ? [paragraph(say("explained"))] : []),
+    ...(said.next ? [button(say("nextWrong"), () => ask("caption", { by: 1 }), "usual")] : []), button(say("whatWasChecked"), showSafety), ...logFormat(),
     ...said.lines.map(each => {
       const made = element("button", "line" + (each.isPresent ? " lit" : "") + (each.isMarked ? " broken" : ""), [[`${each.isMarked ? "✗ " : ""}${each.line} `, true], [each.text, false]]);
       made.onclick = () => ask("seek", { event: each.event });
@@ -45,7 +47,7 @@ const pictures = {
     const sign = !each.title ? "" : each.holds === null ? "? " : each.holds ? "✓ " : "✗ ";
     const made = element("p", each.holds === false ? "broken" : "", [[sign + each.title, true], [" " + each.text, false]]);
     return each.event === null ? [made] : [made, button(say("goThere"), () => { closeSheet(); ask("seek", { event: each.event }); })];
-  }),
+  }).concat(logFormat()),
   clients: said => said.length ? [table(said.map(each => row([each.command, each.text])))] : [paragraph(say("noClients"))],
 };
 

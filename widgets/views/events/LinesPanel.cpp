@@ -24,15 +24,19 @@ LinesPanel::LinesPanel(Session& session, const Player& player, scene::EventBook&
                        QWidget* parent)
     : QWidget(parent)
     , session_(session)
+    , headline_(styled("heading", named("logHeadline", new ElidedLabel)))
     , summary_(named("logSummary", new ElidedLabel))
-    , next_(named("nextWrongStep", new QPushButton(tr("Next wrong step") + QStringLiteral(" ⏎"))))
+    , next_(named("nextWrongStep", new QPushButton(tr("Next wrong step"))))
     , list_(new EventsView(session, player, book, view)) {
     list_->showLines();
     find_ = new FindBar(*list_);
     auto* column = makeColumn(this, {}, 4);
     summary_->setProperty("quiet", true);
     summary_->setContentsMargins(15, 8, 15, 0);
-    column->addWidget(summary_);
+    headline_->setContentsMargins(summary_->contentsMargins());
+    headline_->setWordWrap(true);
+    headline_->hide();
+    addWidgets(*column, {headline_, summary_});
     auto* framed = new QVBoxLayout;
     framed->setContentsMargins(12, 0, 9, 0);
     auto* buttons = new FlowLayout(4);
@@ -41,6 +45,9 @@ LinesPanel::LinesPanel(Session& session, const Player& player, scene::EventBook&
     next_->setFocusPolicy(Qt::TabFocus);
     connect(next_, &QPushButton::clicked, this, &LinesPanel::nextWanted);
     buttons->addWidget(next_);
+    QToolButton* verdict = makeQuietButton("whatWasChecked", tr("What was checked?"));
+    buttons->addWidget(verdict);
+    connect(verdict, &QToolButton::clicked, this, &LinesPanel::verdictWanted);
     goOn_ = makeQuietButton("goOn", tr("What would Raft do?"));
     buttons->addWidget(goOn_);
     connect(goOn_, &QToolButton::clicked, this, &LinesPanel::goOnWanted);
@@ -66,9 +73,11 @@ void LinesPanel::resizeEvent(QResizeEvent* event) {
     QWidget::resizeEvent(event);
 }
 
-void LinesPanel::setSummary(const QString& summary) {
-    summary_->setText(summary);
-    summary_->setVisible(!summary.isEmpty());
+void LinesPanel::setSummary(const raft::LogSummary& summary) {
+    headline_->setText(QString::fromStdString(summary.headline));
+    headline_->setVisible(!summary.headline.empty());
+    summary_->setText(summary.lines.empty() ? QString() : QString::fromStdString(summary.lines.front()));
+    summary_->setVisible(!summary.lines.empty());
 }
 
 void LinesPanel::find() { find_->open(); }
@@ -89,6 +98,8 @@ void LinesPanel::showWholeLine() {
 
 void LinesPanel::refresh() {
     next_->setVisible(!session_.timeline().tree().captions().empty());
+    next_->setText((raft::wrongSteps(session_.timeline()).empty() ? tr("Next remark") : tr("Next wrong step")) +
+                   QStringLiteral(" ⏎"));
     next_->setEnabled(session_.nextBookmark() != nullptr);
     if (!raft::isLogged(session_.timeline()))
         return;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "raftcore/trace/LogSummary.h"
 #include "widgets/views/events/EventsView.h"
 
 #include <QWidget>
@@ -27,7 +28,7 @@ public:
 
     [[nodiscard]] EventsView& list() const { return *list_; }
     /// Sets the log summary in the heading.
-    void setSummary(const QString& summary);
+    void setSummary(const raft::LogSummary& summary);
     /// Opens the field that finds text in the lines.
     void find();
 
@@ -36,6 +37,8 @@ signals:
     void nextWanted();
     /// The user wants to see how correct servers would continue from here.
     void goOnWanted();
+    /// The user wants the whole summary.
+    void verdictWanted();
 
 protected:
     void resizeEvent(QResizeEvent* event) override;
@@ -45,6 +48,7 @@ private:
     void showWholeLine();
 
     Session& session_;
+    ElidedLabel* headline_;
     ElidedLabel* summary_;
     QPushButton* next_;
     QToolButton* goOn_;

@@ -67,8 +67,8 @@ QFrame* SafetyPanel::makeCard() {
 
 void SafetyPanel::showVerdict() { verticalScrollBar()->setValue(0); }
 
-void SafetyPanel::setSummary(const QString& summary) {
-    summaryText_ = summary;
+void SafetyPanel::setSummary(const raft::LogSummary& summary) {
+    logSummary_ = summary;
     updater_->ask();
 }
 
@@ -86,14 +86,18 @@ void SafetyPanel::showSummary() {
         QStringLiteral("<p>%1</p><p><code>%2</code></p>")
             .arg(tr("A line like this, printed after every change, says everything about a server:").toHtmlEscaped(),
                  line);
-    summary_->setText(summaryText_.toHtmlEscaped() + (isWhole ? QString() : advice));
+    QString lines;
+    for (const std::string& each : logSummary_.lines)
+        lines += QStringLiteral("<p style='margin:4px 0'>%1</p>").arg(QString::fromStdString(each).toHtmlEscaped());
+    summary_->setText(lines + (isWhole ? QString() : advice));
 }
 
 /// Lists the wrong steps, past and future, each as a link.
 void SafetyPanel::showLog(const std::vector<const raft::Bookmark*>& wrong) {
     const scene::Theme& theme = view_.theme();
-    heading_->setText(wrong.empty() ? tr("No wrong step in what the lines show")
-                                    : tr("%n wrong steps", nullptr, static_cast<int>(wrong.size())));
+    heading_->setText(!wrong.empty()                 ? tr("%n wrong steps", nullptr, static_cast<int>(wrong.size()))
+                      : logSummary_.headline.empty() ? tr("No wrong step in what was checked")
+                                                     : QString::fromStdString(logSummary_.headline));
     QString rows;
     for (const raft::Bookmark* each : wrong) {
         const scene::Color color = each->events == session_.events() ? theme.accent : theme.ink;

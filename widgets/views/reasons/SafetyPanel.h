@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "raftcore/trace/LogSummary.h"
 #include "widgets/playback/Session.h"
 #include "widgets/playback/ViewState.h"
 #include "widgets/scene/frame/EventBook.h"
@@ -34,7 +35,7 @@ public:
     /// Shows only what the filter accepts, and returns how much that is.
     std::size_t search(const scene::TextFilter& filter);
     /// Sets the summary of what a log's lines contain and lack.
-    void setSummary(const QString& summary);
+    void setSummary(const raft::LogSummary& summary);
 
 signals:
     /// The user asked to go to just after this event.
@@ -55,7 +56,7 @@ private:
     QLabel* heading_;
     QLabel* steps_;
     QLabel* summary_;
-    QString summaryText_;
+    raft::LogSummary logSummary_;
     scene::TextFilter filter_;
     std::size_t found_ = 0;
     QFrame* card_;
