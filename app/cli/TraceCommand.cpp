@@ -216,8 +216,15 @@ QJsonObject asJson(const std::vector<Judged>& all, const raft::LogContent& conte
     for (const std::string& group : content.groups)
         names.append(QString::fromStdString(group));
     QJsonArray checks;
-    for (const Judged& judged : all)
+    QJsonObject shownNames;
+    for (const Judged& judged : all) {
         checks.append(checksAsJson(judged));
+        for (const raft::StartingServer& server : judged.run.trace.cluster.servers) {
+            if (server.id <= judged.run.names.size())
+                shownNames[QString::fromStdString(judged.run.names[server.id - 1])] =
+                    QString::fromStdString(server.name.empty() ? "S" + raft::number(server.id) : server.name);
+        }
+    }
     const Judged& last = all.back();
     const raft::ServerId leader = last.verdict.leader;
     return {{QStringLiteral("servers"), static_cast<qint64>(servers)},
@@ -232,6 +239,7 @@ QJsonObject asJson(const std::vector<Judged>& all, const raft::LogContent& conte
             {QStringLiteral("wrong"), wrong},
             {QStringLiteral("unsure"), unsure},
             {QStringLiteral("verdict"), idOf(worstOf(all))},
+            {QStringLiteral("names"), shownNames},
             {QStringLiteral("checks"), checks},
             {QStringLiteral("reading"), readingAsJson(content, files)},
             {QStringLiteral("remarks"), remarksAsJson(all, content, files)}};

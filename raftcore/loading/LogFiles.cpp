@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <set>
 #include <utility>
 
 // Logs can be far larger than runs, so their size is checked first.
@@ -20,17 +21,44 @@ namespace {
 /// The peak memory use while reading, in bytes per byte of log.
 constexpr std::size_t kMemoryPerLogByte = 5;
 
-/// The names of the files in a folder, sorted, without those that begin with a dot.
-std::vector<std::string> filesIn(const std::string& folder) {
-    std::vector<std::string> files;
+/// Tells a log from notes and from a server's data.
+bool looksLikeLog(const std::string& path) {
+    constexpr std::size_t kLookedAt = 1'000'000;
+    std::string beginning = beginningOfFile(path, kLookedAt);
+    return !path.ends_with(".md") && (isPacked(beginning) || isTraceText(decoded(std::move(beginning)).text));
+}
+
+bool isBinary(const std::string& path) {
+    constexpr std::size_t kLookedAt = 1'000;
+    const std::string beginning = beginningOfFile(path, kLookedAt);
+    return !isPacked(beginning) && inUtf8(beginning).find('\0') != std::string::npos;
+}
+
+/// The files in a folder, sorted, without those that begin with a dot. If none is a log, those of its folders, down to
+/// `depth` levels.
+std::vector<std::string> filesIn(const std::string& folder, int depth = 2) {
+    std::set<std::string> files;
+    std::set<std::string> folders;
     std::error_code error;
     for (std::filesystem::directory_iterator each(folder, error), end; each != end; each.increment(error)) {
         const std::string name = each->path().filename().string();
-        if (!name.starts_with('.') && !name.ends_with(".raftmap") && each->is_regular_file(error))
-            files.push_back((folder + "/").append(name));
+        if (name.starts_with('.') || name.ends_with(".raftmap"))
+            continue;
+        if (each->is_regular_file(error))
+            files.insert((folder + "/").append(name));
+        else if (depth > 0 && each->is_directory(error))
+            folders.insert((folder + "/").append(name));
     }
-    std::sort(files.begin(), files.end());
-    return files;
+    if (folders.empty() || std::any_of(files.begin(), files.end(), looksLikeLog))
+        return {files.begin(), files.end()};
+    std::vector<std::string> inner;
+    for (const std::string& each : folders) {
+        const std::vector<std::string> own = filesIn(each, depth - 1);
+        std::remove_copy_if(own.begin(), own.end(), std::back_inserter(inner), isBinary);
+    }
+    return files.empty() || std::any_of(inner.begin(), inner.end(), looksLikeLog)
+               ? inner
+               : std::vector(files.begin(), files.end());
 }
 
 } // namespace

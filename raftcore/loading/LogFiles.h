@@ -14,8 +14,9 @@ namespace raft {
 /// The limit on the total size of a log's files, in bytes.
 inline constexpr std::size_t kMaximumLogBytes = 2'000'000'000;
 
-/// Loads the files of one log. A folder contributes all its files, sorted by name; gzip files are decompressed. Errors
-/// name the path and the reason, for example that reading would take more than half of the free memory.
+/// Loads the files of one log. A folder contributes all its files, sorted by name, or else those of its folders; gzip
+/// files are decompressed. Errors name the path and the reason, for example that reading would take more than half of
+/// the free memory.
 Expected<std::vector<LogFile>> loadLogs(const std::vector<std::string>& paths);
 
 /// The path of a log's mapping file, in the same folder and with the same name: "out.raftmap" for "out.log".

@@ -5,6 +5,7 @@
 #include "raftcore/logs/LogRuns.h"
 #include "raftcore/logs/TesterRuns.h"
 #include "raftcore/logs/formats/EventLines.h"
+#include "raftcore/logs/formats/IndentedJson.h"
 #include "raftcore/logs/formats/TesterPage.h"
 #include "raftcore/logs/lines/LineReader.h"
 #include "raftcore/logs/lines/LineShape.h"
@@ -165,6 +166,12 @@ bool isOneObject(std::string_view text) {
     if (first && readJson(line, duplicateKeys))
         return first->empty() || first->contains("actions") || first->contains("do") ||
                (first->contains("cluster") && !first->contains("server"));
+    // Indented objects, one after the other.
+    std::string_view next = text.substr(std::min(text.find("\n}"), text.size()));
+    skipLeading(next, "}\r\n");
+    if (next.starts_with('{') &&
+        text.substr(0, text.size() - next.size()).find("\"raftarium\"") == std::string_view::npos)
+        return false;
     // The first line of a log can be truncated, or end with a remark.
     const std::string_view rest = text.substr(std::min(line.size() + 1, text.size()));
     return !line.starts_with("{\"server\"") && !(rest.starts_with("{\"") && objectIn(rest.substr(0, rest.find('\n'))));
@@ -177,11 +184,12 @@ bool isTraceText(std::string_view text) {
     return !isOneObject(beginning) && readLog({{{}, beginning}}).has_value();
 }
 
-/// Turns the files into UTF-8, and returns the remarks about encodings that were guessed.
+/// Turns the files into UTF-8 with one object per line, and returns the remarks about encodings that were guessed.
 static std::vector<Text> decode(std::vector<LogFile>& files, const LogReading& how) {
     for (LogFile& file : files) {
         if (needsDecoding(file.text))
             file.text = inUtf8(file.text);
+        joinIndentedObjects(file.text);
     }
     std::vector<Text> remarks;
     if (std::any_of(files.begin(), files.end(), [](const LogFile& file) { return file.isEncodingGuessed; }))

@@ -36,8 +36,7 @@ struct ShownRun {
 tl::expected<ShownRun, std::vector<Error>> shownIn(std::vector<LogFile> files, LogReading how) {
     how.countsKinds = true;
     ShownRun shown;
-    for (const LogFile& file : files)
-        shown.files.push_back(file.name.substr(file.name.find_last_of('/') + 1));
+    shown.files = distinctNames(files);
     auto content = readLog(std::move(files), how);
     if (!content)
         return tl::unexpected(std::move(content.error()));

@@ -165,7 +165,7 @@ void sortMoments(LogLines& lines) {
 class RunMaker {
 public:
     explicit RunMaker(LogBook book) : book_(std::move(book)) {
-        if (!book_.names.empty())
+        if (!book_.names.empty() && !book_.keepsIds)
             rename();
         if (!book_.areFilesRuns)
             merge(book_.lines);
@@ -343,6 +343,8 @@ private:
             run.doubts[last] = *line.clue->doubt;
         if (line.clue && line.clue->cut)
             run.cuts[last] = *line.clue->cut + (book_.countsFromZero ? 1 : 0);
+        if (line.clue && line.clue->candidateEnd)
+            run.candidateEnds[last] = *line.clue->candidateEnd;
         if (line.cause)
             all.back().cause = causes_.at(*line.cause);
         if (const auto cause = causes_.find(line.place); cause != causes_.end())
@@ -431,6 +433,15 @@ private:
         }
     }
 
+    [[nodiscard]] std::string shownName(const std::string& name) const {
+        const auto called = book_.keepsIds ? book_.names.find(name) : book_.names.end();
+        const auto isSame = [&called](const auto& each) { return each.second == called->second; };
+        const bool isUnique =
+            called != book_.names.end() && std::count_if(book_.names.begin(), book_.names.end(), isSame) == 1;
+        const std::string& shown = isUnique ? called->second : name;
+        return isNumeral(shown) ? "S" + shown : shown;
+    }
+
     /// Numbers the servers of a run from 1, in the order of their names, and keeps the log's names for display.
     void numberServers(LogRun& run) {
         std::set<std::string, ByName> names(book_.servers.begin(), book_.servers.end());
@@ -450,7 +461,7 @@ private:
             speakers_[name].id = id;
             run.names[id - 1] = name;
             StartingServer& server = run.trace.cluster.servers[id - 1];
-            server.name = isNumeral(name) ? "S" + name : name;
+            server.name = shownName(name);
             if (server.name == "S" + number(id))
                 server.name.clear();
         }

@@ -219,6 +219,7 @@ private:
         };
         moveKeys(all.doubts);
         moveKeys(all.cuts);
+        moveKeys(all.candidateEnds);
         for (TestVerdict& verdict : all.verdicts)
             verdict.step = moved[verdict.step];
         // The log of a failing test also contains the tester's output.

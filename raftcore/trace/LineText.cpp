@@ -69,7 +69,7 @@ std::string_view messageInJson(std::string_view line) {
     if (!take(rest, "\""))
         return line;
     takeOne(rest, {R"(trace","tag":"trace","event":{"name":")", R"(trace","event":{"name":")"});
-    return rest;
+    return rest.ends_with("\"}") && rest.find('"') == rest.size() - 2 ? rest.substr(0, rest.size() - 2) : rest;
 }
 
 /// Whether a line, in lower case, labels the number at `at` as a term: "term 24", "currentterm\": 24", "t0024".

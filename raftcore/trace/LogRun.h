@@ -40,6 +40,8 @@ struct LogRun {
     /// By step: what looks wrong there but has an excuse, and the first index that a server deletes.
     std::map<std::size_t, Doubt> doubts{};
     std::map<std::size_t, Index> cuts{};
+    /// By step: how the log of the candidate ends, if the line of a vote says so.
+    std::map<std::size_t, LogEnd> candidateEnds{};
     /// The clients' requests, with their answers.
     std::vector<ClientCall> calls{};
     /// The cluster's members change.

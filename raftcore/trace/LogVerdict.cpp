@@ -386,7 +386,8 @@ private:
                 return;
             server.votes[term] = {candidate, step_};
             verdict_.hasVotes = verdict_.hasVotes || candidate != id_;
-            if (isSameLog && (observe(step_).what->follows & part::kVotedFor) == 0)
+            if ((isSameLog || run_.candidateEnds.contains(step_)) &&
+                (observe(step_).what->follows & part::kVotedFor) == 0)
                 compareLogs(server, candidate);
         } else if (known->second.candidate != candidate) {
             wrong(Rule::requestVoteReceiver2,
@@ -401,19 +402,20 @@ private:
     /// §5.4.1: a voter never votes for a candidate whose log is less up to date than its own.
     void compareLogs(const SaidServer& voter, ServerId candidate) {
         const SaidServer& other = servers_[candidate];
-        if (candidate == id_ || !isLogSure(voter) || other.term != voter.term || !other.campaign)
+        const auto said = run_.candidateEnds.find(step_);
+        const bool isSaid = said != run_.candidateEnds.end();
+        if (candidate == id_ || !isLogSure(voter) || (!isSaid && (other.term != voter.term || !other.campaign)))
             return;
         const LogEnd own = voter.end();
-        const bool isKnown =
-            (own.term != 0 || own.index == 0) && (other.campaign->term != 0 || other.campaign->index == 0);
-        if (isKnown && isOlder(*other.campaign, own))
+        const LogEnd theirs = isSaid ? said->second : *other.campaign;
+        if ((own.term != 0 || own.index == 0) && (theirs.term != 0 || theirs.index == 0) && isOlder(theirs, own))
             wrong(
                 Rule::electionRestriction,
                 {QT_TRANSLATE_NOOP("text", "%1 votes for %2 in term %3: the log of %2 ends at index %4 of term %5, its "
                                            "own at index %6 of term %7."),
-                 {names_[id_], names_[candidate], number(*voter.term), number(other.campaign->index),
-                  number(other.campaign->term), number(own.index), number(own.term)}},
-                other.campaignStep);
+                 {names_[id_], names_[candidate], number(*voter.term), number(theirs.index), number(theirs.term),
+                  number(own.index), number(own.term)}},
+                other.campaign && other.term == voter.term ? std::optional(other.campaignStep) : std::nullopt);
     }
 
     void lookAtRole(const KnownState& said, SaidServer& server, bool isBack) {

@@ -13,18 +13,23 @@ const std::map<std::string, std::string> kVoteArrives{
     {"kind", "deliver"}, {"type", "RequestVoteReply"}, {"voteGranted", "true"}};
 
 LogMapping etcdRaft() {
+    const std::string voter =
+        R"~((?<server>[0-9a-f]+) \[log_?term(?:: (?<lastLogTerm>\d+), index: (?<lastLogIndex>\d+))?.*\] )~";
+    const std::string request =
+        R"~( (?:\[log_?term: (?<candidateLogTerm>\d+), index: (?<candidateLogIndex>\d+))?.*at term (?<currentTerm>\d+))~";
     return {
         .id = "etcd-raft",
         .title = "etcd and other users of etcd's raft",
+        .isFileServer = true,
         .sign = R"~(Msg(?:Pre)?Vote|newRaft [0-9a-f]|raft\.node: |[0-9a-f] is starting a new election at term)~",
+        .keepsIds = true,
         .lines = {
             {R"~(newRaft (?<server>[0-9a-f]+) \[.*term: (?<currentTerm>\d+), commit: (?<commitIndex>\d+),.*lastindex: (?<lastLogIndex>\d+), lastterm: (?<lastLogTerm>\d+))~",
              {{"kind", "start"}, {"role", "follower"}}},
             {R"~(\b(?<server>[0-9a-f]+) became (?<role>follower|candidate|pre-candidate|leader) at term (?<currentTerm>\d+))~",
              {}},
-            {R"~((?<server>[0-9a-f]+) \[log_?term.*\] (?:cast MsgVote|voted) for (?<votedFor>[0-9a-f]+) .*at term (?<currentTerm>\d+))~",
-             {}},
-            {R"~((?<server>[0-9a-f]+) \[log_?term.*\] rejected MsgVote from (?<from>[0-9a-f]+) .*at term (?<currentTerm>\d+))~",
+            {voter + "(?:cast MsgVote|voted) for (?<votedFor>[0-9a-f]+)" + request, {}},
+            {voter + "rejected MsgVote from (?<from>[0-9a-f]+)" + request,
              {{"kind", "deliver"}, {"type", "RequestVote"}}},
             {R"~(raft\.node: (?<server>[0-9a-f]+) (?:elected leader|changed leader from \w+ to) (?<leader>[0-9a-f]+) at term (?<currentTerm>\d+))~",
              {}},
@@ -34,6 +39,11 @@ LogMapping etcdRaft() {
              kVoteArrives},
             {R"~((?<server>[0-9a-f]+) received MsgVoteResp rejection from (?<from>[0-9a-f]+) at term (?<term>\d+))~",
              {{"kind", "deliver"}, {"type", "RequestVoteReply"}}},
+            {R"~("local-member-id":"(?<server>[0-9a-f]+)","local-member-attributes":"\{Name:(?!default )(?<name>\S+))~",
+             {}},
+            {R"~((?:(?:embed|etcdserver): name = |etcdserver: published \{Name:|"starting an etcd server".*?"name":")(?!default\b)(?<name>[^\s"]+))~",
+             {}},
+            {R"~(osutil.*received (?:\w+ )?signal[,;] shutting down|"closed etcd server")~", {{"kind", "stop"}}},
         }};
 }
 
@@ -112,18 +122,27 @@ LogMapping raftRs() {
 }
 
 LogMapping atomix() {
-    // The braces hold the partition. The broker appears in the thread's name, or in the file's.
-    const std::string server = R"~((?:(?:raft-server|Broker)-(?<server>\d+)\b.*)?RaftServer\{(?<group>[^}]+)\}.*)~";
-    return {.id = "atomix",
-            .title = "Zeebe (Camunda) and other users of Atomix",
-            .isFileServer = true,
-            .sign = R"~(RaftServer\{)~",
-            .lines = {
-                {server + R"~(Accepted VoteRequest\{term=(?<currentTerm>\d+), candidate=(?<votedFor>[\w-]+))~", {}},
-                {server + R"~( Transitioning to (?<role>\w+))~", {}},
-                {server + R"~( Set term (?<currentTerm>\d+))~", {}},
-                {server + R"~( Found leader (?<leader>[\w-]+))~", {}},
-            }};
+    LogMapping mapping{.id = "atomix",
+                       .title = "Zeebe (Camunda) and other users of Atomix",
+                       .isFileServer = true,
+                       .sign = R"~(RaftServer\{)~"};
+    const std::vector<MappedLine> messages{
+        {R"~(Accepted VoteRequest\{term=(?<currentTerm>\d+), candidate=(?<votedFor>[\w-]+))~", {}},
+        {R"~( Voted for (?<votedFor>[\w-]+))~", {}},
+        {R"~( Transitioning to (?<role>\w+))~", {}},
+        {R"~( Set term (?<currentTerm>\d+))~", {}},
+        {R"~( Requesting votes for term (?<currentTerm>\d+))~", {{"role", "candidate"}}},
+        {R"~( Found leader (?<leader>[\w-]+))~", {}},
+        {R"~( Received \w*AppendRequest\{.*?\bterm=(?<term>\d+), leader=(?<leader>[\w-]+))~", {}}};
+    // The braces hold the partition. The broker comes first in them, or is in the name of the thread, the pod or the
+    // file.
+    for (const char* server :
+         {R"~(RaftServer\{(?<server>\d+)-(?<group>partition-\d+)\}.*)~",
+          R"~((?:(?:raft-server|Broker|zeebe)-(?<server>\d+)\b(?!\.\d).*)?RaftServer\{(?<group>[^}]+)\}.*)~"}) {
+        for (const MappedLine& message : messages)
+            mapping.lines.push_back({server + message.match, message.says});
+    }
+    return mapping;
 }
 
 LogMapping ratis() {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "raftcore/protocol/Ids.h"
+#include "raftcore/simulation/Event.h"
 #include "raftcore/trace/Doubt.h"
 
 #include <cstdint>
@@ -59,9 +60,11 @@ struct Clue {
     std::string other{};
     bool doesOtherLead = false;
     std::optional<Term> otherTerm{};
+    /// How the log of the candidate ends, in a line about its request.
+    std::optional<LogEnd> candidateEnd{};
     /// The first index that its server deletes from its log.
     std::optional<Index> cut{};
-    /// The receiver of the line's message.
+    /// The receiver of the line's message, or of its vote.
     std::string peer{};
     /// Why the line's apparent violation doesn't count as a wrong step.
     std::optional<Doubt> doubt{};

@@ -23,6 +23,8 @@ struct LogBook {
     std::vector<std::string> servers{};
     /// Each server's display name, keyed by the name that lines use for it.
     std::map<std::string, std::string> names{};
+    /// As in `LogMapping`.
+    bool keepsIds = false;
     /// True if the first entry of a log has index 0.
     bool countsFromZero = false;
     /// Lines report the end of a log only occasionally.

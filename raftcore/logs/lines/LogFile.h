@@ -2,6 +2,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 namespace raft {
 
@@ -12,5 +13,8 @@ struct LogFile {
     /// True if it was taken for GBK.
     bool isEncodingGuessed = false;
 };
+
+/// The files' names, with as many of their folders as it takes to tell them apart: "n1.log", or "node1/out.txt".
+std::vector<std::string> distinctNames(const std::vector<LogFile>& files);
 
 } // namespace raft

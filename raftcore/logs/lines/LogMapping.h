@@ -50,6 +50,8 @@ struct LogMapping {
     std::string sign{};
     /// For built-in ones: a campaign for pre-votes is announced in the same words as a real one.
     bool announcesPreVotes = false;
+    /// For built-in ones: servers keep their ids, and their names are only shown. Several may have the same name.
+    bool keepsIds = false;
     /// The first one that matches a line counts.
     std::vector<MappedLine> lines{};
     bool operator==(const LogMapping&) const = default;

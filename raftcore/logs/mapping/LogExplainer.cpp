@@ -2,6 +2,7 @@
 #include "raftcore/logs/mapping/LogExplainer.h"
 
 #include "raftcore/files/ScenarioFileNames.h"
+#include "raftcore/logs/formats/IndentedJson.h"
 #include "raftcore/logs/lines/LineReader.h"
 #include "raftcore/logs/mapping/LineExpression.h"
 #include "raftcore/simulation/actions/GuestActions.h"
@@ -35,8 +36,9 @@ static LogMapping mappingOver(const std::string& form) {
 LogExplainer::LogExplainer(std::vector<LogFile> files, const LogReading& how)
     : files_(std::move(files))
     , hadMapping_(how.mapping.has_value()) {
+    names_ = distinctNames(files_);
     for (LogFile& file : files_) {
-        names_.push_back(file.name.substr(file.name.find_last_of('/') + 1));
+        joinIndentedObjects(file.text);
         const std::string_view part = explainedPartOf(file.text, files_.size());
         isCut_ = isCut_ || part.size() < file.text.size();
         file.text = std::string(part);

@@ -55,6 +55,7 @@ public:
 
     void excuse() {
         moveStarts();
+        moveStops();
         sortOutTerms();
         survey();
         for (LogLine& line : run_.lines) {
@@ -92,6 +93,22 @@ private:
                 line.clue && line.clue->isMapped && before->state.currentTerm == line.state.currentTerm &&
                 areNear(*before, line))
                 before->kind = LineKind::start;
+        }
+    }
+
+    /// etcd logs that it shuts down, and then still hands over its leadership.
+    void moveStops() {
+        for (auto stop = run_.lines.begin(); stop != run_.lines.end(); ++stop) {
+            if (stop->kind != LineKind::stop || !stop->clue || !stop->clue->isMapped || stop->clue->isExact)
+                continue;
+            auto last = stop;
+            for (auto line = stop + 1; line != run_.lines.end() && areNear(*stop, *line); ++line) {
+                if (line->server == stop->server && (line->kind == LineKind::start || line->kind == LineKind::stop))
+                    break;
+                last = line->server == stop->server ? line : last;
+            }
+            stop->time = last->time;
+            std::rotate(stop, stop + 1, last + 1);
         }
     }
 

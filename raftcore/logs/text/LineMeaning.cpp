@@ -23,7 +23,7 @@ public:
                 text_ += "me ";
             else if (token.use == Use::server)
                 text_ += "S" + number(i) + " ";
-            else if (token.use == Use::log)
+            else if (token.use == Use::log || token.use == Use::entries)
                 text_ += "list ";
             else if (token.use == Use::word && (token.isWord() || token.is(",")))
                 text_.append(token.sense) += ' ';
@@ -394,6 +394,10 @@ private:
             meaning_.commit = lastOf(Use::commit);
         if (!has(Pattern::listOfSomethingElse))
             meaning_.log = firstOf(Use::log);
+        if (!meaning_.log && has(Pattern::logThenList)) {
+            meaning_.log = firstOf(Use::log) ? firstOf(Use::log) : firstOf(Use::entries);
+            meaning_.isLogVague = true;
+        }
     }
 
     const std::vector<UsedToken>& tokens_;

@@ -55,6 +55,8 @@ struct LineMeaning {
     Spot peer{};
     Spot commit{};
     Spot log{};
+    /// The words leave open whether the list is the whole log.
+    bool isLogVague = false;
     /// The first index that the server deletes from its log.
     Spot cut{};
     Spot group{};

@@ -110,6 +110,8 @@ static constexpr auto kLinePatterns = std::to_array<LinePatternRow>({
      " (?:get|from) .*(?:beat|entry) "},
     {LinePattern::listOfSomethingElse, "S1 sends log [1 1 2]", "S1 log [1 1 2]",
      " (?:send|get|append|apply|cut) .*list | S\\d"},
+    {LinePattern::logThenList, "S1 log after appending [{1 x}]", "S1 sends its log to S2 [{1 x}]",
+     "(?:^|,) (?:(?!send|get|args|S\\d)\\w+ )*?log (?:(?!send|args|S\\d)\\w+ )*?list "},
 });
 
 std::span<const LinePatternRow> linePatternTable() { return kLinePatterns; }

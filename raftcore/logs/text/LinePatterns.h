@@ -73,6 +73,7 @@ enum class LinePattern : std::uint8_t {
     notOwnCut,
     receivesEntries,
     listOfSomethingElse,
+    logThenList,
     end,
 };
 

@@ -157,6 +157,9 @@ private:
         if (kind == LineValue::Kind::list) {
             const bool isLog = label.is("log") || (label.is("entry") && before(places + 1).is("log"));
             value.use = isLog && !before(places + 1).isAmong(" new old append args ") ? Use::log : Use::none;
+            if (value.use == Use::none && value.text.starts_with("[{") && hasBefore("log") &&
+                value.depth <= messageDepth_)
+                value.use = Use::entries;
         } else if (label.is("group")) {
             take(Use::group, places);
         } else if (kind == LineValue::Kind::name || !takeCount(label, places)) {

@@ -29,6 +29,8 @@ enum class Use : std::uint8_t {
     commit,
     index,
     log,
+    /// A list of entries somewhere after the word for a log.
+    entries,
     group,
     /// A number for a role.
     role,

@@ -34,11 +34,13 @@ enum class MappedField : std::uint8_t {
     voteGranted,
     applied,
     leader,
+    candidateLogIndex,
+    candidateLogTerm,
 };
 
 namespace {
 
-constexpr std::size_t kMappedFields = 20;
+constexpr std::size_t kMappedFields = 22;
 /// Longer lines print whole logs after their actual message.
 constexpr std::size_t kMostMatched = 4'000;
 
@@ -66,6 +68,9 @@ struct MappedLines::Said {
     std::string_view operator[](MappedField field) const { return values[static_cast<std::size_t>(field)]; }
     [[nodiscard]] bool has(MappedField field) const { return !(*this)[field].empty(); }
     [[nodiscard]] std::optional<std::uint64_t> count(MappedField field) const { return numberIn((*this)[field]); }
+    [[nodiscard]] LogEnd end(MappedField index, MappedField term) const {
+        return {count(index).value_or(0), count(term).value_or(0)};
+    }
 };
 
 /// An expression, and the field of each of its groups.
@@ -174,13 +179,15 @@ std::optional<LogLine> MappedLines::take(LogBook& book, const std::string& sourc
         line.isSnapshot = true;
     }
     line.kind = placeAmong<LineKind>(lineKindNames(), said[MappedField::kind]).value_or(LineKind::state);
-    takeMessage(said, line);
     line.clue = Clue{.kind = ~static_cast<std::uint32_t>(found_),
                      .claim = line.state.role ? Claim::becomes : Claim::none,
                      .isMapped = true,
                      .other = serverIn(MappedField::leader),
                      .doesOtherLead = true,
                      .otherTerm = said.has(MappedField::term) ? said.count(MappedField::term) : line.state.currentTerm};
+    if (said.count(MappedField::candidateLogIndex))
+        line.clue->candidateEnd = said.end(MappedField::candidateLogIndex, MappedField::candidateLogTerm);
+    takeMessage(said, line);
     line.time = timeOf(book.content.substr(0, kMostMatched));
     return line;
 }
@@ -198,10 +205,9 @@ void MappedLines::takeMessage(const Said& said, LogLine& line) {
     const Term term = said.count(MappedField::term).value_or(line.state.currentTerm.value_or(0));
     const std::string_view type = said[MappedField::type];
     std::optional<Message> message;
+    const LogEnd end = line.clue->candidateEnd.value_or(said.end(MappedField::lastLogIndex, MappedField::lastLogTerm));
     if (type == "RequestVote")
-        message = Message{0, 0, term,
-                          RequestVote{said.count(MappedField::lastLogIndex).value_or(0),
-                                      said.count(MappedField::lastLogTerm).value_or(0)}};
+        message = Message{0, 0, term, RequestVote{end.index, end.term}};
     else if (type == "RequestVoteReply")
         message = Message{0, 0, term, RequestVoteReply{said[MappedField::voteGranted] == "true"}};
     else if (type == "AppendEntries")
@@ -223,10 +229,28 @@ std::optional<Time> MappedLines::timeOf(std::string_view line) {
 }
 
 const std::vector<const char*>& mappedFieldNames() {
-    static const std::vector<const char*> names{
-        "server",   "name",        "group",       "time",         "role",        "currentTerm", "termOf",
-        "votedFor", "commitIndex", "lastApplied", "lastLogIndex", "lastLogTerm", "kind",        "type",
-        "from",     "to",          "term",        "voteGranted",  "applied",     "leader"};
+    static const std::vector<const char*> names{"server",
+                                                "name",
+                                                "group",
+                                                "time",
+                                                "role",
+                                                "currentTerm",
+                                                "termOf",
+                                                "votedFor",
+                                                "commitIndex",
+                                                "lastApplied",
+                                                "lastLogIndex",
+                                                "lastLogTerm",
+                                                "kind",
+                                                "type",
+                                                "from",
+                                                "to",
+                                                "term",
+                                                "voteGranted",
+                                                "applied",
+                                                "leader",
+                                                "candidateLogIndex",
+                                                "candidateLogTerm"};
     return names;
 }
 

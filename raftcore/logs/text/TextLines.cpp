@@ -21,6 +21,7 @@ LogMapping withBuiltIn(LogMapping mapping) {
         mapping.roles.insert(other->roles.begin(), other->roles.end());
         mapping.isFileServer = mapping.isFileServer || other->isFileServer;
         mapping.announcesPreVotes = other->announcesPreVotes;
+        mapping.keepsIds = other->keepsIds;
         mapping.id = other->id;
         mapping.otherwise = other->otherwise;
     }
@@ -90,7 +91,10 @@ public:
         }
         const KnownTemplate& known = study_->templateOf(book.content, shape_);
         if (shape_.time() && (study_->isTimed() || isMapped)) {
-            time_ = clock_.timeOf(*shape_.time());
+            // etcd's raft prints whole seconds between lines that have microseconds.
+            constexpr Time kSecond = 1'000'000;
+            const Time time = clock_.timeOf(*shape_.time());
+            time_ = time_ && *time_ - *time_ % kSecond == time ? time_ : time;
             if (!std::exchange(hasClock_, true))
                 firstClock_ = clock_;
         }
@@ -109,6 +113,7 @@ public:
         book.areFilesRuns = isGeneral_ && study_->areFilesRuns();
         if (others_)
             return;
+        book.keepsIds = mapped_.mapping().keepsIds;
         nameSources(book);
         settleGroups(book);
         if (isGeneral_ && !saysEnough(book))
@@ -163,6 +168,9 @@ private:
             !mapped_.mapping().lines[mapped_.found()].says.contains("role"))
             line->clue->claim = Claim::holds;
         line->clue->excuses.set(Excuse::guessedWho, source.isOwnerGuessed && line->server == source.name && !isExact_);
+        // In a user's mapping, a vote for 0 can mean none.
+        if (line->votedFor == "0" && !isExact_ && mapped_.found() >= corrections_)
+            line->clue->peer = "0";
         line->clue->mayBePreVote = mapped_.mapping().announcesPreVotes;
         book.add(std::move(*line));
     }
@@ -221,6 +229,8 @@ private:
             takeLog(meaning, line);
         }
         clue.peer = meaning.peer || meaning.doesOtherLead ? nameAt(meaning.peer, shape_) : clue.other;
+        if (line.votedFor == "0" && !meaning.isVoteHeld)
+            clue.peer = "0";
         // The log doesn't say which address belongs to which number.
         for (std::string* other : {&clue.peer, &clue.other}) {
             if (numberIn(line.server) && !numberIn(*other))
@@ -266,7 +276,7 @@ private:
         if (hasSnapshots_)
             return;
         line.clue->cut = termAt(meaning.cut.slot);
-        auto entries = meaning.log ? study_->entriesIn(shape_.textOf(meaning.log.slot)) : std::nullopt;
+        auto entries = meaning.log ? study_->entriesIn(meaning, shape_) : std::nullopt;
         if (!entries)
             return;
         hasEntries_ = hasEntries_ || !entries->empty();

@@ -55,15 +55,15 @@ struct Trend {
     }
 };
 
-/// The shortest names that tell files apart: "n1" for "logs/n1.log", unless another one is "n1.old.log".
+/// The shortest names that tell files apart: "n1" for "n1/out.txt", and for "logs/n1.log" unless another one is
+/// "n1.old.log".
 std::vector<std::string> shortNames(const std::vector<LogFile>& files) {
     std::vector<std::string> names;
-    for (int attempt = 0; attempt < 3 && std::set(names.begin(), names.end()).size() != files.size(); ++attempt) {
+    for (int attempt = 0; attempt < 2 && std::set(names.begin(), names.end()).size() != files.size(); ++attempt) {
         names.clear();
-        for (const LogFile& file : files) {
-            const std::size_t begin = attempt < 2 ? file.name.find_last_of('/') + 1 : 0;
-            const std::size_t end = attempt == 0 ? file.name.find('.', begin) : file.name.find_last_of('.');
-            names.push_back(printable(file.name.substr(begin, end > begin ? end - begin : std::string::npos)));
+        for (const std::string& name : distinctNames(files)) {
+            const std::size_t end = attempt == 0 ? name.find_first_of("./") : name.find_last_of('.');
+            names.push_back(printable(name.substr(0, end > 0 ? end : std::string::npos)));
         }
     }
     return names;
@@ -96,13 +96,40 @@ std::vector<std::string_view> itemsIn(std::string_view list) {
 std::optional<Term> termOfItem(std::string_view item, std::optional<std::size_t> field) {
     if (const std::size_t label = std::min(item.find("Term"), item.find("term")); label != std::string_view::npos) {
         item.remove_prefix(std::min(item.find_first_not_of("\"':= ", label + 4), item.size()));
-        return numberIn(item.substr(0, item.find_first_not_of("0123456789")));
+        return item.starts_with("-1") ? 0 : numberIn(item.substr(0, item.find_first_not_of("0123456789")));
     }
     if (!field || (*field > 0 && item.find(' ') == std::string_view::npos))
         return std::nullopt;
     if (*field > 0)
         item.remove_prefix((*field == 1 ? item.find(' ') : item.rfind(' ')) + 1);
     return numberIn(item.substr(0, item.find(' ')));
+}
+
+/// The value of a field as Go prints it with %+v, if its name is one of these; else empty.
+std::string_view fieldOfItem(std::string_view item, std::string_view names) {
+    std::optional<std::size_t> begin;
+    for (std::size_t depth = 0, word = 0, i = 0; i < item.size(); ++i) {
+        depth += item[i] == '{' || item[i] == '[' ? 1 : 0;
+        depth -= depth > 0 && (item[i] == '}' || item[i] == ']') ? 1 : 0;
+        word = depth == 0 && item[i] == ' ' ? i + 1 : word;
+        if (depth > 0 || item[i] != ':' || i == word)
+            continue;
+        if (begin && word > *begin)
+            return item.substr(*begin, word - 1 - *begin);
+        if (!begin && LogToken{lowerCase(std::string(item.substr(word, i - word)))}.isAmong(names))
+            begin = i + 1;
+    }
+    return item.substr(begin.value_or(item.size()));
+}
+
+/// What an entry holds besides its term; empty if that is unknown, or an address that differs between servers.
+std::string_view commandOfItem(std::string_view item, std::optional<std::size_t> termField) {
+    std::string_view command;
+    if (termOfItem(item, std::nullopt))
+        command = fieldOfItem(item, " command cmd op data value ");
+    else if (const std::size_t space = item.find(' '); space != std::string_view::npos)
+        command = termField == 0U ? item.substr(space + 1) : item.substr(0, termField == 1U ? space : item.rfind(' '));
+    return command.find("0x") == std::string_view::npos ? command : std::string_view();
 }
 
 } // namespace
@@ -392,10 +419,17 @@ void TextStudy::learnEntries() {
     std::array<Term, kFields> highest{};
     std::int64_t term = 0;
     bool hasThree = false;
+    // By template: the first entries of its lists, and their lengths.
+    std::map<std::uint64_t, std::pair<std::set<std::string_view>, std::set<std::size_t>>> lists;
     forEachSample([&](const Sample&, const LineShape& shape, const LineMeaning& meaning) {
         for (const std::size_t slot : meaning.terms)
             term = std::max(term, shape.numberOf(slot).value_or(0));
         const auto items = meaning.log ? itemsIn(shape.textOf(meaning.log.slot)) : std::vector<std::string_view>();
+        if (!items.empty()) {
+            lists[shape.hash()].first.insert(items.front());
+            lists[shape.hash()].second.insert(items.size());
+            hasPlainEntries_ = hasPlainEntries_ || !termOfItem(items.front(), std::nullopt);
+        }
         for (std::size_t field = 0; field < kFields; ++field) {
             Term last = 0;
             for (const std::string_view item : items) {
@@ -406,6 +440,10 @@ void TextStudy::learnEntries() {
             highest[field] = std::max(highest[field], last);
         }
     });
+    for (const auto& [hash, seen] : lists) {
+        if (seen.first.size() == 1 && seen.second.size() > 2)
+            growingLists_.insert(hash);
+    }
     std::size_t fitting = 0;
     for (std::size_t field = 0; field < (hasThree ? kFields : 2); ++field) {
         if (canBeTerm[field] && highest[field] <= static_cast<Term>(term) && ++fitting == 1)
@@ -415,17 +453,22 @@ void TextStudy::learnEntries() {
         termField_.reset();
 }
 
-std::optional<std::vector<Entry>> TextStudy::entriesIn(std::string_view list) const {
+std::optional<std::vector<Entry>> TextStudy::entriesIn(const LineMeaning& meaning, const LineShape& shape) const {
+    const std::string_view list = shape.textOf(meaning.log.slot);
     std::vector<Entry> entries;
     for (const std::string_view item : itemsIn(list)) {
         const auto term = termOfItem(item, termField_);
-        if (!term)
+        if (!term || (entries.empty() && numberIn(fieldOfItem(item, " index idx logindex ")) > 1U))
             return std::nullopt;
         entries.push_back({*term, {}});
-        if (termField_ == 0U && isDigit(item.front()) && item.find(' ') != std::string_view::npos)
-            entries.back().content = Shared<Command>(Command::named(printable(item.substr(item.find(' ') + 1))));
+        const std::string_view command = commandOfItem(item, termField_);
+        if (!command.empty() && !(hasPlainEntries_ && termOfItem(item, std::nullopt)))
+            entries.back().content = Shared<Command>(Command::named(printable(command)));
     }
-    return list.ends_with(']') ? std::optional(std::move(entries)) : std::nullopt;
+    // Only a whole log begins with an entry of term 0.
+    const bool isWhole = !meaning.isLogVague || (list.starts_with("[{") && !entries.empty() &&
+                                                 (entries.front().term == 0 || growingLists_.contains(shape.hash())));
+    return isWhole && list.ends_with(']') ? std::optional(std::move(entries)) : std::nullopt;
 }
 
 } // namespace raft

@@ -50,8 +50,9 @@ public:
     [[nodiscard]] std::vector<UsedToken> usesOf(const LineShape& shape, const KnownTemplate& known) const {
         return usesIn(shape, known.areSmall, habits_);
     }
-    /// The entries in a list that is a whole log; nothing if their terms cannot be identified.
-    [[nodiscard]] std::optional<std::vector<Entry>> entriesIn(std::string_view list) const;
+    /// The entries of the log that a line prints; nothing if it may be only a part, or their terms cannot be
+    /// identified.
+    [[nodiscard]] std::optional<std::vector<Entry>> entriesIn(const LineMeaning& meaning, const LineShape& shape) const;
     /// The role that a line reports, as a word or a number.
     [[nodiscard]] std::optional<Role> roleIn(const LineMeaning& meaning, const LineShape& shape) const;
     [[nodiscard]] const LogHabits& habits() const { return habits_; }
@@ -93,6 +94,10 @@ private:
     bool areFilesRuns_ = false;
     /// Which field of a printed entry is its term, where the fields have no names.
     std::optional<std::size_t> termField_;
+    /// The templates whose lists grow and keep their first entry, as logs do.
+    std::set<std::uint64_t> growingLists_;
+    /// Some entries are printed without the names of their fields, so commands with names cannot be compared with them.
+    bool hasPlainEntries_ = false;
 };
 
 /// The server or the group at a spot of a line; empty for −1, which means none.

@@ -2,6 +2,7 @@
 #include "widgets/scene/frame/Narration.h"
 
 #include "raftcore/history/Condition.h"
+#include "raftcore/trace/LineText.h"
 #include "raftcore/trace/Trace.h"
 #include "widgets/scene/frame/Announcing.h"
 #include "widgets/scene/picture/Joining.h"
@@ -83,7 +84,8 @@ Narration narrationOf(const raft::Timeline& timeline, raft::BranchId branch, raf
     const raft::Observation* said = raft::saidOf(timeline.history(branch).actions(), last);
     if (said && explained.event.reasons.size() == 0 && explained.event.record.kind == raft::EventKind::report)
         texts.sentence = texts.brief =
-            words.say({QT_TRANSLATE_NOOP("text", "Line %1 says: %2"), {std::to_string(said->line), said->text.text()}});
+            words.say({QT_TRANSLATE_NOOP("text", "Line %1 says: %2"),
+                       {std::to_string(said->line), std::string(raft::messageIn(said->text.text()))}});
     const auto broken = raft::brokenIn(timeline, branch, last + 1);
     const auto here =
         std::find_if(broken.begin(), broken.end(), [last](const raft::Violation& each) { return each.event == last; });
