@@ -44,12 +44,16 @@ public:
         , servers_(names_.size())
         , properties_(run, files, names_, servers_)
         , campaigners_(names_.size()) {
+        std::optional<Index> committed;
         for (std::size_t i = 0; i < run.trace.steps.size(); ++i) {
             noteCampaign(i);
             const Observation& seen = *observe(i).what;
             if (seen.action && seen.action->is<action::Stop, action::Restart>() && seen.follows == 0 && !run.leavesOut)
                 crashes_.insert({observe(i).server, run.trace.steps[i].time});
-            if (seen.state.role == Role::leader)
+            // Only the leader of a majority can commit.
+            const bool commits = committed && seen.state.commitIndex > committed;
+            committed = std::max(committed, seen.state.commitIndex);
+            if (seen.state.role == Role::leader || commits)
                 led_.push_back(i);
             hasClients_ = hasClients_ || seen.client;
         }
@@ -233,6 +237,8 @@ private:
         lookAtVote(seen.state, server, isBack, end == server.end());
         const bool ledBefore = server.role == Role::leader && !isNewTerm_;
         lookAtRole(seen.state, server, isBack);
+        if (server.role == Role::candidate && (server.roleStep == step_ || !server.term) && isMajorityLed())
+            besideLeader_.insert(step_);
         const bool leadsOn = ledBefore && server.role == Role::leader;
         if ((seen.follows & part::kCommitIndex) == 0)
             lookAtCommit(seen.state, server, leadsOn, isLogSaid && lost != 0 && !run_.leavesOut);
@@ -257,6 +263,7 @@ private:
         if (seen.action->is<action::Stop>())
             server.hasLed = server.role == Role::leader;
         if (seen.action->is<action::Stop, action::Restart>()) {
+            server.isStopped = seen.action->is<action::Stop>();
             // Volatile state is lost.
             server.role.reset();
             server.commitIndex.reset();
@@ -547,6 +554,19 @@ private:
         }
     }
 
+    /// True if a server leads, and no more than a minority is known to have left its term.
+    [[nodiscard]] bool isMajorityLed() const {
+        return std::any_of(servers_.begin(), servers_.end(), [this](const SaidServer& leader) {
+            const auto hasLeft = [&leader](const SaidServer& each) {
+                return each.isStopped ||
+                       (leader.term && each.term ? each.term > leader.term
+                                                 : each.role == Role::candidate && each.roleStep > leader.roleStep);
+            };
+            return leader.role == Role::leader &&
+                   2 * std::count_if(servers_.begin(), servers_.end(), hasLeft) < std::ssize(run_.names);
+        });
+    }
+
     /// The longest time between the first of several campaigns and the next leader, or the end.
     [[nodiscard]] std::optional<Silence> findSilence() const {
         constexpr std::size_t kFew = 3;
@@ -554,6 +574,7 @@ private:
         std::vector<std::pair<std::size_t, std::pair<ServerId, Term>>> steps = termless_;
         for (const auto& [campaign, step] : elections_)
             steps.emplace_back(step, campaign);
+        std::erase_if(steps, [this](const auto& each) { return besideLeader_.contains(each.first); });
         std::sort(steps.begin(), steps.end());
         std::optional<Silence> longest;
         Time most = kShort;
@@ -581,6 +602,12 @@ private:
             last = std::max(last, campaign.second);
         }
         const std::vector<std::string> terms{listOf(who), number(first), number(last)};
+        // The others may have a leader of which the log says nothing.
+        const auto hasJoined = [first](const SaidServer& each) { return each.isStopped || each.term >= first; };
+        const auto joined = std::max(std::ssize(who), std::count_if(servers_.begin(), servers_.end(), hasJoined));
+        if (2 * joined < std::max<std::ptrdiff_t>(std::ssize(run_.names), 3))
+            return {QT_TRANSLATE_NOOP("text", "%1 campaigned %2 times, and no line shows who led meanwhile."),
+                    {terms[0], number(campaigns.size())}};
         if (last == kUnknownTerm)
             return {QT_TRANSLATE_NOOP("text", "No leader for long: %1 campaigned %2 times and won no majority."),
                     {terms[0], number(campaigns.size())}};
@@ -604,6 +631,8 @@ private:
     std::map<Term, Leadership> firstLeaders_;
     /// The steps in which some server leads, and the last step.
     std::vector<std::size_t> led_;
+    /// The steps in which a server campaigns while another leads a majority.
+    std::set<std::size_t> besideLeader_;
     std::set<std::pair<ServerId, Term>> campaigns_;
     /// The step at which each counted campaign began.
     std::map<std::pair<ServerId, Term>, std::size_t> elections_;

@@ -43,6 +43,7 @@ struct SaidServer {
     /// How its log ended at its first line in its current term.
     std::optional<LogEnd> campaign;
     std::size_t campaignStep = 0;
+    bool isStopped = false;
     /// Nothing was reported since it restarted after a crash.
     bool isBack = false;
     /// The step of its last restart.

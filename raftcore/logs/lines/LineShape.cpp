@@ -115,11 +115,11 @@ std::size_t LineShape::add(std::size_t begin, std::size_t end, LineValue::Kind k
 
 /// Consumes the letters or the value that begin at `at`, and returns where they end.
 std::size_t LineShape::scanWord(std::size_t at) {
-    constexpr std::size_t kShortestName = 7;
+    constexpr std::size_t kShortestName = 4;
     constexpr std::string_view kHost = "localhost";
     const std::size_t hexadecimal = skipAll(text_, at, kDigitBit | kHexBit);
     const bool isWhole = at == 0 || bitsAt(text_, at - 1) == 0;
-    if (hexadecimal - at >= kShortestName && isWhole && bitsAt(text_, hexadecimal) == 0 &&
+    if ((hexadecimal - at >= kShortestName || isDigit(text_[at])) && isWhole && bitsAt(text_, hexadecimal) == 0 &&
         skipAll(text_, at, kDigitBit) != hexadecimal && skipAll(text_, at, kHexBit) != hexadecimal)
         return add(at, endOfParts(text_, hexadecimal, '-', kDigitBit | kHexBit), LineValue::Kind::name);
     if (const std::size_t end = isWhole ? endOfRandomWord(text_, at) : at;

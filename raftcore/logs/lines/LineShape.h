@@ -16,7 +16,7 @@ namespace raft {
 struct LineValue {
     enum class Kind : std::uint8_t {
         number,
-        name, ///< an address, or a long hexadecimal number
+        name, ///< an address, or a hexadecimal number
         list, ///< "[1 2 3]", "[{1 x} {1 y}]"
         time,
     };

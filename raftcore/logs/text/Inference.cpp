@@ -187,6 +187,8 @@ private:
         bool isCampaigning = false;
         bool leads = false;
         Term led = 0;
+        /// The last term in which it followed or voted for another. A later victory is of a later term.
+        Term followed = 0;
         /// The terms of all its campaigns.
         std::set<Term> campaigns;
         bool hasTermlessCampaign = false;
@@ -258,6 +260,9 @@ private:
         if (line.state.currentTerm > server.campaign && line.state.role != Role::candidate)
             server.campaign.reset();
         server.term = std::max(server.term, line.state.currentTerm.value_or(0));
+        if (givesVote(line) || line.state.role == Role::follower ||
+            (line.clue->doesOtherLead && !line.clue->other.empty() && line.clue->other != line.server))
+            server.followed = server.term;
         if (!line.clue->excuses.has(Excuse::guessedTerm))
             server.sureTerm = std::max(server.sureTerm, line.state.currentTerm.value_or(0));
     }
@@ -311,7 +316,7 @@ private:
             if (!server.termless.empty() && (isAnnounced || server.leads || server.isCampaigning))
                 learn(server, *line.state.currentTerm);
         } else if (isAnnounced && !server.leads && server.term > 0 && !server.campaign &&
-                   (server.isCampaigning ? server.termless.empty() : !announces_)) {
+                   (server.isCampaigning ? server.termless.empty() : !announces_ && server.term > server.followed)) {
             line.state.currentTerm = server.term;
             line.follows |= part::kCurrentTerm;
             line.clue->excuses.set(Excuse::guessedTerm, !line.clue->isExact);

@@ -171,6 +171,12 @@ private:
         meaning_.speaker = spotOf(tokens_[speaker_]);
         meaning_.isSpeakerFirst = best > 3;
         meaning_.isSpeakerNamed = best > 3 && tokens_[speaker_].use == Use::server;
+        meaning_.isSpeakerSure = tokens_[speaker_].noun == "self" ||
+                                 (meaning_.isSpeakerNamed &&
+                                  std::none_of(tokens_.begin(), tokens_.begin() + static_cast<std::ptrdiff_t>(speaker_),
+                                               [](const UsedToken& each) {
+                                                   return each.use == Use::word && each.isWord() && each.depth == 0;
+                                               }));
         // "[2] …", if most lines begin like this.
         meaning_.isSpeakerNamed |= habits_.isBareFirst && best > 3 && speaker_ > 0 &&
                                    tokens_[speaker_ - 1].text == "[" && meaning_.bare.size() == 1;

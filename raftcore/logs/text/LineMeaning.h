@@ -33,6 +33,8 @@ struct LineMeaning {
     /// The speaker comes before the first verb, and a word labels it as a server.
     bool isSpeakerFirst = false;
     bool isSpeakerNamed = false;
+    /// It begins the line, or is called "me" or "local server": the line is not about some other server.
+    bool isSpeakerSure = false;
     /// The server that takes the role, if it may differ from the speaker.
     Spot subject{};
     std::optional<Role> role{};

@@ -176,7 +176,8 @@ private:
         const auto isAhead = [this](std::size_t places, std::string_view senses) {
             return at_ + places < tokens_.size() && tokens_[at_ + places].isAmong(senses);
         };
-        if (value.use != Use::none && value.use != Use::bare)
+        if ((value.use != Use::none && value.use != Use::bare) ||
+            (isAhead(1, " vote ") && tokens_[at_ + 1].text == "votes"))
             return;
         const UsedToken server = before(2);
         if (!isInHead_ && isAhead(1, " term ") && isAhead(2, " leader ")) {
@@ -274,11 +275,15 @@ private:
 
     void takeServer(const UsedToken& label, std::size_t places, LineValue::Kind kind) {
         UsedToken& value = tokens_[at_];
+        constexpr std::size_t kShortestBareName = 7;
         const bool isSmall = kind == LineValue::Kind::name || (areSmall_ >> value.slot & 1U) != 0;
         if (at_ + 1 < tokens_.size() && tokens_[at_ + 1].text == "votes" && label.isAmong(" grant get with "))
             return;
         std::string_view noun = label.sense;
         if (label.is("at") && before(places + 1).is("server") && kind == LineValue::Kind::name)
+            noun = before(++places).sense;
+        // "New leader elected: 2"
+        if (label.is("win") && before(places + 1).is("leader") && before(1).is("="))
             noun = before(++places).sense;
         if (label.is("id"))
             noun = before(places + 1).isAmong(" timer log entry request rpc ") ||
@@ -287,7 +292,7 @@ private:
                        : "server";
         if (!habits_.serverColumn.empty() && columnOf(label) == habits_.serverColumn)
             noun = "self";
-        if (noun == "self" && (value.depth > messageDepth_ || (!isSmall && values_ > 0)))
+        if (noun == "self" && (value.depth > messageDepth_ || (!isSmall && values_ > 0 && !before(1).is("is"))))
             noun = "server";
         const LogToken called{noun};
         const bool isTopic = values_ == 0 && places == 1 && !value.isJoined && label.is("_") && topicIn({label}) == 0;
@@ -309,7 +314,9 @@ private:
                    (before(1).text == "=" && before(2).is("#") && before(2).isJoined && before(3).is("_"))) {
             // A process number is not a server, and neither is the 14 in "cmd1 = 14".
             return;
-        } else if (isSmall && (!label.isWord() || isTopic || (kind == LineValue::Kind::name && isInHead_))) {
+        } else if (isSmall &&
+                   (!label.isWord() || isTopic ||
+                    (kind == LineValue::Kind::name && isInHead_ && value.text.size() >= kShortestBareName))) {
             value.use = Use::bare;
             return;
         }

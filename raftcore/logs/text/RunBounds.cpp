@@ -200,6 +200,30 @@ LogLines takeStragglers(RunOfText& run, std::map<std::string, Term> old) {
     return stragglers;
 }
 
+/// Removes the logs that servers of earlier runs still print: those with which a run ended, and those that are there
+/// before the first election. `old` collects them, the newest first.
+void dropOldLogs(LogLines& lines, std::deque<std::vector<Entry>>& old, bool isFirstRun) {
+    constexpr std::size_t kMostOld = 50;
+    const auto election = std::find_if(lines.begin(), lines.end(), isElection);
+    std::map<std::string, const LogLine*> last;
+    for (auto line = lines.begin(); line != lines.end(); ++line) {
+        if (!line->log || !line->clue || line->clue->isMapped || line->log->entries.empty())
+            continue;
+        const bool isOld = std::find(old.begin(), old.end(), line->log->entries) != old.end();
+        const bool isEarly = !isFirstRun && election != lines.end() && line < election;
+        if (isEarly && !isOld)
+            old.push_front(line->log->entries);
+        old.resize(std::min(old.size(), kMostOld));
+        if (isOld || isEarly) {
+            line->log.reset();
+            line->state.commitIndex.reset();
+        } else
+            last[line->server] = &*line;
+    }
+    for (const auto& [server, line] : last)
+        old.push_front(line->log->entries);
+}
+
 } // namespace
 
 bool areNear(const LogLine& earlier, const LogLine& later) {
@@ -241,6 +265,9 @@ std::vector<RunOfText> splitIntoRuns(LogLines lines, const LogBook& book) {
         if ((hasBegun || runs.empty()) && !run.lines.empty())
             runs.push_back(std::move(run));
     }
+    std::deque<std::vector<Entry>> oldLogs;
+    for (RunOfText& run : runs)
+        dropOldLogs(run.lines, oldLogs, &run == &runs.front());
     return runs;
 }
 

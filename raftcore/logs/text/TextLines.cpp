@@ -135,10 +135,11 @@ private:
         std::size_t weight = 0;
         for (auto line = book.lines.begin(); line != book.lines.end() && weight < 2; ++line) {
             const bool isMeaningful = line->state.role || line->votedFor || (line->clue && line->clue->otherTerm);
-            weight += line->clue && line->clue->isMapped            ? 2
-                      : !isMeaningful                               ? 0
-                      : line->clue->excuses.has(Excuse::guessedWho) ? 1
-                                                                    : 2;
+            const bool isDetailed = line->time && line->state.currentTerm;
+            weight += line->clue && line->clue->isMapped                           ? 2
+                      : !isMeaningful                                              ? 0
+                      : line->clue->excuses.has(Excuse::guessedWho) && !isDetailed ? 1
+                                                                                   : 2;
         }
         return weight >= 2;
     }

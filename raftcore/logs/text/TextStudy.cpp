@@ -353,9 +353,11 @@ void TextStudy::learnOwners() {
     std::set<std::string> mentioned;
     std::map<std::string, std::uint64_t> kinds;
     forEachSample([&](const Sample& sample, const LineShape& shape, const LineMeaning& meaning) {
-        SpeakerCounts& own = speakers[&sourceOf(sample.file, shape)];
+        const LogSource& source = sourceOf(sample.file, shape);
+        SpeakerCounts& own = speakers[&source];
         const bool isMeaningful = meaning.role || meaning.vote || !meaning.terms.empty();
-        if (meaning.speaker && (meaning.isSpeakerFirst || meaning.role))
+        if (meaning.speaker && (meaning.isSpeakerFirst || meaning.role) &&
+            (isMeaningful || meaning.isSpeakerSure || !source.isOwnerGuessed))
             ++(isMeaningful ? own.meaningful : own.all)[nameAt(meaning.speaker, shape)];
         else
             own.nameless += isMeaningful ? 1 : 0;

@@ -195,12 +195,13 @@ public:
             const std::size_t value = slot < line_.size() ? line_[slot].begin : text_.size();
             const char c = text_[at];
             if (at >= value) {
+                noise_ = std::max(noise_, endOfLoggersNumber(at, line_[slot].end));
                 push(line_[slot].kind == LineValue::Kind::time || at < noise_ ? "noise" : "#", line_.textOf(slot));
                 tokens_.back().slot = slot;
                 at = line_[slot++].end;
             } else if (c == ' ' || c == '\t' || c == '\x1b') {
                 at = c == '\x1b' ? endOfColour(text_, at) : at + 1;
-                isJoined_ = false;
+                isJoined_ = isInPath_ = false;
             } else {
                 at = take(text_.substr(0, value), at);
             }
@@ -228,6 +229,17 @@ private:
         }
         isInPath_ = isAsciiLetter(c) || std::string_view("_./-").find(c) != std::string_view::npos;
         return end;
+    }
+
+    /// Where a number ends that a logger has added, from `at` to `end`: the first of a second date or time, or the
+    /// thread before glog's "node.cpp:88]". 0 for any other.
+    [[nodiscard]] std::size_t endOfLoggersNumber(std::size_t at, std::size_t end) const {
+        const std::string_view stamp = text_.substr(at, text_.find_first_not_of("0123456789-:.TZ", at) - at);
+        if (stamp.size() >= 8 && ((stamp[2] == ':' && stamp[5] == ':') || (stamp[4] == '-' && stamp[7] == '-')))
+            return at + stamp.size();
+        const bool followsTime = !tokens_.empty() && tokens_.back().is("noise") && text_.substr(end, 1) == " ";
+        const std::size_t file = followsTime ? endOfPath(end + 1) : 0;
+        return file > end + 1 && text_.substr(file, 1) == "]" ? end : 0;
     }
 
     /// The end of the source file or class name at `at`: "raft/vote.go:12", "io.raft.FollowerRole".
@@ -264,6 +276,11 @@ private:
         const LogToken plain{word};
         if (plain.isAmong(" info debug warn warning trace notice inf dbg wrn trc erro ") || text == "ERROR")
             return push("noise", text);
+        // glog's level before the date, and "I'm".
+        if (text.size() == 1 && line_.time() && text.end() == text_.begin() + line_.time()->begin)
+            return push("noise", text);
+        if (word == "m" && isJoined_ && !tokens_.empty() && tokens_.back().is("self"))
+            return push("is", text);
         // "Node A"
         if (text.size() == 1 && !tokens_.empty() && tokens_.back().is("server"))
             return push("_", text);
