@@ -2,6 +2,7 @@
 #include "raftcore/logs/LogRuns.h"
 
 #include "raftcore/logs/lines/Conclusions.h"
+#include "raftcore/logs/lines/IgnoredTerms.h"
 #include "raftcore/logs/text/Inference.h"
 #include "raftcore/simulation/actions/GuestActions.h"
 #include "raftcore/simulation/actions/ServerActions.h"
@@ -260,6 +261,10 @@ private:
         run.countsFromZero = book_.countsFromZero;
         lines = joinMessages(std::move(lines));
         survey(lines, run);
+        // A leader may ignore servers that are no longer members. Text was searched before its routine lines were
+        // dropped.
+        if (hasMessages_ && !book_.isText && !run.hasChanges)
+            findIgnoredTerms(lines);
         numberServers(run);
         run.trace.steps.reserve(lines.size() + lines.size() / 8);
         run.places.reserve(run.trace.steps.capacity());

@@ -76,11 +76,7 @@ public:
             hearClients(timeline->history());
         findLostAppend();
         hearTests();
-        for (const auto& [step, doubt] : run_.doubts) {
-            if (verdict_.unsure.size() < kMaximumWrongSteps)
-                verdict_.unsure.push_back(
-                    {step, doubt.textOf(names_[observe(step).server], lineText(doubt.witness, files_))});
-        }
+        addDoubts();
         std::stable_sort(verdict_.wrong.begin(), verdict_.wrong.end(),
                          [](const WrongStep& one, const WrongStep& other) { return one.step < other.step; });
         verdict_.wrong.resize(std::min(verdict_.wrong.size(), kMaximumWrongSteps));
@@ -527,6 +523,24 @@ private:
                     {QT_TRANSLATE_NOOP("text", "(it conflicts with line %1)."), {lineOf(*found.witness)}});
             }
             verdict_.wrong.push_back(std::move(found));
+        }
+    }
+
+    void addDoubts() {
+        for (const auto& [step, doubt] : run_.doubts) {
+            const auto subject = std::find(run_.names.begin(), run_.names.end(), doubt.subject);
+            const auto id =
+                doubt.subject.empty() ? observe(step).server : static_cast<ServerId>(subject - run_.names.begin() + 1);
+            Text text = doubt.textOf(id < names_.size() ? names_[id] : doubt.subject, lineText(doubt.witness, files_));
+            if (doubt.excuse) {
+                if (verdict_.unsure.size() < kMaximumWrongSteps)
+                    verdict_.unsure.push_back({step, std::move(text)});
+                continue;
+            }
+            std::size_t witness = step;
+            while (witness > 0 && run_.places[witness] != doubt.witness)
+                --witness;
+            verdict_.wrong.push_back({step, Rule::allServers2, std::nullopt, std::move(text), witness});
         }
     }
 

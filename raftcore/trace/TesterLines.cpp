@@ -19,9 +19,13 @@ TestLine testLineOf(std::string_view line) {
     if (has("... Passed") || begins("ok ") || begins("FAIL") || begins("--- FAIL") || begins("--- PASS") ||
         begins("=== RUN") || trimmed(line) == "PASS")
         return TestLine::end;
-    const bool isVerdict = propertyInVerdict(line) || has("apply error") || has("failed to reach agreement") ||
-                           has("expected one leader, got none") || has("expected no leader") || begins("panic: ") ||
-                           begins("fatal error: ");
+    // Go indents what a test says when it fails.
+    const std::string_view words = trimmed(line);
+    const bool isOfTester =
+        (begins(" ") || begins("\t")) && (words.starts_with("test_test.go:") || words.starts_with("config.go:"));
+    const bool isVerdict = isOfTester || begins("Fatal: ") || propertyInVerdict(line) || has("apply error") ||
+                           has("failed to reach agreement") || has("expected one leader, got none") ||
+                           has("expected no leader") || begins("panic: ") || begins("fatal error: ");
     return isVerdict ? TestLine::verdict : TestLine::none;
 }
 

@@ -132,6 +132,7 @@ LogMapping atomix() {
         {R"~( Transitioning to (?<role>\w+))~", {}},
         {R"~( Set term (?<currentTerm>\d+))~", {}},
         {R"~( Requesting votes for term (?<currentTerm>\d+))~", {{"role", "candidate"}}},
+        {R"~( Found leader \k<server>(?![\w-]))~", {{"role", "leader"}}},
         {R"~( Found leader (?<leader>[\w-]+))~", {}},
         {R"~( Received \w*AppendRequest\{.*?\bterm=(?<term>\d+), leader=(?<leader>[\w-]+))~", {}}};
     // The braces hold the partition. The broker comes first in them, or is in the name of the thread, the pod or the

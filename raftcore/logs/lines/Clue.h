@@ -4,6 +4,7 @@
 #include "raftcore/protocol/Ids.h"
 #include "raftcore/simulation/Event.h"
 #include "raftcore/trace/Doubt.h"
+#include "raftcore/values/Boxed.h"
 
 #include <cstdint>
 #include <optional>
@@ -60,6 +61,15 @@ struct Clue {
     std::string other{};
     bool doesOtherLead = false;
     std::optional<Term> otherTerm{};
+    /// That term cannot be the one of the line's own server.
+    bool isOtherTermSure = false;
+    /// The server sends heartbeats or entries.
+    bool sendsEntries = false;
+    /// The term of a message that has arrived, and whether that is a reply.
+    std::optional<Term> receivedTerm{};
+    bool isReply = false;
+    /// Another line's doubt refers to this one.
+    bool isWitness = false;
     /// How the log of the candidate ends, in a line about its request.
     std::optional<LogEnd> candidateEnd{};
     /// The first index that its server deletes from its log.
@@ -67,7 +77,7 @@ struct Clue {
     /// The receiver of the line's message, or of its vote.
     std::string peer{};
     /// Why the line's apparent violation doesn't count as a wrong step.
-    std::optional<Doubt> doubt{};
+    Boxed<Doubt> doubt{};
 };
 
 } // namespace raft

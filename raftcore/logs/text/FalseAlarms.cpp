@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "raftcore/logs/lines/IgnoredTerms.h"
 #include "raftcore/logs/text/Inference.h"
+#include "raftcore/logs/text/LeaderSigns.h"
 #include "raftcore/simulation/actions/Observation.h"
 #include "raftcore/trace/TesterLines.h"
 
@@ -56,12 +58,16 @@ public:
     void excuse() {
         moveStarts();
         moveStops();
+        signs_ = leaderSignsIn(run_.lines);
         sortOutTerms();
         survey();
+        findIgnoredTerms(run_.lines);
         for (LogLine& line : run_.lines) {
             if (line.clue)
                 look(line, servers_[line.server]);
         }
+        for (const auto& [term, signs] : signs_)
+            doubtDroppedLeaders(term, signs);
         keepNews();
     }
 
@@ -80,6 +86,8 @@ private:
         Index afterCommitted = 0;
         bool hasTakenPart = false;
         bool speaks = false;
+        /// The first term that it leads; 0 if that is unknown.
+        std::optional<Term> firstLed;
         /// How many lines in each term say that it is the leader; far below 0 if one says that it is not.
         std::map<Term, std::int64_t> leaderLines;
     };
@@ -189,6 +197,10 @@ private:
         hasNamesakes_ = hasNamesakes_ || (restarted.size() > 1 && restarted.size() == starts.size());
     }
 
+    [[nodiscard]] bool isStaleTerm(Term term) const {
+        return term >= run_.firstStaleTerm && term <= run_.lastStaleTerm && !confirmed_.contains(term);
+    }
+
     /// An excuse for a conflict between two lines of a term; nothing if the conflict is real.
     [[nodiscard]] std::optional<Excuse> excuseFor(const LogLine& earlier, const LogLine& later, Term term) const {
         const auto either = [&](Excuse each) {
@@ -198,9 +210,7 @@ private:
             return std::nullopt;
         if (either(Excuse::guessedWho))
             return Excuse::guessedWho;
-        const bool isStaleTerm =
-            term >= run_.firstStaleTerm && term <= run_.lastStaleTerm && !confirmed_.contains(term);
-        if (hasNamesakes_ || either(Excuse::sameName) || isStaleTerm)
+        if (hasNamesakes_ || either(Excuse::sameName) || isStaleTerm(term))
             return Excuse::sameName;
         if (either(Excuse::guessedTerm))
             return Excuse::guessedTerm;
@@ -212,6 +222,10 @@ private:
     }
 
     void look(LogLine& line, Server& server) {
+        if (auto& doubt = line.clue->doubt;
+            doubt && !doubt->excuse &&
+            (hasNamesakes_ || isStaleTerm(line.state.currentTerm.value_or(0)) || isStaleTerm(doubt->term)))
+            doubt->excuse = Excuse::sameName;
         lookAtLife(line, server);
         if (line.state.role == Role::leader && line.kind != LineKind::start)
             lookAtLeader(line, server);
@@ -302,6 +316,8 @@ private:
         // In some programs, leader 0 means none.
         if (claim == Claim::heard && line.server == "0" && !server.speaks)
             return false;
+        if (claim == Claim::heard && isProvedByFollowers(line))
+            return true;
         // A server that stays leader in a higher term keeps saying so, and says nothing else.
         if (const auto held = server.leaderLines.find(*term);
             held != server.leaderLines.end() && held->second >= kManyLines)
@@ -330,14 +346,19 @@ private:
         bool isKept = isKnown ? claim >= Claim::holds : claim == Claim::becomes || showsVictory(line, server);
         if (isKept && !isKnown && first != last) {
             std::optional<Excuse> excuse = excuseFor(*first->second, line, *term);
-            if (!excuse && std::min(claim, first->second->clue->claim) < Claim::holds)
-                excuse = Excuse::lateLine;
+            const auto isSure = [this](const LogLine& each) {
+                return each.clue->claim >= Claim::holds || isProvedByFollowers(each);
+            };
+            if (!excuse && (!isSure(line) || !isSure(*first->second)))
+                excuse = Excuse::hearsay;
             if (excuse && claim > Claim::heard && doubted_.emplace(line.server, *term).second)
                 line.clue->doubt = Doubt{Doubt::Step::secondLeader, *excuse, *term, first->second->place};
             isKept = !excuse;
         }
         if (isKept && !isKnown && term)
             leaders_.emplace(*term, &line);
+        if (isKept && !server.firstLed)
+            server.firstLed = term.value_or(0);
         if (isKept && claim == Claim::acts)
             line.follows |= part::kRole;
         if (isKept)
@@ -352,6 +373,45 @@ private:
         if (claim <= Claim::acts || !term) {
             line.state.currentTerm.reset();
             line.follows &= part::kCommitIndex;
+        }
+    }
+
+    /// True if followers got the messages of two leaders in a line's term, and several got those of its server. A
+    /// deposed leader can still send with its new term, so the server must have campaigned in that term, or have led no
+    /// earlier one.
+    [[nodiscard]] bool isProvedByFollowers(const LogLine& line) const {
+        const auto found = signs_.find(line.state.currentTerm.value_or(0));
+        if (found == signs_.end() || !found->second.contains(line.server))
+            return false;
+        const auto& [term, signs] = *found;
+        const auto isHeard = [](const auto& each) { return !each.second.receivers.empty(); };
+        const Server& server = servers_.at(line.server);
+        return signs.at(line.server).receivers.size() > 1 && std::count_if(signs.begin(), signs.end(), isHeard) > 1 &&
+               server.speaks && (server.campaigns.contains(term) || server.firstLed.value_or(term) >= term);
+    }
+
+    /// Gives a doubt to each second leader of a term that has not become a wrong step.
+    void doubtDroppedLeaders(Term term, const std::map<std::string, LeaderSign>& signs) {
+        const auto [first, last] = leaders_.equal_range(term);
+        const LogLine* witness = first != last ? first->second : nullptr;
+        for (const auto& [name, sign] : signs) {
+            const Server& server = servers_[name];
+            const auto isOwn = [&own = name](const auto& each) { return each.second->server == own; };
+            // Without a term, the sign may belong to another term that the server leads, or to an earlier run.
+            const bool isOfOtherTerm = !sign.hasTerm && (server.firstLed || first == last || run_.lastStaleTerm != 0);
+            if (std::any_of(first, last, isOwn) || isOfOtherTerm || (name == "0" && !server.speaks))
+                continue;
+            Clue& clue = *sign.line->clue;
+            witness = witness ? witness : sign.line;
+            if (witness == sign.line || clue.doubt || !doubted_.emplace(name, term).second)
+                continue;
+            Excuse excuse =
+                clue.claim == Claim::becomes && sign.line->server == name ? Excuse::lateLine : Excuse::hearsay;
+            if (!sign.hasTerm)
+                excuse = Excuse::guessedTerm;
+            else if (excuseFor(*witness, *sign.line, term) == Excuse::sameName)
+                excuse = Excuse::sameName;
+            clue.doubt = Doubt{Doubt::Step::secondLeader, excuse, term, witness->place, name};
         }
     }
 
@@ -407,8 +467,8 @@ private:
             isNews = changes(state.commitIndex, line.state.commitIndex) || isNews;
             isNews = changes(vote, line.votedFor) || isNews;
             const bool isEvent = !line.clue || (line.clue->isMapped && line.clue->claim != Claim::heard) ||
-                                 line.clue->doubt || line.kind != LineKind::state || line.log || line.clue->cut ||
-                                 (line.votedFor && !line.clue->isVoteHeld) || isPlainCampaign(line);
+                                 line.clue->doubt || line.clue->isWitness || line.kind != LineKind::state || line.log ||
+                                 line.clue->cut || (line.votedFor && !line.clue->isVoteHeld) || isPlainCampaign(line);
             if (line.kind == LineKind::start)
                 known->second = {line.state, line.votedFor};
             if (isNew || isNews || isEvent)
@@ -419,6 +479,7 @@ private:
 
     RunOfText& run_;
     std::map<std::string, Server> servers_;
+    LeaderSigns signs_;
     /// The lines that show leaders so far.
     std::multimap<Term, const LogLine*> leaders_;
     /// The first line that shows who wins each term, and the terms that two servers seem to win.

@@ -44,6 +44,7 @@ public:
         if (!isPre) {
             readVote();
             readOther();
+            readReceivedTerm();
         }
         readStartOrStop();
         if (!meaning_.role)
@@ -243,9 +244,11 @@ private:
     /// A server that asks for votes is a candidate, and one that sends heartbeats leads.
     void readImpliedRole() {
         const bool isSending = !has(Pattern::receivesMessage);
-        if (isSending && asksForVotes())
+        const bool asks = isSending && asksForVotes();
+        meaning_.sendsEntries = isSending && !asks && findUnhedged(Pattern::sendsEntries, Hedge::nearby);
+        if (asks)
             claim(Role::candidate, Claim::acts);
-        else if ((isSending && findUnhedged(Pattern::sendsEntries, Hedge::nearby)) ||
+        else if (meaning_.sendsEntries ||
                  (findUnhedged(Pattern::getsMajority, Hedge::inClause) && !has(Pattern::aboutReplication)))
             claim(Role::leader, Claim::acts);
         if (meaning_.claim == Claim::acts)
@@ -320,10 +323,27 @@ private:
         meaning_.otherTerm = firstOf(Use::otherTerm);
         if (!meaning_.otherTerm && meaning_.other)
             meaning_.otherTerm = termInArguments();
+        meaning_.isOtherTermSure = std::any_of(tokens_.begin(), tokens_.end(), [this](const UsedToken& each) {
+            return each.is("#") && each.slot == meaning_.otherTerm.slot && each.depth > 0;
+        });
         const auto isAfterVerb = [](const UsedToken& each) { return each.use == Use::term && !each.isInHead; };
         const auto plain = std::find_if(tokens_.begin(), tokens_.end(), isAfterVerb);
         if (!meaning_.otherTerm && plain != tokens_.end())
             meaning_.otherTerm = spotOf(*plain);
+    }
+
+    void readReceivedTerm() {
+        meaning_.isReply = has(Pattern::getsReply);
+        if (meaning_.isReply || meaning_.other)
+            meaning_.receivedTerm = meaning_.isReply ? lastOf(Use::otherTerm) : meaning_.otherTerm;
+        // "reply from S2 says term 5". If that is the server's own term, it is not higher.
+        if (meaning_.isReply && !meaning_.receivedTerm)
+            meaning_.receivedTerm = lastOf(Use::term);
+        // "{5 false}"
+        for (std::size_t i = 0; meaning_.isReply && i + 2 < tokens_.size(); ++i) {
+            if (tokens_[i].text == "{" && tokens_[i + 1].is("#") && tokens_[i + 2].text == "false")
+                meaning_.receivedTerm = spotOf(tokens_[i + 1]);
+        }
     }
 
     /// Go prints the arguments of Figure 2 without their names, the term first: "args=&{1 2 0 0}".
@@ -380,7 +400,8 @@ private:
             add(isGrant ? meaning_.otherTerm : Spot());
         } else if (const Spot entered = lastOf(Use::newTerm); entered && !has(Pattern::deniedOrDoubtful)) {
             add(entered);
-        } else if (meaning_.claim == Claim::acts && firstOf(Use::otherTerm) && !has(Pattern::leaderReceives)) {
+        } else if (meaning_.claim == Claim::acts && firstOf(Use::otherTerm) && !meaning_.isReply &&
+                   !has(Pattern::leaderReceives)) {
             add(firstOf(Use::otherTerm));
         } else if (own) {
             add(own);

@@ -53,6 +53,10 @@ struct LineMeaning {
     Spot other{};
     bool doesOtherLead = false;
     Spot otherTerm{};
+    bool isOtherTermSure = false;
+    bool sendsEntries = false;
+    Spot receivedTerm{};
+    bool isReply = false;
     /// The receiver of a message.
     Spot peer{};
     Spot commit{};
@@ -70,7 +74,7 @@ struct LineMeaning {
     /// True if the lines say anything about Raft.
     [[nodiscard]] bool isAboutRaft() const {
         return claim != Claim::none || kind != LineKind::state || !terms.empty() || vote || other || commit || log ||
-               cut;
+               cut || receivedTerm;
     }
 };
 

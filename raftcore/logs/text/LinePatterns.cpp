@@ -76,6 +76,8 @@ static constexpr auto kLinePatterns = std::to_array<LinePatternRow>({
     {LinePattern::grantsRequest, "S1 accepts RequestVote", "S1 rejects RequestVote", " grant " FEW "voterpc "},
     {LinePattern::saysGranted, "S1 finished, vote granted", "S1 finished the vote", " grant | true "},
     {LinePattern::aboutReply, "S1 got reply from S2", "S1 will reply true", " reply (?!true|not)"},
+    {LinePattern::getsReply, "S1 got reply from S2", "S1 sends reply to S2",
+     " get " FEW "reply | reply " FEW "from | beat (?:to|arrow) .* reply | S\\d+ " FEW "reply "},
     {LinePattern::voteRequestFrom, "S1 got RequestVote from S2", "S1 sent RequestVote to S2",
      " (?:voterpc|vote ask) " FEW "(?:from|by) " SERVER},
     {LinePattern::fromServerVoteRequest, "S1 <- S2 RequestVote", "S1 -> S2 RequestVote",

@@ -54,6 +54,7 @@ enum class LinePattern : std::uint8_t {
     grantsRequest,
     saysGranted,
     aboutReply,
+    getsReply,
     voteRequestFrom,
     fromServerVoteRequest,
     voteRequestOfCandidate,

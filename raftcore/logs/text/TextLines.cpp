@@ -31,6 +31,10 @@ LogMapping withBuiltIn(LogMapping mapping) {
 /// Hashes of a server's recent lines.
 class RecentLines {
 public:
+    /// What they said last.
+    Term term = 0;
+    bool leads = false;
+
     /// True if a line repeats the previous one. Routine lines, such as heartbeats to each peer, can alternate.
     bool repeats(std::uint64_t hash, bool isRoutine) {
         constexpr std::size_t kMost = 32;
@@ -203,7 +207,11 @@ private:
                          .isStartVague = meaning.isStartVague,
                          .other = nameAt(meaning.other, shape_),
                          .doesOtherLead = meaning.doesOtherLead,
-                         .otherTerm = termAt(meaning.otherTerm.slot)};
+                         .otherTerm = termAt(meaning.otherTerm.slot),
+                         .isOtherTermSure = meaning.isOtherTermSure,
+                         .sendsEntries = meaning.sendsEntries,
+                         .receivedTerm = termAt(meaning.receivedTerm.slot),
+                         .isReply = meaning.isReply};
         line.clue->excuses.set(Excuse::guessedWho, !meaning.speaker && source.isOwnerGuessed);
         line.clue->excuses.set(Excuse::lateLine, meaning.isVoteVague);
         Clue& clue = *line.clue;
@@ -224,6 +232,7 @@ private:
             clue.doesOtherLead = true;
             clue.otherTerm = line.state.currentTerm;
             clue.claim = Claim::none;
+            clue.isOtherTermSure = clue.sendsEntries = false;
             line.kind = LineKind::state;
             line.state = {};
         } else {
@@ -249,19 +258,28 @@ private:
             return !isNew;
         Hasher hasher;
         hasher.add(known.kind);
-        for (const Spot* spot : {&meaning.subject, &meaning.vote, &meaning.other, &meaning.otherTerm, &meaning.commit,
-                                 &meaning.log, &meaning.cut, &meaning.group, &meaning.peer, &meaning.roleNumber}) {
+        for (const Spot* spot :
+             {&meaning.subject, &meaning.vote, &meaning.other, &meaning.otherTerm, &meaning.commit, &meaning.log,
+              &meaning.cut, &meaning.group, &meaning.peer, &meaning.roleNumber, &meaning.receivedTerm}) {
             if (spot->slot < shape_.size())
                 hasher.add(hashOf(shape_.textOf(spot->slot)));
         }
-        for (const std::size_t slot : meaning.terms)
-            hasher.add(termAt(slot).value_or(0));
+        Term& term = found->second.term;
+        for (const std::size_t slot : meaning.terms) {
+            term = termAt(slot).value_or(0);
+            hasher.add(term);
+        }
+        // What a leader does after it has got a higher term matters, even if it did the same before.
+        bool& leads = found->second.leads;
+        leads = meaning.role ? meaning.role == Role::leader : leads;
+        const bool isOvertaken = leads && termAt(meaning.receivedTerm.slot) > term;
         const bool isEvent = (meaning.claim == Claim::becomes && meaning.role != Role::follower) || meaning.log ||
                              meaning.kind != LineKind::state ||
                              (meaning.role == Role::candidate && meaning.terms.empty());
         // Term 0 and requests for votes show where another run begins.
         const bool isRoutine = meaning.claim <= Claim::acts && meaning.role != Role::candidate && !meaning.vote &&
-                               !isEvent && (meaning.terms.empty() || termAt(meaning.terms.front()) > 0U);
+                               !isEvent && !isOvertaken &&
+                               (meaning.terms.empty() || termAt(meaning.terms.front()) > 0U);
         const bool isSame = found->second.repeats(hasher.value(), isRoutine) && !isEvent;
         book.markUnderstood(book.place, isSame);
         return isSame;

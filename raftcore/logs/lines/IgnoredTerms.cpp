@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "raftcore/logs/lines/IgnoredTerms.h"
+
+#include <map>
+#include <utility>
+
+// Between printing a message and handling it, a server's other threads can still send. So it matters how soon a leader
+// steps down.
+
+namespace raft {
+
+namespace {
+
+/// Longer than any server takes to handle a message, even if its log has whole seconds; and the same in lines.
+constexpr Time kHandlingTime = 2'000'000;
+constexpr std::size_t kHandlingLines = 40;
+
+struct LedTerm {
+    Term term = 0;
+    /// The first message with a higher term, and how many of those were replies.
+    LogLine* received = nullptr;
+    std::size_t replies = 0;
+    /// The first line after it in which the server still leads.
+    LogLine* goesOn = nullptr;
+    bool isCertain = false;
+};
+
+/// 0 for none. A leader may ignore a request for votes (§6).
+Term termReceivedIn(const LogLine& line) {
+    if (line.message) {
+        const Message& message = line.message->message;
+        const bool binds = line.kind == LineKind::deliver && line.message->to == line.server && message.provesTerm() &&
+                           !std::holds_alternative<RequestVote>(message.body);
+        return binds ? message.term : 0;
+    }
+    return line.clue && (line.clue->isReply || line.clue->doesOtherLead) ? line.clue->receivedTerm.value_or(0) : 0;
+}
+
+bool isMuchLater(const LogLine& earlier, const LogLine& later) {
+    return earlier.time && later.time ? *later.time - *earlier.time >= kHandlingTime
+                                      : later.place.line > earlier.place.line + kHandlingLines;
+}
+
+/// `end` is the line in which the server no longer leads the term; null if there is none.
+void reportIgnoredTerm(const LedTerm& led, const LogLine* end) {
+    if (!led.goesOn || (end && !isMuchLater(*led.received, *end)))
+        return;
+    std::optional<Excuse> excuse = led.isCertain ? std::nullopt : std::optional(Excuse::unhandled);
+    for (LogLine* line : {led.received, led.goesOn}) {
+        if (!line->clue)
+            line->clue = Clue();
+        for (const Excuse each : {Excuse::sameName, Excuse::guessedWho})
+            excuse = line->clue->excuses.has(each) ? each : excuse;
+    }
+    led.received->clue->isWitness = true;
+    if (!led.goesOn->clue->doubt)
+        led.goesOn->clue->doubt =
+            Doubt{Doubt::Step::ignoredTerm, excuse, termReceivedIn(*led.received), led.received->place};
+}
+
+} // namespace
+
+void findIgnoredTerms(LogLines& lines) {
+    std::map<std::string, LedTerm> leaders;
+    for (LogLine& line : lines) {
+        // What others have heard can be late.
+        if ((line.clue && line.clue->claim == Claim::heard) || (line.message && line.message->joint.isInferred))
+            continue;
+        LedTerm& led = leaders[line.server];
+        const bool sends = line.message && line.kind == LineKind::send &&
+                           std::holds_alternative<AppendEntries>(line.message->message.body);
+        const std::optional<Term> term = sends ? line.message->message.term : line.state.currentTerm;
+        const bool leads = sends || line.state.role == Role::leader || (line.clue && line.clue->sendsEntries);
+        const Term received = termReceivedIn(line);
+        if (line.kind == LineKind::start || line.kind == LineKind::stop || (line.state.role && !leads) ||
+            term > led.term)
+            reportIgnoredTerm(std::exchange(led, {}), &line);
+        if (led.term == 0) {
+            led.term = leads ? term.value_or(0) : 0;
+        } else if (led.received && leads && term.value_or(led.term) == led.term &&
+                   (received <= led.term || isMuchLater(*led.received, line))) {
+            led.goesOn = led.goesOn ? led.goesOn : &line;
+            led.isCertain = led.isCertain || (term && line.time && led.replies > 1 && isMuchLater(*led.received, line));
+        }
+        if (led.term != 0 && received > led.term) {
+            led.received = led.received ? led.received : &line;
+            led.replies += (line.message ? line.message->message.isReply() : line.clue->isReply) ? 1 : 0;
+        }
+    }
+    for (const auto& [server, led] : leaders)
+        reportIgnoredTerm(led, nullptr);
+}
+
+} // namespace raft
