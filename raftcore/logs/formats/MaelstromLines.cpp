@@ -73,8 +73,10 @@ public:
         // A node that is killed can leave an object unfinished.
         if (pending_ && (object_.size() > kMostObject || announcedBy(line)))
             endObject();
-        if (!pending_)
+        if (!pending_) {
+            firstLine_ = book.place.line;
             return readFirst(book, line);
+        }
         // The object ends when all its braces are closed.
         object_ += line;
         depth_ += std::count(line.begin(), line.end(), '{') - std::count(line.begin(), line.end(), '}');
@@ -82,6 +84,8 @@ public:
             return;
         if (const auto message = objectIn(asJson(object_)))
             take(book, *message, *pending_, time_);
+        for (std::size_t each = firstLine_; each < book.place.line; ++each)
+            book.markUnderstood({book.place.file, each}, book.isUnderstood(book.place));
         endObject();
     }
 
@@ -146,6 +150,7 @@ private:
     /// Whether the object that follows was sent or delivered; absent if no object follows.
     std::optional<LineKind> pending_;
     std::optional<Time> time_;
+    std::size_t firstLine_ = 0;
     std::string object_;
     std::ptrdiff_t depth_ = 0;
 };

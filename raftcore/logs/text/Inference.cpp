@@ -201,7 +201,7 @@ private:
     /// A line shows that a server campaigned in a term. That may be an earlier campaign, unless all of those are known.
     static void learn(Server& server, Term term) {
         const bool isNew = server.campaigns.insert(term).second && !server.hasTermlessCampaign;
-        if (server.termless.empty() || term < server.term || (term == server.term && term > 0 && !isNew))
+        if (server.termless.empty() || term < server.term || (term == server.term && (term == 0 || !isNew)))
             return;
         server.campaign = server.term = term;
         for (LogLine* line : std::exchange(server.termless, {})) {
@@ -217,7 +217,10 @@ private:
             return;
         Server& other = servers_[clue.other];
         if (!clue.doesOtherLead) {
-            if (clue.otherTerm)
+            // "Request from S2 at term 3" can mean the term that the receiver is about to leave.
+            const bool mayBeOwn =
+                !clue.isOtherTermSure && !line.state.currentTerm && clue.otherTerm == servers_[line.server].term;
+            if (clue.otherTerm && (!mayBeOwn || other.termless.empty()))
                 learn(other, servers_[line.server].asked[clue.other] = *clue.otherTerm);
             return;
         }
@@ -254,7 +257,7 @@ private:
             lookAtLeader(line, server);
         else if (line.state.currentTerm > server.term && !line.state.role && !givesVote(line) &&
                  !server.termless.empty() && (server.isCampaigning || server.leads))
-            learn(server, *line.state.currentTerm);
+            learnFromBareTerm(line, server);
         if (givesVote(line))
             lookAtVote(line, server);
         if (line.state.currentTerm > server.campaign && line.state.role != Role::candidate)
@@ -265,6 +268,20 @@ private:
             server.followed = server.term;
         if (!line.clue->excuses.has(Excuse::guessedTerm))
             server.sureTerm = std::max(server.sureTerm, line.state.currentTerm.value_or(0));
+    }
+
+    /// A line with a term and no role. Unless it comes at once, or has the very next term, it may have the term that
+    /// deposes a leader.
+    static void learnFromBareTerm(const LogLine& line, Server& server) {
+        constexpr std::size_t kAtOnce = 10;
+        const bool isLater = line.place.line > server.termless.back()->place.line + kAtOnce;
+        if (server.leads && line.state.currentTerm > server.term + 1 && (isLater || !line.clue->other.empty())) {
+            server.hasTermlessCampaign = true;
+            return server.termless.clear();
+        }
+        for (LogLine* each : server.termless)
+            each->clue->excuses.set(Excuse::guessedTerm, server.leads || each->clue->excuses.has(Excuse::guessedTerm));
+        learn(server, *line.state.currentTerm);
     }
 
     static void endCampaign(Server& server) {
@@ -320,6 +337,13 @@ private:
             line.state.currentTerm = server.term;
             line.follows |= part::kCurrentTerm;
             line.clue->excuses.set(Excuse::guessedTerm, !line.clue->isExact);
+        } else if (isAnnounced && !server.leads && server.termless.empty() && !server.campaigns.empty() &&
+                   *server.campaigns.rbegin() >=
+                       std::max({server.term, server.followed + 1, server.campaign.value_or(0) + 1})) {
+            // Only its voters have shown its last campaign.
+            line.state.currentTerm = *server.campaigns.rbegin();
+            line.follows |= part::kCurrentTerm;
+            line.clue->excuses.set(Excuse::guessedTerm);
         } else if (isAnnounced && server.leads && server.led < server.term && !line.clue->isMapped) {
             // The server still leads in a higher term, or repeats itself.
             line.state.currentTerm = server.term;

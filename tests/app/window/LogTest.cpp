@@ -70,6 +70,27 @@ TEST_F(LogTest, AppearsBesideTheStageAndStaysInSyncBothWays) {
     EXPECT_FALSE(lines().isVisible());
 }
 
+TEST_F(LogTest, SaysWhatItsVerdictRestsOn) {
+    window().files().open(write("out.log", "S1 becomes candidate\nS1 becomes leader\n<b>cheese</b> 3\n"));
+    waitForRefresh();
+    const auto* headline = window().findChild<QLabel*>("logHeadline");
+    EXPECT_TRUE(headline->isVisible());
+    EXPECT_EQ(headline->text(), "Nothing could be checked");
+
+    QTest::mouseClick(window().findChild<QWidget*>("whatWasChecked"), Qt::LeftButton);
+    waitForRefresh();
+    EXPECT_EQ(window().findChild<QLabel*>("safetyHeading")->text(), "Nothing could be checked");
+    const auto* summary = window().findChild<QLabel*>("whatIsTold");
+    EXPECT_TRUE(summary->isVisible());
+    for (const char* part :
+         {"Kinds of lines: 2 of 3.", "Not checked: Election Safety", "“Log format…”", "line 3: &lt;b&gt;cheese"})
+        EXPECT_TRUE(summary->text().contains(QString::fromUtf8(part))) << part;
+
+    window().files().open(write("other.log", kLog));
+    waitForRefresh();
+    EXPECT_TRUE(headline->isHidden());
+}
+
 TEST_F(LogTest, CutsNoWordsInTwoWhenItsPanelIsShort) {
     std::string log;
     for (int server = 0; server < 5; ++server)

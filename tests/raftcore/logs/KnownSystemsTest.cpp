@@ -58,7 +58,7 @@ TEST(KnownSystems, HashicorpsJsonHasItsTermsInFields) {
 
 TEST(KnownSystems, NomadsIndentedLinesHaveTimes) {
     const LogVerdict verdict = tests::verdictOn({{"a.log", "    " + entering("01", "candidate", "1", " term=2") +
-                                                               "    " + entering("02", "candidate", "1", " term=3") +
+                                                               "    " + entering("02", "candidate", "2", " term=3") +
                                                                "    " + entering("05", "candidate", "1", " term=4")}});
     EXPECT_TRUE(verdict.silence->text.english().starts_with("No leader for 4 s"));
 }

@@ -77,7 +77,8 @@ TEST(TraceFile, NamesTheLineOfAFieldThatIsWrong) {
     const auto none = readLog({{"out.log", "nothing\n"}});
     ASSERT_FALSE(none);
     EXPECT_EQ(none.error()[0].message(),
-              "no line gives the state of a server; allowed: lines with {\"server\": 1, \"currentTerm\": 3, …}");
+              "no line gives the state of a server; allowed: lines with {\"server\": 1, \"currentTerm\": 3, …}, or "
+              "text that you explain with “Log format…” in the window");
 }
 
 TEST(TraceFile, ReadsTheWordsThatProgramsCommonlyPrint) {

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "raftcore/loading/LogFiles.h"
 #include "raftcore/logs/LogReading.h"
 #include "raftcore/trace/LogVerdict.h"
+#include "tests/Places.h"
 
 #include <string>
 #include <vector>
@@ -34,6 +36,11 @@ inline std::string outcomeOf(std::vector<raft::LogFile> files, const raft::LogRe
 }
 
 inline std::string outcomeOf(const std::string& text) { return outcomeOf({{"out.log", text}}); }
+
+/// A file or a folder in tests/data/logs.
+inline std::vector<raft::LogFile> logNamed(const std::string& name) {
+    return raft::loadLogs({std::string(dataFolder()) + "/logs/" + name}).value();
+}
 
 /// The verdict on the last run of a log that can be read.
 inline raft::LogVerdict verdictOn(std::vector<raft::LogFile> files) {

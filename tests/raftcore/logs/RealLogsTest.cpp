@@ -74,6 +74,8 @@ INSTANTIATE_TEST_SUITE_P(MadeForTheseTests, RealLogs,
                          testing::Values(RealLog{"etcd-trace.ndjson", 3, "1:2 2:3 | ", 2, 7},
                                          RealLog{"hashicorp", 3, "server-1:2 server-2:5 server-3:8 | ", 8, -1},
                                          RealLog{"etcd-server", 3, "920a1ec68eb0753f:2 2975c168e0d79982:3 | ", 2, 9},
+                                         RealLog{"etcd-shutdown", 3,
+                                                 "b12c0c72d112e294:2 248ff1817228a82b:3 20841a002de00821:4 | ", 3, 7},
                                          RealLog{"nats", 3, "s1:1 s2:2 | ", 2, -1},
                                          RealLog{"maelstrom/messages.jsonl", 3, "n3:1 n1:2 | ", 2, 6},
                                          RealLog{"maelstrom/nodes", 3, "n3:1 n1:2 | ", 2, 6},
@@ -100,6 +102,21 @@ INSTANTIATE_TEST_SUITE_P(
                     RealLog{"written/tlc-toolbox.txt", 3, "c:2 b:3 | ", 3, 0},
                     RealLog{"written/jepsen-stale-read.log", 0, "| ", 0, -1, "20:linearizability "},
                     RealLog{"written/lost-append.edn", 0, "| ", 0, -1, "20:linearizability "}));
+
+INSTANTIATE_TEST_SUITE_P(
+    EasyToMisread, RealLogs,
+    testing::Values(
+        RealLog{"misread/two-leaders-heard-by-followers.log", 3, "1:1 2:2 0:2 | ", 2, -1, "20:election-safety "},
+        RealLog{"misread/leader-ignores-higher-term.log", 3, "1:1 | ", 4, -1, "6:all-servers.2 "},
+        RealLog{"misread/cut-off-follower.log", 3, "2:1 | ", 9, 8},
+        RealLog{"misread/whole-logs-as-go-prints-them.log", 3, "1:1 | ", 1, -1, "8:log-matching "},
+        RealLog{"misread/second-vote-in-braces.log", 3, "| ", 0, -1, "3:request-vote.receiver.2 "},
+        RealLog{"misread/joining-server-crowned.log", 1, "71ac:1 | ", 1, -1},
+        RealLog{"misread/source-file-as-server.log", 1, "source-file-as-server:5 | ", 0, -1},
+        RealLog{"misread/etcd-vote-for-older-log.log", 2, "aaaa1111aaaa1111:4 | ", 1, -1, "6:election-restriction "},
+        RealLog{"misread/folder-per-server", 3, "1:1 | ", 1, -1},
+        RealLog{"misread/indented-list.json", 3, "1:1 3:1 | ", 2, 0,
+                "34:request-vote.receiver.2 42:election-safety "}));
 
 class RealLogsOfOthers : public testing::TestWithParam<RealLog> {};
 

@@ -153,11 +153,14 @@ TEST(TextReading, TakesTheServerFromItsFileOrContainer) {
 }
 
 TEST(TextReading, SaysWhenNobodyBecomesLeader) {
-    const LogVerdict verdict = tests::verdictOn(
-        {{"out.log", "00:00.200 S1 becomes leader in term 1\n00:02.000 S0 starts election in term 2\n"
-                     "00:03.000 S0 starts election in term 3\n00:07.000 S0 starts election in term 4\n"}});
-    EXPECT_EQ(verdict.elections, 3U);
-    EXPECT_EQ(verdict.silence->text.english(), "No leader for 5 s: S0 campaigned in terms 2 to 4 and won no majority.");
+    const LogVerdict verdict =
+        tests::verdictOn({{"out.log", "00:00.200 S1 becomes leader in term 1\n00:02.000 S0 starts election in term 2\n"
+                                      "00:03.000 S2 starts election in term 3\n00:07.000 S0 starts election in term 4\n"
+                                      "00:08.000 S2 starts election in term 5\n"}});
+    EXPECT_EQ(verdict.elections, 4U);
+    ASSERT_TRUE(verdict.silence);
+    EXPECT_EQ(verdict.silence->text.english(),
+              "No leader for 5 s: S0, S2 campaigned in terms 3 to 5 and won no majority.");
 }
 
 TEST(TextReading, PassesOnAPanic) {

@@ -594,6 +594,26 @@ class SiteTest(BrowserTest):
         self.assertFalse(self.browser.find_element(By.ID, "meaning").is_displayed())
         self.assertEqual(self.js("raftarium.events"), 1)
 
+    def test_the_verdict_on_a_log_says_what_it_rests_on(self):
+        self.forget_mappings()
+        self.choose(self.lab("vague.log", "S1 becomes candidate\nS1 becomes leader\n<b>cheese</b> 3\n"))
+        panel = self.browser.find_element(By.ID, "panelText")
+        self.assertTrue(panel.text.startswith("Nothing could be checked\n2 of 3 lines"), panel.text)
+        self.button("What was checked?").click()
+        self.until("document.getElementById('panelText').textContent.includes('Not checked: Election Safety')")
+        self.assertIn("1 × like line 3: <b>cheese</b> 3", panel.text)
+        self.button("Log format…").click()
+        self.assertTrue(self.browser.find_element(By.ID, "meaning").is_displayed())
+
+    def test_indented_json_and_zeebe_are_read(self):
+        indented = "\n".join(json.dumps({"server": each, "role": "leader", "currentTerm": 3}, indent=2) for each in (1, 2))
+        zeebe = "".join(f"RaftServer{{{each}-partition-1}} - {words}\n" for each in (1, 2)
+                        for words in ("Requesting votes for term 3", f"Found leader {each}"))
+        for log in indented, zeebe:
+            self.forget_mappings()
+            self.choose(self.lab("two.log", log))
+            self.assertEqual([each["role"] for each in self.js("raftarium.state()")["servers"]], ["leader"] * 2, log)
+
     def choose_with_mapping(self, line, *expressions):
         log, mapping = self.folder / "names.log", self.folder / "names.raftmap"
         log.write_text(line + "\n")
