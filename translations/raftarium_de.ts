@@ -7097,6 +7097,14 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>The current line</source>
         <translation>Die gegenwärtige Zeile</translation>
     </message>
+    <message>
+        <source>What was checked?</source>
+        <translation>Was wurde geprüft?</translation>
+    </message>
+    <message>
+        <source>Next remark</source>
+        <translation>Nächste Anmerkung</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::LiveCommands</name>
@@ -8593,16 +8601,16 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>A line like this, printed after every change, says everything about a server:</source>
         <translation>Eine solche Zeile nach jeder Änderung sagt alles über einen Server:</translation>
     </message>
-    <message>
-        <source>No wrong step in what the lines show</source>
-        <translation>Kein falscher Schritt in dem, was die Zeilen sagen</translation>
-    </message>
     <message numerus="yes">
         <source>%n wrong steps</source>
         <translation>
             <numerusform>%n falscher Schritt</numerusform>
             <numerusform>%n falsche Schritte</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>No wrong step in what was checked</source>
+        <translation>Kein falscher Schritt in dem, was geprüft wurde</translation>
     </message>
 </context>
 <context>
@@ -19343,10 +19351,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>keine Zeile nennt den Zustand eines Servers</translation>
     </message>
     <message>
-        <source>allowed: lines with {&quot;server&quot;: 1, &quot;currentTerm&quot;: 3, …}</source>
-        <translation>erlaubt: Zeilen mit {&quot;server&quot;: 1, &quot;currentTerm&quot;: 3, …}</translation>
-    </message>
-    <message>
         <source>Line %1: %2</source>
         <translation>Zeile %1: %2</translation>
     </message>
@@ -19441,10 +19445,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>there is no group %1</source>
         <translation>es gibt keine Gruppe %1</translation>
-    </message>
-    <message>
-        <source>Cannot be checked: %1. To check them, print %2 on each line.</source>
-        <translation>Ob das gilt, lässt sich nicht sagen: %1. Gib in jeder Zeile %2 aus.</translation>
     </message>
     <message>
         <source>%1 of %2 lines were understood.</source>
@@ -23858,6 +23858,118 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Part %1 – not finished; %2 of %3 passed</source>
         <translation>Teil %1 – nicht abgeschlossen; %2 von %3 gelungen</translation>
+    </message>
+    <message>
+        <source>Kinds of lines, in the first part of the log: %1 of %2.</source>
+        <translation>Arten von Zeilen, im ersten Teil des Logs: %1 von %2.</translation>
+    </message>
+    <message>
+        <source>Kinds of lines: %1 of %2.</source>
+        <translation>Arten von Zeilen: %1 von %2.</translation>
+    </message>
+    <message>
+        <source>allowed: lines with {&quot;server&quot;: 1, &quot;currentTerm&quot;: 3, …}, or text that you explain with “Log format…” in the window</source>
+        <translation>erlaubt: Zeilen mit {&quot;server&quot;: 1, &quot;currentTerm&quot;: 3, …}, oder Text, den du im Fenster mit „Was Zeilen bedeuten …“ erklärst</translation>
+    </message>
+    <message>
+        <source>Of %1 groups, only the largest was checked: %2.</source>
+        <translation>Von %1 Gruppen wurde nur die größte geprüft: %2.</translation>
+    </message>
+    <message>
+        <source>Not checked: %1 (%2).</source>
+        <translation>Nicht geprüft: %1 (%2).</translation>
+    </message>
+    <message>
+        <source>Checked in part: %1 (%2).</source>
+        <translation>Teilweise geprüft: %1 (%2).</translation>
+    </message>
+    <message>
+        <source>Checked: %1.</source>
+        <translation>Geprüft: %1.</translation>
+    </message>
+    <message>
+        <source>This is run %1 of %2.</source>
+        <translation>Dies ist Lauf %1 von %2.</translation>
+    </message>
+    <message>
+        <source>Most often not understood; explain such lines with “Log format…”:</source>
+        <translation>Am häufigsten nicht verstanden; erkläre solche Zeilen mit „Was Zeilen bedeuten …“:</translation>
+    </message>
+    <message>
+        <source>%1 × like line %2: %3</source>
+        <translation>%1 × wie Zeile %2: %3</translation>
+    </message>
+    <message>
+        <source>Nothing could be checked</source>
+        <translation>Nichts konnte geprüft werden</translation>
+    </message>
+    <message>
+        <source>It cannot be told whether a step is wrong</source>
+        <translation>Ob ein Schritt falsch ist, ist nicht zu entscheiden</translation>
+    </message>
+    <message>
+        <source>Cannot be told: %1 seems to go on leading, although it got the higher term %2 at line %3.</source>
+        <translation>Nicht zu entscheiden: %1 scheint Leader zu bleiben, obwohl er in Zeile %3 den höheren Term %2 erhalten hat.</translation>
+    </message>
+    <message>
+        <source>One of the two is known only from messages, which can be late or have a term that their sender did not win. To settle it, print role and term at each change.</source>
+        <translation>Einer der beiden ist nur aus Nachrichten bekannt; sie können verspätet sein oder einen Term tragen, den ihr Absender nicht gewonnen hat. Klarheit bringen Rolle und Term bei jeder Änderung.</translation>
+    </message>
+    <message>
+        <source>The message may have been dropped, or handled later. To settle it, print role and term after each message.</source>
+        <translation>Die Nachricht kann verworfen oder erst später bearbeitet worden sein. Klarheit bringen Rolle und Term nach jeder Nachricht.</translation>
+    </message>
+    <message>
+        <source>%1 goes on leading: it got the higher term %2 at line %3.</source>
+        <translation>%1 bleibt Leader: In Zeile %3 hat er den höheren Term %2 erhalten.</translation>
+    </message>
+    <message>
+        <source>print %1 on each line</source>
+        <translation>gib in jeder Zeile %1 aus</translation>
+    </message>
+    <message>
+        <source>only some lines print a log</source>
+        <translation>nur manche Zeilen geben ein Log aus</translation>
+    </message>
+    <message>
+        <source>the lines show only one server</source>
+        <translation>die Zeilen zeigen nur einen Server</translation>
+    </message>
+    <message>
+        <source>some servers do not print their entries</source>
+        <translation>manche Server geben ihre Einträge nicht aus</translation>
+    </message>
+    <message>
+        <source>no leader was found with its term</source>
+        <translation>kein Leader wurde mit seinem Term gefunden</translation>
+    </message>
+    <message>
+        <source>the term of a leader is unknown</source>
+        <translation>der Term eines Leaders ist unbekannt</translation>
+    </message>
+    <message>
+        <source>one vote per term</source>
+        <translation>eine Stimme pro Term</translation>
+    </message>
+    <message>
+        <source>no vote was found with its term</source>
+        <translation>keine Stimme wurde mit ihrem Term gefunden</translation>
+    </message>
+    <message>
+        <source>not all answers could be compared</source>
+        <translation>nicht alle Antworten konnten verglichen werden</translation>
+    </message>
+    <message>
+        <source>%1 campaigned %2 times, and no line shows who led meanwhile.</source>
+        <translation>%2 Kandidaturen von %1, und keine Zeile zeigt, wer währenddessen Leader war.</translation>
+    </message>
+    <message>
+        <source>What was checked?</source>
+        <translation>Was wurde geprüft?</translation>
+    </message>
+    <message>
+        <source>Next remark</source>
+        <translation>Nächste Anmerkung</translation>
     </message>
 </context>
 </TS>

@@ -7081,6 +7081,14 @@ Click to go to the event that wrote it.</source>
         <source>Let correct servers continue from this moment, in a branch</source>
         <translation>在一个分支中，让正确的服务器从此刻继续运行</translation>
     </message>
+    <message>
+        <source>What was checked?</source>
+        <translation>检查了什么？</translation>
+    </message>
+    <message>
+        <source>Next remark</source>
+        <translation>下一条备注</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::LiveCommands</name>
@@ -8547,10 +8555,6 @@ Click to go to the event that wrote it.</source>
         <source>A line like this, printed after every change, says everything about a server:</source>
         <translation>每次状态变化后打印这样一行，就能完整说明一台服务器的情况：</translation>
     </message>
-    <message>
-        <source>No wrong step in what the lines show</source>
-        <translation>从这些行中看不出错误步骤</translation>
-    </message>
     <message numerus="yes">
         <source>%n wrong steps</source>
         <translation>
@@ -8580,6 +8584,10 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>holds so far</source>
         <translation>至今成立</translation>
+    </message>
+    <message>
+        <source>No wrong step in what was checked</source>
+        <translation>已检查的部分没有错误步骤</translation>
     </message>
 </context>
 <context>
@@ -17215,10 +17223,6 @@ Click to go to the event that wrote it.</source>
         <translation>这个文件夹中没有文件</translation>
     </message>
     <message>
-        <source>Cannot be checked: %1. To check them, print %2 on each line.</source>
-        <translation>无法检查：%1。要检查它们，请在每一行打印 %2。</translation>
-    </message>
-    <message>
         <source>%1 of %2 lines were understood.</source>
         <translation>共 %2 行，识别了 %1 行。</translation>
     </message>
@@ -17849,10 +17853,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>the log names none</source>
         <translation>日志中没有提到任何组</translation>
-    </message>
-    <message>
-        <source>allowed: lines with {&quot;server&quot;: 1, &quot;currentTerm&quot;: 3, …}</source>
-        <translation>允许：含有 {&quot;server&quot;: 1, &quot;currentTerm&quot;: 3, …} 的行</translation>
     </message>
     <message>
         <source>the run in this text is damaged</source>
@@ -23828,6 +23828,118 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Part %1 – not finished; %2 of %3 passed</source>
         <translation>部分 %1，未完成；%3 个中通过 %2 个</translation>
+    </message>
+    <message>
+        <source>Kinds of lines, in the first part of the log: %1 of %2.</source>
+        <translation>日志开头部分共有 %2 种行，识别了 %1 种。</translation>
+    </message>
+    <message>
+        <source>Kinds of lines: %1 of %2.</source>
+        <translation>共 %2 种行，识别了 %1 种。</translation>
+    </message>
+    <message>
+        <source>allowed: lines with {&quot;server&quot;: 1, &quot;currentTerm&quot;: 3, …}, or text that you explain with “Log format…” in the window</source>
+        <translation>允许：含有 {&quot;server&quot;: 1, &quot;currentTerm&quot;: 3, …} 的行，或在窗口中用“日志格式…”说明过的文本</translation>
+    </message>
+    <message>
+        <source>Of %1 groups, only the largest was checked: %2.</source>
+        <translation>共 %1 个组，只检查了最大的一个：%2。</translation>
+    </message>
+    <message>
+        <source>Not checked: %1 (%2).</source>
+        <translation>未检查：%1（%2）。</translation>
+    </message>
+    <message>
+        <source>Checked in part: %1 (%2).</source>
+        <translation>部分检查：%1（%2）。</translation>
+    </message>
+    <message>
+        <source>Checked: %1.</source>
+        <translation>已检查：%1。</translation>
+    </message>
+    <message>
+        <source>This is run %1 of %2.</source>
+        <translation>这是第 %1 次运行，共 %2 次。</translation>
+    </message>
+    <message>
+        <source>Most often not understood; explain such lines with “Log format…”:</source>
+        <translation>最常见的未识别行，可用“日志格式…”说明其含义：</translation>
+    </message>
+    <message>
+        <source>%1 × like line %2: %3</source>
+        <translation>%1 行，如第 %2 行：%3</translation>
+    </message>
+    <message>
+        <source>Nothing could be checked</source>
+        <translation>无法进行任何检查</translation>
+    </message>
+    <message>
+        <source>It cannot be told whether a step is wrong</source>
+        <translation>无法判断是否有错误步骤</translation>
+    </message>
+    <message>
+        <source>Cannot be told: %1 seems to go on leading, although it got the higher term %2 at line %3.</source>
+        <translation>无法判断：%1 在第 %3 行收到了更高的任期 %2，却似乎仍是领导者。</translation>
+    </message>
+    <message>
+        <source>One of the two is known only from messages, which can be late or have a term that their sender did not win. To settle it, print role and term at each change.</source>
+        <translation>其中一个只能从消息中得知，而消息可能迟到，也可能带有发送者并未赢得的任期。要弄清楚，请在每次变化时打印角色和任期。</translation>
+    </message>
+    <message>
+        <source>The message may have been dropped, or handled later. To settle it, print role and term after each message.</source>
+        <translation>这条消息可能被丢弃了，或稍后才被处理。要弄清楚，请在每条消息之后打印角色和任期。</translation>
+    </message>
+    <message>
+        <source>%1 goes on leading: it got the higher term %2 at line %3.</source>
+        <translation>%1 仍是领导者：它在第 %3 行已收到更高的任期 %2。</translation>
+    </message>
+    <message>
+        <source>print %1 on each line</source>
+        <translation>请在每一行打印 %1</translation>
+    </message>
+    <message>
+        <source>only some lines print a log</source>
+        <translation>只有部分行打印了日志</translation>
+    </message>
+    <message>
+        <source>the lines show only one server</source>
+        <translation>这些行只涉及一台服务器</translation>
+    </message>
+    <message>
+        <source>some servers do not print their entries</source>
+        <translation>有些服务器没有打印条目</translation>
+    </message>
+    <message>
+        <source>no leader was found with its term</source>
+        <translation>没有找到任期已知的领导者</translation>
+    </message>
+    <message>
+        <source>the term of a leader is unknown</source>
+        <translation>有领导者的任期未知</translation>
+    </message>
+    <message>
+        <source>one vote per term</source>
+        <translation>每个任期只投一票</translation>
+    </message>
+    <message>
+        <source>no vote was found with its term</source>
+        <translation>没有找到任期已知的投票</translation>
+    </message>
+    <message>
+        <source>not all answers could be compared</source>
+        <translation>有些应答无法比较</translation>
+    </message>
+    <message>
+        <source>%1 campaigned %2 times, and no line shows who led meanwhile.</source>
+        <translation>%1 参选了 %2 次，但没有哪一行表明这期间谁是领导者。</translation>
+    </message>
+    <message>
+        <source>What was checked?</source>
+        <translation>检查了什么？</translation>
+    </message>
+    <message>
+        <source>Next remark</source>
+        <translation>下一条备注</translation>
     </message>
 </context>
 </TS>

@@ -121,6 +121,7 @@ constexpr std::pair<const char*, const char*> kWords[]{
     {"saveMapping", QT_TRANSLATE_NOOP("text", "Save mapping…")},
     {"cancel", QT_TRANSLATE_NOOP("text", "Cancel")},
     {"showRun", QT_TRANSLATE_NOOP("text", "Show the run")},
+    {"nextRemark", QT_TRANSLATE_NOOP("text", "Next remark")},
     {"nextWrong", QT_TRANSLATE_NOOP("text", "Next wrong step")},
     {"rules", QT_TRANSLATE_NOOP("text", "Figure 2")},
     {"safety", QT_TRANSLATE_NOOP("text", "Safety")},

@@ -34,7 +34,8 @@ const pictures = {
     ...(said.changes.length ? [table(said.changes.map(each => row(each)))] : []), ...said.rules.map(rule)],
   lines: said => said ? [...(said.headline ? [element("p", "", [[said.headline, true]])] : []), paragraph(said.summary),
     ...(logNow()?.isExplained ? [paragraph(say("explained"))] : []),
-    ...(said.next ? [button(say("nextWrong"), () => ask("caption", { by: 1 }), "usual")] : []), button(say("whatWasChecked"), showSafety), ...logFormat(),
+    ...(said.next ? [button(say(now().wrong ? "nextWrong" : "nextRemark"), () => ask("caption", { by: 1 }), "usual")] : []),
+    button(say("whatWasChecked"), showSafety), ...logFormat(),
     ...said.lines.map(each => {
       const made = element("button", "line" + (each.isPresent ? " lit" : "") + (each.isMarked ? " broken" : ""), [[`${each.isMarked ? "✗ " : ""}${each.line} `, true], [each.text, false]]);
       made.onclick = () => ask("seek", { event: each.event });
