@@ -198,9 +198,10 @@ private:
         std::optional<Term> heard;
     };
 
-    /// A line shows that a server campaigned in a term. That may be an earlier campaign, unless all of those are known.
-    static void learn(Server& server, Term term) {
-        const bool isNew = server.campaigns.insert(term).second && !server.hasTermlessCampaign;
+    /// A line shows that a server campaigned in a term. That may be an earlier campaign, unless all of those are known,
+    /// or the line is that of the victory.
+    static void learn(Server& server, Term term, bool isVictory = false) {
+        const bool isNew = (server.campaigns.insert(term).second && !server.hasTermlessCampaign) || isVictory;
         if (server.termless.empty() || term < server.term || (term == server.term && (term == 0 || !isNew)))
             return;
         server.campaign = server.term = term;
@@ -331,7 +332,7 @@ private:
         const bool isAnnounced = line.clue->claim == Claim::becomes;
         if (line.state.currentTerm) {
             if (!server.termless.empty() && (isAnnounced || server.leads || server.isCampaigning))
-                learn(server, *line.state.currentTerm);
+                learn(server, *line.state.currentTerm, server.leads && areNear(*server.termless.back(), line));
         } else if (isAnnounced && !server.leads && server.term > 0 && !server.campaign &&
                    (server.isCampaigning ? server.termless.empty() : !announces_ && server.term > server.followed)) {
             line.state.currentTerm = server.term;

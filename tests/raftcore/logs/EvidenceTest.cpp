@@ -47,6 +47,12 @@ TEST(Evidence, FollowersProveASecondLeaderUnlessItWasDeposed) {
     EXPECT_EQ(outcomeOf("S2 becomes leader in term 4\n" + log), "0 1 2: 2=4 0=5 ?6; ");
 }
 
+TEST(Evidence, AVictoryInTwoLinesIsOneVictory) {
+    EXPECT_EQ(outcomeOf("S1 starts an election\nS1 becomes follower in term 4\nS1 is in term 5\nS1 starts an "
+                        "election\nS1 won\nS1 becomes leader in term 5\n"),
+              "1: 1=5; ");
+}
+
 TEST(Evidence, WhatAllFollowersPrintShowsNoLeader) {
     EXPECT_EQ(outcomeOf(kWinsTerm5 + "S1 sends heartbeat signal in term 5\nS2 sends heartbeat signal in term 5\n"),
               "0 1 2: 0=5; ");
