@@ -127,7 +127,7 @@ TEST(LongLogs, ArePrintedWholeOnceAndThenIncrementally) {
 /// The logs of the manual are those of the scenarios with these names, and show what the manual says.
 TEST(ClassicMistakes, HaveTheLogsOfTheManual) {
     const std::filesystem::path source = tests::sourceFolder();
-    const std::string manual = loadFile((source / "docs/your-own-raft.md").string()).value_or("");
+    const std::string manual = loadFile((source / "docs/your-log.md").string()).value_or("");
     std::size_t logs = 0;
     for (const auto& each : std::filesystem::directory_iterator(source / "docs/logs")) {
         const std::string name = each.path().stem().string();

@@ -2,4 +2,4 @@
 # The functions that the manual has for people who write a Raft.
 
 raftarium_test(printing ci COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/printing_test.py $<TARGET_FILE:raftarium>
-  ${PROJECT_SOURCE_DIR}/docs/your-own-raft.md ${without_leaks})
+  ${PROJECT_SOURCE_DIR}/docs/your-log.md ${without_leaks})
