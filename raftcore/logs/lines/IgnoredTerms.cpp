@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/logs/lines/IgnoredTerms.h"
 
+#include <algorithm>
 #include <map>
 #include <utility>
 
@@ -62,7 +63,9 @@ void reportIgnoredTerm(const LedTerm& led, const LogLine* end) {
 
 void findIgnoredTerms(LogLines& lines) {
     std::map<std::string, LedTerm> leaders;
+    Term highest = 0;
     for (LogLine& line : lines) {
+        highest = std::max(highest, line.state.currentTerm.value_or(0));
         // What others have heard can be late.
         if ((line.clue && line.clue->claim == Claim::heard) || (line.message && line.message->joint.isInferred))
             continue;
@@ -84,7 +87,9 @@ void findIgnoredTerms(LogLines& lines) {
         }
         if (led.term != 0 && received > led.term) {
             led.received = led.received ? led.received : &line;
-            led.replies += (line.message ? line.message->message.isReply() : line.clue->isReply) ? 1 : 0;
+            // In text, a number that no server has reached may not be a term.
+            led.replies +=
+                (line.message ? line.message->message.isReply() : line.clue->isReply && received <= highest) ? 1 : 0;
         }
     }
     for (const auto& [server, led] : leaders)

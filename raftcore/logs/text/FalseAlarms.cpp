@@ -337,6 +337,13 @@ private:
         return (isBlank || line.clue->isMapped) && !isDeposed && !isOld;
     }
 
+    /// Why a line alone may not prove that its server leads; nothing if it does.
+    [[nodiscard]] std::optional<Excuse> excuseForLeader(const LogLine& line) const {
+        if (line.clue->claim >= Claim::holds || isProvedByFollowers(line))
+            return std::nullopt;
+        return line.clue->claim == Claim::heard || line.clue->sendsEntries ? Excuse::hearsay : Excuse::lateLine;
+    }
+
     void lookAtLeader(LogLine& line, Server& server) {
         const Claim claim = line.clue->claim;
         const std::optional<Term> term = line.state.currentTerm;
@@ -346,11 +353,8 @@ private:
         bool isKept = isKnown ? claim >= Claim::holds : claim == Claim::becomes || showsVictory(line, server);
         if (isKept && !isKnown && first != last) {
             std::optional<Excuse> excuse = excuseFor(*first->second, line, *term);
-            const auto isSure = [this](const LogLine& each) {
-                return each.clue->claim >= Claim::holds || isProvedByFollowers(each);
-            };
-            if (!excuse && (!isSure(line) || !isSure(*first->second)))
-                excuse = Excuse::hearsay;
+            excuse = excuse ? excuse : excuseForLeader(line);
+            excuse = excuse ? excuse : excuseForLeader(*first->second);
             if (excuse && claim > Claim::heard && doubted_.emplace(line.server, *term).second)
                 line.clue->doubt = Doubt{Doubt::Step::secondLeader, *excuse, *term, first->second->place};
             isKept = !excuse;

@@ -421,7 +421,7 @@ private:
             meaning_.commit = lastOf(Use::commit);
         if (!has(Pattern::listOfSomethingElse))
             meaning_.log = firstOf(Use::log);
-        if (!meaning_.log && has(Pattern::logThenList)) {
+        if (!meaning_.log && has(Pattern::logThenList) && !has(Pattern::receiver)) {
             meaning_.log = firstOf(Use::log) ? firstOf(Use::log) : firstOf(Use::entries);
             meaning_.isLogVague = true;
         }

@@ -216,7 +216,9 @@ private:
             // "term 3 -> 4", "commitIndex from 3 to 4", "set term to 4"
             const std::size_t what = skipping(places, " to arrow become from = ( ) is _ ");
             const bool isFrom = label.is("from");
-            if (before(what).is("term") || (isTerm(before(what)) && before(what).depth <= messageDepth_) ||
+            // "heartbeat of term 3 to 2" names a receiver.
+            const bool mayChange = !label.is("to") || hasBefore("become") || hasBefore("from");
+            if (before(what).is("term") || (isTerm(before(what)) && before(what).depth <= messageDepth_ && mayChange) ||
                 (before(what).is("#") && changes_ == Use::newTerm))
                 return changes_ = Use::newTerm, take(isFrom ? Use::none : Use::newTerm, 0);
             if ((before(what).is("commit") && !before(what + 1).isAmong(" maybe not old ")) ||

@@ -64,7 +64,8 @@ TEST(Evidence, ALeaderThatKeepsIgnoringRepliesIsWrong) {
         std::string log = kWinsTerm5;
         for (const std::string time : {"10:00:01", "10:00:02", "10:00:04"})
             log.append(time).append(" S0 ").append(reply).append("\n" + time + " S0 sends heartbeat to S2 in term 5\n");
-        EXPECT_EQ(outcomeOf(log), "0 1 2: 0=5 !5; ") << reply;
+        EXPECT_EQ(outcomeOf("S2 starts an election in term 6\n" + log), "0 1 2: 0=5 !6; ") << reply;
+        EXPECT_EQ(outcomeOf(log), "0 1 2: 0=5 ?5; ") << "no server shows that 6 is a term";
     }
 }
 
@@ -133,6 +134,10 @@ TEST(NoInventedFacts, NamesAreWhole) {
     EXPECT_EQ(outcomeOf("node 1a becomes leader in term 5\nnode c41c becomes leader in term 6\n"),
               "1a c41c: 1a=5 c41c=6; ");
     EXPECT_EQ(outcomeOf("I'm 1: become leader in term 5\nI'm 2: become leader in term 6\n"), "1 2: 1=5 2=6; ");
+}
+
+TEST(NoInventedFacts, AReceiverIsNotATerm) {
+    EXPECT_EQ(outcomeOf("S0 sends heartbeat of term 1 to 2\n"), "0 2: 0=1; ");
 }
 
 TEST(NoInventedFacts, ACountOfVotesIsNotATerm) {
