@@ -44,6 +44,8 @@ static std::size_t appendJoined(std::string_view text, std::string& out) {
 }
 
 void joinIndentedObjects(std::string& text) {
+    if (text.find('\n') == std::string::npos)
+        std::replace(text.begin(), text.end(), '\r', '\n');
     std::string out;
     std::size_t done = 0;
     for (std::string_view rest = text; !rest.empty();) {

@@ -77,6 +77,13 @@ std::string numberInName(std::string_view name) {
     return value ? number(*value) : std::string();
 }
 
+/// The log that a line prints, or nothing. One that was pasted from a web page can have no-break spaces.
+std::string listIn(const LineMeaning& meaning, const LineShape& shape) {
+    std::string list(meaning.log ? shape.textOf(meaning.log.slot) : "");
+    replaceAll(list, "\u00a0", " ");
+    return list;
+}
+
 /// The entries of a printed list, each without its braces: "[{1 x} {2 y}]", "[1, 2]".
 std::vector<std::string_view> itemsIn(std::string_view list) {
     std::vector<std::string_view> items;
@@ -422,13 +429,14 @@ void TextStudy::learnEntries() {
     std::int64_t term = 0;
     bool hasThree = false;
     // By template: the first entries of its lists, and their lengths.
-    std::map<std::uint64_t, std::pair<std::set<std::string_view>, std::set<std::size_t>>> lists;
+    std::map<std::uint64_t, std::pair<std::set<std::string>, std::set<std::size_t>>> lists;
     forEachSample([&](const Sample&, const LineShape& shape, const LineMeaning& meaning) {
         for (const std::size_t slot : meaning.terms)
             term = std::max(term, shape.numberOf(slot).value_or(0));
-        const auto items = meaning.log ? itemsIn(shape.textOf(meaning.log.slot)) : std::vector<std::string_view>();
+        const std::string list = listIn(meaning, shape);
+        const auto items = itemsIn(list);
         if (!items.empty()) {
-            lists[shape.hash()].first.insert(items.front());
+            lists[shape.hash()].first.emplace(items.front());
             lists[shape.hash()].second.insert(items.size());
             hasPlainEntries_ = hasPlainEntries_ || !termOfItem(items.front(), std::nullopt);
         }
@@ -456,7 +464,7 @@ void TextStudy::learnEntries() {
 }
 
 std::optional<std::vector<Entry>> TextStudy::entriesIn(const LineMeaning& meaning, const LineShape& shape) const {
-    const std::string_view list = shape.textOf(meaning.log.slot);
+    const std::string list = listIn(meaning, shape);
     std::vector<Entry> entries;
     for (const std::string_view item : itemsIn(list)) {
         const auto term = termOfItem(item, termField_);

@@ -27,6 +27,8 @@ TEST(IndentedJson, ReadsLikeOneObjectPerLine) {
         EXPECT_EQ(outcomeOf(log), "1 2: 1=3 2=3 !11; ") << log;
         EXPECT_TRUE(isTraceText(log)) << log;
     }
+    replaceAll(fromWindows, "\n", "");
+    EXPECT_EQ(outcomeOf(fromWindows), "1 2: 1=3 2=3 !11; ") << "lines end in CR";
     EXPECT_EQ(outcomeOf("[ " + indentedLeader(1) + ", " + indentedLeader(2) + " ]"), "1 2: 1=3 2=3 !10; ");
 }
 
@@ -54,7 +56,7 @@ std::string twoPrintedLogs(const std::string& words, const char* one, const char
 
 TEST(PrintedLogs, AreReadAsGoPrintsThem) {
     for (const char* words :
-         {"log=[{Term:0 Command:<nil>} {Term:1 Command:X}]", "log after append: [{<nil> 0} {X 1}]",
+         {"log=[{Term:0 Command:<nil>} {Term:1 Command:X}]", "log after append: [{<nil> 0} {X 1}]", "log=[{1\u00a0X}]",
           "log is now [{Cmd:<nil> Term:-1 Index:0} {Cmd:{Key:a Value:X} Term:1 Index:1}]",
           "got entries from S1, log: [{0 <nil>} {1 X}]", "logs: [{Index:1 Term:1 Command:set a X}]"}) {
         EXPECT_EQ(outcomeOf(twoPrintedLogs(words, "11", "99")), "1 2: 1=1 !3; ") << words;
