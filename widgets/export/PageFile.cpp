@@ -5,6 +5,7 @@
 #include "raftcore/files/ScenarioFile.h"
 #include "raftcore/history/scenario/Recording.h"
 #include "raftcore/loading/Unpacking.h"
+#include "raftcore/values/Letters.h"
 #include "raftcore/values/Typesetting.h"
 #include "widgets/export/BrowserProgram.h"
 #include "widgets/export/PageWords.h"
@@ -98,8 +99,8 @@ QByteArray figure(const std::string& picture, const QByteArray& caption) {
 /// The story in pictures: at each caption, or at a few notable events.
 QByteArray storyboard(ExportSource& source) {
     QByteArray html = "<h1>" + htmlText(source.title()) + "</h1>\n";
-    if (!source.scenario().description.empty())
-        html += "<p>" + htmlText(source.scenario().description) + "</p>\n";
+    for (std::string_view rest = source.scenario().description; !rest.empty();)
+        html += "<p>" + htmlText(std::string(raft::takeUntil(rest, '\n'))) + "</p>\n";
     std::vector<raft::EventIndex> moments = source.captions();
     if (moments.empty())
         moments = source.notable();

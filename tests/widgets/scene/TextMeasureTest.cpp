@@ -107,4 +107,11 @@ TEST(Elided, CutsAtTheEndAndNeverExceedsTheRoom) {
     }
 }
 
+TEST(Wrapping, KeepsTheLinesOfAText) {
+    const InterMeasure measure;
+    const Font font{13, Weight::regular};
+    EXPECT_EQ(wrapped(measure, "one\n\ntwo", font, 200, 9), (std::vector<std::string>{"one", "", "two"}));
+    EXPECT_EQ(wrapped(measure, "one\ntwo\nthree", font, 200, 2), (std::vector<std::string>{"one", "two …"}));
+}
+
 } // namespace scene

@@ -130,10 +130,12 @@ std::vector<std::string> wrapped(const TextMeasure& measure, const std::string& 
     std::vector<std::string> lines;
     std::size_t begin = 0;
     while (begin < text.size() && lines.size() < most) {
-        const std::string rest = text.substr(begin);
+        const std::string rest = text.substr(begin, text.find('\n', begin) - begin);
         if (lines.size() + 1 == most || measure.width(rest, font) <= room) {
-            lines.push_back(elided(measure, rest, font, room));
-            break;
+            begin += rest.size() + 1;
+            const bool isCut = lines.size() + 1 == most && begin < text.size();
+            lines.push_back(elided(measure, isCut ? rest + " …" : rest, font, room));
+            continue;
         }
         std::size_t end = std::string::npos;
         for (std::size_t next = raft::nextLineEnd(rest, 0); next < rest.size(); next = raft::nextLineEnd(rest, next)) {
@@ -143,7 +145,8 @@ std::vector<std::string> wrapped(const TextMeasure& measure, const std::string& 
         }
         if (end == std::string::npos) {
             lines.push_back(elided(measure, rest, font, room));
-            break;
+            begin += rest.size() + 1;
+            continue;
         }
         lines.push_back(rest.substr(0, end));
         begin += end + (rest[end] == ' ' ? 1 : 0);
