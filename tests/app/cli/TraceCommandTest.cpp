@@ -72,7 +72,7 @@ TEST_F(TraceCommand, WordsAndJsonHaveTheGroundAndAllRemarks) {
     EXPECT_EQ(json["checks"][0]["unchecked"]["log-matching"].toString(), "print log on each line");
     EXPECT_TRUE(json["remarks"][0]["text"].toString().startsWith("No leader for 4 s"));
     EXPECT_EQ(json["remarks"][1]["line"].toInt(), 7);
-    EXPECT_EQ(json["names"]["0"].toString(), "S0");
+    EXPECT_EQ(json["names"]["1"].toString(), "S1");
 }
 
 TEST_F(TraceCommand, ReadsInnerFoldersOnlyIfTheOuterHasNoLog) {
@@ -85,7 +85,9 @@ TEST_F(TraceCommand, ReadsInnerFoldersOnlyIfTheOuterHasNoLog) {
     EXPECT_EQ(inner["leader"].toString(), "red");
 
     write("all.log", "S1 becomes leader in term 1\n");
-    EXPECT_EQ(jsonOf(folder_.path())["servers"].toInt(), 1);
+    const QJsonObject names = jsonOf(folder_.path())["names"].toObject();
+    EXPECT_TRUE(names.contains("1"));
+    EXPECT_FALSE(names.contains("red"));
 }
 
 } // namespace
