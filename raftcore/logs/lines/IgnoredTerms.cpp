@@ -42,6 +42,12 @@ bool isMuchLater(const LogLine& earlier, const LogLine& later) {
                                       : later.place.line > earlier.place.line + kHandlingLines;
 }
 
+/// A follower's word, or a line with no role, shows that a leader is still in its term only long after the message.
+void noteLateSign(LedTerm& led, LogLine& line, std::optional<Term> term) {
+    if (led.received && !led.goesOn && term == led.term && isMuchLater(*led.received, line))
+        led.goesOn = &line;
+}
+
 /// `end` is the line in which the server no longer leads the term; null if there is none.
 void reportIgnoredTerm(const LedTerm& led, const LogLine* end) {
     if (!led.goesOn || (end && !isMuchLater(*led.received, *end)))
@@ -55,8 +61,8 @@ void reportIgnoredTerm(const LedTerm& led, const LogLine* end) {
     }
     led.received->clue->isWitness = true;
     if (!led.goesOn->clue->doubt)
-        led.goesOn->clue->doubt =
-            Doubt{Doubt::Step::ignoredTerm, excuse, termReceivedIn(*led.received), led.received->place};
+        led.goesOn->clue->doubt = Doubt{Doubt::Step::ignoredTerm, excuse, termReceivedIn(*led.received),
+                                        led.received->place, led.received->server};
 }
 
 } // namespace
@@ -66,10 +72,13 @@ void findIgnoredTerms(LogLines& lines) {
     Term highest = 0;
     for (LogLine& line : lines) {
         highest = std::max(highest, line.state.currentTerm.value_or(0));
-        // What others have heard can be late.
+        // The server did not print such a line itself.
         if ((line.clue && line.clue->claim == Claim::heard) || (line.message && line.message->joint.isInferred))
             continue;
+        if (line.clue && line.clue->doesOtherLead && line.clue->otherTerm)
+            noteLateSign(leaders[line.clue->other], line, line.clue->otherTerm);
         LedTerm& led = leaders[line.server];
+        noteLateSign(led, line, line.state.role ? std::nullopt : line.state.currentTerm);
         const bool sends = line.message && line.kind == LineKind::send &&
                            std::holds_alternative<AppendEntries>(line.message->message.body);
         const std::optional<Term> term = sends ? line.message->message.term : line.state.currentTerm;

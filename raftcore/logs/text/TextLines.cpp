@@ -47,6 +47,11 @@ public:
         return false;
     }
 
+    void forget() {
+        last_ = 0;
+        routine_.clear();
+    }
+
 private:
     std::uint64_t last_ = 0;
     std::vector<std::uint64_t> routine_;
@@ -269,17 +274,18 @@ private:
             term = termAt(slot).value_or(0);
             hasher.add(term);
         }
-        // What a leader does after it has got a higher term matters, even if it did the same before.
+        // What follows when a leader has got a higher term matters, even if it was said before.
         bool& leads = found->second.leads;
         leads = meaning.role ? meaning.role == Role::leader : leads;
         const bool isOvertaken = leads && termAt(meaning.receivedTerm.slot) > term;
+        for (auto each = last_.begin(); isOvertaken && each != last_.end(); ++each)
+            each->second.forget();
         const bool isEvent = (meaning.claim == Claim::becomes && meaning.role != Role::follower) || meaning.log ||
                              meaning.kind != LineKind::state ||
                              (meaning.role == Role::candidate && meaning.terms.empty());
         // Term 0 and requests for votes show where another run begins.
         const bool isRoutine = meaning.claim <= Claim::acts && meaning.role != Role::candidate && !meaning.vote &&
-                               !isEvent && !isOvertaken &&
-                               (meaning.terms.empty() || termAt(meaning.terms.front()) > 0U);
+                               !isEvent && (meaning.terms.empty() || termAt(meaning.terms.front()) > 0U);
         const bool isSame = found->second.repeats(hasher.value(), isRoutine) && !isEvent;
         book.markUnderstood(book.place, isSame);
         return isSame;

@@ -80,6 +80,16 @@ TEST(Evidence, OneIgnoredTermCannotBeTold) {
     }
 }
 
+TEST(Evidence, FollowersCanShowThatALeaderGoesOn) {
+    for (const std::string line : {"S1 got heartbeat from S0 in term 5\n", "S0 is in term 5\n"}) {
+        const std::string log = kWinsTerm5 + line + "10:00:01 S0 got reply from S2 with term 6\n";
+        EXPECT_TRUE(
+            firstDoubtIn((log + "10:00:05 ").append(line)).starts_with("Cannot be told: S0 seems to go on leading"))
+            << line;
+        EXPECT_EQ(outcomeOf((log + "10:00:01 ").append(line)), "0 1: 0=5; ") << line;
+    }
+}
+
 TEST(Evidence, ALeaderMayIgnoreRequestsForVotes) {
     for (const char* message : {"S0 got RequestVote from S1 with term 6", "S0 got pre-vote reply from S1 with term 6"})
         EXPECT_EQ(outcomeOf(kWinsTerm5 + message + "\n10:00:09 S0 sends heartbeat in term 5\n"), "0 1: 0=5; ")
