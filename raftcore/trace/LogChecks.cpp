@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/trace/LogChecks.h"
 
-#include "raftcore/simulation/actions/Observation.h"
+#include "raftcore/simulation/actions/GuestActions.h"
 
 #include <algorithm>
 #include <array>
@@ -82,6 +82,31 @@ static std::pair<LogCheck::Extent, Text> extentOf(Property property, const LogVe
     return {Extent::whole, {}};
 }
 
+template <typename Test>
+static bool isObservedIn(const LogRun& run, const Test& test) {
+    return std::any_of(run.trace.steps.begin(), run.trace.steps.end(),
+                       [&](const auto& step) { return test(*step.action.template as<action::Observe>()); });
+}
+
+static bool isVoteWithoutTerm(const action::Observe& step) {
+    const ServerId candidate = step.what->state.votedFor.value_or(0);
+    return candidate != 0 && candidate != step.server && !step.what->state.currentTerm;
+}
+
+static bool isAnswerToClient(const action::Observe& step) {
+    return step.what->client && step.what->client->heard != Heard::nothing &&
+           step.what->client->heard != Heard::unknown;
+}
+
+static std::pair<LogCheck::Extent, Text> extentOfVotes(const LogRun& run, const LogVerdict& verdict) {
+    if (!verdict.hasVotes)
+        return {LogCheck::Extent::none, QT_TRANSLATE_NOOP("text", "no vote was found with its term")};
+    // Elsewhere than in text, a term that a line leaves out has not changed.
+    if (verdict.leavesOut && isObservedIn(run, isVoteWithoutTerm))
+        return {LogCheck::Extent::partly, QT_TRANSLATE_NOOP("text", "some votes name no term")};
+    return {LogCheck::Extent::whole, {}};
+}
+
 std::vector<LogCheck> checksOf(const LogRun& run, const LogVerdict& verdict) {
     using Extent = LogCheck::Extent;
     std::vector<LogCheck> checks;
@@ -97,12 +122,14 @@ std::vector<LogCheck> checksOf(const LogRun& run, const LogVerdict& verdict) {
             auto [extent, limit] = extentOf(static_cast<Property>(i), verdict);
             add(static_cast<Property>(i), extent, std::move(limit));
         }
+        auto [extent, limit] = extentOfVotes(run, verdict);
         checks.push_back({ruleText(Rule::requestVoteReceiver2).id, QT_TRANSLATE_NOOP("text", "one vote per term"),
-                          verdict.hasVotes ? Extent::whole : Extent::none,
-                          verdict.hasVotes ? Text() : QT_TRANSLATE_NOOP("text", "no vote was found with its term")});
+                          extent, std::move(limit)});
     }
     if (verdict.hasUncheckedAnswers)
         add(Property::linearizability, Extent::partly, QT_TRANSLATE_NOOP("text", "not all answers could be compared"));
+    else if (verdict.hasClients && !isObservedIn(run, isAnswerToClient))
+        add(Property::linearizability, Extent::none, QT_TRANSLATE_NOOP("text", "no request was answered"));
     else if (verdict.hasClients)
         add(Property::linearizability, Extent::whole, {});
     return checks;

@@ -38,6 +38,16 @@ TEST(LogSummaries, NothingCheckedIsTheHeadline) {
         EXPECT_EQ(LogSummary::of(summaryOfLog({{"out.log", log}})).headline, "Nothing could be checked") << log;
 }
 
+TEST(LogSummaries, VotesWithoutATermAreNotCalledChecked) {
+    expectInSummary({{"out.log", "S1 votes for S3\nS1 votes for S0 in term 2\nS0 becomes leader in term 2\n"}},
+                    "Checked in part: one vote per term (some votes name no term).");
+}
+
+TEST(LogSummaries, RequestsWithoutAnswersAreNotCalledChecked) {
+    expectInSummary({{"out.log", "{\"client\":1,\"command\":\"set x 1\"}\n{\"client\":2,\"command\":\"get x\"}\n"}},
+                    "Not checked: Linearizability (no request was answered).");
+}
+
 TEST(LogSummaries, WhatWasCheckedInPartIsNotCalledChecked) {
     expectInSummary({{"out.log", "S1 becomes leader in term 1\nS2 becomes leader\n"}},
                     "Checked in part: Election Safety (the term of a leader is unknown).");
