@@ -1,17 +1,18 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Raftarium: the five layers of docs/architecture.md from the bottom up, then the tests.
 cmake_minimum_required(VERSION 3.25)
-project(Raftarium VERSION 0.1.0 LANGUAGES CXX
+project(Raftarium VERSION 1.0.0 LANGUAGES CXX
   DESCRIPTION "Watch, steer and rewind a whole Raft cluster")
 
 option(RAFTARIUM_GUI "Build the window (needs Qt 6.4); without it only raftcore and the scene" ON)
-option(RAFTARIUM_TESTS "Build the tests (needs GoogleTest and RapidCheck)" OFF)
+option(RAFTARIUM_TESTS "Build the tests (needs GoogleTest; some need RapidCheck)" OFF)
 option(RAFTARIUM_FUZZ "Build the fuzzers in place of the other tests (needs Clang)" OFF)
 option(RAFTARIUM_BENCH "Build the benchmarks (needs Google Benchmark)" OFF)
 option(RAFTARIUM_COVERAGE "Count which lines run" OFF)
 set(RAFTARIUM_SANITIZE "" CACHE STRING "Sanitizers, as for -fsanitize=, for example address,undefined")
 
 include(cmake/Compiling.cmake)
+include(cmake/Systems.cmake)
 string(COMPARE EQUAL "${CMAKE_SYSTEM_PROCESSOR}" wasm32 raftarium_in_browser)
 if(raftarium_in_browser)
   include(cmake/InBrowser.cmake)

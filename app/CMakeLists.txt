@@ -12,8 +12,19 @@ add_subdirectory(window)
 add_subdirectory(cli)
 add_subdirectory(tools)
 
-add_executable(raftarium main.cpp)
-target_link_libraries(raftarium PRIVATE app_cli)
-raftarium_use_precompiled(raftarium widget_headers)
+function(raftarium_program name)
+  add_executable(${name} ${ARGN} main.cpp)
+  target_link_libraries(${name} PRIVATE app_cli)
+  raftarium_use_precompiled(${name} widget_headers)
+  set_target_properties(${name} PROPERTIES qt_no_entrypoint ON)
+endfunction()
+
+raftarium_program(raftarium WIN32 MACOSX_BUNDLE)
+if(WIN32)
+  # A program either always has a console, or no shell waits for it. So there are two, and shells prefer the .com.
+  raftarium_program(raftarium_console)
+  set_target_properties(raftarium_console PROPERTIES OUTPUT_NAME raftarium SUFFIX .com ARCHIVE_OUTPUT_NAME raftarium_console)
+  add_dependencies(raftarium raftarium_console)
+endif()
 
 include(${PROJECT_SOURCE_DIR}/cmake/Packaging.cmake)

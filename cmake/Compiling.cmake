@@ -66,7 +66,7 @@ if(RAFTARIUM_COVERAGE)
 endif()
 
 # raftarium_add_folder(TARGET) gives a target the sources of this folder and of those below it, down to where another
-# CMakeLists.txt takes over.
+# CMakeLists.txt takes over, without those of other systems and those in raftarium_left_out.
 function(raftarium_add_folder target)
   file(GLOB_RECURSE files CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *.cpp *.h)
   file(GLOB_RECURSE other_lists RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} */CMakeLists.txt)
@@ -74,6 +74,8 @@ function(raftarium_add_folder target)
     cmake_path(GET other PARENT_PATH folder)
     list(FILTER files EXCLUDE REGEX "^${folder}/")
   endforeach()
+  list(FILTER files EXCLUDE REGEX "(^|/)(${raftarium_other_systems})/")
+  list(REMOVE_ITEM files ${raftarium_left_out})
   target_sources(${target} PRIVATE ${files})
   # Batches of equal size: a last one with two sources would cost half as much as a full one.
   list(FILTER files INCLUDE REGEX "cpp$")

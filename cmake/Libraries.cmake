@@ -9,12 +9,20 @@ find_path(RAFTARIUM_PCRE2_HEADERS pcre2.h REQUIRED)
 find_library(RAFTARIUM_PCRE2 pcre2-8 REQUIRED)
 
 if(RAFTARIUM_GUI)
-  set(raftarium_qt_parts Widgets Charts Svg DBus Concurrent)
+  set(raftarium_qt_parts Widgets Charts Svg Concurrent)
+  if(raftarium_system STREQUAL Linux)
+    list(APPEND raftarium_qt_parts DBus)
+    set(raftarium_dbus Qt6::DBus)
+  endif()
   if(RAFTARIUM_TESTS)
     list(APPEND raftarium_qt_parts Test)
   endif()
   # A build that left the window out by itself would pass its tests without it.
   find_package(Qt6 6.4 REQUIRED COMPONENTS ${raftarium_qt_parts})
+  set(raftarium_qt_programs ${QT6_INSTALL_PREFIX}/${QT6_INSTALL_BINS})
+  if(QT_HOST_PATH)
+    set(raftarium_qt_programs ${QT_HOST_PATH}/${QT6_HOST_INFO_BINDIR})
+  endif()
   if(RAFTARIUM_TESTS)
     # Qt Test wants the absolute place of every test on the command line, for a macro that is not used here and that
     # would differ between a precompiled header and its users.
@@ -26,7 +34,8 @@ endif()
 
 if(RAFTARIUM_TESTS)
   find_package(GTest REQUIRED)
-  find_package(rapidcheck REQUIRED)
+  # MSYS2 and Homebrew do not have it.
+  find_package(rapidcheck QUIET)
 endif()
 if(RAFTARIUM_BENCH)
   find_package(benchmark REQUIRED)

@@ -1,33 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# What is installed, and how CPack makes a Debian package of it.
+# What is installed and packed on every system. The system's file in packaging/ adds the rest, and names the folders
+# `documentation`, `data` and `web`; widgets/export/BrowserProgram.cpp looks in the last.
 
 set(id org.raftarium.Raftarium)
 set(desktop ${PROJECT_SOURCE_DIR}/resources/desktop)
 set(icons ${PROJECT_SOURCE_DIR}/resources/icons)
 set(made ${PROJECT_BINARY_DIR}/installed)
-set(documentation ${CMAKE_INSTALL_DATADIR}/doc/raftarium)
 file(MAKE_DIRECTORY ${made})
-
-# The program itself knows its options: whenever it is linked, it writes its manual page and its completion. A leak of a
-# library is no reason to have none.
-add_custom_command(TARGET raftarium POST_BUILD
-  COMMAND ${CMAKE_COMMAND} -E env ASAN_OPTIONS=detect_leaks=0 $<TARGET_FILE:raftarium> --man > raftarium.1
-  COMMAND gzip -9nf raftarium.1
-  COMMAND ${CMAKE_COMMAND} -E env ASAN_OPTIONS=detect_leaks=0 $<TARGET_FILE:raftarium> --completion > raftarium
-  WORKING_DIRECTORY ${made} COMMENT "Writing the manual page and the completion" VERBATIM)
-
-# Desktops take the icon of the nearest size as it is; the program and its files have one each.
-set(file_icon application-vnd.raftarium+json)
-set(drawings ${icons}/raftarium-small.svg ${icons}/raftarium.svg ${icons}/raft-file.svg)
-add_custom_command(OUTPUT ${made}/icons/drawn DEPENDS draw_icons ${drawings}
-  COMMAND ${CMAKE_COMMAND} -E env ASAN_OPTIONS=detect_leaks=0
-    $<TARGET_FILE:draw_icons> ${made}/icons/hicolor apps ${id} ${icons}/raftarium-small.svg ${icons}/raftarium.svg
-  COMMAND ${CMAKE_COMMAND} -E env ASAN_OPTIONS=detect_leaks=0
-    $<TARGET_FILE:draw_icons> ${made}/icons/hicolor mimetypes ${file_icon} ${icons}/raft-file.svg ${icons}/raft-file.svg
-  COMMAND ${CMAKE_COMMAND} -E touch ${made}/icons/drawn
-  COMMENT "Drawing the icons" VERBATIM)
-add_custom_target(icons DEPENDS ${made}/icons/drawn)
-add_dependencies(raftarium icons)
 
 # Whoever has the program has the notices of all whose work is in it. In Debian's form, a line of a licence is indented
 # and an empty one has a full stop.
@@ -41,50 +20,27 @@ set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS
   ${PROJECT_SOURCE_DIR}/resources/fonts/OFL.txt ${desktop}/${id}.metainfo.xml)
 configure_file(${desktop}/copyright.in ${made}/copyright @ONLY)
 
-install(TARGETS raftarium RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
-install(FILES ${made}/raftarium.1.gz DESTINATION ${CMAKE_INSTALL_MANDIR}/man1)
-install(FILES ${made}/raftarium DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions)
-install(FILES ${desktop}/${id}.desktop DESTINATION ${CMAKE_INSTALL_DATADIR}/applications)
-install(FILES ${desktop}/${id}.metainfo.xml DESTINATION ${CMAKE_INSTALL_DATADIR}/metainfo)
-install(FILES ${desktop}/raftarium.xml DESTINATION ${CMAKE_INSTALL_DATADIR}/mime/packages)
-install(DIRECTORY ${made}/icons/hicolor DESTINATION ${CMAKE_INSTALL_DATADIR}/icons)
-install(FILES ${icons}/raftarium.svg RENAME ${id}.svg
-  DESTINATION ${CMAKE_INSTALL_DATADIR}/icons/hicolor/scalable/apps)
-install(FILES ${icons}/raft-file.svg RENAME ${file_icon}.svg
-  DESTINATION ${CMAKE_INSTALL_DATADIR}/icons/hicolor/scalable/mimetypes)
+# raftarium_install_qt_translations(FOLDER): Qt's own words, such as "Cancel", in our languages.
+function(raftarium_install_qt_translations folder)
+  file(GLOB names RELATIVE ${PROJECT_SOURCE_DIR}/translations ${PROJECT_SOURCE_DIR}/translations/*.ts)
+  list(TRANSFORM names REPLACE "raftarium(.*)ts" "${QT6_INSTALL_PREFIX}/${QT6_INSTALL_TRANSLATIONS}/qtbase\\1qm")
+  install(FILES ${names} DESTINATION ${folder} OPTIONAL)
+endfunction()
+
+set(CPACK_PACKAGE_NAME raftarium)
+include(${CMAKE_CURRENT_LIST_DIR}/packaging/${raftarium_system}.cmake)
+
+if(RAFTARIUM_WEB)
+  install(FILES ${raftarium_web_folder}/program.wasm.gz ${raftarium_web_folder}/version.txt DESTINATION ${web})
+  install(DIRECTORY ${raftarium_web_folder}/scripts DESTINATION ${web})
+endif()
 install(FILES ${PROJECT_SOURCE_DIR}/resources/schema/raftarium-1.schema.json
-  DESTINATION ${CMAKE_INSTALL_DATADIR}/raftarium/schema)
+  DESTINATION ${data}/schema)
 # People's editors know it by its first name too.
 install(FILES ${PROJECT_SOURCE_DIR}/resources/schema/raftarium-1.schema.json RENAME raftarium-1.0.schema.json
-  DESTINATION ${CMAKE_INSTALL_DATADIR}/raftarium/schema)
+  DESTINATION ${data}/schema)
 install(FILES ${PROJECT_SOURCE_DIR}/LICENSE ${PROJECT_SOURCE_DIR}/README.md ${PROJECT_SOURCE_DIR}/README.zh.md
   ${PROJECT_SOURCE_DIR}/CHANGELOG.md ${made}/copyright DESTINATION ${documentation})
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/resources/screenshots DESTINATION ${documentation}/resources)
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs DESTINATION ${documentation})
-# Desktops read tables of types and of who opens them; a package has its system bring them up to date.
-install(CODE [[
-  if(NOT DEFINED ENV{DESTDIR} AND NOT CMAKE_INSTALL_PREFIX MATCHES _CPack_Packages)
-    execute_process(COMMAND update-mime-database ${CMAKE_INSTALL_PREFIX}/share/mime OUTPUT_QUIET ERROR_QUIET)
-    execute_process(COMMAND update-desktop-database ${CMAKE_INSTALL_PREFIX}/share/applications OUTPUT_QUIET ERROR_QUIET)
-  endif()
-]])
-
-# What the package says of itself is what software centres show: the first paragraph there.
-file(READ ${desktop}/${id}.metainfo.xml metainfo)
-string(REGEX MATCH "<p>([^<]+)</p>" paragraph "${metainfo}")
-string(REGEX REPLACE "\n +" "\n" paragraph "${CMAKE_MATCH_1}")
-string(STRIP "${paragraph}" CPACK_PACKAGE_DESCRIPTION)
-
-set(CPACK_GENERATOR DEB)
-set(CPACK_PACKAGE_NAME raftarium)
-# The project has no address: this one can never belong to anybody.
-set(CPACK_PACKAGE_CONTACT "The Raftarium contributors <contributors@raftarium.invalid>")
-set(CPACK_STRIP_FILES ON)
-set(CPACK_DEBIAN_FILE_NAME DEB-DEFAULT)
-set(CPACK_DEBIAN_PACKAGE_SECTION education)
-set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
-# Without them there is a window: ffmpeg encodes videos, Chinese needs a font, and Qt has its own words in other
-# languages and a way to Wayland in packages of their own.
-set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "ffmpeg, fonts-noto-cjk, qt6-translations-l10n, qt6-wayland")
-set(CPACK_PRE_BUILD_SCRIPTS ${PROJECT_SOURCE_DIR}/cmake/DebianFiles.cmake)
 include(CPack)

@@ -14,6 +14,12 @@ set(tests ${PROJECT_SOURCE_DIR}/tests)
 set(scenarios ${PROJECT_SOURCE_DIR}/resources/scenarios)
 set(without_leaks ENVIRONMENT ASAN_OPTIONS=detect_leaks=0)
 
+# raftarium_skipped(NAME REASON) stands for tests that this build does not have.
+function(raftarium_skipped name reason)
+  add_test(NAME ${name} COMMAND ${CMAKE_COMMAND} -E echo "skipped: ${reason}")
+  set_tests_properties(${name} PROPERTIES LABELS quick SKIP_REGULAR_EXPRESSION skipped)
+endfunction()
+
 # raftarium_test(NAME LABEL COMMAND ... [ENVIRONMENT ...] [NEEDS_WEB]). Status 77 means skipped, and a line that begins with
 # "skipped: " says why.
 function(raftarium_test name label)
@@ -45,9 +51,23 @@ function(raftarium_test_tool program precompiled)
   raftarium_use_precompiled(${program} ${precompiled})
 endfunction()
 
-# raftarium_test_program(PROGRAM PRECOMPILED SHARDS n LINKS ...): this folder as a program of GoogleTest's cases.
+# raftarium_test_program(PROGRAM PRECOMPILED SHARDS n [PROPERTIES] LINKS ...): this folder as a program of GoogleTest's cases.
+# PROPERTIES says that some of its sources need RapidCheck.
 function(raftarium_test_program program precompiled)
-  cmake_parse_arguments(PARSE_ARGV 2 arg "" "SHARDS" "LINKS")
+  cmake_parse_arguments(PARSE_ARGV 2 arg "PROPERTIES" "SHARDS" "LINKS")
+  if(arg_PROPERTIES AND rapidcheck_FOUND)
+    list(APPEND arg_LINKS rapidcheck)
+  elseif(arg_PROPERTIES)
+    file(GLOB_RECURSE sources RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *.cpp)
+    foreach(source IN LISTS sources)
+      file(STRINGS ${source} includes REGEX "^#include <rapidcheck")
+      if(includes)
+        list(APPEND raftarium_left_out ${source})
+      endif()
+    endforeach()
+    list(LENGTH raftarium_left_out count)
+    raftarium_skipped(${program}.properties "${count} of its sources need RapidCheck")
+  endif()
   # Only the product's sources are ever compiled singly.
   set(RAFTARIUM_BATCH 12)
   set(CMAKE_UNITY_BUILD ON)

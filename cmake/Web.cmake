@@ -1,6 +1,41 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # The option RAFTARIUM_WEB and the target `web`: the WebAssembly program that exported pages carry.
 
+# raftarium_place_web(FOLDER): makes it appear where the desktop program of this build looks for it.
+function(raftarium_place_web place)
+  cmake_path(GET place PARENT_PATH parent)
+  if(NOT RAFTARIUM_WEB)
+    file(REMOVE_RECURSE ${place})
+  elseif(WIN32)
+    # A link needs a privilege there.
+    add_custom_target(placed_web ALL
+      COMMAND ${CMAKE_COMMAND} -E copy_directory ${raftarium_web_folder}/scripts ${place}/scripts
+      COMMAND ${CMAKE_COMMAND} -E copy ${raftarium_web_folder}/program.wasm.gz ${place} VERBATIM)
+    add_dependencies(placed_web web)
+  else()
+    file(MAKE_DIRECTORY ${raftarium_web_folder} ${parent})
+    file(RELATIVE_PATH link ${parent} ${raftarium_web_folder})
+    file(CREATE_LINK ${link} ${place} SYMBOLIC)
+  endif()
+endfunction()
+
+set(RAFTARIUM_WEB_FROM "" CACHE PATH "The folder `web` of another build or of a package, to take in place of building it")
+if(RAFTARIUM_WEB_FROM)
+  if(EXISTS ${RAFTARIUM_WEB_FROM}/version.txt)
+    file(STRINGS ${RAFTARIUM_WEB_FROM}/version.txt web_version)
+  endif()
+  if(NOT "${web_version}" STREQUAL PROJECT_VERSION OR NOT EXISTS ${RAFTARIUM_WEB_FROM}/program.wasm.gz
+      OR NOT EXISTS ${RAFTARIUM_WEB_FROM}/scripts)
+    message(FATAL_ERROR "RAFTARIUM_WEB_FROM: ${RAFTARIUM_WEB_FROM} is not the browser's program of version ${PROJECT_VERSION}; "
+      "allowed: a folder such as build/web, with program.wasm.gz, scripts and version.txt")
+  endif()
+  set(RAFTARIUM_WEB ON)
+  set(raftarium_web_folder ${RAFTARIUM_WEB_FROM})
+  file(REMOVE ${PROJECT_BINARY_DIR}/BuildWeb.cmake)
+  add_custom_target(web)
+  return()
+endif()
+
 include(${CMAKE_CURRENT_LIST_DIR}/WebCompiler.cmake)
 # Only linking a program shows that all the tools are there.
 file(CONFIGURE OUTPUT web-probe.cpp CONTENT "#include <new>\nint main() { delete new int; }\n")
@@ -14,12 +49,12 @@ endif()
 
 option(RAFTARIUM_WEB "Build the browser's program, without which no page can be exported" ${has_web_tools})
 set(RAFTARIUM_WEB_BUILD ${PROJECT_BINARY_DIR}/web CACHE PATH "Where the browser's program is built; builds can share it")
+set(raftarium_web_folder ${RAFTARIUM_WEB_BUILD})
 
-# widgets/export/BrowserProgram.cpp looks here, beside the folder of the desktop program.
-set(web_place share/raftarium/web)
 if(NOT RAFTARIUM_WEB)
   message(STATUS "RAFTARIUM_WEB is off: this build cannot export pages")
-  file(REMOVE ${PROJECT_BINARY_DIR}/${web_place})
+  file(REMOVE ${PROJECT_BINARY_DIR}/BuildWeb.cmake)
+  add_custom_target(web)
   return()
 elseif(NOT has_web_tools)
   message(FATAL_ERROR "RAFTARIUM_WEB needs Clang, LLD, esbuild and the libraries for WebAssembly that the README lists.\n${web_errors}")
@@ -31,9 +66,3 @@ find_path(RAFTARIUM_JSON_HEADERS nlohmann/json.hpp REQUIRED)
 configure_file(${CMAKE_CURRENT_LIST_DIR}/BuildWeb.cmake.in BuildWeb.cmake @ONLY)
 add_custom_target(web ALL COMMAND ${CMAKE_COMMAND} -P ${PROJECT_BINARY_DIR}/BuildWeb.cmake
   COMMENT "Building the browser's program" VERBATIM)
-file(MAKE_DIRECTORY ${RAFTARIUM_WEB_BUILD} ${PROJECT_BINARY_DIR}/share/raftarium)
-file(RELATIVE_PATH web_link ${PROJECT_BINARY_DIR}/share/raftarium ${RAFTARIUM_WEB_BUILD})
-file(CREATE_LINK ${web_link} ${PROJECT_BINARY_DIR}/${web_place} SYMBOLIC)
-cmake_path(REPLACE_FILENAME CMAKE_INSTALL_BINDIR ${web_place} OUTPUT_VARIABLE web_destination)
-install(FILES ${RAFTARIUM_WEB_BUILD}/program.wasm.gz DESTINATION ${web_destination})
-install(DIRECTORY ${RAFTARIUM_WEB_BUILD}/scripts DESTINATION ${web_destination})

@@ -912,6 +912,26 @@ Szenario: %3
     </message>
 </context>
 <context>
+    <name>Keyboard</name>
+    <message>
+        <source>Ctrl+Shift+</source>
+        <extracomment>This and the other keys, exactly as all texts spell them</extracomment>
+        <translation>Strg+Umschalt+</translation>
+    </message>
+    <message>
+        <source>Ctrl+</source>
+        <translation>Strg+</translation>
+    </message>
+    <message>
+        <source>Page Down</source>
+        <translation>Bild ab</translation>
+    </message>
+    <message>
+        <source>Page Up</source>
+        <translation>Bild auf</translation>
+    </message>
+</context>
+<context>
     <name>Lesson</name>
     <message>
         <source>Lesson %1: %2</source>
@@ -6501,6 +6521,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>The lab does not compile.</source>
         <translation>Das Lab lässt sich nicht übersetzen.</translation>
     </message>
+    <message>
+        <source>A lab cannot run on Windows, where Go has no virtual clock. Use Raftarium for Linux in WSL, or open the lab&apos;s log here.</source>
+        <translation>Ein Lab läuft nicht unter Windows, wo Go keine virtuelle Uhr hat. Nimm Raftarium für Linux in WSL, oder öffne hier das Log des Labs.</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::LectureCommands</name>
@@ -8149,8 +8173,8 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Bereiche</translation>
     </message>
     <message>
-        <source>Ctrl+%1; add Shift, or double-click, for the main area</source>
-        <translation>Strg+%1; mit Umschalt oder per Doppelklick groß</translation>
+        <source>Ctrl+%1; Ctrl+Shift+%1 or a double click for the main area</source>
+        <translation>Strg+%1; mit Strg+Umschalt+%1 oder per Doppelklick groß</translation>
     </message>
 </context>
 <context>
@@ -23970,6 +23994,26 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Next remark</source>
         <translation>Nächste Anmerkung</translation>
+    </message>
+    <message>
+        <source>another program has it open</source>
+        <translation>ein anderes Programm hat die Datei geöffnet</translation>
+    </message>
+    <message>
+        <source>some votes name no term</source>
+        <translation>manche Stimmen nennen keinen Term</translation>
+    </message>
+    <message>
+        <source>no request was answered</source>
+        <translation>keine Anfrage wurde beantwortet</translation>
+    </message>
+    <message>
+        <source>Videos are encoded by ffmpeg, which is not installed here. Put ffmpeg.exe from ffmpeg.org beside raftarium.exe, or run this and start Raftarium again: winget install Gyan.FFmpeg</source>
+        <translation>Videos kodiert ffmpeg, das hier nicht installiert ist. Lege ffmpeg.exe von ffmpeg.org neben raftarium.exe, oder führe dies aus und starte Raftarium neu: winget install Gyan.FFmpeg</translation>
+    </message>
+    <message>
+        <source>Videos are encoded by ffmpeg, which is not installed here. With Homebrew: brew install ffmpeg</source>
+        <translation>Videos kodiert ffmpeg, das hier nicht installiert ist. Mit Homebrew: brew install ffmpeg</translation>
     </message>
 </context>
 </TS>

@@ -907,6 +907,26 @@ Scenario: %3
     </message>
 </context>
 <context>
+    <name>Keyboard</name>
+    <message>
+        <source>Ctrl+Shift+</source>
+        <extracomment>This and the other keys, exactly as all texts spell them</extracomment>
+        <translation>Ctrl+Shift+</translation>
+    </message>
+    <message>
+        <source>Ctrl+</source>
+        <translation>Ctrl+</translation>
+    </message>
+    <message>
+        <source>Page Down</source>
+        <translation>Page Down</translation>
+    </message>
+    <message>
+        <source>Page Up</source>
+        <translation>Page Up</translation>
+    </message>
+</context>
+<context>
     <name>Lesson</name>
     <message>
         <source>Lesson %1: %2</source>
@@ -6485,6 +6505,10 @@ Click to go to the event that wrote it.</source>
         <source>The lab does not compile.</source>
         <translation>实验无法通过编译。</translation>
     </message>
+    <message>
+        <source>A lab cannot run on Windows, where Go has no virtual clock. Use Raftarium for Linux in WSL, or open the lab&apos;s log here.</source>
+        <translation>实验无法在 Windows 上运行，因为 Go 在 Windows 上没有虚拟时钟。请在 WSL 中使用 Linux 版 Raftarium，或在这里打开实验的日志。</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::LectureCommands</name>
@@ -8128,8 +8152,8 @@ Click to go to the event that wrote it.</source>
         <translation>面板</translation>
     </message>
     <message>
-        <source>Ctrl+%1; add Shift, or double-click, for the main area</source>
-        <translation>Ctrl+%1；加按 Shift 或双击，可移到主区域</translation>
+        <source>Ctrl+%1; Ctrl+Shift+%1 or a double click for the main area</source>
+        <translation>Ctrl+%1；按 Ctrl+Shift+%1 或双击，可移到主区域</translation>
     </message>
 </context>
 <context>
@@ -23940,6 +23964,26 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Next remark</source>
         <translation>下一条备注</translation>
+    </message>
+    <message>
+        <source>another program has it open</source>
+        <translation>另一个程序正在使用它</translation>
+    </message>
+    <message>
+        <source>some votes name no term</source>
+        <translation>有些投票没有写明任期</translation>
+    </message>
+    <message>
+        <source>no request was answered</source>
+        <translation>没有任何请求得到应答</translation>
+    </message>
+    <message>
+        <source>Videos are encoded by ffmpeg, which is not installed here. Put ffmpeg.exe from ffmpeg.org beside raftarium.exe, or run this and start Raftarium again: winget install Gyan.FFmpeg</source>
+        <translation>视频由 ffmpeg 编码，但这里没有安装。请把 ffmpeg.org 提供的 ffmpeg.exe 放在 raftarium.exe 旁边，或运行以下命令后重新启动 Raftarium：winget install Gyan.FFmpeg</translation>
+    </message>
+    <message>
+        <source>Videos are encoded by ffmpeg, which is not installed here. With Homebrew: brew install ffmpeg</source>
+        <translation>视频由 ffmpeg 编码，但这里没有安装。使用 Homebrew 安装：brew install ffmpeg</translation>
     </message>
 </context>
 </TS>

@@ -5,6 +5,7 @@
 #include "app/cli/Option.h"
 #include "app/cli/Printing.h"
 #include "app/cli/ScenarioInput.h"
+#include "app/system/Startup.h"
 #include "app/system/Terminal.h"
 #include "app/theme/Translations.h"
 #include "widgets/export/BrowserProgram.h"
@@ -259,7 +260,7 @@ Value languageInto(QString& into) {
 }
 
 std::unique_ptr<QApplication> applicationFor(const QString& language, int& argc, char** argv) {
-    qputenv("QT_QPA_PLATFORM", "offscreen");
+    prepareDrawingWithoutWindow();
     // Keep stderr for our own errors: Qt would also warn about missing folders.
     qInstallMessageHandler([](QtMsgType type, const QMessageLogContext&, const QString& message) {
         if (type == QtFatalMsg)

@@ -2,6 +2,7 @@
 #include "app/commands/BranchCommands.h"
 
 #include "widgets/controls/Entry.h"
+#include "widgets/controls/Keyboard.h"
 #include "widgets/controls/Setup.h"
 #include "widgets/text/EditWords.h"
 #include "widgets/views/time/BranchesPanel.h"
@@ -33,7 +34,11 @@ void BranchCommands::fill(QMenu& menu) {
     menu.addAction(commands_.command(group, tr("Branch below"), {Qt::CTRL | Qt::Key_Down}, [this] { switchBy(1); }));
     menu.addAction(
         commands_.command(group, tr("All branches"), {Qt::CTRL | Qt::Key_B}, [this] { panels_.bringUp(kPanel); }));
-    commands_.listKey(group, tr("F2  Delete"), tr("Rename or remove the branch selected in the list"));
+    // On a Mac, a list renames with Return.
+    commands_.listKey(group,
+                      hasMacKeyboard() ? keyName(Qt::Key_Return) + QStringLiteral("  ") + keyName(Qt::Key_Delete)
+                                       : tr("F2  Delete"),
+                      tr("Rename or remove the branch selected in the list"));
 }
 
 void BranchCommands::switchBy(int places) {

@@ -3,6 +3,7 @@
 
 #include "raftcore/simulation/actions/ServerActions.h"
 #include "widgets/controls/Entry.h"
+#include "widgets/controls/Keyboard.h"
 #include "widgets/scene/frame/Choices.h"
 #include "widgets/views/stage/StageView.h"
 
@@ -45,7 +46,7 @@ void Commands::makeTransport() {
 static QString keysInWords(const QList<QKeySequence>& keys) {
     QStringList words;
     for (const QKeySequence& each : keys) {
-        const QString word = each.toString(QKeySequence::NativeText);
+        const QString word = keyName(each);
         if (!words.contains(word))
             words += word;
     }
@@ -68,7 +69,8 @@ void Commands::setRunShown(bool isShown) {
 QAction* Commands::command(const QString& group, const QString& text, const QList<QKeySequence>& keys,
                            std::function<void()> run) {
     auto* action = new QAction(text, this);
-    action->setShortcuts(keys);
+    for (const QKeySequence& each : keys)
+        action->setShortcuts(action->shortcuts() + keysFor(each));
     const QString words = keysInWords(keys);
     action->setToolTip(words.isEmpty() ? text : tr("%1 (%2)", "a command and its keys").arg(text, words));
     connect(action, &QAction::triggered, this, [run = std::move(run)] { run(); });

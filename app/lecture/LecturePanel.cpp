@@ -2,6 +2,7 @@
 #include "app/lecture/LecturePanel.h"
 
 #include "widgets/controls/FlowLayout.h"
+#include "widgets/controls/Keyboard.h"
 #include "widgets/controls/Setup.h"
 
 #include <QLineEdit>
@@ -85,17 +86,18 @@ QLayout* LecturePanel::makeButtons() {
 
 void LecturePanel::makeListActions() {
     const auto add = [this](const QString& text, const QKeySequence& key, const std::function<void()>& act) {
-        QAction* action = list_->addAction(text, key, this, [this, act] {
+        QAction* action = list_->addAction(text, this, [this, act] {
             if (lecture_.count() > 0)
                 act();
         });
+        action->setShortcuts(keysFor(key));
         action->setShortcutContext(Qt::WidgetShortcut);
     };
     add(tr("Show this example"), Qt::Key_Return, [this] { emit exampleWanted(chosen_); });
     add(tr("Move up"), Qt::ALT | Qt::Key_Up, [this] { lecture_.move(chosen_, std::max(0, chosen_ - 1)); });
     add(tr("Move down"), Qt::ALT | Qt::Key_Down,
         [this] { lecture_.move(chosen_, std::min(lecture_.count() - 1, chosen_ + 1)); });
-    add(tr("Remove this example"), QKeySequence::Delete, [this] {
+    add(tr("Remove this example"), Qt::Key_Delete, [this] {
         player_.keep();
         removed_.emplace_back(chosen_, lecture_.at(chosen_));
         lecture_.remove(chosen_);

@@ -8,7 +8,7 @@
 /// Keeping the screen from going blank.
 namespace raftarium {
 
-/// While this object exists, the desktop does not blank or lock the screen. Has no effect on desktops without the
+/// While this object exists, the desktop does not blank or lock the screen. Has no effect on Linux desktops without the
 /// service org.freedesktop.ScreenSaver.
 class ScreenAwake {
 public:

@@ -1,40 +1,40 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include <QDBusConnection>
-#include <QDBusVariant>
 #include <QObject>
-#include <QString>
 
-/// The desktop's appearance preferences.
 namespace raftarium {
 
-/// The desktop's theme settings, with a signal when they change. They come from the desktop portal; a desktop without a
-/// preference there counts as light. Without a portal, the lightness of the palette at program start decides.
+/// The desktop's theme settings, with a signal when they change. Until the system tells them, the lightness of the
+/// palette at program start decides.
 class SystemLook : public QObject {
     Q_OBJECT
 
 public:
-    /// The portal is on the session bus; tests use a bus of their own.
-    explicit SystemLook(QDBusConnection bus = QDBusConnection::sessionBus(), QObject* parent = nullptr);
+    struct Preferences {
+        bool dark = false;
+        bool highContrast = false;
+        bool reducedMotion = false;
 
-    [[nodiscard]] bool dark() const { return dark_; }
-    [[nodiscard]] bool highContrast() const { return highContrast_; }
-    [[nodiscard]] bool reducedMotion() const { return reducedMotion_; }
+        bool operator==(const Preferences&) const = default;
+    };
+
+    SystemLook();
+
+    [[nodiscard]] bool dark() const { return preferences_.dark; }
+    [[nodiscard]] bool highContrast() const { return preferences_.highContrast; }
+    [[nodiscard]] bool reducedMotion() const { return preferences_.reducedMotion; }
+
+    void set(const Preferences& preferences);
 
 signals:
     void changed();
 
-private slots:
-    void take(const QString& group, const QString& key, const QDBusVariant& value);
-
 private:
-    void ask(const QString& group, const QString& key);
+    /// Each system has its own.
+    void watch();
 
-    QDBusConnection bus_;
-    bool dark_;
-    bool highContrast_ = false;
-    bool reducedMotion_ = false;
+    Preferences preferences_;
 };
 
 } // namespace raftarium

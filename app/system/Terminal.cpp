@@ -18,6 +18,6 @@ void catchInterrupts() {
 
 bool isInterrupted() { return wasInterrupted; }
 
-bool isErrorOutputTerminal() { return ::isatty(STDERR_FILENO) == 1; }
+bool isErrorOutputTerminal() { return ::isatty(STDERR_FILENO) != 0; }
 
 } // namespace raftarium

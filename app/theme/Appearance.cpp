@@ -138,6 +138,8 @@ void Appearance::applyLook() {
     QApplication::setPalette(palette);
     QApplication::setFont(font);
     qApp->setStyleSheet(sheet);
+    // The first sheet brings back the fonts that Windows and macOS have for menus, lists and buttons.
+    QApplication::setFont(font);
 }
 
 } // namespace raftarium

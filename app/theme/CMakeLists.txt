@@ -1,9 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-raftarium_library(app_theme MOC PRECOMPILED widget_headers LINKS app_system widgets_playback)
+raftarium_library(app_theme MOC PRECOMPILED widget_headers LINKS app_system widgets_controls widgets_playback)
 
 # translations/raftarium_en.ts becomes ":/translations/raftarium_en.qm" in the program. lrelease is called directly,
 # because Qt's own CMake functions require all of Qt's tools.
-find_program(RAFTARIUM_LRELEASE lrelease PATHS ${QT6_INSTALL_PREFIX}/${QT6_INSTALL_BINS} NO_DEFAULT_PATH REQUIRED)
+find_program(RAFTARIUM_LRELEASE NAMES lrelease-qt6 lrelease NAMES_PER_DIR HINTS ${raftarium_qt_programs} REQUIRED)
 file(GLOB translation_files CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/translations/*.ts)
 foreach(file IN LISTS translation_files)
   get_filename_component(language ${file} NAME_WE)

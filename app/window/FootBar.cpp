@@ -39,7 +39,7 @@ void PanelNames::follow(PanelArea& panels) {
         name->setCheckable(true);
         name->setFocusPolicy(Qt::TabFocus);
         if (const int number = panel->info().number; number != 0)
-            name->setToolTip(tr("Ctrl+%1; add Shift, or double-click, for the main area").arg(number));
+            name->setToolTip(tr("Ctrl+%1; Ctrl+Shift+%1 or a double click for the main area").arg(number));
         name->installEventFilter(this);
         connect(name, &QToolButton::clicked, this, [this, panel] { panels_->toggle(panel); });
         row_->insertWidget(row_->indexOf(list_), name);

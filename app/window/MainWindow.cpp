@@ -10,6 +10,7 @@
 #include "widgets/actions/CommandField.h"
 #include "widgets/controls/DialogBehaviour.h"
 #include "widgets/controls/Handlers.h"
+#include "widgets/controls/Keyboard.h"
 #include "widgets/controls/Setup.h"
 #include "widgets/lessons/IntroductionPage.h"
 #include "widgets/scene/words/PanelContent.h"
@@ -193,7 +194,7 @@ void MainWindow::makeTopBar() {
     legend->setText(tr("? legend"));
     legend->setIconText(QStringLiteral("?"));
     auto* present = new QAction(tr("F5 present"), this);
-    present->setIconText(QStringLiteral("F5"));
+    present->setIconText(keyName(Qt::Key_F5));
     present->setToolTip(tr("Show the stage to an audience"));
     connect(present, &QAction::triggered, &presenting_, &PresentationCommands::togglePresentation);
     layout_ = named("rows", commands_.command(tr("Window"), tr("Rows instead of the ring"), {Qt::Key_Y},
@@ -413,7 +414,7 @@ void MainWindow::showLegend() {
                                            {"B", tr("bookmark").toStdString()},
                                            {"Y", tr("rows, ring").toStdString()},
                                            {"V", tr("two branches").toStdString()},
-                                           {"F1", tr("all keys").toStdString()}};
+                                           {keyName(Qt::Key_F1).toStdString(), tr("all keys").toStdString()}};
     new LegendView(keys, place == this ? view_ : presentation->view(), place);
 }
 

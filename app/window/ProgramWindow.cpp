@@ -5,7 +5,10 @@
 #include "widgets/explore/BoardPage.h"
 
 #include "widgets/exercises/PracticePage.h"
-#include <QEvent>
+#include <QCoreApplication>
+#include <QFileOpenEvent>
+
+#include <utility>
 
 // A new window restores what the old one saved in the settings.
 
@@ -14,21 +17,26 @@ namespace raftarium {
 ProgramWindow::ProgramWindow(const raft::ClusterConfiguration& configuration)
     : workspace_(configuration)
     , window_(std::make_unique<MainWindow>(workspace_)) {
-    window_->installEventFilter(this);
+    QCoreApplication::instance()->installEventFilter(this);
     languageTimer_.setSingleShot(true);
     connect(&languageTimer_, &QTimer::timeout, this, &ProgramWindow::replaceWindow);
 }
 
 bool ProgramWindow::eventFilter(QObject* watched, QEvent* event) {
-    if (event->type() == QEvent::LanguageChange)
+    if (event->type() == QEvent::LanguageChange && watched == window_.get())
         languageTimer_.start(0);
+    if (event->type() == QEvent::FileOpen) {
+        if (filesToOpen_.isEmpty())
+            QTimer::singleShot(0, this, [this] { window_->files().openAll(std::exchange(filesToOpen_, {})); });
+        filesToOpen_ += static_cast<QFileOpenEvent*>(event)->file();
+        return true;
+    }
     return QObject::eventFilter(watched, event);
 }
 
 void ProgramWindow::replaceWindow() {
     window_->remember();
     auto next = std::make_unique<MainWindow>(workspace_);
-    next->installEventFilter(this);
     next->restore();
     next->show();
     workspace_.lecture.translate();

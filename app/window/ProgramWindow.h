@@ -33,6 +33,8 @@ private:
     std::unique_ptr<MainWindow> window_;
     /// Merges the events of one language change: Qt sends one for each translator.
     QTimer languageTimer_;
+    /// What the Finder has asked to open. It sends an event for each file, and the logs of several servers are one run.
+    QStringList filesToOpen_;
 };
 
 } // namespace raftarium

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/window/TopBar.h"
 
+#include "widgets/controls/Keyboard.h"
 #include "widgets/controls/Setup.h"
 
 #include <QAction>
@@ -28,7 +29,7 @@ TopBar::TopBar(QMenuBar* menus, const QList<QAction*>& tools, QWidget* command, 
     menuButton_->setText(QStringLiteral("≡"));
     menuButton_->setAccessibleName(tr("Menus"));
     menuButton_->setToolTip(tr("Menus (F10)"));
-    menuButton_->setShortcut(Qt::Key_F10);
+    menuButton_->setShortcut(keysFor(Qt::Key_F10).constFirst());
     menuButton_->setPopupMode(QToolButton::InstantPopup);
     menuButton_->setFocusPolicy(Qt::TabFocus);
     auto* all = new QMenu(menuButton_);
@@ -75,6 +76,9 @@ void TopBar::setOwnTools(const QList<QAction*>& tools) {
 
 QToolButton* TopBar::addButton(QAction* action, bool isQuiet) {
     auto* button = new QToolButton;
+    // A newer Qt would drop the ellipsis.
+    if (action->text().endsWith(u'…'))
+        action->setIconText(action->text());
     button->setDefaultAction(action);
     button->setToolButtonStyle(Qt::ToolButtonTextOnly);
     button->setFocusPolicy(Qt::TabFocus);

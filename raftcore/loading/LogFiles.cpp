@@ -5,6 +5,7 @@
 #include "raftcore/loading/DecodedText.h"
 #include "raftcore/loading/Unpacking.h"
 #include "raftcore/system/Files.h"
+#include "raftcore/system/System.h"
 #include "raftcore/system/SystemLimits.h"
 
 #include <algorithm>
@@ -20,6 +21,12 @@ namespace {
 
 /// The peak memory use while reading, in bytes per byte of log.
 constexpr std::size_t kMemoryPerLogByte = 5;
+
+std::string withSlashes(std::string path) {
+    if (kSystem == System::windows)
+        std::replace(path.begin(), path.end(), '\\', '/');
+    return path;
+}
 
 /// Tells a log from notes and from a server's data.
 bool looksLikeLog(const std::string& path) {
@@ -66,7 +73,9 @@ std::vector<std::string> filesIn(const std::string& folder, int depth = 2) {
 Expected<std::vector<LogFile>> loadLogs(const std::vector<std::string>& paths) {
     std::vector<std::string> files;
     std::size_t size = 0;
-    for (const std::string& path : paths) {
+    for (const std::string& given : paths) {
+        // Servers are named after files and folders, and the readers know no backslash between those.
+        const std::string path = withSlashes(given);
         std::error_code error;
         const std::vector<std::string> inside =
             std::filesystem::is_directory(path, error) ? filesIn(path) : std::vector<std::string>{path};
@@ -109,7 +118,7 @@ Expected<std::vector<LogFile>> loadLogs(const std::vector<std::string>& paths) {
 }
 
 std::string mappingPathFor(const std::string& path) {
-    const std::size_t name = path.find_last_of('/') + 1;
+    const std::size_t name = withSlashes(path).find_last_of('/') + 1;
     const std::size_t point = path.find_last_of('.');
     return path.substr(0, point == std::string::npos || point <= name ? path.size() : point) + ".raftmap";
 }

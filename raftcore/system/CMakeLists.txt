@@ -1,2 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 raftarium_library(raftcore_system PRECOMPILED core_headers LINKS raftcore_values)
+if(APPLE)
+  target_link_libraries(raftcore_system PRIVATE iconv)
+endif()

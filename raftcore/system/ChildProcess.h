@@ -4,6 +4,7 @@
 #include "raftcore/values/Text.h"
 
 #include <chrono>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -19,7 +20,15 @@ struct Launch {
     std::vector<std::string> environment{};
 };
 
-/// Removes a temporary folder when our program exits, even through Ctrl+C.
+struct ProcessExit {
+    /// The exit status, or the number of the signal.
+    std::uint32_t code = 0;
+    bool isSignal = false;
+};
+
+class PipedProcess;
+
+/// Removes a temporary folder when our program exits, even through Ctrl+C. Not on Windows.
 void removeAtEnd(const std::string& folder);
 
 /// A process with pipes. It and all its descendants end with this object, or with our program however that exits.
@@ -47,9 +56,9 @@ public:
     /// Kills the process if necessary, and returns how it ended or why it never started.
     Text end();
     /// After `end`: whether it exited with status 0.
-    [[nodiscard]] bool hasSucceeded() const { return status_ == 0; }
+    [[nodiscard]] bool hasSucceeded() const { return exit_ && exit_->code == 0; }
     /// False if there is no such program, or it cannot be run.
-    [[nodiscard]] bool hasBegun() const { return notBegun_.empty(); }
+    [[nodiscard]] bool hasBegun() const { return process_ != nullptr; }
 
 private:
     void pump(Clock::time_point deadline);
@@ -57,19 +66,14 @@ private:
     void flush();
     void readErrors();
 
-    int id_ = -1;
-    /// Both ends of its stdin: as long as we hold the read end, writing raises no SIGPIPE.
-    int input_ = -1;
-    int inputEnd_ = -1;
-    int output_ = -1;
-    int errors_ = -1;
+    std::unique_ptr<PipedProcess> process_;
     std::string unwritten_;
     std::string unread_;
     std::size_t lineBegin_ = 0;
     std::string printed_;
     std::optional<Clock::time_point> outputClosed_;
     bool hasEnded_ = false;
-    std::optional<int> status_;
+    std::optional<ProcessExit> exit_;
     Text notBegun_;
 };
 

@@ -7,7 +7,8 @@
 #include <string>
 #include <string_view>
 
-// Writes files so that a failure leaves the old one intact, and reads them with a size limit.
+// Writes files so that a failure leaves the old one intact, and reads them with a size limit. On Windows, paths
+// are in UTF-8.
 
 namespace raft {
 

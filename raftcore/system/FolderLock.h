@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include <cstdint>
 #include <string>
 
 // Detects whether a program still uses a folder, or has abandoned it.
@@ -8,7 +9,7 @@
 namespace raft {
 
 /// Locks a folder, unless it is already locked. The system releases the lock when the program ends, even if it is
-/// killed.
+/// killed. On Windows, a locked folder can be emptied but not removed.
 class FolderLock {
 public:
     explicit FolderLock(const std::string& folder);
@@ -20,7 +21,8 @@ public:
     [[nodiscard]] bool isHeld() const { return isHeld_; }
 
 private:
-    int descriptor_;
+    /// A file descriptor or a handle; -1 for none.
+    std::intptr_t handle_;
     bool isHeld_;
 };
 

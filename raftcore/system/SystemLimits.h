@@ -17,7 +17,7 @@ struct SystemLimits {
     std::uint64_t processors = kNone;
 };
 
-/// Reads them from `proc` and `sys` below `root`; what the system does not report is no limit.
+/// What the system does not report is no limit. Linux reads them from `proc` and `sys` below `root`.
 SystemLimits systemLimits(const std::string& root = {});
 
 } // namespace raft

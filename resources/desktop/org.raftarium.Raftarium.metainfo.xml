@@ -31,5 +31,8 @@
     <binary>raftarium</binary>
     <mediatype>application/vnd.raftarium+json</mediatype>
   </provides>
+  <releases>
+    <release version="1.0.0" date="2026-12-31"/>
+  </releases>
   <content_rating type="oars-1.1"/>
 </component>

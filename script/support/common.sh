@@ -1,6 +1,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # What all scripts share: strict mode, the root of the repository as working folder, messages, builds. Sourced, not run.
-set -euo pipefail
+set -eo pipefail
+# The bash 3.2 of macOS takes an empty array for an unset variable.
+((BASH_VERSINFO[0] < 4)) || set -u
 
 caller_folder=$PWD
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
@@ -13,11 +15,14 @@ fail() {
     exit 2
 }
 
+is_macos() { [[ $(uname) == Darwin ]]; }
+
 # configure PRESET [NAME…]: writes the build files when there are none, the presets changed since, or one of the named
 # parts (RAFTARIUM_TESTS, RAFTARIUM_BENCH) is not in them yet. A part once added stays, so that no script undoes what
 # another one built.
 configure() {
-    local folder=build/$1 name start=() parts=()
+    local folder=build/$1 preset=$1 name start=() parts=()
+    [[ $1 != release ]] || ! is_macos || preset=macos
     # What an attempt that failed has left says nothing about what is wanted now, and a preset may name another compiler.
     [[ -f $folder/build.ninja && ! CMakePresets.json -nt $folder/configured ]] || start=(--fresh)
     for name in "${@:2}"; do
@@ -27,7 +32,7 @@ configure() {
     done
     if [[ ${#start[@]} != 0 || ${#parts[@]} != 0 ]]; then
         mkdir -p "$folder"
-        cmake "${start[@]}" --preset "$1" "${parts[@]}" >"$folder/configure.log" 2>&1 </dev/null || {
+        cmake "${start[@]}" --preset "$preset" "${parts[@]}" >"$folder/configure.log" 2>&1 </dev/null || {
             cat "$folder/configure.log" >&2
             fail "configuring build/$1 failed"
         }

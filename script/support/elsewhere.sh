@@ -13,7 +13,9 @@ fedora=(
 )
 
 # Both programs know what a package provides besides its name.
-if command -v pacman >/dev/null; then
+if [[ -n ${MSYSTEM-} ]]; then
+    fail "the scripts are not for Windows; the README has the commands for MSYS2"
+elif command -v pacman >/dev/null; then
     missing=$(pacman -T "${arch[@]}" | xargs || true)
     [[ -z $missing ]] || fail "packages are missing; sudo pacman -S --needed $missing"
 elif command -v dnf >/dev/null; then

@@ -53,7 +53,7 @@ def count(build: pathlib.Path) -> Results:
     for test in ElementTree.parse(build / "ctest.xml").iter("testcase"):
         name, is_good = str(test.get("name")), test.get("status") == "run"
         # CTest also calls a program skipped that it cannot find.
-        is_skipped = test.find("skipped[@message='SKIP_RETURN_CODE=77']") is not None
+        is_skipped = any(each.get("message", "").startswith("SKIP_") for each in test.findall("skipped"))
         report = build / "test-results" / f"{name}.xml"
         if report.is_file():
             before = len(results.failed)

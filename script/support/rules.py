@@ -41,7 +41,7 @@ ALLOWED = {
     "app/": (("raftcore/", "widgets/", "app/"), ()),
 }
 # Only folders named system may include these.
-OF_THE_SYSTEM = re.compile(r"(sys/\w+|dirent|fcntl|iconv|poll|spawn|unistd)\.h$|csignal$|QDBus")
+OF_THE_SYSTEM = re.compile(r"((sys|objc)/\w+|dirent|fcntl|iconv|io|poll|spawn|unistd|windows)\.h$|csignal$|QDBus")
 STARTS_THREADS = re.compile(r"std::(j?thread|async)\b|QThread::create|\b(QThreadPool|QtConcurrent)\b")
 WITH_THREADS = ("widgets/jobs/BackgroundJob.", "widgets/jobs/ThreadTeam.", "tests/")
 LIBRARY = re.compile(r"raftarium_library\([^)]*?\bLINKS([^)]*)\)")

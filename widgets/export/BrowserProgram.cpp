@@ -2,6 +2,7 @@
 #include "widgets/export/BrowserProgram.h"
 
 #include "raftcore/system/FolderLock.h"
+#include "raftcore/system/System.h"
 #include "widgets/text/FileNames.h"
 
 #include <QCoreApplication>
@@ -18,8 +19,10 @@ constexpr int kBuildPollMilliseconds = 50;
 
 /// A build folder has the same layout as an installation.
 QString browserProgramFolder() {
-    return qEnvironmentVariable("RAFTARIUM_WEB_FOLDER",
-                                QCoreApplication::applicationDirPath() + QStringLiteral("/../share/raftarium/web"));
+    const char* place = raft::kSystem == raft::System::windows ? "/web"
+                        : raft::kSystem == raft::System::macos ? "/../Resources/web"
+                                                               : "/../share/raftarium/web";
+    return qEnvironmentVariable("RAFTARIUM_WEB_FOLDER", QCoreApplication::applicationDirPath() + QLatin1String(place));
 }
 
 QString browserProgramPath() { return browserProgramFolder() + QStringLiteral("/program.wasm.gz"); }

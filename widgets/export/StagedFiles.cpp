@@ -3,6 +3,7 @@
 
 #include "raftcore/system/Files.h"
 #include "raftcore/system/FolderLock.h"
+#include "raftcore/system/System.h"
 #include "widgets/text/FileNames.h"
 
 #include <QDateTime>
@@ -52,9 +53,13 @@ void removeLeftovers(const QString& folder) {
     const QDir place(folder);
     for (const QFileInfo& each :
          place.entryInfoList({present, earlier}, QDir::Dirs | QDir::Hidden | QDir::NoSymLinks | QDir::NoDotAndDotDot)) {
-        const raft::FolderLock hold(systemName(each.filePath()));
-        if (hold.isHeld() && (QDir::match(present, each.fileName()) || isIdle(each)))
-            QDir(each.filePath()).removeRecursively();
+        auto hold = std::make_unique<raft::FolderLock>(systemName(each.filePath()));
+        if (!hold->isHeld() || !(QDir::match(present, each.fileName()) || isIdle(each)))
+            continue;
+        QDir(each.filePath()).removeRecursively();
+        // On Windows, the lock has kept the empty folder.
+        hold.reset();
+        place.rmdir(each.fileName());
     }
 }
 
@@ -131,7 +136,7 @@ QString StagedFiles::place(const QString& path) {
 }
 
 StreamedFile::StreamedFile(const QString& path, QString target)
-    : file_(std::fopen(systemName(path).c_str(), "wbe"), &std::fclose)
+    : file_(std::fopen(systemName(path).c_str(), raft::kSystem == raft::System::windows ? "wbN" : "wbe"), &std::fclose)
     , target_(std::move(target))
     , failure_(file_ ? 0 : errno) {}
 

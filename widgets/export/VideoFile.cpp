@@ -2,6 +2,7 @@
 #include "widgets/export/VideoFile.h"
 
 #include "raftcore/system/Files.h"
+#include "raftcore/system/System.h"
 #include "widgets/export/StagedFiles.h"
 #include "widgets/export/Subtitles.h"
 #include "widgets/export/VideoPlanning.h"
@@ -43,7 +44,14 @@ constexpr std::array kH264Encoders{"-c:v libx264 -preset veryfast -tune animatio
 /// Splits command-line options, none of which contains a space.
 QStringList optionsIn(const char* options) { return QString::fromLatin1(options).split(QLatin1Char(' ')); }
 
-QString encoder() { return QStandardPaths::findExecutable(QStringLiteral("ffmpeg")); }
+/// Beside the program, it can travel on the same memory stick.
+QString encoder() {
+    const QString name = QStringLiteral("ffmpeg");
+    const QString installed = QStandardPaths::findExecutable(name);
+    return installed.isEmpty() && raft::kSystem == raft::System::windows
+               ? QStandardPaths::findExecutable(name, {QCoreApplication::applicationDirPath()})
+               : installed;
+}
 
 /// One ffmpeg process that is fed frames.
 class Encoder {
@@ -254,6 +262,13 @@ private:
 bool canEncode() { return !encoder().isEmpty(); }
 
 QString howToEncode() {
+    if (raft::kSystem == raft::System::windows)
+        return QCoreApplication::translate(
+            "text", "Videos are encoded by ffmpeg, which is not installed here. Put ffmpeg.exe from ffmpeg.org beside "
+                    "raftarium.exe, or run this and start Raftarium again: winget install Gyan.FFmpeg");
+    if (raft::kSystem == raft::System::macos)
+        return QCoreApplication::translate(
+            "text", "Videos are encoded by ffmpeg, which is not installed here. With Homebrew: brew install ffmpeg");
     return QCoreApplication::translate("text", "Videos are encoded by ffmpeg, which is not installed here. On Debian "
                                                "and Ubuntu: sudo apt install ffmpeg");
 }

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/jobs/BackgroundJob.h"
 
+#include "raftcore/system/System.h"
+
 #include <QCoreApplication>
 #include <QFutureWatcher>
 #include <QPromise>
@@ -16,6 +18,9 @@ static QThreadPool& jobPool() {
     static QThreadPool* const pool = [] {
         auto* made = new QThreadPool;
         made->setMaxThreadCount(256);
+        // Its threads would get half a megabyte.
+        if (raft::kSystem == raft::System::macos)
+            made->setStackSize(8 << 20);
         // When the windows are gone, work still has to remove its files. An export draws its charts in the main thread.
         qAddPostRoutine([] {
             while (!jobPool().waitForDone(20))

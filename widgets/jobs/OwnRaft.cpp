@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/jobs/OwnRaft.h"
 
+#include "raftcore/system/System.h"
 #include "widgets/jobs/ProcessProgram.h"
 #include "widgets/text/Catalogue.h"
 #include "widgets/text/FileNames.h"
@@ -22,6 +23,9 @@ namespace {
 
 using Problems = QStringList;
 
+/// Go has its virtual clock, the tag faketime, on all systems but Windows.
+constexpr bool kRunsLabs = raft::kSystem != raft::System::windows;
+
 QString captured(const char* pattern, const QString& text) {
     return QRegularExpression(QLatin1String(pattern), QRegularExpression::MultilineOption).match(text).captured(1);
 }
@@ -34,8 +38,10 @@ public:
         : source_(QFileInfo(QFileInfo(raftFile).path()).dir().canonicalPath())
         , overlay_(source_, QFileInfo(raftFile).dir().dirName())
         , place_(std::make_shared<QTemporaryDir>()) {
-        if (place_->isValid())
-            raft::removeAtEnd(systemName(place_->path()));
+        if constexpr (kRunsLabs) {
+            if (place_->isValid())
+                raft::removeAtEnd(systemName(place_->path()));
+        }
     }
 
     static QString missingLab(const QString& folder) {
@@ -66,6 +72,9 @@ public:
 
 private:
     Problems build(const std::function<bool()>& keepRunning) {
+        if (!kRunsLabs)
+            return {tr("A lab cannot run on Windows, where Go has no virtual clock. Use Raftarium for Linux in WSL, or "
+                       "open the lab's log here.")};
         if (const QString labrpc = source_.filePath(QStringLiteral("labrpc/labrpc.go")); !QFile::exists(labrpc))
             return {tr("%1 is missing: a lab needs its labrpc beside its Raft.").arg(labrpc)};
         // The user's settings are for "go test". The race detector needs cgo, which the virtual clock cannot have.
@@ -164,6 +173,10 @@ private:
 QString forShell(const std::string& word) {
     static const QRegularExpression kPlain(QStringLiteral(R"(^[\w./:=,+@%-]+\z)"));
     QString text = QFile::decodeName(word.c_str());
+    if (raft::kSystem == raft::System::windows)
+        return QDir::fromNativeSeparators(text).contains(kPlain)
+                   ? text
+                   : u'"' + text.replace(u'"', QStringLiteral("\\\"")) + u'"';
     if (text.contains(kPlain))
         return text;
     return QLatin1Char('\'') + text.replace(QLatin1Char('\''), QStringLiteral("'\\''")) + QLatin1Char('\'');
@@ -204,7 +217,8 @@ QString argumentsFor(const raft::ProgramSource& source) {
 tl::expected<std::shared_ptr<const raft::LiveProgram>, QStringList>
 startOwnRaft(const raft::ProgramSource& source, const std::function<bool()>& keepRunning) {
     if (!source.command.empty())
-        return startProgram({source.command, source.folder, {"PYTHONUNBUFFERED=1"}}, {}, nullptr, keepRunning)
+        return startProgram({source.command, source.folder, {"PYTHONUNBUFFERED=1", "PYTHONUTF8=1"}}, {}, nullptr,
+                            keepRunning)
             .map_error(&LabBuild::notStarted);
     const QString folder = QFile::decodeName(source.folder.c_str());
     const QString file = raftFileIn(folder);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/paint/PictureFont.h"
 
+#include "raftcore/system/System.h"
+
 #include <QFontDatabase>
 #include <QFontMetricsF>
 #include <QPaintEngine>
@@ -29,10 +31,19 @@ bool addBundledFonts() {
     return all;
 }
 
+static QStringList chineseFamilies() {
+    if (raft::kSystem == raft::System::macos)
+        return {QStringLiteral("PingFang SC")};
+    QStringList families{QStringLiteral("Noto Sans CJK SC"), QStringLiteral("Source Han Sans SC")};
+    if (raft::kSystem == raft::System::windows)
+        families.prepend(QStringLiteral("Microsoft YaHei"));
+    return families;
+}
+
 static QFont fontOf(int pixels, scene::Weight weight) {
     // Without these, Qt may take a Japanese font for Chinese characters, in which many have another shape.
-    static const QStringList families{QString::fromUtf8(scene::kFontFamily.data(), scene::kFontFamily.size()),
-                                      QStringLiteral("Noto Sans CJK SC"), QStringLiteral("Source Han Sans SC")};
+    static const QStringList families =
+        QStringList(QString::fromUtf8(scene::kFontFamily.data(), scene::kFontFamily.size())) + chineseFamilies();
     QFont result(families);
     result.setPixelSize(pixels);
     result.setWeight(kWeights[static_cast<std::size_t>(weight)]);

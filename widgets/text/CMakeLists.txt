@@ -1,2 +1,2 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-raftarium_library(widgets_text PRECOMPILED widget_headers LINKS raftcore_live widgets_scene Qt6::Core)
+raftarium_library(widgets_text PRECOMPILED widget_headers LINKS raftcore_live raftcore_system widgets_scene Qt6::Core)

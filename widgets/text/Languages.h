@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "raftcore/system/System.h"
+
 #include <QStringList>
 
 /// The languages that the program speaks.
@@ -22,7 +24,9 @@ QString spokenLanguage();
 bool hasFontFor(const QString& language);
 /// What to do about it. It is English, since Chinese could not be read.
 inline constexpr const char* kChineseFontIsMissing =
-    "Chinese needs a font with Chinese characters, which on Debian and Ubuntu you get with: sudo apt install "
-    "fonts-noto-cjk";
+    raft::kSystem != raft::System::gnuLinux
+        ? "Chinese needs a font with Chinese characters, which you get by adding the language in the system's settings"
+        : "Chinese needs a font with Chinese characters, which on Debian and Ubuntu you get with: sudo apt install "
+          "fonts-noto-cjk";
 
 } // namespace raftarium

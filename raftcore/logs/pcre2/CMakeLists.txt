@@ -2,4 +2,5 @@
 # Regular expressions outside the browser, which brings its own.
 
 target_sources(raftcore_logs PRIVATE TextPattern.cpp)
+target_include_directories(raftcore_logs SYSTEM PRIVATE ${RAFTARIUM_PCRE2_HEADERS})
 target_link_libraries(raftcore_logs PUBLIC ${RAFTARIUM_PCRE2})

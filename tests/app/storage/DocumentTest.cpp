@@ -539,7 +539,7 @@ TEST_F(DocumentTest, ACopyIsNotRemovedBeforeItIsKeptElsewhere) {
     QDir(data + "/unsaved").removeRecursively();
     ASSERT_TRUE(QDir().mkpath(data));
     // A file at the folder's path makes writing into it fail.
-    QFile(data + "/unsaved").open(QIODevice::WriteOnly);
+    ASSERT_TRUE(QFile(data + "/unsaved").open(QIODevice::WriteOnly));
 
     ASSERT_EQ(window().document().recover(path("copy.raft")), QStringList());
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/system/SystemLook.h"
+#include "app/system/linux/DesktopPortal.h"
 #include "tests/Needs.h"
 #include "tests/Waiting.h"
 
@@ -86,7 +86,8 @@ TEST_F(SystemLookTest, DarkAndLightAreFollowedWhileTheProgramRuns) {
     Portal portal(address_);
     portal.set(QStringLiteral("color-scheme"), 1U);
     ASSERT_TRUE(portal.isThere());
-    const SystemLook look(bus());
+    SystemLook look;
+    const DesktopPortal watching(bus(), look);
     ASSERT_TRUE(tests::eventually([&look] { return look.dark(); })) << "as it is at the beginning";
     portal.change(QStringLiteral("color-scheme"), 2U);
     ASSERT_TRUE(tests::eventually([&look] { return !look.dark(); }));

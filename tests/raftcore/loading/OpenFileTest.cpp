@@ -3,6 +3,7 @@
 #include "raftcore/loading/LogFiles.h"
 #include "raftcore/system/Files.h"
 #include "tests/Places.h"
+#include "tests/support/core/TemporaryFolder.h"
 
 #include <gtest/gtest.h>
 
@@ -17,20 +18,12 @@ static const std::string kTermInGbk = "\310\316\306\332";
 
 class OpenFileTest : public testing::Test {
 protected:
-    void SetUp() override {
-        // Other tests run at the same time.
-        std::string pattern = (std::filesystem::temp_directory_path() / "raftarium-open-XXXXXX").string();
-        ASSERT_NE(::mkdtemp(pattern.data()), nullptr);
-        folder_ = pattern;
-    }
-    void TearDown() override { std::filesystem::remove_all(folder_); }
-
     /// Writes a file with an uninformative name, and opens it.
     [[nodiscard]] Expected<OpenedFile> open(const std::string& content) const {
         EXPECT_TRUE(saveFile(path(), content));
         return openFile(path());
     }
-    [[nodiscard]] std::string path() const { return folder_ / "download"; }
+    [[nodiscard]] std::string path() const { return (folder_ / "download").string(); }
     /// The same for a file that begins like this, and is longer than a run may be.
     [[nodiscard]] Expected<OpenedFile> openLarge(const std::string& beginning) const {
         EXPECT_TRUE(saveFile(path(), beginning));
@@ -42,7 +35,8 @@ protected:
     }
 
 private:
-    std::filesystem::path folder_;
+    tests::TemporaryFolder temporary_;
+    std::filesystem::path folder_ = temporary_.path();
 };
 
 TEST_F(OpenFileTest, ARunAndALessonAreDistinguishedWhateverTheirNames) {

@@ -12,3 +12,5 @@ add_custom_command(OUTPUT ${packed} DEPENDS program
   COMMAND gzip -9nkf $<TARGET_FILE:program>
   COMMAND ${CMAKE_COMMAND} -E rename $<TARGET_FILE:program>.gz ${packed} VERBATIM)
 add_custom_target(packed ALL DEPENDS ${packed})
+# A build that takes this folder ready-made checks it.
+file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/version.txt CONTENT "${PROJECT_VERSION}\n")

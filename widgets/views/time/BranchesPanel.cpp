@@ -5,6 +5,7 @@
 #include "widgets/controls/Entry.h"
 #include "widgets/controls/FlowLayout.h"
 #include "widgets/controls/Handlers.h"
+#include "widgets/controls/Keyboard.h"
 #include "widgets/controls/Setup.h"
 #include "widgets/controls/ThrottledUpdate.h"
 #include "widgets/text/Catalogue.h"
@@ -92,7 +93,7 @@ void BranchesPanel::prepareList() {
     list_->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
     list_->header()->setSectionResizeMode(0, QHeaderView::Stretch);
     auto* removal = new QAction(tr("Remove"), list_);
-    removal->setShortcut(QKeySequence::Delete);
+    removal->setShortcuts(keysFor(Qt::Key_Delete));
     removal->setShortcutContext(Qt::WidgetShortcut);
     connect(removal, &QAction::triggered, this, &BranchesPanel::removeBranch);
     list_->addAction(removal);
