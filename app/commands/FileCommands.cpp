@@ -473,8 +473,10 @@ void FileCommands::fillRecent(QMenu& menu) {
 void FileCommands::remember(const QString& path) {
     Settings settings;
     QStringList files = settings.recentFiles();
-    files.removeAll(path);
-    files.prepend(path);
+    // The command line can give a relative path, or one with backslashes.
+    const QString absolute = QFileInfo(path).absoluteFilePath();
+    files.removeAll(absolute);
+    files.prepend(absolute);
     settings.recentFiles.set(files.mid(0, kRecent));
 }
 

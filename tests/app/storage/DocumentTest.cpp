@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/storage/Settings.h"
 #include "raftcore/simulation/actions/NetworkActions.h"
 #include "raftcore/simulation/actions/ServerActions.h"
 #include "tests/support/core/SmallDisk.h"
@@ -309,6 +310,12 @@ TEST_F(DocumentTest, RecentFilesAreInTheMenuNewestFirst) {
     chooseFromBar("File", {"Open recent", "first.raft"});
 
     EXPECT_EQ(window().document().path(), path("first.raft"));
+}
+
+TEST_F(DocumentTest, ARecentFileIsKeptByItsAbsolutePath) {
+    ASSERT_EQ(window().document().save(path("first.raft")), QString());
+    window().files().open(QDir::current().relativeFilePath(path("first.raft")));
+    EXPECT_EQ(QDir::cleanPath(Settings().recentFiles().value(0)), path("first.raft"));
 }
 
 TEST_F(DocumentTest, SaveInThePromptSavesAndThenContinues) {
