@@ -12,7 +12,8 @@ namespace raftarium {
 
 /// Prints one line, without characters that would break it or control the terminal.
 inline void printLine(const std::string& line, std::FILE* stream = stdout) {
-    std::fprintf(stream, "%s\n", raft::printable(line).c_str());
+    // MinGW's printf writes single bytes, of which a console may not make characters.
+    std::fputs((raft::printable(line) + '\n').c_str(), stream);
 }
 
 inline void printJson(const QJsonObject& object) {

@@ -72,9 +72,9 @@ void printViolations(const std::vector<raft::Violation>& violations, const Clust
                 witnesses +=
                     (witnesses.empty() ? " (" : ", ") + cluster.nameOf(each->server) + " in " + eventText(each->event);
         }
-        std::fprintf(stderr, "raftarium: %s: %s: %s\n", eventText(violation.event).c_str(),
-                     raft::propertyText(violation.property).title,
-                     raft::printable(violation.text.english() + witnesses + (witnesses.empty() ? "" : ")")).c_str());
+        printLine("raftarium: " + eventText(violation.event) + ": " + raft::propertyText(violation.property).title +
+                      ": " + violation.text.english() + witnesses + (witnesses.empty() ? "" : ")"),
+                  stderr);
     }
     if (!violations.empty() && !violations.front().cause.empty())
         printLine("raftarium: " + violations.front().cause.english(), stderr);

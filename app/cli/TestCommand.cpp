@@ -19,7 +19,8 @@ static void printActions(const raft::Trial& trial) {
     const raft::Script script = raft::scriptOf(*trial.timeline);
     for (const raft::ScriptStep& step : script.branches.front().steps) {
         const std::string words = scene::actionWords(*step.action, trial.timeline->present(), pictureWords());
-        std::printf("  %8.3f s  %s\n", static_cast<double>(step.place.time) / 1e6, words.c_str());
+        std::printf("  %8.3f s  ", static_cast<double>(step.place.time) / 1e6);
+        printLine(words);
     }
 }
 

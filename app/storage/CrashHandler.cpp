@@ -76,6 +76,9 @@ int showCrashMessage(int argc, char** argv) {
     QApplication::setApplicationName(QStringLiteral("Raftarium"));
     QApplication::setWindowIcon(QIcon(QStringLiteral(":/icons/raftarium.svg")));
     addBundledFonts();
+    // The package for Windows has no native style.
+    QApplication::setStyle(QStringLiteral("Fusion"));
+    QApplication::setFont(widgetFont({13, scene::Weight::regular}));
     setLegibleLanguage(Settings().language());
     QMessageBox* words = makeCrashMessage(QApplication::arguments());
     words->show();

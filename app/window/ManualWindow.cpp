@@ -25,7 +25,7 @@ static constexpr std::array kManualPages{"window",    "lessons",  "lectures", "e
 
 static QString manualText(const QUrl& page) {
     QFile file(u':' + page.path());
-    return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
+    return file.open(QIODevice::ReadOnly | QIODevice::Text) ? QString::fromUtf8(file.readAll()) : QString();
 }
 
 class ManualWindow::Browser : public QTextBrowser {

@@ -12,6 +12,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <vector>
 #include <zlib.h>
 
 // Compresses with zlib, which also adds the checksum, and encodes in base64 (RFC 4648).
@@ -25,7 +26,7 @@ constexpr std::string_view kEnd = ":end";
 constexpr std::string_view kDigits = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
 constexpr std::size_t kLineLength = 72;
 
-using Bytes = std::basic_string<unsigned char>;
+using Bytes = std::vector<unsigned char>;
 
 std::string base64(const Bytes& bytes) {
     std::string text;
@@ -56,7 +57,7 @@ Bytes bytesOf(std::string_view text) {
         if (bits < 8)
             continue;
         bits -= 8;
-        bytes += static_cast<unsigned char>(word >> bits);
+        bytes.push_back(static_cast<unsigned char>(word >> bits));
     }
     return bytes;
 }

@@ -181,7 +181,9 @@ bool isTraceText(std::string_view text) {
     if (isTesterPage(text))
         return true;
     const std::string beginning = inUtf8(text.substr(0, kSampleBytes));
-    return !isOneObject(beginning) && readLog({{"log", beginning}}).has_value();
+    if (isOneObject(beginning))
+        return false;
+    return readLog({{"log", beginning}}).has_value();
 }
 
 /// Turns the files into UTF-8 with one object per line, and returns the remarks about encodings that were guessed.

@@ -62,24 +62,23 @@ static Text adviceToPrint(std::uint8_t parts) {
 }
 
 static std::pair<LogCheck::Extent, Text> extentOf(Property property, const LogVerdict& verdict) {
-    using Extent = LogCheck::Extent;
     if (property == Property::logMatching && verdict.leavesOut && verdict.serversWithEntries > 1)
-        return {Extent::partly, QT_TRANSLATE_NOOP("text", "only some lines print a log")};
+        return {LogCheck::Extent::partly, QT_TRANSLATE_NOOP("text", "only some lines print a log")};
     if (const std::uint8_t missing = missingFor(property, verdict); missing != 0)
-        return {Extent::none, adviceToPrint(missing)};
+        return {LogCheck::Extent::none, adviceToPrint(missing)};
     if (property != Property::leaderAppendOnly && verdict.serversWithState < 2)
-        return {Extent::none, QT_TRANSLATE_NOOP("text", "the lines show only one server")};
+        return {LogCheck::Extent::none, QT_TRANSLATE_NOOP("text", "the lines show only one server")};
     if (property != Property::electionSafety && verdict.serversWithEntries < verdict.serversWithState)
-        return {Extent::partly, QT_TRANSLATE_NOOP("text", "some servers do not print their entries")};
+        return {LogCheck::Extent::partly, QT_TRANSLATE_NOOP("text", "some servers do not print their entries")};
     if (property != Property::electionSafety)
-        return {Extent::whole, {}};
+        return {LogCheck::Extent::whole, {}};
     const auto isTermless = [](const auto& leader) { return leader.second == kUnknownTerm; };
     // In text, the line of a victory may be one that was not understood.
     if (verdict.leavesOut && std::all_of(verdict.leaders.begin(), verdict.leaders.end(), isTermless))
-        return {Extent::none, QT_TRANSLATE_NOOP("text", "no leader was found with its term")};
+        return {LogCheck::Extent::none, QT_TRANSLATE_NOOP("text", "no leader was found with its term")};
     if (std::any_of(verdict.leaders.begin(), verdict.leaders.end(), isTermless))
-        return {Extent::partly, QT_TRANSLATE_NOOP("text", "the term of a leader is unknown")};
-    return {Extent::whole, {}};
+        return {LogCheck::Extent::partly, QT_TRANSLATE_NOOP("text", "the term of a leader is unknown")};
+    return {LogCheck::Extent::whole, {}};
 }
 
 template <typename Test>
@@ -108,14 +107,13 @@ static std::pair<LogCheck::Extent, Text> extentOfVotes(const LogRun& run, const 
 }
 
 std::vector<LogCheck> checksOf(const LogRun& run, const LogVerdict& verdict) {
-    using Extent = LogCheck::Extent;
     std::vector<LogCheck> checks;
-    const auto add = [&](Property property, Extent extent, Text limit) {
+    const auto add = [&](Property property, LogCheck::Extent extent, Text limit) {
         // A test program can find what the lines of servers don't show.
         const bool isBroken = std::any_of(verdict.wrong.begin(), verdict.wrong.end(),
                                           [property](const WrongStep& each) { return each.property == property; });
         checks.push_back({propertyText(property).id, propertyText(property).title,
-                          isBroken ? std::max(extent, Extent::partly) : extent, std::move(limit)});
+                          isBroken ? std::max(extent, LogCheck::Extent::partly) : extent, std::move(limit)});
     };
     if (!run.names.empty() || !verdict.hasClients) {
         for (std::size_t i = 0; i < static_cast<std::size_t>(Property::linearizability); ++i) {
@@ -127,11 +125,12 @@ std::vector<LogCheck> checksOf(const LogRun& run, const LogVerdict& verdict) {
                           extent, std::move(limit)});
     }
     if (verdict.hasUncheckedAnswers)
-        add(Property::linearizability, Extent::partly, QT_TRANSLATE_NOOP("text", "not all answers could be compared"));
+        add(Property::linearizability, LogCheck::Extent::partly,
+            QT_TRANSLATE_NOOP("text", "not all answers could be compared"));
     else if (verdict.hasClients && !isObservedIn(run, isAnswerToClient))
-        add(Property::linearizability, Extent::none, QT_TRANSLATE_NOOP("text", "no request was answered"));
+        add(Property::linearizability, LogCheck::Extent::none, QT_TRANSLATE_NOOP("text", "no request was answered"));
     else if (verdict.hasClients)
-        add(Property::linearizability, Extent::whole, {});
+        add(Property::linearizability, LogCheck::Extent::whole, {});
     return checks;
 }
 

@@ -121,7 +121,8 @@ QByteArray storyboard(ExportSource& source) {
 
 QByteArray pageResource(const char* name) {
     QFile file(QStringLiteral(":/page/") + QLatin1String(name));
-    const bool isThere = file.open(QIODevice::ReadOnly);
+    // A checkout can have CRLF, which browsers turn into LF before they compare a style with its hash.
+    const bool isThere = file.open(QIODevice::ReadOnly | QIODevice::Text);
     RAFT_ASSERT(isThere);
     return file.readAll();
 }

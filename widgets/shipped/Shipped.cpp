@@ -25,7 +25,7 @@ const char* const kAboutRaftarium = QT_TRANSLATE_NOOP(
 
 static std::string contentOf(const QString& path) {
     QFile file(path);
-    return file.open(QIODevice::ReadOnly) ? file.readAll().toStdString() : std::string();
+    return file.open(QIODevice::ReadOnly | QIODevice::Text) ? file.readAll().toStdString() : std::string();
 }
 
 static void translate(const char* context, std::string& text) {

@@ -10,11 +10,6 @@
 #include <fcntl.h>
 #include <io.h>
 
-// No shell of Windows expands *.raft; with this, MinGW's runtime does.
-extern "C" {
-int _dowildcard = -1;
-}
-
 namespace raftarium {
 
 /// Qt's default font engine can draw nothing with the fonts that the stage loads itself.
@@ -28,17 +23,22 @@ static void joinConsole() {
     if ((!isMissing(stdout) && !isMissing(stderr)) || !::AttachConsole(ATTACH_PARENT_PROCESS))
         return;
     for (std::FILE* stream : {stdout, stderr}) {
-        if (isMissing(stream) && std::freopen("CONOUT$", "w", stream) != nullptr)
-            std::setvbuf(stream, nullptr, _IONBF, 0);
+        if (isMissing(stream))
+            std::freopen("CONOUT$", "w", stream);
     }
 }
 
 void prepareProcess() {
     joinConsole();
-    // Files and pipes get the same bytes as on other systems.
     for (std::FILE* stream : {stdout, stderr}) {
-        if (::_fileno(stream) >= 0)
-            ::_setmode(::_fileno(stream), _O_BINARY);
+        const int descriptor = ::_fileno(stream);
+        if (descriptor < 0)
+            continue;
+        // Files and pipes get the same bytes as on other systems.
+        ::_setmode(descriptor, _O_BINARY);
+        // This way a console gets each line in one piece, and a crash loses no error.
+        if (stream == stderr || ::_isatty(descriptor) != 0)
+            std::setvbuf(stream, nullptr, _IONBF, 0);
     }
     static const UINT usualPage = ::GetConsoleOutputCP();
     if (usualPage != 0 && ::SetConsoleOutputCP(CP_UTF8)) {
