@@ -24015,5 +24015,9 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>Videos are encoded by ffmpeg, which is not installed here. With Homebrew: brew install ffmpeg</source>
         <translation>Videos kodiert ffmpeg, das hier nicht installiert ist. Mit Homebrew: brew install ffmpeg</translation>
     </message>
+    <message>
+        <source>To export pages, build Raftarium with -DRAFTARIUM_WEB_FROM and the folder “web” of a package of this version.</source>
+        <translation>Um Seiten zu exportieren, baue Raftarium mit -DRAFTARIUM_WEB_FROM und dem Ordner „web“ aus einem Paket dieser Version.</translation>
+    </message>
 </context>
 </TS>

@@ -23985,5 +23985,9 @@ Click to go to the event that wrote it.</source>
         <source>Videos are encoded by ffmpeg, which is not installed here. With Homebrew: brew install ffmpeg</source>
         <translation>视频由 ffmpeg 编码，但这里没有安装。使用 Homebrew 安装：brew install ffmpeg</translation>
     </message>
+    <message>
+        <source>To export pages, build Raftarium with -DRAFTARIUM_WEB_FROM and the folder “web” of a package of this version.</source>
+        <translation>要导出网页，请在编译 Raftarium 时用 -DRAFTARIUM_WEB_FROM 指定同版本软件包中的“web”文件夹。</translation>
+    </message>
 </context>
 </TS>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "raftcore/system/System.h"
 #include "widgets/export/ExportSource.h"
 
 #include <QByteArray>
@@ -16,8 +17,11 @@ namespace raftarium {
 bool canExportPages();
 /// What to install where it is missing, in English.
 inline constexpr const char* kBrowserProgramIsMissing =
-    QT_TRANSLATE_NOOP("text", "To export pages, install clang, lld, esbuild, wasi-libc, libc++-dev-wasm32 and "
-                              "libclang-rt-dev-wasm32, and build Raftarium with -DRAFTARIUM_WEB=ON.");
+    raft::kSystem != raft::System::gnuLinux
+        ? QT_TRANSLATE_NOOP("text", "To export pages, build Raftarium with -DRAFTARIUM_WEB_FROM and the folder “web” "
+                                    "of a package of this version.")
+        : QT_TRANSLATE_NOOP("text", "To export pages, install clang, lld, esbuild, wasi-libc, libc++-dev-wasm32 and "
+                                    "libclang-rt-dev-wasm32, and build Raftarium with -DRAFTARIUM_WEB=ON.");
 
 bool isBrowserProgramBeingBuilt();
 inline constexpr const char* kBrowserProgramIsBeingBuilt =
