@@ -13,7 +13,7 @@
 #include "tests/raftcore/explore/TermModel.h"
 
 #include "tests/Places.h"
-#include "tests/raftcore/files/ScenarioFiles.h"
+#include "tests/support/core/Lessons.h"
 #include <gtest/gtest.h>
 
 namespace raft::exercises {
@@ -118,9 +118,9 @@ TEST(Exercises, VerdictsOnRulesAreThoseOfTheSearches) {
     forEachExercise(Kind::rule, [&seen](const Exercise& exercise) {
         if (!seen.insert(exercise.scenario).second)
             return;
-        const Scenario shown =
-            readScenario(contentOf(std::string(tests::resourcesFolder()) + "/scenarios/" + exercise.scenario + ".raft"))
-                .value();
+        const Scenario shown = readScenario(textOfFile(std::string(tests::resourcesFolder()) + "/scenarios/" +
+                                                       exercise.scenario + ".raft"))
+                                   .value();
         EXPECT_EQ(shown.cluster.defects, exercise.start.defects);
         Timeline timeline(shown.cluster);
         run(shown, timeline);

@@ -24,7 +24,7 @@ struct Attempt {
 
     static std::shared_ptr<const PlayedLesson> playedLesson(std::uint32_t number) {
         std::vector<Error> problems;
-        const auto lessons = readLessons(contentOf(lessonFiles().at(number - 1)));
+        const auto lessons = readLessons(textOfFile(lessonFiles().at(number - 1)));
         return std::make_shared<const PlayedLesson>(raft::play(lessons->front(), shippedScenario, problems));
     }
 

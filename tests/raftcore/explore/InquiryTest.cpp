@@ -151,7 +151,7 @@ TEST(Inquiry, AFollowerThatLostWhatItStoredNeedsANewLeader) {
 
 TEST(Inquiry, VotesThatALeftOutRuleWithholdsDoNotCount) {
     const Timeline timeline =
-        endOfScenario(contentOf(std::string(tests::resourcesFolder()) + "/scenarios/learners-never-vote.raft"));
+        endOfScenario(textOfFile(std::string(tests::resourcesFolder()) + "/scenarios/learners-never-vote.raft"));
     const Claim claim = replyAt(timeline, {}, kQuestionBounds).answer;
     EXPECT_TRUE(claim.detail.english().starts_with("Nobody can win as things stand")) << wordsOfClaim(claim);
 }

@@ -30,7 +30,7 @@ static std::string linesOf(const PlayedLesson& played) {
 TEST(Course, EveryAnswerMatchesTheOneConfirmedFromTheProgramsOutput) {
     std::string lines;
     for (const auto& file : lessonFiles()) {
-        const auto lessons = readLessons(contentOf(file));
+        const auto lessons = readLessons(textOfFile(file));
         ASSERT_TRUE(lessons) << file << ": " << lessons.error().front().message();
         ASSERT_EQ(lessons->size(), 1U) << file;
         std::vector<Error> problems;
@@ -39,13 +39,13 @@ TEST(Course, EveryAnswerMatchesTheOneConfirmedFromTheProgramsOutput) {
             ADD_FAILURE() << file << ": " << problem.message();
     }
 
-    EXPECT_EQ(lines, contentOf(std::string(tests::dataFolder()) + "/answers.txt"));
+    EXPECT_EQ(lines, textOfFile(std::string(tests::dataFolder()) + "/answers.txt"));
 }
 
 TEST(Course, EveryGoalHasAHintAndEndsWithOneSentence) {
     std::size_t goals = 0;
     for (const auto& file : lessonFiles()) {
-        const auto lessons = readLessons(contentOf(file));
+        const auto lessons = readLessons(textOfFile(file));
         ASSERT_TRUE(lessons) << file;
         for (const LessonPart& part : lessons->front().parts) {
             for (const LessonStep& step : part.steps) {
@@ -83,7 +83,7 @@ TEST(Course, NextHidesNoMoreThanOneNewThingOnTheWayToFigure8) {
     for (std::size_t number = 1; number <= kLessons; ++number) {
         std::vector<Error> problems;
         const PlayedLesson played =
-            play(readLessons(contentOf(lessonFiles().at(number - 1)))->front(), shippedScenario, problems);
+            play(readLessons(textOfFile(lessonFiles().at(number - 1)))->front(), shippedScenario, problems);
         for (std::size_t part = 0; part < played.parts.size(); ++part) {
             Timeline timeline(played.parts[part].scenario->cluster);
             run(*played.parts[part].scenario, timeline);
@@ -102,7 +102,7 @@ TEST(Course, NextHidesNoMoreThanOneNewThingOnTheWayToFigure8) {
 }
 
 TEST(Course, AsksAboutEachFollowerOfFigure7InTurn) {
-    const auto lesson = readLessons(contentOf(lessonFiles().at(4)));
+    const auto lesson = readLessons(textOfFile(lessonFiles().at(4)));
     ASSERT_TRUE(lesson);
     for (const LessonStep& step : lesson->front().parts[0].steps)
         EXPECT_LE(step.questions.size(), 1U) << "the line " << step.line << " asks before it explains";

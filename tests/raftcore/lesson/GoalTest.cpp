@@ -27,7 +27,7 @@ struct Way {
 /// The attempts in the file: the lesson, the kind and a name, as in "4 - stopping four", and below it the steps, as in
 /// `.raft` files.
 std::vector<Way> waysToGoals() {
-    std::istringstream lines(contentOf(std::string(tests::dataFolder()) + "/goals.txt"));
+    std::istringstream lines(textOfFile(std::string(tests::dataFolder()) + "/goals.txt"));
     std::vector<Way> ways;
     for (std::string line, steps; std::getline(lines, line);) {
         if (line.empty() || line[0] == '#')
@@ -57,7 +57,7 @@ std::shared_ptr<const PlayedLesson> playedLesson(std::uint32_t number) {
     if (played)
         return played;
     std::vector<Error> problems;
-    const auto lessons = readLessons(contentOf(lessonFiles().at(number - 1)));
+    const auto lessons = readLessons(textOfFile(lessonFiles().at(number - 1)));
     played = std::make_shared<const PlayedLesson>(play(lessons.value().front(), shippedScenario, problems));
     for (const Error& each : problems)
         ADD_FAILURE() << number << ": " << each.message();

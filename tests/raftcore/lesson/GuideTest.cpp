@@ -17,7 +17,7 @@ class Guides : public testing::Test {
 protected:
     Guide guideOf(std::uint32_t number) {
         std::vector<Error> problems;
-        const auto lessons = readLessons(contentOf(lessonFiles().at(number - 1)));
+        const auto lessons = readLessons(textOfFile(lessonFiles().at(number - 1)));
         lesson_ = std::make_shared<const PlayedLesson>(play(lessons->front(), shippedScenario, problems));
         EXPECT_TRUE(problems.empty());
         return Guide(stopsOf(lesson_));

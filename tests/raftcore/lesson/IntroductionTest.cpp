@@ -34,7 +34,8 @@ private:
 class Introduction : public testing::Test {
 protected:
     void SetUp() override {
-        const auto lessons = readLessons(contentOf(std::string(tests::resourcesFolder()) + "/lessons/five-minutes.md"));
+        const auto lessons =
+            readLessons(textOfFile(std::string(tests::resourcesFolder()) + "/lessons/five-minutes.md"));
         ASSERT_TRUE(lessons) << lessons.error().front().message();
         std::vector<Error> problems;
         const auto played = std::make_shared<const PlayedLesson>(play(lessons->front(), shippedScenario, problems));

@@ -54,7 +54,7 @@ std::string allowedFile() { return std::string(tests::dataFolder()) + "/lesson-c
 
 Allowed allowed() {
     Allowed all;
-    std::istringstream lines(contentOf(allowedFile()));
+    std::istringstream lines(textOfFile(allowedFile()));
     for (std::string line; std::getline(lines, line);) {
         std::istringstream words(line);
         std::string kind;
@@ -71,7 +71,7 @@ Allowed allowed() {
 /// Rewrites the counts of unread statements; wrong statements are listed by hand.
 void rewrite(const std::map<std::string, std::size_t>& unread) {
     std::ostringstream anew;
-    std::istringstream lines(contentOf(allowedFile()));
+    std::istringstream lines(textOfFile(allowedFile()));
     for (std::string line; std::getline(lines, line);) {
         if (!line.starts_with("unread "))
             anew << line << "\n";
@@ -91,7 +91,7 @@ std::string linesOf(const std::vector<PlacedStatement>& statements) {
 /// A lesson of one step that says this at a moment of a shipped scenario.
 std::string lessonOf(const std::string& scenario, const std::string& moment, const std::string& text) {
     const auto found =
-        readScenario(contentOf(std::string(tests::resourcesFolder()) + "/scenarios/" + scenario + ".raft"));
+        readScenario(textOfFile(std::string(tests::resourcesFolder()) + "/scenarios/" + scenario + ".raft"));
     return "# 1. A test\n*After this you can tell.* 1 min · §5\n\nScenario **`" + scenario + "`** (seed " +
            number(found ? found->cluster.seed : 0) + ")\n1. `" + moment + "` [S1] " + text + "\n";
 }
@@ -104,7 +104,7 @@ TEST(LessonClaims, AreTrueOfTheirRun) {
     std::map<std::string, std::size_t> unread;
     for (const auto& file : allLessons()) {
         const std::string name = file.stem().string();
-        const LessonStatements found = statementsOf(contentOf(file));
+        const LessonStatements found = statementsOf(textOfFile(file));
         for (const PlacedStatement& each : found.wrong) {
             wrong.insert(name + ", " + each.place + ": " + each.statement);
             EXPECT_TRUE(known.wrong.contains(name + ", " + each.place + ": " + each.statement))
@@ -132,7 +132,7 @@ TEST(LessonClaims, AreTrueOfTheirRun) {
 
 TEST(LessonClaims, AreFoundWrongInEveryForm) {
     std::set<std::string> refuted;
-    std::istringstream lines(contentOf(std::string(tests::dataFolder()) + "/claims.txt"));
+    std::istringstream lines(textOfFile(std::string(tests::dataFolder()) + "/claims.txt"));
     std::string scenario;
     std::string moment;
     for (std::string line; std::getline(lines, line);) {

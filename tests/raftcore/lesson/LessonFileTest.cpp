@@ -141,7 +141,7 @@ TEST(LessonFiles, KeepNonBreakingSpacesBetweenWords) {
 
 TEST(LessonFiles, AreWrittenAsTheyWereRead) {
     for (const auto& file : lessonFiles()) {
-        const std::string text = contentOf(file);
+        const std::string text = textOfFile(file);
         const auto lessons = readLessons(text);
         ASSERT_TRUE(lessons) << file << ": " << lessons.error().front().message();
         const auto again = readLessons(writeLesson(lessons->front()));
@@ -154,7 +154,7 @@ TEST(LessonFiles, AreWrittenAsTheyWereRead) {
 }
 
 TEST(LessonFiles, CanHoldTheirRun) {
-    const std::string run = contentOf(std::string(tests::resourcesFolder()) + "/scenarios/minority-leader.raft");
+    const std::string run = textOfFile(std::string(tests::resourcesFolder()) + "/scenarios/minority-leader.raft");
     const auto lessons = readLessons(with("(seed 7)\n", "(seed 7)\n```json\n" + run + "```\n"));
 
     ASSERT_TRUE(lessons) << lessons.error().front().message();

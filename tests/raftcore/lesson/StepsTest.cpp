@@ -20,7 +20,7 @@ std::vector<PlayedLesson> playedCourse() {
     std::vector<PlayedLesson> played;
     for (const auto& file : lessonFiles()) {
         std::vector<Error> problems;
-        played.push_back(play(readLessons(contentOf(file))->front(), shippedScenario, problems));
+        played.push_back(play(readLessons(textOfFile(file))->front(), shippedScenario, problems));
         EXPECT_TRUE(problems.empty()) << file;
     }
     return played;

@@ -15,7 +15,7 @@
 
 namespace raft {
 
-inline std::string contentOf(const std::filesystem::path& path) {
+inline std::string textOfFile(const std::filesystem::path& path) {
     std::ostringstream text;
     text << std::ifstream(path).rdbuf();
     return text.str();
@@ -24,7 +24,7 @@ inline std::string contentOf(const std::filesystem::path& path) {
 /// The scenario that a part names, among the shipped ones, or the one that it holds.
 inline tl::expected<Scenario, std::vector<Error>> shippedScenario(const LessonPart& part) {
     const std::filesystem::path folder = std::string(tests::resourcesFolder()) + "/scenarios";
-    return readScenario(part.run.empty() ? contentOf(folder / (part.scenario + ".raft")) : part.run);
+    return readScenario(part.run.empty() ? textOfFile(folder / (part.scenario + ".raft")) : part.run);
 }
 
 /// The files of all shipped lessons, in order.

@@ -116,7 +116,7 @@ bool parse(int count, char** words, Arguments& arguments) {
     return true;
 }
 
-void tell(const raft::Event& event, const raft::Cluster& after) {
+void printEvent(const raft::Event& event, const raft::Cluster& after) {
     const raft::Explanation words = raft::explain(event, after);
     std::printf("%7llu %11s ms  %s", static_cast<unsigned long long>(event.record.index),
                 raft::Text("%1", {raft::milliseconds(event.record.time)}).english().c_str(),
@@ -186,7 +186,7 @@ int main(int count, char** words) {
     if (arguments.table)
         return tests::printTable(arguments.seed, arguments.runs) == 0 ? 0 : 1;
     if (arguments.trace)
-        arguments.settings.listener = tell;
+        arguments.settings.listener = printEvent;
     if (arguments.settings.defects != raft::Defects() && arguments.file.empty())
         arguments.settings.afterwards = 2'000;
     std::signal(SIGINT, [](int) { interrupted = 1; });
