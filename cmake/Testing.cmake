@@ -35,9 +35,11 @@ function(raftarium_test name label)
   set(home ${PROJECT_BINARY_DIR}/test-homes/${name})
   file(MAKE_DIRECTORY ${home})
   file(CHMOD ${home} PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXECUTE) # as Qt demands of a runtime folder
+  # Under Wine, GoogleTest would not take a path without a drive for an absolute one.
+  file(RELATIVE_PATH report ${CMAKE_CURRENT_BINARY_DIR} ${PROJECT_BINARY_DIR}/test-results/${name}.xml)
   list(APPEND arg_ENVIRONMENT HOME=${home} XDG_CONFIG_HOME=${home}/config XDG_CACHE_HOME=${home}/cache XDG_DATA_HOME=${home}/data
     XDG_STATE_HOME=${home}/state XDG_RUNTIME_DIR=${home} GOCACHE=${PROJECT_BINARY_DIR}/test-homes/go LC_ALL=C.UTF-8 TZ=UTC
-    PYTHONDONTWRITEBYTECODE=1 GTEST_OUTPUT=xml:${PROJECT_BINARY_DIR}/test-results/${name}.xml)
+    PYTHONDONTWRITEBYTECODE=1 GTEST_OUTPUT=xml:${report})
   add_test(NAME ${name} COMMAND ${arg_COMMAND})
   # The limit catches a hang, not a slow machine.
   set_tests_properties(${name} PROPERTIES LABELS ${label} TIMEOUT 3600 SKIP_RETURN_CODE 77 ENVIRONMENT "${arg_ENVIRONMENT}")

@@ -5,6 +5,7 @@
 #include "raftcore/loading/DecodedText.h"
 #include "raftcore/loading/Unpacking.h"
 #include "raftcore/system/Files.h"
+#include "raftcore/system/Path.h"
 #include "raftcore/system/System.h"
 #include "raftcore/system/SystemLimits.h"
 
@@ -47,7 +48,7 @@ std::vector<std::string> filesIn(const std::string& folder, int depth = 2) {
     std::set<std::string> files;
     std::set<std::string> folders;
     std::error_code error;
-    for (std::filesystem::directory_iterator each(folder, error), end; each != end; each.increment(error)) {
+    for (std::filesystem::directory_iterator each(asPath(folder), error), end; each != end; each.increment(error)) {
         const std::string name = each->path().filename().string();
         if (name.starts_with('.') || name.ends_with(".raftmap"))
             continue;
@@ -78,9 +79,9 @@ Expected<std::vector<LogFile>> loadLogs(const std::vector<std::string>& paths) {
         const std::string path = withSlashes(given);
         std::error_code error;
         const std::vector<std::string> inside =
-            std::filesystem::is_directory(path, error) ? filesIn(path) : std::vector<std::string>{path};
+            std::filesystem::is_directory(asPath(path), error) ? filesIn(path) : std::vector<std::string>{path};
         for (const std::string& file : inside) {
-            const std::uintmax_t own = std::filesystem::file_size(file, error);
+            const std::uintmax_t own = std::filesystem::file_size(asPath(file), error);
             // Loading it will say what is wrong.
             if (error)
                 continue;

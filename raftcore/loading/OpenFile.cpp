@@ -9,6 +9,7 @@
 #include "raftcore/loading/RunText.h"
 #include "raftcore/logs/LogRecording.h"
 #include "raftcore/system/Files.h"
+#include "raftcore/system/Path.h"
 
 #include <filesystem>
 #include <utility>
@@ -53,8 +54,8 @@ Expected<OpenedFile> openLog(const std::vector<std::string>& paths, const Text::
 
 /// False for a file that cannot be a log: it begins like a run, lessons or an export, or is empty or unreadable.
 bool mayBeLog(const std::string& path) {
-    if (std::error_code unknown; !std::filesystem::is_regular_file(path, unknown))
-        return std::filesystem::is_directory(path, unknown);
+    if (std::error_code unknown; !std::filesystem::is_regular_file(asPath(path), unknown))
+        return std::filesystem::is_directory(asPath(path), unknown);
     constexpr std::size_t kLookedAt = 100'000;
     // A run that is corrupt at its very beginning still names its format there.
     constexpr std::size_t kHead = 200;

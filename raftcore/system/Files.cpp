@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/system/Files.h"
 
+#include "raftcore/system/Path.h"
 #include "raftcore/values/Hash.h"
 
 #include <cerrno>
@@ -42,7 +43,7 @@ Error fileTooLarge(const std::string& path, std::size_t most) {
 KnownContent::KnownContent(std::string_view content) : hash_(hashOf(content)) {}
 
 bool KnownContent::isReplacedAt(const std::string& path) const {
-    if (std::error_code unknown; !std::filesystem::exists(path, unknown))
+    if (std::error_code unknown; !std::filesystem::exists(asPath(path), unknown))
         return false;
     const auto content = loadFile(path);
     return !content || hashOf(*content) != hash_;

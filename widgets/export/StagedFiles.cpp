@@ -3,6 +3,7 @@
 
 #include "raftcore/system/Files.h"
 #include "raftcore/system/FolderLock.h"
+#include "raftcore/system/Path.h"
 #include "raftcore/system/System.h"
 #include "widgets/text/FileNames.h"
 
@@ -164,14 +165,14 @@ raft::Expected<void> StagedFiles::write(const QString& path, const QByteArray& c
 /// Qt's own rename does not replace files.
 static bool rename(const QString& from, const QString& to) {
     std::error_code failure;
-    std::filesystem::rename(systemName(from), systemName(to), failure);
+    std::filesystem::rename(raft::asPath(systemName(from)), raft::asPath(systemName(to)), failure);
     return !failure;
 }
 
 /// Hard-links a file, or copies it if the file system has no hard links.
 static bool keep(const QString& file, const QString& as) {
     std::error_code failure;
-    std::filesystem::create_hard_link(systemName(file), systemName(as), failure);
+    std::filesystem::create_hard_link(raft::asPath(systemName(file)), raft::asPath(systemName(as)), failure);
     return !failure || QFile::copy(file, as);
 }
 

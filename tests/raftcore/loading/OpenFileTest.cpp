@@ -2,6 +2,7 @@
 #include "raftcore/loading/OpenFile.h"
 #include "raftcore/loading/LogFiles.h"
 #include "raftcore/system/Files.h"
+#include "raftcore/system/Path.h"
 #include "tests/Places.h"
 #include "tests/support/core/TemporaryFolder.h"
 
@@ -27,7 +28,7 @@ protected:
     /// The same for a file that begins like this, and is longer than a run may be.
     [[nodiscard]] Expected<OpenedFile> openLarge(const std::string& beginning) const {
         EXPECT_TRUE(saveFile(path(), beginning));
-        std::filesystem::resize_file(path(), kMaximumFileBytes + 1);
+        std::filesystem::resize_file(asPath(path()), kMaximumFileBytes + 1);
         return openFile(path());
     }
     static std::string shipped(const char* name) {

@@ -29,7 +29,7 @@ TEST_F(Saving, AMissingFolderIsNamed) {
 }
 
 TEST_F(Saving, AFolderAtTheFilesPathIsNotReplaced) {
-    std::filesystem::create_directory(file("run.raft"));
+    std::filesystem::create_directory(asPath(file("run.raft")));
 
     EXPECT_EQ(saveFile(file("run.raft"), "new").error().message(), file("run.raft") + ": this is a folder");
     EXPECT_EQ(filesInFolder(), 1U);
@@ -37,22 +37,22 @@ TEST_F(Saving, AFolderAtTheFilesPathIsNotReplaced) {
 
 TEST_F(Saving, LeftoversOfAKilledSaveAreRemovedAfterAnHour) {
     for (const char* name : {".raftarium-1-0.part", ".raftarium-2-0.part", "notes.part", ".raftarium-3.raft"})
-        std::ofstream(file(name)) << "half";
-    const auto hoursAgo = std::filesystem::last_write_time(file("notes.part")) - std::chrono::hours(2);
+        std::ofstream(asPath(file(name))) << "half";
+    const auto hoursAgo = std::filesystem::last_write_time(asPath(file("notes.part"))) - std::chrono::hours(2);
     for (const char* name : {".raftarium-1-0.part", "notes.part", ".raftarium-3.raft"})
-        std::filesystem::last_write_time(file(name), hoursAgo);
+        std::filesystem::last_write_time(asPath(file(name)), hoursAgo);
 
     ASSERT_TRUE(saveFile(file("run.raft"), "new").has_value());
 
-    EXPECT_FALSE(std::filesystem::exists(file(".raftarium-1-0.part")));
-    EXPECT_TRUE(std::filesystem::exists(file(".raftarium-2-0.part"))) << "somebody may be writing it";
-    EXPECT_TRUE(std::filesystem::exists(file("notes.part"))) << "it is not ours";
-    EXPECT_TRUE(std::filesystem::exists(file(".raftarium-3.raft"))) << "it is not ours";
+    EXPECT_FALSE(std::filesystem::exists(asPath(file(".raftarium-1-0.part"))));
+    EXPECT_TRUE(std::filesystem::exists(asPath(file(".raftarium-2-0.part")))) << "somebody may be writing it";
+    EXPECT_TRUE(std::filesystem::exists(asPath(file("notes.part")))) << "it is not ours";
+    EXPECT_TRUE(std::filesystem::exists(asPath(file(".raftarium-3.raft")))) << "it is not ours";
 }
 
 TEST_F(Saving, AFileThatIsTooLargeIsNotRead) {
-    std::ofstream(file("large")).close();
-    std::filesystem::resize_file(file("large"), kMaximumFileBytes + 1);
+    std::ofstream(asPath(file("large"))).close();
+    std::filesystem::resize_file(asPath(file("large")), kMaximumFileBytes + 1);
 
     EXPECT_EQ(loadFile(file("large")).error().message(),
               file("large") + ": the file is too large; allowed: at most 64 MB");
@@ -77,7 +77,7 @@ TEST_F(Saving, AChangeByAnotherProgramIsNoticed) {
     EXPECT_FALSE(known.isReplacedAt(file("选举.raft")));
     ASSERT_TRUE(saveFile(file("选举.raft"), "ours"));
     EXPECT_FALSE(known.isReplacedAt(file("选举.raft")));
-    std::ofstream(file("选举.raft")) << "theirs";
+    std::ofstream(asPath(file("选举.raft"))) << "theirs";
     EXPECT_TRUE(known.isReplacedAt(file("选举.raft")));
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "raftcore/system/ChildProcess.h"
+#include "raftcore/system/Path.h"
 #include "tests/Places.h"
 #include "tests/support/core/TemporaryFolder.h"
 
@@ -11,7 +12,7 @@ namespace tests {
 
 class InFolder : public testing::Test {
 protected:
-    [[nodiscard]] std::string file(const std::string& name) const { return (folder_ / name).string(); }
+    [[nodiscard]] std::string file(const std::string& name) const { return (folder_ / raft::asPath(name)).string(); }
     [[nodiscard]] std::size_t filesInFolder() const {
         return static_cast<std::size_t>(
             std::distance(std::filesystem::directory_iterator(folder_), std::filesystem::directory_iterator()));
@@ -22,7 +23,9 @@ protected:
 };
 
 /// The program of tests/tools/child, without an extension.
-inline std::string childProgram() { return std::filesystem::path(program()).replace_filename("child").string(); }
+inline std::string childProgram() {
+    return std::filesystem::absolute(raft::asPath(program())).replace_filename("child").string();
+}
 
 /// The limit catches a hang.
 inline std::optional<std::string> nextLine(raft::ChildProcess& process) {

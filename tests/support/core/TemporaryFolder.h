@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "raftcore/system/Path.h"
+
 #include <filesystem>
 #include <random>
 #include <string>
@@ -13,7 +15,7 @@ public:
     TemporaryFolder() {
         std::random_device random;
         do
-            path_ = std::filesystem::temp_directory_path() / ("raftarium 测试 " + std::to_string(random()));
+            path_ = std::filesystem::temp_directory_path() / raft::asPath("raftarium 测试 " + std::to_string(random()));
         while (!std::filesystem::create_directory(path_));
     }
     TemporaryFolder(const TemporaryFolder&) = delete;

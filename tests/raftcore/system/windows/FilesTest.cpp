@@ -12,15 +12,15 @@ using Saving = tests::InFolder;
 
 TEST_F(Saving, AReadOnlyFileIsNotReplaced) {
     ASSERT_TRUE(saveFile(file("run.raft"), "old"));
-    std::filesystem::permissions(file("run.raft"), std::filesystem::perms::owner_read);
+    std::filesystem::permissions(asPath(file("run.raft")), std::filesystem::perms::owner_read);
 
     EXPECT_EQ(saveFile(file("run.raft"), "new").error().message(), file("run.raft") + ": permission denied");
     EXPECT_EQ(loadFile(file("run.raft")), "old");
-    std::filesystem::permissions(file("run.raft"), std::filesystem::perms::owner_all);
+    std::filesystem::permissions(asPath(file("run.raft")), std::filesystem::perms::owner_all);
 }
 
 TEST_F(Saving, AFileThatIsOpenElsewhereIsReadButNotReplaced) {
-    std::ofstream other(file("run.raft"));
+    std::ofstream other(asPath(file("run.raft")));
     other << "old" << std::flush;
 
     EXPECT_EQ(saveFile(file("run.raft"), "new").error().message(), file("run.raft") + ": another program has it open");
