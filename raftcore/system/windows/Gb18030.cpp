@@ -41,7 +41,7 @@ std::optional<Converted> convertGb18030(std::string_view file) {
         const std::size_t length = file.size() > 1 && file[1] >= '0' && file[1] <= '9' ? 4 : 2;
         const bool isLead = first != 0x80 && first != 0xFF;
         const bool isWhole = length <= file.size();
-        const std::wstring character = isLead && isWhole ? characterIn(file.substr(0, length), page) : L"";
+        const std::wstring character = isLead && isWhole ? characterIn(file.substr(0, length), page) : std::wstring();
         converted.text += character.empty() ? "\uFFFD" : win32::narrow(character);
         converted.wrong += character.empty() && (isWhole || !isLead) ? 1 : 0;
         file.remove_prefix(character.empty() ? 1 : length);
