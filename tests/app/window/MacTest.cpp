@@ -16,9 +16,10 @@ protected:
         WindowTest::SetUp();
     }
     void TearDown() override {
-        WindowTest::TearDown();
+        closeProgram();
         chooseKeyboard(false);
     }
+    void closeProgram() { WindowTest::TearDown(); }
     static void chooseKeyboard(bool isMac) {
         setMacKeyboard(isMac);
         setLanguage("en");
@@ -68,7 +69,7 @@ TEST_F(OnAMac, TheListOfKeysHasTheirSigns) {
 }
 
 TEST_F(OnAMac, NoTextOfAnyLanguageNamesTheKeysOfAPc) {
-    WindowTest::TearDown();
+    closeProgram();
     const QRegularExpression pcKey(R"((Ctrl|Strg)\b(?! \+)|Page (Up|Down)|Bild (ab|auf)\b|\bF\d)");
     for (const QString& language : languages()) {
         setLanguage(language);
