@@ -16,8 +16,8 @@
 
 namespace raftarium {
 
-/// How long a user needs to notice that playback has arrived and hold back a key press, in milliseconds.
-static constexpr qint64 kReactionTime = 600;
+/// How long a user needs to notice that playback has arrived and hold back a key press.
+static constexpr std::chrono::milliseconds kReactionTime{600};
 
 LessonPlayer::LessonPlayer(Session& session, Player& player, ViewState& view, Opener open, QObject* parent)
     : QObject(parent)
@@ -34,7 +34,7 @@ LessonPlayer::LessonPlayer(Session& session, Player& player, ViewState& view, Op
             leave();
     });
     connect(&player, &Player::arrived, this, [this] {
-        arrived_.start();
+        arrivedAt_ = now_();
         callLesson(&raft::GuidedRun::arrive);
     });
     player.setPlayTaker([this] {
@@ -159,8 +159,8 @@ void LessonPlayer::playTo(raft::EventIndex events, raft::Tempo tempo) {
 /// text yet. An answer always counts, whenever it comes.
 bool LessonPlayer::isUnseen() const {
     // An introduction shows all its text during playback.
-    return lesson_ && !isIntroduction() && lesson_->picked().empty() && arrived_.isValid() &&
-           !arrived_.hasExpired(kReactionTime);
+    return lesson_ && !isIntroduction() && lesson_->picked().empty() && arrivedAt_ &&
+           now_() - *arrivedAt_ <= kReactionTime;
 }
 
 /// A task is kept as soon as it is solved, and is solved again whenever the learner comes back to it.

@@ -7,10 +7,10 @@
 #include "widgets/playback/ViewState.h"
 #include "widgets/scene/panels/LessonCard.h"
 
-#include <QElapsedTimer>
 #include <QObject>
 #include <QString>
 
+#include <chrono>
 #include <functional>
 #include <optional>
 
@@ -26,6 +26,10 @@ public:
     using Opener = std::function<void(const raft::Scenario& scenario, raft::EventIndex events)>;
     /// The arguments must outlive this object.
     LessonPlayer(Session& session, Player& player, ViewState& view, Opener open, QObject* parent = nullptr);
+
+    /// Replaces the clock that tells how soon after playback a key was pressed.
+    using Clock = std::function<std::chrono::steady_clock::time_point()>;
+    void setClock(Clock now) { now_ = std::move(now); }
 
     /// Null while there is no lesson.
     [[nodiscard]] const raft::Guide* guide() const { return lesson_ ? &lesson_->guide() : nullptr; }
@@ -137,8 +141,9 @@ private:
     /// The file for the present task's solution, and whether it has been written or read.
     QString task_;
     bool isTaskKept_ = false;
-    /// The time since playback reached its target; invalid until it first does.
-    QElapsedTimer arrived_;
+    Clock now_ = [] { return std::chrono::steady_clock::now(); };
+    /// When playback last reached its target.
+    std::optional<std::chrono::steady_clock::time_point> arrivedAt_;
 };
 
 } // namespace raftarium

@@ -125,10 +125,21 @@ TEST_F(LessonGoal, StartingAgainClearsTheReasonWhyItDidNotCount) {
 }
 
 TEST_F(LessonGoal, PlayingTheRunDoesNotRevealTheSolution) {
+    openGoal(4);
+    const raft::Time begin = cluster().now();
+    const std::size_t actions = session().timeline().history().actions().size();
+    window().player().setSpeed(10);
+    window().player().play();
+    ASSERT_TRUE(tests::eventually([&] { return cluster().now() > begin + 3'000'000; }));
+
+    EXPECT_EQ(session().timeline().history().actions().size(), actions);
+    EXPECT_FALSE(guide().isDone());
+}
+
+TEST_F(LessonGoal, AChallengeHasNothingToPlayUntilTheLearnerActs) {
     openGoal(17);
     window().player().play();
-    QTest::qWait(500);
-    window().player().pause();
+    EXPECT_FALSE(window().player().isPlaying());
     session().seek(session().timeline().history().known());
 
     EXPECT_TRUE(session().timeline().history().actions().empty());

@@ -455,7 +455,7 @@ TEST_F(LessonPath, TheTextOfAStepComesWhenTheStageShowsIt) {
     key(Qt::Key_PageDown);
     ASSERT_TRUE(tests::eventually([this] { return guide().phase() == raft::Guide::Phase::explains; }));
     // A key that is pressed as the run arrives is not meant for what comes next.
-    letTimePass(700);
+    lessons().setClock([] { return std::chrono::steady_clock::now() + std::chrono::seconds(1); });
     key(Qt::Key_PageDown);
 
     // "S1 has executed `set k1 1`, but its answer to C1 was lost."

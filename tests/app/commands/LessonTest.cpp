@@ -262,21 +262,27 @@ TEST_F(LessonTest, EnterPressedAsTheRunArrivesDoesNotSkipTheExplanation) {
     openLesson(2);
     window().view().setReducedMotion(false);
     const auto explains = [this] { return guide().phase() == raft::Guide::Phase::explains; };
+    std::chrono::steady_clock::time_point now;
+    const auto hesitate = [&](int milliseconds) {
+        now += std::chrono::milliseconds(milliseconds);
+        lessons().setClock([now] { return now; });
+    };
     for (const Qt::Key skips : {Qt::Key_Return, Qt::Key_PageDown, Qt::Key_Space}) {
         while (guide().phase() != raft::Guide::Phase::shows) {
-            letTimePass(700);
+            hesitate(700);
             key(Qt::Key_PageDown);
         }
         ASSERT_TRUE(tests::eventually(explains));
         const std::size_t at = guide().at();
         const raft::EventIndex place = guide().place();
 
+        hesitate(500);
         key(skips);
         QCoreApplication::processEvents();
 
         EXPECT_TRUE(explains()) << "it was meant for the run";
         EXPECT_EQ(guide().place(), place);
-        letTimePass(700);
+        hesitate(200);
         key(skips);
         QCoreApplication::processEvents();
         EXPECT_TRUE(!explains() || guide().at() != at || guide().place() != place) << "now it goes on";

@@ -112,14 +112,16 @@ TEST_F(Lectures, WhatIfsAreKeptWithoutAQuestionAndNotPresentedAgain) {
     addQuestion();
     addScenario("figure-8");
     present();
-    for (const int example : {0, 1}) {
+    window().view().setReducedMotion(true);
+    // The first press returns from the what-if, and the last one leaves the example.
+    for (const auto& [example, presses] : {std::pair(0, 6), std::pair(1, 4)}) {
         session().act(raft::action::Stop{3});
         session().setBookmark("What if?");
-        ASSERT_TRUE(tests::eventually([&] {
-            if (talk().position() == example)
-                key(Qt::Key_PageDown);
-            return talk().position() == example + 1;
-        }));
+        for (int press = 0; press < presses; ++press) {
+            ASSERT_EQ(talk().position(), example) << "after " << press << " presses";
+            key(Qt::Key_PageDown);
+        }
+        ASSERT_TRUE(tests::eventually([&, next = example + 1] { return talk().position() == next; }));
     }
     EXPECT_EQ(window().findChild<QMessageBox*>(), nullptr);
     saveAndReopen();
@@ -215,12 +217,21 @@ TEST_F(Lectures, APlaylistGoesOnAfterARestart) {
 
 TEST_F(Lectures, AnUnsavedOneSurvivesClosingAndACrash) {
     addScenario("figure-7");
+    QTest::keyClicks(find<QPlainTextEdit>("exampleNotes"), "Ask about S7");
     EXPECT_FALSE(window().close());
+    const std::string before = raft::writeLecture(lecture().lecture()).value();
     const QString copy = window().document().copy() + ".md";
-    ASSERT_TRUE(tests::eventually([&] { return QFile::copy(copy, copy + ".md"); }));
+    ASSERT_TRUE(tests::eventually([&] {
+        QFile file(copy);
+        return file.open(QIODevice::ReadOnly) && file.readAll().contains("Ask about S7");
+    }));
+    // Nobody locks a copy of the copy, as after a crash.
+    ASSERT_TRUE(QFile::copy(copy, copy + ".md"));
     open(raft::ClusterConfiguration::ofSize(3, 1));
+    ASSERT_EQ(lecture().count(), 0);
     window().lecturing().recover();
 
+    EXPECT_EQ(raft::writeLecture(lecture().lecture()).value(), before);
     EXPECT_TRUE(lecture().isUnsaved());
     EXPECT_TRUE(find<QListWidget>("examples")->isVisible());
 }

@@ -87,7 +87,8 @@ function showSubjects() {
       chosen = null;
       remember({ subject: key }, true);
       show({ subject: key });
-      if (isNarrow()) find("entries").scrollIntoView({ behavior: "smooth" });
+      const behavior = matchMedia("(prefers-reduced-motion: reduce)").matches ? "auto" : "smooth";
+      if (isNarrow()) find("entries").scrollIntoView({ behavior });
     };
     subjects.append(made);
   };

@@ -340,7 +340,6 @@ class InChromium(InBothBrowsers):
     def test_back_leads_from_a_lesson_to_its_list_and_from_details_too(self):
         self.open()
         self.tap("Challenges")
-        time.sleep(0.6)
         self.tap("Two of five")
         self.phone.travel(-1)
         self.assertFalse(self.has("#detail"))
@@ -499,7 +498,6 @@ class InChromium(InBothBrowsers):
             self.js(f"raftarium.open({json.dumps(BUSY)})")
         self.open()
         self.tap("Your runs20")
-        time.sleep(0.6)
         self.tap("Mine")
         self.tap("Delete this run")
         self.box("Your runs19")
@@ -606,7 +604,8 @@ class InChromium(InBothBrowsers):
     def test_everything_fits_and_is_large_enough_for_a_finger_in_all_languages(self):
         for language in ("en", "de", "zh-CN"):
             self.js(f"localStorage.setItem('raftarium.language', '{language}')")
-            for size in (SMALL, PHONE, TABLET, (844, 390)):
+            # German has the longest words.
+            for size in (SMALL, PHONE, TABLET, (844, 390)) if IS_FULL_SIZE or language == "de" else (SMALL,):
                 self.open(size=size)
                 for end in ("", "#lesson=3&step=7", "#lesson=18", "#five-minutes", "#scenario=figure-8-d&event=30"):
                     self.js(f"raftarium.open('{end}')" if end else "0")
