@@ -1,7 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-raftarium_test_program(cli_tests window_test_headers SHARDS 6
+raftarium_test_program(cli_tests window_test_headers SHARDS 12
   LINKS app_cli GTest::gtest_main)
 add_dependencies(cli_tests raftarium)
+# One shard begins early and fills Go's cache, so that the others do not all compile Go's library at once.
+set_tests_properties(cli_tests.0 PROPERTIES COST 2000)
 
 # The manual's servers in other languages.
 raftarium_test(examples ci COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/examples_test.py $<TARGET_FILE:raftarium>

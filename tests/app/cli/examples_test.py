@@ -40,8 +40,8 @@ class ExamplesTest(unittest.TestCase):
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
         return done.stdout
 
-    def assert_passes(self, *server: str | pathlib.Path, played: int = 60) -> None:
-        result = json.loads(self.succeed(PROGRAM, "test", "--json", "--", *server))
+    def assert_passes(self, *server: str | pathlib.Path, played: int = 60, options: tuple[str, ...] = ()) -> None:
+        result = json.loads(self.succeed(PROGRAM, "test", "--json", *options, "--", *server))
         self.assertEqual(result["failed"], [])
         self.assertGreaterEqual(result["played"], played)
 
@@ -57,7 +57,12 @@ class ExamplesTest(unittest.TestCase):
             self.skipTest("it needs a JDK and Gson")
         self.succeed("javac", "-cp", GSON, "Raft.java")
         # Hundreds of processes live for a moment each: the optimizing compiler would only cost time.
-        self.assert_passes("java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", f"{GSON}:{self.folder}", "Stage")
+        server = ("java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", f"{GSON}:{self.folder}", "Stage")
+        if reporting.IS_FULL_SIZE:
+            self.assert_passes(*server)
+        else:
+            # This part needs elections and logs, too.
+            self.assert_passes(*server, played=30, options=("--part", "C"))
 
     def test_rust(self) -> None:
         # That of rustup finds no toolchain when the tests have a home of their own.

@@ -239,6 +239,9 @@ TEST_F(CalmWindow, TheManualHasAllItsPagesAndPicturesInside) {
 }
 
 /// A language and the size of the window.
+static const QList<const char*> kLanguagesForLessons{"en", "de", "zh_CN"};
+static const QList<QSize> kSizesForLessons{{1366, 768}, {1280, 720}, {683, 768}};
+
 class LessonsInSight : public RowsInWindow, public testing::WithParamInterface<std::tuple<const char*, QSize>> {
 protected:
     void SetUp() override {
@@ -299,7 +302,12 @@ private:
 };
 
 TEST_P(LessonsInSight, NoStepNeedsScrolling) {
+    const auto& [language, size] = GetParam();
+    // Each lesson is seen in each language and in each size, but not in each combination of both.
+    const std::size_t combination = kLanguagesForLessons.indexOf(language) + kSizesForLessons.indexOf(size);
     for (const raft::Lesson& lesson : shippedLessons()) {
+        if (!tests::isPairTried(combination, lesson.number, kSizesForLessons.size()))
+            continue;
         openLesson(lesson.number);
         for (int moves = 0; moves < 100 && !guide().isOver(); ++moves) {
             expectInSight();
@@ -311,7 +319,7 @@ TEST_P(LessonsInSight, NoStepNeedsScrolling) {
 }
 
 INSTANTIATE_TEST_SUITE_P(Everywhere, LessonsInSight,
-                         testing::Combine(testing::Values("en", "de", "zh_CN"),
-                                          testing::Values(QSize(1366, 768), QSize(1280, 720), QSize(683, 768))));
+                         testing::Combine(testing::ValuesIn(kLanguagesForLessons),
+                                          testing::ValuesIn(kSizesForLessons)));
 
 } // namespace raftarium

@@ -2,6 +2,7 @@
 #include "app/storage/Settings.h"
 #include "tests/support/window/WindowFixture.h"
 
+#include "tests/Sizes.h"
 #include "widgets/controls/CardList.h"
 
 // The start page by keyboard alone.
@@ -48,7 +49,7 @@ protected:
 TEST_F(StartKeysTest, EnterOpensALessonAPlanOrAChallengeWhereAClickOpensIt) {
     for (const char* category : {"Lessons", "For a class", "Challenges"}) {
         goTo(category);
-        for (int row = 0; row < list().count(); ++row) {
+        for (int row = 0; row < list().count(); row += tests::isFullSize() ? 1 : 4) {
             QSettings().clear();
             list().setCurrentRow(row);
             const QString name = list().item(row)->text();

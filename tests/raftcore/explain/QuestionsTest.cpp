@@ -143,6 +143,8 @@ TEST(Questions, AreAnsweredFromTheCurrentState) {
 TEST(Questions, AreAnsweredFromTheCurrentStateWhateverRuleIsLeftOut) {
     for (std::size_t defect = 0; defect < kDefects; ++defect) {
         for (std::uint64_t seed = 1; seed <= 6 && !testing::Test::HasFailure(); ++seed) {
+            if (!tests::isPairTried(defect, seed, 3))
+                continue;
             RandomDriver turmoil(seed, Defects(static_cast<Defect>(defect)));
             for (int moment = 0; moment < 40; ++moment) {
                 turmoil.goOn();

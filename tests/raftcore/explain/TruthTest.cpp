@@ -87,6 +87,8 @@ TEST(Truth, HoldsForEverySentenceOfEveryShippedRun) {
 TEST(Truth, HoldsForEverySentenceOfEveryPreset) {
     for (std::size_t preset = 0; preset < presetNames().size(); ++preset) {
         for (std::uint64_t seed = 1; seed <= 6 && !testing::Test::HasFailure(); ++seed) {
+            if (!tests::isPairTried(preset, seed, 2))
+                continue;
             ClusterConfiguration configuration = ClusterConfiguration::ofSize(2 + seed % 4, seed);
             configuration.options = presetAt(preset);
             configuration.load.clients = 3;

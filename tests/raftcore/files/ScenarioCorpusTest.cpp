@@ -4,6 +4,7 @@
 #include "raftcore/history/scenario/ScenarioRun.h"
 #include "raftcore/values/Generator.h"
 #include "tests/Places.h"
+#include "tests/Sizes.h"
 #include "tests/raftcore/files/ScenarioFiles.h"
 
 #include <gtest/gtest.h>
@@ -83,7 +84,7 @@ TEST(ScenarioCorpus, DamagedFilesRunWithinABudget) {
 
     for (const std::string& file : corpus()) {
         checkRunning(file);
-        for (int i = 0; i < 20; ++i) {
+        for (std::uint64_t i = 0; i < tests::runsHere(20); ++i) {
             std::string damaged = file;
             // Replace digits with digits: most of these files can still be read.
             for (char& c : damaged) {

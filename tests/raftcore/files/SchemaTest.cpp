@@ -15,6 +15,7 @@
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
+#include <map>
 #include <regex>
 
 // The schema that is shipped allows what is shipped, and refuses what the reader refuses. It is generated:
@@ -25,6 +26,11 @@ namespace {
 using nlohmann::json;
 
 json jsonIn(const std::filesystem::path& file) { return json::parse(std::ifstream(file)); }
+
+const std::regex& compiled(const std::string& pattern) {
+    static std::map<std::string, std::regex> known;
+    return known.try_emplace(pattern, pattern).first->second;
+}
 
 /// Validates values against the subset of JSON Schema that our schema uses; an unknown keyword is an error.
 class Validator {
@@ -61,8 +67,7 @@ private:
         if (name == "maximum")
             return !value.is_number() || value <= rule;
         if (name == "pattern")
-            return !value.is_string() ||
-                   std::regex_search(value.get<std::string>(), std::regex(rule.get<std::string>()));
+            return !value.is_string() || std::regex_search(value.get<std::string>(), compiled(rule.get<std::string>()));
         if (name == "minLength")
             return !value.is_string() || value.get<std::string>().size() >= rule;
         if (value.is_array() && (name == "items" || name == "minItems" || name == "maxItems"))
@@ -96,9 +101,10 @@ private:
             });
         }
         if (name == "additionalProperties") {
-            const json known = schema.value("properties", json::object());
+            const auto known = schema.find("properties");
             return std::all_of(value.items().begin(), value.items().end(), [&](const auto& each) {
-                return known.contains(each.key()) || (rule != false && allows(rule, each.value()));
+                return (known != schema.end() && known->contains(each.key())) ||
+                       (rule != false && allows(rule, each.value()));
             });
         }
         return isKnown(name);

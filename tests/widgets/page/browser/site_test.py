@@ -309,6 +309,7 @@ class SiteTest(BrowserTest):
         self.assertTrue(self.browser.find_element(By.CSS_SELECTOR, "[data-name='lesson 2']").text.startswith("✓"))
 
     def test_no_text_of_a_button_is_cut_off_on_a_phone(self):
+        card = "document.getElementById('lesson').innerHTML"
         self.stand_still()
         for language in ("en", "de", "zh-CN"):
             self.open(size=PHONE)
@@ -320,7 +321,11 @@ class SiteTest(BrowserTest):
                 self.go(f"#lesson={number}")
                 for _ in range(40):
                     self.assertEqual(self.js(CUT_BUTTONS), [], f"lesson {number}, {language}")
-                    self.press(Keys.ENTER if self.js("document.querySelector('#lesson .question') !== null") else Keys.PAGE_DOWN)
+                    before = self.js(card)
+                    self.press(Keys.PAGE_DOWN)
+                    if self.js(card) == before:
+                        break
+                self.assertRegex(self.js(card), "Next lesson|Nächste Lektion|下一课")
         self.browser.execute_script("localStorage.removeItem('raftarium.language')")
 
     def test_the_end_of_a_lesson_leads_to_the_next_one(self):
