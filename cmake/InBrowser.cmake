@@ -10,7 +10,7 @@ add_compile_definitions(JSON_HAS_FILESYSTEM=0 JSON_HAS_EXPERIMENTAL_FILESYSTEM=0
 add_link_options(-O0 LINKER:--gc-sections,--strip-all,--compress-relocations,-z,stack-size=1048576)
 
 # The system's include folder also has the C library of this machine, so only these libraries are taken from it.
-file(COPY ${RAFTARIUM_WEB_HEADERS} DESTINATION ${PROJECT_BINARY_DIR}/include)
+file(COPY ${RAFTARIUM_EXPECTED_HEADERS}/tl ${RAFTARIUM_JSON_HEADERS}/nlohmann DESTINATION ${PROJECT_BINARY_DIR}/include)
 include_directories(SYSTEM ${PROJECT_BINARY_DIR}/include)
 add_library(tl::expected INTERFACE IMPORTED)
 add_library(nlohmann_json::nlohmann_json INTERFACE IMPORTED)

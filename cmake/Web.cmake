@@ -41,17 +41,20 @@ if(RAFTARIUM_WEB_FROM)
 endif()
 
 include(${CMAKE_CURRENT_LIST_DIR}/WebCompiler.cmake)
-# Only linking a program shows that all the tools are there.
-file(CONFIGURE OUTPUT web-probe.cpp CONTENT "#include <new>\nint main() { delete new int; }\n")
-execute_process(COMMAND ${RAFTARIUM_WEB_CLANG} ${raftarium_web_flags} web-probe.cpp -o web-probe.wasm
-  WORKING_DIRECTORY ${PROJECT_BINARY_DIR} RESULT_VARIABLE web_status OUTPUT_QUIET ERROR_VARIABLE web_errors)
-find_program(RAFTARIUM_ESBUILD esbuild)
+find_program(RAFTARIUM_ESBUILD esbuild NO_CACHE)
 set(has_web_tools OFF)
-if(web_status EQUAL 0 AND RAFTARIUM_ESBUILD)
+if(web_flags AND RAFTARIUM_ESBUILD)
   set(has_web_tools ON)
 endif()
 
-option(RAFTARIUM_WEB "Build the browser's program, without which no page can be exported" ${has_web_tools})
+set(RAFTARIUM_WEB AUTO CACHE STRING "Build the browser's program, which pages need: ON, OFF, or AUTO for where its tools are found")
+if(RAFTARIUM_WEB STREQUAL AUTO)
+  set(RAFTARIUM_WEB ${has_web_tools})
+  if(NOT has_web_tools)
+    # script/support/common.sh looks for these words.
+    message(STATUS "The tools for pages are missing:\n${web_errors}esbuild: ${RAFTARIUM_ESBUILD}")
+  endif()
+endif()
 set(RAFTARIUM_WEB_BUILD ${PROJECT_BINARY_DIR}/web CACHE PATH "Where the browser's program is built; builds can share it")
 set(raftarium_web_folder ${RAFTARIUM_WEB_BUILD})
 
@@ -61,7 +64,7 @@ if(NOT RAFTARIUM_WEB)
   add_custom_target(web)
   return()
 elseif(NOT has_web_tools)
-  message(FATAL_ERROR "RAFTARIUM_WEB needs Clang, LLD, esbuild and the libraries for WebAssembly that the README lists.\n${web_errors}")
+  message(FATAL_ERROR "RAFTARIUM_WEB needs Clang, LLD, esbuild and the libraries for WebAssembly that docs/installing.md lists.\n${web_errors}")
 endif()
 
 find_path(RAFTARIUM_EXPECTED_HEADERS tl/expected.hpp REQUIRED)

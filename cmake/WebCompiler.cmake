@@ -1,14 +1,29 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# Finds Clang for WebAssembly, and sets raftarium_web_flags to what it needs.
+# Finds a Clang that can link C++ for WebAssembly.
 
-# Debian's Clang knows where its libraries for WebAssembly are. Arch has them in a folder of their own; Fedora has no
-# standard library of C++ among them, but there is one in the WASI SDK, with a Clang that knows it. Apple's Clang has no
-# WebAssembly, but Homebrew's has.
-find_program(RAFTARIUM_WEB_CLANG clang++ HINTS /opt/wasi-sdk/bin /opt/homebrew/opt/llvm/bin /usr/local/opt/llvm/bin)
-set(raftarium_web_flags --target=wasm32-wasi -fno-exceptions)
-if(CMAKE_HOST_APPLE)
-  # The newer name of the same target.
-  list(TRANSFORM raftarium_web_flags REPLACE wasi$ wasip1)
-elseif(EXISTS /usr/share/wasi-sysroot/lib/wasm32-wasi/libc++.a)
-  list(APPEND raftarium_web_flags --sysroot=/usr/share/wasi-sysroot)
-endif()
+# raftarium_probe_web_compiler(CLANG): sets web_flags to what it needs. If nothing works, they are empty, and web_errors says why.
+function(raftarium_probe_web_compiler clang)
+  file(CONFIGURE OUTPUT web-probe.cpp CONTENT "#include <new>\nint main() { delete new int; }\n")
+  set(web_errors "")
+  # Two names of one target. Old libraries know only the second, and new ones only the first.
+  foreach(target wasm32-wasip1 wasm32-wasi)
+    # Most Clangs know where their libraries are. Arch has them in a folder of their own.
+    foreach(sysroot "" --sysroot=/usr/share/wasi-sysroot)
+      set(web_flags --target=${target} -fno-exceptions ${sysroot})
+      execute_process(COMMAND ${clang} ${web_flags} web-probe.cpp -o web-probe.wasm
+        WORKING_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR} RESULT_VARIABLE status OUTPUT_QUIET ERROR_VARIABLE errors)
+      list(JOIN web_flags " " web_flags)
+      if(status EQUAL 0)
+        return(PROPAGATE web_flags)
+      endif()
+      string(APPEND web_errors "${clang} ${web_flags}: ${status}\n${errors}")
+    endforeach()
+  endforeach()
+  set(web_flags "")
+  return(PROPAGATE web_flags web_errors)
+endfunction()
+
+# Fedora has no standard library of C++ for WebAssembly, but the WASI SDK has one, with a Clang that knows it. Apple's Clang has no
+# WebAssembly, but Homebrew's has. The result is not cached, so that an SDK that is installed later is found.
+find_program(RAFTARIUM_WEB_CLANG clang++ HINTS /opt/wasi-sdk/bin /opt/homebrew/opt/llvm/bin /usr/local/opt/llvm/bin NO_CACHE)
+raftarium_probe_web_compiler(${RAFTARIUM_WEB_CLANG})

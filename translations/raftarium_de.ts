@@ -16318,8 +16318,12 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>zeige einen kürzeren Abschnitt oder weniger Bilder pro Sekunde</translation>
     </message>
     <message>
-        <source>To export pages, install clang, lld, esbuild, wasi-libc, libc++-dev-wasm32 and libclang-rt-dev-wasm32, and build Raftarium with -DRAFTARIUM_WEB=ON.</source>
-        <translation>Für den Export von Seiten müssen clang, lld, esbuild, wasi-libc, libc++-dev-wasm32 und libclang-rt-dev-wasm32 installiert und Raftarium mit -DRAFTARIUM_WEB=ON gebaut sein.</translation>
+        <source>To export pages, install clang, lld, esbuild and the WASI libraries for C and C++, and build Raftarium again. “Installing” in the manual names the packages.</source>
+        <translation>Für den Export von Seiten müssen clang, lld, esbuild und die WASI-Bibliotheken für C und C++ installiert und Raftarium neu gebaut werden. „Installing“ im Handbuch nennt die Pakete.</translation>
+    </message>
+    <message>
+        <source>Pages cannot be exported, because building the program for them failed. The file %1 says why.</source>
+        <translation>Seiten können nicht exportiert werden, weil sich das Programm dafür nicht bauen ließ. Der Grund steht in der Datei %1.</translation>
     </message>
     <message>
         <source>The program for pages is still being built. The export waits for it, which can take a few minutes.</source>

@@ -20481,8 +20481,12 @@ Click to go to the event that wrote it.</source>
         <translation>ffmpeg 提前退出了</translation>
     </message>
     <message>
-        <source>To export pages, install clang, lld, esbuild, wasi-libc, libc++-dev-wasm32 and libclang-rt-dev-wasm32, and build Raftarium with -DRAFTARIUM_WEB=ON.</source>
-        <translation>要导出网页，请安装 clang、lld、esbuild、wasi-libc、libc++-dev-wasm32 和 libclang-rt-dev-wasm32，并用 -DRAFTARIUM_WEB=ON 编译 Raftarium。</translation>
+        <source>To export pages, install clang, lld, esbuild and the WASI libraries for C and C++, and build Raftarium again. “Installing” in the manual names the packages.</source>
+        <translation>要导出网页，请安装 clang、lld、esbuild 以及 C 和 C++ 的 WASI 库，然后重新编译 Raftarium。手册的“Installing”一页列出了所需的软件包。</translation>
+    </message>
+    <message>
+        <source>Pages cannot be exported, because building the program for them failed. The file %1 says why.</source>
+        <translation>无法导出网页，因为网页所需的程序编译失败。原因见文件 %1。</translation>
     </message>
     <message>
         <source>The program for pages is still being built. The export waits for it, which can take a few minutes.</source>

@@ -17,6 +17,9 @@ fail() {
 
 is_macos() { [[ $(uname) == Darwin ]]; }
 
+# lacks_web_tools FOLDER: that build did not find the tools for pages. They may have been installed since.
+lacks_web_tools() { grep -qs '^-- The tools for pages are missing' "$1/configure.log"; }
+
 # configure PRESET [NAME…]: writes the build files when there are none, the presets changed since, or one of the named
 # parts (RAFTARIUM_TESTS, RAFTARIUM_BENCH) is not in them yet. A part once added stays, so that no script undoes what
 # another one built.
@@ -30,7 +33,7 @@ configure() {
             parts+=("-D$name=ON")
         fi
     done
-    if [[ ${#start[@]} != 0 || ${#parts[@]} != 0 ]]; then
+    if [[ ${#start[@]} != 0 || ${#parts[@]} != 0 ]] || lacks_web_tools "$folder"; then
         mkdir -p "$folder"
         cmake "${start[@]}" --preset "$preset" "${parts[@]}" >"$folder/configure.log" 2>&1 </dev/null || {
             cat "$folder/configure.log" >&2
@@ -80,6 +83,13 @@ compile() {
     fi
     NINJA_STATUS='[%f/%t] ' cmake --build --preset "$1" "${targets[@]}" </dev/null 2>&1 |
         tee "build/$1/build.log" | progress "$1" || status=$?
+    # An upgrade of the system brings headers with old dates, so ninja does not notice that they have changed.
+    if grep -q 'has been modified since the precompiled header' "build/$1/build.log" && [[ -z ${is_second_try-} ]]; then
+        say "building $1: the system's headers have changed, so everything is compiled again"
+        find "build/$1" -name '*.pch' -delete
+        is_second_try=yes compile "$@"
+        return
+    fi
     if grep -qE ': warning: .*\[-W' "build/$1/build.log"; then
         touch "$warned"
         if [[ ${warnings_are_errors-} == yes ]] && ((status == 0)); then

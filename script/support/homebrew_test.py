@@ -2,11 +2,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Runs script/run on a made-up Mac, which has none of the tools of Linux. RAFTARIUM_BASH names a bash 3.2 to run it with."""
 import os
-import pathlib
 import shutil
-import subprocess
-import tempfile
 import unittest
+
+import made_up
 
 MADE_UP = {
     "uname": "echo Darwin",
@@ -18,24 +17,16 @@ MADE_UP = {
 }
 
 
-class ScriptRun(unittest.TestCase):
+class ScriptRun(made_up.System):
     def setUp(self):
-        self.home = pathlib.Path(self.enterContext(tempfile.TemporaryDirectory(prefix="my mac ")))
-        shutil.copytree(pathlib.Path(__file__).resolve().parents[1], self.home / "clone/script")
-        self.bin = self.home / "bin"
-        self.bin.mkdir()
+        super().setUp()
+        (self.bin / "bash").unlink()
         (self.bin / "bash").symlink_to(shutil.which(os.environ.get("RAFTARIUM_BASH", "bash")))
-        for name in "basename cat cp dirname grep mkdir rm tee touch".split():
-            (self.bin / name).symlink_to(shutil.which(name))
-        for name, lines in MADE_UP.items():
-            (self.bin / name).write_text(f"#!/bin/sh\n{lines}\n")
-            (self.bin / name).chmod(0o755)
+        self.add_stand_ins(MADE_UP)
 
     def start(self, *arguments):
-        (self.home / "calls").write_text("")
-        result = subprocess.run([self.home / "clone/script/run", *arguments], env={"PATH": self.bin, "HOME": self.home},
-                                capture_output=True, text=True)
-        return result, (self.home / "calls").read_text()
+        calls = self.write("calls")
+        return self.call("script/run", *arguments), calls.read_text()
 
     def test_the_first_run_installs_builds_and_starts(self):
         result, calls = self.start("my run.raft")

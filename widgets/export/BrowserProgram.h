@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "raftcore/system/System.h"
 #include "widgets/export/ExportSource.h"
 
 #include <QByteArray>
@@ -13,15 +12,8 @@
 /// script/run can open the window first and build it meanwhile.
 namespace raftarium {
 
-/// True if it is there, or is being built.
-bool canExportPages();
-/// What to install where it is missing, in English.
-inline constexpr const char* kBrowserProgramIsMissing =
-    raft::kSystem != raft::System::gnuLinux
-        ? QT_TRANSLATE_NOOP("text", "To export pages, build Raftarium with -DRAFTARIUM_WEB_FROM and the folder “web” "
-                                    "of a package of this version.")
-        : QT_TRANSLATE_NOOP("text", "To export pages, install clang, lld, esbuild, wasi-libc, libc++-dev-wasm32 and "
-                                    "libclang-rt-dev-wasm32, and build Raftarium with -DRAFTARIUM_WEB=ON.");
+/// Says what to do if it is neither there nor being built.
+raft::Expected<void> checkBrowserProgram();
 
 bool isBrowserProgramBeingBuilt();
 inline constexpr const char* kBrowserProgramIsBeingBuilt =

@@ -66,6 +66,15 @@ TEST_F(ExportTest, WithoutTheBrowsersProgramAPageSaysWhatToInstall) {
     expectWritten("a.png");
 }
 
+TEST_F(ExportTest, AfterAFailedBuildAPageNamesItsLog) {
+    WebFolder web;
+    const QString log = web.failBuild();
+    const ProcessResult ran = write("a.html");
+    EXPECT_EQ(ran.status, 2);
+    EXPECT_TRUE(ran.errors.contains("failed. The file " + log.toUtf8())) << ran.errors.constData();
+    EXPECT_EQ(left(), QStringList());
+}
+
 TEST_F(ExportTest, APageWaitsUntilTheBrowsersProgramIsBuilt) {
     WebFolder web;
     web.beginBuild();

@@ -94,6 +94,16 @@ TEST_F(ExportingTest, WithoutTheBrowsersProgramTheDialogSaysWhatToInstall) {
     EXPECT_TRUE(dialog->findChild<QPushButton*>("export")->isEnabled());
 }
 
+TEST_F(ExportingTest, AfterAFailedBuildTheDialogNamesItsLog) {
+    tests::WebFolder web;
+    const QString log = web.failBuild();
+    const QPointer<QDialog> dialog = openDialog("a.html");
+    waitForRefresh();
+    const auto* news = dialog->findChild<QLabel*>("news");
+    EXPECT_TRUE(news->isVisible() && news->text().contains("failed. The file " + log)) << news->text().toStdString();
+    EXPECT_FALSE(dialog->findChild<QPushButton*>("export")->isEnabled());
+}
+
 TEST_F(ExportingTest, APageWaitsForTheBrowsersProgramAndCanBeCancelled) {
     tests::WebFolder web;
     web.beginBuild();

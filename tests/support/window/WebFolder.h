@@ -32,6 +32,14 @@ public:
         put(kNewProgram);
         hold_.reset();
     }
+    /// Returns the file that says why.
+    QString failBuild() {
+        QFile::remove(folder_.filePath("program.wasm.gz"));
+        QFile log(QDir(folder_.path()).canonicalPath() + "/failure.log");
+        EXPECT_TRUE(log.open(QIODevice::WriteOnly));
+        hold_.reset();
+        return log.fileName();
+    }
     static bool hasNewProgram(const QString& page) {
         QFile file(page);
         return file.open(QIODevice::ReadOnly) && file.readAll().contains(QByteArray(kNewProgram).toBase64());

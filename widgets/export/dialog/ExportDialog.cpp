@@ -10,6 +10,7 @@
 #include "widgets/export/dialog/ExportJob.h"
 #include "widgets/export/dialog/ExportPlanner.h"
 #include "widgets/export/dialog/ExportPreview.h"
+#include "widgets/text/Catalogue.h"
 #include "widgets/text/FileNames.h"
 
 #include <QApplication>
@@ -212,12 +213,14 @@ void ExportDialog::renameFile() {
     path_->setText(file.dir().filePath(name + QLatin1Char('.') + choices_->ending()));
 }
 
-/// What has to be installed for this kind of export; empty if nothing.
+/// What is missing for this kind of export; empty if nothing.
 static QString whatIsMissingFor(ExportKind kind) {
     if (kind == ExportKind::video && !canEncode())
         return howToEncode();
-    if (kind == ExportKind::page && !canExportPages())
-        return QCoreApplication::translate("text", kBrowserProgramIsMissing);
+    if (kind == ExportKind::page) {
+        if (const auto checked = checkBrowserProgram(); !checked)
+            return errorText(checked.error());
+    }
     return {};
 }
 
