@@ -107,7 +107,9 @@ public:
         for (const QString& file : files) {
             if (!QFileInfo::exists(file))
                 return refuse(quoted(file), "there is no such file",
-                              "simulate, check, lesson, export, site, test, explore, exercises, or a file");
+                              mode_ == Mode::window
+                                  ? "simulate, check, lesson, export, site, test, explore, exercises, or a file"
+                                  : "the path of a file");
         }
         if (mode_ == Mode::lesson)
             return LessonArguments{files.front(), given_.run.output == Output::json};

@@ -125,8 +125,14 @@ void CommandField::focusOutEvent(QFocusEvent* event) {
 bool CommandField::event(QEvent* event) {
     constexpr std::array kPassedOn{Qt::Key_Right, Qt::Key_Left, Qt::Key_Space,
                                    Qt::Key_Home,  Qt::Key_End,  Qt::Key_Colon};
-    if (event->type() == QEvent::ShortcutOverride && text().isEmpty() &&
-        std::find(kPassedOn.begin(), kPassedOn.end(), static_cast<QKeyEvent*>(event)->key()) != kPassedOn.end()) {
+    if (event->type() != QEvent::ShortcutOverride)
+        return QLineEdit::event(event);
+    const auto& press = *static_cast<QKeyEvent*>(event);
+    // On Linux, a field would take the keys for "Export" and "Add to lecture" as End and Delete.
+    const bool isOfTheMenu =
+        press.modifiers() == Qt::ControlModifier && (press.key() == Qt::Key_E || press.key() == Qt::Key_D);
+    if (isOfTheMenu ||
+        (text().isEmpty() && std::find(kPassedOn.begin(), kPassedOn.end(), press.key()) != kPassedOn.end())) {
         event->ignore();
         return true;
     }

@@ -77,6 +77,8 @@ void WorksheetDialog::write(const QString& path) {
             buttons_->yes().setEnabled(true);
             buttons_->button(QDialogButtonBox::Cancel)->setText(tr("Close"));
             news_->setText(written ? tr("Saved: %1").arg(u'\n' + written->join(u'\n')) : errorText(written.error()));
+            // Long paths take more lines than the first text.
+            resize(width(), std::max(height(), heightForWidth(width())));
         };
     });
 }

@@ -362,7 +362,7 @@ TEST_F(ExportTest, BadArgumentsAreReportedAndNoFileIsLeftBehind) {
         EXPECT_TRUE(ran.results.isEmpty());
     }
     EXPECT_EQ(left(), QStringList());
-    EXPECT_TRUE(tests::run("export x.raft").errors.contains("there is no such file"));
+    EXPECT_TRUE(tests::run("export x.raft").errors.contains("there is no such file; allowed: the path of a file"));
 }
 
 TEST_F(ExportTest, ARunOfAMillionEventsIsWrittenOrRefusedWithAReason) {

@@ -112,13 +112,16 @@ TEST_F(Practising, ALectureKeepsExercisesWithTheirQuestions) {
 }
 
 TEST_F(Practising, TheDialogWritesASheetAndItsKey) {
-    const QTemporaryDir place;
+    const QTemporaryDir place(QDir::tempPath() + "/" + QString("a long name ").repeated(8));
     page().open();
     tap("exerciseSheet");
     pressButton(window().findChild<WorksheetDialog*>(), "Save…");
     fillIn(place.filePath("week3.pdf"));
     EXPECT_TRUE(tests::eventually([this] { return said("sheetNews").startsWith("Saved"); }));
     EXPECT_EQ(QDir(place.path()).entryList(QDir::Files), (QStringList{"week3-key.pdf", "week3.pdf"}));
+    waitForRefresh();
+    const auto* news = find<QLabel>("sheetNews");
+    EXPECT_GE(news->height(), news->heightForWidth(news->width()));
 }
 
 } // namespace
