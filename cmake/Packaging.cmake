@@ -20,12 +20,10 @@ set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS
   ${PROJECT_SOURCE_DIR}/resources/fonts/OFL.txt ${desktop}/${id}.metainfo.xml)
 configure_file(${desktop}/copyright.in ${made}/copyright @ONLY)
 
-# raftarium_install_qt_translations(FOLDER): Qt's own words, such as "Cancel", in our languages.
-function(raftarium_install_qt_translations folder)
-  file(GLOB names RELATIVE ${PROJECT_SOURCE_DIR}/translations ${PROJECT_SOURCE_DIR}/translations/*.ts)
-  list(TRANSFORM names REPLACE "raftarium(.*)ts" "${QT6_INSTALL_PREFIX}/${QT6_INSTALL_TRANSLATIONS}/qtbase\\1qm")
-  install(FILES ${names} DESTINATION ${folder} OPTIONAL)
-endfunction()
+# For packages that carry Qt: its plugins, and its own words, such as "Cancel", in our languages.
+set(CPACK_RAFTARIUM_QT_PLUGINS ${QT6_INSTALL_PREFIX}/${QT6_INSTALL_PLUGINS})
+file(GLOB CPACK_RAFTARIUM_QT_TRANSLATIONS RELATIVE ${PROJECT_SOURCE_DIR}/translations ${PROJECT_SOURCE_DIR}/translations/*.ts)
+list(TRANSFORM CPACK_RAFTARIUM_QT_TRANSLATIONS REPLACE "raftarium(.*)ts" "${QT6_INSTALL_PREFIX}/${QT6_INSTALL_TRANSLATIONS}/qtbase\\1qm")
 
 set(CPACK_PACKAGE_NAME raftarium)
 include(${CMAKE_CURRENT_LIST_DIR}/packaging/${raftarium_system}.cmake)

@@ -15,7 +15,7 @@ endif()
 
 if(WIN32)
   if(NOT MINGW)
-    message(FATAL_ERROR "On Windows, Raftarium is built with MinGW-w64; the README says how to get it from MSYS2")
+    message(FATAL_ERROR "On Windows, Raftarium is built with MinGW-w64; docs/installing.md says how to get it from MSYS2")
   endif()
   enable_language(RC)
   # A batch has more sections than an ordinary object file can hold.

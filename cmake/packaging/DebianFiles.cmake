@@ -1,6 +1,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # CPack runs this on the files of the package before it packs them: what Debian wants otherwise than `cmake --install`.
 
+if(NOT CPACK_GENERATOR STREQUAL DEB)
+  return()
+endif()
 set(documentation ${CPACK_TEMPORARY_DIRECTORY}/usr/share/doc/raftarium)
 
 # Every Debian has the text of the licence already.

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-# What is installed on Linux, and how CPack makes a Debian package of it.
+# What is installed on Linux, and how CPack makes a Debian package or a portable archive of it.
 
 set(documentation ${CMAKE_INSTALL_DATADIR}/doc/raftarium)
 set(data ${CMAKE_INSTALL_DATADIR}/raftarium)
@@ -62,4 +62,14 @@ set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 # Without them there is a window: ffmpeg encodes videos, Chinese needs a font, and Qt has its own words in other
 # languages and a way to Wayland in packages of their own.
 set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "ffmpeg, fonts-noto-cjk, qt6-translations-l10n, qt6-wayland")
-set(CPACK_PRE_BUILD_SCRIPTS ${PROJECT_SOURCE_DIR}/cmake/packaging/DebianFiles.cmake)
+# Nothing links the plugins for SVG, which newer releases have in a package of their own.
+set(CPACK_DEBIAN_PACKAGE_DEPENDS "qt6-svg-plugins | libqt6svg6 (<< 6.7)")
+
+# The archive has the same program, linked once more. An RPATH, unlike a RUNPATH, also serves the libraries of libraries and
+# plugins. Unlike LD_LIBRARY_PATH, it does not pass on to the programs that ours starts.
+raftarium_program(raftarium_portable EXCLUDE_FROM_ALL)
+target_link_options(raftarium_portable PRIVATE LINKER:--disable-new-dtags,--strip-all)
+set_target_properties(raftarium_portable PROPERTIES BUILD_WITH_INSTALL_RPATH ON INSTALL_RPATH $ORIGIN/../lib)
+set(CPACK_RAFTARIUM_PORTABLE ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/raftarium_portable)
+set(CPACK_SYSTEM_NAME linux-${CMAKE_SYSTEM_PROCESSOR})
+set(CPACK_PRE_BUILD_SCRIPTS ${CMAKE_CURRENT_LIST_DIR}/DebianFiles.cmake ${CMAKE_CURRENT_LIST_DIR}/PortableFiles.cmake)

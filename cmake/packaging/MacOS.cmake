@@ -6,6 +6,9 @@ set(documentation ${data}/doc)
 set(web ${data}/web)
 raftarium_place_web(${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/${web})
 
+# Homebrew builds its libraries for the version of macOS that it runs on, so an older deployment target would not help.
+cmake_host_system_information(RESULT macos_version QUERY OS_RELEASE)
+string(REGEX MATCH "^[0-9]+" oldest_macos "${macos_version}")
 configure_file(${desktop}/Info.plist.in ${made}/Info.plist @ONLY)
 set_target_properties(raftarium PROPERTIES OUTPUT_NAME Raftarium MACOSX_BUNDLE_INFO_PLIST ${made}/Info.plist
   INSTALL_RPATH_USE_LINK_PATH ON)
@@ -24,11 +27,10 @@ install(CODE "${remove_web}")
 install(TARGETS raftarium BUNDLE DESTINATION .)
 install(CODE "${remove_web}")
 install(FILES ${desktop}/libraries.txt DESTINATION ${documentation}/licences)
-raftarium_install_qt_translations(${data}/translations)
+install(FILES ${CPACK_RAFTARIUM_QT_TRANSLATIONS} DESTINATION ${data}/translations OPTIONAL)
 
 find_program(CPACK_RAFTARIUM_DEPLOY macdeployqt HINTS ${raftarium_qt_programs})
 set(CPACK_RAFTARIUM_QT_LIBRARIES ${QT6_INSTALL_PREFIX}/${QT6_INSTALL_LIBS})
-set(CPACK_RAFTARIUM_QT_PLUGINS ${QT6_INSTALL_PREFIX}/${QT6_INSTALL_PLUGINS})
 set(CPACK_PRE_BUILD_SCRIPTS ${CMAKE_CURRENT_LIST_DIR}/MacOSLibraries.cmake)
 set(CPACK_GENERATOR DragNDrop)
 set(CPACK_MONOLITHIC_INSTALL ON)

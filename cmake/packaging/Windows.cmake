@@ -21,7 +21,7 @@ if(qt_kind STREQUAL SHARED_LIBRARY)
     install(FILES ${QT6_INSTALL_PREFIX}/${QT6_INSTALL_PLUGINS}/imageformats/${plugin}.dll DESTINATION plugins/imageformats OPTIONAL)
   endforeach()
 endif()
-raftarium_install_qt_translations(translations)
+install(FILES ${CPACK_RAFTARIUM_QT_TRANSLATIONS} DESTINATION translations OPTIONAL)
 file(CONFIGURE OUTPUT ${made}/qt.conf CONTENT "[Paths]\nPrefix = .\nPlugins = plugins\nTranslations = translations\n")
 install(FILES ${made}/qt.conf DESTINATION .)
 

@@ -71,3 +71,29 @@ in_root() {
     chroot "$root" /usr/bin/env -i HOME=/root TERM=dumb LANG=C.UTF-8 \
         PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin bash -c "cd && $1" </dev/null
 }
+
+failures=0
+# holds SENTENCE COMMAND: types a command in the root; what the sentence says holds if it succeeds.
+holds() {
+    local begin=$SECONDS
+    if in_root "set -o pipefail; $2" >"$root.out" 2>&1; then
+        say "${0##*/}: $1: good, $((SECONDS - begin)) s"
+    else
+        tail -n 40 "$root.out" >&2
+        failures=$((failures + 1))
+        say "${0##*/}: $1: FAILED"
+    fi
+}
+
+# as_newcomer COMMAND: prints a command that types this one as the user of that name.
+as_newcomer() { printf 'runuser -u newcomer -- bash -o pipefail -c %q' "cd && $1"; }
+
+# on_both_releases [ARGUMENT…]: calls the script for Debian 13 and for 12, and ends it.
+on_both_releases() {
+    local release result=0
+    for release in trixie bookworm; do
+        "script/support/${0##*/}" "$release" "$@" || result=$?
+        ((result != 77)) || break
+    done
+    exit "$result"
+}
