@@ -7921,6 +7921,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Inhalt</translation>
     </message>
     <message>
+        <source>Not found on this page.</source>
+        <translation>Auf dieser Seite nicht gefunden.</translation>
+    </message>
+    <message>
         <source>Find on this page</source>
         <translation>Auf dieser Seite suchen</translation>
     </message>

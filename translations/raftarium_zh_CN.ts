@@ -7902,6 +7902,10 @@ Click to go to the event that wrote it.</source>
         <translation>目录</translation>
     </message>
     <message>
+        <source>Not found on this page.</source>
+        <translation>在本页中没有找到。</translation>
+    </message>
+    <message>
         <source>Find on this page</source>
         <translation>在本页查找</translation>
     </message>

@@ -99,7 +99,9 @@ ManualWindow::ManualWindow(QWidget* parent)
     auto* side = makeColumn(nullptr, {}, 8);
     auto* next = new QPushButton(tr("Find next"));
     next->setDefault(true);
-    addWidgets(*side, {search, next, contents_});
+    auto* notFound = makeParagraph("manualNotFound", tr("Not found on this page."));
+    addWidgets(*side, {search, next, notFound, contents_});
+    notFound->hide();
     auto* row = makeRow(this, {10, 10, 10, 10}, 10);
     row->addLayout(side, 1);
     row->addWidget(browser_, 4);
@@ -109,11 +111,13 @@ ManualWindow::ManualWindow(QWidget* parent)
             [this](const QListWidgetItem* item) { browser_->open(item->data(Qt::UserRole).toUrl()); });
     connect(browser_, &QTextBrowser::anchorClicked, this, &ManualWindow::follow);
     connect(new QShortcut(QKeySequence::Find, this), &QShortcut::activated, search, qOverload<>(&QWidget::setFocus));
-    connect(next, &QPushButton::clicked, this, [this, search] {
+    connect(search, &QLineEdit::textChanged, notFound, &QWidget::hide);
+    connect(browser_, &QTextBrowser::textChanged, notFound, &QWidget::hide);
+    connect(next, &QPushButton::clicked, this, [this, search, notFound] {
         if (browser_->find(search->text()))
             return;
         browser_->moveCursor(QTextCursor::Start);
-        browser_->find(search->text());
+        notFound->setVisible(!browser_->find(search->text()));
     });
 }
 

@@ -41,7 +41,12 @@ CommandField::CommandField(Session& session, const ViewState& view, QWidget* par
     send_->setParent(this);
     send_->setCursor(Qt::ArrowCursor);
     send_->setFocusPolicy(Qt::NoFocus);
-    connect(send_, &QToolButton::clicked, this, [this] { submit(target_); });
+    connect(send_, &QToolButton::clicked, this, [this] {
+        submit(target_);
+        // The click has given the field the focus. It keeps it only for correcting a command that was refused.
+        if (text().isEmpty())
+            emit left();
+    });
     setToolTip(tr("set KEY VALUE, get KEY, del KEY, cas KEY EXPECTED NEW (press : to come here)"));
     setMinimumWidth(240);
     setMaximumWidth(470);

@@ -177,4 +177,11 @@ TEST_F(CommandTest, EnterAndTheSendButtonSendTheSuggestion) {
     EXPECT_EQ(cluster().requestAt(2).command->text(), "set x 2");
 }
 
+TEST_F(CommandTest, AfterAClickOnSendTheStageHasTheKeys) {
+    electLeader();
+    field().setFocus();
+    QTest::mouseClick(find<QToolButton>("sendCommand"), Qt::LeftButton);
+    EXPECT_TRUE(stage().hasFocus());
+}
+
 } // namespace raftarium

@@ -216,6 +216,28 @@ TEST_F(CalmWindow, KeysAndSavedViewsStillFindTheFormerPanels) {
     }
 }
 
+TEST_F(CalmWindow, TheManualSaysWhenAWordIsNotOnThePage) {
+    chooseFromBar("Help", {"Manual"});
+    auto* search = find<QLineEdit>("manualSearch");
+    for (const auto& [word, isMissing] : {std::pair("xyzzy", true), std::pair("leader", false)}) {
+        search->setText(word);
+        QTest::keyClick(search, Qt::Key_Return);
+        QCoreApplication::processEvents();
+        EXPECT_EQ(find<QLabel>("manualNotFound")->isVisible(), isMissing) << word;
+    }
+}
+
+TEST_F(CalmWindow, TheLinkToALessonFollowsTheTheme) {
+    electLeader();
+    for (const char* theme : {"Light", "Dark", "Light"}) {
+        chooseFromBar("View", {"Theme", theme});
+        waitForRefresh();
+        EXPECT_TRUE(find<QLabel>("whyLesson")->text().contains(toQColor(window().view().theme().accent).name()))
+            << theme;
+    }
+    QSettings().clear();
+}
+
 TEST_F(CalmWindow, TheManualHasAllItsPagesAndPicturesInside) {
     chooseFromBar("Help", {"Manual"});
     auto* page = find<QTextBrowser>("manualPage");

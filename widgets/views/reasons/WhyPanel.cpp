@@ -184,6 +184,9 @@ void WhyPanel::showBeginning() {
 
 /// Shows the sentence's rule on top, with its text. A click on one of the other rules shows that rule's text.
 void WhyPanel::showRules(const std::vector<scene::RuleContent>& rules) {
+    // The link has the theme's colour, which can change while the rules stay.
+    if (const std::uint32_t number = rules.empty() ? 0 : lessonAbout(rules.front().rule); number != 0)
+        lesson_->setText(link(number, lessonName(number)));
     if (rules == shownRules_)
         return;
     shownRules_ = rules;
@@ -192,8 +195,6 @@ void WhyPanel::showRules(const std::vector<scene::RuleContent>& rules) {
     for (std::size_t i = 0; i < rules.size(); ++i)
         addChip(rules[i], i == 0 ? chips_ : otherChips_, i == 0 ? rule_ : otherRule_);
     rule_->setText(rules.empty() ? QString() : QString::fromStdString(rules.front().sentence));
-    if (const std::uint32_t number = rules.empty() ? 0 : lessonAbout(rules.front().rule); number != 0)
-        lesson_->setText(link(number, lessonName(number)));
     for (QWidget* part : std::initializer_list<QWidget*>{chips_, rule_, lesson_})
         part->setVisible(!rules.empty());
     otherChips_->setVisible(rules.size() > 1);
