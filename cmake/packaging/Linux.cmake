@@ -63,7 +63,7 @@ set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 # languages and a way to Wayland in packages of their own.
 set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "ffmpeg, fonts-noto-cjk, qt6-translations-l10n, qt6-wayland")
 # Nothing links the plugins for SVG, which newer releases have in a package of their own.
-set(CPACK_DEBIAN_PACKAGE_DEPENDS "qt6-svg-plugins | libqt6svg6 (<< 6.7)")
+set(CPACK_DEBIAN_PACKAGE_DEPENDS "qt6-svg-plugins | libqt6svg6 (<< 6.7.2-5~)")
 
 # The archive has the same program, linked once more. An RPATH, unlike a RUNPATH, also serves the libraries of libraries and
 # plugins. Unlike LD_LIBRARY_PATH, it does not pass on to the programs that ours starts.

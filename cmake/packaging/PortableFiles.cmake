@@ -9,19 +9,24 @@ set(top ${CPACK_TEMPORARY_DIRECTORY})
 
 set(plugins
   platforms/libqxcb platforms/libqoffscreen
-  platforms/libqwayland-generic wayland-shell-integration/libxdg-shell wayland-decoration-client/libbradient
+  platforms/libqwayland-generic wayland-shell-integration/libxdg-shell
+  # On GNOME, a window has a title bar only with both of these.
+  wayland-decoration-client/libbradient wayland-graphics-integration-client/libqt-plugin-wayland-egl
   iconengines/libqsvgicon imageformats/libqsvg imageformats/libqjpeg imageformats/libqgif
   # For typing accents and Chinese.
   platforminputcontexts/libcomposeplatforminputcontextplugin platforminputcontexts/libibusplatforminputcontextplugin)
-# Every desktop has these. They must fit its settings, or its own libraries need them and would get our older copy. OpenGL is not
-# among them: Qt links it, but Raftarium loads no driver.
+# Every desktop has these. They must fit its settings, or its own libraries need them and would get our older copy. Some desktops
+# lack the small libraries that pass calls of OpenGL on to the driver, so the archive has those.
 set(of_the_desktop
   c m dl rt pthread gcc_s "stdc[+][+]" z zstd pcre2-8 glib-2.0 dbus-1 uuid
-  fontconfig freetype harfbuzz png16 X11 X11-xcb xcb wayland-client wayland-cursor)
+  fontconfig freetype harfbuzz png16 X11 X11-xcb xcb wayland-client wayland-cursor wayland-egl)
 
 file(COPY_FILE ${CPACK_RAFTARIUM_PORTABLE} ${top}/bin/raftarium)
 file(CREATE_LINK bin/raftarium ${top}/raftarium SYMBOLIC)
-file(COPY_FILE ${CMAKE_CURRENT_LIST_DIR}/../../resources/desktop/portable.txt ${top}/README.txt)
+set(resources ${CMAKE_CURRENT_LIST_DIR}/../../resources)
+file(COPY_FILE ${resources}/desktop/portable.txt ${top}/README.txt)
+# In the same place as in a clone, for the examples of the manual.
+file(COPY ${resources}/scenarios DESTINATION ${top}/resources)
 file(WRITE ${top}/bin/qt.conf "[Paths]\nPrefix = ..\nPlugins = lib/plugins\nTranslations = share/translations\n")
 file(COPY ${CPACK_RAFTARIUM_QT_TRANSLATIONS} DESTINATION ${top}/share/translations)
 
