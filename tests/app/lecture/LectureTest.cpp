@@ -113,15 +113,23 @@ TEST_F(Lectures, WhatIfsAreKeptWithoutAQuestionAndNotPresentedAgain) {
     addScenario("figure-8");
     present();
     window().view().setReducedMotion(true);
-    // The first press returns from the what-if, and the last one leaves the example.
-    for (const auto& [example, presses] : {std::pair(0, 6), std::pair(1, 4)}) {
+    // On this clock, no press comes too soon after playback.
+    window().lessons().setClock(
+        [now = std::chrono::steady_clock::now()]() mutable { return now += std::chrono::seconds(1); });
+    const auto shown = [this] {
+        return std::tuple(talk().position(), session().timeline().branch(), session().events(),
+                          window().lessons().cardKey().toStdString());
+    };
+    for (const int example : {0, 1}) {
         session().act(raft::action::Stop{3});
         session().setBookmark("What if?");
-        for (int press = 0; press < presses; ++press) {
-            ASSERT_EQ(talk().position(), example) << "after " << press << " presses";
+        for (int press = 0; press < 20 && talk().position() == example; ++press) {
+            const auto before = shown();
             key(Qt::Key_PageDown);
+            waitForRefresh();
+            ASSERT_NE(shown(), before) << "press " << press << " was lost in example " << example;
         }
-        ASSERT_TRUE(tests::eventually([&, next = example + 1] { return talk().position() == next; }));
+        ASSERT_EQ(talk().position(), example + 1);
     }
     EXPECT_EQ(window().findChild<QMessageBox*>(), nullptr);
     saveAndReopen();
