@@ -136,7 +136,7 @@ class Phone:
     def tap_at(self, x, y, hold=0.0):
         self.js("void addEventListener('click', () => { window.isTapped = true; }, { once: true, capture: true }, window.isTapped = false)")
         self.phone.touch((x, y), hold=hold)
-        self.phone.until("window.isTapped", 10)
+        self.phone.until("window.isTapped")
 
     def has(self, selector):
         return self.js(f"document.querySelector({json.dumps(selector)})?.getBoundingClientRect().width > 0")
