@@ -7,6 +7,10 @@ find_package(ZLIB REQUIRED)
 # It comes with a file for pkg-config alone.
 find_path(RAFTARIUM_PCRE2_HEADERS pcre2.h REQUIRED)
 find_library(RAFTARIUM_PCRE2 pcre2-8 REQUIRED)
+# Its packages for CMake have different names in different versions.
+find_path(RAFTARIUM_MD4C_HEADERS md4c-html.h REQUIRED)
+find_library(RAFTARIUM_MD4C md4c REQUIRED)
+find_library(RAFTARIUM_MD4C_HTML md4c-html REQUIRED)
 
 if(RAFTARIUM_GUI)
   set(raftarium_qt_parts Widgets Charts Svg Concurrent)

@@ -81,33 +81,6 @@
     </message>
 </context>
 <context>
-    <name>ChangedFileQuestion</name>
-    <message>
-        <source>Changed file</source>
-        <translation>Geänderte Datei</translation>
-    </message>
-    <message>
-        <source>%1 has been changed by another window or program.</source>
-        <translation>%1 wurde von einem anderen Fenster oder Programm geändert.</translation>
-    </message>
-    <message>
-        <source>If you replace the file, those changes are lost.</source>
-        <translation>Wenn du die Datei ersetzt, gehen diese Änderungen verloren.</translation>
-    </message>
-    <message>
-        <source>Save as a copy…</source>
-        <translation>Als Kopie speichern…</translation>
-    </message>
-    <message>
-        <source>Replace the file</source>
-        <translation>Datei ersetzen</translation>
-    </message>
-    <message>
-        <source>Reload the file</source>
-        <translation>Datei neu laden</translation>
-    </message>
-</context>
-<context>
     <name>Chapters</name>
     <message>
         <source>Elections</source>
@@ -197,20 +170,20 @@
         <translation>Was nicht gespeichert war, ließ sich nicht aufheben.</translation>
     </message>
     <message>
-        <source>Your run was kept as it was at %1. Raftarium will offer to recover it when you start it again.</source>
-        <translation>Dein Lauf ist aufgehoben, wie er um %1 war. Raftarium bietet ihn dir beim nächsten Start an.</translation>
-    </message>
-    <message>
         <source>Raftarium has to quit because of a bug.</source>
         <translation>Raftarium muss sich beenden: Im Programm steckt ein Fehler.</translation>
     </message>
     <message>
-        <source>The run had no unsaved changes.</source>
-        <translation>Im Lauf war nichts ungespeichert.</translation>
-    </message>
-    <message>
         <source>Raftarium has to quit: the system has no more memory or threads for it.</source>
         <translation>Raftarium muss enden: Das System hat keinen Speicher oder keine Threads mehr dafür.</translation>
+    </message>
+    <message>
+        <source>There were no unsaved changes.</source>
+        <translation>Es gab keine ungespeicherten Änderungen.</translation>
+    </message>
+    <message>
+        <source>Your work was kept as it was at %1. Raftarium will offer to recover it when you start it again.</source>
+        <translation>Deine Arbeit ist aufgehoben, wie sie um %1 war. Raftarium bietet sie dir beim nächsten Start an.</translation>
     </message>
 </context>
 <context>
@@ -287,6 +260,121 @@
         <source>%1 in %2</source>
         <comment>a server, and a number of futures</comment>
         <translation>%1 in %2</translation>
+    </message>
+</context>
+<context>
+    <name>DocumentDialogs</name>
+    <message>
+        <source>Unsaved lecture</source>
+        <translation>Ungespeicherte Vorlesung</translation>
+    </message>
+    <message>
+        <source>This lecture has not been saved. Save it first?</source>
+        <translation>Diese Vorlesung ist nicht gespeichert. Zuerst speichern?</translation>
+    </message>
+    <message>
+        <source>Raftarium ended unexpectedly, and a lecture was not saved. Recover it?</source>
+        <translation>Raftarium wurde unerwartet beendet, und eine Vorlesung war nicht gespeichert. Wiederherstellen?</translation>
+    </message>
+    <message>
+        <source>Save the lecture</source>
+        <translation>Vorlesung speichern</translation>
+    </message>
+    <message>
+        <source>Lessons (*.md)</source>
+        <translation>Lektionen (*.md)</translation>
+    </message>
+    <message>
+        <source>Unsaved lesson</source>
+        <translation>Ungespeicherte Lektion</translation>
+    </message>
+    <message>
+        <source>This lesson has not been saved. Save it first?</source>
+        <translation>Diese Lektion ist nicht gespeichert. Zuerst speichern?</translation>
+    </message>
+    <message>
+        <source>Raftarium ended unexpectedly, and a lesson was not saved. Recover it?</source>
+        <translation>Raftarium wurde unerwartet beendet, und eine Lektion war nicht gespeichert. Wiederherstellen?</translation>
+    </message>
+    <message>
+        <source>Save the lesson</source>
+        <translation>Lektion speichern</translation>
+    </message>
+    <message>
+        <source>Unsaved run</source>
+        <translation>Lauf nicht gespeichert</translation>
+    </message>
+    <message>
+        <source>This run has not been saved. Save it first?</source>
+        <translation>Dieser Lauf ist noch nicht gespeichert. Zuerst speichern?</translation>
+    </message>
+    <message>
+        <source>Raftarium ended unexpectedly, and a run was not saved. Recover it?</source>
+        <translation>Raftarium wurde unerwartet beendet, und ein Lauf war nicht gespeichert. Wiederherstellen?</translation>
+    </message>
+    <message>
+        <source>Save the run</source>
+        <translation>Lauf speichern</translation>
+    </message>
+    <message>
+        <source>Raftarium runs (*.raft)</source>
+        <translation>Raftarium-Läufe (*.raft)</translation>
+    </message>
+    <message>
+        <source>%1 could not be saved. The file still has its old contents.</source>
+        <translation>%1 ließ sich nicht speichern. Der frühere Inhalt der Datei ist noch da.</translation>
+    </message>
+    <message>
+        <source>%1 could not be saved.</source>
+        <translation>%1 ließ sich nicht speichern.</translation>
+    </message>
+    <message>
+        <source>Changed file</source>
+        <translation>Geänderte Datei</translation>
+    </message>
+    <message>
+        <source>%1 has been changed by another window or program.</source>
+        <translation>%1 wurde von einem anderen Fenster oder Programm geändert.</translation>
+    </message>
+    <message>
+        <source>If you replace the file, those changes are lost.</source>
+        <translation>Wenn du die Datei ersetzt, gehen diese Änderungen verloren.</translation>
+    </message>
+    <message>
+        <source>Save as a copy…</source>
+        <translation>Als Kopie speichern…</translation>
+    </message>
+    <message>
+        <source>Replace the file</source>
+        <translation>Datei ersetzen</translation>
+    </message>
+    <message>
+        <source>Reload the file</source>
+        <translation>Datei neu laden</translation>
+    </message>
+    <message>
+        <source>Otherwise your changes are lost.</source>
+        <translation>Sonst gehen deine Änderungen verloren.</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>Speichern</translation>
+    </message>
+    <message>
+        <source>Discard</source>
+        <translation>Verwerfen</translation>
+    </message>
+    <message>
+        <source>Recover it</source>
+        <translation>Wiederherstellen</translation>
+    </message>
+    <message>
+        <source>Discard it</source>
+        <translation>Verwerfen</translation>
+    </message>
+    <message>
+        <source>Ask again next time</source>
+        <translation>Nächstes Mal fragen</translation>
     </message>
 </context>
 <context>
@@ -1007,6 +1095,73 @@ Szenario: %3
     </message>
 </context>
 <context>
+    <name>Panels</name>
+    <message>
+        <source>Logs</source>
+        <translation>Logs</translation>
+    </message>
+    <message>
+        <source>Why</source>
+        <translation>Warum</translation>
+    </message>
+    <message>
+        <source>The fields of the selection</source>
+        <translation>Die Felder der Auswahl</translation>
+    </message>
+    <message>
+        <source>Rules</source>
+        <translation>Regeln</translation>
+    </message>
+    <message>
+        <source>Rules: Safety</source>
+        <translation>Regeln: Safety</translation>
+    </message>
+    <message>
+        <source>Ask</source>
+        <translation>Fragen</translation>
+    </message>
+    <message>
+        <source>Lesson</source>
+        <translation>Lektion</translation>
+    </message>
+    <message>
+        <source>Lecture</source>
+        <translation>Vorlesung</translation>
+    </message>
+    <message>
+        <source>Your log</source>
+        <translation>Dein Log</translation>
+    </message>
+    <message>
+        <source>Your server</source>
+        <translation>Dein Server</translation>
+    </message>
+    <message>
+        <source>Test it</source>
+        <translation>Testen</translation>
+    </message>
+    <message>
+        <source>Space-time</source>
+        <translation>Raum-Zeit</translation>
+    </message>
+    <message>
+        <source>Clients</source>
+        <translation>Clients</translation>
+    </message>
+    <message>
+        <source>Charts</source>
+        <translation>Diagramme</translation>
+    </message>
+    <message>
+        <source>Timing</source>
+        <translation>Zeiten</translation>
+    </message>
+    <message>
+        <source>Branches</source>
+        <translation>Zweige</translation>
+    </message>
+</context>
+<context>
     <name>Speed</name>
     <message>
         <source>real time</source>
@@ -1089,21 +1244,6 @@ Szenario: %3
     <message>
         <source>%1 ms</source>
         <translation>%1 ms</translation>
-    </message>
-</context>
-<context>
-    <name>UnsavedQuestion</name>
-    <message>
-        <source>Otherwise your changes are lost.</source>
-        <translation>Sonst gehen deine Änderungen verloren.</translation>
-    </message>
-    <message>
-        <source>Save</source>
-        <translation>Speichern</translation>
-    </message>
-    <message>
-        <source>Discard</source>
-        <translation>Verwerfen</translation>
     </message>
 </context>
 <context>
@@ -5169,6 +5309,18 @@ Szenario: %3
         <source>Timing and options…</source>
         <translation>Zeiten und Optionen…</translation>
     </message>
+    <message>
+        <source>Membership changes are off in this run. Switch joint consensus on?</source>
+        <translation>In diesem Lauf können Server weder kommen noch gehen. Joint Consensus einschalten?</translation>
+    </message>
+    <message>
+        <source>It changes any number of servers at once (§6), from this moment on.</source>
+        <translation>Damit können ab jetzt beliebig viele Server auf einmal kommen und gehen (§6).</translation>
+    </message>
+    <message>
+        <source>Switch it on</source>
+        <translation>Einschalten</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::DisasterCard</name>
@@ -5990,6 +6142,17 @@ Szenario: %3
     </message>
 </context>
 <context>
+    <name>raftarium::ExportJob</name>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Export</source>
+        <translation>Exportieren</translation>
+    </message>
+</context>
+<context>
     <name>raftarium::ExportPreview</name>
     <message>
         <source>Preview</source>
@@ -6031,10 +6194,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
 <context>
     <name>raftarium::FileCommands</name>
     <message>
-        <source>Raftarium runs (*.raft)</source>
-        <translation>Raftarium-Läufe (*.raft)</translation>
-    </message>
-    <message>
         <source>Files</source>
         <translation>Dateien</translation>
     </message>
@@ -6071,14 +6230,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Lauf einfügen</translation>
     </message>
     <message>
-        <source>Unsaved run</source>
-        <translation>Lauf nicht gespeichert</translation>
-    </message>
-    <message>
-        <source>This run has not been saved. Save it first?</source>
-        <translation>Dieser Lauf ist noch nicht gespeichert. Zuerst speichern?</translation>
-    </message>
-    <message>
         <source>Open a run</source>
         <translation>Lauf öffnen</translation>
     </message>
@@ -6091,16 +6242,8 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>%1 ist geöffnet, läuft aber anders ab, als die Datei angibt.</translation>
     </message>
     <message>
-        <source>%1 could not be saved. The file still has its old contents.</source>
-        <translation>%1 ließ sich nicht speichern. Der frühere Inhalt der Datei ist noch da.</translation>
-    </message>
-    <message>
         <source>Saved: %1</source>
         <translation>Gespeichert: %1</translation>
-    </message>
-    <message>
-        <source>Save the run</source>
-        <translation>Lauf speichern</translation>
     </message>
     <message>
         <source>%1 could not be saved.</source>
@@ -6134,32 +6277,8 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Der Text</translation>
     </message>
     <message>
-        <source>Raftarium ended unexpectedly, and a run was not saved. Recover it?</source>
-        <translation>Raftarium wurde unerwartet beendet, und ein Lauf war nicht gespeichert. Wiederherstellen?</translation>
-    </message>
-    <message>
-        <source>Recover it</source>
-        <translation>Wiederherstellen</translation>
-    </message>
-    <message>
-        <source>Discard it</source>
-        <translation>Verwerfen</translation>
-    </message>
-    <message>
-        <source>Ask again next time</source>
-        <translation>Nächstes Mal fragen</translation>
-    </message>
-    <message>
-        <source>The unsaved run cannot be opened.</source>
-        <translation>Der nicht gespeicherte Lauf lässt sich nicht öffnen.</translation>
-    </message>
-    <message>
         <source>No files yet</source>
         <translation>Noch keine Dateien</translation>
-    </message>
-    <message>
-        <source>Raftarium</source>
-        <translation>Raftarium</translation>
     </message>
     <message>
         <source>Export everything as a web page…</source>
@@ -6172,10 +6291,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>raftarium.html is in %1. It opens in any browser, with all lessons and scenarios.</source>
         <translation>raftarium.html ist in %1. Jeder Browser öffnet sie, mit allen Lektionen und Szenarien.</translation>
-    </message>
-    <message>
-        <source>The web page could not be written.</source>
-        <translation>Die Webseite konnte nicht geschrieben werden.</translation>
     </message>
     <message>
         <source>Runs, lessons, exported pages and storyboards (*.raft *.md *.html *.pdf)</source>
@@ -6232,6 +6347,26 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Log format…</source>
         <translation>Was Zeilen bedeuten …</translation>
+    </message>
+    <message>
+        <source>Save soon: the recovery copy could not be written. %1</source>
+        <translation>Speichere bald: Von den ungespeicherten Änderungen ließ sich keine Kopie anlegen. %1</translation>
+    </message>
+    <message>
+        <source>Export</source>
+        <translation>Exportieren</translation>
+    </message>
+    <message>
+        <source>%1 is still being exported. Quit without it?</source>
+        <translation>%1 wird noch exportiert. Ohne diese Datei beenden?</translation>
+    </message>
+    <message>
+        <source>Quit</source>
+        <translation>Beenden</translation>
+    </message>
+    <message>
+        <source>Keep exporting</source>
+        <translation>Weiter exportieren</translation>
     </message>
 </context>
 <context>
@@ -6580,38 +6715,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>%1 cannot be opened.</source>
         <translation>%1 lässt sich nicht öffnen.</translation>
     </message>
-    <message>
-        <source>Raftarium ended unexpectedly, and a lecture was not saved. It is in the panel Lecture again.</source>
-        <translation>Raftarium wurde unerwartet beendet, und eine Vorlesung war nicht gespeichert. Sie steht wieder unter „Vorlesung“.</translation>
-    </message>
-    <message>
-        <source>Unsaved lecture</source>
-        <translation>Ungespeicherte Vorlesung</translation>
-    </message>
-    <message>
-        <source>This lecture has not been saved. Save it first?</source>
-        <translation>Diese Vorlesung ist nicht gespeichert. Zuerst speichern?</translation>
-    </message>
-    <message>
-        <source>Save the lecture</source>
-        <translation>Vorlesung speichern</translation>
-    </message>
-    <message>
-        <source>Lessons (*.md)</source>
-        <translation>Lektionen (*.md)</translation>
-    </message>
-    <message>
-        <source>%1 could not be saved.</source>
-        <translation>%1 ließ sich nicht speichern.</translation>
-    </message>
-    <message>
-        <source>Saved: %1</source>
-        <translation>Gespeichert: %1</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Abbrechen</translation>
-    </message>
 </context>
 <context>
     <name>raftarium::LecturePanel</name>
@@ -6753,14 +6856,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Seiten (*.html)</translation>
     </message>
     <message>
-        <source>The lesson was saved to %1. It opens in any browser.</source>
-        <translation>Die Lektion ist in %1. Mehr als einen Browser braucht sie nicht.</translation>
-    </message>
-    <message>
-        <source>The lesson could not be exported.</source>
-        <translation>Die Lektion konnte nicht exportiert werden.</translation>
-    </message>
-    <message>
         <source>Save the result</source>
         <translation>Ergebnis speichern</translation>
     </message>
@@ -6876,14 +6971,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Heraus kommt: %1</translation>
     </message>
     <message>
-        <source>Save the lesson</source>
-        <translation>Lektion speichern</translation>
-    </message>
-    <message>
-        <source>Lessons (*.md)</source>
-        <translation>Lektionen (*.md)</translation>
-    </message>
-    <message>
         <source>Saved: %1</source>
         <translation>Gespeichert: %1</translation>
     </message>
@@ -6914,14 +7001,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Saved with errors: %1</source>
         <translation>Gespeichert, mit den Fehlern: %1</translation>
-    </message>
-    <message>
-        <source>Unsaved lesson</source>
-        <translation>Ungespeicherte Lektion</translation>
-    </message>
-    <message>
-        <source>This lesson has not been saved. Save it first?</source>
-        <translation>Diese Lektion ist nicht gespeichert. Zuerst speichern?</translation>
     </message>
     <message>
         <source>First fix the errors listed below the lesson.</source>
@@ -7338,7 +7417,7 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
 </context>
 <context>
-    <name>raftarium::MainWindow</name>
+    <name>raftarium::MainMenus</name>
     <message>
         <source>Servers and links</source>
         <translation>Server und Verbindungen</translation>
@@ -7408,6 +7487,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Partition über die Bühne zeichnen</translation>
     </message>
     <message>
+        <source>Who could win the next election?</source>
+        <translation>Wer könnte die nächste Wahl gewinnen?</translation>
+    </message>
+    <message>
         <source>Heal all links</source>
         <translation>Alle Verbindungen wiederherstellen</translation>
     </message>
@@ -7440,32 +7523,40 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>In Ereignissen suchen</translation>
     </message>
     <message>
-        <source>Panels</source>
-        <translation>Bereiche</translation>
-    </message>
-    <message>
-        <source>Ctrl+Shift+number</source>
-        <translation>Strg+Umschalt+Zahl</translation>
-    </message>
-    <message>
-        <source>Move that panel to the main area, or back</source>
-        <translation>Derselbe Bereich: groß, oder zurück</translation>
-    </message>
-    <message>
-        <source>Next panel</source>
-        <translation>Nächster Bereich</translation>
-    </message>
-    <message>
         <source>&amp;File</source>
         <translation>&amp;Datei</translation>
+    </message>
+    <message>
+        <source>More exports</source>
+        <translation>Weitere Exporte</translation>
     </message>
     <message>
         <source>Save chart data as CSV…</source>
         <translation>Zahlen der Diagramme als CSV speichern…</translation>
     </message>
     <message>
-        <source>Start again</source>
-        <translation>Von vorn beginnen</translation>
+        <source>Present</source>
+        <translation>Präsentieren</translation>
+    </message>
+    <message>
+        <source>Add to lecture</source>
+        <translation>Zur Vorlesung hinzufügen</translation>
+    </message>
+    <message>
+        <source>Lesson</source>
+        <translation>Lektion</translation>
+    </message>
+    <message>
+        <source>Practise</source>
+        <translation>Üben</translation>
+    </message>
+    <message>
+        <source>Exercises for a class…</source>
+        <translation>Aufgaben für einen Kurs…</translation>
+    </message>
+    <message>
+        <source>Your own Raft</source>
+        <translation>Ein eigenes Raft</translation>
     </message>
     <message>
         <source>Quit</source>
@@ -7496,52 +7587,72 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>In Ereignissen suchen…</translation>
     </message>
     <message>
-        <source>The picture of the stage is on the clipboard.</source>
-        <translation>Das Bild der Bühne liegt in der Zwischenablage.</translation>
+        <source>Undo: %1</source>
+        <translation>Rückgängig: %1</translation>
+    </message>
+    <message>
+        <source>Redo: %1</source>
+        <translation>Wiederholen: %1</translation>
     </message>
     <message>
         <source>&amp;Cluster</source>
         <translation>&amp;Cluster</translation>
     </message>
     <message>
-        <source>Change configuration</source>
-        <translation>Konfiguration ändern</translation>
-    </message>
-    <message>
-        <source>Membership changes are off in this run. Switch joint consensus on?</source>
-        <translation>In diesem Lauf können Server weder kommen noch gehen. Joint Consensus einschalten?</translation>
-    </message>
-    <message>
-        <source>It changes any number of servers at once (§6), from this moment on.</source>
-        <translation>Damit können ab jetzt beliebig viele Server auf einmal kommen und gehen (§6).</translation>
-    </message>
-    <message>
-        <source>Switch it on</source>
-        <translation>Einschalten</translation>
-    </message>
-    <message>
         <source>&amp;Time</source>
         <translation>&amp;Zeit</translation>
     </message>
     <message>
-        <source>Skip idle time</source>
-        <translation>Leerlauf überspringen</translation>
+        <source>Go forward</source>
+        <translation>Vorwärts springen</translation>
+    </message>
+    <message>
+        <source>Go back</source>
+        <translation>Zurück springen</translation>
+    </message>
+    <message>
+        <source>Start again</source>
+        <translation>Von vorn beginnen</translation>
     </message>
     <message>
         <source>Branches</source>
         <translation>Zweige</translation>
     </message>
     <message>
+        <source>Two branches side by side</source>
+        <translation>Zwei Zweige nebeneinander</translation>
+    </message>
+    <message>
         <source>Next difference</source>
         <translation>Nächster Unterschied</translation>
+    </message>
+    <message>
+        <source>Skip idle time</source>
+        <translation>Leerlauf überspringen</translation>
     </message>
     <message>
         <source>&amp;View</source>
         <translation>&amp;Ansicht</translation>
     </message>
     <message>
+        <source>Panels</source>
+        <translation>Bereiche</translation>
+    </message>
+    <message>
+        <source>Reset panels</source>
+        <translation>Bereiche zurücksetzen</translation>
+    </message>
+    <message>
         <source>Hide heartbeats</source>
         <translation>Heartbeats ausblenden</translation>
+    </message>
+    <message>
+        <source>Show keys and values on the stage</source>
+        <translation>Schlüssel und Werte auf der Bühne zeigen</translation>
+    </message>
+    <message>
+        <source>Timeline shows time, not lines</source>
+        <translation>Zeitleiste zeigt Zeit, nicht Zeilen</translation>
     </message>
     <message>
         <source>Reset server positions</source>
@@ -7554,6 +7665,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Language</source>
         <translation>Sprache</translation>
+    </message>
+    <message>
+        <source>Text size</source>
+        <translation>Schriftgröße</translation>
     </message>
     <message>
         <source>Follow the system</source>
@@ -7596,6 +7711,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>&amp;Hilfe</translation>
     </message>
     <message>
+        <source>Manual</source>
+        <translation>Handbuch</translation>
+    </message>
+    <message>
         <source>All keys</source>
         <translation>Alle Tasten</translation>
     </message>
@@ -7607,134 +7726,9 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>About Raftarium</source>
         <translation>Über Raftarium</translation>
     </message>
-    <message>
-        <source>Logs</source>
-        <translation>Logs</translation>
-    </message>
-    <message>
-        <source>Why</source>
-        <translation>Warum</translation>
-    </message>
-    <message>
-        <source>Space-time</source>
-        <translation>Raum-Zeit</translation>
-    </message>
-    <message>
-        <source>Clients</source>
-        <translation>Clients</translation>
-    </message>
-    <message>
-        <source>Charts</source>
-        <translation>Diagramme</translation>
-    </message>
-    <message>
-        <source>Timing</source>
-        <translation>Zeiten</translation>
-    </message>
-    <message>
-        <source>Lesson</source>
-        <translation>Lektion</translation>
-    </message>
-    <message>
-        <source>Partition</source>
-        <translation>Partition</translation>
-    </message>
-    <message>
-        <source>Stop leader</source>
-        <translation>Leader anhalten</translation>
-    </message>
-    <message>
-        <source>There is no running leader.</source>
-        <translation>Zurzeit läuft kein Leader.</translation>
-    </message>
-    <message>
-        <source>Heal all</source>
-        <translation>Alles wiederherstellen</translation>
-    </message>
-    <message>
-        <source>? legend</source>
-        <translation>? Legende</translation>
-    </message>
-    <message>
-        <source>F5 present</source>
-        <translation>F5 Präsentation</translation>
-    </message>
-    <message>
-        <source>Show the stage to an audience</source>
-        <translation>Die Bühne einem Publikum zeigen</translation>
-    </message>
-    <message>
-        <source>? safe</source>
-        <translation>? sicher</translation>
-    </message>
-    <message>
-        <source>✓ safe</source>
-        <translation>✓ sicher</translation>
-    </message>
-    <message>
-        <source>One of Raft&apos;s promises is broken</source>
-        <translation>Ein Versprechen von Raft ist gebrochen</translation>
-    </message>
-    <message>
-        <source>No promise of Raft is known to be broken; not all answers could be checked</source>
-        <translation>Soweit bekannt, hat Raft kein Versprechen gebrochen; nicht alle Antworten ließen sich prüfen</translation>
-    </message>
-    <message>
-        <source>Every promise of Raft has been kept so far</source>
-        <translation>Bisher hat Raft jedes Versprechen gehalten</translation>
-    </message>
-    <message>
-        <source>Save soon: the recovery copy could not be written. %1</source>
-        <translation>Speichere bald: Von den ungespeicherten Änderungen ließ sich keine Kopie anlegen. %1</translation>
-    </message>
-    <message>
-        <source>Space</source>
-        <translation>Leertaste</translation>
-    </message>
-    <message>
-        <source>play, pause</source>
-        <translation>abspielen, Pause</translation>
-    </message>
-    <message>
-        <source>next event</source>
-        <translation>nächstes Ereignis</translation>
-    </message>
-    <message>
-        <source>back</source>
-        <translation>zurück</translation>
-    </message>
-    <message>
-        <source>select a server</source>
-        <translation>Server auswählen</translation>
-    </message>
-    <message>
-        <source>stop, restart</source>
-        <translation>anhalten, neu starten</translation>
-    </message>
-    <message>
-        <source>partition</source>
-        <translation>Partition</translation>
-    </message>
-    <message>
-        <source>heal</source>
-        <translation>wiederherstellen</translation>
-    </message>
-    <message>
-        <source>command</source>
-        <translation>Befehl</translation>
-    </message>
-    <message>
-        <source>bookmark</source>
-        <translation>Lesezeichen</translation>
-    </message>
-    <message>
-        <source>all keys</source>
-        <translation>alle Tasten</translation>
-    </message>
-    <message>
-        <source>Nothing else differs within the next %L1 events.</source>
-        <translation>In den nächsten %L1 Ereignissen gibt es keinen weiteren Unterschied.</translation>
-    </message>
+</context>
+<context>
+    <name>raftarium::MainWindow</name>
     <message numerus="yes">
         <source>%n servers</source>
         <translation>
@@ -7745,169 +7739,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>seed %1</source>
         <translation>Seed %1</translation>
-    </message>
-    <message>
-        <source>Undo: %1</source>
-        <translation>Rückgängig: %1</translation>
-    </message>
-    <message>
-        <source>Redo: %1</source>
-        <translation>Wiederholen: %1</translation>
-    </message>
-    <message>
-        <source>Select a link first: click it, or press L.</source>
-        <translation>Wähle zuerst eine Verbindung aus: Klicke sie an oder drücke L.</translation>
-    </message>
-    <message>
-        <source>Show keys and values on the stage</source>
-        <translation>Schlüssel und Werte auf der Bühne zeigen</translation>
-    </message>
-    <message>
-        <source>Your log</source>
-        <translation>Dein Log</translation>
-    </message>
-    <message>
-        <source>Log format…</source>
-        <translation>Was Zeilen bedeuten …</translation>
-    </message>
-    <message>
-        <source>Say what the words in this log mean</source>
-        <translation>Sag, was die Wörter dieses Logs bedeuten</translation>
-    </message>
-    <message>
-        <source>Find in the log</source>
-        <translation>Im Log suchen</translation>
-    </message>
-    <message numerus="yes">
-        <source>× %n wrong steps</source>
-        <translation>
-            <numerusform>× %n falscher Schritt</numerusform>
-            <numerusform>× %n falsche Schritte</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Steps that no correct Raft could take</source>
-        <translation>Schritte, die kein richtiges Raft tun könnte</translation>
-    </message>
-    <message>
-        <source>Timeline shows time, not lines</source>
-        <translation>Zeitleiste zeigt Zeit, nicht Zeilen</translation>
-    </message>
-    <message>
-        <source>Your server</source>
-        <translation>Dein Server</translation>
-    </message>
-    <message>
-        <source>Test it</source>
-        <translation>Testen</translation>
-    </message>
-    <message>
-        <source>The fields of the selection</source>
-        <translation>Die Felder der Auswahl</translation>
-    </message>
-    <message>
-        <source>Click a server, a message, a link or a log entry to see all its fields.</source>
-        <translation>Klicke auf einen Server, eine Nachricht, eine Verbindung oder einen Log-Eintrag, um alle Felder zu sehen.</translation>
-    </message>
-    <message>
-        <source>Rules: Figure 2</source>
-        <translation>Regeln: Abbildung 2</translation>
-    </message>
-    <message>
-        <source>Rules: Safety</source>
-        <translation>Regeln: Safety</translation>
-    </message>
-    <message>
-        <source>More exports</source>
-        <translation>Weitere Exporte</translation>
-    </message>
-    <message>
-        <source>Your own Raft</source>
-        <translation>Ein eigenes Raft</translation>
-    </message>
-    <message>
-        <source>Go forward</source>
-        <translation>Vorwärts springen</translation>
-    </message>
-    <message>
-        <source>Go back</source>
-        <translation>Zurück springen</translation>
-    </message>
-    <message>
-        <source>Two branches side by side</source>
-        <translation>Zwei Zweige nebeneinander</translation>
-    </message>
-    <message>
-        <source>Reset panels</source>
-        <translation>Bereiche zurücksetzen</translation>
-    </message>
-    <message>
-        <source>Text size</source>
-        <translation>Schriftgröße</translation>
-    </message>
-    <message>
-        <source>Manual</source>
-        <translation>Handbuch</translation>
-    </message>
-    <message>
-        <source>Rules</source>
-        <translation>Regeln</translation>
-    </message>
-    <message>
-        <source>Rows instead of the ring</source>
-        <translation>Zeilen statt Kreis</translation>
-    </message>
-    <message>
-        <source>The ring shows who talks to whom, rows show whole logs (Y)</source>
-        <translation>Der Kreis zeigt, wer mit wem spricht, Zeilen zeigen ganze Logs (Y)</translation>
-    </message>
-    <message>
-        <source>Ring</source>
-        <translation>Kreis</translation>
-    </message>
-    <message>
-        <source>Rows</source>
-        <translation>Zeilen</translation>
-    </message>
-    <message>
-        <source>rows, ring</source>
-        <translation>Zeilen, Kreis</translation>
-    </message>
-    <message>
-        <source>two branches</source>
-        <translation>zwei Zweige</translation>
-    </message>
-    <message>
-        <source>There is only one branch so far: go back in time and do something else.</source>
-        <translation>Bisher gibt es nur einen Zweig: Geh in der Zeit zurück und mach etwas anderes.</translation>
-    </message>
-    <message>
-        <source>Branches cannot be compared while the future is hidden.</source>
-        <translation>Solange die Zukunft verborgen ist, werden Zweige nicht verglichen.</translation>
-    </message>
-    <message>
-        <source>Who could win the next election?</source>
-        <translation>Wer könnte die nächste Wahl gewinnen?</translation>
-    </message>
-    <message>
-        <source>Present</source>
-        <translation>Präsentieren</translation>
-    </message>
-    <message>
-        <source>Add to lecture</source>
-        <translation>Zur Vorlesung hinzufügen</translation>
-    </message>
-    <message>
-        <source>Lecture</source>
-        <translation>Vorlesung</translation>
-    </message>
-    <message>
-        <source>Practise</source>
-        <translation>Üben</translation>
-    </message>
-    <message>
-        <source>Exercises for a class…</source>
-        <translation>Aufgaben für einen Kurs…</translation>
     </message>
 </context>
 <context>
@@ -8168,6 +7999,13 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>stopped</source>
         <translation>angehalten</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::Pages</name>
+    <message>
+        <source>Back to the exercise</source>
+        <translation>Zurück zur Aufgabe</translation>
     </message>
 </context>
 <context>
@@ -8647,14 +8485,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>Nothing is answered here while the lesson waits for you.</source>
         <translation>Solange die Lektion auf dich wartet, gibt es hier keine Antworten.</translation>
     </message>
-    <message>
-        <source>Ask</source>
-        <translation>Fragen</translation>
-    </message>
-    <message>
-        <source>Back to the exercise</source>
-        <translation>Zurück zur Aufgabe</translation>
-    </message>
 </context>
 <context>
     <name>raftarium::Session</name>
@@ -8760,6 +8590,81 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>%1: %2</source>
         <extracomment>A time, and what happened then</extracomment>
         <translation>%1: %2</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::StageControl</name>
+    <message>
+        <source>Space</source>
+        <translation>Leertaste</translation>
+    </message>
+    <message>
+        <source>play, pause</source>
+        <translation>abspielen, Pause</translation>
+    </message>
+    <message>
+        <source>next event</source>
+        <translation>nächstes Ereignis</translation>
+    </message>
+    <message>
+        <source>back</source>
+        <translation>zurück</translation>
+    </message>
+    <message>
+        <source>select a server</source>
+        <translation>Server auswählen</translation>
+    </message>
+    <message>
+        <source>stop, restart</source>
+        <translation>anhalten, neu starten</translation>
+    </message>
+    <message>
+        <source>partition</source>
+        <translation>Partition</translation>
+    </message>
+    <message>
+        <source>heal</source>
+        <translation>wiederherstellen</translation>
+    </message>
+    <message>
+        <source>command</source>
+        <translation>Befehl</translation>
+    </message>
+    <message>
+        <source>bookmark</source>
+        <translation>Lesezeichen</translation>
+    </message>
+    <message>
+        <source>rows, ring</source>
+        <translation>Zeilen, Kreis</translation>
+    </message>
+    <message>
+        <source>two branches</source>
+        <translation>zwei Zweige</translation>
+    </message>
+    <message>
+        <source>all keys</source>
+        <translation>alle Tasten</translation>
+    </message>
+    <message>
+        <source>There is only one branch so far: go back in time and do something else.</source>
+        <translation>Bisher gibt es nur einen Zweig: Geh in der Zeit zurück und mach etwas anderes.</translation>
+    </message>
+    <message>
+        <source>Branches cannot be compared while the future is hidden.</source>
+        <translation>Solange die Zukunft verborgen ist, werden Zweige nicht verglichen.</translation>
+    </message>
+    <message>
+        <source>Nothing else differs within the next %L1 events.</source>
+        <translation>In den nächsten %L1 Ereignissen gibt es keinen weiteren Unterschied.</translation>
+    </message>
+    <message>
+        <source>Select a link first: click it, or press L.</source>
+        <translation>Wähle zuerst eine Verbindung aus: Klicke sie an oder drücke L.</translation>
+    </message>
+    <message>
+        <source>The picture of the stage is on the clipboard.</source>
+        <translation>Das Bild der Bühne liegt in der Zwischenablage.</translation>
     </message>
 </context>
 <context>
@@ -9023,6 +8928,108 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Menus (F10)</source>
         <translation>Menüs (F10)</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::TopTools</name>
+    <message>
+        <source>Cluster</source>
+        <translation>Cluster</translation>
+    </message>
+    <message>
+        <source>Partition</source>
+        <translation>Partition</translation>
+    </message>
+    <message>
+        <source>Stop leader</source>
+        <translation>Leader anhalten</translation>
+    </message>
+    <message>
+        <source>There is no running leader.</source>
+        <translation>Zurzeit läuft kein Leader.</translation>
+    </message>
+    <message>
+        <source>Heal all</source>
+        <translation>Alles wiederherstellen</translation>
+    </message>
+    <message>
+        <source>Log format…</source>
+        <translation>Was Zeilen bedeuten …</translation>
+    </message>
+    <message>
+        <source>Say what the words in this log mean</source>
+        <translation>Sag, was die Wörter dieses Logs bedeuten</translation>
+    </message>
+    <message>
+        <source>Find in the log</source>
+        <translation>Im Log suchen</translation>
+    </message>
+    <message>
+        <source>Window</source>
+        <translation>Fenster</translation>
+    </message>
+    <message>
+        <source>Legend</source>
+        <translation>Legende</translation>
+    </message>
+    <message>
+        <source>? legend</source>
+        <translation>? Legende</translation>
+    </message>
+    <message>
+        <source>F5 present</source>
+        <translation>F5 Präsentation</translation>
+    </message>
+    <message>
+        <source>Show the stage to an audience</source>
+        <translation>Die Bühne einem Publikum zeigen</translation>
+    </message>
+    <message>
+        <source>Rows instead of the ring</source>
+        <translation>Zeilen statt Kreis</translation>
+    </message>
+    <message>
+        <source>The ring shows who talks to whom, rows show whole logs (Y)</source>
+        <translation>Der Kreis zeigt, wer mit wem spricht, Zeilen zeigen ganze Logs (Y)</translation>
+    </message>
+    <message>
+        <source>Ring</source>
+        <translation>Kreis</translation>
+    </message>
+    <message>
+        <source>Rows</source>
+        <translation>Zeilen</translation>
+    </message>
+    <message numerus="yes">
+        <source>× %n wrong steps</source>
+        <translation>
+            <numerusform>× %n falscher Schritt</numerusform>
+            <numerusform>× %n falsche Schritte</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>? safe</source>
+        <translation>? sicher</translation>
+    </message>
+    <message>
+        <source>✓ safe</source>
+        <translation>✓ sicher</translation>
+    </message>
+    <message>
+        <source>Steps that no correct Raft could take</source>
+        <translation>Schritte, die kein richtiges Raft tun könnte</translation>
+    </message>
+    <message>
+        <source>One of Raft&apos;s promises is broken</source>
+        <translation>Ein Versprechen von Raft ist gebrochen</translation>
+    </message>
+    <message>
+        <source>No promise of Raft is known to be broken; not all answers could be checked</source>
+        <translation>Soweit bekannt, hat Raft kein Versprechen gebrochen; nicht alle Antworten ließen sich prüfen</translation>
+    </message>
+    <message>
+        <source>Every promise of Raft has been kept so far</source>
+        <translation>Bisher hat Raft jedes Versprechen gehalten</translation>
     </message>
 </context>
 <context>
@@ -9362,6 +9369,29 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
 </context>
 <context>
+    <name>raftarium::WindowPanels</name>
+    <message>
+        <source>Panels</source>
+        <translation>Bereiche</translation>
+    </message>
+    <message>
+        <source>Ctrl+Shift+number</source>
+        <translation>Strg+Umschalt+Zahl</translation>
+    </message>
+    <message>
+        <source>Move that panel to the main area, or back</source>
+        <translation>Derselbe Bereich: groß, oder zurück</translation>
+    </message>
+    <message>
+        <source>Next panel</source>
+        <translation>Nächster Bereich</translation>
+    </message>
+    <message>
+        <source>Click a server, a message, a link or a log entry to see all its fields.</source>
+        <translation>Klicke auf einen Server, eine Nachricht, eine Verbindung oder einen Log-Eintrag, um alle Felder zu sehen.</translation>
+    </message>
+</context>
+<context>
     <name>raftarium::WorksheetDialog</name>
     <message>
         <source>The same seed gives the same exercises. Variants are equally hard. The answer key is saved beside the sheet.</source>
@@ -9418,6 +9448,14 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Saved: %1</source>
         <translation>Gespeichert: %1</translation>
+    </message>
+    <message>
+        <source>The answer key is saved as %1, and that file exists. Replace it?</source>
+        <translation>Die Lösungen werden als %1 gespeichert, und diese Datei gibt es schon. Ersetzen?</translation>
+    </message>
+    <message>
+        <source>Replace</source>
+        <translation>Ersetzen</translation>
     </message>
 </context>
 <context>
@@ -13608,14 +13646,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>allowed: a file beside the lesson, or a scenario of the program</source>
         <translation>erlaubt: eine Datei neben der Lektion oder ein Szenario des Programms</translation>
-    </message>
-    <message>
-        <source>this text does not belong to a step</source>
-        <translation>dieser Text gehört zu keinem Schritt</translation>
-    </message>
-    <message>
-        <source>allowed: text in the line of its step, or right below it</source>
-        <translation>erlaubt: Text in der Zeile seines Schritts oder direkt darunter</translation>
     </message>
     <message>
         <source>the run has no action at this moment</source>
@@ -24026,6 +24056,26 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>To export pages, build Raftarium with -DRAFTARIUM_WEB_FROM and the folder “web” of a package of this version.</source>
         <translation>Um Seiten zu exportieren, baue Raftarium mit -DRAFTARIUM_WEB_FROM und dem Ordner „web“ aus einem Paket dieser Version.</translation>
+    </message>
+    <message>
+        <source>this code or comment does not end, and hides steps or scenarios</source>
+        <translation>dieser Code oder Kommentar endet nicht und verdeckt Schritte oder Szenarien</translation>
+    </message>
+    <message>
+        <source>the scenario is inside a note</source>
+        <translation>das Szenario steht in einer Notiz</translation>
+    </message>
+    <message>
+        <source>this step has no scenario</source>
+        <translation>dieser Schritt hat kein Szenario</translation>
+    </message>
+    <message>
+        <source>The text in line %1 belongs to no step, so it is not shown.</source>
+        <translation>Der Text in Zeile %1 gehört zu keinem Schritt und wird deshalb nicht gezeigt.</translation>
+    </message>
+    <message>
+        <source>This is neither a run nor a lesson, so it was read as the log of another Raft.</source>
+        <translation>Das ist weder ein Lauf noch eine Lektion und wurde deshalb als Log eines anderen Raft gelesen.</translation>
     </message>
 </context>
 </TS>

@@ -156,13 +156,6 @@
             <numerusform>%n servers</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>× %n wrong steps</source>
-        <translation>
-            <numerusform>× %n wrong step</numerusform>
-            <numerusform>× %n wrong steps</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
     <name>raftarium::NewRunDialog</name>
@@ -237,6 +230,16 @@
         <translation>
             <numerusform>%n more does not apply; most need membership changes, reads or pre-votes.</numerusform>
             <numerusform>%n more do not apply; most need membership changes, reads or pre-votes.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::TopTools</name>
+    <message numerus="yes">
+        <source>× %n wrong steps</source>
+        <translation>
+            <numerusform>× %n wrong step</numerusform>
+            <numerusform>× %n wrong steps</numerusform>
         </translation>
     </message>
 </context>

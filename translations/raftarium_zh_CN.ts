@@ -81,33 +81,6 @@
     </message>
 </context>
 <context>
-    <name>ChangedFileQuestion</name>
-    <message>
-        <source>Changed file</source>
-        <translation>文件已更改</translation>
-    </message>
-    <message>
-        <source>%1 has been changed by another window or program.</source>
-        <translation>%1 已被其他窗口或程序更改。</translation>
-    </message>
-    <message>
-        <source>If you replace the file, those changes are lost.</source>
-        <translation>如果替换文件，这些更改将会丢失。</translation>
-    </message>
-    <message>
-        <source>Save as a copy…</source>
-        <translation>另存为副本…</translation>
-    </message>
-    <message>
-        <source>Replace the file</source>
-        <translation>替换文件</translation>
-    </message>
-    <message>
-        <source>Reload the file</source>
-        <translation>重新加载文件</translation>
-    </message>
-</context>
-<context>
     <name>Chapters</name>
     <message>
         <source>Elections</source>
@@ -193,16 +166,8 @@
 <context>
     <name>CrashHandler</name>
     <message>
-        <source>The run had no unsaved changes.</source>
-        <translation>这次运行没有未保存的更改。</translation>
-    </message>
-    <message>
         <source>Your unsaved changes could not be recovered.</source>
         <translation>未保存的更改无法恢复。</translation>
-    </message>
-    <message>
-        <source>Your run was kept as it was at %1. Raftarium will offer to recover it when you start it again.</source>
-        <translation>已保留你的运行在 %1 时的状态。下次启动时，Raftarium 会询问是否恢复。</translation>
     </message>
     <message>
         <source>Raftarium has to quit because of a bug.</source>
@@ -211,6 +176,14 @@
     <message>
         <source>Raftarium has to quit: the system has no more memory or threads for it.</source>
         <translation>Raftarium 必须退出：系统已没有更多内存或线程可用。</translation>
+    </message>
+    <message>
+        <source>There were no unsaved changes.</source>
+        <translation>没有未保存的更改。</translation>
+    </message>
+    <message>
+        <source>Your work was kept as it was at %1. Raftarium will offer to recover it when you start it again.</source>
+        <translation>已保留你的工作在 %1 时的状态。下次启动时，Raftarium 会询问是否恢复。</translation>
     </message>
 </context>
 <context>
@@ -287,6 +260,121 @@
     <message>
         <source>No entry is waiting to be committed at this moment. To follow a particular entry, ask “How likely?” in its menu.</source>
         <translation>此刻没有等待提交的条目。要跟踪某个条目，请在它的菜单中询问“可能性多大？”。</translation>
+    </message>
+</context>
+<context>
+    <name>DocumentDialogs</name>
+    <message>
+        <source>Unsaved lecture</source>
+        <translation>未保存的讲义</translation>
+    </message>
+    <message>
+        <source>This lecture has not been saved. Save it first?</source>
+        <translation>这份讲义尚未保存。要先保存吗？</translation>
+    </message>
+    <message>
+        <source>Raftarium ended unexpectedly, and a lecture was not saved. Recover it?</source>
+        <translation>Raftarium 意外退出，有一份讲义尚未保存。要恢复吗？</translation>
+    </message>
+    <message>
+        <source>Save the lecture</source>
+        <translation>保存讲义</translation>
+    </message>
+    <message>
+        <source>Lessons (*.md)</source>
+        <translation>课程 (*.md)</translation>
+    </message>
+    <message>
+        <source>Unsaved lesson</source>
+        <translation>未保存的课程</translation>
+    </message>
+    <message>
+        <source>This lesson has not been saved. Save it first?</source>
+        <translation>这一课尚未保存。要先保存吗？</translation>
+    </message>
+    <message>
+        <source>Raftarium ended unexpectedly, and a lesson was not saved. Recover it?</source>
+        <translation>Raftarium 意外退出，有一节课尚未保存。要恢复吗？</translation>
+    </message>
+    <message>
+        <source>Save the lesson</source>
+        <translation>保存课程</translation>
+    </message>
+    <message>
+        <source>Unsaved run</source>
+        <translation>未保存的运行</translation>
+    </message>
+    <message>
+        <source>This run has not been saved. Save it first?</source>
+        <translation>这次运行尚未保存。要先保存吗？</translation>
+    </message>
+    <message>
+        <source>Raftarium ended unexpectedly, and a run was not saved. Recover it?</source>
+        <translation>Raftarium 意外退出，有一次运行尚未保存。要恢复吗？</translation>
+    </message>
+    <message>
+        <source>Save the run</source>
+        <translation>保存运行记录</translation>
+    </message>
+    <message>
+        <source>Raftarium runs (*.raft)</source>
+        <translation>Raftarium 运行记录 (*.raft)</translation>
+    </message>
+    <message>
+        <source>%1 could not be saved. The file still has its old contents.</source>
+        <translation>无法保存“%1”。文件仍是原来的内容。</translation>
+    </message>
+    <message>
+        <source>%1 could not be saved.</source>
+        <translation>无法保存“%1”。</translation>
+    </message>
+    <message>
+        <source>Changed file</source>
+        <translation>文件已更改</translation>
+    </message>
+    <message>
+        <source>%1 has been changed by another window or program.</source>
+        <translation>%1 已被其他窗口或程序更改。</translation>
+    </message>
+    <message>
+        <source>If you replace the file, those changes are lost.</source>
+        <translation>如果替换文件，这些更改将会丢失。</translation>
+    </message>
+    <message>
+        <source>Save as a copy…</source>
+        <translation>另存为副本…</translation>
+    </message>
+    <message>
+        <source>Replace the file</source>
+        <translation>替换文件</translation>
+    </message>
+    <message>
+        <source>Reload the file</source>
+        <translation>重新加载文件</translation>
+    </message>
+    <message>
+        <source>Otherwise your changes are lost.</source>
+        <translation>否则你的更改将会丢失。</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>保存</translation>
+    </message>
+    <message>
+        <source>Discard</source>
+        <translation>放弃</translation>
+    </message>
+    <message>
+        <source>Recover it</source>
+        <translation>恢复</translation>
+    </message>
+    <message>
+        <source>Discard it</source>
+        <translation>放弃</translation>
+    </message>
+    <message>
+        <source>Ask again next time</source>
+        <translation>下次再问</translation>
     </message>
 </context>
 <context>
@@ -1000,6 +1088,73 @@ Scenario: %3
     </message>
 </context>
 <context>
+    <name>Panels</name>
+    <message>
+        <source>Logs</source>
+        <translation>日志</translation>
+    </message>
+    <message>
+        <source>Why</source>
+        <translation>原因</translation>
+    </message>
+    <message>
+        <source>The fields of the selection</source>
+        <translation>所选对象的字段</translation>
+    </message>
+    <message>
+        <source>Rules</source>
+        <translation>规则</translation>
+    </message>
+    <message>
+        <source>Rules: Safety</source>
+        <translation>规则：安全性</translation>
+    </message>
+    <message>
+        <source>Ask</source>
+        <translation>提问</translation>
+    </message>
+    <message>
+        <source>Lesson</source>
+        <translation>课程</translation>
+    </message>
+    <message>
+        <source>Lecture</source>
+        <translation>讲义</translation>
+    </message>
+    <message>
+        <source>Your log</source>
+        <translation>你的日志</translation>
+    </message>
+    <message>
+        <source>Your server</source>
+        <translation>你的服务器</translation>
+    </message>
+    <message>
+        <source>Test it</source>
+        <translation>测试</translation>
+    </message>
+    <message>
+        <source>Space-time</source>
+        <translation>时空图</translation>
+    </message>
+    <message>
+        <source>Clients</source>
+        <translation>客户端</translation>
+    </message>
+    <message>
+        <source>Charts</source>
+        <translation>图表</translation>
+    </message>
+    <message>
+        <source>Timing</source>
+        <translation>时间参数</translation>
+    </message>
+    <message>
+        <source>Branches</source>
+        <translation>分支</translation>
+    </message>
+</context>
+<context>
     <name>Speed</name>
     <message>
         <source>real time</source>
@@ -1082,21 +1237,6 @@ Scenario: %3
     <message>
         <source>%1 ms</source>
         <translation>%1 ms</translation>
-    </message>
-</context>
-<context>
-    <name>UnsavedQuestion</name>
-    <message>
-        <source>Otherwise your changes are lost.</source>
-        <translation>否则你的更改将会丢失。</translation>
-    </message>
-    <message>
-        <source>Save</source>
-        <translation>保存</translation>
-    </message>
-    <message>
-        <source>Discard</source>
-        <translation>放弃</translation>
     </message>
 </context>
 <context>
@@ -5159,6 +5299,18 @@ Scenario: %3
         <source>Timing and options…</source>
         <translation>时间参数与选项…</translation>
     </message>
+    <message>
+        <source>Membership changes are off in this run. Switch joint consensus on?</source>
+        <translation>这次运行关闭了成员变更。要开启联合共识吗？</translation>
+    </message>
+    <message>
+        <source>It changes any number of servers at once (§6), from this moment on.</source>
+        <translation>从此刻起，可以用它一次变更任意多台服务器（§6）。</translation>
+    </message>
+    <message>
+        <source>Switch it on</source>
+        <translation>开启</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::DisasterCard</name>
@@ -5975,6 +6127,17 @@ Scenario: %3
     </message>
 </context>
 <context>
+    <name>raftarium::ExportJob</name>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
+    <message>
+        <source>Export</source>
+        <translation>导出</translation>
+    </message>
+</context>
+<context>
     <name>raftarium::ExportPreview</name>
     <message>
         <source>Preview</source>
@@ -6064,14 +6227,6 @@ Click to go to the event that wrote it.</source>
         <translation>粘贴运行记录</translation>
     </message>
     <message>
-        <source>Unsaved run</source>
-        <translation>未保存的运行</translation>
-    </message>
-    <message>
-        <source>This run has not been saved. Save it first?</source>
-        <translation>这次运行尚未保存。要先保存吗？</translation>
-    </message>
-    <message>
         <source>Runs, lessons, exported pages and storyboards (*.raft *.md *.html *.pdf)</source>
         <translation>运行记录、课程、导出的网页和分镜 (*.raft *.md *.html *.pdf)</translation>
     </message>
@@ -6124,18 +6279,6 @@ Click to go to the event that wrote it.</source>
         <translation>运行记录</translation>
     </message>
     <message>
-        <source>%1 could not be saved. The file still has its old contents.</source>
-        <translation>无法保存“%1”。文件仍是原来的内容。</translation>
-    </message>
-    <message>
-        <source>Save the run</source>
-        <translation>保存运行记录</translation>
-    </message>
-    <message>
-        <source>Raftarium runs (*.raft)</source>
-        <translation>Raftarium 运行记录 (*.raft)</translation>
-    </message>
-    <message>
         <source>Exported “%1” to %2.</source>
         <translation>已将“%1”导出到 %2。</translation>
     </message>
@@ -6154,10 +6297,6 @@ Click to go to the event that wrote it.</source>
         <translation>raftarium.html 已保存在 %1。它可用任何浏览器打开，包含所有课程和场景。</translation>
     </message>
     <message>
-        <source>The web page could not be written.</source>
-        <translation>无法写入网页。</translation>
-    </message>
-    <message>
         <source>This run cannot be copied.</source>
         <translation>无法复制这次运行。</translation>
     </message>
@@ -6174,32 +6313,8 @@ Click to go to the event that wrote it.</source>
         <translation>文本</translation>
     </message>
     <message>
-        <source>Raftarium ended unexpectedly, and a run was not saved. Recover it?</source>
-        <translation>Raftarium 意外退出，有一次运行尚未保存。要恢复吗？</translation>
-    </message>
-    <message>
-        <source>Recover it</source>
-        <translation>恢复</translation>
-    </message>
-    <message>
-        <source>The unsaved run cannot be opened.</source>
-        <translation>无法打开未保存的运行。</translation>
-    </message>
-    <message>
-        <source>Discard it</source>
-        <translation>放弃</translation>
-    </message>
-    <message>
-        <source>Ask again next time</source>
-        <translation>下次再问</translation>
-    </message>
-    <message>
         <source>No files yet</source>
         <translation>暂无文件</translation>
-    </message>
-    <message>
-        <source>Raftarium</source>
-        <translation>Raftarium</translation>
     </message>
     <message>
         <source>%1 is open, with a warning about its start.</source>
@@ -6216,6 +6331,26 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Log format…</source>
         <translation>日志格式…</translation>
+    </message>
+    <message>
+        <source>Save soon: the recovery copy could not be written. %1</source>
+        <translation>请尽快保存：无法写入用于恢复的副本。%1</translation>
+    </message>
+    <message>
+        <source>Export</source>
+        <translation>导出</translation>
+    </message>
+    <message>
+        <source>%1 is still being exported. Quit without it?</source>
+        <translation>%1 仍在导出。要放弃导出并退出吗？</translation>
+    </message>
+    <message>
+        <source>Quit</source>
+        <translation>退出</translation>
+    </message>
+    <message>
+        <source>Keep exporting</source>
+        <translation>继续导出</translation>
     </message>
 </context>
 <context>
@@ -6564,38 +6699,6 @@ Click to go to the event that wrote it.</source>
         <source>%1 cannot be opened.</source>
         <translation>无法打开“%1”。</translation>
     </message>
-    <message>
-        <source>Raftarium ended unexpectedly, and a lecture was not saved. It is in the panel Lecture again.</source>
-        <translation>Raftarium 意外退出，有一份讲义未保存。它已恢复到“讲义”面板中。</translation>
-    </message>
-    <message>
-        <source>Unsaved lecture</source>
-        <translation>未保存的讲义</translation>
-    </message>
-    <message>
-        <source>This lecture has not been saved. Save it first?</source>
-        <translation>这份讲义尚未保存。要先保存吗？</translation>
-    </message>
-    <message>
-        <source>Save the lecture</source>
-        <translation>保存讲义</translation>
-    </message>
-    <message>
-        <source>Lessons (*.md)</source>
-        <translation>课程 (*.md)</translation>
-    </message>
-    <message>
-        <source>%1 could not be saved.</source>
-        <translation>无法保存“%1”。</translation>
-    </message>
-    <message>
-        <source>Saved: %1</source>
-        <translation>已保存：%1</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>取消</translation>
-    </message>
 </context>
 <context>
     <name>raftarium::LecturePanel</name>
@@ -6699,14 +6802,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Pages (*.html)</source>
         <translation>网页 (*.html)</translation>
-    </message>
-    <message>
-        <source>The lesson was saved to %1. It opens in any browser.</source>
-        <translation>课程已保存到 %1，可用任何浏览器打开。</translation>
-    </message>
-    <message>
-        <source>The lesson could not be exported.</source>
-        <translation>无法导出课程。</translation>
     </message>
     <message>
         <source>Save the result</source>
@@ -6888,28 +6983,12 @@ Click to go to the event that wrote it.</source>
         <translation>答案：%1</translation>
     </message>
     <message>
-        <source>Save the lesson</source>
-        <translation>保存课程</translation>
-    </message>
-    <message>
-        <source>Lessons (*.md)</source>
-        <translation>课程 (*.md)</translation>
-    </message>
-    <message>
         <source>Saved: %1</source>
         <translation>已保存：%1</translation>
     </message>
     <message>
         <source>Saved with errors: %1</source>
         <translation>已保存，但有错误：%1</translation>
-    </message>
-    <message>
-        <source>Unsaved lesson</source>
-        <translation>未保存的课程</translation>
-    </message>
-    <message>
-        <source>This lesson has not been saved. Save it first?</source>
-        <translation>这一课尚未保存。要先保存吗？</translation>
     </message>
 </context>
 <context>
@@ -7321,35 +7400,7 @@ Click to go to the event that wrote it.</source>
     </message>
 </context>
 <context>
-    <name>raftarium::MainWindow</name>
-    <message>
-        <source>Change configuration</source>
-        <translation>变更配置</translation>
-    </message>
-    <message>
-        <source>Membership changes are off in this run. Switch joint consensus on?</source>
-        <translation>这次运行关闭了成员变更。要开启联合共识吗？</translation>
-    </message>
-    <message>
-        <source>It changes any number of servers at once (§6), from this moment on.</source>
-        <translation>从此刻起，可以用它一次变更任意多台服务器（§6）。</translation>
-    </message>
-    <message>
-        <source>Switch it on</source>
-        <translation>开启</translation>
-    </message>
-    <message>
-        <source>Your log</source>
-        <translation>你的日志</translation>
-    </message>
-    <message>
-        <source>Your server</source>
-        <translation>你的服务器</translation>
-    </message>
-    <message>
-        <source>Test it</source>
-        <translation>测试</translation>
-    </message>
+    <name>raftarium::MainMenus</name>
     <message>
         <source>Servers and links</source>
         <translation>服务器与链路</translation>
@@ -7419,6 +7470,10 @@ Click to go to the event that wrote it.</source>
         <translation>在舞台上画出分区</translation>
     </message>
     <message>
+        <source>Who could win the next election?</source>
+        <translation>谁可能赢得下一次选举？</translation>
+    </message>
+    <message>
         <source>Heal all links</source>
         <translation>修复所有链路</translation>
     </message>
@@ -7451,32 +7506,40 @@ Click to go to the event that wrote it.</source>
         <translation>在事件中查找</translation>
     </message>
     <message>
-        <source>Panels</source>
-        <translation>面板</translation>
-    </message>
-    <message>
-        <source>Ctrl+Shift+number</source>
-        <translation>Ctrl+Shift+数字</translation>
-    </message>
-    <message>
-        <source>Move that panel to the main area, or back</source>
-        <translation>将该面板移到主区域，或移回原处</translation>
-    </message>
-    <message>
-        <source>Next panel</source>
-        <translation>下一个面板</translation>
-    </message>
-    <message>
         <source>&amp;File</source>
         <translation>文件(&amp;F)</translation>
+    </message>
+    <message>
+        <source>More exports</source>
+        <translation>更多导出</translation>
     </message>
     <message>
         <source>Save chart data as CSV…</source>
         <translation>将图表数据保存为 CSV…</translation>
     </message>
     <message>
-        <source>Start again</source>
-        <translation>重新开始</translation>
+        <source>Present</source>
+        <translation>演示</translation>
+    </message>
+    <message>
+        <source>Add to lecture</source>
+        <translation>添加到讲义</translation>
+    </message>
+    <message>
+        <source>Lesson</source>
+        <translation>课程</translation>
+    </message>
+    <message>
+        <source>Practise</source>
+        <translation>练习</translation>
+    </message>
+    <message>
+        <source>Exercises for a class…</source>
+        <translation>为班级出题…</translation>
+    </message>
+    <message>
+        <source>Your own Raft</source>
+        <translation>你自己的 Raft</translation>
     </message>
     <message>
         <source>Quit</source>
@@ -7507,8 +7570,12 @@ Click to go to the event that wrote it.</source>
         <translation>在事件中查找…</translation>
     </message>
     <message>
-        <source>The picture of the stage is on the clipboard.</source>
-        <translation>舞台的图片已复制到剪贴板。</translation>
+        <source>Undo: %1</source>
+        <translation>撤销：%1</translation>
+    </message>
+    <message>
+        <source>Redo: %1</source>
+        <translation>重做：%1</translation>
     </message>
     <message>
         <source>&amp;Cluster</source>
@@ -7519,20 +7586,44 @@ Click to go to the event that wrote it.</source>
         <translation>时间(&amp;T)</translation>
     </message>
     <message>
-        <source>Skip idle time</source>
-        <translation>跳过空闲时间</translation>
+        <source>Go forward</source>
+        <translation>往前跳转</translation>
+    </message>
+    <message>
+        <source>Go back</source>
+        <translation>往回跳转</translation>
+    </message>
+    <message>
+        <source>Start again</source>
+        <translation>重新开始</translation>
     </message>
     <message>
         <source>Branches</source>
         <translation>分支</translation>
     </message>
     <message>
+        <source>Two branches side by side</source>
+        <translation>并排比较两个分支</translation>
+    </message>
+    <message>
         <source>Next difference</source>
         <translation>下一处差异</translation>
     </message>
     <message>
+        <source>Skip idle time</source>
+        <translation>跳过空闲时间</translation>
+    </message>
+    <message>
         <source>&amp;View</source>
         <translation>视图(&amp;V)</translation>
+    </message>
+    <message>
+        <source>Panels</source>
+        <translation>面板</translation>
+    </message>
+    <message>
+        <source>Reset panels</source>
+        <translation>重置面板</translation>
     </message>
     <message>
         <source>Hide heartbeats</source>
@@ -7557,6 +7648,10 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Language</source>
         <translation>语言</translation>
+    </message>
+    <message>
+        <source>Text size</source>
+        <translation>文字大小</translation>
     </message>
     <message>
         <source>Follow the system</source>
@@ -7599,6 +7694,10 @@ Click to go to the event that wrote it.</source>
         <translation>帮助(&amp;H)</translation>
     </message>
     <message>
+        <source>Manual</source>
+        <translation>手册</translation>
+    </message>
+    <message>
         <source>All keys</source>
         <translation>所有快捷键</translation>
     </message>
@@ -7610,156 +7709,9 @@ Click to go to the event that wrote it.</source>
         <source>About Raftarium</source>
         <translation>关于 Raftarium</translation>
     </message>
-    <message>
-        <source>Logs</source>
-        <translation>日志</translation>
-    </message>
-    <message>
-        <source>Why</source>
-        <translation>原因</translation>
-    </message>
-    <message>
-        <source>Space-time</source>
-        <translation>时空图</translation>
-    </message>
-    <message>
-        <source>Clients</source>
-        <translation>客户端</translation>
-    </message>
-    <message>
-        <source>Charts</source>
-        <translation>图表</translation>
-    </message>
-    <message>
-        <source>Timing</source>
-        <translation>时间参数</translation>
-    </message>
-    <message>
-        <source>Lesson</source>
-        <translation>课程</translation>
-    </message>
-    <message>
-        <source>Partition</source>
-        <translation>分区</translation>
-    </message>
-    <message>
-        <source>Stop leader</source>
-        <translation>停止领导者</translation>
-    </message>
-    <message>
-        <source>There is no running leader.</source>
-        <translation>没有正在运行的领导者。</translation>
-    </message>
-    <message>
-        <source>Heal all</source>
-        <translation>全部修复</translation>
-    </message>
-    <message>
-        <source>Log format…</source>
-        <translation>日志格式…</translation>
-    </message>
-    <message>
-        <source>Say what the words in this log mean</source>
-        <translation>说明这份日志中各个词的含义</translation>
-    </message>
-    <message>
-        <source>Find in the log</source>
-        <translation>在日志中查找</translation>
-    </message>
-    <message>
-        <source>? legend</source>
-        <translation>? 图例</translation>
-    </message>
-    <message>
-        <source>F5 present</source>
-        <translation>F5 演示</translation>
-    </message>
-    <message>
-        <source>Show the stage to an audience</source>
-        <translation>向观众展示舞台</translation>
-    </message>
-    <message numerus="yes">
-        <source>× %n wrong steps</source>
-        <translation>
-            <numerusform>× %n 个错误步骤</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>? safe</source>
-        <translation>? 安全</translation>
-    </message>
-    <message>
-        <source>✓ safe</source>
-        <translation>✓ 安全</translation>
-    </message>
-    <message>
-        <source>Steps that no correct Raft could take</source>
-        <translation>正确的 Raft 不可能走出的步骤</translation>
-    </message>
-    <message>
-        <source>One of Raft&apos;s promises is broken</source>
-        <translation>Raft 的一项保证已被违反</translation>
-    </message>
-    <message>
-        <source>No promise of Raft is known to be broken; not all answers could be checked</source>
-        <translation>未发现 Raft 的保证被违反，但有些回复无法检查</translation>
-    </message>
-    <message>
-        <source>Every promise of Raft has been kept so far</source>
-        <translation>到目前为止，Raft 的所有保证都成立</translation>
-    </message>
-    <message>
-        <source>Save soon: the recovery copy could not be written. %1</source>
-        <translation>请尽快保存：无法写入用于恢复的副本。%1</translation>
-    </message>
-    <message>
-        <source>Space</source>
-        <translation>空格键</translation>
-    </message>
-    <message>
-        <source>play, pause</source>
-        <translation>播放、暂停</translation>
-    </message>
-    <message>
-        <source>next event</source>
-        <translation>下一个事件</translation>
-    </message>
-    <message>
-        <source>back</source>
-        <translation>后退</translation>
-    </message>
-    <message>
-        <source>select a server</source>
-        <translation>选择服务器</translation>
-    </message>
-    <message>
-        <source>stop, restart</source>
-        <translation>停止、重启</translation>
-    </message>
-    <message>
-        <source>partition</source>
-        <translation>分区</translation>
-    </message>
-    <message>
-        <source>heal</source>
-        <translation>修复</translation>
-    </message>
-    <message>
-        <source>command</source>
-        <translation>条命令</translation>
-    </message>
-    <message>
-        <source>bookmark</source>
-        <translation>书签</translation>
-    </message>
-    <message>
-        <source>all keys</source>
-        <translation>所有快捷键</translation>
-    </message>
-    <message>
-        <source>Nothing else differs within the next %L1 events.</source>
-        <translation>接下来的 %L1 个事件中没有其他差异。</translation>
-    </message>
+</context>
+<context>
+    <name>raftarium::MainWindow</name>
     <message numerus="yes">
         <source>%n servers</source>
         <translation>
@@ -7769,126 +7721,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>seed %1</source>
         <translation>种子 %1</translation>
-    </message>
-    <message>
-        <source>Undo: %1</source>
-        <translation>撤销：%1</translation>
-    </message>
-    <message>
-        <source>Redo: %1</source>
-        <translation>重做：%1</translation>
-    </message>
-    <message>
-        <source>Select a link first: click it, or press L.</source>
-        <translation>请先选择一条链路：点击它，或按 L。</translation>
-    </message>
-    <message>
-        <source>The fields of the selection</source>
-        <translation>所选对象的字段</translation>
-    </message>
-    <message>
-        <source>Click a server, a message, a link or a log entry to see all its fields.</source>
-        <translation>点击服务器、消息、链路或日志条目，查看它的所有字段。</translation>
-    </message>
-    <message>
-        <source>Rules: Figure 2</source>
-        <translation>规则：图 2</translation>
-    </message>
-    <message>
-        <source>Rules: Safety</source>
-        <translation>规则：安全性</translation>
-    </message>
-    <message>
-        <source>More exports</source>
-        <translation>更多导出</translation>
-    </message>
-    <message>
-        <source>Your own Raft</source>
-        <translation>你自己的 Raft</translation>
-    </message>
-    <message>
-        <source>Go forward</source>
-        <translation>往前跳转</translation>
-    </message>
-    <message>
-        <source>Go back</source>
-        <translation>往回跳转</translation>
-    </message>
-    <message>
-        <source>Two branches side by side</source>
-        <translation>并排比较两个分支</translation>
-    </message>
-    <message>
-        <source>Reset panels</source>
-        <translation>重置面板</translation>
-    </message>
-    <message>
-        <source>Text size</source>
-        <translation>文字大小</translation>
-    </message>
-    <message>
-        <source>Manual</source>
-        <translation>手册</translation>
-    </message>
-    <message>
-        <source>Rules</source>
-        <translation>规则</translation>
-    </message>
-    <message>
-        <source>Rows instead of the ring</source>
-        <translation>用分行代替环形</translation>
-    </message>
-    <message>
-        <source>The ring shows who talks to whom, rows show whole logs (Y)</source>
-        <translation>环形显示谁与谁通信，分行显示完整的日志（Y）</translation>
-    </message>
-    <message>
-        <source>Ring</source>
-        <translation>环形</translation>
-    </message>
-    <message>
-        <source>Rows</source>
-        <translation>分行</translation>
-    </message>
-    <message>
-        <source>rows, ring</source>
-        <translation>分行、环形</translation>
-    </message>
-    <message>
-        <source>two branches</source>
-        <translation>两个分支</translation>
-    </message>
-    <message>
-        <source>There is only one branch so far: go back in time and do something else.</source>
-        <translation>目前只有一个分支：回到过去，换一种做法试试。</translation>
-    </message>
-    <message>
-        <source>Branches cannot be compared while the future is hidden.</source>
-        <translation>隐藏未来时无法比较分支。</translation>
-    </message>
-    <message>
-        <source>Who could win the next election?</source>
-        <translation>谁可能赢得下一次选举？</translation>
-    </message>
-    <message>
-        <source>Present</source>
-        <translation>演示</translation>
-    </message>
-    <message>
-        <source>Add to lecture</source>
-        <translation>添加到讲义</translation>
-    </message>
-    <message>
-        <source>Lecture</source>
-        <translation>讲义</translation>
-    </message>
-    <message>
-        <source>Practise</source>
-        <translation>练习</translation>
-    </message>
-    <message>
-        <source>Exercises for a class…</source>
-        <translation>为班级出题…</translation>
     </message>
 </context>
 <context>
@@ -8147,6 +7979,13 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>stopped</source>
         <translation>已停止</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::Pages</name>
+    <message>
+        <source>Back to the exercise</source>
+        <translation>返回练习</translation>
     </message>
 </context>
 <context>
@@ -8624,14 +8463,6 @@ Click to go to the event that wrote it.</source>
         <source>Nothing is answered here while the lesson waits for you.</source>
         <translation>课程在等你作答时，这里不提供答案。</translation>
     </message>
-    <message>
-        <source>Ask</source>
-        <translation>提问</translation>
-    </message>
-    <message>
-        <source>Back to the exercise</source>
-        <translation>返回练习</translation>
-    </message>
 </context>
 <context>
     <name>raftarium::Session</name>
@@ -8737,6 +8568,81 @@ Click to go to the event that wrote it.</source>
         <source>%1: %2</source>
         <extracomment>A time, and what happened then</extracomment>
         <translation>%1：%2</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::StageControl</name>
+    <message>
+        <source>Space</source>
+        <translation>空格键</translation>
+    </message>
+    <message>
+        <source>play, pause</source>
+        <translation>播放、暂停</translation>
+    </message>
+    <message>
+        <source>next event</source>
+        <translation>下一个事件</translation>
+    </message>
+    <message>
+        <source>back</source>
+        <translation>后退</translation>
+    </message>
+    <message>
+        <source>select a server</source>
+        <translation>选择服务器</translation>
+    </message>
+    <message>
+        <source>stop, restart</source>
+        <translation>停止、重启</translation>
+    </message>
+    <message>
+        <source>partition</source>
+        <translation>分区</translation>
+    </message>
+    <message>
+        <source>heal</source>
+        <translation>修复</translation>
+    </message>
+    <message>
+        <source>command</source>
+        <translation>条命令</translation>
+    </message>
+    <message>
+        <source>bookmark</source>
+        <translation>书签</translation>
+    </message>
+    <message>
+        <source>rows, ring</source>
+        <translation>分行、环形</translation>
+    </message>
+    <message>
+        <source>two branches</source>
+        <translation>两个分支</translation>
+    </message>
+    <message>
+        <source>all keys</source>
+        <translation>所有快捷键</translation>
+    </message>
+    <message>
+        <source>There is only one branch so far: go back in time and do something else.</source>
+        <translation>目前只有一个分支：回到过去，换一种做法试试。</translation>
+    </message>
+    <message>
+        <source>Branches cannot be compared while the future is hidden.</source>
+        <translation>隐藏未来时无法比较分支。</translation>
+    </message>
+    <message>
+        <source>Nothing else differs within the next %L1 events.</source>
+        <translation>接下来的 %L1 个事件中没有其他差异。</translation>
+    </message>
+    <message>
+        <source>Select a link first: click it, or press L.</source>
+        <translation>请先选择一条链路：点击它，或按 L。</translation>
+    </message>
+    <message>
+        <source>The picture of the stage is on the clipboard.</source>
+        <translation>舞台的图片已复制到剪贴板。</translation>
     </message>
 </context>
 <context>
@@ -8995,6 +8901,107 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Menus (F10)</source>
         <translation>菜单（F10）</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::TopTools</name>
+    <message>
+        <source>Cluster</source>
+        <translation>集群</translation>
+    </message>
+    <message>
+        <source>Partition</source>
+        <translation>分区</translation>
+    </message>
+    <message>
+        <source>Stop leader</source>
+        <translation>停止领导者</translation>
+    </message>
+    <message>
+        <source>There is no running leader.</source>
+        <translation>没有正在运行的领导者。</translation>
+    </message>
+    <message>
+        <source>Heal all</source>
+        <translation>全部修复</translation>
+    </message>
+    <message>
+        <source>Log format…</source>
+        <translation>日志格式…</translation>
+    </message>
+    <message>
+        <source>Say what the words in this log mean</source>
+        <translation>说明这份日志中各个词的含义</translation>
+    </message>
+    <message>
+        <source>Find in the log</source>
+        <translation>在日志中查找</translation>
+    </message>
+    <message>
+        <source>Window</source>
+        <translation>窗口</translation>
+    </message>
+    <message>
+        <source>Legend</source>
+        <translation>图例</translation>
+    </message>
+    <message>
+        <source>? legend</source>
+        <translation>? 图例</translation>
+    </message>
+    <message>
+        <source>F5 present</source>
+        <translation>F5 演示</translation>
+    </message>
+    <message>
+        <source>Show the stage to an audience</source>
+        <translation>向观众展示舞台</translation>
+    </message>
+    <message>
+        <source>Rows instead of the ring</source>
+        <translation>用分行代替环形</translation>
+    </message>
+    <message>
+        <source>The ring shows who talks to whom, rows show whole logs (Y)</source>
+        <translation>环形显示谁与谁通信，分行显示完整的日志（Y）</translation>
+    </message>
+    <message>
+        <source>Ring</source>
+        <translation>环形</translation>
+    </message>
+    <message>
+        <source>Rows</source>
+        <translation>分行</translation>
+    </message>
+    <message numerus="yes">
+        <source>× %n wrong steps</source>
+        <translation>
+            <numerusform>× %n 个错误步骤</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>? safe</source>
+        <translation>? 安全</translation>
+    </message>
+    <message>
+        <source>✓ safe</source>
+        <translation>✓ 安全</translation>
+    </message>
+    <message>
+        <source>Steps that no correct Raft could take</source>
+        <translation>正确的 Raft 不可能走出的步骤</translation>
+    </message>
+    <message>
+        <source>One of Raft&apos;s promises is broken</source>
+        <translation>Raft 的一项保证已被违反</translation>
+    </message>
+    <message>
+        <source>No promise of Raft is known to be broken; not all answers could be checked</source>
+        <translation>未发现 Raft 的保证被违反，但有些回复无法检查</translation>
+    </message>
+    <message>
+        <source>Every promise of Raft has been kept so far</source>
+        <translation>到目前为止，Raft 的所有保证都成立</translation>
     </message>
 </context>
 <context>
@@ -9332,6 +9339,29 @@ Click to go to the event that wrote it.</source>
     </message>
 </context>
 <context>
+    <name>raftarium::WindowPanels</name>
+    <message>
+        <source>Panels</source>
+        <translation>面板</translation>
+    </message>
+    <message>
+        <source>Ctrl+Shift+number</source>
+        <translation>Ctrl+Shift+数字</translation>
+    </message>
+    <message>
+        <source>Move that panel to the main area, or back</source>
+        <translation>将该面板移到主区域，或移回原处</translation>
+    </message>
+    <message>
+        <source>Next panel</source>
+        <translation>下一个面板</translation>
+    </message>
+    <message>
+        <source>Click a server, a message, a link or a log entry to see all its fields.</source>
+        <translation>点击服务器、消息、链路或日志条目，查看它的所有字段。</translation>
+    </message>
+</context>
+<context>
     <name>raftarium::WorksheetDialog</name>
     <message>
         <source>The same seed gives the same exercises. Variants are equally hard. The answer key is saved beside the sheet.</source>
@@ -9388,6 +9418,14 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Saved: %1</source>
         <translation>已保存：%1</translation>
+    </message>
+    <message>
+        <source>The answer key is saved as %1, and that file exists. Replace it?</source>
+        <translation>答案将保存为 %1，但该文件已存在。要替换吗？</translation>
+    </message>
+    <message>
+        <source>Replace</source>
+        <translation>替换</translation>
     </message>
 </context>
 <context>
@@ -17083,14 +17121,6 @@ Click to go to the event that wrote it.</source>
         <translation>允许：一个标题，下面跟一行 Scenario **`name`** (seed 7)</translation>
     </message>
     <message>
-        <source>this text does not belong to a step</source>
-        <translation>这段文字不属于任何步骤</translation>
-    </message>
-    <message>
-        <source>allowed: text in the line of its step, or right below it</source>
-        <translation>允许：写在步骤所在行或紧接其下的文字</translation>
-    </message>
-    <message>
         <source>the scenario cannot be read</source>
         <translation>无法读取场景</translation>
     </message>
@@ -23996,6 +24026,26 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>To export pages, build Raftarium with -DRAFTARIUM_WEB_FROM and the folder “web” of a package of this version.</source>
         <translation>要导出网页，请在编译 Raftarium 时用 -DRAFTARIUM_WEB_FROM 指定同版本软件包中的“web”文件夹。</translation>
+    </message>
+    <message>
+        <source>this code or comment does not end, and hides steps or scenarios</source>
+        <translation>这段代码或注释没有结束，遮住了步骤或场景</translation>
+    </message>
+    <message>
+        <source>the scenario is inside a note</source>
+        <translation>场景写在了备注里</translation>
+    </message>
+    <message>
+        <source>this step has no scenario</source>
+        <translation>这个步骤没有场景</translation>
+    </message>
+    <message>
+        <source>The text in line %1 belongs to no step, so it is not shown.</source>
+        <translation>第 %1 行的文字不属于任何步骤，因此不会显示。</translation>
+    </message>
+    <message>
+        <source>This is neither a run nor a lesson, so it was read as the log of another Raft.</source>
+        <translation>这既不是运行也不是课程，因此被当作其他 Raft 的日志读取。</translation>
     </message>
 </context>
 </TS>

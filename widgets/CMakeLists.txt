@@ -14,6 +14,7 @@ raftarium_precompiled(widget_headers Widgets.h UNOPTIMISED
 add_subdirectory(text)
 add_subdirectory(shipped)
 add_subdirectory(controls)
+add_subdirectory(documents)
 add_subdirectory(paint)
 add_subdirectory(playback)
 add_subdirectory(jobs)

@@ -8,6 +8,8 @@
 #include "raftcore/explore/logtable/WrittenLogs.h"
 #include "raftcore/explore/search/Disasters.h"
 #include "raftcore/files/OptionText.h"
+#include "raftcore/loading/LogFiles.h"
+#include "raftcore/system/Files.h"
 #include "widgets/jobs/OwnRaft.h"
 #include "widgets/text/FileNames.h"
 
@@ -59,6 +61,34 @@ Expected<raft::ClusterConfiguration> clusterOf(const Given& given) {
     if (raft::kWhole - cluster.load.reads < cluster.load.compares)
         return refuse("--compares", "--reads and --compares exceed 100 % together", "together at most 100");
     return cluster;
+}
+
+/// Refuses an output that is one of the inputs, or a log in one of their folders.
+Expected<void> checkOutput(const char* option, const QString& output, QStringList inputs) {
+    const QFileInfo file(output);
+    if (!file.isFile())
+        return {};
+    for (const QString& input : QStringList(inputs)) {
+        if (QFileInfo(input) != QFileInfo(file.absolutePath()))
+            continue;
+        for (const raft::LogFile& log : raft::loadLogs({systemName(input)}).value_or(std::vector<raft::LogFile>()))
+            inputs += file.dir().filePath(QFileInfo(QString::fromStdString(log.name)).fileName());
+    }
+    for (const QString& input : inputs) {
+        if (QFileInfo(input) == file)
+            return refuse(option, quoted(output) + " is also read by this command", "another name");
+    }
+    return {};
+}
+
+/// With "--junit *.log", the shell makes the first log the report. So a report replaces only XML.
+Expected<void> checkReport(const QString& report, const QStringList& inputs) {
+    const std::string beginning = raft::beginningOfFile(systemName(report), 8);
+    if (beginning.empty() || beginning.starts_with("<?xml"))
+        return {};
+    if (!report.endsWith(QLatin1String(".xml"), Qt::CaseInsensitive))
+        return refuse("--junit", quoted(report) + " exists, and is not a report", "a name such as report.xml");
+    return checkOutput("--junit", report, inputs);
 }
 
 /// Parses the arguments of one command.
@@ -154,8 +184,10 @@ private:
         if (auto taken = takeOptions(false); !taken)
             return tl::unexpected(taken.error());
         if (mode_ == Mode::test)
-            return TestArguments{program, given_.run.output == Output::json, given_.check.junit, given_.minutes,
-                                 given_.part};
+            return checkReport(given_.check.junit, parser_.positionalArguments()).map([&]() -> Command {
+                return TestArguments{program, given_.run.output == Output::json, given_.check.junit, given_.minutes,
+                                     given_.part};
+            });
         return clusterOf(given_).map([&program](const raft::ClusterConfiguration& cluster) -> Command {
             return WindowArguments{cluster, {}, false, program};
         });
@@ -174,8 +206,9 @@ private:
             if (isGiven && !check.isTrace)
                 return refuse(option, "this has no effect without --trace", "check --trace FILE...");
         }
-        return check;
+        return checkReport(check.junit, files + QStringList(check.mapping)).map([&]() -> Command { return check; });
     }
+
     Expected<Command> exercises(const QStringList& files) {
         if (!files.empty())
             return refuse(quoted(files.front()), "exercises reads no file", "-o OUT, --key OUT");
@@ -195,7 +228,9 @@ private:
         }
         given_.exported.settings.source = files.front();
         given_.exported.settings.title = QFileInfo(files.front()).completeBaseName().toStdString();
-        return given_.exported;
+        // The export itself protects a single file.
+        const QStringList folders = QFileInfo(files.front()).isDir() ? files : QStringList();
+        return checkOutput("-o", given_.exported.path, folders).map([&]() -> Command { return given_.exported; });
     }
 
     Expected<Command> explored(const QString& file) {

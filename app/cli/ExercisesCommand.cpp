@@ -4,6 +4,7 @@
 #include "app/cli/ExportCommand.h"
 #include "app/cli/Option.h"
 #include "app/cli/Printing.h"
+#include "app/system/Terminal.h"
 #include "widgets/exercises/WorksheetFiles.h"
 
 #include <QApplication>
@@ -36,7 +37,10 @@ int writeExercises(const ExercisesArguments& arguments, int& argc, char** argv) 
     const auto application = applicationFor(arguments.language, argc, argv);
     const raft::exercises::Worksheet sheet = worksheetOf(arguments.order);
     const bool hasFiles = !arguments.path.isEmpty() || !arguments.keyPath.isEmpty();
-    const auto written = hasFiles ? writeWorksheet(sheet, arguments.path, arguments.keyPath) : QStringList();
+    catchInterrupts();
+    const auto written = hasFiles
+                             ? writeWorksheet(sheet, arguments.path, arguments.keyPath, [] { return !isInterrupted(); })
+                             : QStringList();
     if (!written || (!arguments.asJson && !arguments.path.isEmpty()))
         return reportWritten(written);
     const QByteArray text = arguments.asJson ? worksheetJson(sheet) : worksheetMarkdown(sheet, SheetSide::questions);

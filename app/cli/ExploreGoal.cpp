@@ -3,7 +3,7 @@
 
 #include "app/cli/Duration.h"
 #include "raftcore/explore/logtable/WrittenLogs.h"
-#include "raftcore/files/LessonFile.h"
+#include "raftcore/files/lessons/LessonFile.h"
 #include "raftcore/history/Conditions.h"
 #include "raftcore/values/Letters.h"
 

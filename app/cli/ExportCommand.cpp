@@ -290,7 +290,8 @@ static void sayIfPagesWait() {
 int exportSite(const QString& folder, int& argc, char** argv) {
     const auto application = applicationFor({}, argc, argv);
     sayIfPagesWait();
-    return reportWritten(writeSite(folder, [](double /*share*/) { return true; }));
+    catchInterrupts();
+    return reportWritten(writeSite(folder, [](double /*share*/) { return !isInterrupted(); }));
 }
 
 int exportFile(const ExportArguments& arguments, int& argc, char** argv) {

@@ -3,7 +3,7 @@
 
 #include "app/cli/Printing.h"
 #include "app/cli/ScenarioInput.h"
-#include "raftcore/files/LessonFile.h"
+#include "raftcore/files/lessons/LessonFile.h"
 #include "widgets/shipped/Shipped.h"
 
 #include <QFileInfo>

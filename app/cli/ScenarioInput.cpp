@@ -4,8 +4,9 @@
 #include "app/cli/LessonCommand.h"
 #include "app/cli/Printing.h"
 #include "raftcore/check/Reachability.h"
-#include "raftcore/files/LectureFile.h"
 #include "raftcore/files/PlainText.h"
+#include "raftcore/files/lessons/LectureFile.h"
+#include "raftcore/files/lessons/LessonFile.h"
 #include "widgets/shipped/Shipped.h"
 #include "widgets/text/FileNames.h"
 
@@ -21,7 +22,11 @@ tl::expected<raft::OpenedFile, Problems> openInput(const QString& file) {
     auto opened = raft::openFile(systemName(file));
     if (opened && opened->isEncodingGuessed)
         printLine(systemName(file) + ": warning: " + raft::kReadAsGbk, stderr);
+    if (opened && opened->logged)
+        printLine(systemName(file) + ": note: " + raft::kReadAsLog, stderr);
     if (opened && opened->kind == raft::FileKind::lessons) {
+        for (const std::size_t line : raft::readLessonFile(opened->text).value_or(raft::LessonFile()).unshown)
+            printLine(systemName(file) + ": warning: " + raft::unshownText(line).english(), stderr);
         for (const QString& scenario : scenariosReadAsGbk(opened->text, QFileInfo(file).absolutePath()))
             printLine(systemName(scenario) + ": warning: " + raft::kReadAsGbk, stderr);
     }
@@ -56,7 +61,7 @@ tl::expected<FileContent, Problems> loadContent(const QString& file) {
     if (!read.problems.empty())
         return tl::unexpected(std::move(read.problems));
     FileContent content{{}, std::move(read.lessons)};
-    if (content.lessons.size() > 1 || raft::isLecture(found->text, {content.lessons.front().lesson}))
+    if (raft::isLecture(found->text))
         content.lecture = raft::lectureOf(found->text, content.lessons);
     return content;
 }

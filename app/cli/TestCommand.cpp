@@ -78,14 +78,18 @@ static void printInWords(const TestResults& all) {
 }
 
 int testOwnRaft(const TestArguments& arguments) {
-    const auto program = startOwnRaft(arguments.program);
+    catchInterrupts();
+    const auto program = startOwnRaft(arguments.program, [] { return !isInterrupted(); });
+    if (!program && isInterrupted()) {
+        printLine("The test was interrupted.", stderr);
+        return 3;
+    }
     if (!program) {
         std::fputs("raftarium: ", stderr);
         for (const QString& line : program.error())
             printLine(line.trimmed().toStdString(), stderr);
         return 2;
     }
-    catchInterrupts();
     LiveTest test(*program, [] { return !isInterrupted(); });
     const TestResults all = test.run(std::chrono::duration<double, std::ratio<60>>(arguments.minutes),
                                      arguments.part ? std::optional(raft::kLabParts[*arguments.part]) : std::nullopt);

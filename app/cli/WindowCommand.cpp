@@ -13,6 +13,7 @@
 
 #include <QApplication>
 #include <QIcon>
+#include <QProcess>
 
 #include <cstdio>
 #include <cstdlib>
@@ -40,6 +41,8 @@ static void reportNoDisplay(QtMsgType type, const QMessageLogContext&, const QSt
 }
 
 void startWith(MainWindow& window, const WindowArguments& arguments) {
+    if (FileDocument::leftBehind().contains(arguments.files.value(0)))
+        return window.files().recover(arguments.files.constFirst());
     if (!arguments.program.empty())
         window.live().start(arguments.program, arguments.configuration);
     else if (!arguments.files.isEmpty())
@@ -48,7 +51,6 @@ void startWith(MainWindow& window, const WindowArguments& arguments) {
         window.player().play();
     else if (!window.lecturing().resume() && !window.learning().resume())
         window.welcome().open();
-    window.lecturing().recover();
     window.files().offerRecovery();
 }
 
@@ -66,7 +68,10 @@ int openWindow(const WindowArguments& arguments, int& argc, char** argv) {
     installAccessibleItems();
     const bool isLegible = setLegibleLanguage(Settings().language());
     const ProgramWindow program(arguments.configuration);
-    installCrashHandler(program.window().document());
+    installCrashHandler(program.window().workspace().documents());
+    program.window().workspace().openInNewWindow = [](const QString& path) {
+        return QProcess::startDetached(QApplication::applicationFilePath(), {path});
+    };
     program.window().restore();
     program.window().show();
     startWith(program.window(), arguments);

@@ -1,3 +1,3 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 raftarium_library(app_commands MOC PRECOMPILED widget_headers
-  LINKS app_lecture widgets_export widgets_live widgets_mapping)
+  LINKS app_lecture app_panels app_presenting widgets_export widgets_live widgets_mapping)

@@ -4,22 +4,19 @@
 #include "app/storage/OpeningProgress.h"
 #include "app/storage/Settings.h"
 #include "raftcore/check/Reachability.h"
-#include "raftcore/files/LectureFile.h"
-#include "raftcore/files/LessonFile.h"
 #include "raftcore/files/PlainText.h"
+#include "raftcore/files/lessons/LectureFile.h"
+#include "raftcore/files/lessons/LessonFile.h"
 #include "raftcore/loading/LogFiles.h"
 #include "raftcore/loading/OpenFile.h"
 #include "raftcore/loading/RunText.h"
 #include "raftcore/system/Files.h"
 #include "raftcore/trace/Trace.h"
-#include "widgets/controls/ChangedFileQuestion.h"
 #include "widgets/controls/MessageBox.h"
 #include "widgets/controls/SaveDialog.h"
-#include "widgets/controls/UnsavedQuestion.h"
 #include "widgets/export/BrowserProgram.h"
 #include "widgets/export/SiteFile.h"
 #include "widgets/export/dialog/ExportDialog.h"
-#include "widgets/jobs/BackgroundJob.h"
 #include "widgets/jobs/OwnRaft.h"
 #include "widgets/mapping/MappingDialog.h"
 #include "widgets/settings/NewRunDialog.h"
@@ -58,16 +55,25 @@ static raft::Expected<std::string> fileIn(const QString& text) {
 /// The name under which an export remembers the file of its run.
 static const QString kSource = QStringLiteral("source");
 
-FileCommands::FileCommands(Session& session, Document& document, Player& player, const ViewState& view,
-                           Commands& commands, QWidget* window)
+FileCommands::FileCommands(Workspace& work, Commands& commands, QWidget* window)
     : QObject(window)
-    , session_(session)
-    , document_(document)
-    , player_(player)
-    , view_(view)
+    , work_(work)
+    , session_(work.session)
+    , document_(work.document)
     , commands_(commands)
     , window_(window) {
-    document.setGoOnMaker([window] {
+    for (const FileDocument* each : work.documents()) {
+        connect(each, &FileDocument::saved, this, [this](const QString& path) {
+            remember(path);
+            commands_.say(tr("Saved: %1").arg(path));
+        });
+        connect(each, &FileDocument::copyFailed, this, [this](const QString& why) {
+            emit session_.statusMessage(tr("Save soon: the recovery copy could not be written. %1").arg(why));
+        });
+    }
+    for (ExportJob* job : work.exports.findChildren<ExportJob*>())
+        follow(job);
+    document_.setGoOnMaker([window] {
         return [progress = std::make_shared<OpeningProgress>(window)](raft::EventIndex events) {
             return progress->keepRunning(events);
         };
@@ -89,11 +95,11 @@ void FileCommands::fill(QMenu& menu) {
     connect(recent, &QMenu::aboutToShow, this, [this, recent] { fillRecent(*recent); });
     menu.addSeparator();
     menu.addAction(commands_.command(group, tr("Save"), {QKeySequence::Save}, [this] {
-        if (!takeSave_ || !takeSave_())
-            save({});
+        FileDocument& document = work_.documentInUse();
+        DocumentDialogs(document, window_).save({}, [this, path = document.path()] { open(path); });
     }));
-    menu.addAction(
-        commands_.command(group, tr("Save as…"), {Qt::CTRL | Qt::SHIFT | Qt::Key_S}, [this] { saveAs({}); }));
+    menu.addAction(commands_.command(group, tr("Save as…"), {Qt::CTRL | Qt::SHIFT | Qt::Key_S},
+                                     [this] { DocumentDialogs(work_.documentInUse(), window_).saveAs(); }));
     menu.addSeparator();
     add(menu, tr("Export…"), {Qt::CTRL | Qt::Key_E}, &FileCommands::askExport);
 }
@@ -113,23 +119,43 @@ void FileCommands::fillClipboard(QMenu& menu) {
     add(menu, tr("Paste run"), {Qt::CTRL | Qt::SHIFT | Qt::Key_V}, &FileCommands::pasteRun);
 }
 
-void FileCommands::whenSettled(const std::function<void()>& proceed) {
-    if (!document_.isWorthSaving()) {
+void FileCommands::confirmUnsaved(const std::function<void()>& proceed) {
+    DocumentDialogs(document_, window_).confirmUnsaved([this, proceed] {
+        // Do not ask again about work that the user chose to discard.
+        if (document_.isWorthSaving())
+            document_.markDiscarded();
         proceed();
-        return;
-    }
-    askToSave(
-        window_, tr("Unsaved run"), tr("This run has not been saved. Save it first?"),
-        [this](const std::function<void()>& then) { save(then); },
-        [this, proceed] {
-            // Do not ask again about work that the user chose to discard.
-            document_.giveUp();
-            proceed();
-        });
+    });
+}
+
+const ExportJob* FileCommands::runningExport() const {
+    const auto jobs = work_.exports.findChildren<ExportJob*>() + window_->findChildren<ExportJob*>();
+    const auto running = std::ranges::find_if(jobs, &ExportJob::isRunning);
+    return running == jobs.end() ? nullptr : *running;
+}
+
+bool FileCommands::canQuitAtOnce() {
+    work_.lecturePlayer.storeShownRun();
+    return !runningExport() && std::ranges::none_of(work_.documents(), &FileDocument::isWorthSaving);
+}
+
+void FileCommands::confirmQuit(const std::function<void()>& proceed) {
+    std::function<void()> then = proceed;
+    for (FileDocument* each : work_.documents())
+        then = [this, each, then] { DocumentDialogs(*each, window_).confirmUnsaved(then); };
+    const ExportJob* job = runningExport();
+    if (!job)
+        return then();
+    auto* box = makeMessageBox(
+        "exportQuestion", QMessageBox::Question, tr("Export"),
+        tr("%1 is still being exported. Quit without it?").arg(QFileInfo(job->path()).fileName()), window_);
+    addAnswer(*box, tr("Quit"), QMessageBox::DestructiveRole, then);
+    box->setDefaultButton(box->addButton(tr("Keep exporting"), QMessageBox::RejectRole));
+    box->open();
 }
 
 void FileCommands::askNew() {
-    whenSettled([this] {
+    confirmUnsaved([this] {
         // Keep only the number of servers: the current run may belong to a lesson.
         const std::size_t servers = session_.timeline().configuration().servers.size();
         auto* dialog = new NewRunDialog(raft::ClusterConfiguration::ofSize(servers, 0), window_);
@@ -164,7 +190,7 @@ void FileCommands::askOpen() {
 }
 
 void FileCommands::openAll(const QStringList& paths) {
-    whenSettled([this, paths] { openFiles(paths, {}); });
+    confirmUnsaved([this, paths] { openFiles(paths, {}); });
 }
 
 std::optional<raft::Expected<raft::OpenedFile>> FileCommands::readWithProgress(const Reading& reading) {
@@ -198,9 +224,12 @@ void FileCommands::openFiles(const QStringList& paths, const std::optional<raft:
     };
     if (file && file->kind == raft::FileKind::lessons) {
         remember(path);
-        const auto lessons = raft::readLessons(file->text);
-        lessons&& raft::isLecture(file->text, *lessons) ? emit lectureOpened(path)
-                                                        : emit lessonOpened(path, file->text);
+        if (raft::isLecture(file->text))
+            emit lectureOpened(path);
+        else
+            emit lessonOpened(path, file->text);
+        if (const auto lessons = raft::readLessonFile(file->text); lessons && !lessons->unshown.empty())
+            commands_.say(sayText(raft::unshownText(lessons->unshown.front())));
         for (const QString& scenario : scenariosReadAsGbk(file->text, QFileInfo(path).absolutePath()))
             commands_.say(QFileInfo(scenario).fileName() + QStringLiteral(": ") + sayText(raft::kReadAsGbk));
         nameEncoding();
@@ -209,6 +238,8 @@ void FileCommands::openFiles(const QStringList& paths, const std::optional<raft:
     const QStringList problems = document_.open(path, file);
     if (problems.isEmpty()) {
         logs_ = file->logged ? paths : QStringList();
+        if (file->logged)
+            commands_.say(sayText(raft::kReadAsLog));
         if (paths.size() == 1)
             remember(path);
     }
@@ -233,7 +264,7 @@ void FileCommands::compareLogs() {
 }
 
 void FileCommands::compareWith(const QStringList& paths) {
-    whenSettled([this, paths] {
+    confirmUnsaved([this, paths] {
         const auto file = readWithProgress([&](const raft::GoOn& keepReading) {
             return raft::openComparison(systemNames(logs_), systemNames(paths), logWording(), keepReading);
         });
@@ -255,7 +286,7 @@ void FileCommands::explainLines(const QStringList& paths) {
                  {errorText(files ? how.error().front() : files.error())});
         return;
     }
-    auto* dialog = new MappingDialog(std::move(*files), *how, view_, window_);
+    auto* dialog = new MappingDialog(std::move(*files), *how, work_.view, window_);
     const QString beside = QFile::decodeName(raft::mappingPathFor(names.front()).c_str());
     connect(dialog, &MappingDialog::saveWanted, this, [this, dialog, beside] {
         auto* place = makeSaveDialog(dialog, tr("Save the mapping"), beside, tr("Mappings (*.raftmap)"),
@@ -266,7 +297,7 @@ void FileCommands::explainLines(const QStringList& paths) {
     });
     connect(dialog, &MappingDialog::accepted, this, [this, dialog, paths, beside] {
         const auto mapping = dialog->log().needsMapping() ? std::optional(dialog->log().mapping()) : std::nullopt;
-        whenSettled([this, paths, beside, mapping] {
+        confirmUnsaved([this, paths, beside, mapping] {
             openFiles(paths, mapping, true);
             // Saved beside the log, the mapping is found automatically next time.
             if (mapping)
@@ -294,11 +325,11 @@ void FileCommands::showOutcome(const QString& name, const QStringList& problems)
 }
 
 void FileCommands::openShipped(const QString& name, const QString& title) {
-    whenSettled([this, name, title] { showOutcome(title, document_.openShipped(name)); });
+    confirmUnsaved([this, name, title] { showOutcome(title, document_.openShipped(name)); });
 }
 
 void FileCommands::openMade(const raft::Scenario& scenario, const std::function<void()>& then) {
-    whenSettled([this, scenario, then] {
+    confirmUnsaved([this, scenario, then] {
         const QStringList problems = document_.openMade(scenario);
         showOutcome(scenario.title.empty() ? tr("The run") : QString::fromStdString(scenario.title), problems);
         if (problems.isEmpty())
@@ -307,50 +338,14 @@ void FileCommands::openMade(const raft::Scenario& scenario, const std::function<
 }
 
 void FileCommands::begin(const raft::ClusterConfiguration& configuration) {
-    whenSettled([this, configuration] { document_.begin(configuration); });
-}
-
-/// Saves and then continues; shows an error if the run cannot be saved.
-void FileCommands::saveTo(const QString& path, const std::function<void()>& then) {
-    const QString failure = document_.save(path);
-    if (!failure.isEmpty()) {
-        const QString complaint = QFileInfo(path).isFile()
-                                      ? tr("%1 could not be saved. The file still has its old contents.")
-                                      : tr("%1 could not be saved.");
-        complain(complaint.arg(path), {failure});
-        return;
-    }
-    remember(path);
-    commands_.say(tr("Saved: %1").arg(path));
-    if (then)
-        then();
-}
-
-void FileCommands::save(const std::function<void()>& then) {
-    const QString path = document_.path();
-    if (path.isEmpty())
-        return saveAs(then);
-    if (!document_.isFileReplaced())
-        return saveTo(path, then);
-    ChangedFileAnswers answers{[this, then](const QString& proposal) { saveAs(then, proposal); },
-                               [this, path, then] { saveTo(path, then); }};
-    if (!document_.isWorthSaving())
-        answers.reload = [this, path] { open(path); };
-    askAboutChangedFile(window_, path, answers);
-}
-
-void FileCommands::saveAs(const std::function<void()>& then, const QString& proposal) {
-    auto* dialog = makeSaveDialog(window_, tr("Save the run"), proposal.isEmpty() ? document_.path() : proposal,
-                                  tr("Raftarium runs (*.raft)"), QStringLiteral("raft"));
-    connect(dialog, &QFileDialog::fileSelected, this, [this, then](const QString& path) { saveTo(path, then); });
-    dialog->open();
+    confirmUnsaved([this, configuration] { document_.begin(configuration); });
 }
 
 ExportDialog* FileCommands::openExport() {
     // Pause, so that the preview still shows the present moment when it is exported.
-    player_.pause();
+    work_.player.pause();
     auto* dialog = new ExportDialog(
-        session_, view_, [this] { return document_.recording(); }, document_.title(), document_.path(), window_);
+        session_, work_.view, [this] { return document_.recording(); }, document_.title(), document_.path(), window_);
     connect(dialog, &ExportDialog::exported, this, [this, dialog](const QStringList& files) {
         QVariantMap chosen = dialog->chosen();
         chosen[kSource] = document_.path();
@@ -385,21 +380,29 @@ void FileCommands::askExportAll() {
 }
 
 void FileCommands::exportAllTo(const QString& folder) {
-    exportPages([folder](const ExportProgress& progress) { return writeSite(folder, progress); },
-                tr("raftarium.html is in %1. It opens in any browser, with all lessons and scenarios.").arg(folder),
-                tr("The web page could not be written."));
+    startExport(folder, [folder](const ExportProgress& progress) { return writeSite(folder, progress); });
 }
 
-void FileCommands::exportPages(const PageWriter& write, const QString& success, const QString& failure) {
-    if (isBrowserProgramBeingBuilt())
+void FileCommands::startExport(const QString& path, const ExportJob::Writer& write) {
+    if (isBrowserProgramBeingBuilt() && (QFileInfo(path).isDir() || path.endsWith(u".html")))
         commands_.say(sayText(kBrowserProgramIsBeingBuilt));
-    // A job of its own, so that one export does not cancel another.
-    auto* job = new BackgroundJob(this);
-    job->start([=, this](const BackgroundJob::Control& control) {
-        return [=, this, written = write([&control](double /*share*/) { return control.keepRunning(); })] {
-            job->deleteLater();
-            written ? commands_.say(success) : complain(failure, {errorText(written.error())});
-        };
+    auto* job = new ExportJob(path, &work_.exports);
+    connect(job, &ExportJob::ended, job, &QObject::deleteLater);
+    job->start(write);
+    follow(job);
+}
+
+void FileCommands::follow(ExportJob* job) {
+    if (job->isRunning())
+        job->showProgress(window_);
+    connect(job, &ExportJob::ended, this, [this, path = job->path()](const QStringList& files, const QString& problem) {
+        if (!problem.isEmpty())
+            complain(tr("%1 could not be saved.").arg(path), {problem});
+        else if (files.size() > 1)
+            commands_.say(
+                tr("raftarium.html is in %1. It opens in any browser, with all lessons and scenarios.").arg(path));
+        else if (!files.isEmpty())
+            commands_.say(tr("Saved: %1").arg(path));
     });
 }
 
@@ -437,26 +440,29 @@ void FileCommands::take(const QMimeData& data) {
     if (!paths.isEmpty())
         openAll(paths);
     else if (const auto file = fileIn(data.text()))
-        whenSettled([this, text = *file] { showOutcome(tr("The text"), document_.openText(text)); });
+        confirmUnsaved([this, text = *file] { showOutcome(tr("The text"), document_.openText(text)); });
 }
 
-void FileCommands::offerRecovery() {
-    const QStringList copies = Document::leftBehind();
+void FileCommands::offerRecovery(const QStringList& copies) {
     if (copies.isEmpty())
         return;
-    auto* question = makeMessageBox("recoveryQuestion", QMessageBox::Question, tr("Unsaved run"),
-                                    tr("Raftarium ended unexpectedly, and a run was not saved. Recover it?"), window_);
-    addAnswer(*question, tr("Recover it"), QMessageBox::AcceptRole, [this, copies] {
-        if (const QStringList problems = document_.recover(copies.constFirst()); !problems.isEmpty())
-            complain(tr("The unsaved run cannot be opened."), problems);
+    const QString& copy = copies.constFirst();
+    DocumentDialogs(*work_.documents().at(static_cast<int>(FileDocument::kindOf(copy))), window_)
+        .offerRecovery(
+            copy, [this, copy] { recover(copy); }, [this, copies] { offerRecovery(copies.mid(1)); });
+}
+
+void FileCommands::recover(const QString& copy) {
+    FileDocument* document = work_.documents().at(static_cast<int>(FileDocument::kindOf(copy)));
+    const bool hasOtherFile =
+        !document->path().isEmpty() && QFileInfo(document->path()) != QFileInfo(FileDocument::fileOf(copy));
+    if ((hasOtherFile || document->isWorthSaving()) && work_.openInNewWindow(copy))
+        return;
+    DocumentDialogs(*document, window_).confirmUnsaved([this, document, copy] {
+        if (const QStringList problems = document->recover(copy); !problems.isEmpty())
+            return complain(tr("%1 cannot be opened.").arg(copy), problems);
+        emit recovered(document->kind());
     });
-    addAnswer(*question, tr("Discard it"), QMessageBox::DestructiveRole, [this, copies] {
-        // The question covered only one run; the user is asked separately about any other.
-        Document::forget({copies.constFirst()});
-        offerRecovery();
-    });
-    question->addButton(tr("Ask again next time"), QMessageBox::RejectRole);
-    question->open();
 }
 
 void FileCommands::fillRecent(QMenu& menu) {
@@ -478,16 +484,6 @@ void FileCommands::remember(const QString& path) {
     files.removeAll(absolute);
     files.prepend(absolute);
     settings.recentFiles.set(files.mid(0, kRecent));
-}
-
-void FileCommands::complain(const QString& what, const QStringList& problems) {
-    static constexpr qsizetype kShown = 5;
-    auto* box = makeMessageBox("problems", QMessageBox::Warning, tr("Raftarium"), what, window_);
-    box->setStandardButtons(QMessageBox::Close);
-    box->setInformativeText(problems.mid(0, kShown).join(QLatin1Char('\n')));
-    if (problems.size() > kShown)
-        box->setDetailedText(problems.join(QLatin1Char('\n')));
-    box->open();
 }
 
 } // namespace raftarium

@@ -2,7 +2,9 @@
 #pragma once
 
 #include "app/commands/Commands.h"
-#include "app/storage/Document.h"
+#include "app/commands/Workspace.h"
+#include "widgets/documents/DocumentDialogs.h"
+#include "widgets/export/dialog/ExportJob.h"
 
 #include <QObject>
 
@@ -24,8 +26,7 @@ class FileCommands : public QObject {
 
 public:
     /// The arguments must outlive this object; dialogs belong to `window`.
-    FileCommands(Session& session, Document& document, Player& player, const ViewState& view, Commands& commands,
-                 QWidget* window);
+    FileCommands(Workspace& work, Commands& commands, QWidget* window);
 
     void fill(QMenu& menu);
     void fillExports(QMenu& menu);
@@ -52,25 +53,24 @@ public:
     void compareLogs();
     /// The same, with the files already chosen.
     void compareWith(const QStringList& paths);
-    /// Calls `proceed` once no unsaved work can be lost: at once, or after the user has saved or discarded it.
-    void whenSettled(const std::function<void()>& proceed);
-    /// Offers to recover runs that were unsaved when the program crashed.
-    void offerRecovery();
+    /// Calls `proceed` once no unsaved run can be lost: at once, or after the user has saved or discarded it.
+    void confirmUnsaved(const std::function<void()>& proceed);
+    /// The same for all documents and running exports.
+    void confirmQuit(const std::function<void()>& proceed);
+    [[nodiscard]] bool canQuitAtOnce();
+    /// Offers to recover what was unsaved when the program crashed, one copy after another.
+    void offerRecovery(const QStringList& copies = FileDocument::leftBehind());
+    void recover(const QString& copy);
     /// Writes the whole program as web pages into a folder.
     void exportAllTo(const QString& folder);
     /// True if the data holds a file, or a run as text, that can be opened.
     [[nodiscard]] static bool canTake(const QMimeData& data);
     /// Opens what was dropped or pasted.
     void take(const QMimeData& data);
-    /// Sets a function that Save calls first. It returns true if it saves something else in place of the run.
-    void setSaveTaker(std::function<bool()> taker) { takeSave_ = std::move(taker); }
-    /// Puts a file first among the recent ones.
-    void remember(const QString& path);
     /// Shows an error dialog with one problem per line.
-    void complain(const QString& what, const QStringList& problems);
-    using PageWriter = std::function<raft::Expected<QStringList>(const std::function<bool(double)>& progress)>;
-    /// Calls `write` in the background, and then says one of the two texts.
-    void exportPages(const PageWriter& write, const QString& success, const QString& failure);
+    void complain(const QString& what, const QStringList& problems) { showProblems(window_, what, problems); }
+    /// Writes a file or a folder in the background, and says how that went.
+    void startExport(const QString& path, const ExportJob::Writer& write);
 
 signals:
     /// The user wants a new cluster to start from logs.
@@ -83,6 +83,8 @@ signals:
     void labWanted(const QString& folder);
 
     void welcomeWanted();
+    /// A document is back after a crash, and should come into view.
+    void recovered(raftarium::DocumentKind kind);
 
     /// Two logs are open and should be shown side by side.
     void comparisonWanted();
@@ -92,11 +94,11 @@ private:
     using Reading = std::function<raft::Expected<raft::OpenedFile>(const raft::GoOn& keepReading)>;
     /// Reads with a progress display if it takes long; returns nothing if another read is in progress.
     std::optional<raft::Expected<raft::OpenedFile>> readWithProgress(const Reading& reading);
-    void saveTo(const QString& path, const std::function<void()>& then);
-    void save(const std::function<void()>& then);
-    /// Asks for a file name, suggesting the current one unless a different one is passed.
-    void saveAs(const std::function<void()>& then, const QString& proposal = {});
+    /// Puts a file first among the recent ones.
+    static void remember(const QString& path);
+    void follow(ExportJob* job);
     ExportDialog* openExport();
+    [[nodiscard]] const ExportJob* runningExport() const;
     void askExport();
     /// Repeats the last export of this run in one step; without one, opens the dialog.
     void exportAgain();
@@ -114,13 +116,11 @@ private:
 
     /// The input of a new-run dialog that was closed without starting a run; the next dialog starts with it.
     std::optional<raft::ClusterConfiguration> draft_;
+    Workspace& work_;
     Session& session_;
     Document& document_;
-    Player& player_;
-    const ViewState& view_;
     Commands& commands_;
     QWidget* window_;
-    std::function<bool()> takeSave_;
     /// The files of the log that is open; none for any other run.
     QStringList logs_;
     /// The run that was exported last.

@@ -13,8 +13,7 @@ class LectureCommands : public QObject {
 
 public:
     /// The arguments must outlive this object; dialogs belong to `window`.
-    LectureCommands(LecturePlayer& player, const LessonPlayer& lessons, const Session& session, Document& document,
-                    FileCommands& files, Commands& commands, QWidget* window);
+    LectureCommands(Workspace& work, FileCommands& files, Commands& commands, QWidget* window);
 
     void fill(QMenu& menu);
     /// Adds the window's run, or the step of its lesson.
@@ -28,21 +27,14 @@ public:
     void comeBack();
     /// Opens the step that was open when the program ended; false if there was none.
     bool resume();
-    /// Opens a lecture that a crash left behind.
-    void recover();
-    void save(const std::function<void()>& then = {});
-    [[nodiscard]] bool isUnsaved();
-    /// Calls `proceed` once no unsaved lecture can be lost: at once, or after asking the user.
-    void whenSettled(const std::function<void()>& proceed);
+    [[nodiscard]] DocumentDialogs dialogs() const { return {lecture_, window_}; }
 
 signals:
-    void added();
+    /// The list of examples should come into view.
+    void listWanted();
 
 private:
-    void saveAs(const std::function<void()>& then, const QString& proposal = {});
-    void saveTo(const QString& path, const std::function<void()>& then);
     void exportTo(const QString& path);
-    [[nodiscard]] QString proposedPath(const QString& ending) const;
 
     LecturePlayer& player_;
     LectureDocument& lecture_;

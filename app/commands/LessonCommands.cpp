@@ -25,23 +25,27 @@
 
 namespace raftarium {
 
-LessonCommands::LessonCommands(Session& session, LessonPlayer& lessons, FileCommands& files, Document& document,
-                               Commands& commands, QWidget* window)
+LessonCommands::LessonCommands(Workspace& work, FileCommands& files, Commands& commands, QWidget* window)
     : QObject(window)
-    , session_(session)
-    , lessons_(lessons)
+    , session_(work.session)
+    , lessons_(work.lessons)
     , files_(files)
-    , document_(document)
+    , document_(work.document)
+    , draft_(work.draft)
     , commands_(commands)
     , window_(window)
     , kept_(Settings().openLesson()) {
-    connect(&lessons, &LessonPlayer::changed, this, &LessonCommands::remember);
-    connect(&lessons, &LessonPlayer::discardWanted, this, &LessonCommands::askToDiscard);
-    connect(&lessons, &LessonPlayer::keepingFailed, this, [this](const raft::Error& error) {
+    connect(&lessons_, &LessonPlayer::changed, this, &LessonCommands::remember);
+    connect(&lessons_, &LessonPlayer::discardWanted, this, &LessonCommands::askToDiscard);
+    connect(&lessons_, &LessonPlayer::keepingFailed, this, [this](const raft::Error& error) {
         files_.complain(tr("The result could not be saved."), {errorText(error)});
     });
     connect(&files, &FileCommands::lessonOpened, this, &LessonCommands::openFile);
-    connect(&lessons, &LessonPlayer::opened, this, [this](bool isOpen) {
+    connect(&files, &FileCommands::recovered, this, [this](DocumentKind kind) {
+        if (kind == DocumentKind::lesson)
+            newEditor().showDraft();
+    });
+    connect(&lessons_, &LessonPlayer::opened, this, [this](bool isOpen) {
         if (!isOpen && editor_)
             editor_->show();
     });
@@ -91,31 +95,34 @@ void LessonCommands::write(bool isNew) {
     // The author was trying the lesson out: return to the editor.
     if (editor_ && !isNew && editor_->isHidden())
         return editor_->show();
-    whenWritten([this, isNew] {
-        if (editor_) {
-            editor_->hide();
-            editor_->deleteLater();
-        }
-        adopt(new LessonEditor(session_, window_));
-        if (!isNew && lessons_.guide() != nullptr)
-            editor_->edit(*lessons_.guide()->stop().lesson);
-        else
-            editor_->begin(document_.title());
+    if (editor_ && draft_.isWorthSaving())
         editor_->show();
+    DocumentDialogs(draft_, editor_ ? editor_.data() : window_).confirmUnsaved([this, isNew] {
+        const QString path = lessons_.source().key[u"file"].toString();
+        LessonEditor& editor = newEditor();
+        if (isNew || !lessons_.guide())
+            editor.begin(document_.title());
+        else if (!path.isEmpty() && draft_.open(path).isEmpty())
+            editor.showDraft();
+        else
+            editor.edit(*lessons_.guide()->stop().lesson);
     });
 }
 
-void LessonCommands::whenWritten(const std::function<void()>& proceed) {
-    if (!isUnsaved())
-        return proceed();
+LessonEditor& LessonCommands::newEditor() {
+    if (editor_) {
+        session_.disconnect(editor_);
+        editor_->hide();
+        editor_->deleteLater();
+    }
+    adopt(new LessonEditor(session_, draft_, window_));
     editor_->show();
-    editor_->raise();
-    editor_->whenSettled(proceed);
+    return *editor_;
 }
 
 /// Opens the lesson being written; the editor returns when the author leaves the lesson.
 void LessonCommands::tryOut(const std::string& text) {
-    files_.whenSettled([this, text] {
+    files_.confirmUnsaved([this, text] {
         if (editor_)
             editor_->hide();
         openFile({}, text);
@@ -142,11 +149,11 @@ void LessonCommands::exportTo(const QString& path) {
     ExportSettings settings;
     if (path.endsWith(QLatin1String(".pdf"), Qt::CaseInsensitive))
         settings.handout = Handout::slides;
-    const auto write = [path, settings, lesson = lessons_.guide()->stop().lesson](const ExportProgress& progress) {
-        return exportLesson(*lesson, settings, path, progress);
-    };
-    files_.exportPages(write, tr("The lesson was saved to %1. It opens in any browser.").arg(path),
-                       tr("The lesson could not be exported."));
+    settings.source = lessons_.source().key[u"file"].toString();
+    files_.startExport(path,
+                       [path, settings, lesson = lessons_.guide()->stop().lesson](const ExportProgress& progress) {
+                           return exportLesson(*lesson, settings, path, progress);
+                       });
 }
 
 void LessonCommands::saveResult() {
@@ -201,11 +208,11 @@ static std::uint32_t firstQuestionOf(const std::vector<raft::Stop>& stops) {
 }
 
 void LessonCommands::openIntroduction() {
-    files_.whenSettled([this] { lessons_.begin(introduction()); });
+    files_.confirmUnsaved([this] { lessons_.begin(introduction()); });
 }
 
 void LessonCommands::open(std::uint32_t number) {
-    files_.whenSettled([this, number] {
+    files_.confirmUnsaved([this, number] {
         const std::vector<raft::Stop> own = lessonStops(number);
         const auto left = static_cast<std::size_t>(Settings().lessonStep(number).value_or(0));
         const std::size_t at = left < own.size() ? left : 0;

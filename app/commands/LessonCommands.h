@@ -22,8 +22,7 @@ class LessonCommands : public QObject {
 
 public:
     /// The arguments must outlive this object.
-    LessonCommands(Session& session, LessonPlayer& lessons, FileCommands& files, Document& document, Commands& commands,
-                   QWidget* window);
+    LessonCommands(Workspace& work, FileCommands& files, Commands& commands, QWidget* window);
 
     /// Adds the entries for going through a lesson to a menu.
     void fill(QMenu& menu);
@@ -41,12 +40,8 @@ public:
     bool resume();
     /// Asks where to save the learner's result: the run, and beside it a picture of the stage and the logs.
     void saveResult();
-    /// True if the lesson being written has unsaved changes.
-    [[nodiscard]] bool isUnsaved() const { return editor_ && editor_->isUnsaved(); }
     /// Takes over the lesson being written, from a window with the same session that is about to go.
     void takeEditorFrom(LessonCommands& other);
-    /// Calls `proceed` once no unsaved lesson can be lost: at once, or after asking the user.
-    void whenWritten(const std::function<void()>& proceed);
     /// The next lesson of the course; none after the last lesson or after a lesson from outside the course.
     [[nodiscard]] std::optional<raft::Lesson> following() const;
     /// Its title; empty if there is none.
@@ -59,6 +54,7 @@ private:
     void remember();
     void askToDiscard(const QString& question, const std::function<void()>& proceed);
     void adopt(LessonEditor* editor);
+    LessonEditor& newEditor();
     void write(bool isNew);
     void tryOut(const std::string& text);
     void askWhere(const QString& title, const QString& filter, const QString& ending,
@@ -72,6 +68,7 @@ private:
     LessonPlayer& lessons_;
     FileCommands& files_;
     Document& document_;
+    LessonDraft& draft_;
     Commands& commands_;
     QWidget* window_;
     /// The open lesson as last written to the settings, to write it only when it changes.

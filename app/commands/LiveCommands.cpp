@@ -6,9 +6,9 @@
 #include "raftcore/system/Files.h"
 #include "widgets/controls/MessageBox.h"
 #include "widgets/controls/SaveDialog.h"
+#include "widgets/jobs/LiveTest.h"
 #include "widgets/jobs/OwnRaft.h"
 #include "widgets/live/FailureView.h"
-#include "widgets/live/TestPanel.h"
 #include "widgets/text/Catalogue.h"
 #include "widgets/text/FileNames.h"
 #include "widgets/text/JoinedText.h"
@@ -21,15 +21,14 @@
 
 namespace raftarium {
 
-LiveCommands::LiveCommands(Session& session, Document& document, Player& player, FileCommands& files,
-                           Commands& commands, TestPanel& test, QWidget* window)
+LiveCommands::LiveCommands(Workspace& work, FileCommands& files, Commands& commands, QWidget* window)
     : QObject(window)
-    , session_(session)
-    , document_(document)
-    , player_(player)
+    , session_(work.session)
+    , document_(work.document)
+    , player_(work.player)
     , files_(files)
     , commands_(commands)
-    , test_(test)
+    , test_(work.test)
     , window_(window)
     , name_(named("ownRaft", new QAction(this)))
     , buildAgain_(commands.command(tr("Your Raft"), tr("Build again"), {Qt::Key_F7}, [this] { buildAgain(); }))
@@ -41,10 +40,8 @@ LiveCommands::LiveCommands(Session& session, Document& document, Player& player,
     testIt_->setObjectName(QStringLiteral("testIt"));
     goOn_->setObjectName(QStringLiteral("goOnLive"));
     connect(&files, &FileCommands::labWanted, this, &LiveCommands::openLab);
-    connect(&test, &TestPanel::showWanted, this, &LiveCommands::showFailure);
-    connect(&test, &TestPanel::reportWanted, this, &LiveCommands::saveReport);
-    connect(&session, &Session::runReplaced, this, &LiveCommands::showRun);
-    connect(&session, &Session::momentChanged, this, &LiveCommands::followMoment);
+    connect(&session_, &Session::runReplaced, this, &LiveCommands::showRun);
+    connect(&session_, &Session::momentChanged, this, &LiveCommands::followMoment);
     realTime_.setTimerType(Qt::PreciseTimer);
     realTime_.setInterval(3);
     connect(&realTime_, &QTimer::timeout, this, &LiveCommands::followRealTime);
@@ -83,7 +80,7 @@ void LiveCommands::showRun() {
         const bool isBuilt = document_.program().command.empty() && built_.lock() == live->program();
         name_->setText(isBuilt ? tr("%1 · built %2").arg(name, builtAt_.toString(QStringLiteral("HH:mm"))) : name);
     }
-    if (!live || live->program() != tested_.lock())
+    if (!live || live->program() != test_.program())
         test_.clear();
     live && live->traits().isRealTime ? realTime_.start() : realTime_.stop();
     difference_ = {};
@@ -124,7 +121,7 @@ void LiveCommands::askForLab() {
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setFileMode(QFileDialog::Directory);
     connect(dialog, &QFileDialog::fileSelected, this,
-            [this](const QString& folder) { files_.whenSettled([this, folder] { openLab(folder); }); });
+            [this](const QString& folder) { files_.confirmUnsaved([this, folder] { openLab(folder); }); });
     dialog->open();
 }
 
@@ -249,7 +246,8 @@ void LiveCommands::buildAgain() {
               [this, script, source, before, failed = failed_](const Program& program,
                                                                const KeepRunning& keepRunning) -> Then {
                   if (program->traits().isRealTime)
-                      return [=, this] { files_.whenSettled([=, this] { begin(program, source, script->cluster); }); };
+                      return
+                          [=, this] { files_.confirmUnsaved([=, this] { begin(program, source, script->cluster); }); };
                   const auto live = std::make_shared<raft::LiveRun>(program, logWording());
                   const auto again = std::make_shared<raft::Repetition>(
                       raft::repeat(*script, live, [&keepRunning](raft::EventIndex) { return keepRunning(); }));
@@ -283,7 +281,6 @@ void LiveCommands::showRepetition(raft::Repetition& again, const std::shared_ptr
 
 void LiveCommands::test() {
     player_.pause();
-    tested_ = session_.live()->program();
     test_.start(session_.live()->program(),
                 QStringLiteral("raftarium test --junit out.xml ") + argumentsFor(document_.program()));
     emit testBegun();
@@ -291,7 +288,7 @@ void LiveCommands::test() {
 
 void LiveCommands::showFailure(const raft::Trial& trial, bool isCompared) {
     test_.stop();
-    files_.whenSettled([this, trial, isCompared] {
+    files_.confirmUnsaved([this, trial, isCompared] {
         // The trial's servers cache their answers, so this is the same run even if the program is nondeterministic.
         std::shared_ptr<raft::LiveRun> live = trial.live;
         raft::Timeline timeline = raft::LiveRun::timelineOf(live, trial.timeline->configuration());

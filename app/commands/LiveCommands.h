@@ -20,8 +20,6 @@ struct Trial;
 /// Commands for the user's own Raft implementation.
 namespace raftarium {
 
-class TestPanel;
-
 /// Opens, builds and tests the user's own Raft. Nothing is started until the user has named or approved it, and the
 /// window stays responsive during the build.
 class LiveCommands : public QObject {
@@ -29,8 +27,7 @@ class LiveCommands : public QObject {
 
 public:
     /// The arguments must outlive this object; dialogs belong to `window`.
-    LiveCommands(Session& session, Document& document, Player& player, FileCommands& files, Commands& commands,
-                 TestPanel& test, QWidget* window);
+    LiveCommands(Workspace& work, FileCommands& files, Commands& commands, QWidget* window);
 
     /// Adds the entries to the File menu.
     void fill(QMenu& menu);
@@ -45,6 +42,8 @@ public:
     void openLab(const QString& folder);
     /// Runs a program as the servers of a new cluster, without asking.
     void start(const raft::ProgramSource& source, const raft::ClusterConfiguration& cluster);
+    void showFailure(const raft::Trial& trial, bool isCompared);
+    void saveReport();
 
 signals:
     void toolsChanged();
@@ -68,8 +67,6 @@ private:
     void buildAgain();
     void showRepetition(raft::Repetition& again, const std::shared_ptr<raft::LiveRun>& live, const QString& verdict);
     void test();
-    void showFailure(const raft::Trial& trial, bool isCompared);
-    void saveReport();
     void showRun();
     void followMoment();
     void followRealTime();
@@ -79,17 +76,16 @@ private:
     Player& player_;
     FileCommands& files_;
     Commands& commands_;
-    TestPanel& test_;
+    TestRun& test_;
     QWidget* window_;
     QAction* name_;
     QAction* buildAgain_;
     QAction* testIt_;
     QAction* goOn_;
     LiveNotes notes_;
-    /// The most recently built program and its build time, and the program under test.
+    /// The most recently built program and its build time.
     std::weak_ptr<const raft::LiveProgram> built_;
     QTime builtAt_;
-    std::weak_ptr<const raft::LiveProgram> tested_;
     /// The failed trial that this run came from, if any.
     std::shared_ptr<const raft::Trial> failed_;
     /// What was already reported about a run that cannot be reproduced.

@@ -15,18 +15,13 @@
 
 namespace raftarium {
 
-PresentationCommands::PresentationCommands(Session& session, Player& player, ViewState& view,
-                                           const scene::FrameMaker& frames, scene::EventBook& book,
-                                           LessonPlayer& lessons, LecturePlayer& lecture, Commands& commands,
-                                           QWidget* window)
+PresentationCommands::PresentationCommands(Workspace& work, Commands& commands, QWidget* window)
     : QObject(window)
-    , session_(session)
-    , player_(player)
-    , view_(view)
-    , frames_(frames)
-    , book_(book)
-    , lessons_(lessons)
-    , lecture_(lecture)
+    , work_(work)
+    , session_(work.session)
+    , player_(work.player)
+    , lessons_(work.lessons)
+    , lecture_(work.lecturePlayer)
     , commands_(commands)
     , window_(window)
     , presentsLogs_(Settings().presentsLogs()) {
@@ -121,7 +116,10 @@ void PresentationCommands::toPreviousBookmark() {
 }
 
 void PresentationCommands::reportEnd(const QString& words) {
-    presentation_&& lecture_.position() >= 0 ? emit lectureWanted() : commands_.say(words);
+    if (presentation_ && lecture_.position() >= 0)
+        emit lectureWanted();
+    else
+        commands_.say(words);
 }
 
 void PresentationCommands::togglePresentation() {
@@ -133,7 +131,8 @@ void PresentationCommands::togglePresentation() {
 
 void PresentationCommands::present(QScreen* screen) {
     if (!presentation_) {
-        presentation_ = new PresentationWindow(session_, player_, view_, frames_, book_, lessons_, *window_);
+        presentation_ =
+            new PresentationWindow(session_, player_, work_.view, work_.frames, work_.book, lessons_, *window_);
         presentation_->setAttribute(Qt::WA_DeleteOnClose);
         presentation_->setShowsLogs(presentsLogs_);
         presented_.start();

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "app/commands/Commands.h"
-#include "app/lecture/LecturePlayer.h"
+#include "app/commands/Workspace.h"
 #include "app/presenting/PresentationWindow.h"
 
 #include <QElapsedTimer>
@@ -21,9 +21,7 @@ class PresentationCommands : public QObject {
 
 public:
     /// The arguments must outlive this object. Dialogs belong to `window`, whose keys also work in the presentation.
-    PresentationCommands(Session& session, Player& player, ViewState& view, const scene::FrameMaker& frames,
-                         scene::EventBook& book, LessonPlayer& lessons, LecturePlayer& lecture, Commands& commands,
-                         QWidget* window);
+    PresentationCommands(Workspace& work, Commands& commands, QWidget* window);
     ~PresentationCommands() override;
 
     /// Adds bookmarks, and hiding the future.
@@ -61,11 +59,9 @@ private:
     void fillScreens(QMenu& menu);
     [[nodiscard]] QScreen* usualScreen() const;
 
+    Workspace& work_;
     Session& session_;
     Player& player_;
-    ViewState& view_;
-    const scene::FrameMaker& frames_;
-    scene::EventBook& book_;
     LessonPlayer& lessons_;
     LecturePlayer& lecture_;
     Commands& commands_;

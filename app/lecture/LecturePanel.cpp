@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/lecture/LecturePanel.h"
 
+#include "widgets/controls/ElidedLabel.h"
 #include "widgets/controls/FlowLayout.h"
 #include "widgets/controls/Keyboard.h"
 #include "widgets/controls/Setup.h"
 
+#include <QFileInfo>
 #include <QLineEdit>
 #include <QListWidget>
 #include <QMenu>
@@ -25,6 +27,7 @@ LecturePanel::LecturePanel(LecturePlayer& player)
     : player_(player)
     , lecture_(player.document())
     , title_(makeLectureField<QLineEdit>("lectureTitle", tr("Title of the lecture")))
+    , file_(styled("quiet", named("lectureFile", new ElidedLabel)))
     , list_(named("examples", new QListWidget))
     , exampleTitle_(makeLectureField<QLineEdit>("exampleTitle", tr("Title of the example")))
     , notes_(makeLectureField<QPlainTextEdit>("exampleNotes", tr("Your notes; the class does not see them")))
@@ -36,6 +39,7 @@ LecturePanel::LecturePanel(LecturePlayer& player)
     notes_->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
     auto* column = makeColumn(this, {12, 8, 12, 4}, 6);
     column->addWidget(title_);
+    column->addWidget(file_);
     column->addWidget(list_, 3);
     column->addWidget(styled(
         "quiet",
@@ -59,7 +63,7 @@ LecturePanel::LecturePanel(LecturePlayer& player)
             });
     connect(&lecture_, &LectureDocument::moved, this, [this](int from, int to) { chosen_ = to < 0 ? from : to; });
     connect(&lecture_, &LectureDocument::opened, this, [this] { removed_.clear(); });
-    connect(&lecture_, &LectureDocument::changed, this, &LecturePanel::refresh);
+    connect(&lecture_, &LectureDocument::stateChanged, this, &LecturePanel::refresh);
     connect(&player_, &LecturePlayer::changed, this, [this] {
         chosen_ = player_.shown() ? player_.position() : chosen_;
         refresh();
@@ -98,7 +102,7 @@ void LecturePanel::makeListActions() {
     add(tr("Move down"), Qt::ALT | Qt::Key_Down,
         [this] { lecture_.move(chosen_, std::min(lecture_.count() - 1, chosen_ + 1)); });
     add(tr("Remove this example"), Qt::Key_Delete, [this] {
-        player_.keep();
+        player_.storeShownRun();
         removed_.emplace_back(chosen_, lecture_.at(chosen_));
         lecture_.remove(chosen_);
     });
@@ -129,7 +133,9 @@ void LecturePanel::refresh() {
     if (const QString title = QString::fromStdString(lecture_.lecture().title); title != title_->text())
         title_->setText(title);
     restore_->setEnabled(!removed_.empty());
-    setWindowTitle(lecture_.isUnsaved() ? tr("not saved") : QString());
+    QStringList state{QFileInfo(lecture_.path()).fileName(), lecture_.isWorthSaving() ? tr("not saved") : QString()};
+    state.removeAll(QString());
+    file_->setText(state.join(QStringLiteral(" · ")));
     showChosen();
 }
 

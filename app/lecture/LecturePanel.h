@@ -14,6 +14,8 @@ class QPlainTextEdit;
 
 namespace raftarium {
 
+class ElidedLabel;
+
 /// The examples in a list that can be dragged into order, with the title and the notes of the chosen one.
 class LecturePanel : public QWidget {
     Q_OBJECT
@@ -40,6 +42,7 @@ private:
     LecturePlayer& player_;
     LectureDocument& lecture_;
     QLineEdit* title_;
+    ElidedLabel* file_;
     QListWidget* list_;
     QLineEdit* exampleTitle_;
     QPlainTextEdit* notes_;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/lecture/LecturePlayer.h"
 
+#include <QJsonDocument>
+
 namespace raftarium {
 
 LecturePlayer::LecturePlayer(LectureDocument& lecture, Document& document, Session& session, Player& player,
@@ -12,14 +14,18 @@ LecturePlayer::LecturePlayer(LectureDocument& lecture, Document& document, Sessi
     , lessons_(lessons) {
     keepTimer_.setSingleShot(true);
     keepTimer_.setInterval(Document::kCopyDelay);
-    connect(&keepTimer_, &QTimer::timeout, this, &LecturePlayer::keep);
-    connect(&session, &Session::structureChanged, &keepTimer_, qOverload<>(&QTimer::start));
+    connect(&keepTimer_, &QTimer::timeout, this, &LecturePlayer::storeShownRun);
+    connect(&lecture, &LectureDocument::changesWanted, this, &LecturePlayer::storeShownRun);
+    connect(&session, &Session::structureChanged, this, [this] {
+        if (!keepTimer_.isActive())
+            keepTimer_.start();
+    });
     connect(&session, &Session::momentChanged, this, [this] {
         if (shown() && !isWhatIf())
             left_ = session_.timeline().moment();
     });
     connect(&document, &Document::closing, this, [this] {
-        keep();
+        storeShownRun();
         release();
     });
     connect(&lecture, &LectureDocument::opened, this, [this] { followMove(position_, -1); });
@@ -36,7 +42,7 @@ void LecturePlayer::release() {
     if (!document_.isExample())
         return;
     document_.setExample(false);
-    document_.giveUp();
+    document_.markDiscarded();
     session_.setKeepsMain(lessons_.guide() != nullptr);
     emit changed();
 }
@@ -64,9 +70,30 @@ void LecturePlayer::followLesson() {
         show(position_ + 1);
 }
 
-void LecturePlayer::keep() {
+/// With its layout, even if that is the usual one.
+QJsonObject LecturePlayer::presentView() const {
+    return QJsonDocument::fromJson(document_.view(R"({"layout": ""})")).object();
+}
+
+void LecturePlayer::storeShownRun() {
+    if (!shown())
+        return;
+    storeActions();
+    // Only what the user has changed of the view goes into the file.
+    const QJsonObject now = presentView();
+    QJsonObject view = QJsonDocument::fromJson(original_.run.view.c_str()).object();
+    for (const QString& key : now.keys() + originalView_.keys()) {
+        if (now.value(key) != originalView_.value(key))
+            view.insert(key, now.value(key));
+    }
+    lecture_.setView(position_, now == originalView_
+                                    ? original_.run.view
+                                    : QJsonDocument(view).toJson(QJsonDocument::Compact).toStdString());
+}
+
+void LecturePlayer::storeActions() {
     const raft::Timeline& timeline = session_.timeline();
-    if (!shown() || std::exchange(kept_, timeline.undoStack().revision()) == timeline.undoStack().revision())
+    if (std::exchange(kept_, timeline.undoStack().revision()) == timeline.undoStack().revision())
         return;
     raft::Example example = *shown();
     example.run = document_.recording();
@@ -75,12 +102,14 @@ void LecturePlayer::keep() {
         if (!presented_.contains(branch.id))
             example.whatIfs.insert(branch.name);
     }
+    if (kept_ == originalRevision_)
+        std::tie(example.run, example.whatIfs) = std::tie(original_.run, original_.whatIfs);
     lecture_.replace(position_, std::move(example));
 }
 
 void LecturePlayer::show(int position, const raft::LessonPosition& from) {
     player_.pause();
-    keep();
+    storeShownRun();
     release();
     position_ = position;
     const raft::Example example = lecture_.at(position);
@@ -101,7 +130,9 @@ void LecturePlayer::show(int position, const raft::LessonPosition& from) {
             presented_.insert(bookmark.branch);
     }
     left_ = {};
-    kept_ = session_.timeline().undoStack().revision();
+    kept_ = originalRevision_ = session_.timeline().undoStack().revision();
+    original_ = example;
+    originalView_ = presentView();
     session_.setKeptBranches({presented_.begin(), presented_.end()});
     document_.setExample(true);
     emit changed();
@@ -160,7 +191,9 @@ void LecturePlayer::next() {
     const raft::Guide* guide = lessons_.guide();
     if (!guide || guide->isOver())
         return showNeighbour(1);
-    lessons_.enterKey() == raft::EnterKey::comesBack&& isWhatIf() ? lessons_.comeBack() : lessons_.next();
+    if (lessons_.enterKey() == raft::EnterKey::comesBack && isWhatIf())
+        return lessons_.comeBack();
+    lessons_.next();
 }
 
 void LecturePlayer::back() {
@@ -170,7 +203,9 @@ void LecturePlayer::back() {
                              (guide->at() > 0 || guide->questionNumber() > 1 || guide->isDone() || guide->isOver());
     if (staysInside)
         return lessons_.back();
-    guide && guide->at() > 0 ? show(position_, {guide->at() - 1}) : showNeighbour(-1);
+    if (guide && guide->at() > 0)
+        return show(position_, {guide->at() - 1});
+    showNeighbour(-1);
 }
 
 } // namespace raftarium

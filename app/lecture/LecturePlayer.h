@@ -33,7 +33,7 @@ public:
     void next();
     void back();
     /// Writes the changes of the shown run into the lecture. That also happens by itself, soon after each.
-    void keep();
+    void storeShownRun();
 
 signals:
     /// Another example is shown, or none.
@@ -43,6 +43,8 @@ private:
     void followMove(int from, int to);
     void followLesson();
     void release();
+    void storeActions();
+    [[nodiscard]] QJsonObject presentView() const;
     void showNeighbour(int step);
     [[nodiscard]] std::optional<raft::Moment> neighbour(int step) const;
     [[nodiscard]] bool isWhatIf() const { return !presented_.contains(session_.timeline().branch()); }
@@ -59,6 +61,10 @@ private:
     raft::LessonPosition leftStep_;
     /// The revision of the run's undo stack that the lecture has.
     std::uint64_t kept_ = 0;
+    /// The example as it was shown, with the revision and the view at that time.
+    raft::Example original_;
+    std::uint64_t originalRevision_ = 0;
+    QJsonObject originalView_;
     QTimer keepTimer_;
 };
 

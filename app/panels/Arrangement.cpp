@@ -50,7 +50,8 @@ bool isStageLargest(const Arrangement& places) {
 
 int usualColumn(const LayoutNeeds& needs) {
     const int forLesson = needs.hasLesson && needs.room >= Room::usual ? kLessonColumn : 0;
-    return scaled(std::max(forLesson, kRooms[static_cast<int>(needs.room)].column), needs.textScale);
+    return std::max(needs.tabs,
+                    scaled(std::max(forLesson, kRooms[static_cast<int>(needs.room)].column), needs.textScale));
 }
 
 /// The widest column that keeps the stage larger than the footer and each card in the column.

@@ -44,6 +44,8 @@ struct LayoutNeeds {
     /// Whether the column has a lesson, which gets the room that it needs. In an upright window, that is below the
     /// stage.
     bool hasLesson = false;
+    /// The width that the tabs of the column need.
+    int tabs = 0;
 };
 
 /// The places of all parts. An empty rectangle means that the part is not shown.

@@ -1,2 +1,2 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-raftarium_library(app_panels MOC PRECOMPILED widget_headers LINKS app_presenting)
+raftarium_library(app_panels MOC PRECOMPILED widget_headers LINKS widgets_page widgets_views)

@@ -61,6 +61,14 @@ Card::Card(const char* name, QWidget* parent)
 
 void Card::setPanels(const QList<Panel*>& panels, Panel* current) {
     const QScopedValueRollback<bool> filling(filling_, true);
+    // The style sheet tightens the spacing when there are many tabs. It rereads the property only when the tabs are
+    // polished, and the bar measures its tabs only when they are added.
+    constexpr qsizetype kMostUncrowded = 4;
+    if (const bool isCrowded = panels.size() > kMostUncrowded; tabs_->property("crowded").toBool() != isCrowded) {
+        tabs_->setProperty("crowded", isCrowded);
+        tabs_->style()->unpolish(tabs_);
+        tabs_->style()->polish(tabs_);
+    }
     if (!holds(panels)) {
         panels_ = panels;
         while (tabs_->count() > 0)
@@ -79,14 +87,6 @@ void Card::setPanels(const QList<Panel*>& panels, Panel* current) {
     if (current) {
         tabs_->setCurrentIndex(static_cast<int>(panels.indexOf(current)));
         pages_->setCurrentWidget(current);
-    }
-    // The style sheet tightens the spacing when there are many tabs. It rereads the property only when the tabs are
-    // polished.
-    constexpr qsizetype kMostUncrowded = 4;
-    if (const bool isCrowded = panels.size() > kMostUncrowded; tabs_->property("crowded").toBool() != isCrowded) {
-        tabs_->setProperty("crowded", isCrowded);
-        tabs_->style()->unpolish(tabs_);
-        tabs_->style()->polish(tabs_);
     }
     // A hidden tab bar does not report by itself that its size has changed.
     tabs_->updateGeometry();
@@ -107,6 +107,12 @@ int Card::wantedHeight() const {
     const QMargins margins = layout()->contentsMargins();
     const int page = current() ? current()->content()->sizeHint().height() : 0;
     return tabs_->sizeHint().height() + page + margins.top() + margins.bottom();
+}
+
+int Card::widthOfTabs() const {
+    // The close button, and the space around it.
+    const int rest = 2 * fontMetrics().height() + 2 * tabs_->parentWidget()->layout()->spacing();
+    return panels_.size() > 1 ? tabs_->sizeHint().width() + rest : 0;
 }
 
 /// Shows the window title of the panel's content beside the tabs.

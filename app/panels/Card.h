@@ -31,6 +31,8 @@ public:
     void setHeadShown(bool isShown);
     /// The preferred height of the panel in front, including the tabs.
     [[nodiscard]] int wantedHeight() const;
+    /// The width at which no tab is hidden behind arrows.
+    [[nodiscard]] int widthOfTabs() const;
 
 signals:
     /// The user chose another panel.

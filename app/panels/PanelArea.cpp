@@ -391,6 +391,7 @@ void PanelArea::rearrange() {
         replacement_ ? 0 : static_cast<int>(std::lround((isSmall() ? kSentenceSmall : kSentenceHeight) * scale));
     needs.upper = upper_->panels().isEmpty() ? 0 : upper_->wantedHeight();
     needs.lower = !lower_->panels().isEmpty();
+    needs.tabs = lower_->widthOfTabs();
     needs.hasBig = hasBig();
     needs.hasLesson = lower_->panels().contains(lesson_);
     needs.above = !above_->panels().isEmpty();

@@ -3,7 +3,7 @@
 
 #include "app/panels/Arrangement.h"
 #include "app/panels/Card.h"
-#include "app/presenting/NotesCard.h"
+#include "widgets/controls/NotesCard.h"
 #include "widgets/playback/ViewState.h"
 
 #include <QByteArray>

@@ -252,6 +252,7 @@ void PresentationWindow::enlarge(QWidget& widget) const {
 
 void PresentationWindow::setPanel(QWidget* panel, Place place) {
     if (QWidget* before = std::exchange(panel_, panel)) {
+        emit panelClosing(before);
         before->hide();
         before->deleteLater();
     }
@@ -332,6 +333,7 @@ void PresentationWindow::raiseAbove(QWidget& dialog) {
 
 void PresentationWindow::closeEvent(QCloseEvent* event) {
     QWidget::closeEvent(event);
+    emit panelClosing(panel_);
     emit ended();
 }
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "app/presenting/NotesCard.h"
 #include "app/system/ScreenAwake.h"
 #include "widgets/actions/ActionMenus.h"
 #include "widgets/actions/CommandField.h"
+#include "widgets/controls/NotesCard.h"
 #include "widgets/lessons/QuestionBoard.h"
 #include "widgets/playback/ViewState.h"
 #include "widgets/scene/frame/FrameMaker.h"
@@ -94,6 +94,7 @@ public:
 
 signals:
     void ended();
+    void panelClosing(const QWidget* panel);
 
 protected:
     void closeEvent(QCloseEvent* event) override;

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/storage/CrashHandler.h"
 
-#include "app/storage/Document.h"
 #include "app/storage/Settings.h"
 #include "app/system/Crashes.h"
 #include "app/theme/Translations.h"
+#include "widgets/documents/FileDocument.h"
 #include "widgets/paint/PictureFont.h"
 #include "widgets/text/FileNames.h"
 
 #include <QApplication>
-#include <QFileInfo>
+#include <QDir>
 #include <QIcon>
 #include <QLocale>
 #include <QMessageBox>
@@ -31,26 +31,37 @@ void endQuietly(QtMsgType type, const QMessageLogContext& /*context*/, const QSt
         std::_Exit(1);
 }
 
-QString whatBecameOfTheRun(const QStringList& arguments) {
-    const QFileInfo copy(arguments.value(2));
+QString whatBecameOfTheWork(const QStringList& arguments) {
+    const QFileInfo prefix(arguments.value(2));
+    QFileInfoList copies = prefix.dir().entryInfoList({prefix.fileName() + u'*'}, QDir::Files, QDir::Time);
+    copies.removeIf([](const QFileInfo& each) { return each.suffix() == u"lock" || each.suffix() == u"origin"; });
+    const QFileInfo copy = copies.value(0);
     if (arguments.value(3) != u"unsaved")
-        return QCoreApplication::translate("CrashHandler", "The run had no unsaved changes.");
+        return QCoreApplication::translate("CrashHandler", "There were no unsaved changes.");
     if (!copy.isReadable())
         return QCoreApplication::translate("CrashHandler", "Your unsaved changes could not be recovered.");
     return QCoreApplication::translate(
                "CrashHandler",
-               "Your run was kept as it was at %1. Raftarium will offer to recover it when you start it again.")
+               "Your work was kept as it was at %1. Raftarium will offer to recover it when you start it again.")
         .arg(QLocale().toString(copy.lastModified().time(), QLocale::ShortFormat));
 }
 
 } // namespace
 
-void installCrashHandler(const Document& document) {
-    const auto note = [&document] { setHasUnsavedRun(document.isChanged()); };
-    QObject::connect(&document, &Document::stateChanged, &document, note);
-    QObject::connect(&document, &QObject::destroyed, [] { setHasUnsavedRun(false); });
+void installCrashHandler(const QList<FileDocument*>& documents) {
+    const auto note = [documents] {
+        setUnsavedWork(
+            std::ranges::any_of(documents, &FileDocument::isWorthSaving),
+            std::ranges::any_of(documents, [](const FileDocument* each) { return QFile::exists(each->copy()); }));
+    };
+    for (const FileDocument* each : documents) {
+        QObject::connect(each, &FileDocument::stateChanged, note);
+        QObject::connect(each, &FileDocument::copyWritten, note);
+        QObject::connect(each, &QObject::destroyed, [] { setUnsavedWork(false, false); });
+    }
     note();
-    restartAtCrash(kCrashMessage, systemName(document.copy()), QGuiApplication::platformName().toStdString());
+    restartAtCrash(kCrashMessage, systemName(FileDocument::copiesPrefix()),
+                   QGuiApplication::platformName().toStdString());
 }
 
 bool isCrashMessage(int argc, char** argv) { return argc > 3 && std::strcmp(argv[1], kCrashMessage) == 0; }
@@ -64,7 +75,7 @@ QMessageBox* makeCrashMessage(const QStringList& arguments) {
             : QCoreApplication::translate("CrashHandler", "Raftarium has to quit because of a bug."),
         QMessageBox::Close);
     words->setAttribute(Qt::WA_DeleteOnClose);
-    words->setInformativeText(whatBecameOfTheRun(arguments));
+    words->setInformativeText(whatBecameOfTheWork(arguments));
     return words;
 }
 

@@ -8,12 +8,12 @@ class QMessageBox;
 /// The crash message, after a failed assertion or a signal such as SIGSEGV.
 namespace raftarium {
 
-class Document;
+class FileDocument;
 
 /// From now on, a crash that `catchCrashes` notices also shows a message before the window disappears, which says
-/// whether the run is kept. The crashed process does not show it itself: it starts the program again, which must call
+/// whether the work is kept. The crashed process does not show it itself: it starts the program again, which must call
 /// `showCrashMessage`. There must be an application object.
-void installCrashHandler(const Document& document);
+void installCrashHandler(const QList<FileDocument*>& documents);
 
 /// Whether this process was started to show another process's crash message.
 bool isCrashMessage(int argc, char** argv);

@@ -9,58 +9,35 @@
 #include "widgets/text/Catalogue.h"
 #include "widgets/text/FileNames.h"
 
-#include <QDir>
-#include <QElapsedTimer>
-#include <QFile>
 #include <QFileInfo>
-#include <QLockFile>
 #include <QScopedValueRollback>
-#include <QStandardPaths>
-#include <QUuid>
 
 #include <utility>
 
 #include <algorithm>
 
-// Loads, saves, and keeps a copy of unsaved work.
-
 namespace raftarium {
 
-static QString copiesFolder() {
-    return QStandardPaths::writableLocation(QStandardPaths::AppDataLocation) + QStringLiteral("/unsaved");
-}
-
-/// Writing copies takes at most 1/kCopyShare of the program's time.
-static constexpr int kCopyShare = 25;
-
-static QString lockOf(const QString& copy) { return copy + QStringLiteral(".lock"); }
-
-/// Writes the whole file or leaves it untouched. Returns why it failed; empty on success.
-static QString writeWhole(const QString& path, const raft::Expected<QByteArray>& text) {
-    const auto saved =
-        text.and_then([&](const QByteArray& file) { return raft::saveFile(systemName(path), file.toStdString()); });
-    return saved ? QString() : errorText(saved.error());
-}
-
-Document::Document(Session& session, QObject* parent)
-    : QObject(parent)
+Document::Document(Session& session)
+    : FileDocument(DocumentKind::run)
     , session_(session)
     , metadata_(std::make_unique<raft::Scenario>())
-    , copy_(copiesFolder() + QLatin1Char('/') + QUuid::createUuid().toString(QUuid::WithoutBraces) +
-            QStringLiteral(".raft")) {
-    saved_ = session.timeline().undoStack().revision();
-    copyTimer_.setSingleShot(true);
-    copyTimer_.setInterval(kCopyDelay);
-    connect(&copyTimer_, &QTimer::timeout, this, &Document::writeCopy);
+    , saved_(session.timeline().undoStack().revision()) {
     connect(&session, &Session::structureChanged, this, &Document::noteChange);
+    connect(this, &Document::stateChanged, this, [this] {
+        if (isChanged())
+            return;
+        saved_ = session_.timeline().undoStack().revision();
+        discarded_.reset();
+    });
 }
 
-Document::~Document() { removeCopy(); }
+Document::~Document() = default;
 
 QString Document::title() const {
     if (!metadata_->title.empty())
         return QString::fromStdString(metadata_->title);
-    return path_.isEmpty() ? QString() : QFileInfo(path_).completeBaseName();
+    return path().isEmpty() ? QString() : QFileInfo(path()).completeBaseName();
 }
 
 QString Document::description() const { return QString::fromStdString(metadata_->description); }
@@ -80,16 +57,16 @@ void Document::beginWith(raft::Timeline timeline, std::shared_ptr<raft::LiveRun>
     shipped_.clear();
     differences_.clear();
     session_.replace(std::move(timeline), std::move(live));
-    setState({}, false);
+    setFile();
 }
 
 void Document::goOnLive(raft::Timeline timeline, std::shared_ptr<raft::LiveRun> live) {
     const QScopedValueRollback<bool> loading(loading_, true);
     session_.replace(std::move(timeline), std::move(live));
     // Undo can no longer reach either the saved or the unsaved state.
-    if (changed_)
+    if (isChanged())
         saved_.reset();
-    setState(path_, changed_);
+    setChanged(isChanged());
 }
 
 const raft::ProgramSource& Document::program() const { return metadata_->program; }
@@ -103,10 +80,8 @@ QStringList Document::open(const QString& path, const raft::Expected<raft::Opene
         file->logged ? openScenario(*file->logged, std::exchange(*file->computed, std::nullopt)) : openText(file->text);
     // Never overwrite an exported page or storyboard, nor a file with actions that this run lacks: saving asks for a
     // new file.
-    if (problems.isEmpty()) {
-        known_ = raft::KnownContent(file->text);
-        setState(file->isOwn && hasAllActions_ ? path : QString(), false);
-    }
+    if (problems.isEmpty())
+        setFile(file->isOwn && hasAllActions_ ? path : QString(), file->text);
     return problems;
 }
 
@@ -182,22 +157,10 @@ QStringList Document::show(const raft::Scenario& scenario, raft::EventIndex even
     differences_ = errorTexts(result.problems);
     hasAllActions_ = result.leftOut == 0;
     session_.replace(std::move(timeline));
-    setState({}, false);
+    setFile();
     if (!metadata_->view.empty())
         emit viewOpened(QByteArray::fromStdString(metadata_->view));
     return {};
-}
-
-bool Document::isFileReplaced() const { return !path_.isEmpty() && known_.isReplacedAt(systemName(path_)); }
-
-QString Document::save(const QString& path) {
-    const raft::Expected<QByteArray> file = text();
-    const QString failure = writeWhole(path, file);
-    if (failure.isEmpty()) {
-        known_ = raft::KnownContent({file->constData(), static_cast<std::size_t>(file->size())});
-        setState(path, false);
-    }
-    return failure;
 }
 
 raft::Scenario Document::recording() const {
@@ -210,88 +173,28 @@ raft::Scenario Document::recording() const {
     whole.bookmarks = std::move(recording.bookmarks);
     whole.outcome = std::move(recording.outcome);
     whole.waypoints = std::move(recording.waypoints);
-    if (viewWriter_)
-        whole.view = viewWriter_(QByteArray::fromStdString(metadata_->view)).toStdString();
-    whole.view = scene::withMoment(whole.view, session_.timeline());
+    whole.view = scene::withMoment(view(QByteArray::fromStdString(whole.view)).toStdString(), session_.timeline());
     return whole;
 }
 
-raft::Expected<QByteArray> Document::text() const {
-    return raft::writeRecording(recording()).map(&QByteArray::fromStdString);
-}
+raft::Expected<QByteArray> Document::text() const { return contentFor({}).map(&QByteArray::fromStdString); }
 
-void Document::setState(const QString& path, bool changed) {
-    path_ = path;
-    changed_ = changed;
-    if (!changed) {
-        saved_ = session_.timeline().undoStack().revision();
-        discarded_.reset();
-        removeCopy();
-    }
-    emit stateChanged();
+raft::Expected<std::string> Document::contentFor(const QString& /*path*/) const {
+    return raft::writeRecording(recording());
 }
 
 void Document::noteChange() {
-    if (loading_ || isLesson_)
-        return;
     // Looking at another branch or hiding the future changes nothing, and undo can lead back to what was saved.
-    const bool isChanged = saved_ != session_.timeline().undoStack().revision();
-    if (isChanged != changed_)
-        setState(path_, isChanged);
-    // Do not restart the timer on each change, or someone who never pauses would never get a copy.
-    if (isChanged && !isExample_ && !copyTimer_.isActive())
-        copyTimer_.start();
+    const bool differs = saved_ != session_.timeline().undoStack().revision();
+    if (!loading_ && !isLesson_ && (differs || isChanged()))
+        setChanged(differs);
 }
 
-bool Document::writeCopy() {
-    QDir().mkpath(copiesFolder());
-    if (!lock_)
-        lock_ = std::make_unique<QLockFile>(lockOf(copy_));
-    lock_->tryLock(0);
-    QElapsedTimer spent;
-    spent.start();
-    const QString failure = writeWhole(copy_, text());
-    copyTimer_.setInterval(std::max(delay_, static_cast<int>(spent.elapsed()) * kCopyShare));
-    if (!failure.isEmpty() && !copyFailed_)
-        emit copyFailed(failure);
-    copyFailed_ = !failure.isEmpty();
-    return !copyFailed_;
-}
-
-void Document::removeCopy() {
-    copyTimer_.stop();
-    QFile::remove(copy_);
-    lock_.reset();
-}
-
-QStringList Document::leftBehind(const QString& pattern) {
-    QStringList found;
-    const QDir folder(copiesFolder());
-    for (const QFileInfo& copy : folder.entryInfoList({pattern}, QDir::Files, QDir::Time)) {
-        QLockFile lock(lockOf(copy.absoluteFilePath()));
-        lock.setStaleLockTime(0);
-        // A program that saves in the meantime removes its copy and then releases the lock.
-        if (lock.tryLock(0) && QFile::exists(copy.absoluteFilePath()))
-            found += copy.absoluteFilePath();
-    }
-    return found;
-}
-
-void Document::forget(const QStringList& copies) {
-    for (const QString& copy : copies)
-        QFile::remove(copy);
-}
-
-QStringList Document::recover(const QString& copy) {
-    const QStringList problems = open(copy);
-    if (!problems.isEmpty())
-        return problems;
-    saved_.reset();
-    setState({}, true);
-    // Keep the old copy until the new one exists: it is the only one.
-    if (writeCopy())
-        QFile::remove(copy);
-    return {};
+QStringList Document::openCopy(const QString& copy, const QString& /*path*/) {
+    QStringList problems = open(copy);
+    if (problems.isEmpty())
+        saved_.reset();
+    return problems;
 }
 
 } // namespace raftarium

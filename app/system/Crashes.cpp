@@ -20,11 +20,9 @@ namespace raftarium {
 
 namespace {
 
-/// The copy of the unsaved run, which exists only while there is something unsaved; empty without a window. Never
-/// destroyed: the program can also crash while it exits.
-std::string& unsavedCopy = *new std::string;
-/// Whether the run has changed since it was saved.
-std::atomic<bool> isRunUnsaved = false;
+std::atomic<bool> hasWindow = false;
+std::atomic<bool> isWorkUnsaved = false;
+std::atomic<bool> isWorkCopied = false;
 static_assert(std::atomic<bool>::is_always_lock_free);
 
 void printOnStderr(std::string_view words) {
@@ -42,10 +40,10 @@ void sayWhyItEnds(std::string_view line, const char* cause) {
     while (isSaid.test_and_set())
         ::sleep(1);
     printOnStderr(line);
-    if (!unsavedCopy.empty()) {
-        if (isRunUnsaved && ::access(unsavedCopy.c_str(), R_OK) == 0)
-            printOnStderr("raftarium: the unsaved run is kept, and offered at the next start.\n");
-        restartAfterCrash(isRunUnsaved ? "unsaved" : "saved", cause);
+    if (hasWindow) {
+        if (isWorkUnsaved && isWorkCopied)
+            printOnStderr("raftarium: the unsaved work is kept, and offered at the next start.\n");
+        restartAfterCrash(isWorkUnsaved ? "unsaved" : "saved", cause);
     }
 }
 
@@ -82,9 +80,12 @@ void catchCrashes() {
 
 void restartAtCrash(const char* option, const std::string& copy, const std::string& platform) {
     prepareRestart(QFile::encodeName(QCoreApplication::applicationFilePath()).toStdString(), option, copy, platform);
-    unsavedCopy = copy;
+    hasWindow = true;
 }
 
-void setHasUnsavedRun(bool isUnsaved) { isRunUnsaved = isUnsaved; }
+void setUnsavedWork(bool isUnsaved, bool isCopied) {
+    isWorkUnsaved = isUnsaved;
+    isWorkCopied = isCopied;
+}
 
 } // namespace raftarium

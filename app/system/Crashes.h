@@ -10,9 +10,9 @@ namespace raftarium {
 void catchCrashes();
 
 /// From now on, it also starts the program again, as `raftarium OPTION COPY saved|unsaved bug|lack -platform PLATFORM`.
-/// `copy` is the file that holds the run while it is unsaved.
+/// `copy` is how the paths of the copies of unsaved work begin.
 void restartAtCrash(const char* option, const std::string& copy, const std::string& platform);
-void setHasUnsavedRun(bool isUnsaved);
+void setUnsavedWork(bool isUnsaved, bool isCopied);
 
 /// For the process that was started in this way: the crashed one keeps its window until this call.
 void releaseCrashedProcess();

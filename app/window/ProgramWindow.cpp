@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/window/ProgramWindow.h"
-#include "app/window/Searches.h"
-#include "widgets/actions/CommandField.h"
-#include "widgets/explore/BoardPage.h"
 
-#include "widgets/exercises/PracticePage.h"
+#include "app/window/Pages.h"
+#include "app/window/Searches.h"
+
 #include <QCoreApplication>
 #include <QFileOpenEvent>
 
@@ -42,14 +41,10 @@ void ProgramWindow::replaceWindow() {
     workspace_.lecture.translate();
     workspace_.lessons.translate();
     workspace_.document.translate();
-    if (window_->welcome().isVisible())
-        next->welcome().open();
     next->activateWindow();
     next->learning().takeEditorFrom(window_->learning());
-    if (const auto* board = window_->findChild<BoardPage*>())
-        next->searches().board().takeTableFrom(*board);
-    if (const auto* practice = window_->findChild<PracticePage*>())
-        next->searches().practice().takeFrom(*practice);
+    next->searches().takeFrom(window_->searches());
+    next->pages().takeFrom(window_->pages());
     next->findChild<CommandField*>()->setText(window_->findChild<CommandField*>()->text());
     const bool isPresented = window_->presenting().presentation() != nullptr;
     window_ = std::move(next);

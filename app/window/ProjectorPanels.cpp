@@ -1,22 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/window/ProjectorPanels.h"
 
-#include "app/window/MainWindow.h"
+#include "app/window/PanelTable.h"
 #include "app/window/Searches.h"
-#include "widgets/charts/ChartsView.h"
-#include "widgets/controls/Handlers.h"
-#include "widgets/explore/BoardPage.h"
+#include "app/window/StageControl.h"
 #include "widgets/explore/LikelihoodView.h"
 #include "widgets/explore/MomentQuestions.h"
-#include "widgets/inspector/Inspector.h"
-#include "widgets/lessons/LessonPanel.h"
+#include "widgets/explore/QuestionsPanel.h"
 #include "widgets/views/events/EventsPanel.h"
-#include "widgets/views/logs/ClientsView.h"
-#include "widgets/views/logs/LogsView.h"
-#include "widgets/views/reasons/RulesPanel.h"
-#include "widgets/views/reasons/SafetyPanel.h"
-#include "widgets/views/reasons/WhyPanel.h"
-#include "widgets/views/time/SpaceTimeView.h"
 
 namespace raftarium {
 
@@ -27,11 +18,23 @@ ProjectorPanels::ProjectorPanels(MainWindow& window, PresentationWindow& present
     , window_(window)
     , work_(window.workspace())
     , presentation_(presentation) {
-    const ActionMenus* menus = &presentation.menus();
+    ActionMenus* menus = &presentation.menus();
+    menus->setChangesJointly(window.menus().changesJointly());
+    // Dialogs appear on the presenter's screen.
+    for (const auto signal : {&ActionMenus::timingWanted, &ActionMenus::partitionByNameWanted,
+                              &ActionMenus::configurationWanted, &ActionMenus::logsSearchWanted})
+        connect(menus, signal, &window.menus(), signal);
+    connect(&presentation.stage(), &StageView::partitioningChanged, &window.stages(),
+            &StageControl::partitioningChanged);
+    connect(&presentation.sentence(), &SentenceView::ruleWanted, this, [this] { toggle(panelId::kWhy, false); });
+    connect(&presentation, &PresentationWindow::panelClosing, this, [this](const QWidget* panel) {
+        if (const auto* likelihood = qobject_cast<const LikelihoodView*>(panel))
+            window_.part<QuestionsPanel>().likelihoodPage().takeFrom(*likelihood);
+    });
     connect(menus, &ActionMenus::detailsWanted, this, [this](const scene::Id& id) {
         work_.view.select(id);
         presentation_.setPanel(nullptr);
-        toggle(QStringLiteral("inspectorPanel"), false);
+        toggle(panelId::kInspector, false);
     });
     connect(menus, &ActionMenus::searchWanted, this, [this](const raft::explore::FutureQuestion& question) {
         if (mayAnswer())
@@ -41,7 +44,6 @@ ProjectorPanels::ProjectorPanels(MainWindow& window, PresentationWindow& present
         if (mayAnswer())
             openAnswers().askAboutEntries();
     });
-    connect(menus, &ActionMenus::logsSearchWanted, this, [this] { openBoard().takePresentLogs(); });
     connect(menus, &ActionMenus::likelihoodWanted, this, [this](raft::ServerId server, raft::Index index) {
         if (!mayAnswer())
             return;
@@ -49,7 +51,11 @@ ProjectorPanels::ProjectorPanels(MainWindow& window, PresentationWindow& present
         presentation_.setPanel(view, ProjectorPlace::instead);
         view->ask(server, index);
     });
-    connect(&work_.session, &Session::runReplaced, this, [this] { presentation_.setPanel(nullptr); });
+    connect(&work_.session, &Session::runReplaced, this, [this] {
+        // What it has found is about the old run.
+        const QSignalBlocker quiet(presentation_);
+        presentation_.setPanel(nullptr);
+    });
     connect(&work_.session, &Session::structureChanged, this, &ProjectorPanels::followComparison);
     // An answer is about one moment; at the next, the class should get to think first.
     connect(&work_.session, &Session::momentChanged, this, [this] {
@@ -58,61 +64,18 @@ ProjectorPanels::ProjectorPanels(MainWindow& window, PresentationWindow& present
     });
 }
 
-QWidget* ProjectorPanels::make(const QString& name) {
-    Session& session = work_.session;
-    ViewState& view = presentation_.panelView();
-    view.setPresentation(true);
-    const auto goTo = [this](raft::EventIndex event) {
-        work_.player.pause();
-        work_.session.seek(event + 1);
-    };
-    const auto leadingToEvents = [&]<typename View>(View* panel) {
-        connect(panel, &View::eventWanted, this, goTo);
-        return panel;
-    };
-    if (name == u"rulesPanel") {
-        auto* rules = new RulesPanel(session, work_.player, work_.book, view);
-        connect(&rules->page(), &RulePageView::ruleWanted, this, [this](raft::Rule rule) {
-            work_.player.pause();
-            work_.session.jump([&session = work_.session, rule] { return session.seekNextRule(rule); }, [] {});
-        });
-        return rules;
-    }
-    if (name == u"events") {
-        auto* events = new EventsPanel(session, work_.player, work_.book, view);
-        leadingToEvents(&events->list());
-        QTimer::singleShot(0, events, [events] { events->find().open(); });
-        return events;
-    }
-    if (name == u"logsPanel") {
-        auto* logs = new LogsView(session, work_.player, view, work_.frames);
-        connect(logs, &LogsView::menuWanted, &presentation_.menus(), &ActionMenus::popup);
-        return logs;
-    }
-    if (name == u"whyPanel")
-        return leadingToEvents(new WhyPanel(session, work_.book, view));
-    if (name == u"safetyPanel")
-        return leadingToEvents(new SafetyPanel(session, work_.book, view));
-    if (name == u"inspectorPanel")
-        return new Inspector(session, view);
-    if (name == u"lessonPanel")
-        return new LessonPanel(work_.lessons, view);
-    if (name == u"spaceTimePanel")
-        return new SpaceTimePanel(session, work_.player, view, work_.book);
-    if (name == u"clientsPanel")
-        return new ClientsView(session, work_.player, view);
-    return name == u"chartsPanel" ? new ChartsView(session, work_.player, view) : nullptr;
-}
-
 void ProjectorPanels::toggle(const QString& name, bool isBig) {
-    const bool isShown = presentation_.panel() && presentation_.panel()->property("panelName") == name;
-    QWidget* panel = isShown ? nullptr : make(name);
-    if (!panel)
+    if (presentation_.panel() && presentation_.panel()->property("panelName") == name)
         return presentation_.setPanel(nullptr);
+    const PanelKind& kind =
+        *std::ranges::find_if(panelTable(), [&name](const PanelKind& each) { return each.id == name; });
+    presentation_.panelView().setPresentation(true);
+    QWidget* panel = kind.make({window_, presentation_.panelView(), presentation_.menus()});
     panel->setProperty("panelName", name);
-    const Panel* original = window_.panels().panel(name);
-    const bool isWide = isBig || name == u"logsPanel" || (original && original->info().home == PanelHome::aboveStrip);
+    const bool isWide = isBig || name == panelId::kLogs || kind.home == PanelHome::aboveStrip;
     presentation_.setPanel(panel, isWide ? ProjectorPlace::instead : ProjectorPlace::beside);
+    if (auto* events = qobject_cast<EventsPanel*>(panel))
+        events->find().open();
 }
 
 bool ProjectorPanels::mayAnswer() {
@@ -139,8 +102,10 @@ void ProjectorPanels::followComparison() {
     // Each stage has only half of the screen.
     presentation_.panelView().setPresentation(false);
     auto* both = new ComparisonView(work_.session, work_.player, presentation_.panelView(), work_.frames, work_.book);
-    for (const std::size_t side : {0U, 1U})
+    for (const std::size_t side : {0U, 1U}) {
+        connect(&both->stage(side), &StageView::detailsWanted, &presentation_.menus(), &ActionMenus::detailsWanted);
         connect(&both->stage(side), &StageView::menuWanted, &presentation_.menus(), &ActionMenus::popup);
+    }
     connect(both, &ComparisonView::nextWanted, this, [this] { work_.session.seekNextDifference(); });
     new EventHandler(*both, *both, QEvent::HideToParent, [this](QEvent& /*event*/) {
         if (work_.session.compared())
@@ -148,30 +113,6 @@ void ProjectorPanels::followComparison() {
         return false;
     });
     presentation_.setPanel(both, ProjectorPlace::instead);
-}
-
-BoardPage& ProjectorPanels::openBoard() {
-    work_.player.pause();
-    auto* board = presentation_.findChild<BoardPage*>();
-    if (!board) {
-        board = new BoardPage(work_.session, work_.player, presentation_.panelView(), &presentation_);
-        presentation_.enlarge(*board);
-        window_.searches().connectBoard(*board);
-        connect(board, &BoardPage::closed, this, [this] { presentation_.setPanel(nullptr); });
-    }
-    board->open();
-    return *board;
-}
-
-void ProjectorPanels::openWelcome() {
-    auto* page = presentation_.findChild<WelcomePage*>();
-    if (!page) {
-        page = new WelcomePage(work_.view, &presentation_);
-        window_.connectWelcome(*page);
-        connect(&work_.session, &Session::runReplaced, page, &QWidget::hide);
-        connect(page, &WelcomePage::closed, this, [this] { presentation_.setPanel(nullptr); });
-    }
-    page->open();
 }
 
 } // namespace raftarium

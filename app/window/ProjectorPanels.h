@@ -7,13 +7,12 @@
 
 namespace raftarium {
 
-class BoardPage;
 class MainWindow;
 class MomentQuestions;
 class PresentationWindow;
 struct Workspace;
 
-/// Answers the presentation's keys and menus with the window's own views, made anew in large letters.
+/// Answers the presentation's keys and menus with panels from the table, in large letters.
 class ProjectorPanels : public QObject {
     Q_OBJECT
 
@@ -23,11 +22,8 @@ public:
 
     /// Shows the panel of this name beside the stage or instead of it, or closes it if it is shown.
     void toggle(const QString& name, bool isBig);
-    BoardPage& openBoard();
-    void openWelcome();
 
 private:
-    [[nodiscard]] QWidget* make(const QString& name);
     [[nodiscard]] bool mayAnswer();
     MomentQuestions& openAnswers();
     void followComparison();

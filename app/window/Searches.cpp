@@ -1,20 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/window/Searches.h"
 
-#include "app/window/MainWindow.h"
-#include "app/window/ProjectorPanels.h"
-#include "app/window/QuestionsPanel.h"
-#include "app/window/RulesTabs.h"
+#include "app/window/PanelTable.h"
 #include "raftcore/explore/search/Disasters.h"
 #include "widgets/controls/Handlers.h"
 #include "widgets/controls/Setup.h"
-#include "widgets/exercises/PracticePage.h"
 #include "widgets/explore/AnswerList.h"
-#include "widgets/explore/BoardPage.h"
 #include "widgets/explore/DisasterView.h"
 #include "widgets/explore/LikelihoodView.h"
 #include "widgets/explore/MomentQuestions.h"
+#include "widgets/explore/QuestionsPanel.h"
 #include "widgets/explore/WitnessPlayback.h"
+#include "widgets/lessons/RulesTabs.h"
 #include "widgets/views/reasons/BreakPanel.h"
 #include "widgets/views/reasons/WhyPanel.h"
 
@@ -22,18 +19,32 @@
 
 namespace raftarium {
 
-Searches::Searches(MainWindow& window, RulesTabs& tabs, BreakPanel* rules, WhyPanel& why)
-    : QObject(&window)
-    , window_(window)
-    , tabs_(tabs)
-    , rules_(rules)
-    , questions_(new QuestionsPanel(window.session(), window.player(), window.view()))
-    , breakPanel_(window.panels().panel(QStringLiteral("breakPanel"))) {
+Searches::Searches(MainWindow& window)
+    : WindowPart(window)
+    , tabs_(window.part<RulesTabs>())
+    , rules_(&window.part<BreakPanel>())
+    , questions_(&window.part<QuestionsPanel>())
+    , breakPanel_(panels_.panel(panelId::kBreak))
+    , questionsPanel_(panels_.panel(panelId::kQuestions)) {
     connectMistakes();
-    addQuestionsPanel();
-    answerIn(why);
-    connect(&window.files(), &FileCommands::logsWanted, this,
-            [this] { window_.projector() ? static_cast<void>(window_.projector()->openBoard()) : openBoard(); });
+    connectQuestions();
+    connectMenus();
+    answerIn(window.part<WhyPanel>());
+}
+
+void Searches::takeFrom(const Searches& other) {
+    if (const auto* likelihood = other.questions_->findChild<LikelihoodView*>()) {
+        questions_->likelihoodPage().takeFrom(*likelihood);
+        if (likelihood->isVisible()) {
+            questions_->openLikelihood();
+            enlarge(questionsPanel_);
+        }
+    }
+    // The search is repeated, since its captions are in the old language.
+    if (other.disaster_ && other.disaster_->isVisible()) {
+        openMistakes();
+        findDisaster(other.defect_);
+    }
 }
 
 void Searches::openMistakes() {
@@ -44,7 +55,7 @@ void Searches::openMistakes() {
 void Searches::connectMistakes() {
     // The column would show only a few of the mistakes. A lesson keeps the stage, though.
     connect(&tabs_, &RulesTabs::chosen, this, [this](RulesTabs::Page page) {
-        if (page == RulesTabs::breakIt && !breakPanel_->isWindow() && !window_.lessons().guide())
+        if (page == RulesTabs::breakIt && !breakPanel_->isWindow() && !lessons_.guide())
             enlarge(breakPanel_);
     });
     connect(rules_, &BreakPanel::scenarioWanted, this, &Searches::showStage);
@@ -58,29 +69,27 @@ void Searches::connectMistakes() {
         return false;
     });
     // The column is too narrow for a disaster.
-    connect(&window_.panels(), &PanelArea::changed, this, [this] {
+    connect(&panels_, &PanelArea::changed, this, [this] {
         if (disaster_)
-            showDisaster(wantsDisaster_ && window_.panels().big() == breakPanel_);
+            showDisaster(wantsDisaster_ && panels_.big() == breakPanel_);
     });
 }
 
-void Searches::addQuestionsPanel() {
-    questionsPanel_ =
-        window_.panels().addPanel({QStringLiteral("questionsPanel"), tr("Ask"), PanelHome::column}, questions_);
+void Searches::connectQuestions() {
     connect(questions_, &QuestionsPanel::played, this, &Searches::showStage);
     connect(questions_, &QuestionsPanel::roomWanted, this, [this](bool isMuch) {
         if (questionsPanel_->isVisible() && !questionsPanel_->isWindow())
             isMuch ? enlarge(questionsPanel_) : openQuestions();
     });
-    connect(&window_.lessons(), &LessonPlayer::changed, this, &Searches::followLesson);
-    connect(&window_.lessons(), &LessonPlayer::opened, this, &Searches::followLesson);
+    connect(&lessons_, &LessonPlayer::changed, this, &Searches::followLesson);
+    connect(&lessons_, &LessonPlayer::opened, this, &Searches::followLesson);
     followLesson();
 }
 
 /// A search would give away the answer to a lesson's question, or do its task.
 QString Searches::whyWithheld() const {
     using Phase = raft::Guide::Phase;
-    const raft::Guide* guide = window_.lessons().guide();
+    const raft::Guide* guide = lessons_.guide();
     const bool waits = guide && !guide->isOver() && (guide->phase() == Phase::asks || guide->phase() == Phase::acts);
     return waits ? tr("Nothing is answered here while the lesson waits for you.") : QString();
 }
@@ -90,32 +99,27 @@ void Searches::followLesson() { questions_->setWithheld(whyWithheld()); }
 void Searches::answerIn(WhyPanel& why) {
     const auto questions = [this, &why] {
         // What our own servers would do says little about somebody else's.
-        const bool isSilent = questions_->isWithheld() || window_.session().cluster().hasGuests();
+        const bool isSilent = questions_->isWithheld() || session_.cluster().hasGuests();
         const auto question = isSilent ? std::nullopt : why.openQuestion();
         return question ? std::vector{*question} : std::vector<raft::explore::FutureQuestion>();
     };
-    auto* answers = named(
-        "whyAnswers", new AnswerList(window_.session(), window_.player(), why, questions, AnswerList::Extent::brief));
+    auto* answers = named("whyAnswers", new AnswerList(session_, player_, why, questions, AnswerList::Extent::brief));
     why.addSearched(answers);
-    connect(&window_.view(), &ViewState::selectionChanged, &answers->inquirer(), &Inquirer::refresh);
-    connect(&window_.lessons(), &LessonPlayer::changed, &answers->inquirer(), &Inquirer::refresh);
+    connect(&view_, &ViewState::selectionChanged, &answers->inquirer(), &Inquirer::refresh);
+    connect(&lessons_, &LessonPlayer::changed, &answers->inquirer(), &Inquirer::refresh);
     connect(answers, &AnswerList::played, this, &Searches::showStage);
     connect(answers, &AnswerList::moreWanted, this, &Searches::ask);
 }
 
-void Searches::answer(const ActionMenus& menus) {
-    connect(&menus, &ActionMenus::searchWanted, this, &Searches::ask);
-    connect(&menus, &ActionMenus::logsSearchWanted, this, [this] {
-        openBoard();
-        board().takePresentLogs();
-    });
-    connect(&menus, &ActionMenus::entriesSearchWanted, this, [this] {
+void Searches::connectMenus() {
+    connect(&menus_, &ActionMenus::searchWanted, this, &Searches::ask);
+    connect(&menus_, &ActionMenus::entriesSearchWanted, this, [this] {
         openQuestions();
         if (!questions_->isWithheld())
             questions_->openMoment().askAboutEntries();
     });
-    connect(&menus, &ActionMenus::likelihoodWanted, this, [this](raft::ServerId server, raft::Index index) {
-        window_.player().pause();
+    connect(&menus_, &ActionMenus::likelihoodWanted, this, [this](raft::ServerId server, raft::Index index) {
+        player_.pause();
         LikelihoodView& view = questions_->openLikelihood();
         enlarge(questionsPanel_);
         if (!questions_->isWithheld())
@@ -126,26 +130,26 @@ void Searches::answer(const ActionMenus& menus) {
 void Searches::uncover() {
     window_.welcome().hide();
     if (window_.comparison())
-        window_.session().compareWith({});
+        session_.compareWith({});
 }
 
 /// Puts a panel into the main area, whatever is there now.
 void Searches::enlarge(Panel* panel) {
     uncover();
-    if (window_.panels().big() != panel)
-        window_.panels().toggleBig(panel);
+    if (panels_.big() != panel)
+        panels_.toggleBig(panel);
 }
 
 void Searches::showStage() {
-    window_.panels().showStage();
+    panels_.showStage();
     window_.stage().setFocus();
 }
 
 void Searches::openQuestions() {
     uncover();
     questions_->openMoment();
-    window_.panels().showStage();
-    window_.panels().bringUp(questionsPanel_);
+    panels_.showStage();
+    panels_.bringUp(questionsPanel_);
 }
 
 void Searches::ask(const raft::explore::FutureQuestion& question) {
@@ -155,82 +159,24 @@ void Searches::ask(const raft::explore::FutureQuestion& question) {
     questions_->openMoment().ask(question);
     // Up, Down and Enter then choose and play a proof.
     if (question.topic == raft::explore::Topic::election)
-        window_.view().select(scene::Id{
-            scene::Subject::answer, std::max(question.server, window_.session().cluster().hosts().front().id()), 0, 0});
-}
-
-void Searches::connectBoard(BoardPage& board) {
-    connect(&board, &BoardPage::runWanted, this,
-            [this](const raft::Scenario& scenario) { openRun(scenario, 0, scene::Layout::rows); });
-    connect(&window_.session(), &Session::runReplaced, &board, &QWidget::hide);
-    connect(&board, &BoardPage::exampleWanted, this, [this](const raft::Scenario& scenario) {
-        window_.lecturing().add({scenario.title, scenario});
-    });
-}
-
-BoardPage& Searches::board() {
-    if (board_)
-        return *board_;
-    board_ = new BoardPage(window_.session(), window_.player(), window_.view(), &window_);
-    board_->installEventFilter(&window_);
-    connectBoard(*board_);
-    connect(board_, &BoardPage::closed, this,
-            [this] { window_.welcome().isVisible() ? window_.welcome().open() : window_.stage().setFocus(); });
-    return *board_;
-}
-
-PracticePage& Searches::practice() {
-    if (practice_)
-        return *practice_;
-    practice_ = new PracticePage(window_.view(), &window_);
-    practice_->installEventFilter(&window_);
-    new EventHandler(*this, *practice_, QEvent::Show, [this](QEvent& /*event*/) {
-        window_.player().pause();
-        if (board_)
-            board_->hide();
-        return false;
-    });
-    connect(&window_.session(), &Session::runReplaced, practice_, &QWidget::hide);
-    connect(practice_, &PracticePage::closed, this,
-            [this] { window_.welcome().isVisible() ? window_.welcome().open() : window_.stage().setFocus(); });
-    connect(practice_, &PracticePage::exampleWanted, &window_.lecturing(), &LectureCommands::add);
-    connect(practice_, &PracticePage::runWanted, this, [this](const raft::Scenario& scenario) {
-        openRun(scenario, 0, scene::Layout::rows, [this] { offerWayBack(); });
-    });
-    return *practice_;
-}
-
-/// A button on the stage, for as long as the run of an exercise is open.
-void Searches::offerWayBack() {
-    auto* back =
-        styled("primary", named("backToExercise", new QPushButton(tr("Back to the exercise"), &window_.stage())));
-    back->move(8, 4);
-    connect(back, &QPushButton::clicked, this, [this] { practice().open(); });
-    connect(&window_.session(), &Session::runReplaced, back, &QObject::deleteLater);
-    back->show();
-}
-
-void Searches::openBoard() {
-    if (practice_)
-        practice_->hide();
-    window_.player().pause();
-    board().open();
+        view_.select(scene::Id{scene::Subject::answer,
+                               std::max(question.server, session_.cluster().hosts().front().id()), 0, 0});
 }
 
 void Searches::makeDisasterView() {
     if (disaster_)
         return;
-    disaster_ = new DisasterView(window_.session(), tabs_.page(RulesTabs::breakIt));
+    disaster_ = new DisasterView(session_, tabs_.page(RulesTabs::breakIt));
     disaster_->hide();
     tabs_.page(RulesTabs::breakIt)->layout()->addWidget(disaster_);
     disaster_->ensurePolished();
     connect(disaster_, &DisasterView::backWanted, this, [this] { showDisaster(wantsDisaster_ = false); });
     connect(disaster_, &DisasterView::playWanted, this, [this] {
         showStage();
-        playCaptions(window_.session(), window_.player());
+        playCaptions(session_, player_);
     });
     connect(disaster_, &DisasterView::runWanted, this, [this](const raft::Scenario& scenario, raft::EventIndex at) {
-        openRun(scenario, at, window_.view().options().layout);
+        openRun(scenario, at, view_.options().layout);
     });
 }
 
@@ -238,7 +184,7 @@ void Searches::findDisaster(raft::Defect defect) {
     makeDisasterView();
     enlarge(breakPanel_);
     showDisaster(wantsDisaster_ = true);
-    disaster_->search(defect);
+    disaster_->search(defect_ = defect);
 }
 
 void Searches::showDisaster(bool isShown) {
@@ -249,7 +195,7 @@ void Searches::showDisaster(bool isShown) {
     next->show();
     tabs_.setWindowTitle(next->windowTitle());
     // The button that was pressed is gone.
-    if (window_.panels().big() == breakPanel_)
+    if (panels_.big() == breakPanel_)
         (isShown ? next : &rules_->page())->setFocus();
 }
 
@@ -257,15 +203,14 @@ void Searches::showDisaster(bool isShown) {
 void Searches::openRun(const raft::Scenario& scenario, raft::EventIndex at, scene::Layout layout,
                        const std::function<void()>& then) {
     const bool isOnlyAStart = scenario.branches.front().steps.empty();
-    window_.files().openMade(scenario, [this, at, layout, isOnlyAStart, then] {
-        Session& session = window_.session();
+    files_.openMade(scenario, [this, at, layout, isOnlyAStart, then] {
         if (layout == scene::Layout::rows)
-            window_.view().setLayout(layout);
-        session.seek(at);
+            view_.setLayout(layout);
+        session_.seek(at);
         if (at > 0)
             return enlarge(breakPanel_);
         showStage();
-        isOnlyAStart ? window_.player().play() : playCaptions(session, window_.player());
+        isOnlyAStart ? player_.play() : playCaptions(session_, player_);
         if (then)
             then();
     });

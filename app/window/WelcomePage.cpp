@@ -310,6 +310,14 @@ void WelcomePage::fillSide() {
             return isListed(entry, key) && (!onlyDone || isDone(entry));
         }));
     };
+    // More would push the lessons out of sight; the menu File has the others.
+    constexpr qsizetype kMostRecent = 4;
+    QStringList recent = Settings().recentFiles();
+    recent.removeIf([](const QString& path) { return !QFileInfo::exists(path); });
+    if (!recent.isEmpty())
+        addSide(tr("Recent"), {});
+    for (const QString& path : recent.mid(0, kMostRecent))
+        addSide(QFileInfo(path).fileName(), path);
     addSide(tr("Start"), {});
     for (const WelcomeEntry& entry : entries_) {
         if (isToContinue(entry))
@@ -329,13 +337,6 @@ void WelcomePage::fillSide() {
     const std::span<const Chapter> all = chapters();
     for (std::size_t i = 0; i < all.size(); ++i)
         addSide(QCoreApplication::translate("Chapters", all[i].title), QString::number(i), count(QString::number(i)));
-    const QStringList recent = Settings().recentFiles();
-    if (!recent.isEmpty())
-        addSide(tr("Recent"), {});
-    for (const QString& path : recent) {
-        if (QFileInfo::exists(path))
-            addSide(QFileInfo(path).fileName(), path);
-    }
     side_->setCurrentRow(sideWith(key_).row());
 }
 

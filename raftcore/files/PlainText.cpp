@@ -64,6 +64,28 @@ std::string inUtf8(std::string_view file) {
     return std::string(file);
 }
 
+std::string encodedLike(std::string_view file, std::string_view text) {
+    const bool hasMark = file.starts_with("\xFF\xFE") || file.starts_with("\xFE\xFF");
+    if (!hasMark && (file.size() < 2 || (file[0] == '\0') == (file[1] == '\0')))
+        return std::string(file.starts_with(kMark) ? kMark : "").append(text);
+    std::string encoded(file.substr(0, hasMark ? 2 : 0));
+    const auto add = [&encoded, isHighFirst = file[0] == (hasMark ? '\xFE' : '\0')](std::uint32_t unit) {
+        encoded += static_cast<char>(isHighFirst ? unit >> 8 : unit);
+        encoded += static_cast<char>(isHighFirst ? unit : unit >> 8);
+    };
+    while (!text.empty()) {
+        const std::size_t length = std::max<std::size_t>(1, firstCharacter(text));
+        std::uint32_t character = byteAt(text, 0) & (length == 1 ? 0xffU : 0x7fU >> length);
+        for (std::size_t i = 1; i < length; ++i)
+            character = character << 6 | (byteAt(text, i) & 0x3fU);
+        if (character >= 0x10000)
+            add(0xd800 + ((character - 0x10000) >> 10));
+        add(character >= 0x10000 ? 0xdc00 + (character & 0x3ffU) : character);
+        text.remove_prefix(length);
+    }
+    return encoded;
+}
+
 bool needsDecoding(std::string_view file) {
     constexpr std::size_t kBeginning = 1'000;
     return file.starts_with(kMark) || file.starts_with("\xFF\xFE") || file.starts_with("\xFE\xFF") ||

@@ -15,6 +15,9 @@ namespace raft {
 /// neither stay as they are.
 std::string inUtf8(std::string_view file);
 
+/// The opposite: valid UTF-8 in the encoding of `file`, with a byte-order mark if that has one.
+std::string encodedLike(std::string_view file, std::string_view text);
+
 /// True if `inUtf8` would change a file, judging by its beginning.
 bool needsDecoding(std::string_view file);
 

@@ -3,7 +3,6 @@
 
 #include "raftcore/history/scenario/Recording.h"
 #include "raftcore/history/scenario/ScenarioRun.h"
-#include "raftcore/values/Letters.h"
 
 namespace raft {
 
@@ -72,8 +71,6 @@ Scenario handoutOf(const Example& example) {
     handout.author = example.run.author;
     handout.license = example.run.license;
     handout.view = example.run.view;
-    for (ScenarioBookmark& bookmark : handout.bookmarks)
-        bookmark.notes.clear();
     return handout;
 }
 
@@ -96,20 +93,6 @@ std::vector<LessonStep> captionSteps(const Timeline& timeline, EventIndex from, 
             steps.back().text = literalLine(bookmark->caption);
     }
     return steps;
-}
-
-std::string literalLine(std::string_view text) {
-    std::string line;
-    // Lessons have no escapes, so their signs are replaced by ones that look the same.
-    for (const char sign : trimmed(text)) {
-        if (sign == '`')
-            line += "ˋ";
-        else if (sign == '*')
-            line += "∗";
-        else
-            line += static_cast<unsigned char>(sign) < ' ' ? ' ' : sign;
-    }
-    return line;
 }
 
 } // namespace raft

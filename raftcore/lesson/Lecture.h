@@ -22,17 +22,23 @@ struct Example {
     std::string notes{};
     /// The branches that were made while the example was shown. They are kept, but neither presented nor handed out.
     std::set<std::string> whatIfs{};
+    /// Its position among the examples of `Lecture::source`; none if it was added since.
+    std::optional<std::size_t> origin{};
 
     bool operator==(const Example&) const = default;
 
     [[nodiscard]] bool hasSteps() const { return !lesson.parts.empty(); }
 };
 
+struct LectureSource;
+
 struct Lecture {
     std::string title{};
     std::vector<Example> examples{};
     /// Paragraphs below the title.
     std::vector<std::string> about{};
+    /// The file that it was read from, so that saving can keep what was not changed; null for a new lecture.
+    std::shared_ptr<const LectureSource> source{};
 
     bool operator==(const Lecture&) const = default;
 };
@@ -43,7 +49,7 @@ std::vector<Example> examplesOf(const std::vector<Stop>& stops);
 /// The answers to an example that has steps.
 std::shared_ptr<const PlayedLesson> playedOf(const Example& example);
 
-/// The run for the class: without what-ifs and notes, and with the example's title.
+/// The run for the class: without what-ifs, and with the example's title.
 Scenario handoutOf(const Example& example);
 
 /// The moments that a presenter goes through: the start, and the bookmarks of one branch after another.
@@ -51,9 +57,6 @@ std::vector<Moment> momentsOf(const Timeline& timeline, const std::set<BranchId>
 
 /// A step for each caption of the shown branch from `from` events on, and one with `opening` there if it has none.
 std::vector<LessonStep> captionSteps(const Timeline& timeline, EventIndex from, const std::string& opening);
-
-/// A user's text on one line, in which nothing has a meaning for lessons.
-std::string literalLine(std::string_view text);
 
 /// The whole run, at its start.
 Timeline timelineOf(const Scenario& scenario);

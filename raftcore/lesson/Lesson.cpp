@@ -93,23 +93,78 @@ void forEachText(Lesson& lesson, const std::function<void(std::string&)>& change
     }
 }
 
+static bool isPunctuation(char sign) { return sign > ' ' && sign <= '~' && !isDigit(sign) && !isAsciiLetter(sign); }
+
 std::vector<TextRun> runsOf(const std::string& text) {
-    std::vector<TextRun> runs;
-    bool isBold = false;
-    for (std::size_t at = 0; at < text.size();) {
-        if (text.compare(at, 2, "**") == 0) {
-            isBold = !isBold;
-            at += 2;
-            continue;
+    std::vector<TextRun> runs(1);
+    for (std::size_t at = 0; at < text.size(); ++at) {
+        const bool isBold = runs.back().isBold;
+        const bool isCode = runs.back().isCode;
+        if (text[at] == '`') {
+            runs.push_back({{}, isBold, !isCode});
+        } else if (!isCode && text.compare(at, 2, "**") == 0) {
+            runs.push_back({{}, !isBold});
+            ++at;
+        } else {
+            at += !isCode && text[at] == '\\' && isPunctuation(text[at + 1]) ? 1U : 0U;
+            runs.back().text += text[at];
         }
-        const bool isCode = text[at] == '`';
-        const std::size_t begin = isCode ? at + 1 : at;
-        const std::size_t end = std::min(
-            isCode ? text.find('`', begin) : std::min(text.find("**", begin), text.find('`', begin)), text.size());
-        runs.push_back({text.substr(begin, end - begin), isBold, isCode});
-        at = isCode ? end + 1 : end;
     }
+    std::erase_if(runs, [](const TextRun& run) { return run.text.empty(); });
     return runs;
+}
+
+std::string withoutMarkup(const std::string& text) {
+    std::string words;
+    for (const TextRun& run : runsOf(text))
+        words += run.text;
+    return words;
+}
+
+/// People read these files, so a sign is escaped only where it could have a meaning.
+static bool needsEscape(char before, char sign, std::string_view rest) {
+    const char after = rest.empty() ? '\0' : rest[0];
+    const auto isInWord = [](char each) { return isDigit(each) || isAsciiLetter(each); };
+    constexpr std::size_t kLongestEntity = 32;
+    switch (sign) {
+    case '`':
+        return true;
+    case '*':
+        return before != ' ' || after != ' ';
+    case '_':
+        return !isInWord(before) || !isInWord(after);
+    case '\\':
+        return after == '\0' || isPunctuation(after);
+    case '(':
+        return before == ']';
+    case '{': // an action begins so, and Pandoc's name for a heading
+        return before == '`' || after == '#';
+    case '<':
+        return isInWord(after) || after == '!' || after == '?';
+    case '&':
+        return after != ' ' && rest.substr(0, kLongestEntity).find(';') != std::string_view::npos;
+    case '#': // at the end of a heading
+        return after == '\0' && !isInWord(before);
+    default:
+        return false;
+    }
+}
+
+std::string literalText(std::string_view text) {
+    std::string escaped;
+    for (std::size_t at = 0; at < text.size(); ++at) {
+        if (needsEscape(at == 0 ? '\0' : text[at - 1], text[at], text.substr(at + 1)))
+            escaped += '\\';
+        escaped += text[at];
+    }
+    return escaped;
+}
+
+std::string literalLine(std::string_view text) {
+    std::string line(text);
+    std::replace_if(
+        line.begin(), line.end(), [](unsigned char sign) { return sign < ' '; }, ' ');
+    return literalText(trimmed(line));
 }
 
 StepText partsOf(const LessonStep& step) {

@@ -157,7 +157,7 @@ struct Lesson {
     std::uint32_t minutes = 0;
     /// What to read before, as in "§5.1".
     std::string section{};
-    /// Paragraphs before the first run.
+    /// Paragraphs for the learner, before the first step. A presenter's private notes are never in a lesson.
     std::vector<std::string> notes{};
     std::vector<LessonPart> parts{};
     std::size_t line = 0;
@@ -180,8 +180,15 @@ struct TextRun {
     bool isBold = false;
     bool isCode = false;
 };
-/// The text in pieces: **bold** and `code` are marked, and their delimiters removed.
+/// The text in pieces: **bold** and `code` are marked, and their delimiters removed. A backslash before punctuation
+/// takes its meaning away.
 std::vector<TextRun> runsOf(const std::string& text);
+/// Only the words of such a text.
+std::string withoutMarkup(const std::string& text);
+/// The opposite: a user's text with a backslash before each sign that would have a meaning in Markdown.
+std::string literalText(std::string_view text);
+/// The same on one line.
+std::string literalLine(std::string_view text);
 
 /// How the action or goal in a step's text begins: it is code that holds a JSON object.
 inline constexpr const char* kRequestCode = "`{\"";

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/loading/OpenFile.h"
 
-#include "raftcore/files/LessonFile.h"
 #include "raftcore/files/PlainText.h"
 #include "raftcore/files/ScenarioFile.h"
+#include "raftcore/files/lessons/LessonFile.h"
 #include "raftcore/loading/DecodedText.h"
 #include "raftcore/loading/LogFiles.h"
 #include "raftcore/loading/RunText.h"
@@ -61,8 +61,9 @@ bool mayBeLog(const std::string& path) {
     constexpr std::size_t kHead = 200;
     const std::string beginning = beginningOfFile(path, kLookedAt);
     const std::string text = inUtf8(beginning);
-    return text.find_first_not_of(" \t\r\n") != std::string::npos && !isExport(beginning) && !isLessonText(beginning) &&
-           !isOneObject(text) && text.substr(0, kHead).find("\"raftarium\"") == std::string::npos;
+    return text.find_first_not_of(" \t\r\n") != std::string::npos && !isExport(beginning) && !isOneObject(text) &&
+           text.substr(0, kHead).find("\"raftarium\"") == std::string::npos &&
+           !isLessonText(beginningOfFile(path, kMaximumLessonBytes));
 }
 
 } // namespace
@@ -83,7 +84,8 @@ Expected<OpenedFile> openFiles(const std::vector<std::string>& paths, const Text
     auto text = content.and_then(runInFile);
     if (!text) {
         // A page written by a test program contains no run, but can describe one.
-        auto log = content ? openLog(paths, say, keepReading, mapping) : tl::unexpected(text.error());
+        auto log =
+            content && !isPdf(*content) ? openLog(paths, say, keepReading, mapping) : tl::unexpected(text.error());
         return log || !saysNothing(log.error()) ? std::move(log) : tl::unexpected(text.error());
     }
     OpenedFile opened;

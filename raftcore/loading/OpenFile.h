@@ -16,6 +16,10 @@ namespace raft {
 
 enum class FileKind : std::uint8_t { run, lessons };
 
+/// What to tell of a file that was taken for a log, since any text can be.
+inline constexpr const char* kReadAsLog =
+    QT_TRANSLATE_NOOP("text", "This is neither a run nor a lesson, so it was read as the log of another Raft.");
+
 /// The content of a file that the user opens.
 struct OpenedFile {
     FileKind kind = FileKind::run;

@@ -118,7 +118,7 @@ std::optional<std::string> runInPdf(std::string_view pdf) {
 
 } // namespace
 
-static bool isPdf(std::string_view file) { return file.starts_with("%PDF-"); }
+bool isPdf(std::string_view file) { return file.starts_with("%PDF-"); }
 
 bool isExport(std::string_view file) {
     // An editor may have saved a page in a different encoding.

@@ -17,6 +17,7 @@ std::string toRunText(std::string_view file);
 /// Errors say whether no run was found, or whether it is incomplete or damaged.
 Expected<std::string> fromRunText(std::string_view text);
 
+bool isPdf(std::string_view file);
 /// True for a page or a PDF, judging by the beginning of the file.
 bool isExport(std::string_view file);
 

@@ -42,7 +42,10 @@ public:
     /// Refers to no file.
     KnownContent() = default;
     explicit KnownContent(std::string_view content);
+    /// From the `hash` of an earlier one.
+    explicit KnownContent(std::uint64_t hash) : hash_(hash) {}
 
+    [[nodiscard]] std::uint64_t hash() const { return hash_; }
     /// True if there is a file at `path`, and it holds something else.
     [[nodiscard]] bool isReplacedAt(const std::string& path) const;
 

@@ -31,6 +31,7 @@ JSON = ("nlohmann/json.hpp", "nlohmann/json_fwd.hpp")
 ALLOWED = {
     "raftcore/": (("raftcore/",), ()),
     "raftcore/files/": (("raftcore/",), JSON),
+    "raftcore/files/md4c/": (("raftcore/",), ("md4c.h", "md4c-html.h")),
     "raftcore/logs/": (("raftcore/",), JSON),
     "raftcore/logs/pcre2/": (("raftcore/",), ("pcre2.h",)),
     "raftcore/live/wire/": (("raftcore/",), JSON),
@@ -204,6 +205,16 @@ def folders(root: pathlib.Path, included: dict[str, list[str]]) -> collections.a
             yield folder, 1, f"this folder and {', '.join(circle)} include each other"
 
 
+def modules(root: pathlib.Path) -> collections.abc.Iterator[tuple[str, int, str]]:
+    """In a circle of imports, what a module finds at its start depends on which one was loaded first."""
+    folder = "widgets/page/js"
+    imports = {path.name: set(re.findall(r'from "\./([\w-]+\.js)"', path.read_text(encoding="utf-8")))
+               for path in sorted((root / folder).glob("*.js"))}
+    for name in imports:
+        if name in reachable(name, imports):
+            yield f"{folder}/{name}", 1, "this module imports one that imports it in turn"
+
+
 def breaches(root: pathlib.Path) -> collections.abc.Iterator[tuple[str, int, str]]:
     """Every breach as (file, line, what)."""
     included = {}
@@ -228,6 +239,7 @@ def breaches(root: pathlib.Path) -> collections.abc.Iterator[tuple[str, int, str
         for number, what in found:
             yield name, number, what
     yield from folders(root, included)
+    yield from modules(root)
 
 
 def report(find: collections.abc.Callable[[pathlib.Path], collections.abc.Iterator[tuple[str, int, str]]]) -> int:

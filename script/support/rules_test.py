@@ -24,6 +24,13 @@ class RulesTest(unittest.TestCase):
                 path.write_text(text)
             return [what for _, _, what in rules.breaches(root)]
 
+    def test_modules_must_not_import_each_other_in_a_circle(self):
+        def chain(last):
+            return self.breaches(**{f"widgets__page__js__{name}_DOT_js": SPDX + f'import * as next from "./{other}.js";\n'
+                                    for name, other in (("a", "b"), ("b", "c"), ("c", last))})
+        self.assertEqual(len(chain("a")), 3)
+        self.assertEqual(chain("d"), [])
+
     def assert_caught(self, path, text, word):
         found = self.breaches(**{path: text})
         self.assertEqual(len(found), 1, f"{text!r}: {found}")

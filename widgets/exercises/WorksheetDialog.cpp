@@ -2,6 +2,7 @@
 #include "widgets/exercises/WorksheetDialog.h"
 
 #include "widgets/controls/AnswerButtons.h"
+#include "widgets/controls/MessageBox.h"
 #include "widgets/controls/SaveDialog.h"
 #include "widgets/controls/Setup.h"
 #include "widgets/exercises/WorksheetFiles.h"
@@ -48,19 +49,28 @@ void WorksheetDialog::accept() {
     const QString ending = format_->currentData().toString();
     auto* dialog = makeSaveDialog(this, windowTitle(), QStringLiteral("raft-%1.%2").arg(seed_->value()).arg(ending),
                                   QStringLiteral("%1 (*.%2)").arg(format_->currentText(), ending), ending);
-    connect(dialog, &QFileDialog::fileSelected, this, &WorksheetDialog::write);
+    connect(dialog, &QFileDialog::fileSelected, this, &WorksheetDialog::confirmKey);
     dialog->open();
 }
 
-/// The user has agreed to replace the sheet at most, so the key replaces no file but the key of that sheet.
+/// Empty for a format that has the answers in it.
 static QString keyPathBeside(const QFileInfo& sheet) {
     if (sheet.suffix().toLower() != u"pdf" && sheet.suffix().toLower() != u"md")
         return {};
-    const QString stem = sheet.dir().filePath(sheet.completeBaseName()) + QStringLiteral("-key");
-    QString path = stem + u'.' + sheet.suffix();
-    for (int tried = 2; !sheet.exists() && QFileInfo::exists(path); ++tried)
-        path = stem + QString::number(tried) + u'.' + sheet.suffix();
-    return path;
+    return sheet.dir().filePath(sheet.completeBaseName()) + QStringLiteral("-key.") + sheet.suffix();
+}
+
+/// The user has named only the sheet.
+void WorksheetDialog::confirmKey(const QString& path) {
+    const QFileInfo key(keyPathBeside(QFileInfo(path)));
+    if (!key.exists())
+        return write(path);
+    auto* question = makeMessageBox(
+        "replaceKeyQuestion", QMessageBox::Question, windowTitle(),
+        tr("The answer key is saved as %1, and that file exists. Replace it?").arg(key.fileName()), this);
+    addAnswer(*question, tr("Replace"), QMessageBox::DestructiveRole, [this, path] { write(path); });
+    question->setDefaultButton(question->addButton(QMessageBox::Cancel));
+    question->open();
 }
 
 void WorksheetDialog::write(const QString& path) {
@@ -72,7 +82,7 @@ void WorksheetDialog::write(const QString& path) {
     (new BackgroundJob(this))->start([this, order, path](const BackgroundJob::Control& control) {
         const raft::exercises::Worksheet sheet = worksheetOf(order);
         const auto written =
-            control.keepRunning() ? writeWorksheet(sheet, path, keyPathBeside(QFileInfo(path))) : QStringList();
+            writeWorksheet(sheet, path, keyPathBeside(QFileInfo(path)), [&control] { return control.keepRunning(); });
         return [this, written] {
             buttons_->yes().setEnabled(true);
             buttons_->button(QDialogButtonBox::Cancel)->setText(tr("Close"));

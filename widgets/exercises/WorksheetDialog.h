@@ -22,6 +22,7 @@ public:
     void accept() override;
 
 private:
+    void confirmKey(const QString& path);
     void write(const QString& path);
 
     KindList* kind_ = new KindList;

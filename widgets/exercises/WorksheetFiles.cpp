@@ -5,6 +5,7 @@
 #include "widgets/text/Catalogue.h"
 #include "widgets/text/Languages.h"
 
+#include "widgets/export/ExportSource.h"
 #include "widgets/text/JoinedText.h"
 
 #include <QFileInfo>
@@ -111,7 +112,7 @@ static raft::Expected<QByteArray> worksheetContent(const exercises::Worksheet& s
 }
 
 raft::Expected<QStringList> writeWorksheet(const exercises::Worksheet& sheet, const QString& path,
-                                           const QString& keyPath) {
+                                           const QString& keyPath, const std::function<bool()>& keepRunning) {
     std::error_code ignored;
     const auto realPathOf = [&ignored](const QString& file) {
         return std::filesystem::weakly_canonical(QFileInfo(file).filesystemAbsoluteFilePath(), ignored);
@@ -129,6 +130,8 @@ raft::Expected<QStringList> writeWorksheet(const exercises::Worksheet& sheet, co
                                  .and_then([&](const QByteArray& content) { return staged.write(file, content); });
         if (!written)
             return tl::unexpected(written.error());
+        if (keepRunning && !keepRunning())
+            return cancelled();
     }
     return staged.deliver();
 }

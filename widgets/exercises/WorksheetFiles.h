@@ -13,7 +13,7 @@ enum class SheetSide : std::uint8_t { questions, key };
 
 /// Writes both files or neither; their endings choose the formats. An empty path is left out.
 raft::Expected<QStringList> writeWorksheet(const raft::exercises::Worksheet& sheet, const QString& path,
-                                           const QString& keyPath);
+                                           const QString& keyPath, const std::function<bool()>& keepRunning = {});
 
 QByteArray worksheetMarkdown(const raft::exercises::Worksheet& sheet, SheetSide side);
 QByteArray worksheetPdf(const raft::exercises::Worksheet& sheet, SheetSide side);

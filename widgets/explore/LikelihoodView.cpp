@@ -169,6 +169,25 @@ void LikelihoodView::ask(raft::ServerId server, raft::Index index) {
             tr("%1 of “%2”").arg(momentWords_, branchWords(session_.timeline(), session_.timeline().branch()));
     isEntryChosen_ = index != 0;
     entry_ = isEntryChosen_ ? raft::explore::HeldEntry{server, index} : raft::explore::latestUncommitted(cluster);
+    runFutures();
+}
+
+void LikelihoodView::takeFrom(const LikelihoodView& other) {
+    clear();
+    for (const auto list : {&LikelihoodView::incident_, &LikelihoodView::faults_, &LikelihoodView::length_})
+        (this->*list)->setCurrentIndex((other.*list)->currentIndex());
+    timers_->setChecked(other.timers_->isChecked());
+    command_->setChecked(other.command_->isChecked());
+    std::tie(moment_, momentWords_, entry_, isEntryChosen_) =
+        std::tie(other.moment_, other.momentWords_, other.entry_, other.isEntryChosen_);
+    // The futures have fixed seeds, so counting them again ends in the same answer.
+    if (other.isRunning() || !other.refusal_.isEmpty())
+        return runFutures();
+    take(other.odds_);
+}
+
+void LikelihoodView::runFutures() {
+    const raft::Cluster& cluster = *moment_;
     auto futures = raft::explore::Futures::begin(cluster, assumptions(), entry_);
     refusal_ = futures ? QString() : withFullStop(errorText(futures.error(), cluster));
     if (!futures)

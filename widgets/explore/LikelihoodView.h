@@ -36,6 +36,8 @@ public:
     /// What the charts show.
     [[nodiscard]] const raft::explore::Odds& odds() const { return odds_; }
     [[nodiscard]] QSize sizeHint() const override { return {800, 350}; }
+    /// Takes over the question and the answer of a view that is about to go.
+    void takeFrom(const LikelihoodView& other);
 
 public slots:
     /// Runs the futures of the present moment, and follows this server's entry. With 0 and 0, it follows the latest
@@ -64,6 +66,7 @@ private:
 
     [[nodiscard]] raft::explore::Assumptions assumptions() const;
     void askAgain();
+    void runFutures();
     void clear();
     void take(const raft::explore::Odds& odds);
     void showState();

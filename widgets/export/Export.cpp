@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/export/Export.h"
 
-#include "raftcore/files/LectureFile.h"
+#include "raftcore/files/lessons/LectureFile.h"
+#include "raftcore/lesson/PrivateNotes.h"
 #include "widgets/export/DataFile.h"
 #include "widgets/export/LectureVideo.h"
 #include "widgets/export/PageFile.h"
@@ -212,9 +213,10 @@ raft::Expected<QStringList> exportRun(const raft::Scenario& scenario, const Expo
     if (settings.showsCharts && format->kind != ExportKind::picture && format->kind != ExportKind::storyboard)
         return raft::failure("--panels", QT_TRANSLATE_NOOP("text", "charts are exported on their own"),
                              QT_TRANSLATE_NOOP("text", "allowed endings: .png, .svg, .pdf"));
+    const raft::Scenario run = raft::withoutNotes(scenario);
     StagedFiles staged(path, settings.source);
     return staged.check()
-        .and_then([&] { return ExportSource::make(scenario, settings, progress); })
+        .and_then([&] { return ExportSource::make(run, settings, progress); })
         .and_then([&](const auto& source) { return writeAll(*source, settings, *format, path, staged, progress); })
         .and_then([&] { return staged.deliver(); });
 }
@@ -232,7 +234,7 @@ raft::Expected<QStringList> exportLesson(const raft::PlayedLesson& lesson, const
     if (auto checked = checkTheme(settings, *format).and_then([&] { return checkHandout(settings, *format); });
         !checked)
         return tl::unexpected(checked.error());
-    raft::PlayedLesson titled = lesson;
+    raft::PlayedLesson titled = raft::withoutNotes(lesson);
     if (!settings.ownTitle.empty())
         titled.lesson.title = QString::fromStdString(settings.ownTitle).simplified().toStdString();
     StagedFiles staged(path, settings.source);
@@ -259,6 +261,7 @@ static raft::Expected<void> checkWholeLecture(const ExportSettings& settings, co
 
 raft::Expected<QStringList> exportLecture(raft::Lecture lecture, const ExportSettings& settings, const QString& path,
                                           const ExportProgress& progress) {
+    lecture = raft::withoutNotes(std::move(lecture));
     if (lecture.examples.empty())
         return raft::failure({}, QT_TRANSLATE_NOOP("text", "no lesson found"));
     const ExportFormat* format = formatOf(path);

@@ -7,7 +7,7 @@
 
 #include <QStringList>
 
-/// Exports a run as any kind of file.
+/// Exports a run as any kind of file. No export has the presenter's notes.
 namespace raftarium {
 
 /// Writes the run to `path`, whose extension decides the format; "%d" in the name of a picture stands for its number in
@@ -20,7 +20,7 @@ raft::Expected<QStringList> exportRun(const raft::Scenario& scenario, const Expo
 raft::Expected<QStringList> exportLesson(const raft::PlayedLesson& lesson, const ExportSettings& settings,
                                          const QString& path, const ExportProgress& progress);
 
-/// The same for a lecture, without its notes and what-ifs.
+/// The same for a lecture, without its what-ifs.
 raft::Expected<QStringList> exportLecture(raft::Lecture lecture, const ExportSettings& settings, const QString& path,
                                           const ExportProgress& progress);
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/export/LectureVideo.h"
 
-#include "widgets/export/PageFile.h"
 #include "widgets/page/RunView.h"
 
 #include <QTextBoundaryFinder>
@@ -37,7 +36,7 @@ public:
             for (const raft::Choice& choice : step.questions[i].choices)
                 labels.push_back(choice.label);
             std::erase(labels, "");
-            show({withoutMarkup(step.questions[i].text), raft::listOf(labels, " · ")}, kTimeToThink);
+            show({raft::withoutMarkup(step.questions[i].text), raft::listOf(labels, " · ")}, kTimeToThink);
             answers.emplace(played.questions[i].shown, i);
         }
         for (const auto& [shown, i] : answers) {
@@ -46,7 +45,7 @@ public:
                 question.choices.empty() ? raft::Choice() : question.choices[played.questions[i].right];
             playTo(shown);
             show({"✓ " + (right.label.empty() ? raft::answerText(question, played.questions[i]) : right.label),
-                  withoutMarkup(question.text)});
+                  raft::withoutMarkup(question.text)});
             tell(right.text);
         }
     }
@@ -61,7 +60,7 @@ private:
 
     /// Sentence by sentence: a frame has no room for a paragraph.
     void tell(const std::string& paragraph) {
-        const QString text = QString::fromStdString(withoutMarkup(paragraph));
+        const QString text = QString::fromStdString(raft::withoutMarkup(paragraph));
         QTextBoundaryFinder sentences(QTextBoundaryFinder::Sentence, text);
         for (qsizetype begin = 0; sentences.toNextBoundary() > begin; begin = sentences.position())
             show({text.mid(begin, sentences.position() - begin).trimmed().toStdString()});

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/export/PageFile.h"
 
-#include "raftcore/files/LessonFile.h"
 #include "raftcore/files/ScenarioFile.h"
+#include "raftcore/files/lessons/LessonFile.h"
 #include "raftcore/history/scenario/Recording.h"
 #include "raftcore/loading/Unpacking.h"
 #include "raftcore/values/Letters.h"
@@ -127,13 +127,6 @@ QByteArray pageResource(const char* name) {
     return file.readAll();
 }
 
-std::string withoutMarkup(const std::string& text) {
-    std::string words;
-    for (const raft::TextRun& run : raft::runsOf(text))
-        words += run.text;
-    return words;
-}
-
 QByteArray htmlText(const std::string& text) { return QByteArray::fromStdString(scene::escaped(text)); }
 
 scene::PageSettings pageSettings(const ExportSource& source, const ExportSettings& settings) {
@@ -161,8 +154,6 @@ raft::Expected<std::string> runText(ExportSource& source, bool whole) {
     run.author = original.author;
     run.license = original.license;
     run.view = original.view;
-    for (raft::ScenarioBookmark& bookmark : run.bookmarks)
-        bookmark.notes.clear();
     if (whole)
         return raft::writeRecording(run);
     // Leave out what comes after the end.
@@ -332,11 +323,12 @@ static raft::Expected<QByteArray> lessonBoard(const raft::PlayedLesson& played, 
             const std::string picture = scene::svg((*source)->sheet(played.parts[part].steps[i].at, look), {});
             const raft::StepText text = raft::partsOf(steps[i]);
             // The text after a goal is only for learners who have reached the goal.
-            const std::string after = steps[i].goal ? std::string() : withoutMarkup(text.after);
-            const std::string before = raft::sideBySide(withoutMarkup(text.before), withoutMarkup(text.request));
+            const std::string after = steps[i].goal ? std::string() : raft::withoutMarkup(text.after);
+            const std::string before =
+                raft::sideBySide(raft::withoutMarkup(text.before), raft::withoutMarkup(text.request));
             QByteArray words = paragraph(raft::sideBySide(before, after));
             for (const raft::Question& question : steps[i].questions) {
-                words += paragraph(withoutMarkup(question.text));
+                words += paragraph(raft::withoutMarkup(question.text));
                 for (const raft::Choice& choice : question.choices)
                     words += choice.label.empty() ? QByteArray() : paragraph("– " + choice.label);
             }

@@ -37,7 +37,6 @@ QByteArray pageResource(const char* name);
 
 /// Escapes text for HTML.
 QByteArray htmlText(const std::string& text);
-std::string withoutMarkup(const std::string& text);
 
 /// The run for a file that others can open: all of it, or only the part that leads to the end of the exported span.
 raft::Expected<std::string> runText(ExportSource& source, bool whole);

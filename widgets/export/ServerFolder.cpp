@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/export/ServerFolder.h"
 
-#include "raftcore/files/LessonFile.h"
+#include "raftcore/files/lessons/LessonFile.h"
 #include "widgets/export/PageFile.h"
 #include "widgets/scene/panels/LessonCard.h"
 
@@ -23,7 +23,7 @@ QByteArray openingOf(const QString& markdown) {
     QByteArray html;
     const auto add = [&html](const std::string& text) {
         if (!text.empty())
-            html += "<p>" + htmlText(withoutMarkup(text)) + "</p>\n";
+            html += "<p>" + htmlText(raft::withoutMarkup(text)) + "</p>\n";
     };
     for (const std::string& note : lessons->front().notes)
         add(note);

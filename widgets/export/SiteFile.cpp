@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/export/SiteFile.h"
 
-#include "raftcore/files/LessonFile.h"
 #include "raftcore/files/PlainText.h"
+#include "raftcore/files/lessons/LessonFile.h"
 #include "raftcore/protocol/Options.h"
 #include "raftcore/simulation/environment/Weather.h"
 #include "raftcore/system/Files.h"
@@ -285,6 +285,8 @@ raft::Expected<QStringList> writeSite(const QString& folder, const ExportProgres
                       sitePage(*program, QJsonDocument(library).toJson(QJsonDocument::Compact), SiteHome::anywhere)}};
     for (const auto& [name, content] : serverFolder(*program, library))
         files.emplace_back(QStringLiteral("raftarium-site/") + name, content);
+    if (!progress(1))
+        return cancelled();
     QStringList written;
     for (const auto& [name, content] : files) {
         const QString path = QDir(folder).filePath(name);

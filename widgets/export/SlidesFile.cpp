@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/export/SlidesFile.h"
 
-#include "widgets/export/PageFile.h"
 #include "widgets/export/PdfOutline.h"
 #include "widgets/export/SearchablePdf.h"
 #include "widgets/export/VideoPlanning.h"
@@ -61,13 +60,17 @@ scene::PlacedPicture slideTexts(const std::vector<SlideText>& texts, const scene
     }
 }
 
+/// `paragraphs` are texts of a lesson; the other texts are plain.
 Slide titleSlide(const std::string& title, const std::string& about, const std::string& author,
-                 const ExportSettings& settings) {
+                 const ExportSettings& settings, const std::vector<std::string>& paragraphs = {}) {
     const scene::Theme theme = lookOf(settings, kSlide, {}).theme;
+    std::vector<SlideText> texts{{title, {40, scene::Weight::bold}}, {about}};
+    for (const std::string& paragraph : paragraphs)
+        texts.push_back({raft::withoutMarkup(paragraph)});
+    texts.push_back({author, {19, scene::Weight::semiBold}});
     return {{kSlidePage,
              theme.stage,
-             {slideTexts({{title, {40, scene::Weight::bold}}, {about}, {author, {19, scene::Weight::semiBold}}},
-                         {60, 120, kSlidePage.width - 120, kSlidePage.height - 140}, theme)}},
+             {slideTexts(texts, {60, 120, kSlidePage.width - 120, kSlidePage.height - 140}, theme)}},
             title};
 }
 
@@ -104,15 +107,15 @@ void addStepSlides(ExportSource& source, const scene::SheetLook& look, const raf
     };
     const raft::StepText text = raft::partsOf(step);
     // What follows a goal gives it away.
-    const std::vector<SlideText> story{{withoutMarkup(text.before)},
-                                       {withoutMarkup(text.request)},
-                                       {step.goal ? std::string() : withoutMarkup(text.after)}};
+    const std::vector<SlideText> story{{raft::withoutMarkup(text.before)},
+                                       {raft::withoutMarkup(text.request)},
+                                       {step.goal ? std::string() : raft::withoutMarkup(text.after)}};
     if (step.questions.empty())
         add(played.at, story[0].text.substr(0, story[0].text.find(". ")), story);
     for (std::size_t i = 0; i < step.questions.size(); ++i) {
         const raft::Question& question = step.questions[i];
         const raft::PlayedQuestion& answer = played.questions[i];
-        const std::string asked = withoutMarkup(question.text);
+        const std::string asked = raft::withoutMarkup(question.text);
         const bool hasChoices = question.kind == raft::QuestionKind::answers;
         std::vector<SlideText> texts = story;
         texts.push_back({asked, bold});
@@ -123,7 +126,7 @@ void addStepSlides(ExportSource& source, const scene::SheetLook& look, const raf
         add(answer.shown, {},
             {{asked},
              {hasChoices ? right.label : raft::answerText(question, answer), bold},
-             {withoutMarkup(right.text)}});
+             {raft::withoutMarkup(right.text)}});
     }
 }
 
@@ -179,7 +182,8 @@ static raft::Expected<void> addLessonSlides(const raft::PlayedLesson& played, co
 
 raft::Expected<QByteArray> slidesFile(const raft::PlayedLesson& played, const ExportSettings& settings,
                                       const ExportProgress& progress) {
-    std::vector<Slide> slides{titleSlide(played.lesson.title, played.lesson.aim, played.lesson.section, settings)};
+    std::vector<Slide> slides{
+        titleSlide(played.lesson.title, played.lesson.aim, played.lesson.section, settings, played.lesson.notes)};
     return addLessonSlides(played, settings, progress, slides).and_then([&] {
         return deckOf(slides, settings, progress);
     });
@@ -197,11 +201,13 @@ static raft::Expected<void> addRunSlides(const raft::Scenario& run, const Export
 
 raft::Expected<QByteArray> slidesFile(const raft::Lecture& lecture, const ExportSettings& settings,
                                       const ExportProgress& progress) {
-    std::vector<Slide> slides{titleSlide(lecture.title, withoutMarkup(raft::listOf(lecture.about, " ")), {}, settings)};
+    std::vector<Slide> slides{titleSlide(lecture.title, {}, {}, settings, lecture.about)};
     std::string title = lecture.title;
     for (const raft::Example& example : lecture.examples) {
-        if (std::exchange(title, example.title) != example.title && example.hasSteps())
-            slides.push_back(titleSlide(title, example.lesson.aim, example.lesson.section, settings));
+        const bool isNewSubject = std::exchange(title, example.title) != example.title;
+        if (!example.lesson.notes.empty() || (isNewSubject && (example.hasSteps() || !example.lesson.aim.empty())))
+            slides.push_back(
+                titleSlide(title, example.lesson.aim, example.lesson.section, settings, example.lesson.notes));
         const auto added = example.hasSteps() ? addLessonSlides(*raft::playedOf(example), settings, progress, slides)
                                               : addRunSlides(raft::handoutOf(example), settings, progress, slides);
         if (!added)

@@ -92,16 +92,20 @@ public:
             if (!goesOn())
                 return false;
         }
-        return process_.exitStatus() == QProcess::NormalExit && process_.exitCode() == 0;
+        // If the disk fills up while ffmpeg 5 writes the end of the file, it says so, but its status is 0.
+        return process_.exitStatus() == QProcess::NormalExit && process_.exitCode() == 0 &&
+               !complaints().contains(QLatin1String("Error "));
     }
     /// ffmpeg's error output.
     QString complaints() {
         process_.waitForFinished(kPatience);
-        return QString::fromLocal8Bit(process_.readAllStandardError()).trimmed();
+        errors_ += process_.readAllStandardError();
+        return QString::fromLocal8Bit(errors_).trimmed();
     }
 
 private:
     QProcess process_;
+    QByteArray errors_;
 };
 
 /// Paints and encodes one video.

@@ -1,2 +1,2 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-raftarium_library(widgets_lessons MOC PRECOMPILED widget_headers LINKS widgets_page widgets_views)
+raftarium_library(widgets_lessons MOC PRECOMPILED widget_headers LINKS widgets_documents widgets_page widgets_views)

@@ -1,20 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/lessons/LessonEditor.h"
 
-#include "raftcore/files/LessonFile.h"
 #include "raftcore/files/ScenarioFile.h"
+#include "raftcore/files/lessons/LessonFile.h"
 #include "raftcore/history/scenario/Recording.h"
 #include "raftcore/history/scenario/ScenarioRun.h"
-#include "widgets/controls/ChangedFileQuestion.h"
-#include "widgets/controls/SaveDialog.h"
 #include "widgets/controls/Setup.h"
-#include "widgets/controls/UnsavedQuestion.h"
-#include "widgets/shipped/Shipped.h"
+#include "widgets/documents/DocumentDialogs.h"
 #include "widgets/text/Catalogue.h"
-#include "widgets/text/FileNames.h"
 
 #include <QComboBox>
 #include <QCoreApplication>
+#include <QFileInfo>
 #include <QFormLayout>
 #include <QHBoxLayout>
 #include <QLabel>
@@ -27,7 +24,7 @@
 
 #include <algorithm>
 
-// The text is the lesson; the form only writes into it. The runs are not in the visible text; text() adds them.
+// The text is the lesson; the form only writes into it.
 
 namespace raftarium {
 
@@ -59,9 +56,10 @@ static constexpr std::array kMoments{
 
 static QString say(const char* text) { return QCoreApplication::translate("LessonEditor", text); }
 
-LessonEditor::LessonEditor(Session& session, QWidget* window)
+LessonEditor::LessonEditor(Session& session, LessonDraft& draft, QWidget* window)
     : QDialog(window)
     , session_(session)
+    , draft_(draft)
     , lesson_(named("lessonSource", new QPlainTextEdit))
     , findings_(makeParagraph("lessonFindings"))
     , news_(styled("quiet", named("lessonNews", new QLabel))) {
@@ -83,9 +81,9 @@ LessonEditor::LessonEditor(Session& session, QWidget* window)
     });
     auto* keep = named("saveLesson", new QPushButton(tr("Save")));
     keep->setShortcut(QKeySequence::Save);
-    connect(keep, &QPushButton::clicked, this, [this] { save(); });
+    connect(keep, &QPushButton::clicked, this, [this] { DocumentDialogs(draft_, this).save(); });
     auto* keepAs = new QPushButton(tr("Save as…"));
-    connect(keepAs, &QPushButton::clicked, this, [this] { saveAs(); });
+    connect(keepAs, &QPushButton::clicked, this, [this] { DocumentDialogs(draft_, this).saveAs(); });
     auto* row = new QHBoxLayout;
     for (QPushButton* button : {tryIt, keep, keepAs}) {
         button->setAutoDefault(false);
@@ -102,7 +100,14 @@ LessonEditor::LessonEditor(Session& session, QWidget* window)
     checkTimer_.setSingleShot(true);
     checkTimer_.setInterval(kRest);
     connect(&checkTimer_, &QTimer::timeout, this, &LessonEditor::check);
-    connect(lesson_, &QPlainTextEdit::textChanged, &checkTimer_, qOverload<>(&QTimer::start));
+    connect(lesson_, &QPlainTextEdit::textChanged, this, [this] {
+        // toPlainText would replace no-break spaces.
+        draft_.setText(lesson_->document()->toRawText().replace(QChar::ParagraphSeparator, u'\n'));
+        checkTimer_.start();
+    });
+    connect(&draft, &LessonDraft::saved, this, [this](const QString& path) {
+        news_->setText(check() ? tr("Saved: %1").arg(path) : tr("Saved with errors: %1").arg(path));
+    });
     movingTimer_.setSingleShot(true);
     movingTimer_.setInterval(kRest);
     connect(&movingTimer_, &QTimer::timeout, this, [this] {
@@ -162,6 +167,7 @@ void LessonEditor::refreshForm() {
 }
 
 void LessonEditor::begin(const QString& title) {
+    draft_.begin();
     runName_ = "run";
     isFollowed_ = true;
     followRun();
@@ -172,14 +178,12 @@ void LessonEditor::begin(const QString& title) {
     for (const raft::Bookmark* bookmark : session_.timeline().tree().captions()) {
         raft::LessonStep step;
         step.moment = raft::placement::AtEvent{bookmark->events, {}};
-        step.text = bookmark->caption;
+        step.text = raft::literalLine(bookmark->caption);
         lesson.parts.front().steps.push_back(std::move(step));
     }
     if (lesson.parts.front().steps.empty())
         lesson.parts.front().steps.push_back(stepHere());
     lesson_->setPlainText(QString::fromStdString(raft::writeLesson(lesson)));
-    // The new lesson is not saved anywhere yet.
-    lesson_->document()->setModified(true);
     refreshForm();
     refreshAnswer();
     check();
@@ -187,11 +191,19 @@ void LessonEditor::begin(const QString& title) {
 
 void LessonEditor::edit(const raft::PlayedLesson& played) {
     raft::Lesson lesson = played.lesson;
+    LessonDraft::Runs runs;
     for (std::size_t i = 0; i < lesson.parts.size(); ++i) {
-        runs_[lesson.parts[i].scenario] = raft::writeScenario(*played.parts[i].scenario);
+        runs[lesson.parts[i].scenario] = raft::writeScenario(*played.parts[i].scenario);
         lesson.parts[i].run.clear();
     }
-    lesson_->setPlainText(QString::fromStdString(raft::writeLesson(lesson)));
+    draft_.begin(QString::fromStdString(raft::writeLesson(lesson)), std::move(runs));
+    showDraft();
+}
+
+void LessonEditor::showDraft() {
+    const QSignalBlocker quiet(lesson_);
+    lesson_->setPlainText(draft_.text());
+    news_->setText(QFileInfo(draft_.path()).fileName());
     refreshForm();
     adoptRun();
     check();
@@ -201,7 +213,7 @@ void LessonEditor::edit(const raft::PlayedLesson& played) {
 /// questions about its moments.
 std::string LessonEditor::nameOfRun() const {
     const auto& actions = session_.timeline().history().actions();
-    for (const auto& [name, text] : runs_) {
+    for (const auto& [name, text] : draft_.runs()) {
         const auto run = raft::readScenario(text);
         if (!run || run->cluster != session_.timeline().configuration())
             continue;
@@ -228,7 +240,7 @@ void LessonEditor::followRun() {
     }
     const raft::Scenario run = raft::presentBranchOf(session_.timeline());
     playRun(run);
-    runs_[runName_] = raft::writeScenario(run);
+    draft_.setRun(runName_, raft::writeScenario(run));
     refreshAnswer();
     checkTimer_.start();
 }
@@ -239,7 +251,7 @@ void LessonEditor::adoptRun() {
     run_.reset();
     runName_ = nameOfRun();
     if (!runName_.empty())
-        playRun(*raft::readScenario(runs_[runName_]));
+        playRun(*raft::readScenario(draft_.runs().at(runName_)));
     refreshAnswer();
 }
 
@@ -347,17 +359,21 @@ void LessonEditor::addQuestion() {
         place = part->steps.insert(place, stepHere());
     place->questions.push_back(asked);
     std::vector<raft::Error> problems;
-    raft::play(lesson, finder(), problems);
+    raft::play(lesson, draft_.finder(), problems);
     // For instance, the answer may come only after the next step.
     if (!problems.empty()) {
         answer_->setText(tr("This question does not work here: %1")
                              .arg(errorText({{}, problems.front().problem, problems.front().allowed})));
         return;
     }
+    raft::EditedLines lines(draft_.text().toStdString());
+    const auto position = static_cast<std::size_t>(part - lesson.parts.begin());
+    raft::editPart(lines, raft::readLessonFile(lines.text())->lines.front().parts[position],
+                   played->lesson.parts[position], *part);
     // Unlike setPlainText, this can be undone.
     QTextCursor cursor(lesson_->document());
     cursor.select(QTextCursor::Document);
-    cursor.insertText(QString::fromStdString(raft::writeLesson(lesson)));
+    cursor.insertText(QString::fromStdString(lines.text()));
     lesson_->moveCursor(QTextCursor::Start);
     lesson_->find(QStringLiteral("**Q%1 ").arg(asked.number));
     why_->clear();
@@ -365,12 +381,17 @@ void LessonEditor::addQuestion() {
     check();
 }
 
-raft::ScenarioFinder LessonEditor::finder() const {
-    return [this](const raft::LessonPart& part) {
-        const auto kept = runs_.find(part.scenario);
-        return kept == runs_.end() ? scenariosFrom(path_.isEmpty() ? QString() : QFileInfo(path_).absolutePath())(part)
-                                   : raft::readScenario(kept->second);
-    };
+/// A run in a file can have hundreds of lines, and the lesson is about the others.
+void LessonEditor::foldRuns(const raft::LessonFile& file) {
+    QTextDocument& text = *lesson_->document();
+    for (QTextBlock block = text.begin(); block.isValid(); block = block.next()) {
+        const auto number = static_cast<std::size_t>(block.blockNumber()) + 1;
+        const auto hides = [number](const raft::PartLines& part) {
+            return number > part.run.first && number < part.run.last;
+        };
+        block.setVisible(file.lines.empty() || std::ranges::none_of(file.lines.front().parts, hides));
+    }
+    text.markContentsDirty(0, text.characterCount());
 }
 
 /// The answers to a lesson's questions: "Q4: 2".
@@ -395,10 +416,13 @@ std::optional<raft::PlayedLesson> LessonEditor::check() {
     checkTimer_.stop();
     std::optional<raft::PlayedLesson> played;
     std::vector<raft::Error> problems;
-    if (const auto lessons = raft::readLessons(lesson_->toPlainText().toStdString()))
-        played = raft::play(lessons->front(), finder(), problems);
-    else
-        problems = lessons.error();
+    if (const auto file = raft::readLessonFile(draft_.text().toStdString())) {
+        played = raft::play(file->lessons.front(), draft_.finder(), problems);
+        const auto isRead = [](const raft::PlayedPart& part) { return part.scenario != nullptr; };
+        foldRuns(std::ranges::all_of(played->parts, isRead) ? *file : raft::LessonFile());
+    } else {
+        problems = file.error();
+    }
     findings_->setProperty("trouble", !problems.empty());
     if (problems.empty()) {
         const QStringList answers = answersTo(*played);
@@ -411,65 +435,14 @@ std::optional<raft::PlayedLesson> LessonEditor::check() {
     return std::nullopt;
 }
 
-std::string LessonEditor::text() const {
-    std::string whole;
-    for (const QString& line : lesson_->toPlainText().split(QLatin1Char('\n'))) {
-        whole += line.toStdString() + "\n";
-        // Do not parse the lesson: even one with mistakes must be saved with its runs.
-        const QString name = line.section(QLatin1Char('`'), 1, 1);
-        const auto run = line.startsWith(QLatin1String("Scenario **`")) ? runs_.find(name.toStdString()) : runs_.end();
-        if (run != runs_.end())
-            whole += "```json\n" + run->second + "```\n";
-    }
-    return whole;
-}
-
-void LessonEditor::save(const std::function<void()>& then) {
-    if (path_.isEmpty())
-        return saveAs(then);
-    if (!known_.isReplacedAt(systemName(path_)))
-        return saveTo(path_, then);
-    askAboutChangedFile(
-        this, path_,
-        {[this, then](const QString& proposal) { saveAs(then, proposal); }, [this, then] { saveTo(path_, then); }});
-}
-
-void LessonEditor::saveAs(const std::function<void()>& then, const QString& proposal) {
-    const QString title = lesson_->document()->firstBlock().text();
-    const QString usual = path_.isEmpty() ? fileNameFor(title) + QStringLiteral(".md") : path_;
-    auto* dialog = makeSaveDialog(this, tr("Save the lesson"), proposal.isEmpty() ? usual : proposal,
-                                  tr("Lessons (*.md)"), QStringLiteral("md"));
-    connect(dialog, &QFileDialog::fileSelected, this, [this, then](const QString& path) { saveTo(path, then); });
-    dialog->open();
-}
-
-void LessonEditor::saveTo(const QString& path, const std::function<void()>& then) {
-    const std::string file = text();
-    const auto saved = raft::saveFile(systemName(path), file);
-    if (!saved) {
-        news_->setText(errorText(saved.error()));
-        return;
-    }
-    path_ = path;
-    known_ = raft::KnownContent(file);
-    lesson_->document()->setModified(false);
-    news_->setText(check() ? tr("Saved: %1").arg(path) : tr("Saved with errors: %1").arg(path));
-    if (then)
-        then();
-}
-
-bool LessonEditor::isUnsaved() const { return lesson_->document()->isModified(); }
-
-void LessonEditor::whenSettled(const std::function<void()>& proceed) {
-    if (!isUnsaved())
-        return proceed();
-    askToSave(
-        this, tr("Unsaved lesson"), tr("This lesson has not been saved. Save it first?"),
-        [this](const std::function<void()>& then) { save(then); }, proceed);
-}
+std::string LessonEditor::text() const { return draft_.contentFor(draft_.path()).value_or(""); }
 
 void LessonEditor::reject() {
-    whenSettled([this] { QDialog::reject(); });
+    DocumentDialogs(draft_, this).confirmUnsaved([this] {
+        draft_.begin();
+        isFollowed_ = false;
+        QDialog::reject();
+    });
 }
 
 } // namespace raftarium

@@ -1,15 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "raftcore/lesson/PlayedLesson.h"
-#include "raftcore/system/Files.h"
+#include "widgets/lessons/LessonDraft.h"
 #include "widgets/playback/Session.h"
 
 #include <QDialog>
 #include <QTimer>
 
-#include <functional>
-#include <map>
 #include <optional>
 #include <string>
 
@@ -18,6 +15,10 @@ class QLabel;
 class QLineEdit;
 class QPlainTextEdit;
 class QPushButton;
+
+namespace raft {
+struct LessonFile;
+}
 
 /// Writing lessons.
 namespace raftarium {
@@ -28,19 +29,17 @@ class LessonEditor : public QDialog {
     Q_OBJECT
 
 public:
-    /// The session must outlive this object.
-    LessonEditor(Session& session, QWidget* window);
+    /// The session and the draft must outlive this object.
+    LessonEditor(Session& session, LessonDraft& draft, QWidget* window);
 
     /// Starts a new lesson from the window's run, with one step for each bookmark, or one for the present moment.
     void begin(const QString& title);
-    /// Opens an existing lesson with its runs.
+    /// Shows what the draft has opened.
+    void showDraft();
+    /// Starts from a lesson that has no file of the user's.
     void edit(const raft::PlayedLesson& played);
     /// The lesson's file, with its runs inside.
     [[nodiscard]] std::string text() const;
-    /// True if closing the editor would lose changes.
-    [[nodiscard]] bool isUnsaved() const;
-    /// Calls `proceed` at once if everything is saved. Otherwise asks the user first, who can save, discard or cancel.
-    void whenSettled(const std::function<void()>& proceed);
 
 public slots:
     /// Closes the editor, unless there are unsaved changes and the user cancels.
@@ -61,25 +60,17 @@ private:
     std::optional<raft::PlayedLesson> check();
     void addQuestion();
     [[nodiscard]] raft::LessonStep stepHere() const;
-    void save(const std::function<void()>& then = {});
-    void saveAs(const std::function<void()>& then = {}, const QString& proposal = {});
-    void saveTo(const QString& path, const std::function<void()>& then);
     [[nodiscard]] std::string nameOfRun() const;
     [[nodiscard]] raft::Question question() const;
-    [[nodiscard]] raft::ScenarioFinder finder() const;
+    void foldRuns(const raft::LessonFile& file);
 
     Session& session_;
-    /// The text of a scenario file for each run, by the name of the run in the lesson.
-    std::map<std::string, std::string> runs_;
+    LessonDraft& draft_;
     /// The name of the window's run in the lesson, and a copy of that run; none if the window shows another run.
     std::string runName_;
     std::optional<raft::Timeline> run_;
     /// True while the lesson copies changes made to the window's run.
     bool isFollowed_ = false;
-    /// Where the lesson was saved last.
-    QString path_;
-    /// The file's content at that time.
-    raft::KnownContent known_;
     QPlainTextEdit* lesson_;
     QLabel* findings_;
     QLabel* news_;

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/lessons/LessonSource.h"
 
-#include "raftcore/files/LessonFile.h"
+#include "raftcore/files/lessons/LessonFile.h"
 #include "raftcore/loading/OpenFile.h"
 #include "widgets/shipped/Shipped.h"
 #include "widgets/text/FileNames.h"

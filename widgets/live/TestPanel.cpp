@@ -33,9 +33,10 @@ public:
 
 } // namespace
 
-TestPanel::TestPanel(const ViewState& view, QWidget* parent)
-    : QWidget(parent)
-    , view_(view)
+TestPanel::TestPanel(TestRun& test, const ViewState& view)
+    : view_(view)
+    , test_(test)
+    , results_(test.results())
     , heading_(styled("heading", makeParagraph("testHeading")))
     , weather_(styled("quiet", makeParagraph("testWeather")))
     , stop_(makeQuietButton("stopTest", tr("Stop")))
@@ -82,11 +83,13 @@ TestPanel::TestPanel(const ViewState& view, QWidget* parent)
     connect(compare_, &QPushButton::clicked, this, [show] { show(true); });
     connect(list_, &QListWidget::itemActivated, this, [show] { show(false); });
     connect(list_, &QListWidget::currentRowChanged, this, &TestPanel::showChosen);
-    connect(stop_, &QToolButton::clicked, this, &TestPanel::stop);
+    connect(stop_, &QToolButton::clicked, &test, &TestRun::stop);
+    connect(&test, &TestRun::changed, this, &TestPanel::showResults);
     connect(&view, &ViewState::themeChanged, this, &TestPanel::fillList);
     connect(&view, &ViewState::themeChanged, this, &TestPanel::showChosen);
     setFocusProxy(list_);
-    clear();
+    showResults(true);
+    showChosen();
 }
 
 QLayout* TestPanel::makeFoot() {
@@ -103,36 +106,13 @@ QLayout* TestPanel::makeFoot() {
     return foot;
 }
 
-void TestPanel::start(std::shared_ptr<const raft::LiveProgram> program, const QString& command) {
-    clear();
-    command_->setText(command);
-    job_.start([this, tested = std::move(program)](const BackgroundJob::Control& control) {
-        constexpr std::chrono::hours kUntilStopped(24 * 365);
-        const auto reportOf = [this](const TestResults& all) { return [this, all] { showResults(all); }; };
-        LiveTest test(
-            tested, [&control] { return control.keepRunning(); },
-            [&](const TestResults& soFar) { control.report(reportOf(soFar)); });
-        return reportOf(test.run(kUntilStopped));
-    });
+void TestPanel::showResults(bool hasOtherTrials) {
+    command_->setText(test_.command());
     showHeading();
-}
-
-void TestPanel::stop() { job_.stop(); }
-
-void TestPanel::clear() {
-    job_.cancel();
-    results_ = {};
-    fillList();
-    showChosen();
-    showHeading();
-}
-
-void TestPanel::showResults(const TestResults& results) {
-    const std::pair before(results_.trials.size(), results_.seconds);
-    results_ = results;
-    showHeading();
-    if (std::pair(results_.trials.size(), results_.seconds) != before)
+    if (hasOtherTrials)
         fillList();
+    if (results_.trials.empty())
+        showChosen();
 }
 
 void TestPanel::showHeading() {
@@ -142,7 +122,7 @@ void TestPanel::showHeading() {
     const int wrong = failed - (hasWeatherFailed ? 1 : 0);
     const auto seeds = static_cast<int>(results_.seeds);
     if (!results_.seconds)
-        heading_->setText(job_.isRunning() ? tr("Testing: %n situations played so far", nullptr, played) : QString());
+        heading_->setText(test_.isRunning() ? tr("Testing: %n situations played so far", nullptr, played) : QString());
     else if (const auto open = static_cast<int>(results_.count(raft::TrialOutcome::gaveUp)); open > 0)
         heading_->setText(tr("%1 of %2 situations went as in Raft; failed: %3, given up: %4")
                               .arg(played - wrong)
@@ -154,11 +134,11 @@ void TestPanel::showHeading() {
     else
         heading_->setText(
             tr("%1 of %2 situations went as in Raft, %3 did not").arg(played - wrong).arg(played).arg(wrong));
-    weather_->setText(!results_.seconds  ? QString()
-                      : hasWeatherFailed ? tr("Random faults have found a failure.")
-                      : job_.isRunning() ? tr("Random faults go on: %n runs so far.", nullptr, seeds)
-                                         : tr("Random faults: %n runs.", nullptr, seeds));
-    stop_->setVisible(job_.isRunning());
+    weather_->setText(!results_.seconds   ? QString()
+                      : hasWeatherFailed  ? tr("Random faults have found a failure.")
+                      : test_.isRunning() ? tr("Random faults go on: %n runs so far.", nullptr, seeds)
+                                          : tr("Random faults: %n runs.", nullptr, seeds));
+    stop_->setVisible(test_.isRunning());
     QStringList reasons;
     for (const auto& [reason, names] : results_.byReason(raft::TrialOutcome::notApplicable))
         reasons.append(QStringLiteral("%1: %2").arg(names.size()).arg(QString::fromStdString(reason)));

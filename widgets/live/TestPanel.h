@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "widgets/jobs/BackgroundJob.h"
 #include "widgets/jobs/LiveTest.h"
+#include "widgets/live/TestRun.h"
 #include "widgets/playback/ViewState.h"
 
 #include <QWidget>
@@ -18,20 +18,14 @@ namespace raftarium {
 
 class ElidedLabel;
 
-/// Runs a test and lists its findings, its parts and its remarks. The selected one is shown beside the list.
+/// Lists a test's findings, its parts and its remarks. The selected one is shown beside the list.
 class TestPanel : public QWidget {
     Q_OBJECT
 
 public:
-    /// The view must outlive this object.
-    explicit TestPanel(const ViewState& view, QWidget* parent = nullptr);
+    /// The arguments must outlive this object.
+    TestPanel(TestRun& test, const ViewState& view);
 
-    /// Starts a test, ending the previous one. `command` is the command line that does the same without a window.
-    void start(std::shared_ptr<const raft::LiveProgram> program, const QString& command);
-    /// Stops the test and keeps its results.
-    void stop();
-    /// Stops the test and discards its results.
-    void clear();
     [[nodiscard]] const TestResults& results() const { return results_; }
 
 signals:
@@ -41,7 +35,7 @@ signals:
 
 private:
     QLayout* makeFoot();
-    void showResults(const TestResults& results);
+    void showResults(bool hasOtherTrials);
     void showHeading();
     void fillList();
     void listParts();
@@ -51,8 +45,8 @@ private:
     [[nodiscard]] Finding chosen() const;
 
     const ViewState& view_;
-    BackgroundJob job_;
-    TestResults results_;
+    const TestRun& test_;
+    const TestResults& results_;
     QLabel* heading_;
     QLabel* weather_;
     QToolButton* stop_;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/page/Requests.h"
 
-#include "raftcore/files/LessonFile.h"
 #include "raftcore/files/ScenarioFile.h"
+#include "raftcore/files/lessons/LessonFile.h"
 #include "raftcore/files/reports/StateJson.h"
 #include "raftcore/history/scenario/Recording.h"
 #include "raftcore/history/scenario/ScenarioRun.h"

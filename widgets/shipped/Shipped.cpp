@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/shipped/Shipped.h"
 
-#include "raftcore/files/LessonFile.h"
 #include "raftcore/files/ScenarioFile.h"
+#include "raftcore/files/lessons/LessonFile.h"
 #include "raftcore/history/scenario/ScenarioRun.h"
 #include "raftcore/history/scenario/ScenarioTexts.h"
 #include "raftcore/loading/DecodedText.h"
@@ -112,8 +112,7 @@ std::vector<raft::Plan> shippedPlans() {
     return plans;
 }
 
-/// Empty if the part's scenario is not in a file of this folder.
-static QString fileOfScenario(const raft::LessonPart& part, const QString& folder) {
+QString fileOfScenario(const raft::LessonPart& part, const QString& folder) {
     for (const char* place : {"%1/%2.raft", "%1/scenarios/%2.raft"}) {
         QString path = QString::fromLatin1(place).arg(folder, QString::fromStdString(part.scenario));
         if (part.run.empty() && !folder.isEmpty() && QFile::exists(path))

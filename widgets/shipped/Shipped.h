@@ -41,6 +41,8 @@ std::vector<std::string> shippedLessonTexts();
 std::vector<raft::Lesson> shippedLessons();
 std::vector<raft::Plan> shippedPlans();
 
+/// Empty if the part's scenario is not in a file of this folder.
+QString fileOfScenario(const raft::LessonPart& part, const QString& folder);
 /// Finds the scenarios of lessons: in the lesson itself, in this folder or its folder `scenarios`, or among the shipped
 /// ones. The folder can be empty.
 raft::ScenarioFinder scenariosFrom(const QString& folder);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/storage/Settings.h"
 #include "app/theme/Translations.h"
-#include "raftcore/files/LessonFile.h"
+#include "raftcore/files/lessons/LessonFile.h"
 #include "raftcore/simulation/actions/NetworkActions.h"
 #include "raftcore/simulation/actions/ServerActions.h"
 #include "raftcore/system/Files.h"

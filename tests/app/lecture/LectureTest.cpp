@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "raftcore/files/LectureFile.h"
+#include "raftcore/files/lessons/LectureFile.h"
 #include "raftcore/simulation/actions/ServerActions.h"
 #include "tests/Needs.h"
 #include "tests/support/window/WindowFixture.h"
@@ -40,8 +40,7 @@ protected:
     }
 
     void saveAndReopen() {
-        talk().keep();
-        ASSERT_TRUE(lecture().save(path));
+        ASSERT_EQ(lecture().save(path), QString());
         lecture().open({});
         window().files().open(path);
     }
@@ -63,7 +62,7 @@ protected:
         session().setBookmark("The start", "xyzzy");
         session().act(raft::action::Stop{3});
         session().setBookmark("xyzzy");
-        talk().keep();
+        talk().storeShownRun();
     }
 
     QTemporaryDir folder;
@@ -179,7 +178,7 @@ TEST_F(Lectures, TitlesNotesAndCaptionsStayText) {
     session().setBookmark(QString::fromStdString(odd + "\n# two"));
     const raft::Example example{odd, window().document().recording(), {}, "# one\n\n```\n**`a`** (seed 1)\n- *two*"};
     window().lecturing().add(example);
-    window().document().giveUp();
+    window().document().markDiscarded();
     saveAndReopen();
 
     ASSERT_EQ(lecture().count(), 1);
@@ -192,7 +191,7 @@ TEST_F(Lectures, TitlesNotesAndCaptionsStayText) {
     EXPECT_EQ(read.notes, example.notes);
     EXPECT_EQ(read.run.bookmarks, example.run.bookmarks);
     EXPECT_FALSE(read.hasSteps());
-    EXPECT_EQ(read, example);
+    EXPECT_EQ(read.run, example.run);
 }
 
 TEST_F(Lectures, EveryPlaylistCanBeSavedWithTheSameAnswers) {
@@ -223,25 +222,78 @@ TEST_F(Lectures, APlaylistGoesOnAfterARestart) {
     window().lessons().leave();
 }
 
-TEST_F(Lectures, AnUnsavedOneSurvivesClosingAndACrash) {
-    addScenario("figure-7");
-    QTest::keyClicks(find<QPlainTextEdit>("exampleNotes"), "Ask about S7");
-    EXPECT_FALSE(window().close());
-    const std::string before = raft::writeLecture(lecture().lecture()).value();
-    const QString copy = window().document().copy() + ".md";
-    ASSERT_TRUE(tests::eventually([&] {
-        QFile file(copy);
-        return file.open(QIODevice::ReadOnly) && file.readAll().contains("Ask about S7");
-    }));
-    // Nobody locks a copy of the copy, as after a crash.
-    ASSERT_TRUE(QFile::copy(copy, copy + ".md"));
-    open(raft::ClusterConfiguration::ofSize(3, 1));
-    ASSERT_EQ(lecture().count(), 0);
-    window().lecturing().recover();
+TEST_F(Lectures, SaveAndSaveAsKeepTheLayoutOfAnExample) {
+    addScenario("split-vote");
+    saveAndReopen();
+    key(Qt::Key_Y);
+    key(Qt::Key_S, Qt::ControlModifier);
+    window().files().open(path);
+    EXPECT_TRUE(window().view().options().hasRows());
 
-    EXPECT_EQ(raft::writeLecture(lecture().lecture()).value(), before);
-    EXPECT_TRUE(lecture().isUnsaved());
-    EXPECT_TRUE(find<QListWidget>("examples")->isVisible());
+    key(Qt::Key_Y);
+    key(Qt::Key_S, Qt::ControlModifier | Qt::ShiftModifier);
+    fillIn(folder.filePath("other"));
+    window().files().open(folder.filePath("other.md"));
+    ASSERT_EQ(lecture().path(), folder.filePath("other.md"));
+    EXPECT_FALSE(window().view().options().hasRows());
+}
+
+TEST_F(Lectures, GoingThroughOneChangesNoByteOfIt) {
+    for (const char* name : {"by-hand.md", "a466eb1.md"}) {
+        const QString original = QString(tests::dataFolder()) + "/lectures/" + name;
+        window().files().open(original);
+        for (int example = 0; example < lecture().count(); ++example) {
+            talk().show(example);
+            key(Qt::Key_PageDown);
+            waitForRefresh();
+        }
+        EXPECT_FALSE(lecture().isChanged());
+        saveAndReopen();
+        EXPECT_EQ(raft::loadFile(path.toStdString()).value(), raft::loadFile(original.toStdString()).value());
+    }
+}
+
+TEST_F(Lectures, OneThatIsSavedElsewhereTakesItsRunsAlong) {
+    const QTemporaryDir first;
+    ASSERT_EQ(window().document().save(first.filePath("mine.raft")), QString());
+    ASSERT_TRUE(raft::saveFile(first.filePath("a.md").toStdString(), "# A\n## B\nScenario **`mine`** (seed 7)\n"));
+    window().files().open(first.filePath("a.md"));
+    saveAndReopen();
+    EXPECT_EQ(lecture().count(), 1);
+}
+
+TEST_F(Lectures, AWhatIfBecomesAnExampleWithItsCaptionsAndNotes) {
+    addScenario("figure-8");
+    talk().show(0);
+    key(Qt::Key_PageDown);
+    session().act(raft::action::Stop{3});
+    session().setBookmark("Mine", "My note");
+    addShown();
+
+    const std::vector<raft::ScenarioBookmark>& bookmarks = lecture().at(1).run.bookmarks;
+    ASSERT_EQ(bookmarks.size(), 2U);
+    EXPECT_TRUE(bookmarks[0].caption.starts_with("(a)"));
+    EXPECT_EQ(bookmarks[1].notes, "My note");
+}
+
+TEST_F(Lectures, NoTabIsClippedInAnyExampleOrLayout) {
+    window().resize(1366, 700);
+    window().files().open(QString(tests::dataFolder()) + "/lectures/by-hand.md");
+    ASSERT_EQ(lecture().count(), 4);
+    for (int turn = 0; turn < 8; ++turn) {
+        if (turn % 2 == 0)
+            talk().show(turn / 2);
+        else
+            key(Qt::Key_Y);
+        waitForRefresh();
+        const auto* tabs = find<QWidget>("lowerCard")->findChild<QWidget*>("cardHead")->findChild<QTabBar*>();
+        for (int tab = 0; tab < tabs->count(); ++tab) {
+            EXPECT_TRUE(tabs->rect().contains(tabs->tabRect(tab))) << turn;
+            const int margins = tabs->property("crowded").toBool() ? 14 : 24;
+            EXPECT_GE(tabs->tabRect(tab).width(), tabs->fontMetrics().horizontalAdvance(tabs->tabText(tab)) + margins)
+                << turn;
+        }
+    }
 }
 
 TEST_F(Lectures, SlidesAndVideoHaveAllEndingsButNoNotesOrWhatIfs) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/window/WindowFixture.h"
 
-#include "app/storage/FileView.h"
+#include "app/panels/FileView.h"
 #include "app/storage/Settings.h"
 #include "widgets/views/logs/LogsView.h"
 

@@ -102,8 +102,8 @@ TEST_F(CrashTest, BeforeTheWindowClosesTheUserIsToldThatTheRunIsKept) {
 
         // Sanitizers turn a signal into a status of their own.
         EXPECT_TRUE(victim.exitStatus() == QProcess::CrashExit || victim.exitCode() != 0);
-        for (const char* words : {"raftarium: a bug has ended the program.\n", "the unsaved run is kept",
-                                  "Raftarium has to quit because of a bug.\n", "Your run was kept as it was at "})
+        for (const char* words : {"raftarium: a bug has ended the program.\n", "the unsaved work is kept",
+                                  "Raftarium has to quit because of a bug.\n", "Your work was kept as it was at "})
             EXPECT_TRUE(said.contains(words)) << end << ": " << said.toStdString();
         ASSERT_EQ(Document::leftBehind().size(), 1);
         EXPECT_EQ(window().document().recover(Document::leftBehind().constFirst()), QStringList());

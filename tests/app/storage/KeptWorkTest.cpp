@@ -3,6 +3,7 @@
 #include "raftcore/simulation/actions/ServerActions.h"
 #include "tests/support/window/LessonFixture.h"
 #include "widgets/explore/BoardView.h"
+#include "widgets/explore/LikelihoodView.h"
 
 #include <QMessageBox>
 #include <QPlainTextEdit>
@@ -50,7 +51,7 @@ TEST_F(KeptWork, ALessonBeingWrittenOutlivesAChangeOfLanguage) {
     const auto* editor = window().findChild<LessonEditor*>();
     ASSERT_TRUE(editor && editor->isVisible());
     EXPECT_NE(editor->text().find("my own words"), std::string::npos);
-    EXPECT_TRUE(window().learning().isUnsaved());
+    EXPECT_TRUE(window().workspace().draft.isWorthSaving());
 }
 
 TEST_F(KeptWork, ATableFromNewClusterOutlivesAChangeOfLanguage) {
@@ -63,6 +64,39 @@ TEST_F(KeptWork, ATableFromNewClusterOutlivesAChangeOfLanguage) {
     switchToGerman();
 
     EXPECT_EQ(find<BoardView>("board")->board().table.logs.front(), (std::vector<raft::Term>{1, 2}));
+}
+
+TEST_F(KeptWork, AnExportOutlivesAChangeOfLanguageAndQuittingAsks) {
+    const auto mayEnd = std::make_shared<QSemaphore>();
+    window().files().startExport("long.mp4", [mayEnd](const auto& progress) {
+        while (progress(0.5) && !mayEnd->tryAcquire(1, 5)) {
+        }
+        return progress(1) ? QStringList("long.mp4") : QStringList();
+    });
+    EXPECT_FALSE(window().close());
+    pressButton(find<QMessageBox>("exportQuestion"), "Keep exporting");
+    switchToGerman();
+    EXPECT_NE(find<QProgressDialog>("exportProgress"), nullptr);
+
+    mayEnd->release();
+
+    EXPECT_TRUE(tests::eventually([this] { return status() == "Gespeichert: long.mp4"; }));
+    EXPECT_TRUE(window().close());
+}
+
+TEST_F(KeptWork, TheProjectorsBoardAndCountsOutliveThePresentation) {
+    key(Qt::Key_F5);
+    const QPointer<PresentationWindow> projector = window().presenting().presentation();
+    ASSERT_TRUE(QTest::qWaitForWindowActive(projector, tests::kPatience));
+    emit projector->menus().likelihoodWanted(0, 0);
+    key(Qt::Key_T, Qt::ControlModifier);
+    QTest::keyClicks(projector->focusWidget(), "1 2");
+    projector->close();
+    ASSERT_TRUE(tests::eventually([&] { return !projector; }));
+    switchToGerman();
+
+    EXPECT_EQ(find<BoardView>("board")->board().table.logs.front(), (std::vector<raft::Term>{1, 2}));
+    EXPECT_TRUE(tests::eventually([this] { return window().part<LikelihoodView>().odds().done == 1000; }));
 }
 
 TEST_F(KeptWork, ATableBecomesAStartOnTheFullStage) {

@@ -328,7 +328,7 @@ TEST_F(AllDialogsTest, HaveTheFocusInTheirFirstFieldConfirmByEnterAndKeepTheirSi
     ASSERT_TRUE(log.open(QIODevice::WriteOnly));
     log.write("{\"server\": 1, \"role\": \"leader\", \"currentTerm\": 2}\n");
     log.close();
-    window().document().giveUp();
+    window().document().markDiscarded();
     window().files().open(log.fileName());
     // Once any test has pointed at a term, an earlier entry of this menu opens its lesson in place of the log.
     chooseEntry(window().menuBar()->actions().constFirst()->menu(), {"Your own Raft", "Log format…"});
@@ -351,7 +351,7 @@ TEST_F(AllDialogsTest, HaveTheFocusInTheirFirstFieldConfirmByEnterAndKeepTheirSi
     window().files().offerRecovery();
     lookAround("the next start");
     QFile::remove(copies.filePath("left.raft"));
-    window().document().giveUp();
+    window().document().markDiscarded();
     window().files().open(QString(tests::sourceFolder()) + "/tests/data/labs/2021");
     lookAround("opening a lab");
 

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/support/window/LessonFixture.h"
 
-#include "app/storage/FileView.h"
+#include "app/panels/FileView.h"
 #include "app/storage/Settings.h"
 #include "app/theme/Translations.h"
 #include "widgets/views/reasons/PageView.h"
 #include "widgets/views/stage/AccessibleItems.h"
+#include "widgets/views/time/TimelineView.h"
 
 #include <QListWidget>
 #include <QScreen>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/files/PlainText.h"
 
-#include "raftcore/files/LessonFile.h"
 #include "raftcore/files/ScenarioFile.h"
+#include "raftcore/files/lessons/LessonFile.h"
 #include "raftcore/loading/DecodedText.h"
 #include "tests/Places.h"
 #include "tests/raftcore/files/ScenarioFiles.h"

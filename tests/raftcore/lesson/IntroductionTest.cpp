@@ -164,7 +164,7 @@ TEST(LessonFiles, AnUnknownRevealIsAnErrorThatNamesTheOthers) {
 }
 
 TEST(LessonFiles, AStepsRevealsAreWritten) {
-    const std::string text = "# A\n\nScenario **`a`** (seed 1)\n1. `{\"quiet\":true}` [S1 +timers +log] Text\n";
+    const std::string text = "# A\n\nScenario **`a`** (seed 1)\n\n1. `{\"quiet\":true}` [S1 +timers +log] Text\n";
     const auto lessons = readLessons(text);
 
     ASSERT_TRUE(lessons);

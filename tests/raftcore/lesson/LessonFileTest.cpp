@@ -14,6 +14,7 @@ static const std::string kLesson = R"(# 3. Two leaders
 Read slowly.
 
 Scenario **`minority-leader`** (seed 7)
+
 1. `{"quiet":true}` [S1 S1.log S1.log[1] S1-S2 S1>S2 C1 Charts] S1 leads. **You:** stop it: `{"do":"stop","server":1}` Then wait.
    - **Q1 number.** Which term? `{"server":2,"role":"candidate"}` → `S2.term`
      - right: One more.
@@ -70,7 +71,7 @@ TEST(LessonFiles, AreReadWhole) {
     EXPECT_TRUE(lesson.parts[0].steps[1].goal);
     EXPECT_EQ(lesson.parts[0].steps[1].hint, "Two terms, two leaders.");
     EXPECT_EQ(lesson.parts[0].steps[1].detours,
-              (std::vector<Detour>{{"load==false", "Not so.", 19}, {"tampered>0", "Nor so.", 20}}));
+              (std::vector<Detour>{{"load==false", "Not so.", 20}, {"tampered>0", "Nor so.", 21}}));
     EXPECT_TRUE(lesson.parts[0].steps[2].goal);
 }
 
@@ -91,9 +92,7 @@ TEST(LessonFiles, MayBreakTheirLines) {
     ASSERT_TRUE(broken) << broken.error().front().message();
     EXPECT_EQ(writeLesson(broken->front()), writeLesson(whole->front()));
     EXPECT_EQ(broken->front().parts[0].steps[1].line, whole->front().parts[0].steps[1].line + 2);
-    EXPECT_EQ(
-        problemsOf(kLesson + "\nA remark.\n"),
-        "line 20: this text does not belong to a step; allowed: text in the line of its step, or right below it\n");
+    EXPECT_EQ(readLessonFile(kLesson + "\nA remark.\n")->unshown, std::vector<std::size_t>{21});
 }
 
 TEST(LessonFiles, MayWriteTheArrowAsTwoCharacters) {
@@ -131,6 +130,7 @@ TEST(LessonFiles, AreTheSameWhateverEditorTheyWereWrittenIn) {
         const auto lessons = readLessons(text);
         ASSERT_TRUE(lessons) << name << ": " << lessons.error().front().message();
         EXPECT_EQ(writeLesson(lessons->front()), kLesson) << name;
+        EXPECT_EQ(readLessonFile(text, plainBlocks).value().lessons, *lessons) << name << ", in the browser";
     }
 }
 
@@ -146,6 +146,7 @@ TEST(LessonFiles, AreWrittenAsTheyWereRead) {
         ASSERT_TRUE(lessons) << file << ": " << lessons.error().front().message();
         const auto again = readLessons(writeLesson(lessons->front()));
         ASSERT_TRUE(again) << file << ": " << again.error().front().message();
+        EXPECT_EQ(readLessonFile(text, plainBlocks).value().lessons, *lessons) << file << ", in the browser";
         // Only the line numbers may differ.
         EXPECT_EQ(writeLesson(again->front()), writeLesson(lessons->front()));
         EXPECT_EQ(again->front().parts.size(), lessons->front().parts.size());
@@ -172,32 +173,32 @@ TEST(LessonFiles, NameEveryMistakeByItsLine) {
     EXPECT_NE(problemsOf(with("{\"quiet\":true}", "{\"quite\":true}")).find("allowed: a condition with one of quiet"),
               std::string::npos)
         << problemsOf(with("{\"quiet\":true}", "{\"quite\":true}"));
-    EXPECT_NE(problemsOf(with("[S1 ", "[S1.logs ")).find("line 7: “S1.logs” points at nothing; allowed: S1, S1.log"),
+    EXPECT_NE(problemsOf(with("[S1 ", "[S1.logs ")).find("line 8: “S1.logs” points at nothing; allowed: S1, S1.log"),
               std::string::npos);
-    EXPECT_NE(problemsOf(with("Q1 number", "Q1 guess")).find("line 8: there is no question of the kind “guess”"),
+    EXPECT_NE(problemsOf(with("Q1 number", "Q1 guess")).find("line 9: there is no question of the kind “guess”"),
               std::string::npos);
-    EXPECT_NE(problemsOf(with(" → `S2.term`", "")).find("line 8: the right answer is missing or misplaced"),
+    EXPECT_NE(problemsOf(with(" → `S2.term`", "")).find("line 9: the right answer is missing or misplaced"),
               std::string::npos);
     EXPECT_NE(
-        problemsOf(with("- right: One", "- 2: One")).find("line 9: the right answer must come first, and only once"),
+        problemsOf(with("- right: One", "- 2: One")).find("line 10: the right answer must come first, and only once"),
         std::string::npos);
-    EXPECT_EQ(problemsOf(with("Q2 answers", "Q1 answers")), "line 11: there is already a Q1\n");
-    EXPECT_NE(problemsOf(with("Nobody `leader==null`", "Nobody")).find("line 12: the answer cannot be read"),
+    EXPECT_EQ(problemsOf(with("Q2 answers", "Q1 answers")), "line 12: there is already a Q1\n");
+    EXPECT_NE(problemsOf(with("Nobody `leader==null`", "Nobody")).find("line 13: the answer cannot be read"),
               std::string::npos);
     EXPECT_NE(
-        problemsOf(with("**Hint.** Two terms, two leaders.", "**Hint.**")).find("line 15: the hint cannot be read"),
+        problemsOf(with("**Hint.** Two terms, two leaders.", "**Hint.**")).find("line 16: the hint cannot be read"),
         std::string::npos);
     EXPECT_NE(problemsOf(with("**Hint.** Two terms, two leaders.", "**In the window.**"))
-                  .find("line 15: the text for the window cannot be read"),
+                  .find("line 16: the text for the window cannot be read"),
               std::string::npos);
     EXPECT_NE(problemsOf(with("**Not if** `tampered>0`: Nor so.", "**Not if** that is so."))
-                  .find("line 17: the exception cannot be read"),
+                  .find("line 18: the exception cannot be read"),
               std::string::npos);
     EXPECT_NE(problemsOf(with("2. `{\"event\":40}` [S2] **Goal:** reach it: `{\"goal\":\"leaders==2\"}`",
                               "2. `{\"event\":40}` [S2] Nothing to do."))
-                  .find("line 15: this line has no action or goal to belong to"),
+                  .find("line 16: this line has no action or goal to belong to"),
               std::string::npos);
-    EXPECT_NE(problemsOf(with("\"server\":1}`", "\"server\":1`")).find("line 7: "), std::string::npos);
+    EXPECT_NE(problemsOf(with("\"server\":1}`", "\"server\":1`")).find("line 8: "), std::string::npos);
 }
 
 TEST(LessonFiles, ReportClaimsThatTheRunDoesNotConfirm) {

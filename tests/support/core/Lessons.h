@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "raftcore/files/LessonFile.h"
 #include "raftcore/files/ScenarioFile.h"
+#include "raftcore/files/lessons/LessonFile.h"
 #include "raftcore/lesson/Guide.h"
 #include "tests/Places.h"
 

@@ -55,6 +55,8 @@ Gesture Choice::start() {
                            "-n 5 --preset paper-complete --clients 3 --reads 30",
                            "-n 5 --weather storm --load 10",
                            "-n 25",
+                           "by-hand.md",
+                           "a466eb1.md",
                            "runs/figure-8-d.raft",
                            "lessons/07-figure-8-both-ways.md"};
     return withText(Kind::start, oneOf(many));
@@ -65,7 +67,7 @@ Gesture Choice::inFront() {
         {30, &Choice::travel},        {20, &Choice::touchCluster}, {12, &Choice::pressShortcut},
         {14, &Choice::chooseFromBar}, {6, &Choice::touchStrip},    {10, &Choice::useWidget},
         {4, &Choice::command},        {8, &Choice::wait},          {3, &Choice::dropFile},
-        {2, &Choice::resize},         {1, &Choice::close}};
+        {2, &Choice::resize},         {1, &Choice::close},         {14, &Choice::teach}};
     static const std::vector<Way> kInDialog{
         {30, &Choice::answer}, {40, &Choice::useWidget}, {8, &Choice::wait}, {2, &Choice::close}};
     if (const auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget()))
@@ -168,6 +170,17 @@ std::optional<Gesture> Choice::travel() {
     return pressed(oneOf(keys));
 }
 
+/// Makes a lecture, changes it in its panel, gives it and saves it.
+std::optional<Gesture> Choice::teach() {
+    if (program_.window().workspace().lecture.count() == 0)
+        return oneIn(2) ? pressed(QStringLiteral("Ctrl+D")) : withText(Kind::drop, QStringLiteral("by-hand.md"));
+    const QList<QWidget*> controls = usableWidgets(*program_.window().panels().panel(QStringLiteral("lecturePanel")));
+    if (controls.isEmpty() || oneIn(2))
+        return pressed(
+            oneOf(QStringList{"PgDown", "PgDown", "PgDown", "PgUp", "Ctrl+D", "Ctrl+S", "F5", "Y", "Alt+Up", "Del"}));
+    return use(oneOf(controls));
+}
+
 /// Any key that does something in the window.
 std::optional<Gesture> Choice::pressShortcut() {
     QStringList keys{"Tab", "Shift+Tab", "Up", "Down", "Return", "Del", "F2", "Backspace", "Menu"};
@@ -229,7 +242,10 @@ std::optional<Gesture> Choice::useWidget() {
     const QList<QWidget*> all = usableWidgets(*window);
     if (all.isEmpty())
         return {};
-    const QWidget* widget = oneOf(all);
+    return use(oneOf(all));
+}
+
+Gesture Choice::use(const QWidget* widget) {
     const bool isField = widget->inherits("QLineEdit") || widget->inherits("QAbstractSpinBox");
     const bool isText = widget->parentWidget() != nullptr && widget->parentWidget()->inherits("QPlainTextEdit");
     if ((isField || isText) && !oneIn(4)) {

@@ -39,6 +39,8 @@ private:
     std::optional<Gesture> touchCluster();
     std::optional<Gesture> touchStrip();
     std::optional<Gesture> useWidget();
+    std::optional<Gesture> teach();
+    Gesture use(const QWidget* widget);
     std::optional<Gesture> command();
     std::optional<Gesture> wait();
     std::optional<Gesture> dropFile();

@@ -3,6 +3,7 @@
 #include "raftcore/history/scenario/Recording.h"
 
 #include "raftcore/files/ScenarioFile.h"
+#include "raftcore/files/lessons/LectureFile.h"
 #include "raftcore/history/scenario/ScenarioRun.h"
 #include "tests/tools/monkey/Clock.h"
 #include "tests/tools/monkey/Shown.h"
@@ -16,6 +17,7 @@
 #include <QStandardPaths>
 
 #include <QFileDialog>
+#include <QTemporaryFile>
 #include <algorithm>
 #include <cstdio>
 #include <cstdlib>
@@ -51,7 +53,7 @@ void Promises::checkLessonWork() {
     const bool isOpen = program_.isOpen();
     if (hadDraft_ && !wasAsked_ && !(isOpen && program_.window().findChild<raftarium::LessonEditor*>()))
         fail(QStringLiteral("a lesson that was being written is gone without a question"));
-    hadDraft_ = isOpen && program_.window().learning().isUnsaved();
+    hadDraft_ = isOpen && program_.window().workspace().draft.isWorthSaving();
     if (isOpen && program_.window().lessons().isSolved()) {
         const raftarium::LessonPlayer& lessons = program_.window().lessons();
         solved_ += raftarium::solutionPath(lessons.source(), lessons.guide()->stop());
@@ -184,8 +186,11 @@ bool Promises::canComeBack(const raft::Bookmark& bookmark) const {
 
 void Promises::checkCopy() {
     const raftarium::Document& document = program_.window().document();
-    if (!document.isChanged())
+    // A lecture has the copy of its examples.
+    if (!document.isWorthSaving()) {
+        changedSince_.reset();
         return;
+    }
     if (!changedSince_)
         changedSince_ = Clock::passed();
     const QString copies =
@@ -195,9 +200,33 @@ void Promises::checkCopy() {
         fail(QStringLiteral("there is no copy of an unsaved run"));
 }
 
+/// Empty if the lecture that would be saved now has the same examples when it is opened.
+static QString whatSavingLoses(const raft::Lecture& lecture) {
+    const auto text = raft::writeLecture(lecture);
+    if (!text)
+        return QString::fromStdString(text.error().message());
+    QTemporaryFile file;
+    if (!file.open() || file.write(QByteArray::fromStdString(*text)) < 0 || !file.flush())
+        return file.errorString();
+    raftarium::LectureDocument again;
+    if (const QStringList problems = again.open({{QStringLiteral("file"), file.fileName()}}); !problems.isEmpty())
+        return problems.constFirst();
+    const auto isSame = [](const raft::Example& one, const raft::Example& other) {
+        return one.notes == other.notes && one.whatIfs == other.whatIfs && one.run.outcome == other.run.outcome &&
+               one.hasSteps() == other.hasSteps();
+    };
+    return std::ranges::equal(lecture.examples, again.lecture().examples, isSame)
+               ? QString()
+               : QStringLiteral("its examples differ");
+}
+
 void Promises::checkSaving() const {
     if (!program_.isOpen())
         return;
+    if (const raftarium::LectureDocument& lecture = program_.window().workspace().lecture; lecture.isWorthSaving()) {
+        if (const QString loss = whatSavingLoses(lecture.lecture()); !loss.isEmpty())
+            fail(QStringLiteral("a saved lecture does not open as it was: ") + loss);
+    }
     const raft::Scenario run = program_.window().document().recording();
     if (raft::eventsOf(run) > kLongRun)
         return;

@@ -82,6 +82,7 @@ Outcome tryOut(const QStringList& arguments) {
     copyFiles(resources + QStringLiteral("/scenarios"), files + QStringLiteral("/runs"), QStringLiteral("*.raft"));
     copyFiles(resources + QStringLiteral("/../docs/logs"), files + QStringLiteral("/logs"), QStringLiteral("*.jsonl"));
     copyFiles(resources + QStringLiteral("/lessons"), files + QStringLiteral("/lessons"), QStringLiteral("[0-9]*.md"));
+    copyFiles(QString::fromUtf8(tests::dataFolder()) + QStringLiteral("/lectures"), files, QStringLiteral("*.md"));
     QProcess process;
     process.setProcessEnvironment(environmentIn(home.path()));
     process.setWorkingDirectory(files);

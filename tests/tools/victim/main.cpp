@@ -36,7 +36,7 @@ int main(int argc, char** argv) {
     raftarium::Workspace workspace(raft::ClusterConfiguration::ofSize(5, 7));
     raftarium::MainWindow window(workspace);
     window.document().setCopyDelay(1);
-    raftarium::installCrashHandler(window.document());
+    raftarium::installCrashHandler(workspace.documents());
     window.show();
     raftarium::Session& session = window.session();
     session.seekTime(1'000'000, 1000);

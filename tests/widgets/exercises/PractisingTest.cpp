@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/window/Searches.h"
+#include "app/window/Pages.h"
 #include "tests/support/window/LessonFixture.h"
 #include "widgets/exercises/PracticePage.h"
 #include "widgets/exercises/WorksheetDialog.h"
@@ -16,7 +16,7 @@ namespace exercises = raft::exercises;
 
 class Practising : public LessonWindow {
 protected:
-    PracticePage& page() { return window().searches().practice(); }
+    PracticePage& page() { return window().pages().practice(); }
     const exercises::Exercise& exercise() { return page().practice().exercise(); }
     QString said(const char* label) { return find<QLabel>(label)->text(); }
     void tap(const std::string& name) { QTest::mouseClick(find<QAbstractButton>(name.c_str()), Qt::LeftButton); }
@@ -101,7 +101,7 @@ TEST_F(Practising, ALectureKeepsExercisesWithTheirQuestions) {
     }
     const QTemporaryDir place;
     LectureDocument& lecture = window().workspace().lecture;
-    ASSERT_TRUE(lecture.save(place.filePath("class.md")));
+    ASSERT_EQ(lecture.save(place.filePath("class.md")), "");
     ASSERT_EQ(lecture.open({{"file", place.filePath("class.md")}}), QStringList());
     ASSERT_EQ(lecture.count(), 5);
     for (int i = 0; i < lecture.count(); ++i) {
@@ -122,6 +122,19 @@ TEST_F(Practising, TheDialogWritesASheetAndItsKey) {
     waitForRefresh();
     const auto* news = find<QLabel>("sheetNews");
     EXPECT_GE(news->height(), news->heightForWidth(news->width()));
+}
+
+TEST_F(Practising, AKeyReplacesAFileOnlyAfterAQuestion) {
+    const QTemporaryDir place;
+    const std::string theirs = place.filePath("exam-key.pdf").toStdString();
+    ASSERT_TRUE(raft::saveFile(theirs, "theirs"));
+    chooseFromBar("File", {"Lesson", "Exercises for a class…"});
+    pressButton(window().findChild<WorksheetDialog*>(), "Save…");
+    fillIn(place.filePath("exam.pdf"));
+    EXPECT_EQ(raft::loadFile(theirs).value(), "theirs");
+    pressButton(find<QMessageBox>("replaceKeyQuestion"), "Replace");
+    EXPECT_TRUE(tests::eventually([this] { return said("sheetNews").startsWith("Saved"); }));
+    EXPECT_EQ(QDir(place.path()).entryList(QDir::Files), (QStringList{"exam-key.pdf", "exam.pdf"}));
 }
 
 } // namespace

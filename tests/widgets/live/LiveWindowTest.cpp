@@ -350,6 +350,18 @@ TEST_F(HangingServers, RunUntilDoesNotTakeALateAnswerForTheEnd) {
     EXPECT_TRUE(tests::eventually([&] { return session().waitFor(waiting, 20) == raft::WaitState::came; }));
 }
 
+TEST_F(HangingServers, ATestOutlivesAChangeOfLanguage) {
+    pressTool("testIt");
+    const QPointer<MainWindow> old = &window();
+    QCoreApplication::postEvent(old, new QEvent(QEvent::LanguageChange));
+    ASSERT_TRUE(tests::eventually([&old] { return !old; }));
+    EXPECT_TRUE(window().panels().isOpen(window().panels().panel("testPanel")));
+
+    release();
+
+    EXPECT_TRUE(tests::eventually([this] { return !window().part<TestPanel>().results().trials.empty(); }));
+}
+
 TEST_F(HangingServers, ANewRunDoesNotWaitForTheTest) {
     pressTool("testIt");
     ASSERT_TRUE(tests::eventually([this] { return QFile::exists(gate_.fileName() + ".seen"); }));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "raftcore/files/LessonFile.h"
+#include "raftcore/files/lessons/LessonFile.h"
 #include "raftcore/system/Files.h"
 #include "tests/Places.h"
 #include "widgets/page/Requests.h"

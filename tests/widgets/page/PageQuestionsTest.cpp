@@ -2,7 +2,7 @@
 #include "widgets/page/questions/PageQuestions.h"
 
 #include "raftcore/explore/likelihood/OddsWords.h"
-#include "raftcore/files/LessonFile.h"
+#include "raftcore/files/lessons/LessonFile.h"
 #include "raftcore/system/Files.h"
 #include "tests/Places.h"
 #include "widgets/page/Requests.h"

@@ -4,8 +4,8 @@
 #include "raftcore/simulation/actions/NetworkActions.h"
 #include "raftcore/simulation/actions/ServerActions.h"
 
-#include "raftcore/files/LessonFile.h"
 #include "raftcore/files/ScenarioFile.h"
+#include "raftcore/files/lessons/LessonFile.h"
 #include "raftcore/files/reports/StateJson.h"
 #include "raftcore/system/Files.h"
 #include "tests/Places.h"

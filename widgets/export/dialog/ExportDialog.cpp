@@ -5,6 +5,7 @@
 #include "widgets/controls/SaveDialog.h"
 #include "widgets/controls/Setup.h"
 #include "widgets/export/BrowserProgram.h"
+#include "widgets/export/Export.h"
 #include "widgets/export/VideoFile.h"
 #include "widgets/export/dialog/ExportChoices.h"
 #include "widgets/export/dialog/ExportJob.h"
@@ -323,7 +324,7 @@ void ExportDialog::run() {
     if (job_)
         return;
     planner_->forget();
-    job_ = new ExportJob(maker_(), settings(), path(), this);
+    job_ = new ExportJob(path(), this);
     connect(job_, &ExportJob::progressed, this, [this](double share, int secondsLeft) {
         progress_->setValue(static_cast<int>(share * 1000));
         progress_->setFormat(secondsLeft < 0 ? tr("%p %") : tr("%p %, %n seconds left", nullptr, secondsLeft));
@@ -334,7 +335,9 @@ void ExportDialog::run() {
         news_->setText(QCoreApplication::translate("text", kBrowserProgramIsBeingBuilt));
         news_->show();
     }
-    job_->start();
+    job_->start([run = maker_(), chosen = settings(), file = path()](const ExportProgress& progress) {
+        return exportRun(run, chosen, file, progress);
+    });
 }
 
 void ExportDialog::end(const QStringList& files, const QString& problem) {

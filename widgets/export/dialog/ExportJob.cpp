@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/export/dialog/ExportJob.h"
 
-#include "widgets/export/Export.h"
+#include "widgets/controls/Setup.h"
+#include "widgets/export/ExportSource.h"
 #include "widgets/text/Catalogue.h"
 
 #include <QElapsedTimer>
+#include <QFileInfo>
+#include <QProgressDialog>
 
 #include <cmath>
 
@@ -21,12 +24,6 @@ QString exportErrorText(raft::Error error) {
     return errorText(error);
 }
 
-ExportJob::ExportJob(raft::Scenario run, ExportSettings settings, QString path, QObject* parent)
-    : QObject(parent)
-    , run_(std::move(run))
-    , settings_(std::move(settings))
-    , path_(std::move(path)) {}
-
 /// The seconds left after `spent` milliseconds; -1 if it is too early to tell.
 static int secondsLeftAt(double share, qint64 spent) {
     if (spent <= kEstimateAfter || share <= 0.01)
@@ -34,12 +31,12 @@ static int secondsLeftAt(double share, qint64 spent) {
     return static_cast<int>(std::ceil(static_cast<double>(spent) * (1 - share) / share / 1000));
 }
 
-void ExportJob::start() {
-    job_.start([this, run = run_, settings = settings_, path = path_](const BackgroundJob::Control& control) {
+void ExportJob::start(const Writer& write) {
+    job_.start([this, write](const BackgroundJob::Control& control) {
         QElapsedTimer since;
         since.start();
         qint64 reported = 0;
-        const auto written = exportRun(run, settings, path, [&](double share) {
+        const auto written = write([&](double share) {
             if (const qint64 spent = since.elapsed(); spent - reported >= kReportInterval) {
                 reported = spent;
                 control.report([this, share, spent] { emit progressed(share, secondsLeftAt(share, spent)); });
@@ -50,6 +47,25 @@ void ExportJob::start() {
             const bool hasFailed = !written && !isCancelled(written.error());
             emit ended(written.value_or(QStringList()), hasFailed ? exportErrorText(written.error()) : QString());
         };
+    });
+}
+
+void ExportJob::showProgress(QWidget* window) {
+    constexpr int kWhole = 100;
+    constexpr int kWidthInLines = 24;
+    auto* dialog =
+        named("exportProgress", new QProgressDialog(QFileInfo(path_).fileName(), tr("Cancel"), 0, kWhole, window));
+    dialog->setWindowTitle(tr("Export"));
+    dialog->setMinimumWidth(kWidthInLines * dialog->fontMetrics().height());
+    dialog->setMinimumDuration(kEstimateAfter);
+    dialog->setAttribute(Qt::WA_ShowWithoutActivating);
+    dialog->setValue(0);
+    connect(dialog, &QProgressDialog::canceled, this, &ExportJob::cancel);
+    connect(this, &ExportJob::ended, dialog, &QObject::deleteLater);
+    // The dialog would close at its maximum, and a video can take several passes.
+    connect(this, &ExportJob::progressed, dialog, [dialog](double share) {
+        if (!dialog->wasCanceled())
+            dialog->setValue(static_cast<int>((kWhole - 1) * share));
     });
 }
 

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "raftcore/history/scenario/Scenario.h"
-#include "widgets/export/ExportSettings.h"
+#include "raftcore/values/Error.h"
 #include "widgets/jobs/BackgroundJob.h"
 
 #include <QObject>
@@ -14,14 +13,22 @@ namespace raftarium {
 /// The error in words, without the name of a command-line option, which means nothing to users of the window.
 QString exportErrorText(raft::Error error);
 
-/// Exports a run on a thread of its own, so that the window stays responsive. Destroying it cancels the export.
+/// Exports on a thread of its own, so that the window stays responsive. Destroying it cancels the export.
 class ExportJob : public QObject {
     Q_OBJECT
 
 public:
-    ExportJob(raft::Scenario run, ExportSettings settings, QString path, QObject* parent = nullptr);
+    /// Runs on that thread, so it must own what it exports.
+    using Writer = std::function<raft::Expected<QStringList>(const std::function<bool(double)>& progress)>;
 
-    void start();
+    /// `path` is the file or folder that will be written.
+    ExportJob(QString path, QObject* parent) : QObject(parent), path_(std::move(path)) {}
+
+    [[nodiscard]] const QString& path() const { return path_; }
+    [[nodiscard]] bool isRunning() const { return job_.isRunning(); }
+    void start(const Writer& write);
+    /// Shows the progress above a window, with a button that cancels. The export goes on if that window is deleted.
+    void showProgress(QWidget* window);
     /// Stops as soon as possible; `ended` follows, and nothing is left behind.
     void cancel() { job_.stop(); }
 
@@ -32,8 +39,6 @@ signals:
     void ended(const QStringList& files, const QString& problem);
 
 private:
-    const raft::Scenario run_;
-    const ExportSettings settings_;
     const QString path_;
     BackgroundJob job_;
 };

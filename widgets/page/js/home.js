@@ -4,9 +4,8 @@
 import { button, element, find, plain } from "./elements.js";
 import * as store from "./keeping.js";
 import { library, say, translated, words } from "./library.js";
-import { ask, drawOn } from "./player.js";
+import { ask, drawOn, site } from "./player.js";
 import { peek } from "./program.js";
-import { begin, introduce, play, practise, remember, reopen } from "./site.js";
 
 const nameOf = entry => entry.id ?? entry.name ?? "lesson " + entry.number;
 /** Whether an entry's details lie over the list, instead of beside it. */
@@ -61,7 +60,7 @@ export function show(state = {}) {
   const [about, start] = find("introduction").children;
   about.textContent = translated(library.about);
   start.textContent = translated(library.introduction.title);
-  start.onclick = introduce;
+  start.onclick = site.introduce;
   find("detail").classList.toggle("open", Boolean(state.detail));
   showSubjects();
   showEntries(state.detail);
@@ -85,15 +84,15 @@ function showSubjects() {
     made.onclick = () => {
       find("search").value = "";
       chosen = null;
-      remember({ subject: key }, true);
+      site.remember({ subject: key }, true);
       show({ subject: key });
       const behavior = matchMedia("(prefers-reduced-motion: reduce)").matches ? "auto" : "smooth";
       if (isNarrow()) find("entries").scrollIntoView({ behavior });
     };
     subjects.append(made);
   };
-  subjects.replaceChildren(button(say("labelled", say(stateOf(next) ? "continue" : "begin"), translated(next.title)), () => begin(next), "usual"),
-    ...runs.slice(0, 1).map(run => button(say("continueRun", run.title), () => reopen(run.id), "wide")),
+  subjects.replaceChildren(button(say("labelled", say(stateOf(next) ? "continue" : "begin"), translated(next.title)), () => site.begin(next), "usual"),
+    ...runs.slice(0, 1).map(run => button(say("continueRun", run.title), () => site.reopen(run.id), "wide")),
     button(say("newCluster"), () => { openDetail("cluster"); askCluster(); }), button(say("openFile"), () => find("file").click()));
   if (runs.length) add(say("ownRuns"), runs.length, "ownRuns");
   subjects.append(plain("h2", "", say("learn")));
@@ -101,7 +100,7 @@ function showSubjects() {
     const all = entriesOf(key, "");
     add(say(key), say("ofAll", all.filter(each => stateOf(each)?.done).length, all.length), key);
   }
-  subjects.append(button(say("practise"), () => practise()), plain("h2", "", say("scenarios")));
+  subjects.append(button(say("practise"), () => site.practise()), plain("h2", "", say("scenarios")));
   for (const chapter of library.chapters) add(translated(chapter.title), chapter.names.length, chapter.title);
   subjects.append(plain("p", "", say(store.isKept ? "offline" : "notKept")));
   if (installation) subjects.append(button(say("install"), () => { installation.prompt(); offerInstallation(null); }, "wide"));
@@ -115,7 +114,7 @@ export function offerInstallation(offer) {
 /** On a phone the details are a page of their own, from which Back leads to the list. */
 function openDetail(name) {
   if (!isNarrow()) return;
-  remember({ subject, detail: name }, find("detail").classList.contains("open"));
+  site.remember({ subject, detail: name }, find("detail").classList.contains("open"));
   find("detail").classList.add("open");
 }
 
@@ -131,7 +130,7 @@ function showEntries(wanted = chosen && nameOf(chosen)) {
     made.append(plain("span", "", (stateOf(entry)?.done ? "✓ " : "") + (entry.id ? entry.title : translated(entry.title))),
       plain("small", "", entry.id ? timeOf(entry) : entry.section ?? ""));
     made.onclick = () => { openDetail(nameOf(entry)); showDetail(entry); find("detail").focus(); };
-    made.ondblclick = () => entry.id ? reopen(entry.id) : begin(entry);
+    made.ondblclick = () => entry.id ? site.reopen(entry.id) : site.begin(entry);
     made.dataset.name = nameOf(entry);
     return made;
   }));
@@ -152,15 +151,15 @@ function showDetail(entry) {
   if (entry.id) {
     const remove = () => { store.forget(entry.id); closeDetail(); show(); };
     return detail.replaceChildren(plain("h2", "", entry.title), plain("p", "quiet", timeOf(entry)), plain("p", "", say("keptRun")),
-      choicesOf(button(say("continue"), () => reopen(entry.id), "usual"), button(say("remove"), remove)));
+      choicesOf(button(say("continue"), () => site.reopen(entry.id), "usual"), button(say("remove"), remove)));
   }
   const picture = document.createElement("canvas"), state = stateOf(entry);
   picture.id = "preview";
   picture.setAttribute("role", "img");
   const about = entry.number ? `${say("lesson", entry.number)} · ${entry.section} · ${say("minutes", entry.minutes)}` : translated(entry.chapter.title);
   detail.replaceChildren(picture, plain("h2", "", translated(entry.title)), plain("p", "quiet", about), plain("p", "", translated(entry.text)),
-    choicesOf(button(say(state && (state.at || !state.done) ? "continue" : "begin"), () => begin(entry), "usual"),
-      ...(state ? [button(say("Start again"), () => begin(entry, 0))] : [])));
+    choicesOf(button(say(state && (state.at || !state.done) ? "continue" : "begin"), () => site.begin(entry), "usual"),
+      ...(state ? [button(say("Start again"), () => site.begin(entry, 0))] : [])));
   drawPreview();
 }
 
@@ -191,7 +190,7 @@ function askCluster() {
     const cluster = { servers: Number(value("servers")), seed: Math.floor(Math.random() * 1e9), preset: value("preset"), weather: value("weather") };
     const load = { rate: Number(value("load")), clients: Number(value("clients")) };
     if (load.rate || load.clients) cluster.load = load;
-    play(JSON.stringify({ format: "raftarium", version: "1.0", cluster, actions: [] }), say("clusterOf", cluster.servers)) && ask("play");
+    site.play(JSON.stringify({ format: "raftarium", version: "1.0", cluster, actions: [] }), say("clusterOf", cluster.servers)) && ask("play");
   }, "usual");
   find("detail").replaceChildren(plain("h2", "", say("newCluster")), ...inputs, choicesOf(start));
   // On a phone, a list that gets the focus opens at once.

@@ -2,7 +2,6 @@
 // A lesson for people who know nothing of Raft yet: one idea in large letters below the stage, and one thing to do.
 
 import { button, element, find } from "./elements.js";
-import { way } from "./lesson.js";
 import { ask, listenToLine } from "./player.js";
 
 /** How long a learner can look for what is to be clicked before it pulses, in milliseconds. */
@@ -12,8 +11,8 @@ pulse.id = "pulse";
 pulse.hidden = true;
 let wanted = "", waits = 0, isLineWanted = false;
 
-/** What stands below the stage. On the page with the whole program, `more` leads there. */
-export function contentOf(card, more) {
+/** What stands below the stage. `way` makes the lesson's buttons. On the page with the whole program, `more` leads there. */
+export function contentOf(card, way, more) {
   const bars = element("div", "bars");
   for (let i = 0; i < card.steps; ++i) bars.append(element("i", i < card.at ? "past" : i === card.at ? "present" : ""));
   const words = element("div", "words");

@@ -110,7 +110,7 @@ export function show() {
     const player = find("player");
     player.classList.toggle("free", card.isTask);
     if (player.classList.toggle("introduced", card.isIntroduction)) {
-      section.replaceChildren(...introduction.contentOf(card, site?.afterIntroduction));
+      section.replaceChildren(...introduction.contentOf(card, way, site?.afterIntroduction));
       if (hadFocus) section.focus({ preventScroll: true });
       return;
     }

@@ -4,10 +4,9 @@
 
 import { button, element, find } from "./elements.js";
 import { say } from "./library.js";
-import { ask, look, now } from "./player.js";
+import { ask, look, now, site } from "./player.js";
 import { peek } from "./program.js";
 import { closeSheet, sheet } from "./sheets.js";
-import { explainLog, logNow } from "./site.js";
 
 const names = ["lines", "why", "server", "logs", "rules", "safety", "clients", "spaceTime"];
 /** The open one; none, where it can be closed. */
@@ -22,7 +21,7 @@ export const row = (cells, kind = "") => {
 };
 export const table = rows => { const made = element("table", ""); made.append(...rows); return made; };
 const paragraph = (text, kind = "") => element("p", kind, [[text, false]]);
-const logFormat = () => logNow() ? [button(say("meaning"), explainLog)] : [];
+const logFormat = () => site.logNow() ? [button(say("meaning"), site.explainLog)] : [];
 const rule = each => {
   const made = element("p", each.isLit ? "lit" : "", [[each.title, true], [" " + each.section, false]]);
   made.append(element("br", ""), element("small", "", [[each.text, false]]));
@@ -33,7 +32,7 @@ const pictures = {
   why: said => [paragraph(said.sentence || say("nothingYet")), ...said.more.map(each => paragraph(each)),
     ...(said.changes.length ? [table(said.changes.map(each => row(each)))] : []), ...said.rules.map(rule)],
   lines: said => said ? [...(said.headline ? [element("p", "", [[said.headline, true]])] : []), paragraph(said.summary),
-    ...(logNow()?.isExplained ? [paragraph(say("explained"))] : []),
+    ...(site.logNow()?.isExplained ? [paragraph(say("explained"))] : []),
     ...(said.next ? [button(say(now().wrong ? "nextWrong" : "nextRemark"), () => ask("caption", { by: 1 }), "usual")] : []),
     button(say("whatWasChecked"), showSafety), ...logFormat(),
     ...said.lines.map(each => {

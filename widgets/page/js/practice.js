@@ -2,11 +2,10 @@
 // "Practise": shows the card of PagePractice.h. The address names the exercise, so a link and a reload give the same one.
 import { button, element, find, plain } from "./elements.js";
 import { say, words } from "./library.js";
-import { ask } from "./player.js";
+import { ask, site } from "./player.js";
 import { peek } from "./program.js";
 import { copy } from "./sharing.js";
 import { notice, sheet } from "./sheets.js";
-import { enter, goHome, remember } from "./site.js";
 
 /** @typedef {{ text: string, name?: string, isPicked?: boolean, sign?: string, mark?: string, fill?: number[], ink?: number[] }} Part */
 
@@ -78,7 +77,7 @@ function listOf(id, options, chosen) {
 
 function showProof() {
   const { run, scenario } = request("proof");
-  enter({ title: card.kinds[card.kind + 1], source: scenario ? { scenario } : { text: run } });
+  site.enter({ title: card.kinds[card.kind + 1], source: scenario ? { scenario } : { text: run } });
   ask("question", { verb: "tell" });
   find("order").before(Object.assign(button(say("toExercise"), () => history.back()), { id: "toExercise" }));
 }
@@ -109,8 +108,8 @@ export function open({ name, kind, isMixed = name === undefined }) {
 export function show(replaces) {
   const page = find("practice"), head = element("header", ""), foot = element("footer", ""), outcome = element("div", "");
   const address = "#exercise=" + card.name;
-  if (!replaces || location.hash !== address) remember({ isMixed: card.isMixed }, replaces, address);
-  head.append(plain("h1", "", say("practise")), button(say("share"), share), button(say("close"), () => goHome()));
+  if (!replaces || location.hash !== address) site.remember({ isMixed: card.isMixed }, replaces, address);
+  head.append(plain("h1", "", say("practise")), button(say("share"), share), button(say("close"), () => site.goHome()));
   const lists = element("p", "lists");
   lists.append(listOf("exerciseKind", card.kinds, card.isMixed ? 0 : card.kind + 1), listOf("level", card.levels, card.level - 1));
   Object.assign(outcome, { id: "outcome", tabIndex: -1 }).append(plain("strong", "", card.status), plain("p", "", card.reason));

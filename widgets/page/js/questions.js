@@ -3,11 +3,10 @@
 
 import { button, element, find, plain } from "./elements.js";
 import { say, words } from "./library.js";
-import { ask } from "./player.js";
+import { ask, site } from "./player.js";
 import { compiledProgram } from "./program.js";
 import { beginSearch } from "./search.js";
 import { closeSheet, notice, sheet } from "./sheets.js";
-import { play } from "./site.js";
 
 const mostSeconds = 15;
 const signs = { yes: "✓", no: "✗", unknown: "?", searching: "…", counted: "" };
@@ -153,7 +152,7 @@ function tableOf({ rows, firstIndex }) {
 /** Opens a run that begins with a new cluster. */
 function openNew(run, title) {
   closeSheet();
-  if (!play(run, title)) return false;
+  if (!site.play(run, title)) return false;
   find("canvas").focus({ preventScroll: true });
   return true;
 }

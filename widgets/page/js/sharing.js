@@ -3,10 +3,9 @@
 
 import { button, element, find, give } from "./elements.js";
 import { say } from "./library.js";
-import { now } from "./player.js";
+import { now, site } from "./player.js";
 import { peek } from "./program.js";
 import { closeSheet, notice, sheet } from "./sheets.js";
-import { enter, go, logNow, openLog, visitNow } from "./site.js";
 
 const mostBytes = 8e6, mostLogBytes = 64e6;
 
@@ -60,10 +59,10 @@ async function openFiles(list) {
   // Browsers add to the names of what they save: "lab (1).raftmap.json".
   const isMapping = file => /\.raftmap(\.\w+)?$/i.test(file.name);
   const files = all.filter(each => !isMapping(each)), mapping = all.find(isMapping)?.text;
-  if (mapping !== undefined && (files.length || logNow())) openLog(files.length ? files : logNow().files, mapping);
+  if (mapping !== undefined && (files.length || site.logNow())) site.openLog(files.length ? files : site.logNow().files, mapping);
   else if (mapping !== undefined) notice(say("mappingAlone"));
   else if (files.length === 1) await openText(files[0].text, files[0].name);
-  else if (files.length) openLog(files);
+  else if (files.length) site.openLog(files);
   if (isGuessed) notice(say("readAsGbk"));
 }
 
@@ -89,8 +88,8 @@ const addressIn = text => /^\s*[{<]/.test(text) ? null : text.match(/(?:^|\S)(#(
 export async function openText(text, name) {
   // A lesson or a log can mention an address, and a link can come with a few words around it.
   const address = text.trim().split("\n").length <= 5 ? addressIn(text) : null;
-  if (address) await go(address);
-  else enter(sourceOf(text, name));
+  if (address) await site.go(address);
+  else site.enter(sourceOf(text, name));
 }
 
 // ---- Links.
@@ -116,10 +115,10 @@ export async function linked(code) {
 export function ownRun() {
   const { run: text, error, event, time, layout } = peek("run");
   if (error) throw new Error(error);
-  const run = JSON.parse(text), view = visitNow().source.view;
+  const run = JSON.parse(text), view = site.visitNow().source.view;
   delete run.outcome;
   delete run.waypoints;
-  run.title = visitNow().title;
+  run.title = site.visitNow().title;
   run.view = { ...view?.servers ? { servers: view.servers } : {}, moment: { branch: "main", event, time: time / 1000 } };
   if (layout === "rows") run.view.layout = layout;
   return JSON.stringify(run);
@@ -127,7 +126,7 @@ export function ownRun() {
 
 /** The end of the address of what is shown: of a lesson at this step, or of the run at this moment. */
 async function ending() {
-  const visit = visitNow();
+  const visit = site.visitNow();
   if (!visit) return "";
   if (!now().lesson) return "#run=" + await packed(ownRun());
   const step = "&step=" + (peek("place").place.at + 1);

@@ -113,7 +113,7 @@ public:
                 add(Role::heading, QT_TRANSLATE_NOOP("text", "The end of the lesson."));
             // A challenge ends with what it demonstrates instead of its aim.
             if (!raft::isChallenge(lesson) || !guide_.stop().after.empty())
-                addSaid(Role::text, guide_.stop().after.empty() ? lesson.aim : guide_.stop().after);
+                addSaid(Role::text, guide_.stop().after.empty() ? raft::literalText(lesson.aim) : guide_.stop().after);
             if (!guide_.isDone())
                 addSaid(Role::text, learnedFrom(guide_.step()));
             if (const raft::Score score = guide_.score(); score.answered > 0)
@@ -178,7 +178,7 @@ private:
                               {number(guide_.lesson().number)}});
         if (guide_.at() == 0 || guide_.stops()[guide_.at() - 1].lesson != stop.lesson) {
             if (!stop.isAgain && stop.note.empty())
-                addSaid(Role::quiet, guide_.lesson().aim);
+                addSaid(Role::quiet, raft::literalText(guide_.lesson().aim));
             for (const std::string& note : guide_.lesson().notes)
                 addSaid(Role::quiet, note);
         }

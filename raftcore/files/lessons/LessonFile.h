@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "raftcore/files/lessons/MarkdownBlocks.h"
+#include "raftcore/lesson/Lesson.h"
+
+#include <string>
+#include <string_view>
+#include <tl/expected.hpp>
+#include <vector>
+
+// Lessons as Markdown files, which any code host shows well. An example with everything:
+//
+//   # Two leaders
+//   *After this you can tell which of two leaders counts.* 8 min · §5.1
+//
+//   Scenario **`two-terms-two-leaders`** (seed 7)
+//
+//   1. `{"quiet":true}` [S1 S1-S3] S1 leads term 1. **You:** stop it: `{"do":"stop","server":1}`
+//      - **Q1 number.** Which term will S2 campaign in? `{"server":2,"role":"candidate"}` → `S2.term`
+//        - right: A candidate opens a new term.
+//        - 1 or 3: It goes up by one.
+//      - **Q2 answers.** Who leads then? `{"quiet":true}`
+//        - S2 `leader==2`: It has the vote of S3.
+//        - Nobody `leader==null`: Two of three are a majority.
+//   2. `{"event":40}` [S2.log[1]] **Goal:** let nothing be committed for two seconds: `{"goal":"sinceCommit>=2000"}`
+//      - **Hint.** How many servers does a commit need?
+//      - **Not if** `load==false`: Nothing is sent, so there is nothing to commit.
+//
+// A step is a moment (a condition of `.raft` files, or an event), what to highlight, and the text. A question names
+// the moment that shows its answer; PlayedLesson.h computes the answer from the names in RunFacts.h. The scenario is a
+// file next to the lesson, or a code block after the scenario line. A goal is an expression, or the fields of an
+// `expect` step; "Not if" rules out a way to reach the goal that misses the point.
+
+namespace raft {
+
+/// The longest lesson file, in bytes.
+inline constexpr std::size_t kMaximumLessonBytes = std::size_t{16} * 1024 * 1024;
+
+/// True if the text is meant to hold lessons, and not a run.
+bool isLessonText(std::string_view text);
+
+/// Where a part of a lesson stands in its file.
+struct PartLines {
+    /// The first part begins at the lesson's heading.
+    LineRange all{};
+    LineRange scenario{};
+    /// Its quotations, which are the presenter's notes.
+    std::vector<LineRange> notes{};
+    LineRange run{};
+    /// For each step, its own lines and those of the items below it.
+    std::vector<std::vector<LineRange>> steps{};
+};
+
+struct LessonLines {
+    /// Empty, with the level 0, if the lesson has its title from the front matter.
+    LineRange heading{};
+    unsigned level = 0;
+    std::vector<PartLines> parts{};
+};
+
+struct LessonFile {
+    /// At least one, and where each of them stands.
+    std::vector<Lesson> lessons{};
+    std::vector<LessonLines> lines{};
+    /// The title above the first lesson, or else that of the front matter, and the paragraphs below it.
+    std::string title{};
+    std::vector<std::string> about{};
+    LineRange heading{};
+    LineRange frontMatter{};
+    /// The lines of prose between and after steps, which no lesson shows.
+    std::vector<std::size_t> unshown{};
+};
+
+inline Text unshownText(std::size_t line) {
+    return {QT_TRANSLATE_NOOP("text", "The text in line %1 belongs to no step, so it is not shown."), {number(line)}};
+}
+
+using BlockFinder = std::vector<MarkdownBlock> (*)(std::string_view);
+
+/// Reads a file, passing over sections without a scenario; or returns all problems, each with its line.
+tl::expected<LessonFile, std::vector<Error>> readLessonFile(std::string_view text,
+                                                            BlockFinder blocksOf = markdownBlocks);
+tl::expected<std::vector<Lesson>, std::vector<Error>> readLessons(std::string_view text);
+
+/// The text for a file with one lesson. Reading it gives the same lesson. `quotation` goes above its first scenario.
+std::string writeLesson(const Lesson& lesson, const std::string& quotation = {});
+/// What follows a scenario's line if the lesson holds its run.
+std::string runBlock(const std::string& run);
+/// Changes the run and the steps of a part in its file, and only the lines that differ.
+void editPart(EditedLines& lines, const PartLines& place, const LessonPart& before, const LessonPart& after);
+
+/// A text as JSON, with its quotation marks.
+std::string jsonText(const std::string& text);
+
+/// A moment as files write it: {"quiet":true}. Errors say what is allowed.
+Expected<LessonMoment> readMoment(std::string_view text);
+std::string momentText(const LessonMoment& moment);
+
+} // namespace raft

@@ -1,0 +1,156 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "raftcore/files/lessons/LectureFile.h"
+#include "raftcore/files/PlainText.h"
+#include "raftcore/values/Generator.h"
+#include "raftcore/values/Letters.h"
+#include "tests/Sizes.h"
+#include "tests/support/core/Lessons.h"
+
+#include <gtest/gtest.h>
+
+// Saving a lecture keeps whatever its author did not change.
+
+namespace raft {
+namespace {
+
+std::string lectureText(const char* name) { return textOfFile(std::string(tests::dataFolder()) + "/lectures/" + name); }
+
+Lecture lectureIn(const std::string& text) {
+    std::vector<Error> problems;
+    std::vector<PlayedLesson> played;
+    const std::vector<Lesson> lessons = readLessons(text).value();
+    played.reserve(lessons.size());
+    for (const Lesson& lesson : lessons)
+        played.push_back(play(lesson, shippedScenario, problems));
+    EXPECT_TRUE(problems.empty()) << problems.front().message();
+    return lectureOf(text, played);
+}
+
+std::string withChange(std::string text, const std::string& from, const std::string& to) {
+    return text.replace(text.find(from), from.size(), to);
+}
+
+/// All that the window shows of a lecture.
+std::string shownOfLecture(const Lecture& lecture) {
+    std::string shown = lecture.title + "\n" + listOf(lecture.about);
+    for (Example example : lecture.examples) {
+        example.lesson.title = example.title;
+        shown += writeLesson(example.lesson, example.notes) + writeScenario(example.run) + listOf(example.whatIfs);
+    }
+    return shown;
+}
+
+TEST(LectureFiles, AHandwrittenOneIsReadWhole) {
+    const Lecture lecture = lectureIn(lectureText("by-hand.md"));
+    EXPECT_EQ(lecture.title, "Week three");
+    EXPECT_EQ(lecture.about, std::vector<std::string>{"For the second half, see the paper."});
+    ASSERT_EQ(lecture.examples.size(), 4U);
+    EXPECT_EQ(lecture.examples[1].notes, "PRIVATE below a step\nPRIVATE after the steps");
+    EXPECT_FALSE(lecture.examples[3].hasSteps()) << "its sentence must not hide an ending";
+}
+
+TEST(LectureFiles, AChangeTouchesOnlyItsOwnBytes) {
+    const std::string text = lectureText("by-hand.md");
+    Lecture lecture = lectureIn(text);
+    lecture.title = "Week four";
+    lecture.examples[0].title = "An election";
+    lecture.examples[0].run.view = R"({"layout":"rows"})";
+    lecture.examples[1].notes = "PRIVATE below a step\nmore\nPRIVATE after the steps";
+    std::string wanted = withChange(withChange(text, "three\n=", "four\n="), "First election", "An election");
+    wanted = withChange(withChange(wanted, "a step\n", "a step\n   > more\n"), "}]}\n",
+                        "}], \"view\": {\"layout\":\"rows\"}}\n");
+    EXPECT_EQ(writeLecture(lecture).value(), wanted);
+}
+
+TEST(LectureFiles, CaptionsOfAnOlderVersionAreStillCaptions) {
+    std::string text = withChange(lectureText("a466eb1.md"), "\"S3 times out", "\"`S3` _times_ *out*");
+    text = withChange(text, "[] S3 times out", "[] ˋS3ˋ _times_ ∗out∗");
+    EXPECT_FALSE(lectureIn(text).examples.front().hasSteps());
+    EXPECT_TRUE(lectureIn(withChange(text, "[] x=1", "[] x=2")).examples.front().hasSteps());
+}
+
+/// Changes the lecture at random, and returns the position in its file of the example that was touched, if any.
+std::optional<std::size_t> editAtRandom(Lecture& lecture, Generator& random) {
+    const std::vector<std::string> texts{"New", "2. *a* `b`", "选举 😀", "# <!-- x", "```"};
+    const auto anyText = [&] { return texts[random.below(texts.size())]; };
+    std::vector<Example>& all = lecture.examples;
+    const auto anyExample = [&] { return all.begin() + static_cast<std::ptrdiff_t>(random.below(all.size())); };
+    const auto example = anyExample();
+    const std::optional<std::size_t> origin = example->origin;
+    switch (random.below(8)) {
+    case 0:
+        lecture.title = anyText();
+        return {};
+    case 1:
+        std::iter_swap(example, anyExample());
+        return {};
+    case 2:
+        all.insert(example, Example{anyText(), shippedScenario({"split-vote"}).value(), {}, anyText()});
+        return {};
+    case 3:
+        example->title = anyText();
+        break;
+    case 4:
+        example->notes = example->notes.substr(0, example->notes.find_first_of("P \n", random.below(30)));
+        example->notes += random.below(3) == 0 ? "" : "\n" + anyText();
+        break;
+    case 5:
+        example->run.view = R"({"layout":"rows"})";
+        break;
+    case 6:
+        example->run.bookmarks.push_back({"main", 0, anyText()});
+        break;
+    default:
+        if (all.size() > 1)
+            all.erase(example);
+    }
+    return origin;
+}
+
+/// The ranges of a file that must stay: all but its title and the examples that were touched.
+std::vector<std::string> untouchedOf(const std::string& text, const std::set<std::optional<std::size_t>>& touched) {
+    const LessonFile file = readLessonFile(text).value();
+    const EditedLines lines(text);
+    std::vector<std::string> ranges{lines.text({1, file.heading.first - 1})};
+    std::size_t next = file.heading.last + 2;
+    std::size_t origin = 0;
+    for (const LessonLines& lesson : file.lines) {
+        for (const PartLines& part : lesson.parts) {
+            ranges.push_back(lines.text({std::exchange(next, part.all.last + 1), part.all.first - 1}));
+            if (!touched.contains(origin++))
+                ranges.push_back(lines.text(part.all));
+        }
+    }
+    ranges.push_back(lines.text({next, lines.count()}));
+    return ranges;
+}
+
+TEST(LectureFiles, SavingKeepsEveryByteThatWasNotChanged) {
+    for (std::uint64_t seed = 0; seed < tests::runsHere(1500); ++seed) {
+        SCOPED_TRACE("seed " + number(seed) + "; RAFTARIUM_FULL=1 core_tests --gtest_filter='LectureFiles.Saving*'");
+        Generator random(seed);
+        std::string text = lectureText(seed % 3 == 0 ? "a466eb1.md" : "by-hand.md");
+        if (seed % 3 == 1)
+            text = withChange(text, ")\n3. ", ") 3. ");
+        text.resize(text.size() - random.below(2));
+        replaceAll(text, "\n", std::array{"\n", "\r\n", "\r"}[random.below(3)]);
+        const std::string mark = std::array{"", "\xEF\xBB\xBF", "\xFF\xFE", "\xFE\xFF"}[random.below(4)];
+        Lecture lecture = lectureIn(encodedLike(mark, text));
+        ASSERT_EQ(writeLecture(lecture).value(), encodedLike(mark, text));
+        std::set<std::optional<std::size_t>> touched;
+        for (std::uint64_t edits = 1 + random.below(6); edits > 0; --edits)
+            touched.insert(editAtRandom(lecture, random));
+
+        const auto saved = writeLecture(lecture);
+
+        ASSERT_TRUE(saved) << saved.error().message();
+        ASSERT_TRUE(saved->starts_with(mark) && isLecture(*saved));
+        ASSERT_EQ(shownOfLecture(lectureIn(*saved)), shownOfLecture(lecture));
+        // The last example that is left takes its run in, or the file would be a lesson.
+        for (const std::string& range : untouchedOf(text, touched))
+            ASSERT_TRUE(lecture.examples.size() == 1 || inUtf8(*saved).find(range) != std::string::npos) << range;
+    }
+}
+
+} // namespace
+} // namespace raft
