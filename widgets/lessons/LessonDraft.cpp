@@ -19,6 +19,7 @@ static QString folderOfDraft(const QString& path) { return path.isEmpty() ? path
 void LessonDraft::begin(const QString& text, Runs runs) {
     text_ = text;
     runs_ = std::move(runs);
+    unchangedText_.reset();
     original_.clear();
     folder_.clear();
     setFile();
@@ -46,13 +47,17 @@ QStringList LessonDraft::openCopy(const QString& copy, const QString& path) {
 }
 
 void LessonDraft::setText(const QString& text) {
+    if (!isChanged())
+        unchangedText_ = text_;
     if (std::exchange(text_, text) != text)
-        setChanged(true);
+        setChanged(unchangedText_ != text);
 }
 
 void LessonDraft::setRun(const std::string& name, const std::string& run) {
-    if (std::exchange(runs_[name], run) != run)
-        setChanged(true);
+    if (std::exchange(runs_[name], run) == run)
+        return;
+    unchangedText_.reset();
+    setChanged(true);
 }
 
 raft::ScenarioFinder LessonDraft::finder() const {

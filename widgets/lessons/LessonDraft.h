@@ -35,6 +35,8 @@ protected:
 
 private:
     QString text_;
+    /// With this text again, as after undo, there is nothing to save.
+    std::optional<QString> unchangedText_;
     Runs runs_;
     /// The bytes and the folder of the file that was opened; empty for none.
     std::string original_;

@@ -38,7 +38,8 @@ TEST_F(PanelTable, EveryRequestIsHeardInTheWindow) {
         QCoreApplication::processEvents();
         EXPECT_TRUE(window().panels().panel(kind.id)->isVisible()) << kind.id.data();
         // The button for more answers leads to Ask, which therefore lacks it.
-        EXPECT_EQ(deadRequestsIn(window()), kind.id == panelId::kQuestions ? "raftarium::AnswerList::moreWanted" : "") << kind.id.data();
+        EXPECT_EQ(deadRequestsIn(window()), kind.id == panelId::kQuestions ? "raftarium::AnswerList::moreWanted" : "")
+            << kind.id.data();
     }
 }
 
