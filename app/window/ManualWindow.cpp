@@ -37,6 +37,8 @@ public:
     void open(const QUrl& page) {
         static const QRegularExpression punctuation(QStringLiteral("[^\\w -]"));
         page_ = page;
+        // Otherwise Qt lays out a whole table again for each word that it reads into it.
+        document()->setLayoutEnabled(false);
         page.path().endsWith(QStringLiteral(".md")) ? setMarkdown(manualText(page)) : setPlainText(manualText(page));
         document()->setDocumentMargin(16);
         for (QTextFrame* frame : document()->rootFrame()->childFrames()) {
@@ -57,6 +59,7 @@ public:
             if (block.text().toLower().remove(punctuation).replace(u' ', u'-') == page.fragment())
                 wanted = block;
         }
+        document()->setLayoutEnabled(true);
         if (wanted.isValid() && !document()->size().isEmpty())
             verticalScrollBar()->setValue(
                 static_cast<int>(document()->documentLayout()->blockBoundingRect(wanted).top()));
