@@ -185,11 +185,14 @@ void WindowPanels::connectTest() {
         if (other)
             window_.stages().compareWith(other);
     });
-    // The test panel doesn't fit in the column: it is either in the main area or behind the server panel.
+    // The test panel doesn't fit in the column: it is in the main area, behind the server panel, or closed.
     connect(&panels_, &PanelArea::changed, this, [this, panel, wasBig = false]() mutable {
         const bool isBig = panels_.big() == panel;
-        if (std::exchange(wasBig, isBig) && !isBig && session_.timeline().configuration().isLive)
+        const bool hasLeft = std::exchange(wasBig, isBig) && !isBig;
+        if (hasLeft && session_.timeline().configuration().isLive)
             panels_.bringUp(panelId::kServer);
+        else if (hasLeft)
+            panels_.setOpen(panel, false);
         else if (!isBig && panel->isVisible())
             panels_.toggleBig(panel);
     });

@@ -146,7 +146,7 @@ TEST_F(ExportingTest, ALessonIsExportedThoughItIsLeftMeanwhile) {
 
     web.endBuild();
 
-    ASSERT_TRUE(tests::eventually([this] { return status().startsWith("The lesson was saved"); }));
+    ASSERT_TRUE(tests::eventually([this] { return status().startsWith("Saved: "); }));
     EXPECT_TRUE(tests::WebFolder::hasNewProgram(path("lesson.html")));
 }
 

@@ -597,7 +597,7 @@ TEST_F(LessonTest, AMistakeInALessonIsReportedWhileItIsWritten) {
     QTest::keyClicks(source, "evening");
 
     auto* findings = editor->findChild<QLabel*>("lessonFindings");
-    EXPECT_TRUE(tests::eventually([findings] { return findings->text().contains("line 5: "); }))
+    EXPECT_TRUE(tests::eventually([findings] { return findings->text().contains("line 6: "); }))
         << findings->text().toStdString();
     QTest::mouseClick(editor->findChild<QPushButton*>("tryLesson"), Qt::LeftButton);
     EXPECT_EQ(lessons().guide(), nullptr) << "such a lesson cannot be tried";

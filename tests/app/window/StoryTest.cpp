@@ -2,11 +2,14 @@
 #include "raftcore/simulation/actions/ServerActions.h"
 #include "tests/support/window/WindowFixture.h"
 
-#include "widgets/export/ExportSource.h"
-#include "widgets/export/PageFile.h"
+#include "raftcore/loading/RunText.h"
+#include "raftcore/system/Files.h"
+#include "widgets/export/Export.h"
 #include "widgets/settings/NewRunDialog.h"
 #include "widgets/views/events/EventsView.h"
 #include "widgets/views/time/TimelineView.h"
+
+#include <QTemporaryDir>
 
 // A lecturer's main branch, by mouse and key: returning to it, undo, and how it is saved in files.
 
@@ -259,10 +262,10 @@ TEST_F(StoryTest, NotesForACaptionAreForThePresenterAlone) {
     EXPECT_TRUE(card->isVisible()) << "and stay until the next one";
     EXPECT_TRUE(window().document().text()->contains("seen this before")) << "the file keeps them";
     const raft::Scenario run = window().document().recording();
-    const ExportSettings settings;
-    const auto source = ExportSource::make(run, settings, [](double /*share*/) { return true; });
-    ASSERT_TRUE(source);
-    EXPECT_EQ(runText(**source, true)->find("seen this before"), std::string::npos) << "what is given away does not";
+    const QTemporaryDir folder;
+    ASSERT_TRUE(exportRun(run, {}, folder.filePath("a.pdf"), [](double /*share*/) { return true; }));
+    const auto inside = raft::loadFile(folder.filePath("a.pdf").toStdString()).and_then(raft::runInFile);
+    EXPECT_EQ(inside.value().find("seen this before"), std::string::npos) << "what is given away does not";
     session().setHidesFuture(true);
     EXPECT_TRUE(card->isVisible()) << "they tell nothing of the future";
 }
