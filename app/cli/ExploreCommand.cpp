@@ -6,7 +6,8 @@
 #include "app/cli/Printing.h"
 #include "app/cli/ScenarioInput.h"
 #include "raftcore/explore/logtable/Occurrence.h"
-#include "raftcore/explore/search/Search.h"
+#include "raftcore/explore/search/Disasters.h"
+#include "raftcore/explore/search/GrowingSearch.h"
 #include "raftcore/files/ScenarioFile.h"
 #include "raftcore/system/SystemLimits.h"
 #include "widgets/jobs/ThreadTeam.h"
@@ -26,6 +27,8 @@ struct Outcome {
     /// Why it ended, as the field `ending` says it.
     std::string ending;
     double seconds = 0;
+    /// What was tried in vain beyond the limits of the finding, as sentences.
+    std::string beyond{};
 };
 
 raft::explore::Bounds boundsOf(const ExploreArguments& arguments) {
@@ -63,18 +66,32 @@ std::string progressText(const raft::explore::Finding& finding) {
            counted(finding.states, "situation") + ", " + megabytesText(finding.memory) + known;
 }
 
-Outcome outcomeOf(raft::explore::Search& search, Watch& watch, std::size_t threads) {
+std::string beyondText(const raft::explore::GrowingSearch& search) {
+    const raft::explore::Finding latest = search.latest();
+    if (latest.witness || search.walks() == 0)
+        return {};
+    std::string text = "It did not happen in " + counted(search.walks(), "random run") +
+                       " either, which kept only the limits of --allow.";
+    if (latest.limits != search.finding().limits)
+        text += raft::Text(" A search with up to %1 was cut short after the runs of %2; --seconds gives it more time.",
+                           {raft::explore::wordsOf(latest.limits), counted(latest.depth, "step")})
+                    .english();
+    return text;
+}
+
+Outcome outcomeOf(raft::explore::GrowingSearch& search, Watch& watch, std::size_t threads) {
     std::string stopped;
     const auto goOn = [&] {
         if (watch.wantsProgress())
-            watch.showProgress(progressText(search.finding()));
+            watch.showProgress(progressText(search.latest()));
         stopped = watch.reasonToStop();
         return stopped.empty();
     };
     const bool hasEnded = runTask(search, goOn, threads);
     watch.clearProgress();
     const raft::explore::Finding finding = search.finding();
-    return {finding, hasEnded ? nameOfEnding(finding.ending) : stopped, watch.seconds()};
+    const bool isKnown = hasEnded || finding.ending == raft::explore::Ending::exhausted;
+    return {finding, isKnown ? nameOfEnding(finding.ending) : stopped, watch.seconds(), beyondText(search)};
 }
 
 /// How many servers there are, and their preset, options and defects as a file has them.
@@ -130,6 +147,8 @@ QJsonObject resultForScripts(const Job& job, const Outcome& outcome) {
     json["allowed"] = QString::fromStdString(job.allowed);
     json["cluster"] = jsonOfCluster(job.start.cluster);
     json["captions"] = captions;
+    if (!outcome.beyond.empty())
+        json["beyond"] = QString::fromStdString(outcome.beyond);
     json["violation"] = witness && witness->violation
                             ? QJsonValue(QString::fromStdString(witness->violation->text.english()))
                             : QJsonValue();
@@ -215,6 +234,8 @@ void printForPeople(const Job& job, const Outcome& outcome, const std::optional<
         printLine(shortestText(finding));
     if (const std::string why = endingText(outcome.ending); !why.empty())
         printLine(why);
+    if (!outcome.beyond.empty())
+        printLine(outcome.beyond);
     if (job.earlier)
         printLine(earlierText(*job.earlier));
     if (stall)
@@ -315,9 +336,12 @@ bool wantsVerdict(const Job& job) {
 
 void printResult(const Job& job, const Outcome& outcome, const std::optional<Stall>& stall, bool asJson) {
     const bool isStuck = stall && stall->outcome.finding.witness;
+    const auto isWhole = [](const Outcome& each) { return each.finding.ending == raft::explore::Ending::exhausted; };
+    const bool isCutShort = !isWhole(outcome) || (stall && !isWhole(stall->outcome));
     const char* verdict = outcome.finding.witness ? "unsafe"
                           : isStuck               ? "stuck"
                           : asJson                ? "nothing-found"
+                          : isCutShort            ? "nothing found, but the search was cut short"
                                                   : "nothing found within these limits";
     if (!asJson)
         return printForPeople(job, outcome, stall, wantsVerdict(job) ? verdict : nullptr);
@@ -334,10 +358,20 @@ void printResult(const Job& job, const Outcome& outcome, const std::optional<Sta
 
 int searchAllRuns(const ExploreArguments& arguments, Job& job) {
     Watch watch(arguments.seconds);
-    auto search = raft::explore::Search::begin(job.start, job.goal, job.limits, boundsOf(arguments));
+    const raft::explore::Bounds bounds = boundsOf(arguments);
+    const bool hasOwnEnd = arguments.seconds || arguments.states;
+    auto search =
+        raft::explore::GrowingSearch::begin(job.start, job.goal, raft::listOf(arguments.allowed, ","), bounds,
+                                            hasOwnEnd ? bounds.states : raft::explore::GrowingSearch::kUsualGrowth);
     if (!search)
         return printErrors(arguments.file.isEmpty() ? QStringLiteral("raftarium") : arguments.file, {search.error()});
     const Outcome outcome = outcomeOf(*search, watch, arguments.threads);
+    if (!outcome.finding.witness && raft::explore::formulaOf(job.goal) && job.start.cluster.hosts().size() == 1)
+        return failWith("raftarium: --until: no run was found, but a single server campaigns and wins, or appends and "
+                        "commits, within one step, "
+                        "where a search does not look; allowed: -n 2 or more");
+    job.allowed =
+        raft::explore::listOfLimits(outcome.finding.limits, raft::explore::usualLimits(job.start.cluster, job.goal));
     std::optional<Stall> stall;
     if (wantsVerdict(job) && !outcome.finding.witness)
         searchStall(job, watch).map([&stall](Stall found) { stall = std::move(found); });

@@ -129,6 +129,13 @@ raft::Expected<void> takeTable(Job& job, const ExploreArguments& arguments, cons
         table.notes.premises.open = job.start.cluster.servers();
         for (const raft::explore::goal::PartialLog& log : wanted->logs)
             table.setRow(log.server, log.terms, log.isOpen);
+        const raft::ServerSet unnamed = job.start.cluster.servers().without(raft::explore::serversOf(job.goal));
+        if (!unnamed.empty() && (notes.committed != 0 || notes.currentTerms.size() > 1))
+            return badArgument(
+                "--until",
+                "a commit mark or a currentTerm for each server needs all logs, and there is none for server " +
+                    raft::listOf(unnamed),
+                "a line for each server, with - for an empty log; -n sets how many there are");
         const auto valid = raft::explore::validate(table);
         if (!valid && hasNotes)
             return raft::failure("--until", raft::Text("%1", {valid.error().message()}));

@@ -196,9 +196,10 @@ QString DisasterSearch::verdict() const {
     if (refusal_)
         return tr("This cluster cannot be searched: %1").arg(errorText(*refusal_));
     if (!question_.canBreak())
-        return witness_      ? tr("Stuck: a connected majority gets nowhere.")
-               : isRunning() ? tr("Searching…")
-                             : tr("Nothing was found within these limits.");
+        return witness_                                        ? tr("Stuck: a connected majority gets nowhere.")
+               : isRunning()                                   ? tr("Searching…")
+               : finding_.ending != explore::Ending::exhausted ? tr("Nothing was found so far.")
+                                                               : tr("Nothing was found within these limits.");
     if (!hasBegun_)
         return tr("The same cluster and limits, with every rule.");
     if (witness_ && witness_->violation) {
@@ -243,6 +244,8 @@ QString DisasterSearch::whyItEnded() const {
 
 QStringList DisasterSearch::details() const {
     if (!hasBegun_ || refusal_ || (isRunning() && finding_.states == 0))
+        return {};
+    if (!question_.canBreak() && isRunning())
         return {};
     if (!question_.canBreak())
         return {sayText(witness_ ? witness_->captions.back().text : coverage_)};

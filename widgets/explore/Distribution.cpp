@@ -24,27 +24,36 @@ QString Distributions::durationWords(raft::Time duration) {
 }
 
 QString Distributions::leadersSentence(const raft::explore::Odds& odds, const raft::Cluster& cluster) {
-    constexpr std::size_t kMostNamed = 5;
-    std::vector<std::pair<raft::ServerId, std::size_t>> winners(odds.wins.begin(), odds.wins.end());
-    std::sort(winners.begin(), winners.end(),
-              [](const auto& a, const auto& b) { return std::pair(b.second, a.first) < std::pair(a.second, b.first); });
+    constexpr std::size_t kMostNamed = 7;
+    const std::size_t margin = raft::explore::marginOfChance(odds.done);
+    std::size_t most = 0;
+    for (const auto& [id, count] : odds.wins)
+        most = std::max(most, count);
+    // By their numbers, since an order by counts would rank what chance has decided.
     QStringList parts;
-    if (odds.leader != 0)
-        parts += tr("%1 stays leader in %2").arg(nameOf(cluster, odds.leader), countWords(odds.stays));
+    QStringList favourites;
     std::size_t others = 0;
-    for (std::size_t i = 0; i < winners.size(); ++i) {
-        const auto [id, count] = winners[i];
-        if (i >= kMostNamed)
+    for (const auto& [id, count] : odds.wins) {
+        const bool isFavourite = count + 2 * margin >= most;
+        if (isFavourite)
+            favourites += nameOf(cluster, id);
+        if (!isFavourite && odds.wins.size() > kMostNamed)
             others += count;
         else
-            parts += (i == 0 ? tr("%1 is elected next in %2") : tr("%1 in %2", "a server, and a number of futures")) //
+            parts += (parts.empty() ? tr("%1 is elected next in %2")
+                                    : tr("%1 in %2", "a server, and a number of futures")) //
                          .arg(nameOf(cluster, id), countWords(count));
     }
+    if (odds.leader != 0)
+        parts.prepend(tr("%1 stays leader in %2").arg(nameOf(cluster, odds.leader), countWords(odds.stays)));
     if (others > 0)
         parts += tr("other servers in %1").arg(countWords(others));
     if (odds.nobody > 0)
         parts += tr("nobody leads after %1 in %2").arg(durationWords(odds.horizon), countWords(odds.nobody));
-    return tr("Of %1, %2.").arg(futuresWords(odds.done), clauses(parts));
+    QStringList all(tr("Of %1, %2.").arg(futuresWords(odds.done), clauses(parts)));
+    if (favourites.size() > 1)
+        all += tr("Too close to rank, at ±%1: %2.").arg(countWords(margin), clauses(favourites));
+    return sentences(all);
 }
 
 Distribution Distributions::ofLeaders(const raft::explore::Odds& odds, const raft::Cluster& cluster) {

@@ -19,6 +19,13 @@ std::string countOfFutures(std::size_t count) {
     return countOf(count) + " " + asWords(futures);
 }
 
+std::size_t marginOfChance(std::size_t futures) {
+    std::size_t margin = 0;
+    while (margin * margin < futures)
+        ++margin;
+    return margin;
+}
+
 static Text followedEntryWords(const Entry& entry, Index index) {
     constexpr std::size_t kLongestCommand = 24;
     const Command* command = entry.command();
@@ -62,6 +69,8 @@ std::vector<Text> notesOn(const Odds& odds, const Cluster& cluster, const Assump
             QT_TRANSLATE_NOOP("text", "Running timers and messages in flight are the same in all futures."));
     if (odds.withCommand > 0)
         notes.emplace_back(QT_TRANSLATE_NOOP("text", "A leader with nothing to commit gets one command."));
+    notes.push_back({QT_TRANSLATE_NOOP("text", "Each count has a margin of chance of ±%1, at 95% confidence."),
+                     {countOf(marginOfChance(odds.done))}});
     notes.emplace_back(QT_TRANSLATE_NOOP("text", "What happens in none of these futures may still be possible."));
     return notes;
 }

@@ -20,6 +20,9 @@ std::string roundedDuration(Time duration);
 /// A count as the argument of a Text, after "of", "in" or "from": "1,000 futures".
 std::string countOfFutures(std::size_t count);
 
+/// By how much chance alone can move a count among so many futures: two standard deviations, at their largest.
+std::size_t marginOfChance(std::size_t futures);
+
 /// What has become of the followed entry.
 struct Survival {
     struct Share {

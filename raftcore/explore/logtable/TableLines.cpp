@@ -13,29 +13,6 @@ namespace {
 constexpr std::string_view kCellSeparators = ",;|\t";
 constexpr std::string_view kCellEnds = " ,;|\t";
 
-std::string inPlainSpelling(std::string text) {
-    // The full-width forms U+FF01 to U+FF5E are in the order of ASCII.
-    for (int offset = 1; offset <= 0x5e; ++offset) {
-        const std::string wide{'\xef', static_cast<char>(0xbc + offset / 64), static_cast<char>(0x80 + offset % 64)};
-        replaceAll(text, wide, std::string(1, static_cast<char>(' ' + offset)));
-    }
-    const std::vector<std::pair<const char*, std::vector<const char*>>> spellings{
-        {"", {"\ufeff", "\u200b", "**", "`", "\"", "'", "$", "\\hline"}},
-        {" ", {"\u00a0", "\u2002", "\u2003", "\u2007", "\u2009", "\u202f", "\u3000"}},
-        {"\n", {"\r", "\\\\", " / "}},
-        {":", {"->", "=>", "→"}},
-        {"-", {"–", "—", "−", "∅", "(empty)", "─", "┼", "┬", "┴", "├", "┤", "┌", "┐", "└", "┘"}},
-        {"|", {"│", " & "}},
-        {",", {"、"}},
-        {"[", {"【", "{"}},
-        {"]", {"】", "}"}}};
-    for (const auto& [plain, others] : spellings) {
-        for (const char* other : others)
-            replaceAll(text, other, plain);
-    }
-    return text;
-}
-
 /// In a list of lists, each inner one is a line, wherever the lines were broken.
 std::string withOneListPerLine(const std::string& text) {
     // It may be the value of a variable.
@@ -156,21 +133,39 @@ TableLine tableLineOf(std::string text) {
     return line;
 }
 
+} // namespace
+
+std::string inPlainSpelling(std::string text) {
+    // The full-width forms U+FF01 to U+FF5E are in the order of ASCII.
+    for (int offset = 1; offset <= 0x5e; ++offset) {
+        const std::string wide{'\xef', static_cast<char>(0xbc + offset / 64), static_cast<char>(0x80 + offset % 64)};
+        replaceAll(text, wide, std::string(1, static_cast<char>(' ' + offset)));
+    }
+    const std::vector<std::pair<const char*, std::vector<const char*>>> spellings{
+        {"", {"\ufeff", "\u200b", "**", "`", "\"", "'", "$", "\\hline"}},
+        {" ", {"\u00a0", "\u2002", "\u2003", "\u2007", "\u2009", "\u202f", "\u3000"}},
+        {"\n", {"\r", "\\\\", " / "}},
+        {":", {"->", "=>", "→"}},
+        {"-", {"–", "—", "−", "∅", "(empty)", "─", "┼", "┬", "┴", "├", "┤", "┌", "┐", "└", "┘"}},
+        {"|", {"│", " & "}},
+        {",", {"、"}},
+        {"[", {"【", "{"}},
+        {"]", {"】", "}"}}};
+    for (const auto& [plain, others] : spellings) {
+        for (const char* other : others)
+            replaceAll(text, other, plain);
+    }
+    return text;
+}
+
 bool isTableRule(std::string_view line) {
     const auto has = [line](std::string_view part) { return line.find(part) != std::string_view::npos; };
     return line.find_first_not_of(" \t-=+:|") == std::string_view::npos &&
            (has("--") || has("==") || has("|-|") || has(":-"));
 }
 
-} // namespace
-
-std::vector<TableLine> tableLinesOf(std::string_view text) {
-    std::string plain = withOneListPerLine(inPlainSpelling(std::string(text)));
-    plain = eachLineOf(plain, [](std::string& line) {
-        if (isTableRule(line) || trimmed(line).starts_with('\\'))
-            line.clear();
-    });
-    plain = eachLineOf(eachLineOf(plain, breakBeforeLabels), breakBetweenLogs);
+std::vector<TableLine> tableLinesOf(const std::string& text) {
+    const std::string plain = eachLineOf(eachLineOf(withOneListPerLine(text), breakBeforeLabels), breakBetweenLogs);
     std::vector<TableLine> lines;
     for (std::string_view rest = plain; !rest.empty();) {
         if (const std::string_view line = takeUntil(rest, '\n'); line.find_first_not_of(' ') != std::string_view::npos)

@@ -18,7 +18,12 @@ struct TableLine {
     std::vector<std::string> cells{};
 };
 
-/// Without empty lines and rules.
-std::vector<TableLine> tableLinesOf(std::string_view text);
+/// With ASCII's signs, and without quotes and emphasis.
+std::string inPlainSpelling(std::string text);
+
+bool isTableRule(std::string_view line);
+
+/// Of a text in plain spelling that has no rules. Empty lines are left out.
+std::vector<TableLine> tableLinesOf(const std::string& text);
 
 } // namespace raft::explore

@@ -3,6 +3,7 @@
 // above "A 1 1 2", and a log above "Server 2 2 3".
 #include "raftcore/explore/logtable/WrittenLogs.h"
 
+#include "raftcore/explore/logtable/TableColumns.h"
 #include "raftcore/explore/logtable/TableLines.h"
 #include "raftcore/values/Letters.h"
 
@@ -126,15 +127,21 @@ std::vector<WrittenPremise> takePremises(std::string& text) {
 
 class WrittenLogsReader {
 public:
-    explicit WrittenLogsReader(std::string text) : premises_(takePremises(text)), lines_(tableLinesOf(text)) {}
-
-    Expected<WrittenLogs> read() {
+    Expected<WrittenLogs> read(std::string text) {
+        premises_ = takePremises(text);
+        text = inPlainSpelling(std::move(text));
+        const auto states = takeColumns(text);
+        if (!states)
+            return tl::unexpected(states.error());
+        lines_ = tableLinesOf(text);
         if (lines_.size() > 2 * kMaximumServers)
             return failure({}, {QT_TRANSLATE_NOOP("text", "there are %1 lines"), {number(lines_.size())}}, usualForm());
         if (std::any_of(lines_.begin(), lines_.end(), listsServers))
             return failure({}, QT_TRANSLATE_NOOP("text", "the servers stand side by side"), usualForm());
         dropZeroDecimals(lines_);
         std::erase_if(lines_, [this](const TableLine& line) { return takeNote(line); });
+        if (auto joined = joinLabelsAbove(); !joined)
+            return tl::unexpected(joined.error());
         takeHeadings();
         const TableLines written = lines_;
         for (TableLine& line : lines_) {
@@ -146,7 +153,10 @@ public:
         if (lines_.empty())
             return failure({}, QT_TRANSLATE_NOOP("text", "there is no log"), usualForm());
         takeIndexesFromEntries();
-        return takeLogs().and_then([this] { return notePremises(); }).map([this] { return result_; });
+        return takeLogs()
+            .and_then([&] { return noteStates(*states); })
+            .and_then([this] { return notePremises(); })
+            .map([this] { return result_; });
     }
 
 private:
@@ -183,6 +193,76 @@ private:
         else
             return false;
         return true;
+    }
+
+    /// "S1:" on a line of its own names the log below it.
+    Expected<void> joinLabelsAbove() {
+        const auto isBareLog = [this](std::size_t at) {
+            return at < lines_.size() && lines_[at].label.empty() && !lines_[at].cells.empty();
+        };
+        const auto isBareLabel = [](const TableLine& line) {
+            const bool hasNumber = line.cells.size() == 1 && !line.isLabelClosed && RowLabel(line.label).namesServers();
+            return !line.label.empty() && (line.cells.empty() || hasNumber);
+        };
+        // Titles only stand above the first log.
+        std::size_t first = 1;
+        while (first < lines_.size() && !(isBareLog(first) && isBareLabel(lines_[first - 1])))
+            ++first;
+        if (first >= lines_.size() ||
+            std::none_of(lines_.begin() + static_cast<std::ptrdiff_t>(first), lines_.end(), isBareLabel) ||
+            std::any_of(lines_.begin() + static_cast<std::ptrdiff_t>(first), lines_.end(),
+                        [&](const TableLine& line) { return !line.label.empty() && !isBareLabel(line); }))
+            return {};
+        for (std::size_t at = first - 1; at < lines_.size(); ++at) {
+            if (isBareLog(at))
+                return failure(printable(lines_[at - 1].label),
+                               QT_TRANSLATE_NOOP("text", "there are two logs for this server"), usualForm());
+            if (!lines_[at].cells.empty())
+                moveCellToLabel(lines_[at]);
+            lines_[at].isLabelClosed = lines_[at].hasColon = true;
+            if (isBareLog(at + 1)) {
+                lines_[at].cells = lines_[at + 1].cells;
+                lines_.erase(lines_.begin() + static_cast<std::ptrdiff_t>(at + 1));
+            }
+        }
+        return {};
+    }
+
+    /// A table has one mark for what is committed, on the most up-to-date log.
+    [[nodiscard]] bool fitsCommitMark(const WrittenLog& log, Index commitIndex) const {
+        const auto rankOf = [](const WrittenLog& each) {
+            return std::pair(each.terms.empty() ? 0 : each.terms.back(), each.terms.size());
+        };
+        const WrittenLog& best = *std::max_element(
+            result_.logs.begin(), result_.logs.end(),
+            [&rankOf](const WrittenLog& one, const WrittenLog& other) { return rankOf(one) < rankOf(other); });
+        const auto shared =
+            std::mismatch(log.terms.begin(), log.terms.end(), best.terms.begin(), best.terms.end()).first;
+        return commitIndex < result_.notes.firstIndex + static_cast<Index>(shared - log.terms.begin());
+    }
+
+    Expected<void> noteStates(const std::vector<RowState>& states) {
+        if (!states.empty() && states.size() != result_.logs.size())
+            return failure({}, QT_TRANSLATE_NOOP("text", "the rows do not fit the heading"), usualForm());
+        TableNotes& notes = result_.notes;
+        for (std::size_t row = 0; row < states.size(); ++row) {
+            const WrittenLog& log = result_.logs[row];
+            const RowState& state = states[row];
+            if (state.leads && std::exchange(notes.leader, log.server) != 0)
+                return failure(log.name, QT_TRANSLATE_NOOP("text", "a table can name only one leader"));
+            if (!fitsCommitMark(log, state.commitIndex))
+                return failure(
+                    log.name,
+                    {QT_TRANSLATE_NOOP(
+                         "text", "commitIndex %1 is beyond the entries that it shares with the most up-to-date log"),
+                     {number(state.commitIndex)}});
+            notes.committed = std::max(notes.committed, state.commitIndex);
+            if (state.currentTerm && log.server <= kMostTableServers) {
+                notes.currentTerms.resize(std::max<std::size_t>(notes.currentTerms.size(), log.server));
+                notes.currentTerms[log.server - 1] = *state.currentTerm;
+            }
+        }
+        return {};
     }
 
     [[nodiscard]] bool holdsBelow(const std::function<bool(const TableLine&)>& property) const {
@@ -377,6 +457,6 @@ private:
 
 } // namespace
 
-Expected<WrittenLogs> readLogs(std::string_view text) { return WrittenLogsReader(std::string(text)).read(); }
+Expected<WrittenLogs> readLogs(std::string_view text) { return WrittenLogsReader().read(std::string(text)); }
 
 } // namespace raft::explore

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/explore/model/Formula.h"
 
+#include "raftcore/explore/model/FormulaReading.h"
 #include "raftcore/lesson/RunFacts.h"
 #include "raftcore/values/Letters.h"
 
@@ -45,6 +46,16 @@ Expected<void> checkMessageField(const std::string& name) {
         return {};
     return failure({}, {QT_TRANSLATE_NOOP("text", "there is no “%1”"), {"message." + printable(name)}},
                    {QT_TRANSLATE_NOOP("text", "allowed: %1"), {listOf(names)}});
+}
+
+Expected<void> checkSelection(const MessageSelection& selection) {
+    const MessageKind kind = selection.choice.message.value_or(MessageKind());
+    for (const auto& field : selection.fields) {
+        // The fields of the rarer kinds are not listed.
+        if (auto known = checkMessageField(field.first); !known && kind <= MessageKind::appendEntriesReply)
+            return known;
+    }
+    return checkSearchedKind(kind);
 }
 
 LessonValue valueOfMessage(const Message& message, const std::string& name) {
@@ -108,7 +119,7 @@ Expected<Formula> Formula::read(std::string text, const Cluster& start) {
     if (!std::holds_alternative<bool>(*value))
         return failure({}, QT_TRANSLATE_NOOP("text", "the expression is neither true nor false"),
                        QT_TRANSLATE_NOOP("text", "allowed: comparisons, as in leader==2"));
-    return formula;
+    return checkComparedWords(formula.expression_).map([&formula] { return formula; });
 }
 
 Expected<void> Formula::note(const Path& path) {
@@ -127,7 +138,24 @@ Expected<void> Formula::note(const Path& path) {
         servers_.insert(*server);
     if (name == "message")
         return checkMessageField(field);
+    if (auto noted = noteApplying(path, field); !noted)
+        return noted;
     return server || name.starts_with("leader") || name == "cut" ? Expected<void>() : addCounter(path);
+}
+
+Expected<void> Formula::noteApplying(const Path& path, const std::string& field) {
+    const auto server = serverPartOf(path) == 0 ? serverInPath(path) : std::nullopt;
+    if (server && field == "commitIndex")
+        committing_.insert(*server);
+    if (server && field == "lastApplied")
+        applying_.insert(*server);
+    if (!applying_.empty() || path[0].name == "applied")
+        seesApplying_ = seesSteps_ = true;
+    if (committing_.intersection(applying_).size() < 2)
+        return {};
+    return failure(
+        {}, QT_TRANSLATE_NOOP("text", "in a search, each server applies its entries before the next one takes a step"),
+        QT_TRANSLATE_NOOP("text", "allowed: both commitIndex and lastApplied of one server at a time"));
 }
 
 Expected<void> Formula::addCounter(const Path& path) {
@@ -140,6 +168,8 @@ Expected<void> Formula::addCounter(const Path& path) {
         if (!selection)
             return tl::unexpected(selection.error());
         counter.messages = *selection;
+        if (auto seen = checkSelection(counter.messages); !seen)
+            return seen;
     } else if (name == "applied" ? !soleArgumentOf<std::int64_t>(path)
                                  : path.size() > 1 || (name != "elected" && !counter.isLevel)) {
         return unknownToSearch(name);
@@ -164,6 +194,13 @@ Expected<LessonValue> Formula::valueOfServer(const Path& path, const Situation& 
         return failure({}, {QT_TRANSLATE_NOOP("text", "there is no server %1"), {number(id)}},
                        {QT_TRANSLATE_NOOP("text", "allowed: %1"), {listOf(start_.servers())}});
     const ServerState* state = situation.servers[static_cast<std::size_t>(host - start_.hosts().data())];
+    if (cut && host->server.state().persistent.log.lastIndex() == 0)
+        return failure(
+            {},
+            {QT_TRANSLATE_NOOP("text",
+                               "cut(%1) is about the entries that S%1 holds when the search starts, and it holds none"),
+             {number(id)}},
+            {QT_TRANSLATE_NOOP("text", "allowed: %1"), {"{\"deleted\":1}, before.S1.log[1]<S1.log[1]"}});
     if (cut)
         return firstLostIndex(host->server.state().persistent.log, state->persistent.log);
     // A search makes up its own commands, and restarts a server in the step in which it crashes.
@@ -220,8 +257,25 @@ Formula::Counts Formula::combined(Counts run, const Counts& step) const {
 }
 
 bool Formula::holds(const Situation& situation) const {
-    return evaluateWithNulls(expression_, [&](const Path& path) { return valueOf(path, situation); }) ==
-           LessonValue(true);
+    const auto holdsIn = [this](const Situation& moment) {
+        return evaluateWithNulls(expression_, [&](const Path& path) { return valueOf(path, moment); }) ==
+               LessonValue(true);
+    };
+    if (holdsIn(situation))
+        return true;
+    if (!seesApplying_ || !situation.before)
+        return false;
+    Situation within = situation;
+    const ServerState*& own =
+        within.servers[static_cast<std::size_t>(start_.findHost(situation.before->id) - start_.hosts().data())];
+    if (own->lastApplied <= situation.before->lastApplied)
+        return false;
+    ServerState unapplied = *own;
+    unapplied.lastApplied = situation.before->lastApplied;
+    const Counts applied = countsOf(unapplied, *std::exchange(own, &unapplied), nullptr);
+    for (std::size_t i = 0; i < counters_.size(); ++i)
+        within.counts[i] = static_cast<std::uint8_t>(within.counts[i] - (counters_[i].isLevel ? 0 : applied[i]));
+    return holdsIn(within);
 }
 
 } // namespace raft::explore

@@ -29,6 +29,7 @@ public:
     static Situation situationOf(const Cluster& cluster);
 
     const std::string& text() const { return text_; }
+    const Expression& expression() const { return expression_; }
     /// The servers whose states or numbers it depends on.
     const ServerSet& servers() const { return servers_; }
     /// True if it depends on the last step.
@@ -39,6 +40,7 @@ public:
     Counts countsOf(const ServerState& before, const ServerState& after, const Message* message) const;
     /// The counts of a run after one more step.
     Counts combined(Counts run, const Counts& step) const;
+    /// Also true if it held within the last step, before the server applied what it had committed.
     bool holds(const Situation& situation) const;
 
 private:
@@ -54,6 +56,7 @@ private:
 
     Formula(std::string text, Cluster start) : text_(std::move(text)), start_(std::move(start)) {}
     Expected<void> note(const Path& path);
+    Expected<void> noteApplying(const Path& path, const std::string& field);
     Expected<void> addCounter(const Path& path);
     std::size_t counterOf(const Path& path) const;
     Expected<LessonValue> valueOf(const Path& path, const Situation& situation) const;
@@ -64,6 +67,10 @@ private:
     Expression expression_;
     std::vector<Counter> counters_;
     ServerSet servers_;
+    /// Those whose present commitIndex, and those whose present lastApplied it names.
+    ServerSet committing_;
+    ServerSet applying_;
+    bool seesApplying_ = false;
     bool seesSteps_ = false;
     bool seesMessages_ = false;
 };

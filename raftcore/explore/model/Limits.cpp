@@ -84,6 +84,11 @@ Expected<void> allowPart(Limits& limits, const std::string& part) {
 
 const AllowanceText& textOf(Allowance allowance) { return kAllowanceTexts[static_cast<std::size_t>(allowance)]; }
 
+void Limits::raise(Allowance allowance, std::uint64_t count) {
+    (*this)[allowance] =
+        std::max((*this)[allowance], static_cast<std::uint8_t>(std::min<std::uint64_t>(count, kHighestLimit)));
+}
+
 Expected<Limits> withAllowed(Limits limits, std::string_view list) {
     while (!list.empty()) {
         const std::size_t end = std::min(list.find_first_of(",;"), list.size());

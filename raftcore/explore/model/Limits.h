@@ -55,6 +55,8 @@ struct Limits {
 
     std::uint8_t& operator[](Allowance allowance) { return most[static_cast<std::size_t>(allowance)]; }
     std::uint8_t operator[](Allowance allowance) const { return most[static_cast<std::size_t>(allowance)]; }
+    /// Allows at least so many, as far as a limit can say that.
+    void raise(Allowance allowance, std::uint64_t count);
 };
 
 /// Changes the limits that a list names: "elections=2,crashes=1,losses=any,repairs=0".

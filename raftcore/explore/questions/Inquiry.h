@@ -53,6 +53,8 @@ struct Background {
     std::optional<Time> committedAt{};
     /// Since when the rules show that it cannot be lost, which can be earlier. Only for a question about its loss.
     std::optional<Time> safeAt{};
+    /// Who has won the term in question, or 0.
+    ServerId winner = 0;
 };
 
 Background backgroundOf(const Timeline& timeline, const FutureQuestion& question);

@@ -51,6 +51,25 @@ std::optional<Time> timeOfSafety(const BranchHistory& history, EventIndex events
     return first == 0 ? std::nullopt : std::optional(history.timeAfter(first));
 }
 
+/// Within the first `events`; 0 if nobody has.
+ServerId winnerOfTerm(const BranchHistory& history, EventIndex events, Term term) {
+    const EventIndex begun =
+        firstWhere(0, events, [&](EventIndex count) { return highestTermIn(history.stateAfter(count)) >= term; });
+    ServerSet beyond;
+    for (EventIndex event = begun - std::min<EventIndex>(begun, 1); event < events; ++event) {
+        const EventRecord record = history.record(event);
+        if ((record.marks & mark::kLeader) == 0 || record.server == 0 || beyond.contains(record.server))
+            continue;
+        const Term won = history.stateAfter(event + 1).server(record.server).persistent.currentTerm;
+        if (won == term)
+            return record.server;
+        if (won > term)
+            beyond.insert(record.server);
+    }
+    const Cluster start = history.stateAfter(0);
+    return leadersTerm(start) == term ? start.leader() : 0;
+}
+
 } // namespace
 
 Background backgroundOf(const Timeline& timeline, const FutureQuestion& question) {
@@ -69,6 +88,8 @@ Background backgroundOf(const Timeline& timeline, const FutureQuestion& question
     }
     if (entry && question.topic == Topic::loss && !background.isTampered)
         background.safeAt = timeOfSafety(history, events, question.index, entry->term);
+    if (question.topic == Topic::election && question.term != 0)
+        background.winner = winnerOfTerm(history, events, question.term);
     return background;
 }
 

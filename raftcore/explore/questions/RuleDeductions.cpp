@@ -190,6 +190,17 @@ ServerSet guardiansOf(const Cluster& cluster, Index index, Term term) {
     return {};
 }
 
+/// False if the message fails the consistency check with each log that the server can have after a crash.
+bool mayAccept(const Host& host, const Message& message) {
+    const auto* append = std::get_if<AppendEntries>(&message.body);
+    const auto versions = versionsOf(host);
+    return !append || std::any_of(versions.begin(), versions.end(), [append](const PersistentState* each) {
+        const Index previous = append->prevLogIndex;
+        return previous <= each->log.baseIndex() ||
+               (each->log.has(previous) && each->log.termAt(previous) == append->prevLogTerm);
+    });
+}
+
 /// The most up to date that a server's log can become before the next election is won.
 Tip highestTipOf(const Cluster& cluster, const Host& host, const std::vector<const Message*>& messages) {
     const Term term = host.durable().currentTerm;
@@ -198,11 +209,16 @@ Tip highestTipOf(const Cluster& cluster, const Host& host, const std::vector<con
         highest = {leadersTerm(cluster), ~Index{0}};
     for (const PersistentState* version : versionsOf(host))
         highest = std::max(highest, tipOf(version->log));
+    // Once one message has changed the log, the others may fit, too.
+    bool mayChange = cluster.leader() != 0;
+    Tip highestSent = highest;
     for (const Message* message : messages) {
-        if (message->to == host.id() && message->term >= term)
-            highest = std::max(highest, tipOf(*message).value_or(Tip()));
+        if (const auto tip = tipOf(*message); tip && message->to == host.id() && message->term >= term) {
+            highestSent = std::max(highestSent, *tip);
+            mayChange = mayChange || mayAccept(host, *message);
+        }
     }
-    return highest;
+    return mayChange ? highestSent : highest;
 }
 
 /// The least up to date that it can become: a crash or a leader may take entries away.

@@ -63,6 +63,14 @@ Subquestion subquestionOfWin(const Cluster& cluster, bool trustsRules, ServerId 
     return subquestion;
 }
 
+Subquestion alreadyWon(const Cluster& cluster, ServerId server, Term term) {
+    return {goal::Wins{server, term}, server,
+            Claim{Certainty::yes,
+                  server,
+                  QT_TRANSLATE_NOOP("text", "Yes: it has won"),
+                  {QT_TRANSLATE_NOOP("text", "%1 has already won term %2."), {cluster.nameOf(server), number(term)}}}};
+}
+
 Subquestion subquestionOfLoss(const Cluster& cluster, Index index, Term term) {
     ServerSet writing;
     for (const Host& host : cluster.hosts()) {
@@ -222,7 +230,9 @@ Expected<std::vector<Subquestion>> subquestionsOf(const Cluster& cluster, const 
     if (question.topic == Topic::election) {
         for (const ServerId id : cluster.servers()) {
             if (isAboutAll || id == question.server)
-                subquestions.push_back(subquestionOfWin(cluster, trustsRules, id, question.term));
+                subquestions.push_back(id == background.winner
+                                           ? alreadyWon(cluster, id, question.term)
+                                           : subquestionOfWin(cluster, trustsRules, id, question.term));
         }
         return subquestions;
     }
@@ -316,7 +326,9 @@ Claim summaryOf(const std::vector<Subquestion>& subquestions, const std::vector<
         summary.certainty = field.open.empty()  ? Certainty::no
                             : field.isSearching ? Certainty::searching
                                                 : Certainty::unknown;
-        summary.brief = field.open.empty()  ? QT_TRANSLATE_NOOP("text", "Nobody")
+        const char* nobody = field.searchedOut.empty() ? QT_TRANSLATE_NOOP("text", "Nobody")
+                                                       : QT_TRANSLATE_NOOP("text", "Nobody, within limits");
+        summary.brief = field.open.empty()  ? nobody
                         : field.isSearching ? QT_TRANSLATE_NOOP("text", "Searching…")
                                             : QT_TRANSLATE_NOOP("text", "No run found");
         return summary;

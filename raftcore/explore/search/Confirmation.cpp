@@ -2,6 +2,8 @@
 #include "raftcore/explore/search/Confirmation.h"
 
 #include "raftcore/explain/Reach.h"
+#include "raftcore/explore/model/FormulaReading.h"
+#include "raftcore/history/Conditions.h"
 
 // Nothing that the model finds is shown unless a Cluster has done it too.
 
@@ -44,6 +46,11 @@ Expected<World> worldOf(const Start& start, const Goal& goal, const Limits& limi
             return failure("server", {QT_TRANSLATE_NOOP("text", "there is no server %1"), {number(id)}},
                            {QT_TRANSLATE_NOOP("text", "allowed: %1"), {listOf(start.cluster.servers())}});
         }
+    }
+    const auto* condition = std::get_if<Condition>(&goal);
+    if (const auto* before = condition ? condition->as<condition::Before>() : nullptr) {
+        if (auto seen = checkSearchedKind(before->choice.message.value_or(MessageKind())); !seen)
+            return tl::unexpected(seen.error());
     }
     if (start.cluster.inFlight().size() > kMostInFlight) {
         return failure({}, QT_TRANSLATE_NOOP("text", "too many messages are in flight for a search"),

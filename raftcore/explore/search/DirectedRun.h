@@ -16,6 +16,10 @@ class DirectedRun {
 public:
     /// From a start `withManualTimers`.
     explicit DirectedRun(const ClusterConfiguration& start) : DirectedRun(Cluster(start)) {}
+    /// Leaves the timers and the messages in flight as they are.
+    explicit DirectedRun(Cluster cluster) : cluster_(std::move(cluster)), safety_(cluster_) {
+        witness_.firstEvent = cluster_.eventCount();
+    }
     /// From any moment; an error says why that cannot be searched.
     static Expected<DirectedRun> from(const Cluster& cluster, const Repairs& repairs);
 
@@ -46,7 +50,6 @@ public:
     Witness finish();
 
 private:
-    explicit DirectedRun(Cluster cluster) : cluster_(std::move(cluster)), safety_(cluster_) {}
     void step();
 
     Cluster cluster_;

@@ -72,6 +72,8 @@ public:
         return {ending_, witness_, isShortest_, states(), depth, all_.layerDone(), memory_, world_.limits};
     }
 
+    void offer(Witness witness) { witness_ = Shared(std::move(witness)); }
+
     std::optional<Witness> deepest() {
         const std::vector<Move> moves = all_.path(model_);
         return moves.empty() ? std::nullopt : confirm(start_, world_, model_.planOf(moves), false);
@@ -200,6 +202,8 @@ Search::~Search() = default;
 
 bool Search::advance(std::size_t effort, const Workers& workers) { return progress_->advance(effort, workers); }
 
+void Search::offer(Witness witness) { progress_->offer(std::move(witness)); }
+
 Finding Search::finding() const { return progress_->finding(); }
 
 std::optional<Witness> Search::deepest() const { return progress_->deepest(); }
@@ -212,7 +216,7 @@ std::string statesOf(std::uint64_t count) {
 Text coverageOf(const Finding& finding) {
     const std::string states = statesOf(finding.states);
     if (finding.ending == Ending::exhausted)
-        return {QT_TRANSLATE_NOOP("text", "No: %1, up to %2."), {states, wordsOf(finding.limits)}};
+        return {QT_TRANSLATE_NOOP("text", "No within limits: %1, up to %2."), {states, wordsOf(finding.limits)}};
     return {finding.depth == 1 ? QT_TRANSLATE_NOOP("text", "Not in one step; longer runs are open: %1, up to %2.")
                                : QT_TRANSLATE_NOOP("text", "Not within %3 steps; longer runs are open: %1, up to %2."),
             {states, wordsOf(finding.limits), number(finding.depth)}};

@@ -49,7 +49,7 @@ struct Finding {
 /// A count as the argument of a Text: "1,204,332 states".
 std::string statesOf(std::uint64_t count);
 
-/// What a search without a witness has covered, as a sentence: "No: 1,204,332 states, up to 2 elections and 1 crash."
+/// What a search without a witness has covered, as a sentence: "No within limits: 1,204 situations, up to 1 crash."
 /// It says no only if the search was exhaustive.
 Text coverageOf(const Finding& finding);
 
@@ -65,6 +65,8 @@ public:
     ~Search() override;
 
     bool advance(std::size_t effort, const Workers& workers) override;
+    /// Before the first piece: a run within the limits that is known already, so that only shorter ones are sought.
+    void offer(Witness witness);
     [[nodiscard]] Finding finding() const;
     /// The run to the last state visited; nothing if that is the start.
     [[nodiscard]] std::optional<Witness> deepest() const;

@@ -11,8 +11,8 @@
 
 namespace raft::explore {
 
-/// Tries the beginnings of a few large steps, breadth first. After each, a minority stops for good, and the others
-/// run with their timers, a perfect network and a client that keeps asking.
+/// Tries the moment as it stands, and then the beginnings of a few large steps, breadth first. After each, a minority
+/// stops for good or is partly cut off. The others run with their timers, good links and a client that keeps asking.
 class StallSearch final : public Task {
 public:
     static constexpr std::size_t kMostSteps = 4;
@@ -25,14 +25,15 @@ public:
     bool advance(std::size_t effort, const Workers& workers) override;
     /// Its states are the beginnings that were tried.
     const Finding& finding() const { return finding_; }
-    /// What it has tried, as a sentence.
+    /// What it has tried, as sentences. They say so if it has not tried all beginnings.
     Text coverage() const;
 
 private:
-    explicit StallSearch(DirectedRun start) { add(std::move(start)); }
+    StallSearch(const Cluster& moment, DirectedRun start) : moment_(moment) { add(std::move(start)); }
     void add(DirectedRun run);
     void addSuccessors(const DirectedRun& run);
 
+    Cluster moment_;
     std::deque<DirectedRun> open_;
     std::set<std::uint64_t> seen_;
     Finding finding_;

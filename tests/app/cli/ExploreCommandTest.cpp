@@ -42,7 +42,8 @@ TEST(ExploreCommand, PrintsOneObjectAndEndsWith1WhenItFindsARun) {
 TEST(ExploreCommand, SaysWhatItCoveredAndEndsWith0WhenThereIsNone) {
     const ProcessResult ran = exploreWith("--defect forgetVote --allow elections=2,crashes=0,commands=0");
     EXPECT_EQ(ran.status, 0);
-    EXPECT_TRUE(ran.lines().value(1).startsWith("No: ") && ran.lines().value(1).endsWith(", up to 2 elections."))
+    EXPECT_TRUE(ran.lines().value(1).startsWith("No within limits: ") &&
+                ran.lines().value(1).endsWith(", up to 2 elections."))
         << ran.results.toStdString();
 }
 

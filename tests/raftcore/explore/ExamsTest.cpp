@@ -189,12 +189,14 @@ TEST(Exams, FiveChangesOfRulesLeaveAMajorityStuck) {
     }
 }
 
-TEST(Exams, CorrectRaftIsNeverStuck) {
+TEST(Exams, CorrectRaftIsStuckOnlyIfItClingsToALeader) {
     for (std::size_t preset = 0; preset < presetNames().size(); ++preset) {
         for (std::size_t servers = 1; servers <= (tests::isFullSize() ? 6 : 3); ++servers) {
             ClusterConfiguration start = ClusterConfiguration::ofSize(servers, 1);
             start.options = presetAt(preset);
-            EXPECT_FALSE(stallIn(start).witness) << presetNames()[preset] << " " << servers;
+            const bool clings = (start.options.leaderStickiness || start.options.preVote) && !start.options.checkQuorum;
+            EXPECT_EQ(static_cast<bool>(stallIn(start).witness), clings && servers > 2)
+                << presetNames()[preset] << " " << servers;
         }
     }
 }

@@ -29,7 +29,7 @@ TEST(Search, RaftBreaksNothingInAllRunsWithinSmallLimits) {
     EXPECT_EQ(finding.ending, Ending::exhausted);
     EXPECT_GT(finding.states, 20'000U);
     const std::string said = coverageOf(finding).english();
-    EXPECT_TRUE(said.starts_with("No: ") &&
+    EXPECT_TRUE(said.starts_with("No within limits: ") &&
                 said.ends_with(" situations, up to 2 elections, 1 crash and 1 new command."))
         << said;
 }

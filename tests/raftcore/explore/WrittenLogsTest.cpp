@@ -29,6 +29,32 @@ TEST(WrittenLogs, PastedFilesAllGiveTheSameTable) {
     EXPECT_EQ(files, 15);
 }
 
+TEST(WrittenLogs, HeadingsSayWhatColumnsMean) {
+    for (const char* text :
+         {"| 1 | 2 | 3 |\n|-|-|-|\n| 1 | 1 | 2 |\n| 1 | 1 | |\n| 1 | 1 | 2 |", "S1:\n1 1 2\nS2:\n1 1\nS3:\n1 1 2",
+          "Logs\nServer 1\n1 1 2\nServer 2\n1 1\nServer 3\n1 1 2", "id,log\n1,\"1,1,2\"\n2,\"1,1\"\n3,\"1,1,2\"",
+          "Log|Node\n1 1 2|0\n1 1|1\n1 1 2|2"})
+        EXPECT_EQ(tableAsRead(text), kUsualTable) << text;
+    for (const char* text :
+         {"| Server | currentTerm | Log |\n|---|---|---|\n| S1 | 2 | 1 1 2 |\n| S2 | 1 | 1 1 |\n| S3 | 2 | 1 1 2 |",
+          "Week 3\nServer  Current term  Log\nServer 2  1  1 1\nServer 1  2  1 1 2\nServer 3  2  1 1 2",
+          ",Node,Term,,Log,Remarks\n0,a,2.0,,1 1 2,5\n1,b,1.0,,1 1,slow\n2,c,2.0,,1 1 2,",
+          ";1;2;3;term\nS1;1;1;2;2\nS2;1;1;;1\nS3;1;1;2;2", "term\tentries\n2\t[1, 1, 2]\n1\t[1, 1]\n2\t[1, 1, 2]"})
+        EXPECT_EQ(tableAsRead(text), kUsualTable + std::string("currentTerm: 2 1 2\n")) << text;
+    EXPECT_EQ(tableAsRead("Node,Role,Log,commitIndex\nA,Leader,1 1 2,3\nB,Follower,1 1,1\nC,Follower,1 1 2,2"),
+              kUsualTable + std::string("leader: S1\ncommitted: 3\n"));
+}
+
+TEST(WrittenLogs, AnUnclearTableIsRefusedWithTheCause) {
+    for (const auto& [text, cause] : {std::pair("Server|Age|Log\nS1|2|1 1\nS2|2|1", "the column “Age”"),
+                                      {"Server votedFor Log\nS1 1 1 1\nS2 1 1", "the column “votedFor”"},
+                                      {"Server,Index,Term\nS1,1,1\nS1,2,1", "no column holds the log"},
+                                      {"Server|Term|Log\nS1|1 2|1 1\nS2|2|1", "does not fit"},
+                                      {"Server|Commit|Log\nS1|2|1 1\nS2|0|1 2", "commitIndex 2"},
+                                      {"S1:\n1 1\n2\nS2:\n1", "two logs"}})
+        EXPECT_NE(tableAsRead(text).find(cause), std::string::npos) << tableAsRead(text);
+}
+
 TEST(WrittenLogs, LabelsAndHeadingsAreNotTakenForTerms) {
     for (const char* text : {"Server 1  1 1 2\nServer 2  1 1\nServer 3  1 1 2",
                              "Server 1 2 3\nA 1 1 2\nB 1 1\nC 1 1 2",

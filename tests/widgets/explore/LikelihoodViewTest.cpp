@@ -207,14 +207,14 @@ TEST(LikelihoodCharts, TheHistogramCountsEachFutureOnce) {
     EXPECT_EQ(commits.sentence, "A commit comes within 3 s in 4 of 5 futures: within 21.4 ms in half of all.");
 }
 
-TEST(LikelihoodCharts, ASentenceNamesTheMostFrequentWinners) {
+TEST(LikelihoodCharts, WhatLiesWithinTheMarginOfChanceIsNotRanked) {
     const Distribution leaders = Distributions::ofLeaders(
-        {.done = 30, .leader = 1, .wins = {{2, 1}, {3, 2}, {4, 9}, {5, 3}, {6, 4}, {7, 5}, {8, 6}}},
+        {.done = 900, .leader = 1, .wins = {{2, 1}, {3, 2}, {4, 420}, {5, 3}, {6, 4}, {7, 5}, {8, 460}, {9, 5}}},
         raft::Cluster(25, 1));
 
-    EXPECT_EQ(leaders.sentence, "Of 30 futures, S1 stays leader in 0, S4 is elected next in 9, S8 in 6, S7 in 5, "
-                                "S6 in 4, S5 in 3, other servers in 3.");
-    EXPECT_EQ(leaders.bars.size(), 9U);
+    EXPECT_EQ(leaders.sentence, "Of 900 futures, S1 stays leader in 0, S4 is elected next in 420, S8 in 460, "
+                                "other servers in 20. Too close to rank, at ±30: S4, S8.");
+    EXPECT_EQ(leaders.bars.size(), 10U);
 }
 
 TEST(LikelihoodCharts, ASentenceTellsOfCommittedEntriesThatAreLost) {
