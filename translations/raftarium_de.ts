@@ -261,6 +261,10 @@
         <comment>a server, and a number of futures</comment>
         <translation>%1 in %2</translation>
     </message>
+    <message>
+        <source>Too close to rank, at ±%1: %2.</source>
+        <translation>Zu knapp für eine Rangfolge, bei ±%1: %2.</translation>
+    </message>
 </context>
 <context>
     <name>DocumentDialogs</name>
@@ -5542,6 +5546,10 @@ Szenario: %3
         <source>Nothing was found within these limits.</source>
         <translation>Innerhalb dieser Grenzen wurde nichts gefunden.</translation>
     </message>
+    <message>
+        <source>Nothing was found so far.</source>
+        <translation>Bisher wurde nichts gefunden.</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::DisasterView</name>
@@ -9394,10 +9402,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
 <context>
     <name>raftarium::WorksheetDialog</name>
     <message>
-        <source>The same seed gives the same exercises. Variants are equally hard. The answer key is saved beside the sheet.</source>
-        <translation>Derselbe Seed ergibt dieselben Aufgaben. Varianten sind gleich schwer. Die Lösungen werden neben dem Blatt gespeichert.</translation>
-    </message>
-    <message>
         <source>Exercises for a class</source>
         <translation>Aufgaben für einen Kurs</translation>
     </message>
@@ -9456,6 +9460,22 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Replace</source>
         <translation>Ersetzen</translation>
+    </message>
+    <message>
+        <source>The answer key is saved beside the sheet. Only the key shows the seed, which gives the same exercises again.</source>
+        <translation>Die Lösungen werden neben dem Blatt gespeichert. Nur sie nennen den Seed, der dieselben Aufgaben wieder ergibt.</translation>
+    </message>
+    <message>
+        <source>Title</source>
+        <translation>Titel</translation>
+    </message>
+    <message>
+        <source>Points for each</source>
+        <translation>Punkte je Aufgabe</translation>
+    </message>
+    <message>
+        <source>Paper size</source>
+        <translation>Papierformat</translation>
     </message>
 </context>
 <context>
@@ -12179,6 +12199,18 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>S3 is the second leader of term 1</source>
         <translation>S3 ist der zweite Leader von Term 1</translation>
+    </message>
+    <message>
+        <source>A follower sticks to a helpless leader</source>
+        <translation>Ein Follower hält an einem hilflosen Leader fest</translation>
+    </message>
+    <message>
+        <source>S5 is down, and the leader S1 reaches only S2. S2, S3 and S4 are a majority and reach each other. But with leader stickiness, S2 ignores candidates while it hears S1, so nothing is committed (§6, last paragraph). CheckQuorum would make S1 step down.</source>
+        <translation>S5 ist ausgefallen, und der Leader S1 erreicht nur S2. S2, S3 und S4 sind eine Mehrheit und erreichen einander. Aber mit Leader-Stickiness ignoriert S2 Kandidaten, solange er S1 hört, also wird nichts committet (§6, letzter Absatz). Mit CheckQuorum würde S1 zurücktreten.</translation>
+    </message>
+    <message>
+        <source>S5 has stopped, and S1 reaches only S2</source>
+        <translation>S5 ist gestoppt, und S1 erreicht nur S2</translation>
     </message>
 </context>
 <context>
@@ -21883,10 +21915,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Situationen</translation>
     </message>
     <message>
-        <source>No: %1, up to %2.</source>
-        <translation>Nein: %1; Grenzen: %2.</translation>
-    </message>
-    <message>
         <source>Not in one step; longer runs are open: %1, up to %2.</source>
         <translation>Nicht in einem Schritt; längere Läufe sind offen: %1; Grenzen: %2.</translation>
     </message>
@@ -22946,14 +22974,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Ein Kandidat braucht %1 Stimmen, die eigene eingeschlossen.</translation>
     </message>
     <message>
-        <source>For S%1: %2.</source>
-        <translation>Für S%1: %2.</translation>
-    </message>
-    <message>
-        <source>For S%1: only %2.</source>
-        <translation>Für S%1: nur %2.</translation>
-    </message>
-    <message>
         <source>Which entries are safe, so that every future leader will hold them?</source>
         <translation>Welche Einträge sind sicher, sodass jeder künftige Leader sie haben wird?</translation>
     </message>
@@ -22978,24 +22998,12 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Der Eintrag aus Term %2 bei Index %1 kann verloren gehen: S%3 hat ihn nicht und kann mit den Stimmen von %4 gewinnen.</translation>
     </message>
     <message>
-        <source>With an entry, a log loses all that come after it.</source>
-        <translation>Mit einem Eintrag verliert ein Log auch alle folgenden.</translation>
-    </message>
-    <message>
         <source>there is no exercise “%1”</source>
         <translation>es gibt keine Aufgabe „%1“</translation>
     </message>
     <message>
-        <source>allowed: a kind (%1), a level from 1 to 3 and a number, as in winners-2-17</source>
-        <translation>erlaubt: eine Art (%1), eine Stufe von 1 bis 3 und eine Zahl, wie in winners-2-17</translation>
-    </message>
-    <message>
         <source>Only the entry at index 1 is safe.</source>
         <translation>Nur der Eintrag bei Index 1 ist sicher.</translation>
-    </message>
-    <message>
-        <source>The entries %2 at the indexes 1 to %1 are safe.</source>
-        <translation>Die Einträge %2 bei Index 1 bis %1 sind sicher.</translation>
     </message>
     <message>
         <source>Its log is then %1.</source>
@@ -23038,10 +23046,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Aber %1 und %2 stimmen bei Index %3 überein und unterscheiden sich bei Index %4.</translation>
     </message>
     <message>
-        <source>In term %2, S%1 leads, and ends with the log %3.</source>
-        <translation>In Term %2 führt S%1 und hat am Ende das Log %3.</translation>
-    </message>
-    <message>
         <source>That log reaches %1 up to index %2.</source>
         <translation>Dieses Log erreicht %1 bis Index %2.</translation>
     </message>
@@ -23068,10 +23072,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Mark each safe entry.</source>
         <translation>Markiere jeden sicheren Eintrag.</translation>
-    </message>
-    <message>
-        <source>Choose the answer, and mark exactly the entries that S2 holds afterwards.</source>
-        <translation>Wähle die Antwort, und markiere genau die Einträge, die S2 danach hat.</translation>
     </message>
     <message>
         <source>Choose one answer.</source>
@@ -23122,32 +23122,8 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Das Log von %1 hat Term %4 bei Index %3, wie die Nachricht verlangt. Sein Eintrag bei Index %5 widerspricht, also löscht %1 ihn und alle folgenden und hängt die neuen an.</translation>
     </message>
     <message>
-        <source>The log of %1 has term %4 at index %3, as the message demands. Only a conflict deletes entries, and the message has none, so the rest of the log stays.</source>
-        <translation>Das Log von %1 hat Term %4 bei Index %3, wie die Nachricht verlangt. Nur ein Widerspruch löscht Einträge, und die Nachricht enthält keinen, also bleibt der Rest des Logs.</translation>
-    </message>
-    <message>
-        <source>The log of %2 is shorter, but it ends with the higher term, so it is more up to date. %1 has not voted in the new term yet.</source>
-        <translation>Das Log von %2 ist kürzer, endet aber mit dem höheren Term und ist deshalb aktueller. %1 hat im neuen Term noch nicht gestimmt.</translation>
-    </message>
-    <message>
         <source>The log of %1 has no entry at index %3. A refusal changes no entry.</source>
         <translation>Das Log von %1 hat keinen Eintrag bei Index %3. Eine Ablehnung ändert keinen Eintrag.</translation>
-    </message>
-    <message>
-        <source>The log of %1 is long enough, but its entry at index %3 is not of term %4. A refusal changes no entry.</source>
-        <translation>Das Log von %1 ist lang genug, aber sein Eintrag bei Index %3 ist nicht aus Term %4. Eine Ablehnung ändert keinen Eintrag.</translation>
-    </message>
-    <message>
-        <source>The logs would fit, but the message has an older term than %1. That alone decides.</source>
-        <translation>Die Logs würden passen, aber die Nachricht hat einen älteren Term als %1. Das allein entscheidet.</translation>
-    </message>
-    <message>
-        <source>The log of %2 is longer, but it ends with the lower term, so it is less up to date.</source>
-        <translation>Das Log von %2 ist länger, endet aber mit dem niedrigeren Term und ist deshalb weniger aktuell.</translation>
-    </message>
-    <message>
-        <source>The log of %2 is up to date enough, but %1 has already voted for a different server in this term.</source>
-        <translation>Das Log von %2 ist aktuell genug, aber %1 hat in diesem Term schon für einen anderen Server gestimmt.</translation>
     </message>
     <message>
         <source>In the message</source>
@@ -23176,10 +23152,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>S2 denies its vote.</source>
         <translation>S2 verweigert seine Stimme.</translation>
-    </message>
-    <message>
-        <source>S2 is a follower in term %1, and has voted for S3 in that term.</source>
-        <translation>S2 ist Follower in Term %1 und hat in diesem Term für S3 gestimmt.</translation>
     </message>
     <message>
         <source>S2 is a follower in term %1.</source>
@@ -23330,10 +23302,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Ein Server beginnt eine Wahl erst, wenn eine Mehrheit gesagt hat, dass sie für ihn stimmen würde.</translation>
     </message>
     <message>
-        <source>The election itself is unchanged. Without a leader, the most up-to-date server of a connected majority gets that yes.</source>
-        <translation>Die Wahl selbst bleibt unverändert. Ohne Leader bekommt der aktuellste Server einer verbundenen Mehrheit dieses Ja.</translation>
-    </message>
-    <message>
         <source>A leader sends an entry before its own disk has it, and counts its own copy only afterwards.</source>
         <translation>Ein Leader sendet einen Eintrag, bevor seine eigene Platte ihn hat, und zählt seine eigene Kopie erst danach.</translation>
     </message>
@@ -23344,14 +23312,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>A server ignores RequestVote for the shortest election timeout after it has heard from a leader.</source>
         <translation>Ein Server ignoriert RequestVote für den kürzesten Wahl-Timeout, nachdem er von einem Leader gehört hat.</translation>
-    </message>
-    <message>
-        <source>An ignored message is like a lost one. Once the leader is gone, that time passes, and votes are given again (§6).</source>
-        <translation>Eine ignorierte Nachricht ist wie eine verlorene. Ist der Leader weg, vergeht diese Zeit, und es gibt wieder Stimmen (§6).</translation>
-    </message>
-    <message>
-        <source>That can break %1.</source>
-        <translation>Das kann %1 verletzen.</translation>
     </message>
     <message>
         <source>No promise breaks: the change only keeps servers from taking steps that Raft allows.</source>
@@ -23548,10 +23508,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Exercises on Raft</source>
         <translation>Aufgaben zu Raft</translation>
-    </message>
-    <message>
-        <source>Exercises on Raft, variant %1</source>
-        <translation>Aufgaben zu Raft, Variante %1</translation>
     </message>
     <message>
         <source>exercises cannot be written in this format</source>
@@ -24076,6 +24032,418 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>This is neither a run nor a lesson, so it was read as the log of another Raft.</source>
         <translation>Das ist weder ein Lauf noch eine Lektion und wurde deshalb als Log eines anderen Raft gelesen.</translation>
+    </message>
+    <message>
+        <source>Voters compare the last terms first. With equal last terms, the longer log is more up to date (§5.4.1).</source>
+        <translation>Wähler vergleichen zuerst die letzten Terms. Sind sie gleich, ist das längere Log aktueller (§5.4.1).</translation>
+    </message>
+    <message>
+        <source>S%1 (last term %3, length %4) can win with the votes of %2.</source>
+        <translation>S%1 (letzter Term %3, Länge %4) kann mit den Stimmen von %2 gewinnen.</translation>
+    </message>
+    <message>
+        <source>S%1 (last term %3, length %4) is supported only by %2.</source>
+        <translation>S%1 (letzter Term %3, Länge %4) wird nur von %2 unterstützt.</translation>
+    </message>
+    <message>
+        <source>If an entry is lost, so are all later ones in that log.</source>
+        <translation>Geht ein Eintrag verloren, dann auch alle späteren in diesem Log.</translation>
+    </message>
+    <message>
+        <source>allowed: a kind (%1), a level from 1 to 3, a number and the edition, as in winners-2-17-e2</source>
+        <translation>erlaubt: eine Art (%1), eine Stufe von 1 bis 3, eine Zahl und die Ausgabe, etwa winners-2-17-e2</translation>
+    </message>
+    <message>
+        <source>The first %1 entries are safe, with the terms %2.</source>
+        <translation>Die ersten %1 Einträge sind sicher, mit den Terms %2.</translation>
+    </message>
+    <message>
+        <source>That would break %1.</source>
+        <translation>Das würde %1 verletzen.</translation>
+    </message>
+    <message>
+        <source>S%1 wins term %2 with the votes of %4, and ends it with the log %3.</source>
+        <translation>S%1 gewinnt Term %2 mit den Stimmen von %4 und beendet ihn mit dem Log %3.</translation>
+    </message>
+    <message>
+        <source>Choose the answer. Then unmark the entries that S2 deletes, and mark those that it adds.</source>
+        <translation>Wähle die Antwort. Wähle dann die Einträge ab, die S2 löscht, und markiere die, die er anfügt.</translation>
+    </message>
+    <message>
+        <source>this entry decides</source>
+        <translation>dieser Eintrag entscheidet</translation>
+    </message>
+    <message>
+        <source>The message is of term %6, and S2 is already in term %7. That alone decides, and nothing changes.</source>
+        <translation>Die Nachricht ist aus Term %6, und S2 ist schon in Term %7. Das allein entscheidet, und nichts ändert sich.</translation>
+    </message>
+    <message>
+        <source>The log of %1 has term %4 at index %3, as the message demands. Nothing conflicts, so nothing is deleted.</source>
+        <translation>Das Log von %1 hat Term %4 bei Index %3, wie die Nachricht verlangt. Nichts widerspricht, also wird nichts gelöscht.</translation>
+    </message>
+    <message>
+        <source>The entry of %1 at index %3 is of term %2, not of term %4. A refusal changes no entry.</source>
+        <translation>Der Eintrag von %1 bei Index %3 ist aus Term %2, nicht aus Term %4. Eine Ablehnung ändert keinen Eintrag.</translation>
+    </message>
+    <message>
+        <source>Its commitIndex is then %3.</source>
+        <translation>Sein commitIndex ist dann %3.</translation>
+    </message>
+    <message>
+        <source>Then currentTerm is %1, and votedFor is empty.</source>
+        <translation>Danach ist currentTerm %1, und votedFor ist leer.</translation>
+    </message>
+    <message>
+        <source>Then currentTerm is %1, and votedFor is S%2.</source>
+        <translation>Danach ist currentTerm %1, und votedFor ist S%2.</translation>
+    </message>
+    <message>
+        <source>S2 reads leaderCommit only in a message that it accepts.</source>
+        <translation>S2 liest leaderCommit nur in einer Nachricht, die er annimmt.</translation>
+    </message>
+    <message>
+        <source>leaderCommit is not above %1, so commitIndex stays.</source>
+        <translation>leaderCommit ist nicht größer als %1, also bleibt commitIndex.</translation>
+    </message>
+    <message>
+        <source>commitIndex becomes the smaller of leaderCommit (%2) and the last index that the message covers (%3).</source>
+        <translation>commitIndex wird das Minimum aus leaderCommit (%2) und dem letzten Index, den die Nachricht abdeckt (%3).</translation>
+    </message>
+    <message>
+        <source>S2 is a follower in term %1, with commitIndex %2.</source>
+        <translation>S2 ist Follower in Term %1, mit commitIndex %2.</translation>
+    </message>
+    <message>
+        <source>S1 sends it AppendEntries with term %1, prevLogIndex %2, prevLogTerm %3 and no entries.</source>
+        <translation>S1 schickt ihm AppendEntries mit Term %1, prevLogIndex %2, prevLogTerm %3 und ohne Einträge.</translation>
+    </message>
+    <message>
+        <source>The message has leaderCommit %1.</source>
+        <translation>Die Nachricht hat leaderCommit %1.</translation>
+    </message>
+    <message>
+        <source>S2 has already voted for S3 in term %7, so the log of S1 does not matter.</source>
+        <translation>S2 hat in Term %7 schon für S3 gestimmt, also spielt das Log von S1 keine Rolle.</translation>
+    </message>
+    <message>
+        <source>Term %6 is new to S2, so it adopts that term, in which it has not voted yet.</source>
+        <translation>Term %6 ist neu für S2. Er übernimmt ihn und hat darin noch nicht gestimmt.</translation>
+    </message>
+    <message>
+        <source>S2 has not voted in term %7 yet.</source>
+        <translation>S2 hat in Term %7 noch nicht gestimmt.</translation>
+    </message>
+    <message>
+        <source>S2 has voted for S1 in term %7, and may say so again.</source>
+        <translation>S2 hat in Term %7 für S1 gestimmt und darf das wiederholen.</translation>
+    </message>
+    <message>
+        <source>The log of S1 ends with term %1, and that of S2 with term %2; the lengths do not matter.</source>
+        <translation>Das Log von S1 endet mit Term %1, das von S2 mit Term %2; die Längen spielen keine Rolle.</translation>
+    </message>
+    <message>
+        <source>Both logs end with term %1, so the lengths decide: %3 for S1, and %4 for S2.</source>
+        <translation>Beide Logs enden mit Term %1, also entscheiden die Längen: %3 bei S1 und %4 bei S2.</translation>
+    </message>
+    <message>
+        <source>So S1 is less up to date than S2.</source>
+        <translation>Also ist S1 weniger aktuell als S2.</translation>
+    </message>
+    <message>
+        <source>So S1 is at least as up to date as S2.</source>
+        <translation>Also ist S1 mindestens so aktuell wie S2.</translation>
+    </message>
+    <message>
+        <source>S2 is a follower in term %1, and has voted for S%2 in that term.</source>
+        <translation>S2 ist Follower in Term %1 und hat in diesem Term für S%2 gestimmt.</translation>
+    </message>
+    <message>
+        <source>S2 is a follower in term %1, and has not voted in that term.</source>
+        <translation>S2 ist Follower in Term %1 und hat in diesem Term nicht gestimmt.</translation>
+    </message>
+    <message>
+        <source>What does S2 answer, and what are its log and its commitIndex then?</source>
+        <translation>Was antwortet S2, und was sind danach sein Log und sein commitIndex?</translation>
+    </message>
+    <message>
+        <source>What does S2 answer, and what are its currentTerm and votedFor then?</source>
+        <translation>Was antwortet S2, und was sind danach currentTerm und votedFor?</translation>
+    </message>
+    <message>
+        <source>S1 and S3 campaign in term 1, and S2 votes for both. Each has two of three votes, so term 1 has two leaders.</source>
+        <translation>S1 und S3 kandidieren in Term 1, und S2 stimmt für beide. Jeder hat zwei von drei Stimmen, also hat Term 1 zwei Leader.</translation>
+    </message>
+    <message>
+        <source>S2 votes for S1 in term 1, restarts, and votes for S3 in term 1. Each has two of three votes, so both lead.</source>
+        <translation>S2 stimmt in Term 1 für S1, startet neu und stimmt in Term 1 für S3. Jeder hat zwei von drei Stimmen, also führen beide.</translation>
+    </message>
+    <message>
+        <source>S1 and S2 commit an entry in term 1. S3 lacks it, and still wins term 2 with the vote of S2.</source>
+        <translation>S1 und S2 committen in Term 1 einen Eintrag. S3 fehlt er, und doch gewinnt S3 Term 2 mit der Stimme von S2.</translation>
+    </message>
+    <message>
+        <source>S1 leads term 1, is cut off, and applies x=1 at index 1. S2 wins term 2 with the vote of S3, and applies x=2 at index 1.</source>
+        <translation>S1 führt Term 1, wird abgeschnitten und wendet x=1 an Index 1 an. S2 gewinnt Term 2 mit der Stimme von S3 und wendet x=2 an Index 1 an.</translation>
+    </message>
+    <message>
+        <source>Only S1 holds two entries of term 1. S2 and S3 commit one entry in term 2. S1 lacks it, but has the longer log, and wins term 3.</source>
+        <translation>Nur S1 hat zwei Einträge aus Term 1. S2 und S3 committen in Term 2 einen Eintrag. S1 fehlt er, aber S1 hat das längere Log und gewinnt Term 3.</translation>
+    </message>
+    <message>
+        <source>S1 leads term 2 with the log 1 2 2, and S3 holds 1 1. S3 accepts index 3, and then holds 1 1 2. The two logs agree at index 3, and differ at index 2.</source>
+        <translation>S1 führt Term 2 mit dem Log 1 2 2, und S3 hat 1 1. S3 nimmt Index 3 an und hat dann 1 1 2. Die Logs stimmen an Index 3 überein und unterscheiden sich an Index 2.</translation>
+    </message>
+    <message>
+        <source>S1 and S2 have committed two entries of term 1, and S3 holds only the first. The last terms are equal, so S3 wins term 2 with the vote of S2.</source>
+        <translation>S1 und S2 haben zwei Einträge aus Term 1 committet, und S3 hat nur den ersten. Die letzten Terms sind gleich, also gewinnt S3 Term 2 mit der Stimme von S2.</translation>
+    </message>
+    <message>
+        <source>In term 4, S1 commits an entry of term 2 that S1, S2 and S3 hold. S5 has an entry of term 3 there, wins term 5 with the votes of S3 and S4, and overwrites it (Figure 8).</source>
+        <translation>In Term 4 committet S1 einen Eintrag aus Term 2, den S1, S2 und S3 haben. S5 hat dort einen Eintrag aus Term 3, gewinnt Term 5 mit den Stimmen von S3 und S4 und überschreibt ihn (Abbildung 8).</translation>
+    </message>
+    <message>
+        <source>S2 acknowledges an entry of term 1, and S1 commits it. S2 crashes before its disk has the entry. S3 lacks it too, and wins term 2 with the vote of S2.</source>
+        <translation>S2 bestätigt einen Eintrag aus Term 1, und S1 committet ihn. S2 stürzt ab, bevor er auf der Platte steht. Auch S3 fehlt er, und S3 gewinnt Term 2 mit der Stimme von S2.</translation>
+    </message>
+    <message>
+        <source>S2 and S3 store x=2 at index 1 in term 2, and S2 applies it. S1 still leads term 1. S3 accepts its x=1 for index 1, and later applies that.</source>
+        <translation>S2 und S3 speichern in Term 2 x=2 an Index 1, und S2 wendet es an. S1 führt noch Term 1. S3 nimmt dessen x=1 für Index 1 an und wendet später das an.</translation>
+    </message>
+    <message>
+        <source>S1 wins term 1 with the vote of S2. Its heartbeat clears that vote. S2 then grants a late request of S3, which wins term 1 too.</source>
+        <translation>S1 gewinnt Term 1 mit der Stimme von S2. Sein Heartbeat löscht diese Stimme. S2 gewährt dann eine späte Anfrage von S3, und auch S3 gewinnt Term 1.</translation>
+    </message>
+    <message>
+        <source>S1 and S2 commit the indexes 1 and 2 in term 1. A late copy of the message with index 1 makes S2 delete index 2. S2 then wins term 2 with the vote of S3.</source>
+        <translation>S1 und S2 committen in Term 1 die Indizes 1 und 2. Wegen einer späten Kopie der Nachricht mit Index 1 löscht S2 Index 2. Dann gewinnt S2 Term 2 mit der Stimme von S3.</translation>
+    </message>
+    <message>
+        <source>In term 1, S1 commits an entry that S2 has only in memory. S2 restarts without it. S3 lacks it too, and wins term 2 with the vote of S2.</source>
+        <translation>In Term 1 committet S1 einen Eintrag, den S2 nur im Speicher hat. S2 startet ohne ihn neu. Auch S3 fehlt er, und S3 gewinnt Term 2 mit der Stimme von S2.</translation>
+    </message>
+    <message>
+        <source>S1 leads term 1, hears of term 2, clears votedFor, and crashes before it stores the term. Back in term 1, it votes for S3, which wins term 1 too.</source>
+        <translation>S1 führt Term 1, hört von Term 2, löscht votedFor und stürzt ab, bevor der Term gespeichert ist. Zurück in Term 1 stimmt S1 für S3, und auch S3 gewinnt Term 1.</translation>
+    </message>
+    <message>
+        <source>S1 leads term 2 and has committed the log 1 2. S3 holds 1 1. A heartbeat with prevLogIndex 1 and leaderCommit 2 makes S3 apply its own entry at index 2.</source>
+        <translation>S1 führt Term 2 und hat das Log 1 2 committet. S3 hat 1 1. Nach einem Heartbeat mit prevLogIndex 1 und leaderCommit 2 wendet S3 den eigenen Eintrag an Index 2 an.</translation>
+    </message>
+    <message>
+        <source>S1 leads term 1, and S3 stops for good. S1 and S2 hold each new entry, but S1 waits for S3 forever.</source>
+        <translation>S1 führt Term 1, und S3 fällt für immer aus. S1 und S2 haben jeden neuen Eintrag, aber S1 wartet ewig auf S3.</translation>
+    </message>
+    <message>
+        <source>S1, S2 and S3 have the same log. In term 1 and in every later term, each candidate gets only its own vote.</source>
+        <translation>S1, S2 und S3 haben dasselbe Log. In Term 1 und jedem späteren bekommt jeder Kandidat nur die eigene Stimme.</translation>
+    </message>
+    <message>
+        <source>S3 of three servers stops for good. In term 1 and in every later term, S1 and S2 each get at most one of the two votes that they need.</source>
+        <translation>Von drei Servern fällt S3 für immer aus. In Term 1 und jedem späteren bekommen S1 und S2 je höchstens eine der zwei nötigen Stimmen.</translation>
+    </message>
+    <message>
+        <source>S1 wins term 2, and S2 stops for good. S3 lacks the last entry of term 1, so it refuses the same message forever.</source>
+        <translation>S1 gewinnt Term 2, und S2 fällt für immer aus. S3 fehlt der letzte Eintrag aus Term 1, also lehnt S3 ewig dieselbe Nachricht ab.</translation>
+    </message>
+    <message>
+        <source>S2 wins term 2 with an uncommitted entry of term 1. Its commitIndex never passes that entry, so no later one is committed either.</source>
+        <translation>S2 gewinnt Term 2 mit einem nicht committeten Eintrag aus Term 1. Sein commitIndex kommt nie daran vorbei, also wird auch kein späterer committet.</translation>
+    </message>
+    <message>
+        <source>S1, S2 and S3 hold an entry of term 1, and restart with commitIndex 0. Each candidate now seems to have a shorter log than its voters.</source>
+        <translation>S1, S2 und S3 haben einen Eintrag aus Term 1 und starten mit commitIndex 0 neu. Jeder Kandidat scheint nun ein kürzeres Log zu haben als seine Wähler.</translation>
+    </message>
+    <message>
+        <source>Of two servers, S1 removes itself in term 1, and steps down before S2 has that entry. S1 denies S2 its vote, and steps down again whenever it wins.</source>
+        <translation>Von zwei Servern entfernt sich S1 in Term 1 selbst und tritt zurück, bevor S2 diesen Eintrag hat. S1 verweigert S2 die Stimme und tritt nach jedem Sieg wieder zurück.</translation>
+    </message>
+    <message>
+        <source>S1 leads term 1 and hands over to S2, which stops for good. S1 takes no commands, and its heartbeats keep S3 from campaigning.</source>
+        <translation>S1 führt Term 1 und übergibt an S2, der für immer ausfällt. S1 nimmt keine Befehle an, und seine Heartbeats halten S3 vom Kandidieren ab.</translation>
+    </message>
+    <message>
+        <source>Of five servers, S5 is down, and S1 leads term 1 but reaches only S2. S2, S3 and S4 reach each other. S2 hears S1, so it ignores S3 and S4, which get two votes at most. S1 would have to step down (CheckQuorum).</source>
+        <translation>Von fünf Servern ist S5 ausgefallen, und S1 führt Term 1, erreicht aber nur S2. S2, S3 und S4 erreichen einander. S2 hört S1 und ignoriert daher S3 und S4, die höchstens zwei Stimmen bekommen. S1 müsste zurücktreten (CheckQuorum).</translation>
+    </message>
+    <message>
+        <source>A server deletes the entries that it has applied, and keeps only a snapshot to send in their place.</source>
+        <translation>Ein Server löscht die Einträge, die er angewendet hat, und behält nur einen Snapshot, den er an ihrer Stelle schickt.</translation>
+    </message>
+    <message>
+        <source>Applied entries are committed, so no leader will replace them. If S3 lacks entries that the leader S1 has deleted, it gets the snapshot (§7).</source>
+        <translation>Angewendete Einträge sind committet, also ersetzt sie kein Leader. Fehlen S3 Einträge, die der Leader S1 gelöscht hat, bekommt er den Snapshot (§7).</translation>
+    </message>
+    <message>
+        <source>Figure 2 allows any number of entries. If S3 lacks ten entries of the leader S1, it needs ten messages, which is only slower.</source>
+        <translation>Abbildung 2 erlaubt beliebig viele Einträge. Fehlen S3 zehn Einträge des Leaders S1, braucht er zehn Nachrichten; das ist nur langsamer.</translation>
+    </message>
+    <message>
+        <source>Safety never depends on timing (§5.6). If only S3 can win, it campaigns one timeout later.</source>
+        <translation>Sicherheit hängt nie von der Zeit ab (§5.6). Kann nur S3 gewinnen, kandidiert er einen Timeout später.</translation>
+    </message>
+    <message>
+        <source>A server campaigns only if a majority would vote for it, and a leader that hears no majority steps down.</source>
+        <translation>Ein Server kandidiert nur, wenn eine Mehrheit für ihn stimmen würde, und ein Leader, der keine Mehrheit hört, tritt zurück.</translation>
+    </message>
+    <message>
+        <source>The election itself is unchanged. If the leader S1 reaches only S2 of five servers, it steps down. Then the most up-to-date server of the majority can win.</source>
+        <translation>Die Wahl selbst bleibt gleich. Erreicht der Leader S1 von fünf Servern nur S2, tritt er zurück. Dann kann der aktuellste Server der Mehrheit gewinnen.</translation>
+    </message>
+    <message>
+        <source>A leader may tell a follower to campaign before its timeout.</source>
+        <translation>Ein Leader darf einen Follower auffordern, vor seinem Timeout zu kandidieren.</translation>
+    </message>
+    <message>
+        <source>To the others, it is as if the timer of that follower had run out early. It still needs a majority in a new term, and a log that is up to date.</source>
+        <translation>Für die anderen ist es, als wäre der Timer dieses Followers früh abgelaufen. Er braucht weiterhin eine Mehrheit in einem neuen Term und ein aktuelles Log.</translation>
+    </message>
+    <message>
+        <source>That breaks %1.</source>
+        <translation>Das verletzt %1.</translation>
+    </message>
+    <message>
+        <source>Like Raft itself, this assumes that a majority reach each other, and that no link works in one direction only.</source>
+        <translation>Wie Raft selbst setzt das voraus, dass eine Mehrheit einander erreicht und keine Verbindung nur in eine Richtung funktioniert.</translation>
+    </message>
+    <message>
+        <source>In the end, a majority reach each other. The other servers may still run, and each of their links either works in both directions or is cut.</source>
+        <translation>Am Ende erreicht eine Mehrheit einander. Die anderen Server können weiterlaufen, und jede ihrer Verbindungen funktioniert in beide Richtungen oder ist getrennt.</translation>
+    </message>
+    <message>
+        <source>Each count has a margin of chance of ±%1, at 95% confidence.</source>
+        <translation>Jede Zahl hat einen Zufallsspielraum von ±%1, bei 95 % Konfidenz.</translation>
+    </message>
+    <message>
+        <source>allowed: one column each for Server, currentTerm, commitIndex and Role, and the column Log or one for each index</source>
+        <translation>erlaubt: je eine Spalte für Server, currentTerm, commitIndex und Rolle, dazu die Spalte Log oder eine je Index</translation>
+    </message>
+    <message>
+        <source>no column holds the log</source>
+        <translation>keine Spalte enthält das Log</translation>
+    </message>
+    <message>
+        <source>a table of logs cannot use the column “%1”</source>
+        <translation>eine Tabelle von Logs kann die Spalte „%1“ nicht verwenden</translation>
+    </message>
+    <message>
+        <source>“%1” does not fit the column “%2”</source>
+        <translation>„%1“ passt nicht in die Spalte „%2“</translation>
+    </message>
+    <message>
+        <source>allowed: one number, or as a role leader or follower</source>
+        <translation>erlaubt: eine Zahl, oder als Rolle Leader oder Follower</translation>
+    </message>
+    <message>
+        <source>the rows do not fit the heading</source>
+        <translation>die Zeilen passen nicht zur Kopfzeile</translation>
+    </message>
+    <message>
+        <source>a table can name only one leader</source>
+        <translation>eine Tabelle kann nur einen Leader nennen</translation>
+    </message>
+    <message>
+        <source>commitIndex %1 is beyond the entries that it shares with the most up-to-date log</source>
+        <translation>commitIndex %1 liegt hinter den Einträgen, die er mit dem aktuellsten Log teilt</translation>
+    </message>
+    <message>
+        <source>in a search, each server applies its entries before the next one takes a step</source>
+        <translation>in einer Suche wendet jeder Server seine Einträge an, bevor der nächste einen Schritt macht</translation>
+    </message>
+    <message>
+        <source>allowed: both commitIndex and lastApplied of one server at a time</source>
+        <translation>erlaubt: commitIndex und lastApplied zusammen für jeweils einen Server</translation>
+    </message>
+    <message>
+        <source>cut(%1) is about the entries that S%1 holds when the search starts, and it holds none</source>
+        <translation>cut(%1) betrifft die Einträge, die S%1 zu Beginn der Suche hat, und er hat keine</translation>
+    </message>
+    <message>
+        <source>“%1” is compared with something that is never a word</source>
+        <translation>„%1“ wird mit etwas verglichen, das nie ein Wort ist</translation>
+    </message>
+    <message>
+        <source>there is no role “%1”</source>
+        <translation>es gibt keine Rolle „%1“</translation>
+    </message>
+    <message>
+        <source>a search hands commands to the leader, so it sees no message of a client</source>
+        <translation>eine Suche übergibt Befehle dem Leader und sieht daher keine Nachricht eines Clients</translation>
+    </message>
+    <message>
+        <source>allowed: the messages between servers</source>
+        <translation>erlaubt: die Nachrichten zwischen Servern</translation>
+    </message>
+    <message>
+        <source>%1 has already won term %2.</source>
+        <translation>%1 hat Term %2 schon gewonnen.</translation>
+    </message>
+    <message>
+        <source>Nobody, within limits</source>
+        <translation>Niemand, innerhalb der Grenzen</translation>
+    </message>
+    <message>
+        <source>No within limits: %1, up to %2.</source>
+        <translation>Nein innerhalb der Grenzen: %1; Grenzen: %2.</translation>
+    </message>
+    <message>
+        <source>%1 campaigns; the answers are lost.</source>
+        <translation>%1 kandidiert; die Antworten gehen verloren.</translation>
+    </message>
+    <message>
+        <source>From now on, timers run, and no message is lost among %1. The leader %2 reaches only %3.</source>
+        <translation>Ab jetzt laufen die Timer, und zwischen %1 geht keine Nachricht verloren. Der Leader %2 erreicht nur %3.</translation>
+    </message>
+    <message>
+        <source>Nothing is repaired. Timers run, and %1 reach each other.</source>
+        <translation>Nichts wird repariert. Die Timer laufen, und %1 erreichen einander.</translation>
+    </message>
+    <message>
+        <source>No within limits.</source>
+        <translation>Nein innerhalb der Grenzen.</translation>
+    </message>
+    <message>
+        <source>Unknown: the search was cut short.</source>
+        <translation>Unbekannt: Die Suche wurde abgebrochen.</translation>
+    </message>
+    <message>
+        <source>%1 afterwards:</source>
+        <translation>%1 danach:</translation>
+    </message>
+    <message>
+        <source>1 point</source>
+        <translation>1 Punkt</translation>
+    </message>
+    <message>
+        <source>%1 points</source>
+        <translation>%1 Punkte</translation>
+    </message>
+    <message>
+        <source>In all: %1. An answer counts only if it is wholly right. Its reason gives half of the points.</source>
+        <translation>Insgesamt: %1. Eine Antwort zählt nur, wenn sie ganz richtig ist. Die Begründung gibt die Hälfte der Punkte.</translation>
+    </message>
+    <message>
+        <source>Edition %1, level %2, seed %3. Keep the seed and the names of the exercises secret: each gives the answers.</source>
+        <translation>Ausgabe %1, Stufe %2, Seed %3. Halte den Seed und die Namen der Aufgaben geheim: Beide verraten die Lösungen.</translation>
+    </message>
+    <message>
+        <source>%1, variant %2</source>
+        <translation>%1, Variante %2</translation>
+    </message>
+    <message>
+        <source>Figures and sections refer to Ongaro and Ousterhout, “In Search of an Understandable Consensus Algorithm (Extended Version)”, 2014. Figure 2 has the rules of Raft. The properties of Figure 3 are Election Safety, Leader Append-Only, Log Matching, Leader Completeness and State Machine Safety.</source>
+        <translation>Abbildungen und Abschnitte beziehen sich auf Ongaro und Ousterhout, „In Search of an Understandable Consensus Algorithm (Extended Version)“, 2014. Abbildung 2 enthält die Regeln von Raft. Die Eigenschaften aus Abbildung 3 sind Election Safety, Leader Append-Only, Log Matching, Leader Completeness und State Machine Safety.</translation>
+    </message>
+    <message>
+        <source>Of five servers, S5 is down, and S1 leads term 1 but reaches only S2. S2, S3 and S4 reach each other. S2 hears S1, so it never campaigns. It also gets new entries from S1, so it would not vote for S3 or S4. Nobody begins the term that would depose S1.</source>
+        <translation>Von fünf Servern ist S5 ausgefallen, und S1 führt Term 1, erreicht aber nur S2. S2, S3 und S4 erreichen einander. S2 hört S1 und kandidiert daher nie. Er bekommt auch neue Einträge von S1, würde also nicht für S3 oder S4 stimmen. Niemand beginnt den Term, der S1 absetzen würde.</translation>
+    </message>
+    <message>
+        <source>A follower is sent only one entry in each message.</source>
+        <translation>Ein Follower bekommt in jeder Nachricht nur einen Eintrag.</translation>
+    </message>
+    <message>
+        <source>A follower may ignore its first election timeout after a leader has failed.</source>
+        <translation>Ein Follower darf seinen ersten Wahl-Timeout ignorieren, nachdem ein Leader ausgefallen ist.</translation>
     </message>
 </context>
 </TS>

@@ -261,6 +261,10 @@
         <source>No entry is waiting to be committed at this moment. To follow a particular entry, ask “How likely?” in its menu.</source>
         <translation>此刻没有等待提交的条目。要跟踪某个条目，请在它的菜单中询问“可能性多大？”。</translation>
     </message>
+    <message>
+        <source>Too close to rank, at ±%1: %2.</source>
+        <translation>差距在 ±%1 的误差内，无法排名：%2。</translation>
+    </message>
 </context>
 <context>
     <name>DocumentDialogs</name>
@@ -5528,6 +5532,10 @@ Scenario: %3
         <source>Nothing was found within these limits.</source>
         <translation>在这些限制内没有发现问题。</translation>
     </message>
+    <message>
+        <source>Nothing was found so far.</source>
+        <translation>目前尚未发现问题。</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::DisasterView</name>
@@ -9364,10 +9372,6 @@ Click to go to the event that wrote it.</source>
 <context>
     <name>raftarium::WorksheetDialog</name>
     <message>
-        <source>The same seed gives the same exercises. Variants are equally hard. The answer key is saved beside the sheet.</source>
-        <translation>相同的种子生成相同的练习。各卷难度相同。答案保存在试卷旁边。</translation>
-    </message>
-    <message>
         <source>Exercises for a class</source>
         <translation>为班级出题</translation>
     </message>
@@ -9426,6 +9430,22 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Replace</source>
         <translation>替换</translation>
+    </message>
+    <message>
+        <source>The answer key is saved beside the sheet. Only the key shows the seed, which gives the same exercises again.</source>
+        <translation>答案保存在试卷旁边。只有答案中写有种子，用它可以再次生成相同的练习。</translation>
+    </message>
+    <message>
+        <source>Title</source>
+        <translation>标题</translation>
+    </message>
+    <message>
+        <source>Points for each</source>
+        <translation>每题分数</translation>
+    </message>
+    <message>
+        <source>Paper size</source>
+        <translation>纸张大小</translation>
     </message>
 </context>
 <context>
@@ -12149,6 +12169,18 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>S3 is the second leader of term 1</source>
         <translation>S3 是任期 1 的第二个领导者</translation>
+    </message>
+    <message>
+        <source>A follower sticks to a helpless leader</source>
+        <translation>跟随者守着无能为力的领导者</translation>
+    </message>
+    <message>
+        <source>S5 is down, and the leader S1 reaches only S2. S2, S3 and S4 are a majority and reach each other. But with leader stickiness, S2 ignores candidates while it hears S1, so nothing is committed (§6, last paragraph). CheckQuorum would make S1 step down.</source>
+        <translation>S5 已停止，领导者 S1 只能联系到 S2。S2、S3 和 S4 是多数派且彼此相通。但启用领导者粘性后，S2 只要还能收到 S1 的消息就忽略候选人，因此什么也提交不了（§6，最后一段）。CheckQuorum 会让 S1 退位。</translation>
+    </message>
+    <message>
+        <source>S5 has stopped, and S1 reaches only S2</source>
+        <translation>S5 已停止，S1 只能联系到 S2</translation>
     </message>
 </context>
 <context>
@@ -16939,10 +16971,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>situations</source>
         <translation>种局面</translation>
-    </message>
-    <message>
-        <source>No: %1, up to %2.</source>
-        <translation>不可能：%1，最多 %2。</translation>
     </message>
     <message>
         <source>Not in one step; longer runs are open: %1, up to %2.</source>
@@ -22916,14 +22944,6 @@ Click to go to the event that wrote it.</source>
         <translation>候选人需要 %1 票，包括自己的一票。</translation>
     </message>
     <message>
-        <source>For S%1: %2.</source>
-        <translation>支持 S%1 的：%2。</translation>
-    </message>
-    <message>
-        <source>For S%1: only %2.</source>
-        <translation>支持 S%1 的：只有 %2。</translation>
-    </message>
-    <message>
         <source>Which entries are safe, so that every future leader will hold them?</source>
         <translation>哪些条目是安全的，即今后每个领导者都会有？</translation>
     </message>
@@ -22948,24 +22968,12 @@ Click to go to the event that wrote it.</source>
         <translation>索引 %1 处任期 %2 的条目可能丢失：S%3 没有它，而且能凭 %4 的票获胜。</translation>
     </message>
     <message>
-        <source>With an entry, a log loses all that come after it.</source>
-        <translation>日志失去一个条目时，也会失去其后的所有条目。</translation>
-    </message>
-    <message>
         <source>there is no exercise “%1”</source>
         <translation>没有名为“%1”的练习</translation>
     </message>
     <message>
-        <source>allowed: a kind (%1), a level from 1 to 3 and a number, as in winners-2-17</source>
-        <translation>允许：题型（%1）、1 到 3 的难度和一个数字，例如 winners-2-17</translation>
-    </message>
-    <message>
         <source>Only the entry at index 1 is safe.</source>
         <translation>只有索引 1 处的条目是安全的。</translation>
-    </message>
-    <message>
-        <source>The entries %2 at the indexes 1 to %1 are safe.</source>
-        <translation>索引 1 到 %1 的条目 %2 是安全的。</translation>
     </message>
     <message>
         <source>Its log is then %1.</source>
@@ -23008,10 +23016,6 @@ Click to go to the event that wrote it.</source>
         <translation>但 %1 和 %2 在索引 %3 处一致，在索引 %4 处却不同。</translation>
     </message>
     <message>
-        <source>In term %2, S%1 leads, and ends with the log %3.</source>
-        <translation>在任期 %2，S%1 领导，最后的日志是 %3。</translation>
-    </message>
-    <message>
         <source>That log reaches %1 up to index %2.</source>
         <translation>该日志复制给 %1，到索引 %2 为止。</translation>
     </message>
@@ -23038,10 +23042,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Mark each safe entry.</source>
         <translation>标出每个安全的条目。</translation>
-    </message>
-    <message>
-        <source>Choose the answer, and mark exactly the entries that S2 holds afterwards.</source>
-        <translation>选择答复，并且只标出 S2 之后持有的全部条目。</translation>
     </message>
     <message>
         <source>Choose one answer.</source>
@@ -23092,32 +23092,8 @@ Click to go to the event that wrote it.</source>
         <translation>%1 的日志在索引 %3 处是任期 %4，符合消息的要求。索引 %5 处的条目冲突，所以 %1 删除它及其后的所有条目，再追加新条目。</translation>
     </message>
     <message>
-        <source>The log of %1 has term %4 at index %3, as the message demands. Only a conflict deletes entries, and the message has none, so the rest of the log stays.</source>
-        <translation>%1 的日志在索引 %3 处是任期 %4，符合消息的要求。只有冲突才会删除条目，而这条消息没有冲突，所以日志的其余部分保留。</translation>
-    </message>
-    <message>
-        <source>The log of %2 is shorter, but it ends with the higher term, so it is more up to date. %1 has not voted in the new term yet.</source>
-        <translation>%2 的日志较短，但最后的任期更高，所以更新。%1 在新任期还没有投票。</translation>
-    </message>
-    <message>
         <source>The log of %1 has no entry at index %3. A refusal changes no entry.</source>
         <translation>%1 的日志在索引 %3 处没有条目。拒绝不会改变任何条目。</translation>
-    </message>
-    <message>
-        <source>The log of %1 is long enough, but its entry at index %3 is not of term %4. A refusal changes no entry.</source>
-        <translation>%1 的日志足够长，但索引 %3 处的条目不属于任期 %4。拒绝不会改变任何条目。</translation>
-    </message>
-    <message>
-        <source>The logs would fit, but the message has an older term than %1. That alone decides.</source>
-        <translation>日志本来能对上，但消息的任期比 %1 的旧。仅此一点就决定了结果。</translation>
-    </message>
-    <message>
-        <source>The log of %2 is longer, but it ends with the lower term, so it is less up to date.</source>
-        <translation>%2 的日志较长，但最后的任期更低，所以更旧。</translation>
-    </message>
-    <message>
-        <source>The log of %2 is up to date enough, but %1 has already voted for a different server in this term.</source>
-        <translation>%2 的日志足够新，但 %1 在这个任期已经投票给了别的服务器。</translation>
     </message>
     <message>
         <source>In the message</source>
@@ -23146,10 +23122,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>S2 denies its vote.</source>
         <translation>S2 拒绝投票。</translation>
-    </message>
-    <message>
-        <source>S2 is a follower in term %1, and has voted for S3 in that term.</source>
-        <translation>S2 是任期 %1 的跟随者，在该任期已投票给 S3。</translation>
     </message>
     <message>
         <source>S2 is a follower in term %1.</source>
@@ -23300,10 +23272,6 @@ Click to go to the event that wrote it.</source>
         <translation>多数派表示愿意投票给它之后，服务器才发起选举。</translation>
     </message>
     <message>
-        <source>The election itself is unchanged. Without a leader, the most up-to-date server of a connected majority gets that yes.</source>
-        <translation>选举本身没有变。没有领导者时，连通的多数派中日志最新的服务器能得到同意。</translation>
-    </message>
-    <message>
         <source>A leader sends an entry before its own disk has it, and counts its own copy only afterwards.</source>
         <translation>领导者在条目写入自己的磁盘之前就发送它，写完之后才计入自己的副本。</translation>
     </message>
@@ -23314,14 +23282,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>A server ignores RequestVote for the shortest election timeout after it has heard from a leader.</source>
         <translation>收到领导者的消息后，服务器在最短选举超时内忽略 RequestVote。</translation>
-    </message>
-    <message>
-        <source>An ignored message is like a lost one. Once the leader is gone, that time passes, and votes are given again (§6).</source>
-        <translation>被忽略的消息与丢失的消息无异。领导者消失后，这段时间一过，就又可以投票了（§6）。</translation>
-    </message>
-    <message>
-        <source>That can break %1.</source>
-        <translation>这可能违反%1。</translation>
     </message>
     <message>
         <source>No promise breaks: the change only keeps servers from taking steps that Raft allows.</source>
@@ -23518,10 +23478,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Exercises on Raft</source>
         <translation>Raft 练习</translation>
-    </message>
-    <message>
-        <source>Exercises on Raft, variant %1</source>
-        <translation>Raft 练习，%1 卷</translation>
     </message>
     <message>
         <source>exercises cannot be written in this format</source>
@@ -24046,6 +24002,418 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>This is neither a run nor a lesson, so it was read as the log of another Raft.</source>
         <translation>这既不是运行也不是课程，因此被当作其他 Raft 的日志读取。</translation>
+    </message>
+    <message>
+        <source>Voters compare the last terms first. With equal last terms, the longer log is more up to date (§5.4.1).</source>
+        <translation>投票成员先比较最后的任期。任期相同时，较长的日志更新（§5.4.1）。</translation>
+    </message>
+    <message>
+        <source>S%1 (last term %3, length %4) can win with the votes of %2.</source>
+        <translation>S%1（最后任期 %3，长度 %4）可凭 %2 的票获胜。</translation>
+    </message>
+    <message>
+        <source>S%1 (last term %3, length %4) is supported only by %2.</source>
+        <translation>S%1（最后任期 %3，长度 %4）只能得到 %2 的票。</translation>
+    </message>
+    <message>
+        <source>If an entry is lost, so are all later ones in that log.</source>
+        <translation>一个条目丢失时，该日志中其后的所有条目也会丢失。</translation>
+    </message>
+    <message>
+        <source>allowed: a kind (%1), a level from 1 to 3, a number and the edition, as in winners-2-17-e2</source>
+        <translation>允许：类型（%1）、1 到 3 的难度、一个数字和版次，例如 winners-2-17-e2</translation>
+    </message>
+    <message>
+        <source>The first %1 entries are safe, with the terms %2.</source>
+        <translation>前 %1 个条目是安全的，任期依次为 %2。</translation>
+    </message>
+    <message>
+        <source>That would break %1.</source>
+        <translation>这将违反%1。</translation>
+    </message>
+    <message>
+        <source>S%1 wins term %2 with the votes of %4, and ends it with the log %3.</source>
+        <translation>S%1 凭 %4 的票赢得任期 %2，任期结束时日志为 %3。</translation>
+    </message>
+    <message>
+        <source>Choose the answer. Then unmark the entries that S2 deletes, and mark those that it adds.</source>
+        <translation>选择回复。然后取消标记 S2 删除的条目，并标记它追加的条目。</translation>
+    </message>
+    <message>
+        <source>this entry decides</source>
+        <translation>此条目是关键</translation>
+    </message>
+    <message>
+        <source>The message is of term %6, and S2 is already in term %7. That alone decides, and nothing changes.</source>
+        <translation>消息属于任期 %6，而 S2 已处于任期 %7。仅此一点就决定了结果，一切保持不变。</translation>
+    </message>
+    <message>
+        <source>The log of %1 has term %4 at index %3, as the message demands. Nothing conflicts, so nothing is deleted.</source>
+        <translation>%1 的日志在索引 %3 处是任期 %4，符合消息的要求。没有冲突，所以不删除任何条目。</translation>
+    </message>
+    <message>
+        <source>The entry of %1 at index %3 is of term %2, not of term %4. A refusal changes no entry.</source>
+        <translation>%1 在索引 %3 的条目属于任期 %2，而不是任期 %4。拒绝不会改变任何条目。</translation>
+    </message>
+    <message>
+        <source>Its commitIndex is then %3.</source>
+        <translation>此后它的 commitIndex 为 %3。</translation>
+    </message>
+    <message>
+        <source>Then currentTerm is %1, and votedFor is empty.</source>
+        <translation>此后 currentTerm 为 %1，votedFor 为空。</translation>
+    </message>
+    <message>
+        <source>Then currentTerm is %1, and votedFor is S%2.</source>
+        <translation>此后 currentTerm 为 %1，votedFor 为 S%2。</translation>
+    </message>
+    <message>
+        <source>S2 reads leaderCommit only in a message that it accepts.</source>
+        <translation>S2 只读取它所接受的消息中的 leaderCommit。</translation>
+    </message>
+    <message>
+        <source>leaderCommit is not above %1, so commitIndex stays.</source>
+        <translation>leaderCommit 不大于 %1，所以 commitIndex 不变。</translation>
+    </message>
+    <message>
+        <source>commitIndex becomes the smaller of leaderCommit (%2) and the last index that the message covers (%3).</source>
+        <translation>commitIndex 取 leaderCommit（%2）与消息涵盖的最后索引（%3）中的较小者。</translation>
+    </message>
+    <message>
+        <source>S2 is a follower in term %1, with commitIndex %2.</source>
+        <translation>S2 是任期 %1 的跟随者，commitIndex 为 %2。</translation>
+    </message>
+    <message>
+        <source>S1 sends it AppendEntries with term %1, prevLogIndex %2, prevLogTerm %3 and no entries.</source>
+        <translation>S1 向它发送 AppendEntries：任期 %1，prevLogIndex %2，prevLogTerm %3，不含条目。</translation>
+    </message>
+    <message>
+        <source>The message has leaderCommit %1.</source>
+        <translation>消息中的 leaderCommit 为 %1。</translation>
+    </message>
+    <message>
+        <source>S2 has already voted for S3 in term %7, so the log of S1 does not matter.</source>
+        <translation>S2 在任期 %7 已投票给 S3，所以 S1 的日志无关紧要。</translation>
+    </message>
+    <message>
+        <source>Term %6 is new to S2, so it adopts that term, in which it has not voted yet.</source>
+        <translation>任期 %6 对 S2 来说是新的，于是它进入该任期，且尚未在其中投票。</translation>
+    </message>
+    <message>
+        <source>S2 has not voted in term %7 yet.</source>
+        <translation>S2 在任期 %7 尚未投票。</translation>
+    </message>
+    <message>
+        <source>S2 has voted for S1 in term %7, and may say so again.</source>
+        <translation>S2 在任期 %7 已投票给 S1，可以再次同意。</translation>
+    </message>
+    <message>
+        <source>The log of S1 ends with term %1, and that of S2 with term %2; the lengths do not matter.</source>
+        <translation>S1 的日志以任期 %1 结尾，S2 的以任期 %2 结尾；长度无关紧要。</translation>
+    </message>
+    <message>
+        <source>Both logs end with term %1, so the lengths decide: %3 for S1, and %4 for S2.</source>
+        <translation>两份日志都以任期 %1 结尾，所以由长度决定：S1 为 %3，S2 为 %4。</translation>
+    </message>
+    <message>
+        <source>So S1 is less up to date than S2.</source>
+        <translation>所以 S1 的日志不如 S2 的新。</translation>
+    </message>
+    <message>
+        <source>So S1 is at least as up to date as S2.</source>
+        <translation>所以 S1 的日志至少和 S2 的一样新。</translation>
+    </message>
+    <message>
+        <source>S2 is a follower in term %1, and has voted for S%2 in that term.</source>
+        <translation>S2 是任期 %1 的跟随者，在该任期已投票给 S%2。</translation>
+    </message>
+    <message>
+        <source>S2 is a follower in term %1, and has not voted in that term.</source>
+        <translation>S2 是任期 %1 的跟随者，在该任期尚未投票。</translation>
+    </message>
+    <message>
+        <source>What does S2 answer, and what are its log and its commitIndex then?</source>
+        <translation>S2 如何回复？此后它的日志和 commitIndex 是什么？</translation>
+    </message>
+    <message>
+        <source>What does S2 answer, and what are its currentTerm and votedFor then?</source>
+        <translation>S2 如何回复？此后它的 currentTerm 和 votedFor 是什么？</translation>
+    </message>
+    <message>
+        <source>S1 and S3 campaign in term 1, and S2 votes for both. Each has two of three votes, so term 1 has two leaders.</source>
+        <translation>S1 和 S3 都在任期 1 参选，S2 给两者都投了票。两者各得三票中的两票，于是任期 1 有两个领导者。</translation>
+    </message>
+    <message>
+        <source>S2 votes for S1 in term 1, restarts, and votes for S3 in term 1. Each has two of three votes, so both lead.</source>
+        <translation>S2 在任期 1 投票给 S1，重启后又在任期 1 投票给 S3。两者各得三票中的两票，都成为领导者。</translation>
+    </message>
+    <message>
+        <source>S1 and S2 commit an entry in term 1. S3 lacks it, and still wins term 2 with the vote of S2.</source>
+        <translation>S1 和 S2 在任期 1 提交了一个条目。S3 没有它，却凭 S2 的票赢得任期 2。</translation>
+    </message>
+    <message>
+        <source>S1 leads term 1, is cut off, and applies x=1 at index 1. S2 wins term 2 with the vote of S3, and applies x=2 at index 1.</source>
+        <translation>S1 领导任期 1，被隔离后在索引 1 应用了 x=1。S2 凭 S3 的票赢得任期 2，在索引 1 应用了 x=2。</translation>
+    </message>
+    <message>
+        <source>Only S1 holds two entries of term 1. S2 and S3 commit one entry in term 2. S1 lacks it, but has the longer log, and wins term 3.</source>
+        <translation>只有 S1 持有任期 1 的两个条目。S2 和 S3 在任期 2 提交了一个条目。S1 没有它，但日志更长，于是赢得任期 3。</translation>
+    </message>
+    <message>
+        <source>S1 leads term 2 with the log 1 2 2, and S3 holds 1 1. S3 accepts index 3, and then holds 1 1 2. The two logs agree at index 3, and differ at index 2.</source>
+        <translation>S1 领导任期 2，日志为 1 2 2；S3 的日志为 1 1。S3 接受索引 3 后日志变为 1 1 2。两份日志在索引 3 相同，在索引 2 却不同。</translation>
+    </message>
+    <message>
+        <source>S1 and S2 have committed two entries of term 1, and S3 holds only the first. The last terms are equal, so S3 wins term 2 with the vote of S2.</source>
+        <translation>S1 和 S2 已提交任期 1 的两个条目，S3 只有第一个。最后的任期相同，所以 S3 凭 S2 的票赢得任期 2。</translation>
+    </message>
+    <message>
+        <source>In term 4, S1 commits an entry of term 2 that S1, S2 and S3 hold. S5 has an entry of term 3 there, wins term 5 with the votes of S3 and S4, and overwrites it (Figure 8).</source>
+        <translation>在任期 4，S1 提交了 S1、S2 和 S3 持有的任期 2 条目。S5 在该处有任期 3 的条目，凭 S3 和 S4 的票赢得任期 5，并覆盖了它（图 8）。</translation>
+    </message>
+    <message>
+        <source>S2 acknowledges an entry of term 1, and S1 commits it. S2 crashes before its disk has the entry. S3 lacks it too, and wins term 2 with the vote of S2.</source>
+        <translation>S2 确认了任期 1 的一个条目，S1 将其提交。S2 在写入磁盘前崩溃。S3 也没有该条目，并凭 S2 的票赢得任期 2。</translation>
+    </message>
+    <message>
+        <source>S2 and S3 store x=2 at index 1 in term 2, and S2 applies it. S1 still leads term 1. S3 accepts its x=1 for index 1, and later applies that.</source>
+        <translation>S2 和 S3 在任期 2 于索引 1 存储 x=2，S2 应用了它。S1 仍在领导任期 1。S3 接受了它在索引 1 的 x=1，随后应用了 x=1。</translation>
+    </message>
+    <message>
+        <source>S1 wins term 1 with the vote of S2. Its heartbeat clears that vote. S2 then grants a late request of S3, which wins term 1 too.</source>
+        <translation>S1 凭 S2 的票赢得任期 1。它的心跳清除了这张票。S2 随后同意了 S3 迟到的请求，S3 也赢得任期 1。</translation>
+    </message>
+    <message>
+        <source>S1 and S2 commit the indexes 1 and 2 in term 1. A late copy of the message with index 1 makes S2 delete index 2. S2 then wins term 2 with the vote of S3.</source>
+        <translation>S1 和 S2 在任期 1 提交了索引 1 和 2。一条迟到的、带有索引 1 的重复消息使 S2 删除了索引 2。随后 S2 凭 S3 的票赢得任期 2。</translation>
+    </message>
+    <message>
+        <source>In term 1, S1 commits an entry that S2 has only in memory. S2 restarts without it. S3 lacks it too, and wins term 2 with the vote of S2.</source>
+        <translation>在任期 1，S1 提交了一个 S2 只存于内存的条目。S2 重启后丢失了它。S3 也没有该条目，并凭 S2 的票赢得任期 2。</translation>
+    </message>
+    <message>
+        <source>S1 leads term 1, hears of term 2, clears votedFor, and crashes before it stores the term. Back in term 1, it votes for S3, which wins term 1 too.</source>
+        <translation>S1 领导任期 1，得知任期 2 后清除了 votedFor，却在存储任期前崩溃。回到任期 1 后它投票给 S3，S3 也赢得任期 1。</translation>
+    </message>
+    <message>
+        <source>S1 leads term 2 and has committed the log 1 2. S3 holds 1 1. A heartbeat with prevLogIndex 1 and leaderCommit 2 makes S3 apply its own entry at index 2.</source>
+        <translation>S1 领导任期 2，已提交日志 1 2。S3 的日志为 1 1。一个 prevLogIndex 为 1、leaderCommit 为 2 的心跳使 S3 应用了自己在索引 2 的条目。</translation>
+    </message>
+    <message>
+        <source>S1 leads term 1, and S3 stops for good. S1 and S2 hold each new entry, but S1 waits for S3 forever.</source>
+        <translation>S1 领导任期 1，S3 永久停止。S1 和 S2 持有每个新条目，但 S1 永远在等 S3。</translation>
+    </message>
+    <message>
+        <source>S1, S2 and S3 have the same log. In term 1 and in every later term, each candidate gets only its own vote.</source>
+        <translation>S1、S2 和 S3 的日志相同。在任期 1 及之后的每个任期，每个候选人都只得到自己的一票。</translation>
+    </message>
+    <message>
+        <source>S3 of three servers stops for good. In term 1 and in every later term, S1 and S2 each get at most one of the two votes that they need.</source>
+        <translation>三台服务器中的 S3 永久停止。在任期 1 及之后的每个任期，S1 和 S2 各自最多只能得到所需两票中的一票。</translation>
+    </message>
+    <message>
+        <source>S1 wins term 2, and S2 stops for good. S3 lacks the last entry of term 1, so it refuses the same message forever.</source>
+        <translation>S1 赢得任期 2，S2 永久停止。S3 缺少任期 1 的最后一个条目，因此永远拒绝同一条消息。</translation>
+    </message>
+    <message>
+        <source>S2 wins term 2 with an uncommitted entry of term 1. Its commitIndex never passes that entry, so no later one is committed either.</source>
+        <translation>S2 带着任期 1 的一个未提交条目赢得任期 2。它的 commitIndex 永远越不过该条目，后面的条目也就都无法提交。</translation>
+    </message>
+    <message>
+        <source>S1, S2 and S3 hold an entry of term 1, and restart with commitIndex 0. Each candidate now seems to have a shorter log than its voters.</source>
+        <translation>S1、S2 和 S3 都持有任期 1 的一个条目，重启后 commitIndex 为 0。于是每个候选人的日志看起来都比投票成员的短。</translation>
+    </message>
+    <message>
+        <source>Of two servers, S1 removes itself in term 1, and steps down before S2 has that entry. S1 denies S2 its vote, and steps down again whenever it wins.</source>
+        <translation>两台服务器中，S1 在任期 1 移除自己，并在 S2 收到该条目之前退位。S1 拒绝给 S2 投票，自己每次获胜后又立即退位。</translation>
+    </message>
+    <message>
+        <source>S1 leads term 1 and hands over to S2, which stops for good. S1 takes no commands, and its heartbeats keep S3 from campaigning.</source>
+        <translation>S1 领导任期 1 并向 S2 移交，而 S2 永久停止。S1 不再接受命令，它的心跳又使 S3 不去参选。</translation>
+    </message>
+    <message>
+        <source>Of five servers, S5 is down, and S1 leads term 1 but reaches only S2. S2, S3 and S4 reach each other. S2 hears S1, so it ignores S3 and S4, which get two votes at most. S1 would have to step down (CheckQuorum).</source>
+        <translation>五台服务器中 S5 已停止，S1 领导任期 1，但只能联系到 S2。S2、S3 和 S4 彼此相通。S2 能收到 S1 的消息，所以忽略 S3 和 S4，它们最多得到两票。S1 必须退位才行（CheckQuorum）。</translation>
+    </message>
+    <message>
+        <source>A server deletes the entries that it has applied, and keeps only a snapshot to send in their place.</source>
+        <translation>服务器删除已应用的条目，只保留一份快照来代替它们发送。</translation>
+    </message>
+    <message>
+        <source>Applied entries are committed, so no leader will replace them. If S3 lacks entries that the leader S1 has deleted, it gets the snapshot (§7).</source>
+        <translation>已应用的条目都已提交，不会被任何领导者替换。如果 S3 缺少领导者 S1 已删除的条目，它会收到快照（§7）。</translation>
+    </message>
+    <message>
+        <source>Figure 2 allows any number of entries. If S3 lacks ten entries of the leader S1, it needs ten messages, which is only slower.</source>
+        <translation>图 2 允许任意数量的条目。如果 S3 缺少领导者 S1 的十个条目，就需要十条消息，只是慢一些。</translation>
+    </message>
+    <message>
+        <source>Safety never depends on timing (§5.6). If only S3 can win, it campaigns one timeout later.</source>
+        <translation>安全性从不依赖于时间（§5.6）。如果只有 S3 能获胜，它只是晚一次超时再参选。</translation>
+    </message>
+    <message>
+        <source>A server campaigns only if a majority would vote for it, and a leader that hears no majority steps down.</source>
+        <translation>服务器只在多数派愿意给它投票时才参选，并且收不到多数派消息的领导者会退位。</translation>
+    </message>
+    <message>
+        <source>The election itself is unchanged. If the leader S1 reaches only S2 of five servers, it steps down. Then the most up-to-date server of the majority can win.</source>
+        <translation>选举本身没有改变。如果领导者 S1 在五台服务器中只能联系到 S2，它就会退位。随后多数派中日志最新的服务器就能获胜。</translation>
+    </message>
+    <message>
+        <source>A leader may tell a follower to campaign before its timeout.</source>
+        <translation>领导者可以让某个跟随者在超时之前就参选。</translation>
+    </message>
+    <message>
+        <source>To the others, it is as if the timer of that follower had run out early. It still needs a majority in a new term, and a log that is up to date.</source>
+        <translation>在其他服务器看来，这就像该跟随者的计时器提前到期。它仍需要在新任期获得多数派的票，日志也必须足够新。</translation>
+    </message>
+    <message>
+        <source>That breaks %1.</source>
+        <translation>这违反了%1。</translation>
+    </message>
+    <message>
+        <source>Like Raft itself, this assumes that a majority reach each other, and that no link works in one direction only.</source>
+        <translation>与 Raft 本身一样，这里假设多数派彼此相通，且没有只能单向通信的链路。</translation>
+    </message>
+    <message>
+        <source>In the end, a majority reach each other. The other servers may still run, and each of their links either works in both directions or is cut.</source>
+        <translation>最终有一个多数派彼此相通。其他服务器可能仍在运行，它们的每条链路要么双向可用，要么断开。</translation>
+    </message>
+    <message>
+        <source>Each count has a margin of chance of ±%1, at 95% confidence.</source>
+        <translation>每个计数的随机误差为 ±%1（置信度 95%）。</translation>
+    </message>
+    <message>
+        <source>allowed: one column each for Server, currentTerm, commitIndex and Role, and the column Log or one for each index</source>
+        <translation>允许：服务器、currentTerm、commitIndex 和角色各一列，以及一列日志或每个索引一列</translation>
+    </message>
+    <message>
+        <source>no column holds the log</source>
+        <translation>没有哪一列是日志</translation>
+    </message>
+    <message>
+        <source>a table of logs cannot use the column “%1”</source>
+        <translation>日志表无法使用“%1”这一列</translation>
+    </message>
+    <message>
+        <source>“%1” does not fit the column “%2”</source>
+        <translation>“%1”不适合“%2”这一列</translation>
+    </message>
+    <message>
+        <source>allowed: one number, or as a role leader or follower</source>
+        <translation>允许：一个数字；角色则为领导者或跟随者</translation>
+    </message>
+    <message>
+        <source>the rows do not fit the heading</source>
+        <translation>各行与表头不符</translation>
+    </message>
+    <message>
+        <source>a table can name only one leader</source>
+        <translation>一张表只能指定一个领导者</translation>
+    </message>
+    <message>
+        <source>commitIndex %1 is beyond the entries that it shares with the most up-to-date log</source>
+        <translation>commitIndex %1 超出了它与最新日志共有的条目</translation>
+    </message>
+    <message>
+        <source>in a search, each server applies its entries before the next one takes a step</source>
+        <translation>在搜索中，每台服务器都在下一台行动之前应用自己的条目</translation>
+    </message>
+    <message>
+        <source>allowed: both commitIndex and lastApplied of one server at a time</source>
+        <translation>允许：一次只对一台服务器同时使用 commitIndex 和 lastApplied</translation>
+    </message>
+    <message>
+        <source>cut(%1) is about the entries that S%1 holds when the search starts, and it holds none</source>
+        <translation>cut(%1) 针对的是搜索开始时 S%1 持有的条目，而它没有任何条目</translation>
+    </message>
+    <message>
+        <source>“%1” is compared with something that is never a word</source>
+        <translation>与“%1”比较的对象不可能是文字</translation>
+    </message>
+    <message>
+        <source>there is no role “%1”</source>
+        <translation>没有角色“%1”</translation>
+    </message>
+    <message>
+        <source>a search hands commands to the leader, so it sees no message of a client</source>
+        <translation>搜索直接把命令交给领导者，因此看不到客户端的消息</translation>
+    </message>
+    <message>
+        <source>allowed: the messages between servers</source>
+        <translation>允许：服务器之间的消息</translation>
+    </message>
+    <message>
+        <source>%1 has already won term %2.</source>
+        <translation>%1 已经赢得任期 %2。</translation>
+    </message>
+    <message>
+        <source>Nobody, within limits</source>
+        <translation>在限制范围内没有</translation>
+    </message>
+    <message>
+        <source>No within limits: %1, up to %2.</source>
+        <translation>在限制范围内不可能：%1，最多 %2。</translation>
+    </message>
+    <message>
+        <source>%1 campaigns; the answers are lost.</source>
+        <translation>%1 参选；回复都丢失了。</translation>
+    </message>
+    <message>
+        <source>From now on, timers run, and no message is lost among %1. The leader %2 reaches only %3.</source>
+        <translation>从现在起计时器运行，%1 之间不丢失消息。领导者 %2 只能联系到 %3。</translation>
+    </message>
+    <message>
+        <source>Nothing is repaired. Timers run, and %1 reach each other.</source>
+        <translation>不做任何修复。计时器运行，%1 彼此相通。</translation>
+    </message>
+    <message>
+        <source>No within limits.</source>
+        <translation>在限制范围内不会。</translation>
+    </message>
+    <message>
+        <source>Unknown: the search was cut short.</source>
+        <translation>未知：搜索提前结束。</translation>
+    </message>
+    <message>
+        <source>%1 afterwards:</source>
+        <translation>之后的 %1：</translation>
+    </message>
+    <message>
+        <source>1 point</source>
+        <translation>1 分</translation>
+    </message>
+    <message>
+        <source>%1 points</source>
+        <translation>%1 分</translation>
+    </message>
+    <message>
+        <source>In all: %1. An answer counts only if it is wholly right. Its reason gives half of the points.</source>
+        <translation>总计：%1。答案须完全正确才得分。理由占一半分数。</translation>
+    </message>
+    <message>
+        <source>Edition %1, level %2, seed %3. Keep the seed and the names of the exercises secret: each gives the answers.</source>
+        <translation>第 %1 版，难度 %2，种子 %3。请对种子和练习名称保密：凭其中任何一个都能得到答案。</translation>
+    </message>
+    <message>
+        <source>%1, variant %2</source>
+        <translation>%1，%2 卷</translation>
+    </message>
+    <message>
+        <source>Figures and sections refer to Ongaro and Ousterhout, “In Search of an Understandable Consensus Algorithm (Extended Version)”, 2014. Figure 2 has the rules of Raft. The properties of Figure 3 are Election Safety, Leader Append-Only, Log Matching, Leader Completeness and State Machine Safety.</source>
+        <translation>图号和节号均指 Ongaro 与 Ousterhout 的论文“In Search of an Understandable Consensus Algorithm (Extended Version)”（2014）。图 2 列出了 Raft 的规则。图 3 的性质是选举安全性、领导者只追加、日志匹配、领导者完整性和状态机安全性。</translation>
+    </message>
+    <message>
+        <source>Of five servers, S5 is down, and S1 leads term 1 but reaches only S2. S2, S3 and S4 reach each other. S2 hears S1, so it never campaigns. It also gets new entries from S1, so it would not vote for S3 or S4. Nobody begins the term that would depose S1.</source>
+        <translation>五台服务器中 S5 已停止，S1 领导任期 1，但只能联系到 S2。S2、S3 和 S4 彼此相通。S2 能收到 S1 的消息，所以从不参选。它还从 S1 收到新条目，因此不会给 S3 或 S4 投票。没有谁会开启让 S1 退位的新任期。</translation>
+    </message>
+    <message>
+        <source>A follower is sent only one entry in each message.</source>
+        <translation>发给跟随者的每条消息只含一个条目。</translation>
+    </message>
+    <message>
+        <source>A follower may ignore its first election timeout after a leader has failed.</source>
+        <translation>领导者失效后，跟随者可以忽略自己的第一次选举超时。</translation>
     </message>
 </context>
 </TS>

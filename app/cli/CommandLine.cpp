@@ -214,6 +214,8 @@ private:
             return refuse(quoted(files.front()), "exercises reads no file", "-o OUT, --key OUT");
         return takeOptions(false).map([this]() -> Command {
             given_.exercises.asJson = given_.run.output == Output::json;
+            given_.exercises.hasEdition = has("edition");
+            given_.exercises.hasSeed = has("seed");
             return given_.exercises;
         });
     }

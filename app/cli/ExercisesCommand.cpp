@@ -5,6 +5,7 @@
 #include "app/cli/Option.h"
 #include "app/cli/Printing.h"
 #include "app/system/Terminal.h"
+#include "raftcore/values/Letters.h"
 #include "widgets/exercises/WorksheetFiles.h"
 
 #include <QApplication>
@@ -14,18 +15,33 @@ namespace raftarium {
 
 std::vector<Option> exercisesOptions(ExercisesArguments& to) {
     namespace exercises = raft::exercises;
-    Value kind =
-        named(exercises::kKindNames, [&to](auto position) { to.order.kind = static_cast<exercises::Kind>(position); });
+    Value kind = named(exercises::kKindNames,
+                       [&to](auto position) { to.order.kinds.push_back(static_cast<exercises::Kind>(position)); });
     kind.usual = "all in turn";
+    Value points = whole(to.order.points, 1, exercises::kMostPoints);
+    points.usual = "2, and 1 in a quiz";
+    Value paper = named(std::array{"a4", "letter"},
+                        [&to](auto position) { to.order.paper = static_cast<exercises::Paper>(position); });
+    paper.take = [exact = paper.take](const std::string& text) { return exact(raft::lowerCase(text)); };
+    paper.usual = "a4";
+    const Value title{"any text", [&to](const std::string& text) {
+                          to.order.title = text;
+                          return true;
+                      }};
     return {
-        {kExercises, "kind", "K", "what is asked", kind},
+        {kExercises, "edition", "E", "take 2 for a new exam; 1 gives the exercises of earlier versions",
+         whole(to.order.edition, 1, exercises::kLatestEdition)},
+        {kExercises, "kind", "K", "what is asked; can be repeated", kind},
         {kExercises, "level", "L", "how hard they are", whole(to.order.level, 1, exercises::kLevelTitles.size())},
         {kExercises, "count", "N", "number of exercises in each variant",
          whole(to.order.count, 1, exercises::kMostExercises)},
         {kExercises, "seed", "S", "the same arguments give the same exercises",
          whole(to.order.seed, 0, raft::kMaximumSeed)},
-        {kExercises, "variants", "V", "number of different sheets that are equally hard",
+        {kExercises, "variants", "V", "number of different sheets with the same kinds and level",
          whole(to.order.variants, 1, exercises::kMostVariants)},
+        {kExercises, "title", "TEXT", "the heading of the sheet", title},
+        {kExercises, "points", "N", "points for each exercise", points},
+        {kExercises, "paper", "SIZE", "the paper of a PDF", paper},
         {kExercises, "o", "OUT", "the sheet, instead of Markdown on stdout; .xml is a quiz for Moodle",
          someText(to.path, "a .pdf, .md, .xml or .json file")},
         {kExercises, "key", "OUT", "the answers with their reasons", someText(to.keyPath, "a .pdf or .md file")},
@@ -41,6 +57,14 @@ int writeExercises(const ExercisesArguments& arguments, int& argc, char** argv) 
     const auto written = hasFiles
                              ? writeWorksheet(sheet, arguments.path, arguments.keyPath, [] { return !isInterrupted(); })
                              : QStringList();
+    if (written && !arguments.hasEdition)
+        printLine("raftarium: note: These are the exercises of edition 1, which rules of thumb can pass. For a new "
+                  "exam, add --edition 2.",
+                  stderr);
+    if (written && hasFiles && !arguments.hasSeed)
+        printLine("raftarium: note: Anyone can print the key of the default seed. For an exam, add --seed with a long "
+                  "number of your own.",
+                  stderr);
     if (!written || (!arguments.asJson && !arguments.path.isEmpty()))
         return reportWritten(written);
     const QByteArray text = arguments.asJson ? worksheetJson(sheet) : worksheetMarkdown(sheet, SheetSide::questions);

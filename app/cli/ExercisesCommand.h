@@ -17,6 +17,9 @@ struct ExercisesArguments {
     QString keyPath{};
     QString language{};
     bool asJson = false;
+    /// Whether the user has chosen them.
+    bool hasEdition = false;
+    bool hasSeed = false;
 };
 
 struct Option;

@@ -29,9 +29,10 @@ bool History::hasConflict() const {
 ClusterConfiguration History::start() const { return explore::startOf({logs, {.currentTerms = {term}}}); }
 
 /// A leader, some commands, and a prefix of its log for some followers.
-static void playRandomTerm(Generator& random, History& history, std::size_t longest) {
+static void playRandomTerm(Generator& random, History& history, std::size_t longest, bool prefersRival = false) {
     std::size_t leader = drawBelow(random, history.logs.size());
-    while (!history.canWin(leader))
+    for (int tries = prefersRival ? 8 : 0;
+         !history.canWin(leader) || (tries-- > 0 && history.rankOf(leader).first == history.term);)
         leader = drawBelow(random, history.logs.size());
     const bool isFirst = ++history.term == 1;
     std::vector<Term>& own = history.logs[leader];
@@ -50,6 +51,13 @@ History randomHistory(Generator& random, std::size_t servers, std::size_t level)
     History history{LogTable(servers)};
     for (const Term terms = 2 + level + random.below(2); history.term < terms;)
         playRandomTerm(random, history, 3 + 2 * level);
+    return history;
+}
+
+History rivalHistory(Generator& random, std::size_t servers, std::size_t level) {
+    History history{LogTable(servers)};
+    for (const Term terms = 3 + level; history.term < terms;)
+        playRandomTerm(random, history, 3 + 2 * level, true);
     return history;
 }
 

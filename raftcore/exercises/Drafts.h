@@ -31,9 +31,16 @@ struct History {
 /// No log is empty. Higher levels have more terms and longer logs.
 History randomHistory(Generator& random, std::size_t servers, std::size_t level);
 
+/// The same with leaders that take turns on rival branches, as in Figure 8. That is rare in a random history.
+History rivalHistory(Generator& random, std::size_t servers, std::size_t level);
+
 inline std::size_t drawBelow(Generator& random, std::size_t bound) {
     return static_cast<std::size_t>(random.below(bound));
 }
+
+/// Gives the same numbers in each draft of an exercise. What it decides stays independent of the answer, however many
+/// drafts are rejected.
+inline Generator steadyRandom(const ExerciseId& id) { return Generator(Hasher().add(id.name()).value()); }
 
 template <class List>
 void shuffleWith(Generator random, List& items) {

@@ -3,6 +3,8 @@
 #include "raftcore/explore/questions/Needs.h"
 #include "raftcore/explore/questions/TermSearch.h"
 
+#include <numeric>
+
 // Who could win, and which entries are safe? Both begin with a cluster at rest, without a leader.
 
 namespace raft::exercises {
@@ -60,6 +62,43 @@ const char* lessonOfWinners(const History& history, const ServerSet& winners, co
                : nullptr;
 }
 
+// Wrong ways to compare logs that would be right most of the time.
+Term byLastTerm(const std::vector<Term>& log) { return log.back(); }
+Term bySum(const std::vector<Term>& log) { return std::accumulate(log.begin(), log.end(), Term{0}); }
+const std::vector<Term>& byDictionary(const std::vector<Term>& log) { return log; }
+
+bool refutesDictionary(std::size_t pattern) { return pattern >= 1 && pattern <= 6; }
+
+/// Who would win if voters compared this measure of the logs.
+ServerSet winnersBy(const History& history, const ServerSet& stopped, const auto& measure) {
+    return serversWhere(history,
+                        [&](std::size_t row) {
+                            const auto wouldVote = [&](std::size_t other) {
+                                return measure(history.logs[other]) <= measure(history.logs[row]);
+                            };
+                            return serversWhere(history, wouldVote).without(stopped).size() > history.logs.size() / 2;
+                        })
+        .without(stopped);
+}
+
+/// In the second edition, the pattern says which halves of the comparison would give the right answer by themselves.
+const char* lessonOfBothClauses(const History& history, const ServerSet& winners, const ServerSet& stopped,
+                                std::size_t pattern) {
+    const bool isByTerm = winners == winnersBy(history, stopped, byLastTerm);
+    const bool isByLength =
+        winners == winnersBy(history, stopped, [](const std::vector<Term>& log) { return std::uint64_t{log.size()}; });
+    if (winners.size() + stopped.size() == history.logs.size() || isByTerm != (pattern < 3) ||
+        isByLength != (pattern >= 2 && pattern <= 6))
+        return nullptr;
+    // Pattern 2 is the plain case, in which every way is right.
+    if (pattern != 2 && winners == (!refutesDictionary(pattern) ? winnersBy(history, stopped, bySum)
+                                                                : winnersBy(history, stopped, byDictionary)))
+        return nullptr;
+    return QT_TRANSLATE_NOOP(
+        "text",
+        "Voters compare the last terms first. With equal last terms, the longer log is more up to date (§5.4.1).");
+}
+
 /// What the next election alone shows of an entry.
 struct EntryProspect {
     ServerSet holders;
@@ -79,17 +118,45 @@ std::map<Pick, EntryProspect> prospectsOf(const History& history) {
     return prospects;
 }
 
+/// In the second edition, each of these beliefs is right in some patterns and wrong in most: an entry is safe if a
+/// majority holds it, if all hold it, or if it comes before the first conflict.
+bool fitsPatternOfEntries(const History& history, const std::map<Pick, EntryProspect>& prospects,
+                          const Exercise& exercise, bool hasFigure8, bool isOnAll) {
+    const auto conflict = std::adjacent_find(prospects.begin(), prospects.end(), [](const auto& one, const auto& next) {
+        return one.first.number == next.first.number;
+    });
+    const std::size_t safe = exercise.answer.size();
+    const bool endsAtConflict = conflict != prospects.end() && conflict->first.number == safe + 1;
+    const std::size_t pattern = exercise.id.pattern();
+    if (safe == prospects.size() || hasFigure8 != (pattern < kPatterns / 2) || (pattern % 4 == 1 && safe == 1))
+        return false;
+    const auto misleads = [&](const ServerSet& winners) {
+        return std::any_of(prospects.begin(), prospects.end(), [&winners](const auto& each) {
+            return winners.without(each.second.holders).empty() != each.second.rivals.empty();
+        });
+    };
+    if (hasFigure8)
+        return pattern == 1 ? !isOnAll && misleads(winnersBy(history, {}, byLastTerm))
+                            : misleads(winnersBy(history, {}, bySum));
+    return !endsAtConflict && !isOnAll && misleads(winnersBy(history, {}, byLastTerm)) &&
+           (pattern == kPatterns - 1 || misleads(winnersBy(history, {}, byDictionary)));
+}
+
 } // namespace
 
 bool draftWinners(Generator& random, Exercise& exercise) {
     const std::size_t level = exercise.id.level;
-    const History history = randomHistory(random, 1 + 2 * level, level);
+    const bool isFirst = exercise.id.edition == 1;
+    // Among three servers, half of the comparison mostly finds the one that loses.
+    const History history = (isFirst || !refutesDictionary(exercise.id.pattern()) ? randomHistory : rivalHistory)(
+        random, std::max<std::size_t>(isFirst ? 3 : 5, 1 + 2 * level), level);
     const std::size_t servers = history.logs.size();
     ServerSet stopped;
     if (level == 3)
         stopped.insert(serverOfRow(drawBelow(random, servers)));
     const ServerSet winners = serversWhere(history, [&](std::size_t row) { return history.canWin(row, stopped); });
-    const char* lesson = lessonOfWinners(history, winners, stopped, exercise.id.pattern());
+    const char* lesson =
+        (isFirst ? lessonOfWinners : lessonOfBothClauses)(history, winners, stopped, exercise.id.pattern());
     if (!lesson)
         return false;
     describeRest(history, stopped, exercise);
@@ -102,16 +169,21 @@ bool draftWinners(Generator& random, Exercise& exercise) {
         if (winners.contains(id))
             exercise.answer.insert({Pick::Of::server, id});
         if (!stopped.contains(id))
-            exercise.reason.next.push_back({winners.contains(id) ? QT_TRANSLATE_NOOP("text", "For S%1: %2.")
-                                                                 : QT_TRANSLATE_NOOP("text", "For S%1: only %2."),
-                                            {number(id), namesOf(history.votersOf(row, stopped))}});
+            exercise.reason.next.push_back(
+                {winners.contains(id)
+                     ? QT_TRANSLATE_NOOP("text", "S%1 (last term %3, length %4) can win with the votes of %2.")
+                     : QT_TRANSLATE_NOOP("text", "S%1 (last term %3, length %4) is supported only by %2."),
+                 {number(id), namesOf(history.votersOf(row, stopped)), number(history.logs[row].back()),
+                  number(history.logs[row].size())}});
     }
     return true;
 }
 
 bool draftEntries(Generator& random, Exercise& exercise) {
     const std::size_t level = exercise.id.level;
-    const History history = randomHistory(random, level == 1 ? 3 : 5, level);
+    const History history = (exercise.id.edition == 1 || exercise.id.pattern() == kPatterns - 1
+                                 ? randomHistory
+                                 : rivalHistory)(random, level == 1 && exercise.id.edition == 1 ? 3 : 5, level);
     const std::size_t servers = history.logs.size();
     const auto prospects = prospectsOf(history);
     bool hasFigure8 = false;
@@ -120,12 +192,14 @@ bool draftEntries(Generator& random, Exercise& exercise) {
         if (prospect.rivals.empty())
             exercise.answer.insert(entry);
     }
-    // Half of the patterns refute "on a majority is safe", and the others "only on all is safe". Level 3 has both.
     const Pick last = *exercise.answer.rbegin();
     const ServerSet& holders = prospects.at(last).holders;
     const bool isOnAll = holders.size() == servers;
-    if (hasFigure8 != (exercise.id.pattern() < kPatterns / 2) || (isOnAll && (!hasFigure8 || level == 3)) ||
-        !history.hasConflict())
+    // In the first edition, half of the patterns refute "on a majority is safe", and the others "only on all is safe".
+    const bool fits = exercise.id.edition > 1 ? fitsPatternOfEntries(history, prospects, exercise, hasFigure8, isOnAll)
+                                              : hasFigure8 == (exercise.id.pattern() < kPatterns / 2) &&
+                                                    (!isOnAll || (hasFigure8 && level < 3)) && history.hasConflict();
+    if (!fits)
         return false;
     describeRest(history, {}, exercise);
     // An entry that only several elections can remove has no short reason.
@@ -159,7 +233,8 @@ bool draftEntries(Generator& random, Exercise& exercise) {
                        "The entry of term %2 at index %1 can be lost: S%3 lacks it, and can win with the votes of %4."),
              {number(first->number), number(first->term), number(rival), namesOf(history.votersOf(rival - 1))}});
     }
-    exercise.reason.next.emplace_back(QT_TRANSLATE_NOOP("text", "With an entry, a log loses all that come after it."));
+    exercise.reason.next.emplace_back(
+        QT_TRANSLATE_NOOP("text", "If an entry is lost, so are all later ones in that log."));
     return true;
 }
 

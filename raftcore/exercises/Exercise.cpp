@@ -11,12 +11,15 @@ namespace raft::exercises {
 static std::array<std::size_t, kPatterns> patternsOfBlock(const ExerciseId& id, std::uint64_t block) {
     std::array<std::size_t, kPatterns> patterns{};
     std::iota(patterns.begin(), patterns.end(), 0);
-    shuffleWith(Generator(Hasher().add(id.kind).add(block).value()), patterns);
+    const std::uint64_t seed = id.edition == 1 ? Hasher().add(id.kind).add(block).value()
+                                               : Hasher().add(block).add(id.kind).add(std::uint64_t{id.level}).value();
+    shuffleWith(Generator(seed), patterns);
     return patterns;
 }
 
 std::string ExerciseId::name() const {
-    return kKindNames[static_cast<std::size_t>(kind)] + ("-" + number(level)) + "-" + number(seed);
+    return kKindNames[static_cast<std::size_t>(kind)] + ("-" + number(level)) + "-" + number(seed) +
+           (edition == 1 ? "" : "-e" + number(edition));
 }
 
 std::size_t ExerciseId::pattern() const { return patternsOfBlock(*this, seed / kPatterns)[seed % kPatterns]; }
@@ -25,7 +28,8 @@ ExerciseId ExerciseId::twinIn(std::uint64_t block) const {
     const auto patterns = patternsOfBlock(*this, block);
     return {kind, level,
             block * kPatterns +
-                static_cast<std::uint64_t>(std::find(patterns.begin(), patterns.end(), pattern()) - patterns.begin())};
+                static_cast<std::uint64_t>(std::find(patterns.begin(), patterns.end(), pattern()) - patterns.begin()),
+            edition};
 }
 
 Expected<ExerciseId> exerciseNamed(std::string_view text) {
@@ -37,12 +41,15 @@ Expected<ExerciseId> exerciseNamed(std::string_view text) {
     std::string_view rest = name;
     const auto kind = std::find(kKindNames.begin(), kKindNames.end(), takeUntil(rest, '-'));
     const std::uint64_t level = numberIn(takeUntil(rest, '-')).value_or(0);
-    const auto seed = numberIn(rest);
+    const bool isSecond = rest.ends_with("-e2");
+    const auto seed = numberIn(rest.substr(0, rest.size() - (isSecond ? 3 : 0)));
     if (kind != kKindNames.end() && level >= 1 && level <= kLevelTitles.size() && seed && *seed <= kMaximumSeed)
-        return ExerciseId{static_cast<Kind>(kind - kKindNames.begin()), static_cast<std::size_t>(level), *seed};
+        return ExerciseId{static_cast<Kind>(kind - kKindNames.begin()), static_cast<std::size_t>(level), *seed,
+                          isSecond ? 2U : 1U};
     return failure(
         {}, {QT_TRANSLATE_NOOP("text", "there is no exercise “%1”"), {printable(shortened(name, 40))}},
-        {QT_TRANSLATE_NOOP("text", "allowed: a kind (%1), a level from 1 to 3 and a number, as in winners-2-17"),
+        {QT_TRANSLATE_NOOP(
+             "text", "allowed: a kind (%1), a level from 1 to 3, a number and the edition, as in winners-2-17-e2"),
          {listOf(kKindNames)}});
 }
 
@@ -53,17 +60,23 @@ Index Exercise::lastIndex() const {
     return last;
 }
 
+bool Exercise::asksForLog() const {
+    return message && (id.edition == 1 || message->kind() == MessageKind::appendEntries);
+}
+
 std::optional<Pick> Exercise::pickAt(const Row& row, Index index) const {
     if (id.kind == Kind::winners)
         return Pick{Pick::Of::server, row.server};
-    if (id.kind == Kind::logs || index < row.firstIndex || index - row.firstIndex >= row.terms.size())
+    if ((id.kind != Kind::entries && !asksForLog()) || index < row.firstIndex ||
+        index - row.firstIndex >= row.terms.size())
         return std::nullopt;
     return Pick{Pick::Of::entry, index, row.terms[static_cast<std::size_t>(index - row.firstIndex)]};
 }
 
 Exercise exerciseOf(const ExerciseId& id) {
     constexpr std::array kDrafts{draftLogs, draftWinners, draftEntries, draftReply, draftRule};
-    Generator random(Hasher().add(id.kind).add(std::uint64_t{id.level}).add(id.seed).value());
+    const std::uint64_t seed = Hasher().add(id.kind).add(std::uint64_t{id.level}).add(id.seed).value();
+    Generator random(id.edition == 1 ? seed : Hasher().add(seed).add(std::uint64_t{id.edition}).value());
     for (;;) {
         Exercise exercise{id};
         if (kDrafts[static_cast<std::size_t>(id.kind)](random, exercise))
@@ -96,9 +109,9 @@ Text wordsOf(const Answer& answer, const Exercise& exercise) {
         return {QT_TRANSLATE_NOOP("text", "As things stand, %1 could win."), {namesOf(servers)}};
     if (exercise.id.kind == Kind::entries)
         return {terms.size() == 1 ? QT_TRANSLATE_NOOP("text", "Only the entry at index 1 is safe.")
-                                  : QT_TRANSLATE_NOOP("text", "The entries %2 at the indexes 1 to %1 are safe."),
+                                  : QT_TRANSLATE_NOOP("text", "The first %1 entries are safe, with the terms %2."),
                 {number(terms.size()), listOf(terms, " ")}};
-    if (exercise.id.kind == Kind::reply)
+    if (exercise.asksForLog())
         text.next.push_back({QT_TRANSLATE_NOOP("text", "Its log is then %1."), {listOf(terms, " ")}});
     return text;
 }

@@ -26,15 +26,19 @@ inline constexpr const char* kAllKinds = QT_TRANSLATE_NOOP("text", "All kinds");
 /// block has every pattern once, in an order of its own. That keeps guessing from paying.
 inline constexpr std::size_t kPatterns = 12;
 
+/// What a name gives never changes, since printed keys rely on it. Better exercises are a new edition.
+inline constexpr std::size_t kLatestEdition = 2;
+
 struct ExerciseId {
     Kind kind = Kind::logs;
     /// From 1 to 3.
     std::size_t level = 1;
     std::uint64_t seed = 0;
+    std::size_t edition = 1;
 
     bool operator==(const ExerciseId&) const = default;
 
-    /// "winners-2-17"
+    /// "winners-2-17-e2"; in the first edition, "winners-2-17".
     std::string name() const;
     std::size_t pattern() const;
     /// The exercise with the same pattern in a different block of seeds.
@@ -68,6 +72,16 @@ struct Row {
     Index firstIndex = 1;
 };
 
+/// What a server answers, and its variables afterwards.
+struct ReplyOutcome {
+    bool agrees = false;
+    Term currentTerm = 0;
+    ServerId votedFor = 0;
+    Index commitIndex = 0;
+
+    bool operator==(const ReplyOutcome&) const = default;
+};
+
 struct Exercise {
     ExerciseId id;
     Text question{};
@@ -80,12 +94,17 @@ struct Exercise {
     ClusterConfiguration start{};
     /// For `logs`: the same logs if they can occur, or else some that can, and differ in one entry.
     LogTable possible{};
-    /// For `reply`.
+    /// For `logs` that cannot occur: the entries that show it.
+    std::vector<TableCell> deciding{};
+    /// For `reply`. From the second edition on, each choice has an outcome.
     Shared<Message> message{};
+    std::vector<ReplyOutcome> outcomes{};
     /// For `rule`: the shipped scenario with that change.
     std::string scenario{};
 
     Index lastIndex() const;
+    /// True if the log after a message is part of the answer.
+    bool asksForLog() const;
     /// What a click picks; the index 0 is the row's label.
     std::optional<Pick> pickAt(const Row& row, Index index) const;
 };

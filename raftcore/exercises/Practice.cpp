@@ -10,7 +10,7 @@ Practice::Practice(const ExerciseId& first, bool isMixed) : isMixed_(isMixed) { 
 void Practice::open(const ExerciseId& id) {
     regular_ = id;
     exercise_ = exerciseOf(id);
-    given_ = id.kind == Kind::reply ? answerWith({}, exercise_.rows.front().terms) : Answer();
+    given_ = exercise_.asksForLog() ? answerWith({}, exercise_.rows.front().terms) : Answer();
     isChecked_ = false;
     ++opened_;
 }
@@ -27,14 +27,23 @@ Mark Practice::markOf(const Pick& pick) const {
     return given_.contains(pick) ? Mark::wrong : Mark::none;
 }
 
+Mark Practice::markAt(const Row& row, Index index) const {
+    const std::vector<TableCell>& cells = exercise_.deciding;
+    if (isChecked_ && std::find(cells.begin(), cells.end(), TableCell{row.server, index}) != cells.end())
+        return Mark::deciding;
+    const auto pick = exercise_.pickAt(row, index);
+    return pick && (pick->of == Pick::Of::entry || index == 0) ? markOf(*pick) : Mark::none;
+}
+
 Text Practice::status() const {
     const Kind kind = exercise_.id.kind;
     if (!isChecked_) {
         return kind == Kind::winners   ? QT_TRANSLATE_NOOP("text", "Mark each row whose server could win.")
                : kind == Kind::entries ? QT_TRANSLATE_NOOP("text", "Mark each safe entry.")
-               : kind == Kind::reply
-                   ? QT_TRANSLATE_NOOP("text",
-                                       "Choose the answer, and mark exactly the entries that S2 holds afterwards.")
+               : exercise_.asksForLog()
+                   ? QT_TRANSLATE_NOOP(
+                         "text",
+                         "Choose the answer. Then unmark the entries that S2 deletes, and mark those that it adds.")
                    : QT_TRANSLATE_NOOP("text", "Choose one answer.");
     }
     Text text =
@@ -84,6 +93,7 @@ void Practice::next() {
         regular.kind = static_cast<Kind>((static_cast<std::size_t>(regular.kind) + 1) % kKindNames.size());
     if (!isMixed_ || regular.kind == Kind{})
         regular.seed = (regular.seed + 1) % kMaximumSeed;
+    regular.edition = kLatestEdition;
     open(regular);
 }
 
@@ -92,7 +102,7 @@ void Practice::choose(std::optional<Kind> kind, std::size_t level) {
     std::erase_if(missed_, [kind](const Missed& each) { return kind && each.id.kind != kind; });
     for (Missed& each : missed_)
         each.id.level = level;
-    open({kind.value_or(regular_.kind), level, (regular_.seed + 1) % kMaximumSeed});
+    open({kind.value_or(regular_.kind), level, (regular_.seed + 1) % kMaximumSeed, kLatestEdition});
 }
 
 } // namespace raft::exercises

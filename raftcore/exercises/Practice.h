@@ -9,13 +9,16 @@
 
 namespace raft::exercises {
 
-/// How a part of an answer is shown. The last three come only after the check.
-enum class Mark : std::uint8_t { none, picked, right, wrong, missed };
+/// How a part of an answer is shown. The last four come only after the check.
+enum class Mark : std::uint8_t { none, picked, right, wrong, missed, deciding };
 /// By Mark, so that colour is never the only sign.
-inline constexpr std::array kMarkSigns{"", "•", "✓", "✗", "+"};
-inline constexpr std::array kMarkWords{"", "", QT_TRANSLATE_NOOP("text", "picked rightly"),
+inline constexpr std::array kMarkSigns{"", "•", "✓", "✗", "+", "!"};
+inline constexpr std::array kMarkWords{"",
+                                       "",
+                                       QT_TRANSLATE_NOOP("text", "picked rightly"),
                                        QT_TRANSLATE_NOOP("text", "picked wrongly"),
-                                       QT_TRANSLATE_NOOP("text", "missing in your answer")};
+                                       QT_TRANSLATE_NOOP("text", "missing in your answer"),
+                                       QT_TRANSLATE_NOOP("text", "this entry decides")};
 
 class Practice {
 public:
@@ -29,6 +32,8 @@ public:
     bool isRight() const { return given_ == exercise_.answer; }
     bool canCheck() const;
     Mark markOf(const Pick& pick) const;
+    /// Of a cell; the index 0 is the row's label.
+    Mark markAt(const Row& row, Index index) const;
     /// How to answer; after the check, whether that was right, and the answer.
     Text status() const;
     /// "3 of 4 right"; empty at first.

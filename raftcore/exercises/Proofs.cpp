@@ -67,8 +67,9 @@ Witness proofOfEntries(const Exercise& exercise, const Answer& given, DirectedRu
 
 Witness proofOfReply(const Exercise& exercise, DirectedRun run) {
     const Message& message = *exercise.message;
-    run.act(message.kind() == MessageKind::requestVote ? Action(action::Timeout{message.from})
-                                                       : Action(action::Send{message}));
+    run.act(message.term > run.cluster().server(message.from).persistent.currentTerm
+                ? Action(action::Timeout{message.from})
+                : Action(action::Send{message}));
     run.exchange([&message](const Message& each) { return each == message; });
     run.caption(wordsOf(exercise.answer, exercise));
     return run.finish();

@@ -11,20 +11,35 @@ inline constexpr std::size_t kMostExercises = 10'000;
 /// They are named A to Z.
 inline constexpr std::size_t kMostVariants = 26;
 
+inline constexpr std::size_t kUsualPoints = 2;
+inline constexpr std::size_t kMostPoints = 100;
+
+enum class Paper : std::uint8_t { a4, letter };
+
 struct WorksheetOrder {
-    /// Nothing for all kinds in turn.
-    std::optional<Kind> kind{};
+    /// They take turns; none stands for all.
+    std::vector<Kind> kinds{};
     std::size_t level = 2;
     std::size_t count = 10;
     std::uint64_t seed = 1;
     std::size_t variants = 1;
+    std::size_t edition = 1;
+
+    // ---- What changes no exercise.
+    /// Empty for the usual one.
+    std::string title{};
+    /// For each exercise. Usually kUsualPoints on a sheet, and 1 in a quiz, which asks for no reason.
+    std::optional<std::size_t> points{};
+    Paper paper = Paper::a4;
 };
 
-/// The exercises of each variant.
-using Worksheet = std::vector<std::vector<Exercise>>;
+struct Worksheet {
+    WorksheetOrder order;
+    std::vector<std::vector<Exercise>> variants;
+};
 
-/// All variants have the same kinds, level and patterns, with different logs and in a different order. An exercise
-/// comes twice in a variant only if several tries give no new one.
+/// All variants have the same kinds and level. In the first edition they have the same patterns, too, and so the same
+/// ticks. An exercise comes twice only if several tries give no new one.
 Worksheet worksheetOf(const WorksheetOrder& order);
 
 } // namespace raft::exercises

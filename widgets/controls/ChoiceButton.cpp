@@ -4,6 +4,7 @@
 #include "widgets/controls/Setup.h"
 
 #include <QLabel>
+#include <QStyle>
 
 // The text is a label on the button, because a button's own text cannot wrap.
 
@@ -26,6 +27,15 @@ ChoiceButton::ChoiceButton(const QString& key, const QString& text, QWidget* par
     row->addWidget(words, 1);
     for (QLabel* label : {keyLabel, words})
         label->setAttribute(Qt::WA_TransparentForMouseEvents);
+}
+
+void ChoiceButton::showVerdict(const QString& sign, bool isWrong) {
+    if (!sign.isEmpty())
+        findChild<QLabel*>()->setText(sign);
+    for (QLabel* label : findChildren<QLabel*>()) {
+        label->setProperty("trouble", isWrong);
+        label->style()->polish(label);
+    }
 }
 
 QSize ChoiceButton::sizeHint() const { return {layout()->minimumSize().width(), heightForWidth(width())}; }

@@ -19,6 +19,8 @@ public:
     /// The index 0 is the row's label.
     Cell(ExerciseRows& rows, const exercises::Row& row, raft::Index index)
         : rows_(rows)
+        , row_(row)
+        , index_(index)
         , pick_(rows.practice_.exercise().pickAt(row, index))
         , term_(index == 0 ? 0 : row.terms[index - row.firstIndex]) {
         const QString label = sayText(row.label);
@@ -37,10 +39,8 @@ public:
     }
 
     void showMark() {
-        if (!pick_ || !isCheckable())
-            return;
-        mark_ = rows_.practice_.markOf(*pick_);
-        setChecked(rows_.practice_.given().contains(*pick_));
+        mark_ = rows_.practice_.markAt(row_, index_);
+        setChecked(pick_ && rows_.practice_.given().contains(*pick_));
         setToolTip(sayText(exercises::kMarkWords.at(static_cast<std::size_t>(mark_))));
         update();
     }
@@ -92,6 +92,8 @@ private:
     }
 
     ExerciseRows& rows_;
+    exercises::Row row_;
+    raft::Index index_;
     std::optional<exercises::Pick> pick_;
     raft::Term term_;
     exercises::Mark mark_ = exercises::Mark::none;

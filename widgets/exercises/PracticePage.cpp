@@ -2,7 +2,6 @@
 #include "widgets/exercises/PracticePage.h"
 
 #include "raftcore/exercises/Proofs.h"
-#include "widgets/controls/ChoiceButton.h"
 #include "widgets/controls/FlowLayout.h"
 #include "widgets/controls/Handlers.h"
 #include "widgets/controls/Setup.h"
@@ -23,7 +22,8 @@ namespace exercises = raft::exercises;
 PracticePage::PracticePage(const ViewState& view, QWidget* window)
     : CoveringPage("practicePage", window)
     , view_(view)
-    , practice_({exercises::Kind::winners, 1, QRandomGenerator::global()->bounded(100'000U)}, true) {
+    , practice_({exercises::Kind::winners, 1, QRandomGenerator::global()->bounded(100'000U), exercises::kLatestEdition},
+                true) {
     setAccessibleName(tr("Practise"));
     setFocusPolicy(Qt::StrongFocus);
     QVBoxLayout* column = makeColumn(this, {}, 10);
@@ -61,7 +61,7 @@ QLayout* PracticePage::makeTools() {
     name_ = named("exerciseName", new QLineEdit);
     name_->setAccessibleName(tr("Name of the exercise"));
     name_->setToolTip(tr("This name gives the same exercise everywhere. Type another one, or paste a link."));
-    name_->setMinimumWidth(fontMetrics().horizontalAdvance(QStringLiteral("winners-3-0000000000")));
+    name_->setMinimumWidth(fontMetrics().horizontalAdvance(QStringLiteral("winners-3-0000000000-e2")));
     tools->addWidget(name_);
     tools->setLastAtEnd(true);
     addButton(*tools, "practiceClose", tr("Close"), [this] { leave(); });
@@ -163,9 +163,14 @@ void PracticePage::showExercise() {
 void PracticePage::showState() {
     const bool isChecked = practice_.isChecked();
     rows_->showMarks();
-    for (qsizetype i = 0; i < choices_.size(); ++i)
-        choices_[i]->setChecked(
-            practice_.given().contains({exercises::Pick::Of::choice, static_cast<std::uint64_t>(i)}));
+    for (qsizetype i = 0; i < choices_.size(); ++i) {
+        const exercises::Mark mark = practice_.markOf({exercises::Pick::Of::choice, static_cast<std::uint64_t>(i)});
+        // After the check, the right choice is the one that stands out.
+        choices_[i]->setChecked(mark != exercises::Mark::none && mark != exercises::Mark::wrong);
+        if (isChecked)
+            choices_[i]->showVerdict(QString::fromUtf8(exercises::kMarkSigns.at(static_cast<std::size_t>(mark))),
+                                     mark == exercises::Mark::wrong);
+    }
     status_->setText(sayText(practice_.status()));
     reason_->setText(isChecked ? sayText(practice_.exercise().reason) : QString());
     tally_->setText(sayText(practice_.tally()));
@@ -225,7 +230,7 @@ void PracticePage::keyPressEvent(QKeyEvent* event) {
     else if (isEnterPress(*event) && name_->hasFocus() && name_->text().toStdString() != exercise.id.name())
         openNamed(name_->text());
     else if (isEnterPress(*event))
-        (button && !button->isChecked() ? button : goOn_)->click();
+        (button && !button->isChecked() && !(practice_.isChecked() && button->isCheckable()) ? button : goOn_)->click();
     else if (digit < exercise.choices.size())
         toggle({exercises::Pick::Of::choice, digit});
     else if (digit < exercise.rows.size() && exercise.id.kind == exercises::Kind::winners)

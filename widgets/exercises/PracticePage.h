@@ -2,6 +2,7 @@
 #pragma once
 
 #include "raftcore/lesson/Lecture.h"
+#include "widgets/controls/ChoiceButton.h"
 #include "widgets/controls/CoveringPage.h"
 #include "widgets/exercises/ExerciseLists.h"
 #include "widgets/exercises/ExerciseRows.h"
@@ -65,7 +66,7 @@ private:
     QBoxLayout* sides_ = nullptr;
     QBoxLayout* answers_ = nullptr;
     ExerciseRows* rows_ = nullptr;
-    QList<QPushButton*> choices_;
+    QList<ChoiceButton*> choices_;
     QPushButton* toLecture_ = nullptr;
     QPushButton* showMe_ = nullptr;
     QPushButton* skip_ = nullptr;

@@ -8,7 +8,9 @@
 #include <QPageSize>
 #include <QPainter>
 #include <QPdfWriter>
+#include <QRegularExpression>
 #include <QTextDocument>
+#include <span>
 
 // The sheet and its key for people: the same parts as Markdown and as PDF.
 
@@ -19,6 +21,9 @@ namespace exercises = raft::exercises;
 namespace {
 
 constexpr const char* kNameLine = QT_TRANSLATE_NOOP("text", "Name:");
+/// Below "Reason:". They must not depend on the length of the key, which would give the answer away.
+constexpr int kFewestLines = 4;
+constexpr int kMostLines = 10;
 
 /// The line of indexes, and then a label and the terms for each row; empty where there is no entry.
 QList<QStringList> cellsOfExercise(const exercises::Exercise& exercise) {
@@ -38,21 +43,76 @@ QList<QStringList> cellsOfExercise(const exercises::Exercise& exercise) {
     return cells;
 }
 
+/// What to tick. On paper, the values after a reply are written down, not chosen.
+QStringList boxesOf(const exercises::Exercise& exercise) {
+    QStringList boxes;
+    for (raft::Text choice : exercise.choices) {
+        choice.next.clear();
+        boxes += sayText(choice);
+    }
+    boxes.removeDuplicates();
+    return boxes;
+}
+
 /// The labels of the lines to write on.
 QStringList blanksOf(const exercises::Exercise& exercise) {
-    const exercises::Kind kind = exercise.id.kind;
-    const char* first = kind == exercises::Kind::winners   ? QT_TRANSLATE_NOOP("text", "Answer:")
-                        : kind == exercises::Kind::entries ? QT_TRANSLATE_NOOP("text", "Safe entries (index and term):")
-                        : kind == exercises::Kind::reply   ? QT_TRANSLATE_NOOP("text", "Log afterwards:")
-                                                           : nullptr;
-    return (first ? QStringList(sayText(first)) : QStringList()) << sayText(QT_TRANSLATE_NOOP("text", "Reason:"));
+    const auto afterwards = [](const char* variable) {
+        return sayText({QT_TRANSLATE_NOOP("text", "%1 afterwards:"), {variable}});
+    };
+    QStringList labels;
+    if (exercise.id.kind == exercises::Kind::winners)
+        labels += sayText(QT_TRANSLATE_NOOP("text", "Answer:"));
+    if (exercise.id.kind == exercises::Kind::entries)
+        labels += sayText(QT_TRANSLATE_NOOP("text", "Safe entries (index and term):"));
+    if (exercise.asksForLog())
+        labels += sayText(QT_TRANSLATE_NOOP("text", "Log afterwards:"));
+    if (!exercise.outcomes.empty())
+        labels += exercise.asksForLog() ? QStringList{afterwards("commitIndex")}
+                                        : QStringList{afterwards("currentTerm"), afterwards("votedFor")};
+    return labels << sayText(QT_TRANSLATE_NOOP("text", "Reason:"));
+}
+
+QString pointsFor(const exercises::Worksheet& sheet, std::size_t count) {
+    const std::size_t points = count * sheet.order.points.value_or(exercises::kUsualPoints);
+    return sayText({points == 1 ? QT_TRANSLATE_NOOP("text", "1 point") : QT_TRANSLATE_NOOP("text", "%1 points"),
+                    {raft::number(points)}});
 }
 
 /// The name of an exercise opens its answer, so only the key has it.
-QString headingOfExercise(const exercises::Exercise& exercise, std::size_t position, SheetSide side) {
-    const QString heading = sayText({QT_TRANSLATE_NOOP("text", "Exercise %1"), {raft::number(position + 1)}});
-    return side == SheetSide::key ? heading + QStringLiteral(" · ") + QString::fromStdString(exercise.id.name())
-                                  : heading;
+QString headingOfExercise(const exercises::Worksheet& sheet, std::size_t variant, std::size_t position,
+                          SheetSide side) {
+    QStringList parts{numberOfExercise(position), pointsFor(sheet, 1)};
+    if (side == SheetSide::key)
+        parts += QString::fromStdString(sheet.variants[variant][position].id.name());
+    return parts.join(u" · ");
+}
+
+/// The paragraphs below the title.
+QStringList prefaceOf(const exercises::Worksheet& sheet, std::size_t variant, SheetSide side) {
+    const exercises::WorksheetOrder& order = sheet.order;
+    const QString marking = sayText(
+        {QT_TRANSLATE_NOOP(
+             "text", "In all: %1. An answer counts only if it is wholly right. Its reason gives half of the points."),
+         {pointsFor(sheet, order.count).toStdString()}});
+    if (side == SheetSide::questions)
+        return {marking, sourceOfExercises()};
+    QStringList parts{
+        marking, sayText({QT_TRANSLATE_NOOP("text", "Edition %1, level %2, seed %3. Keep the seed and the names of "
+                                                    "the exercises secret: each gives the answers."),
+                          {raft::number(order.edition), raft::number(order.level), raft::number(order.seed)}})};
+    // For marking an exam at a glance. A longer list would not fit on the first page.
+    constexpr std::size_t kMostListed = 30;
+    for (std::size_t i = 0; i < order.count && order.count <= kMostListed; ++i) {
+        const exercises::Exercise& exercise = sheet.variants[variant][i];
+        parts += QStringLiteral("%1. ").arg(i + 1) + sayText(wordsOf(exercise.answer, exercise));
+    }
+    return parts;
+}
+
+QString titleOfSheet(const exercises::Worksheet& sheet) {
+    const QString title =
+        QString::fromStdString(raft::printable(QString::fromStdString(sheet.order.title).simplified().toStdString()));
+    return title.isEmpty() ? sayText(QT_TRANSLATE_NOOP("text", "Exercises on Raft")) : title;
 }
 
 QString titleOfSide(const exercises::Worksheet& sheet, std::size_t variant, SheetSide side) {
@@ -73,9 +133,9 @@ QString markdownOfExercise(const exercises::Exercise& exercise, SheetSide side) 
     if (side == SheetSide::key) {
         parts << QStringLiteral("**%1**").arg(sayText(wordsOf(exercise.answer, exercise))) << sayText(exercise.reason);
     } else {
-        for (const raft::Text& choice : exercise.choices)
-            lines += QStringLiteral("- [ ] ") + sayText(choice);
-        parts << lines.join(u'\n') << blanksOf(exercise);
+        for (const QString& box : boxesOf(exercise))
+            lines += QStringLiteral("- [ ] ") + box;
+        parts << lines.join(u'\n') << blanksOf(exercise) << QStringList(kFewestLines, QStringLiteral("&nbsp;"));
     }
     parts.removeAll(QString());
     return parts.join(u"\n\n");
@@ -92,79 +152,120 @@ QString answerHtml(const exercises::Exercise& exercise, SheetSide side) {
         return QStringLiteral("<p><b>%1</b></p><p>%2</p>")
             .arg(sayText(wordsOf(exercise.answer, exercise)).toHtmlEscaped(), sayText(exercise.reason).toHtmlEscaped());
     QString html;
-    for (const raft::Text& choice : exercise.choices)
-        html += QStringLiteral("<p>○&nbsp; %1</p>").arg(sayText(choice).toHtmlEscaped());
+    for (const QString& box : boxesOf(exercise))
+        html += QStringLiteral("<p>○&nbsp; %1</p>").arg(box.toHtmlEscaped());
     for (const QString& label : blanksOf(exercise))
         html += blankLineHtml(label);
-    return html + blankLineHtml({});
+    return html;
 }
 
-/// Puts blocks on A4 pages, and never divides one. Lengths are in pixels of 1/96 inch.
+/// Puts blocks on pages, and never divides one. Lengths are in pixels of 1/96 inch.
 class SheetPrinter {
 public:
-    explicit SheetPrinter(QPdfWriter& writer) : writer_(writer), painter_(&writer) { painter_.scale(0.75, 0.75); }
+    struct Block {
+        std::unique_ptr<QTextDocument> text;
+        /// Such blocks share what is left of their page.
+        bool endsWithLines = false;
+    };
 
-    void beginVariant(const QString& title) {
-        title_ = title;
-        beginPage(1);
+    SheetPrinter(QPdfWriter& writer, const QPageSize& paper)
+        : writer_(writer)
+        , painter_(&writer)
+        , room_(QRectF(paper.rectPixels(96)).marginsRemoved(QMarginsF() + kMargin)) {
+        painter_.scale(0.75, 0.75);
     }
 
-    void add(const QString& html) {
-        layOut(html);
-        if (y_ + text_.size().height() > kBottom) {
-            beginPage(page_ + 1);
-            layOut(html);
+    [[nodiscard]] std::unique_ptr<QTextDocument> layOut(const QString& html) const {
+        auto text = std::make_unique<QTextDocument>();
+        text->setDefaultFont(widgetFont({14}));
+        text->setUseDesignMetrics(true);
+        text->setDefaultStyleSheet(
+            QStringLiteral("p, h2, h4 { margin: 5px 0 } small { font-size: 12px } h2 { font-size: 22px }"));
+        text->setTextWidth(room_.width());
+        text->setHtml(html);
+        return text;
+    }
+
+    void print(const QString& title, std::span<const Block> blocks) {
+        // Printed on both sides, no sheet of paper may have two variants.
+        if (pages_ % 2 != 0 && blocks.back().endsWithLines) {
+            writer_.newPage();
+            ++pages_;
         }
-        paintAt(y_);
-        y_ += text_.size().height() + 22;
+        for (int page = 1; !blocks.empty(); ++page) {
+            if (pages_++ > 0)
+                writer_.newPage();
+            paintAt(*layOut(QStringLiteral("<p align='center'><small>%1 · %2</small></p>")
+                                .arg(title.toHtmlEscaped(), QString::number(page))),
+                    room_.bottom());
+            double left = room_.height();
+            std::size_t count = 0;
+            for (; count < blocks.size(); ++count) {
+                const double height = blocks[count].text->size().height() + kGap +
+                                      (blocks[count].endsWithLines ? kFewestLines * kLine : 0);
+                if (count > 0 && height > left)
+                    break;
+                left -= height;
+            }
+            printPage(blocks.first(count), left);
+            blocks = blocks.subspan(count);
+        }
     }
 
 private:
-    static constexpr double kMargin = 64;
-    static constexpr double kWidth = 666;
-    static constexpr double kBottom = 1050;
+    static constexpr double kMargin = 56;
+    static constexpr double kGap = 16;
+    static constexpr double kLine = 28;
 
-    void beginPage(int page) {
-        if (std::exchange(page_, page) != 0)
-            writer_.newPage();
-        layOut(QStringLiteral("<p align='center'><small>%1 · %2</small></p>").arg(title_.toHtmlEscaped()).arg(page));
-        paintAt(kBottom + 12);
-        y_ = kMargin;
+    void printPage(std::span<const Block> blocks, double left) {
+        const auto lined = std::max<std::ptrdiff_t>(1, std::ranges::count(blocks, true, &Block::endsWithLines));
+        const int lines =
+            std::min(kMostLines, kFewestLines + static_cast<int>(left / kLine / static_cast<double>(lined)));
+        double y = room_.top();
+        for (const Block& block : blocks) {
+            paintAt(*block.text, y);
+            y += block.text->size().height();
+            const double inset = block.text->documentMargin();
+            for (int line = 0; block.endsWithLines && line < lines; ++line) {
+                y += kLine;
+                painter_.fillRect(QRectF(room_.left() + inset, y - inset, room_.width() - 2 * inset, 1), Qt::darkGray);
+            }
+            y += kGap;
+        }
     }
 
-    void layOut(const QString& html) {
-        text_.setDefaultFont(widgetFont({14}));
-        text_.setUseDesignMetrics(true);
-        text_.setDefaultStyleSheet(
-            QStringLiteral("p, h2, h4 { margin: 5px 0 } small { font-size: 12px } h2 { font-size: 22px }"));
-        text_.setHtml(html);
-        text_.setTextWidth(kWidth);
-    }
-
-    void paintAt(double y) {
+    void paintAt(const QTextDocument& text, double y) {
         // The window's palette may be dark.
         QAbstractTextDocumentLayout::PaintContext context;
         context.palette.setColor(QPalette::Text, Qt::black);
         painter_.save();
         painter_.translate(kMargin, y);
-        text_.documentLayout()->draw(&painter_, context);
+        text.documentLayout()->draw(&painter_, context);
         painter_.restore();
     }
 
     QPdfWriter& writer_;
     QPainter painter_;
-    QTextDocument text_;
-    QString title_;
-    int page_ = 0;
-    double y_ = 0;
+    QRectF room_;
+    int pages_ = 0;
 };
 
 } // namespace
 
 QString variantTitle(const exercises::Worksheet& sheet, std::size_t variant) {
-    return sayText({sheet.size() == 1 ? QT_TRANSLATE_NOOP("text", "Exercises on Raft")
-                                      : QT_TRANSLATE_NOOP("text", "Exercises on Raft, variant %1"),
-                    {std::string(1, static_cast<char>('A' + variant))}});
+    return sayText({sheet.variants.size() == 1 ? "%1" : QT_TRANSLATE_NOOP("text", "%1, variant %2"),
+                    {titleOfSheet(sheet).toStdString(), std::string(1, static_cast<char>('A' + variant))}});
+}
+
+QString numberOfExercise(std::size_t position) {
+    return sayText({QT_TRANSLATE_NOOP("text", "Exercise %1"), {raft::number(position + 1)}});
+}
+
+QString sourceOfExercises() {
+    return sayText(QT_TRANSLATE_NOOP(
+        "text", "Figures and sections refer to Ongaro and Ousterhout, “In Search of an Understandable Consensus "
+                "Algorithm (Extended Version)”, 2014. Figure 2 has the rules of Raft. The properties of Figure 3 are "
+                "Election Safety, Leader Append-Only, Log Matching, Leader Completeness and State Machine Safety."));
 }
 
 QString exerciseHtml(const exercises::Exercise& exercise) {
@@ -190,34 +291,42 @@ QString exerciseHtml(const exercises::Exercise& exercise) {
 
 QByteArray worksheetMarkdown(const exercises::Worksheet& sheet, SheetSide side) {
     QStringList parts;
-    for (std::size_t variant = 0; variant < sheet.size(); ++variant) {
-        parts += QStringLiteral("# ") + titleOfSide(sheet, variant, side);
+    for (std::size_t variant = 0; variant < sheet.variants.size(); ++variant) {
+        parts += QStringLiteral("# ") +
+                 titleOfSide(sheet, variant, side)
+                     .replace(QRegularExpression(QStringLiteral(R"(([\\`*_\[\]<>#&~$]))")), QStringLiteral(R"(\\1)"));
         if (side == SheetSide::questions)
             parts += sayText(kNameLine);
-        for (std::size_t i = 0; i < sheet[variant].size(); ++i)
-            parts << QStringLiteral("## ") + headingOfExercise(sheet[variant][i], i, side)
-                  << markdownOfExercise(sheet[variant][i], side);
+        parts += prefaceOf(sheet, variant, side);
+        for (std::size_t i = 0; i < sheet.variants[variant].size(); ++i)
+            parts << QStringLiteral("## ") + headingOfExercise(sheet, variant, i, side)
+                  << markdownOfExercise(sheet.variants[variant][i], side);
     }
     return parts.join(u"\n\n").toUtf8() + '\n';
 }
 
 QByteArray worksheetPdf(const exercises::Worksheet& sheet, SheetSide side) {
-    return searchablePdf(
-        QPageSize(QPageSize::A4), titleOfSide(exercises::Worksheet(1), 0, side).toStdString(), [&](QPdfWriter& writer) {
-            SheetPrinter printer(writer);
-            for (std::size_t variant = 0; variant < sheet.size(); ++variant) {
-                const QString title = titleOfSide(sheet, variant, side);
-                printer.beginVariant(title);
-                printer.add(QStringLiteral("<h2>%1</h2>").arg(title.toHtmlEscaped()) +
-                            (side == SheetSide::key ? QString() : blankLineHtml(sayText(kNameLine))));
-                for (std::size_t i = 0; i < sheet[variant].size(); ++i) {
-                    const exercises::Exercise& exercise = sheet[variant][i];
-                    printer.add(
-                        QStringLiteral("<h4>%1</h4>").arg(headingOfExercise(exercise, i, side).toHtmlEscaped()) +
-                        exerciseHtml(exercise) + answerHtml(exercise, side));
-                }
+    const QPageSize paper(sheet.order.paper == exercises::Paper::letter ? QPageSize::Letter : QPageSize::A4);
+    const bool isKey = side == SheetSide::key;
+    return searchablePdf(paper, titleOfSide({sheet.order, {{}}}, 0, side).toStdString(), [&](QPdfWriter& writer) {
+        SheetPrinter printer(writer, paper);
+        for (std::size_t variant = 0; variant < sheet.variants.size(); ++variant) {
+            const QString title = titleOfSide(sheet, variant, side);
+            QString head = QStringLiteral("<h2>%1</h2>").arg(title.toHtmlEscaped()) +
+                           (isKey ? QString() : blankLineHtml(sayText(kNameLine)));
+            for (const QString& paragraph : prefaceOf(sheet, variant, side))
+                head += QStringLiteral("<p><small>%1</small></p>").arg(paragraph.toHtmlEscaped());
+            std::vector<SheetPrinter::Block> blocks;
+            blocks.push_back({printer.layOut(head)});
+            for (const exercises::Exercise& exercise : sheet.variants[variant]) {
+                const QString heading = headingOfExercise(sheet, variant, blocks.size() - 1, side);
+                blocks.push_back({printer.layOut(QStringLiteral("<h4>%1</h4>").arg(heading.toHtmlEscaped()) +
+                                                 exerciseHtml(exercise) + answerHtml(exercise, side)),
+                                  !isKey});
             }
-        });
+            printer.print(title, blocks);
+        }
+    });
 }
 
 } // namespace raftarium

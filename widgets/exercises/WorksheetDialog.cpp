@@ -17,11 +17,10 @@ namespace raftarium {
 WorksheetDialog::WorksheetDialog(std::optional<raft::exercises::Kind> kind, std::size_t level, QWidget* parent)
     : QDialog(parent)
     , format_(named("sheetFormat", new QComboBox))
-    , news_(makeParagraph("sheetNews", tr("The same seed gives the same exercises. Variants are equally hard. The "
-                                          "answer key is saved beside the sheet."))) {
+    , news_(makeParagraph("sheetNews", tr("The answer key is saved beside the sheet. Only the key shows the seed, "
+                                          "which gives the same exercises again."))) {
     setWindowTitle(tr("Exercises for a class"));
     setAttribute(Qt::WA_DeleteOnClose);
-    kind_->setKind(kind);
     level_->setLevel(level);
     auto* form = new QFormLayout(this);
     const auto addNumber = [form](const char* name, const QString& label, int most, int value) {
@@ -31,23 +30,60 @@ WorksheetDialog::WorksheetDialog(std::optional<raft::exercises::Kind> kind, std:
         form->addRow(label, box);
         return box;
     };
-    form->addRow(kind_->accessibleName(), kind_);
+    form->addRow(tr("Title"), title_ = named("sheetTitle", new QLineEdit));
+    title_->setPlaceholderText(sayText(QT_TRANSLATE_NOOP("text", "Exercises on Raft")));
+    form->addRow(sayText(QT_TRANSLATE_NOOP("text", "Kind of exercise")), makeKinds(kind));
     form->addRow(level_->accessibleName(), level_);
     count_ = addNumber("sheetCount", tr("Exercises"), 200, static_cast<int>(raft::exercises::WorksheetOrder().count));
+    points_ =
+        addNumber("sheetPoints", tr("Points for each"), raft::exercises::kMostPoints, raft::exercises::kUsualPoints);
     variants_ = addNumber("sheetVariants", tr("Variants"), raft::exercises::kMostVariants, 1);
-    seed_ = addNumber("sheetSeed", tr("Seed"), 999'999'999, QRandomGenerator::global()->bounded(1, 1'000'000));
+    // Too many for a student to try them all.
+    seed_ = addNumber("sheetSeed", tr("Seed"), 999'999'999, QRandomGenerator::global()->bounded(1, 999'999'999));
     format_->addItem(tr("PDF, to print"), QStringLiteral("pdf"));
     format_->addItem(tr("Markdown, to edit"), QStringLiteral("md"));
     format_->addItem(tr("Quiz for Moodle"), QStringLiteral("xml"));
     format_->addItem(tr("JSON, for scripts"), QStringLiteral("json"));
     form->addRow(tr("Format"), format_);
+    form->addRow(tr("Paper size"), paper_ = named("sheetPaper", new QComboBox));
+    paper_->addItems({QStringLiteral("A4"), QStringLiteral("Letter")});
+    paper_->setCurrentIndex(QLocale::system().measurementSystem() == QLocale::ImperialUSSystem ? 1 : 0);
+    connect(format_, &QComboBox::currentIndexChanged, this, [this](int index) { paper_->setEnabled(index == 0); });
     form->addRow(news_);
     form->addRow(buttons_ = new AnswerButtons(tr("Save…"), this));
 }
 
+QLayout* WorksheetDialog::makeKinds(std::optional<raft::exercises::Kind> only) {
+    QVBoxLayout* column = makeColumn(nullptr, {}, 0);
+    for (const char* title : raft::exercises::kKindTitles) {
+        auto* box = new QCheckBox(sayText(title));
+        box->setChecked(!only || static_cast<qsizetype>(*only) == kinds_.size());
+        connect(box, &QCheckBox::toggled, this, [this] { buttons_->yes().setEnabled(!order().kinds.empty()); });
+        column->addWidget(kinds_.emplace_back(box));
+    }
+    return column;
+}
+
+raft::exercises::WorksheetOrder WorksheetDialog::order() const {
+    const auto valueOf = [](const QSpinBox* box) { return static_cast<std::size_t>(box->value()); };
+    raft::exercises::WorksheetOrder order{.level = level_->level(),
+                                          .count = valueOf(count_),
+                                          .seed = valueOf(seed_),
+                                          .variants = valueOf(variants_),
+                                          .edition = raft::exercises::kLatestEdition,
+                                          .title = title_->text().toStdString(),
+                                          .points = valueOf(points_),
+                                          .paper = static_cast<raft::exercises::Paper>(paper_->currentIndex())};
+    for (qsizetype i = 0; i < kinds_.size(); ++i) {
+        if (kinds_[i]->isChecked())
+            order.kinds.push_back(static_cast<raft::exercises::Kind>(i));
+    }
+    return order;
+}
+
 void WorksheetDialog::accept() {
     const QString ending = format_->currentData().toString();
-    auto* dialog = makeSaveDialog(this, windowTitle(), QStringLiteral("raft-%1.%2").arg(seed_->value()).arg(ending),
+    auto* dialog = makeSaveDialog(this, windowTitle(), QStringLiteral("raft-exercises.") + ending,
                                   QStringLiteral("%1 (*.%2)").arg(format_->currentText(), ending), ending);
     connect(dialog, &QFileDialog::fileSelected, this, &WorksheetDialog::confirmKey);
     dialog->open();
@@ -74,12 +110,9 @@ void WorksheetDialog::confirmKey(const QString& path) {
 }
 
 void WorksheetDialog::write(const QString& path) {
-    const raft::exercises::WorksheetOrder order{
-        kind_->kind(), level_->level(), static_cast<std::size_t>(count_->value()),
-        static_cast<std::uint64_t>(seed_->value()), static_cast<std::size_t>(variants_->value())};
     buttons_->yes().setEnabled(false);
     news_->setText(tr("Writing…"));
-    (new BackgroundJob(this))->start([this, order, path](const BackgroundJob::Control& control) {
+    (new BackgroundJob(this))->start([this, order = order(), path](const BackgroundJob::Control& control) {
         const raft::exercises::Worksheet sheet = worksheetOf(order);
         const auto written =
             writeWorksheet(sheet, path, keyPathBeside(QFileInfo(path)), [&control] { return control.keepRunning(); });

@@ -4,8 +4,10 @@
 #include "raftcore/exercises/Worksheet.h"
 #include "widgets/exercises/ExerciseLists.h"
 
+#include <QCheckBox>
 #include <QDialog>
 #include <QLabel>
+#include <QLineEdit>
 #include <QSpinBox>
 
 namespace raftarium {
@@ -22,10 +24,16 @@ public:
     void accept() override;
 
 private:
+    QLayout* makeKinds(std::optional<raft::exercises::Kind> only);
+    [[nodiscard]] raft::exercises::WorksheetOrder order() const;
     void confirmKey(const QString& path);
     void write(const QString& path);
 
-    KindList* kind_ = new KindList;
+    /// By Kind.
+    QList<QCheckBox*> kinds_;
+    QLineEdit* title_ = nullptr;
+    QComboBox* paper_ = nullptr;
+    QSpinBox* points_ = nullptr;
     LevelList* level_ = new LevelList;
     QComboBox* format_;
     QLabel* news_;

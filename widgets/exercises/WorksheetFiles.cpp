@@ -20,6 +20,13 @@ namespace exercises = raft::exercises;
 
 static QJsonValue jsonOfWhole(std::uint64_t value) { return static_cast<qint64>(value); }
 
+static QJsonArray termsAsJson(const std::vector<raft::Entry>& entries) {
+    QJsonArray terms;
+    for (const raft::Entry& entry : entries)
+        terms.append(jsonOfWhole(entry.term));
+    return terms;
+}
+
 static QJsonValue jsonOfAnswer(const exercises::Exercise& exercise) {
     const std::uint64_t choice = exercise.answer.begin()->number;
     if (exercise.id.kind == exercises::Kind::logs)
@@ -35,14 +42,16 @@ static QJsonValue jsonOfAnswer(const exercises::Exercise& exercise) {
             list.append(isReply ? jsonOfWhole(pick.term)
                                 : QJsonObject{{"index", jsonOfWhole(pick.number)}, {"term", jsonOfWhole(pick.term)}});
     }
-    return isReply ? QJsonObject{{"success", choice == 0}, {"log", list}} : QJsonValue(list);
-}
-
-static QJsonArray termsAsJson(const std::vector<raft::Entry>& entries) {
-    QJsonArray terms;
-    for (const raft::Entry& entry : entries)
-        terms.append(jsonOfWhole(entry.term));
-    return terms;
+    if (exercise.outcomes.empty())
+        return isReply ? QJsonObject{{"success", choice == 0}, {"log", list}} : QJsonValue(list);
+    const exercises::ReplyOutcome& outcome = exercise.outcomes.at(choice);
+    if (exercise.asksForLog())
+        return QJsonObject{
+            {"success", outcome.agrees}, {"log", list}, {"commitIndex", jsonOfWhole(outcome.commitIndex)}};
+    return QJsonObject{{"success", outcome.agrees},
+                       {"log", termsAsJson(exercise.start.servers[1].log)},
+                       {"currentTerm", jsonOfWhole(outcome.currentTerm)},
+                       {"votedFor", outcome.votedFor == 0 ? QJsonValue() : jsonOfWhole(outcome.votedFor)}};
 }
 
 static QJsonObject jsonOfRequest(const raft::Message& message) {
@@ -57,6 +66,8 @@ static QJsonObject jsonOfRequest(const raft::Message& message) {
         json["prevLogIndex"] = jsonOfWhole(append->prevLogIndex);
         json["prevLogTerm"] = jsonOfWhole(append->prevLogTerm);
         json["entries"] = termsAsJson(append->entries);
+        if (append->leaderCommit != 0)
+            json["leaderCommit"] = jsonOfWhole(append->leaderCommit);
     }
     return json;
 }
@@ -69,6 +80,8 @@ static QJsonObject jsonOfExercise(const exercises::Exercise& exercise, std::size
             json["currentTerm"] = jsonOfWhole(*server.currentTerm);
         if (server.votedFor != 0)
             json["votedFor"] = jsonOfWhole(server.votedFor);
+        if (server.commitIndex != 0)
+            json["commitIndex"] = jsonOfWhole(server.commitIndex);
         if (server.stopped)
             json["stopped"] = true;
         servers.append(json);
@@ -81,6 +94,8 @@ static QJsonObject jsonOfExercise(const exercises::Exercise& exercise, std::size
                      {"name", QString::fromStdString(exercise.id.name())},
                      {"level", jsonOfWhole(exercise.id.level)},
                      {"variant", jsonOfWhole(variant + 1)}};
+    if (exercise.id.edition > 1)
+        json["edition"] = jsonOfWhole(exercise.id.edition);
     if (exercise.message)
         json["message"] = jsonOfRequest(*exercise.message);
     if (!exercise.scenario.empty())
@@ -90,8 +105,8 @@ static QJsonObject jsonOfExercise(const exercises::Exercise& exercise, std::size
 
 QByteArray worksheetJson(const exercises::Worksheet& sheet) {
     QJsonArray all;
-    for (std::size_t variant = 0; variant < sheet.size(); ++variant) {
-        for (const exercises::Exercise& exercise : sheet[variant])
+    for (std::size_t variant = 0; variant < sheet.variants.size(); ++variant) {
+        for (const exercises::Exercise& exercise : sheet.variants[variant])
             all.append(jsonOfExercise(exercise, variant));
     }
     return QJsonDocument(QJsonObject{{"exercises", all}}).toJson(QJsonDocument::Compact) + '\n';

@@ -23,6 +23,9 @@ QByteArray moodleQuiz(const raft::exercises::Worksheet& sheet);
 
 /// The question, its assumptions and its rows, in black and white.
 QString exerciseHtml(const raft::exercises::Exercise& exercise);
+/// Names the paper that figures and sections refer to, and its five properties.
+QString sourceOfExercises();
+QString numberOfExercise(std::size_t position);
 QString variantTitle(const raft::exercises::Worksheet& sheet, std::size_t variant);
 
 } // namespace raftarium

@@ -29,7 +29,8 @@ static constexpr std::array kChapters{
         QT_TRANSLATE_NOOP("Chapters", "Servers stop, and links fail in part or one way; PreVote and CheckQuorum help."),
         "leader-crash change-of-leader pre-vote check-quorum returns-and-disturbs-nobody half-a-partition "
         "half-a-partition-pre-vote one-cut-link one-cut-link-pre-vote one-cut-link-check-quorum deaf-leader "
-        "deaf-leader-check-quorum deaf-leader-pre-vote one-good-server one-good-server-check-quorum stormy-minute"},
+        "deaf-leader-check-quorum deaf-leader-pre-vote one-good-server one-good-server-check-quorum sticky-follower "
+        "stormy-minute"},
     Chapter{QT_TRANSLATE_NOOP("Chapters", "Membership"),
             QT_TRANSLATE_NOOP("Chapters", "Servers join and leave while the cluster keeps working."),
             "add-a-server empty-voter-stalls learner-votes-when-asked second-change-refused "

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/Places.h"
 #include "tests/support/window/Program.h"
 
 #include <QDir>
@@ -78,7 +79,8 @@ TEST_F(ExercisesCommand, OnlyTheKeyHasReasonsAndNames) {
 TEST_F(ExercisesCommand, PrintsSheetAndKeyInEachLanguage) {
     for (const auto& [language, word] :
          {std::pair("en", "Exercise 10"), std::pair("de", "Aufgabe 10"), std::pair("zh", "练习")}) {
-        ASSERT_EQ(call(QByteArray("exercises -o @sheet.pdf --key @key.pdf --language ") + language).status, 0);
+        ASSERT_EQ(call(QByteArray("exercises --edition 2 -o @sheet.pdf --key @key.pdf --language ") + language).status,
+                  0);
         for (const QString name : {"sheet", "key"}) {
             ASSERT_EQ(QProcess::execute("pdftotext", {folder.filePath(name + ".pdf")}), 0);
             EXPECT_TRUE(textIn(name + ".txt").contains(word)) << language;
@@ -111,6 +113,37 @@ TEST_F(ExercisesCommand, AQuizHasWhatMoodleDemands) {
     }
     EXPECT_FALSE(xml.hasError());
     EXPECT_EQ(questions, 200);
+}
+
+TEST_F(ExercisesCommand, AnOldCommandLineGivesItsOldExercisesAndAHint) {
+    const char* const line = "exercises --count 10 --seed 4711 --variants 2 --json";
+    const QJsonArray released =
+        QJsonDocument::fromJson(textIn(tests::dataFolder() + QString("/exercises-edition-1.json")).toUtf8()).array();
+    const QJsonArray now = jsonFrom(line)["exercises"].toArray();
+    ASSERT_EQ(now.size(), released.size());
+    for (qsizetype i = 0; i < now.size(); ++i) {
+        for (const char* field : {"name", "servers", "answer", "message"})
+            EXPECT_EQ(now[i][field], released[i][field]) << i << field;
+    }
+    EXPECT_TRUE(call(line).errors.contains("--edition 2"));
+    EXPECT_EQ(call(line + QByteArray(" --edition 2")).errors, "");
+}
+
+TEST_F(ExercisesCommand, ASheetHasItsTitleAndPointsAndOnlyItsKeyTheSeed) {
+    const QByteArray line = "exercises --edition 2 --seed 8675309 --kind logs --kind winners --title <b>Mid*term "
+                            "--points 3 --paper Letter -o ";
+    for (const char* files : {"@sheet.pdf --key @key.md", "@quiz.xml"})
+        ASSERT_EQ(call(line + files).status, 0);
+    ASSERT_EQ(QProcess::execute("pdftotext", {"-htmlmeta", folder.filePath("sheet.pdf")}), 0);
+    for (const char* words : {"Mid*term", "In all: 30 points", "Ousterhout", "Could the servers", "Which servers"})
+        EXPECT_TRUE(textIn("sheet.html").contains(words)) << words;
+    EXPECT_TRUE(textIn("key.md").startsWith("# \\<b\\>Mid\\*term") &&
+                textIn("key.md").contains("Edition 2, level 2, seed 8675309"));
+    EXPECT_FALSE((textIn("sheet.html") + textIn("quiz.xml")).contains(QRegularExpression("8675309|-e2")));
+    EXPECT_EQ(textIn("quiz.xml").count("fraction=\"100\""), 10);
+    EXPECT_EQ(textIn("quiz.xml").count("<single>true"), 10);
+    ASSERT_EQ(QProcess::execute("pdftotext", {"-bbox", folder.filePath("sheet.pdf")}), 0);
+    EXPECT_TRUE(textIn("sheet.html").contains("<page width=\"612."));
 }
 
 TEST_F(ExercisesCommand, BadArgumentsWriteNothing) {

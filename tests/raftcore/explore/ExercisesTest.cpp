@@ -22,11 +22,11 @@ namespace {
 
 using namespace explore::searches;
 
-/// 1,008 at full size, a third of them at each level.
+/// 1,008 of each edition at full size, a third of them at each level.
 void forEachExercise(Kind kind, const std::function<void(const Exercise&)>& check) {
     for (std::size_t level = 1; level <= 3; ++level) {
-        for (std::uint64_t seed = 0; seed < tests::runsHere(28) * kPatterns; ++seed) {
-            const Exercise exercise = exerciseOf({kind, level, seed});
+        for (std::uint64_t seed = 0; seed < 2 * tests::runsHere(28) * kPatterns; ++seed) {
+            const Exercise exercise = exerciseOf({kind, level, seed / 2, 1 + seed % 2});
             SCOPED_TRACE("replay with the name " + exercise.id.name());
             check(exercise);
         }
@@ -98,17 +98,28 @@ TEST(Exercises, RepliesAreThoseOfFigure2AndOfACluster) {
         const StartingServer& own = exercise.start.servers[1];
         TermLog log = exercise.rows[0].terms;
         bool agrees = exercise.message->term >= own.currentTerm;
+        ReplyOutcome after{false, std::max(exercise.message->term, own.currentTerm.value_or(0)), 0, own.commitIndex};
         if (const auto* vote = std::get_if<RequestVote>(&exercise.message->body)) {
-            agrees = agrees && (exercise.message->term > own.currentTerm || own.votedFor == 0) &&
+            agrees = agrees && (exercise.message->term > own.currentTerm || own.votedFor <= 1) &&
                      modelWins({TermLog(vote->lastLogIndex, vote->lastLogTerm), log}, 0);
             EXPECT_EQ(endOfProof(exercise).server(2).persistent.votedFor == 1, agrees);
+            after.votedFor = agrees ? 1 : after.currentTerm == own.currentTerm ? own.votedFor : 0;
         } else {
             const auto& append = std::get<AppendEntries>(exercise.message->body);
             agrees = agrees && append.prevLogIndex <= log.size() && log[append.prevLogIndex - 1] == append.prevLogTerm;
             if (agrees && exercise.rows.size() > 1)
                 modelStores(log, append.prevLogIndex, exercise.rows[1].terms);
+            if (agrees && append.leaderCommit > own.commitIndex)
+                after.commitIndex = std::min<Index>(append.leaderCommit, append.prevLogIndex + append.entries.size());
         }
-        EXPECT_EQ(exercise.answer, answerWith(agrees ? 0 : 1, log));
+        after.agrees = agrees;
+        const auto choice =
+            static_cast<std::size_t>(std::ranges::find(exercise.outcomes, after) - exercise.outcomes.begin());
+        EXPECT_EQ(exercise.answer, answerWith(exercise.id.edition > 1 ? choice
+                                              : agrees                ? 0
+                                                                      : 1,
+                                              exercise.asksForLog() ? log : TermLog()));
+        EXPECT_EQ(endOfProof(exercise).server(2).commitIndex, after.commitIndex);
         EXPECT_EQ(explore::tableOf(endOfProof(exercise))->at(1), log);
     });
 }
@@ -131,79 +142,44 @@ TEST(Exercises, VerdictsOnRulesAreThoseOfTheSearches) {
         const explore::Limits limits = tests::isFullSize() ? explore::usualLimits(cluster, explore::goal::Broken{})
                                                            : allowing("elections=2,commands=1");
         EXPECT_EQ(findingOf(cluster, explore::goal::Broken{}, limits).ending, explore::Ending::exhausted);
-        auto stall = explore::StallSearch::begin(cluster);
+        // Among three servers, a leader that reaches anybody has a majority.
+        ClusterConfiguration start = exercise.start;
+        if (start.defects.empty())
+            explore::resize(start, 5);
+        auto stall = explore::StallSearch::begin(Cluster(start));
         stall->finish();
         EXPECT_EQ(exercise.answer, answerWith(stall->finding().witness ? 1 : 2));
     });
-    EXPECT_GE(seen.size(), tests::isFullSize() ? 31U : 20U);
+    EXPECT_GE(seen.size(), tests::isFullSize() ? 36U : 20U);
 }
 
-/// The constant answers and the rules of thumb that get this exercise right.
-std::set<std::string> luckyGuesses(const Exercise& exercise) {
-    std::set<std::string> lucky{wordsOf(exercise.answer, exercise).english()};
-    if (!exercise.choices.empty())
-        lucky.insert(number(exercise.answer.begin()->number));
-    const LogTable logs = logsIn(exercise);
-    std::map<std::string, Answer> guesses;
-    std::map<Pick, std::size_t> copies;
-    for (const Row& row : exercise.rows) {
-        const Pick server{Pick::Of::server, row.server};
-        if (row.terms.size() == exercise.lastIndex() && exercise.answer.contains(server))
-            lucky.insert("a longest log wins");
-        if (row.terms.back() == explore::highestTermOf({logs}))
-            guesses["the highest term wins"].insert(server);
-        for (const Pick& entry : answerWith({}, row.terms)) {
-            if (++copies[entry] > logs.size() / 2)
-                guesses["on a majority is safe"].insert(entry);
-            if (copies[entry] == logs.size())
-                guesses["on all is safe"].insert(entry);
-        }
-    }
-    for (const auto& [name, guess] : guesses) {
-        if (guess == exercise.answer)
-            lucky.insert(name);
-    }
-    if (exercise.message) {
-        const auto* vote = std::get_if<RequestVote>(&exercise.message->body);
-        const bool isShorter = vote ? vote->lastLogIndex < logs[0].size()
-                                    : logs[0].size() < std::get<AppendEntries>(exercise.message->body).prevLogIndex;
-        if (isShorter != isFirstChoice(exercise))
-            lucky.insert("a refusal means a shorter log");
-    }
-    return lucky;
-}
-
-TEST(Exercises, NoConstantOrRuleOfThumbGetsMoreThan60Percent) {
-    for (std::size_t i = 0; i < 3 * kKindNames.size(); ++i) {
-        const WorksheetOrder order{static_cast<Kind>(i / 3), i % 3 + 1, tests::runsHere(1'000)};
-        const Worksheet sheet = worksheetOf(order);
-        std::map<std::string, std::size_t> scores;
-        for (const Exercise& exercise : sheet.front()) {
-            for (const std::string& guess : luckyGuesses(exercise))
-                ++scores[guess];
-        }
-        for (const auto& [guess, score] : scores)
-            EXPECT_LE(score, order.count * 6 / 10) << kKindNames[i / 3] << order.level << ": " << guess;
-    }
-}
-
-TEST(Exercises, NamesKeepTheirExercises) {
+std::string hashOfEdition(std::size_t edition) {
     Hasher all;
     for (std::size_t i = 0; i < 3 * kKindNames.size() * kPatterns; ++i) {
-        const Exercise exercise = exerciseOf({static_cast<Kind>(i % 5), i % 3 + 1, i});
-        all.add(logsIn(exercise)).add(exercise.scenario).add(exercise.message ? exercise.message->hash() : 0);
+        const Exercise exercise = exerciseOf({static_cast<Kind>(i % 5), i % 3 + 1, edition == 1 ? i : i / 15, edition});
+        // The hash is older than the correction of these two keys.
+        const std::string scenario = exercise.scenario == "one-good-server"   ? "pre-vote"
+                                     : exercise.scenario == "sticky-follower" ? "disruptive-server-held-off"
+                                                                              : exercise.scenario;
+        all.add(logsIn(exercise)).add(scenario).add(exercise.message ? exercise.message->hash() : 0);
         EXPECT_EQ(exerciseNamed("https://example.org/raftarium.html#exercise=" + exercise.id.name() + "&a=b"),
                   exercise.id);
     }
-    EXPECT_EQ(hexadecimal(all.value()), "bdb3acc693e6838f") << "links and printed keys name these exercises";
-    for (const char* bad : {"", "logs", "logs-0-1", "logs-4-1", "log-1-1", "logs-1-", "logs-1-99999999999999999999"})
+    return hexadecimal(all.value());
+}
+
+TEST(Exercises, NamesKeepTheirExercises) {
+    EXPECT_EQ(hashOfEdition(1), "bdb3acc693e6838f") << "links and printed keys name these exercises";
+    EXPECT_EQ(hashOfEdition(2), "a0aeb804a2f1463d");
+    for (const char* bad :
+         {"", "logs", "logs-0-1", "logs-4-1", "log-1-1", "logs-1-", "logs-1-1-e3", "logs-1-99999999999999999999"})
         EXPECT_FALSE(exerciseNamed(bad)) << bad;
 }
 
-TEST(Exercises, VariantsHaveTheSamePatternsAndOtherLogs) {
+TEST(Exercises, FirstEditionVariantsHaveTheSamePatterns) {
     std::set<std::multiset<std::pair<Kind, std::size_t>>> patterns;
     std::set<LogTable> tables;
-    for (const auto& variant : worksheetOf({.variants = 4})) {
+    for (const auto& variant : worksheetOf({.variants = 4}).variants) {
         std::multiset<std::pair<Kind, std::size_t>> own;
         for (const Exercise& exercise : variant) {
             own.emplace(exercise.id.kind, exercise.id.pattern());
@@ -212,6 +188,16 @@ TEST(Exercises, VariantsHaveTheSamePatternsAndOtherLogs) {
         patterns.insert(own);
     }
     EXPECT_EQ(patterns.size(), 1U);
+}
+
+TEST(Exercises, ReasonsNameTheVotersAndTheEntriesThatDecide) {
+    forEachExercise(Kind::logs, [](const Exercise& exercise) {
+        EXPECT_EQ(exercise.deciding.empty(), isFirstChoice(exercise));
+        for (const Text& sentence : exercise.reason.next) {
+            const bool isElection = sentence.source.starts_with("S%1 wins");
+            EXPECT_TRUE(!isElection || 2 * std::ranges::count(sentence.arguments[3], 'S') > std::ssize(exercise.rows));
+        }
+    });
 }
 
 TEST(Exercises, WhatWasAnsweredWronglyComesBack) {

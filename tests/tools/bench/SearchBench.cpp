@@ -112,7 +112,8 @@ BENCHMARK(thousandFutures)->UseRealTime()->Unit(benchmark::kMillisecond);
 void thousandExercises(benchmark::State& state) {
     const auto kind = static_cast<raft::exercises::Kind>(state.range(0));
     for ([[maybe_unused]] auto each : state)
-        benchmark::DoNotOptimize(raft::exercises::worksheetOf({kind, 3, 1'000}));
+        benchmark::DoNotOptimize(
+            raft::exercises::worksheetOf({.kinds = {kind}, .level = 3, .count = 1'000, .edition = 2}));
 }
 BENCHMARK(thousandExercises)->DenseRange(0, 4)->Unit(benchmark::kMillisecond);
 

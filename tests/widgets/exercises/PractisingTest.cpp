@@ -5,6 +5,7 @@
 #include "widgets/exercises/WorksheetDialog.h"
 
 #include <QClipboard>
+#include <QFileDialog>
 #include <QListWidget>
 #include <QTemporaryDir>
 
@@ -73,6 +74,18 @@ TEST_F(Practising, AWrongAnswerGetsItsReasonItsRunAndAWayBack) {
     EXPECT_FALSE(page().isVisible()) << "nobody is asked to save the earlier run";
 }
 
+TEST_F(Practising, AWrongChoiceAndTheEntriesThatDecideAreMarked) {
+    EXPECT_EQ(exercise().id.edition, 2U);
+    openExercise("logs-2-8");
+    type("1");
+    key(Qt::Key_Return);
+    EXPECT_TRUE(said("exerciseReason").contains("Log Matching"));
+    EXPECT_EQ(page().findChild<ChoiceButton*>()->findChild<QLabel*>()->text(), "✗");
+    EXPECT_GE(
+        std::ranges::count(page().findChildren<QAbstractButton*>(), QString("this entry decides"), &QWidget::toolTip),
+        2);
+}
+
 TEST_F(Practising, ABadNameKeepsTheExercise) {
     openExercise("reply-3-4");
     openExercise("<b>reply-9");
@@ -116,6 +129,7 @@ TEST_F(Practising, TheDialogWritesASheetAndItsKey) {
     page().open();
     tap("exerciseSheet");
     pressButton(window().findChild<WorksheetDialog*>(), "Save…");
+    EXPECT_TRUE(window().findChild<QFileDialog*>()->selectedFiles().value(0).endsWith("/raft-exercises.pdf"));
     fillIn(place.filePath("week3.pdf"));
     EXPECT_TRUE(tests::eventually([this] { return said("sheetNews").startsWith("Saved"); }));
     EXPECT_EQ(QDir(place.path()).entryList(QDir::Files), (QStringList{"week3-key.pdf", "week3.pdf"}));

@@ -41,11 +41,11 @@ function partOf({ text, name, isPicked, sign, mark, fill, ink }, id) {
   const made = plain(isPicked === undefined ? "span" : "button", "part", text);
   made.id = id;
   if (fill) Object.assign(made.style, { background: `rgb(${fill})`, color: `rgb(${ink})` });
+  made.title = mark ?? "";
+  if (sign) made.dataset.sign = sign;
   if (isPicked === undefined) return made;
   made.setAttribute("aria-pressed", String(isPicked));
   made.setAttribute("aria-label", name ?? text);
-  made.title = mark;
-  if (sign) made.dataset.sign = sign;
   return made;
 }
 
@@ -100,7 +100,7 @@ function takeKey(event) {
 /** Opens the exercise with this name, or throws. Without one, it goes on where the reader was, or with a new one of that kind.
  * @param {{ name?: string, kind?: number, isMixed?: boolean }} wanted */
 export function open({ name, kind, isMixed = name === undefined }) {
-  request("open", { name: name ?? card?.name ?? "winners-1-" + Math.floor(Math.random() * 1e5), isMixed, words });
+  request("open", { name: name ?? card?.name ?? `winners-1-${Math.floor(Math.random() * 1e5)}-e2`, isMixed, words });
   if (kind !== undefined) request("choose", { kind, level: card.level });
 }
 

@@ -34,6 +34,9 @@ Json jsonOfExerciseRow(const exercises::Practice& practice, const exercises::Row
         const auto pick = practice.exercise().pickAt(row, index);
         const TermColors& colors = theme.term(term);
         Json cell = jsonOfPick(practice, pick && pick->term != 0 ? pick : std::nullopt, words);
+        const auto mark = static_cast<std::size_t>(practice.markAt(row, index));
+        cell["sign"] = exercises::kMarkSigns[mark];
+        cell["mark"] = words.say(exercises::kMarkWords[mark]);
         cell["text"] = raft::number(term);
         cell["name"] = clauses({label, words.say({QT_TRANSLATE_NOOP("text", "index %1, term %2"),
                                                   {raft::number(index), raft::number(term)}})},

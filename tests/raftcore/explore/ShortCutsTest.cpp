@@ -1,0 +1,206 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "raftcore/exercises/Quiz.h"
+#include "raftcore/exercises/Worksheet.h"
+#include "raftcore/values/Letters.h"
+
+#include <gtest/gtest.h>
+#include <map>
+#include <numeric>
+
+// Tries to pass the second edition without knowing Raft, by the marks of a quiz.
+
+namespace raft::exercises {
+
+namespace {
+
+using SurfaceFeatures = std::map<std::string, std::size_t>;
+using Guesses = std::map<std::string, Answer>;
+
+constexpr std::size_t kGuessedExercises = 480;
+
+SurfaceFeatures surfaceOfRow(const Row& row) {
+    const std::vector<Term>& log = row.terms;
+    std::size_t word = 0;
+    for (std::size_t i = 0; i < 9; ++i)
+        word = word * 10 + (i < log.size() ? log[i] : 0);
+    return {{"dictionary", word},
+            {"length", log.size()},
+            {"last term", log.back()},
+            {"sum", std::accumulate(log.begin(), log.end(), Term{0})},
+            {"different terms", std::set(log.begin(), log.end()).size()},
+            {"position", row.server}};
+}
+
+SurfaceFeatures surfaceOf(const Exercise& exercise) {
+    const std::string question = exercise.question.english();
+    SurfaceFeatures features{{"letters", question.size() / 5}, {"options", quizOptionsOf(exercise).size()}};
+    Answer entries;
+    for (const Row& row : exercise.rows) {
+        for (const auto& [name, value] : surfaceOfRow(row)) {
+            if (name == "dictionary")
+                continue;
+            const std::string label = row.server == 0 ? "sent " + name : name;
+            features["greatest " + label] = std::max(features["greatest " + label], value);
+            if (!exercise.message)
+                features["total " + label] += value;
+        }
+        entries.merge(answerWith({}, row.terms));
+    }
+    if (!exercise.message) {
+        features["conflicts"] = entries.size() - exercise.lastIndex();
+        for (std::string_view rest = question; exercise.rows.empty() && !rest.empty();)
+            features["the word " + std::string(takeUntil(rest, ' '))] = 1;
+        return features;
+    }
+    const StartingServer& own = exercise.start.servers[1];
+    const auto* vote = std::get_if<RequestVote>(&exercise.message->body);
+    const auto* append = std::get_if<AppendEntries>(&exercise.message->body);
+    features["index"] = vote ? vote->lastLogIndex : append->prevLogIndex;
+    features["its term"] = vote ? vote->lastLogTerm : append->prevLogTerm;
+    features["longer"] = 20 + features["index"] - own.lastIndex();
+    features["later"] = 20 + features["its term"] - own.lastTerm();
+    features["newer"] = 20 + exercise.message->term - own.currentTerm.value_or(0);
+    features["vote or commit"] = vote ? own.votedFor : append->leaderCommit;
+    return features;
+}
+
+void guessByRows(const Exercise& exercise, Guesses& guesses) {
+    for (const auto& feature : surfaceOfRow(exercise.rows[0])) {
+        const auto valueOf = [&feature](const Row& row) { return surfaceOfRow(row).at(feature.first); };
+        std::vector<Row> rows = exercise.rows;
+        std::erase_if(rows, [&exercise](const Row& row) { return exercise.start.servers[row.server - 1].stopped; });
+        std::ranges::stable_sort(rows, {}, valueOf);
+        for (std::size_t rank = 0; rank < rows.size(); ++rank) {
+            const std::string name = " rank " + number(rank) + " by " + feature.first;
+            guesses["the log of" + name] = answerWith({}, rows[rank].terms);
+            Answer& common = guesses["what all hold from" + name] = answerWith({}, rows[rank].terms);
+            for (std::size_t other = rank; other < rows.size(); ++other)
+                std::erase_if(common, [held = answerWith({}, rows[other].terms)](const Pick& each) {
+                    return !held.contains(each);
+                });
+            for (std::size_t other = 0; other < rows.size(); ++other) {
+                const Pick server{Pick::Of::server, rows[other].server};
+                guesses[(other >= rank ? "from" : "before") + name].insert(server);
+                guesses[(valueOf(rows[other]) >= valueOf(rows[rank]) ? "at least" : "below") + name].insert(server);
+            }
+        }
+    }
+}
+
+void guessByCopies(const Exercise& exercise, Guesses& guesses) {
+    std::map<Pick, std::size_t> copies;
+    for (const Row& row : exercise.rows) {
+        for (const Pick& entry : answerWith({}, row.terms))
+            guesses["with " + number(++copies[entry]) + " copies"].insert(entry);
+    }
+    for (const auto& [entry, count] : copies) {
+        for (Term term = entry.term; term < 9; ++term)
+            guesses["up to term " + number(term)].insert(entry);
+    }
+    for (auto each = copies.begin(); each != copies.end(); ++each) {
+        if (std::next(each) != copies.end() && std::next(each)->first.number == each->first.number)
+            break;
+        guesses["before the first conflict"].insert(each->first);
+    }
+}
+
+/// The whole answers of beliefs, their opposites, and of ticking by position or length.
+Guesses guessesAt(const Exercise& exercise) {
+    std::vector<QuizOption> options = quizOptionsOf(exercise);
+    EXPECT_TRUE(isSingleChoice(exercise) && options.size() > 1 &&
+                std::ranges::count(options, true, &QuizOption::isRight) == 1);
+    Guesses guesses;
+    for (const char* order : {"option ", "by length, option "}) {
+        for (std::size_t i = 0; i < options.size(); ++i) {
+            for (const std::string& name :
+                 {order + number(i), order + ("-" + number(options.size() - i)), options[i].text.english()})
+                guesses[name] = options[i].answer;
+        }
+        std::ranges::stable_sort(options, {}, [](const QuizOption& each) { return each.text.english().size(); });
+    }
+    if (exercise.choices.empty()) {
+        guessByRows(exercise, guesses);
+        guessByCopies(exercise, guesses);
+    }
+    return guesses;
+}
+
+/// The box to tick on paper.
+std::size_t tickOf(const Exercise& exercise) {
+    const std::size_t choice = exercise.answer.begin()->number;
+    return exercise.outcomes.empty() ? choice : exercise.outcomes[choice].agrees ? 0 : 1;
+}
+
+/// Tries every rule of the form "if this feature is at least so much, tick this, or else that".
+void scoreThresholds(const std::vector<Exercise>& all, std::map<std::string, std::size_t>& scores) {
+    using Ticks = std::array<std::size_t, 3>;
+    std::map<std::string, Ticks> reaching;
+    Ticks total{};
+    for (const Exercise& exercise : all) {
+        ++total[tickOf(exercise)];
+        for (const auto& [name, value] : surfaceOf(exercise)) {
+            for (std::size_t least = 1; least <= value; ++least)
+                ++reaching[name + " >= " + number(least)][tickOf(exercise)];
+        }
+    }
+    for (const auto& [rule, ticks] : reaching)
+        scores[rule] =
+            std::ranges::max(ticks) + std::max({total[0] - ticks[0], total[1] - ticks[1], total[2] - ticks[2]});
+}
+
+void expectNoShortCut(const std::vector<Exercise>& all) {
+    std::map<std::string, std::size_t> scores;
+    for (const Exercise& exercise : all) {
+        for (const auto& [name, guess] : guessesAt(exercise))
+            scores[name] += guess == exercise.answer ? 1 : 0;
+    }
+    if (!all.front().choices.empty())
+        scoreThresholds(all, scores);
+    // 60 %, and what the best of some hundred rules gains by chance.
+    for (const auto& [rule, score] : scores)
+        EXPECT_LE(100 * score / all.size(), 65U) << "exercises like " << all.front().id.name() << ": " << rule;
+}
+
+TEST(ShortCuts, NoRuleOfThumbGetsMuchOver60Percent) {
+    for (std::size_t i = 0; i < 3 * kKindNames.size(); ++i) {
+        const Worksheet sheet = worksheetOf(
+            {.kinds = {static_cast<Kind>(i / 3)}, .level = i % 3 + 1, .count = kGuessedExercises, .edition = 2});
+        // Votes are plain to tell from AppendEntries, so each must hold by itself.
+        std::map<bool, std::vector<Exercise>> sorts;
+        for (const Exercise& exercise : sheet.variants.front())
+            sorts[exercise.asksForLog()].push_back(exercise);
+        for (const auto& sort : sorts)
+            expectNoShortCut(sort.second);
+    }
+}
+
+TEST(ShortCuts, AnotherVariantOrLevelTellsNothing) {
+    constexpr int kSeeds = 150;
+    int likeVariant = 0;
+    int likeLevel = 0;
+    for (std::uint64_t seed = 0; seed < kSeeds; ++seed) {
+        const auto sheetAt = [seed](std::size_t level) {
+            return worksheetOf({{Kind::reply}, level, 1, seed, 2, 2}).variants;
+        };
+        const auto own = sheetAt(1);
+        likeVariant += tickOf(own[0][0]) == tickOf(own[1][0]) ? 1 : 0;
+        likeLevel += tickOf(own[0][0]) == tickOf(sheetAt(2)[0][0]) ? 1 : 0;
+    }
+    EXPECT_NEAR(likeVariant, kSeeds / 2.0, kSeeds / 8.0);
+    EXPECT_NEAR(likeLevel, kSeeds / 2.0, kSeeds / 8.0);
+}
+
+TEST(ShortCuts, EveryClauseOfFigure2DecidesSomeReply) {
+    const Worksheet sheet = worksheetOf({.kinds = {Kind::reply}, .level = 1, .count = 240, .edition = 2});
+    std::string reasons;
+    for (const Exercise& exercise : sheet.variants.front())
+        reasons += exercise.reason.english();
+    for (const char* clause : {"the lengths decide", "lengths do not matter", "already voted", "may say so again",
+                               "That alone decides", "has no entry", "not of term", "deletes that entry",
+                               "nothing is deleted", "commitIndex stays", "the smaller of"})
+        EXPECT_NE(reasons.find(clause), std::string::npos) << clause;
+}
+
+} // namespace
+
+} // namespace raft::exercises
