@@ -24445,5 +24445,9 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>A follower may ignore its first election timeout after a leader has failed.</source>
         <translation>Ein Follower darf seinen ersten Wahl-Timeout ignorieren, nachdem ein Leader ausgefallen ist.</translation>
     </message>
+    <message>
+        <source>It campaigned with the log of S%1 up to index %2. %3 each hold a different branch that was already ahead of that.</source>
+        <translation>Er kandidierte mit dem Log von S%1 bis Index %2. %3 haben je einen anderen Zweig, der dem schon voraus war.</translation>
+    </message>
 </context>
 </TS>

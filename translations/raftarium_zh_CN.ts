@@ -24415,5 +24415,9 @@ Click to go to the event that wrote it.</source>
         <source>A follower may ignore its first election timeout after a leader has failed.</source>
         <translation>领导者失效后，跟随者可以忽略自己的第一次选举超时。</translation>
     </message>
+    <message>
+        <source>It campaigned with the log of S%1 up to index %2. %3 each hold a different branch that was already ahead of that.</source>
+        <translation>它参选时的日志是 S%1 的日志中到索引 %2 为止的部分。%3 各持有一个不同的分支，当时都已比它新。</translation>
+    </message>
 </context>
 </TS>

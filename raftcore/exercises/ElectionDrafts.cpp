@@ -64,6 +64,9 @@ const char* lessonOfWinners(const History& history, const ServerSet& winners, co
 
 // Wrong ways to compare logs that would be right most of the time.
 Term byLastTerm(const std::vector<Term>& log) { return log.back(); }
+std::pair<Term, Term> byLastTermPlusLength(const std::vector<Term>& log) {
+    return {log.back() + log.size(), log.back()};
+}
 Term bySum(const std::vector<Term>& log) { return std::accumulate(log.begin(), log.end(), Term{0}); }
 const std::vector<Term>& byDictionary(const std::vector<Term>& log) { return log; }
 
@@ -89,6 +92,9 @@ const char* lessonOfBothClauses(const History& history, const ServerSet& winners
         winners == winnersBy(history, stopped, [](const std::vector<Term>& log) { return std::uint64_t{log.size()}; });
     if (winners.size() + stopped.size() == history.logs.size() || isByTerm != (pattern < 3) ||
         isByLength != (pattern >= 2 && pattern <= 6))
+        return nullptr;
+    if (!refutesDictionary(pattern) &&
+        winners == winnersBy(history, stopped, [](const auto& log) { return byLastTermPlusLength(log).first; }))
         return nullptr;
     // Pattern 2 is the plain case, in which every way is right.
     if (pattern != 2 && winners == (!refutesDictionary(pattern) ? winnersBy(history, stopped, bySum)
@@ -135,9 +141,22 @@ bool fitsPatternOfEntries(const History& history, const std::map<Pick, EntryPros
             return winners.without(each.second.holders).empty() != each.second.rivals.empty();
         });
     };
+    // As in Figure 8 (c): not even the most up-to-date log makes an entry on a majority safe.
+    const bool isInBestLog = std::any_of(prospects.begin(), prospects.end(), [&history](const auto& each) {
+        const ServerSet& holders = each.second.holders;
+        return !each.second.rivals.empty() && holders.size() > history.logs.size() / 2 &&
+               !serversWhere(
+                    history,
+                    [&history](std::size_t row) { return history.votersOf(row).size() == history.logs.size(); })
+                    .intersection(holders)
+                    .empty();
+    });
+    if (hasFigure8 && pattern != 1 && !isInBestLog)
+        return false;
     if (hasFigure8)
-        return pattern == 1 ? !isOnAll && misleads(winnersBy(history, {}, byLastTerm))
-                            : misleads(winnersBy(history, {}, bySum));
+        return pattern == 1
+                   ? !isOnAll && misleads(winnersBy(history, {}, byLastTerm))
+                   : misleads(winnersBy(history, {}, bySum)) && misleads(winnersBy(history, {}, byLastTermPlusLength));
     return !endsAtConflict && !isOnAll && misleads(winnersBy(history, {}, byLastTerm)) &&
            (pattern == kPatterns - 1 || misleads(winnersBy(history, {}, byDictionary)));
 }

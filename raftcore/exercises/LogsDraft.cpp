@@ -52,6 +52,15 @@ std::optional<Refusal> spoil(Generator& random, History& history, Obstacle wante
     if (wanted == Obstacle::matching)
         reason.next.emplace_back(QT_TRANSLATE_NOOP("text", "But %1 and %2 agree at index %3, and differ at index %4."),
                                  values);
+    if (wanted == Obstacle::votes) {
+        const TableCell first = refusal->cells.back();
+        ServerSet ahead;
+        for (std::size_t i = 0; i + 1 < refusal->cells.size(); ++i)
+            ahead.insert(refusal->cells[i].server);
+        reason.next.push_back({QT_TRANSLATE_NOOP("text", "It campaigned with the log of S%1 up to index %2. %3 each "
+                                                         "hold a different branch that was already ahead of that."),
+                               {number(first.server), number(first.index - 1), namesOf(ahead)}});
+    }
     if (refusal->property)
         reason.next.push_back(
             {QT_TRANSLATE_NOOP("text", "That would break %1."), {asWords(propertyText(*refusal->property).title)}});

@@ -70,7 +70,7 @@ Witness proofOfReply(const Exercise& exercise, DirectedRun run) {
     run.act(message.term > run.cluster().server(message.from).persistent.currentTerm
                 ? Action(action::Timeout{message.from})
                 : Action(action::Send{message}));
-    run.exchange([&message](const Message& each) { return each == message; });
+    run.exchange([&message](const Message& each) { return each == message || each.from == message.to; });
     run.caption(wordsOf(exercise.answer, exercise));
     return run.finish();
 }

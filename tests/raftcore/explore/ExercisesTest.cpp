@@ -170,7 +170,7 @@ std::string hashOfEdition(std::size_t edition) {
 
 TEST(Exercises, NamesKeepTheirExercises) {
     EXPECT_EQ(hashOfEdition(1), "bdb3acc693e6838f") << "links and printed keys name these exercises";
-    EXPECT_EQ(hashOfEdition(2), "a0aeb804a2f1463d");
+    EXPECT_EQ(hashOfEdition(2), "96734fe7575f22d8");
     for (const char* bad :
          {"", "logs", "logs-0-1", "logs-4-1", "log-1-1", "logs-1-", "logs-1-1-e3", "logs-1-99999999999999999999"})
         EXPECT_FALSE(exerciseNamed(bad)) << bad;

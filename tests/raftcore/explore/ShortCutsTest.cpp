@@ -26,6 +26,7 @@ SurfaceFeatures surfaceOfRow(const Row& row) {
     return {{"dictionary", word},
             {"length", log.size()},
             {"last term", log.back()},
+            {"last term plus length", log.back() + log.size()},
             {"sum", std::accumulate(log.begin(), log.end(), Term{0})},
             {"different terms", std::set(log.begin(), log.end()).size()},
             {"position", row.server}};
@@ -54,13 +55,13 @@ SurfaceFeatures surfaceOf(const Exercise& exercise) {
     }
     const StartingServer& own = exercise.start.servers[1];
     const auto* vote = std::get_if<RequestVote>(&exercise.message->body);
-    const auto* append = std::get_if<AppendEntries>(&exercise.message->body);
-    features["index"] = vote ? vote->lastLogIndex : append->prevLogIndex;
-    features["its term"] = vote ? vote->lastLogTerm : append->prevLogTerm;
+    const AppendEntries append = vote ? AppendEntries() : std::get<AppendEntries>(exercise.message->body);
+    features["index"] = vote ? vote->lastLogIndex : append.prevLogIndex;
+    features["its term"] = vote ? vote->lastLogTerm : append.prevLogTerm;
     features["longer"] = 20 + features["index"] - own.lastIndex();
     features["later"] = 20 + features["its term"] - own.lastTerm();
     features["newer"] = 20 + exercise.message->term - own.currentTerm.value_or(0);
-    features["vote or commit"] = vote ? own.votedFor : append->leaderCommit;
+    features["vote or commit"] = vote ? own.votedFor : append.leaderCommit;
     return features;
 }
 
@@ -121,6 +122,10 @@ Guesses guessesAt(const Exercise& exercise) {
     if (exercise.choices.empty()) {
         guessByRows(exercise, guesses);
         guessByCopies(exercise, guesses);
+        Answer& both = guesses["on a majority and in the best log"];
+        std::set_intersection(guesses["with 3 copies"].begin(), guesses["with 3 copies"].end(),
+                              guesses["the log of rank 4 by last term"].begin(),
+                              guesses["the log of rank 4 by last term"].end(), std::inserter(both, both.end()));
     }
     return guesses;
 }
