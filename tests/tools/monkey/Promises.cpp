@@ -110,6 +110,9 @@ void Promises::compare() {
     Branches now = branches();
     const raft::Timeline& timeline = session_->timeline();
     const bool isOnlyWatched = std::exchange(done_, timeline.undoStack().revision()) == timeline.undoStack().revision();
+    // The lecture keeps what is done in its example, so nobody has to be asked about that.
+    if (program_.window().document().isExample())
+        answered_ = done_;
     if (std::exchange(run_, timeline.version().run) != timeline.version().run) {
         answered_.reset();
         before_ = std::move(now);

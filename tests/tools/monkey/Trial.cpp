@@ -22,7 +22,7 @@ namespace monkey {
 
 /// The program counts as hung after this many seconds of CPU time without a gesture, or this many milliseconds of doing
 /// nothing: on a busy machine, it may have to wait for its turn.
-static constexpr std::time_t kLongestWork = 60;
+static constexpr std::time_t kLongestWork = MONKEY_LONGEST_WORK;
 static constexpr int kLongestSilence = 300'000;
 /// What the process prints after its last gesture.
 static const QString kEnd = QStringLiteral("state ");
