@@ -85,6 +85,12 @@ void Promises::follow() {
         if (program_.window().document().isWorthSaving() && answered_ != done_)
             fail(QStringLiteral("a run with unsaved changes was replaced without a question"));
     });
+    // Going back to a presented lecture adds the run to it, instead of asking in front of the class.
+    const raftarium::LectureDocument& lecture = program_.window().workspace().lecture;
+    connect(&lecture, &raftarium::LectureDocument::moved, this, [this](int from, int /*to*/) {
+        if (from < 0)
+            answered_ = done_;
+    });
     // One gesture can change the branches twice.
     connect(session_, &raftarium::Session::structureChanged, this, [this] { compare(); });
     const raftarium::Document& document = program_.window().document();
