@@ -26,7 +26,7 @@ protected:
     }
 
     QString textIn(const QString& name) const {
-        QFile file(folder.filePath(name));
+        QFile file(QDir(folder.path()).filePath(name));
         return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
     }
 
