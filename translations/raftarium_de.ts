@@ -9477,6 +9477,15 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>Paper size</source>
         <translation>Papierformat</translation>
     </message>
+    <message>
+        <source>A4</source>
+        <translation>A4</translation>
+    </message>
+    <message>
+        <source>Letter</source>
+        <comment>a size of paper</comment>
+        <translation>US Letter</translation>
+    </message>
 </context>
 <context>
     <name>scenarios</name>

@@ -9447,6 +9447,15 @@ Click to go to the event that wrote it.</source>
         <source>Paper size</source>
         <translation>纸张大小</translation>
     </message>
+    <message>
+        <source>A4</source>
+        <translation>A4</translation>
+    </message>
+    <message>
+        <source>Letter</source>
+        <comment>a size of paper</comment>
+        <translation>美式信纸</translation>
+    </message>
 </context>
 <context>
     <name>scenarios</name>

@@ -46,7 +46,7 @@ WorksheetDialog::WorksheetDialog(std::optional<raft::exercises::Kind> kind, std:
     format_->addItem(tr("JSON, for scripts"), QStringLiteral("json"));
     form->addRow(tr("Format"), format_);
     form->addRow(tr("Paper size"), paper_ = named("sheetPaper", new QComboBox));
-    paper_->addItems({QStringLiteral("A4"), QStringLiteral("Letter")});
+    paper_->addItems({tr("A4"), tr("Letter", "a size of paper")});
     paper_->setCurrentIndex(QLocale::system().measurementSystem() == QLocale::ImperialUSSystem ? 1 : 0);
     connect(format_, &QComboBox::currentIndexChanged, this, [this](int index) { paper_->setEnabled(index == 0); });
     form->addRow(news_);
