@@ -24,9 +24,10 @@ constexpr std::uint64_t kOneWayIn = 4;
 
 class MomentDraw {
 public:
-    MomentDraw(const Cluster& cluster, std::uint64_t seed, std::uint64_t moment)
+    MomentDraw(const Cluster& cluster, bool hasCuts, std::uint64_t seed, std::uint64_t moment)
         : cluster_(cluster)
         , weather_(cluster.weather())
+        , hasCuts_(hasCuts)
         , generator_(mixBits(seed ^ mixBits(moment ^ 0x6661756c7473ULL))) {}
 
     /// At most one thing happens: a repair, or a fault.
@@ -61,7 +62,7 @@ private:
             if (!host.stopped && host.paused && isMended())
                 return action::Resume{host.id()};
         }
-        if (!cluster_.network().hasCuts())
+        if (!hasCuts_)
             return std::nullopt;
         for (const Host& from : cluster_.hosts()) {
             for (const Host& to : cluster_.hosts()) {
@@ -108,6 +109,7 @@ private:
 
     const Cluster& cluster_;
     const Weather& weather_;
+    bool hasCuts_;
     Generator generator_;
 };
 
@@ -117,11 +119,15 @@ NextStep nextFault(const Cluster& cluster, std::uint64_t seed) {
     if (cluster.weather().isCalm())
         return {};
     const auto first = static_cast<std::uint64_t>(cluster.now() / kMoment) + 1;
+    if (static_cast<Time>(first) * kMoment > cluster.nextEventTime())
+        return {};
+    // This looks at every possible link, and the loop can have thousands of turns.
+    const bool hasCuts = cluster.network().hasCuts();
     for (std::uint64_t moment = first; moment < first + kFurthest; ++moment) {
         const Time time = static_cast<Time>(moment) * kMoment;
         if (time > cluster.nextEventTime())
             return {};
-        auto action = MomentDraw(cluster, seed, moment).draw();
+        auto action = MomentDraw(cluster, hasCuts, seed, moment).draw();
         // Skips what is impossible now, such as cutting a link that is already cut.
         if (action && (cluster.isLive() ? cluster.checkAsOwn(*action) : cluster.check(*action)))
             return {TimedAction{time, std::move(*action)}};
