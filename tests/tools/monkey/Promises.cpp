@@ -75,6 +75,7 @@ void Promises::check() {
 
 void Promises::follow() {
     session_ = &program_.window().session();
+    document_ = &program_.window().document();
     before_ = branches();
     run_ = session_->timeline().version().run;
     done_ = session_->timeline().undoStack().revision();
@@ -82,7 +83,7 @@ void Promises::follow() {
     changedSince_.reset();
     // At this moment, the document still describes the replaced run.
     connect(session_, &raftarium::Session::runReplaced, this, [this] {
-        if (program_.window().document().isWorthSaving() && answered_ != done_)
+        if (document_->isWorthSaving() && answered_ != done_)
             fail(QStringLiteral("a run with unsaved changes was replaced without a question"));
     });
     // Going back to a presented lecture adds the run to it, instead of asking in front of the class.
@@ -93,9 +94,8 @@ void Promises::follow() {
     });
     // One gesture can change the branches twice.
     connect(session_, &raftarium::Session::structureChanged, this, [this] { compare(); });
-    const raftarium::Document& document = program_.window().document();
-    connect(&document, &raftarium::Document::stateChanged, this, [this, &document] {
-        if (!document.isChanged())
+    connect(document_, &raftarium::Document::stateChanged, this, [this] {
+        if (!document_->isChanged())
             changedSince_.reset();
     });
 }
@@ -117,7 +117,7 @@ void Promises::compare() {
     const raft::Timeline& timeline = session_->timeline();
     const bool isOnlyWatched = std::exchange(done_, timeline.undoStack().revision()) == timeline.undoStack().revision();
     // The lecture keeps what is done in its example, so nobody has to be asked about that.
-    if (program_.window().document().isExample())
+    if (document_->isExample())
         answered_ = done_;
     if (std::exchange(run_, timeline.version().run) != timeline.version().run) {
         answered_.reset();

@@ -50,7 +50,9 @@ private:
     void checkLessonWork();
 
     Program& program_;
+    /// Both outlive the window, and can send signals while it is being destroyed.
     QPointer<raftarium::Session> session_;
+    QPointer<raftarium::Document> document_;
     /// The run at the last check.
     raft::RunId run_ = nullptr;
     Branches before_;
