@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/paint/PicturePainter.h"
 
+#include <QPaintEngine>
 #include <QPainter>
 #include <QPainterPath>
 
@@ -91,6 +92,32 @@ bool isLongAndThin(const scene::Primitive& primitive) {
            scene::distance(line->points[0], line->points[1]) > 40;
 }
 
+/// The outline of an arc with round caps. Timers are painted in every frame, and filling this is much cheaper than
+/// letting Qt stroke the curve.
+QPolygonF outlineOf(const scene::Arc& arc, double width) {
+    constexpr int kCapPoints = 8;
+    // The chords stay within a twentieth of a pixel of the circle.
+    const double step = kArcPiece / std::ceil(kArcPiece * std::sqrt(2.5 * arc.radius));
+    std::vector<scene::Point> rays;
+    for (int i = 0; i <= static_cast<int>(std::ceil(arc.sweep / step)); ++i) {
+        const double angle = arc.start + std::min(arc.sweep, i * step);
+        rays.push_back({std::cos(angle), std::sin(angle)});
+    }
+    QPolygonF outline;
+    for (const double half : {width / 2, -width / 2}) {
+        for (const scene::Point ray : rays)
+            outline += toQt(arc.center + ray * (arc.radius + half));
+        const scene::Point last = rays.back();
+        for (int i = 1; i < kCapPoints; ++i) {
+            const double turn = std::numbers::pi * i / kCapPoints;
+            outline += toQt(arc.center + last * (arc.radius + half * std::cos(turn)) +
+                            scene::turned(last) * (half * std::sin(turn)));
+        }
+        std::ranges::reverse(rays);
+    }
+    return outline;
+}
+
 } // namespace
 
 QColor toQColor(scene::Color color) { return QColor(color.red, color.green, color.blue, color.alpha); }
@@ -103,6 +130,14 @@ void PicturePainter::paintPrimitive(QPainter& painter, const scene::Primitive& p
         }
         painter.setPen(toQColor(primitive.fill));
         texts_.draw(painter, toQt(text->origin), text->text, text->font);
+        return;
+    }
+    const auto* arc = std::get_if<scene::Arc>(&primitive.shape);
+    if (arc && arc->radius > 0 && arc->sweep > 0 && primitive.stroke.dash[1] <= 0 &&
+        painter.paintEngine()->type() == QPaintEngine::Raster) {
+        painter.setPen(Qt::NoPen);
+        painter.setBrush(toQColor(primitive.stroke.color));
+        painter.drawPolygon(outlineOf(*arc, primitive.stroke.width), Qt::WindingFill);
         return;
     }
     QPen pen = toQPen(primitive.stroke);

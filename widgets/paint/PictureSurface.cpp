@@ -16,6 +16,8 @@ namespace {
 
 /// Groups of primitives larger than this, in pixels, are not cached as images.
 constexpr double kLargestSprite = 160;
+/// If more primitives than this have changed, they lie all over the picture.
+constexpr std::size_t kMostCompared = 2000;
 
 /// The bounding box of part of an arc: at most half a turn, starting at `from` (radians).
 scene::Rect boxOfPart(const scene::Arc& arc, double from, double sweep, const scene::Stroke& stroke) {
@@ -57,8 +59,11 @@ void markDifferences(const scene::Layer& before, const scene::Layer& after, Tile
                                         std::make_reverse_iterator(fromFront.second));
     const std::span<const scene::Primitive> removed(fromFront.first, fromBack.first.base());
     const std::span<const scene::Primitive> added(fromFront.second, fromBack.second.base());
+    if (added.size() > kMostCompared)
+        return mask.markAll();
     for (std::size_t i = 0; i < std::max(removed.size(), added.size()); ++i) {
-        if (i < removed.size() && i < added.size() && markArcsEnd(removed[i], added[i], mask))
+        if (i < removed.size() && i < added.size() &&
+            (removed[i] == added[i] || markArcsEnd(removed[i], added[i], mask)))
             continue;
         if (i < removed.size())
             mask.mark(scene::bounds(removed[i]));
