@@ -191,6 +191,11 @@ TEST_F(PanelsTest, TheLogsFollowTheEndUnlessTheUserScrolledAway) {
 
     QWheelEvent turned(QPointF(200, 60), logs().viewport()->mapToGlobal(QPointF(200, 60)), {}, {0, 240}, Qt::NoButton,
                        {}, Qt::NoScrollPhase, false);
+    const int end = logs().horizontalScrollBar()->value();
+    QWheelEvent stroked(turned.position(), turned.globalPosition(), {}, {0, 8}, Qt::NoButton, {}, Qt::ScrollUpdate,
+                        false);
+    QApplication::sendEvent(logs().viewport(), &stroked);
+    EXPECT_LT(logs().horizontalScrollBar()->value(), end) << "a trackpad's small steps count";
     QApplication::sendEvent(logs().viewport(), &turned);
     EXPECT_FALSE(logs().isFollowing());
     const int away = bar->value();

@@ -220,8 +220,12 @@ void LogsView::wheelEvent(QWheelEvent* event) {
         QAbstractScrollArea::wheelEvent(event);
         return;
     }
-    const int steps = event->angleDelta().y() / 120;
-    horizontalScrollBar()->setValue(horizontalScrollBar()->value() - 3 * steps * horizontalScrollBar()->singleStep());
+    // A trackpad sends small parts of a wheel's step.
+    constexpr double kPerColumn = 40;
+    QScrollBar& bar = *horizontalScrollBar();
+    double pixels = 0;
+    wheelRest_ = std::modf(wheelRest_ + event->angleDelta().y() / kPerColumn * bar.singleStep(), &pixels);
+    bar.setValue(bar.value() - static_cast<int>(pixels));
     event->accept();
 }
 

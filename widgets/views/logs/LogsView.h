@@ -69,6 +69,8 @@ private:
     bool following_ = true;
     /// True while the view itself scrolls, so that this does not count as scrolling by the user.
     bool scrollsItself_ = false;
+    /// The part of a pixel that the wheel has not scrolled yet.
+    double wheelRest_ = 0;
 };
 
 } // namespace raftarium
