@@ -24,9 +24,15 @@ constexpr QSize kLeastBeside{853, 480};
 /// With more servers than this, a panel fits beside the stage only in a window of at least the usual size.
 constexpr std::size_t kManyServers = 9;
 constexpr int kLessonColumn = 440;
-constexpr int kLessonBelow = 336;
+/// In an upright window from this size on, a panel stands below the stage, up to this height and these shares.
+constexpr QSize kLeastUpright{640, 680};
+constexpr int kBelowStage = 336;
+constexpr double kLessonShare = 0.505;
+constexpr double kPanelShare = 0.38;
 constexpr int kAboveStrip = 240;
 constexpr int kLeastAboveStrip = 140;
+/// With a lesson below it, the stage shares its room with a panel only if it keeps this height.
+constexpr int kLeastAboveLesson = 280;
 /// The stage keeps at least this share of the width and of the height.
 constexpr double kStageShare = 0.55;
 /// The upper card gets its preferred height, up to this share of the column's height.
@@ -38,6 +44,8 @@ bool isAtLeast(QSize window, double textScale, QSize least) {
     // Allow for rounding: 1280×720 at 1.5 is 853.3×480.
     return window.width() / textScale >= least.width() - 0.5 && window.height() / textScale >= least.height() - 0.5;
 }
+
+bool isUpright(QSize area) { return area.height() > 0.85 * area.width(); }
 
 int scaled(int pixels, double textScale) { return static_cast<int>(std::lround(pixels * textScale)); }
 
@@ -71,8 +79,10 @@ Arrangement divide(QSize area, const LayoutNeeds& needs, int mostColumn) {
     rest.setBottom(places.foot.top() - kCardGap - 1);
     const bool hasColumn = needs.upper > 0 || needs.lower || needs.hasBig;
     QRect column;
-    if (needs.hasLesson && !needs.hasBig && needs.room == Room::tight && area.height() > 0.85 * area.width()) {
-        const int height = std::min(scaled(kLessonBelow, needs.textScale), rest.height() * 3 / 5);
+    const bool mayBeBelow = needs.hasLesson || (needs.lower && !needs.above && needs.notes == 0);
+    if (mayBeBelow && !needs.hasBig && needs.room <= Room::small && isUpright(area)) {
+        const double share = needs.hasLesson ? kLessonShare : kPanelShare;
+        const int height = std::min(scaled(kBelowStage, needs.textScale), static_cast<int>(rest.height() * share));
         column = {rest.left(), rest.bottom() + 1 - height, rest.width(), height};
         rest.setBottom(column.top() - kCardGap - 1);
     } else if (hasColumn) {
@@ -86,7 +96,9 @@ Arrangement divide(QSize area, const LayoutNeeds& needs, int mostColumn) {
     if (needs.above) {
         const int height =
             std::min(scaled(kAboveStrip, needs.textScale), static_cast<int>(rest.height() * (1 - kStageShare)));
-        if (height >= scaled(kLeastAboveStrip, needs.textScale)) {
+        const bool leavesStage =
+            column.top() <= rest.top() || rest.height() - height >= scaled(kLeastAboveLesson, needs.textScale);
+        if (leavesStage && height >= scaled(kLeastAboveStrip, needs.textScale)) {
             places.above = {rest.left(), rest.bottom() + 1 - height, rest.width(), height};
             rest.setBottom(places.above.top() - kCardGap - 1);
         }
@@ -124,7 +136,8 @@ double largestText(QSize window) {
 }
 
 bool hasRoomBeside(QSize window, double textScale, std::size_t servers) {
-    return isAtLeast(window, textScale, kLeastBeside) &&
+    const bool fitsBelow = window.height() >= window.width() && isAtLeast(window, textScale, kLeastUpright);
+    return (fitsBelow || isAtLeast(window, textScale, kLeastBeside)) &&
            (servers <= kManyServers || roomOf(window, textScale) >= Room::usual);
 }
 

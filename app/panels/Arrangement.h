@@ -20,7 +20,8 @@ Room roomOf(QSize window, double textScale);
 /// The largest text scale for a window of this size, at least 1: the window must still count as 640×400.
 double largestText(QSize window);
 
-/// Whether there is room for a panel beside the stage; if not, the panel opens in a window of its own.
+/// Whether there is room for a panel beside the stage or, in an upright window, below it; if not, the panel opens in a
+/// window of its own.
 bool hasRoomBeside(QSize window, double textScale, std::size_t servers);
 
 struct LayoutNeeds {
@@ -41,8 +42,7 @@ struct LayoutNeeds {
     /// The column's width, and the upper card's share of its height, if the user has set them; else 0.
     int column = 0;
     double upperShare = 0;
-    /// Whether the column has a lesson, which gets the room that it needs. In an upright window, that is below the
-    /// stage.
+    /// Whether the column has a lesson, which gets the room that it needs.
     bool hasLesson = false;
     /// The width that the tabs of the column need.
     int tabs = 0;

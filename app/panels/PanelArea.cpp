@@ -435,7 +435,7 @@ void PanelArea::place(const Arrangement& places) {
     if (!hasBig())
         upper_->setGeometry(places_.upper);
     lower_->setGeometry(places_.lower);
-    lower_->setHeadShown(places_.lower.left() > places_.big.left());
+    lower_->setHeadShown(places_.lower.left() > places_.big.left() || !lower_->panels().contains(lesson_));
     above_->setGeometry(places_.above);
     above_->setVisible(!places_.above.isEmpty() && !above_->panels().isEmpty());
     bigCard_->setGeometry(places_.big);
