@@ -17121,112 +17121,56 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Die Stimme bekommt nur ein Kandidat pro Term, und nur, wenn sein Log mindestens so aktuell ist wie das des Wählers.</translation>
     </message>
     <message>
-        <source>All servers 1</source>
-        <translation>Alle Server, Regel 1</translation>
-    </message>
-    <message>
         <source>Committed entries are applied to the state machine, in order.</source>
         <translation>Committete Einträge werden auf die Zustandsmaschine angewendet, der Reihe nach.</translation>
-    </message>
-    <message>
-        <source>All servers 2</source>
-        <translation>Alle Server, Regel 2</translation>
     </message>
     <message>
         <source>A server that sees a higher term adopts it and becomes a follower.</source>
         <translation>Wer einen höheren Term sieht, übernimmt ihn und wird Follower.</translation>
     </message>
     <message>
-        <source>Followers 1</source>
-        <translation>Follower, Regel 1</translation>
-    </message>
-    <message>
         <source>Followers only answer; they send no requests themselves.</source>
         <translation>Follower antworten nur; sie stellen selbst keine Anfragen.</translation>
-    </message>
-    <message>
-        <source>Followers 2</source>
-        <translation>Follower, Regel 2</translation>
     </message>
     <message>
         <source>A follower whose election timer runs out becomes a candidate.</source>
         <translation>Ein Follower, dessen Wahltimer abläuft, wird Kandidat.</translation>
     </message>
     <message>
-        <source>Candidates 1</source>
-        <translation>Kandidaten, Regel 1</translation>
-    </message>
-    <message>
         <source>A new candidate enters the next term, votes for itself, restarts its election timer and asks all others for their votes.</source>
         <translation>Ein neuer Kandidat geht in den nächsten Term, stimmt für sich selbst, startet seinen Wahltimer neu und bittet alle anderen um ihre Stimme.</translation>
-    </message>
-    <message>
-        <source>Candidates 2</source>
-        <translation>Kandidaten, Regel 2</translation>
     </message>
     <message>
         <source>A candidate with the votes of a majority becomes leader.</source>
         <translation>Ein Kandidat mit den Stimmen einer Mehrheit wird Leader.</translation>
     </message>
     <message>
-        <source>Candidates 3</source>
-        <translation>Kandidaten, Regel 3</translation>
-    </message>
-    <message>
         <source>A candidate that hears from the leader of its term becomes a follower.</source>
         <translation>Ein Kandidat, der vom Leader seines Terms hört, wird Follower.</translation>
-    </message>
-    <message>
-        <source>Candidates 4</source>
-        <translation>Kandidaten, Regel 4</translation>
     </message>
     <message>
         <source>A candidate whose election timer runs out starts a new election.</source>
         <translation>Ein Kandidat, dessen Wahltimer abläuft, beginnt eine neue Wahl.</translation>
     </message>
     <message>
-        <source>Leaders 1</source>
-        <translation>Leader, Regel 1</translation>
-    </message>
-    <message>
         <source>A leader sends heartbeats: at once when elected, and again whenever it is idle.</source>
         <translation>Ein Leader sendet Heartbeats: sofort nach der Wahl und danach immer, wenn er sonst nichts zu senden hat.</translation>
-    </message>
-    <message>
-        <source>Leaders 2</source>
-        <translation>Leader, Regel 2</translation>
     </message>
     <message>
         <source>A leader appends a client&apos;s command to its own log first.</source>
         <translation>Ein Leader hängt den Befehl eines Clients zuerst an sein eigenes Log an.</translation>
     </message>
     <message>
-        <source>Leaders 3</source>
-        <translation>Leader, Regel 3</translation>
-    </message>
-    <message>
         <source>A follower that lacks entries is sent them from its nextIndex on.</source>
         <translation>Ein Follower, dem Einträge fehlen, bekommt sie ab seinem nextIndex.</translation>
-    </message>
-    <message>
-        <source>Leaders 3, success</source>
-        <translation>Leader, Regel 3, Erfolg</translation>
     </message>
     <message>
         <source>After a success nextIndex and matchIndex of that follower advance.</source>
         <translation>Nach einem Erfolg rücken nextIndex und matchIndex dieses Followers vor.</translation>
     </message>
     <message>
-        <source>Leaders 3, failure</source>
-        <translation>Leader, Regel 3, Ablehnung</translation>
-    </message>
-    <message>
         <source>After a refusal nextIndex of that follower goes back and the leader tries again.</source>
         <translation>Nach einer Ablehnung geht nextIndex dieses Followers zurück, und der Leader versucht es noch einmal.</translation>
-    </message>
-    <message>
-        <source>Leaders 4</source>
-        <translation>Leader, Regel 4</translation>
     </message>
     <message>
         <source>An entry of the leader&apos;s own term that a majority holds is committed, and with it all before it.</source>
@@ -18033,10 +17977,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Follower</translation>
     </message>
     <message>
-        <source>the grey arc is its election timer; it runs out at 12 o&apos;clock</source>
-        <translation>der graue Bogen ist sein Wahltimer; er läuft nach oben hin ab</translation>
-    </message>
-    <message>
         <source>Candidate</source>
         <translation>Kandidat</translation>
     </message>
@@ -18077,10 +18017,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Neue Einträge</translation>
     </message>
     <message>
-        <source>each in the colour of its term</source>
-        <translation>jeder in der Farbe seines Terms</translation>
-    </message>
-    <message>
         <source>Yes</source>
         <translation>Ja</translation>
     </message>
@@ -18117,10 +18053,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Nicht committet</translation>
     </message>
     <message>
-        <source>it may still be lost</source>
-        <translation>kann noch verloren gehen</translation>
-    </message>
-    <message>
         <source>this server does not know it yet</source>
         <translation>dieser Server weiß es noch nicht</translation>
     </message>
@@ -18141,10 +18073,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>von diesem Server ausgeführt</translation>
     </message>
     <message>
-        <source>replaced by another leader&apos;s entry</source>
-        <translation>durch den Eintrag eines anderen Leaders ersetzt</translation>
-    </message>
-    <message>
         <source>all up to index 12, in one block</source>
         <translation>alles bis Index 12 in einem Block</translation>
     </message>
@@ -18155,10 +18083,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>who votes from here on</source>
         <translation>wer von hier an stimmberechtigt ist</translation>
-    </message>
-    <message>
-        <source>Next, match</source>
-        <translation>Next, Match</translation>
     </message>
     <message>
         <source>what the leader sends next, and up to where it knows that the logs agree</source>
@@ -18235,14 +18159,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Colour is the term. Shape is the role. Red is trouble.</source>
         <translation>Farbe heißt Term. Form heißt Rolle. Rot heißt Störung.</translation>
-    </message>
-    <message>
-        <source>lost, never answered</source>
-        <translation>verloren, nie beantwortet</translation>
-    </message>
-    <message>
-        <source>lost, outcome unknown</source>
-        <translation>verloren, Ausgang unbekannt</translation>
     </message>
     <message>
         <source>No entries yet</source>
@@ -19320,10 +19236,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>a double ring</source>
         <translation>ein doppelter Ring</translation>
-    </message>
-    <message>
-        <source>a vote, or entries accepted</source>
-        <translation>eine Stimme oder angenommene Einträge</translation>
     </message>
     <message>
         <source>a refusal</source>
@@ -22719,10 +22631,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>noch nichts</translation>
     </message>
     <message>
-        <source>%1&apos;s ▲ nextIndex, ] matchIndex</source>
-        <translation>▲ nextIndex, ] matchIndex von %1</translation>
-    </message>
-    <message>
         <source>The .raftmap file was read as GBK, which is a guess. If it does not fit, save it as UTF-8.</source>
         <translation>Die .raftmap-Datei wurde als GBK gelesen; das ist geraten. Wenn sie nicht passt, speichere sie als UTF-8.</translation>
     </message>
@@ -22745,10 +22653,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>rows or ring</source>
         <translation>Zeilen oder Kreis</translation>
-    </message>
-    <message>
-        <source>%1 lost</source>
-        <translation>%1 verloren</translation>
     </message>
     <message>
         <source>safe</source>
@@ -22813,22 +22717,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>committed up to %1</source>
         <translation>committet bis %1</translation>
-    </message>
-    <message>
-        <source>with this log, no vote but its own</source>
-        <translation>mit diesem Log nur die eigene Stimme</translation>
-    </message>
-    <message>
-        <source>votes from %1</source>
-        <translation>Stimmen von %1</translation>
-    </message>
-    <message>
-        <source>after repairs, votes from %2</source>
-        <translation>nach Reparaturen Stimmen von %2</translation>
-    </message>
-    <message>
-        <source>votes from %1; after repairs, %2</source>
-        <translation>Stimmen von %1; nach Reparaturen %2</translation>
     </message>
     <message>
         <source>%1 from index %2 on</source>
@@ -24457,6 +24345,163 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>It campaigned with the log of S%1 up to index %2. %3 each hold a different branch that was already ahead of that.</source>
         <translation>Er kandidierte mit dem Log von S%1 bis Index %2. %3 haben je einen anderen Zweig, der dem schon voraus war.</translation>
+    </message>
+    <message>
+        <source>Applying entries</source>
+        <translation>Einträge anwenden</translation>
+    </message>
+    <message>
+        <source>A higher term</source>
+        <translation>Ein höherer Term</translation>
+    </message>
+    <message>
+        <source>Followers only answer</source>
+        <translation>Follower antworten nur</translation>
+    </message>
+    <message>
+        <source>A follower times out</source>
+        <translation>Timeout eines Followers</translation>
+    </message>
+    <message>
+        <source>Starting an election</source>
+        <translation>Eine Wahl beginnen</translation>
+    </message>
+    <message>
+        <source>A majority of votes</source>
+        <translation>Die Mehrheit der Stimmen</translation>
+    </message>
+    <message>
+        <source>Another server has won</source>
+        <translation>Ein anderer Server hat gewonnen</translation>
+    </message>
+    <message>
+        <source>A candidate times out</source>
+        <translation>Timeout eines Kandidaten</translation>
+    </message>
+    <message>
+        <source>Sending heartbeats</source>
+        <translation>Heartbeats senden</translation>
+    </message>
+    <message>
+        <source>Appending a command</source>
+        <translation>Einen Befehl anhängen</translation>
+    </message>
+    <message>
+        <source>Sending entries</source>
+        <translation>Einträge senden</translation>
+    </message>
+    <message>
+        <source>The follower accepted</source>
+        <translation>Der Follower hat angenommen</translation>
+    </message>
+    <message>
+        <source>The follower refused</source>
+        <translation>Der Follower hat abgelehnt</translation>
+    </message>
+    <message>
+        <source>Committing</source>
+        <translation>Committen</translation>
+    </message>
+    <message>
+        <source>last index %1, term %2</source>
+        <translation>letzter Index %1, Term %2</translation>
+    </message>
+    <message>
+        <source>▲ is %1&apos;s nextIndex; ] is its matchIndex</source>
+        <translation>▲ ist nextIndex von %1; ] ist matchIndex</translation>
+    </message>
+    <message>
+        <source>was %1</source>
+        <extracomment>At a log entry that has replaced one of this term</extracomment>
+        <translation>war %1</translation>
+    </message>
+    <message>
+        <source>the grey arc is the time that is left on its election timer</source>
+        <translation>der graue Bogen ist die Restzeit seines Wahltimers</translation>
+    </message>
+    <message>
+        <source>each with its term</source>
+        <translation>jeder mit seinem Term</translation>
+    </message>
+    <message>
+        <source>term 2, command z=9; it may still be lost</source>
+        <translation>Term 2, Befehl z=9; er kann noch verloren gehen</translation>
+    </message>
+    <message>
+        <source>Replaced</source>
+        <translation>Ersetzt</translation>
+    </message>
+    <message>
+        <source>an entry of term 2 stood here before</source>
+        <translation>hier stand vorher ein Eintrag aus Term 2</translation>
+    </message>
+    <message>
+        <source>%1 of %2 votes</source>
+        <translation>%1/%2 Stimmen</translation>
+    </message>
+    <message>
+        <source>all</source>
+        <translation>alle</translation>
+    </message>
+    <message>
+        <source>%1 would vote for it; after repairs, %2 too</source>
+        <translation>bekäme Stimmen von %1; nach Reparaturen auch von %2</translation>
+    </message>
+    <message>
+        <source>nobody else would vote for it</source>
+        <translation>niemand sonst würde für ihn stimmen</translation>
+    </message>
+    <message>
+        <source>after repairs, %2 would vote for it</source>
+        <translation>bekäme nach Reparaturen Stimmen von %2</translation>
+    </message>
+    <message>
+        <source>%1 would vote for it</source>
+        <translation>bekäme Stimmen von %1</translation>
+    </message>
+    <message>
+        <source>only %1 would vote for it</source>
+        <translation>bekäme Stimmen nur von %1</translation>
+    </message>
+    <message>
+        <source>entries accepted; a vote has corners</source>
+        <translation>Einträge angenommen; eine Stimme hat Ecken</translation>
+    </message>
+    <message>
+        <source>client&apos;s request</source>
+        <translation>Client-Anfrage</translation>
+    </message>
+    <message>
+        <source>vote granted</source>
+        <translation>Stimme erteilt</translation>
+    </message>
+    <message>
+        <source>reply: success</source>
+        <translation>Antwort: Erfolg</translation>
+    </message>
+    <message>
+        <source>vote denied</source>
+        <translation>Stimme verweigert</translation>
+    </message>
+    <message>
+        <source>reply: refused</source>
+        <translation>Antwort: abgelehnt</translation>
+    </message>
+    <message>
+        <source>reply: unknown</source>
+        <translation>Antwort: unbekannt</translation>
+    </message>
+    <message>
+        <source>no commit in this run yet</source>
+        <translation>bisher kein Commit</translation>
+    </message>
+    <message>
+        <source>so far, it has only its own vote</source>
+        <translation>bisher hat er nur die eigene Stimme</translation>
+    </message>
+    <message>
+        <source>so far, only %1 would vote for it</source>
+        <translation>bekäme bisher Stimmen nur von %1</translation>
     </message>
 </context>
 </TS>

@@ -18726,112 +18726,56 @@ Click to go to the event that wrote it.</source>
         <translation>每个任期只投票给一个候选人，且它的日志至少要和投票成员自己的一样新。</translation>
     </message>
     <message>
-        <source>All servers 1</source>
-        <translation>所有服务器 1</translation>
-    </message>
-    <message>
         <source>Committed entries are applied to the state machine, in order.</source>
         <translation>已提交的条目按顺序应用到状态机。</translation>
-    </message>
-    <message>
-        <source>All servers 2</source>
-        <translation>所有服务器 2</translation>
     </message>
     <message>
         <source>A server that sees a higher term adopts it and becomes a follower.</source>
         <translation>服务器见到更高的任期，就进入该任期并成为跟随者。</translation>
     </message>
     <message>
-        <source>Followers 1</source>
-        <translation>跟随者 1</translation>
-    </message>
-    <message>
         <source>Followers only answer; they send no requests themselves.</source>
         <translation>跟随者只回复，自己不发请求。</translation>
-    </message>
-    <message>
-        <source>Followers 2</source>
-        <translation>跟随者 2</translation>
     </message>
     <message>
         <source>A follower whose election timer runs out becomes a candidate.</source>
         <translation>跟随者的选举计时器到期后，它就成为候选人。</translation>
     </message>
     <message>
-        <source>Candidates 1</source>
-        <translation>候选人 1</translation>
-    </message>
-    <message>
         <source>A new candidate enters the next term, votes for itself, restarts its election timer and asks all others for their votes.</source>
         <translation>新的候选人进入下一个任期，投票给自己，重置选举计时器，并向其他所有服务器请求投票。</translation>
-    </message>
-    <message>
-        <source>Candidates 2</source>
-        <translation>候选人 2</translation>
     </message>
     <message>
         <source>A candidate with the votes of a majority becomes leader.</source>
         <translation>得到多数派选票的候选人成为领导者。</translation>
     </message>
     <message>
-        <source>Candidates 3</source>
-        <translation>候选人 3</translation>
-    </message>
-    <message>
         <source>A candidate that hears from the leader of its term becomes a follower.</source>
         <translation>候选人收到本任期领导者的消息后，成为跟随者。</translation>
-    </message>
-    <message>
-        <source>Candidates 4</source>
-        <translation>候选人 4</translation>
     </message>
     <message>
         <source>A candidate whose election timer runs out starts a new election.</source>
         <translation>候选人的选举计时器到期后，它就重新发起选举。</translation>
     </message>
     <message>
-        <source>Leaders 1</source>
-        <translation>领导者 1</translation>
-    </message>
-    <message>
         <source>A leader sends heartbeats: at once when elected, and again whenever it is idle.</source>
         <translation>领导者发送心跳：当选后立即发送，之后空闲时反复发送。</translation>
-    </message>
-    <message>
-        <source>Leaders 2</source>
-        <translation>领导者 2</translation>
     </message>
     <message>
         <source>A leader appends a client&apos;s command to its own log first.</source>
         <translation>领导者先把客户端的命令追加到自己的日志中。</translation>
     </message>
     <message>
-        <source>Leaders 3</source>
-        <translation>领导者 3</translation>
-    </message>
-    <message>
         <source>A follower that lacks entries is sent them from its nextIndex on.</source>
         <translation>跟随者缺少条目时，从它的 nextIndex 开始发给它。</translation>
-    </message>
-    <message>
-        <source>Leaders 3, success</source>
-        <translation>领导者 3，成功</translation>
     </message>
     <message>
         <source>After a success nextIndex and matchIndex of that follower advance.</source>
         <translation>成功之后，推进该跟随者的 nextIndex 和 matchIndex。</translation>
     </message>
     <message>
-        <source>Leaders 3, failure</source>
-        <translation>领导者 3，失败</translation>
-    </message>
-    <message>
         <source>After a refusal nextIndex of that follower goes back and the leader tries again.</source>
         <translation>被拒绝之后，领导者回退该跟随者的 nextIndex 并重试。</translation>
-    </message>
-    <message>
-        <source>Leaders 4</source>
-        <translation>领导者 4</translation>
     </message>
     <message>
         <source>An entry of the leader&apos;s own term that a majority holds is committed, and with it all before it.</source>
@@ -21052,10 +20996,6 @@ Click to go to the event that wrote it.</source>
         <translation>跟随者</translation>
     </message>
     <message>
-        <source>the grey arc is its election timer; it runs out at 12 o&apos;clock</source>
-        <translation>灰色圆弧是它的选举计时器，缩到 12 点位置时到期</translation>
-    </message>
-    <message>
         <source>Candidate</source>
         <translation>候选人</translation>
     </message>
@@ -21108,16 +21048,8 @@ Click to go to the event that wrote it.</source>
         <translation>新条目</translation>
     </message>
     <message>
-        <source>each in the colour of its term</source>
-        <translation>各用所属任期的颜色</translation>
-    </message>
-    <message>
         <source>Yes</source>
         <translation>是</translation>
-    </message>
-    <message>
-        <source>a vote, or entries accepted</source>
-        <translation>投出选票，或接受条目</translation>
     </message>
     <message>
         <source>a refusal</source>
@@ -21156,10 +21088,6 @@ Click to go to the event that wrote it.</source>
         <translation>未提交</translation>
     </message>
     <message>
-        <source>it may still be lost</source>
-        <translation>仍有可能丢失</translation>
-    </message>
-    <message>
         <source>Committed</source>
         <translation>已提交</translation>
     </message>
@@ -21184,10 +21112,6 @@ Click to go to the event that wrote it.</source>
         <translation>这台服务器已经执行</translation>
     </message>
     <message>
-        <source>replaced by another leader&apos;s entry</source>
-        <translation>被另一个领导者的条目取代</translation>
-    </message>
-    <message>
         <source>all up to index 12, in one block</source>
         <translation>截至索引 12 的全部内容，合为一块</translation>
     </message>
@@ -21198,10 +21122,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>who votes from here on</source>
         <translation>从这里起由谁投票</translation>
-    </message>
-    <message>
-        <source>Next, match</source>
-        <translation>next、match</translation>
     </message>
     <message>
         <source>what the leader sends next, and up to where it knows that the logs agree</source>
@@ -21478,14 +21398,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Skip it</source>
         <translation>跳过</translation>
-    </message>
-    <message>
-        <source>lost, never answered</source>
-        <translation>丢失，未曾回复</translation>
-    </message>
-    <message>
-        <source>lost, outcome unknown</source>
-        <translation>丢失，结果未知</translation>
     </message>
     <message>
         <source>← up to index %1</source>
@@ -22689,10 +22601,6 @@ Click to go to the event that wrote it.</source>
         <translation>还没有</translation>
     </message>
     <message>
-        <source>%1&apos;s ▲ nextIndex, ] matchIndex</source>
-        <translation>%1 的 ▲ nextIndex，] matchIndex</translation>
-    </message>
-    <message>
         <source>The .raftmap file was read as GBK, which is a guess. If it does not fit, save it as UTF-8.</source>
         <translation>映射文件是按 GBK 读取的，这只是猜测。如果它不匹配，请把它另存为 UTF-8。</translation>
     </message>
@@ -22715,10 +22623,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>rows or ring</source>
         <translation>分行或环形</translation>
-    </message>
-    <message>
-        <source>%1 lost</source>
-        <translation>丢失 %1 个</translation>
     </message>
     <message>
         <source>safe</source>
@@ -22783,22 +22687,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>committed up to %1</source>
         <translation>已提交到 %1</translation>
-    </message>
-    <message>
-        <source>with this log, no vote but its own</source>
-        <translation>凭这份日志只有自己的一票</translation>
-    </message>
-    <message>
-        <source>votes from %1</source>
-        <translation>可得 %1 的选票</translation>
-    </message>
-    <message>
-        <source>after repairs, votes from %2</source>
-        <translation>修复后可得 %2 的选票</translation>
-    </message>
-    <message>
-        <source>votes from %1; after repairs, %2</source>
-        <translation>可得 %1 的选票；修复后还有 %2</translation>
     </message>
     <message>
         <source>%1 from index %2 on</source>
@@ -24427,6 +24315,163 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>It campaigned with the log of S%1 up to index %2. %3 each hold a different branch that was already ahead of that.</source>
         <translation>它参选时的日志是 S%1 的日志中到索引 %2 为止的部分。%3 各持有一个不同的分支，当时都已比它新。</translation>
+    </message>
+    <message>
+        <source>Applying entries</source>
+        <translation>应用条目</translation>
+    </message>
+    <message>
+        <source>A higher term</source>
+        <translation>更高的任期</translation>
+    </message>
+    <message>
+        <source>Followers only answer</source>
+        <translation>跟随者只作应答</translation>
+    </message>
+    <message>
+        <source>A follower times out</source>
+        <translation>跟随者超时</translation>
+    </message>
+    <message>
+        <source>Starting an election</source>
+        <translation>发起选举</translation>
+    </message>
+    <message>
+        <source>A majority of votes</source>
+        <translation>获得多数派的选票</translation>
+    </message>
+    <message>
+        <source>Another server has won</source>
+        <translation>其他服务器已当选</translation>
+    </message>
+    <message>
+        <source>A candidate times out</source>
+        <translation>候选人超时</translation>
+    </message>
+    <message>
+        <source>Sending heartbeats</source>
+        <translation>发送心跳</translation>
+    </message>
+    <message>
+        <source>Appending a command</source>
+        <translation>追加命令</translation>
+    </message>
+    <message>
+        <source>Sending entries</source>
+        <translation>发送条目</translation>
+    </message>
+    <message>
+        <source>The follower accepted</source>
+        <translation>跟随者已接受</translation>
+    </message>
+    <message>
+        <source>The follower refused</source>
+        <translation>跟随者已拒绝</translation>
+    </message>
+    <message>
+        <source>Committing</source>
+        <translation>提交条目</translation>
+    </message>
+    <message>
+        <source>last index %1, term %2</source>
+        <translation>最后索引 %1，任期 %2</translation>
+    </message>
+    <message>
+        <source>▲ is %1&apos;s nextIndex; ] is its matchIndex</source>
+        <translation>▲ 是 %1 的 nextIndex；] 是其 matchIndex</translation>
+    </message>
+    <message>
+        <source>was %1</source>
+        <extracomment>At a log entry that has replaced one of this term</extracomment>
+        <translation>原为 %1</translation>
+    </message>
+    <message>
+        <source>the grey arc is the time that is left on its election timer</source>
+        <translation>灰色圆弧是选举计时器的剩余时间</translation>
+    </message>
+    <message>
+        <source>each with its term</source>
+        <translation>各自标有任期</translation>
+    </message>
+    <message>
+        <source>term 2, command z=9; it may still be lost</source>
+        <translation>任期 2，命令 z=9；仍可能丢失</translation>
+    </message>
+    <message>
+        <source>Replaced</source>
+        <translation>已被替换</translation>
+    </message>
+    <message>
+        <source>an entry of term 2 stood here before</source>
+        <translation>这里原来是任期 2 的条目</translation>
+    </message>
+    <message>
+        <source>%1 of %2 votes</source>
+        <translation>得票 %1/%2</translation>
+    </message>
+    <message>
+        <source>all</source>
+        <translation>全部</translation>
+    </message>
+    <message>
+        <source>%1 would vote for it; after repairs, %2 too</source>
+        <translation>%1 会投票给它；修复后还有 %2</translation>
+    </message>
+    <message>
+        <source>nobody else would vote for it</source>
+        <translation>其他服务器都不会投票给它</translation>
+    </message>
+    <message>
+        <source>after repairs, %2 would vote for it</source>
+        <translation>修复后 %2 会投票给它</translation>
+    </message>
+    <message>
+        <source>%1 would vote for it</source>
+        <translation>%1 会投票给它</translation>
+    </message>
+    <message>
+        <source>only %1 would vote for it</source>
+        <translation>只有 %1 会投票给它</translation>
+    </message>
+    <message>
+        <source>entries accepted; a vote has corners</source>
+        <translation>条目已被接受；带尖角的是选票</translation>
+    </message>
+    <message>
+        <source>client&apos;s request</source>
+        <translation>客户端请求</translation>
+    </message>
+    <message>
+        <source>vote granted</source>
+        <translation>同意投票</translation>
+    </message>
+    <message>
+        <source>reply: success</source>
+        <translation>回复：成功</translation>
+    </message>
+    <message>
+        <source>vote denied</source>
+        <translation>拒绝投票</translation>
+    </message>
+    <message>
+        <source>reply: refused</source>
+        <translation>回复：拒绝</translation>
+    </message>
+    <message>
+        <source>reply: unknown</source>
+        <translation>回复：未知</translation>
+    </message>
+    <message>
+        <source>no commit in this run yet</source>
+        <translation>本次推演尚无提交</translation>
+    </message>
+    <message>
+        <source>so far, it has only its own vote</source>
+        <translation>目前只有自己的一票</translation>
+    </message>
+    <message>
+        <source>so far, only %1 would vote for it</source>
+        <translation>目前只有 %1 会投票给它</translation>
     </message>
 </context>
 </TS>

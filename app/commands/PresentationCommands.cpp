@@ -73,6 +73,8 @@ void PresentationCommands::fill(QMenu& menu) {
     logs->setChecked(presentsLogs_);
     connect(logs, &QAction::toggled, this, &PresentationCommands::setPresentsLogs);
     connect(&session_, &Session::momentChanged, this, &PresentationCommands::refreshPrompter);
+    connect(&lessons_, &LessonPlayer::changed, this, &PresentationCommands::refreshPrompter);
+    connect(&work_.document, &Document::stateChanged, this, &PresentationCommands::refreshPrompter);
     connect(&lecture_, &LecturePlayer::changed, this, &PresentationCommands::refreshPrompter);
 }
 
@@ -197,8 +199,11 @@ void PresentationCommands::refreshPrompter() {
         emit promptChanged(session_.isExcursion() ? nextWords() : QString());
         return;
     }
-    const bool isAtStart = lecture_.shown() && !lessons_.guide() && session_.events() == 0;
-    presentation_->setHeading(isAtStart ? QString::fromStdString(lecture_.shown()->title) : QString());
+    QString title =
+        lessons_.guide() ? QString::fromStdString(lessons_.guide()->lesson().title) : work_.document.title();
+    if (lecture_.shown())
+        title = QString::fromStdString(lecture_.shown()->title);
+    presentation_->setHeading(title);
     // Most important first: the audience sees nothing, or less than this screen shows.
     QStringList parts;
     if (presentation_->isBlack())

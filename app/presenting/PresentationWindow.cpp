@@ -12,7 +12,6 @@
 #include <QKeyEvent>
 #include <QPainter>
 #include <QScreen>
-#include <QVBoxLayout>
 #include <QWindow>
 
 #include <algorithm>
@@ -31,8 +30,10 @@ static constexpr int kHintsStay = 6000;
 static constexpr int kHintsFade = 600;
 /// Panels have the letters that they would have in a window of this height, enlarged to the screen.
 static constexpr double kPanelHeight = 480;
+/// The share of the width that a panel beside the stage takes.
+static constexpr double kPanelWidth = 0.375;
 // Shares of the window's height.
-static constexpr double kBarHeight = 0.085;
+static constexpr double kBarHeight = 0.056;
 static constexpr double kFootHeight = 0.145;
 static constexpr double kNotesHeight = 0.25;
 
@@ -97,6 +98,7 @@ void KeyHints::paintEvent(QPaintEvent* /*event*/) {
     const scene::Layer layer = std::move(sketch).layer(scene::LayerKind::words, false);
     QPainter painter(this);
     painter.setOpacity(opacity_);
+    painter.fillRect(rect(), toQColor(view_.theme().window));
     PicturePainter().paintPrimitives(painter, layer.primitives);
 }
 
@@ -118,18 +120,13 @@ PresentationWindow::PresentationWindow(Session& session, Player& player, ViewSta
     , hints_(new KeyHints(own_, lessons))
     , sign_(new FutureSign(session, own_, bar_))
     , black_(new QWidget(this))
-    , heading_(makeParagraph("presentedHeading"))
-    , middle_(makeRow(nullptr, {}, 0)) {
+    , heading_(makeParagraph("presentedHeading")) {
     setObjectName(QStringLiteral("presentation"));
     setWindowTitle(tr("Raftarium: presentation"));
     own_.setPresentation(true);
-    auto* column = makeColumn(this, {}, 0);
-    column->addWidget(heading_);
-    column->addLayout(middle_);
-    middle_->addWidget(stage_, 5);
-    // It wraps a long caption by itself, which must not make the window wider than the screen.
-    sentence_->setMinimumWidth(1);
-    addWidgets(*column, {logs_, question_, sentence_, notes_, bar_});
+    for (QWidget* part : std::initializer_list<QWidget*>{heading_, stage_, logs_, question_, sentence_, notes_, bar_})
+        part->setParent(this);
+    new EventHandler(*this, *heading_, QEvent::Paint, [this](QEvent& /*event*/) { return paintHeading(); });
     auto* row = new QHBoxLayout(bar_);
     row->addWidget(command_);
     row->addWidget(hints_, 1);
@@ -137,13 +134,16 @@ PresentationWindow::PresentationWindow(Session& session, Player& player, ViewSta
     connectMenus();
     command_->hide();
     logs_->hide();
+    notes_->hide();
     connect(command_, &CommandField::left, this, [this] {
         command_->hide();
+        heading_->update();
         stage_->setFocus();
     });
     connect(command_, &CommandField::answered, sentence_, &SentenceView::setNews);
-    connect(&lessons, &LessonPlayer::changed, this, &PresentationWindow::showSentence);
-    showSentence();
+    connect(&lessons, &LessonPlayer::changed, this, &PresentationWindow::followExample);
+    // Queued, because a lesson may be in the middle of opening its run.
+    connect(&session, &Session::structureChanged, this, &PresentationWindow::followExample, Qt::QueuedConnection);
     connect(stage_, &StageView::statusMessage, sentence_, &SentenceView::setNews);
     connect(&session, &Session::refused, sentence_, &SentenceView::setNews);
     connect(&lessons, &LessonPlayer::kept, sentence_, &SentenceView::setNews);
@@ -165,6 +165,7 @@ PresentationWindow::PresentationWindow(Session& session, Player& player, ViewSta
     connect(&own_, &ViewState::proofWanted, &view_, &ViewState::proofWanted);
     connect(&own_, &ViewState::selectionChanged, this, [this] { view_.select(own_.selected()); });
     follow();
+    followExample();
     idleTimer_.setSingleShot(true);
     idleTimer_.setInterval(kCursorHidesAfter);
     connect(&idleTimer_, &QTimer::timeout, this, [this] { setCursor(Qt::BlankCursor); });
@@ -202,6 +203,7 @@ void PresentationWindow::follow() {
     own_.setEvenTime(view_.options().evenTime);
     own_.setReducedMotion(view_.options().reducedMotion);
     own_.setTheme(scene::presented(view_.theme()));
+    const bool isOtherLayout = own_.options().layout != view_.options().layout;
     own_.setLayout(view_.options().layout);
     large_.setLayout(view_.options().layout);
     own_.setAnswers(view_.options().answers);
@@ -210,10 +212,16 @@ void PresentationWindow::follow() {
     own_.setPartingLines(view_.options().partingLines);
     own_.setLesson(view_.options().lesson);
     own_.setCaptionsUntil(view_.captionsUntil());
+    heading_->update();
+    if (isOtherLayout)
+        fitSizes();
+    else
+        placeParts();
 }
 
 void PresentationWindow::openCommand(raft::ServerId server) {
     command_->show();
+    heading_->update();
     command_->openFor(server);
 }
 
@@ -222,12 +230,87 @@ void PresentationWindow::setNotes(const QString& notes) {
         return;
     notes_->setNotes(notes);
     notes_->setVisible(!notes.isEmpty());
+    placeParts();
+}
+
+/// Looks at all that the example will show. Acting in it does not change its layout.
+void PresentationWindow::followExample() {
+    const raft::Timeline& timeline = session_.timeline();
+    const raft::Guide* guide = lessons_.guide();
+    const raft::LessonPart* part = guide ? &guide->lesson().parts[guide->stop().part] : nullptr;
+    const std::tuple example(timeline.version().run, part, timeline.tree().bookmarks());
+    if (std::exchange(surveyed_, example) == example)
+        return placeParts();
+    scene::SlideSurvey survey(timeline, pictureMeasure(), pictureWords());
+    if (guide)
+        survey.addSteps(*part, guide->stop().lesson->parts[guide->stop().part]);
+    else
+        survey.addBookmarks();
+    needs_ = survey.needs();
+    own_.setRoom(needs_.room);
     fitSizes();
 }
 
-/// In a lesson the event's sentence could give the answer away.
-void PresentationWindow::showSentence() {
-    sentence_->setVisible(question_->isHidden() && (!panel_ || (!stage_->isHidden() && layout()->indexOf(panel_) < 0)));
+/// The parts have the places that they have on a slide. What the presenter opens takes its room from them.
+void PresentationWindow::placeParts() {
+    QRect whole = rect();
+    const auto takeBelow = [](QRect& from, int height) {
+        from.setHeight(from.height() - height);
+        return QRect(from.x(), from.bottom() + 1, from.width(), height);
+    };
+    if (!notes_->notes().isEmpty())
+        notes_->setGeometry(
+            takeBelow(whole, std::min(notes_->heightFor(width()), static_cast<int>(height() * kNotesHeight))));
+    QRect title = toQRect(slide_.title).toRect();
+    QRect stage = toQRect(slide_.stage).toRect() & whole;
+    QRect text = toQRect(slide_.text).toRect();
+    if (text.x() == 0)
+        text.moveBottom(whole.bottom());
+    text &= whole;
+    const bool hasQuestion = !question_->text().isEmpty();
+    const bool hasText = hasQuestion || !panel_ || place_ == Place::beside;
+    if (panel_) {
+        const int foot = static_cast<int>(height() * kFootHeight);
+        title.setWidth(width());
+        stage = whole.adjusted(0, title.height(), 0, 0);
+        text = takeBelow(stage, (hasText ? foot : 0) + (hasQuestion ? foot : 0));
+        QRect place = stage;
+        if (place_ == Place::below) {
+            const int wanted =
+                panel_->hasHeightForWidth() ? panel_->heightForWidth(width()) : panel_->sizeHint().height();
+            place = takeBelow(stage, std::clamp(wanted, foot, 2 * foot));
+        } else if (place_ == Place::beside) {
+            stage.setWidth(static_cast<int>(width() * (1 - kPanelWidth)));
+            place.setLeft(stage.width());
+        }
+        panel_->setGeometry(place);
+    } else if (text.x() == 0) {
+        stage.setBottom(text.top() - 1);
+    }
+    if (showsLogs()) {
+        // The logs take a third of the height for up to four servers, and half of it for eight or more.
+        const int rows = std::clamp(static_cast<int>(session_.cluster().hosts().size()), kMostRows / 2, kMostRows);
+        logs_->setGeometry(takeBelow(stage, stage.height() * rows / (rows + kMostRows)));
+    }
+    heading_->setGeometry(title);
+    // Keys and the command line are there only for a moment, so they move nothing. They never cover the text.
+    const int bar = static_cast<int>(height() * kBarHeight);
+    bar_->setGeometry(text.x() > 0 ? QRect(0, whole.height() - bar, width(), bar) : title);
+    stage_->setGeometry(stage);
+    question_->setGeometry(text);
+    sentence_->setGeometry(text);
+    // In a lesson the event's sentence could give the answer away.
+    question_->setVisible(hasQuestion);
+    sentence_->setVisible(hasText && !hasQuestion);
+}
+
+bool PresentationWindow::paintHeading() {
+    const scene::Color ink = session_.violations().empty() ? own_.theme().ink : own_.theme().danger;
+    const bool isCovered = !command_->isHidden() && bar_->y() == heading_->y();
+    const std::string text = isCovered ? std::string() : heading_->text().toStdString();
+    QPainter painter(heading_);
+    PicturePainter().paint(painter, scene::slideTitle(text, ink, own_.canvasFor(*heading_)));
+    return true;
 }
 
 void PresentationWindow::setHeading(const QString& title) {
@@ -235,15 +318,7 @@ void PresentationWindow::setHeading(const QString& title) {
     const QString text =
         broken.empty() ? title
                        : tr("%1 is broken").arg(translatedTemplate(raft::propertyText(broken.front().property).title));
-    const scene::Theme& theme = own_.theme();
-    const QString look =
-        QStringLiteral("font-size: %1px; font-weight: 700; padding: 8px %1px; color: %2; background: %3")
-            .arg(height() / 22)
-            .arg(toQColor(broken.empty() ? theme.ink : theme.danger).name(), toQColor(theme.stage).name());
-    if (look != heading_->styleSheet())
-        heading_->setStyleSheet(look);
     heading_->setText(text);
-    heading_->setVisible(!text.isEmpty());
 }
 
 void PresentationWindow::enlarge(QWidget& widget) const {
@@ -260,15 +335,12 @@ void PresentationWindow::setPanel(QWidget* panel, Place place) {
     stage_->setVisible(!replacesStage);
     if (panel) {
         enlarge(*panel);
-        // No content may make the window larger than the screen.
-        panel->setSizePolicy(QSizePolicy::Ignored,
-                             place == Place::below ? QSizePolicy::Preferred : QSizePolicy::Ignored);
-        panel->setMinimumHeight(sentence_->height());
-        place == Place::below ? static_cast<QBoxLayout*>(layout())->insertWidget(layout()->indexOf(sentence_), panel)
-                              : middle_->addWidget(panel, 3);
+        panel->setParent(this);
+        panel->stackUnder(bar_);
         panel->show();
     }
-    showSentence();
+    place_ = place;
+    placeParts();
     (replacesStage ? panel : stage_)->setFocus();
 }
 
@@ -276,11 +348,11 @@ void PresentationWindow::setPanel(QWidget* panel, Place place) {
 void PresentationWindow::fitSizes() {
     const double whole = height();
     large_.setTextScale(whole / kPanelHeight);
-    sentence_->setFixedHeight(static_cast<int>(whole * kFootHeight));
-    question_->setLetters(static_cast<int>(whole / 28));
+    slide_ = scene::slideLayout({static_cast<double>(width()), whole}, needs_, own_.options().layout, pictureMeasure());
+    own_.setTextScale(slide_.textScale);
+    question_->setLetters(slide_.fontSize);
+    sentence_->setLetters(slide_.fontSize);
     notes_->setLetters(std::max(20, static_cast<int>(whole / 36)));
-    notes_->setFixedHeight(std::min(notes_->heightFor(width()), static_cast<int>(whole * kNotesHeight)));
-    bar_->setFixedHeight(static_cast<int>(whole * kBarHeight));
     sign_->setSide(static_cast<int>(whole / 28));
     // The audience reads the menus too.
     setStyleSheet(QStringLiteral("QMenu { font-size: %1px }").arg(std::max(13, static_cast<int>(whole / 40))));
@@ -289,14 +361,10 @@ void PresentationWindow::fitSizes() {
     command_->setFixedHeight(static_cast<int>(whole * 0.05));
     bar_->layout()->setContentsMargins(static_cast<int>(whole * 0.03), 0, static_cast<int>(whole * 0.03), 0);
     static_cast<QHBoxLayout*>(bar_->layout())->setSpacing(static_cast<int>(whole * 0.03));
+    placeParts();
 }
 
 void PresentationWindow::setShowsLogs(bool shows) {
-    // The logs take a third of the height for up to four servers, and half of it for eight or more.
-    const auto servers = static_cast<int>(session_.cluster().hosts().size());
-    auto* column = static_cast<QVBoxLayout*>(layout());
-    column->setStretchFactor(middle_, kMostRows);
-    column->setStretchFactor(logs_, std::clamp(servers, kMostRows / 2, kMostRows));
     wantsLogs_ = shows;
     follow();
 }
@@ -329,6 +397,13 @@ void PresentationWindow::escape() {
 void PresentationWindow::raiseAbove(QWidget& dialog) {
     if (isVisible() && coversControls() && dialog.windowHandle())
         dialog.windowHandle()->setTransientParent(windowHandle());
+}
+
+bool PresentationWindow::event(QEvent* event) {
+    // A panel below the stage grows with its text.
+    if (event->type() == QEvent::LayoutRequest && panel_)
+        placeParts();
+    return QWidget::event(event);
 }
 
 void PresentationWindow::closeEvent(QCloseEvent* event) {

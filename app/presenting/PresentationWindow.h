@@ -9,6 +9,7 @@
 #include "widgets/playback/ViewState.h"
 #include "widgets/scene/frame/FrameMaker.h"
 #include "widgets/scene/panels/Legend.h"
+#include "widgets/scene/sheet/Slide.h"
 #include "widgets/views/events/SentenceView.h"
 #include "widgets/views/logs/LogsView.h"
 #include "widgets/views/stage/StageView.h"
@@ -19,8 +20,6 @@
 #include <QWidget>
 
 /// The stage on a projector.
-class QHBoxLayout;
-
 namespace raftarium {
 
 /// A row of key hints that fades out when the mouse has not moved for a while.
@@ -47,7 +46,7 @@ private:
     double opacity_ = 1;
 };
 
-/// Shows the stage, and optionally the logs, full-screen in large type with the caption and the sentence, while the
+/// Shows the stage, and optionally the logs, full-screen in large type with the caption or the sentence, while the
 /// main window keeps the controls. An open question of a lesson is shown alone, without hints. Things on the stage have
 /// their menus here too, and commands can be typed at the foot. The cursor hides when the mouse is still, and the
 /// screen does not go blank.
@@ -97,6 +96,7 @@ signals:
     void panelClosing(const QWidget* panel);
 
 protected:
+    bool event(QEvent* event) override;
     void closeEvent(QCloseEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
     void resizeEvent(QResizeEvent* event) override;
@@ -107,7 +107,9 @@ private:
     void follow();
     void wakeCursor();
     void fitSizes();
-    void showSentence();
+    void followExample();
+    void placeParts();
+    bool paintHeading();
     void escape();
     void raiseAbove(QWidget& dialog);
 
@@ -130,8 +132,13 @@ private:
     FutureSign* sign_;
     QWidget* black_;
     QLabel* heading_;
-    QHBoxLayout* middle_;
     QWidget* panel_ = nullptr;
+    Place place_ = Place::beside;
+    /// What the present example needs, and its layout.
+    scene::SlideNeeds needs_;
+    scene::SlideLayout slide_;
+    /// What those needs were found for: a lesson's part, or the bookmarks of a run.
+    std::tuple<raft::RunId, const raft::LessonPart*, std::vector<raft::Bookmark>> surveyed_;
     /// The answer to the last question asked from a menu.
     QString answer_;
     /// Whether the ring has the table of logs below it.

@@ -73,7 +73,7 @@ QWidget* makeLogs(const PanelHost& host) {
 }
 
 QWidget* makeWhy(const PanelHost& host) {
-    auto* why = leadingToEvents(host, new WhyPanel(host.work.session, host.work.book, host.view));
+    auto* why = leadingToEvents(host, new WhyPanel(host.work.session, host.work.player, host.work.book, host.view));
     QObject::connect(why, &WhyPanel::lessonWanted, &host.window.learning(), &LessonCommands::open);
     QObject::connect(why, &WhyPanel::originWanted, [host](raft::EventIndex before, const raft::Variable& variable) {
         goToOrigin(host.work, before, variable);

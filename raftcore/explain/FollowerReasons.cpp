@@ -109,7 +109,7 @@ static constexpr ReasonRow kFollowerRows[]{
        QT_TRANSLATE_NOOP("text", "says that no entry matches")},
       {QT_TRANSLATE_NOOP("text", "%1 tells %2 that the logs can agree at most up to index %3, its entry of term %4."),
        QT_TRANSLATE_NOOP("text", "names index %3, term %4")}}},
-    {{Reason::logsAgree, 50, {Rule::followers1, Rule::appendEntriesReceiver2}},
+    {{Reason::logsAgree, 50, {Rule::appendEntriesReceiver2, Rule::followers1}},
      [](const Explainer& explainer, const Values& values) -> Words {
          const auto& request = std::get<AppendEntries>(explainer.event.message->message->body);
          if (!request.entries.empty() && !explainer.has(Reason::entriesAppended) && explainer.has(Reason::entriesKnown))

@@ -126,7 +126,7 @@ static constexpr ReasonRow kLeaderRows[]{
                  brief,
                  {holders(leader, index), number(voters), number(term)}};
      }},
-    {{Reason::commitHeldBack, 60, {Rule::leaders4, Rule::ownTermCommit}},
+    {{Reason::commitHeldBack, 60, {Rule::ownTermCommit, Rule::leaders4}},
      QT_TRANSLATE_NOOP("text", "%1 does not commit index %3, although a majority holds it: that entry "
                                "is of term %4, and %1 counts only entries of its own term %5."),
      QT_TRANSLATE_NOOP("text", "does not commit index %3 by counting replicas")},

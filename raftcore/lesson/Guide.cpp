@@ -114,7 +114,6 @@ std::vector<Explained> Guide::explained() const {
         const std::string sign = question.kind == QuestionKind::server ? "S" : "";
         const Choice& right = question.choices[played.right];
         Explained explained{&question, {}, isChoice ? right.label : sign + valueText(played.answer), false, right.text};
-        explained.rightChoice = isChoice ? played.right + 1 : 0;
         if (given_[i]) {
             const std::string& given = *given_[i];
             const auto position = static_cast<std::size_t>(numberIn(given).value_or(1) - 1);

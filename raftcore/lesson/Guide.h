@@ -43,8 +43,6 @@ struct Explained {
     std::string text{};
     /// Corrects the misconception behind a wrong answer; may be empty.
     std::string correction{};
-    /// For the kind `answers` the position of the right choice, from 1; else 0.
-    std::size_t rightChoice = 0;
 };
 
 /// How many questions were answered, and how many of them correctly.

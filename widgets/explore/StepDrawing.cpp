@@ -8,6 +8,7 @@
 #include "widgets/scene/stage/LinkGlyph.h"
 #include "widgets/scene/stage/MessageGlyph.h"
 #include "widgets/scene/stage/ServerGlyph.h"
+#include "widgets/text/Catalogue.h"
 
 #include <QApplication>
 #include <QPalette>
@@ -177,15 +178,14 @@ struct LogColumns {
             sketch.centeredText({left - step / 2, y}, "…", font, sketch.theme().soft);
         if (log.baseIndex() >= first) {
             const scene::Rect block = cellAt(first, y).united(cellAt(log.baseIndex(), y));
-            scene::drawSnapshot(sketch, block, log.termAt(log.baseIndex()),
-                                scene::snapshotLabel(log.baseIndex(), block.width, font, sketch.measure()), font);
+            scene::drawSnapshot(sketch, block, {log.baseIndex(), log.baseTerm()}, {font.size, font.size},
+                                pictureWords());
         }
         for (raft::Index index = std::max(first, log.baseIndex() + 1); index <= log.lastIndex(); ++index) {
             const raft::Term term = log.termAt(index);
             sketch.show(scene::entryId(host.id(), index));
             scene::drawEntry(sketch, cellAt(index, y),
-                             {index, term, scene::entryState(state, cluster.committed(), index)}, std::to_string(term),
-                             font);
+                             {index, term, scene::entryState(state, cluster.committed(), index)}, {}, {font.size});
             if (!heldBefore(before.findHost(host.id()), index, term))
                 sketch.box(cellAt(index, y).grown(1.75 * scale), 5 * scale, {}, {sketch.theme().ink, 1.3 * scale, {}});
         }

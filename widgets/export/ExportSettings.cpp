@@ -10,7 +10,7 @@ static constexpr double kShortSide = 540;
 
 const std::vector<ExportFormat>& exportFormats() {
     using scene::Part;
-    const scene::Parts video{Part::stage, Part::sentence, Part::logs, Part::strip};
+    const scene::Parts video{Part::stage, Part::sentence};
     const scene::Parts stage{Part::stage};
     static const std::vector<ExportFormat> formats{
         {"html", ExportKind::page},

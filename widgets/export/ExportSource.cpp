@@ -173,6 +173,46 @@ scene::SheetLook ExportSource::look(const QSize& pixels, const scene::Parts& usu
     return look;
 }
 
+scene::SlideSurvey ExportSource::survey() const { return {timeline_, pictureMeasure(), pictureWords()}; }
+
+scene::SlideNeeds ExportSource::needsOf(const raft::LessonPart& part, const raft::PlayedPart& played) {
+    // Going to a moment makes it known.
+    for (const raft::PlayedStep& step : played.steps) {
+        go(moment(step.at));
+        for (const raft::PlayedQuestion& question : step.questions)
+            go(moment(question.shown));
+    }
+    scene::SlideSurvey steps = survey();
+    steps.addSteps(part, played);
+    return steps.needs();
+}
+
+scene::SheetLook ExportSource::videoLook(const scene::Story& video, const QSize& pixels,
+                                         const scene::Parts& usual) const {
+    scene::SlideSurvey all = survey();
+    all.addBookmarks();
+    all.addStretch(branch_, video.from, video.to);
+    for (const scene::StoryEnding& ending : video.endings)
+        all.addStretch(ending.branch, ending.from, ending.to);
+    for (const scene::SheetText& text : video.texts)
+        all.addCaption(text.main, text.below);
+    const scene::SlideNeeds& needs = video.needs ? *video.needs : all.needs();
+    scene::SheetLook plain = look(pixels, usual);
+    plain.options.room = needs.room;
+    const bool isWide = 2 * pixels.width() >= 3 * pixels.height();
+    return isWide && plain.parts == scene::Parts{scene::Part::stage, scene::Part::sentence}
+               ? scene::asSlide(plain, needs, pictureMeasure())
+               : plain;
+}
+
+scene::Sheet ExportSource::slide(const raft::Moment& moment, const scene::SheetLook& look, const std::string& title,
+                                 scene::SlideText text) {
+    go(moment);
+    scene::SheetWords words{title, {}, {}, {}};
+    words.slide = std::move(text);
+    return maker_.sheet(look, words, stillState());
+}
+
 void ExportSource::go(const raft::Moment& moment) {
     if (timeline_.branch() != moment.branch)
         timeline_.go({moment.branch, 0, 0});
@@ -227,7 +267,17 @@ scene::Sheet ExportSource::picture(const raft::Moment& moment, const scene::Shee
         state.range = scene::Stretch{timeOf(from_), timeOf(to_)};
     if (state.range && look.parts == scene::Parts{scene::Part::spaceTime})
         goToLongestPartition();
-    return maker_.sheet(look, words, state);
+    if (!isSeries)
+        return maker_.sheet(look, words, state);
+    if (!seriesRoom_) {
+        scene::SlideSurvey all = survey();
+        all.addStretch(branch_, from_, to_);
+        all.addBookmarks();
+        seriesRoom_ = all.needs().room;
+    }
+    scene::SheetLook steady = look;
+    steady.options.room = *seriesRoom_;
+    return maker_.sheet(steady, words, state);
 }
 
 /// A space-time diagram orders its lines by the partition of the present moment, and draws that one.
@@ -281,7 +331,15 @@ scene::Sheet ExportSource::frame(const scene::Story& video, std::size_t number, 
         true, {}, other ? stretch(std::min(video.from, other->from), other->to) : stretch(video.from, video.to)};
     state.hidden = other ? &other->hidden : &video.hidden;
     state.isSettled = shown.isSettled;
-    return maker_.sheet(look, words, state);
+    scene::SheetLook own = look;
+    if (shown.text > 0 && shown.text <= video.views.size())
+        own.options.lesson = video.views[shown.text - 1];
+    if (shown.isSilent)
+        own.options.lesson.pointedAt.clear();
+    // A slide has its title above the stage already.
+    if (look.slide && words.text == scene::SheetText{words.title})
+        words.text = scene::SheetText();
+    return maker_.sheet(own, words, state);
 }
 
 scene::Sheet ExportSource::playingSheet(const scene::SheetLook& look, double speed) {

@@ -53,6 +53,15 @@ public:
     [[nodiscard]] std::string title() const;
     /// The look of sheets with this many pixels; `usual` are the parts to show if none are chosen.
     [[nodiscard]] scene::SheetLook look(const QSize& pixels, const scene::Parts& usual) const;
+    /// The look of a video. One that is wide and shows only the stage and its text is laid out like a slide.
+    [[nodiscard]] scene::SheetLook videoLook(const scene::Story& video, const QSize& pixels,
+                                             const scene::Parts& usual) const;
+    [[nodiscard]] scene::SlideSurvey survey() const;
+    /// What the steps of a lesson about this run need.
+    [[nodiscard]] scene::SlideNeeds needsOf(const raft::LessonPart& part, const raft::PlayedPart& played);
+    /// A slide of a moment; the look is that of a slide.
+    [[nodiscard]] scene::Sheet slide(const raft::Moment& moment, const scene::SheetLook& look, const std::string& title,
+                                     scene::SlideText text);
     /// The sheet after this many events, for a still picture.
     [[nodiscard]] scene::Sheet sheet(raft::EventIndex events, const scene::SheetLook& look) {
         return sheet(moment(events), look);
@@ -94,6 +103,8 @@ private:
     std::optional<raft::EventIndex> preview_;
     raft::BranchId branch_ = raft::kMainBranch;
     bool showsAll_ = false;
+    /// What the pictures of a series need, once the first has been made.
+    std::optional<scene::StageRoom> seriesRoom_;
 };
 
 } // namespace raftarium

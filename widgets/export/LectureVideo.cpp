@@ -2,6 +2,7 @@
 #include "widgets/export/LectureVideo.h"
 
 #include "widgets/page/RunView.h"
+#include "widgets/scene/frame/Pointing.h"
 
 #include <QTextBoundaryFinder>
 
@@ -20,13 +21,30 @@ public:
 
     void show(const scene::SheetText& text, double longer = 0) {
         story_.texts.push_back(text);
+        story_.views.push_back(view_);
         const double seconds = scene::readingTime(text.main + " " + text.below) + longer;
         story_.frames.insert(story_.frames.end(), static_cast<std::size_t>(seconds * rate_),
                              {story_.to, timeAfter(story_.to), source_.speed(), story_.texts.size(), true});
     }
 
-    void add(const raft::LessonStep& step, const raft::PlayedStep& played) {
-        playTo(played.at);
+    void add(const raft::LessonPart& part, const raft::PlayedPart& played) {
+        story_.needs = source_.needsOf(part, played);
+        for (std::size_t i = 0; i < part.steps.size(); ++i)
+            addStep(part, played, i);
+    }
+
+    [[nodiscard]] const scene::Story& story() const { return story_; }
+
+private:
+    void addStep(const raft::LessonPart& part, const raft::PlayedPart& all, std::size_t number) {
+        const raft::LessonStep& step = part.steps[number];
+        const raft::PlayedStep& played = all.steps[number];
+        const auto arriveAt = [&](raft::EventIndex events, bool isAsking) {
+            playTo(events);
+            source_.go(source_.moment(events));
+            view_ = scene::stepView(part, all, number, isAsking, source_.timeline().present());
+        };
+        arriveAt(played.at, !step.questions.empty());
         const raft::StepText text = raft::partsOf(step);
         for (const std::string& paragraph : {text.before, text.request, step.goal ? std::string() : text.after})
             tell(paragraph);
@@ -43,16 +61,13 @@ public:
             const raft::Question& question = step.questions[i];
             const raft::Choice right =
                 question.choices.empty() ? raft::Choice() : question.choices[played.questions[i].right];
-            playTo(shown);
+            arriveAt(shown, false);
             show({"✓ " + (right.label.empty() ? raft::answerText(question, played.questions[i]) : right.label),
                   raft::withoutMarkup(question.text)});
             tell(right.text);
         }
     }
 
-    [[nodiscard]] const scene::Story& story() const { return story_; }
-
-private:
     raft::Time timeAfter(raft::EventIndex events) {
         source_.go(source_.moment(events));
         return source_.timeline().history().timeAfter(events);
@@ -83,6 +98,7 @@ private:
     ExportSource& source_;
     int rate_;
     scene::Story story_;
+    scene::LessonView view_;
 };
 
 } // namespace
@@ -97,6 +113,7 @@ raft::Expected<void> LectureVideo::plan(const raft::Lecture& lecture, const Expo
         if (played)
             run.settings.layout =
                 settings.layout.value_or(scene::layoutOf(example.lesson.parts.front(), example.run.view));
+        run.settings.ownTitle = example.title;
         auto source = ExportSource::make(run.scenario, run.settings, progress);
         if (!source)
             return tl::unexpected(source.error());
@@ -107,8 +124,8 @@ raft::Expected<void> LectureVideo::plan(const raft::Lecture& lecture, const Expo
         const bool isBoard = run.source->to() == 0 && run.source->bookmarked().empty();
         if (played || isBoard)
             steps.show({example.title}, played ? 0 : kTimeToThink);
-        for (std::size_t i = 0; played && i < played->parts.front().steps.size(); ++i)
-            steps.add(example.lesson.parts.front().steps[i], played->parts.front().steps[i]);
+        if (played)
+            steps.add(example.lesson.parts.front(), played->parts.front());
         clips_.all.push_back({run.source.get(), steps.story()});
         if (played || isBoard)
             continue;

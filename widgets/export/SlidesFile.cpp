@@ -7,6 +7,7 @@
 #include "widgets/page/RunView.h"
 #include "widgets/paint/PictureFont.h"
 #include "widgets/paint/SheetPainter.h"
+#include "widgets/scene/frame/Pointing.h"
 #include "widgets/scene/picture/Sketch.h"
 #include "widgets/text/Catalogue.h"
 
@@ -20,11 +21,9 @@ namespace {
 /// In points.
 constexpr scene::Size kSlidePage{960, 540};
 constexpr double kSlideMargin = 22;
-constexpr double kSlideHead = 96;
-constexpr double kSlideColumn = 330;
 constexpr std::size_t kMostSlides = 2'000;
 
-struct SlideText {
+struct TitleText {
     std::string text;
     scene::Font font{19, scene::Weight::regular};
 };
@@ -36,12 +35,12 @@ struct Slide {
 };
 
 /// Paragraphs that are never cut: their letters shrink until all fit.
-scene::PlacedPicture slideTexts(const std::vector<SlideText>& texts, const scene::Rect& place,
+scene::PlacedPicture titleTexts(const std::vector<TitleText>& texts, const scene::Rect& place,
                                 const scene::Theme& theme) {
     for (double scale = 1;; scale *= 0.93) {
         scene::Sketch sketch(theme, pictureMeasure());
         double y = kSlideMargin;
-        for (const SlideText& each : texts) {
+        for (const TitleText& each : texts) {
             const scene::Font font{each.font.size * scale, each.font.weight};
             if (!each.text.empty())
                 y = sketch.lines({kSlideMargin, y},
@@ -64,13 +63,13 @@ scene::PlacedPicture slideTexts(const std::vector<SlideText>& texts, const scene
 Slide titleSlide(const std::string& title, const std::string& about, const std::string& author,
                  const ExportSettings& settings, const std::vector<std::string>& paragraphs = {}) {
     const scene::Theme theme = lookOf(settings, kSlide, {}).theme;
-    std::vector<SlideText> texts{{title, {40, scene::Weight::bold}}, {about}};
+    std::vector<TitleText> texts{{title, {40, scene::Weight::bold}}, {about}};
     for (const std::string& paragraph : paragraphs)
         texts.push_back({raft::withoutMarkup(paragraph)});
     texts.push_back({author, {19, scene::Weight::semiBold}});
     return {{kSlidePage,
              theme.stage,
-             {slideTexts(texts, {60, 120, kSlidePage.width - 120, kSlidePage.height - 140}, theme)}},
+             {titleTexts(texts, {60, 120, kSlidePage.width - 120, kSlidePage.height - 140}, theme)}},
             title};
 }
 
@@ -95,53 +94,51 @@ raft::Expected<QByteArray> deckOf(const std::vector<Slide>& slides, const Export
     return pdf;
 }
 
-/// The stage on the left, the texts on the right.
-void addStepSlides(ExportSource& source, const scene::SheetLook& look, const raft::LessonStep& step,
-                   const raft::PlayedStep& played, std::vector<Slide>& slides) {
-    const scene::Font bold{22, scene::Weight::bold};
-    const auto add = [&](raft::EventIndex events, const std::string& title, const std::vector<SlideText>& texts) {
-        scene::Sheet sheet = source.sheet(events, look);
-        sheet.size = kSlidePage;
-        sheet.parts.push_back(slideTexts(texts, {look.size.width, 0, kSlideColumn, kSlidePage.height}, look.theme));
-        slides.push_back({std::move(sheet), title});
-    };
-    const raft::StepText text = raft::partsOf(step);
-    // What follows a goal gives it away.
-    const std::vector<SlideText> story{{raft::withoutMarkup(text.before)},
-                                       {raft::withoutMarkup(text.request)},
-                                       {step.goal ? std::string() : raft::withoutMarkup(text.after)}};
-    if (step.questions.empty())
-        add(played.at, story[0].text.substr(0, story[0].text.find(". ")), story);
-    for (std::size_t i = 0; i < step.questions.size(); ++i) {
-        const raft::Question& question = step.questions[i];
-        const raft::PlayedQuestion& answer = played.questions[i];
-        const std::string asked = raft::withoutMarkup(question.text);
-        const bool hasChoices = question.kind == raft::QuestionKind::answers;
-        std::vector<SlideText> texts = story;
-        texts.push_back({asked, bold});
-        for (std::size_t choice = 0; hasChoices && choice < question.choices.size(); ++choice)
-            texts.push_back({std::to_string(choice + 1) + ". " + question.choices[choice].label});
-        add(answer.asked, asked, texts);
-        const raft::Choice right = question.choices.empty() ? raft::Choice() : question.choices[answer.right];
-        add(answer.shown, {},
-            {{asked},
-             {hasChoices ? right.label : raft::answerText(question, answer), bold},
-             {raft::withoutMarkup(right.text)}});
+void addPartSlides(ExportSource& source, scene::SheetLook look, const raft::PlayedLesson& lesson, std::size_t number,
+                   std::vector<Slide>& slides) {
+    const raft::LessonPart& part = lesson.lesson.parts[number];
+    const raft::PlayedPart& played = lesson.parts[number];
+    look = scene::asSlide(look, source.needsOf(part, played), pictureMeasure());
+    for (std::size_t at = 0; at < part.steps.size(); ++at) {
+        const auto add = [&](raft::EventIndex events, bool isAsking, const std::string& name, scene::SlideText text) {
+            source.go(source.moment(events));
+            look.options.lesson = scene::stepView(part, played, at, isAsking, source.timeline().present());
+            slides.push_back({source.slide(source.moment(events), look, lesson.lesson.title, std::move(text)), name});
+        };
+        const raft::LessonStep& step = part.steps[at];
+        const scene::SlideText story = scene::stepText(step);
+        if (const std::string first = raft::withoutMarkup(story.front().text); step.questions.empty())
+            add(played.steps[at].at, false, first.substr(0, first.find(". ")), story);
+        for (std::size_t i = 0; i < step.questions.size(); ++i) {
+            const raft::Question& question = step.questions[i];
+            const raft::PlayedQuestion& answer = played.steps[at].questions[i];
+            add(answer.asked, true, raft::withoutMarkup(question.text), story + scene::questionText(question));
+            add(answer.shown, false, {}, scene::answerText(question, answer));
+        }
     }
+}
+
+void addMomentSlides(ExportSource& source, const std::vector<KeyMoment>& moments, std::vector<Slide>& slides) {
+    const scene::SheetLook look = slideLook(source, moments);
+    for (const KeyMoment& each : moments)
+        slides.push_back({slideOf(source, look, each), each.text});
 }
 
 } // namespace
 
-scene::Sheet slideOf(ExportSource& source, const raft::Moment& moment, const std::string& caption) {
-    scene::SheetLook look = source.look(kSlide, {scene::Part::stage});
-    look.size.height -= kSlideHead;
-    scene::Sheet sheet = source.picture(moment, look, true);
-    sheet.size = kSlidePage;
-    for (scene::PlacedPicture& part : sheet.parts)
-        part.place.y += kSlideHead;
-    sheet.parts.insert(sheet.parts.begin(), slideTexts({{caption, {24, scene::Weight::bold}}},
-                                                       {0, 0, kSlidePage.width, kSlideHead}, look.theme));
-    return sheet;
+scene::SheetLook slideLook(const ExportSource& source, const std::vector<KeyMoment>& moments) {
+    scene::SlideSurvey survey = source.survey();
+    survey.addBookmarks();
+    for (const KeyMoment& each : moments) {
+        survey.addStretch(each.moment.branch, each.moment.events, each.moment.events);
+        survey.addCaption(each.text);
+    }
+    return scene::asSlide(source.look(kSlide, {}), survey.needs(), pictureMeasure());
+}
+
+scene::Sheet slideOf(ExportSource& source, const scene::SheetLook& look, const KeyMoment& shown) {
+    return source.slide(shown.moment, look, source.title(),
+                        scene::captionText(shown.text == source.title() ? "" : shown.text));
 }
 
 raft::Expected<QByteArray> slidesFile(ExportSource& source, const ExportSettings& settings,
@@ -155,8 +152,7 @@ raft::Expected<QByteArray> slidesFile(ExportSource& source, const ExportSettings
             {QT_TRANSLATE_NOOP("text", "allowed: at most %1; show a shorter stretch"), {std::to_string(kMostSlides)}});
     std::vector<Slide> slides{
         titleSlide(source.title(), source.scenario().description, source.scenario().author, settings)};
-    for (const KeyMoment& each : *moments)
-        slides.push_back({slideOf(source, each.moment, each.text), each.text});
+    addMomentSlides(source, *moments, slides);
     return deckOf(slides, settings, progress);
 }
 
@@ -171,11 +167,8 @@ static raft::Expected<void> addLessonSlides(const raft::PlayedLesson& played, co
         if (!source)
             return tl::unexpected(source.error());
         scene::SheetLook look = (*source)->look(kSlide, {scene::Part::stage});
-        look.size.width -= kSlideColumn;
         look.options.layout = settings.layout.value_or(scene::layoutOf(part, played.parts[i].scenario->view));
-        look.options.lesson.showsValues = raft::asksAboutValues(part);
-        for (std::size_t step = 0; step < part.steps.size(); ++step)
-            addStepSlides(**source, look, part.steps[step], played.parts[i].steps[step], slides);
+        addPartSlides(**source, look, played, i, slides);
     }
     return {};
 }
@@ -193,9 +186,10 @@ static raft::Expected<void> addRunSlides(const raft::Scenario& run, const Export
                                          const ExportProgress& progress, std::vector<Slide>& slides) {
     const ExportSettings own = settingsForExample(settings);
     return ExportSource::make(run, own, progress).map([&](const auto& source) {
-        slides.push_back({slideOf(*source, {}, run.title), run.title});
+        std::vector<KeyMoment> moments{{{}, run.title}};
         for (const raft::Moment& moment : source->bookmarked())
-            slides.push_back({slideOf(*source, moment, source->captionAt(moment)), source->captionAt(moment)});
+            moments.push_back({moment, source->captionAt(moment)});
+        addMomentSlides(*source, moments, slides);
     });
 }
 

@@ -4,14 +4,16 @@
 #include "raftcore/lesson/Lecture.h"
 #include "raftcore/lesson/PlayedLesson.h"
 #include "widgets/export/ExportSource.h"
+#include "widgets/export/VideoPlanning.h"
 
 #include <QByteArray>
 
 /// Exports slides: one PDF in 16:9, with an outline.
 namespace raftarium {
 
-/// The stage of one moment below its caption.
-scene::Sheet slideOf(ExportSource& source, const raft::Moment& moment, const std::string& caption);
+/// The look that the slides of these moments share.
+scene::SheetLook slideLook(const ExportSource& source, const std::vector<KeyMoment>& moments);
+scene::Sheet slideOf(ExportSource& source, const scene::SheetLook& look, const KeyMoment& shown);
 
 /// A title, and a slide for each key moment.
 raft::Expected<QByteArray> slidesFile(ExportSource& source, const ExportSettings& settings,

@@ -213,7 +213,7 @@ private:
         QByteArray bytes;
         for (const auto& [source, story] : video.all) {
             const std::vector<scene::VideoFrame>& frames = story.frames;
-            const scene::SheetLook look = source->look(size, format_.parts);
+            const scene::SheetLook look = source->videoLook(story, size, format_.parts);
             for (std::size_t i = 0; i < frames.size(); ++i) {
                 share_ = static_cast<double>(done++) / static_cast<double>(count);
                 if (!goesOn())

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/lessons/QuestionBoard.h"
 
-#include "widgets/lessons/LessonPanel.h"
 #include "widgets/paint/PicturePainter.h"
 
-// A single label holds everything, so that it all scales together.
+#include <QPainter>
+
+// A label that paints its text as a picture, so that slides show the same.
 
 namespace raftarium {
 
@@ -13,98 +14,67 @@ QuestionBoard::QuestionBoard(const LessonPlayer& lessons, const ViewState& view,
     , lessons_(lessons)
     , view_(view) {
     setObjectName(QStringLiteral("questionBoard"));
-    setTextFormat(Qt::RichText);
-    setWordWrap(true);
-    setAutoFillBackground(true);
+    setTextFormat(Qt::PlainText);
     connect(&lessons, &LessonPlayer::changed, this, &QuestionBoard::refresh);
-    connect(&view, &ViewState::themeChanged, this, [this] { setLetters(letters_); });
+    connect(&view, &ViewState::themeChanged, this, qOverload<>(&QWidget::update));
     refresh();
 }
 
-void QuestionBoard::setLetters(int pixels) {
+void QuestionBoard::setLetters(double pixels) {
     letters_ = pixels;
-    setStyleSheet(QStringLiteral("QLabel#questionBoard { font-size: %1px; padding: %2px %3px; background: %4; }")
-                      .arg(pixels)
-                      .arg(pixels / 2)
-                      .arg(pixels)
-                      .arg(toQColor(view_.theme().panel).name()));
-    refresh();
+    update();
 }
 
-QString QuestionBoard::paragraph(const std::string& text, double size, scene::Color color) const {
-    if (text.empty())
-        return {};
-    return QStringLiteral("<p style='margin:0 0 %1px 0; font-size:%2px; color:%3'>%4</p>")
-        .arg(letters_ / 4)
-        .arg(static_cast<int>(letters_ * size))
-        .arg(toQColor(color).name(), lessonHtml(text));
-}
-
-/// The numbered choices. The marked one is the lecturer's pick, or the actual answer.
-QString QuestionBoard::choicesHtml(const std::vector<std::string>& choices, std::size_t chosen, bool isAnswer) const {
-    if (choices.empty())
-        return {};
-    const scene::Theme& theme = view_.theme();
-    QString html = QStringLiteral("<table cellspacing='0'>");
-    for (std::size_t i = 0; i < choices.size(); ++i) {
-        const bool isChosen = i + 1 == chosen;
-        const QString words = QString::fromStdString(choices[i]).toHtmlEscaped();
-        html +=
-            QStringLiteral(
-                "<tr><td style='padding-right:16px; color:%1'><b>%2</b></td><td style='color:%3'>%4</td></tr>")
-                .arg(toQColor(theme.accent).name(), isChosen && isAnswer ? QStringLiteral("✓") : QString::number(i + 1),
-                     toQColor(isAnswer && !isChosen ? theme.soft : theme.ink).name(),
-                     isChosen ? QStringLiteral("<b>%1</b>").arg(words) : words);
-    }
-    return html + QStringLiteral("</table>");
-}
-
-/// A single answer is shown among all its choices. Of several answers, only the right choice of each is shown.
-QString QuestionBoard::outcomeHtml(const scene::LessonOutcome& outcome, bool isAlone) const {
-    const scene::Theme& theme = view_.theme();
-    const bool hasChoices = isAlone && !outcome.choices.empty();
-    return paragraph(outcome.question, 0.8, theme.soft) +
-           (hasChoices ? choicesHtml(outcome.choices, outcome.rightChoice, true)
-                       : paragraph(outcome.verdict, isAlone ? 1.5 : 1, theme.ink)) +
-           paragraph(outcome.text, 0.8, theme.ink);
-}
-
-QString QuestionBoard::html() const {
+scene::SlideText QuestionBoard::paragraphs() const {
+    using Style = scene::SlideParagraph::Style;
     const auto card = lessons_.card();
     if (!card || (!card->question && !lessons_.isThere()))
         return {};
     const raft::Guide& guide = *lessons_.guide();
-    const scene::Theme& theme = view_.theme();
-    QString html;
+    scene::SlideText text;
     if (guide.isOver() || lessons_.isComing()) {
         for (const scene::LessonLine& line : card->lines)
-            html += paragraph(line.text, 1, line.role == scene::LessonLine::Role::quiet ? theme.soft : theme.ink);
-        return html;
+            text.push_back({line.text, line.role == scene::LessonLine::Role::quiet ? Style::quiet : Style::plain});
+        return text;
     }
-    for (const scene::LessonOutcome& outcome : card->outcomes)
-        html += outcomeHtml(outcome, card->outcomes.size() == 1);
-    if (!html.isEmpty())
-        return html;
-    html = paragraph(scene::storyOf(guide.step()), 0.8, theme.soft);
-    if (card->question)
-        return html + paragraph("**" + card->question->text + "**", 1, theme.ink) +
-               choicesHtml(card->question->choices, lessons_.picked().toUInt(), false);
+    const raft::Stop& stop = guide.stop();
+    const raft::LessonStep& step = guide.step();
+    // Of several answers, those that the class has read already give way to the latest.
+    for (const std::size_t position : stop.questions) {
+        const raft::PlayedQuestion& played = stop.lesson->parts[stop.part].steps[stop.step].questions[position];
+        if (!card->outcomes.empty() && played.shown == guide.place())
+            text = text + scene::answerText(step.questions[position], played);
+    }
+    if (!text.empty())
+        return text;
+    text = scene::stepText(step);
+    if (guide.question())
+        return text + scene::questionText(*guide.question(), lessons_.picked().toUInt());
     if (guide.phase() == raft::Guide::Phase::acts)
-        return html + paragraph(raft::partsOf(guide.step()).request, 1, theme.ink) +
-               paragraph("⏎ " + card->next, 0.8, theme.soft);
-    if (guide.isDone() && !scene::learnedFrom(guide.step()).empty())
-        return html + paragraph(scene::learnedFrom(guide.step()), 1, theme.ink);
+        return text;
+    if (guide.isDone() && !scene::learnedFrom(step).empty())
+        return {{scene::learnedFrom(step)}};
     // Keep the questions while the run shows the answer, so that the class knows what to look for.
-    for (const std::size_t position : guide.stop().questions)
-        html += paragraph("**" + guide.step().questions[position].text + "**", 1, theme.ink);
-    return html;
+    for (const std::size_t position : stop.questions)
+        text.push_back({step.questions[position].text, Style::strong});
+    return text;
 }
 
 void QuestionBoard::refresh() {
-    const QString words = html();
-    if (text() != words)
-        setText(words);
-    setVisible(!words.isEmpty());
+    shown_ = paragraphs();
+    QStringList lines;
+    for (const scene::SlideParagraph& paragraph : shown_)
+        lines += QString::fromStdString(raft::withoutMarkup(paragraph.text));
+    lines.removeAll(QString());
+    setText(lines.join(QLatin1Char('\n')));
+    update();
+}
+
+scene::Picture QuestionBoard::picture() const { return scene::slideText(shown_, letters_, view_.canvasFor(*this)); }
+
+void QuestionBoard::paintEvent(QPaintEvent* /*event*/) {
+    QPainter painter(this);
+    PicturePainter().paint(painter, picture());
 }
 
 } // namespace raftarium

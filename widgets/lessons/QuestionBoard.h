@@ -2,6 +2,7 @@
 #pragma once
 
 #include "widgets/lessons/LessonPlayer.h"
+#include "widgets/scene/panels/SlideText.h"
 
 #include <QLabel>
 
@@ -9,26 +10,28 @@
 namespace raftarium {
 
 /// Shows a lesson's story and its open question in large type, without hints, and afterwards the actual answer with its
-/// reason. Hidden while there is no lesson, or the run is at a different moment.
+/// reason. It has no text while there is no lesson, or the run is at a different moment. For screen readers it is a
+/// label.
 class QuestionBoard : public QLabel {
 public:
     /// The arguments must outlive this object.
     QuestionBoard(const LessonPlayer& lessons, const ViewState& view, QWidget* parent = nullptr);
 
     /// Sets the font size, in pixels.
-    void setLetters(int pixels);
+    void setLetters(double pixels);
+    [[nodiscard]] scene::Picture picture() const;
+
+protected:
+    void paintEvent(QPaintEvent* event) override;
 
 private:
     void refresh();
-    [[nodiscard]] QString html() const;
-    [[nodiscard]] QString choicesHtml(const std::vector<std::string>& choices, std::size_t chosen, bool isAnswer) const;
-    [[nodiscard]] QString outcomeHtml(const scene::LessonOutcome& outcome, bool isAlone) const;
-    /// A paragraph as HTML. `size` is relative to the font size.
-    [[nodiscard]] QString paragraph(const std::string& text, double size, scene::Color color) const;
+    [[nodiscard]] scene::SlideText paragraphs() const;
 
     const LessonPlayer& lessons_;
     const ViewState& view_;
-    int letters_ = 28;
+    scene::SlideText shown_;
+    double letters_ = scene::kSmallestText;
 };
 
 } // namespace raftarium

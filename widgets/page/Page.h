@@ -68,6 +68,10 @@ public:
 
     [[nodiscard]] const PageSettings& settings() const { return settings_; }
     [[nodiscard]] bool isPlaying() const { return isPlaying_; }
+    /// How many events lead up to just after the one that the sentence is about.
+    [[nodiscard]] raft::EventIndex eventsTold() const {
+        return std::min(said_.held ? said_.held->events : raft::kNoEvent, timeline_.moment().events);
+    }
     /// How many events can be seen now.
     [[nodiscard]] raft::EventIndex events() const { return std::min(limit(), timeline_.history().known()); }
     [[nodiscard]] double speed() const { return playback_.pace().speed(); }

@@ -44,10 +44,8 @@ Json eventJson(raft::EventIndex event) { return event == raft::kNoEvent ? Json()
 
 } // namespace
 
-Json whyJson(const raft::Timeline& timeline, bool isPlaying, const Words& words) {
-    const raft::EventIndex now = timeline.moment().events;
-    const auto told = isPlaying ? timeline.history().previous(now, {raft::mark::kInteresting}) : std::nullopt;
-    const auto last = lastEvent(timeline, told ? *told + 1 : now);
+Json whyJson(const raft::Timeline& timeline, raft::EventIndex events, const Words& words) {
+    const auto last = lastEvent(timeline, events);
     const WhyContent why = last ? whyContent(raft::explain(last->first, last->second), words) : WhyContent();
     Json json{{"sentence", why.sentence}, {"more", why.more}, {"rules", Json::array()}, {"changes", Json::array()}};
     for (const RuleContent& rule : why.rules)

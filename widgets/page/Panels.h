@@ -8,9 +8,8 @@
 /// The text panels beside a page's pictures, as JSON for its script.
 namespace scene {
 
-/// Why the last event happened: `sentence`, `more`, the `rules` behind it, and what `changes` it made. During
-/// playback it is the last interesting event, as in the sentence under the stage.
-nlohmann::ordered_json whyJson(const raft::Timeline& timeline, bool isPlaying, const Words& words);
+/// Why the last of these events happened: `sentence`, `more`, the `rules` behind it, and what `changes` it made.
+nlohmann::ordered_json whyJson(const raft::Timeline& timeline, raft::EventIndex events, const Words& words);
 /// Each property of Figure 3, and linearizability: its `title`, whether it `holds` (null if unknown), and its
 /// violation or its definition. For a log: its wrong steps, then the summary without a title.
 nlohmann::ordered_json safetyJson(const raft::Timeline& timeline, const std::string& summary, const Words& words);

@@ -121,7 +121,7 @@ struct SiteAnswering {
         const raft::Timeline& timeline = page().timeline();
         const std::string name = text(said, "name");
         if (name == "why")
-            answer["panel"] = whyJson(timeline, page().isPlaying(), link.words_);
+            answer["panel"] = whyJson(timeline, page().eventsTold(), link.words_);
         else if (name == "safety")
             answer["panel"] = safetyJson(timeline, link.summary_, link.words_);
         else if (name == "rules")

@@ -43,7 +43,14 @@ const QImage& SheetSurface::draw(const scene::Sheet& sheet) {
     }
     image_.setDevicePixelRatio(ratio);
     QPainter painter(&image_);
-    const bool isNew = places_.size() != sheet.parts.size();
+    const auto hasMoved = [this](const scene::PlacedPicture& placed) {
+        const auto before = places_.find(placed.part);
+        return before == places_.end() || before->second.rect != placed.place;
+    };
+    // A part that was away, or elsewhere, has been painted over since.
+    const bool isNew = places_.size() != sheet.parts.size() || std::ranges::any_of(sheet.parts, hasMoved);
+    if (isNew)
+        places_.clear();
     changed_ = isNew ? QRegion(image_.rect()) : QRegion();
     if (isNew)
         painter.fillRect(QRectF(0, 0, sheet.size.width, sheet.size.height), toQColor(sheet.ground));
@@ -51,7 +58,7 @@ const QImage& SheetSurface::draw(const scene::Sheet& sheet) {
         Place& place = places_[placed.part];
         QRegion changed = place.surface.show(placed.picture, ratio);
         const QRectF whole(0, 0, placed.place.width, placed.place.height);
-        if (isNew || place.rect != placed.place)
+        if (isNew)
             changed = whole.toAlignedRect();
         place.rect = placed.place;
         // Whole pixels, so that what was drawn before can be copied.

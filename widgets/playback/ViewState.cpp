@@ -111,6 +111,8 @@ void ViewState::addPartingLine(const std::vector<scene::Point>& line) {
     emit optionsChanged();
 }
 
+void ViewState::setRoom(const scene::StageRoom& room) { set(options_.room, room, &ViewState::optionsChanged); }
+
 void ViewState::setLesson(const scene::LessonView& lesson) { set(options_.lesson, lesson, &ViewState::optionsChanged); }
 
 void ViewState::setPartingLines(const std::vector<std::vector<scene::Point>>& lines) {

@@ -64,6 +64,7 @@ public slots:
     void setReducedMotion(bool reduced);
     /// Large text, for a projector.
     void setPresentation(bool presentation);
+    void setRoom(const scene::StageRoom& room);
     /// Places servers where another view has them, and returns all others to the ellipse.
     void setPlaces(const std::map<raft::ServerId, scene::Point>& places);
     /// Places a server: its centre as a share (0 to 1) of the stage's width and height.

@@ -33,7 +33,7 @@ TEST_F(Handouts, SlidesHaveBothEndingsAndAnOutline) {
 
     ASSERT_EQ(slides.size(), 6);
     EXPECT_TRUE(slides[0].startsWith("Week(3)"));
-    EXPECT_TRUE(slides[5].startsWith("(e) The entry of term 4"));
+    EXPECT_TRUE(slides[5].contains("Week(3)") && slides[5].contains("(e) The entry of term"));
     EXPECT_TRUE(outputOf("pdfinfo", {path("a.pdf")}).contains("960 x 540 pts"));
     EXPECT_TRUE(outputOf("pdftohtml", {"-xml", "-stdout", path("a.pdf")}).contains(R"(<item page="6">(e) The entry)"));
     EXPECT_TRUE(pages("--branch all").last().contains("(e) The entry of term 4"));
@@ -45,21 +45,21 @@ TEST_F(Handouts, AQuestionComesOnePageBeforeItsAnswer) {
     const QStringList slides = pages("--content slides");
 
     ASSERT_EQ(slides.size(), 16);
-    EXPECT_TRUE(slides[1].endsWith("Which two will refuse S1? 1. e and f 2. c and d 3. a and b"));
-    EXPECT_TRUE(slides[2].contains("Which two will refuse S1? c and d"));
+    EXPECT_TRUE(slides[1].endsWith("Which two will refuse S1? 1. e and f · 2. c and d · 3. a and b"));
+    EXPECT_TRUE(slides[2].contains("Which two will refuse S1? · c and d"));
 }
 
 TEST_F(Handouts, AFigureHasItsPanelsAndExplainsOnlyItsMarks) {
     const QString figure = exported("a.svg", "--content figure --branch all --legend --text letters");
     for (const char* text :
-         {">(a) S1", ">(b) S1", ">(c) Index", ">(d) S5", ">(e) The", ">Not committed<", ">Next, match<"})
+         {">(a) S1", ">(b) S1", ">(c) Index", ">(d) S5", ">(e) The", ">Not committed<", ">Replaced<"})
         EXPECT_EQ(figure.count(text), 1) << text;
     EXPECT_FALSE(figure.contains(">Snapshot<"));
 }
 
 TEST_F(Handouts, FiguresShowWhatDiffersTheUnitAndThePartition) {
     const QString ring = exported("a.svg", "--layout ring --to #79 --text letters");
-    EXPECT_TRUE(ring.contains(">2 x=2<") && ring.contains(">3 x=3<"));
+    EXPECT_TRUE(ring.contains(">x=2<") && ring.contains(">x=3<"));
     file = scenario("minority-leader");
     const QString diagram = exported("b.svg", "--panels spaceTime --text letters");
     EXPECT_TRUE(diagram.contains(QRegularExpression(">s(econds)?<")));

@@ -428,12 +428,13 @@ TEST_F(LessonTest, AClassSeesTheQuestionAloneAndTheAnswerByAKey) {
     EXPECT_TRUE(board->isVisible());
     EXPECT_TRUE(board->text().contains("How many votes"));
     EXPECT_FALSE(board->text().contains("majority"));
-    EXPECT_GE(board->font().pixelSize(), presentation->height() / 28);
+    const scene::Picture drawn = static_cast<QuestionBoard*>(board)->picture();
+    EXPECT_GE(std::get<scene::Text>(drawn.layers.at(0).primitives.at(0).shape).font.size, presentation->height() / 32);
 
     QTest::keyClick(&presentation->stage(), Qt::Key_Return);
     QCoreApplication::processEvents();
 
-    EXPECT_TRUE(board->text().contains("<b>3</b>")) << board->text().toStdString();
+    EXPECT_TRUE(board->text().contains("\n3\n")) << board->text().toStdString();
     presentation->close();
     activate();
     key(Qt::Key_R, Qt::ControlModifier);

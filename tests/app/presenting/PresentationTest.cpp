@@ -3,6 +3,8 @@
 #include "tests/support/window/WindowFixture.h"
 
 #include "widgets/actions/CommandField.h"
+#include "widgets/export/SlidesFile.h"
+#include "widgets/shipped/Shipped.h"
 #include "widgets/views/stage/LegendView.h"
 
 // Presenting to a class: captions, commands, keys.
@@ -57,7 +59,6 @@ TEST_F(PresentationTest, ALongCaptionDoesNotWidenTheWindow) {
     const int width = shown().width();
     session().setBookmark(QString("What does S2 answer? ").repeated(30));
     EXPECT_TRUE(shownText().contains("What does S2 answer?"));
-    shown().layout()->activate();
     EXPECT_EQ(shown().width(), width);
 }
 
@@ -80,7 +81,7 @@ TEST_F(PresentationTest, AColonOpensACommandLineInWhichLettersAreLetters) {
     EXPECT_TRUE(shown().isVisible()) << "Esc closes the line first";
 }
 
-TEST_F(PresentationTest, ACaptionAppearsOverTheSentenceAndEndsWhenNoLongerTrue) {
+TEST_F(PresentationTest, ACaptionReplacesTheSentenceAndEndsWhenNoLongerTrue) {
     session().setBookmark("A leader is there");
     session().seek(session().events());
     EXPECT_TRUE(shownText().contains("A leader is there")) << shownText().toStdString();
@@ -398,9 +399,30 @@ TEST_F(PresentationTest, FigureSevenFitsWithWhoCouldWin) {
 
 TEST_F(PresentationTest, NamesABrokenPromise) {
     window().files().openShipped("without-the-vote-on-disk", {});
-    EXPECT_FALSE(shown().findChild<QLabel*>("presentedHeading")->isVisible());
+    EXPECT_EQ(shown().findChild<QLabel*>("presentedHeading")->text(), window().document().title());
     key(Qt::Key_End);
     EXPECT_EQ(shown().findChild<QLabel*>("presentedHeading")->text(), "Election Safety is broken");
+}
+
+TEST_F(PresentationTest, EachStepHasTheLayoutOfItsSlide) {
+    shown().showNormal();
+    shown().resize(960, 540);
+    window().files().openShipped("figure-8", {});
+    const raft::Scenario run = shippedScenario("figure-8").value();
+    const ExportSettings settings;
+    const auto source = ExportSource::make(run, settings, [](double) { return true; }).value();
+    const scene::SheetLook look = slideLook(*source, {});
+    EXPECT_EQ(source->videoLook({}, kSlide, formatOf("a.mp4")->parts), look);
+
+    for (const raft::Moment& moment : source->bookmarked()) {
+        session().go(moment);
+        waitForRefresh();
+        const scene::Sheet slide = slideOf(*source, look, {moment, {}});
+        const scene::PlacedPicture& drawn = *slide.find(scene::Part::stage);
+        EXPECT_EQ(shown().stage().geometry(), toQRect(drawn.place).toRect());
+        EXPECT_EQ(*shown().stage().picture().hitShape(scene::entryId(5, 1)),
+                  *drawn.picture.hitShape(scene::entryId(5, 1)));
+    }
 }
 
 } // namespace raftarium

@@ -4,6 +4,7 @@
 #include "app/panels/FileView.h"
 #include "app/storage/Settings.h"
 #include "app/theme/Translations.h"
+#include "raftcore/simulation/actions/ClientActions.h"
 #include "widgets/views/reasons/PageView.h"
 #include "widgets/views/stage/AccessibleItems.h"
 #include "widgets/views/time/TimelineView.h"
@@ -113,7 +114,7 @@ TEST_F(RowsInWindow, EnterOnAnAnswerPlaysItsProofOnTheFullStage) {
     open(raft::ClusterConfiguration::ofSize(3, 7));
     chooseFromStage(scene::serverId(1), {"Who could win the next election?"});
     ASSERT_TRUE(tests::eventually([&] { return stageTexts().filter("Yes").size() == 3; }));
-    EXPECT_TRUE(stageTexts().contains("votes from S1 and S3"));
+    EXPECT_TRUE(stageTexts().contains("S1 and S3 would vote for it"));
     activate();
     key(Qt::Key_Down);
     key(Qt::Key_Return);
@@ -263,7 +264,7 @@ TEST_F(CalmWindow, TheManualHasAllItsPagesAndPicturesInside) {
 
 /// A language and the size of the window.
 static const QList<const char*> kLanguagesForLessons{"en", "de", "zh_CN"};
-static const QList<QSize> kSizesForLessons{{1366, 768}, {1280, 720}, {683, 768}};
+static const QList<QSize> kSizesForLessons{{1366, 768}, {1280, 720}, {683, 768}, {960, 1080}};
 
 class LessonsInSight : public RowsInWindow, public testing::WithParamInterface<std::tuple<const char*, QSize>> {
 protected:
@@ -344,5 +345,56 @@ TEST_P(LessonsInSight, NoStepNeedsScrolling) {
 INSTANTIATE_TEST_SUITE_P(Everywhere, LessonsInSight,
                          testing::Combine(testing::ValuesIn(kLanguagesForLessons),
                                           testing::ValuesIn(kSizesForLessons)));
+
+TEST_F(RowsInWindow, OnHalfAScreenFigure7IsWholeWithAskOpen) {
+    openScenario("figure-7");
+    for (const QSize size : {QSize(683, 768), QSize(960, 1080)}) {
+        window().resize(size);
+        waitForRefresh();
+        window().panels().bringUp("questionsPanel");
+        ASSERT_TRUE(tests::eventually([this] { return window().view().options().answers.servers.size() == 7; }));
+        waitForRefresh();
+
+        EXPECT_GT(find<Card>("lowerCard")->y(), stage().geometry().bottom());
+        EXPECT_EQ(wordsOf(stage().picture(), scene::Subject::entry).size(), 64) << size.width();
+    }
+}
+
+TEST_F(RowsInWindow, ConfigurationsAndSnapshotsAreNamedAsInThePaper) {
+    const auto textsAtEnd = [this](std::uint32_t lesson, std::size_t part) {
+        EXPECT_TRUE(window().document().openMade(*lessonStops(lesson).at(0).lesson->parts.at(part).scenario).isEmpty());
+        session().seek(session().timeline().history().known());
+        window().view().setLayout(scene::Layout::rows);
+        return stageTexts().join('|');
+    };
+
+    window().resize(1920, 1080);
+    waitForRefresh();
+    EXPECT_TRUE(textsAtEnd(10, 2).contains("|old|1|old+new|1|new|")) << qPrintable(stageTexts().join('|'));
+    EXPECT_TRUE(textsAtEnd(11, 0).contains(QRegularExpression("snapshot.last index \\d+, term 1")));
+}
+
+TEST_F(RowsInWindow, WhyStaysWithTheSentenceWhileHeartbeatsPass) {
+    electLeader();
+    window().panels().bringUp("whyPanel");
+    for (const bool plays : {true, false}) {
+        key(Qt::Key_Space);
+        ASSERT_EQ(window().player().isPlaying(), plays);
+        waitForRefresh();
+        EXPECT_EQ(find<QLabel>("whySentence")->text(), window().sentence().text());
+    }
+}
+
+TEST_F(RowsInWindow, AcceptingEntriesCitesTheSectionOnReplication) {
+    ASSERT_TRUE(session().act(raft::action::Submit{*raft::Command::parse("set x 1"), electLeader()}));
+    scene::Narration told;
+    for (int step = 0; step < 40 && told.sentence.find("accepts") == std::string::npos; ++step) {
+        key(Qt::Key_Right);
+        told = scene::narrationOf(session().timeline(), session().timeline().branch(), session().events(), false,
+                                  window().workspace().book, {});
+    }
+
+    EXPECT_EQ(told.rule, "AppendEntries, receiver 2 · §5.3");
+}
 
 } // namespace raftarium

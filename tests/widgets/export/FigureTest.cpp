@@ -163,7 +163,8 @@ TEST_F(FigureTest, WholeLogsAreShownOrDotsStandForTheRest) {
         for (const scene::Layer& layer : sheet.find(Part::stage)->picture.layers) {
             for (const scene::Primitive& each : layer.primitives) {
                 const bool isText = std::holds_alternative<scene::Text>(each.shape);
-                if (isText && each.id.subject == scene::Subject::entry)
+                if (isText && each.id.subject == scene::Subject::entry &&
+                    std::get<scene::Text>(each.shape).font.weight == scene::Weight::bold)
                     ++entries[each.id.server];
                 hasDots = hasDots || (isText && each.id == scene::tailId(1));
             }

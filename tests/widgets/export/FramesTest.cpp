@@ -3,6 +3,7 @@
 #include "tests/Sizes.h"
 #include "tests/support/scene/PictureChecks.h"
 #include "widgets/export/StoryboardFile.h"
+#include "widgets/paint/SheetPainter.h"
 #include "widgets/scene/logs/MentionedCommands.h"
 #include "widgets/shipped/Shipped.h"
 
@@ -131,13 +132,28 @@ TEST_F(FramesTest, CommandsThatACaptionSpeaksOfAreShown) {
             for (raft::Index index = log.baseIndex() + 1; index <= log.lastIndex(); ++index) {
                 if (!commands.has(log.at(index)))
                     continue;
-                const std::string label = scene::entryLabel(log.at(index));
+                const std::string label = scene::shortCommand(log.at(index));
                 EXPECT_NE(std::find(shown.begin(), shown.end(), label), shown.end()) << where << ": " << label;
                 ++told;
             }
         }
     });
     EXPECT_GT(told, 100U);
+}
+
+TEST_F(FramesTest, AFrameKeepsNothingOfAnEarlierLayout) {
+    const raft::Scenario run = shippedScenario("figure-8").value();
+    const ExportSettings settings;
+    const auto source = ExportSource::make(run, settings, [](double) { return true; }).value();
+    const QSize size(960, 540);
+    scene::SheetLook look = source->look(size, {Part::stage, Part::sentence, Part::logs, Part::strip});
+    SheetSurface surface(size);
+
+    for (const scene::Layout layout : {scene::Layout::ring, scene::Layout::rows, scene::Layout::ring}) {
+        look.options.layout = layout;
+        const scene::Sheet sheet = source->sheet(source->to(), look);
+        EXPECT_TRUE(surface.draw(sheet) == SheetSurface(size).draw(sheet));
+    }
 }
 
 } // namespace raftarium

@@ -179,7 +179,7 @@ TEST_F(PageOnPhone, AnOpenQuestionIsNotAnsweredByAnyText) {
 
 TEST_F(PageOnPhone, LessonOneShowsTheValuesThatItAsksAbout) {
     openLesson("01-one-log-many-machines.md", 3);
-    EXPECT_NE(drawn().find("1 x=1\n"), std::string::npos) << drawn();
+    EXPECT_NE(drawn().find("x=1\n"), std::string::npos) << drawn();
     ask({{"do", "lesson"}, {"verb", "dontKnow"}});
     ask({{"do", "moment"}});
     EXPECT_NE(drawn().find("x 2"), std::string::npos) << drawn();

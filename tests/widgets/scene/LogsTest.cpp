@@ -146,7 +146,7 @@ TEST_F(LogsTest, CellsSayTermAndCommandWhereThereIsRoom) {
     submit("get x");
     const std::string texts = allTexts(table());
 
-    for (const char* label : {"|1 x=1|", "|1 x 1→2|", "|1 −x|", "|1 x?|"})
+    for (const char* label : {"|1|x=1|", "|1|x 1→2|", "|1|−x|", "|1|x?|"})
         EXPECT_NE(texts.find(label), std::string::npos) << label << " in " << texts;
 }
 
@@ -155,7 +155,7 @@ TEST_F(LogsTest, LongCommandsAreCutAndTheTermIsKept) {
     submit("set " + std::string(60, 'k') + " 1");
     const std::string texts = allTexts(table());
 
-    EXPECT_NE(texts.find("|1 kkk"), std::string::npos) << texts;
+    EXPECT_NE(texts.find("|1|kkk"), std::string::npos) << texts;
     EXPECT_NE(texts.find("…|"), std::string::npos);
     EXPECT_EQ(joined(whatOverlaps(table())), "");
 }
@@ -183,8 +183,8 @@ TEST_F(LogsTest, ALostEntryStaysInItsColumn) {
 
     const HitShape* lost = picture.hitShape({Subject::lostEntry, 1, 0, 1});
     ASSERT_NE(lost, nullptr);
-    EXPECT_NEAR(bounds(*lost).center().x, geometryAt({}).cellAt(1, 0).center().x, 0.5);
-    EXPECT_NE(allTexts(picture).find("|lost, never answered|"), std::string::npos) << allTexts(picture);
+    EXPECT_NEAR(bounds(*lost).right(), geometryAt({}).cellAt(1, 0).right(), 0.5);
+    EXPECT_NE(allTexts(picture).find("|was 1|"), std::string::npos) << allTexts(picture);
 }
 
 TEST_F(LogsTest, CellsNarrowBeforeTheFirstEntryScrollsAway) {
@@ -201,11 +201,11 @@ TEST_F(LogsTest, TheChosenLeadersViewIsShownIfThereAreTwo) {
     act(raft::action::Partition{{{3, 4}, {1, 2, 5}}});
     act(raft::action::Timeout{1});
     settle();
-    EXPECT_EQ(progressNote(frame, words), "S1's ▲ nextIndex, ] matchIndex");
+    EXPECT_EQ(progressNote(frame, words), "▲ is S1's nextIndex; ] is its matchIndex");
 
     frame.selected = serverId(3);
 
-    EXPECT_EQ(progressNote(frame, words), "S3's ▲ nextIndex, ] matchIndex");
+    EXPECT_EQ(progressNote(frame, words), "▲ is S3's nextIndex; ] is its matchIndex");
 }
 
 TEST_F(LogsTest, CommittedAppliedAndOpenEntriesDiffer) {
@@ -217,9 +217,8 @@ TEST_F(LogsTest, CommittedAppliedAndOpenEntriesDiffer) {
     const auto applied = shown(picture, LayerKind::bodies, entryId(1, 1));
     const auto open = shown(picture, LayerKind::bodies, entryId(1, 2));
 
-    EXPECT_EQ(applied.size(), 3U) << "cell, bar, label";
+    EXPECT_EQ(applied.size(), open.size() + 1) << "the bar";
     EXPECT_EQ(applied[0].fill, theme.term(1).fill);
-    EXPECT_EQ(open.size(), 2U);
     EXPECT_GT(open[0].stroke.dash[0], 0);
 }
 

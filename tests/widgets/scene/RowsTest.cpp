@@ -4,6 +4,7 @@
 
 #include "raftcore/explore/logtable/LogTable.h"
 #include "widgets/scene/frame/Choices.h"
+#include "widgets/scene/frame/Details.h"
 #include "widgets/scene/logs/EntryFates.h"
 #include "widgets/scene/logs/OpenMessage.h"
 #include "widgets/scene/stage/DiscWords.h"
@@ -54,7 +55,7 @@ protected:
     }
 
     /// The middle of a text of the open message.
-    [[nodiscard]] Point inLane(const std::string& wanted) const {
+    [[nodiscard]] Point inBanner(const std::string& wanted) const {
         for (const Primitive& each : shown(draw(), LayerKind::words, {Subject::opened, 0, 0, openMessage(frame)->id})) {
             if (const auto* text = std::get_if<Text>(&each.shape); text && text->text == wanted)
                 return bounds(each).center();
@@ -86,14 +87,14 @@ TEST_F(Rows, Figure7IsWholeFromAPhoneToAProjector) {
 
 TEST_F(Rows, CommandsGiveWayFirstWhereAllAgree) {
     elect(1);
-    for (int i = 0; i < 12; ++i)
+    for (int i = 0; i < 16; ++i)
         submit("set x 1");
     settle();
     submit("set y 2");
 
-    EXPECT_TRUE(says("1 x=1", {1900, 480}));
-    EXPECT_FALSE(says("1 x=1"));
-    EXPECT_TRUE(says("1 y=2"));
+    EXPECT_TRUE(says("1|x=1", {1900, 480}));
+    EXPECT_FALSE(says("1|x=1"));
+    EXPECT_TRUE(says("1|y=2"));
     EXPECT_EQ(columns().folded, 0U);
 }
 
@@ -119,21 +120,106 @@ TEST_F(Rows, ScrollingOrSelectingReachesEveryEntry) {
 TEST_F(Rows, ABracketComesWithTheFirstCommit) {
     elect(1);
     submit("set x 1");
-    EXPECT_FALSE(says("committed"));
+    EXPECT_TRUE(says("no commit in this run yet") && !says("committed"));
     settle();
     EXPECT_TRUE(says("committed"));
 }
 
-TEST_F(Rows, EachLostEntryIsStruckThroughInItsColumn) {
-    leadFigure7();
-    settle();
-    frame.lost = {{5, 11, raft::Entry{7}, 0}, {5, 12, raft::Entry{7}, 0}};
+TEST_F(Rows, EachReplacedEntryHasATagInItsColumn) {
+    beginWith({{1, 3}, {1, 3}, {1, 3}}, 5);
+    frame.lost = {{2, 2, raft::Entry{2}, 0}, {2, 3, raft::Entry{4}, 0}};
 
-    for (const raft::Index index : {11U, 12U})
-        EXPECT_NEAR(placeOf({Subject::lostEntry, 5, 0, index}).center().x, columns().cellAt(index, 0).center().x, 0.5);
-    EXPECT_LT(placeOf({Subject::lostEntry, 5, 0, 11}).center().y, placeOf(entryId(5, 11)).top());
-    frame.options.layout = Layout::ring;
-    EXPECT_TRUE(says("2 lost", {1300, 700})) << allTexts(draw({1300, 700}));
+    for (const raft::Index index : {2U, 3U})
+        EXPECT_NEAR(placeOf({Subject::lostEntry, 2, 0, index}).right(), columns().cellAt(index, 0).right(), 0.5);
+    EXPECT_TRUE(says("was 2|was 4"));
+    EXPECT_EQ(allTexts(draw()).find("lost"), std::string::npos);
+}
+
+TEST_F(Rows, ATermIsLargeAndItsCommandSmallBelowIt) {
+    elect(1);
+    submit("set x 1");
+    const auto parts = shown(draw(), LayerKind::bodies, entryId(1, 1));
+
+    EXPECT_GT(std::get<Text>(parts.at(1).shape).font.size, 1.5 * std::get<Text>(parts.at(2).shape).font.size);
+    EXPECT_LE(bounds(parts[1]).bottom(), bounds(parts[2]).top());
+}
+
+TEST_F(Rows, EachLinkHasALaneOfItsOwn) {
+    for (raft::ServerId servers = 2; servers <= 9; ++servers) {
+        begin(configuration(servers));
+        const StageLayout places = stageLayout(frame, canvas({968, 480}));
+        std::vector<Rect> taken;
+        for (raft::ServerId low = 1; low < servers; ++low) {
+            for (raft::ServerId high = low + 1; high <= servers; ++high) {
+                const Route lane = places.route(low, high, false, 0);
+                const Rect upright{lane.from.x - 4, lane.ports->front().y, 8,
+                                   lane.ports->back().y - lane.ports->front().y};
+                EXPECT_TRUE(std::ranges::none_of(taken, [&](const Rect& each) { return each.intersects(upright); }));
+                taken.push_back(upright);
+            }
+        }
+    }
+}
+
+TEST_F(Rows, AMessageShowsItsTermOnALaneThatPointsAtItsReceiver) {
+    leadFigure7();
+    const Rect receiver = placeOf(serverId(7)).grown(10);
+    int heads = 0;
+    for (const Layer& layer : draw().layers) {
+        for (const Primitive& each : layer.primitives)
+            heads += each.id == linkId(1, 7) && each.fill.visible() && receiver.intersects(bounds(each)) ? 1 : 0;
+    }
+
+    EXPECT_EQ(heads, 1);
+    EXPECT_NEAR(placeOf(messageTo(7)).center().x, placeOf(linkId(1, 7)).center().x, 0.01);
+    EXPECT_EQ(std::get<Text>(shown(draw(), LayerKind::messages, messageTo(7)).back().shape).text, "8");
+}
+
+TEST_F(Rows, AStillPictureNamesItsMessages) {
+    act(raft::action::Timeout{1});
+    while (messageTo(1) == Id())
+        frame.cluster.step();
+    frame.options.presentation = true;
+    EXPECT_FALSE(says("vote granted"));
+    frame.isStepping = true;
+
+    for (const Layout layout : {Layout::rows, Layout::ring}) {
+        frame.options.layout = layout;
+        EXPECT_TRUE(says("vote granted")) << allTexts(draw());
+    }
+}
+
+TEST_F(Rows, FiveLogsOfFourteenEntriesAreWholeOnHalfAScreen) {
+    beginWith(raft::LogTable(5, std::vector<raft::Term>(14, 23)), 24);
+
+    for (const Size size : {Size{661, 270}, Size{661, 580}, Size{938, 850}})
+        EXPECT_EQ(columns(size).folded, 0U) << size.width << " by " << size.height;
+}
+
+TEST_F(Rows, TheWordCommittedStandsAboveNoOtherEntry) {
+    elect(1);
+    submit("set x 1");
+    settle();
+    submit("set y 2");
+    const Size small{400, 200};
+    const auto parts = shown(draw(small), LayerKind::words, {Subject::committed});
+
+    EXPECT_LE(bounds(parts.at(1)).right(), columns(small).indexToX(2));
+    EXPECT_LE(bounds(parts[1]).bottom(), bounds(parts[0]).top());
+}
+
+TEST_F(Rows, AnAudienceSeesValuesOnlyWhenTheyAreTheSubject) {
+    elect(1);
+    EXPECT_TRUE(says("▲ nextIndex 1|] matchIndex 0"));
+    frame.options.presentation = true;
+    EXPECT_EQ(allTexts(draw()).find("Index"), std::string::npos);
+
+    frame.captioned = detailsIn("What is its commitIndex?");
+    EXPECT_TRUE(says("commitIndex 0") && !says("▲ nextIndex 1"));
+    const Rect before = placeOf(serverId(2));
+    frame.selected = serverId(2);
+    EXPECT_TRUE(says("▲ nextIndex 1") && says("voted for S1"));
+    EXPECT_EQ(placeOf(serverId(2)), before);
 }
 
 TEST_F(Rows, TheRingCountsTheEntriesThatItLeavesOut) {
@@ -152,10 +238,10 @@ TEST_F(Rows, AnAppendEntriesLiesAboveTheEntryThatItMeets) {
     frame.selected = messageTo(7);
 
     EXPECT_EQ(placeOf(entryId(7, 10)), met) << "no row moves";
-    EXPECT_NEAR(inLane("6 ✗").x, met.center().x, 0.5);
-    EXPECT_NEAR(inLane("8").x, placeOf(entryId(7, 11)).center().x, 0.5);
-    EXPECT_LT(inLane("8").y, met.top());
-    EXPECT_GT(inLane("8").y, placeOf(entryId(6, 1)).bottom());
+    EXPECT_NEAR(inBanner("6 ✗").x, met.center().x, 0.5);
+    EXPECT_NEAR(inBanner("8").x, placeOf(entryId(7, 11)).center().x, 0.5);
+    EXPECT_LT(inBanner("8").y, met.top());
+    EXPECT_GT(inBanner("8").y, placeOf(entryId(6, 1)).bottom());
     EXPECT_TRUE(describe(frame, *frame.selected, words).ends_with("✗ S7 has term 3 at index 10"));
     frame.hidesFuture = true;
     EXPECT_TRUE(says("6 ?"));
@@ -166,7 +252,7 @@ TEST_F(Rows, ARequestVoteShowsBothLastEntries) {
     act(raft::action::Timeout{1});
     frame.selected = messageTo(5);
 
-    EXPECT_NEAR(inLane("6 ✗").x, placeOf(entryId(1, 10)).center().x, 0.5);
+    EXPECT_NEAR(inBanner("6 ✗").x, placeOf(entryId(1, 10)).center().x, 0.5);
     const auto parts = shown(draw(), LayerKind::words, {Subject::opened, 0, 0, frame.selected->number});
     EXPECT_TRUE(std::any_of(parts.begin(), parts.end(),
                             [&](const Primitive& each) { return bounds(each).contains(placeOf(entryId(5, 12))); }));
@@ -261,9 +347,9 @@ TEST_F(Rows, AnAnswerNamesAllWhoWouldVote) {
     act(raft::action::Stop{1});
     ask({});
 
-    EXPECT_TRUE(says("votes from S2, S3 and S4")) << allTexts(draw());
+    EXPECT_TRUE(says("S2, S3 and S4 would vote for it")) << allTexts(draw());
     EXPECT_NEAR(placeOf({Subject::answer, 5}).center().y, placeOf(serverId(5)).center().y, 0.5);
-    EXPECT_EQ(describe(frame, {Subject::answer, 4}, words), "Could S4 win? No, with this log, no vote but its own");
+    EXPECT_EQ(describe(frame, {Subject::answer, 4}, words), "Could S4 win? No, nobody else would vote for it");
 }
 
 TEST_F(Rows, EntriesAreMarkedSafeOpenOrDoomed) {

@@ -32,15 +32,24 @@ TEST_F(SentenceTest, ASentenceIsNeverCut) {
     EXPECT_EQ(texts(150), "|S1 commits up to|index 3|");
 }
 
-TEST_F(SentenceTest, ACaptionHasUpToTwoLinesOfWholeWords) {
-    told.caption = "The old leader is back. x=3 never reached a majority: it is lost.";
-    style = {44, 30, 27, FootForm::centred};
+TEST_F(SentenceTest, AnAudienceReadsTheWholeCaptionAndNothingElse) {
+    told.caption = "The old leader is back. x=3 never reached a majority: it is **lost**.";
+    style = {44, 30, 27, FootForm::slide};
     height = 200;
-    EXPECT_NE(texts(1920).find("|" + told.caption + "|"), std::string::npos);
-    EXPECT_NE(texts(1000).find("|The old leader is back. x=3 never reached a|majority: it is lost.|"),
-              std::string::npos)
-        << texts(1000);
-    EXPECT_EQ(joined(whatOverlaps(picture(1000))), "");
+    EXPECT_EQ(texts(1920), "|" + told.caption + "|");
+    EXPECT_EQ(texts(1000), "|The old leader is back. x=3 never reached|a majority: it is **lost**.|");
+    EXPECT_EQ(joined(whatLeaves(picture(400))), "");
+}
+
+TEST_F(SentenceTest, ARuleIsNeverShownWithoutItsSentence) {
+    told.caption = "S1 has seen a higher term and stepped down";
+    for (const FootForm form : {FootForm::line, FootForm::stacked}) {
+        style.form = form;
+        for (int width = 200; width < 1400; width += 10) {
+            const std::string all = texts(width);
+            EXPECT_TRUE(all.find(told.rule) == std::string::npos || all.find("S1 commits") != std::string::npos) << all;
+        }
+    }
 }
 
 TEST_F(SentenceTest, AnAnswerAppearsBesideTheSentenceOrInItsPlace) {

@@ -103,7 +103,8 @@ TEST_F(StageTest, ALeaderIsFilledAndWearsACrown) {
     EXPECT_EQ(std::count_if(follower.begin(), follower.end(), isCrown), 0);
     EXPECT_NE(allTexts(picture).find("|leader|"), std::string::npos);
     EXPECT_NE(allTexts(picture).find("|term 1|"), std::string::npos);
-    EXPECT_NE(allTexts(picture).find("|✓ S1|"), std::string::npos);
+    frame.selected = serverId(2);
+    EXPECT_NE(allTexts(draw()).find("|voted for S1|"), std::string::npos);
 }
 
 TEST_F(StageTest, ACandidateHasADashedRimAndAPipForEveryVoter) {
@@ -200,10 +201,10 @@ TEST_F(StageTest, ADenialIsRedWithACrossAndAGrantIsNot) {
     const auto granted = shown(picture, LayerKind::messages, messageId(1));
     const auto denied = shown(picture, LayerKind::messages, messageId(2));
 
-    EXPECT_EQ(granted.size(), 2U) << "ring and tick";
-    EXPECT_EQ(denied.size(), 3U) << "ring and the two strokes of a cross";
+    EXPECT_EQ(granted.size(), 3U) << "tip, ring and tick";
+    EXPECT_EQ(denied.size(), 4U) << "tip, ring and the two strokes of a cross";
     for (const Primitive& primitive : denied)
-        EXPECT_EQ(primitive.stroke.color, theme.danger);
+        EXPECT_EQ(primitive.stroke.visible() ? primitive.stroke.color : primitive.fill, theme.danger);
     for (const Primitive& primitive : granted)
         EXPECT_NE(primitive.stroke.color, theme.danger);
 }
@@ -446,15 +447,15 @@ TEST_F(StageTest, CommittedEntriesAppearInTheCorner) {
     EXPECT_EQ(allTexts(draw()).find("Committed"), std::string::npos);
     submit("set x 1");
     settle();
-    EXPECT_NE(allTexts(draw()).find("|Committed|1 x=1|"), std::string::npos) << allTexts(draw());
+    EXPECT_NE(allTexts(draw()).find("|Committed|1|x=1|"), std::string::npos) << allTexts(draw());
 
     for (int i = 0; i < 30; ++i)
         submit("set key " + std::to_string(i));
     settle();
     const std::string many = allTexts(draw());
 
-    EXPECT_NE(many.find("|…|1 key="), std::string::npos) << many;
-    EXPECT_NE(many.find("|1 key=29|"), std::string::npos) << "the latest are there";
+    EXPECT_NE(many.find("|…|1|key="), std::string::npos) << many;
+    EXPECT_NE(many.find("|1|key=29|"), std::string::npos) << "the latest are there";
     EXPECT_EQ(joined(whatOverlaps(draw())), "");
 }
 
@@ -536,18 +537,28 @@ TEST_F(StageTest, AmongManyServersACandidateDoesNotLookLikeTheLeader) {
     EXPECT_NE(candidate.back(), follower.back()) << "its core";
 }
 
-TEST_F(StageTest, ALostEntryStaysStruckThroughUnderTheLog) {
+TEST_F(StageTest, AReplacedEntryIsATagAtItsCell) {
     begin(configuration(5));
     elect(1);
     submit("set x 1");
-    frame.lost = {{2, 1, raft::Entry{1, raft::Shared<raft::Command>(*raft::Command::parse("set x 3"))}, 0}};
+    settle();
+    frame.lost = {{2, 1, raft::Entry{7}, 0}};
     const Picture picture = draw();
-    const auto lost = shown(picture, LayerKind::bodies, {Subject::lostEntry, 2, 0, 1});
+    const auto tag = shown(picture, LayerKind::bodies, {Subject::lostEntry, 2, 0, 1});
 
-    ASSERT_FALSE(lost.empty());
-    EXPECT_TRUE(
-        std::any_of(lost.begin(), lost.end(), [&](const Primitive& p) { return p.stroke.color == theme.danger; }));
-    EXPECT_NE(allTexts(picture).find("|x=3|lost|"), std::string::npos) << allTexts(picture);
+    EXPECT_TRUE(bounds(tag.at(0)).intersects(bounds(*picture.hitShape(entryId(2, 1)))));
+    EXPECT_EQ(std::get<Text>(tag.at(1).shape).text, "was 7");
+}
+
+TEST_F(StageTest, MessagesGiveWayToEachOtherAlongTheirLink) {
+    StageFacts facts = crowdFacts(5, 0);
+    facts.messages = {{1, 1, 3, MessageShape::heartbeat, 1, {}, 0}, {2, 1, 3, MessageShape::appendEntries, 1, {1}, 0}};
+    const Picture picture = drawn(facts, plainFrame(5));
+    const auto middleOf = [&picture](const Id& id) { return bounds(*picture.hitShape(id)).center(); };
+
+    EXPECT_GT(distance(middleOf(messageId(1)), middleOf(messageId(2))), 28);
+    for (const std::uint64_t id : {1U, 2U})
+        EXPECT_LT(distanceToSegment(middleOf(messageId(id)), middleOf(serverId(1)), middleOf(serverId(3))), 0.5);
 }
 
 TEST_F(StageTest, AServerThatDiffersFromAnotherFutureIsMarked) {

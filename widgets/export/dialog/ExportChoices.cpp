@@ -203,8 +203,8 @@ void ExportChoices::addFields() {
 }
 
 void ExportChoices::addChecks() {
-    logs_ = addCheck("logs", tr("Logs"), true, {Kind::video});
-    strip_ = addCheck("strip", tr("Timeline"), true, {Kind::video});
+    logs_ = addCheck("logs", tr("Logs"), false, {Kind::video});
+    strip_ = addCheck("strip", tr("Timeline"), false, {Kind::video});
     spaceTime_ = addCheck("spaceTime", tr("Space-time diagram"), false, {Kind::video});
     pauses_ = addCheck("pauses", tr("Pause at captions"), true, {Kind::video});
     outlines_ = addCheck("outlines", tr("Text as outlines"), false, {Kind::picture});

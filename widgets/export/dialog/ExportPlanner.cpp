@@ -23,7 +23,7 @@ raft::Expected<scene::Sheet> pictureIn(PlannedExport& plan, const ExportProgress
     ExportSource& source = *plan.source;
     if (plan.settings.handout == Handout::slides)
         return keyMomentsOf(source, plan.settings, goesOn).map([&source](const std::vector<KeyMoment>& all) {
-            return all.empty() ? scene::Sheet() : slideOf(source, all.front().moment, all.front().text);
+            return all.empty() ? scene::Sheet() : slideOf(source, slideLook(source, all), all.front());
         });
     const std::vector<raft::Moment> captions = source.bookmarked();
     const bool hasCaptions = plan.isSeries && plan.settings.each == ExportEach::bookmark && !captions.empty();
@@ -59,6 +59,8 @@ QString complete(PlannedExport& plan, const ExportProgress& goesOn) {
         if (!video)
             return exportErrorText(video.error());
         plan.video = std::move(*video);
+        plan.videoLook =
+            plan.source->videoLook(plan.video, plan.settings.size.value_or(plan.format.size), plan.format.parts);
     } else {
         auto sheet = pictureIn(plan, goesOn);
         if (!sheet)

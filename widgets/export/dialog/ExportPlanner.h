@@ -27,6 +27,7 @@ struct PlannedExport {
     /// What a picture or a page shows first; empty for other kinds.
     scene::Sheet sheet{};
     scene::Story video{};
+    scene::SheetLook videoLook{};
 
     [[nodiscard]] double seconds() const;
 };

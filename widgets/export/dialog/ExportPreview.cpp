@@ -71,8 +71,7 @@ void ExportPreview::show(const ExportPlanner::Plan& plan, std::size_t frame) {
     if (plan->format.kind != ExportKind::video) {
         sheet_ = plan->sheet;
     } else if (frame < plan->video.frames.size()) {
-        const QSize size = plan->settings.size.value_or(plan->format.size);
-        sheet_ = plan->source->frame(plan->video, frame, plan->source->look(size, plan->format.parts));
+        sheet_ = plan->source->frame(plan->video, frame, plan->videoLook);
     }
     update();
 }

@@ -20,7 +20,7 @@ namespace scene {
 inline constexpr double kLossFades = 0.9;
 /// How long a role change stays marked, in seconds of wall time.
 inline constexpr double kFlashFades = 0.7;
-/// How long a lost entry stays struck through, in microseconds of the run.
+/// How long a lost entry keeps its tag, in microseconds of the run.
 inline constexpr raft::Time kLostStays = 300'000;
 
 /// A message that was lost recently.
@@ -40,6 +40,35 @@ struct Flash {
     double age = 0;
 };
 
+/// Values that the stage leaves out unless they are the subject.
+struct Details {
+    bool nextIndex = false;
+    bool matchIndex = false;
+    bool commitIndex = false;
+    bool votes = false;
+
+    /// How many of them are written beside a log.
+    [[nodiscard]] int indexes() const { return (nextIndex ? 1 : 0) + (matchIndex ? 1 : 0) + (commitIndex ? 1 : 0); }
+
+    friend bool operator==(const Details&, const Details&) = default;
+};
+
+/// The most that the stage has to show during an example. It keeps that much room, so that nothing jumps.
+struct StageRoom {
+    /// 0 if nothing is known about what will come.
+    std::size_t servers = 0;
+    std::size_t clients = 0;
+    raft::Index entries = 0;
+    raft::Term term = 0;
+    /// The widths of the widest command and of a server's badges, relative to their font size.
+    double command = 0;
+    double badges = 0;
+    /// See `Details::indexes`.
+    int indexes = 0;
+
+    friend bool operator==(const StageRoom&, const StageRoom&) = default;
+};
+
 /// How a lesson changes the stage.
 struct LessonView {
     /// The objects that the lesson points at.
@@ -55,6 +84,8 @@ struct LessonView {
     bool showsValues = false;
     /// Whether there is a lesson. It says what to do, so the stage gives no hints of its own.
     bool isOpen = false;
+    /// What the step speaks of, or asks about.
+    Details details{};
 
     friend bool operator==(const LessonView&, const LessonView&) = default;
 };
@@ -70,7 +101,7 @@ constexpr Layout otherLayout(Layout layout) { return layout == Layout::ring ? La
 struct ViewOptions {
     /// Scale factor for all text, from 1 to 3.
     double textScale = 1;
-    /// For a projector: names, terms and captions are at least 1/28 of the picture's height, all other text 1/40.
+    /// For a projector, a slide or a video: large text, and only what the step is about.
     bool presentation = false;
     /// Keeps everything still between two events.
     bool reducedMotion = false;
@@ -98,6 +129,7 @@ struct ViewOptions {
 
     /// Whether this is an exported picture or a frame of a video.
     bool isRecording = false;
+    StageRoom room{};
 
     /// An introduction has not explained logs yet, and stays in the ring.
     [[nodiscard]] bool hasRows() const { return layout == Layout::rows && !lesson.reveals; }
@@ -139,12 +171,15 @@ struct Frame {
     raft::ServerSet differing{};
     /// A sentence that says what to do next, in the user's language; if empty, the stage may supply one.
     std::string hint{};
-    /// Whether the user goes from event to event. Rows then open the next message to arrive.
+    /// Whether the picture stands still between two steps. The stage then names its messages, and rows open the next to
+    /// arrive.
     bool isStepping = false;
     /// Whether an open message must not tell how its comparison comes out.
     bool hidesFuture = false;
     /// By how many columns the user has scrolled long rows back from their end.
     raft::Index columnsBack = 0;
+    /// What the last caption speaks of.
+    Details captioned{};
 };
 
 } // namespace scene

@@ -2,6 +2,7 @@
 #include "widgets/scene/frame/FrameMaker.h"
 
 #include "raftcore/trace/Trace.h"
+#include "widgets/scene/frame/Details.h"
 
 #include <algorithm>
 
@@ -53,10 +54,12 @@ Frame FrameMaker::withPast(const raft::Cluster& cluster, raft::BranchId branch) 
     }
     if (const auto broken = raft::brokenIn(timeline_, branch, events); !broken.empty())
         frame.witnesses = witnessesOf(broken.back());
-    const raft::Bookmark* wrong = timeline_.tree().bookmarkAt({branch, events, cluster.now()});
-    if (wrong && wrong->breach && wrong->events == events) {
+    const raft::Bookmark* bookmark = timeline_.tree().bookmarkAt({branch, events, cluster.now()});
+    if (bookmark)
+        frame.captioned = detailsIn(bookmark->caption);
+    if (bookmark && bookmark->breach && bookmark->events == events) {
         frame.witnesses.clear();
-        for (const raft::EventIndex event : {wrong->breach->witness, events - 1}) {
+        for (const raft::EventIndex event : {bookmark->breach->witness, events - 1}) {
             const raft::ServerId server = event < events ? timeline_.history(branch).record(event).server : 0;
             if (server != 0)
                 frame.witnesses.push_back({server, 0, event});

@@ -57,9 +57,8 @@ void Captions::searchEnd(const raft::Timeline& timeline, const raft::Bookmark& b
     }
 }
 
-/// The event to narrate, out of the first `events` (at least 1) of a branch.
-static raft::EventIndex narratedEvent(const raft::Timeline& timeline, raft::BranchId branch, raft::EventIndex events,
-                                      bool isPlaying) {
+raft::EventIndex narratedEvent(const raft::Timeline& timeline, raft::BranchId branch, raft::EventIndex events,
+                               bool isPlaying) {
     for (raft::EventIndex back = 1; isPlaying && back <= std::min(events, kFarthestBack); ++back) {
         if ((timeline.history(branch).record(events - back).marks & raft::mark::kInteresting) != 0)
             return events - back;
@@ -78,6 +77,7 @@ Narration narrationOf(const raft::Timeline& timeline, raft::BranchId branch, raf
     }
     const raft::EventIndex last = narratedEvent(timeline, branch, events, isPlaying);
     const ExplainedEvent& explained = book.at(branch, last);
+    texts.events = last + 1;
     texts.sentence = words.say(explained.explanation.sentence);
     texts.brief = words.headline(explained.headline);
     // If a log line says nothing about Raft, only its own text can be shown.

@@ -16,12 +16,14 @@ struct Narration {
     /// What just happened and why; `brief` says the same in a few words, where `sentence` does not fit.
     std::string sentence;
     std::string brief;
-    /// The rule that was followed: "Leaders 4 · §5.4".
+    /// The rule that was followed: "Committing · §5.4".
     std::string rule;
     /// The program's answer to what the user did last.
     std::string news;
     /// The rule itself.
     std::optional<raft::Rule> followed{};
+    /// How many events lead up to just after the one that is told; 0 if none is.
+    raft::EventIndex events = 0;
 
     friend bool operator==(const Narration&, const Narration&) = default;
 };
@@ -49,9 +51,13 @@ private:
     Known known_;
 };
 
+/// The event to narrate, out of the first `events` (at least 1) of a branch: the last one or, during playback, the last
+/// that changed something.
+raft::EventIndex narratedEvent(const raft::Timeline& timeline, raft::BranchId branch, raft::EventIndex events,
+                               bool isPlaying);
+
 /// Narrates what just happened after the first `events` events of a branch, and the rule behind it; leaves the caption
-/// empty. The branch and the events must exist. During playback, heartbeats that change nothing do not replace the
-/// previous text.
+/// empty. The branch and the events must exist.
 Narration narrationOf(const raft::Timeline& timeline, raft::BranchId branch, raft::EventIndex events, bool isPlaying,
                       EventBook& book, const Words& words);
 

@@ -2,6 +2,7 @@
 #include "widgets/scene/frame/Pointing.h"
 
 #include "raftcore/simulation/actions/NetworkActions.h"
+#include "widgets/scene/frame/Details.h"
 
 namespace scene {
 
@@ -38,17 +39,56 @@ std::vector<Id> pointedAt(const std::vector<raft::Highlight>& highlights, const 
     return things;
 }
 
+static std::string subjectOf(const raft::Question& question) {
+    std::string subject = question.text + " " + question.value;
+    for (const raft::Choice& choice : question.choices)
+        subject += " " + choice.label;
+    return subject;
+}
+
+Details detailsOf(const raft::LessonStep& step) {
+    const raft::StepText parts = raft::partsOf(step);
+    std::string text = parts.before + parts.request + parts.after;
+    std::string asked;
+    for (const raft::Question& question : step.questions)
+        asked += subjectOf(question);
+    Details details = detailsIn(text + asked);
+    // Many stories mention an election in passing.
+    details.votes = detailsIn(asked.empty() ? text : asked).votes;
+    return details;
+}
+
+LessonView stepView(const raft::LessonPart& part, const raft::PlayedPart& played, std::size_t step, bool isAsking,
+                    const raft::Cluster& cluster) {
+    const raft::LessonStep& written = part.steps[step];
+    LessonView view{pointedAt(written.highlights, cluster)};
+    view.isAsking = isAsking;
+    view.showsValues = raft::asksAboutValues(part);
+    view.isOpen = true;
+    view.details = detailsOf(written);
+    // If a question is about this very moment, the value must not stand on the stage.
+    for (std::size_t i = 0; isAsking && i < written.questions.size(); ++i) {
+        const raft::PlayedQuestion& moments = played.steps[step].questions[i];
+        if (moments.asked == moments.shown && detailsIn(subjectOf(written.questions[i])).indexes() > 0)
+            view.details = {.votes = view.details.votes};
+    }
+    return view;
+}
+
 LessonView lessonView(const raft::GuidedRun& lesson, const raft::Cluster& cluster) {
     const raft::Guide& guide = lesson.guide();
-    LessonView view{pointedAt(lesson.highlights(), cluster), guide.reveals(), {}};
+    const raft::Stop& stop = guide.stop();
+    const bool isAsking = guide.question() != nullptr && lesson.isThere() && !lesson.isComing();
+    LessonView view =
+        stepView(guide.lesson().parts[stop.part], stop.lesson->parts[stop.part], stop.step, isAsking, cluster);
+    if (lesson.highlights().empty())
+        view.pointedAt.clear();
+    view.reveals = guide.reveals();
     const auto& action = guide.step().action;
     const auto* wanted = action ? action->as<raft::action::Partition>() : nullptr;
     const bool isToAct = guide.phase() == raft::Guide::Phase::acts && !lesson.isComing();
     if (view.reveals && isToAct && wanted != nullptr)
         view.wantedGroups = wanted->groups;
-    view.isAsking = guide.question() != nullptr && lesson.isThere() && !lesson.isComing();
-    view.showsValues = raft::asksAboutValues(guide.lesson().parts[guide.stop().part]);
-    view.isOpen = true;
     return view;
 }
 

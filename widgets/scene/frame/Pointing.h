@@ -10,6 +10,13 @@ namespace scene {
 /// The ids of what the highlights refer to at this moment. Skips panels, which are not part of the picture.
 std::vector<Id> pointedAt(const std::vector<raft::Highlight>& highlights, const raft::Cluster& cluster);
 
+/// The details that a step speaks of, or asks about.
+Details detailsOf(const raft::LessonStep& step);
+
+/// How a step changes the stage, at a moment with this cluster.
+LessonView stepView(const raft::LessonPart& part, const raft::PlayedPart& played, std::size_t step, bool isAsking,
+                    const raft::Cluster& cluster);
+
 /// How the lesson changes the stage at this moment.
 LessonView lessonView(const raft::GuidedRun& lesson, const raft::Cluster& cluster);
 

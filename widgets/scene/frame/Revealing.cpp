@@ -30,6 +30,7 @@ static void hideTerms(StageFacts& facts) {
             entry.term = kOnlyTerm;
     }
     for (MessageFact& message : facts.messages) {
+        message.areTermsShown = false;
         message.term = kOnlyTerm;
         std::fill(message.entries.begin(), message.entries.end(), kOnlyTerm);
     }

@@ -2,6 +2,7 @@
 #include "widgets/scene/frame/StageFacts.h"
 
 #include "raftcore/simulation/Parting.h"
+#include "widgets/scene/frame/Details.h"
 
 #include <algorithm>
 #include <tuple>
@@ -80,11 +81,7 @@ void readTimer(const raft::Host& host, const raft::Timing& timing, raft::Time ti
     }
 }
 
-EntryFact entryFact(const raft::Log& log, raft::Index index, EntryState state) {
-    return scene::entryFact(index, log.at(index), state);
-}
-
-void readTail(const raft::Host& host, const raft::Log& committed, ServerFact& fact) {
+void readTail(const raft::Host& host, const raft::Cluster& cluster, ServerFact& fact) {
     const raft::ServerState& state = host.server.state();
     const raft::Log log = host.compactedLog();
     const raft::Index last = log.lastIndex();
@@ -94,7 +91,7 @@ void readTail(const raft::Host& host, const raft::Log& committed, ServerFact& fa
     fact.snapshotIndex = base;
     fact.snapshotTerm = log.baseTerm();
     for (raft::Index index = first; index <= last; ++index)
-        fact.tail.push_back(entryFact(log, index, entryState(state, committed, index)));
+        fact.tail.push_back(entryFact(cluster, index, log.at(index), entryState(state, cluster.committed(), index)));
 }
 
 /// The longest write time on a slow disk; 0 if the disk is not slow.
@@ -144,9 +141,15 @@ ServerFact serverFact(const Frame& frame, const Members& members, const raft::Ho
     fact.votedFor = state.persistent.votedFor;
     if (fact.votedFor != 0)
         fact.votedForName = frame.cluster.nameOf(fact.votedFor);
+    const raft::Host* chosen = frame.cluster.findHost(fact.votedFor);
+    const bool isUndecided = chosen && chosen->server.state().role == raft::Role::candidate && state.leader == 0;
+    fact.isVoteShown = isUndecided || wantedDetails(frame).votes;
     fact.votes = votesOf(state);
     readTimer(host, frame.cluster.timing(), time, fact);
-    readTail(host, frame.cluster.committed(), fact);
+    // An audience would take the dots of such a timer for the dashes of a candidate.
+    if (frame.options.presentation && fact.timer == TimerKind::manual)
+        fact.timer = TimerKind::none;
+    readTail(host, frame.cluster, fact);
     fact.clockSpeed = host.clock.speed();
     fact.disk = {host.diskState == raft::DiskState::full, slowWrite(frame.cluster, host)};
     if ((frame.options.showKeys || frame.options.lesson.showsValues) && !host.stopped)
@@ -156,7 +159,9 @@ ServerFact serverFact(const Frame& frame, const Members& members, const raft::Ho
         if (frame.witnesses[i].server == host.id())
             fact.witnesses.push_back(i + 1);
     }
-    readBlockades(frame.cluster.network(), fact);
+    // Rows say in words what is blocked. Only a user who can click the badge needs it as well.
+    if (!frame.options.hasRows() || !(frame.options.presentation || frame.options.isRecording))
+        readBlockades(frame.cluster.network(), fact);
     return fact;
 }
 
@@ -253,11 +258,13 @@ void readSides(const raft::Cluster& cluster, StageFacts& facts) {
     });
 }
 
-void readCommitted(const raft::Log& committed, StageFacts& facts) {
+void readCommitted(const raft::Cluster& cluster, StageFacts& facts) {
+    const raft::Log& committed = cluster.committed();
     const raft::Index last = committed.lastIndex();
     const raft::Index count = std::min<raft::Index>(kMostTailEntries, last - committed.baseIndex());
     for (raft::Index index = last - count + 1; index <= last; ++index)
-        facts.committed.push_back({entryFact(committed, index, EntryState::known), shortCommand(committed.at(index))});
+        facts.committed.push_back(
+            {entryFact(cluster, index, committed.at(index), EntryState::known), shortCommand(committed.at(index))});
 }
 
 ClientKnows whatClientKnows(const raft::Cluster& cluster, std::uint64_t request) {
@@ -391,6 +398,17 @@ std::size_t StageFacts::sideOf(raft::ServerId id) const {
     return 0;
 }
 
+EntryFact entryFact(const raft::Cluster& cluster, raft::Index index, const raft::Entry& entry, EntryState state) {
+    EntryFact fact = entryFact(index, entry, state);
+    const auto hasLaterOne = [&](const raft::Host& host) {
+        const raft::ServerState& server = host.server.state();
+        const raft::Log& log = server.persistent.log;
+        return server.configurationIndex > index && (!log.has(index) || log.termAt(index) == entry.term);
+    };
+    fact.isOld = fact.isConfiguration && std::any_of(cluster.hosts().begin(), cluster.hosts().end(), hasLaterOne);
+    return fact;
+}
+
 std::vector<LostFact> lostFacts(const Frame& frame) {
     std::vector<LostFact> facts;
     for (const raft::LostEntry& lost : frame.lost) {
@@ -448,6 +466,8 @@ MessageFact messageFact(const raft::InFlight& flight, raft::Time time) {
     fact.term = message.term;
     fact.shape = shapeOf(message);
     fact.isClients = message.isClients();
+    fact.isVote =
+        message.kind() == raft::MessageKind::requestVoteReply || message.kind() == raft::MessageKind::preVoteReply;
     if (const auto* append = std::get_if<raft::AppendEntries>(&message.body)) {
         for (const raft::Entry& entry : append->entries)
             fact.entries.push_back(entry.term);
@@ -493,7 +513,7 @@ StageFacts factsOf(const Frame& frame) {
     readLosses(frame, facts);
     readLinks(cluster, facts);
     readSides(cluster, facts);
-    readCommitted(cluster.committed(), facts);
+    readCommitted(cluster, facts);
     facts.lost = lostFacts(frame);
     readBlocked(cluster.network(), facts);
     facts.mistakes = mistakesIn(cluster);

@@ -33,6 +33,8 @@ struct EntryFact {
     EntryState state = EntryState::uncommitted;
     bool isConfiguration = false;
     bool isJoint = false;
+    /// Whether a later configuration follows this one.
+    bool isOld = false;
 
     friend bool operator==(const EntryFact&, const EntryFact&) = default;
 };
@@ -41,6 +43,9 @@ inline EntryFact entryFact(raft::Index index, const raft::Entry& entry, EntrySta
     const raft::Configuration* configuration = entry.configuration();
     return {index, entry.term, state, configuration != nullptr, configuration && !configuration->outgoing.empty()};
 }
+
+/// The same for an entry in a cluster, which tells an old configuration from a new one.
+EntryFact entryFact(const raft::Cluster& cluster, raft::Index index, const raft::Entry& entry, EntryState state);
 
 /// An entry that is committed in the cluster, or was lost, with its command in short form.
 struct NamedEntry {
@@ -107,6 +112,8 @@ struct ServerFact {
     raft::ServerId votedFor = 0;
     /// The name of that server; empty without a vote.
     std::string votedForName{};
+    /// A vote is shown during the election, or if votes are the subject.
+    bool isVoteShown = true;
     TimerKind timer = TimerKind::none;
     /// What is left of the election timer, as a share of the longest timeout: so the shortest arc runs out first.
     double timerLeft = 0;
@@ -137,6 +144,10 @@ struct ServerFact {
     /// Its numbers, from 1, among the witnesses of a violation; usually none.
     std::vector<std::size_t> witnesses{};
 
+    [[nodiscard]] bool showsVote() const {
+        return isVoteShown && membership == Membership::voter && role == RoleFact::follower &&
+               health != Health::stopped && votedFor != 0 && votedFor != id;
+    }
     bool leads() const { return role == RoleFact::leader && health != Health::stopped; }
 
     friend bool operator==(const ServerFact&, const ServerFact&) = default;
@@ -190,6 +201,9 @@ struct MessageFact {
     bool isClients = false;
     /// Its position in the queue of a paused server, from 1; 0 while in flight.
     std::uint32_t queued = 0;
+    bool areTermsShown = true;
+    /// Whether it answers a request for a vote.
+    bool isVote = false;
 
     bool isReply() const { return shape >= MessageShape::granted; }
 

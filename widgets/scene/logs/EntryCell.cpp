@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/scene/logs/EntryCell.h"
+#include "widgets/scene/picture/Joining.h"
 
 // Draws one cell: fill, bar and outline show the state; colour and number show the term.
 
@@ -20,7 +21,7 @@ static void drawFilled(Sketch& sketch, const Rect& cell, const TermColors& color
     sketch.box(cell.grown(-rim.width / 2), cornerOf(cell), colors.fill, rim);
     if (!applied)
         return;
-    const double thick = std::max(3.0, cell.height / 8);
+    const double thick = std::max(3.0, cell.height / 13);
     const double inset = theme.outlined ? theme.minimumLine : 0;
     sketch.box({cell.x + inset, cell.bottom() - inset - thick, cell.width - 2 * inset, thick}, thick / 2,
                faded(colors.ink, theme.outlined ? 1 : 0.55));
@@ -29,71 +30,177 @@ static void drawFilled(Sketch& sketch, const Rect& cell, const TermColors& color
 /// On paper, a faint grey would not show the term, so draw the full grey inside the outline.
 static void drawOnPaper(Sketch& sketch, const Rect& cell, const TermColors& colors, Stroke rim) {
     sketch.box(cell.grown(-rim.width / 2), cornerOf(cell), {}, rim);
-    sketch.box(cell.grown(-0.12 * cell.height), cornerOf(cell) / 2, colors.fill);
+    sketch.box(cell.grown(-2.5), cornerOf(cell) / 2, colors.fill);
 }
 
 static void drawState(Sketch& sketch, const Rect& cell, const EntryFact& entry) {
     const Theme& theme = sketch.theme();
     const TermColors& colors = theme.term(entry.term);
+    const double dash = std::clamp(cell.height * 0.12, std::max(4.0, 2 * theme.minimumLine), 12.0);
+    const std::array dashes{dash, 0.7 * dash};
     if (theme.kind == ThemeKind::paper && entry.state == EntryState::uncommitted)
-        return drawOnPaper(sketch, cell, colors, {theme.ink, 2, {cell.height * 0.18, cell.height * 0.12}});
+        return drawOnPaper(sketch, cell, colors, {theme.ink, 2, dashes});
     if (theme.kind == ThemeKind::paper && entry.state == EntryState::committed)
         return drawOnPaper(sketch, cell, colors, {theme.ink, 2, {}});
     const Color line = theme.outlined ? theme.ink : colors.line;
+    // Light letters need the darker fill.
+    const bool isDark = theme.stage.green < theme.ink.green;
     switch (entry.state) {
     case EntryState::uncommitted:
-        return drawOpen(sketch, cell, {line, 2, {cell.height * 0.18, cell.height * 0.12}}, faded(colors.fill, 0.1));
+        return drawOpen(sketch, cell, {line, std::max(1.2, cell.height / 48), dashes},
+                        faded(colors.fill, isDark ? 0.22 : 0.27));
     case EntryState::committed:
-        return drawOpen(sketch, cell, {line, 2.4, {}}, faded(colors.fill, 0.36));
+        return drawOpen(sketch, cell, {line, std::max(2.4, cell.height / 18), {}},
+                        faded(colors.fill, isDark ? 0.38 : 0.52));
     case EntryState::lost:
-        return drawOpen(sketch, cell, {line, 1.4, {2, 3}}, {});
+        return drawOpen(sketch, cell, {theme.faint, 1.4, {0, 5}}, {});
     case EntryState::known:
     case EntryState::applied:
         return drawFilled(sketch, cell, colors, entry.state == EntryState::applied);
     }
 }
 
-/// By its name in the paper if that fits; otherwise as a ring for each set of voters.
-static void drawConfiguration(Sketch& sketch, const Rect& cell, bool isJoint, std::optional<Font> font, Color ink) {
-    if (font && sketch.measure().width("old+new", {0.8 * font->size, font->weight}) <= cell.width - 6)
-        return sketch.centeredText(cell.center(), isJoint ? "old+new" : "new", {0.8 * font->size, font->weight}, ink);
-    const Stroke rim{ink, std::max(1.8, cell.height * 0.08), {}};
-    const Point shift{isJoint ? cell.height * 0.13 : 0, 0};
-    sketch.disc(cell.center() + shift, cell.height * 0.22, {}, rim);
-    if (isJoint)
-        sketch.disc(cell.center() - shift, cell.height * 0.22, {}, rim);
+/// The space beside the texts of a cell, on both sides together.
+static constexpr double kCellPadding = 7;
+/// The space between a term and the command beside it, with a line in its middle.
+static constexpr double kFieldGap = 8;
+/// How far each of two more sheets sticks out behind a snapshot.
+static constexpr double kSheetEdge = 4;
+
+std::string_view cellWords(const EntryFact& entry, std::string_view command) {
+    if (!entry.isConfiguration)
+        return command;
+    if (entry.isJoint)
+        return "old+new";
+    return entry.isOld ? "old" : "new";
 }
 
-void drawEntry(Sketch& sketch, const Rect& cell, const EntryFact& entry, std::string_view label, Font font) {
+double cellWidth(raft::Term term, std::string_view words, double height, CellFonts fonts, const TextMeasure& measure) {
+    const double digits = measure.width(std::to_string(term), fonts.termFont());
+    const double letters = measure.width(words, fonts.commandFont());
+    const bool isBeside = digits > 0 && letters > 0 && height < fonts.twoLines();
+    return std::ceil(isBeside ? digits + kFieldGap + letters : std::max(digits, letters)) + kCellPadding;
+}
+
+/// A command is cut only where enough of it is left to tell it from others.
+static std::string fittingWords(std::string_view words, double room, Font font, const TextMeasure& measure) {
+    constexpr double kLeastCut = 5;
+    if (font.size <= 0 || (measure.width(words, font) > room + 0.01 && room < kLeastCut * font.size))
+        return {};
+    return elided(measure, words, font, room + 0.01);
+}
+
+/// Writes a term and the words that go with it.
+static void writeCell(Sketch& sketch, const Rect& cell, raft::Term number, std::string_view words, CellFonts fonts,
+                      Color ink) {
+    const TextMeasure& measure = sketch.measure();
+    const std::string term = fonts.term > 0 ? std::to_string(number) : std::string();
+    const double digits = measure.width(term, fonts.termFont());
+    if (cell.height < std::max(fonts.term, fonts.command) || digits > cell.width)
+        return;
+    const bool isBeside = !term.empty() && cell.height < fonts.twoLines();
+    const double room = cell.width - kCellPadding - (isBeside ? digits + kFieldGap : 0);
+    const std::string shown = fittingWords(words, room, fonts.commandFont(), measure);
+    Point termAt = cell.center();
+    Point wordsAt = cell.center();
+    if (!shown.empty() && isBeside) {
+        termAt.x -= (measure.width(shown, fonts.commandFont()) + kFieldGap) / 2;
+        wordsAt.x += (digits + kFieldGap) / 2;
+        const double x = termAt.x + (digits + kFieldGap) / 2;
+        sketch.box(around({x, termAt.y}, 1, cell.height - 4), 0, faded(ink, 0.45));
+    } else if (!shown.empty() && !term.empty()) {
+        termAt.y -= 0.56 * fonts.command;
+        wordsAt.y = termAt.y + 0.58 * fonts.term + 0.42 * fonts.command;
+    }
+    sketch.centeredText(termAt, term, fonts.termFont(), ink);
+    sketch.centeredText(wordsAt, shown, fonts.commandFont(), ink);
+}
+
+/// A configuration has a ring for each set of voters, on its upper edge.
+static void drawConfigurationSign(Sketch& sketch, const Rect& cell, bool isJoint) {
+    const double radius = 2 + std::min(cell.width, cell.height) * 0.07;
+    const Point corner{cell.right() - radius - 1, cell.top() + radius / 2};
+    const Stroke rim{sketch.theme().ink, 1.4, {}};
+    if (isJoint)
+        sketch.disc(corner - Point{1.3 * radius, 0}, radius, sketch.theme().stage, rim);
+    sketch.disc(corner, radius, sketch.theme().stage, rim);
+}
+
+void drawEntry(Sketch& sketch, const Rect& cell, const EntryFact& entry, std::string_view command, CellFonts fonts) {
     const Theme& theme = sketch.theme();
     // An external log says only that this entry exists.
     if (entry.term == 0)
         return drawOpen(sketch, cell, {theme.faint, 1.4, {}}, {});
-    const bool isOnPaper = theme.kind == ThemeKind::paper && entry.state != EntryState::lost;
-    const bool isFilled = isOnPaper || entry.state == EntryState::known || entry.state == EntryState::applied;
+    const bool isFilled =
+        theme.kind == ThemeKind::paper || entry.state == EntryState::known || entry.state == EntryState::applied;
     const Color ink = isFilled ? theme.term(entry.term).ink : theme.ink;
     drawState(sketch, cell, entry);
-    if (entry.state == EntryState::lost)
-        sketch.line({cell.left() + 1, cell.top() + cell.height * 0.82},
-                    {cell.right() - 1, cell.top() + cell.height * 0.18},
-                    {theme.danger, std::max(1.4, cell.height * 0.07), {}});
+    std::string_view words = cellWords(entry, command);
+    if (entry.isJoint && cellWidth(entry.term, words, cell.height, fonts, sketch.measure()) > cell.width + 1)
+        words = "joint";
+    writeCell(sketch, cell, entry.term, words, fonts, ink);
     if (entry.isConfiguration)
-        drawConfiguration(sketch, cell, entry.isJoint, label.empty() ? std::nullopt : std::optional(font), ink);
-    else
-        sketch.centeredText(cell.center(), label, font, ink);
+        drawConfigurationSign(sketch, cell, entry.isJoint);
 }
 
-void drawSnapshot(Sketch& sketch, const Rect& place, raft::Term term, std::string_view label, Font font) {
-    const TermColors& colors = sketch.theme().term(term);
-    // Two more sheets stick out behind the block.
-    const double sheet = std::min(4.0, place.width / 8);
+/// The lines that can name a snapshot, the longest first.
+static std::vector<std::vector<std::string>> snapshotLines(const EntryFact& last, bool hasTwoLines,
+                                                           const Words& words) {
+    const std::vector<std::string> values{raft::number(last.index), raft::number(last.term)};
+    const std::string name = words.say(QT_TRANSLATE_NOOP("text", "snapshot"));
+    const std::string whole = words.say({QT_TRANSLATE_NOOP("text", "last index %1, term %2"), values});
+    const std::string brief = words.say({QT_TRANSLATE_NOOP("text", "index %1, term %2"), values});
+    if (!hasTwoLines)
+        return {{labelled(name, whole, words)}, {brief}};
+    return {{name, whole},
+            {name, brief},
+            {words.say({QT_TRANSLATE_NOOP("text", "index %1"), {values[0]}}),
+             words.say({QT_TRANSLATE_NOOP("text", "term %1"), {values[1]}})}};
+}
+
+static double widthOfLines(const std::vector<std::string>& lines, Font font, const TextMeasure& measure) {
+    return std::max(measure.width(lines.front(), font), measure.width(lines.back(), font)) + kCellPadding;
+}
+
+double snapshotWidth(const EntryFact& last, double height, CellFonts fonts, const TextMeasure& measure,
+                     const Words& words) {
+    const double front =
+        height >= fonts.twoLines()
+            ? widthOfLines(snapshotLines(last, true, words).back(), {fonts.command, Weight::semiBold}, measure)
+            : cellWidth(last.term, "1–" + std::to_string(last.index), height, fonts, measure);
+    return front + 2 * kSheetEdge + 1;
+}
+
+void drawSnapshot(Sketch& sketch, const Rect& place, const EntryFact& last, CellFonts fonts, const Words& words) {
+    const TermColors& colors = sketch.theme().term(last.term);
+    const double sheet = std::min(kSheetEdge, place.width / 8);
     for (const double part : {0.35, 0.6})
         sketch.box(
             {place.x + sheet * (part > 0.5 ? 1 : 0), place.y + place.height * 0.1, 2 * sheet, place.height * 0.8}, 2,
             faded(colors.fill, part));
     const Rect front{place.x + 2 * sheet, place.y, place.width - 2 * sheet, place.height};
     drawFilled(sketch, front, colors, true);
-    sketch.centeredText(front.center(), label, font, colors.ink);
+    const Font font{fonts.command, Weight::semiBold};
+    if (font.size <= 0 || front.height < font.size)
+        return;
+    const double step = 1.08 * font.size;
+    for (const auto& lines : snapshotLines(last, front.height >= 2.5 * font.size, words)) {
+        // Another Raft's log may not say the term.
+        if (last.term == 0 || widthOfLines(lines, font, sketch.measure()) > front.width)
+            continue;
+        Point at = front.center() - Point{0, lines.size() > 1 ? step / 2 + 1 : 0};
+        for (const std::string& line : lines) {
+            sketch.centeredText(at, line, font, colors.ink);
+            at.y += step;
+        }
+        return;
+    }
+    const std::string range = "1–" + std::to_string(last.index);
+    if (last.term > 0 && cellWidth(last.term, range, front.height, fonts, sketch.measure()) <= front.width)
+        writeCell(sketch, front, last.term, range, fonts, colors.ink);
+    else
+        sketch.centeredText(front.center(), rangeLabel(last.index, front.width - 2, font, sketch.measure()), font,
+                            colors.ink);
 }
 
 void drawNextSign(Sketch& sketch, Point tip, double half, double height) {
@@ -104,15 +211,12 @@ void drawMatchSign(Sketch& sketch, double x, double top, double bottom, double h
     sketch.polyline({{x - half, top}, {x, top}, {x, bottom}, {x - half, bottom}}, {sketch.theme().ink, 2, {}});
 }
 
-std::string snapshotLabel(raft::Index last, double room, Font font, const TextMeasure& measure) {
+std::string rangeLabel(raft::Index last, double room, Font font, const TextMeasure& measure) {
     const std::string number = std::to_string(last);
-    const std::string whole = "1–" + number;
-    return measure.width(whole, font) <= room ? whole : elided(measure, number, font, room);
-}
-
-raft::Text lostCount(std::size_t entries) {
-    return {entries == 1 ? QT_TRANSLATE_NOOP("text", "lost") : QT_TRANSLATE_NOOP("text", "%1 lost"),
-            {std::to_string(entries)}};
+    std::string whole = "1–" + number;
+    if (measure.width(whole, font) <= room)
+        return whole;
+    return measure.width(number, font) <= room ? number : std::string();
 }
 
 } // namespace scene

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/scene/logs/LogColumns.h"
 
-#include "widgets/scene/logs/MentionedCommands.h"
 #include "widgets/scene/logs/OpenMessage.h"
 
 #include <cmath>
@@ -10,9 +9,6 @@ namespace scene {
 
 namespace {
 
-constexpr double kNarrowestCell = 20;
-/// With less room than this, cells are as narrow as their terms allow, so that Figure 7 is whole on a small phone.
-constexpr double kRoomOnPhone = 300;
 /// After the last column, for the sign of a nextIndex that points beyond it.
 constexpr double kAfterColumns = 15;
 
@@ -29,39 +25,79 @@ raft::Index indexInFocus(const Frame& frame) {
     return frame.witnesses.empty() ? 0 : frame.witnesses.front().index;
 }
 
+/// As large a term as leaves room for the command below it.
+CellFonts fontsFor(const LogGeometry& geometry) {
+    const double height = geometry.cell.height;
+    const TextSizes& texts = geometry.texts;
+    const double command = std::max(texts.least, std::floor(height * 0.25));
+    const double above = std::floor(height - CellFonts{0, command}.twoLines());
+    if (above >= texts.leastName)
+        return {std::max(texts.leastName, std::min(above, std::floor(height * 0.48))), command};
+    return {std::clamp(std::floor(height * 0.85), texts.least, std::max(texts.leastName, std::floor(height * 0.6))),
+            texts.least};
+}
+
+void countColumns(LogGeometry& geometry, const ShownLogs& logs, const Frame& frame) {
+    geometry.columns = std::max(logs.longest().lastIndex(), logs.lastToType);
+    for (const raft::LostEntry& lost : frame.lost)
+        geometry.columns = std::max(geometry.columns, lost.index);
+}
+
 class ColumnFitter {
 public:
-    ColumnFitter(LogGeometry& geometry, const ShownLogs& logs, const TextMeasure& measure)
+    ColumnFitter(LogGeometry& geometry, const ShownLogs& logs, const StageRoom& kept, const TextMeasure& measure)
         : geometry_(geometry)
-        , small_(geometry.texts.least)
-        , large_(std::max(small_, std::floor(geometry.cell.height * 0.48))) {
+        , kept_(kept)
+        , fonts_(fontsFor(geometry))
+        , small_(std::min(fonts_.term, geometry.texts.leastName)) {
         constexpr raft::Index kMeasured = 24;
-        const Font font{small_, Weight::semiBold};
-        raft::Term highest = 0;
-        label_ = widestLabel(logs.longest(), kMeasured, measure, font);
+        const double height = geometry.cell.height;
+        const double text = geometry.texts.least;
+        geometry.fonts = fonts_;
+        raft::Term highest = kept.term;
+        double widest = widestCell(logs.longest(), kMeasured, geometry, measure);
         for (const raft::ServerState* server : logs.servers) {
             highest = std::max(highest, server->persistent.log.lastTerm());
-            label_ = std::max(label_, widestLabel(server->persistent.log, 1, measure, font));
+            widest = std::max(widest, widestCell(server->persistent.log, 1, geometry, measure));
         }
-        digits_ = measure.width(std::to_string(highest), font);
-        label_ = geometry.cell.height < small_ ? 0 : std::min(label_, 9 * small_);
-        least_ = geometry.cells.width < kRoomOnPhone
-                     ? digits_ + 9
-                     : std::max(kNarrowestCell * std::sqrt(geometry.texts.unit), digits_ + 8) + 2;
-        usual_ = std::max({least_, geometry.cell.height * 1.4, 34 * geometry.texts.unit});
-        block_ = measure.width("1–" + std::to_string(geometry.columns), font) + small_ + 6;
+        if (kept.command > 0) {
+            // A command that stands beside the term needs the term's field, too.
+            const double rest =
+                height < fonts_.twoLines() ? cellWidth(highest, ".", height, fonts_, measure) : 0.7 * text;
+            widest = std::max(widest, kept.command * fonts_.command + rest);
+        }
+        digits_ = measure.width(std::to_string(highest), {small_, Weight::bold});
+        least_ = digits_ + 9 * geometry.texts.unit;
+        usual_ = std::max({least_, height * 1.3, 34 * geometry.texts.unit});
+        commands_ =
+            height < text ? least_ : std::max(least_, std::min(widest, 10 * text) + kWidestGap * geometry.texts.unit);
+        block_ = measure.width("1–" + std::to_string(geometry.columns), {text, Weight::semiBold}) + text + 6;
+    }
+
+    [[nodiscard]] LogWidths widths() const {
+        const double after = kAfterColumns * geometry_.texts.unit + 1;
+        const auto columns = static_cast<double>(std::max(geometry_.columns, kept_.entries));
+        // If nobody knows how long the logs will be, room is made for several entries at a time.
+        constexpr double kAtOnce = 6;
+        const double foreseen = kept_.servers > 0 ? 0 : std::max(1.0, std::ceil(columns / kAtOnce)) * kAtOnce * usual_;
+        return {columns * least_ + after, std::max(foreseen, columns * wide()) + after};
     }
 
     void fit(raft::Index leastFolded, raft::Index back, raft::Index focus) {
+        const double steady = room(false) / static_cast<double>(std::max<raft::Index>(1, kept_.entries));
+        if (kept_.servers > 0 && geometry_.columns <= kept_.entries && steady >= least_) {
+            set(0, std::min(wide(), steady));
+            return;
+        }
         if (fits(leastFolded))
             return;
         // Folding in tens keeps the columns still most of the time. One common entry stays, to compare the next with.
-        const raft::Index atEase = capacity(wide(small_));
+        const raft::Index atEase = capacity(std::max(commands_, 0.7 * usual_));
         const raft::Index unit = atEase >= 16 ? 10 : atEase >= 8 ? 5 : 1;
         const raft::Index enough = (geometry_.columns - std::min(geometry_.columns, atEase) + unit - 1) / unit * unit;
         const raft::Index common = geometry_.common;
         if (!fits(std::max(leastFolded, std::min(enough, common - std::min<raft::Index>(common, 1)))))
-            set(geometry_.columns - std::min(geometry_.columns - leastFolded, capacity(least_)), least_, small_);
+            set(geometry_.columns - std::min(geometry_.columns - leastFolded, capacity(least_)), least_);
 
         const raft::Index shown = geometry_.columns - geometry_.folded;
         raft::Index folded = geometry_.folded - std::min(back, geometry_.folded - leastFolded);
@@ -70,12 +106,14 @@ public:
         geometry_.beyond = geometry_.folded - folded;
         geometry_.columns -= geometry_.beyond;
         if (geometry_.beyond > 0 && !fits(folded))
-            set(folded, least_, small_);
+            set(folded, least_);
     }
 
 private:
-    /// The step of a column that shows commands.
-    [[nodiscard]] double wide(double font) const { return std::max(usual_, std::ceil(label_ / small_ + 1.2) * font); }
+    static constexpr double kWidestGap = 5;
+
+    /// The step of a column where there is room to spare.
+    [[nodiscard]] double wide() const { return std::max(usual_, commands_); }
 
     [[nodiscard]] double room(bool isFolded) const {
         return geometry_.cells.width - kAfterColumns * geometry_.texts.unit - (isFolded ? block_ : 0);
@@ -89,73 +127,77 @@ private:
         const double width = room(folded > 0);
         const auto all = static_cast<double>(geometry_.columns - folded);
         const auto agreed = static_cast<double>(std::clamp(geometry_.common, folded, geometry_.columns) - folded);
-        const bool hasCommands = label_ > digits_ + 1;
-        for (const double font : {large_, std::floor((large_ + small_) / 2), small_}) {
-            if (hasCommands && all * wide(font) <= width)
-                return set(folded, wide(font), font);
-        }
-        const double forAgreed = width - (all - agreed) * wide(small_);
-        if (hasCommands && agreed > 0 && agreed < all && agreed * least_ <= forAgreed) {
-            set(folded, wide(small_), small_);
+        const double step = std::min(wide(), width / std::max(1.0, all));
+        const double forAgreed = width - (all - agreed) * commands_;
+        if (step < commands_ && agreed > 0 && agreed < all && agreed * least_ <= forAgreed) {
+            set(folded, forAgreed / agreed);
             geometry_.narrowed = geometry_.common;
-            geometry_.narrowStep = std::min(usual_, forAgreed / agreed);
-            geometry_.cell.width = geometry_.columnStep - gapIn(geometry_.narrowStep);
+            geometry_.narrowStep = std::exchange(geometry_.columnStep, commands_);
+            geometry_.cell.width = commands_ - gapIn(geometry_.narrowStep);
             return true;
         }
-        const double step = std::min(usual_, width / std::max(1.0, all));
-        return step >= least_ &&
-               set(folded, step, std::min(large_, std::floor((step - gapIn(step) - 10) / digits_ * small_)));
+        if (step >= least_)
+            set(folded, step);
+        return step >= least_;
     }
 
     [[nodiscard]] double gapIn(double step) const {
-        return std::clamp((step - least_) / 4 + 2, 2.0, 5 * geometry_.texts.unit);
+        return std::clamp((step - least_) / 4 + 2, 2.0, kWidestGap * geometry_.texts.unit);
     }
 
-    bool set(raft::Index folded, double step, double font) {
+    void set(raft::Index folded, double step) {
         geometry_.folded = geometry_.narrowed = folded;
         geometry_.foldStep = folded > 0 ? block_ : 0;
         geometry_.columnStep = step;
         geometry_.cell.width = step - gapIn(step);
-        geometry_.fontSize = std::max(small_, font);
-        return true;
+        geometry_.fonts.term =
+            std::clamp(std::floor((geometry_.cell.width - 10) / digits_ * small_), small_, fonts_.term);
     }
 
     LogGeometry& geometry_;
-    /// The sizes of the font.
+    const StageRoom& kept_;
+    /// The largest fonts, and the smallest for a term.
+    CellFonts fonts_;
     double small_;
-    double large_;
-    /// The widths of the widest term and label, in the small font.
+    /// The width of the widest term in the small font.
     double digits_ = 0;
-    double label_ = 0;
-    /// The steps of columns with a term, and of the folded ones together.
+    /// The least steps of a column with a term and with a command, the usual step, and that of all folded columns.
     double least_ = 0;
+    double commands_ = 0;
     double usual_ = 0;
     double block_ = 0;
 };
 
 } // namespace
 
-double widestLabel(const raft::Log& log, raft::Index entries, const TextMeasure& measure, Font font) {
+double widestCell(const raft::Log& log, raft::Index entries, const LogGeometry& geometry, const TextMeasure& measure) {
     double widest = 0;
-    for (raft::Index index = log.lastIndex(); log.has(index) && log.lastIndex() - index < entries; --index)
-        widest = std::max(widest, measure.width(entryLabel(log.at(index)), font));
+    for (raft::Index index = log.lastIndex(); log.has(index) && log.lastIndex() - index < entries; --index) {
+        const raft::Entry& entry = log.at(index);
+        const std::string command = shortCommand(entry);
+        widest = std::max(widest, cellWidth(entry.term, cellWords(entryFact(index, entry, {}), command),
+                                            geometry.cell.height, geometry.fonts, measure));
+    }
     return widest;
+}
+
+LogWidths logWidths(LogGeometry geometry, const ShownLogs& logs, const Frame& frame, const TextMeasure& measure) {
+    countColumns(geometry, logs, frame);
+    return ColumnFitter(geometry, logs, frame.options.room, measure).widths();
 }
 
 void fitColumns(LogGeometry& geometry, const ShownLogs& logs, const Frame& frame, const TextMeasure& measure) {
     const raft::Index leastFolded = logs.isBoard() ? logs.firstToType - 1 : 0;
-    geometry.columns = std::max(logs.longest().lastIndex(), logs.lastToType);
+    countColumns(geometry, logs, frame);
     geometry.common = logs.isBoard() ? leastFolded : logs.common();
-    for (const raft::LostEntry& lost : frame.lost) {
-        geometry.columns = std::max(geometry.columns, lost.index);
+    for (const raft::LostEntry& lost : frame.lost)
         geometry.common = std::min(geometry.common, lost.index - 1);
-    }
     // A late message can carry entries that no log has any more; a made-up one can name any index.
     constexpr raft::Index kFarthest = 8;
     if (const auto open = openMessage(frame); open && open->comparison)
         geometry.columns = std::clamp<raft::Index>(open->comparison->index + open->entries.size(), geometry.columns,
                                                    geometry.columns + kFarthest);
-    ColumnFitter(geometry, logs, measure).fit(leastFolded, frame.columnsBack, indexInFocus(frame));
+    ColumnFitter(geometry, logs, frame.options.room, measure).fit(leastFolded, frame.columnsBack, indexInFocus(frame));
 }
 
 } // namespace scene

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "widgets/scene/frame/TextSizes.h"
+#include "widgets/scene/logs/EntryCell.h"
 
 /// Where the cells of logs are.
 namespace scene {
@@ -31,9 +32,8 @@ struct LogGeometry {
     raft::Index common = 0;
     /// How many columns after `columns` are scrolled out of sight.
     raft::Index beyond = 0;
-    double fontSize = 0; ///< in cells
+    CellFonts fonts;
 
-    [[nodiscard]] Font font() const { return {fontSize, Weight::semiBold}; }
     [[nodiscard]] double rowGap() const { return rowStep - cell.height; }
     /// The place of an index in the row whose upper edge is at `y`.
     [[nodiscard]] Rect cellAt(raft::Index index, double y) const;

@@ -2,42 +2,14 @@
 #include "widgets/scene/logs/LogPainter.h"
 
 #include "widgets/scene/logs/EntryCell.h"
-#include "widgets/scene/logs/MentionedCommands.h"
+#include "widgets/scene/logs/ReplacedTag.h"
 
 namespace scene {
-
-/// What the client of a lost entry knows.
-static std::string lostWords(const LostFact& lost, const Words& words) {
-    switch (lost.client) {
-    case ClientKnows::noAnswer:
-        return words.say(QT_TRANSLATE_NOOP("text", "lost, never answered"));
-    case ClientKnows::unclear:
-        return words.say(QT_TRANSLATE_NOOP("text", "lost, outcome unknown"));
-    case ClientKnows::nothing:
-    case ClientKnows::otherwise:
-        break;
-    }
-    return words.say(QT_TRANSLATE_NOOP("text", "lost"));
-}
-
-std::string cellLabel(const raft::Entry& entry, const Rect& cell, const TextMeasure& measure, Font font) {
-    if (cell.height < font.size)
-        return {};
-    const double room = cell.width - 7.5;
-    const std::string term = std::to_string(entry.term);
-    if (room > 1.5 * font.size) {
-        const std::string full = entryLabel(entry);
-        std::string cut = elided(measure, full, font, room);
-        if (cut == full || cut.size() >= term.size() + std::string_view(" abc…").size())
-            return cut;
-    }
-    return elided(measure, term, font, room);
-}
 
 std::string progressNote(const Frame& frame, const Words& words) {
     const raft::ServerId leader = shownLeader(frame);
     return leader == 0 ? std::string()
-                       : words.say({QT_TRANSLATE_NOOP("text", "%1's ▲ nextIndex, ] matchIndex"),
+                       : words.say({QT_TRANSLATE_NOOP("text", "▲ is %1's nextIndex; ] is its matchIndex"),
                                     {frame.cluster.nameOf(leader)}});
 }
 
@@ -105,7 +77,7 @@ void LogPainter::drawFolded(const raft::ServerState& server, double y) {
     cells_.box(place.grown(-0.5), 5, isCommon ? canvas_.theme.shade : Color{},
                {canvas_.theme.faint, 1, {isCommon ? 0 : 3.0, isCommon ? 0 : 3.0}});
     if (place.height >= plain_.size)
-        cells_.centeredText(place.center(), snapshotLabel(last, place.width, plain_, canvas_.measure), plain_,
+        cells_.centeredText(place.center(), rangeLabel(last, place.width, plain_, canvas_.measure), plain_,
                             canvas_.theme.ink);
     hits_.push_back({hitArea(place), kPartRank, id});
 }
@@ -118,10 +90,9 @@ void LogPainter::drawBlock(const Id& id, const raft::Log& log, double y, const R
     if (seen.width < 2 || seen.height < 2)
         return;
     cells_.show(id);
-    const bool hasLabel = seen.height > std::max(font_.size, geometry_.cell.height) - 0.5;
-    drawSnapshot(cells_, seen, log.baseTerm(),
-                 hasLabel ? snapshotLabel(log.baseIndex(), seen.width - 14, font_, canvas_.measure) : std::string(),
-                 font_);
+    const bool isWhole = seen.height > geometry_.cell.height - 0.5;
+    drawSnapshot(cells_, seen, {log.baseIndex(), log.baseTerm()}, isWhole ? geometry_.fonts : CellFonts(),
+                 canvas_.words);
     addPart(id, seen);
 }
 
@@ -134,8 +105,8 @@ void LogPainter::drawCell(const raft::ServerState& server, raft::Index index, do
     const Id id = entryId(server.id, index);
     cells_.show(id);
     const bool isWhole = seen.width > whole.width - 0.5 && seen.height > whole.height - 0.5;
-    drawEntry(cells_, seen, entryFact(index, entry, entryState(server, *logs_.committed, index)),
-              isWhole ? cellLabel(entry, whole, canvas_.measure, font_) : std::string(), font_);
+    drawEntry(cells_, seen, entryFact(frame_.cluster, index, entry, entryState(server, *logs_.committed, index)),
+              shortCommand(entry), isWhole ? geometry_.fonts : CellFonts());
     addPart(id, seen);
 }
 
@@ -152,48 +123,31 @@ void LogPainter::drawEmptyCells(const raft::ServerState& server, double y) {
     }
 }
 
-/// Strikes each lost entry through in its own column: in its cell or, if another entry has taken that, above it.
+/// Tags the cell of each entry that was just replaced. A cell that has stayed empty is dotted.
 void LogPainter::drawLost(const raft::ServerState& server, double y) {
-    const raft::Index end = server.persistent.log.lastIndex();
-    std::vector<const LostFact*> lost;
-    for (const LostFact& each : lost_) {
-        if (each.server != server.id)
+    // Answers are written in the same gap.
+    if (!frame_.options.answers.entries.empty())
+        return;
+    std::vector<ReplacedCell> cells;
+    for (const EntryFact& entry : replacedIn(server.id, lost_)) {
+        const Rect cell = geometry_.cellAt(entry.index, y);
+        if (entry.index <= geometry_.folded || !geometry_.cells.grown(0.5).contains(cell))
             continue;
-        lost.push_back(&each);
-        const EntryFact& entry = each.lost.entry;
-        Rect place = geometry_.cellAt(entry.index, y);
-        if (entry.index <= geometry_.folded || !geometry_.cells.grown(0.5).contains(place))
-            continue;
-        if (entry.index <= end) {
-            // Answers are written in the same gap.
-            if (!frame_.options.answers.entries.empty())
-                continue;
-            place.height = std::min(std::max(geometry_.rowGap() - 2, 2.0), 1.5 * plain_.size);
-            place.y -= place.height + 1;
-        }
-        const Font font = entry.index <= end ? Font{plain_.size, Weight::bold} : font_;
-        const std::string full = entryLabel(entry.term, each.lost.command);
-        const std::string label =
-            canvas_.measure.width(full, font) <= place.width - 6 ? full : std::to_string(entry.term);
-        const Id id{Subject::lostEntry, server.id, 0, entry.index};
-        cells_.show(id);
-        drawEntry(cells_, place, entry, place.height >= font.size ? label : std::string(), font);
-        hits_.push_back({hitArea(place), kPartRank, id});
+        cells.emplace_back(cell, entry);
+        cells_.show({Subject::lostEntry, server.id, 0, entry.index});
+        if (entry.index > server.persistent.log.lastIndex())
+            drawEntry(cells_, cell, entry, {}, {});
     }
-    if (!lost.empty() && geometry_.cell.height >= plain_.size)
-        drawLostWords(lost, std::max(end, lost.back()->lost.entry.index), y);
-}
-
-/// Says after the row how many entries were lost; of a single one, what its client knows if there is room.
-void LogPainter::drawLostWords(const std::vector<const LostFact*>& lost, raft::Index end, double y) {
-    const Font font{plain_.size, Weight::semiBold};
-    const std::string brief = canvas_.words.say(lostCount(lost.size()));
-    for (const std::string& text : {lost.size() == 1 ? lostWords(*lost.back(), canvas_.words) : brief, brief}) {
-        const Rect place{geometry_.indexToX(end + 1), y, canvas_.measure.width(text, font) + 4, geometry_.cell.height};
-        if (end < geometry_.folded || !geometry_.cells.grown(0.5).contains(place))
-            continue;
-        words_.show(tailId(lost.back()->server));
-        return words_.centeredText(place.center(), text, font, canvas_.theme.danger);
+    const bool isLow = geometry_.rowStep < geometry_.fonts.term + plain_.size + 2;
+    for (ReplacedTag& tag : replacedTags(cells, plain_.size, canvas_.measure, canvas_.words)) {
+        if (isLow) {
+            tag.place.height = std::max(2.0, geometry_.rowGap() - 1);
+            tag.place.y = y - tag.place.height;
+        }
+        const Id id{Subject::lostEntry, server.id, 0, tag.entry.index};
+        words_.show(id);
+        drawTag(words_, tag, plain_.size);
+        hits_.push_back({hitArea(tag.place), kPartRank, id});
     }
 }
 
@@ -202,7 +156,7 @@ void LogPainter::addPart(const Id& id, const Rect& seen) {
     outlineWitness(id, seen);
     if (frame_.options.pointsAt(id)) {
         words_.show(id);
-        words_.box(seen.grown(2.5), 6, {}, {faded(canvas_.theme.accent, 0.45), 4, {}});
+        words_.box(seen.grown(3.5), 7, {}, {faded(canvas_.theme.accent, 0.35), 4, {}});
     }
     if (frame_.selected == id || frame_.hovered == id) {
         words_.show(id);
@@ -230,7 +184,8 @@ void LogPainter::drawProgress(raft::ServerId server, const raft::Progress& progr
     const double half = 5.5 * geometry_.texts.unit;
     const double next = geometry_.indexToX(progress.nextIndex) + half + 2;
     const Rect& cells = geometry_.cells;
-    if (next - half >= cells.left() && next + half <= cells.right() + 4 && low + height <= canvas_.size.height) {
+    if (details_.nextIndex && next - half >= cells.left() && next + half <= cells.right() + 4 &&
+        low + height <= canvas_.size.height) {
         const Id id{Subject::nextIndex, server, logs_.leader->id, progress.nextIndex};
         words_.show(id);
         drawNextSign(words_, {next, low + 0.5}, half, height - 0.5);
@@ -239,8 +194,8 @@ void LogPainter::drawProgress(raft::ServerId server, const raft::Progress& progr
     }
     const double match =
         geometry_.cellAt(progress.matchIndex, y).right() + (geometry_.columnStep - geometry_.cell.width) / 2;
-    if (progress.matchIndex < std::max<raft::Index>(1, geometry_.folded) || match - half < cells.left() ||
-        match > cells.right())
+    if (!details_.matchIndex || progress.matchIndex < std::max<raft::Index>(1, geometry_.folded) ||
+        match - half < cells.left() || match > cells.right())
         return;
     words_.show({Subject::matchIndex, server, logs_.leader->id, progress.matchIndex});
     drawMatchSign(words_, match, std::max(cells.top(), y - 1), std::min(cells.bottom(), low + 1), half);

@@ -13,11 +13,8 @@ namespace scene {
 /// The height of the sign of nextIndex, below a row.
 inline constexpr double kNextSignHeight = 7;
 
-/// The term and the command, cut to fit into a cell; or the term alone, if fewer than three letters of the command
-/// would be left.
-std::string cellLabel(const raft::Entry& entry, const Rect& cell, const TextMeasure& measure, Font font);
-
-/// Whose nextIndex and matchIndex are shown: "S1's ▲ nextIndex, ] matchIndex"; empty without a leader.
+/// Explains the signs of nextIndex and matchIndex, where their names do not fit beside the logs; empty without a
+/// leader.
 std::string progressNote(const Frame& frame, const Words& words);
 
 /// What stands in the place of logs that are all empty.
@@ -56,7 +53,8 @@ protected:
     const Frame& frame_;
     const LogGeometry& geometry_;
     const Canvas& canvas_;
-    Font font_ = geometry_.font();
+    /// Which signs to draw. A table has both.
+    Details details_{true, true};
     Font plain_{geometry_.texts.least, Weight::regular};
     Sketch ground_{canvas_.theme, canvas_.measure};
     Sketch cells_{canvas_.theme, canvas_.measure};
@@ -68,7 +66,6 @@ private:
     void drawFolded(const raft::ServerState& server, double y);
     void drawCell(const raft::ServerState& server, raft::Index index, double y);
     void drawLost(const raft::ServerState& server, double y);
-    void drawLostWords(const std::vector<const LostFact*>& lost, raft::Index end, double y);
     void drawProgress(raft::ServerId server, const raft::Progress& progress, double y);
 
     std::vector<LostFact> lost_ = lostFacts(frame_);

@@ -10,12 +10,6 @@
 
 namespace scene {
 
-std::string entryLabel(raft::Term term, const std::string& command) {
-    return std::to_string(term) + (command.empty() ? "" : " " + command);
-}
-
-std::string entryLabel(const raft::Entry& entry) { return entryLabel(entry.term, shortCommand(entry)); }
-
 MentionedCommands::MentionedCommands(const std::string& text) : text_(text) {
     for (const std::string_view sign : std::array<std::string_view, 2>{" = ", " is "}) {
         for (std::size_t at = text_.find(sign); at != std::string::npos; at = text_.find(sign, at))
@@ -65,15 +59,15 @@ EntryLabels labelsOf(const raft::Cluster& cluster, const MentionedCommands& comm
     forEachShownEntry(cluster, [&](const auto& place, const raft::Entry& entry) {
         const bool isMentioned = commands.has(entry);
         isAnyMentioned = isAnyMentioned || isMentioned;
-        labels[place] = {entryLabel(entry), isMentioned};
+        labels[place] = {entry.term, shortCommand(entry), isMentioned};
     });
     return isAnyMentioned ? labels : EntryLabels();
 }
 
-EntryLabels commandLabels(const raft::Cluster& cluster) {
+EntryLabels commandLabels(const raft::Cluster& cluster, bool areMentioned) {
     EntryLabels labels;
-    forEachShownEntry(cluster, [&labels](const auto& place, const raft::Entry& entry) {
-        labels[place] = {shortCommand(entry), true};
+    forEachShownEntry(cluster, [&](const auto& place, const raft::Entry& entry) {
+        labels[place] = {entry.term, shortCommand(entry), areMentioned};
     });
     return labels;
 }

@@ -10,10 +10,6 @@
 /// Finds the log entries that a text mentions, so that the picture beside it can show their commands.
 namespace scene {
 
-/// An entry's term and command, as cells show them where there is room: "2 x=1".
-std::string entryLabel(raft::Term term, const std::string& command);
-std::string entryLabel(const raft::Entry& entry);
-
 /// The commands in a text, in the forms in which people write them: "x=1", "x = 1", "x is 1", "set x 1".
 class MentionedCommands {
 public:
@@ -34,7 +30,8 @@ private:
 
 /// What the end of a log shows for an entry besides its term.
 struct EntryLabel {
-    std::string text;
+    raft::Term term = 0;
+    std::string command;
     /// Whether its command is mentioned. Other entries' labels are shown only if all of them fit.
     bool isMentioned = false;
 };
@@ -45,7 +42,7 @@ using EntryLabels = std::map<std::pair<raft::ServerId, raft::Index>, EntryLabel>
 /// The labels of all commands at the ends of logs; none if no text mentions any of them.
 EntryLabels labelsOf(const raft::Cluster& cluster, const MentionedCommands& commands);
 
-/// The commands of all entries at the ends of logs, without their terms.
-EntryLabels commandLabels(const raft::Cluster& cluster);
+/// The commands of all entries at the ends of logs.
+EntryLabels commandLabels(const raft::Cluster& cluster, bool areMentioned);
 
 } // namespace scene

@@ -91,8 +91,11 @@ raft::Text outcomeOf(const LogComparison& named, const std::string& receiver) {
 
 std::optional<OpenMessage> openMessage(const Frame& frame) {
     const raft::InFlight* chosen = chosenMessage(frame);
-    const raft::InFlight* flight =
-        !chosen && frame.isStepping && frame.options.hasRows() ? nextToArrive(frame) : chosen;
+    // An audience, and a lesson that points at something else, would only be distracted.
+    const ViewOptions& options = frame.options;
+    const bool opensNext =
+        frame.isStepping && options.hasRows() && !options.presentation && options.lesson.pointedAt.empty();
+    const raft::InFlight* flight = !chosen && opensNext ? nextToArrive(frame) : chosen;
     if (!flight || flight->message->isClients() || !frame.cluster.findHost(flight->message->to) ||
         frame.options.lesson.reveals)
         return std::nullopt;

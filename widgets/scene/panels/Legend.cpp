@@ -2,6 +2,7 @@
 #include "widgets/scene/panels/Legend.h"
 
 #include "widgets/scene/logs/EntryCell.h"
+#include "widgets/scene/logs/ReplacedTag.h"
 #include "widgets/scene/panels/Sentence.h"
 #include "widgets/scene/panels/TimelineStrip.h"
 #include "widgets/scene/stage/Badges.h"
@@ -71,11 +72,9 @@ public:
                              sketch_.theme().ink);
     }
 
-    void snapshot(const Rect& place) const {
-        drawSnapshot(sketch_, cellIn(place), 1, "1–12", {13 * unit_, Weight::semiBold});
-    }
+    void snapshot(const Rect& place) const { drawSnapshot(sketch_, cellIn(place), {12, 1}, cellFonts(), words_); }
     void configuration(const Rect& place) const {
-        drawEntry(sketch_, cellIn(place), {1, 2, EntryState::uncommitted, true}, {}, {13 * unit_, Weight::semiBold});
+        drawEntry(sketch_, cellIn(place), {1, 2, EntryState::uncommitted, true}, {}, cellFonts());
     }
     void progress(const Rect& place) const {
         const Point middle = place.center();
@@ -160,9 +159,15 @@ private:
             fact.entries = {1, 2};
         drawMessage(sketch_, fact, {place.center(), 0, 30 * unit_, kSmallestText * unit_});
     }
-    Rect cellIn(const Rect& place) const { return around(place.center(), 64 * unit_, 30 * unit_); }
+    Rect cellIn(const Rect& place) const { return around(place.center(), 74 * unit_, 37 * unit_); }
+    [[nodiscard]] CellFonts cellFonts() const { return {16 * unit_, kSmallestText * unit_}; }
     void show(const Rect& place, EntryState state) const {
-        drawEntry(sketch_, cellIn(place), {3, 2, state}, "2 z=9", {13 * unit_, Weight::semiBold});
+        if (state != EntryState::lost)
+            return drawEntry(sketch_, cellIn(place), {3, 2, state}, "z=9", cellFonts());
+        const Rect cell = cellIn(place).moved({0, 6 * unit_});
+        const double font = cellFonts().command;
+        drawEntry(sketch_, cell, {3, 3}, "z=4", cellFonts());
+        drawTag(sketch_, replacedTags({{cell, {3, 2, state}}}, font, sketch_.measure(), words_).front(), font);
     }
     void show(const Rect& place, const Badge& badge) const {
         const double font = badge.text.empty() ? 0 : 13 * unit_;
@@ -214,7 +219,7 @@ const std::vector<Group> kSamples{
     {QT_TRANSLATE_NOOP("text", "Servers"),
      {{&Samples::leader, QT_TRANSLATE_NOOP("text", "Leader"), QT_TRANSLATE_NOOP("text", "filled, with a crown"), 106},
       {&Samples::follower, QT_TRANSLATE_NOOP("text", "Follower"),
-       QT_TRANSLATE_NOOP("text", "the grey arc is its election timer; it runs out at 12 o'clock"), 106},
+       QT_TRANSLATE_NOOP("text", "the grey arc is the time that is left on its election timer"), 106},
       {&Samples::candidate, QT_TRANSLATE_NOOP("text", "Candidate"),
        QT_TRANSLATE_NOOP("text", "dashed, with a mark for each vote"), 132},
       {&Samples::learner, QT_TRANSLATE_NOOP("text", "Learner"),
@@ -227,9 +232,9 @@ const std::vector<Group> kSamples{
       {MessageShape::heartbeat, QT_TRANSLATE_NOOP("text", "Heartbeat"),
        QT_TRANSLATE_NOOP("text", "AppendEntries without entries")},
       {MessageShape::appendEntries, QT_TRANSLATE_NOOP("text", "New entries"),
-       QT_TRANSLATE_NOOP("text", "each in the colour of its term")},
+       QT_TRANSLATE_NOOP("text", "each with its term")},
       {MessageShape::granted, QT_TRANSLATE_NOOP("text", "Yes"),
-       QT_TRANSLATE_NOOP("text", "a vote, or entries accepted")},
+       QT_TRANSLATE_NOOP("text", "entries accepted; a vote has corners")},
       {MessageShape::denied, QT_TRANSLATE_NOOP("text", "No"), QT_TRANSLATE_NOOP("text", "a refusal")},
       {MessageShape::installSnapshot, QT_TRANSLATE_NOOP("text", "Snapshot"),
        QT_TRANSLATE_NOOP("text", "for a server that is too far behind")},
@@ -238,20 +243,20 @@ const std::vector<Group> kSamples{
        QT_TRANSLATE_NOOP("text", "on the same path, drawn as one")}}},
     {QT_TRANSLATE_NOOP("text", "Log entries"),
      {{EntryState::uncommitted, QT_TRANSLATE_NOOP("text", "Not committed"),
-       QT_TRANSLATE_NOOP("text", "it may still be lost")},
+       QT_TRANSLATE_NOOP("text", "term 2, command z=9; it may still be lost")},
       {EntryState::committed, QT_TRANSLATE_NOOP("text", "Committed"),
        QT_TRANSLATE_NOOP("text", "this server does not know it yet")},
       {EntryState::known, QT_TRANSLATE_NOOP("text", "Known"),
        QT_TRANSLATE_NOOP("text", "this server knows that it is committed")},
       {EntryState::applied, QT_TRANSLATE_NOOP("text", "Applied"),
        QT_TRANSLATE_NOOP("text", "carried out by this server")},
-      {EntryState::lost, QT_TRANSLATE_NOOP("text", "Lost"),
-       QT_TRANSLATE_NOOP("text", "replaced by another leader's entry")},
+      {EntryState::lost, QT_TRANSLATE_NOOP("text", "Replaced"),
+       QT_TRANSLATE_NOOP("text", "an entry of term 2 stood here before"), 48},
       {&Samples::snapshot, QT_TRANSLATE_NOOP("text", "Snapshot"),
        QT_TRANSLATE_NOOP("text", "all up to index 12, in one block")},
       {&Samples::configuration, QT_TRANSLATE_NOOP("text", "Configuration"),
        QT_TRANSLATE_NOOP("text", "who votes from here on")},
-      {&Samples::progress, QT_TRANSLATE_NOOP("text", "Next, match"),
+      {&Samples::progress, "nextIndex, matchIndex",
        QT_TRANSLATE_NOOP("text", "what the leader sends next, and up to where it knows that the logs agree")}}},
     {QT_TRANSLATE_NOOP("text", "Network and time"),
      {{&Samples::partition, QT_TRANSLATE_NOOP("text", "Partition"),
@@ -348,8 +353,8 @@ private:
         x += canvas_.measure.width(lines.back(), plain) + 28 * unit_;
         if (x + colours <= left + room) {
             for (std::size_t term = 1; term <= kTermColors; ++term, x += 30 * unit_)
-                drawEntry(sketch_, {x, baseline - 15 * unit_, 27 * unit_, 21 * unit_}, {1, term, EntryState::known},
-                          std::to_string(term), {13 * unit_, Weight::semiBold});
+                drawEntry(sketch_, {x, baseline - 15 * unit_, 27 * unit_, 21 * unit_}, {1, term, EntryState::known}, {},
+                          {kSmallestText * unit_});
         }
         const double y = baseline + 18 * unit_;
         line(y, left, room);

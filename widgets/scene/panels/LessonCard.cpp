@@ -259,13 +259,7 @@ private:
                     words_.say({QT_TRANSLATE_NOOP("text", "**You said “%1”:** %2"), {each.given, each.correction}});
             else if (!each.isRight && !each.given.empty())
                 verdict = words_.say({QT_TRANSLATE_NOOP("text", "%1 – you said: %2"), {verdict, each.given}});
-            LessonOutcome outcome{each.question->text, std::move(verdict), each.text, std::move(correction)};
-            for (const raft::Choice& choice : each.question->choices) {
-                if (each.rightChoice != 0)
-                    outcome.choices.push_back(choice.label);
-            }
-            outcome.rightChoice = each.rightChoice;
-            card_.outcomes.push_back(std::move(outcome));
+            card_.outcomes.push_back({each.question->text, std::move(verdict), each.text, std::move(correction)});
         }
         if (!card_.outcomes.empty())
             card_.showAgain = words_.say(QT_TRANSLATE_NOOP("text", "Show again, slowly"));

@@ -45,9 +45,6 @@ struct LessonOutcome {
     std::string text{};
     /// "**You said 1:** …"
     std::string correction{};
-    /// The choices, and the position of the right one, from 1; empty and 0 for other kinds of questions.
-    std::vector<std::string> choices{};
-    std::size_t rightChoice = 0;
 };
 
 /// The whole card, from top to bottom. A button without a text is not shown.

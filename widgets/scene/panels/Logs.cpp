@@ -30,26 +30,29 @@ constexpr double kRowGap = kNextSignHeight;
 /// A cell's height relative to its text, and its minimum in pixels.
 constexpr double kCellHeight = 1.8;
 constexpr double kLowestCell = 23;
+/// With more servers than this, all cells are low.
+constexpr std::size_t kMostTallRows = 7;
 /// Space above and below the column numbers.
 constexpr double kAboveNumbers = 8;
 constexpr double kBelowNumbers = 6;
 /// The gap between the committed row and the first server's.
 constexpr double kBelowCommitted = 9;
 
-/// The width of a column, chosen so that `columns` of them fit into `room` if possible.
-double columnWidth(const raft::Log& log, const TextMeasure& measure, Font font, double unit, double room,
-                   double columns) {
-    const double widest = widestLabel(log, kMeasuredEntries, measure, font);
+/// The width of a column, chosen so that `columns` of them fit if possible.
+double columnWidth(const raft::Log& log, const LogGeometry& geometry, const TextMeasure& measure, double columns) {
+    const double unit = geometry.texts.unit;
+    const double room = geometry.cells.width;
+    const double widest = widestCell(log, kMeasuredEntries, geometry, measure);
     double wanted = kColumnWidths.back() * unit;
     for (const double width : kColumnWidths) {
-        if (widest + 12 <= width * unit)
+        if (widest <= width * unit)
             wanted = std::min(wanted, width * unit);
     }
     if ((wanted + kCellGap) * columns <= room)
         return wanted;
     // Short labels can be closer together, if that makes the whole logs visible.
     for (const double width : kCloseColumns) {
-        if (width * unit < wanted && widest + 8 <= width * unit && (width * unit + kCellGap) * columns <= room)
+        if (width * unit < wanted && widest <= width * unit && (width * unit + kCellGap) * columns <= room)
             return width * unit;
     }
     return wanted;
@@ -122,9 +125,8 @@ private:
             const raft::Entry& entry = committed.at(index);
             const Id id{Subject::committed, 0, 0, index};
             cells_.show(id);
-            drawEntry(cells_, seen, entryFact(index, entry, EntryState::known),
-                      seen.width > whole.width - 0.5 ? cellLabel(entry, whole, canvas_.measure, font_) : std::string(),
-                      font_);
+            drawEntry(cells_, seen, entryFact(frame_.cluster, index, entry, EntryState::known), shortCommand(entry),
+                      seen.width > whole.width - 0.5 ? geometry_.fonts : CellFonts());
             outlineWitness(id, seen);
             hits_.push_back({hitArea(seen), kPartRank, id});
         }
@@ -216,8 +218,7 @@ static double beginCells(LogGeometry& geometry, const Frame& frame, const Canvas
                          raft::Index columns) {
     geometry.cells.x = std::min(kPadding + before + kCellGap * 2.5, canvas.size.width / 2);
     geometry.cells.width = std::max(1.0, canvas.size.width - geometry.cells.x - kCellGap);
-    return columnWidth(logsOf(frame).longest(), canvas.measure, {geometry.texts.least, Weight::semiBold},
-                       geometry.texts.unit, geometry.cells.width, static_cast<double>(columns));
+    return columnWidth(logsOf(frame).longest(), geometry, canvas.measure, static_cast<double>(columns));
 }
 
 /// Starts the cells after the names and their commit indexes. The indexes are dropped if that makes whole logs visible,
@@ -241,6 +242,18 @@ static double placeCells(LogGeometry& geometry, const Frame& frame, const Canvas
     return beginCells(geometry, frame, canvas, whole, geometry.columns);
 }
 
+/// Commands stand below their terms if all rows fit like that. On a sheet, the stage needs the height more.
+static void chooseCellHeight(LogGeometry& geometry, const Frame& frame, double height) {
+    const double text = geometry.texts.least;
+    const CellFonts stacked{std::floor(1.25 * text), text};
+    const double tall = std::ceil(stacked.twoLines()) + 2;
+    const double needed = geometry.committedY + static_cast<double>(geometry.rows + 1) * (tall + kRowGap) +
+                          kBelowCommitted - kRowGap + kCellGap;
+    const bool isStacked = frame.options.inWindow && geometry.rows <= kMostTallRows && needed <= height;
+    geometry.fonts = isStacked ? stacked : CellFonts{text, text};
+    geometry.cell.height = isStacked ? tall : std::max(kLowestCell, text * kCellHeight);
+}
+
 LogGeometry logGeometry(const Frame& frame, LogScroll scroll, const Canvas& canvas) {
     LogGeometry geometry;
     geometry.rows = frame.cluster.hosts().size();
@@ -258,7 +271,8 @@ LogGeometry logGeometry(const Frame& frame, LogScroll scroll, const Canvas& canv
     geometry.namesWidth = std::max(names, committed);
     const double besideCommit = names + 8 + canvas.measure.width(commit, plain);
     geometry.committedY = kAboveNumbers + geometry.texts.least + kBelowNumbers;
-    const double high = std::max(kLowestCell, geometry.texts.least * kCellHeight);
+    chooseCellHeight(geometry, frame, canvas.size.height);
+    const double high = geometry.cell.height;
     const double below = geometry.committedY + high + kBelowCommitted;
     geometry.hasCommitted = below + high <= canvas.size.height;
     const double top = geometry.hasCommitted ? below : geometry.committedY;
@@ -269,8 +283,7 @@ LogGeometry logGeometry(const Frame& frame, LogScroll scroll, const Canvas& canv
     const double fewest = frame.options.inWindow && !canShowAll ? kFewestColumns : std::max(kFewestColumns, all);
     const double share =
         std::max(std::floor(geometry.cells.width / fewest) - kCellGap, kTermColumn * geometry.texts.unit);
-    geometry.fontSize = geometry.texts.least;
-    geometry.cell = {std::min(wanted, share), high};
+    geometry.cell.width = std::min(wanted, share);
     geometry.columnStep = geometry.cell.width + kCellGap;
     geometry.rowStep = geometry.cell.height + kRowGap;
     const LogScroll farthest = geometry.farthest();

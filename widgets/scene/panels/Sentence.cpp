@@ -2,6 +2,7 @@
 #include "widgets/scene/panels/Sentence.h"
 
 #include "raftcore/values/Typesetting.h"
+#include "widgets/scene/panels/SlideText.h"
 #include "widgets/scene/picture/Sketch.h"
 
 #include <algorithm>
@@ -42,9 +43,7 @@ public:
         , words_(canvas.theme, canvas.measure) {}
 
     Picture picture() {
-        if (style_.form == FootForm::centred)
-            drawCentred();
-        else if (style_.form == FootForm::stacked)
+        if (style_.form == FootForm::stacked)
             drawStacked();
         else
             drawLine();
@@ -55,35 +54,6 @@ private:
     double widthOf(const std::string& text, Font font) const { return canvas_.measure.width(text, font); }
     bool fits(const std::string& text, Font font, double room) const {
         return !text.empty() && widthOf(text, font) <= room;
-    }
-
-    /// The caption, up to two lines, over the sentence or, temporarily, the program's answer; all centred.
-    void drawCentred() {
-        const double room = canvas_.size.width - 2 * kFootInset;
-        const Font large{style_.caption, Weight::bold};
-        const Font small{style_.sentence, Weight::medium};
-        const std::vector<std::string> caption = wrapped(canvas_.measure, texts_.caption, large, room, 2);
-        // Without a caption, there is room for two lines of the long sentence.
-        const std::size_t most = caption.empty() ? 2 : 1;
-        std::vector<std::string> sentence = wrapped(canvas_.measure, texts_.sentence, small, room, most + 1);
-        if (sentence.size() > most)
-            sentence = wrapped(canvas_.measure, texts_.brief, small, room, 2);
-        const bool isAnswer = !texts_.news.empty();
-        if (isAnswer)
-            sentence = wrapped(canvas_.measure, texts_.news, small, room, 4 - std::min<std::size_t>(caption.size(), 2));
-        const double height = kLeading * (large.size * static_cast<double>(caption.size()) +
-                                          small.size * static_cast<double>(sentence.size()));
-        double y = std::max(0.0, (canvas_.size.height - height) / 2);
-        words_.show({Subject::sentence, 0, 0, 0});
-        const auto draw = [&](const std::vector<std::string>& lines, Font font, Color color) {
-            for (const std::string& line : lines) {
-                words_.centeredText({canvas_.size.width / 2, y + kLeading * font.size / 2}, line, font, color);
-                y += kLeading * font.size;
-            }
-        };
-        draw(caption, large, canvas_.theme.ink);
-        const Color quiet = caption.empty() ? canvas_.theme.ink : canvas_.theme.soft;
-        draw(sentence, small, isAnswer ? canvas_.theme.accent : quiet);
     }
 
     /// Stacked texts, with or without the rule to their right.
@@ -164,7 +134,10 @@ private:
         const Color quiet = texts_.caption.empty() ? canvas_.theme.ink : canvas_.theme.soft;
         draw(stack.sentence, stack.small, texts_.news.empty() ? quiet : canvas_.theme.accent);
         const double below = y + kAboveWords + ruleHeight();
-        if (ruleWidth() > 0 && !stack.hasRule && below <= canvas_.size.height && kFootInset + ruleWidth() <= right)
+        // The rule is that of the sentence, and goes with it.
+        const bool hasSentence = texts_.caption.empty() || (!stack.caption.empty() && !stack.sentence.empty());
+        if (hasSentence && ruleWidth() > 0 && !stack.hasRule && below <= canvas_.size.height &&
+            kFootInset + ruleWidth() <= right)
             drawRuleIn({kFootInset, y + kAboveWords, ruleWidth(), ruleHeight()});
     }
 
@@ -175,8 +148,10 @@ private:
         double right = drawNews(edge, 2 * kFootInset + widthOf(brief, said));
         // Drop the rule if the long sentence then fits.
         const bool isLong = texts_.caption.empty() && fits(texts_.sentence, said, edge - kFootInset);
+        // Beside a caption alone, the rule of the sentence would be taken for the caption's.
+        const double after = texts_.caption.empty() ? 0 : kFootInset + widthOf(texts_.brief, said);
         if (right == edge)
-            right = drawRule(right, 2 * kFootInset + widthOf(isLong ? texts_.sentence : brief, said));
+            right = drawRule(right, 2 * kFootInset + widthOf(isLong ? texts_.sentence : brief, said) + after);
         if (right <= kFootInset)
             return;
         const double room = right - kFootInset;
@@ -236,7 +211,8 @@ private:
     double ruleHeight() const { return 1.85 * ruleFont().size; }
     /// 0 if there is no rule.
     double ruleWidth() const {
-        return texts_.rule.empty() ? 0 : widthOf(texts_.rule, ruleFont()) + 1.6 * ruleFont().size;
+        return texts_.rule.empty() || !texts_.news.empty() ? 0
+                                                           : widthOf(texts_.rule, ruleFont()) + 1.6 * ruleFont().size;
     }
 
     /// Draws the rule at the right end if the words keep their room up to `left`. Returns where the room for words
@@ -268,6 +244,8 @@ private:
 } // namespace
 
 Picture foot(const Narration& texts, const FootStyle& style, const Canvas& canvas) {
+    if (style.form == FootForm::slide)
+        return slideText(narrationText(texts), style.caption, canvas);
     return FootPainter(texts, style, canvas).picture();
 }
 

@@ -15,7 +15,7 @@ namespace scene {
 enum class FootForm : std::uint8_t {
     line,    ///< they share one line
     stacked, ///< the caption over the sentence, aligned left
-    centred, ///< the same, centred, for an audience
+    slide,   ///< for an audience: only one of them, without the rule
 };
 
 struct FootStyle {

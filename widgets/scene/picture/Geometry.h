@@ -40,12 +40,6 @@ inline double angleOf(Point p) { return std::atan2(p.y, p.x); }
 /// The point at `share` (0 to 1) of the way from `a` to `b`.
 inline Point between(Point a, Point b, double share) { return a + (b - a) * share; }
 
-/// The control points of a cubic curve from `a` to `b`, whose middle lies `bulge` to the left of the straight line.
-inline std::array<Point, 4> arcBetween(Point a, Point b, double bulge) {
-    const Point aside{-bulge * 4 / 3, 0};
-    return {a, between(a, b, 0.16) + aside, between(a, b, 0.84) + aside, b};
-}
-
 /// The point at `share` (0 to 1) of a cubic curve.
 inline Point onCurve(const std::array<Point, 4>& curve, double share) {
     const double rest = 1 - share;

@@ -23,15 +23,6 @@ Rect pointBounds(std::span<const Point> points) {
     return {low.x, low.y, high.x - low.x, high.y - low.y};
 }
 
-double distanceToArc(Point place, const HitShape::Band& band) {
-    constexpr double kPieces = 12;
-    const auto arc = arcBetween(band.from, band.to, band.bulge);
-    double least = distance(place, band.from);
-    for (int i = 0; i < kPieces; ++i)
-        least = std::min(least, distanceToSegment(place, onCurve(arc, i / kPieces), onCurve(arc, (i + 1) / kPieces)));
-    return least;
-}
-
 struct ShapeBounds {
     Rect operator()(const Disc& s) const { return around(s.center, 2 * s.radius, 2 * s.radius); }
     Rect operator()(const Arc& s) const { return around(s.center, 2 * s.radius, 2 * s.radius); }
@@ -132,7 +123,7 @@ std::optional<double> reach(const HitShape& hit, Point place) {
     if (const auto* rect = std::get_if<Rect>(&hit.shape))
         return rect->contains(place) ? std::optional(distance(rect->center(), place)) : std::nullopt;
     const auto& band = std::get<HitShape::Band>(hit.shape);
-    const double far = band.bulge > 0 ? distanceToArc(place, band) : distanceToSegment(place, band.from, band.to);
+    const double far = distanceToSegment(place, band.from, band.to);
     return far <= band.halfWidth ? std::optional(far) : std::nullopt;
 }
 
@@ -142,8 +133,6 @@ Rect bounds(const HitShape& hit) {
     if (const auto* rect = std::get_if<Rect>(&hit.shape))
         return *rect;
     const auto& band = std::get<HitShape::Band>(hit.shape);
-    if (band.bulge > 0)
-        return around(between(band.from, band.to, 0.5) - Point{band.bulge, 0}, 2 * band.halfWidth, 2 * band.halfWidth);
     return pointBounds(std::array{band.from, band.to}).grown(band.halfWidth);
 }
 

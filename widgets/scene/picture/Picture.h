@@ -130,8 +130,6 @@ struct HitShape {
         Point from;
         Point to;
         double halfWidth = 0;
-        /// Above 0, the band follows `arcBetween` its ends, and its bounds are those of its middle.
-        double bulge = 0;
 
         friend bool operator==(const Band&, const Band&) = default;
     };

@@ -20,8 +20,8 @@ Rect contentOf(const Sheet& sheet) {
         for (const Layer& layer : placed.picture.layers) {
             const bool isGround = layer.kind == LayerKind::ground;
             for (const Primitive& each : layer.primitives) {
-                // Only the arcs of rows reach beyond their servers.
-                if (isGround && placed.part == Part::stage && !std::holds_alternative<Curve>(each.shape))
+                // Only the lanes of rows reach beyond their servers.
+                if (isGround && placed.part == Part::stage && each.id.subject != Subject::link)
                     continue;
                 const Rect drawn = bounds(each).moved({placed.place.x, placed.place.y});
                 const bool isBand = isGround && placed.part == Part::logs && drawn.width > 0.9 * placed.place.width;
@@ -46,12 +46,26 @@ Sheet cropped(Sheet sheet, const Rect& part) {
     return sheet;
 }
 
+/// Whether this is a stage in rows whose entries have a large term, with room for the command below it.
+static bool hasTallRows(const Picture& stage) {
+    bool hasIndexes = false;
+    bool isTall = false;
+    for (const Layer& layer : stage.layers) {
+        for (const Primitive& each : layer.primitives) {
+            hasIndexes = hasIndexes || each.id.subject == Subject::indexHeader;
+            isTall = isTall || (each.id.subject == Subject::entry && bounds(each).height >= 2.5 * kSmallestText);
+        }
+    }
+    return hasIndexes && isTall;
+}
+
 /// How much a sheet shows: its texts, except placeholders for omitted content and entries that also appear in a table
 /// of logs.
 static std::size_t informationOn(const Sheet& sheet) {
     const PlacedPicture* logs = sheet.find(Part::logs);
     std::size_t texts = 0;
     for (const PlacedPicture& placed : sheet.parts) {
+        texts += placed.part == Part::stage && hasTallRows(placed.picture) ? 1U : 0U;
         for (const Layer& layer : placed.picture.layers) {
             texts += static_cast<std::size_t>(
                 std::count_if(layer.primitives.begin(), layer.primitives.end(), [&](const Primitive& each) {

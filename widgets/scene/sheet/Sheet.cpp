@@ -212,7 +212,21 @@ const std::vector<const char*>& partNames() {
     return names;
 }
 
-std::map<Part, Rect> arranged(const SheetLook& look, const SheetNeeds& needs) { return Arranger(look, needs).places(); }
+std::map<Part, Rect> arranged(const SheetLook& look, const SheetNeeds& needs) {
+    if (look.slide)
+        return {{Part::title, look.slide->title}, {Part::stage, look.slide->stage}, {Part::sentence, look.slide->text}};
+    return Arranger(look, needs).places();
+}
+
+SheetLook asSlide(SheetLook look, const SlideNeeds& needs, const TextMeasure& measure) {
+    look.slide = slideLayout(look.size, needs, look.options.layout, measure);
+    look.parts = {Part::title, Part::stage, Part::sentence};
+    look.theme = presented(look.theme);
+    look.options.presentation = true;
+    look.options.textScale = look.slide->textScale;
+    look.options.room = needs.room;
+    return look;
+}
 
 bool isNarrow(const SheetLook& look) { return isUpright(look) || look.size.width < kWide * look.options.textScale; }
 

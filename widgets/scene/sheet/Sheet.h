@@ -4,6 +4,7 @@
 #include "widgets/scene/frame/Frame.h"
 #include "widgets/scene/picture/Picture.h"
 #include "widgets/scene/picture/Theme.h"
+#include "widgets/scene/sheet/Slide.h"
 
 #include <map>
 #include <optional>
@@ -42,9 +43,14 @@ struct SheetLook {
     /// The height that stays free above the strip and the buttons. A page lays its panel there, so that opening the
     /// panel moves no button.
     double keptFree = 0;
+    /// The places of the parts, if this is a slide.
+    std::optional<SlideLayout> slide{};
 
     friend bool operator==(const SheetLook&, const SheetLook&) = default;
 };
+
+/// The same look as a slide of an example with these needs.
+SheetLook asSlide(SheetLook look, const SlideNeeds& needs, const TextMeasure& measure);
 
 /// The preferred sizes of some parts.
 struct SheetNeeds {

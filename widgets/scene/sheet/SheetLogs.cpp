@@ -10,16 +10,17 @@
 
 namespace scene {
 
-/// The space around a row's name, and around a label in its cell.
+/// The space around a row's name.
 static constexpr double kAroundName = 22;
-static constexpr double kAroundLabel = 13;
 
-/// The width of the widest label: of all entries, or only of those whose commands are mentioned.
-static double widestLabel(const EntryLabels& labels, const TextMeasure& measure, Font font, bool onlyMentioned) {
+/// The width of the widest cell: of all entries, or only of those whose commands are mentioned.
+static double widestLabel(const EntryLabels& labels, const TextMeasure& measure, const LogGeometry& geometry,
+                          bool onlyMentioned) {
     double widest = 0;
     for (const auto& [place, label] : labels) {
         if (label.isMentioned || !onlyMentioned)
-            widest = std::max(widest, measure.width(label.text, font));
+            widest =
+                std::max(widest, cellWidth(label.term, label.command, geometry.cell.height, geometry.fonts, measure));
     }
     return widest;
 }
@@ -27,10 +28,9 @@ static double widestLabel(const EntryLabels& labels, const TextMeasure& measure,
 LogGeometry sheetLogGeometry(const Frame& frame, LogScroll scroll, const Canvas& canvas,
                              const MentionedCommands& commands) {
     LogGeometry geometry = logGeometry(frame, scroll, canvas);
-    const Font font{geometry.texts.least, Weight::semiBold};
     const EntryLabels labels = labelsOf(frame.cluster, commands);
-    const double needed = widestLabel(labels, canvas.measure, font, /*onlyMentioned=*/true) + kAroundLabel;
-    if (needed <= kAroundLabel || needed <= geometry.cell.width)
+    const double needed = widestLabel(labels, canvas.measure, geometry, /*onlyMentioned=*/true);
+    if (needed <= geometry.cell.width)
         return geometry;
     // The commit indexes beside the names are dropped first: the entries' style shows the same.
     const double gap = geometry.columnStep - geometry.cell.width;
@@ -38,7 +38,7 @@ LogGeometry sheetLogGeometry(const Frame& frame, LogScroll scroll, const Canvas&
     geometry.cells.x = std::min(geometry.cells.x, geometry.namesWidth + kAroundName);
     geometry.cells.width = right - geometry.cells.x;
     // If the labels of all entries fit, make the cells wide enough for all.
-    const double whole = widestLabel(labels, canvas.measure, font, /*onlyMentioned=*/false) + kAroundLabel;
+    const double whole = widestLabel(labels, canvas.measure, geometry, /*onlyMentioned=*/false);
     const bool allFit = (whole + gap) * static_cast<double>(geometry.columns) <= geometry.cells.width;
     geometry.cell.width = std::min(allFit ? whole : needed, geometry.cells.width - gap);
     geometry.columnStep = geometry.cell.width + gap;

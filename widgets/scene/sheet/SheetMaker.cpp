@@ -101,9 +101,9 @@ static Size roomFor(const SheetLook& look, const SheetNeeds& needs) {
 /// commands.
 static void spellOutConflicts(const raft::Cluster& cluster, EntryLabels& labels) {
     EntryLabels all = labelsOf(cluster, MentionedCommands::all());
-    std::map<raft::Index, std::set<std::string>> versions;
+    std::map<raft::Index, std::set<std::pair<raft::Term, std::string>>> versions;
     for (const auto& [place, label] : all)
-        versions[place.second].insert(label.text);
+        versions[place.second].emplace(label.term, label.command);
     for (auto& [place, label] : all)
         label.isMentioned = versions[place.second].size() > 1;
     if (std::any_of(all.begin(), all.end(), [](const auto& each) { return each.second.isMentioned; }))
@@ -119,14 +119,14 @@ Sheet SheetMaker::sheet(const SheetLook& wanted, const SheetWords& said, const S
     frame_ = frames_.frame();
     frame_->options = look.options;
     frame_->selected = state.selected;
-    frame_->isStepping = !state.isPlaying && !state.isStill;
+    frame_->isStepping = look.slide ? state.isStill || state.isSettled : !state.isPlaying && !state.isStill;
     frame_->hidesFuture = state.hidesFuture;
     facts_.reset();
     said_ = said;
     state_ = state;
     leaveOut(*frame_);
     commands_ = mentionedCommands(look);
-    const SheetNeeds needs = this->needs(look, *frame_);
+    const SheetNeeds needs = look.slide ? SheetNeeds() : this->needs(look, *frame_);
     look.size = roomFor(look, needs);
     Sheet sheet{look.size, look.theme.stage, {}};
     const std::map<Part, Rect> places = arranged(look, needs);
@@ -135,7 +135,7 @@ Sheet SheetMaker::sheet(const SheetLook& wanted, const SheetWords& said, const S
     surroundings_.isStill = state.isStill;
     // A table of logs names the commands already.
     surroundings_.labels = surroundings_.hasLogs ? EntryLabels() : labelsOf(frame_->cluster, commands_);
-    if (state.isStill && !surroundings_.hasLogs)
+    if (state.isStill && !surroundings_.hasLogs && !look.slide)
         spellOutConflicts(frame_->cluster, surroundings_.labels);
     for (const auto& [part, place] : places) {
         if (!place.empty())
@@ -190,35 +190,15 @@ Picture SheetMaker::picture(Part part, const SheetLook& look, Size size) {
     const double scale = look.options.textScale;
     switch (part) {
     case Part::title:
-        return titleLine(said_.title, said_.note, scale, canvas);
+        return look.slide ? slideTitle(said_.title, look.theme.ink, canvas)
+                          : titleLine(said_.title, said_.note, scale, canvas);
     case Part::stage:
         frame_->options.committedRow = size.width >= kRoomForCommitted * scale;
         if (look.options.hasRows() && state_.logsMoved != Point{})
             scrollRows(size);
         return stage(*frame_, canvas, surroundings_);
-    case Part::sentence: {
-        if (said_.text) {
-            Narration texts;
-            texts.caption = said_.text->main;
-            texts.sentence = texts.brief = said_.text->below;
-            const double main = state_.isPlaying ? kLoneText : kUsualText;
-            return foot(texts,
-                        {main * scale, (state_.isPlaying ? kUsualText : kQuietText) * scale, kSmallestText * scale,
-                         FootForm::stacked},
-                        canvas);
-        }
-        Narration texts = said_.held ? *said_.held : narration(state_.isPlaying);
-        texts.caption = caption();
-        if (look.options.lesson.isAsking)
-            texts = narrationOfQuestion(words_);
-        texts.news = said_.news;
-        const FootForm form = size.height < kRoomForLines * scale ? FootForm::line : FootForm::stacked;
-        // If only one of them fits, a user who steps through the run wants to know what happened.
-        const raft::Bookmark* bookmark = timeline_.tree().bookmarkAt(timeline_.moment());
-        if (form == FootForm::line && !state_.isPlaying && bookmark && bookmark->events < timeline_.moment().events)
-            texts.caption.clear();
-        return foot(texts, {kUsualText * scale, kQuietText * scale, kSmallestText * scale, form}, canvas);
-    }
+    case Part::sentence:
+        return sentencePicture(look, canvas);
     case Part::captions:
         return captionPicture(canvas, look.options);
     case Part::logs:
@@ -233,6 +213,38 @@ Picture SheetMaker::picture(Part part, const SheetLook& look, Size size) {
     return controls({state_.isPlaying, look.options.layout, state_.speed}, scale, canvas);
 }
 
+Picture SheetMaker::sentencePicture(const SheetLook& look, const Canvas& canvas) {
+    if (look.slide) {
+        SlideText text = said_.slide;
+        if (text.empty())
+            text = said_.text ? captionText(said_.text->main, said_.text->below)
+                              : narrationText(narration(state_.isPlaying));
+        return slideText(text, look.slide->fontSize, canvas);
+    }
+    const double scale = look.options.textScale;
+    if (said_.text) {
+        Narration texts;
+        texts.caption = said_.text->main;
+        texts.sentence = texts.brief = said_.text->below;
+        const double main = state_.isPlaying ? kLoneText : kUsualText;
+        return foot(texts,
+                    {main * scale, (state_.isPlaying ? kUsualText : kQuietText) * scale, kSmallestText * scale,
+                     FootForm::stacked},
+                    canvas);
+    }
+    Narration texts = said_.held ? *said_.held : narration(state_.isPlaying);
+    texts.caption = caption();
+    if (look.options.lesson.isAsking)
+        texts = narrationOfQuestion(words_);
+    texts.news = said_.news;
+    const FootForm form = canvas.size.height < kRoomForLines * scale ? FootForm::line : FootForm::stacked;
+    // If only one of them fits, a user who steps through the run wants to know what happened.
+    const raft::Bookmark* bookmark = timeline_.tree().bookmarkAt(timeline_.moment());
+    if (form == FootForm::line && !state_.isPlaying && bookmark && bookmark->events < timeline_.moment().events)
+        texts.caption.clear();
+    return foot(texts, {kUsualText * scale, kQuietText * scale, kSmallestText * scale, form}, canvas);
+}
+
 /// The commands that captions mention. For a still picture, the sentence about its moment counts too. In a video,
 /// labels that come and go with the sentence would only distract.
 MentionedCommands SheetMaker::mentionedCommands(const SheetLook& look) {
@@ -241,7 +253,7 @@ MentionedCommands SheetMaker::mentionedCommands(const SheetLook& look) {
     std::string texts;
     for (const raft::Bookmark* bookmark : timeline_.tree().captions())
         texts += bookmark->caption + "\n";
-    if (!state_.isPlaying && !said_.text && look.parts.count(Part::sentence) != 0)
+    if (!state_.isPlaying && !said_.text && !look.slide && look.parts.count(Part::sentence) != 0)
         texts += narration(false).sentence;
     return MentionedCommands(texts);
 }

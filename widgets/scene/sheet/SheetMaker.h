@@ -40,6 +40,8 @@ struct SheetWords {
     std::optional<SheetText> text{};
     /// Shown instead of the latest event's sentence and rule, so that an earlier one can be read to its end.
     std::optional<Narration> held{};
+    /// On a slide, shown instead of all these.
+    SlideText slide{};
 };
 
 /// A message: the event that sent it, and its receiver.
@@ -118,6 +120,7 @@ private:
     [[nodiscard]] SheetNeeds needsNow(const SheetLook& look, const Frame& frame) const;
     [[nodiscard]] SheetNeeds greatestNeeds(const SheetLook& look) const;
     [[nodiscard]] Picture picture(Part part, const SheetLook& look, Size size);
+    [[nodiscard]] Picture sentencePicture(const SheetLook& look, const Canvas& canvas);
     [[nodiscard]] MentionedCommands mentionedCommands(const SheetLook& look);
     [[nodiscard]] std::size_t chosenRow() const;
     [[nodiscard]] Picture stripPicture(const Canvas& canvas, const ViewOptions& options);

@@ -278,15 +278,13 @@ private:
         std::stable_sort(beats_.begin(), beats_.end(),
                          [](const Beat& a, const Beat& b) { return a.events < b.events; });
     }
-    /// Names an event, below the caption if one begins with it.
+    /// Names an event, unless a caption begins with it.
     void addKey(raft::EventIndex events) {
         const std::string text = textOf(book_.at(events - 1));
         const auto same =
             std::find_if(beats_.begin(), beats_.end(), [events](const Beat& each) { return each.events == events; });
         if (same == beats_.end())
             beats_.push_back({events, {text, {}}});
-        else if (same->text.main != text)
-            same->text.below = text;
     }
 
     /// A caption ends as it does in the window; any other text at the next turning point.

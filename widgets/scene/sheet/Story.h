@@ -57,6 +57,9 @@ struct Story {
     std::set<MessageWay> hidden{};
     /// By `VideoFrame::ending` from 1 on.
     std::vector<StoryEnding> endings{};
+    /// For the steps of a lesson: what they need, and how each text changes the stage.
+    std::optional<SlideNeeds> needs{};
+    std::vector<LessonView> views{};
 };
 
 /// The story of a run. It is longer than planned if its texts need more time. Moves the current moment of the timeline;

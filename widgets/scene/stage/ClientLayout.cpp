@@ -24,8 +24,7 @@ double columnHeight(Size box, std::size_t count) {
 
 } // namespace
 
-void placeClients(const StageFacts& facts, StageLayout& layout, Rect& area, const TextSizes& texts) {
-    const std::size_t count = facts.clients.size();
+void placeClients(std::size_t count, StageLayout& layout, Rect& area, const TextSizes& texts) {
     if (count == 0)
         return;
     // The upper left corner is reserved.
@@ -40,7 +39,7 @@ void placeClients(const StageFacts& facts, StageLayout& layout, Rect& area, cons
     layout.wideClients = isWide;
     double y = top + std::max(0.0, room - columnHeight(box, boxes)) / 2;
     for (std::size_t i = 0; i < boxes; ++i) {
-        layout.clients.push_back({isGroup ? 0 : facts.clients[i].id, {area.left(), y, box.width, box.height}});
+        layout.clients.push_back({isGroup ? 0 : i + 1, {area.left(), y, box.width, box.height}});
         y += box.height + kColumnGap;
     }
     const double taken = box.width + 3 * kColumnGap;

@@ -28,6 +28,8 @@ public:
         if (sizes_.detail == Detail::full) {
             attempts.push_back({sign(1), name(), role(), term(true)});
             attempts.push_back({sign(0.7), name(), role(), term(true)});
+            if (fact_.showsVote())
+                attempts.push_back({name(), vote(DiscPart::role, role().gap), term(true)});
             if (!fact_.leads())
                 attempts.push_back({name(), role(), term(true)});
         }
@@ -51,7 +53,7 @@ private:
     /// For an introduction: the value, and the name below it; with the term once it is known.
     std::vector<std::vector<DiscLine>> plain() const {
         std::vector<std::vector<DiscLine>> attempts;
-        const bool hasSign = fact_.role != RoleFact::follower || fact_.votedFor != 0;
+        const bool hasSign = fact_.role != RoleFact::follower || fact_.showsVote();
         for (const double share : {1.0, 0.7}) {
             std::vector<DiscLine>& lines = attempts.emplace_back();
             if (hasSign)
@@ -80,12 +82,13 @@ private:
             const Font font{fontSize(12.5, sizes_.texts.least), Weight::semiBold};
             return text(DiscPart::sign, voteCount(fact_, words_), font, 0);
         }
-        if (fact_.role == RoleFact::follower && fact_.health != Health::stopped && fact_.votedFor != 0 &&
-            fact_.votedFor != fact_.id)
-            return text(DiscPart::sign, "✓ " + fact_.votedForName, {fontSize(12.5, sizes_.texts.least), Weight::medium},
-                        0);
+        if (fact_.showsVote())
+            return vote(DiscPart::sign, 0);
         const Size size{34 * scale_ * share, 15 * scale_ * share};
         return {DiscPart::sign, {}, {}, size};
+    }
+    [[nodiscard]] DiscLine vote(DiscPart part, double gap) const {
+        return text(part, votedWords(fact_, words_), {fontSize(11, sizes_.texts.least), Weight::medium}, gap);
     }
     /// Shrinks the name instead of truncating it: "server-1" and "server-2" differ at the end.
     DiscLine name() const {
@@ -104,8 +107,9 @@ private:
         const std::string number = fact_.isTermKnown ? std::to_string(fact_.term) : "?";
         const std::string what = withWord ? words_.say({QT_TRANSLATE_NOOP("text", "term %1"), {number}}) : number;
         DiscLine line = text(DiscPart::term, what, font, std::max(5.0, 8 * scale_));
-        line.size.width += font.size * 1.1;
-        line.size.height = font.size * 1.45;
+        const double padding = fontSize(13.5, sizes_.texts.least);
+        line.size.width += padding * 1.1;
+        line.size.height = 0.8 * font.size + padding * 0.65;
         return line;
     }
 
@@ -132,7 +136,7 @@ private:
         const std::string number = std::to_string(fact_.id);
         for (const std::string& what : {fact_.name, number}) {
             const DiscLine line = text(DiscPart::name, what, font, 0);
-            if (std::hypot(line.size.width / 2, line.size.height / 2) <= inner_)
+            if (length({line.size.width / 2, line.size.height / 2}) <= inner_)
                 return {line};
         }
         return {};
@@ -180,6 +184,10 @@ std::string membershipWord(Membership membership, const Words& words) {
         break;
     }
     return words.say(QT_TRANSLATE_NOOP("text", "follower"));
+}
+
+std::string votedWords(const ServerFact& fact, const Words& words) {
+    return words.say({QT_TRANSLATE_NOOP("text", "voted for %1"), {fact.votedForName}});
 }
 
 std::string voteCount(const ServerFact& fact, const Words& words) {

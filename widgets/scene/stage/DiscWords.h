@@ -37,6 +37,9 @@ std::string roleWord(const ServerFact& fact, const Words& words);
 /// The word for a server that is neither leader nor candidate, based on its membership.
 std::string membershipWord(Membership membership, const Words& words);
 
+/// "voted for S1"
+std::string votedWords(const ServerFact& fact, const Words& words);
+
 /// The vote count of a candidate, like "3 of 9 ✓".
 std::string voteCount(const ServerFact& fact, const Words& words);
 

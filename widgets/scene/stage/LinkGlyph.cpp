@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/scene/stage/LinkGlyph.h"
+#include "widgets/scene/stage/Lanes.h"
 
 #include <algorithm>
 #include <vector>
@@ -13,9 +14,13 @@ namespace {
 
 /// With at most this many servers, every link is drawn.
 constexpr std::size_t kMostWithLinks = 7;
+/// With at most this many, the ring has the links that carry something.
+constexpr std::size_t kMostWithBusyLinks = 12;
 
 /// Half the size of a link's sign.
-double signReach(const StageLayout& layout) { return std::clamp(layout.sizes.scaled(6), 4.0, 10.0); }
+double signReach(const StageLayout& layout) {
+    return layout.rows ? 0.22 * layout.sizes.glyph : std::clamp(layout.sizes.scaled(6), 4.0, 10.0);
+}
 
 /// Where to put a link's sign along its line: near the middle, and clear of servers and other signs if possible.
 double freePlace(const Route& line, const StageLayout& layout, const std::vector<Point>& taken) {
@@ -72,11 +77,11 @@ struct LinkGlyph {
 
     /// Draws a bar across the link near the sender, with a small cross: some kind of message is blocked.
     void drawBlock(Sketch& sketch, bool up) const {
-        const double reach = std::clamp(layout.sizes.scaled(4.5), 3.5, 8.0);
+        const double reach = 0.8 * signReach(layout);
         const Point along = unit(line.to - line.from) * (up ? 1.0 : -1.0);
         const Point start = up ? line.from : line.to;
-        const Point center = line.bulge > 0
-                                 ? line.at(up ? 0.4 : 0.6)
+        const Point center = line.ports
+                                 ? line.at(up ? 0.8 : 0.2)
                                  : start + along * std::max(reach * 3.4, std::min(line.length() * 0.25, reach * 5));
         const Point aside = turned(along) * (reach * 1.8);
         const Stroke stroke = trouble(sketch);
@@ -112,21 +117,19 @@ struct LinkGlyph {
 } // namespace
 
 void drawRoute(Sketch& sketch, const Route& route, Stroke stroke) {
-    if (route.bulge <= 0)
-        return sketch.line(route.from, route.to, stroke);
-    // In two halves, whose control points do not reach beyond the arc.
-    for (const Route& each : {route, route.reversed()}) {
-        const auto whole = arcBetween(each.from, each.to, each.bulge);
-        const Point first = between(whole[0], whole[1], 0.5);
-        sketch.curve({{whole[0], first, between(first, between(whole[1], whole[2], 0.5), 0.5), route.at(0.5)}}, stroke);
-    }
+    if (route.ports)
+        sketch.polyline(laneLine(route), stroke);
+    else if (route.via)
+        sketch.polyline({route.from, *route.via, route.to}, stroke);
+    else
+        sketch.line(route.from, route.to, stroke);
 }
 
 bool drawsPlainLinks(const StageFacts& facts) { return facts.servers.size() <= kMostWithLinks; }
 
 Route linkLine(const StageLayout& layout, raft::ServerId low, raft::ServerId high) {
     if (layout.rows)
-        return layout.arc(low, high, false);
+        return laneBetween(layout, low, high);
     const Seat& a = *layout.find(low);
     const Seat& b = *layout.find(high);
     const Point along = unit(b.center - a.center);
@@ -150,7 +153,8 @@ std::vector<Id> busyLinks(const StageFacts& facts) {
 
 void drawLinks(Sketch& sketch, const StageFacts& facts, const StageLayout& layout, const Division& division) {
     const bool drawsAll = drawsPlainLinks(facts) && !layout.rows;
-    const std::vector<Id> busy = layout.rows ? busyLinks(facts) : std::vector<Id>();
+    const bool drawsBusy = !drawsAll && !layout.rows && facts.servers.size() <= kMostWithBusyLinks;
+    const std::vector<Id> busy = drawsBusy ? busyLinks(facts) : std::vector<Id>();
     std::vector<Point> signs;
     auto remarkable = facts.links.begin();
     const auto isNext = [&](raft::ServerId low, raft::ServerId high) {
@@ -178,6 +182,8 @@ void drawLinks(Sketch& sketch, const StageFacts& facts, const StageLayout& layou
             }
         }
     }
+    if (layout.rows)
+        drawBusyLanes(sketch, facts, layout);
 }
 
 void drawChosenLink(Sketch& sketch, const StageLayout& layout, const Id& link, bool selected) {

@@ -9,19 +9,23 @@ namespace scene {
 
 namespace {
 
-constexpr double kHeight = 28;
 /// A capsule shows at most this many entries; if there are more, the last cell says so.
 constexpr std::size_t kMostCells = 4;
 
 std::size_t cellsOf(const MessageFact& message) { return std::min(message.entries.size(), kMostCells); }
 
-double capsuleWidth(std::size_t cells) { return 17 * static_cast<double>(cells) + 10; }
+/// From one entry in a capsule to the next. The last has the highest term.
+double cellStep(const MessageFact& message) { return message.entries.empty() || message.entries.back() < 10 ? 17 : 24; }
+
+double capsuleWidth(const MessageFact& message) {
+    return cellStep(message) * static_cast<double>(cellsOf(message)) + 10;
+}
 
 /// Half the length in design coordinates, measured on the longer side.
 double plainReach(const MessageFact& message) {
     switch (message.shape) {
     case MessageShape::appendEntries:
-        return capsuleWidth(cellsOf(message)) / 2 + 13;
+        return capsuleWidth(message) / 2 + 13;
     case MessageShape::heartbeat:
     case MessageShape::requestVote:
     case MessageShape::preVote:
@@ -36,7 +40,7 @@ double plainReach(const MessageFact& message) {
     case MessageShape::undecided:
         break;
     }
-    return 14;
+    return 19;
 }
 
 /// Draws in design coordinates, then rotates, scales and moves.
@@ -48,7 +52,7 @@ public:
         , message_(message)
         , colors_(message.isClients ? TermColors{theme_.stage, theme_.ink, theme_.soft} : theme_.term(message.term))
         , pose_(pose)
-        , scale_(pose.height / kHeight)
+        , scale_(pose.height / kGlyphHeight)
         , along_{std::cos(pose.angle), std::sin(pose.angle)} {}
 
     void draw() const {
@@ -56,7 +60,7 @@ public:
         case MessageShape::heartbeat:
             return heartbeat();
         case MessageShape::appendEntries:
-            return appendEntries();
+            return pose_.uprightWidth > 0 ? uprightEntries() : appendEntries();
         case MessageShape::requestVote:
             return tag(true, "?");
         case MessageShape::preVote:
@@ -93,9 +97,40 @@ private:
     void arrow(double x, double y) const {
         sketch_.polyline({at(x, -y), at(x + y * 1.1, 0), at(x, y)}, stroke(edge(), 2.5));
     }
-    void sign(std::string_view text, Color color) const {
-        if (15 * scale_ >= pose_.leastText - 1e-6)
-            sketch_.centeredText(pose_.center, text, {15 * scale_, Weight::bold}, color);
+    /// Shows the way of a shape that has no direction of its own.
+    void tip(Color color, double end = 19) const {
+        sketch_.polygon({at(end - 10, -8), at(end, 0), at(end - 10, 8)}, color);
+    }
+    void write(Point center, std::string_view text, Color color) const {
+        if (kGlyphText * scale_ >= pose_.leastText - 1e-6)
+            sketch_.centeredText(center, text, {kGlyphText * scale_, Weight::bold}, color);
+    }
+    void sign(std::string_view text, Color color) const { write(pose_.center, text, color); }
+    /// One entry in a capsule. The last of several cells has dots if more entries follow.
+    void entry(std::size_t position, std::size_t cells, const Rect& place, double angle) const {
+        if (position > 0 && position + 1 == cells && message_.entries.size() > cells) {
+            for (const double dot : {-4.5, 0.0, 4.5})
+                sketch_.disc(place.center() + Point{dot * scale_, 0}, 1.7 * scale_, theme_.ink);
+            return;
+        }
+        const raft::Term term = message_.entries[position];
+        const TermColors& colors = theme_.term(term);
+        sketch_.box(place, 3 * scale_, colors.fill, {}, angle);
+        if (message_.areTermsShown && term > 0 && term < 100)
+            write(place.center(), std::to_string(term), colors.ink);
+    }
+    void uprightEntries() const {
+        const double step = cellStep(message_) * scale_;
+        const double rim = 8 * scale_;
+        const auto cells =
+            std::min(cellsOf(message_), static_cast<std::size_t>(std::max(1.0, (pose_.uprightWidth - rim) / step)));
+        const Rect capsule = around(pose_.center, step * static_cast<double>(cells) + rim, 26 * scale_);
+        tip(edge(), 21);
+        sketch_.box(capsule, 6 * scale_, theme_.stage, stroke(edge(), 2));
+        for (std::size_t i = 0; i < cells; ++i) {
+            const Point center{capsule.x + rim / 2 + step * (static_cast<double>(i) + 0.5), pose_.center.y};
+            entry(i, cells, around(center, step - scale_, 19 * scale_), 0);
+        }
     }
 
     void heartbeat() const {
@@ -104,17 +139,12 @@ private:
     }
     void appendEntries() const {
         const std::size_t cells = cellsOf(message_);
-        const double width = capsuleWidth(cells);
+        const double width = capsuleWidth(message_);
         box(-width / 2 - 4, -14, width, 28, 8, theme_.stage, stroke(edge(), 2.4));
         for (std::size_t i = 0; i < cells; ++i) {
-            const double x = -width / 2 + 2.5 + 17 * static_cast<double>(i);
-            if (i + 1 == kMostCells && message_.entries.size() > kMostCells) {
-                for (const double dot : {2.5, 7.0, 11.5})
-                    sketch_.disc(at(x + dot, 0), 1.7 * scale_, theme_.ink);
-            } else {
-                box(x, -9, 14, 18, 3, theme_.term(message_.entries[i]).fill,
-                    theme_.outlined ? stroke(theme_.ink, 1) : Stroke{});
-            }
+            const double step = cellStep(message_);
+            const Point center = at(1 - width / 2 + step * (static_cast<double>(i) + 0.5), 0);
+            entry(i, cells, around(center, (step - 1) * scale_, 21 * scale_), pose_.angle);
         }
         arrow(width / 2 + 1.5, 6.5);
     }
@@ -129,10 +159,18 @@ private:
         arrow(11, 6.5);
     }
     void square(std::string_view what) const {
-        box(-14, -14, 28, 28, 7, theme_.stage, stroke(edge(), 2.4));
+        tip(edge());
+        box(-12, -12, 24, 24, 7, theme_.stage, stroke(edge(), 2.4));
         sign(what, theme_.ink);
     }
-    void ring(Color color) const { sketch_.disc(pose_.center, 12.8 * scale_, theme_.stage, stroke(color, 2.4)); }
+    /// A vote has the outline of the request that it answers.
+    void ring(Color color) const {
+        if (message_.isVote)
+            return sketch_.polygon({at(-12, -11.5), at(6, -11.5), at(17, 0), at(6, 11.5), at(-12, 11.5)}, theme_.stage,
+                                   stroke(color, 2.4));
+        tip(color);
+        sketch_.disc(pose_.center, 11.5 * scale_, theme_.stage, stroke(color, 2.4));
+    }
 
     Sketch& sketch_;
     const Theme& theme_;
@@ -146,7 +184,7 @@ private:
 
 } // namespace
 
-double glyphReach(const MessageFact& message, double height) { return plainReach(message) * height / kHeight; }
+double glyphReach(const MessageFact& message, double height) { return plainReach(message) * height / kGlyphHeight; }
 
 void drawMessage(Sketch& sketch, const MessageFact& message, const MessagePose& pose) {
     Turned(sketch, message, pose).draw();

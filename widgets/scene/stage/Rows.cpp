@@ -2,13 +2,15 @@
 #include "widgets/scene/stage/Rows.h"
 
 #include "raftcore/check/Mistakes.h"
+#include "widgets/scene/frame/Details.h"
 #include "widgets/scene/logs/EntryFates.h"
 #include "widgets/scene/logs/LogPainter.h"
-#include "widgets/scene/logs/MessageLane.h"
+#include "widgets/scene/logs/MessageBanner.h"
 #include "widgets/scene/picture/Joining.h"
 #include "widgets/scene/stage/Badges.h"
 #include "widgets/scene/stage/DiscWords.h"
 #include "widgets/scene/stage/MajorityRings.h"
+#include "widgets/scene/stage/MessageKey.h"
 #include "widgets/scene/stage/StageWords.h"
 
 // What stands around the cells: indexes, the bracket, labels, answers, the open message and hints.
@@ -25,7 +27,9 @@ public:
         , facts_(facts)
         , layout_(layout)
         , rows_(*layout.rows)
-        , theme_(canvas.theme) {}
+        , theme_(canvas.theme) {
+        details_ = wantedDetails(frame);
+    }
 
     Picture picture() {
         drawHead();
@@ -39,8 +43,12 @@ public:
             drawLog(*logs_.servers[row], y);
             if (!answers_.entries.empty())
                 drawFates(fact.id, y);
-            if (rows_.notes.width > 0)
-                answers_.servers.empty() ? drawConditions(fact, y) : drawAnswer(fact.id, y);
+            if (rows_.indexes.width > 0)
+                drawValues(*logs_.servers[row], y);
+            if (rows_.notes.width > 0 && answers_.servers.empty())
+                drawConditions(fact, y);
+            else if (rows_.notes.width > 0)
+                drawAnswer(fact.id, y);
         }
         if (const auto open = openMessage(frame_))
             drawOpen(*open);
@@ -64,13 +72,13 @@ private:
     }
 
     void drawHead() {
-        const double baseline = geometry_.committedY - 0.35 * plain_.size;
+        const double baseline = geometry_.committedY - 0.15 * plain_.size;
         const double middle = baseline - kCapHeight * plain_.size / 2;
         drawIndexes(baseline);
         words_.show({Subject::indexHeader, 0, 0, 0});
         if (geometry_.columns == 0)
-            write(canvas_.words.say(noEntriesNote(frame_)), {geometry_.cells.x, middle}, geometry_.cells.right(),
-                  plain_, theme_.soft);
+            write(canvas_.words.say(noEntriesNote(frame_)), {geometry_.cells.x, middle}, rows_.notes.x, plain_,
+                  theme_.soft);
         else if (facts_.clients.empty())
             words_.text({geometry_.cells.x - 8, baseline},
                         elided(canvas_.measure, canvas_.words.say(QT_TRANSLATE_NOOP("text", "index")), plain_,
@@ -81,12 +89,48 @@ private:
                   rows_.notes.right(), bold_, theme_.accent);
         const raft::Index committed = std::min(logs_.committed->lastIndex(), geometry_.columns);
         for (raft::Index index = firstIndex(); index <= (logs_.isBoard() ? lastIndex() : committed); ++index) {
-            Rect place = geometry_.cellAt(index, layout_.area.y);
+            Rect place = geometry_.cellAt(index, geometry_.committedY - 2.3 * plain_.size);
             place.height = 2.3 * plain_.size;
             hits_.push_back({hitArea(place), kPartRank, {Subject::committed, 0, 0, index}});
         }
         if (committed > 0)
             drawBracket(committed);
+        else if (geometry_.columns > 0 && !logs_.isBoard() && !frame_.cluster.hasGuests())
+            drawNothingCommitted();
+        if (frame_.isStepping)
+            drawKey();
+    }
+
+    /// Otherwise an entry that every server holds is taken for a committed one. Of the time before a run that starts
+    /// with logs, nothing is known.
+    void drawNothingCommitted() {
+        const std::string text = canvas_.words.say(QT_TRANSLATE_NOOP("text", "no commit in this run yet"));
+        words_.show({Subject::indexHeader, 0, 0, 0});
+        if (answers_.empty() && fits(text, plain_, layout_.area.right() - geometry_.cells.x))
+            words_.centeredText({geometry_.cells.x, geometry_.committedY - 2 * plain_.size}, text, plain_, theme_.soft,
+                                Anchor::left);
+    }
+
+    /// It stands above the lanes or, if there is more room there, to the right of short logs.
+    void drawKey() {
+        const MessageKey key(facts_, plain_.size, canvas_);
+        const Rect& area = layout_.area;
+        const Size size = key.size();
+        const bool hasValues = rows_.indexes.width > 0 && details_.indexes() > 0;
+        const bool hasNotes = std::any_of(facts_.servers.begin(), facts_.servers.end(), [this](const ServerFact& each) {
+            return !badgesOf(each, canvas_.words).empty();
+        });
+        const double taken =
+            hasNotes || !answers_.empty() ? rows_.notes.right() : (hasValues ? rows_.indexes.right() : rows_.indexes.x);
+        const Rect corner{area.right() - size.width, rows_.foot.y - size.height, size.width, size.height};
+        if (corner.x >= taken && corner.y >= geometry_.cells.y && !openMessage(frame_))
+            return key.draw(words_, corner);
+        if (!layout_.clients.empty())
+            return;
+        // The crown of the first row needs its place, too.
+        const double bottom = layout_.seats.front().center.y - 1.25 * layout_.sizes.edge;
+        const double right = std::min(openMessage(frame_) ? rows_.labels.x - 6 : area.right(), headLeft_);
+        key.draw(words_, {area.x, 2, right - area.x, bottom - 2});
     }
 
     void drawBracket(raft::Index committed) {
@@ -95,19 +139,19 @@ private:
             canvas_.words.say({committed < geometry_.folded ? QT_TRANSLATE_NOOP("text", "committed up to %1")
                                                             : QT_TRANSLATE_NOOP("text", "committed"),
                                {std::to_string(committed)}});
-        const double width = canvas_.measure.width(text, font) + font.size;
+        const double width = canvas_.measure.width(text, font);
         const double left = geometry_.cells.x + 1;
         const double right = std::min(geometry_.cellAt(committed, 0).right(), geometry_.cells.right()) - 1;
-        const double y = geometry_.committedY + 0.5 * font.size;
-        const double low = y + 0.5 * font.size;
-        // The word stands in a gap of the bracket, or beside a short one.
-        const double gap = right - left > width + font.size ? width / 2 : 0;
-        const double middle = (left + right) / 2;
+        const double y = geometry_.committedY - 1.4 * font.size;
+        const double low = y + 0.45 * font.size;
         words_.show({Subject::committed, 0, 0, 0});
-        words_.polyline({{left, low}, {left, y}, {middle - gap, y}}, {theme_.ink, 1.8, {}});
-        words_.polyline({{middle + gap, y}, {right, y}, {right, low}}, {theme_.ink, 1.8, {}});
-        const double from = gap > 0 ? middle - gap : right + width <= canvas_.size.width ? right : left - width;
-        write(text, {std::max(0.0, from) + font.size / 2, y}, canvas_.size.width, font, theme_.ink);
+        words_.polyline({{left, low}, {left, y}, {right, y}, {right, low}}, {theme_.ink, 1.8, {}});
+        // Above a short bracket, the word reaches out to the left, where there is no entry that it could be taken for.
+        const Rect place{std::min(right - width, (left + right - width) / 2), y - 1.2 * font.size, width, font.size};
+        const auto isInTheWay = [&place](const ClientSeat& client) { return client.place.intersects(place); };
+        if (place.x >= 0 && std::none_of(layout_.clients.begin(), layout_.clients.end(), isInTheWay))
+            words_.centeredText(place.center(), text, font, theme_.ink);
+        headLeft_ = std::min(headLeft_, place.x - 4);
     }
 
     void drawGround(const ServerFact& fact, double y) {
@@ -119,7 +163,8 @@ private:
         if (!frame_.options.pointsAt(tailId(fact.id)))
             return;
         ground_.show(tailId(fact.id));
-        const Rect cells{geometry_.cells.x, y, geometry_.cells.width - 6, geometry_.cell.height};
+        const Rect cells{geometry_.cells.x, y, std::max(plain_.size, rows_.indexes.x - geometry_.cells.x - plain_.size),
+                         geometry_.cell.height};
         ground_.box(cells.grown(std::min(5.0, geometry_.rowGap() / 2)), 8,
                     faded(theme_.accent, theme_.outlined ? 0 : 0.08),
                     {faded(theme_.accent, theme_.outlined ? 1 : 0.45), 2, {}});
@@ -132,34 +177,74 @@ private:
         const double end = rows_.labels.right() - 4;
         const Font font = labelFont(geometry_, Weight::regular);
         const Color ink = fact.health == Health::stopped ? theme_.soft : theme_.ink;
-        const double apart = hasTwoLines(geometry_) ? 0.62 * font.size : 0;
+        const Font large = labelFont(geometry_, Weight::bold);
+        const double apart = hasTwoLines(geometry_) ? 0.28 * (font.size + large.size) : 0;
+        const std::string term = canvas_.words.say({QT_TRANSLATE_NOOP("text", "term %1"), {number}});
+        const std::string vote = voteWords(fact);
+        // Without a line of its own, a follower's vote takes the place of its role.
+        const std::string role = fact.showsVote() && !hasVoteLine() ? vote : roleWord(fact, canvas_.words);
         Point at{rows_.labels.x, disc.y - apart};
         words_.show(serverId(fact.id));
         if (!rows_.areNamesInDiscs)
             at.x = write(fact.name, at, end, bold_, ink);
-        if (apart > 0) {
-            write(roleWord(fact, canvas_.words), at, end, font, theme_.soft);
+        if (apart > 0 && fits(role, font, end - at.x))
+            write(role, at, end, font, fact.leads() ? theme_.ink : theme_.soft);
+        if (apart > 0)
             at = {rows_.labels.x, disc.y + apart};
-        }
-        const std::string term = canvas_.words.say({QT_TRANSLATE_NOOP("text", "term %1"), {number}});
-        at.x = write(fits(term, bold_, end - at.x) ? term : number, at, end, apart > 0 ? bold_ : font, ink);
-        // In one line, only servers with short names would have room, as if the others had not voted.
-        if (const std::string vote = voteWords(fact); apart > 0 && fits(vote, plain_, end - at.x))
-            write(vote, at, end, plain_, fact.votes.empty() ? theme_.soft : theme_.ink);
+        at.x = write(fits(term, large, end - at.x) ? term : number, at, end, large, ink);
+        if (apart == 0 && fits(role, font, end - at.x))
+            write(role, at, end, font, theme_.soft);
+        if (hasVoteLine() && fits(vote, plain_, end - rows_.labels.x))
+            write(vote, {rows_.labels.x, at.y + 0.56 * (large.size + plain_.size)}, end, plain_, theme_.ink);
         const double height = std::max(geometry_.cell.height, 2 * apart + 1.3 * font.size);
         const Rect place{rows_.labels.x - 4, disc.y - height / 2, rows_.labels.width, height};
         if (logs_.isBoard())
             addPart({Subject::term, fact.id, 0, 0}, place);
     }
 
-    static std::string voteWords(const ServerFact& fact) {
+    [[nodiscard]] bool hasVoteLine() const {
+        return geometry_.rowStep >= labelFont(geometry_, Weight::bold).size + 3.4 * plain_.size;
+    }
+
+    [[nodiscard]] std::string voteWords(const ServerFact& fact) const {
+        if (fact.showsVote())
+            return votedWords(fact, canvas_.words);
+        if (fact.health == Health::stopped || fact.votes.empty())
+            return {};
         const auto granted = std::count_if(fact.votes.begin(), fact.votes.end(),
                                            [](const VoteFact& each) { return each.answer == Answer::granted; });
-        if (fact.health == Health::stopped)
-            return {};
-        if (!fact.votes.empty())
-            return std::to_string(granted) + "/" + std::to_string(fact.votes.size()) + "✓";
-        return fact.votedFor == 0 || fact.votedFor == fact.id ? std::string() : "✓" + fact.votedForName;
+        return canvas_.words.say({QT_TRANSLATE_NOOP("text", "%1 of %2 votes"),
+                                  {std::to_string(granted), std::to_string(fact.votes.size())}});
+    }
+
+    /// Names what the leader keeps about a log, after the sign that marks it there, and the server's commitIndex.
+    void drawValues(const raft::ServerState& server, double y) {
+        const raft::Host& host = *frame_.cluster.findHost(server.id);
+        const raft::ServerState* leader = logs_.leader;
+        const raft::Progress* progress = leader && leader != &server ? leader->progressOf(server.id) : nullptr;
+        const int lines = indexLines(geometry_);
+        const Size size = indexSize(geometry_);
+        const bool isAll = details_.indexes() <= lines * std::lround(rows_.indexes.width / size.width);
+        const Details shown = isAll ? details_ : neededDetails(frame_);
+        std::vector<std::pair<Id, std::string>> values;
+        if (progress && shown.nextIndex)
+            values.emplace_back(Id{Subject::nextIndex, server.id, leader->id, progress->nextIndex},
+                                "▲ nextIndex " + std::to_string(progress->nextIndex));
+        if (progress && shown.matchIndex)
+            values.emplace_back(Id{Subject::matchIndex, server.id, leader->id, progress->matchIndex},
+                                "] matchIndex " + std::to_string(progress->matchIndex));
+        if (shown.commitIndex && !host.stopped && host.knows(raft::part::kCommitIndex))
+            values.emplace_back(Id{Subject::commit, server.id}, "commitIndex " + std::to_string(server.commitIndex));
+        const double top =
+            y + (geometry_.cell.height - (std::min(lines, static_cast<int>(values.size())) - 1) * size.height) / 2;
+        for (int position = 0; const auto& [id, text] : values) {
+            const int column = position / lines;
+            const int line = position++ % lines;
+            words_.show(id);
+            if (fits(text, plain_, size.width))
+                words_.centeredText({rows_.indexes.x + column * size.width, top + line * size.height}, text, plain_,
+                                    theme_.ink, Anchor::left);
+        }
     }
 
     void drawTermOnDisc(const ServerFact& fact, const std::string& number, Point disc) {
@@ -252,10 +337,42 @@ private:
             return;
         const double height = std::clamp(geometry_.rowGap() - kNextSignHeight * geometry_.texts.unit - 4, least,
                                          std::max(least, geometry_.cell.height));
-        const bool isClearOfLabels = geometry_.cell.height >= 2.3 * bold_.size || !hasTwoLines(geometry_);
+        const auto hasVote = [this](const ServerFact& fact) { return !voteWords(fact).empty(); };
+        const double labels = 1.15 * (bold_.size + labelFont(geometry_, Weight::bold).size);
+        const bool isClearOfLabels =
+            (geometry_.cell.height >= labels || !hasTwoLines(geometry_)) &&
+            (!hasVoteLine() || std::none_of(facts_.servers.begin(), facts_.servers.end(), hasVote));
+        const double values = std::min(details_.indexes(), indexLines(geometry_)) * indexSize(geometry_).height;
+        const bool isClearOfNotes =
+            answers_.servers.empty() && (rows_.indexes.width <= 0 || values <= geometry_.cell.height + 6);
         const double left = (isClearOfLabels ? rows_.labels.x : geometry_.cells.x) - 4;
-        drawLane(words_, open, wordsOf(open, frame_.cluster, canvas_.words), geometry_,
-                 {left, y - 3 - height, geometry_.cells.right() - left, height}, y);
+        const double right = isClearOfNotes ? layout_.area.right() : rows_.indexes.x - 3;
+        drawBanner(words_, open, wordsOf(open, frame_.cluster, canvas_.words), geometry_,
+                   {left, y - 3 - height, right - left, height}, y);
+    }
+
+    /// "Blocked: AppendEntries S1 → S4, S5". What is blocked to or from a stopped server makes no difference.
+    [[nodiscard]] std::string blockedLinks() const {
+        const auto isStopped = [this](raft::ServerId id) {
+            return facts_.find(id) && facts_.find(id)->health == Health::stopped;
+        };
+        const auto nameOf = [this](raft::ServerId id) {
+            return id == 0 ? canvas_.words.say(QT_TRANSLATE_NOOP("text", "all")) : frame_.cluster.nameOf(id);
+        };
+        std::map<std::string, std::vector<std::string>> receivers;
+        const std::vector<raft::Blockade>& all = frame_.cluster.network().blockades();
+        for (const raft::Blockade& each : all) {
+            if (std::any_of(all.begin(), all.end(),
+                            [&each](const raft::Blockade& other) { return other != each && other.covers(each); }))
+                continue;
+            const std::string kind = each.message ? raft::messageKindName(*each.message) + std::string(" ") : "";
+            if ((each.from != 0 || each.to != 0) && !isStopped(each.from) && !isStopped(each.to))
+                receivers[kind + nameOf(each.from)].push_back(nameOf(each.to));
+        }
+        std::string text;
+        for (const auto& [sent, names] : receivers)
+            text += (text.empty() ? "" : " · ") + sent + " → " + raft::listOf(names);
+        return text.empty() ? text : canvas_.words.say({QT_TRANSLATE_NOOP("text", "Blocked: %1"), {text}});
     }
 
     /// One line with what concerns the whole cluster, the most urgent first.
@@ -287,8 +404,13 @@ private:
             add({Subject::majorities, facts_.joint->server, 0, 0}, raft::listOf(majorityLines(facts_, words), " · "),
                 Weight::semiBold, theme_.ink);
         add({Subject::condition, 0, 0, 0}, blockedWords(facts_, words), Weight::medium, theme_.danger);
+        if (const std::string links = blockedLinks();
+            fits(links, {plain_.size, Weight::medium}, rows_.foot.right() - at.x))
+            add({Subject::condition, 0, 0, 0}, links, Weight::medium, theme_.danger);
         if (frame_.hint.empty())
             add({Subject::hint, 0, 0, 0}, shownHint(facts_, frame_, words), Weight::medium, theme_.ink);
+        if (rows_.indexes.width > 0 || !(details_.nextIndex || details_.matchIndex))
+            return;
         words_.show({});
         if (const std::string note = progressNote(frame_, words); fits(note, plain_, rows_.foot.right() - at.x))
             words_.centeredText({rows_.foot.right(), at.y}, note, plain_, theme_.soft, Anchor::right);
@@ -299,7 +421,9 @@ private:
     const RowsPlaces& rows_;
     const Theme& theme_;
     const StageAnswers& answers_ = frame_.options.answers;
-    Font bold_ = labelFont(geometry_, Weight::bold);
+    Font bold_{labelFont(geometry_, Weight::regular).size, Weight::bold};
+    /// Where the words above the logs begin.
+    double headLeft_ = geometry_.cells.x - 4 * plain_.size;
     Sketch top_{canvas_.theme, canvas_.measure};
 };
 

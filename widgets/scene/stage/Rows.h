@@ -18,12 +18,21 @@ StageLayout rowsLayout(const StageFacts& facts, const ShownLogs& logs, const Fra
 Picture rowsPicture(const StageFacts& facts, const ShownLogs& logs, const Frame& frame, const StageLayout& layout,
                     const Canvas& canvas);
 
-/// The font of a row's labels and answers.
+/// The font of a row's labels and answers. The bold one is that of the server's term.
 inline Font labelFont(const LogGeometry& logs, Weight weight) {
-    return {std::max(logs.texts.least, std::min(std::floor(logs.rowStep * 0.21), 1.25 * logs.texts.least)), weight};
+    const TextSizes& texts = logs.texts;
+    const double plain = std::clamp(std::floor(logs.rowStep * 0.19), texts.least, 1.25 * texts.least);
+    const double term = std::max(plain, std::min(texts.leastName, logs.rowStep / 2.2));
+    return {weight == Weight::bold ? term : plain, weight};
 }
 
 /// Whether they have room for two lines.
-inline bool hasTwoLines(const LogGeometry& logs) { return logs.rowStep >= 2.6 * logs.texts.least; }
+inline bool hasTwoLines(const LogGeometry& logs) { return logs.rowStep >= 2.4 * logs.texts.least; }
+
+/// The size of one value beside a log, such as "▲ nextIndex 11", and how many of them stand above each other.
+inline Size indexSize(const LogGeometry& logs) { return {8.6 * logs.texts.least, 1.15 * logs.texts.least}; }
+inline int indexLines(const LogGeometry& logs) {
+    return std::max(1, static_cast<int>((logs.rowStep - 0.4 * logs.texts.least) / indexSize(logs).height));
+}
 
 } // namespace scene

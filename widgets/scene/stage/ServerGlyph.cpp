@@ -88,16 +88,6 @@ void drawPill(Sketch& sketch, const DiscLine& line, Point center, const ServerFa
     sketch.centeredText(center, line.text, line.font, ink);
 }
 
-std::size_t lostBy(raft::ServerId server, const std::vector<LostFact>& lost) {
-    return static_cast<std::size_t>(
-        std::count_if(lost.begin(), lost.end(), [server](const LostFact& each) { return each.server == server; }));
-}
-
-/// The label of a lost entry's cell: its command, else its term.
-std::string lostLabel(const NamedEntry& lost) {
-    return lost.command.empty() ? std::to_string(lost.entry.term) : lost.command;
-}
-
 void drawWords(Sketch& sketch, const ServerGlyph& glyph, const DiscColors& colors) {
     const ServerFact& fact = glyph.fact;
     const bool isBare = glyph.layout.rows && !glyph.layout.rows->areNamesInDiscs;
@@ -114,17 +104,21 @@ void drawWords(Sketch& sketch, const ServerGlyph& glyph, const DiscColors& color
                                 line.part == DiscPart::sign ? sketch.theme().soft : colors.ink);
     }
     const bool isCrowned = !lines.empty() && lines.front().part == DiscPart::sign;
-    if (!fact.leads() || isCrowned || glyph.layout.sizes.detail == Detail::dot)
+    const auto& rows = glyph.layout.rows;
+    if (!fact.leads() || isCrowned || (glyph.layout.sizes.detail == Detail::dot && !rows))
         return;
-    // A crown that does not fit into the disc sits on top of it.
-    const double scale = std::max(0.42, glyph.seat.radius / 58 * (glyph.layout.rows ? 1.4 : 0.7));
-    drawCrown(sketch, glyph.seat.center - Point{0, glyph.layout.edgeOf(glyph.seat)}, scale, sketch.theme().ink);
+    if (isBare)
+        return drawCrown(sketch, glyph.seat.center, glyph.seat.radius / 25, colors.ink);
+    // A crown that does not fit into the disc sits on top of it, as high as the row above allows.
+    const double scale = std::max(0.42, glyph.seat.radius / 58 * (rows ? 1.9 : 0.7));
+    const double edge = glyph.layout.edgeOf(glyph.seat);
+    const double lift = rows ? std::clamp(rows->logs.rowStep - 2 * edge - 12 * scale, 0.0, 7 * scale) : 0;
+    drawCrown(sketch, glyph.seat.center - Point{0, edge + lift}, scale, sketch.theme().ink);
 }
 
 void drawRing(Sketch& sketch, const ServerGlyph& glyph) {
     const StageSizes& sizes = glyph.layout.sizes;
-    const bool isRevealed = !glyph.fact.value || glyph.fact.timer != TimerKind::none;
-    if (sizes.ring <= 0 || !isRevealed)
+    if (sizes.ring <= 0 || glyph.fact.timer == TimerKind::none)
         return;
     const Theme& theme = sketch.theme();
     const double radius = glyph.layout.edgeOf(glyph.seat) - sizes.ring / 2;
@@ -133,7 +127,8 @@ void drawRing(Sketch& sketch, const ServerGlyph& glyph) {
     else if (glyph.fact.timer == TimerKind::manual)
         sketch.disc(glyph.seat.center, radius, {},
                     {theme.soft, sizes.ring * 0.55, evenDash(radius, 0, std::max(5.0, sizes.ring * 1.6))});
-    else
+    // A strong track could be taken for the time that is left.
+    else if (contrast(theme.track, theme.stage) < 1.5)
         sketch.disc(glyph.seat.center, radius, {}, {theme.track, sizes.ring, {}});
 }
 
@@ -161,12 +156,9 @@ void drawArc(Sketch& sketch, const ServerGlyph& glyph) {
     if (glyph.fact.timer != TimerKind::running || sizes.ring <= 0)
         return;
     const Theme& theme = sketch.theme();
-    // On a projector's strong track, a soft arc would not be visible.
-    const bool soft = glyph.fact.role == RoleFact::follower && contrast(theme.soft, theme.track) >= 2.5;
     const double radius = glyph.layout.edgeOf(glyph.seat) - sizes.ring / 2;
     sketch.show(timerId(glyph.fact.id));
-    sketch.arcFromNoon(glyph.seat.center, radius, glyph.fact.timerLeft,
-                       {soft ? theme.soft : theme.ink, sizes.ring, {}});
+    sketch.arcFromNoon(glyph.seat.center, radius, glyph.fact.timerLeft, {theme.soft, sizes.ring, {}});
 }
 
 } // namespace
@@ -279,13 +271,19 @@ void ServerGlyph::drawCount(Sketch& sketch) const {
     sketch.centeredText(place.center(), text, {layout.sizes.texts.least, Weight::semiBold}, sketch.theme().ink);
 }
 
-std::string ServerGlyph::labelOf(const EntryFact& entry, bool onlyMentioned) const {
+/// An introduction shows commands alone.
+CellFonts ServerGlyph::tailFonts() const {
+    const CellFonts fonts = layout.sizes.tailFonts;
+    return fact.value ? CellFonts{0, std::max(fonts.command, 0.9 * fonts.term)} : fonts;
+}
+
+std::string ServerGlyph::commandOf(const EntryFact& entry, bool onlyMentioned) const {
     if (labels != nullptr) {
         const auto found = labels->find({fact.id, entry.index});
         if (found != labels->end() && (found->second.isMentioned || !onlyMentioned))
-            return found->second.text;
+            return found->second.command;
     }
-    return std::to_string(entry.term);
+    return {};
 }
 
 /// Fills the tail's room with the last entries, as many as fit after the snapshot and the dots.
@@ -293,20 +291,27 @@ ServerGlyph::Tail ServerGlyph::tail(const TextMeasure& measure) const {
     Tail shown;
     if (seat.tail.empty() || (fact.tail.empty() && fact.snapshotIndex == 0))
         return shown;
-    const Font font{layout.sizes.tailFont, Weight::semiBold};
-    const auto widthFor = [&](const std::string& label) { return measure.width(label, font) + font.size * 0.6 + 3; };
+    const Font font{layout.sizes.tailFonts.command, Weight::semiBold};
+    const auto widthFor = [&](const EntryFact& entry, std::string_view label) {
+        return cellWidth(entry.term, label, seat.tail.height, tailFonts(), measure) + 3;
+    };
     double width = layout.sizes.cell.width;
     for (const EntryFact& entry : fact.tail)
-        width = std::max(width, widthFor(std::to_string(entry.term)));
+        width = std::max(width, widthFor(entry, {}));
     const double room = width * std::max(1.0, std::floor(seat.tail.width / width + 0.01));
     // The block, the dots and each entry have this width, except for labelled entries if there is room.
     bool onlyMentioned = false;
     const auto widthOf = [&](const EntryFact& entry) {
-        const double wanted = widthFor(labelOf(entry, onlyMentioned));
+        const std::string command = commandOf(entry, onlyMentioned);
+        const double wanted = widthFor(entry, onlyMentioned ? std::string_view(command) : cellWords(entry, command));
         return wanted <= room ? std::max(width, wanted) : width;
     };
-    const double labelled = measure.width(std::to_string(fact.snapshotIndex), font) + 17.5;
-    const double block = fact.snapshotIndex > 0 ? std::max(width, std::min(labelled, room - width)) : 0;
+    double block = 0;
+    if (fact.snapshotIndex > 0) {
+        const double named =
+            snapshotWidth({fact.snapshotIndex, fact.snapshotTerm}, seat.tail.height, tailFonts(), measure, words) + 3;
+        block = std::max(width, std::min(named, room - width));
+    }
     const auto widthOfAll = [&] {
         double all = block;
         for (const EntryFact& entry : fact.tail)
@@ -351,7 +356,7 @@ ServerGlyph::Tail ServerGlyph::tail(const TextMeasure& measure) const {
 
 void ServerGlyph::drawTail(Sketch& sketch, const std::vector<LostFact>& lost) const {
     const Tail shown = tail(sketch.measure());
-    const Font font{layout.sizes.tailFont, Weight::semiBold};
+    const Font font{layout.sizes.tailFonts.command, Weight::semiBold};
     // Below a server, links pass behind the tail.
     const auto hideBehind = [&](const Rect& cell) {
         if (layout.sizes.tailsBelow)
@@ -359,8 +364,7 @@ void ServerGlyph::drawTail(Sketch& sketch, const std::vector<LostFact>& lost) co
     };
     if (!shown.block.empty()) {
         sketch.show(snapshotId(fact.id));
-        drawSnapshot(sketch, shown.block, fact.snapshotTerm,
-                     snapshotLabel(fact.snapshotIndex, shown.block.width - 14, font, sketch.measure()), font);
+        drawSnapshot(sketch, shown.block, {fact.snapshotIndex, fact.snapshotTerm}, tailFonts(), words);
     }
     if (!shown.dots.empty()) {
         sketch.show(tailId(fact.id));
@@ -374,41 +378,43 @@ void ServerGlyph::drawTail(Sketch& sketch, const std::vector<LostFact>& lost) co
     for (const auto& [cell, entry] : shown.cells) {
         sketch.show(entryId(fact.id, entry.index));
         hideBehind(cell);
-        const std::string label = labelOf(entry);
-        const bool fits = sketch.measure().width(label, font) <= cell.width;
-        drawEntry(sketch, cell, entry, fits ? label : std::to_string(entry.term), font);
+        drawEntry(sketch, cell, entry, commandOf(entry), tailFonts());
     }
-    const std::string word = words.say(lostCount(lostBy(fact.id, lost)));
-    const double wordWidth = sketch.measure().width(word, font);
-    if (const auto mark = lostCell(lost, sketch.measure())) {
-        const auto& [cell, entry] = *mark;
-        sketch.show({Subject::lostEntry, fact.id, 0, entry.entry.index});
-        drawEntry(sketch, cell, entry.entry, lostLabel(entry), font);
-        const double beside =
-            seat.tailOnRight ? cell.right() + font.size * 0.4 : cell.left() - font.size * 0.4 - wordWidth;
-        sketch.centeredText({beside, cell.center().y}, word, font, sketch.theme().danger, Anchor::left);
+    for (const ReplacedTag& tag : tags(lost, sketch.measure())) {
+        sketch.show({Subject::lostEntry, fact.id, 0, tag.entry.index});
+        drawTag(sketch, tag, font.size);
     }
 }
 
-std::optional<std::pair<Rect, NamedEntry>> ServerGlyph::lostCell(const std::vector<LostFact>& lost,
-                                                                 const TextMeasure& measure) const {
-    const auto first =
-        std::find_if(lost.begin(), lost.end(), [this](const LostFact& each) { return each.server == fact.id; });
-    if (seat.tail.empty() || first == lost.end())
-        return std::nullopt;
-    const Font font{layout.sizes.tailFont, Weight::semiBold};
-    const double width = measure.width(lostLabel(first->lost), font) + font.size;
-    const double whole = width + measure.width(words.say(lostCount(lostBy(fact.id, lost))), font) + font.size * 0.4;
-    for (const double y : {seat.tail.bottom() + 4, seat.tail.top() - seat.tail.height - 2}) {
-        for (const double away : {0.0, font.size, 2 * font.size}) {
-            const Rect place{seat.tailOnRight ? seat.tail.left() + away : seat.tail.right() - whole - away, y, whole,
-                             seat.tail.height - 2};
-            if (layout.isClear(place))
-                return std::pair(Rect{seat.tailOnRight ? place.left() : place.right() - width, y, width, place.height},
-                                 first->lost);
+std::vector<ReplacedTag> ServerGlyph::tags(const std::vector<LostFact>& lost, const TextMeasure& measure) const {
+    const std::vector<EntryFact> replaced = replacedIn(fact.id, lost);
+    if (replaced.empty())
+        return {};
+    std::vector<ReplacedCell> cells;
+    for (const auto& [cell, entry] : tail(measure).cells) {
+        for (const EntryFact& before : replaced) {
+            if (before.index == entry.index)
+                cells.emplace_back(cell, before);
         }
     }
-    return std::nullopt;
+    const Font font{layout.sizes.tailFonts.command, Weight::semiBold};
+    std::vector<ReplacedTag> found = replacedTags(cells, font.size, measure, words);
+    // In an introduction an entry is its command, and one tag tells the story.
+    if (fact.value && !found.empty()) {
+        found.resize(1);
+        ReplacedTag& tag = found.front();
+        const auto isIt = [&](const LostFact& each) { return each.server == fact.id && each.lost.entry == tag.entry; };
+        tag.text = words.say(
+            {QT_TRANSLATE_NOOP("text", "was %1"), {std::find_if(lost.begin(), lost.end(), isIt)->lost.command}});
+        tag.place = around(tag.place.center(), measure.width(tag.text, font) + font.size / 2, tag.place.height);
+    }
+    for (ReplacedTag& tag : found) {
+        // At the top of the stage, a tag hangs below its cell.
+        if (tag.place.y < 2)
+            tag.place.y = seat.tail.bottom() - 1;
+        tag.place.x = std::max(2.0, std::min(tag.place.x, layout.area.right() + 6 - tag.place.width));
+    }
+    return found;
 }
 
 std::pair<Rect, double> ServerGlyph::badgesPlace(const std::vector<Badge>& badges, const TextMeasure& measure) const {
@@ -418,6 +424,11 @@ std::pair<Rect, double> ServerGlyph::badgesPlace(const std::vector<Badge>& badge
     const double font = std::max(layout.sizes.texts.least, reach * 1.05);
     const double edge = layout.edgeOf(seat);
     const auto isFree = [&](const Rect& place) {
+        for (std::size_t i = 0; layout.sizes.pips && i < fact.votes.size(); ++i) {
+            const Point pip = layout.pip(seat, i, fact.votes.size());
+            if (distance(place.nearest(pip), pip) < layout.sizes.pipRadius)
+                return false;
+        }
         return layout.area.grown(6).contains(place) && !layout.corner.intersects(place) &&
                std::none_of(layout.seats.begin(), layout.seats.end(), [&](const Seat& other) {
                    const bool touches = distance(place.nearest(other.center), other.center) < layout.edgeOf(other) + 1;
@@ -438,13 +449,14 @@ std::pair<Rect, double> ServerGlyph::badgesPlace(const std::vector<Badge>& badge
     return {};
 }
 
-void ServerGlyph::drawBadges(Sketch& sketch) const {
+Rect ServerGlyph::drawBadges(Sketch& sketch) const {
     const std::vector<Badge> badges = badgesOf(fact, words);
     const auto [place, font] = badgesPlace(badges, sketch.measure());
     if (place.empty())
-        return;
+        return place;
     sketch.show({Subject::condition, fact.id, 0, 0});
     scene::drawBadges(sketch, badges, place, badgeReach(), font);
+    return place;
 }
 
 void ServerGlyph::drawDifference(Sketch& sketch) const {

@@ -3,6 +3,7 @@
 
 #include "widgets/scene/frame/StageFacts.h"
 #include "widgets/scene/logs/MentionedCommands.h"
+#include "widgets/scene/logs/ReplacedTag.h"
 #include "widgets/scene/picture/Sketch.h"
 #include "widgets/scene/picture/Words.h"
 #include "widgets/scene/stage/Badges.h"
@@ -38,10 +39,10 @@ struct ServerGlyph {
     void drawPips(Sketch& sketch) const;
     /// Draws a candidate's votes as "3 of 9 ✓" outside the disc, if there is no room inside.
     void drawCount(Sketch& sketch) const;
-    /// Draws the end of the log beside the disc, and what it lost a moment ago under it.
+    /// Draws the end of the log beside the disc, with tags for what it lost a moment ago.
     void drawTail(Sketch& sketch, const std::vector<LostFact>& lost) const;
-    /// Draws the signs of lasting conditions at the lower left of the rim, or where there is room.
-    void drawBadges(Sketch& sketch) const;
+    /// Draws the signs of lasting conditions at the lower left of the rim, or where there is room. Returns their place.
+    Rect drawBadges(Sketch& sketch) const;
     /// Draws a mark at the rim: the number of a witness of a broken property, or a sign that the server differs in
     /// another future.
     void drawDifference(Sketch& sketch) const;
@@ -58,14 +59,14 @@ struct ServerGlyph {
         std::vector<std::pair<Rect, EntryFact>> cells;
     };
     Tail tail(const TextMeasure& measure) const;
-    /// The first entry that this server lost, which stands for all of them, and its place; nothing without room.
-    std::optional<std::pair<Rect, NamedEntry>> lostCell(const std::vector<LostFact>& lost,
-                                                        const TextMeasure& measure) const;
+    /// The tags of the visible entries that have just replaced others.
+    [[nodiscard]] std::vector<ReplacedTag> tags(const std::vector<LostFact>& lost, const TextMeasure& measure) const;
     /// The place of the signs, empty if none is shown; and the size of their text, 0 if only the signs fit.
     std::pair<Rect, double> badgesPlace(const std::vector<Badge>& badges, const TextMeasure& measure) const;
 
 private:
-    std::string labelOf(const EntryFact& entry, bool onlyMentioned = false) const;
+    [[nodiscard]] CellFonts tailFonts() const;
+    [[nodiscard]] std::string commandOf(const EntryFact& entry, bool onlyMentioned = false) const;
     Rect placeBeside(Size size) const;
     double badgeReach() const { return std::max(9 * layout.sizes.texts.unit, layout.sizes.scaled(7.5)); }
 };

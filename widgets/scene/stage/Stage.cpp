@@ -5,17 +5,16 @@
 #include "widgets/scene/stage/ClientGlyph.h"
 #include "widgets/scene/stage/DiscWords.h"
 #include "widgets/scene/stage/Division.h"
+#include "widgets/scene/stage/Lanes.h"
 #include "widgets/scene/stage/LinkGlyph.h"
 #include "widgets/scene/stage/MajorityRings.h"
-#include "widgets/scene/stage/MessageGlyph.h"
+#include "widgets/scene/stage/MessagePlaces.h"
 #include "widgets/scene/stage/Rows.h"
 #include "widgets/scene/stage/ServerGlyph.h"
 #include "widgets/scene/stage/StageWords.h"
 
 #include <algorithm>
 #include <cmath>
-#include <numbers>
-#include <span>
 
 // Draws the stage, layer by layer from back to front, and defines the areas that the pointer can hit.
 
@@ -25,48 +24,6 @@ namespace {
 
 /// With more servers than this, only visible links can be hit by the pointer.
 constexpr std::size_t kMostLinksToHit = 25;
-
-/// Messages rotate in steps of two degrees, too small to notice, so that a back end can cache their images.
-constexpr double kAngleStep = std::numbers::pi / 90;
-
-/// A message as it is drawn. Messages that look alike and would cover each other are drawn as one, with their number.
-struct DrawnMessage {
-    const MessageFact& fact;
-    Point center;
-    double angle;
-    double reach;
-    std::size_t count = 1;
-    /// Its centre before it gave way to others.
-    Point onRoute = center;
-};
-
-/// Whether two messages look alike and go the same way.
-bool isAlike(const MessageFact& a, const MessageFact& b) {
-    return a.from == b.from && a.to == b.to && a.shape == b.shape && a.term == b.term && a.entries == b.entries;
-}
-
-/// How much a message can change. Where messages overlap, the one with the higher weight is drawn on top.
-int weightOf(MessageShape shape) {
-    switch (shape) {
-    case MessageShape::heartbeat:
-        return 0;
-    case MessageShape::readIndex:
-    case MessageShape::client:
-        return 1;
-    case MessageShape::granted:
-    case MessageShape::denied:
-    case MessageShape::undecided:
-        return 2;
-    case MessageShape::appendEntries:
-    case MessageShape::installSnapshot:
-        return 3;
-    case MessageShape::preVote:
-    case MessageShape::requestVote:
-    case MessageShape::timeoutNow:
-        break;
-    }
-    return 4;
-}
 
 StageLayout layoutFor(const StageFacts& facts, const ShownLogs& logs, const Frame& frame, const Canvas& canvas,
                       const StageSurroundings& surroundings) {
@@ -82,6 +39,7 @@ public:
         , logs_(logs)
         , frame_(frame)
         , canvas_(canvas)
+        , isStill_(surroundings.isStill || frame.isStepping)
         , labels_(surroundings.labels)
         , layout_(layoutFor(facts_, logs, frame, canvas, surroundings))
         , division_(layout_.rows ? Division() : divisionOf(facts_, layout_, frame.options, canvas.size))
@@ -91,10 +49,7 @@ public:
             glyphs_.push_back({facts_.servers[i], layout_.seats[i], layout_, canvas.words, &labels_});
         if (surroundings.isStill)
             taken_ = placesOfEntries();
-        for (const MessageFact& message : facts_.messages) {
-            if (const auto drawn = drawnMessage(message))
-                addMessage(*drawn);
-        }
+        drawn_ = placeMessages(facts_.messages, layout_, taken_);
     }
 
     Picture picture() const {
@@ -109,10 +64,9 @@ public:
         for (const ClientSeat& seat : layout_.clients)
             picture.hits.push_back({seat.place, kServerRank, idOf(seat)});
         // Of two in one place, the first is hit.
-        const std::vector<const DrawnMessage*> stacked = fromBottomToTop();
-        std::for_each(stacked.rbegin(), stacked.rend(), [&picture](const DrawnMessage* drawn) {
-            picture.hits.push_back({Disc{drawn->center, std::max(kSmallestHit / 2, drawn->reach)}, kMessageRank,
-                                    messageId(drawn->fact.id)});
+        std::for_each(drawn_.rbegin(), drawn_.rend(), [&picture](const DrawnMessage& drawn) {
+            picture.hits.push_back({Disc{drawn.pose.center, std::max(kSmallestHit / 2, drawn.reach)}, kMessageRank,
+                                    messageId(drawn.fact->id)});
         });
         return picture;
     }
@@ -155,10 +109,11 @@ private:
         const Font font =
             isBeside ? labelFont(layout_.rows->logs, Weight::bold) : Font{sizes.texts.leastName, Weight::bold};
         const std::vector<std::string> names = fittingNames(facts_, canvas_.measure, font, room);
-        // A vote stands where the disc is narrow, or after a term.
         const Font small{sizes.texts.least, Weight::medium};
-        const std::vector<std::string> votes = fittingNames(
-            facts_, canvas_.measure, small, layout_.rows ? 2.4 * small.size : std::max(2.4 * small.size, 0.62 * inner));
+        const bool hasVotes = std::any_of(facts_.servers.begin(), facts_.servers.end(),
+                                          [](const ServerFact& each) { return each.showsVote(); });
+        const std::vector<std::string> votes =
+            !hasVotes ? names : fittingNames(facts_, canvas_.measure, small, 2.4 * small.size);
         for (std::size_t i = 0; i < names.size(); ++i) {
             ServerFact& fact = facts_.servers[i];
             fact.name = names[i];
@@ -167,116 +122,26 @@ private:
         }
     }
 
-    /// In rows, no message reaches the discs or the logs beyond them.
-    [[nodiscard]] DrawnMessage keptOnArcs(DrawnMessage drawn) const {
-        if (!layout_.rows)
-            return drawn;
-        const double half = layout_.sizes.glyph / 2 + 2;
-        const Rect& arcs = layout_.rows->arcs;
-        const auto across = [&] {
-            return drawn.reach * std::abs(std::cos(drawn.angle)) + half * std::abs(std::sin(drawn.angle));
-        };
-        if (2 * across() > arcs.width)
-            drawn.angle = std::copysign(std::numbers::pi / 2, std::sin(drawn.angle));
-        drawn.center.x = std::max(std::min(drawn.center.x, arcs.right() - across()), arcs.left() + across());
-        drawn.center.y = std::max(std::min(drawn.center.y, arcs.bottom() - drawn.reach), arcs.top() + drawn.reach);
-        return drawn;
-    }
-
-    std::optional<DrawnMessage> drawnMessage(const MessageFact& message) const {
-        if (!layout_.hasRoute(message.from, message.to))
-            return std::nullopt;
-        const double reach = glyphReach(message, layout_.sizes.glyph);
-        const Route route = layout_.route(message.from, message.to, message.isReply(), reach);
-        // Messages queued at a paused server line up behind one another.
-        const double back = message.queued > 1 ? (message.queued - 1) * layout_.sizes.glyph * 0.4 : 0;
-        const double whole = std::max(1.0, route.length());
-        const double gone = std::clamp(message.part - back / whole, 0.0, 1.0);
-        // All arcs of a server meet at its disc, where their messages would cover each other.
-        const double part = layout_.rows ? 0.34 + 0.5 * gone : freePart(route, gone, reach);
-        // On an arc the angle changes all the time, and each one needs an image of its own.
-        const double step = layout_.rows ? 5 * kAngleStep : kAngleStep;
-        return keptOnArcs({message, route.at(part), std::round(route.angle(part) / step) * step, reach});
-    }
-
     /// The places of all entries beside the servers, and of those that they lost.
     std::vector<Rect> placesOfEntries() const {
         std::vector<Rect> places;
         for (const ServerGlyph& glyph : glyphs_) {
             for (const auto& [cell, entry] : glyph.tail(canvas_.measure).cells)
                 places.push_back(cell);
-            if (const auto lost = glyph.lostCell(facts_.lost, canvas_.measure))
-                places.push_back(lost->first);
+            for (const ReplacedTag& tag : glyph.tags(facts_.lost, canvas_.measure))
+                places.push_back(tag.place);
         }
         return places;
-    }
-    /// The position along its route at which a message covers no entry, as close to `part` as possible.
-    double freePart(const Route& route, double part, double reach) const {
-        constexpr int kSteps = 20;
-        const auto isFree = [&](double there) {
-            const Point center = route.at(there);
-            return std::none_of(taken_.begin(), taken_.end(),
-                                [&](const Rect& place) { return distance(place.nearest(center), center) < reach + 1; });
-        };
-        for (int step = 0; step <= kSteps; ++step) {
-            for (const double side : {1.0, -1.0}) {
-                const double there = part + side * step / kSteps;
-                if (there >= 0 && there <= 1 && isFree(there))
-                    return there;
-            }
-        }
-        return part;
-    }
-
-    /// Adds a message or, if it would cover one that looks alike, adds it to that one's count. Looking at the last
-    /// messages is enough, because only a few leave or arrive together.
-    void addMessage(const DrawnMessage& drawn) {
-        constexpr std::ptrdiff_t kLookBack = 64;
-        const auto first = drawn_.end() - std::min(kLookBack, std::ssize(drawn_));
-        const auto alike = std::find_if(first, drawn_.end(), [&](const DrawnMessage& each) {
-            return isAlike(each.fact, drawn.fact) && distance(each.onRoute, drawn.center) < layout_.sizes.glyph * 0.9;
-        });
-        if (alike == drawn_.end())
-            drawn_.push_back(keptOnArcs(besideOthers(drawn, {first, drawn_.end()})));
-        else
-            ++alike->count;
-    }
-
-    /// Different messages on one link pass each other sideways, so that each can be seen and clicked.
-    DrawnMessage besideOthers(DrawnMessage drawn, std::span<const DrawnMessage> others) const {
-        const double gap = layout_.sizes.glyph * 0.9;
-        double aside = 0;
-        for (const DrawnMessage& each : others) {
-            const double apart = distance(each.onRoute, drawn.onRoute);
-            if (each.fact.from == drawn.fact.from && each.fact.to == drawn.fact.to && drawn.fact.queued <= 1 &&
-                apart < gap)
-                aside += std::sqrt(gap * gap - apart * apart);
-        }
-        drawn.center =
-            drawn.center + turned(Point{std::cos(drawn.angle), std::sin(drawn.angle)}) * std::min(aside, 2 * gap);
-        return drawn;
-    }
-
-    std::vector<const DrawnMessage*> fromBottomToTop() const {
-        std::vector<const DrawnMessage*> byWeight;
-        for (const DrawnMessage& drawn : drawn_)
-            byWeight.push_back(&drawn);
-        std::stable_sort(byWeight.begin(), byWeight.end(), [](const DrawnMessage* a, const DrawnMessage* b) {
-            return weightOf(a->fact.shape) < weightOf(b->fact.shape);
-        });
-        return byWeight;
-    }
-
-    MessagePose poseOf(const DrawnMessage& drawn) const {
-        return {drawn.center, drawn.angle, layout_.sizes.glyph, layout_.sizes.texts.least};
     }
 
     Layer ground() const {
         Sketch sketch = this->sketch();
         drawDivision(sketch, division_, layout_, canvas_.size);
         drawLinks(sketch, facts_, layout_, division_);
-        if (!layout_.rows)
+        if (!layout_.rows) {
+            drawOwnRoutes(sketch);
             drawMajorityRings(sketch, facts_, layout_, canvas_.words);
+        }
         sketch.show(wantedLineId());
         for (const std::vector<Point>& line : wantedLines_) {
             const double width = std::max(4.0, layout_.sizes.scaled(6));
@@ -288,6 +153,19 @@ private:
                             partingStroke(canvas_.theme, layout_.sizes));
         }
         return std::move(sketch).layer(LayerKind::ground, true);
+    }
+
+    /// A client has no links in the ring, so its messages bring their own line. In a still picture so do replies, which
+    /// travel beside their link.
+    void drawOwnRoutes(Sketch& sketch) const {
+        for (const DrawnMessage& drawn : drawn_) {
+            const bool hasOwn = drawn.fact->isClients || (isStill_ && drawn.fact->isReply());
+            if (!hasOwn || !drawsPlainLinks(facts_))
+                continue;
+            sketch.show({});
+            drawRoute(sketch, drawn.route,
+                      {canvas_.theme.term(drawn.fact->isClients ? 0 : drawn.fact->term).line, 1.2, {}});
+        }
     }
 
     /// The lines that would partition the servers as a lesson asks.
@@ -415,7 +293,7 @@ private:
         }
         const Seat* seat = id.subject == Subject::server ? layout_.find(id.server) : nullptr;
         if (seat != nullptr)
-            sketch.disc(seat->center, layout_.edgeOf(*seat) + 4, {}, marker(8));
+            sketch.disc(seat->center, layout_.edgeOf(*seat) + (layout_.rows ? 1 : 4), {}, marker(layout_.rows ? 6 : 8));
     }
 
     Layer selection() const {
@@ -423,7 +301,7 @@ private:
         for (const Id& id : frame_.options.lesson.pointedAt)
             mark(sketch, id);
         if (layout_.rows && !logs_.isBoard())
-            drawChosenArcs(sketch);
+            drawChosenLanes(sketch);
         if (frame_.hovered && frame_.hovered != frame_.selected)
             drawChosen(sketch, *frame_.hovered, false);
         if (frame_.selected)
@@ -431,21 +309,18 @@ private:
         return std::move(sketch).layer(LayerKind::selection, true);
     }
 
-    /// The selected server shows its links, so that they can be found and cut; the open message shows its way.
-    void drawChosenArcs(Sketch& sketch) const {
+    /// The selected server shows its links, so that they can be found and cut.
+    void drawChosenLanes(Sketch& sketch) const {
         const bool isServer = frame_.selected && frame_.selected->subject == Subject::server;
+        const std::vector<Id> busy = isServer ? busyLinks(facts_) : std::vector<Id>();
         for (const Seat& other : layout_.seats) {
             if (!isServer || !layout_.hasRoute(frame_.selected->server, other.id) ||
                 layout_.seats.size() > kMostLinksToHit ||
-                frame_.cluster.network().isCut(frame_.selected->server, other.id))
+                frame_.cluster.network().isCut(frame_.selected->server, other.id) ||
+                std::binary_search(busy.begin(), busy.end(), linkId(frame_.selected->server, other.id)))
                 continue;
             sketch.show(linkId(frame_.selected->server, other.id));
-            drawRoute(sketch, layout_.arc(frame_.selected->server, other.id, false), {canvas_.theme.line, 1.2, {}});
-        }
-        if (const auto open = openMessage(frame_); open && layout_.hasRoute(open->message->from, open->message->to)) {
-            sketch.show({Subject::opened, 0, 0, open->id});
-            drawRoute(sketch, layout_.arc(open->message->from, open->message->to, open->message->isReply()),
-                      {canvas_.theme.accent, 1.8, {}});
+            drawRoute(sketch, laneBetween(layout_, frame_.selected->server, other.id), {canvas_.theme.line, 1.2, {}});
         }
     }
 
@@ -477,23 +352,23 @@ private:
 
     Layer messages() const {
         Sketch sketch = this->sketch();
-        for (const DrawnMessage* drawn : fromBottomToTop()) {
-            sketch.show(messageId(drawn->fact.id));
-            drawMessage(sketch, drawn->fact, poseOf(*drawn));
-            if (drawn->count > 1)
-                drawCount(sketch, *drawn);
-        }
-        for (const DrawnMessage& drawn : drawn_) {
-            const Id id = messageId(drawn.fact.id);
-            sketch.show(id);
-            if (frame_.options.pointsAt(id))
-                sketch.disc(drawn.center, drawn.reach + 4, {}, marker(6));
-            const bool selected = frame_.selected == id;
-            if (selected || frame_.hovered == id)
-                drawChoice(sketch, drawn.center, drawn.reach, 11, selected);
-        }
         for (const LossFact& loss : facts_.losses)
             drawLoss(sketch, loss);
+        for (const DrawnMessage& drawn : drawn_) {
+            sketch.show(messageId(drawn.fact->id));
+            drawMessage(sketch, *drawn.fact, drawn.pose);
+            if (drawn.count > 1)
+                drawCount(sketch, drawn);
+        }
+        for (const DrawnMessage& drawn : drawn_) {
+            const Id id = messageId(drawn.fact->id);
+            sketch.show(id);
+            if (frame_.options.pointsAt(id))
+                sketch.disc(drawn.pose.center, drawn.reach + 4, {}, marker(6));
+            const bool selected = frame_.selected == id;
+            if (selected || frame_.hovered == id)
+                drawChoice(sketch, drawn.pose.center, drawn.reach, 11, selected);
+        }
         return std::move(sketch).layer(LayerKind::messages, false);
     }
 
@@ -503,8 +378,8 @@ private:
         const std::string text = "×" + std::to_string(drawn.count);
         const Size size{sketch.measure().width(text, font), font.size};
         for (const Point corner : {Point{1, -1}, Point{-1, -1}, Point{1, 1}, Point{-1, 1}}) {
-            const Point center = drawn.center + Point{corner.x * (layout_.sizes.glyph * 0.5 + size.width / 2 + 1),
-                                                      corner.y * layout_.sizes.glyph * 0.3};
+            const Point center = drawn.pose.center + Point{corner.x * (layout_.sizes.glyph * 0.5 + size.width / 2 + 1),
+                                                           corner.y * layout_.sizes.glyph * 0.3};
             const Rect place = around(center, size.width, size.height);
             const bool isFree = layout_.area.grown(6).contains(place) &&
                                 std::none_of(layout_.seats.begin(), layout_.seats.end(), [&](const Seat& seat) {
@@ -516,17 +391,23 @@ private:
     }
 
     void drawLoss(Sketch& sketch, const LossFact& loss) const {
-        const auto drawn = drawnMessage(loss.message);
+        const auto drawn = placeMessage(loss.message, layout_, taken_);
         if (!drawn)
             return;
         sketch.show({Subject::loss, 0, 0, loss.message.id});
         sketch.fade(0.5 * (1 - loss.faded));
-        // Arcs lie so close together that lost messages would hide the others.
-        if (!layout_.rows)
-            drawMessage(sketch, loss.message, poseOf(*drawn));
+        if (layout_.rows) {
+            // The dots show where it would have gone.
+            const double width = 1.3 * layout_.sizes.texts.unit;
+            sketch.polyline(laneLine(drawn->route, drawn->pose.center), {canvas_.theme.soft, width, {}});
+            sketch.polyline(laneLine(drawn->route.reversed(), drawn->pose.center),
+                            {canvas_.theme.soft, width, {2 * width, 5 * width}});
+        } else {
+            drawMessage(sketch, loss.message, drawn->pose);
+        }
         sketch.fade(std::min(1.0, 2 * (1 - loss.faded)));
         const double size = layout_.sizes.glyph * (layout_.rows ? 0.7 : 1);
-        sketch.cross(drawn->center, size * 0.3, {canvas_.theme.danger, size * 0.12, {}});
+        sketch.cross(drawn->pose.center, size * 0.3, {canvas_.theme.danger, size * 0.12, {}});
         sketch.fade(1);
     }
 
@@ -535,12 +416,12 @@ private:
             return;
         const std::vector<Id> busy = layout_.rows ? busyLinks(facts_) : std::vector<Id>();
         const auto add = [&](raft::ServerId low, raft::ServerId high) {
-            // Among arcs, one that is drawn wins over one that appears only under the pointer.
+            // Among lanes, one that is drawn wins over one that appears only under the pointer.
             const bool isDrawn = !layout_.rows || std::binary_search(busy.begin(), busy.end(), linkId(low, high)) ||
                                  frame_.selected == serverId(low) || frame_.selected == serverId(high);
             const Route line = linkLine(layout_, low, high);
-            hits.push_back({HitShape::Band{line.from, line.to, kSmallestHit / 2, line.bulge}, isDrawn ? kLinkRank : 0,
-                            linkId(low, high)});
+            hits.push_back(
+                {HitShape::Band{line.from, line.to, kSmallestHit / 2}, isDrawn ? kLinkRank : 0, linkId(low, high)});
         };
         if (facts_.servers.size() > kMostLinksToHit) {
             for (const LinkFact& link : facts_.links)
@@ -565,9 +446,8 @@ private:
                      kPartRank, voteId(fact.id, fact.votes[v].voter)});
             for (const auto& [cell, entry] : glyph.tail(canvas_.measure).cells)
                 hits.push_back({hitArea(cell), kPartRank, entryId(fact.id, entry.index)});
-            if (const auto lost = glyph.lostCell(facts_.lost, canvas_.measure))
-                hits.push_back(
-                    {hitArea(lost->first), kPartRank, {Subject::lostEntry, fact.id, 0, lost->second.entry.index}});
+            for (const ReplacedTag& tag : glyph.tags(facts_.lost, canvas_.measure))
+                hits.push_back({hitArea(tag.place), kPartRank, {Subject::lostEntry, fact.id, 0, tag.entry.index}});
             const Rect badges = glyph.badgesPlace(badgesOf(fact, canvas_.words), canvas_.measure).first;
             if (!badges.empty() && !layout_.rows)
                 hits.push_back({hitArea(badges), kPartRank, {Subject::condition, fact.id, 0, 0}});
@@ -578,6 +458,7 @@ private:
     const ShownLogs& logs_;
     const Frame& frame_;
     const Canvas& canvas_;
+    bool isStill_;
     EntryLabels labels_;
     StageLayout layout_;
     Division division_;
@@ -595,11 +476,11 @@ Picture stage(const StageFacts& facts, const Frame& frame, const Canvas& canvas)
 }
 
 Picture stage(const Frame& frame, const Canvas& canvas, const StageSurroundings& surroundings) {
-    if (!frame.options.lesson.reveals)
-        return StagePainter(factsOf(frame), logsOf(frame), frame, canvas, surroundings).picture();
-    StageSurroundings plain = surroundings;
-    plain.labels = commandLabels(frame.cluster);
-    return StagePainter(factsOf(frame), logsOf(frame), frame, canvas, plain).picture();
+    StageSurroundings named = surroundings;
+    if (frame.options.lesson.reveals ||
+        (frame.options.presentation && !frame.options.hasRows() && named.labels.empty()))
+        named.labels = commandLabels(frame.cluster, frame.options.lesson.reveals.has_value());
+    return StagePainter(factsOf(frame), logsOf(frame), frame, canvas, named).picture();
 }
 
 Picture stage(const StageFacts& facts, const ShownLogs& logs, const Frame& frame, const Canvas& canvas) {

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/scene/stage/StageLayout.h"
+#include "widgets/scene/stage/Lanes.h"
 
 #include <algorithm>
 #include <array>
@@ -488,7 +489,7 @@ bool StageLayout::hasRoute(raft::ServerId from, raft::ServerId to) const {
 
 Route StageLayout::route(raft::ServerId from, raft::ServerId to, bool reply, double reach) const {
     if (rows)
-        return arc(from, to, reply);
+        return laneBetween(*this, from, to);
     if (const ClientSeat* client = findClient(from))
         return clientRoute(*client, *find(to), reply, reach);
     if (const ClientSeat* client = findClient(to))
@@ -504,9 +505,14 @@ Route StageLayout::route(raft::ServerId from, raft::ServerId to, bool reply, dou
     const double room = std::clamp((gap - sizes.glyph * 0.75) / 2, half - over, half);
     const Route direct{a.center + along * (edgeOf(a) + room) + aside, b.center - along * (edgeOf(b) + room) + aside};
     const double clear = sizes.edge + sizes.glyph / 2 + 3;
+    // Most servers are far to one side, which is quicker to see than how far they are from the route.
+    const auto isNear = [&](Point center) {
+        const Point away = center - direct.from;
+        return std::abs(away.x * along.y - away.y * along.x) < clear;
+    };
     const bool isFree =
         gap - 2 * room >= sizes.glyph / 2 && std::none_of(seats.begin(), seats.end(), [&](const Seat& seat) {
-            return seat.id != from && seat.id != to &&
+            return isNear(seat.center) && seat.id != from && seat.id != to &&
                    distanceToSegment(seat.center, direct.from - along * half, direct.to + along * half) < clear;
         });
     if (isFree)
@@ -550,13 +556,15 @@ StageLayout stageLayout(const StageFacts& facts, const ViewOptions& options, Siz
     task.texts = textSizes(options, size.height);
     task.area = Rect{0, 0, size.width, size.height}.grown(-kMargin);
     StageLayout withClients;
-    placeClients(facts, withClients, task.area, task.texts);
-    task.crowd.servers = std::max<std::size_t>(1, facts.servers.size());
-    task.mayBeCramped = facts.servers.size() <= kMostCramped && !facts.joint;
+    placeClients(std::max(facts.clients.size(), options.room.clients), withClients, task.area, task.texts);
+    withClients.clients.resize(std::min(withClients.clients.size(), facts.clients.size()));
+    task.crowd.servers = std::max<std::size_t>({1, facts.servers.size(), options.room.servers});
+    task.mayBeCramped = facts.servers.size() <= kMostCramped && (!facts.joint || options.room.servers > 0);
     task.flattest = task.crowd.servers <= 9 ? 2.3 : 4.0;
-    task.crowd.voters = std::max<std::size_t>(1, facts.voters);
+    task.crowd.voters = std::max<std::size_t>({1, facts.voters, options.room.servers});
     task.crowd.greatestId = facts.servers.empty() ? 1 : facts.servers.back().id;
     StageLayout layout = cachedLayout(task);
+    layout.seats.resize(std::max<std::size_t>(1, facts.servers.size()));
     layout.corner = {0, 0, size.width / 3, task.area.top() + kCornerHeight * task.texts.least};
     // The rules that are turned off take a few lines below the committed entries.
     if (!facts.mistakes.empty())

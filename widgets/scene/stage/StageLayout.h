@@ -34,20 +34,16 @@ enum class Clearance : std::uint8_t {
     names, ///< the text on servers
 };
 
-/// The path of a message: straight, with one corner, or an arc.
+/// The path of a message: straight, or with one corner.
 struct Route {
     Point from;
     Point to;
     std::optional<Point> via{};
-    /// Above 0 for an arc; see `arcBetween`.
-    double bulge = 0;
+    /// In rows, the route is the upright part of a lane. The lane goes on to these points at its two servers.
+    std::optional<std::array<Point, 2>> ports{};
 
-    double length() const {
-        return via ? distance(from, *via) + distance(*via, to) : std::hypot(distance(from, to), 2 * bulge);
-    }
+    double length() const { return via ? distance(from, *via) + distance(*via, to) : distance(from, to); }
     Point at(double part) const {
-        if (bulge > 0)
-            return onCurve(arcBetween(from, to, bulge), part);
         if (!via)
             return between(from, to, part);
         const double first = distance(from, *via);
@@ -56,22 +52,28 @@ struct Route {
                              : between(*via, to, (gone - first) / std::max(1e-9, length() - first));
     }
     double angle(double part = 0) const {
-        if (bulge > 0)
-            return angleOf(at(part + 0.01) - at(part - 0.01));
         if (!via)
             return angleOf(to - from);
         return part * length() <= distance(from, *via) ? angleOf(*via - from) : angleOf(to - *via);
     }
     /// The same path in the other direction.
-    Route reversed() const { return {to, from, via, bulge}; }
+    Route reversed() const {
+        return {to, from, via, ports ? std::optional(std::array{ports->back(), ports->front()}) : std::nullopt};
+    }
 };
 
-/// The parts of a stage in rows, from left to right. The discs stand between the arcs and the labels.
+/// The parts of a stage in rows, from left to right. The discs stand between the lanes and the labels.
 struct RowsPlaces {
-    Rect arcs;
+    Rect lanes;
+    /// From one lane to the next.
+    double laneStep = 0;
+    /// For how many servers there is room.
+    std::size_t seatsKept = 0;
     /// For role and term; without width on a narrow stage.
     Rect labels;
     LogGeometry logs;
+    /// For nextIndex, matchIndex and commitIndex in words; without width if they are not shown.
+    Rect indexes;
     /// For answers, or else for the signs of lasting conditions; without width if there are none.
     Rect notes;
     /// Below all of them, for hints.
@@ -106,8 +108,6 @@ struct StageLayout {
     /// The path of messages between two ends, which must have places and differ. `reach` is half the length of the
     /// message along its path. Replies run beside requests.
     Route route(raft::ServerId from, raft::ServerId to, bool reply, double reach) const;
-    /// The arc between two ends in rows.
-    [[nodiscard]] Route arc(raft::ServerId from, raft::ServerId to, bool reply) const;
     /// The path through the inside of the ellipse, deep enough for both tracks: for servers that are too close together
     /// or have others between them.
     Route innerRoute(const Seat& a, const Seat& b, bool reply, double half) const;
@@ -123,7 +123,7 @@ struct StageLayout {
 };
 
 /// Places the clients in a column on the left of `area`, and removes that column from it.
-void placeClients(const StageFacts& facts, StageLayout& layout, Rect& area, const TextSizes& texts);
+void placeClients(std::size_t count, StageLayout& layout, Rect& area, const TextSizes& texts);
 
 /// How the rest of a sheet affects its stage.
 struct StageSurroundings {

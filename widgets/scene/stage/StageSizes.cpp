@@ -10,6 +10,7 @@ namespace scene {
 
 /// With this many servers or more, gaps are narrow and selection rings are tight.
 static constexpr std::size_t kCrowded = 26;
+static constexpr std::size_t kMostWithTallTails = 6;
 
 static Detail detailOf(double radius, double unit) {
     if (radius >= kFullRadius * unit)
@@ -43,12 +44,19 @@ StageSizes stageSizes(double radius, const TextSizes& texts, const Crowd& crowd,
     sizes.selection = sizes.edge + (crowded ? 7 : std::clamp(sizes.scaled(11), 9.0, 20.0));
     setPips(crowd, sizes);
     sizes.outer = std::max(sizes.selection, sizes.pipDistance + sizes.pipRadius) + 5;
-    sizes.tailFont = std::max(texts.least, std::min(sizes.scaled(13), 28.0));
-    sizes.cell = {2 * sizes.tailFont, 1.7 * sizes.tailFont};
+    // Beside a large disc, an entry has room for its command below its term.
+    const bool isTall = sizes.detail == Detail::full && !crowd.hasTailsBelow && crowd.servers <= kMostWithTallTails;
+    const double small = std::max(texts.least, std::min(sizes.scaled(11), 24.0));
+    const CellFonts fonts{std::max(texts.leastName, isTall ? 1.25 * small : small), small};
+    sizes.tailFonts = fonts;
+    sizes.cell = {2 * small, isTall ? fonts.twoLines() + 1 : fonts.term + 0.7 * small};
     sizes.tailsBelow = crowd.hasTailsBelow;
     // In a message of height 28, the sign is 15 tall and should be as large as any text; a small stage omits it.
     const double forSign = std::min(texts.least * 28 / 15, std::min(area.width, area.height) * 0.09);
     sizes.glyph = std::max({28.0, forSign, std::min(sizes.scaled(28), 60.0)});
+    // Hundreds of messages would cover each other and their small servers.
+    if (crowded && sizes.detail <= Detail::name)
+        sizes.glyph *= 0.7;
     sizes.track = sizes.glyph * 0.56;
     return sizes;
 }

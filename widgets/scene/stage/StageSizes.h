@@ -3,6 +3,7 @@
 
 #include "widgets/scene/frame/Frame.h"
 #include "widgets/scene/frame/TextSizes.h"
+#include "widgets/scene/logs/EntryCell.h"
 #include "widgets/scene/picture/Geometry.h"
 #include "widgets/scene/picture/TextMeasure.h"
 
@@ -61,7 +62,7 @@ struct StageSizes {
     double pipDistance = 0; ///< from the server's centre to a pip's centre
     double pipStep = 0;     ///< angle between two pips, in radians
     double outer = 0;       ///< radius of everything around the server; the tail starts there
-    double tailFont = 0;
+    CellFonts tailFonts;
     Size cell; ///< of a tail's entry, including its gap
     bool tailsBelow = false;
     double glyph = 0; ///< height of a message

@@ -8,6 +8,7 @@
 #include "widgets/scene/picture/Sketch.h"
 #include "widgets/scene/stage/MajorityRings.h"
 #include "widgets/scene/stage/MessageCard.h"
+#include "widgets/scene/stage/MessageKey.h"
 #include "widgets/scene/stage/ServerGlyph.h"
 
 #include <algorithm>
@@ -48,8 +49,13 @@ public:
 
     Layer layer() {
         // Badges go above the messages, so that they stay readable while one passes.
-        for (std::size_t i = 0; i < facts_.servers.size(); ++i)
-            ServerGlyph{facts_.servers[i], layout_.seats[i], layout_, canvas_.words}.drawBadges(sketch_);
+        for (std::size_t i = 0; i < facts_.servers.size(); ++i) {
+            const ServerGlyph glyph{facts_.servers[i], layout_.seats[i], layout_, canvas_.words};
+            if (const Rect place = glyph.drawBadges(sketch_); !place.empty())
+                taken_.push_back(place);
+            for (const ReplacedTag& tag : glyph.tags(facts_.lost, canvas_.measure))
+                taken_.push_back(tag.place);
+        }
         for (std::size_t i = 0; layout_.sizes.pips && i < facts_.servers.size(); ++i) {
             const std::size_t votes = facts_.servers[i].votes.size();
             for (std::size_t vote = 0; vote < votes; ++vote)
@@ -76,10 +82,26 @@ public:
         }
         if (const auto open = openMessage(frame_))
             drawMessageCard(sketch_, *open, wordsOf(*open, frame_.cluster, canvas_.words), layout_);
+        else if (frame_.isStepping && !frame_.options.lesson.reveals)
+            drawKey();
         return std::move(sketch_).layer(LayerKind::words, true);
     }
 
 private:
+    /// Only in a free corner: among the servers, its samples would look like messages.
+    void drawKey() {
+        const MessageKey key(facts_, layout_.sizes.texts.least, canvas_);
+        const Size size = key.size();
+        const Rect& area = layout_.area;
+        const Point far{area.right() - size.width, area.bottom() - size.height};
+        for (const Point corner :
+             {far, Point{area.x, far.y}, Point{far.x, area.y}, Point{area.x, layout_.corner.bottom() + 4}}) {
+            const Rect place{corner.x, corner.y, size.width, size.height};
+            if (layout_.isClear(place, 2) && isUntaken(place) && !isOnWay(place) && !isAmongMessages(place))
+                return key.draw(sketch_, place);
+        }
+    }
+
     /// Draws the last entries that are committed in the cluster, as many as fit, and returns the height they take.
     double drawCommitted() {
         if (facts_.committed.empty())
@@ -105,9 +127,11 @@ private:
             const NamedEntry& each = facts_.committed[i];
             const double width = cellWidth(each, font);
             sketch_.show({Subject::committed, 0, 0, each.entry.index});
-            drawEntry(sketch_, {x, line.y, width, height}, each.entry, labelOf(each), font);
+            drawEntry(sketch_, {x, line.y, width, height}, each.entry, isBrief_ ? "" : each.command,
+                      {layout_.sizes.texts.leastName, font.size});
             x += width + kCellGap;
         }
+        taken_.push_back({line.x, line.y, x - line.x, height});
         return height;
     }
 
@@ -137,11 +161,11 @@ private:
         sketch_.box(Rect{line.x, line.y, x - line.x, line.height}.grown(4), 6, canvas_.theme.stage);
     }
 
-    std::string labelOf(const NamedEntry& entry) const {
-        return entryLabel(entry.entry.term, isBrief_ ? "" : entry.command);
-    }
-    double cellWidth(const NamedEntry& entry, Font font) const {
-        return canvas_.measure.width(labelOf(entry), {font.size, Weight::semiBold}) + font.size * 1.1;
+    double cellWidth(const NamedEntry& named, Font font) const {
+        const std::string_view words = isBrief_ ? "" : cellWords(named.entry, named.command);
+        return scene::cellWidth(named.entry.term, words, font.size, {layout_.sizes.texts.leastName, font.size},
+                                canvas_.measure) +
+               0.4 * font.size;
     }
 
     /// The first of the last entries that fit side by side into `room`.

@@ -7,7 +7,7 @@
 namespace scene {
 
 /// All who would vote for a server by their logs as they are now, not just the majority that one run needs.
-static std::string votersOf(raft::ServerId server, const raft::Cluster& cluster, const Words& words) {
+static std::string votersOf(raft::ServerId server, bool canWin, const raft::Cluster& cluster, const Words& words) {
     using raft::MessageKind;
     using raft::explaining::passes;
     const raft::ServerState& own = cluster.server(server);
@@ -28,10 +28,20 @@ static std::string votersOf(raft::ServerId server, const raft::Cluster& cluster,
                                passes(cluster, MessageKind::requestVoteReply, id, server);
         (isReached ? now : repaired).insert(id);
     }
-    const char* text = repaired.empty() ? (now.empty() ? QT_TRANSLATE_NOOP("text", "with this log, no vote but its own")
-                                                       : QT_TRANSLATE_NOOP("text", "votes from %1"))
-                       : now.empty()    ? QT_TRANSLATE_NOOP("text", "after repairs, votes from %2")
-                                        : QT_TRANSLATE_NOOP("text", "votes from %1; after repairs, %2");
+    const char* text = QT_TRANSLATE_NOOP("text", "%1 would vote for it; after repairs, %2 too");
+    raft::ServerSet withOwn = now;
+    withOwn.insert(server);
+    // A server with too few votes can still win after it has caught up.
+    if (now.empty() && repaired.empty())
+        text = canWin ? QT_TRANSLATE_NOOP("text", "so far, it has only its own vote")
+                      : QT_TRANSLATE_NOOP("text", "nobody else would vote for it");
+    else if (now.empty())
+        text = QT_TRANSLATE_NOOP("text", "after repairs, %2 would vote for it");
+    else if (repaired.empty() && own.configuration.isMajority(withOwn))
+        text = QT_TRANSLATE_NOOP("text", "%1 would vote for it");
+    else if (repaired.empty())
+        text = canWin ? QT_TRANSLATE_NOOP("text", "so far, only %1 would vote for it")
+                      : QT_TRANSLATE_NOOP("text", "only %1 would vote for it");
     return words.say({text,
                       {now.empty() ? "" : raft::explore::namesIn(now, cluster),
                        repaired.empty() ? "" : raft::explore::namesIn(repaired, cluster)}});
@@ -60,8 +70,10 @@ void addAnswer(StageAnswers& answers, const raft::explore::FutureQuestion& quest
         // The rows speak of the next election.
         if (question.term == 0 && cluster.findHost(claim.server) &&
             std::none_of(answers.servers.begin(), answers.servers.end(), isKnown))
-            answers.servers.push_back({claim.server, words.say(claim.brief), votersOf(claim.server, cluster, words),
-                                       claim.certainty == raft::explore::Certainty::yes});
+            answers.servers.push_back(
+                {claim.server, words.say(claim.brief),
+                 votersOf(claim.server, claim.certainty != raft::explore::Certainty::no, cluster, words),
+                 claim.certainty == raft::explore::Certainty::yes});
     }
 }
 

@@ -75,6 +75,9 @@ void SentenceView::refresh() {
     const raft::BranchId branch = session_.branchFor(version_);
     scene::Narration texts = scene::narrationOf(session_.timeline(), branch, session_.clusterOf(branch).eventCount(),
                                                 player_.isPlaying(), book_, pictureWords());
+    // The audience presses no keys.
+    if (view_.options().presentation && texts.events == 0)
+        texts = {};
     if (!showsRule_ || isBrief_)
         texts.rule.clear();
     if (isBrief_)
@@ -94,14 +97,14 @@ void SentenceView::refresh() {
 
 scene::FootStyle SentenceView::style() const {
     const double scale = view_.options().textScale;
-    scene::FootStyle style{16 * scale, 16 * scale, scene::kSmallestText * scale};
-    if (view_.options().presentation) {
-        // For an audience, captions need at least 1/28 of the height, everything else 1/40.
-        const double height = window()->height();
-        style = {std::max(24.0, height / 24.5), std::max(16.0, height / 37), std::max(13.0, height / 40),
-                 scene::FootForm::centred};
-    }
-    return style;
+    if (letters_ > 0)
+        return {letters_, letters_, letters_, scene::FootForm::slide};
+    return {16 * scale, 16 * scale, scene::kSmallestText * scale};
+}
+
+void SentenceView::setLetters(double pixels) {
+    letters_ = pixels;
+    update();
 }
 
 /// The presenter's note, cut to the room beside the other text; uncut if there is hardly any room.

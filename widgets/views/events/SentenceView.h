@@ -34,6 +34,8 @@ public:
     void setShowsRule(bool shows);
     /// Whether to say only what happened, not why: the reason can give away the answer to a question.
     void setBrief(bool isBrief);
+    /// Makes this the text of a slide, with letters of this size.
+    void setLetters(double pixels);
     /// Shows a message for some seconds or until the next one; an empty text removes it.
     void setNews(const QString& news);
     /// The message that is shown; empty if there is none.
@@ -64,6 +66,7 @@ private:
     std::optional<raft::BranchVersion> version_;
     bool showsRule_ = false;
     bool isBrief_ = false;
+    double letters_ = 0;
     QString news_;
     QString note_;
     QTimer newsTimer_;

@@ -6,6 +6,7 @@
 #include "widgets/controls/Setup.h"
 #include "widgets/controls/ThrottledUpdate.h"
 #include "widgets/paint/PicturePainter.h"
+#include "widgets/scene/frame/Narration.h"
 #include "widgets/scene/words/Describe.h"
 #include "widgets/shipped/Topics.h"
 #include "widgets/text/ActionWords.h"
@@ -25,9 +26,11 @@ namespace raftarium {
 static constexpr int kMostEffects = 3;
 static constexpr raft::EventIndex kFarthestEffect = 2000;
 
-WhyPanel::WhyPanel(const Session& session, scene::EventBook& book, const ViewState& view, QWidget* parent)
+WhyPanel::WhyPanel(const Session& session, const Player& player, scene::EventBook& book, const ViewState& view,
+                   QWidget* parent)
     : QScrollArea(parent)
     , session_(session)
+    , player_(player)
     , book_(book)
     , view_(view)
     , answer_(withMarkup(makeLinkLabel("whyForetold")))
@@ -60,6 +63,7 @@ WhyPanel::WhyPanel(const Session& session, scene::EventBook& book, const ViewSta
     for (const QLabel* label : {lesson_, answer_})
         connect(label, &QLabel::linkActivated, this, [this](const QString& link) { emit lessonWanted(link.toUInt()); });
     connect(&session, &Session::momentStays, updater_, &ThrottledUpdate::ask);
+    connect(&player, &Player::stateChanged, updater_, &ThrottledUpdate::ask);
     connect(&view, &ViewState::selectionChanged, updater_, &ThrottledUpdate::ask);
     connect(&view, &ViewState::themeChanged, updater_, &ThrottledUpdate::ask);
 }
@@ -147,7 +151,9 @@ void WhyPanel::refresh() {
         showBeginning();
         return;
     }
-    const raft::EventIndex index = session_.events() - 1;
+    const raft::Timeline& timeline = session_.timeline();
+    const raft::EventIndex index =
+        scene::narratedEvent(timeline, timeline.branch(), session_.events(), player_.isPlaying());
     const scene::ExplainedEvent explained = book_.at(index);
     shown_ = explained.event;
     const scene::WhyContent why = scene::whyContent(explained.explanation, pictureWords());

@@ -3,6 +3,7 @@
 
 #include "raftcore/explain/Story.h"
 #include "raftcore/explore/questions/FutureQuestion.h"
+#include "widgets/playback/Player.h"
 #include "widgets/playback/Session.h"
 #include "widgets/playback/ViewState.h"
 #include "widgets/scene/frame/EventBook.h"
@@ -26,7 +27,8 @@ class WhyPanel : public QScrollArea {
 
 public:
     /// The arguments must outlive this object.
-    WhyPanel(const Session& session, scene::EventBook& book, const ViewState& view, QWidget* parent = nullptr);
+    WhyPanel(const Session& session, const Player& player, scene::EventBook& book, const ViewState& view,
+             QWidget* parent = nullptr);
 
     /// The visible sentences, for the clipboard.
     [[nodiscard]] QString text() const;
@@ -67,6 +69,7 @@ private:
 
     std::function<bool()> isSentenceElsewhere_ = [] { return false; };
     const Session& session_;
+    const Player& player_;
     scene::EventBook& book_;
     const ViewState& view_;
     QLabel* answer_;

@@ -8,8 +8,8 @@
 /// Draws a message above its receiver's log, each entry in its column.
 namespace scene {
 
-/// `lane` lies just above the receiver's row, whose upper edge is at `y`.
-void drawLane(Sketch& sketch, const OpenMessage& open, const MessageWords& said, const LogGeometry& geometry,
-              const Rect& lane, double y);
+/// `banner` lies just above the receiver's row, whose upper edge is at `y`.
+void drawBanner(Sketch& sketch, const OpenMessage& open, const MessageWords& said, const LogGeometry& geometry,
+                const Rect& banner, double y);
 
 } // namespace scene

@@ -1,26 +1,25 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "widgets/scene/logs/MessageLane.h"
+#include "widgets/scene/logs/MessageBanner.h"
 
 #include "widgets/scene/logs/EntryCell.h"
-#include "widgets/scene/logs/LogPainter.h"
 
 namespace scene {
 
 namespace {
 
-class LanePainter {
+class BannerPainter {
 public:
-    LanePainter(Sketch& sketch, const LogGeometry& geometry, const Rect& lane)
+    BannerPainter(Sketch& sketch, const LogGeometry& geometry, const Rect& banner)
         : sketch_(sketch)
         , theme_(sketch.theme())
         , geometry_(geometry)
-        , lane_(lane)
-        , font_{std::max(geometry.texts.least, std::min(geometry.fontSize, std::floor(lane.height * 0.62))),
+        , banner_(banner)
+        , font_{std::max(geometry.texts.least, std::min(geometry.fonts.term, std::floor(banner.height * 0.62))),
                 Weight::bold}
-        , before_(lane.grown(-kInset)) {}
+        , before_(banner.grown(-kInset)) {}
 
     void draw(const OpenMessage& open, const MessageWords& said, double y) {
-        sketch_.box(lane_, 6, blended(faded(theme_.accent, 0.07), theme_.stage), {faded(theme_.accent, 0.6), 1, {}});
+        sketch_.box(banner_, 6, blended(faded(theme_.accent, 0.07), theme_.stage), {faded(theme_.accent, 0.6), 1, {}});
         if (open.comparison)
             drawCells(*open.comparison, open.entries, y);
         const bool objects = open.comparison && !open.comparison->objection.empty();
@@ -43,9 +42,9 @@ private:
         return index > geometry_.folded && index <= geometry_.columns;
     }
 
-    [[nodiscard]] Rect inLane(raft::Index index) const {
-        Rect cell = geometry_.cellAt(index, lane_.y + 2);
-        cell.height = lane_.height - 4;
+    [[nodiscard]] Rect inBanner(raft::Index index) const {
+        Rect cell = geometry_.cellAt(index, banner_.y + 2);
+        cell.height = banner_.height - 4;
         return cell;
     }
 
@@ -55,15 +54,15 @@ private:
         const raft::Index last = std::min<raft::Index>(geometry_.columns, named.index + entries.size());
         for (raft::Index index = std::max(named.index, geometry_.folded) + 1; index <= last; ++index) {
             const raft::Entry& entry = entries[static_cast<std::size_t>(index - named.index - 1)];
-            const Rect cell = inLane(index);
-            drawEntry(sketch_, cell, entryFact(index, entry, EntryState::uncommitted),
-                      cellLabel(entry, cell, sketch_.measure(), font_), font_);
+            const Rect cell = inBanner(index);
+            drawEntry(sketch_, cell, entryFact(index, entry, EntryState::uncommitted), shortCommand(entry),
+                      {font_.size, geometry_.texts.least});
             taken = taken.united(cell);
         }
         if (named.isForVote && named.ownIndex != named.index && isShown(named.ownIndex))
             sketch_.box(geometry_.cellAt(named.ownIndex, y).grown(2), 6, {}, {colorOf(named), 2.4, {}});
         if (!taken.empty()) {
-            after_ = {taken.right() + kInset, lane_.y, lane_.right() - taken.right() - 2 * kInset, lane_.height};
+            after_ = {taken.right() + kInset, banner_.y, banner_.right() - taken.right() - 2 * kInset, banner_.height};
             before_.width = taken.left() - kInset - before_.x;
         }
         if (!isSigned_)
@@ -76,7 +75,7 @@ private:
 
     /// A frame joins the term that the message names and the entry that it meets.
     Rect drawCompared(const LogComparison& named, double y) {
-        const Rect cell = inLane(named.index);
+        const Rect cell = inBanner(named.index);
         const std::string term = std::to_string(named.term);
         const std::string both = term + " " + named.sign();
         isSigned_ = sketch_.measure().width(both, font_) <= cell.width - 2;
@@ -96,7 +95,7 @@ private:
             return false;
         Rect& room = isBefore ? before_ : after_;
         const bool isAtEnd = isBefore && isNear;
-        sketch_.centeredText({isAtEnd ? room.right() - width : room.x, lane_.center().y}, text, font, color,
+        sketch_.centeredText({isAtEnd ? room.right() - width : room.x, banner_.center().y}, text, font, color,
                              Anchor::left);
         room.x += isAtEnd ? 0 : width + font.size;
         room.width -= width + font.size;
@@ -106,7 +105,7 @@ private:
     Sketch& sketch_;
     const Theme& theme_;
     const LogGeometry& geometry_;
-    Rect lane_;
+    Rect banner_;
     Font font_;
     /// The room that is left on both sides of the cells.
     Rect before_;
@@ -118,10 +117,10 @@ private:
 
 } // namespace
 
-void drawLane(Sketch& sketch, const OpenMessage& open, const MessageWords& said, const LogGeometry& geometry,
-              const Rect& lane, double y) {
+void drawBanner(Sketch& sketch, const OpenMessage& open, const MessageWords& said, const LogGeometry& geometry,
+                const Rect& banner, double y) {
     sketch.show({Subject::opened, 0, 0, open.id});
-    LanePainter(sketch, geometry, lane).draw(open, said, y);
+    BannerPainter(sketch, geometry, banner).draw(open, said, y);
 }
 
 } // namespace scene

@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "widgets/scene/frame/Details.h"
+
+namespace scene {
+
+Details detailsIn(std::string_view text) {
+    const auto has = [text](std::string_view word) { return text.find(word) != std::string_view::npos; };
+    const bool votes = has("vote") || has("Vote") || has("Stimme") || has("gestimmt") || has("票");
+    return {has("nextIndex"), has("matchIndex"), has("commitIndex"), votes};
+}
+
+Details neededDetails(const Frame& frame) {
+    return frame.options.lesson.isOpen ? frame.options.lesson.details : frame.captioned;
+}
+
+Details wantedDetails(const Frame& frame) {
+    const ViewOptions& options = frame.options;
+    // While a lesson asks, a click on a server is the answer.
+    if (frame.selected && frame.selected->subject == Subject::server && !options.lesson.isAsking)
+        return {true, true, true, true};
+    Details details = neededDetails(frame);
+    if (!options.presentation && !options.lesson.isOpen && !options.isRecording)
+        details.nextIndex = details.matchIndex = true;
+    return details;
+}
+
+} // namespace scene

@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "widgets/scene/logs/ReplacedTag.h"
+
+namespace scene {
+
+std::vector<EntryFact> replacedIn(raft::ServerId server, const std::vector<LostFact>& lost) {
+    std::vector<EntryFact> entries;
+    for (const LostFact& each : lost) {
+        if (each.server != server)
+            continue;
+        const EntryFact& entry = each.lost.entry;
+        const auto place = std::find_if(entries.begin(), entries.end(),
+                                        [&entry](const EntryFact& other) { return other.index >= entry.index; });
+        if (place != entries.end() && place->index == entry.index)
+            *place = entry;
+        else
+            entries.insert(place, entry);
+    }
+    return entries;
+}
+
+std::vector<ReplacedTag> replacedTags(const std::vector<ReplacedCell>& cells, double fontSize,
+                                      const TextMeasure& measure, const Words& words) {
+    const double height = 1.15 * fontSize;
+    const double overlap = 0.27 * fontSize;
+    std::vector<ReplacedTag> tags;
+    for (std::size_t i = 0; i < cells.size(); ++i) {
+        const auto& [cell, entry] = cells[i];
+        //: At a log entry that has replaced one of this term
+        std::string text = words.say({QT_TRANSLATE_NOOP("text", "was %1"), {raft::number(entry.term)}});
+        double width = measure.width(text, {fontSize, Weight::semiBold}) + fontSize / 2;
+        Rect span = cell;
+        while (width > cell.width && i + 1 < cells.size() && cells[i + 1].second.term == entry.term)
+            span = span.united(cells[++i].first);
+        // A tag may be wider than its cell if it has no neighbour.
+        const bool isAlone = tags.empty() && i + 1 == cells.size();
+        if (width > span.width + 1 && !isAlone)
+            text.clear();
+        if (text.empty() || (span != cell && width < span.width))
+            width = span.width;
+        const double left = width < span.width ? span.right() - width : span.center().x - width / 2;
+        tags.push_back({{left, span.y + overlap - height, width, height}, entry, std::move(text)});
+    }
+    return tags;
+}
+
+void drawTag(Sketch& sketch, const ReplacedTag& tag, double fontSize) {
+    const Theme& theme = sketch.theme();
+    const TermColors& colors = theme.term(tag.entry.term);
+    const Rect& place = tag.place;
+    sketch.box(place, place.height / 2, blended(faded(colors.fill, 0.35), theme.stage), {colors.line, 1, {}});
+    if (place.height < fontSize)
+        return;
+    sketch.centeredText(place.center(), tag.text.empty() ? std::to_string(tag.entry.term) : tag.text,
+                        {fontSize, Weight::semiBold}, theme.ink);
+    if (tag.text.empty())
+        sketch.line({place.left() + 3, place.bottom() - 3}, {place.right() - 3, place.top() + 3},
+                    {theme.danger, 1.2, {}});
+}
+
+} // namespace scene

@@ -1,0 +1,153 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "widgets/scene/panels/SlideText.h"
+
+#include "widgets/scene/picture/Sketch.h"
+
+namespace scene {
+
+namespace {
+
+using SlideStyle = SlideParagraph::Style;
+
+// Relative to the font size.
+constexpr double kTextSide = 0.95;
+constexpr double kTextAbove = 0.6;
+constexpr double kTextLine = 1.28;
+constexpr double kParagraphGap = 0.45;
+
+/// A paragraph without its markup.
+struct SetParagraph {
+    std::string text;
+    /// For each byte.
+    std::vector<bool> isBold;
+    std::vector<std::string> lines;
+};
+
+SetParagraph typeset(const SlideParagraph& paragraph, double width, double size, const TextMeasure& measure) {
+    SetParagraph set;
+    Weight widest = Weight::regular;
+    for (const raft::TextRun& run : raft::runsOf(paragraph.text)) {
+        const bool isBold = run.isBold || paragraph.style == SlideStyle::strong;
+        set.text += run.text;
+        set.isBold.resize(set.text.size(), isBold);
+        widest = isBold ? Weight::bold : widest;
+    }
+    if (!set.text.empty())
+        set.lines = wrapped(measure, set.text, {size, widest}, width - 2 * kTextSide * size, set.text.size());
+    return set;
+}
+
+/// Below the stage, there is more width than height.
+SlideText flowed(const SlideText& text, double width, double size) {
+    constexpr double kLongLine = 32;
+    if (width < kLongLine * size)
+        return text;
+    const auto marked = [](const SlideParagraph& each) {
+        const bool isBold = each.style == SlideStyle::strong || each.style == SlideStyle::accent;
+        return isBold ? "**" + raft::literalText(raft::withoutMarkup(each.text)) + "**" : each.text;
+    };
+    SlideText joined;
+    for (const SlideParagraph& each : text) {
+        if (!each.runsOn || joined.empty() || joined.back().text.empty())
+            joined.push_back(each);
+        else if (!each.text.empty())
+            joined.back() = {marked(joined.back()) + " · " + marked(each)};
+    }
+    return joined;
+}
+
+/// Returns where the next paragraph begins.
+double drawParagraph(Sketch& sketch, const SetParagraph& set, double y, double size, Color color) {
+    std::size_t offset = 0;
+    for (const std::string& line : set.lines) {
+        if (const std::size_t found = set.text.find(line, offset); found != std::string::npos)
+            offset = found;
+        const auto isBold = [&](std::size_t at) { return set.isBold[std::min(offset + at, set.isBold.size() - 1)]; };
+        Point at{kTextSide * size, y + kTextLine * size / 2};
+        for (std::size_t begin = 0, end = 0; begin < line.size(); begin = end) {
+            while (end < line.size() && (isBold(end) == isBold(begin) || (line[end] & 0xC0) == 0x80))
+                ++end;
+            const Font font{size, isBold(begin) ? Weight::bold : Weight::regular};
+            const std::string_view piece = std::string_view(line).substr(begin, end - begin);
+            sketch.centeredText(at, piece, font, color, Anchor::left);
+            at.x += sketch.measure().width(piece, font);
+        }
+        offset += line.size();
+        y += kTextLine * size;
+    }
+    return set.lines.empty() ? y : y + kParagraphGap * size;
+}
+
+} // namespace
+
+SlideText captionText(const std::string& caption, const std::string& below) {
+    return {{raft::literalText(caption), SlideStyle::strong}, {raft::literalText(below)}};
+}
+
+SlideText narrationText(const Narration& texts) {
+    return captionText(texts.caption, texts.caption.empty() && texts.news.empty() ? texts.sentence : std::string()) +
+           SlideText{{raft::literalText(texts.news), SlideStyle::accent}};
+}
+
+SlideText stepText(const raft::LessonStep& step) {
+    const raft::StepText text = raft::partsOf(step);
+    // What follows a goal gives it away.
+    return {{text.before}, {text.request, SlideStyle::plain, true}, {step.goal ? std::string() : text.after}};
+}
+
+SlideText questionText(const raft::Question& question, std::size_t picked) {
+    SlideText text{{question.text, SlideStyle::strong}};
+    for (std::size_t i = 0; question.kind == raft::QuestionKind::answers && i < question.choices.size(); ++i)
+        text.push_back({std::to_string(i + 1) + ". " + raft::literalText(question.choices[i].label),
+                        i + 1 == picked ? SlideStyle::accent : SlideStyle::plain, i > 0});
+    return text;
+}
+
+SlideText answerText(const raft::Question& question, const raft::PlayedQuestion& played) {
+    const raft::Choice right = question.choices.empty() ? raft::Choice() : question.choices[played.right];
+    const std::string answer = right.label.empty() ? raft::answerText(question, played) : right.label;
+    return {{question.text, SlideStyle::quiet}, {raft::literalText(answer), SlideStyle::strong, true}, {right.text}};
+}
+
+SlideText operator+(SlideText first, const SlideText& second) {
+    first.insert(first.end(), second.begin(), second.end());
+    return first;
+}
+
+double heightOf(const SlideText& text, double width, double fontSize, const TextMeasure& measure) {
+    double height = 2 * kTextAbove - kParagraphGap;
+    for (const SlideParagraph& paragraph : flowed(text, width, fontSize)) {
+        if (const std::size_t lines = typeset(paragraph, width, fontSize, measure).lines.size(); lines > 0)
+            height += kTextLine * static_cast<double>(lines) + kParagraphGap;
+    }
+    return height * fontSize;
+}
+
+Picture slideText(const SlideText& text, double fontSize, const Canvas& canvas) {
+    const Theme& theme = canvas.theme;
+    while (fontSize > 1 && heightOf(text, canvas.size.width, fontSize, canvas.measure) > canvas.size.height + 1)
+        fontSize *= 0.93;
+    Sketch sketch(theme, canvas.measure);
+    sketch.show({Subject::sentence, 0, 0, 0});
+    // In the order of the styles.
+    const std::array colors{theme.ink, theme.ink, theme.soft, theme.accent};
+    double y = kTextAbove * fontSize;
+    for (const SlideParagraph& paragraph : flowed(text, canvas.size.width, fontSize))
+        y = drawParagraph(sketch, typeset(paragraph, canvas.size.width, fontSize, canvas.measure), y, fontSize,
+                          colors[static_cast<std::size_t>(paragraph.style)]);
+    return {canvas.size, theme.window, {std::move(sketch).layer(LayerKind::words, true)}, {}};
+}
+
+Picture slideTitle(const std::string& title, Color ink, const Canvas& canvas) {
+    const double large = 0.55 * canvas.size.height;
+    const double side = 0.8 * large;
+    const double room = canvas.size.width - 2 * side;
+    const double share = room / (canvas.measure.width(title, {large, Weight::bold}) + 1);
+    const Font font{large * std::clamp(share, 0.65, 1.0), Weight::bold};
+    Sketch sketch(canvas.theme, canvas.measure);
+    sketch.centeredText({side, 0.6 * canvas.size.height}, elided(canvas.measure, title, font, room), font, ink,
+                        Anchor::left);
+    return {canvas.size, canvas.theme.stage, {std::move(sketch).layer(LayerKind::words, true)}, {}};
+}
+
+} // namespace scene

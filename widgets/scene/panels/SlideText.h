@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "raftcore/lesson/PlayedLesson.h"
+#include "widgets/scene/frame/Narration.h"
+#include "widgets/scene/picture/Canvas.h"
+#include "widgets/scene/picture/Picture.h"
+
+/// What an audience reads beside the stage: on the projector, on slides and in videos.
+namespace scene {
+
+struct SlideParagraph {
+    enum class Style : std::uint8_t { plain, strong, quiet, accent };
+    /// It can have **bold** words, as in a lesson.
+    std::string text;
+    Style style = Style::plain;
+    /// Whether it goes on in the line of the paragraph before it, where lines are long.
+    bool runsOn = false;
+
+    friend bool operator==(const SlideParagraph&, const SlideParagraph&) = default;
+};
+using SlideText = std::vector<SlideParagraph>;
+
+/// A caption, and a plain text below it.
+SlideText captionText(const std::string& caption, const std::string& below = {});
+/// The caption or, without one, the sentence; and the program's answer to the presenter.
+SlideText narrationText(const Narration& texts);
+/// What a step says, and what it asks the learner to do.
+SlideText stepText(const raft::LessonStep& step);
+/// A question with its numbered choices. `picked` is the number of the one that is marked, or 0.
+SlideText questionText(const raft::Question& question, std::size_t picked = 0);
+/// A question with its answer, and the reason.
+SlideText answerText(const raft::Question& question, const raft::PlayedQuestion& played);
+
+SlideText operator+(SlideText first, const SlideText& second);
+
+/// The height of a text with its margins, at this width and font size.
+double heightOf(const SlideText& text, double width, double fontSize, const TextMeasure& measure);
+
+/// A text is never cut. If it is longer than was foreseen, its letters shrink.
+Picture slideText(const SlideText& text, double fontSize, const Canvas& canvas);
+
+/// One line, whose letters shrink before it is cut. Its height sets their size.
+Picture slideTitle(const std::string& title, Color ink, const Canvas& canvas);
+
+} // namespace scene

@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "widgets/scene/stage/MessageKey.h"
+
+namespace scene {
+
+/// The width of a sample with the gap after it, and the height of a line, relative to a message.
+static constexpr double kKeySample = 1.45;
+static constexpr double kKeyLine = 1.04;
+
+static raft::Text kindOf(const MessageFact& message) {
+    switch (message.shape) {
+    case MessageShape::requestVote:
+        return "RequestVote";
+    case MessageShape::preVote:
+        return "PreVote";
+    case MessageShape::appendEntries:
+        return "AppendEntries";
+    case MessageShape::heartbeat:
+        return QT_TRANSLATE_NOOP("text", "heartbeat");
+    case MessageShape::installSnapshot:
+        return "InstallSnapshot";
+    case MessageShape::timeoutNow:
+        return "TimeoutNow";
+    case MessageShape::readIndex:
+        return "ReadIndex";
+    case MessageShape::client:
+        return QT_TRANSLATE_NOOP("text", "client's request");
+    case MessageShape::granted:
+        return message.isVote ? QT_TRANSLATE_NOOP("text", "vote granted") : QT_TRANSLATE_NOOP("text", "reply: success");
+    case MessageShape::denied:
+        return message.isVote ? QT_TRANSLATE_NOOP("text", "vote denied") : QT_TRANSLATE_NOOP("text", "reply: refused");
+    case MessageShape::undecided:
+        break;
+    }
+    return QT_TRANSLATE_NOOP("text", "reply: unknown");
+}
+
+MessageKey::MessageKey(const StageFacts& facts, double fontSize, const Canvas& canvas)
+    : font_{fontSize, Weight::regular}
+    , glyph_(fontSize * kGlyphHeight / kGlyphText) {
+    const auto order = [](const MessageFact& each) { return std::pair(each.shape, each.isVote); };
+    for (const MessageFact& message : facts.messages) {
+        if (std::any_of(items_.begin(), items_.end(),
+                        [&](const Item& each) { return order(each.sample) == order(message); }))
+            continue;
+        const std::string name = canvas.words.say(kindOf(message));
+        items_.push_back({message, name, kKeySample * glyph_ + canvas.measure.width(name, font_)});
+    }
+    std::sort(items_.begin(), items_.end(),
+              [&order](const Item& a, const Item& b) { return order(a.sample) < order(b.sample); });
+}
+
+Size MessageKey::size() const {
+    Size all{0, static_cast<double>(items_.size()) * kKeyLine * glyph_};
+    for (const Item& item : items_)
+        all.width = std::max(all.width, item.width);
+    return all;
+}
+
+void MessageKey::draw(Sketch& sketch, const Rect& place) const {
+    const Rect room = place.grown(0.01);
+    Rect next{place.x, place.y, 0, kKeyLine * glyph_};
+    sketch.show({});
+    for (const Item& item : items_) {
+        next.width = item.width;
+        if (next.right() > room.right())
+            next = {place.x, next.bottom(), next.width, next.height};
+        if (!room.contains(next))
+            return;
+        const Point left{next.x, next.center().y};
+        drawMessage(sketch, item.sample, {left + Point{0.58 * glyph_, 0}, 0, glyph_, font_.size, glyph_});
+        sketch.centeredText(left + Point{kKeySample * glyph_, 0}, item.name, font_, sketch.theme().soft, Anchor::left);
+        next.x = next.right() + font_.size / 2;
+    }
+}
+
+} // namespace scene

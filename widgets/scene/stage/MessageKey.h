@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "widgets/scene/picture/Canvas.h"
+#include "widgets/scene/stage/MessageGlyph.h"
+
+/// Names the kinds of messages that are in flight, so that a still picture can be read without the legend.
+namespace scene {
+
+class MessageKey {
+public:
+    MessageKey(const StageFacts& facts, double fontSize, const Canvas& canvas);
+
+    /// With one kind in each line; without height if nothing is in flight.
+    [[nodiscard]] Size size() const;
+    /// Draws as many kinds as fit, line by line.
+    void draw(Sketch& sketch, const Rect& place) const;
+
+private:
+    struct Item {
+        MessageFact sample;
+        std::string name;
+        double width = 0;
+    };
+
+    Font font_;
+    double glyph_;
+    std::vector<Item> items_;
+};
+
+} // namespace scene
