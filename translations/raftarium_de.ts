@@ -24407,8 +24407,8 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>letzter Index %1, Term %2</translation>
     </message>
     <message>
-        <source>▲ is %1&apos;s nextIndex; ] is its matchIndex</source>
-        <translation>▲ ist nextIndex von %1; ] ist matchIndex</translation>
+        <source>▲ is %1&apos;s nextIndex, ] its matchIndex</source>
+        <translation>▲ ist nextIndex von %1, ] matchIndex</translation>
     </message>
     <message>
         <source>was %1</source>

@@ -24377,7 +24377,7 @@ Click to go to the event that wrote it.</source>
         <translation>最后索引 %1，任期 %2</translation>
     </message>
     <message>
-        <source>▲ is %1&apos;s nextIndex; ] is its matchIndex</source>
+        <source>▲ is %1&apos;s nextIndex, ] its matchIndex</source>
         <translation>▲ 是 %1 的 nextIndex；] 是其 matchIndex</translation>
     </message>
     <message>

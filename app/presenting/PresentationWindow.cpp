@@ -359,7 +359,7 @@ void PresentationWindow::fitSizes() {
     command_->setStyleSheet(QStringLiteral("font-size: %1px").arg(std::max(13, static_cast<int>(whole / 40))));
     command_->setFixedWidth(static_cast<int>(width() * 0.31));
     command_->setFixedHeight(static_cast<int>(whole * 0.05));
-    bar_->layout()->setContentsMargins(static_cast<int>(whole * 0.03), 0, static_cast<int>(whole * 0.03), 0);
+    bar_->layout()->setContentsMargins(static_cast<int>(whole * 0.01), 0, static_cast<int>(whole * 0.03), 0);
     static_cast<QHBoxLayout*>(bar_->layout())->setSpacing(static_cast<int>(whole * 0.03));
     placeParts();
 }

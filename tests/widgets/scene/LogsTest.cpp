@@ -201,11 +201,11 @@ TEST_F(LogsTest, TheChosenLeadersViewIsShownIfThereAreTwo) {
     act(raft::action::Partition{{{3, 4}, {1, 2, 5}}});
     act(raft::action::Timeout{1});
     settle();
-    EXPECT_EQ(progressNote(frame, words), "▲ is S1's nextIndex; ] is its matchIndex");
+    EXPECT_EQ(progressNote(frame, words), "▲ is S1's nextIndex, ] its matchIndex");
 
     frame.selected = serverId(3);
 
-    EXPECT_EQ(progressNote(frame, words), "▲ is S3's nextIndex; ] is its matchIndex");
+    EXPECT_EQ(progressNote(frame, words), "▲ is S3's nextIndex, ] its matchIndex");
 }
 
 TEST_F(LogsTest, CommittedAppliedAndOpenEntriesDiffer) {

@@ -189,6 +189,17 @@ TEST_F(Rows, AStillPictureNamesItsMessages) {
     }
 }
 
+TEST_F(Rows, ALostMessageEndsOnItsLane) {
+    act(raft::action::Timeout{1});
+    const raft::InFlight lost = *frame.cluster.findMessage(messageTo(3).number);
+    frame.losses = {{lost, frame.cluster.now()}};
+    const auto parts = shown(draw(), LayerKind::messages, {Subject::loss, 0, 0, lost.id});
+    const Point end = std::get<Polyline>(parts.at(0).shape).points.back();
+
+    EXPECT_NEAR(end.x, placeOf(linkId(1, 3)).center().x, 0.01);
+    EXPECT_LT(distance(bounds(parts.back()).center(), end), 0.01) << "the cross";
+}
+
 TEST_F(Rows, FiveLogsOfFourteenEntriesAreWholeOnHalfAScreen) {
     beginWith(raft::LogTable(5, std::vector<raft::Term>(14, 23)), 24);
 

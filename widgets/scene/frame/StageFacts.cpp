@@ -190,23 +190,26 @@ void readMessages(const Frame& frame, raft::Time time, StageFacts& facts) {
               [](const MessageFact& a, const MessageFact& b) { return a.id < b.id; });
 }
 
-void readLosses(const Frame& frame, StageFacts& facts) {
-    for (const Loss& loss : frame.losses) {
-        // The cross on a cut link says enough.
-        const bool isCut = loss.reason == raft::LossReason::cut;
-        if (isCut || loss.age >= kLossFades || (frame.options.hideHeartbeats && isBeat(*loss.message.message)))
-            continue;
-        const double faded = frame.options.reducedMotion ? 0 : std::clamp(loss.age / kLossFades, 0.0, 1.0);
-        facts.losses.push_back({messageFact(loss.message, loss.when), faded});
-    }
-}
-
 /// Whether some kind of message is blocked on this link alone. Wider blocks are shown at a server or for the whole
 /// cluster.
 bool isBlocked(const raft::Network& network, raft::ServerId from, raft::ServerId to) {
     const auto& all = network.blockades();
     return std::any_of(all.begin(), all.end(),
                        [&](const raft::Blockade& blockade) { return blockade.from == from && blockade.to == to; });
+}
+
+void readLosses(const Frame& frame, StageFacts& facts) {
+    for (const Loss& loss : frame.losses) {
+        // The cross on a cut or blocked link says enough.
+        const raft::Message& message = *loss.message.message;
+        const bool isCut =
+            loss.reason == raft::LossReason::cut ||
+            (loss.reason == raft::LossReason::blocked && isBlocked(frame.cluster.network(), message.from, message.to));
+        if (isCut || loss.age >= kLossFades || (frame.options.hideHeartbeats && isBeat(message)))
+            continue;
+        const double faded = frame.options.reducedMotion ? 0 : std::clamp(loss.age / kLossFades, 0.0, 1.0);
+        facts.losses.push_back({messageFact(loss.message, loss.when), faded});
+    }
 }
 
 /// The configuration that defines majorities among these servers. Their leader has the latest log among them, and so

@@ -9,7 +9,7 @@ namespace scene {
 std::string progressNote(const Frame& frame, const Words& words) {
     const raft::ServerId leader = shownLeader(frame);
     return leader == 0 ? std::string()
-                       : words.say({QT_TRANSLATE_NOOP("text", "▲ is %1's nextIndex; ] is its matchIndex"),
+                       : words.say({QT_TRANSLATE_NOOP("text", "▲ is %1's nextIndex, ] its matchIndex"),
                                     {frame.cluster.nameOf(leader)}});
 }
 

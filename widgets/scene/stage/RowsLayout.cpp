@@ -124,7 +124,7 @@ double lanesWidth(double room, LogWidths logs, std::size_t lanes, const StageLay
         return std::max(least, std::min((static_cast<double>(lanes) * step + 1) * glyph, share * room));
     };
     const double fair = std::clamp(room - kAtEase * logs.ample, widthAt(0.9, 0.3), widthAt(0.9, 0.52));
-    const double wanted = std::clamp(room - logs.ample, fair, widthAt(1.6, 0.6));
+    const double wanted = std::clamp(room - logs.ample, fair, widthAt(1.25, 0.6));
     // Logs that are folded anyway gain little from narrow lanes.
     const bool canBeWhole = room - logs.least >= least;
     return canBeWhole ? std::min(wanted, room - logs.least) : widthAt(0.9, 0.22);
