@@ -2,6 +2,7 @@
 #include "app/commands/LiveCommands.h"
 #include "raftcore/history/Conditions.h"
 #include "raftcore/live/LiveRun.h"
+#include "raftcore/simulation/actions/ClientActions.h"
 #include "raftcore/simulation/actions/ServerActions.h"
 #include "tests/Needs.h"
 #include "tests/support/window/Labs.h"
