@@ -3353,26 +3353,6 @@ Szenario: %3
         <translation>Die Timeouts können hier länger sein, aber mehr Wahlen finden sofort einen Leader.</translation>
     </message>
     <message>
-        <source>Another cluster. S1 leads, and messages take 5 to 15 ms. The election timeouts will be set to 12 to 24 ms, to find a new leader faster after a crash.</source>
-        <translation>Ein anderer Cluster. S1 ist Leader, und Nachrichten brauchen 5 bis 15 ms. Gleich werden die Wahl-Timeouts auf 12 bis 24 ms gesetzt, um nach einem Absturz schneller einen neuen Leader zu finden.</translation>
-    </message>
-    <message>
-        <source>What will happen in the next second?</source>
-        <translation>Was passiert in der nächsten Sekunde?</translation>
-    </message>
-    <message>
-        <source>Its heartbeats are on time, but some timeouts end before the next one arrives.</source>
-        <translation>Seine Heartbeats sind pünktlich, aber manche Timeouts laufen ab, bevor der nächste ankommt.</translation>
-    </message>
-    <message>
-        <source>With such short timeouts, servers replace a leader that works. Timeouts must be much longer than a message and its answer take.</source>
-        <translation>Mit so kurzen Timeouts ersetzen die Server einen Leader, der funktioniert. Timeouts müssen viel länger sein, als eine Nachricht und ihre Antwort brauchen.</translation>
-    </message>
-    <message>
-        <source>The next leader&apos;s followers have the same short timeouts.</source>
-        <translation>Die Follower des nächsten Leaders haben dieselben kurzen Timeouts.</translation>
-    </message>
-    <message>
         <source>Another cluster. Here the election timeouts are 150 to 300 ms, but messages take 400 to 600 ms.</source>
         <translation>Ein anderer Cluster. Hier liegen die Wahl-Timeouts bei 150 bis 300 ms, aber Nachrichten brauchen 400 bis 600 ms.</translation>
     </message>
@@ -3917,14 +3897,6 @@ Szenario: %3
         <translation>Welches ist der erste Eintrag, den S1 verliert?</translation>
     </message>
     <message>
-        <source>The first three red lines are the longest: the timeouts were 150 to 155 ms.</source>
-        <translation>Die ersten drei roten Linien sind die längsten: Da lagen die Timeouts bei 150 bis 155 ms.</translation>
-    </message>
-    <message>
-        <source>Charts shows each election as a dot. Try timeouts of your own (Cluster, Timing and options): stop the leader, and restart it once another leads.</source>
-        <translation>„Diagramme“ zeigt jede Wahl als Punkt. Probiere eigene Timeouts aus (Cluster, Zeiten und Optionen): Halte den Leader an, und starte ihn neu, sobald ein anderer führt.</translation>
-    </message>
-    <message>
         <source>S1 steps down when one of these entries is committed. Which one?</source>
         <translation>S1 tritt zurück, sobald einer dieser Einträge committet ist. Welcher?</translation>
     </message>
@@ -4019,6 +3991,1201 @@ Szenario: %3
     <message>
         <source>Now b hears from S1, too. Its log ends at index 4. S1 does not know that, and begins with the same message as for a. The triangle below a log marks its nextIndex, and the bracket its matchIndex.</source>
         <translation>Jetzt hört auch b von S1. Das Log von b endet an Index 4. S1 weiß das nicht und beginnt mit derselben Nachricht wie bei a. Das Dreieck unter einem Log zeigt seinen nextIndex und die Klammer seinen matchIndex.</translation>
+    </message>
+    <message>
+        <source>The first three red lines are the longest. In the paper, 150 to 155 ms does much better. That takes requests which arrive within those 5 ms, and ours need 5 to 15 ms.</source>
+        <translation>Die ersten drei roten Linien sind die längsten. Im Paper schneiden 150 bis 155 ms viel besser ab. Dazu müssen Anfragen innerhalb dieser 5 ms ankommen, und unsere brauchen 5 bis 15 ms.</translation>
+    </message>
+    <message>
+        <source>For a chart of 1,000 crashes, open Figure 16 under “The paper” on the first page.</source>
+        <translation>Ein Diagramm aus 1.000 Abstürzen zeigt Abbildung 16 unter „Das Paper“ auf der ersten Seite.</translation>
+    </message>
+    <message>
+        <source>Another cluster, with the times of §9.3. S1 leads, messages take 7 to 8 ms, and heartbeats leave every 6 ms. The election timeouts will be set to 12 to 24 ms.</source>
+        <translation>Ein anderer Cluster, mit den Zeiten aus §9.3. S1 führt, Nachrichten brauchen 7 bis 8 ms, und Heartbeats gehen alle 6 ms hinaus. Die Wahl-Timeouts werden gleich auf 12 bis 24 ms gesetzt.</translation>
+    </message>
+    <message>
+        <source>What will happen in the next half second?</source>
+        <translation>Was geschieht in der nächsten halben Sekunde?</translation>
+    </message>
+    <message>
+        <source>Heartbeats arrive at most 7 ms apart, so no timer runs out. The paper also finds that this range works.</source>
+        <translation>Heartbeats kommen höchstens 7 ms nacheinander an, also läuft kein Timer ab. Auch laut Paper funktioniert dieser Bereich.</translation>
+    </message>
+    <message>
+        <source>That would take a gap of at least 12 ms between two heartbeats.</source>
+        <translation>Dazu müssten zwischen zwei Heartbeats mindestens 12 ms liegen.</translation>
+    </message>
+    <message>
+        <source>No follower has a reason to campaign.</source>
+        <translation>Kein Follower hat einen Grund zu kandidieren.</translation>
+    </message>
+    <message>
+        <source>Trouble begins below that. With 6 to 12 ms, a timer has run out between two heartbeats. No candidate waits the 15 ms that its votes need.</source>
+        <translation>Darunter beginnen die Probleme. Mit 6 bis 12 ms ist ein Timer zwischen zwei Heartbeats abgelaufen. Kein Kandidat wartet die 15 ms, die seine Stimmen brauchen.</translation>
+    </message>
+    <message>
+        <source>Why no leader lacks a committed entry</source>
+        <translation>Warum keinem Leader ein committeter Eintrag fehlt</translation>
+    </message>
+    <message>
+        <source>After this you can follow the proof of Leader Completeness.</source>
+        <translation>Danach kannst du dem Beweis der Leader Completeness folgen.</translation>
+    </message>
+    <message>
+        <source>§5.4.3, Figure 9</source>
+        <translation>§5.4.3, Abbildung 9</translation>
+    </message>
+    <message>
+        <source>S1, S2 and S3 hold index 2, so it is committed. The proof supposes that a later leader lacks such an entry. Try to make S5 that leader.</source>
+        <translation>S1, S2 und S3 haben Index 2, also ist er committet. Der Beweis nimmt an, dass einem späteren Leader ein solcher Eintrag fehlt. Versuche, S5 zu diesem Leader zu machen.</translation>
+    </message>
+    <message>
+        <source>S5 needs three votes, and reaches S3 and S4. **You:** let S5 campaign: `{&quot;do&quot;:&quot;timeout&quot;,&quot;server&quot;:5}`</source>
+        <translation>S5 braucht drei Stimmen und erreicht S3 und S4. **Du:** Lass S5 kandidieren: `{&quot;do&quot;:&quot;timeout&quot;,&quot;server&quot;:5}`</translation>
+    </message>
+    <message>
+        <source>Which server will refuse?</source>
+        <translation>Welcher Server wird ablehnen?</translation>
+    </message>
+    <message>
+        <source>S3 stored the entry, and is needed for the election. Any two majorities share such a server. The paper calls it the voter.</source>
+        <translation>S3 hat den Eintrag gespeichert und wird für die Wahl gebraucht. Je zwei Mehrheiten haben einen solchen Server gemeinsam. Das Paper nennt ihn „the voter“.</translation>
+    </message>
+    <message>
+        <source>S4 has the same log as S5, so it agrees.</source>
+        <translation>S4 hat dasselbe Log wie S5 und stimmt darum zu.</translation>
+    </message>
+    <message>
+        <source>It would refuse, but the request does not reach it.</source>
+        <translation>Er würde ablehnen, aber die Anfrage erreicht ihn nicht.</translation>
+    </message>
+    <message>
+        <source>S3 votes in only two cases. The first is a log with the same last term that is at least as long. Meanwhile S5 has got such a log. **You:** let S5 campaign: `{&quot;do&quot;:&quot;timeout&quot;,&quot;server&quot;:5}`</source>
+        <translation>S3 stimmt nur in zwei Fällen zu. Der erste ist ein Log mit demselben letzten Term, das mindestens so lang ist. Inzwischen hat S5 ein solches Log. **Du:** Lass S5 kandidieren: `{&quot;do&quot;:&quot;timeout&quot;,&quot;server&quot;:5}`</translation>
+    </message>
+    <message>
+        <source>Will you get a leader without x=2?</source>
+        <translation>Bekommst du einen Leader ohne x=2?</translation>
+    </message>
+    <message>
+        <source>No, S5 loses</source>
+        <translation>Nein, S5 verliert</translation>
+    </message>
+    <message>
+        <source>Its log is as up to date as that of S3, which is enough.</source>
+        <translation>Sein Log ist so aktuell wie das von S3, und das genügt.</translation>
+    </message>
+    <message>
+        <source>No, S5 wins with x=2</source>
+        <translation>Nein, S5 gewinnt mit x=2</translation>
+    </message>
+    <message>
+        <source>One leader wrote the last entries of both logs. So a log that is at least as long has all that S3 has.</source>
+        <translation>Die letzten Einträge beider Logs hat derselbe Leader geschrieben. Ein mindestens so langes Log hat also alles, was S3 hat.</translation>
+    </message>
+    <message>
+        <source>Entries with the same index and term are the same entry.</source>
+        <translation>Einträge mit gleichem Index und Term sind derselbe Eintrag.</translation>
+    </message>
+    <message>
+        <source>From the start again, for the second case: a later last term. S2 leads term 2, and can give S5 an entry of that term. **You:** send S2 `set y 3`: `{&quot;do&quot;:&quot;submit&quot;,&quot;server&quot;:2,&quot;command&quot;:&quot;set y 3&quot;}`</source>
+        <translation>Noch einmal von vorn, für den zweiten Fall: ein späterer letzter Term. S2 führt Term 2 und kann S5 einen Eintrag dieses Terms geben. **Du:** Schick S2 `set y 3`: `{&quot;do&quot;:&quot;submit&quot;,&quot;server&quot;:2,&quot;command&quot;:&quot;set y 3&quot;}`</translation>
+    </message>
+    <message>
+        <source>How many entries will S5 hold once it has y=3?</source>
+        <translation>Wie viele Einträge hat S5, sobald er y=3 hat?</translation>
+    </message>
+    <message>
+        <source>The proof looks at the first leader without x=2, so an earlier one such as S2 has it. S5 takes y=3 only after all that comes before.</source>
+        <translation>Der Beweis betrachtet den ersten Leader ohne x=2, also hat es ein früherer wie S2. S5 nimmt y=3 erst nach allem an, was davor steht.</translation>
+    </message>
+    <message>
+        <source>A log has no holes. S5 cannot skip x=2.</source>
+        <translation>Ein Log hat keine Lücken. S5 kann x=2 nicht überspringen.</translation>
+    </message>
+    <message>
+        <source>Now the log of S5 ends with a later term than that of S3. **You:** let S5 campaign: `{&quot;do&quot;:&quot;timeout&quot;,&quot;server&quot;:5}`</source>
+        <translation>Nun endet das Log von S5 mit einem späteren Term als das von S3. **Du:** Lass S5 kandidieren: `{&quot;do&quot;:&quot;timeout&quot;,&quot;server&quot;:5}`</translation>
+    </message>
+    <message>
+        <source>S3 has voted for S5, and again the winner holds x=2. One way is left: get that vote before S3 has the entry.</source>
+        <translation>S3 hat für S5 gestimmt, und wieder hat der Gewinner x=2. Ein Weg bleibt: Hol diese Stimme, bevor S3 den Eintrag hat.</translation>
+    </message>
+    <message>
+        <source>From the start again. This time x=2 has not reached S3 yet. **You:** let S5 campaign: `{&quot;do&quot;:&quot;timeout&quot;,&quot;server&quot;:5}`</source>
+        <translation>Noch einmal von vorn. Diesmal hat x=2 S3 noch nicht erreicht. **Du:** Lass S5 kandidieren: `{&quot;do&quot;:&quot;timeout&quot;,&quot;server&quot;:5}`</translation>
+    </message>
+    <message>
+        <source>S5 leads term 2 without x=2. S1 does not know that, and now sends x=2 to S3 for a third copy.</source>
+        <translation>S5 führt Term 2 ohne x=2. S1 weiß das nicht und schickt x=2 nun an S3, für eine dritte Kopie.</translation>
+    </message>
+    <message>
+        <source>Will x=2 be committed?</source>
+        <translation>Wird x=2 committet?</translation>
+    </message>
+    <message>
+        <source>S3 has room for the entry, but looks at the sender&apos;s term first.</source>
+        <translation>S3 hat Platz für den Eintrag, sieht aber zuerst auf den Term des Absenders.</translation>
+    </message>
+    <message>
+        <source>With its vote, S3 entered term 2. It refuses whatever comes from term 1.</source>
+        <translation>Mit seiner Stimme ist S3 in Term 2 eingetreten. Er lehnt alles ab, was aus Term 1 kommt.</translation>
+    </message>
+    <message>
+        <source>If the shared server votes first, the entry is not committed. If it stores first, the winner has the entry. So every leader has all committed entries, and all servers execute the same ones.</source>
+        <translation>Wählt der gemeinsame Server zuerst, wird der Eintrag nicht committet. Speichert er zuerst, hat der Gewinner den Eintrag. Also hat jeder Leader alle committeten Einträge, und alle Server führen dieselben aus.</translation>
+    </message>
+</context>
+<context>
+    <name>paper</name>
+    <message>
+        <source>Replicated state machines</source>
+        <translation>Replizierte Zustandsmaschinen</translation>
+    </message>
+    <message>
+        <source>Servers that execute the same commands in the same order hold the same data. Consensus keeps their logs the same.</source>
+        <translation>Server, die dieselben Befehle in derselben Reihenfolge ausführen, haben dieselben Daten. Konsens hält ihre Logs gleich.</translation>
+    </message>
+    <message>
+        <source>Equal logs give equal states</source>
+        <translation>Gleiche Logs ergeben gleiche Zustände</translation>
+    </message>
+    <message>
+        <source>Late, lost, repeated and reordered messages do no harm</source>
+        <translation>Späte, verlorene, doppelte und vertauschte Nachrichten schaden nicht</translation>
+    </message>
+    <message>
+        <source>Servers that lie are not covered</source>
+        <translation>Lügende Server sind nicht abgedeckt</translation>
+    </message>
+    <message>
+        <source>Five servers survive two failures</source>
+        <translation>Fünf Server überstehen zwei Ausfälle</translation>
+    </message>
+    <message>
+        <source>A stopped server returns from its disk</source>
+        <translation>Ein angehaltener Server kehrt von seiner Platte zurück</translation>
+    </message>
+    <message>
+        <source>A slow minority delays nothing</source>
+        <translation>Eine langsame Minderheit hält nichts auf</translation>
+    </message>
+    <message>
+        <source>What if most servers are down?</source>
+        <translation>Was, wenn die meisten Server ausfallen?</translation>
+    </message>
+    <message>
+        <source>Nobody is elected and nothing is committed until a majority is back. Raft stops rather than risk a wrong answer.</source>
+        <translation>Niemand wird gewählt und nichts committet, bis eine Mehrheit zurück ist. Raft steht lieber still, als eine falsche Antwort zu riskieren.</translation>
+    </message>
+    <message>
+        <source>What is a Byzantine fault, and does Raft survive it?</source>
+        <translation>Was ist ein byzantinischer Fehler, und übersteht Raft ihn?</translation>
+    </message>
+    <message>
+        <source>It is a server that breaks the rules, through a bug or on purpose. Raft does not survive it.</source>
+        <translation>Das ist ein Server, der die Regeln bricht, durch einen Programmfehler oder mit Absicht. Raft übersteht das nicht.</translation>
+    </message>
+    <message>
+        <source>How many servers do I need, and why an odd number?</source>
+        <translation>Wie viele Server brauche ich, und warum eine ungerade Zahl?</translation>
+    </message>
+    <message>
+        <source>Three survive one failure, and five survive two. Four survive only one, since a majority of four is three.</source>
+        <translation>Drei überstehen einen Ausfall, fünf überstehen zwei. Vier überstehen nur einen, denn die Mehrheit von vier ist drei.</translation>
+    </message>
+    <message>
+        <source>Why a log, and why must the state machine be deterministic?</source>
+        <translation>Wozu ein Log, und warum muss die Zustandsmaschine deterministisch sein?</translation>
+    </message>
+    <message>
+        <source>The log fixes the order of commands. Each server executes them by itself, so a command must give the same result everywhere.</source>
+        <translation>Das Log legt die Reihenfolge der Befehle fest. Jeder Server führt sie selbst aus, also muss ein Befehl überall dasselbe ergeben.</translation>
+    </message>
+    <message>
+        <source>What is Raft used for?</source>
+        <translation>Wofür wird Raft benutzt?</translation>
+    </message>
+    <message>
+        <source>For data that must survive crashes, such as locks and the settings of a larger system. etcd, Consul and CockroachDB use it.</source>
+        <translation>Für Daten, die Abstürze überstehen müssen, etwa Sperren und die Einstellungen eines größeren Systems. etcd, Consul und CockroachDB benutzen es.</translation>
+    </message>
+    <message>
+        <source>Why not Paxos?</source>
+        <translation>Warum nicht Paxos?</translation>
+    </message>
+    <message>
+        <source>The authors find Paxos hard to understand, and hard to build a log on. This section has nothing to play.</source>
+        <translation>Die Autoren finden Paxos schwer zu verstehen und als Grundlage eines Logs schwierig. In diesem Abschnitt gibt es nichts abzuspielen.</translation>
+    </message>
+    <message>
+        <source>How does Raft differ from Paxos?</source>
+        <translation>Worin unterscheidet sich Raft von Paxos?</translation>
+    </message>
+    <message>
+        <source>Paxos agrees on each entry separately. Raft first elects a leader that has every committed entry, and that leader appends in order.</source>
+        <translation>Paxos einigt sich auf jeden Eintrag einzeln. Raft wählt zuerst einen Leader, der alle committeten Einträge hat, und dieser hängt der Reihe nach an.</translation>
+    </message>
+    <message>
+        <source>A design that can be understood</source>
+        <translation>Ein Entwurf, den man verstehen kann</translation>
+    </message>
+    <message>
+        <source>Raft splits the problem into parts, and allows as few different states as it can. This section has nothing to play.</source>
+        <translation>Raft zerlegt das Problem in Teile und lässt möglichst wenige verschiedene Zustände zu. In diesem Abschnitt gibt es nichts abzuspielen.</translation>
+    </message>
+    <message>
+        <source>What does Raft give up for simplicity?</source>
+        <translation>Worauf verzichtet Raft der Einfachheit zuliebe?</translation>
+    </message>
+    <message>
+        <source>Some speed. Every command passes through one leader and onto disks, and all are executed in one order.</source>
+        <translation>Auf etwas Tempo. Jeder Befehl geht durch einen Leader und auf Platten, und alle werden in einer Reihenfolge ausgeführt.</translation>
+    </message>
+    <message>
+        <source>The algorithm in brief</source>
+        <translation>Der Algorithmus in Kürze</translation>
+    </message>
+    <message>
+        <source>One leader manages the log. That leaves three problems: electing it, replicating its log, and staying safe when it changes.</source>
+        <translation>Ein Leader verwaltet das Log. Es bleiben drei Aufgaben: ihn wählen, sein Log replizieren und bei einem Wechsel sicher bleiben.</translation>
+    </message>
+    <message>
+        <source>Figure 2: the state, the two calls and the rules</source>
+        <translation>Abbildung 2: der Zustand, die zwei Aufrufe und die Regeln</translation>
+    </message>
+    <message>
+        <source>The panel has the whole figure in our words. Each rule lights up when a server follows it.</source>
+        <translation>Das Panel zeigt die ganze Abbildung in unseren Worten. Jede Regel leuchtet auf, wenn ein Server sie befolgt.</translation>
+    </message>
+    <message>
+        <source>Figure 3: five properties that always hold</source>
+        <translation>Abbildung 3: fünf Eigenschaften, die immer gelten</translation>
+    </message>
+    <message>
+        <source>Raftarium calls them promises, and checks them after every event. The next five runs each break one, by leaving out a rule.</source>
+        <translation>Raftarium nennt sie Zusagen und prüft sie nach jedem Ereignis. Die nächsten fünf Läufe verletzen je eine, indem sie eine Regel weglassen.</translation>
+    </message>
+    <message>
+        <source>Election Safety: no term has two leaders</source>
+        <translation>Election Safety: Kein Term hat zwei Leader</translation>
+    </message>
+    <message>
+        <source>Leader Append-Only: a leader&apos;s log only grows</source>
+        <translation>Leader Append-Only: Das Log eines Leaders wächst nur</translation>
+    </message>
+    <message>
+        <source>Log Matching: logs that share an entry share all before it</source>
+        <translation>Log Matching: Logs mit einem gemeinsamen Eintrag sind bis dahin gleich</translation>
+    </message>
+    <message>
+        <source>Leader Completeness: later leaders hold what was committed</source>
+        <translation>Leader Completeness: Spätere Leader haben, was committet wurde</translation>
+    </message>
+    <message>
+        <source>State Machine Safety: all execute the same command at an index</source>
+        <translation>State Machine Safety: Alle führen bei einem Index denselben Befehl aus</translation>
+    </message>
+    <message>
+        <source>Which state is persistent, and when is it written?</source>
+        <translation>Welcher Zustand ist persistent, und wann wird er geschrieben?</translation>
+    </message>
+    <message>
+        <source>currentTerm, votedFor and the log go to disk before a server answers. Others rely on that answer, even after a crash.</source>
+        <translation>currentTerm, votedFor und das Log kommen auf die Platte, bevor ein Server antwortet. Andere verlassen sich auf diese Antwort, auch nach einem Absturz.</translation>
+    </message>
+    <message>
+        <source>Why is commitIndex not on disk?</source>
+        <translation>Warum liegt commitIndex nicht auf der Platte?</translation>
+    </message>
+    <message>
+        <source>A restarted server learns it again from the leader, and executes its log anew.</source>
+        <translation>Ein neu gestarteter Server erfährt ihn wieder vom Leader und führt sein Log von vorn aus.</translation>
+    </message>
+    <message>
+        <source>lastApplied must last as long as the state machine</source>
+        <translation>lastApplied muss so lange bestehen wie die Zustandsmaschine</translation>
+    </message>
+    <message>
+        <source>Figure 2 keeps it in memory. If the state machine is on disk, lastApplied must be there too. Source: the dissertation&apos;s errata.</source>
+        <translation>Abbildung 2 hält es im Speicher. Liegt die Zustandsmaschine auf der Platte, muss auch lastApplied dort liegen. Quelle: die Errata der Dissertation.</translation>
+    </message>
+    <message>
+        <source>A new term clears votedFor</source>
+        <translation>Ein neuer Term löscht votedFor</translation>
+    </message>
+    <message>
+        <source>Figure 2 does not say so. Nothing else may clear it. Source: the Students&apos; Guide to Raft.</source>
+        <translation>Abbildung 2 sagt das nicht. Nichts anderes darf es löschen. Quelle: der Students&apos; Guide to Raft.</translation>
+    </message>
+    <message>
+        <source>Roles and terms</source>
+        <translation>Rollen und Terme</translation>
+    </message>
+    <message>
+        <source>A server is a follower, a candidate or the leader. Terms number the elections, so that everybody can tell what is out of date.</source>
+        <translation>Ein Server ist Follower, Kandidat oder Leader. Terms nummerieren die Wahlen, damit jeder erkennt, was veraltet ist.</translation>
+    </message>
+    <message>
+        <source>A follower sends clients to the leader</source>
+        <translation>Ein Follower verweist Clients an den Leader</translation>
+    </message>
+    <message>
+        <source>A server can miss whole terms</source>
+        <translation>Ein Server kann ganze Terms verpassen</translation>
+    </message>
+    <message>
+        <source>A server that sees a higher term adopts it, and becomes a follower</source>
+        <translation>Wer einen höheren Term sieht, übernimmt ihn und wird Follower</translation>
+    </message>
+    <message>
+        <source>Requests of old terms are refused</source>
+        <translation>Anfragen aus alten Terms werden abgelehnt</translation>
+    </message>
+    <message>
+        <source>Unanswered calls are repeated</source>
+        <translation>Unbeantwortete Aufrufe werden wiederholt</translation>
+    </message>
+    <message>
+        <source>How does a server with an inflated term get back in?</source>
+        <translation>Wie kommt ein Server mit hochgezähltem Term zurück?</translation>
+    </message>
+    <message>
+        <source>Its term deposes the leader. If it lacks committed entries, it loses the election, and the next leader fills its log.</source>
+        <translation>Sein Term setzt den Leader ab. Fehlen ihm committete Einträge, verliert er die Wahl, und der nächste Leader füllt sein Log.</translation>
+    </message>
+    <message>
+        <source>What are terms for, and how long does one last?</source>
+        <translation>Wozu gibt es Terms, und wie lange dauert einer?</translation>
+    </message>
+    <message>
+        <source>They expose old leaders and late messages. A term lasts until somebody starts the next election, however long that takes.</source>
+        <translation>Sie entlarven alte Leader und späte Nachrichten. Ein Term dauert, bis jemand die nächste Wahl beginnt, egal wie lange.</translation>
+    </message>
+    <message>
+        <source>How does an old leader find out that it was replaced?</source>
+        <translation>Wie erfährt ein alter Leader, dass er abgelöst wurde?</translation>
+    </message>
+    <message>
+        <source>From the first request or reply with a higher term. Until then it believes that it leads, but can commit nothing new.</source>
+        <translation>Aus der ersten Anfrage oder Antwort mit höherem Term. Bis dahin hält er sich für den Leader, kann aber nichts Neues committen.</translation>
+    </message>
+    <message>
+        <source>What should a server do with a reply from an earlier term?</source>
+        <translation>Was tut ein Server mit einer Antwort aus einem früheren Term?</translation>
+    </message>
+    <message>
+        <source>Ignore it. It is about a log or an election that may be gone.</source>
+        <translation>Er ignoriert sie. Sie betrifft ein Log oder eine Wahl, die es vielleicht nicht mehr gibt.</translation>
+    </message>
+    <message>
+        <source>Which RPCs are there?</source>
+        <translation>Welche RPCs gibt es?</translation>
+    </message>
+    <message>
+        <source>Candidates send RequestVote, and leaders send AppendEntries. §7 adds InstallSnapshot. Followers only answer.</source>
+        <translation>Kandidaten senden RequestVote, Leader senden AppendEntries. §7 ergänzt InstallSnapshot. Follower antworten nur.</translation>
+    </message>
+    <message>
+        <source>Why must currentTerm be on disk?</source>
+        <translation>Warum muss currentTerm auf der Platte liegen?</translation>
+    </message>
+    <message>
+        <source>A server that forgot it would vote again in a term that is over, or obey an old leader.</source>
+        <translation>Ein Server, der ihn vergisst, würde in einem vergangenen Term erneut wählen oder einem alten Leader gehorchen.</translation>
+    </message>
+    <message>
+        <source>Leader election</source>
+        <translation>Die Wahl des Leaders</translation>
+    </message>
+    <message>
+        <source>A follower that hears no leader asks for votes. It wins with a majority, yields to another leader, or tries again.</source>
+        <translation>Ein Follower, der keinen Leader hört, bittet um Stimmen. Er gewinnt mit einer Mehrheit, weicht einem anderen Leader oder versucht es erneut.</translation>
+    </message>
+    <message>
+        <source>Heartbeats prevent elections, and silence starts one</source>
+        <translation>Heartbeats verhindern Wahlen, und Stille löst eine aus</translation>
+    </message>
+    <message>
+        <source>A candidate wins with a majority of all servers</source>
+        <translation>Ein Kandidat gewinnt mit der Mehrheit aller Server</translation>
+    </message>
+    <message>
+        <source>A server has one vote per term, for the first to ask</source>
+        <translation>Ein Server hat eine Stimme je Term, für den Ersten, der fragt</translation>
+    </message>
+    <message>
+        <source>A candidate yields to a leader of its term</source>
+        <translation>Ein Kandidat weicht einem Leader seines Terms</translation>
+    </message>
+    <message>
+        <source>A candidate refuses the leader of an older term</source>
+        <translation>Ein Kandidat weist den Leader eines älteren Terms ab</translation>
+    </message>
+    <message>
+        <source>Votes can split, so that nobody wins</source>
+        <translation>Die Stimmen können sich so verteilen, dass niemand gewinnt</translation>
+    </message>
+    <message>
+        <source>Random timeouts end split votes</source>
+        <translation>Zufällige Timeouts beenden das Patt</translation>
+    </message>
+    <message>
+        <source>Can a partition give two leaders?</source>
+        <translation>Kann eine Partition zu zwei Leadern führen?</translation>
+    </message>
+    <message>
+        <source>Yes, in different terms. Only the one with a majority can commit new entries, so there is no split brain.</source>
+        <translation>Ja, in verschiedenen Terms. Nur der mit einer Mehrheit kann neue Einträge committen, also gibt es kein Split Brain.</translation>
+    </message>
+    <message>
+        <source>What are random timeouts for?</source>
+        <translation>Wozu dienen zufällige Timeouts?</translation>
+    </message>
+    <message>
+        <source>One server usually asks first, so votes rarely split. They could split forever, but that gets less likely with each round.</source>
+        <translation>Meist fragt ein Server zuerst, also gibt es selten ein Patt. Es könnte sich ewig wiederholen, doch das wird mit jeder Runde unwahrscheinlicher.</translation>
+    </message>
+    <message>
+        <source>Must a candidate hear from everybody?</source>
+        <translation>Muss ein Kandidat von allen hören?</translation>
+    </message>
+    <message>
+        <source>No. It leads from the vote that makes a majority, and tells the others with a heartbeat.</source>
+        <translation>Nein. Er führt ab der Stimme, die eine Mehrheit ergibt, und sagt es den anderen mit einem Heartbeat.</translation>
+    </message>
+    <message>
+        <source>Why must the vote be on disk?</source>
+        <translation>Warum muss die Stimme auf der Platte liegen?</translation>
+    </message>
+    <message>
+        <source>A second vote after a restart could give one term two leaders.</source>
+        <translation>Eine zweite Stimme nach einem Neustart könnte einem Term zwei Leader geben.</translation>
+    </message>
+    <message>
+        <source>When is the election timer reset?</source>
+        <translation>Wann wird der Wahltimer zurückgesetzt?</translation>
+    </message>
+    <message>
+        <source>When a server hears from the current leader, grants a vote, or starts an election. Refusing a vote does not reset it.</source>
+        <translation>Wenn ein Server vom aktuellen Leader hört, seine Stimme gibt oder eine Wahl beginnt. Eine verweigerte Stimme setzt ihn nicht zurück.</translation>
+    </message>
+    <message>
+        <source>How does an election begin, and does a candidate vote for itself?</source>
+        <translation>Wie beginnt eine Wahl, und stimmt ein Kandidat für sich selbst?</translation>
+    </message>
+    <message>
+        <source>All servers start as followers. The first to time out raises its term, votes for itself, and asks all others.</source>
+        <translation>Alle Server beginnen als Follower. Der erste, dessen Timer abläuft, erhöht seinen Term, stimmt für sich und fragt alle anderen.</translation>
+    </message>
+    <message>
+        <source>What if the leader can send but not receive?</source>
+        <translation>Was, wenn der Leader senden, aber nicht empfangen kann?</translation>
+    </message>
+    <message>
+        <source>Its heartbeats prevent an election, and nothing is committed. The dissertation has such a leader step down (CheckQuorum).</source>
+        <translation>Seine Heartbeats verhindern eine Wahl, und nichts wird committet. In der Dissertation tritt ein solcher Leader zurück (CheckQuorum).</translation>
+    </message>
+    <message>
+        <source>What is PreVote?</source>
+        <translation>Was ist PreVote?</translation>
+    </message>
+    <message>
+        <source>An addition of the dissertation. A server asks whether it could win before it raises its term, so its return deposes nobody.</source>
+        <translation>Eine Ergänzung aus der Dissertation. Ein Server fragt, ob er gewinnen könnte, bevor er seinen Term erhöht, sodass seine Rückkehr niemanden absetzt.</translation>
+    </message>
+    <message>
+        <source>Why not rank the candidates?</source>
+        <translation>Warum keine Rangfolge der Kandidaten?</translation>
+    </message>
+    <message>
+        <source>The authors tried that, and kept finding cases in which it delayed elections. Random timeouts were simpler.</source>
+        <translation>Die Autoren versuchten das und fanden immer neue Fälle, in denen es Wahlen verzögerte. Zufällige Timeouts waren einfacher.</translation>
+    </message>
+    <message>
+        <source>Log replication</source>
+        <translation>Die Replikation des Logs</translation>
+    </message>
+    <message>
+        <source>The leader sends its entries to all, and commits what a majority holds. A check in every message finds logs that differ.</source>
+        <translation>Der Leader schickt seine Einträge an alle und committet, was eine Mehrheit hat. Eine Prüfung in jeder Nachricht findet abweichende Logs.</translation>
+    </message>
+    <message>
+        <source>The leader appends, sends, commits, applies and answers</source>
+        <translation>Der Leader hängt an, sendet, committet, wendet an und antwortet</translation>
+    </message>
+    <message>
+        <source>The leader goes on sending after it has answered</source>
+        <translation>Der Leader sendet weiter, nachdem er geantwortet hat</translation>
+    </message>
+    <message>
+        <source>A majority commits an entry, and all before it</source>
+        <translation>Eine Mehrheit committet einen Eintrag und alle davor</translation>
+    </message>
+    <message>
+        <source>Followers hear of commits later</source>
+        <translation>Follower erfahren später von Commits</translation>
+    </message>
+    <message>
+        <source>Checking the preceding entry keeps Log Matching</source>
+        <translation>Die Prüfung des vorigen Eintrags erhält Log Matching</translation>
+    </message>
+    <message>
+        <source>Crashes of leaders leave logs that differ</source>
+        <translation>Abstürze von Leadern hinterlassen abweichende Logs</translation>
+    </message>
+    <message>
+        <source>nextIndex steps back until the logs agree, and conflicts are deleted</source>
+        <translation>nextIndex geht zurück, bis die Logs übereinstimmen, und Konflikte werden gelöscht</translation>
+    </message>
+    <message>
+        <source>A refusal can let the leader skip a whole term</source>
+        <translation>Eine Ablehnung kann den Leader einen ganzen Term überspringen lassen</translation>
+    </message>
+    <message>
+        <source>A leader never deletes or overwrites its own entries</source>
+        <translation>Ein Leader löscht oder überschreibt nie eigene Einträge</translation>
+    </message>
+    <message>
+        <source>When does a follower execute an entry?</source>
+        <translation>Wann führt ein Follower einen Eintrag aus?</translation>
+    </message>
+    <message>
+        <source>Once leaderCommit in a later message tells it that the entry is committed.</source>
+        <translation>Sobald leaderCommit in einer späteren Nachricht ihm sagt, dass der Eintrag committet ist.</translation>
+    </message>
+    <message>
+        <source>Why both commitIndex and lastApplied?</source>
+        <translation>Wozu commitIndex und lastApplied?</translation>
+    </message>
+    <message>
+        <source>The first says what may be executed, and the second what has been. A slow state machine lags behind; ours never does.</source>
+        <translation>Der erste sagt, was ausgeführt werden darf, der zweite, was ausgeführt ist. Eine langsame Zustandsmaschine hinkt hinterher, unsere nie.</translation>
+    </message>
+    <message>
+        <source>Why both nextIndex and matchIndex?</source>
+        <translation>Wozu nextIndex und matchIndex?</translation>
+    </message>
+    <message>
+        <source>nextIndex guesses what to send, and begins after the leader&apos;s last entry. matchIndex is confirmed, begins at 0, and counts for commits.</source>
+        <translation>nextIndex schätzt, was zu senden ist, und beginnt nach dem letzten Eintrag des Leaders. matchIndex ist bestätigt, beginnt bei 0 und zählt für Commits.</translation>
+    </message>
+    <message>
+        <source>Why is a follower&apos;s commitIndex capped?</source>
+        <translation>Warum ist der commitIndex eines Followers begrenzt?</translation>
+    </message>
+    <message>
+        <source>A message confirms the log only up to its last entry. What the follower holds beyond that may be from an old leader.</source>
+        <translation>Eine Nachricht bestätigt das Log nur bis zu ihrem letzten Eintrag. Was der Follower danach hat, kann von einem alten Leader stammen.</translation>
+    </message>
+    <message>
+        <source>When does a follower truncate its log?</source>
+        <translation>Wann kürzt ein Follower sein Log?</translation>
+    </message>
+    <message>
+        <source>Only at a conflict: the same index with a different term. A late or repeated message must not delete anything.</source>
+        <translation>Nur bei einem Konflikt: derselbe Index mit anderem Term. Eine späte oder wiederholte Nachricht darf nichts löschen.</translation>
+    </message>
+    <message>
+        <source>What happens to uncommitted entries when the leader changes?</source>
+        <translation>Was wird bei einem Leaderwechsel aus nicht committeten Einträgen?</translation>
+    </message>
+    <message>
+        <source>They survive if the new leader holds them, and are overwritten otherwise. No client was told that they were done.</source>
+        <translation>Sie überleben, wenn der neue Leader sie hat, und werden sonst überschrieben. Keinem Client wurde gesagt, sie seien erledigt.</translation>
+    </message>
+    <message>
+        <source>Is a heartbeat checked like any AppendEntries?</source>
+        <translation>Wird ein Heartbeat geprüft wie jedes AppendEntries?</translation>
+    </message>
+    <message>
+        <source>Yes. It only has no entries. A follower that says yes confirms its log up to prevLogIndex.</source>
+        <translation>Ja. Er hat nur keine Einträge. Ein Follower, der zustimmt, bestätigt sein Log bis prevLogIndex.</translation>
+    </message>
+    <message>
+        <source>Can a log have holes?</source>
+        <translation>Kann ein Log Lücken haben?</translation>
+    </message>
+    <message>
+        <source>No. A follower refuses an entry unless it holds the one before.</source>
+        <translation>Nein. Ein Follower lehnt einen Eintrag ab, wenn er den vorigen nicht hat.</translation>
+    </message>
+    <message>
+        <source>Safety</source>
+        <translation>Safety</translation>
+    </message>
+    <message>
+        <source>Elections and replication alone could lose committed entries. Two more rules prevent that: who may win, and what may be committed.</source>
+        <translation>Wahl und Replikation allein könnten committete Einträge verlieren. Zwei weitere Regeln verhindern das: wer gewinnen darf und was committet werden darf.</translation>
+    </message>
+    <message>
+        <source>Without a restriction, a server that is behind erases committed entries</source>
+        <translation>Ohne Einschränkung löscht ein zurückliegender Server committete Einträge</translation>
+    </message>
+    <message>
+        <source>The election restriction</source>
+        <translation>Die Einschränkung der Wahl</translation>
+    </message>
+    <message>
+        <source>A server votes only for a log that is at least as up to date as its own.</source>
+        <translation>Ein Server stimmt nur für ein Log, das mindestens so aktuell ist wie sein eigenes.</translation>
+    </message>
+    <message>
+        <source>Voters refuse a candidate whose log is behind</source>
+        <translation>Wähler lehnen einen Kandidaten ab, dessen Log zurückliegt</translation>
+    </message>
+    <message>
+        <source>Up to date means the later last term, and then the longer log</source>
+        <translation>Aktueller heißt: der spätere letzte Term, dann das längere Log</translation>
+    </message>
+    <message>
+        <source>With Figure 7&apos;s leader gone, who can be elected?</source>
+        <translation>Wer kann gewählt werden, wenn der Leader aus Abbildung 7 fehlt?</translation>
+    </message>
+    <message>
+        <source>Servers a, c and d can. Of the four votes needed, b gets at most two, e three, and f one.</source>
+        <translation>Die Server a, c und d. Von den vier nötigen Stimmen bekommt b höchstens zwei, e drei und f eine.</translation>
+    </message>
+    <message>
+        <source>Does a commit survive if only the dead leader knew of it?</source>
+        <translation>Überlebt ein Commit, von dem nur der tote Leader wusste?</translation>
+    </message>
+    <message>
+        <source>Yes. A majority holds the entry, so every possible winner does. The next leader commits it again with an entry of its own.</source>
+        <translation>Ja. Eine Mehrheit hat den Eintrag, also auch jeder mögliche Gewinner. Der nächste Leader committet ihn mit einem eigenen Eintrag erneut.</translation>
+    </message>
+    <message>
+        <source>Why not elect the longest log?</source>
+        <translation>Warum nicht das längste Log wählen?</translation>
+    </message>
+    <message>
+        <source>An old leader that is cut off can collect many entries, and lack those that were committed meanwhile.</source>
+        <translation>Ein abgeschnittener alter Leader kann viele Einträge sammeln, und ihm fehlen die inzwischen committeten.</translation>
+    </message>
+    <message>
+        <source>Does a new leader fetch missing entries from followers?</source>
+        <translation>Holt ein neuer Leader fehlende Einträge von Followern?</translation>
+    </message>
+    <message>
+        <source>Never. It may not have the best log of all, but it has every committed entry.</source>
+        <translation>Nie. Er hat vielleicht nicht das beste Log von allen, aber jeden committeten Eintrag.</translation>
+    </message>
+    <message>
+        <source>Committing entries of earlier terms</source>
+        <translation>Einträge früherer Terms committen</translation>
+    </message>
+    <message>
+        <source>A leader counts copies only of entries of its own term. Older entries are committed along with those.</source>
+        <translation>Ein Leader zählt nur Kopien von Einträgen seines eigenen Terms. Ältere Einträge werden mit diesen committet.</translation>
+    </message>
+    <message>
+        <source>Figure 8 (a) to (c): an old entry reaches a majority</source>
+        <translation>Abbildung 8 (a) bis (c): Ein alter Eintrag erreicht eine Mehrheit</translation>
+    </message>
+    <message>
+        <source>Figure 8 (d): an entry on a majority is overwritten</source>
+        <translation>Abbildung 8 (d): Ein Eintrag auf einer Mehrheit wird überschrieben</translation>
+    </message>
+    <message>
+        <source>Old entries are not committed by counting their copies</source>
+        <translation>Alte Einträge werden nicht durch Zählen ihrer Kopien committet</translation>
+    </message>
+    <message>
+        <source>An old entry waits even if all servers hold it</source>
+        <translation>Ein alter Eintrag wartet selbst dann, wenn alle Server ihn haben</translation>
+    </message>
+    <message>
+        <source>Entries keep their term when a later leader sends them</source>
+        <translation>Einträge behalten ihren Term, wenn ein späterer Leader sie sendet</translation>
+    </message>
+    <message>
+        <source>Why is a majority not enough for an older entry?</source>
+        <translation>Warum genügt bei einem älteren Eintrag keine Mehrheit?</translation>
+    </message>
+    <message>
+        <source>A server whose log ends with a later term can still win, and replace the entry.</source>
+        <translation>Ein Server, dessen Log mit einem späteren Term endet, kann noch gewinnen und den Eintrag ersetzen.</translation>
+    </message>
+    <message>
+        <source>How do old entries get committed if no new command comes?</source>
+        <translation>Wie werden alte Einträge committet, wenn kein neuer Befehl kommt?</translation>
+    </message>
+    <message>
+        <source>With only Figure 2, they wait. So §8 has each new leader write an empty entry, the no-op.</source>
+        <translation>Mit Abbildung 2 allein warten sie. Darum lässt §8 jeden neuen Leader einen leeren Eintrag schreiben, den No-op.</translation>
+    </message>
+    <message>
+        <source>The safety argument</source>
+        <translation>Das Argument für die Sicherheit</translation>
+    </message>
+    <message>
+        <source>Suppose that a leader lacked a committed entry. One server would have both stored the entry and voted for that leader, which cannot be.</source>
+        <translation>Angenommen, einem Leader fehlte ein committeter Eintrag. Ein Server hätte dann den Eintrag gespeichert und diesen Leader gewählt, was nicht sein kann.</translation>
+    </message>
+    <message>
+        <source>Steps 1 to 5: the shared server had the entry before it voted</source>
+        <translation>Schritte 1 bis 5: Der gemeinsame Server hatte den Eintrag, bevor er wählte</translation>
+    </message>
+    <message>
+        <source>Step 6: a winner with the same last term has the entry</source>
+        <translation>Schritt 6: Ein Gewinner mit demselben letzten Term hat den Eintrag</translation>
+    </message>
+    <message>
+        <source>Steps 7 to 9: a winner with a later last term has it, too</source>
+        <translation>Schritte 7 bis 9: Ein Gewinner mit späterem letzten Term hat ihn auch</translation>
+    </message>
+    <message>
+        <source>So all servers apply the same entry at an index</source>
+        <translation>Also wenden alle Server bei einem Index denselben Eintrag an</translation>
+    </message>
+    <message>
+        <source>Is this really a proof?</source>
+        <translation>Ist das wirklich ein Beweis?</translation>
+    </message>
+    <message>
+        <source>It is a sketch, which rests on two majorities sharing a server. The dissertation has the whole proof.</source>
+        <translation>Es ist eine Skizze, die darauf beruht, dass zwei Mehrheiten einen Server teilen. Die Dissertation hat den ganzen Beweis.</translation>
+    </message>
+    <message>
+        <source>Can a committed entry ever be lost?</source>
+        <translation>Kann ein committeter Eintrag je verloren gehen?</translation>
+    </message>
+    <message>
+        <source>Not while disks keep what they wrote. Every later leader needs the vote of a server that holds the entry.</source>
+        <translation>Nicht, solange Platten behalten, was sie geschrieben haben. Jeder spätere Leader braucht die Stimme eines Servers, der den Eintrag hat.</translation>
+    </message>
+    <message>
+        <source>Step 9 points to Figure 8 (d), and means (e)</source>
+        <translation>Schritt 9 verweist auf Abbildung 8 (d) und meint (e)</translation>
+    </message>
+    <message>
+        <source>Index 2 is committed indirectly only in (e). The dissertation points to the right panel.</source>
+        <translation>Nur in (e) wird Index 2 indirekt committet. Die Dissertation verweist auf das richtige Bild.</translation>
+    </message>
+    <message>
+        <source>“Log Completeness” means Leader Completeness</source>
+        <translation>„Log Completeness“ meint Leader Completeness</translation>
+    </message>
+    <message>
+        <source>The same slip is in §9.2. Source: the dissertation&apos;s errata.</source>
+        <translation>Derselbe Fehler steht in §9.2. Quelle: die Errata der Dissertation.</translation>
+    </message>
+    <message>
+        <source>When followers and candidates crash</source>
+        <translation>Wenn Follower und Kandidaten abstürzen</translation>
+    </message>
+    <message>
+        <source>The sender tries again until the server is back. A call that arrives twice does no harm.</source>
+        <translation>Der Absender versucht es weiter, bis der Server zurück ist. Ein Aufruf, der zweimal ankommt, schadet nicht.</translation>
+    </message>
+    <message>
+        <source>A crashed follower is tried again until it is back</source>
+        <translation>Ein abgestürzter Follower wird gerufen, bis er zurück ist</translation>
+    </message>
+    <message>
+        <source>A candidate&apos;s crash costs only its term</source>
+        <translation>Der Absturz eines Kandidaten kostet nur seinen Term</translation>
+    </message>
+    <message>
+        <source>Repeated calls do no harm</source>
+        <translation>Wiederholte Aufrufe schaden nicht</translation>
+    </message>
+    <message>
+        <source>What if a server loses its disk?</source>
+        <translation>Was, wenn ein Server seine Platte verliert?</translation>
+    </message>
+    <message>
+        <source>It must not come back as it is, since it has forgotten its votes and entries. Remove it, and add it as a new server.</source>
+        <translation>So darf er nicht zurückkommen, denn er hat seine Stimmen und Einträge vergessen. Entferne ihn und füge ihn als neuen Server hinzu.</translation>
+    </message>
+    <message>
+        <source>Timing and availability</source>
+        <translation>Zeiten und Verfügbarkeit</translation>
+    </message>
+    <message>
+        <source>Election timeouts should be much longer than a round of messages, and much shorter than the time between crashes.</source>
+        <translation>Wahl-Timeouts sollten viel länger sein als eine Nachrichtenrunde und viel kürzer als die Zeit zwischen Abstürzen.</translation>
+    </message>
+    <message>
+        <source>Bad timing costs progress, but never safety</source>
+        <translation>Schlechte Zeiten kosten Fortschritt, aber nie Sicherheit</translation>
+    </message>
+    <message>
+        <source>Timeouts must be much shorter than the time between failures</source>
+        <translation>Timeouts müssen viel kürzer sein als die Zeit zwischen Ausfällen</translation>
+    </message>
+    <message>
+        <source>A leader&apos;s crash costs about one timeout</source>
+        <translation>Der Absturz eines Leaders kostet etwa einen Timeout</translation>
+    </message>
+    <message>
+        <source>How long do clients wait after a leader&apos;s crash?</source>
+        <translation>Wie lange warten Clients nach dem Absturz eines Leaders?</translation>
+    </message>
+    <message>
+        <source>About one election timeout, and longer if votes split.</source>
+        <translation>Etwa einen Wahl-Timeout, bei einem Patt länger.</translation>
+    </message>
+    <message>
+        <source>How do I choose the election timeout and the heartbeat interval?</source>
+        <translation>Wie wähle ich den Wahl-Timeout und den Abstand der Heartbeats?</translation>
+    </message>
+    <message>
+        <source>Make the timeout about ten rounds of messages, disk writes included, with several heartbeats in it. If it is too short, no leader lasts.</source>
+        <translation>Nimm als Timeout etwa zehn Nachrichtenrunden samt Schreiben auf die Platte, mit mehreren Heartbeats darin. Ist er zu kurz, hält sich kein Leader.</translation>
+    </message>
+    <message>
+        <source>Does Raft need synchronized clocks?</source>
+        <translation>Braucht Raft synchronisierte Uhren?</translation>
+    </message>
+    <message>
+        <source>No. Wrong clocks and slow messages can only keep it from making progress. Leases (§8) are the exception.</source>
+        <translation>Nein. Falsche Uhren und langsame Nachrichten können es nur am Fortschritt hindern. Leases (§8) sind die Ausnahme.</translation>
+    </message>
+    <message>
+        <source>Membership changes</source>
+        <translation>Änderung der Konfiguration</translation>
+    </message>
+    <message>
+        <source>Servers cannot all switch at once. So the cluster passes through a joint configuration, which needs both the old and the new majority.</source>
+        <translation>Server können nicht alle zugleich umschalten. Darum geht der Cluster durch eine gemeinsame Konfiguration, die die alte und die neue Mehrheit braucht.</translation>
+    </message>
+    <message>
+        <source>Joint consensus needs both majorities</source>
+        <translation>Joint Consensus braucht beide Mehrheiten</translation>
+    </message>
+    <message>
+        <source>Clients are served throughout</source>
+        <translation>Clients werden durchgehend bedient</translation>
+    </message>
+    <message>
+        <source>A configuration counts once it is written, and can still be undone</source>
+        <translation>Eine Konfiguration gilt, sobald sie geschrieben ist, und kann noch verworfen werden</translation>
+    </message>
+    <message>
+        <source>A new leader with the joint entry finishes the change</source>
+        <translation>Ein neuer Leader mit dem gemeinsamen Eintrag beendet die Änderung</translation>
+    </message>
+    <message>
+        <source>New servers catch up before they vote</source>
+        <translation>Neue Server holen auf, bevor sie mitstimmen</translation>
+    </message>
+    <message>
+        <source>A leader that leaves does not count itself, and then steps down</source>
+        <translation>Ein scheidender Leader zählt sich nicht mit und tritt dann zurück</translation>
+    </message>
+    <message>
+        <source>Servers that hear a leader ignore a removed server</source>
+        <translation>Server, die einen Leader hören, ignorieren einen entfernten Server</translation>
+    </message>
+    <message>
+        <source>What do C old, C new and C old,new stand for?</source>
+        <translation>Wofür stehen C old, C new und C old,new?</translation>
+    </message>
+    <message>
+        <source>The first two are the voters before and after the change. The third is the joint configuration, which needs a majority of each.</source>
+        <translation>Die ersten beiden sind die Wähler vor und nach der Änderung. Das dritte ist die gemeinsame Konfiguration, die von beiden eine Mehrheit braucht.</translation>
+    </message>
+    <message>
+        <source>How can a server that has left do harm?</source>
+        <translation>Wie kann ein entfernter Server schaden?</translation>
+    </message>
+    <message>
+        <source>It hears no heartbeat and campaigns. Its higher term deposes the leader.</source>
+        <translation>Er hört keinen Heartbeat und kandidiert. Sein höherer Term setzt den Leader ab.</translation>
+    </message>
+    <message>
+        <source>Why do newcomers begin without a vote?</source>
+        <translation>Warum beginnen Neue ohne Stimme?</translation>
+    </message>
+    <message>
+        <source>Commits could otherwise wait for their empty logs. Raftarium calls such a non-voting member a learner.</source>
+        <translation>Sonst müssten Commits womöglich auf ihre leeren Logs warten. Raftarium nennt ein solches Mitglied ohne Stimme Learner.</translation>
+    </message>
+    <message>
+        <source>Would one majority do during a change?</source>
+        <translation>Würde während einer Änderung eine Mehrheit genügen?</translation>
+    </message>
+    <message>
+        <source>No. The other set of servers could then decide on its own.</source>
+        <translation>Nein. Die andere Gruppe von Servern könnte dann allein entscheiden.</translation>
+    </message>
+    <message>
+        <source>When can removed servers be switched off?</source>
+        <translation>Wann kann man entfernte Server abschalten?</translation>
+    </message>
+    <message>
+        <source>Once C new is committed. Until then their votes may be needed.</source>
+        <translation>Sobald C new committet ist. Bis dahin können ihre Stimmen nötig sein.</translation>
+    </message>
+    <message>
+        <source>The bug of 2015 is not in this section</source>
+        <translation>Der Fehler von 2015 steckt nicht in diesem Abschnitt</translation>
+    </message>
+    <message>
+        <source>It is in the dissertation&apos;s single-server changes, which do without joint consensus.</source>
+        <translation>Er steckt in den Einzeländerungen der Dissertation, die ohne Joint Consensus auskommen.</translation>
+    </message>
+    <message>
+        <source>Log compaction</source>
+        <translation>Log-Kompaktierung</translation>
+    </message>
+    <message>
+        <source>A snapshot of the state replaces the entries that led to it. A follower that is too far behind gets the leader&apos;s snapshot.</source>
+        <translation>Ein Snapshot des Zustands ersetzt die Einträge, die zu ihm führten. Ein Follower, der zu weit zurückliegt, bekommt den Snapshot des Leaders.</translation>
+    </message>
+    <message>
+        <source>Each server takes snapshots by itself, and restarts from them</source>
+        <translation>Jeder Server macht selbst Snapshots und startet von ihnen neu</translation>
+    </message>
+    <message>
+        <source>A snapshot&apos;s last index and term serve the next consistency check</source>
+        <translation>Letzter Index und Term eines Snapshots dienen der nächsten Prüfung</translation>
+    </message>
+    <message>
+        <source>Figure 13: InstallSnapshot comes in chunks, and replaces the log</source>
+        <translation>Abbildung 13: InstallSnapshot kommt in Stücken und ersetzt das Log</translation>
+    </message>
+    <message>
+        <source>Figure 13: later entries stay, and old terms are refused</source>
+        <translation>Abbildung 13: Spätere Einträge bleiben, und alte Terms werden abgelehnt</translation>
+    </message>
+    <message>
+        <source>How does the leader know who needs a snapshot?</source>
+        <translation>Woher weiß der Leader, wer einen Snapshot braucht?</translation>
+    </message>
+    <message>
+        <source>It has already discarded the entry at that follower&apos;s nextIndex.</source>
+        <translation>Er hat den Eintrag beim nextIndex dieses Followers schon verworfen.</translation>
+    </message>
+    <message>
+        <source>What goes into a snapshot?</source>
+        <translation>Was kommt in einen Snapshot?</translation>
+    </message>
+    <message>
+        <source>The applied state, the last index and term, and the configuration. Uncommitted entries never do.</source>
+        <translation>Der angewendete Zustand, der letzte Index und Term und die Konfiguration. Nicht committete Einträge nie.</translation>
+    </message>
+    <message>
+        <source>Can a late snapshot undo executed commands?</source>
+        <translation>Kann ein später Snapshot ausgeführte Befehle rückgängig machen?</translation>
+    </message>
+    <message>
+        <source>It could, so the receiver must ignore a snapshot that it is already past.</source>
+        <translation>Das könnte er, darum muss der Empfänger einen Snapshot ignorieren, über den er schon hinaus ist.</translation>
+    </message>
+    <message>
+        <source>When should a server take a snapshot?</source>
+        <translation>Wann sollte ein Server einen Snapshot machen?</translation>
+    </message>
+    <message>
+        <source>When its log has grown much larger than a snapshot. Doing it more often wastes writes; less often fills the disk.</source>
+        <translation>Wenn sein Log viel größer geworden ist als ein Snapshot. Öfter verschwendet Schreibarbeit, seltener füllt die Platte.</translation>
+    </message>
+    <message>
+        <source>Does writing a large snapshot hold the server up?</source>
+        <translation>Hält ein großer Snapshot den Server auf?</translation>
+    </message>
+    <message>
+        <source>Not with copy-on-write, which lets new commands change a copy. Very large states are better compacted piece by piece.</source>
+        <translation>Nicht mit Copy-on-Write, bei dem neue Befehle eine Kopie ändern. Sehr große Zustände verdichtet man besser Stück für Stück.</translation>
+    </message>
+    <message>
+        <source>Figure 13 does not reject an outdated snapshot</source>
+        <translation>Abbildung 13 weist einen veralteten Snapshot nicht ab</translation>
+    </message>
+    <message>
+        <source>A receiver must ignore one that is older than its own. Source: the Raft FAQ of MIT&apos;s course 6.5840.</source>
+        <translation>Ein Empfänger muss einen ignorieren, der älter ist als sein eigener. Quelle: die Raft-FAQ des MIT-Kurses 6.5840.</translation>
+    </message>
+    <message>
+        <source>Clients and reads</source>
+        <translation>Clients und Leseanfragen</translation>
+    </message>
+    <message>
+        <source>Clients find the leader and number their commands. A leader makes sure that it still leads before it answers a read.</source>
+        <translation>Clients finden den Leader und nummerieren ihre Befehle. Ein Leader vergewissert sich, dass er noch führt, bevor er eine Lesefrage beantwortet.</translation>
+    </message>
+    <message>
+        <source>Clients find the leader, also after a crash</source>
+        <translation>Clients finden den Leader, auch nach einem Absturz</translation>
+    </message>
+    <message>
+        <source>A client asks any server. A follower names the leader that it knows. If no answer comes, the client tries another server.</source>
+        <translation>Ein Client fragt irgendeinen Server. Ein Follower nennt den Leader, den er kennt. Kommt keine Antwort, versucht der Client einen anderen Server.</translation>
+    </message>
+    <message>
+        <source>A repeated command could run twice; serial numbers prevent it</source>
+        <translation>Ein wiederholter Befehl könnte zweimal laufen; Nummern verhindern das</translation>
+    </message>
+    <message>
+        <source>A deposed leader&apos;s read can be stale</source>
+        <translation>Ein abgesetzter Leader kann Veraltetes lesen</translation>
+    </message>
+    <message>
+        <source>Before it reads, a new leader commits a no-op</source>
+        <translation>Bevor er liest, committet ein neuer Leader einen No-op</translation>
+    </message>
+    <message>
+        <source>Before each read, a majority confirms the leader</source>
+        <translation>Vor jedem Lesen bestätigt eine Mehrheit den Leader</translation>
+    </message>
+    <message>
+        <source>Leases depend on clocks</source>
+        <translation>Leases hängen von Uhren ab</translation>
+    </message>
+    <message>
+        <source>Is my command gone if the leader dies early?</source>
+        <translation>Ist mein Befehl weg, wenn der Leader zu früh ausfällt?</translation>
+    </message>
+    <message>
+        <source>It may be. The client got no answer, so it sends the command again.</source>
+        <translation>Vielleicht. Der Client hat keine Antwort bekommen, also schickt er den Befehl noch einmal.</translation>
+    </message>
+    <message>
+        <source>Why does a new leader write an empty entry, the no-op?</source>
+        <translation>Warum schreibt ein neuer Leader einen leeren Eintrag, den No-op?</translation>
+    </message>
+    <message>
+        <source>Committing it settles all earlier entries, so that reads are current.</source>
+        <translation>Sein Commit entscheidet alle früheren Einträge, sodass Gelesenes aktuell ist.</translation>
+    </message>
+    <message>
+        <source>Can followers answer reads?</source>
+        <translation>Können Follower Lesefragen beantworten?</translation>
+    </message>
+    <message>
+        <source>Not on their own, since they may be behind. In the dissertation, they first ask the leader how far the log is committed.</source>
+        <translation>Nicht allein, denn sie können zurückliegen. In der Dissertation fragen sie erst den Leader, wie weit das Log committet ist.</translation>
+    </message>
+    <message>
+        <source>What does linearizable mean?</source>
+        <translation>Was heißt linearisierbar?</translation>
+    </message>
+    <message>
+        <source>Clients cannot tell the cluster from one server that executes each command once, while its client waits. This run breaks that.</source>
+        <translation>Clients können den Cluster nicht von einem Server unterscheiden, der jeden Befehl einmal ausführt, während dessen Client wartet. Dieser Lauf verletzt das.</translation>
+    </message>
+    <message>
+        <source>The user study</source>
+        <translation>Die Studie mit Studierenden</translation>
+    </message>
+    <message>
+        <source>Students learned both Raft and Paxos, and found Raft easier. This section has nothing to play.</source>
+        <translation>Studierende lernten Raft und Paxos und fanden Raft leichter. In diesem Abschnitt gibt es nichts abzuspielen.</translation>
+    </message>
+    <message>
+        <source>Figure 14: the quiz scores</source>
+        <translation>Abbildung 14: die Punkte im Test</translation>
+    </message>
+    <message>
+        <source>Of 43 students, 33 did better on Raft than on Paxos.</source>
+        <translation>Von 43 Studierenden schnitten 33 bei Raft besser ab als bei Paxos.</translation>
+    </message>
+    <message>
+        <source>Figure 15: the survey</source>
+        <translation>Abbildung 15: die Umfrage</translation>
+    </message>
+    <message>
+        <source>Most students thought Raft easier to implement and to explain.</source>
+        <translation>Die meisten hielten Raft für leichter zu implementieren und zu erklären.</translation>
+    </message>
+    <message>
+        <source>Correctness</source>
+        <translation>Korrektheit</translation>
+    </message>
+    <message>
+        <source>The algorithm of §5 has a formal specification in TLA+, and a proof of its safety.</source>
+        <translation>Der Algorithmus aus §5 hat eine formale Spezifikation in TLA+ und einen Beweis seiner Sicherheit.</translation>
+    </message>
+    <message>
+        <source>Safety is proved</source>
+        <translation>Die Sicherheit ist bewiesen</translation>
+    </message>
+    <message>
+        <source>A run proves nothing: it checks one case. The command “raftarium explore” checks all runs within limits.</source>
+        <translation>Ein Lauf beweist nichts: Er prüft einen Fall. Der Befehl „raftarium explore“ prüft alle Läufe innerhalb von Grenzen.</translation>
+    </message>
+    <message>
+        <source>Performance</source>
+        <translation>Leistung</translation>
+    </message>
+    <message>
+        <source>A commit takes one round of messages. The authors measure how long a cluster has no leader after a crash.</source>
+        <translation>Ein Commit braucht eine Nachrichtenrunde. Die Autoren messen, wie lange ein Cluster nach einem Absturz keinen Leader hat.</translation>
+    </message>
+    <message>
+        <source>A commit takes one round of messages</source>
+        <translation>Ein Commit braucht eine Nachrichtenrunde</translation>
+    </message>
+    <message>
+        <source>Batches and pipelines raise the throughput</source>
+        <translation>Bündel und Pipelines erhöhen den Durchsatz</translation>
+    </message>
+    <message>
+        <source>Figure 16, top: how random must timeouts be?</source>
+        <translation>Abbildung 16, oben: Wie zufällig müssen Timeouts sein?</translation>
+    </message>
+    <message>
+        <source>The paper finds that 5 ms of randomness end split votes: the median wait is 287 ms. That needs requests as fast as 2 ms; at 7 ms it takes us seconds.</source>
+        <translation>Laut Paper beenden 5 ms Zufall die Patts: Der Median der Wartezeit ist 287 ms. Das verlangt Anfragen, die nur 2 ms brauchen; bei 7 ms dauert es bei uns Sekunden.</translation>
+    </message>
+    <message>
+        <source>Why 150 to 300 ms?</source>
+        <translation>Warum 150 bis 300 ms?</translation>
+    </message>
+    <message>
+        <source>It is a cautious choice. Shorter timeouts find a leader sooner, but a late heartbeat then deposes a good one.</source>
+        <translation>Das ist eine vorsichtige Wahl. Kürzere Timeouts finden schneller einen Leader, aber dann setzt ein später Heartbeat einen guten ab.</translation>
+    </message>
+    <message>
+        <source>When does a leader step down?</source>
+        <translation>Wann tritt ein Leader zurück?</translation>
+    </message>
+    <message>
+        <source>When it hears of a higher term, or once its own removal is committed (§6). Losing its majority is not enough.</source>
+        <translation>Wenn er von einem höheren Term erfährt oder sobald seine eigene Entfernung committet ist (§6). Die Mehrheit zu verlieren genügt nicht.</translation>
+    </message>
+    <message>
+        <source>What happens when the leader crashes?</source>
+        <translation>Was geschieht, wenn der Leader abstürzt?</translation>
+    </message>
+    <message>
+        <source>Its heartbeats stop, a follower times out, and the others elect a new leader. The old one restarts as a follower.</source>
+        <translation>Seine Heartbeats bleiben aus, der Timer eines Followers läuft ab, und die anderen wählen einen neuen Leader. Der alte startet als Follower neu.</translation>
+    </message>
+    <message>
+        <source>When does a server grant its vote?</source>
+        <translation>Wann gibt ein Server seine Stimme?</translation>
+    </message>
+    <message>
+        <source>If the request is not of an old term, it has voted for nobody else in this term, and the candidate&apos;s log is not behind its own.</source>
+        <translation>Wenn die Anfrage nicht aus einem alten Term stammt, er in diesem Term keinen anderen gewählt hat und das Log des Kandidaten nicht hinter seinem liegt.</translation>
+    </message>
+    <message>
+        <source>Why a majority?</source>
+        <translation>Warum eine Mehrheit?</translation>
+    </message>
+    <message>
+        <source>Any two majorities share a server, so two candidates cannot win the same term. Asking all would fail at the first crash.</source>
+        <translation>Je zwei Mehrheiten haben einen Server gemeinsam, also können nicht zwei Kandidaten denselben Term gewinnen. Alle zu verlangen scheitert am ersten Absturz.</translation>
+    </message>
+    <message>
+        <source>When is an entry committed?</source>
+        <translation>Wann ist ein Eintrag committet?</translation>
+    </message>
+    <message>
+        <source>When the leader that wrote it knows that a majority holds it, itself included. Then it executes the entry, and answers the client.</source>
+        <translation>Wenn der Leader, der ihn schrieb, weiß, dass eine Mehrheit ihn hat, ihn selbst eingeschlossen. Dann führt er ihn aus und antwortet dem Client.</translation>
+    </message>
+    <message>
+        <source>What is Raft?</source>
+        <translation>Was ist Raft?</translation>
+    </message>
+    <message>
+        <source>A way for several servers to agree on one log of commands, so that they act as one even when some of them crash.</source>
+        <translation>Ein Verfahren, mit dem sich mehrere Server auf ein Log von Befehlen einigen, sodass sie wie einer handeln, auch wenn manche abstürzen.</translation>
     </message>
 </context>
 <context>
@@ -5646,6 +6813,53 @@ Szenario: %3
     </message>
 </context>
 <context>
+    <name>raftarium::DowntimePage</name>
+    <message>
+        <source>Time without a leader (ms)</source>
+        <translation>Zeit ohne Leader (ms)</translation>
+    </message>
+    <message>
+        <source>The paper says only that a round of messages took about 15 ms, so we begin with 7 to 8 ms each way. Then we wait longer than its authors did: votes split whenever a second timer runs out before the first request arrives. Try a latency of 2 ms.</source>
+        <translation>Das Paper sagt nur, dass eine Nachrichtenrunde etwa 15 ms dauerte, also beginnen wir mit 7 bis 8 ms je Richtung. Damit warten wir länger als die Autoren: Die Stimmen teilen sich, wenn ein zweiter Timer abläuft, bevor die erste Anfrage ankommt. Versuche eine Latenz von 2 ms.</translation>
+    </message>
+    <message>
+        <source>Each curve has 1,000 trials with five servers. All logs differ in length, so only two followers can win. The leader sends a heartbeat, and crashes before the next one. Dots and dashed lines mark the paper&apos;s figures.</source>
+        <translation>Jede Kurve hat 1.000 Versuche mit fünf Servern. Alle Logs sind verschieden lang, sodass nur zwei Follower gewinnen können. Der Leader sendet einen Heartbeat und stürzt vor dem nächsten ab. Punkte und gestrichelte Linien markieren die Zahlen des Papers.</translation>
+    </message>
+    <message>
+        <source>Latency, one way</source>
+        <translation>Latenz, eine Richtung</translation>
+    </message>
+    <message>
+        <source>Disk write</source>
+        <translation>Schreiben auf die Platte</translation>
+    </message>
+    <message>
+        <source>Trials ended (%)</source>
+        <translation>Beendete Versuche (%)</translation>
+    </message>
+    <message>
+        <source>paper: %1</source>
+        <translation>Paper: %1</translation>
+    </message>
+    <message>
+        <source>Timeouts (ms)</source>
+        <translation>Timeouts (ms)</translation>
+    </message>
+    <message>
+        <source>Median</source>
+        <translation>Median</translation>
+    </message>
+    <message>
+        <source>Mean</source>
+        <translation>Mittel</translation>
+    </message>
+    <message>
+        <source>Longest</source>
+        <translation>Längste</translation>
+    </message>
+</context>
+<context>
     <name>raftarium::EditWriter</name>
     <message>
         <source>remove the caption “%1”</source>
@@ -7045,6 +8259,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>Practise</source>
         <translation>Üben</translation>
     </message>
+    <message>
+        <source>Review what you missed earlier (%1)</source>
+        <translation>Frühere Fehler wiederholen (%1)</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::LessonPlayer</name>
@@ -7734,6 +8952,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>About Raftarium</source>
         <translation>Über Raftarium</translation>
     </message>
+    <message>
+        <source>Roles, as in Figure 4</source>
+        <translation>Rollen, wie in Abbildung 4</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::MainWindow</name>
@@ -8374,6 +9596,37 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Questions</source>
         <translation>Fragen</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::ReadingBar</name>
+    <message>
+        <source>Close</source>
+        <translation>Schließen</translation>
+    </message>
+    <message>
+        <source>Back to the list</source>
+        <translation>Zur Liste</translation>
+    </message>
+    <message>
+        <source>‹ Previous</source>
+        <translation>‹ Vorher</translation>
+    </message>
+    <message>
+        <source>Next ›</source>
+        <translation>Weiter ›</translation>
+    </message>
+    <message>
+        <source>Experiment</source>
+        <translation>Versuchsreihe</translation>
+    </message>
+    <message>
+        <source>Play the run</source>
+        <translation>Lauf abspielen</translation>
+    </message>
+    <message>
+        <source>Show the figure</source>
+        <translation>Abbildung zeigen</translation>
     </message>
 </context>
 <context>
@@ -9219,10 +10472,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Was es gibt</translation>
     </message>
     <message>
-        <source>Search in titles, words and captions</source>
-        <translation>In Titeln, Begriffen und Bildtexten suchen</translation>
-    </message>
-    <message>
         <source>Open as a lesson</source>
         <translation>Als Lektion</translation>
     </message>
@@ -9340,6 +10589,34 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>Practise</source>
         <translation>Üben</translation>
     </message>
+    <message>
+        <source>Search</source>
+        <translation>Suchen</translation>
+    </message>
+    <message>
+        <source>Contents</source>
+        <translation>Inhalt</translation>
+    </message>
+    <message>
+        <source>Open the PDF</source>
+        <translation>PDF öffnen</translation>
+    </message>
+    <message>
+        <source>Back to the run</source>
+        <translation>Zurück zum Lauf</translation>
+    </message>
+    <message>
+        <source>The paper</source>
+        <translation>Das Paper</translation>
+    </message>
+    <message>
+        <source>Next ›</source>
+        <translation>Weiter ›</translation>
+    </message>
+    <message>
+        <source>‹ Previous</source>
+        <translation>‹ Vorher</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::WhyPanel</name>
@@ -9374,6 +10651,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Entry %1 of %2: %3</source>
         <translation>Eintrag %1 von %2: %3</translation>
+    </message>
+    <message>
+        <source>Open this section of the paper</source>
+        <translation>Diesen Abschnitt des Papers öffnen</translation>
     </message>
 </context>
 <context>
@@ -9950,10 +11231,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Fünf Millisekunden Zufall</translation>
     </message>
     <message>
-        <source>The leader crashes. With election timeouts of exactly 150 ms all timers run out together, and the vote is split again and again. With 150 to 155 ms there is soon a leader, and again after the next crash: a little randomness is enough (§9.3, Figure 16).</source>
-        <translation>Der Leader stürzt ab. Mit Wahl-Timeouts von genau 150 ms laufen alle Timer gleichzeitig ab, und es gibt ein Stimmenpatt nach dem anderen. Mit 150 bis 155 ms gibt es bald einen Leader, auch nach dem nächsten Absturz: Ein wenig Zufall genügt (§9.3, Abbildung 16).</translation>
-    </message>
-    <message>
         <source>S1 has crashed. Every election timeout is 150 ms</source>
         <translation>S1 ist abgestürzt. Alle Wahl-Timeouts dauern 150 ms</translation>
     </message>
@@ -10028,10 +11305,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>S1 and S3 cannot hear each other, S2 hears both. Whichever of the two leads, the other deposes it; only S2 can lead undisturbed (dissertation, section 9.6).</source>
         <translation>S1 und S3 können einander nicht hören, S2 hört beide. Ist S1 oder S3 Leader, setzt der andere ihn ab; nur S2 kann in Ruhe führen (Dissertation, Abschnitt 9.6).</translation>
-    </message>
-    <message>
-        <source>Figure 16, top: how random must timeouts be?</source>
-        <translation>Abbildung 16, oben: Wie zufällig müssen Timeouts sein?</translation>
     </message>
     <message>
         <source>All nine crashes are over</source>
@@ -10798,10 +12071,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Alle Server haben wieder dasselbe Log</translation>
     </message>
     <message>
-        <source>Figures 10 and 11: three servers become five</source>
-        <translation>Abbildungen 10 und 11: Aus drei Servern werden fünf</translation>
-    </message>
-    <message>
         <source>S3 leads and has begun to add S4 and S5. All three hold the joint configuration, S1 and S2 do not; then the network is partitioned. Joint consensus lets only one side lead (§6).</source>
         <translation>S3 ist Leader und hat begonnen, S4 und S5 hinzuzufügen. Diese haben die neue Regel im Log, S1 und S2 nicht; dann wird das Netz geteilt. Joint Consensus lässt nur eine Seite führen (§6).</translation>
     </message>
@@ -10840,10 +12109,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Timeouts as short as a round of messages</source>
         <translation>Timeouts, so kurz wie eine Nachrichtenrunde</translation>
-    </message>
-    <message>
-        <source>S1 leads and nothing is broken. With timeouts of 12 to 24 ms its followers lose patience before its messages arrive, and depose it (§5.6, §9.3).</source>
-        <translation>S1 ist Leader, und nichts ist kaputt. Mit Timeouts von 12 bis 24 ms verlieren seine Follower die Geduld, bevor seine Nachrichten ankommen, und setzen ihn ab (§5.6, §9.3).</translation>
     </message>
     <message>
         <source>A second with timeouts of 12 to 24 ms, and no crash</source>
@@ -12106,10 +13371,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>S1 führt den Befehl noch einmal aus, und k1 ist wieder 1</translation>
     </message>
     <message>
-        <source>The leader crashes three times with each of three ranges of election timeouts; the red lines on the timeline show how long nobody led (§5.6, §9.3).</source>
-        <translation>Mit jeder von drei Spannen für den Wahl-Timeout stürzt der Leader dreimal ab; die roten Linien auf der Zeitleiste zeigen, wie lange es keinen Leader gab (§5.6, §9.3).</translation>
-    </message>
-    <message>
         <source>S1 leads term 4. S2 and S3 have different entries after index 1</source>
         <translation>S1 ist Leader in Term 4. S2 und S3 haben hinter Index 1 andere Einträge</translation>
     </message>
@@ -12220,6 +13481,518 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>S5 has stopped, and S1 reaches only S2</source>
         <translation>S5 ist gestoppt, und S1 erreicht nur S2</translation>
+    </message>
+    <message>
+        <source>A candidate crashes</source>
+        <translation>Ein Kandidat stürzt ab</translation>
+    </message>
+    <message>
+        <source>S1 crashes while its votes are on their way. Term 1 gets no leader, and the next timeout starts term 2 (§5.5).</source>
+        <translation>S1 stürzt ab, während seine Stimmen unterwegs sind. Term 1 bekommt keinen Leader, und der nächste Timeout beginnt Term 2 (§5.5).</translation>
+    </message>
+    <message>
+        <source>S1 has crashed before any vote arrived</source>
+        <translation>S1 ist abgestürzt, bevor eine Stimme ankam</translation>
+    </message>
+    <message>
+        <source>S1 is back as a follower</source>
+        <translation>S1 ist als Follower zurück</translation>
+    </message>
+    <message>
+        <source>A candidate refuses an old leader</source>
+        <translation>Ein Kandidat weist einen alten Leader ab</translation>
+    </message>
+    <message>
+        <source>S3 campaigns for term 2 when a heartbeat of term 1 arrives. It refuses, and its answer tells S1 of the newer term (§5.2).</source>
+        <translation>S3 kandidiert für Term 2, als ein Heartbeat aus Term 1 ankommt. Er lehnt ab, und seine Antwort verrät S1 den neueren Term (§5.2).</translation>
+    </message>
+    <message>
+        <source>S3 campaigns for term 2, and S1 has not heard of it</source>
+        <translation>S3 kandidiert für Term 2, und S1 weiß nichts davon</translation>
+    </message>
+    <message>
+        <source>S3 has refused the heartbeat, and S1 has stepped down</source>
+        <translation>S3 hat den Heartbeat abgelehnt, und S1 ist zurückgetreten</translation>
+    </message>
+    <message>
+        <source>The next leader finishes a change</source>
+        <translation>Der nächste Leader beendet eine Änderung</translation>
+    </message>
+    <message>
+        <source>S3 crashes before the joint configuration is committed. S1 holds it, wins with both majorities, and goes on to the new one (§6).</source>
+        <translation>S3 stürzt ab, bevor die gemeinsame Konfiguration committet ist. S1 hat sie, gewinnt mit beiden Mehrheiten und geht zur neuen über (§6).</translation>
+    </message>
+    <message>
+        <source>S3 has crashed; S1 and S4 hold the joint configuration</source>
+        <translation>S3 ist abgestürzt; S1 und S4 haben die gemeinsame Konfiguration</translation>
+    </message>
+    <message>
+        <source>S1 leads term 2, and has finished the change</source>
+        <translation>S1 führt Term 2 und hat die Änderung beendet</translation>
+    </message>
+    <message>
+        <source>Figure 1: a replicated state machine</source>
+        <translation>Abbildung 1: eine replizierte Zustandsmaschine</translation>
+    </message>
+    <message>
+        <source>A client&apos;s command goes to one server, into every log and through every state machine, and then the client gets its answer. No command writes z, so it is not shown (§2).</source>
+        <translation>Der Befehl eines Clients geht an einen Server, in jedes Log und durch jede Zustandsmaschine, dann bekommt der Client seine Antwort. Kein Befehl schreibt z, darum fehlt es (§2).</translation>
+    </message>
+    <message>
+        <source>(1) A client sends y=9 to S1</source>
+        <translation>(1) Ein Client schickt y=9 an S1</translation>
+    </message>
+    <message>
+        <source>(2) S1 copies the command into the other logs</source>
+        <translation>(2) S1 kopiert den Befehl in die anderen Logs</translation>
+    </message>
+    <message>
+        <source>(3) S1 executes the command, and (4) answers the client</source>
+        <translation>(3) S1 führt den Befehl aus und (4) antwortet dem Client</translation>
+    </message>
+    <message>
+        <source>All three have executed the same log: x is 3, and y is 9</source>
+        <translation>Alle drei haben dasselbe Log ausgeführt: x ist 3 und y ist 9</translation>
+    </message>
+    <message>
+        <source>Figure 10: two leaders in one term</source>
+        <translation>Abbildung 10: zwei Leader in einem Term</translation>
+    </message>
+    <message>
+        <source>Three servers become five in one step, which Raft forbids. S1 and S2 are a majority of the old three, and S3, S4 and S5 of the new five: Election Safety is broken (§6).</source>
+        <translation>Aus drei Servern werden in einem Schritt fünf, was Raft verbietet. S1 und S2 sind eine Mehrheit der alten drei, S3, S4 und S5 eine der neuen fünf: Election Safety ist verletzt (§6).</translation>
+    </message>
+    <message>
+        <source>S3, S4 and S5 count five voters; S1 and S2 count three</source>
+        <translation>S3, S4 und S5 zählen fünf Wähler, S1 und S2 zählen drei</translation>
+    </message>
+    <message>
+        <source>S1 and S5 both lead term 2</source>
+        <translation>S1 und S5 führen beide Term 2</translation>
+    </message>
+    <message>
+        <source>Figure 11: a change from start to end</source>
+        <translation>Abbildung 11: eine Änderung von Anfang bis Ende</translation>
+    </message>
+    <message>
+        <source>C old is S1, S2 and S3. C new is S2 to S5. In between, C old,new needs a majority of each, so the two can never both decide alone (§6).</source>
+        <translation>C old sind S1, S2 und S3. C new sind S2 bis S5. Dazwischen braucht C old,new von beiden eine Mehrheit, also können nie beide allein entscheiden (§6).</translation>
+    </message>
+    <message>
+        <source>S1 has written C old,new. C old could still decide alone</source>
+        <translation>S1 hat C old,new geschrieben. C old könnte noch allein entscheiden</translation>
+    </message>
+    <message>
+        <source>C old,new is committed, and S1 writes C new. C old can no longer decide alone</source>
+        <translation>C old,new ist committet, und S1 schreibt C new. C old kann nicht mehr allein entscheiden</translation>
+    </message>
+    <message>
+        <source>C new is committed. S1 is not in it, and steps down</source>
+        <translation>C new ist committet. S1 gehört nicht dazu und tritt zurück</translation>
+    </message>
+    <message>
+        <source>Figure 12: a snapshot of five entries</source>
+        <translation>Abbildung 12: ein Snapshot von fünf Einträgen</translation>
+    </message>
+    <message>
+        <source>S1 replaces its five committed entries by their result, and notes the index and term of the last one. Entries 6 and 7 stay (§7).</source>
+        <translation>S1 ersetzt seine fünf committeten Einträge durch ihr Ergebnis und merkt sich Index und Term des letzten. Die Einträge 6 und 7 bleiben (§7).</translation>
+    </message>
+    <message>
+        <source>Five of seven entries are committed</source>
+        <translation>Fünf von sieben Einträgen sind committet</translation>
+    </message>
+    <message>
+        <source>The snapshot has index 5, term 3, x = 0 and y = 9</source>
+        <translation>Der Snapshot hat Index 5, Term 3, x = 0 und y = 9</translation>
+    </message>
+    <message>
+        <source>Figure 4: every change of role</source>
+        <translation>Abbildung 4: jeder Rollenwechsel</translation>
+    </message>
+    <message>
+        <source>Each server stands in the box of its role. S1 takes all six arrows, and the one that was taken last is lit (§5.1).</source>
+        <translation>Jeder Server steht im Kasten seiner Rolle. S1 nimmt alle sechs Pfeile, und der zuletzt genommene leuchtet (§5.1).</translation>
+    </message>
+    <message>
+        <source>Every server starts as a follower</source>
+        <translation>Jeder Server beginnt als Follower</translation>
+    </message>
+    <message>
+        <source>S1 hears no leader, and becomes a candidate</source>
+        <translation>S1 hört keinen Leader und wird Kandidat</translation>
+    </message>
+    <message>
+        <source>No vote has reached S1, so it tries again in term 2</source>
+        <translation>Keine Stimme hat S1 erreicht, also versucht er es in Term 2 erneut</translation>
+    </message>
+    <message>
+        <source>A majority has voted for S1: it leads term 2</source>
+        <translation>Eine Mehrheit hat für S1 gestimmt: Er führt Term 2</translation>
+    </message>
+    <message>
+        <source>S1 hears of term 3, and steps down</source>
+        <translation>S1 erfährt von Term 3 und tritt zurück</translation>
+    </message>
+    <message>
+        <source>S1 and S3 have campaigned for term 4, and S3 has won</source>
+        <translation>S1 und S3 haben für Term 4 kandidiert, und S3 hat gewonnen</translation>
+    </message>
+    <message>
+        <source>S1 hears from the leader of its term, and gives up</source>
+        <translation>S1 hört vom Leader seines Terms und gibt auf</translation>
+    </message>
+    <message>
+        <source>Figure 5: four terms, one without a leader</source>
+        <translation>Abbildung 5: vier Terms, einer ohne Leader</translation>
+    </message>
+    <message>
+        <source>Read the timeline under the stage: each term begins with an election. Terms 1, 2 and 4 get a leader, and term 3 gets none (§5.1).</source>
+        <translation>Lies die Zeitleiste unter der Bühne: Jeder Term beginnt mit einer Wahl. Die Terms 1, 2 und 4 bekommen einen Leader, Term 3 nicht (§5.1).</translation>
+    </message>
+    <message>
+        <source>S3 and S4 split the votes: term 3 has no leader</source>
+        <translation>S3 und S4 teilen sich die Stimmen: Term 3 hat keinen Leader</translation>
+    </message>
+    <message>
+        <source>S3 leads term 4</source>
+        <translation>S3 führt Term 4</translation>
+    </message>
+    <message>
+        <source>S1 is back, and goes from term 1 straight to term 4</source>
+        <translation>S1 ist zurück und geht von Term 1 direkt zu Term 4</translation>
+    </message>
+    <message>
+        <source>Figure 6: which entries are committed</source>
+        <translation>Abbildung 6: welche Einträge committet sind</translation>
+    </message>
+    <message>
+        <source>Each entry has an index, a term and a command. S1 leads term 3. Three of five servers hold entry 7, so entries 1 to 7 are committed (§5.3).</source>
+        <translation>Jeder Eintrag hat einen Index, einen Term und einen Befehl. S1 führt Term 3. Drei von fünf Servern haben Eintrag 7, also sind die Einträge 1 bis 7 committet (§5.3).</translation>
+    </message>
+    <message>
+        <source>Index 7 is on three of five servers, and index 8 on two</source>
+        <translation>Index 7 liegt auf drei von fünf Servern, Index 8 auf zweien</translation>
+    </message>
+    <message>
+        <source>A third copy commits index 8</source>
+        <translation>Eine dritte Kopie committet Index 8</translation>
+    </message>
+    <message>
+        <source>Figure 7: what a new leader finds</source>
+        <translation>Abbildung 7: was ein neuer Leader vorfindet</translation>
+    </message>
+    <message>
+        <source>The logs agree up to index 10; c and d have no conflict yet</source>
+        <translation>Die Logs stimmen bis Index 10 überein; c und d haben noch keinen Konflikt</translation>
+    </message>
+    <message>
+        <source>Figure 7 without its leader: who can win?</source>
+        <translation>Abbildung 7 ohne ihren Leader: Wer kann gewinnen?</translation>
+    </message>
+    <message>
+        <source>A candidate needs four of seven votes. The logs of a, c and d are good enough for that; those of b, e and f are not (§5.4.1).</source>
+        <translation>Ein Kandidat braucht vier von sieben Stimmen. Die Logs von a, c und d reichen dafür, die von b, e und f nicht (§5.4.1).</translation>
+    </message>
+    <message>
+        <source>The log of f ends with term 3: it gets only its own vote</source>
+        <translation>Das Log von f endet mit Term 3: Er bekommt nur die eigene Stimme</translation>
+    </message>
+    <message>
+        <source>With b and f, e has three votes, which is one too few</source>
+        <translation>Mit b und f hat e drei Stimmen, also eine zu wenig</translation>
+    </message>
+    <message>
+        <source>With b, e and f, a has four votes and wins</source>
+        <translation>Mit b, e und f hat a vier Stimmen und gewinnt</translation>
+    </message>
+    <message>
+        <source>Figure 8 (a) to (d): a majority is not enough</source>
+        <translation>Abbildung 8 (a) bis (d): Eine Mehrheit genügt nicht</translation>
+    </message>
+    <message>
+        <source>(d) S5 has won term 5, and has overwritten index 2 everywhere</source>
+        <translation>(d) S5 hat Term 5 gewonnen und Index 2 überall überschrieben</translation>
+    </message>
+    <message>
+        <source>Figure 9, if the log ends with a later term</source>
+        <translation>Abbildung 9, wenn das Log mit einem späteren Term endet</translation>
+    </message>
+    <message>
+        <source>S3 also votes for a log that ends with a later term. But that last entry came from a leader that held x=2, and S5 could take it only after x=2 (§5.4.3).</source>
+        <translation>S3 stimmt auch für ein Log, das mit einem späteren Term endet. Aber dieser letzte Eintrag kam von einem Leader, der x=2 hatte, und S5 konnte ihn erst nach x=2 annehmen (§5.4.3).</translation>
+    </message>
+    <message>
+        <source>S1, S2 and S3 hold x=2: it is committed</source>
+        <translation>S1, S2 und S3 haben x=2: Es ist committet</translation>
+    </message>
+    <message>
+        <source>S2 leads term 2, and reaches only S5</source>
+        <translation>S2 führt Term 2 und erreicht nur S5</translation>
+    </message>
+    <message>
+        <source>S5 has an entry of term 2, and had to take x=2 before it</source>
+        <translation>S5 hat einen Eintrag aus Term 2 und musste davor x=2 annehmen</translation>
+    </message>
+    <message>
+        <source>S3 has voted for the later last term: S5 leads, and holds x=2</source>
+        <translation>S3 hat für den späteren letzten Term gestimmt: S5 führt und hat x=2</translation>
+    </message>
+    <message>
+        <source>Figure 9, if the vote comes first</source>
+        <translation>Abbildung 9, wenn die Stimme zuerst kommt</translation>
+    </message>
+    <message>
+        <source>S3 votes for S5 before the entry of S1 arrives. Now S3 is in a later term and refuses the entry, which is never committed (§5.4.3).</source>
+        <translation>S3 stimmt für S5, bevor der Eintrag von S1 ankommt. Nun ist S3 in einem späteren Term und lehnt den Eintrag ab, der nie committet wird (§5.4.3).</translation>
+    </message>
+    <message>
+        <source>Only S1 and S2 hold x=2 so far</source>
+        <translation>Bisher haben nur S1 und S2 x=2</translation>
+    </message>
+    <message>
+        <source>S3 has voted for S5, which leads term 2 without x=2</source>
+        <translation>S3 hat für S5 gestimmt, der Term 2 ohne x=2 führt</translation>
+    </message>
+    <message>
+        <source>S3 has refused x=2, so it is not committed</source>
+        <translation>S3 hat x=2 abgelehnt, also ist es nicht committet</translation>
+    </message>
+    <message>
+        <source>Figure 9: one server is in both majorities</source>
+        <translation>Abbildung 9: Ein Server gehört zu beiden Mehrheiten</translation>
+    </message>
+    <message>
+        <source>S1, S2 and S3 store an entry in term 1 (T). S5 needs S3, S4 and itself for a later term (U). S3 is in both groups, so S5 can win only with the entry (§5.4.3).</source>
+        <translation>S1, S2 und S3 speichern in Term 1 (T) einen Eintrag. Für einen späteren Term (U) braucht S5 sich selbst, S3 und S4. S3 gehört zu beiden Gruppen, also gewinnt S5 nur mit dem Eintrag (§5.4.3).</translation>
+    </message>
+    <message>
+        <source>S5 needs S3, which holds x=2 and refuses</source>
+        <translation>S5 braucht S3, der x=2 hat und ablehnt</translation>
+    </message>
+    <message>
+        <source>S3 has won instead, and has sent x=2 to S4 and S5</source>
+        <translation>Stattdessen hat S3 gewonnen und x=2 an S4 und S5 geschickt</translation>
+    </message>
+    <message>
+        <source>With the same last term and an equally long log, S5 wins: it holds x=2</source>
+        <translation>Mit demselben letzten Term und gleich langem Log gewinnt S5: Er hat x=2</translation>
+    </message>
+    <message>
+        <source>At index 2, S5 has executed what S1 executed there</source>
+        <translation>Bei Index 2 hat S5 ausgeführt, was S1 dort ausgeführt hat</translation>
+    </message>
+    <message>
+        <source>The leader crashes. With election timeouts of exactly 150 ms all timers run out together, and the vote is split again and again. With 150 to 155 ms there is soon a leader, and again after the next crash: a little randomness is enough here, because a message takes only 2 ms (§9.3, Figure 16).</source>
+        <translation>Der Leader stürzt ab. Mit Wahl-Timeouts von genau 150 ms laufen alle Timer zugleich ab, und es gibt immer wieder ein Patt. Mit 150 bis 155 ms gibt es bald einen Leader, auch nach dem nächsten Absturz: Ein wenig Zufall genügt hier, weil eine Nachricht nur 2 ms braucht (§9.3, Abbildung 16).</translation>
+    </message>
+    <message>
+        <source>A follower crashes before its answer is out</source>
+        <translation>Ein Follower stürzt ab, bevor seine Antwort hinaus ist</translation>
+    </message>
+    <message>
+        <source>S3 stores an entry and crashes, and S1 gets no answer. S1 keeps sending until S3 is back. The second copy changes nothing (§5.5).</source>
+        <translation>S3 speichert einen Eintrag und stürzt ab, und S1 bekommt keine Antwort. S1 sendet weiter, bis S3 zurück ist. Die zweite Kopie ändert nichts (§5.5).</translation>
+    </message>
+    <message>
+        <source>S3 has stored x=1 and crashed; its answer is lost</source>
+        <translation>S3 hat x=1 gespeichert und ist abgestürzt; seine Antwort ist verloren</translation>
+    </message>
+    <message>
+        <source>S1 has tried again in vain</source>
+        <translation>S1 hat es vergeblich noch einmal versucht</translation>
+    </message>
+    <message>
+        <source>S3 is back and has answered; it holds x=1 only once</source>
+        <translation>S3 ist zurück und hat geantwortet; er hat x=1 nur einmal</translation>
+    </message>
+    <message>
+        <source>Heartbeats hold off elections</source>
+        <translation>Heartbeats verhindern Wahlen</translation>
+    </message>
+    <message>
+        <source>The arc around a follower is the time that it will still wait. Each heartbeat refills it. When S1 crashes, one arc runs out (§5.2).</source>
+        <translation>Der Bogen um einen Follower ist die Zeit, die er noch wartet. Jeder Heartbeat füllt ihn auf. Als S1 abstürzt, läuft ein Bogen ab (§5.2).</translation>
+    </message>
+    <message>
+        <source>The arcs of S2 and S3 shrink while they hear nothing</source>
+        <translation>Die Bögen von S2 und S3 schrumpfen, solange sie nichts hören</translation>
+    </message>
+    <message>
+        <source>A heartbeat has refilled both arcs</source>
+        <translation>Ein Heartbeat hat beide Bögen aufgefüllt</translation>
+    </message>
+    <message>
+        <source>An arc has run out: that server starts an election</source>
+        <translation>Ein Bogen ist abgelaufen: Dieser Server beginnt eine Wahl</translation>
+    </message>
+    <message>
+        <source>How log f of Figure 7 came about</source>
+        <translation>Wie Log f aus Abbildung 7 entstand</translation>
+    </message>
+    <message>
+        <source>Server f leads twice. Each time it takes commands, and crashes before they reach anybody (§5.3).</source>
+        <translation>Server f führt zweimal. Jedes Mal nimmt er Befehle an und stürzt ab, bevor sie jemanden erreichen (§5.3).</translation>
+    </message>
+    <message>
+        <source>As leader of term 2, f has written three entries that nobody got</source>
+        <translation>Als Leader von Term 2 hat f drei Einträge geschrieben, die niemand bekam</translation>
+    </message>
+    <message>
+        <source>After a restart, f has won term 3 and written five more</source>
+        <translation>Nach einem Neustart hat f Term 3 gewonnen und fünf weitere geschrieben</translation>
+    </message>
+    <message>
+        <source>Now f stays down, and the others go on without its entries</source>
+        <translation>Nun bleibt f aus, und die anderen machen ohne seine Einträge weiter</translation>
+    </message>
+    <message>
+        <source>Nine crashes with three ranges of timeouts</source>
+        <translation>Neun Abstürze mit drei Timeout-Bereichen</translation>
+    </message>
+    <message>
+        <source>The leader crashes three times with each of three ranges of election timeouts; the red lines on the timeline show how long nobody led. With messages of 5 to 15 ms, the narrowest range does much worse than in the paper (§9.3, §5.6).</source>
+        <translation>Der Leader stürzt mit jedem von drei Timeout-Bereichen dreimal ab; die roten Linien auf der Zeitleiste zeigen, wie lange niemand führte. Mit Nachrichten von 5 bis 15 ms schneidet der engste Bereich viel schlechter ab als im Paper (§9.3, §5.6).</translation>
+    </message>
+    <message>
+        <source>A leader that lies</source>
+        <translation>Ein Leader, der lügt</translation>
+    </message>
+    <message>
+        <source>S1 tells S3 that entry 1 is x=9, and tells S2 that it is x=1. Both believe it. Raft assumes that servers stop or follow the rules (§2).</source>
+        <translation>S1 sagt S3, Eintrag 1 sei x=9, und sagt S2, er sei x=1. Beide glauben es. Raft setzt voraus, dass Server anhalten oder die Regeln befolgen (§2).</translation>
+    </message>
+    <message>
+        <source>S3 has stored x=9, which S1 made up</source>
+        <translation>S3 hat x=9 gespeichert, das S1 erfunden hat</translation>
+    </message>
+    <message>
+        <source>S3 has executed x=9, and the others x=1</source>
+        <translation>S3 hat x=9 ausgeführt, die anderen x=1</translation>
+    </message>
+    <message>
+        <source>On every server, and still not committed</source>
+        <translation>Auf jedem Server und doch nicht committet</translation>
+    </message>
+    <message>
+        <source>An entry that all servers hold can never be lost. Raft still does not count its copies if it is of an older term, since one rule is simpler than two (§5.4.2).</source>
+        <translation>Ein Eintrag, den alle Server haben, kann nie verloren gehen. Stammt er aus einem älteren Term, zählt Raft seine Kopien trotzdem nicht, denn eine Regel ist einfacher als zwei (§5.4.2).</translation>
+    </message>
+    <message>
+        <source>S1 leads term 2; all hold index 1, and it is not committed</source>
+        <translation>S1 führt Term 2; alle haben Index 1, und er ist nicht committet</translation>
+    </message>
+    <message>
+        <source>Index 2 is of term 2: it is committed, and index 1 with it</source>
+        <translation>Index 2 stammt aus Term 2: Er ist committet und Index 1 mit ihm</translation>
+    </message>
+    <message>
+        <source>A client asks the next leader again</source>
+        <translation>Ein Client fragt den nächsten Leader noch einmal</translation>
+    </message>
+    <message>
+        <source>S1 executes a command and crashes, and C1 gets no answer. C1 sends it again with the same serial number. S2 knows that number from the log, and does not execute it twice (§8).</source>
+        <translation>S1 führt einen Befehl aus und stürzt ab, und C1 bekommt keine Antwort. C1 schickt ihn mit derselben Nummer noch einmal. S2 kennt die Nummer aus dem Log und führt ihn nicht zweimal aus (§8).</translation>
+    </message>
+    <message>
+        <source>S1 has set k1 to 1 and crashed; its answer is lost</source>
+        <translation>S1 hat k1 auf 1 gesetzt und ist abgestürzt; seine Antwort ist verloren</translation>
+    </message>
+    <message>
+        <source>C1&apos;s command is in the log twice, but S2 skips the second: k1 is still 2</source>
+        <translation>Der Befehl von C1 steht zweimal im Log, aber S2 überspringt den zweiten: k1 ist weiter 2</translation>
+    </message>
+    <message>
+        <source>Clients are served during a change</source>
+        <translation>Clients werden während einer Änderung bedient</translation>
+    </message>
+    <message>
+        <source>Three servers become five. Commands go into the log before, between and after the two configurations (§6).</source>
+        <translation>Aus drei Servern werden fünf. Befehle kommen vor, zwischen und nach den beiden Konfigurationen ins Log (§6).</translation>
+    </message>
+    <message>
+        <source>The change has begun, and S1 takes x=2 all the same</source>
+        <translation>Die Änderung hat begonnen, und S1 nimmt x=2 trotzdem an</translation>
+    </message>
+    <message>
+        <source>Five servers vote, and all three commands are committed</source>
+        <translation>Fünf Server stimmen mit, und alle drei Befehle sind committet</translation>
+    </message>
+    <message>
+        <source>Figure 16, bottom: how short may timeouts be?</source>
+        <translation>Abbildung 16, unten: Wie kurz dürfen Timeouts sein?</translation>
+    </message>
+    <message>
+        <source>A message takes 7 to 8 ms, and heartbeats leave every 6 ms. With timeouts of 12 to 24 ms, S1 stays leader, as in the paper. With 6 to 12 ms, no leader lasts (§9.3, §5.6).</source>
+        <translation>Eine Nachricht braucht 7 bis 8 ms, und Heartbeats gehen alle 6 ms hinaus. Mit Timeouts von 12 bis 24 ms bleibt S1 Leader, wie im Paper. Mit 6 bis 12 ms hält sich kein Leader (§9.3, §5.6).</translation>
+    </message>
+    <message>
+        <source>Election timeouts are now 12 to 24 ms</source>
+        <translation>Die Wahl-Timeouts dauern jetzt 12 bis 24 ms</translation>
+    </message>
+    <message>
+        <source>Half a second later, S1 still leads term 1</source>
+        <translation>Eine halbe Sekunde später führt S1 noch immer Term 1</translation>
+    </message>
+    <message>
+        <source>With 6 to 12 ms, candidates give up before their votes can arrive</source>
+        <translation>Mit 6 bis 12 ms geben Kandidaten auf, bevor ihre Stimmen ankommen können</translation>
+    </message>
+    <message>
+        <source>Slow followers delay nothing, unless they are needed</source>
+        <translation>Langsame Follower bremsen nur, wenn sie gebraucht werden</translation>
+    </message>
+    <message>
+        <source>Messages to S4 and S5 take 100 ms, and S1 commits without them. When S3 is slow too, every majority has a slow server (§2, §5.3).</source>
+        <translation>Nachrichten an S4 und S5 brauchen 100 ms, und S1 committet ohne sie. Ist auch S3 langsam, hat jede Mehrheit einen langsamen Server (§2, §5.3).</translation>
+    </message>
+    <message>
+        <source>Two slow followers: x=1 is committed within 30 ms</source>
+        <translation>Zwei langsame Follower: x=1 ist binnen 30 ms committet</translation>
+    </message>
+    <message>
+        <source>Three slow followers: x=2 has taken over 100 ms</source>
+        <translation>Drei langsame Follower: x=2 hat über 100 ms gebraucht</translation>
+    </message>
+    <message>
+        <source>A snapshot holds the configuration</source>
+        <translation>Ein Snapshot enthält die Konfiguration</translation>
+    </message>
+    <message>
+        <source>S2 discards the entries that made S4 a voter. After a restart, only its snapshot can tell it who votes (§7).</source>
+        <translation>S2 verwirft die Einträge, die S4 stimmberechtigt machten. Nach einem Neustart kann ihm nur sein Snapshot sagen, wer mitstimmt (§7).</translation>
+    </message>
+    <message>
+        <source>The logs say that S4 votes</source>
+        <translation>Die Logs sagen, dass S4 mitstimmt</translation>
+    </message>
+    <message>
+        <source>S2 has discarded those entries, and has crashed</source>
+        <translation>S2 hat diese Einträge verworfen und ist abgestürzt</translation>
+    </message>
+    <message>
+        <source>S2 is back, and knows that it must ask S4, too</source>
+        <translation>S2 ist zurück und weiß, dass er auch S4 fragen muss</translation>
+    </message>
+    <message>
+        <source>A partition while three servers become five</source>
+        <translation>Eine Partition, während aus drei Servern fünf werden</translation>
+    </message>
+    <message>
+        <source>Timeouts longer than servers stay up</source>
+        <translation>Timeouts, die länger sind, als Server laufen</translation>
+    </message>
+    <message>
+        <source>Election timeouts are 3 to 6 seconds, and each second another server crashes and restarts. No timer ever runs out (§5.6).</source>
+        <translation>Die Wahl-Timeouts dauern 3 bis 6 Sekunden, und jede Sekunde stürzt ein anderer Server ab und startet neu. Kein Timer läuft je ab (§5.6).</translation>
+    </message>
+    <message>
+        <source>Six seconds later, nobody has even campaigned</source>
+        <translation>Sechs Sekunden später hat noch nicht einmal jemand kandidiert</translation>
+    </message>
+    <message>
+        <source>S1 leads and nothing is broken. With timeouts of 12 to 24 ms its followers lose patience before its messages arrive, and depose it. Unlike in the paper, heartbeats here arrive up to 20 ms apart (§5.6).</source>
+        <translation>S1 führt, und nichts ist kaputt. Mit Timeouts von 12 bis 24 ms verlieren seine Follower die Geduld, bevor seine Nachrichten ankommen, und setzen ihn ab. Anders als im Paper liegen hier bis zu 20 ms zwischen zwei Heartbeats (§5.6).</translation>
     </message>
 </context>
 <context>
@@ -16597,10 +18370,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Ich weiß es nicht</translation>
     </message>
     <message>
-        <source>%1 – you said: %2</source>
-        <translation>%1 – deine Antwort: %2</translation>
-    </message>
-    <message>
         <source>Back to the lesson</source>
         <translation>Zurück zur Lektion</translation>
     </message>
@@ -16657,10 +18426,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Klicke auf einen Server: T lässt seinen Wahltimer ablaufen, S hält ihn an, und ein Rechtsklick bietet mehr. Die Leertaste spielt weiter.</translation>
     </message>
     <message>
-        <source>**You said “%1”:** %2</source>
-        <translation>**Du hast „%1“ gesagt:** %2</translation>
-    </message>
-    <message>
         <source>Start the task again</source>
         <translation>Aufgabe neu beginnen</translation>
     </message>
@@ -16709,10 +18474,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Das Konsensprotokoll Raft sehen und verstehen: ein ganzer Cluster, Lektionen und Szenarien, im Browser.</translation>
     </message>
     <message>
-        <source>Search in titles and texts</source>
-        <translation>In Titeln und Texten suchen</translation>
-    </message>
-    <message>
         <source>Light or dark</source>
         <translation>Hell oder dunkel</translation>
     </message>
@@ -16743,10 +18504,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Works without a network. This browser does not let the page keep your progress.</source>
         <translation>Läuft ohne Netz. Dieser Browser lässt die Seite deinen Fortschritt nicht merken.</translation>
-    </message>
-    <message>
-        <source>Nothing found.</source>
-        <translation>Nichts heißt so.</translation>
     </message>
     <message>
         <source>Start</source>
@@ -24502,6 +26259,122 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>so far, only %1 would vote for it</source>
         <translation>bekäme bisher Stimmen nur von %1</translation>
+    </message>
+    <message>
+        <source>Section</source>
+        <translation>Abschnitt</translation>
+    </message>
+    <message>
+        <source>Claim</source>
+        <translation>Aussage</translation>
+    </message>
+    <message>
+        <source>Question</source>
+        <translation>Frage</translation>
+    </message>
+    <message>
+        <source>Erratum</source>
+        <translation>Berichtigung</translation>
+    </message>
+    <message>
+        <source>Lesson %1, step %2</source>
+        <translation>Lektion %1, Schritt %2</translation>
+    </message>
+    <message>
+        <source>Scenario</source>
+        <translation>Szenario</translation>
+    </message>
+    <message>
+        <source>Rule</source>
+        <translation>Regel</translation>
+    </message>
+    <message>
+        <source>Glossary</source>
+        <translation>Glossar</translation>
+    </message>
+    <message>
+        <source>Conference: %1</source>
+        <translation>Konferenz: %1</translation>
+    </message>
+    <message>
+        <source>Dissertation: %1</source>
+        <translation>Dissertation: %1</translation>
+    </message>
+    <message>
+        <source>A guide to the extended version of the Raft paper, by Diego Ongaro and John Ousterhout. Choose a section, and then what you want to see.</source>
+        <translation>Ein Wegweiser durch die erweiterte Fassung des Raft-Papers von Diego Ongaro und John Ousterhout. Wähle einen Abschnitt und dann, was du sehen willst.</translation>
+    </message>
+    <message>
+        <source>A question, “Figure 8”, or a sentence from the paper</source>
+        <translation>Eine Frage, „Abbildung 8“ oder ein Satz aus dem Paper</translation>
+    </message>
+    <message>
+        <source>Nothing found. Try other words, or a number such as “§5.3”.</source>
+        <translation>Nichts gefunden. Versuche andere Wörter oder eine Nummer wie „§5.3“.</translation>
+    </message>
+    <message>
+        <source>The paper</source>
+        <translation>Das Paper</translation>
+    </message>
+    <message>
+        <source>Contents</source>
+        <translation>Inhalt</translation>
+    </message>
+    <message>
+        <source>Open the PDF</source>
+        <translation>PDF öffnen</translation>
+    </message>
+    <message>
+        <source>‹ Previous</source>
+        <translation>‹ Vorher</translation>
+    </message>
+    <message>
+        <source>Next ›</source>
+        <translation>Weiter ›</translation>
+    </message>
+    <message>
+        <source>Play the run</source>
+        <translation>Lauf abspielen</translation>
+    </message>
+    <message>
+        <source>Next step</source>
+        <translation>Nächster Schritt</translation>
+    </message>
+    <message>
+        <source>the guide to the paper has no place “%1”</source>
+        <translation>der Wegweiser zum Paper hat keine Stelle „%1“</translation>
+    </message>
+    <message>
+        <source>This is one run. The desktop program draws the curves of 1,000 trials.</source>
+        <translation>Das ist ein einzelner Lauf. Das Desktop-Programm zeichnet die Kurven aus 1.000 Versuchen.</translation>
+    </message>
+    <message>
+        <source>**The answer: %1**</source>
+        <translation>**Die Antwort: %1**</translation>
+    </message>
+    <message>
+        <source>**You said “%1”, which is wrong.**</source>
+        <translation>**Du hast „%1“ gesagt, das ist falsch.**</translation>
+    </message>
+    <message>
+        <source>hears no leader</source>
+        <translation>hört keinen Leader</translation>
+    </message>
+    <message>
+        <source>nobody wins in time</source>
+        <translation>niemand gewinnt rechtzeitig</translation>
+    </message>
+    <message>
+        <source>has a majority</source>
+        <translation>hat eine Mehrheit</translation>
+    </message>
+    <message>
+        <source>hears of a leader or a higher term</source>
+        <translation>erfährt von einem Leader oder höheren Term</translation>
+    </message>
+    <message>
+        <source>hears of a higher term</source>
+        <translation>erfährt von einem höheren Term</translation>
     </message>
 </context>
 </TS>

@@ -2506,44 +2506,16 @@ Scenario: %3
         <translation>这个范围内的超时可能更长，但一次就选出领导者的选举更多。</translation>
     </message>
     <message>
-        <source>The first three red lines are the longest: the timeouts were 150 to 155 ms.</source>
-        <translation>前三条红线最长：当时的超时是 150 到 155 ms。</translation>
-    </message>
-    <message>
-        <source>Charts shows each election as a dot. Try timeouts of your own (Cluster, Timing and options): stop the leader, and restart it once another leads.</source>
-        <translation>“图表”把每次选举显示为一个点。试试你自己设定的超时（“集群”菜单中的“时间参数与选项”）：停止领导者，等另一台成为领导者后再重启它。</translation>
-    </message>
-    <message>
-        <source>Another cluster. S1 leads, and messages take 5 to 15 ms. The election timeouts will be set to 12 to 24 ms, to find a new leader faster after a crash.</source>
-        <translation>换一个集群。S1 是领导者，消息传输需要 5 到 15 ms。为了在崩溃后更快选出新的领导者，选举超时将被设为 12 到 24 ms。</translation>
-    </message>
-    <message>
-        <source>What will happen in the next second?</source>
-        <translation>接下来的一秒会发生什么？</translation>
-    </message>
-    <message>
         <source>S1 keeps leading</source>
         <translation>S1 继续担任领导者</translation>
-    </message>
-    <message>
-        <source>Its heartbeats are on time, but some timeouts end before the next one arrives.</source>
-        <translation>它的心跳很准时，但有些超时等不到下一次心跳就到期了。</translation>
     </message>
     <message>
         <source>Election after election</source>
         <translation>选举一场接一场</translation>
     </message>
     <message>
-        <source>With such short timeouts, servers replace a leader that works. Timeouts must be much longer than a message and its answer take.</source>
-        <translation>超时这么短，服务器会把正常工作的领导者也换掉。超时必须远大于消息一来一回所需的时间。</translation>
-    </message>
-    <message>
         <source>One change of leader, then calm</source>
         <translation>更换一次领导者，然后恢复平静</translation>
-    </message>
-    <message>
-        <source>The next leader&apos;s followers have the same short timeouts.</source>
-        <translation>下一个领导者的跟随者，超时同样这么短。</translation>
     </message>
     <message>
         <source>Another cluster. Here the election timeouts are 150 to 300 ms, but messages take 400 to 600 ms.</source>
@@ -4012,6 +3984,1201 @@ Scenario: %3
     <message>
         <source>Now b hears from S1, too. Its log ends at index 4. S1 does not know that, and begins with the same message as for a. The triangle below a log marks its nextIndex, and the bracket its matchIndex.</source>
         <translation>现在 b 也能收到 S1 的消息了。它的日志止于索引 4。S1 并不知道这一点，起初发送的消息与发给 a 的相同。日志下方的三角形标出它的 nextIndex，括号标出它的 matchIndex。</translation>
+    </message>
+    <message>
+        <source>The first three red lines are the longest. In the paper, 150 to 155 ms does much better. That takes requests which arrive within those 5 ms, and ours need 5 to 15 ms.</source>
+        <translation>前三条红线最长。在论文中，150 到 155 ms 的表现好得多。那需要请求在这 5 ms 内到达，而我们的要 5 到 15 ms。</translation>
+    </message>
+    <message>
+        <source>For a chart of 1,000 crashes, open Figure 16 under “The paper” on the first page.</source>
+        <translation>要看 1000 次崩溃的图表，请在首页的“论文”中打开图 16。</translation>
+    </message>
+    <message>
+        <source>Another cluster, with the times of §9.3. S1 leads, messages take 7 to 8 ms, and heartbeats leave every 6 ms. The election timeouts will be set to 12 to 24 ms.</source>
+        <translation>另一个集群，采用 §9.3 的时间参数。S1 是领导者，消息要 7 到 8 ms，心跳每 6 ms 发出一次。选举超时将设为 12 到 24 ms。</translation>
+    </message>
+    <message>
+        <source>What will happen in the next half second?</source>
+        <translation>接下来的半秒会发生什么？</translation>
+    </message>
+    <message>
+        <source>Heartbeats arrive at most 7 ms apart, so no timer runs out. The paper also finds that this range works.</source>
+        <translation>心跳到达的间隔最多 7 ms，所以没有计时器会走完。论文也发现这个范围可行。</translation>
+    </message>
+    <message>
+        <source>That would take a gap of at least 12 ms between two heartbeats.</source>
+        <translation>那需要两次心跳之间至少间隔 12 ms。</translation>
+    </message>
+    <message>
+        <source>No follower has a reason to campaign.</source>
+        <translation>没有哪个跟随者有理由参选。</translation>
+    </message>
+    <message>
+        <source>Trouble begins below that. With 6 to 12 ms, a timer has run out between two heartbeats. No candidate waits the 15 ms that its votes need.</source>
+        <translation>再短就会出问题。取 6 到 12 ms 时，有个计时器在两次心跳之间走完了。没有候选人能等到选票所需的 15 ms。</translation>
+    </message>
+    <message>
+        <source>Why no leader lacks a committed entry</source>
+        <translation>为什么领导者不会缺少已提交的条目</translation>
+    </message>
+    <message>
+        <source>After this you can follow the proof of Leader Completeness.</source>
+        <translation>学完后，你能看懂领导者完整性的证明。</translation>
+    </message>
+    <message>
+        <source>§5.4.3, Figure 9</source>
+        <translation>§5.4.3、图 9</translation>
+    </message>
+    <message>
+        <source>S1, S2 and S3 hold index 2, so it is committed. The proof supposes that a later leader lacks such an entry. Try to make S5 that leader.</source>
+        <translation>S1、S2、S3 持有索引 2，所以它已提交。证明假设之后的某个领导者缺少这样的条目。试着让 S5 成为那个领导者。</translation>
+    </message>
+    <message>
+        <source>S5 needs three votes, and reaches S3 and S4. **You:** let S5 campaign: `{&quot;do&quot;:&quot;timeout&quot;,&quot;server&quot;:5}`</source>
+        <translation>S5 需要三票，它能联系到 S3 和 S4。**你来：**让 S5 参选：`{&quot;do&quot;:&quot;timeout&quot;,&quot;server&quot;:5}`</translation>
+    </message>
+    <message>
+        <source>Which server will refuse?</source>
+        <translation>哪台服务器会拒绝？</translation>
+    </message>
+    <message>
+        <source>S3 stored the entry, and is needed for the election. Any two majorities share such a server. The paper calls it the voter.</source>
+        <translation>S3 保存了该条目，选举又少不了它。任意两个多数派都共有这样一台服务器。论文称它为那个投票成员。</translation>
+    </message>
+    <message>
+        <source>S4 has the same log as S5, so it agrees.</source>
+        <translation>S4 的日志与 S5 相同，所以它同意。</translation>
+    </message>
+    <message>
+        <source>It would refuse, but the request does not reach it.</source>
+        <translation>它本会拒绝，但请求到不了它那里。</translation>
+    </message>
+    <message>
+        <source>S3 votes in only two cases. The first is a log with the same last term that is at least as long. Meanwhile S5 has got such a log. **You:** let S5 campaign: `{&quot;do&quot;:&quot;timeout&quot;,&quot;server&quot;:5}`</source>
+        <translation>S3 只在两种情况下投票。第一种是日志的最后任期相同，且至少一样长。现在 S5 有了这样的日志。**你来：**让 S5 参选：`{&quot;do&quot;:&quot;timeout&quot;,&quot;server&quot;:5}`</translation>
+    </message>
+    <message>
+        <source>Will you get a leader without x=2?</source>
+        <translation>你会得到一个没有 x=2 的领导者吗？</translation>
+    </message>
+    <message>
+        <source>No, S5 loses</source>
+        <translation>不会，S5 落选</translation>
+    </message>
+    <message>
+        <source>Its log is as up to date as that of S3, which is enough.</source>
+        <translation>它的日志和 S3 的一样新，这就够了。</translation>
+    </message>
+    <message>
+        <source>No, S5 wins with x=2</source>
+        <translation>不会，S5 带着 x=2 获胜</translation>
+    </message>
+    <message>
+        <source>One leader wrote the last entries of both logs. So a log that is at least as long has all that S3 has.</source>
+        <translation>两份日志的最后条目出自同一个领导者。所以至少一样长的日志包含 S3 的全部内容。</translation>
+    </message>
+    <message>
+        <source>Entries with the same index and term are the same entry.</source>
+        <translation>索引和任期都相同的条目就是同一个条目。</translation>
+    </message>
+    <message>
+        <source>From the start again, for the second case: a later last term. S2 leads term 2, and can give S5 an entry of that term. **You:** send S2 `set y 3`: `{&quot;do&quot;:&quot;submit&quot;,&quot;server&quot;:2,&quot;command&quot;:&quot;set y 3&quot;}`</source>
+        <translation>从头再来，看第二种情况：最后任期更晚。S2 领导任期 2，可以给 S5 一个该任期的条目。**你来：**向 S2 发送 `set y 3`：`{&quot;do&quot;:&quot;submit&quot;,&quot;server&quot;:2,&quot;command&quot;:&quot;set y 3&quot;}`</translation>
+    </message>
+    <message>
+        <source>How many entries will S5 hold once it has y=3?</source>
+        <translation>S5 得到 y=3 时会有几个条目？</translation>
+    </message>
+    <message>
+        <source>The proof looks at the first leader without x=2, so an earlier one such as S2 has it. S5 takes y=3 only after all that comes before.</source>
+        <translation>证明考察的是第一个没有 x=2 的领导者，所以像 S2 这样更早的领导者都有它。S5 必须先收下之前的全部内容，才接受 y=3。</translation>
+    </message>
+    <message>
+        <source>A log has no holes. S5 cannot skip x=2.</source>
+        <translation>日志没有空洞。S5 不能跳过 x=2。</translation>
+    </message>
+    <message>
+        <source>Now the log of S5 ends with a later term than that of S3. **You:** let S5 campaign: `{&quot;do&quot;:&quot;timeout&quot;,&quot;server&quot;:5}`</source>
+        <translation>现在 S5 日志的最后任期比 S3 的更晚。**你来：**让 S5 参选：`{&quot;do&quot;:&quot;timeout&quot;,&quot;server&quot;:5}`</translation>
+    </message>
+    <message>
+        <source>S3 has voted for S5, and again the winner holds x=2. One way is left: get that vote before S3 has the entry.</source>
+        <translation>S3 投票给了 S5，获胜者又一次持有 x=2。只剩一个办法：在 S3 得到该条目之前拿到这一票。</translation>
+    </message>
+    <message>
+        <source>From the start again. This time x=2 has not reached S3 yet. **You:** let S5 campaign: `{&quot;do&quot;:&quot;timeout&quot;,&quot;server&quot;:5}`</source>
+        <translation>从头再来。这一次 x=2 还没有到达 S3。**你来：**让 S5 参选：`{&quot;do&quot;:&quot;timeout&quot;,&quot;server&quot;:5}`</translation>
+    </message>
+    <message>
+        <source>S5 leads term 2 without x=2. S1 does not know that, and now sends x=2 to S3 for a third copy.</source>
+        <translation>S5 没有 x=2 就领导了任期 2。S1 并不知情，现在把 x=2 发给 S3，以凑齐第三份副本。</translation>
+    </message>
+    <message>
+        <source>Will x=2 be committed?</source>
+        <translation>x=2 会被提交吗？</translation>
+    </message>
+    <message>
+        <source>S3 has room for the entry, but looks at the sender&apos;s term first.</source>
+        <translation>S3 有位置放这个条目，但它先看发送方的任期。</translation>
+    </message>
+    <message>
+        <source>With its vote, S3 entered term 2. It refuses whatever comes from term 1.</source>
+        <translation>投票时 S3 已进入任期 2。它拒绝来自任期 1 的一切。</translation>
+    </message>
+    <message>
+        <source>If the shared server votes first, the entry is not committed. If it stores first, the winner has the entry. So every leader has all committed entries, and all servers execute the same ones.</source>
+        <translation>共有的服务器若先投票，条目就不会提交；若先保存，获胜者就持有该条目。所以每个领导者都有全部已提交的条目，所有服务器执行的也都相同。</translation>
+    </message>
+</context>
+<context>
+    <name>paper</name>
+    <message>
+        <source>Replicated state machines</source>
+        <translation>复制状态机</translation>
+    </message>
+    <message>
+        <source>Servers that execute the same commands in the same order hold the same data. Consensus keeps their logs the same.</source>
+        <translation>按相同顺序执行相同命令的服务器持有相同的数据。共识让它们的日志保持一致。</translation>
+    </message>
+    <message>
+        <source>Equal logs give equal states</source>
+        <translation>相同的日志得到相同的状态</translation>
+    </message>
+    <message>
+        <source>Late, lost, repeated and reordered messages do no harm</source>
+        <translation>消息延迟、丢失、重复或乱序都无妨</translation>
+    </message>
+    <message>
+        <source>Servers that lie are not covered</source>
+        <translation>不考虑说谎的服务器</translation>
+    </message>
+    <message>
+        <source>Five servers survive two failures</source>
+        <translation>五台服务器能容忍两台故障</translation>
+    </message>
+    <message>
+        <source>A stopped server returns from its disk</source>
+        <translation>停止的服务器从磁盘恢复</translation>
+    </message>
+    <message>
+        <source>A slow minority delays nothing</source>
+        <translation>慢的少数派不会拖慢任何事</translation>
+    </message>
+    <message>
+        <source>What if most servers are down?</source>
+        <translation>大多数服务器都宕机了怎么办？</translation>
+    </message>
+    <message>
+        <source>Nobody is elected and nothing is committed until a majority is back. Raft stops rather than risk a wrong answer.</source>
+        <translation>多数派恢复之前，无人当选，也不提交任何东西。Raft 宁可停下，也不冒答错的风险。</translation>
+    </message>
+    <message>
+        <source>What is a Byzantine fault, and does Raft survive it?</source>
+        <translation>什么是拜占庭故障，Raft 能容忍吗？</translation>
+    </message>
+    <message>
+        <source>It is a server that breaks the rules, through a bug or on purpose. Raft does not survive it.</source>
+        <translation>指服务器因缺陷或蓄意而违反规则。Raft 不能容忍。</translation>
+    </message>
+    <message>
+        <source>How many servers do I need, and why an odd number?</source>
+        <translation>需要多少台服务器，为什么是奇数？</translation>
+    </message>
+    <message>
+        <source>Three survive one failure, and five survive two. Four survive only one, since a majority of four is three.</source>
+        <translation>三台容忍一台故障，五台容忍两台。四台也只容忍一台，因为四台的多数派是三台。</translation>
+    </message>
+    <message>
+        <source>Why a log, and why must the state machine be deterministic?</source>
+        <translation>为什么用日志，状态机为什么必须是确定性的？</translation>
+    </message>
+    <message>
+        <source>The log fixes the order of commands. Each server executes them by itself, so a command must give the same result everywhere.</source>
+        <translation>日志确定命令的顺序。每台服务器各自执行，所以一条命令在哪里都必须得到相同的结果。</translation>
+    </message>
+    <message>
+        <source>What is Raft used for?</source>
+        <translation>Raft 用在哪里？</translation>
+    </message>
+    <message>
+        <source>For data that must survive crashes, such as locks and the settings of a larger system. etcd, Consul and CockroachDB use it.</source>
+        <translation>用于必须经得起崩溃的数据，例如锁和大型系统的设置。etcd、Consul 和 CockroachDB 都在用。</translation>
+    </message>
+    <message>
+        <source>Why not Paxos?</source>
+        <translation>为什么不用 Paxos？</translation>
+    </message>
+    <message>
+        <source>The authors find Paxos hard to understand, and hard to build a log on. This section has nothing to play.</source>
+        <translation>作者认为 Paxos 难以理解，也难以在其上构建日志。本节没有可播放的内容。</translation>
+    </message>
+    <message>
+        <source>How does Raft differ from Paxos?</source>
+        <translation>Raft 和 Paxos 有什么区别？</translation>
+    </message>
+    <message>
+        <source>Paxos agrees on each entry separately. Raft first elects a leader that has every committed entry, and that leader appends in order.</source>
+        <translation>Paxos 对每个条目分别达成一致。Raft 先选出持有全部已提交条目的领导者，再由它按顺序追加。</translation>
+    </message>
+    <message>
+        <source>A design that can be understood</source>
+        <translation>为可理解性而设计</translation>
+    </message>
+    <message>
+        <source>Raft splits the problem into parts, and allows as few different states as it can. This section has nothing to play.</source>
+        <translation>Raft 把问题分解成几部分，并尽量减少可能的状态。本节没有可播放的内容。</translation>
+    </message>
+    <message>
+        <source>What does Raft give up for simplicity?</source>
+        <translation>Raft 为了简单牺牲了什么？</translation>
+    </message>
+    <message>
+        <source>Some speed. Every command passes through one leader and onto disks, and all are executed in one order.</source>
+        <translation>一些速度。每条命令都要经过一个领导者并写入磁盘，而且全部按同一顺序执行。</translation>
+    </message>
+    <message>
+        <source>The algorithm in brief</source>
+        <translation>算法概览</translation>
+    </message>
+    <message>
+        <source>One leader manages the log. That leaves three problems: electing it, replicating its log, and staying safe when it changes.</source>
+        <translation>由一个领导者管理日志。剩下三个问题：选出它，复制它的日志，以及在它更换时保持安全。</translation>
+    </message>
+    <message>
+        <source>Figure 2: the state, the two calls and the rules</source>
+        <translation>图 2：状态、两种调用和规则</translation>
+    </message>
+    <message>
+        <source>The panel has the whole figure in our words. Each rule lights up when a server follows it.</source>
+        <translation>面板用我们的话列出整张图。服务器遵循某条规则时，那条规则就会亮起。</translation>
+    </message>
+    <message>
+        <source>Figure 3: five properties that always hold</source>
+        <translation>图 3：始终成立的五条性质</translation>
+    </message>
+    <message>
+        <source>Raftarium calls them promises, and checks them after every event. The next five runs each break one, by leaving out a rule.</source>
+        <translation>Raftarium 称之为承诺，并在每个事件之后检查。接下来的五次运行各去掉一条规则，从而各破坏一条性质。</translation>
+    </message>
+    <message>
+        <source>Election Safety: no term has two leaders</source>
+        <translation>选举安全性：一个任期不会有两个领导者</translation>
+    </message>
+    <message>
+        <source>Leader Append-Only: a leader&apos;s log only grows</source>
+        <translation>领导者只追加：领导者的日志只增不减</translation>
+    </message>
+    <message>
+        <source>Log Matching: logs that share an entry share all before it</source>
+        <translation>日志匹配：共有某个条目的日志，之前的也都相同</translation>
+    </message>
+    <message>
+        <source>Leader Completeness: later leaders hold what was committed</source>
+        <translation>领导者完整性：之后的领导者持有已提交的内容</translation>
+    </message>
+    <message>
+        <source>State Machine Safety: all execute the same command at an index</source>
+        <translation>状态机安全性：同一索引上大家执行同一条命令</translation>
+    </message>
+    <message>
+        <source>Which state is persistent, and when is it written?</source>
+        <translation>哪些状态需要持久化，何时写入？</translation>
+    </message>
+    <message>
+        <source>currentTerm, votedFor and the log go to disk before a server answers. Others rely on that answer, even after a crash.</source>
+        <translation>服务器答复之前，先把 currentTerm、votedFor 和日志写入磁盘。即使它随后崩溃，别人也依赖这个答复。</translation>
+    </message>
+    <message>
+        <source>Why is commitIndex not on disk?</source>
+        <translation>commitIndex 为什么不写入磁盘？</translation>
+    </message>
+    <message>
+        <source>A restarted server learns it again from the leader, and executes its log anew.</source>
+        <translation>重启的服务器会从领导者那里重新得知它，并重新执行日志。</translation>
+    </message>
+    <message>
+        <source>lastApplied must last as long as the state machine</source>
+        <translation>lastApplied 必须与状态机同样持久</translation>
+    </message>
+    <message>
+        <source>Figure 2 keeps it in memory. If the state machine is on disk, lastApplied must be there too. Source: the dissertation&apos;s errata.</source>
+        <translation>图 2 把它放在内存中。如果状态机在磁盘上，lastApplied 也必须在那里。来源：博士论文的勘误。</translation>
+    </message>
+    <message>
+        <source>A new term clears votedFor</source>
+        <translation>新任期会清除 votedFor</translation>
+    </message>
+    <message>
+        <source>Figure 2 does not say so. Nothing else may clear it. Source: the Students&apos; Guide to Raft.</source>
+        <translation>图 2 没有写明这一点。除此之外都不能清除它。来源：Students&apos; Guide to Raft。</translation>
+    </message>
+    <message>
+        <source>Roles and terms</source>
+        <translation>角色与任期</translation>
+    </message>
+    <message>
+        <source>A server is a follower, a candidate or the leader. Terms number the elections, so that everybody can tell what is out of date.</source>
+        <translation>服务器是跟随者、候选人或领导者。任期给选举编号，使大家都能分辨什么已经过时。</translation>
+    </message>
+    <message>
+        <source>A follower sends clients to the leader</source>
+        <translation>跟随者把客户端引向领导者</translation>
+    </message>
+    <message>
+        <source>A server can miss whole terms</source>
+        <translation>服务器可能错过整个任期</translation>
+    </message>
+    <message>
+        <source>A server that sees a higher term adopts it, and becomes a follower</source>
+        <translation>服务器见到更高的任期就采用它，并成为跟随者</translation>
+    </message>
+    <message>
+        <source>Requests of old terms are refused</source>
+        <translation>旧任期的请求会被拒绝</translation>
+    </message>
+    <message>
+        <source>Unanswered calls are repeated</source>
+        <translation>没有答复的调用会重发</translation>
+    </message>
+    <message>
+        <source>How does a server with an inflated term get back in?</source>
+        <translation>任期虚高的服务器怎样重新加入？</translation>
+    </message>
+    <message>
+        <source>Its term deposes the leader. If it lacks committed entries, it loses the election, and the next leader fills its log.</source>
+        <translation>它的任期使领导者退位。如果它缺少已提交的条目，就会输掉选举，由下一任领导者补齐它的日志。</translation>
+    </message>
+    <message>
+        <source>What are terms for, and how long does one last?</source>
+        <translation>任期有什么用，一个任期有多长？</translation>
+    </message>
+    <message>
+        <source>They expose old leaders and late messages. A term lasts until somebody starts the next election, however long that takes.</source>
+        <translation>它们能暴露旧领导者和迟到的消息。一个任期持续到有人发起下一次选举，多久都行。</translation>
+    </message>
+    <message>
+        <source>How does an old leader find out that it was replaced?</source>
+        <translation>旧领导者怎么知道自己已被取代？</translation>
+    </message>
+    <message>
+        <source>From the first request or reply with a higher term. Until then it believes that it leads, but can commit nothing new.</source>
+        <translation>通过第一个带有更高任期的请求或答复。在此之前它自以为在领导，但无法提交新内容。</translation>
+    </message>
+    <message>
+        <source>What should a server do with a reply from an earlier term?</source>
+        <translation>收到较早任期的答复该怎么办？</translation>
+    </message>
+    <message>
+        <source>Ignore it. It is about a log or an election that may be gone.</source>
+        <translation>忽略它。它所针对的日志或选举可能已不存在。</translation>
+    </message>
+    <message>
+        <source>Which RPCs are there?</source>
+        <translation>有哪些 RPC？</translation>
+    </message>
+    <message>
+        <source>Candidates send RequestVote, and leaders send AppendEntries. §7 adds InstallSnapshot. Followers only answer.</source>
+        <translation>候选人发送 RequestVote，领导者发送 AppendEntries。§7 增加了 InstallSnapshot。跟随者只作答复。</translation>
+    </message>
+    <message>
+        <source>Why must currentTerm be on disk?</source>
+        <translation>currentTerm 为什么必须写入磁盘？</translation>
+    </message>
+    <message>
+        <source>A server that forgot it would vote again in a term that is over, or obey an old leader.</source>
+        <translation>忘记它的服务器会在已结束的任期再次投票，或听从旧领导者。</translation>
+    </message>
+    <message>
+        <source>Leader election</source>
+        <translation>领导者选举</translation>
+    </message>
+    <message>
+        <source>A follower that hears no leader asks for votes. It wins with a majority, yields to another leader, or tries again.</source>
+        <translation>听不到领导者的跟随者会请求投票。它或凭多数派获胜，或让位于别的领导者，或再试一次。</translation>
+    </message>
+    <message>
+        <source>Heartbeats prevent elections, and silence starts one</source>
+        <translation>心跳阻止选举，沉默引发选举</translation>
+    </message>
+    <message>
+        <source>A candidate wins with a majority of all servers</source>
+        <translation>候选人凭全部服务器的多数派获胜</translation>
+    </message>
+    <message>
+        <source>A server has one vote per term, for the first to ask</source>
+        <translation>每台服务器每个任期只有一票，先到先得</translation>
+    </message>
+    <message>
+        <source>A candidate yields to a leader of its term</source>
+        <translation>候选人让位于本任期的领导者</translation>
+    </message>
+    <message>
+        <source>A candidate refuses the leader of an older term</source>
+        <translation>候选人拒绝较早任期的领导者</translation>
+    </message>
+    <message>
+        <source>Votes can split, so that nobody wins</source>
+        <translation>选票可能被瓜分，导致无人获胜</translation>
+    </message>
+    <message>
+        <source>Random timeouts end split votes</source>
+        <translation>随机超时终结选票瓜分</translation>
+    </message>
+    <message>
+        <source>Can a partition give two leaders?</source>
+        <translation>分区会产生两个领导者吗？</translation>
+    </message>
+    <message>
+        <source>Yes, in different terms. Only the one with a majority can commit new entries, so there is no split brain.</source>
+        <translation>会，但任期不同。只有拥有多数派的那个能提交新条目，所以不会脑裂。</translation>
+    </message>
+    <message>
+        <source>What are random timeouts for?</source>
+        <translation>随机超时有什么用？</translation>
+    </message>
+    <message>
+        <source>One server usually asks first, so votes rarely split. They could split forever, but that gets less likely with each round.</source>
+        <translation>通常总有一台先发问，所以选票很少被瓜分。理论上可能一直瓜分下去，但概率逐轮降低。</translation>
+    </message>
+    <message>
+        <source>Must a candidate hear from everybody?</source>
+        <translation>候选人必须等所有人答复吗？</translation>
+    </message>
+    <message>
+        <source>No. It leads from the vote that makes a majority, and tells the others with a heartbeat.</source>
+        <translation>不必。凑成多数派的那一票一到，它就成为领导者，并用心跳通知其他服务器。</translation>
+    </message>
+    <message>
+        <source>Why must the vote be on disk?</source>
+        <translation>投票为什么必须写入磁盘？</translation>
+    </message>
+    <message>
+        <source>A second vote after a restart could give one term two leaders.</source>
+        <translation>重启后再投一票，可能让一个任期出现两个领导者。</translation>
+    </message>
+    <message>
+        <source>When is the election timer reset?</source>
+        <translation>选举计时器何时重置？</translation>
+    </message>
+    <message>
+        <source>When a server hears from the current leader, grants a vote, or starts an election. Refusing a vote does not reset it.</source>
+        <translation>服务器收到现任领导者的消息、投出选票或发起选举时。拒绝投票不会重置它。</translation>
+    </message>
+    <message>
+        <source>How does an election begin, and does a candidate vote for itself?</source>
+        <translation>选举怎样开始，候选人会投票给自己吗？</translation>
+    </message>
+    <message>
+        <source>All servers start as followers. The first to time out raises its term, votes for itself, and asks all others.</source>
+        <translation>所有服务器都从跟随者开始。最先超时的那台增加任期，投票给自己，再询问其他服务器。</translation>
+    </message>
+    <message>
+        <source>What if the leader can send but not receive?</source>
+        <translation>领导者只能发不能收怎么办？</translation>
+    </message>
+    <message>
+        <source>Its heartbeats prevent an election, and nothing is committed. The dissertation has such a leader step down (CheckQuorum).</source>
+        <translation>它的心跳阻止了选举，却什么也提交不了。博士论文让这样的领导者退位（CheckQuorum）。</translation>
+    </message>
+    <message>
+        <source>What is PreVote?</source>
+        <translation>什么是 PreVote？</translation>
+    </message>
+    <message>
+        <source>An addition of the dissertation. A server asks whether it could win before it raises its term, so its return deposes nobody.</source>
+        <translation>博士论文的补充。服务器先询问自己能否获胜，再增加任期，所以它回来时不会赶走任何人。</translation>
+    </message>
+    <message>
+        <source>Why not rank the candidates?</source>
+        <translation>为什么不给候选人排名？</translation>
+    </message>
+    <message>
+        <source>The authors tried that, and kept finding cases in which it delayed elections. Random timeouts were simpler.</source>
+        <translation>作者试过，但不断发现它会拖延选举的情形。随机超时更简单。</translation>
+    </message>
+    <message>
+        <source>Log replication</source>
+        <translation>日志复制</translation>
+    </message>
+    <message>
+        <source>The leader sends its entries to all, and commits what a majority holds. A check in every message finds logs that differ.</source>
+        <translation>领导者把条目发给所有人，并提交多数派持有的内容。每条消息中的检查能发现不一致的日志。</translation>
+    </message>
+    <message>
+        <source>The leader appends, sends, commits, applies and answers</source>
+        <translation>领导者追加、发送、提交、应用，然后答复</translation>
+    </message>
+    <message>
+        <source>The leader goes on sending after it has answered</source>
+        <translation>领导者答复之后仍继续发送</translation>
+    </message>
+    <message>
+        <source>A majority commits an entry, and all before it</source>
+        <translation>多数派使一个条目及其之前的条目提交</translation>
+    </message>
+    <message>
+        <source>Followers hear of commits later</source>
+        <translation>跟随者稍后才得知提交</translation>
+    </message>
+    <message>
+        <source>Checking the preceding entry keeps Log Matching</source>
+        <translation>检查前一个条目保证了日志匹配</translation>
+    </message>
+    <message>
+        <source>Crashes of leaders leave logs that differ</source>
+        <translation>领导者崩溃会留下不一致的日志</translation>
+    </message>
+    <message>
+        <source>nextIndex steps back until the logs agree, and conflicts are deleted</source>
+        <translation>nextIndex 逐步回退直到日志一致，冲突的部分被删除</translation>
+    </message>
+    <message>
+        <source>A refusal can let the leader skip a whole term</source>
+        <translation>一次拒绝可以让领导者跳过整个任期</translation>
+    </message>
+    <message>
+        <source>A leader never deletes or overwrites its own entries</source>
+        <translation>领导者从不删除或覆盖自己的条目</translation>
+    </message>
+    <message>
+        <source>When does a follower execute an entry?</source>
+        <translation>跟随者何时执行条目？</translation>
+    </message>
+    <message>
+        <source>Once leaderCommit in a later message tells it that the entry is committed.</source>
+        <translation>当之后某条消息中的 leaderCommit 告诉它该条目已提交时。</translation>
+    </message>
+    <message>
+        <source>Why both commitIndex and lastApplied?</source>
+        <translation>为什么既有 commitIndex 又有 lastApplied？</translation>
+    </message>
+    <message>
+        <source>The first says what may be executed, and the second what has been. A slow state machine lags behind; ours never does.</source>
+        <translation>前者表示可以执行到哪里，后者表示已执行到哪里。慢的状态机会落后，我们的不会。</translation>
+    </message>
+    <message>
+        <source>Why both nextIndex and matchIndex?</source>
+        <translation>为什么既有 nextIndex 又有 matchIndex？</translation>
+    </message>
+    <message>
+        <source>nextIndex guesses what to send, and begins after the leader&apos;s last entry. matchIndex is confirmed, begins at 0, and counts for commits.</source>
+        <translation>nextIndex 是对该发什么的猜测，从领导者最后一个条目之后开始。matchIndex 是已确认的，从 0 开始，用于判断提交。</translation>
+    </message>
+    <message>
+        <source>Why is a follower&apos;s commitIndex capped?</source>
+        <translation>跟随者的 commitIndex 为什么有上限？</translation>
+    </message>
+    <message>
+        <source>A message confirms the log only up to its last entry. What the follower holds beyond that may be from an old leader.</source>
+        <translation>一条消息只能确认到它最后一个条目为止的日志。跟随者在那之后的内容可能来自旧领导者。</translation>
+    </message>
+    <message>
+        <source>When does a follower truncate its log?</source>
+        <translation>跟随者何时截断日志？</translation>
+    </message>
+    <message>
+        <source>Only at a conflict: the same index with a different term. A late or repeated message must not delete anything.</source>
+        <translation>只在冲突时：索引相同而任期不同。迟到或重复的消息不能删除任何东西。</translation>
+    </message>
+    <message>
+        <source>What happens to uncommitted entries when the leader changes?</source>
+        <translation>领导者更换时，未提交的条目会怎样？</translation>
+    </message>
+    <message>
+        <source>They survive if the new leader holds them, and are overwritten otherwise. No client was told that they were done.</source>
+        <translation>新领导者持有它们就保留，否则被覆盖。没有客户端被告知它们已完成。</translation>
+    </message>
+    <message>
+        <source>Is a heartbeat checked like any AppendEntries?</source>
+        <translation>心跳也像其他 AppendEntries 一样检查吗？</translation>
+    </message>
+    <message>
+        <source>Yes. It only has no entries. A follower that says yes confirms its log up to prevLogIndex.</source>
+        <translation>是的。它只是不带条目。跟随者答应，就是确认了到 prevLogIndex 为止的日志。</translation>
+    </message>
+    <message>
+        <source>Can a log have holes?</source>
+        <translation>日志可以有空洞吗？</translation>
+    </message>
+    <message>
+        <source>No. A follower refuses an entry unless it holds the one before.</source>
+        <translation>不可以。跟随者没有前一个条目就会拒绝。</translation>
+    </message>
+    <message>
+        <source>Safety</source>
+        <translation>安全性</translation>
+    </message>
+    <message>
+        <source>Elections and replication alone could lose committed entries. Two more rules prevent that: who may win, and what may be committed.</source>
+        <translation>仅靠选举和复制可能丢失已提交的条目。还有两条规则来防止：谁可以当选，什么可以提交。</translation>
+    </message>
+    <message>
+        <source>Without a restriction, a server that is behind erases committed entries</source>
+        <translation>如果不加限制，落后的服务器会抹掉已提交的条目</translation>
+    </message>
+    <message>
+        <source>The election restriction</source>
+        <translation>选举限制</translation>
+    </message>
+    <message>
+        <source>A server votes only for a log that is at least as up to date as its own.</source>
+        <translation>服务器只投票给至少和自己一样新的日志。</translation>
+    </message>
+    <message>
+        <source>Voters refuse a candidate whose log is behind</source>
+        <translation>投票成员拒绝日志落后的候选人</translation>
+    </message>
+    <message>
+        <source>Up to date means the later last term, and then the longer log</source>
+        <translation>“更新”是指最后任期更晚，其次是日志更长</translation>
+    </message>
+    <message>
+        <source>With Figure 7&apos;s leader gone, who can be elected?</source>
+        <translation>图 7 的领导者没了，谁能当选？</translation>
+    </message>
+    <message>
+        <source>Servers a, c and d can. Of the four votes needed, b gets at most two, e three, and f one.</source>
+        <translation>服务器 a、c、d 可以。需要四票，而 b 最多得两票，e 三票，f 一票。</translation>
+    </message>
+    <message>
+        <source>Does a commit survive if only the dead leader knew of it?</source>
+        <translation>只有已崩溃的领导者知道的提交还能保住吗？</translation>
+    </message>
+    <message>
+        <source>Yes. A majority holds the entry, so every possible winner does. The next leader commits it again with an entry of its own.</source>
+        <translation>能。多数派持有该条目，所以任何可能的获胜者都持有。下一任领导者会连同自己的条目再次提交它。</translation>
+    </message>
+    <message>
+        <source>Why not elect the longest log?</source>
+        <translation>为什么不选日志最长的？</translation>
+    </message>
+    <message>
+        <source>An old leader that is cut off can collect many entries, and lack those that were committed meanwhile.</source>
+        <translation>被隔离的旧领导者可能积累很多条目，却缺少其间已提交的那些。</translation>
+    </message>
+    <message>
+        <source>Does a new leader fetch missing entries from followers?</source>
+        <translation>新领导者会从跟随者那里取回缺少的条目吗？</translation>
+    </message>
+    <message>
+        <source>Never. It may not have the best log of all, but it has every committed entry.</source>
+        <translation>从不。它的日志未必是最新的，但包含每个已提交的条目。</translation>
+    </message>
+    <message>
+        <source>Committing entries of earlier terms</source>
+        <translation>提交较早任期的条目</translation>
+    </message>
+    <message>
+        <source>A leader counts copies only of entries of its own term. Older entries are committed along with those.</source>
+        <translation>领导者只数自己任期条目的副本。较早的条目随它们一起提交。</translation>
+    </message>
+    <message>
+        <source>Figure 8 (a) to (c): an old entry reaches a majority</source>
+        <translation>图 8 (a) 到 (c)：旧条目到达多数派</translation>
+    </message>
+    <message>
+        <source>Figure 8 (d): an entry on a majority is overwritten</source>
+        <translation>图 8（d）：多数派持有的条目被覆盖</translation>
+    </message>
+    <message>
+        <source>Old entries are not committed by counting their copies</source>
+        <translation>旧条目不能靠数副本来提交</translation>
+    </message>
+    <message>
+        <source>An old entry waits even if all servers hold it</source>
+        <translation>即使所有服务器都持有，旧条目也要等待</translation>
+    </message>
+    <message>
+        <source>Entries keep their term when a later leader sends them</source>
+        <translation>之后的领导者发送条目时，条目保留原任期</translation>
+    </message>
+    <message>
+        <source>Why is a majority not enough for an older entry?</source>
+        <translation>为什么多数派对较早的条目还不够？</translation>
+    </message>
+    <message>
+        <source>A server whose log ends with a later term can still win, and replace the entry.</source>
+        <translation>日志以更晚任期结尾的服务器仍可能获胜，并替换该条目。</translation>
+    </message>
+    <message>
+        <source>How do old entries get committed if no new command comes?</source>
+        <translation>没有新命令时，旧条目怎样提交？</translation>
+    </message>
+    <message>
+        <source>With only Figure 2, they wait. So §8 has each new leader write an empty entry, the no-op.</source>
+        <translation>只按图 2 的话，它们会一直等。所以 §8 让每个新领导者写一个空条目，即空操作。</translation>
+    </message>
+    <message>
+        <source>The safety argument</source>
+        <translation>安全性论证</translation>
+    </message>
+    <message>
+        <source>Suppose that a leader lacked a committed entry. One server would have both stored the entry and voted for that leader, which cannot be.</source>
+        <translation>假设某个领导者缺少已提交的条目。那么必有一台服务器既保存了该条目又投票给它，而这是不可能的。</translation>
+    </message>
+    <message>
+        <source>Steps 1 to 5: the shared server had the entry before it voted</source>
+        <translation>第 1 到 5 步：共有的服务器在投票前已持有该条目</translation>
+    </message>
+    <message>
+        <source>Step 6: a winner with the same last term has the entry</source>
+        <translation>第 6 步：最后任期相同的获胜者持有该条目</translation>
+    </message>
+    <message>
+        <source>Steps 7 to 9: a winner with a later last term has it, too</source>
+        <translation>第 7 到 9 步：最后任期更晚的获胜者也持有它</translation>
+    </message>
+    <message>
+        <source>So all servers apply the same entry at an index</source>
+        <translation>因此所有服务器在同一索引应用同一条目</translation>
+    </message>
+    <message>
+        <source>Is this really a proof?</source>
+        <translation>这真的算证明吗？</translation>
+    </message>
+    <message>
+        <source>It is a sketch, which rests on two majorities sharing a server. The dissertation has the whole proof.</source>
+        <translation>这是个梗概，依据是两个多数派必有共同的服务器。完整的证明在博士论文里。</translation>
+    </message>
+    <message>
+        <source>Can a committed entry ever be lost?</source>
+        <translation>已提交的条目会丢失吗？</translation>
+    </message>
+    <message>
+        <source>Not while disks keep what they wrote. Every later leader needs the vote of a server that holds the entry.</source>
+        <translation>只要磁盘不丢数据就不会。之后的每个领导者都需要某台持有该条目的服务器的选票。</translation>
+    </message>
+    <message>
+        <source>Step 9 points to Figure 8 (d), and means (e)</source>
+        <translation>第 9 步引用了图 8 (d)，实际应为 (e)</translation>
+    </message>
+    <message>
+        <source>Index 2 is committed indirectly only in (e). The dissertation points to the right panel.</source>
+        <translation>只有在 (e) 中索引 2 才被间接提交。博士论文引用的是正确的那幅。</translation>
+    </message>
+    <message>
+        <source>“Log Completeness” means Leader Completeness</source>
+        <translation>“Log Completeness”（日志完整性）指的是领导者完整性</translation>
+    </message>
+    <message>
+        <source>The same slip is in §9.2. Source: the dissertation&apos;s errata.</source>
+        <translation>§9.2 也有同样的笔误。来源：博士论文的勘误。</translation>
+    </message>
+    <message>
+        <source>When followers and candidates crash</source>
+        <translation>跟随者和候选人崩溃</translation>
+    </message>
+    <message>
+        <source>The sender tries again until the server is back. A call that arrives twice does no harm.</source>
+        <translation>发送方不断重试，直到服务器回来。调用到达两次也无妨。</translation>
+    </message>
+    <message>
+        <source>A crashed follower is tried again until it is back</source>
+        <translation>对崩溃的跟随者会一直重试，直到它回来</translation>
+    </message>
+    <message>
+        <source>A candidate&apos;s crash costs only its term</source>
+        <translation>候选人崩溃只浪费它的任期</translation>
+    </message>
+    <message>
+        <source>Repeated calls do no harm</source>
+        <translation>重复的调用没有害处</translation>
+    </message>
+    <message>
+        <source>What if a server loses its disk?</source>
+        <translation>服务器丢失磁盘数据怎么办？</translation>
+    </message>
+    <message>
+        <source>It must not come back as it is, since it has forgotten its votes and entries. Remove it, and add it as a new server.</source>
+        <translation>它不能直接回来，因为它忘了自己的投票和条目。先移除它，再作为新服务器加入。</translation>
+    </message>
+    <message>
+        <source>Timing and availability</source>
+        <translation>时间与可用性</translation>
+    </message>
+    <message>
+        <source>Election timeouts should be much longer than a round of messages, and much shorter than the time between crashes.</source>
+        <translation>选举超时应远长于一轮消息的时间，又远短于两次崩溃的间隔。</translation>
+    </message>
+    <message>
+        <source>Bad timing costs progress, but never safety</source>
+        <translation>时间参数不当会妨碍进展，但不损害安全</translation>
+    </message>
+    <message>
+        <source>Timeouts must be much shorter than the time between failures</source>
+        <translation>超时必须远短于故障间隔</translation>
+    </message>
+    <message>
+        <source>A leader&apos;s crash costs about one timeout</source>
+        <translation>领导者崩溃大约损失一个超时的时间</translation>
+    </message>
+    <message>
+        <source>How long do clients wait after a leader&apos;s crash?</source>
+        <translation>领导者崩溃后客户端要等多久？</translation>
+    </message>
+    <message>
+        <source>About one election timeout, and longer if votes split.</source>
+        <translation>大约一个选举超时，选票被瓜分时更久。</translation>
+    </message>
+    <message>
+        <source>How do I choose the election timeout and the heartbeat interval?</source>
+        <translation>怎样选择选举超时和心跳间隔？</translation>
+    </message>
+    <message>
+        <source>Make the timeout about ten rounds of messages, disk writes included, with several heartbeats in it. If it is too short, no leader lasts.</source>
+        <translation>超时取大约十轮消息的时间（含写磁盘），其间要有几次心跳。太短的话，领导者无法维持。</translation>
+    </message>
+    <message>
+        <source>Does Raft need synchronized clocks?</source>
+        <translation>Raft 需要时钟同步吗？</translation>
+    </message>
+    <message>
+        <source>No. Wrong clocks and slow messages can only keep it from making progress. Leases (§8) are the exception.</source>
+        <translation>不需要。时钟不准和消息缓慢最多让它无法前进。租约（§8）是例外。</translation>
+    </message>
+    <message>
+        <source>Membership changes</source>
+        <translation>成员变更</translation>
+    </message>
+    <message>
+        <source>Servers cannot all switch at once. So the cluster passes through a joint configuration, which needs both the old and the new majority.</source>
+        <translation>服务器无法同时切换。所以集群要经过一个联合配置，它同时需要新旧两个多数派。</translation>
+    </message>
+    <message>
+        <source>Joint consensus needs both majorities</source>
+        <translation>联合共识需要两个多数派</translation>
+    </message>
+    <message>
+        <source>Clients are served throughout</source>
+        <translation>客户端始终能得到服务</translation>
+    </message>
+    <message>
+        <source>A configuration counts once it is written, and can still be undone</source>
+        <translation>配置一写入就生效，但仍可能被撤销</translation>
+    </message>
+    <message>
+        <source>A new leader with the joint entry finishes the change</source>
+        <translation>持有联合条目的新领导者会完成变更</translation>
+    </message>
+    <message>
+        <source>New servers catch up before they vote</source>
+        <translation>新服务器先追上进度再投票</translation>
+    </message>
+    <message>
+        <source>A leader that leaves does not count itself, and then steps down</source>
+        <translation>要离开的领导者不把自己算在内，随后退位</translation>
+    </message>
+    <message>
+        <source>Servers that hear a leader ignore a removed server</source>
+        <translation>能听到领导者的服务器会忽略已移除的服务器</translation>
+    </message>
+    <message>
+        <source>What do C old, C new and C old,new stand for?</source>
+        <translation>C old、C new 和 C old,new 是什么？</translation>
+    </message>
+    <message>
+        <source>The first two are the voters before and after the change. The third is the joint configuration, which needs a majority of each.</source>
+        <translation>前两个是变更前后的投票成员。第三个是联合配置，需要两者各自的多数派。</translation>
+    </message>
+    <message>
+        <source>How can a server that has left do harm?</source>
+        <translation>已离开的服务器怎么还会造成危害？</translation>
+    </message>
+    <message>
+        <source>It hears no heartbeat and campaigns. Its higher term deposes the leader.</source>
+        <translation>它收不到心跳，于是参选。它更高的任期使领导者退位。</translation>
+    </message>
+    <message>
+        <source>Why do newcomers begin without a vote?</source>
+        <translation>新成员为什么一开始不能投票？</translation>
+    </message>
+    <message>
+        <source>Commits could otherwise wait for their empty logs. Raftarium calls such a non-voting member a learner.</source>
+        <translation>否则提交可能要等它们的空日志追上。Raftarium 把这种不投票的成员称为学习者。</translation>
+    </message>
+    <message>
+        <source>Would one majority do during a change?</source>
+        <translation>变更期间只要一个多数派行吗？</translation>
+    </message>
+    <message>
+        <source>No. The other set of servers could then decide on its own.</source>
+        <translation>不行。那样另一组服务器就能单独做决定。</translation>
+    </message>
+    <message>
+        <source>When can removed servers be switched off?</source>
+        <translation>被移除的服务器何时可以关机？</translation>
+    </message>
+    <message>
+        <source>Once C new is committed. Until then their votes may be needed.</source>
+        <translation>C new 提交之后。在此之前可能还需要它们的选票。</translation>
+    </message>
+    <message>
+        <source>The bug of 2015 is not in this section</source>
+        <translation>2015 年的缺陷不在本节</translation>
+    </message>
+    <message>
+        <source>It is in the dissertation&apos;s single-server changes, which do without joint consensus.</source>
+        <translation>它出在博士论文的单服务器变更中，那种方法不用联合共识。</translation>
+    </message>
+    <message>
+        <source>Log compaction</source>
+        <translation>日志压缩</translation>
+    </message>
+    <message>
+        <source>A snapshot of the state replaces the entries that led to it. A follower that is too far behind gets the leader&apos;s snapshot.</source>
+        <translation>状态的快照取代产生它的条目。落后太多的跟随者会收到领导者的快照。</translation>
+    </message>
+    <message>
+        <source>Each server takes snapshots by itself, and restarts from them</source>
+        <translation>每台服务器自行生成快照，并从快照重启</translation>
+    </message>
+    <message>
+        <source>A snapshot&apos;s last index and term serve the next consistency check</source>
+        <translation>快照的最后索引和任期用于下一次一致性检查</translation>
+    </message>
+    <message>
+        <source>Figure 13: InstallSnapshot comes in chunks, and replaces the log</source>
+        <translation>图 13：InstallSnapshot 分块到达，并取代日志</translation>
+    </message>
+    <message>
+        <source>Figure 13: later entries stay, and old terms are refused</source>
+        <translation>图 13：之后的条目保留，旧任期被拒绝</translation>
+    </message>
+    <message>
+        <source>How does the leader know who needs a snapshot?</source>
+        <translation>领导者怎么知道谁需要快照？</translation>
+    </message>
+    <message>
+        <source>It has already discarded the entry at that follower&apos;s nextIndex.</source>
+        <translation>它已经丢弃了那个跟随者 nextIndex 处的条目。</translation>
+    </message>
+    <message>
+        <source>What goes into a snapshot?</source>
+        <translation>快照里有什么？</translation>
+    </message>
+    <message>
+        <source>The applied state, the last index and term, and the configuration. Uncommitted entries never do.</source>
+        <translation>已应用的状态、最后的索引和任期，以及配置。绝不包含未提交的条目。</translation>
+    </message>
+    <message>
+        <source>Can a late snapshot undo executed commands?</source>
+        <translation>迟到的快照会撤销已执行的命令吗？</translation>
+    </message>
+    <message>
+        <source>It could, so the receiver must ignore a snapshot that it is already past.</source>
+        <translation>有可能，所以接收方必须忽略自己已经越过的快照。</translation>
+    </message>
+    <message>
+        <source>When should a server take a snapshot?</source>
+        <translation>服务器应该何时生成快照？</translation>
+    </message>
+    <message>
+        <source>When its log has grown much larger than a snapshot. Doing it more often wastes writes; less often fills the disk.</source>
+        <translation>日志远大于快照时。太频繁浪费写入，太少则占满磁盘。</translation>
+    </message>
+    <message>
+        <source>Does writing a large snapshot hold the server up?</source>
+        <translation>写大快照会让服务器停顿吗？</translation>
+    </message>
+    <message>
+        <source>Not with copy-on-write, which lets new commands change a copy. Very large states are better compacted piece by piece.</source>
+        <translation>用写时复制就不会，新命令改动的是副本。非常大的状态最好分段压缩。</translation>
+    </message>
+    <message>
+        <source>Figure 13 does not reject an outdated snapshot</source>
+        <translation>图 13 没有拒绝过时的快照</translation>
+    </message>
+    <message>
+        <source>A receiver must ignore one that is older than its own. Source: the Raft FAQ of MIT&apos;s course 6.5840.</source>
+        <translation>接收方必须忽略比自己的更旧的那种。来源：MIT 6.5840 课程的 Raft FAQ。</translation>
+    </message>
+    <message>
+        <source>Clients and reads</source>
+        <translation>客户端与读请求</translation>
+    </message>
+    <message>
+        <source>Clients find the leader and number their commands. A leader makes sure that it still leads before it answers a read.</source>
+        <translation>客户端找到领导者，并给命令编号。领导者在答复读请求前，先确认自己仍是领导者。</translation>
+    </message>
+    <message>
+        <source>Clients find the leader, also after a crash</source>
+        <translation>客户端能找到领导者，崩溃之后也一样</translation>
+    </message>
+    <message>
+        <source>A client asks any server. A follower names the leader that it knows. If no answer comes, the client tries another server.</source>
+        <translation>客户端随便问一台服务器。跟随者会告知它所知的领导者。若没有答复，客户端就换一台再试。</translation>
+    </message>
+    <message>
+        <source>A repeated command could run twice; serial numbers prevent it</source>
+        <translation>重发的命令可能执行两次；序号可以防止</translation>
+    </message>
+    <message>
+        <source>A deposed leader&apos;s read can be stale</source>
+        <translation>已被取代的领导者可能读到旧值</translation>
+    </message>
+    <message>
+        <source>Before it reads, a new leader commits a no-op</source>
+        <translation>新领导者读之前先提交一个空操作</translation>
+    </message>
+    <message>
+        <source>Before each read, a majority confirms the leader</source>
+        <translation>每次读之前，由多数派确认领导者</translation>
+    </message>
+    <message>
+        <source>Leases depend on clocks</source>
+        <translation>租约依赖时钟</translation>
+    </message>
+    <message>
+        <source>Is my command gone if the leader dies early?</source>
+        <translation>领导者过早崩溃，我的命令就没了吗？</translation>
+    </message>
+    <message>
+        <source>It may be. The client got no answer, so it sends the command again.</source>
+        <translation>有可能。客户端没有得到答复，所以会重发命令。</translation>
+    </message>
+    <message>
+        <source>Why does a new leader write an empty entry, the no-op?</source>
+        <translation>新领导者为什么要写一个空条目（空操作）？</translation>
+    </message>
+    <message>
+        <source>Committing it settles all earlier entries, so that reads are current.</source>
+        <translation>提交它就确定了之前的所有条目，使读到的是最新值。</translation>
+    </message>
+    <message>
+        <source>Can followers answer reads?</source>
+        <translation>跟随者可以答复读请求吗？</translation>
+    </message>
+    <message>
+        <source>Not on their own, since they may be behind. In the dissertation, they first ask the leader how far the log is committed.</source>
+        <translation>不能独自答复，因为它们可能落后。在博士论文中，它们先问领导者日志提交到了哪里。</translation>
+    </message>
+    <message>
+        <source>What does linearizable mean?</source>
+        <translation>什么是线性一致？</translation>
+    </message>
+    <message>
+        <source>Clients cannot tell the cluster from one server that executes each command once, while its client waits. This run breaks that.</source>
+        <translation>在客户端看来，集群就像一台服务器，在客户端等待期间把每条命令执行一次。这次运行违反了这一点。</translation>
+    </message>
+    <message>
+        <source>The user study</source>
+        <translation>用户研究</translation>
+    </message>
+    <message>
+        <source>Students learned both Raft and Paxos, and found Raft easier. This section has nothing to play.</source>
+        <translation>学生同时学习了 Raft 和 Paxos，觉得 Raft 更容易。本节没有可播放的内容。</translation>
+    </message>
+    <message>
+        <source>Figure 14: the quiz scores</source>
+        <translation>图 14：测验成绩</translation>
+    </message>
+    <message>
+        <source>Of 43 students, 33 did better on Raft than on Paxos.</source>
+        <translation>43 名学生中，有 33 名的 Raft 成绩高于 Paxos。</translation>
+    </message>
+    <message>
+        <source>Figure 15: the survey</source>
+        <translation>图 15：问卷调查</translation>
+    </message>
+    <message>
+        <source>Most students thought Raft easier to implement and to explain.</source>
+        <translation>多数学生认为 Raft 更容易实现和讲解。</translation>
+    </message>
+    <message>
+        <source>Correctness</source>
+        <translation>正确性</translation>
+    </message>
+    <message>
+        <source>The algorithm of §5 has a formal specification in TLA+, and a proof of its safety.</source>
+        <translation>§5 的算法有 TLA+ 形式化规约，以及安全性的证明。</translation>
+    </message>
+    <message>
+        <source>Safety is proved</source>
+        <translation>安全性已被证明</translation>
+    </message>
+    <message>
+        <source>A run proves nothing: it checks one case. The command “raftarium explore” checks all runs within limits.</source>
+        <translation>一次运行证明不了什么，它只检查一种情形。命令“raftarium explore”会检查限定范围内的所有运行。</translation>
+    </message>
+    <message>
+        <source>Performance</source>
+        <translation>性能</translation>
+    </message>
+    <message>
+        <source>A commit takes one round of messages. The authors measure how long a cluster has no leader after a crash.</source>
+        <translation>一次提交需要一轮消息。作者测量了崩溃后集群有多久没有领导者。</translation>
+    </message>
+    <message>
+        <source>A commit takes one round of messages</source>
+        <translation>一次提交需要一轮消息</translation>
+    </message>
+    <message>
+        <source>Batches and pipelines raise the throughput</source>
+        <translation>批处理和流水线提高吞吐量</translation>
+    </message>
+    <message>
+        <source>Figure 16, top: how random must timeouts be?</source>
+        <translation>图 16 上半部分：超时需要多随机？</translation>
+    </message>
+    <message>
+        <source>The paper finds that 5 ms of randomness end split votes: the median wait is 287 ms. That needs requests as fast as 2 ms; at 7 ms it takes us seconds.</source>
+        <translation>论文发现 5 ms 的随机性就能终结选票瓜分：等待时间的中位数是 287 ms。这要求请求快到 2 ms；在 7 ms 时我们要等几秒。</translation>
+    </message>
+    <message>
+        <source>Why 150 to 300 ms?</source>
+        <translation>为什么是 150 到 300 ms？</translation>
+    </message>
+    <message>
+        <source>It is a cautious choice. Shorter timeouts find a leader sooner, but a late heartbeat then deposes a good one.</source>
+        <translation>这是保守的选择。更短的超时能更快选出领导者，但一次迟到的心跳就会赶走正常的领导者。</translation>
+    </message>
+    <message>
+        <source>When does a leader step down?</source>
+        <translation>领导者何时退位？</translation>
+    </message>
+    <message>
+        <source>When it hears of a higher term, or once its own removal is committed (§6). Losing its majority is not enough.</source>
+        <translation>得知更高的任期时，或移除它自己的变更提交之后（§6）。仅仅失去多数派还不会。</translation>
+    </message>
+    <message>
+        <source>What happens when the leader crashes?</source>
+        <translation>领导者崩溃时会发生什么？</translation>
+    </message>
+    <message>
+        <source>Its heartbeats stop, a follower times out, and the others elect a new leader. The old one restarts as a follower.</source>
+        <translation>它的心跳停止，某个跟随者超时，其余服务器选出新的领导者。旧的那个以跟随者身份重启。</translation>
+    </message>
+    <message>
+        <source>When does a server grant its vote?</source>
+        <translation>服务器何时投出选票？</translation>
+    </message>
+    <message>
+        <source>If the request is not of an old term, it has voted for nobody else in this term, and the candidate&apos;s log is not behind its own.</source>
+        <translation>请求不属于旧任期，它在本任期没投给别人，且候选人的日志不比自己的落后。</translation>
+    </message>
+    <message>
+        <source>Why a majority?</source>
+        <translation>为什么是多数派？</translation>
+    </message>
+    <message>
+        <source>Any two majorities share a server, so two candidates cannot win the same term. Asking all would fail at the first crash.</source>
+        <translation>任意两个多数派都共有一台服务器，所以两个候选人不可能赢得同一任期。若要求全体同意，一次崩溃就不行了。</translation>
+    </message>
+    <message>
+        <source>When is an entry committed?</source>
+        <translation>条目何时提交？</translation>
+    </message>
+    <message>
+        <source>When the leader that wrote it knows that a majority holds it, itself included. Then it executes the entry, and answers the client.</source>
+        <translation>写入它的领导者得知多数派（含自己）已持有它时。随后领导者执行该条目，并答复客户端。</translation>
+    </message>
+    <message>
+        <source>What is Raft?</source>
+        <translation>什么是 Raft？</translation>
+    </message>
+    <message>
+        <source>A way for several servers to agree on one log of commands, so that they act as one even when some of them crash.</source>
+        <translation>一种让多台服务器就同一份命令日志达成一致的方法，使它们即使有几台崩溃也能像一台那样工作。</translation>
     </message>
 </context>
 <context>
@@ -5632,6 +6799,53 @@ Scenario: %3
     </message>
 </context>
 <context>
+    <name>raftarium::DowntimePage</name>
+    <message>
+        <source>Time without a leader (ms)</source>
+        <translation>没有领导者的时间（ms）</translation>
+    </message>
+    <message>
+        <source>The paper says only that a round of messages took about 15 ms, so we begin with 7 to 8 ms each way. Then we wait longer than its authors did: votes split whenever a second timer runs out before the first request arrives. Try a latency of 2 ms.</source>
+        <translation>论文只说一轮消息约 15 ms，所以我们先取单程 7 到 8 ms。这样我们等得比作者久：只要第一个请求到达前又有计时器走完，选票就会被瓜分。试试 2 ms 的延迟。</translation>
+    </message>
+    <message>
+        <source>Each curve has 1,000 trials with five servers. All logs differ in length, so only two followers can win. The leader sends a heartbeat, and crashes before the next one. Dots and dashed lines mark the paper&apos;s figures.</source>
+        <translation>每条曲线是五台服务器的 1000 次试验。各日志长度都不同，所以只有两个跟随者能获胜。领导者发出一次心跳，并在下一次之前崩溃。圆点和虚线标出论文中的数据。</translation>
+    </message>
+    <message>
+        <source>Latency, one way</source>
+        <translation>单程延迟</translation>
+    </message>
+    <message>
+        <source>Disk write</source>
+        <translation>写磁盘</translation>
+    </message>
+    <message>
+        <source>Trials ended (%)</source>
+        <translation>已结束的试验（%）</translation>
+    </message>
+    <message>
+        <source>paper: %1</source>
+        <translation>论文：%1</translation>
+    </message>
+    <message>
+        <source>Timeouts (ms)</source>
+        <translation>超时（ms）</translation>
+    </message>
+    <message>
+        <source>Median</source>
+        <translation>中位数</translation>
+    </message>
+    <message>
+        <source>Mean</source>
+        <translation>平均</translation>
+    </message>
+    <message>
+        <source>Longest</source>
+        <translation>最长</translation>
+    </message>
+</context>
+<context>
     <name>raftarium::EditWriter</name>
     <message>
         <source>remove the caption “%1”</source>
@@ -7029,6 +8243,10 @@ Click to go to the event that wrote it.</source>
         <source>Practise</source>
         <translation>练习</translation>
     </message>
+    <message>
+        <source>Review what you missed earlier (%1)</source>
+        <translation>复习之前答错的题（%1）</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::LessonPlayer</name>
@@ -7717,6 +8935,10 @@ Click to go to the event that wrote it.</source>
         <source>About Raftarium</source>
         <translation>关于 Raftarium</translation>
     </message>
+    <message>
+        <source>Roles, as in Figure 4</source>
+        <translation>角色（如图 4）</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::MainWindow</name>
@@ -8354,6 +9576,37 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Questions</source>
         <translation>提问</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::ReadingBar</name>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Back to the list</source>
+        <translation>返回列表</translation>
+    </message>
+    <message>
+        <source>‹ Previous</source>
+        <translation>‹ 上一个</translation>
+    </message>
+    <message>
+        <source>Next ›</source>
+        <translation>下一个 ›</translation>
+    </message>
+    <message>
+        <source>Experiment</source>
+        <translation>实验</translation>
+    </message>
+    <message>
+        <source>Play the run</source>
+        <translation>播放</translation>
+    </message>
+    <message>
+        <source>Show the figure</source>
+        <translation>显示该图</translation>
     </message>
 </context>
 <context>
@@ -9195,10 +10448,6 @@ Click to go to the event that wrote it.</source>
         <translation>五分钟了解 Raft</translation>
     </message>
     <message>
-        <source>Search in titles, words and captions</source>
-        <translation>搜索标题、术语和字幕</translation>
-    </message>
-    <message>
         <source>Open as a lesson</source>
         <translation>作为课程打开</translation>
     </message>
@@ -9310,6 +10559,34 @@ Click to go to the event that wrote it.</source>
         <source>Practise</source>
         <translation>练习</translation>
     </message>
+    <message>
+        <source>Search</source>
+        <translation>搜索</translation>
+    </message>
+    <message>
+        <source>Contents</source>
+        <translation>目录</translation>
+    </message>
+    <message>
+        <source>Open the PDF</source>
+        <translation>打开 PDF</translation>
+    </message>
+    <message>
+        <source>Back to the run</source>
+        <translation>返回运行</translation>
+    </message>
+    <message>
+        <source>The paper</source>
+        <translation>论文</translation>
+    </message>
+    <message>
+        <source>Next ›</source>
+        <translation>下一个 ›</translation>
+    </message>
+    <message>
+        <source>‹ Previous</source>
+        <translation>‹ 上一个</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::WhyPanel</name>
@@ -9344,6 +10621,10 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>→ leads to %1, at %2</source>
         <translation>→ 导致：%1（%2）</translation>
+    </message>
+    <message>
+        <source>Open this section of the paper</source>
+        <translation>打开论文的这一节</translation>
     </message>
 </context>
 <context>
@@ -10440,10 +11721,6 @@ Click to go to the event that wrote it.</source>
         <translation>五毫秒的随机性</translation>
     </message>
     <message>
-        <source>The leader crashes. With election timeouts of exactly 150 ms all timers run out together, and the vote is split again and again. With 150 to 155 ms there is soon a leader, and again after the next crash: a little randomness is enough (§9.3, Figure 16).</source>
-        <translation>领导者崩溃。如果选举超时都恰好是 150 ms，所有计时器就会同时到期，选票一再被瓜分。改为 150 到 155 ms，很快就有了领导者，再次崩溃后也是如此：一点点随机性就够了（§9.3，图 16）。</translation>
-    </message>
-    <message>
         <source>S1 has crashed. Every election timeout is 150 ms</source>
         <translation>S1 已崩溃。所有选举超时都是 150 ms</translation>
     </message>
@@ -10594,14 +11871,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>S2 has voted again: S1 and S3 both lead term 1</source>
         <translation>S2 再次投票：S1 和 S3 都是任期 1 的领导者</translation>
-    </message>
-    <message>
-        <source>Figure 16, top: how random must timeouts be?</source>
-        <translation>图 16 上半部分：超时需要多随机？</translation>
-    </message>
-    <message>
-        <source>The leader crashes three times with each of three ranges of election timeouts; the red lines on the timeline show how long nobody led (§5.6, §9.3).</source>
-        <translation>在三种选举超时范围下，领导者各崩溃三次；时间轴上的红线表示没有领导者的时间有多长（§5.6、§9.3）。</translation>
     </message>
     <message>
         <source>Election timeouts are now 150 to 155 ms</source>
@@ -11764,10 +13033,6 @@ Click to go to the event that wrote it.</source>
         <translation>S2 得不到选票，S1 却已退位</translation>
     </message>
     <message>
-        <source>Figures 10 and 11: three servers become five</source>
-        <translation>图 10 和图 11：三台服务器变五台</translation>
-    </message>
-    <message>
         <source>S3 leads and has begun to add S4 and S5. All three hold the joint configuration, S1 and S2 do not; then the network is partitioned. Joint consensus lets only one side lead (§6).</source>
         <translation>领导者 S3 已开始添加 S4 和 S5。这三台持有联合配置，S1 和 S2 则没有；随后网络发生分区。联合共识只允许一边有领导者（§6）。</translation>
     </message>
@@ -11810,10 +13075,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Timeouts as short as a round of messages</source>
         <translation>超时短到只有一轮消息的时间</translation>
-    </message>
-    <message>
-        <source>S1 leads and nothing is broken. With timeouts of 12 to 24 ms its followers lose patience before its messages arrive, and depose it (§5.6, §9.3).</source>
-        <translation>S1 是领导者，一切都没出故障。但超时只有 12 到 24 ms，跟随者等不到它的消息就失去耐心，把它推翻（§5.6、§9.3）。</translation>
     </message>
     <message>
         <source>From now on, timeouts are shorter than a round of messages</source>
@@ -12190,6 +13451,518 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>S5 has stopped, and S1 reaches only S2</source>
         <translation>S5 已停止，S1 只能联系到 S2</translation>
+    </message>
+    <message>
+        <source>A candidate crashes</source>
+        <translation>候选人崩溃</translation>
+    </message>
+    <message>
+        <source>S1 crashes while its votes are on their way. Term 1 gets no leader, and the next timeout starts term 2 (§5.5).</source>
+        <translation>选票还在途中，S1 就崩溃了。任期 1 没有领导者，下一次超时开启任期 2（§5.5）。</translation>
+    </message>
+    <message>
+        <source>S1 has crashed before any vote arrived</source>
+        <translation>S1 在任何选票到达前就崩溃了</translation>
+    </message>
+    <message>
+        <source>S1 is back as a follower</source>
+        <translation>S1 以跟随者身份回来了</translation>
+    </message>
+    <message>
+        <source>A candidate refuses an old leader</source>
+        <translation>候选人拒绝旧领导者</translation>
+    </message>
+    <message>
+        <source>S3 campaigns for term 2 when a heartbeat of term 1 arrives. It refuses, and its answer tells S1 of the newer term (§5.2).</source>
+        <translation>S3 参选任期 2 时，收到了任期 1 的心跳。它拒绝了，它的答复让 S1 得知更新的任期（§5.2）。</translation>
+    </message>
+    <message>
+        <source>S3 campaigns for term 2, and S1 has not heard of it</source>
+        <translation>S3 参选任期 2，S1 还不知道</translation>
+    </message>
+    <message>
+        <source>S3 has refused the heartbeat, and S1 has stepped down</source>
+        <translation>S3 拒绝了心跳，S1 已退位</translation>
+    </message>
+    <message>
+        <source>The next leader finishes a change</source>
+        <translation>下一任领导者完成变更</translation>
+    </message>
+    <message>
+        <source>S3 crashes before the joint configuration is committed. S1 holds it, wins with both majorities, and goes on to the new one (§6).</source>
+        <translation>联合配置提交之前 S3 崩溃了。S1 持有该配置，凭两个多数派获胜，并继续转到新配置（§6）。</translation>
+    </message>
+    <message>
+        <source>S3 has crashed; S1 and S4 hold the joint configuration</source>
+        <translation>S3 已崩溃；S1 和 S4 持有联合配置</translation>
+    </message>
+    <message>
+        <source>S1 leads term 2, and has finished the change</source>
+        <translation>S1 领导任期 2，并完成了变更</translation>
+    </message>
+    <message>
+        <source>Figure 1: a replicated state machine</source>
+        <translation>图 1：复制状态机</translation>
+    </message>
+    <message>
+        <source>A client&apos;s command goes to one server, into every log and through every state machine, and then the client gets its answer. No command writes z, so it is not shown (§2).</source>
+        <translation>客户端的命令先到一台服务器，再进入每份日志、经过每个状态机，然后客户端得到答复。没有命令写入 z，所以不显示它（§2）。</translation>
+    </message>
+    <message>
+        <source>(1) A client sends y=9 to S1</source>
+        <translation>(1) 客户端把 y=9 发给 S1</translation>
+    </message>
+    <message>
+        <source>(2) S1 copies the command into the other logs</source>
+        <translation>(2) S1 把命令复制到其他日志</translation>
+    </message>
+    <message>
+        <source>(3) S1 executes the command, and (4) answers the client</source>
+        <translation>(3) S1 执行命令，(4) 答复客户端</translation>
+    </message>
+    <message>
+        <source>All three have executed the same log: x is 3, and y is 9</source>
+        <translation>三台都执行了同一份日志：x 是 3，y 是 9</translation>
+    </message>
+    <message>
+        <source>Figure 10: two leaders in one term</source>
+        <translation>图 10：一个任期两个领导者</translation>
+    </message>
+    <message>
+        <source>Three servers become five in one step, which Raft forbids. S1 and S2 are a majority of the old three, and S3, S4 and S5 of the new five: Election Safety is broken (§6).</source>
+        <translation>三台服务器一步变成五台，这是 Raft 禁止的。S1、S2 是旧三台的多数派，S3、S4、S5 是新五台的多数派：选举安全性被破坏（§6）。</translation>
+    </message>
+    <message>
+        <source>S3, S4 and S5 count five voters; S1 and S2 count three</source>
+        <translation>S3、S4、S5 认为有五个投票成员；S1、S2 认为有三个</translation>
+    </message>
+    <message>
+        <source>S1 and S5 both lead term 2</source>
+        <translation>S1 和 S5 都领导任期 2</translation>
+    </message>
+    <message>
+        <source>Figure 11: a change from start to end</source>
+        <translation>图 11：一次变更的全过程</translation>
+    </message>
+    <message>
+        <source>C old is S1, S2 and S3. C new is S2 to S5. In between, C old,new needs a majority of each, so the two can never both decide alone (§6).</source>
+        <translation>C old 是 S1、S2、S3，C new 是 S2 到 S5。其间的 C old,new 需要两者各自的多数派，所以两者不可能同时单独做决定（§6）。</translation>
+    </message>
+    <message>
+        <source>S1 has written C old,new. C old could still decide alone</source>
+        <translation>S1 写入了 C old,new。C old 仍可能单独做决定</translation>
+    </message>
+    <message>
+        <source>C old,new is committed, and S1 writes C new. C old can no longer decide alone</source>
+        <translation>C old,new 已提交，S1 写入 C new。C old 不能再单独做决定</translation>
+    </message>
+    <message>
+        <source>C new is committed. S1 is not in it, and steps down</source>
+        <translation>C new 已提交。S1 不在其中，于是退位</translation>
+    </message>
+    <message>
+        <source>Figure 12: a snapshot of five entries</source>
+        <translation>图 12：五个条目的快照</translation>
+    </message>
+    <message>
+        <source>S1 replaces its five committed entries by their result, and notes the index and term of the last one. Entries 6 and 7 stay (§7).</source>
+        <translation>S1 用执行结果替换五个已提交的条目，并记下最后一个的索引和任期。条目 6 和 7 保留（§7）。</translation>
+    </message>
+    <message>
+        <source>Five of seven entries are committed</source>
+        <translation>七个条目中有五个已提交</translation>
+    </message>
+    <message>
+        <source>The snapshot has index 5, term 3, x = 0 and y = 9</source>
+        <translation>快照包含索引 5、任期 3、x = 0 和 y = 9</translation>
+    </message>
+    <message>
+        <source>Figure 4: every change of role</source>
+        <translation>图 4：角色的每一种变化</translation>
+    </message>
+    <message>
+        <source>Each server stands in the box of its role. S1 takes all six arrows, and the one that was taken last is lit (§5.1).</source>
+        <translation>每台服务器位于自己角色的方框中。S1 走过全部六个箭头，最近走过的那个会亮起（§5.1）。</translation>
+    </message>
+    <message>
+        <source>Every server starts as a follower</source>
+        <translation>每台服务器都从跟随者开始</translation>
+    </message>
+    <message>
+        <source>S1 hears no leader, and becomes a candidate</source>
+        <translation>S1 听不到领导者，成为候选人</translation>
+    </message>
+    <message>
+        <source>No vote has reached S1, so it tries again in term 2</source>
+        <translation>没有选票到达 S1，于是它在任期 2 再试一次</translation>
+    </message>
+    <message>
+        <source>A majority has voted for S1: it leads term 2</source>
+        <translation>多数派投票给了 S1：它领导任期 2</translation>
+    </message>
+    <message>
+        <source>S1 hears of term 3, and steps down</source>
+        <translation>S1 得知任期 3，于是退位</translation>
+    </message>
+    <message>
+        <source>S1 and S3 have campaigned for term 4, and S3 has won</source>
+        <translation>S1 和 S3 参选任期 4，S3 获胜</translation>
+    </message>
+    <message>
+        <source>S1 hears from the leader of its term, and gives up</source>
+        <translation>S1 收到本任期领导者的消息，于是放弃</translation>
+    </message>
+    <message>
+        <source>Figure 5: four terms, one without a leader</source>
+        <translation>图 5：四个任期，其中一个没有领导者</translation>
+    </message>
+    <message>
+        <source>Read the timeline under the stage: each term begins with an election. Terms 1, 2 and 4 get a leader, and term 3 gets none (§5.1).</source>
+        <translation>请看舞台下方的时间线：每个任期都从选举开始。任期 1、2、4 选出了领导者，任期 3 没有（§5.1）。</translation>
+    </message>
+    <message>
+        <source>S3 and S4 split the votes: term 3 has no leader</source>
+        <translation>S3 和 S4 瓜分了选票：任期 3 没有领导者</translation>
+    </message>
+    <message>
+        <source>S3 leads term 4</source>
+        <translation>S3 领导任期 4</translation>
+    </message>
+    <message>
+        <source>S1 is back, and goes from term 1 straight to term 4</source>
+        <translation>S1 回来了，从任期 1 直接进入任期 4</translation>
+    </message>
+    <message>
+        <source>Figure 6: which entries are committed</source>
+        <translation>图 6：哪些条目已提交</translation>
+    </message>
+    <message>
+        <source>Each entry has an index, a term and a command. S1 leads term 3. Three of five servers hold entry 7, so entries 1 to 7 are committed (§5.3).</source>
+        <translation>每个条目都有索引、任期和命令。S1 领导任期 3。五台中有三台持有条目 7，所以条目 1 到 7 已提交（§5.3）。</translation>
+    </message>
+    <message>
+        <source>Index 7 is on three of five servers, and index 8 on two</source>
+        <translation>索引 7 在五台中的三台上，索引 8 在两台上</translation>
+    </message>
+    <message>
+        <source>A third copy commits index 8</source>
+        <translation>第三份副本使索引 8 提交</translation>
+    </message>
+    <message>
+        <source>Figure 7: what a new leader finds</source>
+        <translation>图 7：新领导者面对的情形</translation>
+    </message>
+    <message>
+        <source>The logs agree up to index 10; c and d have no conflict yet</source>
+        <translation>各日志到索引 10 为止都一致；c 和 d 还没有冲突</translation>
+    </message>
+    <message>
+        <source>Figure 7 without its leader: who can win?</source>
+        <translation>图 7 失去领导者：谁能当选？</translation>
+    </message>
+    <message>
+        <source>A candidate needs four of seven votes. The logs of a, c and d are good enough for that; those of b, e and f are not (§5.4.1).</source>
+        <translation>候选人需要七票中的四票。a、c、d 的日志够新，b、e、f 的不够（§5.4.1）。</translation>
+    </message>
+    <message>
+        <source>The log of f ends with term 3: it gets only its own vote</source>
+        <translation>f 的日志以任期 3 结尾：它只得到自己的一票</translation>
+    </message>
+    <message>
+        <source>With b and f, e has three votes, which is one too few</source>
+        <translation>加上 b 和 f，e 有三票，还差一票</translation>
+    </message>
+    <message>
+        <source>With b, e and f, a has four votes and wins</source>
+        <translation>加上 b、e 和 f，a 得到四票并获胜</translation>
+    </message>
+    <message>
+        <source>Figure 8 (a) to (d): a majority is not enough</source>
+        <translation>图 8 (a) 到 (d)：多数派还不够</translation>
+    </message>
+    <message>
+        <source>(d) S5 has won term 5, and has overwritten index 2 everywhere</source>
+        <translation>(d) S5 赢得任期 5，覆盖了所有服务器的索引 2</translation>
+    </message>
+    <message>
+        <source>Figure 9, if the log ends with a later term</source>
+        <translation>图 9：如果日志以更晚的任期结尾</translation>
+    </message>
+    <message>
+        <source>S3 also votes for a log that ends with a later term. But that last entry came from a leader that held x=2, and S5 could take it only after x=2 (§5.4.3).</source>
+        <translation>S3 也会投票给以更晚任期结尾的日志。但那个条目来自持有 x=2 的领导者，S5 必须先有 x=2 才能接受它（§5.4.3）。</translation>
+    </message>
+    <message>
+        <source>S1, S2 and S3 hold x=2: it is committed</source>
+        <translation>S1、S2、S3 持有 x=2：它已提交</translation>
+    </message>
+    <message>
+        <source>S2 leads term 2, and reaches only S5</source>
+        <translation>S2 领导任期 2，只能联系到 S5</translation>
+    </message>
+    <message>
+        <source>S5 has an entry of term 2, and had to take x=2 before it</source>
+        <translation>S5 有了任期 2 的条目，但必须先接受 x=2</translation>
+    </message>
+    <message>
+        <source>S3 has voted for the later last term: S5 leads, and holds x=2</source>
+        <translation>S3 投票给了更晚的最后任期：S5 成为领导者，并持有 x=2</translation>
+    </message>
+    <message>
+        <source>Figure 9, if the vote comes first</source>
+        <translation>图 9：如果投票在先</translation>
+    </message>
+    <message>
+        <source>S3 votes for S5 before the entry of S1 arrives. Now S3 is in a later term and refuses the entry, which is never committed (§5.4.3).</source>
+        <translation>S1 的条目到达之前，S3 已投票给 S5。S3 现在处于更晚的任期，于是拒绝该条目，它永远不会提交（§5.4.3）。</translation>
+    </message>
+    <message>
+        <source>Only S1 and S2 hold x=2 so far</source>
+        <translation>目前只有 S1 和 S2 持有 x=2</translation>
+    </message>
+    <message>
+        <source>S3 has voted for S5, which leads term 2 without x=2</source>
+        <translation>S3 投票给了 S5，S5 没有 x=2 就领导了任期 2</translation>
+    </message>
+    <message>
+        <source>S3 has refused x=2, so it is not committed</source>
+        <translation>S3 拒绝了 x=2，所以它未提交</translation>
+    </message>
+    <message>
+        <source>Figure 9: one server is in both majorities</source>
+        <translation>图 9：两个多数派共有一台服务器</translation>
+    </message>
+    <message>
+        <source>S1, S2 and S3 store an entry in term 1 (T). S5 needs S3, S4 and itself for a later term (U). S3 is in both groups, so S5 can win only with the entry (§5.4.3).</source>
+        <translation>S1、S2、S3 在任期 1（T）保存了一个条目。S5 要赢得之后的任期（U），需要 S3、S4 和自己。S3 同属两组，所以 S5 只有持有该条目才能获胜（§5.4.3）。</translation>
+    </message>
+    <message>
+        <source>S5 needs S3, which holds x=2 and refuses</source>
+        <translation>S5 需要 S3，而 S3 持有 x=2，拒绝了它</translation>
+    </message>
+    <message>
+        <source>S3 has won instead, and has sent x=2 to S4 and S5</source>
+        <translation>获胜的是 S3，它把 x=2 发给了 S4 和 S5</translation>
+    </message>
+    <message>
+        <source>With the same last term and an equally long log, S5 wins: it holds x=2</source>
+        <translation>最后任期相同、日志一样长，S5 获胜：它持有 x=2</translation>
+    </message>
+    <message>
+        <source>At index 2, S5 has executed what S1 executed there</source>
+        <translation>在索引 2，S5 执行的正是 S1 执行过的命令</translation>
+    </message>
+    <message>
+        <source>The leader crashes. With election timeouts of exactly 150 ms all timers run out together, and the vote is split again and again. With 150 to 155 ms there is soon a leader, and again after the next crash: a little randomness is enough here, because a message takes only 2 ms (§9.3, Figure 16).</source>
+        <translation>领导者崩溃。选举超时恰为 150 ms 时，所有计时器同时走完，选票一再被瓜分。取 150 到 155 ms 时很快就有领导者，下次崩溃后也是如此：这里一点随机性就够了，因为消息只要 2 ms（§9.3、图 16）。</translation>
+    </message>
+    <message>
+        <source>A follower crashes before its answer is out</source>
+        <translation>跟随者在答复送出前崩溃</translation>
+    </message>
+    <message>
+        <source>S3 stores an entry and crashes, and S1 gets no answer. S1 keeps sending until S3 is back. The second copy changes nothing (§5.5).</source>
+        <translation>S3 保存条目后崩溃，S1 收不到答复。S1 不断重发，直到 S3 回来。第二份副本不改变任何东西（§5.5）。</translation>
+    </message>
+    <message>
+        <source>S3 has stored x=1 and crashed; its answer is lost</source>
+        <translation>S3 保存 x=1 后崩溃；它的答复丢失了</translation>
+    </message>
+    <message>
+        <source>S1 has tried again in vain</source>
+        <translation>S1 重试了，但没有结果</translation>
+    </message>
+    <message>
+        <source>S3 is back and has answered; it holds x=1 only once</source>
+        <translation>S3 回来并答复了；它只有一份 x=1</translation>
+    </message>
+    <message>
+        <source>Heartbeats hold off elections</source>
+        <translation>心跳阻止选举</translation>
+    </message>
+    <message>
+        <source>The arc around a follower is the time that it will still wait. Each heartbeat refills it. When S1 crashes, one arc runs out (§5.2).</source>
+        <translation>跟随者周围的圆弧表示它还会等多久。每次心跳都把它填满。S1 崩溃后，有一条圆弧走完了（§5.2）。</translation>
+    </message>
+    <message>
+        <source>The arcs of S2 and S3 shrink while they hear nothing</source>
+        <translation>S2 和 S3 收不到消息时，圆弧不断缩短</translation>
+    </message>
+    <message>
+        <source>A heartbeat has refilled both arcs</source>
+        <translation>心跳填满了两条圆弧</translation>
+    </message>
+    <message>
+        <source>An arc has run out: that server starts an election</source>
+        <translation>一条圆弧走完了：那台服务器发起选举</translation>
+    </message>
+    <message>
+        <source>How log f of Figure 7 came about</source>
+        <translation>图 7 中日志 f 的由来</translation>
+    </message>
+    <message>
+        <source>Server f leads twice. Each time it takes commands, and crashes before they reach anybody (§5.3).</source>
+        <translation>服务器 f 两次成为领导者。每次它都接受了命令，却在传给别人之前崩溃（§5.3）。</translation>
+    </message>
+    <message>
+        <source>As leader of term 2, f has written three entries that nobody got</source>
+        <translation>作为任期 2 的领导者，f 写了三个无人收到的条目</translation>
+    </message>
+    <message>
+        <source>After a restart, f has won term 3 and written five more</source>
+        <translation>重启后，f 赢得任期 3，又写了五个</translation>
+    </message>
+    <message>
+        <source>Now f stays down, and the others go on without its entries</source>
+        <translation>此后 f 一直停机，其他服务器没有它的条目也照常继续</translation>
+    </message>
+    <message>
+        <source>Nine crashes with three ranges of timeouts</source>
+        <translation>三种超时范围下的九次崩溃</translation>
+    </message>
+    <message>
+        <source>The leader crashes three times with each of three ranges of election timeouts; the red lines on the timeline show how long nobody led. With messages of 5 to 15 ms, the narrowest range does much worse than in the paper (§9.3, §5.6).</source>
+        <translation>在三种选举超时范围下，领导者各崩溃三次；时间线上的红线表示多久无人领导。消息要 5 到 15 ms 时，最窄的范围比论文中差得多（§9.3、§5.6）。</translation>
+    </message>
+    <message>
+        <source>A leader that lies</source>
+        <translation>说谎的领导者</translation>
+    </message>
+    <message>
+        <source>S1 tells S3 that entry 1 is x=9, and tells S2 that it is x=1. Both believe it. Raft assumes that servers stop or follow the rules (§2).</source>
+        <translation>S1 告诉 S3 条目 1 是 x=9，却告诉 S2 是 x=1。两者都信了。Raft 假定服务器要么停止，要么遵守规则（§2）。</translation>
+    </message>
+    <message>
+        <source>S3 has stored x=9, which S1 made up</source>
+        <translation>S3 保存了 S1 编造的 x=9</translation>
+    </message>
+    <message>
+        <source>S3 has executed x=9, and the others x=1</source>
+        <translation>S3 执行了 x=9，其他服务器执行了 x=1</translation>
+    </message>
+    <message>
+        <source>On every server, and still not committed</source>
+        <translation>每台服务器都有，却仍未提交</translation>
+    </message>
+    <message>
+        <source>An entry that all servers hold can never be lost. Raft still does not count its copies if it is of an older term, since one rule is simpler than two (§5.4.2).</source>
+        <translation>所有服务器都持有的条目不可能丢失。但只要它属于较早的任期，Raft 仍不数它的副本，因为一条规则比两条简单（§5.4.2）。</translation>
+    </message>
+    <message>
+        <source>S1 leads term 2; all hold index 1, and it is not committed</source>
+        <translation>S1 领导任期 2；大家都持有索引 1，但它未提交</translation>
+    </message>
+    <message>
+        <source>Index 2 is of term 2: it is committed, and index 1 with it</source>
+        <translation>索引 2 属于任期 2：它已提交，索引 1 也随之提交</translation>
+    </message>
+    <message>
+        <source>A client asks the next leader again</source>
+        <translation>客户端向下一任领导者重发</translation>
+    </message>
+    <message>
+        <source>S1 executes a command and crashes, and C1 gets no answer. C1 sends it again with the same serial number. S2 knows that number from the log, and does not execute it twice (§8).</source>
+        <translation>S1 执行命令后崩溃，C1 没有得到答复。C1 用同一个序号重发。S2 从日志中知道这个序号，不会执行第二次（§8）。</translation>
+    </message>
+    <message>
+        <source>S1 has set k1 to 1 and crashed; its answer is lost</source>
+        <translation>S1 把 k1 设为 1 后崩溃；它的答复丢失了</translation>
+    </message>
+    <message>
+        <source>C1&apos;s command is in the log twice, but S2 skips the second: k1 is still 2</source>
+        <translation>C1 的命令在日志中出现两次，但 S2 跳过了第二次：k1 仍是 2</translation>
+    </message>
+    <message>
+        <source>Clients are served during a change</source>
+        <translation>变更期间照常服务客户端</translation>
+    </message>
+    <message>
+        <source>Three servers become five. Commands go into the log before, between and after the two configurations (§6).</source>
+        <translation>三台服务器变成五台。在两个配置之前、之间和之后，命令都照常进入日志（§6）。</translation>
+    </message>
+    <message>
+        <source>The change has begun, and S1 takes x=2 all the same</source>
+        <translation>变更已开始，S1 照样接受 x=2</translation>
+    </message>
+    <message>
+        <source>Five servers vote, and all three commands are committed</source>
+        <translation>五台服务器都能投票，三条命令全部提交</translation>
+    </message>
+    <message>
+        <source>Figure 16, bottom: how short may timeouts be?</source>
+        <translation>图 16 下图：超时可以多短？</translation>
+    </message>
+    <message>
+        <source>A message takes 7 to 8 ms, and heartbeats leave every 6 ms. With timeouts of 12 to 24 ms, S1 stays leader, as in the paper. With 6 to 12 ms, no leader lasts (§9.3, §5.6).</source>
+        <translation>一条消息要 7 到 8 ms，心跳每 6 ms 发出一次。超时为 12 到 24 ms 时，S1 一直是领导者，与论文一致。超时为 6 到 12 ms 时，领导者无法维持（§9.3、§5.6）。</translation>
+    </message>
+    <message>
+        <source>Election timeouts are now 12 to 24 ms</source>
+        <translation>选举超时现在是 12 到 24 ms</translation>
+    </message>
+    <message>
+        <source>Half a second later, S1 still leads term 1</source>
+        <translation>半秒之后，S1 仍领导任期 1</translation>
+    </message>
+    <message>
+        <source>With 6 to 12 ms, candidates give up before their votes can arrive</source>
+        <translation>超时为 6 到 12 ms 时，候选人等不到选票就放弃了</translation>
+    </message>
+    <message>
+        <source>Slow followers delay nothing, unless they are needed</source>
+        <translation>慢的跟随者只在被需要时才拖慢速度</translation>
+    </message>
+    <message>
+        <source>Messages to S4 and S5 take 100 ms, and S1 commits without them. When S3 is slow too, every majority has a slow server (§2, §5.3).</source>
+        <translation>发给 S4 和 S5 的消息要 100 ms，S1 不等它们就提交。当 S3 也变慢时，每个多数派都含有慢的服务器（§2、§5.3）。</translation>
+    </message>
+    <message>
+        <source>Two slow followers: x=1 is committed within 30 ms</source>
+        <translation>两个慢的跟随者：x=1 在 30 ms 内提交</translation>
+    </message>
+    <message>
+        <source>Three slow followers: x=2 has taken over 100 ms</source>
+        <translation>三个慢的跟随者：x=2 用了 100 ms 以上</translation>
+    </message>
+    <message>
+        <source>A snapshot holds the configuration</source>
+        <translation>快照包含配置</translation>
+    </message>
+    <message>
+        <source>S2 discards the entries that made S4 a voter. After a restart, only its snapshot can tell it who votes (§7).</source>
+        <translation>S2 丢弃了让 S4 成为投票成员的条目。重启后，只有快照能告诉它谁能投票（§7）。</translation>
+    </message>
+    <message>
+        <source>The logs say that S4 votes</source>
+        <translation>日志表明 S4 可以投票</translation>
+    </message>
+    <message>
+        <source>S2 has discarded those entries, and has crashed</source>
+        <translation>S2 丢弃了这些条目，随后崩溃</translation>
+    </message>
+    <message>
+        <source>S2 is back, and knows that it must ask S4, too</source>
+        <translation>S2 回来了，并且知道还要问 S4</translation>
+    </message>
+    <message>
+        <source>A partition while three servers become five</source>
+        <translation>三台变五台时发生分区</translation>
+    </message>
+    <message>
+        <source>Timeouts longer than servers stay up</source>
+        <translation>超时比服务器的存活时间还长</translation>
+    </message>
+    <message>
+        <source>Election timeouts are 3 to 6 seconds, and each second another server crashes and restarts. No timer ever runs out (§5.6).</source>
+        <translation>选举超时为 3 到 6 秒，而每秒都有一台服务器崩溃并重启。没有一个计时器能走完（§5.6）。</translation>
+    </message>
+    <message>
+        <source>Six seconds later, nobody has even campaigned</source>
+        <translation>六秒之后，甚至还没有谁参选过</translation>
+    </message>
+    <message>
+        <source>S1 leads and nothing is broken. With timeouts of 12 to 24 ms its followers lose patience before its messages arrive, and depose it. Unlike in the paper, heartbeats here arrive up to 20 ms apart (§5.6).</source>
+        <translation>S1 是领导者，没有任何故障。超时为 12 到 24 ms 时，跟随者等不到它的消息就把它赶走。与论文不同，这里心跳到达的间隔可达 20 ms（§5.6）。</translation>
     </message>
 </context>
 <context>
@@ -19987,10 +21760,6 @@ Click to go to the event that wrote it.</source>
         <translation>允许：更小的图片，或 .svg</translation>
     </message>
     <message>
-        <source>Search in titles and texts</source>
-        <translation>搜索标题和正文</translation>
-    </message>
-    <message>
         <source>%1: %2</source>
         <extracomment>A place in a file, and what is wrong there</extracomment>
         <translation>%1：%2</translation>
@@ -20042,10 +21811,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Works without a network. This browser does not let the page keep your progress.</source>
         <translation>无需联网。此浏览器不允许页面保存你的学习进度。</translation>
-    </message>
-    <message>
-        <source>Nothing found.</source>
-        <translation>没有找到。</translation>
     </message>
     <message>
         <source>Start</source>
@@ -21374,14 +23139,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>I don&apos;t know</source>
         <translation>我不知道</translation>
-    </message>
-    <message>
-        <source>**You said “%1”:** %2</source>
-        <translation>**你的回答是“%1”：**%2</translation>
-    </message>
-    <message>
-        <source>%1 – you said: %2</source>
-        <translation>%1（你的回答：%2）</translation>
     </message>
     <message>
         <source>Show again, slowly</source>
@@ -24472,6 +26229,122 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>so far, only %1 would vote for it</source>
         <translation>目前只有 %1 会投票给它</translation>
+    </message>
+    <message>
+        <source>Section</source>
+        <translation>章节</translation>
+    </message>
+    <message>
+        <source>Claim</source>
+        <translation>论断</translation>
+    </message>
+    <message>
+        <source>Question</source>
+        <translation>问题</translation>
+    </message>
+    <message>
+        <source>Erratum</source>
+        <translation>勘误</translation>
+    </message>
+    <message>
+        <source>Lesson %1, step %2</source>
+        <translation>第 %1 课第 %2 步</translation>
+    </message>
+    <message>
+        <source>Scenario</source>
+        <translation>场景</translation>
+    </message>
+    <message>
+        <source>Rule</source>
+        <translation>规则</translation>
+    </message>
+    <message>
+        <source>Glossary</source>
+        <translation>术语表</translation>
+    </message>
+    <message>
+        <source>Conference: %1</source>
+        <translation>会议版：%1</translation>
+    </message>
+    <message>
+        <source>Dissertation: %1</source>
+        <translation>博士论文：%1</translation>
+    </message>
+    <message>
+        <source>A guide to the extended version of the Raft paper, by Diego Ongaro and John Ousterhout. Choose a section, and then what you want to see.</source>
+        <translation>Diego Ongaro 与 John Ousterhout 的 Raft 论文（扩展版）导读。先选一节，再选你想看的内容。</translation>
+    </message>
+    <message>
+        <source>A question, “Figure 8”, or a sentence from the paper</source>
+        <translation>输入问题、“图 8”或论文中的一句话</translation>
+    </message>
+    <message>
+        <source>Nothing found. Try other words, or a number such as “§5.3”.</source>
+        <translation>没有找到。请换些词，或输入“§5.3”这样的编号。</translation>
+    </message>
+    <message>
+        <source>The paper</source>
+        <translation>论文</translation>
+    </message>
+    <message>
+        <source>Contents</source>
+        <translation>目录</translation>
+    </message>
+    <message>
+        <source>Open the PDF</source>
+        <translation>打开 PDF</translation>
+    </message>
+    <message>
+        <source>‹ Previous</source>
+        <translation>‹ 上一个</translation>
+    </message>
+    <message>
+        <source>Next ›</source>
+        <translation>下一个 ›</translation>
+    </message>
+    <message>
+        <source>Play the run</source>
+        <translation>播放</translation>
+    </message>
+    <message>
+        <source>Next step</source>
+        <translation>下一步</translation>
+    </message>
+    <message>
+        <source>the guide to the paper has no place “%1”</source>
+        <translation>论文导读中没有“%1”这个位置</translation>
+    </message>
+    <message>
+        <source>This is one run. The desktop program draws the curves of 1,000 trials.</source>
+        <translation>这只是一次运行。桌面程序会画出 1000 次试验的曲线。</translation>
+    </message>
+    <message>
+        <source>**The answer: %1**</source>
+        <translation>**答案：%1**</translation>
+    </message>
+    <message>
+        <source>**You said “%1”, which is wrong.**</source>
+        <translation>**你答的是“%1”，不对。**</translation>
+    </message>
+    <message>
+        <source>hears no leader</source>
+        <translation>听不到领导者</translation>
+    </message>
+    <message>
+        <source>nobody wins in time</source>
+        <translation>无人及时获胜</translation>
+    </message>
+    <message>
+        <source>has a majority</source>
+        <translation>得到多数派</translation>
+    </message>
+    <message>
+        <source>hears of a leader or a higher term</source>
+        <translation>得知领导者或更高的任期</translation>
+    </message>
+    <message>
+        <source>hears of a higher term</source>
+        <translation>得知更高的任期</translation>
     </message>
 </context>
 </TS>

@@ -11,6 +11,7 @@
 #include "raftcore/loading/LogFiles.h"
 #include "raftcore/system/Files.h"
 #include "widgets/jobs/OwnRaft.h"
+#include "widgets/shipped/Shipped.h"
 #include "widgets/text/FileNames.h"
 
 #include <QCommandLineParser>
@@ -130,16 +131,18 @@ public:
             return SiteArguments{files.front()};
         if (mode_ == Mode::exercises)
             return exercises(files);
+        if (mode_ == Mode::find)
+            return found(files);
         if (files.size() > 1 && mode_ != Mode::window)
             return refuse(quoted(files[1]), "a file is already given", "one file, " + names(kCluster, kProgram));
         if (auto taken = takeOptions(!files.empty()); !taken)
             return tl::unexpected(taken.error());
         for (const QString& file : files) {
-            if (!QFileInfo::exists(file))
+            if (!QFileInfo::exists(file) && (files.size() > 1 || shippedInPlaceOf(file).isEmpty()))
                 return refuse(quoted(file), "there is no such file",
                               mode_ == Mode::window
-                                  ? "simulate, check, lesson, export, site, test, explore, exercises, or a file"
-                                  : "the path of a file");
+                                  ? "simulate, check, lesson, export, site, test, explore, exercises, find, or a file"
+                                  : "the path of a file, or a name that raftarium find prints");
         }
         if (mode_ == Mode::lesson)
             return LessonArguments{files.front(), given_.run.output == Output::json};
@@ -217,6 +220,14 @@ private:
             given_.exercises.hasEdition = has("edition");
             given_.exercises.hasSeed = has("seed");
             return given_.exercises;
+        });
+    }
+
+    Expected<Command> found(const QStringList& words) {
+        if (words.empty())
+            return refuse("find", "no words are given", "find WORDS...");
+        return takeOptions(false).map([&]() -> Command {
+            return FindArguments{words.join(u' '), given_.run.output == Output::json, given_.exported.language};
         });
     }
 
@@ -373,6 +384,8 @@ int runCommandLine(int& argc, char** argv) {
         return exploreRuns(*explored);
     if (const auto* exercises = std::get_if<ExercisesArguments>(&*command))
         return writeExercises(*exercises, argc, argv);
+    if (const auto* find = std::get_if<FindArguments>(&*command))
+        return printHits(*find, argc, argv);
     if (const auto* site = std::get_if<SiteArguments>(&*command))
         return exportSite(site->folder, argc, argv);
     return openWindow(std::get<WindowArguments>(*command), argc, argv);

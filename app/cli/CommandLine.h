@@ -11,6 +11,7 @@
 #include "app/cli/WindowCommand.h"
 
 #include "app/cli/ExercisesCommand.h"
+#include "app/cli/FindCommand.h"
 #include <QStringList>
 #include <variant>
 
@@ -28,8 +29,9 @@ struct SiteArguments {
 };
 
 /// What the command line asks for: one alternative for each thing the program can do.
-using Command = std::variant<ShowText, WindowArguments, SimulateArguments, CheckArguments, LessonArguments,
-                             ExportArguments, SiteArguments, TestArguments, ExploreArguments, ExercisesArguments>;
+using Command =
+    std::variant<ShowText, WindowArguments, SimulateArguments, CheckArguments, LessonArguments, ExportArguments,
+                 SiteArguments, TestArguments, ExploreArguments, ExercisesArguments, FindArguments>;
 
 /// Parses the arguments, without the program's name. An error names the argument and what is allowed.
 raft::Expected<Command> parseCommandLine(const QStringList& arguments);

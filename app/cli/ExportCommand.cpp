@@ -171,7 +171,8 @@ static std::vector<Option> lookOptions(ExportArguments& to) {
          "text in an .svg or .pdf: letters can be searched and changed, outlines look the same in every program; "
          "otherwise an .svg has outlines",
          letters, kForStills},
-        {kExport, "layout", "L", "the stage as a ring, or as rows with whole logs; otherwise as the file says",
+        {kExport, "layout", "L",
+         "the stage as a ring, as rows with whole logs, or as the roles of Figure 4; otherwise as the file says",
          named(scene::kLayoutNames,
                [&settings](auto position) { settings.layout = static_cast<scene::Layout>(position); }),
          kForAllDrawn},

@@ -11,7 +11,7 @@
 
 namespace raftarium {
 
-static constexpr std::array<CommandForm, 9> kCommands{{
+static constexpr std::array<CommandForm, 10> kCommands{{
     {Mode::window, "", "[FILE | OPTION...] [FOLDER | -- COMMAND...]",
      "opens the window on the scenario or recording in a file, or on a new cluster; with the folder of a lab, or with "
      "a "
@@ -48,6 +48,10 @@ static constexpr std::array<CommandForm, 9> kCommands{{
      "'*.raft' '*.html' '*.pdf'"},
     {Mode::exercises, "exercises", "[--kind K] [-o OUT] [--key OUT] [OPTION...]",
      "makes exercises with proved answers: a sheet and its key, a quiz for Moodle, or JSON.", ""},
+    {Mode::find, "find", "WORDS... [--json] [--language L]",
+     "looks up a question, a section, a figure or a sentence of the paper; the names that it prints can stand for FILE "
+     "in the other commands.",
+     ""},
 }};
 
 std::span<const CommandForm> commandForms() { return kCommands; }
@@ -79,7 +83,7 @@ bool accepts(Mode mode, const Option& option) {
         return mode == Mode::window || mode == Mode::simulate;
     case kOutput:
         return mode == Mode::simulate || ((mode == Mode::lesson || mode == Mode::check || mode == Mode::test ||
-                                           mode == Mode::explore || mode == Mode::exercises) &&
+                                           mode == Mode::explore || mode == Mode::exercises || mode == Mode::find) &&
                                           std::string_view(option.name) == "json");
     case kCheck:
         return mode == Mode::check || (mode == Mode::test && std::string_view(option.name) == "junit");
@@ -89,7 +93,7 @@ bool accepts(Mode mode, const Option& option) {
     case kLimit:
         return mode == Mode::simulate;
     case kExport:
-        return mode == Mode::exporting;
+        return mode == Mode::exporting || (mode == Mode::find && std::string_view(option.name) == "language");
     case kExplore:
         return mode == Mode::explore;
     case kExercises:

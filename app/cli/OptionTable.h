@@ -15,7 +15,7 @@
 namespace raftarium {
 
 /// What the program does.
-enum class Mode : std::uint8_t { window, simulate, check, lesson, exporting, site, test, explore, exercises };
+enum class Mode : std::uint8_t { window, simulate, check, lesson, exporting, site, test, explore, exercises, find };
 
 /// One way to call the program.
 struct CommandForm {

@@ -19,6 +19,11 @@
 namespace raftarium {
 
 tl::expected<raft::OpenedFile, Problems> openInput(const QString& file) {
+    if (const QString name = shippedInPlaceOf(file); !name.isEmpty()) {
+        const std::string run = shippedScenarioText(name);
+        return run.empty() ? raft::OpenedFile{raft::FileKind::lessons, shippedLessonText(name)}
+                           : raft::OpenedFile{raft::FileKind::run, run};
+    }
     auto opened = raft::openFile(systemName(file));
     if (opened && opened->isEncodingGuessed)
         printLine(systemName(file) + ": warning: " + raft::kReadAsGbk, stderr);
@@ -37,7 +42,15 @@ tl::expected<raft::OpenedFile, Problems> openInput(const QString& file) {
 }
 
 tl::expected<raft::Scenario, Problems> loadScenario(const QString& file) {
-    return openInput(file).and_then([](const raft::OpenedFile& found) { return found.run(); });
+    return openInput(file).and_then([&file](const raft::OpenedFile& found) -> tl::expected<raft::Scenario, Problems> {
+        if (found.kind == raft::FileKind::run || shippedInPlaceOf(file).isEmpty())
+            return found.run();
+        return raft::readLessons(found.text).and_then([&file](const std::vector<raft::Lesson>& lessons) {
+            const raft::LessonPart& first = lessons.front().parts.front();
+            printLine(systemName(file) + ": note: this is a lesson; its first run is " + first.scenario, stderr);
+            return scenariosFrom({})(first);
+        });
+    });
 }
 
 std::optional<std::string> branchIn(const raft::Scenario& scenario, const std::string& wanted) {
@@ -90,7 +103,10 @@ static bool warnOfStarts(const QString& file, const FileContent& content) {
 int checkFiles(const QStringList& files) {
     int status = 0;
     for (const QString& file : files) {
-        if (const auto content = loadContent(file))
+        // A file that has gone missing must not pass because a shipped one has its name.
+        if (!shippedInPlaceOf(file).isEmpty())
+            status = failWith(systemName(file) + ": there is no such file");
+        else if (const auto content = loadContent(file))
             printLine(systemName(file) + (warnOfStarts(file, *content) ? ": valid, with a warning" : ": valid"));
         else
             status = printErrors(file, content.error());

@@ -7,8 +7,10 @@
 #include "app/storage/Settings.h"
 #include "app/theme/Translations.h"
 #include "app/window/MissingFont.h"
+#include "app/window/Pages.h"
 #include "app/window/ProgramWindow.h"
 #include "widgets/paint/PictureFont.h"
+#include "widgets/shipped/Shipped.h"
 #include "widgets/views/stage/AccessibleItems.h"
 
 #include <QApplication>
@@ -45,6 +47,8 @@ void startWith(MainWindow& window, const WindowArguments& arguments) {
         return window.files().recover(arguments.files.constFirst());
     if (!arguments.program.empty())
         window.live().start(arguments.program, arguments.configuration);
+    else if (const QString name = shippedInPlaceOf(arguments.files.value(0)); !name.isEmpty())
+        window.pages().openShipped(name);
     else if (!arguments.files.isEmpty())
         window.files().openAll(arguments.files);
     else if (!arguments.welcomes)

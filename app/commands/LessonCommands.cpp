@@ -21,8 +21,6 @@
 #include <algorithm>
 #include <utility>
 
-// A lesson starts with questions that were answered wrong before; its own text follows.
-
 namespace raftarium {
 
 LessonCommands::LessonCommands(Workspace& work, FileCommands& files, Commands& commands, QWidget* window)
@@ -212,20 +210,28 @@ void LessonCommands::openIntroduction() {
 }
 
 void LessonCommands::open(std::uint32_t number) {
-    files_.confirmUnsaved([this, number] {
-        const std::vector<raft::Stop> own = lessonStops(number);
-        const auto left = static_cast<std::size_t>(Settings().lessonStep(number).value_or(0));
-        const std::size_t at = left < own.size() ? left : 0;
-        std::vector<std::uint32_t> missed;
-        if (at == 0) {
-            missed = Settings().missedQuestions();
-            // Leave out questions of this lesson and later ones: their topics are still to come.
-            std::erase_if(missed, [first = firstQuestionOf(own)](std::uint32_t question) { return question >= first; });
-            missed.resize(std::min(missed.size(), kMostAgain));
-        }
-        lessons_.begin(courseLesson(number, missed), {at});
+    openAt(number, static_cast<std::size_t>(Settings().lessonStep(number).value_or(0)));
+}
+
+void LessonCommands::openAt(std::uint32_t number, std::size_t step) {
+    files_.confirmUnsaved([this, number, step] {
+        lessons_.begin(courseLesson(number, {}), {step < lessonStops(number).size() ? step : 0});
     });
 }
+
+std::vector<std::uint32_t> LessonCommands::questionsToReview() const {
+    if (lessons_.source().number == 0 || lessons_.source().again > 0)
+        return {};
+    std::vector<std::uint32_t> missed = Settings().missedQuestions();
+    // Leave out questions of this lesson and later ones: their topics are still to come.
+    std::erase_if(missed, [first = firstQuestionOf(lessons_.guide()->stops())](std::uint32_t question) {
+        return question >= first;
+    });
+    missed.resize(std::min(missed.size(), kMostAgain));
+    return missed;
+}
+
+void LessonCommands::review() { lessons_.begin(courseLesson(lessons_.source().number, questionsToReview())); }
 
 void LessonCommands::openFile(const QString& path, const std::string& text) {
     std::vector<raft::Error> problems;

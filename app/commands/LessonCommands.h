@@ -16,7 +16,7 @@ class QMenu;
 /// Opens lessons and remembers how far the user has got.
 namespace raftarium {
 
-/// The commands for lessons. Questions that were answered wrong are repeated at the start of the next lesson.
+/// The commands for lessons. Questions that were answered wrong are offered again at the start of a later lesson.
 class LessonCommands : public QObject {
     Q_OBJECT
 
@@ -32,6 +32,12 @@ public:
     void openIntroduction();
     /// Opens a lesson of the course, by its number from 1, where it was left.
     void open(std::uint32_t number);
+    /// The same at a step, from 0.
+    void openAt(std::uint32_t number, std::size_t step);
+    /// What the learner got wrong in lessons before the open one.
+    [[nodiscard]] std::vector<std::uint32_t> questionsToReview() const;
+    /// Asks those, and then goes on with the open lesson.
+    void review();
     /// Opens the first lesson of a file, or reports what is wrong with the file.
     void openFile(const QString& path, const std::string& text);
     /// Opens the next lesson, or reports that there is none.

@@ -39,7 +39,7 @@ QByteArray viewJson(const QByteArray& before, const ViewState& view, const Playe
             shown.append(nameInFiles(*panel));
     }
     json[kPanels] = shown;
-    if (view.options().hasRows() || json.contains(kLayout))
+    if (view.options().hasRows() || view.options().hasRoles() || json.contains(kLayout))
         json[kLayout] = QLatin1String(scene::kLayoutNames[static_cast<std::size_t>(view.options().layout)]);
     json[kSpeed] = rounded(player.speed());
     return QJsonDocument(json).toJson(QJsonDocument::Compact);

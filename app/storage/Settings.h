@@ -72,6 +72,10 @@ public:
     [[nodiscard]] std::vector<std::uint32_t> missedQuestions() const;
     void setMissedQuestions(const std::vector<std::uint32_t>& questions);
 
+    /// The id of the place in the paper that was open last, and whether the first page was left on the paper.
+    Setting<QString> paperPlace{store_, "paper/place"};
+    Setting<bool> readsPaper{store_, "paper/open"};
+
     /// The choices of the last export, with the file of its run.
     Setting<QVariantMap> lastExport{store_, "export/last"};
 

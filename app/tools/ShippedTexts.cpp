@@ -3,13 +3,14 @@
 #include "raftcore/files/lessons/LessonFile.h"
 #include "raftcore/history/scenario/ScenarioTexts.h"
 #include "raftcore/lesson/Plan.h"
+#include "raftcore/library/Library.h"
 
 #include <cstdio>
 #include <fstream>
 #include <iterator>
 
 // Build tool that prints the texts of the shipped scenarios and lessons as C++, for lupdate:
-//   shipped_texts FILE…   scenarios end in .raft, lessons and plans in .md
+//   shipped_texts FILE…   scenarios end in .raft, lessons and plans in .md, the guide to the paper in .json
 
 static void print(const char* context, const std::string& text) {
     if (!text.empty())
@@ -23,6 +24,13 @@ static bool printTexts(const std::string& path, const std::string& content) {
         if (scenario)
             raft::forEachText(*scenario, [](const std::string& text) { print("scenarios", text); });
         return scenario.has_value();
+    }
+    if (path.ends_with(".json")) {
+        for (const raft::LibraryEntry& entry : raft::readPaperContents(content)) {
+            print("paper", entry.title);
+            print("paper", entry.text);
+        }
+        return true;
     }
     if (path.ends_with("plans.md")) {
         for (const raft::Plan& plan : raft::readPlans(content)) {

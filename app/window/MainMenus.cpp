@@ -233,7 +233,14 @@ void MainMenus::makeViewMenu() {
               &ViewState::setShowKeys);
     QAction* evenTime = addSwitch("evenTime", tr("Timeline shows time, not lines"), &scene::ViewOptions::evenTime,
                                   &ViewState::setEvenTime);
-    connect(menu, &QMenu::aboutToShow, this, [this, rows] { rows->setChecked(view_.options().hasRows()); });
+    QAction* roles = menu->addAction(tr("Roles, as in Figure 4"), this, [this](bool isOn) {
+        view_.setLayout(isOn ? scene::Layout::roles : scene::Layout::ring);
+    });
+    roles->setCheckable(true);
+    connect(menu, &QMenu::aboutToShow, this, [this, rows, roles] {
+        rows->setChecked(view_.options().hasRows());
+        roles->setChecked(view_.options().hasRoles());
+    });
     // Only a log's strip can show something other than time.
     const auto offerEvenTime = [this, evenTime] { evenTime->setVisible(raft::isJudgedByLines(session_.timeline())); };
     connect(&session_, &Session::momentChanged, this, offerEvenTime);

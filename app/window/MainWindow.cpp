@@ -13,6 +13,7 @@
 #include "app/window/TopTools.h"
 #include "app/window/WindowPanels.h"
 #include "widgets/controls/DialogBehaviour.h"
+#include "widgets/controls/Setup.h"
 #include "widgets/text/EditWords.h"
 #include "widgets/text/JoinedText.h"
 #include "widgets/views/reasons/GlossaryTips.h"
@@ -42,7 +43,8 @@ MainWindow::MainWindow(Workspace& work)
     panels_ = new PanelArea(stage, sentence_, foot, work.view, this);
     setMinimumSize(640, 400);
     setContextMenuPolicy(Qt::NoContextMenu);
-    setCentralWidget(panels_);
+    setCentralWidget(new QWidget);
+    makeColumn(centralWidget(), {}, 0)->addWidget(panels_, 1);
     setAcceptDrops(true);
     new DialogBehaviour(this);
     qApp->installEventFilter(new GlossaryTips(this));

@@ -2,19 +2,26 @@
 #include "app/window/Pages.h"
 
 #include "app/window/MainMenus.h"
+#include "app/window/ReadingBar.h"
 #include "app/window/Searches.h"
 #include "widgets/controls/Setup.h"
 #include "widgets/exercises/PracticePage.h"
 #include "widgets/explore/BoardPage.h"
 #include "widgets/lessons/IntroductionPage.h"
+#include "widgets/shipped/ShippedLibrary.h"
 
 #include <QPushButton>
 #include <QRandomGenerator>
 
 namespace raftarium {
 
-Pages::Pages(MainWindow& window) : WindowPart(window), welcome_(makeWelcome(window)) {
+Pages::Pages(MainWindow& window) : WindowPart(window), reading_(new ReadingBar(window)), welcome_(makeWelcome(window)) {
     welcome_->installEventFilter(this);
+    connect(reading_, &ReadingBar::opened, welcome_, &WelcomePage::follow);
+    connect(reading_, &ReadingBar::listWanted, this, [this] {
+        player_.pause();
+        welcome_->open();
+    });
     connect(&files_, &FileCommands::welcomeWanted, this, [this] { welcomeInUse().open(); });
     connect(&files_, &FileCommands::logsWanted, this, [this] { openBoard(); });
     connect(&menus_, &ActionMenus::logsSearchWanted, this, [this] { openBoard().takePresentLogs(); });
@@ -22,7 +29,7 @@ Pages::Pages(MainWindow& window) : WindowPart(window), welcome_(makeWelcome(wind
     connect(welcome_, &WelcomePage::closed, this, [this] {
         window_.stage().setFocus();
         // The program started with this page, and the cluster has waited for it to close.
-        if (session_.events() == 0)
+        if (session_.events() == 0 && work_.document.title().isEmpty())
             player_.play();
     });
     // This page appears by itself whenever a lesson for beginners is open.
@@ -52,7 +59,7 @@ WelcomePage* Pages::makeWelcome(QWidget& place) {
     connect(page, &WelcomePage::newWanted, &files_, &FileCommands::askNew);
     connect(page, &WelcomePage::fileDialogWanted, &files_, &FileCommands::askOpen);
     connect(page, &WelcomePage::fileWanted, &files_, &FileCommands::open);
-    connect(page, &WelcomePage::scenarioWanted, &files_, &FileCommands::openShipped);
+    connect(page, &WelcomePage::entryWanted, this, &Pages::openShipped);
     connect(page, &WelcomePage::lessonWanted, &window_.learning(), &LessonCommands::open);
     connect(page, &WelcomePage::planWanted, this, [this](std::size_t position) {
         window_.lecturing().open({{QStringLiteral("plan"), static_cast<int>(position)}});
@@ -71,6 +78,27 @@ WelcomePage& Pages::welcomeInUse() {
         connect(page, &WelcomePage::closed, this, &Pages::showWhatWasCovered);
     }
     return *page;
+}
+
+void Pages::openShipped(const QString& id) {
+    const raft::LibraryEntry* entry = shippedLibrary().withId(id.toStdString());
+    if (!entry)
+        files_.openShipped(id, id);
+    else if (entry->opensRun())
+        reading_->open(*entry);
+    else if (entry->kind == raft::LibraryEntry::Kind::step)
+        window_.learning().openAt(entry->lessons.front(), entry->step);
+    else if (entry->opensLesson())
+        window_.learning().open(entry->lessons.front());
+    else
+        welcomeInUse().openPaperAt(*entry);
+}
+
+void Pages::openCited(const QString& citation) {
+    if (const raft::LibraryEntry* place = shippedLibrary().placeCitedIn(citation.toStdString())) {
+        player_.pause();
+        welcomeInUse().openPaperAt(*place);
+    }
 }
 
 void Pages::showWhatWasCovered() {
@@ -172,6 +200,7 @@ void Pages::addToLecture() {
 }
 
 void Pages::takeFrom(const Pages& other) {
+    reading_->takeFrom(*other.reading_);
     if (other.welcome_->isVisible())
         welcome_->open();
     if (other.board_)

@@ -9,6 +9,7 @@ namespace raftarium {
 
 class BoardPage;
 class PracticePage;
+class ReadingBar;
 
 /// The first page, the introduction, the board and the exercises. The last two are made when they are first needed.
 class Pages : public WindowPart {
@@ -20,6 +21,10 @@ public:
     [[nodiscard]] WelcomePage& welcome() const { return *welcome_; }
     /// The projector's while that has the keyboard focus.
     WelcomePage& welcomeInUse();
+    /// Opens an entry of the library by its id, or any shipped scenario by its name.
+    void openShipped(const QString& id);
+    /// Shows the place in the paper that a text such as "§5.3" cites.
+    void openCited(const QString& citation);
     /// Opens the board where the user looks.
     BoardPage& openBoard();
     PracticePage& practice();
@@ -38,6 +43,7 @@ private:
     void showWhatWasCovered();
     void offerWayBack();
 
+    ReadingBar* reading_;
     WelcomePage* welcome_;
     /// There is one board, which moves between the window and the projector.
     QPointer<BoardPage> board_;

@@ -56,6 +56,12 @@ View* leadingToOrigins(const PanelHost& host, View* view) {
 }
 
 template <typename View>
+void leadToSections(const PanelHost& host, const View* view) {
+    QObject::connect(view, &View::sectionWanted,
+                     [host](const QString& citation) { host.window.pages().openCited(citation); });
+}
+
+template <typename View>
 View* showingLogSummary(const PanelHost& host, View* view) {
     const auto show = [host, view] {
         view->setSummary(raft::LogSummary::of(host.work.document.description().toStdString()));
@@ -78,6 +84,7 @@ QWidget* makeWhy(const PanelHost& host) {
     QObject::connect(why, &WhyPanel::originWanted, [host](raft::EventIndex before, const raft::Variable& variable) {
         goToOrigin(host.work, before, variable);
     });
+    leadToSections(host, why);
     return why;
 }
 
@@ -117,6 +124,7 @@ QWidget* makeRules(const PanelHost& host) {
         work.player.pause();
         work.session.jump([&work, rule] { return work.session.seekNextRule(rule); }, [] {});
     });
+    leadToSections(host, page);
     return rules;
 }
 
@@ -124,6 +132,7 @@ QWidget* makeBreak(const PanelHost& host) {
     auto* breaking = new BreakPanel(host.work.session, host.work.player, host.view);
     QObject::connect(breaking, &BreakPanel::scenarioWanted, &host.window.files(), &FileCommands::openShipped);
     QObject::connect(breaking, &BreakPanel::clusterWanted, &host.window.files(), &FileCommands::begin);
+    leadToSections(host, &breaking->page());
     return breaking;
 }
 
@@ -155,6 +164,8 @@ QWidget* makeLesson(const PanelHost& host) {
                      [host](raft::exercises::Kind kind) { host.window.pages().practise(kind); });
     QObject::connect(lesson, &LessonPanel::chooseWanted, [host] { host.window.pages().welcomeInUse().openLessons(); });
     QObject::connect(lesson, &LessonPanel::followingWanted, &host.work.lessons, &LessonPlayer::followingWanted);
+    lesson->setReviewCounter([host] { return host.window.learning().questionsToReview().size(); });
+    QObject::connect(lesson, &LessonPanel::reviewWanted, &host.window.learning(), &LessonCommands::review);
     QObject::connect(lesson, &LessonPanel::resultWanted, &host.window.learning(), &LessonCommands::saveResult);
     return lesson;
 }

@@ -5,13 +5,15 @@
 #include "app/theme/Translations.h"
 #include "raftcore/history/scenario/ScenarioRun.h"
 #include "widgets/controls/CardList.h"
+#include "widgets/controls/FlowLayout.h"
 #include "widgets/controls/Setup.h"
-#include "widgets/lessons/Searching.h"
 #include "widgets/paint/PictureFont.h"
 #include "widgets/paint/PicturePainter.h"
+#include "widgets/scene/frame/Playback.h"
 #include "widgets/scene/stage/Stage.h"
 #include "widgets/shipped/Chapters.h"
 #include "widgets/shipped/Shipped.h"
+#include "widgets/shipped/ShippedLibrary.h"
 #include "widgets/text/Catalogue.h"
 #include "widgets/text/Languages.h"
 
@@ -26,9 +28,10 @@
 #include <QRegularExpression>
 #include <QVBoxLayout>
 
+#include <QDesktopServices>
 #include <QMenu>
+#include <QUrl>
 #include <algorithm>
-#include <map>
 #include <utility>
 
 // The left column selects the list's content, and the list selects the picture.
@@ -41,6 +44,7 @@ static const QString kBoard = QStringLiteral("board");
 static const QString kPractice = QStringLiteral("practice");
 static const QString kOpen = QStringLiteral("open");
 static const QString kContinue = QStringLiteral("continue");
+static const QString kPaper = QStringLiteral("paper");
 static const QString kLessons = QStringLiteral("lessons");
 static const QString kChallenges = QStringLiteral("challenges");
 static const QString kPlans = QStringLiteral("plans");
@@ -56,27 +60,14 @@ static QString beginningOf(const QString& text) {
     return place < 0 ? text : text.left(place + 1);
 }
 
-/// The captions of a scenario, in the order in which they come.
-static QStringList captionsOf(const raft::Scenario& scenario) {
-    QStringList captions;
-    for (const raft::ScenarioStep& step : scenario.branches.front().steps) {
-        if (const auto* bookmark = std::get_if<raft::BookmarkStep>(&step.what))
-            captions += QString::fromStdString(bookmark->caption);
-    }
-    for (const raft::ScenarioBookmark& bookmark : scenario.bookmarks)
-        captions += QString::fromStdString(bookmark.caption);
-    return captions;
-}
-
-/// A scenario's last bookmark, or its end if it has none.
-static std::optional<raft::Cluster> lastMomentOf(const QString& name) {
-    const auto scenario = shippedScenario(name);
+/// The end of the stretch that an entry plays.
+static std::optional<raft::Cluster> lastMomentOf(const raft::LibraryEntry& entry) {
+    const auto scenario = shippedScenario(QString::fromStdString(entry.name));
     if (!scenario)
         return std::nullopt;
     raft::Timeline timeline(scenario->cluster);
     raft::run(*scenario, timeline);
-    if (const auto& bookmarks = timeline.tree().bookmarks(); !bookmarks.empty())
-        timeline.go({bookmarks.back().branch, bookmarks.back().events, 0});
+    timeline.seek(scene::captionMoments(timeline, entry.from, entry.to).back());
     return timeline.present();
 }
 
@@ -156,18 +147,30 @@ QWidget* WelcomePage::makeMiddle() {
     auto* place = new QWidget;
     auto* column = makeColumn(place, {28, 24, 14, 20}, 6);
     search_ = named("welcomeSearch", new QLineEdit);
-    search_->setPlaceholderText(tr("Search in titles, words and captions"));
+    search_->setPlaceholderText(sayText(raft::kSearchPrompt));
+    search_->setAccessibleName(tr("Search"));
     search_->setClearButtonEnabled(true);
     search_->installEventFilter(this);
-    connect(search_, &QLineEdit::textChanged, this, &WelcomePage::fillList);
-    heading_ = named("welcomeHeading", new QLabel);
-    sentence_ = styled("quiet", new QLabel);
-    sentence_->setWordWrap(true);
+    connect(search_, &QLineEdit::textChanged, this, [this] {
+        followed_.clear();
+        fillList();
+    });
+    heading_ = makeParagraph("welcomeHeading");
+    sentence_ = styled("quiet", makeParagraph("welcomeSentence"));
     list_ = named("entries", new CardList);
     connect(list_, &QListWidget::currentRowChanged, this, &WelcomePage::showEntry);
     connect(list_, &QListWidget::itemDoubleClicked, this, &WelcomePage::openEntry);
+    connect(list_, &QListWidget::itemClicked, this, [this] {
+        if (opensByOneClick())
+            openEntry();
+    });
+    // The second half of a double click must not open what has come under the pointer.
+    new EventHandler(*this, *list_->viewport(), QEvent::MouseButtonDblClick,
+                     [this](QEvent& /*event*/) { return opensByOneClick(); });
     list_->installEventFilter(this);
-    addWidgets(*column, {makeIntroduction(), search_, heading_, sentence_});
+    introduction_ = makeIntroduction();
+    paperBar_ = makePaperBar();
+    addWidgets(*column, {search_, introduction_, paperBar_, heading_, sentence_});
     column->addWidget(list_, 1);
     return place;
 }
@@ -201,34 +204,65 @@ QWidget* WelcomePage::makeRight() {
     return place;
 }
 
-void WelcomePage::readScenarios() {
+QWidget* WelcomePage::makePaperBar() {
+    auto* bar = new QWidget;
+    bar->setLayout(new FlowLayout(6));
+    const auto add = [bar](const char* name, const QString& text) {
+        auto* button = named(name, new QToolButton);
+        button->setText(text);
+        button->setFocusPolicy(Qt::TabFocus);
+        bar->layout()->addWidget(button);
+        return button;
+    };
+    sectionButtons_ = {add("paperContents", tr("Contents")), add("previousSection", {}), add("nextSection", {})};
+    for (QToolButton* button : std::as_const(sectionButtons_))
+        connect(button, &QToolButton::clicked, this,
+                [this, button] { showSection(button->property("section").toString().toStdString()); });
+    QToolButton* pdf = add("paperLink", tr("Open the PDF"));
+    pdf->setToolTip(QLatin1String(raft::kPaperAddress));
+    connect(pdf, &QToolButton::clicked, this,
+            [] { QDesktopServices::openUrl(QUrl(QLatin1String(raft::kPaperAddress))); });
+    toRun_ = add("backToRun", tr("Back to the run"));
+    connect(toRun_, &QToolButton::clicked, this, &WelcomePage::close);
+    return bar;
+}
+
+static std::size_t positionInLibrary(const raft::LibraryEntry* entry) {
+    return static_cast<std::size_t>(entry - shippedLibrary().entries().data());
+}
+
+void WelcomePage::readLibrary() {
+    const raft::Library& library = shippedLibrary();
+    for (const raft::LibraryEntry& each : library.entries()) {
+        const QString text = QString::fromStdString(each.text);
+        // An answer is read in the list.
+        const bool isCut = each.kind == raft::LibraryEntry::Kind::scenario ||
+                           each.kind == raft::LibraryEntry::Kind::claim || each.kind == raft::LibraryEntry::Kind::step;
+        entries_.push_back({&each,
+                            {},
+                            each.opensLesson() ? each.lessons.front() : 0,
+                            QString::fromStdString(each.title),
+                            isCut ? beginningOf(text) : text,
+                            text,
+                            each.section.empty() ? QString() : QString::fromStdString("§" + each.section),
+                            {}});
+    }
     const std::span<const Chapter> all = chapters();
     for (std::size_t chapter = 0; chapter < all.size(); ++chapter) {
         for (const QString& name : QString::fromLatin1(all[chapter].scenarios).split(QLatin1Char(' '))) {
-            const auto scenario = shippedScenario(name);
-            if (!scenario)
-                continue;
-            const QString text = QString::fromStdString(scenario->description);
-            entries_.push_back({WelcomeEntry::Kind::scenario, QString::number(chapter), name, 0,
-                                QString::fromStdString(scenario->title), beginningOf(text), text, shippedSource(name),
-                                captionsOf(*scenario)});
+            WelcomeEntry& entry = entries_[positionInLibrary(library.withId(name.toStdString()))];
+            entry.category = QString::number(chapter);
+            entry.note = shippedSource(name);
+            for (const std::string& caption : entry.source->details)
+                entry.lines += QString::fromStdString(caption);
         }
     }
-}
-
-void WelcomePage::readLessons() {
     for (const raft::Lesson& lesson : shippedLessons()) {
-        const QString aim = QString::fromStdString(lesson.aim);
-        entries_.push_back({WelcomeEntry::Kind::lesson,
-                            raft::isChallenge(lesson) ? kChallenges : kLessons,
-                            QString::fromStdString(lesson.parts.front().scenario),
-                            lesson.number,
-                            QString::fromStdString(lesson.title),
-                            aim,
-                            aim,
-                            QString::fromStdString(lesson.section),
-                            {tr("Lesson %1").arg(lesson.number) + QStringLiteral(" · ") +
-                             tr("about %n minute(s)", nullptr, static_cast<int>(lesson.minutes))}});
+        WelcomeEntry& entry = *std::ranges::find(entries_, lesson.number, &WelcomeEntry::number);
+        entry.category = raft::isChallenge(lesson) ? kChallenges : kLessons;
+        entry.note = QString::fromStdString(lesson.section);
+        entry.lines += tr("Lesson %1").arg(lesson.number) + QStringLiteral(" · ") +
+                       tr("about %n minute(s)", nullptr, static_cast<int>(lesson.minutes));
     }
 }
 
@@ -244,9 +278,8 @@ void WelcomePage::readPlans() {
             lines += QString::fromStdString(item.text).replace(minutes, QStringLiteral(" (\\1 min)"));
         }
         entries_.push_back(
-            {WelcomeEntry::Kind::plan,
+            {nullptr,
              kPlans,
-             {},
              i,
              QString::fromStdString(plans[i].title),
              subjects.join(QStringLiteral(" · ")),
@@ -258,39 +291,16 @@ void WelcomePage::readPlans() {
 
 /// Whether the entry is listed in this category.
 static bool isListed(const WelcomeEntry& entry, const QString& key) {
-    return entry.category == key || (key == kAll && entry.kind == WelcomeEntry::Kind::scenario);
-}
-
-static SearchedTexts searchedTexts(const WelcomeEntry& entry) {
-    const QString text = (QStringList{entry.text, entry.note} + entry.lines).join(QLatin1Char('\n'));
-    if (entry.kind != WelcomeEntry::Kind::lesson)
-        return {entry.title, entry.scenario, text};
-    return {entry.title, QString::number(entry.number), text};
-}
-
-/// The positions of the entries to list, by rank: those that fit a search, the best first, or those of a category.
-static std::multimap<int, std::size_t> listed(const std::vector<WelcomeEntry>& entries, const QString& wanted,
-                                              const QString& key) {
-    std::multimap<int, std::size_t> ranked;
-    for (std::size_t i = 0; i < entries.size(); ++i) {
-        const auto rank = !wanted.isEmpty()           ? searchRank(wanted, searchedTexts(entries[i]))
-                          : isListed(entries[i], key) ? std::optional(0)
-                                                      : std::nullopt;
-        if (rank)
-            ranked.emplace(*rank, i);
-    }
-    return ranked;
+    return (!key.isEmpty() && entry.category == key) || (key == kAll && entry.isScenario());
 }
 
 /// True if the learner has finished the lesson, or met the challenge.
-static bool isDone(const WelcomeEntry& entry) {
-    return entry.kind == WelcomeEntry::Kind::lesson && Settings().isLessonFinished(entry.number);
-}
+static bool isDone(const WelcomeEntry& entry) { return entry.isLesson() && Settings().isLessonFinished(entry.number); }
 
 /// True for the most recently opened lesson, if it is unfinished.
 static bool isToContinue(const WelcomeEntry& entry) {
-    return entry.kind == WelcomeEntry::Kind::lesson && entry.number == Settings().lastLesson() &&
-           Settings().lessonStep(entry.number) && !isDone(entry);
+    return entry.isLesson() && entry.number == Settings().lastLesson() && Settings().lessonStep(entry.number) &&
+           !isDone(entry);
 }
 
 void WelcomePage::addSide(const QString& text, const QString& key, const QString& note) {
@@ -328,6 +338,7 @@ void WelcomePage::fillSide() {
     addSide(tr("Start from logs…"), kBoard);
     addSide(tr("Learn"), {});
     const auto progress = [&count](const QString& key) { return tr("%1 of %2").arg(count(key, true), count(key)); };
+    addSide(tr("The paper"), kPaper);
     addSide(tr("Lessons"), kLessons, progress(kLessons));
     addSide(tr("Challenges"), kChallenges, progress(kChallenges));
     addSide(tr("Practise"), kPractice);
@@ -354,45 +365,119 @@ void WelcomePage::openSide(const QListWidgetItem* item) {
         emit lessonWanted(Settings().lastLesson());
     else if (key.contains(QLatin1Char('/')))
         emit fileWanted(key);
+    else
+        search_->clear();
 }
 
 void WelcomePage::chooseCategory(QListWidgetItem* item) {
     const QString key = item != nullptr ? item->data(NotedRow::kKey).toString() : QString();
-    if (std::none_of(entries_.begin(), entries_.end(), [&key](const auto& each) { return isListed(each, key); }))
+    if (key != kPaper &&
+        std::none_of(entries_.begin(), entries_.end(), [&key](const auto& each) { return isListed(each, key); }))
         return;
     key_ = key;
+    Settings().readsPaper.set(key == kPaper);
     search_->clear();
+    follow(Settings().paperPlace());
     fillList();
 }
 
+void WelcomePage::addCard(std::size_t position, const QString& note) {
+    const WelcomeEntry& entry = entries_[position];
+    auto* item = new QListWidgetItem(
+        entry.isLesson() ? QStringLiteral("%1. %2").arg(entry.number).arg(entry.title) : entry.title, list_);
+    item->setData(CardRow::kSentence, entry.sentence);
+    const bool plays = entry.source && entry.source->isInPaper() && entry.source->opensRun();
+    item->setData(CardRow::kNote, QString::fromUtf8(isDone(entry) ? "✓ " : plays ? "▶ " : "") + note);
+    item->setData(CardRow::kKey, static_cast<int>(position));
+    if (entry.source && entry.source->id == followed_)
+        list_->setCurrentItem(item);
+}
+
 void WelcomePage::fillList() {
-    const QString wanted = search_->text().trimmed();
+    const QString wanted = search_->text().simplified();
     const QSignalBlocker quiet(list_);
     list_->clear();
     // The row of the lesson to continue: the most recently opened one, or the first unfinished one.
     int next = -1;
-    for (const auto& [rank, i] : listed(entries_, wanted, key_)) {
-        const WelcomeEntry& entry = entries_[i];
-        const bool isLesson = entry.kind == WelcomeEntry::Kind::lesson;
-        if (wanted.isEmpty() && ((isLesson && next < 0 && !isDone(entry)) || isToContinue(entry)))
-            next = list_->count();
-        auto* item = new QListWidgetItem(
-            isLesson ? QStringLiteral("%1. %2").arg(entry.number).arg(entry.title) : entry.title, list_);
-        item->setData(CardRow::kSentence, entry.sentence);
-        item->setData(CardRow::kNote, (isDone(entry) ? QStringLiteral("✓ ") : QString()) + entry.note);
-        item->setData(CardRow::kKey, static_cast<int>(i));
+    if (!wanted.isEmpty()) {
+        for (const raft::LibraryHit& hit : shippedSearch().find(wanted.toStdString()))
+            addCard(positionInLibrary(hit.entry), QString::fromStdString(hit.label));
+    } else if (key_ == kPaper) {
+        for (const raft::LibraryEntry* each : shippedLibrary().contentsOf(section_))
+            addCard(positionInLibrary(each), QString::fromStdString(shippedLibrary().labelOf(*each, false)));
     }
-    const std::span<const Chapter> all = chapters();
-    const bool isChapter = !key_.isEmpty() && key_[0].isDigit();
-    heading_->setText(!wanted.isEmpty() ? tr("%n found", nullptr, list_->count())
-                      : key_ == kAll    ? tr("All scenarios")
-                                        : sideWith(key_).data().toString());
-    sentence_->setText(isChapter && wanted.isEmpty()
-                           ? QCoreApplication::translate("Chapters", all[key_.toUInt()].sentence)
-                           : QString());
-    sentence_->setVisible(!sentence_->text().isEmpty());
-    list_->setCurrentRow(std::max(next, 0));
+    for (std::size_t i = 0; wanted.isEmpty() && i < entries_.size(); ++i) {
+        const WelcomeEntry& entry = entries_[i];
+        if (!isListed(entry, key_))
+            continue;
+        if ((entry.isLesson() && next < 0 && !isDone(entry)) || isToContinue(entry))
+            next = list_->count();
+        addCard(i, entry.note);
+    }
+    showHeading();
+    arrangeColumns();
+    if (!list_->currentItem())
+        list_->setCurrentRow(std::max(next, 0));
+    layout()->activate();
+    list_->scrollToItem(list_->currentItem());
     showEntry();
+}
+
+void WelcomePage::showHeading() {
+    const bool isSearch = !search_->text().trimmed().isEmpty();
+    const raft::LibraryEntry* section = shippedLibrary().withId(section_);
+    QString heading = key_ == kAll ? tr("All scenarios") : sideWith(key_).data().toString();
+    QString sentence;
+    if (isSearch) {
+        heading = tr("%n found", nullptr, list_->count());
+        sentence = list_->count() == 0 ? sayText(raft::kNothingFound) : QString();
+    } else if (key_ == kPaper && section) {
+        heading = QString::fromStdString("§" + section->section + " " + section->title);
+        sentence = QString::fromStdString(section->text);
+    } else if (key_ == kPaper) {
+        sentence = sayText(raft::kAboutThePaper);
+    } else if (!key_.isEmpty() && key_[0].isDigit()) {
+        sentence = QCoreApplication::translate("Chapters", chapters()[key_.toUInt()].sentence);
+    }
+    heading_->setText(heading);
+    sentence_->setText(sentence);
+    sentence_->setVisible(!sentence.isEmpty());
+    paperBar_->setVisible(key_ == kPaper && !isSearch);
+    for (QToolButton* button : std::as_const(sectionButtons_))
+        button->setVisible(section != nullptr);
+    for (const bool isNext : {false, true}) {
+        const raft::LibraryEntry* other = section ? shippedLibrary().neighbour(*section, isNext) : nullptr;
+        QToolButton* button = sectionButtons_[isNext ? 2 : 1];
+        button->setText(isNext ? tr("Next ›") : tr("‹ Previous"));
+        button->setEnabled(other != nullptr);
+        button->setProperty("section", other ? QString::fromStdString(other->section) : QString());
+    }
+}
+
+void WelcomePage::showSection(const std::string& section) {
+    followed_ = std::exchange(section_, section);
+    Settings().paperPlace.set(QString::fromStdString(section));
+    fillList();
+}
+
+void WelcomePage::follow(const QString& id) {
+    followed_ = id.toStdString();
+    const raft::LibraryEntry* place = shippedLibrary().withId(followed_);
+    if (!place || !place->isInPaper())
+        return;
+    section_ = place->section;
+    Settings().paperPlace.set(id);
+}
+
+void WelcomePage::openPaperAt(const raft::LibraryEntry& place) {
+    const bool comesFromRun = isHidden() || !toRun_->isHidden();
+    const QSignalBlocker quiet(search_);
+    search_->clear();
+    key_ = kPaper;
+    Settings().readsPaper.set(true);
+    follow(QString::fromStdString(place.isInPaper() ? place.id : place.section));
+    open();
+    toRun_->setVisible(comesFromRun);
 }
 
 QModelIndex WelcomePage::sideWith(const QString& key) const {
@@ -409,17 +494,16 @@ void WelcomePage::showEntry() {
     const WelcomeEntry* chosen = entry();
     for (QWidget* widget : std::initializer_list<QWidget*>{picture_, title_, text_, lines_, open_, note_})
         widget->setVisible(chosen != nullptr);
-    const bool isScenario = chosen != nullptr && chosen->kind == WelcomeEntry::Kind::scenario;
-    asLesson_->setVisible(isScenario && lessonWith(chosen->scenario) != 0);
+    const bool isScenario = chosen != nullptr && chosen->isScenario();
+    asLesson_->setVisible(isScenario && lessonWith(QString::fromStdString(chosen->source->name)) != 0);
     if (chosen == nullptr)
         return;
-    const bool isPlan = chosen->kind == WelcomeEntry::Kind::plan;
-    picture_->setVisible(!isPlan);
-    if (!isPlan && isVisible()) {
+    const bool hasRun = chosen->source && !chosen->source->name.empty();
+    picture_->setVisible(hasRun);
+    if (hasRun && right_->isVisible()) {
         // Resizing the window must not run the scenario again.
-        const QString key = chosen->scenario + QLatin1Char(' ') + QString::number(chosen->number);
-        if (std::exchange(shown_, key) != key)
-            moment_ = isScenario ? lastMomentOf(chosen->scenario) : firstMomentOf(chosen->number);
+        if (std::exchange(shown_, chosen) != chosen)
+            moment_ = chosen->source->opensRun() ? lastMomentOf(*chosen->source) : firstMomentOf(chosen->number);
         picture_->setPixmap(moment_ ? pictureOf(*moment_, view_.theme(),
                                                 {std::max(200, right_->width() - 44), picture_->height() - 2},
                                                 devicePixelRatioF())
@@ -435,12 +519,11 @@ void WelcomePage::showEntry() {
                      .arg(toQColor(view_.theme().accent).name(), isScenario ? QStringLiteral("●") : QStringLiteral("–"),
                           line.toHtmlEscaped());
     lines_->setText(QStringLiteral("<table cellspacing='0'>") + lines + QStringLiteral("</table>"));
-    const bool isBegun =
-        chosen->kind == WelcomeEntry::Kind::lesson && Settings().lessonStep(chosen->number).value_or(0) > 0;
-    open_->setText(isScenario        ? tr("Open ⏎")
-                   : isBegun         ? tr("Continue ⏎")
-                   : isDone(*chosen) ? tr("Start again ⏎")
-                                     : tr("Start ⏎"));
+    const bool isBegun = chosen->isLesson() && Settings().lessonStep(chosen->number).value_or(0) > 0;
+    open_->setText(chosen->source && !chosen->isLesson() ? tr("Open ⏎")
+                   : isBegun                             ? tr("Continue ⏎")
+                   : isDone(*chosen)                     ? tr("Start again ⏎")
+                                                         : tr("Start ⏎"));
     note_->setText(chosen->note.startsWith(QLatin1Char('\xa7')) ? tr("Raft paper, %1").arg(chosen->note)
                                                                 : chosen->note);
 }
@@ -449,32 +532,35 @@ void WelcomePage::openEntry() {
     const WelcomeEntry* chosen = entry();
     if (chosen == nullptr)
         return;
-    if (chosen->kind == WelcomeEntry::Kind::scenario)
-        emit scenarioWanted(chosen->scenario, chosen->title);
-    else if (chosen->kind == WelcomeEntry::Kind::lesson)
-        emit lessonWanted(chosen->number);
+    if (chosen->source)
+        emit entryWanted(QString::fromStdString(chosen->source->id));
     else
         emit planWanted(chosen->number);
 }
 
 void WelcomePage::openLesson() {
     if (const WelcomeEntry* chosen = entry())
-        emit lessonWanted(lessonWith(chosen->scenario));
+        emit lessonWanted(lessonWith(QString::fromStdString(chosen->source->name)));
 }
 
 void WelcomePage::open() {
     if (entries_.empty()) {
-        readScenarios();
-        readLessons();
+        readLibrary();
         readPlans();
+    }
+    if (key_.isEmpty() && Settings().readsPaper()) {
+        key_ = kPaper;
+        follow(Settings().paperPlace());
     }
     // New users start with the lessons.
     if (key_.isEmpty())
         key_ = Settings().recentFiles().isEmpty() ? kLessons : kAll;
+    toRun_->hide();
     fillSide();
     cover();
     fillList();
     search_->setFocus(Qt::ShortcutFocusReason);
+    search_->selectAll();
 }
 
 void WelcomePage::openLessons() {
@@ -521,15 +607,25 @@ bool WelcomePage::eventFilter(QObject* watched, QEvent* event) {
     return CoveringPage::eventFilter(watched, event);
 }
 
-/// A narrow window has no right column; there, Enter or a double click opens an entry.
-void WelcomePage::resizeEvent(QResizeEvent* event) {
-    QWidget::resizeEvent(event);
+/// Without the right column, there is nothing to choose an entry for.
+bool WelcomePage::opensByOneClick() const {
+    return right_->isHidden() || (entry() && entry()->source && entry()->source->isInPaper());
+}
+
+/// A narrow window has no right column, and the paper needs none.
+void WelcomePage::arrangeColumns() {
     const double scale = view_.options().textScale;
     static constexpr double kThreeColumns = 1150;
     static constexpr double kSideWidth = 250;
     side_->parentWidget()->setFixedWidth(static_cast<int>(std::min(kSideWidth * scale, width() * 0.32)));
-    right_->setVisible(width() >= kThreeColumns * scale);
+    right_->setVisible(width() >= kThreeColumns * scale && key_ != kPaper);
+    introduction_->setVisible(key_ != kPaper && search_->text().isEmpty());
     picture_->setFixedHeight(std::clamp(height() * 2 / 5, 120, 420));
+}
+
+void WelcomePage::resizeEvent(QResizeEvent* event) {
+    QWidget::resizeEvent(event);
+    arrangeColumns();
     if (isVisible())
         showEntry();
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "raftcore/library/Library.h"
 #include "raftcore/simulation/Cluster.h"
 #include "widgets/controls/CoveringPage.h"
 #include "widgets/playback/ViewState.h"
@@ -14,18 +15,17 @@ class QListWidget;
 class QListWidgetItem;
 class QMenu;
 class QPushButton;
+class QToolButton;
 
 /// The page that the program starts with.
 namespace raftarium {
 
-/// Something that can be opened: a scenario, a lesson, a challenge, or a lecturer's plan.
+/// Something that can be opened: an entry of the library, or a lecturer's plan.
 struct WelcomeEntry {
-    enum class Kind { scenario, lesson, plan };
-    Kind kind = Kind::scenario;
-    /// The key of the category that lists it.
+    /// Null for a plan.
+    const raft::LibraryEntry* source = nullptr;
+    /// The key of the category that lists it; empty for what only the paper and the search list.
     QString category;
-    /// The scenario's name; for a lesson, that of its first run.
-    QString scenario;
     /// The lesson's number, or the plan's position.
     std::uint32_t number = 0;
     QString title;
@@ -36,6 +36,9 @@ struct WelcomeEntry {
     QString note;
     /// A scenario's captions, a lesson's duration, or the parts of a plan.
     QStringList lines;
+
+    [[nodiscard]] bool isLesson() const { return source && source->kind == raft::LibraryEntry::Kind::lesson; }
+    [[nodiscard]] bool isScenario() const { return source && source->kind == raft::LibraryEntry::Kind::scenario; }
 };
 
 /// Covers the window. The left column lists categories and actions, the middle one has a searchable list of entries,
@@ -50,6 +53,10 @@ public:
     /// Shows the page as it was left, brought up to date.
     void open();
     void openLessons();
+    /// Shows the entry's section of the paper.
+    void openPaperAt(const raft::LibraryEntry& place);
+    /// Notes which entry of the library is open, so that the list comes back there.
+    void follow(const QString& id);
     /// The page covers the menus, so it has this one of its own; the window fills it.
     [[nodiscard]] QMenu& languageMenu() const { return *languages_; }
 
@@ -65,7 +72,8 @@ signals:
     void lessonWanted(std::uint32_t number);
     /// The plan's position in `shippedPlans()`.
     void planWanted(std::size_t position);
-    void scenarioWanted(const QString& name, const QString& title);
+    /// By its id in the library.
+    void entryWanted(const QString& id);
     void closed();
 
 protected:
@@ -80,12 +88,17 @@ private:
     QWidget* makeRight();
     void addSide(const QString& text, const QString& key, const QString& note = {});
     void fillSide();
-    void readScenarios();
-    void readLessons();
+    void readLibrary();
     void readPlans();
     void openSide(const QListWidgetItem* item);
     void chooseCategory(QListWidgetItem* item);
+    QWidget* makePaperBar();
+    void showSection(const std::string& section);
     void fillList();
+    void addCard(std::size_t position, const QString& note);
+    void showHeading();
+    void arrangeColumns();
+    [[nodiscard]] bool opensByOneClick() const;
     void showEntry();
     void openEntry();
     void openLesson();
@@ -94,12 +107,22 @@ private:
     [[nodiscard]] QModelIndex sideWith(const QString& key) const;
 
     const ViewState& view_;
+    /// Those of the library in its order, and then the plans.
     std::vector<WelcomeEntry> entries_;
     /// Which entry's picture is shown, and the moment in it.
-    QString shown_;
+    const WelcomeEntry* shown_ = nullptr;
     std::optional<raft::Cluster> moment_;
     /// The key of the chosen category.
     QString key_;
+    /// The paper's section that is listed; empty for its contents.
+    std::string section_;
+    /// The id of the entry that was opened last.
+    std::string followed_;
+    QWidget* introduction_ = nullptr;
+    QWidget* paperBar_ = nullptr;
+    /// To the contents, the previous section and the next one.
+    QList<QToolButton*> sectionButtons_;
+    QToolButton* toRun_ = nullptr;
     QMenu* languages_ = nullptr;
     QListWidget* side_ = nullptr;
     QLineEdit* search_ = nullptr;

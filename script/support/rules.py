@@ -32,6 +32,7 @@ ALLOWED = {
     "raftcore/": (("raftcore/",), ()),
     "raftcore/files/": (("raftcore/",), JSON),
     "raftcore/files/md4c/": (("raftcore/",), ("md4c.h", "md4c-html.h")),
+    "raftcore/library/": (("raftcore/",), JSON),
     "raftcore/logs/": (("raftcore/",), JSON),
     "raftcore/logs/pcre2/": (("raftcore/",), ("pcre2.h",)),
     "raftcore/live/wire/": (("raftcore/",), JSON),

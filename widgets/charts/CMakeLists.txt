@@ -1,2 +1,2 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-raftarium_library(widgets_charts MOC PRECOMPILED widget_headers LINKS widgets_views Qt6::Charts)
+raftarium_library(widgets_charts MOC PRECOMPILED widget_headers LINKS widgets_jobs widgets_views Qt6::Charts)

@@ -14,7 +14,8 @@ namespace raftarium {
 QJsonObject translationsFor(const QString& language, bool all) {
     QStringList contexts{QStringLiteral("text")};
     if (all)
-        contexts += {QStringLiteral("lessons"), QStringLiteral("scenarios"), QStringLiteral("Chapters")};
+        contexts += {QStringLiteral("lessons"), QStringLiteral("scenarios"), QStringLiteral("Chapters"),
+                     QStringLiteral("paper")};
     QJsonObject words;
     QFile file(QStringLiteral(":/catalogues/raftarium_%1.ts").arg(language));
     if (language == QLatin1String("en") || !file.open(QIODevice::ReadOnly))

@@ -16,6 +16,7 @@
 #include "widgets/text/FileNames.h"
 
 #include "raftcore/exercises/Exercise.h"
+#include "raftcore/library/LibrarySearch.h"
 #include <QDir>
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -30,7 +31,17 @@ namespace {
 
 /// The page's texts around the run, by the names that its scripts use.
 constexpr std::pair<const char*, const char*> kWords[]{
-    {"search", QT_TRANSLATE_NOOP("text", "Search in titles and texts")},
+    {"search", raft::kSearchPrompt},
+    {"paper", QT_TRANSLATE_NOOP("text", "The paper")},
+    {"aboutPaper", raft::kAboutThePaper},
+    {"contents", QT_TRANSLATE_NOOP("text", "Contents")},
+    {"pdf", QT_TRANSLATE_NOOP("text", "Open the PDF")},
+    {"previous", QT_TRANSLATE_NOOP("text", "‹ Previous")},
+    {"next", QT_TRANSLATE_NOOP("text", "Next ›")},
+    {"playRun", QT_TRANSLATE_NOOP("text", "Play the run")},
+    {"nextCaption", QT_TRANSLATE_NOOP("text", "Next step")},
+    {"noPlace", QT_TRANSLATE_NOOP("text", "the guide to the paper has no place “%1”")},
+    {"experiment", QT_TRANSLATE_NOOP("text", "This is one run. The desktop program draws the curves of 1,000 trials.")},
     {"labelled", QT_TRANSLATE_NOOP("text", "%1: %2")},
     {"colours", QT_TRANSLATE_NOOP("text", "Light or dark")},
     {"newCluster", QT_TRANSLATE_NOOP("text", "New cluster")},
@@ -56,7 +67,7 @@ constexpr std::pair<const char*, const char*> kWords[]{
                                "on this device.")},
     {"notKept", QT_TRANSLATE_NOOP("text", "Works without a network. This browser does not let the page keep your "
                                           "progress.")},
-    {"nothingFound", QT_TRANSLATE_NOOP("text", "Nothing found.")},
+    {"nothingFound", raft::kNothingFound},
     {"begin", QT_TRANSLATE_NOOP("text", "Start")},
     {"continue", QT_TRANSLATE_NOOP("text", "Continue")},
     {"back", QT_TRANSLATE_NOOP("text", "Back")},
@@ -207,7 +218,8 @@ qint64 beginningOf(std::uint32_t lesson) {
 
 QJsonArray lessonsJson() {
     QJsonArray lessons;
-    for (const std::string& markdown : shippedLessonTexts()) {
+    for (const QString& file : shippedLessonNames()) {
+        const std::string markdown = shippedLessonText(file);
         const auto read = raft::readLessons(markdown);
         RAFT_ASSERT(read.has_value());
         const raft::Lesson& lesson = read->front();
@@ -222,6 +234,7 @@ QJsonArray lessonsJson() {
                         {QStringLiteral("section"), QString::fromStdString(lesson.section)},
                         {QStringLiteral("minutes"), static_cast<int>(lesson.minutes)},
                         {QStringLiteral("isChallenge"), raft::isChallenge(lesson)},
+                        {QStringLiteral("file"), file},
                         {QStringLiteral("scenario"), names[0]},
                         {QStringLiteral("begins"), beginningOf(lesson.number)},
                         {QStringLiteral("names"), names},
@@ -239,6 +252,13 @@ QJsonArray chaptersJson() {
                                 {QStringLiteral("names"), QJsonArray::fromStringList(names)}});
     }
     return json;
+}
+
+QJsonObject paperJson() {
+    return {{QStringLiteral("address"), QLatin1String(raft::kPaperAddress)},
+            {QStringLiteral("contents"), QString::fromStdString(paperFile("contents.json"))},
+            {QStringLiteral("index"), QString::fromStdString(paperFile("index.txt"))},
+            {QStringLiteral("words"), QString::fromStdString(paperFile("words.json"))}};
 }
 
 QJsonObject textsJson(std::span<const std::pair<const char*, const char*>> texts) {
@@ -277,6 +297,7 @@ raft::Expected<QStringList> writeSite(const QString& folder, const ExportProgres
                               {QStringLiteral("introduction"), introduction},
                               {QStringLiteral("lessons"), lessons},
                               {QStringLiteral("chapters"), chaptersJson()},
+                              {QStringLiteral("paper"), paperJson()},
                               {QStringLiteral("presets"), presets},
                               {QStringLiteral("ui"), pageTexts()},
                               {QStringLiteral("keys"), textsJson(kKeys)},

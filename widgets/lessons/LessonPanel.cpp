@@ -271,15 +271,20 @@ void LessonPanel::fillOutcome(const scene::LessonOutcome& outcome) {
     auto* column = makeColumn(frame, {10, 6, 10, 6}, 3);
     column->addWidget(styled("quiet", makeText(outcome.question, "explainedQuestion")));
     column->addWidget(makeText(outcome.verdict, "explainedAnswer"));
-    // The rule comes last, so that it is remembered best.
+    column->addWidget(makeText(outcome.text, "explanation"));
     if (!outcome.correction.empty())
         column->addWidget(makeText(outcome.correction, "correction"));
-    column->addWidget(makeText(outcome.text, "explanation"));
     content_->layout()->addWidget(frame);
 }
 
 /// The back and next buttons, and the one that returns to the lesson from wherever the learner has gone.
 void LessonPanel::fillNavigation(const scene::LessonCard& card) {
+    if (card.at == 0 && card.outcomes.empty() && countReview_() > 0) {
+        auto* review =
+            named("reviewMissed", new WrappingButton(tr("Review what you missed earlier (%1)").arg(countReview_())));
+        connect(review, &QPushButton::clicked, this, &LessonPanel::reviewWanted, Qt::QueuedConnection);
+        content_->layout()->addWidget(styled("quietChoice", review));
+    }
     if (!card.save.empty()) {
         auto* keep = named("saveResult", new WrappingButton(QString::fromStdString(card.save)));
         connect(keep, &QPushButton::clicked, this, &LessonPanel::resultWanted, Qt::QueuedConnection);

@@ -48,6 +48,8 @@ public:
 
     /// Sets the title of the lesson that is offered after the last step; empty for none.
     void setFollowing(const QString& title);
+    /// Sets a function that tells how many missed questions the first step can offer again.
+    void setReviewCounter(std::function<std::size_t()> count) { countReview_ = std::move(count); }
     /// Adds a widget below the step's text, for what a search says.
     void addBelowText(QWidget* below);
 
@@ -56,6 +58,7 @@ signals:
     void chooseWanted();
     void followingWanted();
     void resultWanted();
+    void reviewWanted();
     void practiceWanted(raft::exercises::Kind kind);
 
 protected:
@@ -78,6 +81,7 @@ private:
     LessonPlayer& lessons_;
     const ViewState& view_;
     QString following_;
+    std::function<std::size_t()> countReview_ = [] { return std::size_t{0}; };
     /// The state that the current content was built for.
     QString shownState_;
     QLabel* title_;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/lessons/RulesTabs.h"
 
+#include "raftcore/library/Tokenizer.h"
 #include "widgets/controls/Setup.h"
-#include "widgets/lessons/Searching.h"
 #include "widgets/views/reasons/BreakPanel.h"
 #include "widgets/views/reasons/RulesPanel.h"
 #include "widgets/views/reasons/SafetyPanel.h"
@@ -70,9 +70,7 @@ void RulesTabs::showPage() {
 void RulesTabs::search(const QString& wanted) {
     scene::TextFilter filter;
     if (!wanted.trimmed().isEmpty())
-        filter = [wanted](const std::string& text) {
-            return searchRank(wanted, {{}, {}, QString::fromStdString(text)}).has_value();
-        };
+        filter = [wanted](const std::string& text) { return raft::containsWords(text, wanted.toStdString()); };
     const std::array found{rules_->search(filter), mistakes_->search(filter), promises_->search(filter)};
     for (int i = 0; i < tabs_->count(); ++i) {
         tabs_->setTabText(i, filter ? QStringLiteral("%1 (%2)").arg(titles_[i]).arg(found[i]) : titles_[i]);

@@ -525,7 +525,9 @@ struct Answering {
         answer["branch"] = timeline.tree().nameOf(timeline.branch());
         answer["isPlaying"] = page().isPlaying();
         answer["speed"] = page().speed();
-        answer["layout"] = kLayoutNames[page().look().options.hasRows() ? 1 : 0];
+        const ViewOptions& options = page().look().options;
+        answer["layout"] =
+            kLayoutNames[static_cast<std::size_t>(options.lesson.reveals ? Layout::ring : options.layout)];
         const auto& selected = page().selected();
         answer["selected"] = selected && selected->subject == Subject::server ? selected->server : 0;
         answer["news"] = page().news();
@@ -567,7 +569,8 @@ std::string Requests::answer(std::string_view request) {
     const auto found =
         std::find_if(functions.begin(), functions.end(), [&name](const auto& each) { return each.first == name; });
     const Answering answering{*this, said, answer};
-    const bool isPossible = page() != nullptr || name == "open" || name == "explain" || name == "question";
+    const bool isPossible =
+        page() != nullptr || name == "open" || name == "explain" || name == "question" || name == "library";
     if (isPossible && found != functions.end())
         (answering.*found->second)();
     else if (!isPossible || !answerForSite(name, said, answer))

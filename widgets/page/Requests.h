@@ -15,6 +15,8 @@
 /// The JSON interface to a page, as used by its script in the browser.
 namespace scene {
 
+class PageLibrary;
+
 /// Settings as the JSON object that a page carries.
 std::string settingsJson(const PageSettings& settings);
 
@@ -55,6 +57,7 @@ private:
     const TextMeasure& measure_;
     Questions* questions_;
     CarriedWords words_;
+    std::shared_ptr<PageLibrary> library_;
     /// Only one of these two is set.
     std::unique_ptr<Page> page_;
     std::unique_ptr<LessonPage> lesson_;

@@ -3,6 +3,7 @@
 
 #include "raftcore/files/ScenarioFile.h"
 #include "raftcore/history/scenario/Recording.h"
+#include "widgets/page/PageLibrary.h"
 #include "widgets/page/Panels.h"
 #include "widgets/page/RequestFields.h"
 #include "widgets/page/RunView.h"
@@ -165,6 +166,29 @@ struct SiteAnswering {
         if (const double speed = number(*place, "speed"); speed > 0)
             page().setSpeed(speed);
     }
+    /// See PageLibrary. The first request carries its `files`.
+    void library() const {
+        if (const auto files = said.find("files"); files != said.end())
+            link.library_ = std::make_shared<PageLibrary>(*files);
+        answer["entries"] = link.library_ ? link.library_->entries(said) : Json::array();
+    }
+    /// Tells the `moments` of the captions `from` to `to`. It can `play` them, or go to the one `at` a position.
+    void stretch() const {
+        const auto at = count(said, "at");
+        if (at || flag(said, "play"))
+            page().goTo(0);
+        const auto moments =
+            captionMoments(page().timeline(), count(said, "from").value_or(0), count(said, "to").value_or(0));
+        answer["moments"] = moments;
+        page().setLessonView({.showsValues = flag(said, "values")});
+        if (flag(said, "play") && moments.size() > 1 && !page().look().options.reducedMotion) {
+            page().seek(moments.front());
+            page().play();
+            page().playCaptionsTo(moments.back());
+        } else if (at || flag(said, "play")) {
+            page().seek(moments[std::min(at.value_or(moments.size()), moments.size() - 1)]);
+        }
+    }
     /// The run with all its branches, as a file.
     void whole() const {
         const auto text = raft::writeRecording(raft::recordingOf(page().timeline()));
@@ -175,8 +199,9 @@ struct SiteAnswering {
 bool Requests::answerForSite(const std::string& name, const Json& said, Json& answer) {
     using Function = void (SiteAnswering::*)() const;
     static constexpr std::pair<std::string_view, Function> kFunctions[]{
-        {"next", &SiteAnswering::next},   {"panel", &SiteAnswering::panel},   {"free", &SiteAnswering::free},
-        {"place", &SiteAnswering::place}, {"resume", &SiteAnswering::resume}, {"whole", &SiteAnswering::whole}};
+        {"next", &SiteAnswering::next},       {"panel", &SiteAnswering::panel},    {"free", &SiteAnswering::free},
+        {"place", &SiteAnswering::place},     {"resume", &SiteAnswering::resume},  {"whole", &SiteAnswering::whole},
+        {"library", &SiteAnswering::library}, {"stretch", &SiteAnswering::stretch}};
     for (const auto& [known, function] : kFunctions) {
         if (known == name) {
             (SiteAnswering{*this, said, answer}.*function)();

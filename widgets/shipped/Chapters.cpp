@@ -10,38 +10,44 @@
 namespace raftarium {
 
 static constexpr std::array kChapters{
-    Chapter{
-        QT_TRANSLATE_NOOP("Chapters", "Elections"),
-        QT_TRANSLATE_NOOP("Chapters", "A term has at most one leader, and a majority chooses it."),
-        "first-election two-terms-two-leaders three-elections split-vote aligned-timers five-milliseconds how-random "
-        "too-short slow-network vote-survives fewer-than-half candidate-behind who-may-lead election-priority"},
+    Chapter{QT_TRANSLATE_NOOP("Chapters", "Elections"),
+            QT_TRANSLATE_NOOP("Chapters", "A term has at most one leader, and a majority chooses it."),
+            "first-election heartbeats figure-4 figure-5 candidate-refuses two-terms-two-leaders three-elections "
+            "split-vote aligned-timers five-milliseconds how-random "
+            "short-timeouts too-long slow-network vote-survives fewer-than-half candidate-behind who-may-lead "
+            "figure-7-without-the-leader election-priority"},
     Chapter{QT_TRANSLATE_NOOP("Chapters", "Replication"),
             QT_TRANSLATE_NOOP("Chapters", "Every log becomes a copy of the leader's, whatever gets lost on the way."),
-            "log-replication same-log-same-state under-load five-logs acknowledgements lost-replies late-duplicate "
-            "overtaking "
-            "short-log-rejoins figure-7 figure-7-in-turn accelerated-back-off figure-7-accelerated"},
+            "log-replication figure-1 same-log-same-state under-load five-logs acknowledgements lost-replies "
+            "late-duplicate "
+            "overtaking slow-minority figure-6 "
+            "short-log-rejoins figure-7-as-printed how-log-f-came-about figure-7-in-turn accelerated-back-off "
+            "figure-7-accelerated"},
     Chapter{QT_TRANSLATE_NOOP("Chapters", "What is committed"),
             QT_TRANSLATE_NOOP("Chapters",
                               "Committed entries survive crashes. What a majority holds may not: see Figure 8."),
-            "minority-leader old-leader-returns committed-by-the-next-leader figure-8 figure-8-d figure-8-e"},
+            "minority-leader old-leader-returns committed-by-the-next-leader figure-8 figure-8-a-to-d figure-8-e "
+            "old-entry-on-all-servers figure-9 figure-9-vote-first figure-9-later-term"},
     Chapter{
         QT_TRANSLATE_NOOP("Chapters", "Crashes and broken links"),
         QT_TRANSLATE_NOOP("Chapters", "Servers stop, and links fail in part or one way; PreVote and CheckQuorum help."),
-        "leader-crash change-of-leader pre-vote check-quorum returns-and-disturbs-nobody half-a-partition "
+        "leader-crash follower-crash candidate-crash change-of-leader pre-vote check-quorum "
+        "returns-and-disturbs-nobody half-a-partition "
         "half-a-partition-pre-vote one-cut-link one-cut-link-pre-vote one-cut-link-check-quorum deaf-leader "
         "deaf-leader-check-quorum deaf-leader-pre-vote one-good-server one-good-server-check-quorum sticky-follower "
-        "stormy-minute"},
+        "stormy-minute lying-leader"},
     Chapter{QT_TRANSLATE_NOOP("Chapters", "Membership"),
             QT_TRANSLATE_NOOP("Chapters", "Servers join and leave while the cluster keeps working."),
             "add-a-server empty-voter-stalls learner-votes-when-asked second-change-refused "
-            "configuration-when-applied three-become-five joint-consensus removed-server removed-server-disturbs "
+            "configuration-when-applied figure-10 figure-11 serving-during-a-change crash-during-a-change "
+            "three-become-five joint-consensus removed-server removed-server-disturbs "
             "disruptive-server disruptive-server-held-off added-again single-server-bug single-server-rule"},
     Chapter{QT_TRANSLATE_NOOP("Chapters", "Snapshots"),
             QT_TRANSLATE_NOOP("Chapters", "A snapshot replaces the first entries, so that logs stay short."),
-            "log-compaction snapshot-for-a-late-server needless-snapshots"},
+            "log-compaction figure-12 snapshot-holds-the-configuration snapshot-for-a-late-server needless-snapshots"},
     Chapter{QT_TRANSLATE_NOOP("Chapters", "Clients and reads"),
             QT_TRANSLATE_NOOP("Chapters", "Each command is executed once, and no read returns stale data."),
-            "redirected-client executed-twice exactly-once stale-read read-index reads-elsewhere "
+            "redirected-client executed-twice exactly-once retry-after-a-crash stale-read read-index reads-elsewhere "
             "read-before-first-commit lease-slow-clock lease-clocks-within-bound"},
     Chapter{QT_TRANSLATE_NOOP("Chapters", "In production"),
             QT_TRANSLATE_NOOP("Chapters", "What real systems add: leadership transfer, pipelining and batching."),

@@ -15,7 +15,10 @@ struct Chapter {
     const char* scenarios;
 };
 
-/// All chapters; each shipped scenario is in one of them.
+/// Better runs have taken their places in the lists. They still open by name, since lessons refer to them.
+inline constexpr const char* kSupersededScenarios = "figure-7 figure-8-d too-short";
+
+/// All chapters; each other shipped scenario is in one of them.
 std::span<const Chapter> chapters();
 
 } // namespace raftarium

@@ -77,15 +77,40 @@ void translate(raft::Lesson& lesson) {
     raft::forEachText(lesson, [](std::string& text) { translate("lessons", text); });
 }
 
-std::vector<std::string> shippedLessonTexts() {
-    std::vector<std::string> texts;
+QStringList shippedLessonNames() {
+    QStringList names;
     // Only the names of lesson files begin with a number.
     for (const QFileInfo& file : QDir(QStringLiteral(":/lessons")).entryInfoList({QStringLiteral("[0-9]*.md")}))
-        texts.push_back(contentOf(file.filePath()));
-    // The last lesson is numbered after the challenges, but listed before them.
+        names += file.completeBaseName();
+    // The last lessons are numbered after the challenges, but listed before them.
     constexpr std::ptrdiff_t kBeforeChallenges = 16;
-    constexpr std::ptrdiff_t kYourOwnRaft = 29;
-    std::rotate(texts.begin() + kBeforeChallenges, texts.begin() + kYourOwnRaft - 1, texts.begin() + kYourOwnRaft);
+    constexpr std::ptrdiff_t kLastChallenge = 28;
+    std::rotate(names.begin() + kBeforeChallenges, names.begin() + kLastChallenge, names.end());
+    return names;
+}
+
+std::string shippedLessonText(const QString& name) { return contentOf(QStringLiteral(":/lessons/%1.md").arg(name)); }
+
+std::string paperFile(const char* name) { return contentOf(QStringLiteral(":/paper/") + QLatin1String(name)); }
+
+QString shippedInPlaceOf(const QString& path) {
+    if (QFileInfo::exists(path))
+        return {};
+    for (const QString& name : shippedScenarios()) {
+        if (path == name || path == name + QLatin1String(".raft"))
+            return name;
+    }
+    for (const QString& name : shippedLessonNames()) {
+        if (path == name || path == name + QLatin1String(".md") || path == name.section(u'-', 1))
+            return name;
+    }
+    return {};
+}
+
+std::vector<std::string> shippedLessonTexts() {
+    std::vector<std::string> texts;
+    for (const QString& name : shippedLessonNames())
+        texts.push_back(shippedLessonText(name));
     return texts;
 }
 

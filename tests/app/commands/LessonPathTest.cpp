@@ -233,6 +233,7 @@ TEST_F(LessonPath, ALessonOpensAtItsTopWithMissedQuestionsVisible) {
     window().resize(1024, 640);
     window().view().setTextScale(1.5);
     choose(3);
+    press("reviewMissed");
     waitForRefresh();
 
     ASSERT_TRUE(guide().stop().isAgain);
@@ -344,6 +345,7 @@ TEST_F(LessonPath, ARestartKeepsAPlanAndTheRepeatedQuestions) {
 
     Settings().setMissedQuestions({5});
     choose(3);
+    press("reviewMissed");
     ASSERT_TRUE(guide().stop().isAgain);
     restart();
     ASSERT_NE(lessons().guide(), nullptr);

@@ -255,7 +255,11 @@ TEST_F(LessonTest, TheAnswerIsShownHappeningAndExplained) {
     EXPECT_EQ(session().events(), 12U);
     EXPECT_EQ(textOf("explainedAnswer"), "<b>2</b>");
     EXPECT_EQ(textOf("explanation"), "A candidate always starts a new term: its own plus one.");
-    EXPECT_EQ(textOf("correction"), "<b>You said “1”:</b> Term 1 has its leader. Nobody else can be elected in it.");
+    EXPECT_EQ(textOf("explainedAnswer"), "<b>The answer: 2</b>");
+    EXPECT_EQ(textOf("correction"),
+              "<b>You said “1”, which is wrong.</b> Term 1 has its leader. Nobody else can be elected in it.");
+    waitForRefresh();
+    EXPECT_LT(panel().findChild<QLabel*>("explanation")->y(), panel().findChild<QLabel*>("correction")->y());
 }
 
 TEST_F(LessonTest, EnterPressedAsTheRunArrivesDoesNotSkipTheExplanation) {
@@ -350,7 +354,7 @@ TEST_F(LessonTest, EveryRuleLeadsToALessonOfTheCourse) {
     for (std::size_t i = 0; i < raft::kRules; ++i)
         EXPECT_FALSE(lessonName(lessonAbout(static_cast<raft::Rule>(i))).isEmpty())
             << raft::ruleText(static_cast<raft::Rule>(i)).id;
-    for (const scene::GlossaryEntry& entry : scene::glossary())
+    for (const raft::GlossaryEntry& entry : raft::glossary())
         EXPECT_FALSE(lessonName(entry.lesson).isEmpty()) << entry.word;
 }
 
@@ -376,7 +380,7 @@ TEST_F(LessonTest, ThingsTheStepNamesAreHighlightedWhileTheRunIsThere) {
     EXPECT_TRUE(window().view().options().pointsAt(scene::serverId(1)));
 }
 
-TEST_F(LessonTest, WronglyAnsweredQuestionsAreAskedAgainInTheNextLesson) {
+TEST_F(LessonTest, WronglyAnsweredQuestionsAreOfferedInTheNextLesson) {
     Settings().setMissedQuestions({5});
     key(Qt::Key_G, Qt::ControlModifier);
     window().welcome().openLessons();
@@ -384,6 +388,8 @@ TEST_F(LessonTest, WronglyAnsweredQuestionsAreAskedAgainInTheNextLesson) {
     list->setCurrentRow(2);
     QTest::mouseClick(find<QPushButton>("openEntry"), Qt::LeftButton);
     window().view().setReducedMotion(true);
+    EXPECT_FALSE(guide().stop().isAgain);
+    press("reviewMissed");
     stage().setFocus();
 
     ASSERT_TRUE(guide().stop().isAgain);

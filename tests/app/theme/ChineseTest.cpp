@@ -7,12 +7,12 @@
 #include "tests/support/scene/PictureChecks.h"
 #include "tests/support/window/ChineseText.h"
 #include "widgets/export/ExportSource.h"
-#include "widgets/lessons/Searching.h"
 #include "widgets/paint/PictureFont.h"
 #include "widgets/scene/panels/LessonCard.h"
 #include "widgets/scene/picture/Joining.h"
 #include "widgets/scene/picture/Sketch.h"
 #include "widgets/shipped/Shipped.h"
+#include "widgets/shipped/ShippedLibrary.h"
 #include "widgets/text/Catalogue.h"
 #include "widgets/text/Languages.h"
 #include "widgets/views/reasons/GlossaryTips.h"
@@ -198,14 +198,9 @@ TEST_F(Chinese, ATermUnderThePointerIsExplained) {
 }
 
 TEST_F(Chinese, AnyPartOfATitleIsFoundBeforeOneOfAText) {
-    const SearchedTexts title{"图 8 的两种结局", {}, {}};
-    const SearchedTexts text{"崩溃", "", "重演图 8，但结局不同。"};
-    for (const char* wanted : {"结局", "图8", "图 8"}) {
-        ASSERT_TRUE(searchRank(wanted, title) && searchRank(wanted, text)) << wanted;
-        EXPECT_LT(searchRank(wanted, title), searchRank(wanted, text)) << wanted;
-    }
-    EXPECT_FALSE(searchRank("快照", title));
-    EXPECT_FALSE(searchRank("图7", title));
+    for (const auto& [wanted, title] : {std::pair("结局", "结局"), std::pair("图8", "图 8"), std::pair("图 8", "图 8")})
+        EXPECT_NE(shippedSearch().find(wanted).at(0).entry->title.find(title), std::string::npos) << wanted;
+    EXPECT_TRUE(shippedSearch().find("今天天气很好").empty());
 }
 
 } // namespace raftarium

@@ -22,6 +22,9 @@ protected:
     }
     QListWidget& side() { return *find<QListWidget>("welcomeParts"); }
     QListWidget& list() { return *find<QListWidget>("entries"); }
+    static qsizetype listedScenarios() {
+        return shippedScenarios().size() - QString::fromLatin1(kSupersededScenarios).split(' ').size();
+    }
     /// Clicks the sidebar entry that begins with this text.
     void chooseSide(const QString& text) {
         for (int row = 0; row < side().count(); ++row) {
@@ -39,6 +42,7 @@ TEST(Chapters, HaveEachScenarioOnce) {
     QStringList named;
     for (const Chapter& chapter : chapters())
         named += QString::fromLatin1(chapter.scenarios).split(' ');
+    named += QString::fromLatin1(kSupersededScenarios).split(' ');
     named.sort();
     QStringList shipped = shippedScenarios();
     shipped.sort();
@@ -52,7 +56,7 @@ TEST(ShippedLessons, AreListedInTheOrderOfTheirNumbers) {
 }
 
 TEST_F(WelcomeTest, BeginsWithTheFirstUnfinishedLesson) {
-    EXPECT_EQ(list().count(), 17);
+    EXPECT_EQ(list().count(), 18);
     EXPECT_EQ(list().currentRow(), 0);
     key(Qt::Key_Escape);
     Settings().setLessonFinished(1);
@@ -65,7 +69,7 @@ TEST_F(WelcomeTest, BeginsWithTheFirstUnfinishedLesson) {
 
 TEST_F(WelcomeTest, ShowsAllScenariosAndOpensTheChosenOneByEnter) {
     chooseSide("All");
-    EXPECT_EQ(list().count(), shippedScenarios().size());
+    EXPECT_EQ(list().count(), listedScenarios());
     key(Qt::Key_Down);
     const QString title = list().currentItem()->text();
     EXPECT_FALSE(find<QLabel>("entryPicture")->pixmap().isNull());
@@ -111,9 +115,9 @@ TEST_F(WelcomeTest, FindsWordsInTitlesTextsAndCaptions) {
     QTest::keyClicks(QApplication::focusWidget(), "figure 8 overwritten");
 
     ASSERT_GE(list().count(), 1);
-    EXPECT_LT(list().count(), 6);
+    EXPECT_EQ(list().item(0)->text(), "Figure 8 (d): an entry on a majority is overwritten");
     key(Qt::Key_Escape);
-    EXPECT_EQ(list().count(), shippedScenarios().size());
+    EXPECT_EQ(list().count(), listedScenarios());
     key(Qt::Key_Escape);
     EXPECT_FALSE(window().welcome().isVisible());
 }
@@ -184,13 +188,13 @@ TEST_F(WelcomeTest, ThePictureOfAChallengeDoesNotShowItsSolution) {
 TEST_F(WelcomeTest, GroupsScenariosIntoChapters) {
     chooseSide("Snapshots");
 
-    EXPECT_EQ(list().count(), 3);
+    EXPECT_EQ(list().count(), 5);
     EXPECT_EQ(find<QLabel>("welcomeHeading")->text(), "Snapshots");
 }
 
 TEST_F(WelcomeTest, OpensALessonAndLaterContinuesIt) {
     chooseSide("Lessons");
-    ASSERT_EQ(list().count(), 17);
+    ASSERT_EQ(list().count(), 18);
     QTest::mouseClick(find<QPushButton>("openEntry"), Qt::LeftButton);
     ASSERT_NE(window().lessons().guide(), nullptr);
     EXPECT_EQ(window().lessons().guide()->lesson().number, 1U);

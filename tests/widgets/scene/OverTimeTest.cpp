@@ -283,7 +283,7 @@ TEST_F(SceneTest, ThePageOfRulesShowsWhatTheLastEventChanged) {
 
 TEST(Glossary, ExplainsEachWordOnceInWholeSentences) {
     std::set<std::string> known;
-    for (const GlossaryEntry& entry : glossary()) {
+    for (const raft::GlossaryEntry& entry : raft::glossary()) {
         EXPECT_TRUE(known.insert(entry.word).second) << entry.word;
         EXPECT_EQ(std::string(entry.meaning).back(), '.') << entry.word;
         EXPECT_NE(*entry.scenario, 0) << entry.word;

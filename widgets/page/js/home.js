@@ -3,42 +3,21 @@
 
 import { button, element, find, plain } from "./elements.js";
 import * as store from "./keeping.js";
-import { library, say, translated, words } from "./library.js";
+import { library, lookUp, say, translated, words } from "./library.js";
+import * as paper from "./paper.js";
 import { ask, drawOn, site } from "./player.js";
 import { peek } from "./program.js";
 
 const nameOf = entry => entry.id ?? entry.name ?? "lesson " + entry.number;
 /** Whether an entry's details lie over the list, instead of beside it. */
 const isNarrow = () => matchMedia("(max-width: 60em)").matches;
-let subject = "lessons", chosen = null, progress = {}, scrolled = 0;
+let subject = "lessons", place = "", chosen = null, progress = {}, scrolled = 0;
 /** @type {any} The browser's offer to install the page. */
 let installation = null;
 const stateOf = entry => entry.number ? progress[entry.number] : undefined;
 
-/** How well an entry fits a search, as in the program: 1 is best, 0 does not fit. Exact titles, words of titles, other words. */
-function searchRank(search, entry) {
-  const wordsIn = text => (text ?? "").toLowerCase().match(/\p{sc=Han}+|(?:(?!\p{sc=Han})[\p{L}\p{N}])+/gu) ?? [];
-  const wanted = wordsIn(search), title = wordsIn(translated(entry.title)), name = wordsIn(entry.name ?? String(entry.number)), text = wordsIn(translated(entry.text));
-  // Numbers are found whole: 8 is not in 18. Chinese characters in a row count as one word, and any part of it is found.
-  const isIt = (word, each) => /^\p{N}+$/u.test(each) ? word === each : /^\p{sc=Han}/u.test(each) ? word?.includes(each) : word?.startsWith(each);
-  const placeIn = words => words.findIndex((_, at) => wanted.every((each, i) => isIt(words[at + i], each)));
-  const areIn = words => wanted.every(each => words.some(word => isIt(word, each)));
-  const all = [...title, ...text];
-  if (title.join() === wanted.join()) return 1;
-  if (placeIn(title) >= 0) return (placeIn(title) === 0 ? 1000 : 2000) + title.length;
-  if (placeIn(name) >= 0) return 2000 + title.length;
-  if (areIn(title) || areIn(name)) return 3000 + title.length;
-  if (placeIn(all) >= 0) return 4000;
-  if (areIn(all)) return 5000;
-  return wanted.every(each => /^\p{N}/u.test(each) ? areIn(all) : all.join(" ").includes(each)) ? 6000 : 0;
-}
-
-function entriesOf(wanted, search) {
+function entriesOf(wanted) {
   const scenarios = library.chapters.flatMap(chapter => chapter.names.map(name => ({ name, chapter, ...library.runs[name] })));
-  if (search) {
-    const ranked = [...library.lessons, ...scenarios].map(entry => ({ entry, rank: searchRank(search, entry) }));
-    return ranked.filter(each => each.rank).sort((a, b) => a.rank - b.rank).map(each => each.entry);
-  }
   if (wanted === "ownRuns") return store.ownRuns();
   const isChallenge = wanted === "challenges";
   return isChallenge || wanted === "lessons" ? library.lessons.filter(each => each.isChallenge === isChallenge) : scenarios.filter(each => each.chapter.title === wanted);
@@ -46,13 +25,16 @@ function entriesOf(wanted, search) {
 
 const timeOf = run => new Date(run.time).toLocaleString(document.documentElement.lang, { dateStyle: "short", timeStyle: "short" });
 
-/** Shows the page as an entry of the browser's history has it: with its `subject`, and on a phone the open `detail`. */
+/** Shows the page as an entry of the browser's history has it: with its `subject`, its `place` in the paper, its `search`,
+ * and on a phone the open `detail`. */
 export function show(state = {}) {
   const isBack = find("home").hidden;
   find("home").hidden = false;
   progress = store.progress();
   subject = state.subject ?? subject;
-  if (!entriesOf(subject, "").length) subject = "lessons";
+  if (subject !== "paper" && !entriesOf(subject).length) subject = "lessons";
+  place = state.place ?? store.kept("paper") ?? "";
+  find("search").value = state.search ?? "";
   document.title = "Raftarium";
   find("search").placeholder = say("search");
   find("search").setAttribute("aria-label", say("search"));
@@ -65,7 +47,12 @@ export function show(state = {}) {
   showSubjects();
   showEntries(state.detail);
   if (state.detail === "cluster") askCluster();
-  if (isBack) scrollTo(0, scrolled);
+  if (subject === "paper" && !state.search) {
+    for (const each of [window, find("entries")]) each.scrollTo(0, 0);
+    find("entries").querySelector("[aria-current=true]")?.scrollIntoView({ block: "center" });
+  } else if (isBack) {
+    scrollTo(0, scrolled);
+  }
 }
 
 export function hide() {
@@ -82,9 +69,9 @@ function showSubjects() {
     made.append(plain("span", "", label), plain("small", "", String(count)));
     made.setAttribute("aria-current", String(subject === key));
     made.onclick = () => {
-      find("search").value = "";
+      if (key === "paper") return paper.showPlace(store.kept("paper") ?? "");
       chosen = null;
-      site.remember({ subject: key }, true);
+      site.remember({ subject: key }, true, "#");
       show({ subject: key });
       const behavior = matchMedia("(prefers-reduced-motion: reduce)").matches ? "auto" : "smooth";
       if (isNarrow()) find("entries").scrollIntoView({ behavior });
@@ -96,8 +83,9 @@ function showSubjects() {
     button(say("newCluster"), () => { openDetail("cluster"); askCluster(); }), button(say("openFile"), () => find("file").click()));
   if (runs.length) add(say("ownRuns"), runs.length, "ownRuns");
   subjects.append(plain("h2", "", say("learn")));
+  add(say("paper"), "", "paper");
   for (const key of ["lessons", "challenges"]) {
-    const all = entriesOf(key, "");
+    const all = entriesOf(key);
     add(say(key), say("ofAll", all.filter(each => stateOf(each)?.done).length, all.length), key);
   }
   subjects.append(button(say("practise"), () => site.practise()), plain("h2", "", say("scenarios")));
@@ -124,7 +112,10 @@ function closeDetail() {
 }
 
 function showEntries(wanted = chosen && nameOf(chosen)) {
-  const entries = entriesOf(subject, find("search").value.trim().toLowerCase());
+  const search = find("search").value.replace(/\s+/g, " ").trim();
+  if (find("home").classList.toggle("listing", Boolean(search) || subject === "paper"))
+    return find("entries").replaceChildren(...search ? paper.hits(search) : paper.listAt(place));
+  const entries = entriesOf(subject);
   find("entries").replaceChildren(...entries.map(entry => {
     const made = element("button", "");
     made.append(plain("span", "", (stateOf(entry)?.done ? "✓ " : "") + (entry.id ? entry.title : translated(entry.title))),
@@ -146,7 +137,6 @@ function choicesOf(...buttons) {
 function showDetail(entry) {
   chosen = entry;
   const detail = find("detail");
-  if (!entry) return detail.replaceChildren(plain("p", "", say("nothingFound")));
   for (const each of find("entries").children) each.setAttribute("aria-current", String(each.dataset.name === nameOf(entry)));
   if (entry.id) {
     const remove = () => { store.forget(entry.id); closeDetail(); show(); };
@@ -175,6 +165,7 @@ function drawPreview() {
 
 /** Asks for the cluster that a run of one's own begins with. */
 function askCluster() {
+  if (find("home").classList.contains("listing")) show({ subject: "lessons" });
   const fields = { servers: [1, 3, 5, 7, 9], preset: library.presets, clients: [0, 1, 3, 10], load: [0, 5, 20, 100], weather: ["calm", "rough", "storm"] };
   const usual = { servers: 5, clients: 0, load: 0 };
   const inputs = Object.entries(fields).map(([name, values]) => {
@@ -198,7 +189,19 @@ function askCluster() {
 }
 
 export function listen() {
-  find("search").oninput = () => showEntries(null);
+  // The index is made while the reader thinks of the first word.
+  find("search").onfocus = () => setTimeout(() => lookUp({ find: "" }), 50);
+  find("search").oninput = () => {
+    showEntries(null);
+    find("entries").scrollTo(0, 0);
+    site.remember({ subject, place, search: find("search").value }, true);
+  };
+  // On a phone, that takes the keyboard away from the hits.
+  find("search").onkeydown = event => {
+    if (event.key !== "Enter" || event.isComposing) return;
+    event.preventDefault();
+    find("entries").querySelector(".card")?.focus();
+  };
   find("colours").onclick = () => {
     const root = document.documentElement;
     const isDark = root.dataset.theme ? root.dataset.theme === "dark" : matchMedia("(prefers-color-scheme: dark)").matches;

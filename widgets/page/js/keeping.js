@@ -8,7 +8,9 @@
  * @property {any} source What to open: a shipped `lesson` or `scenario`, the `introduction`, a `text`, or the `files` of a log.
  * @property {any} [place] As the program tells it.
  * @property {string} [tab] The panel that is open.
- * @property {string} [layout] "ring" or "rows".
+ * @property {string} [entry] The id of the library's entry that the run shows.
+ * @property {string} [search] The words that found that entry.
+ * @property {string} [layout] "ring", "rows" or "roles".
  * @property {boolean} [isChanged] Whether the reader has acted in it.
  * @property {boolean} [isOwn] Whether it is offered again.
  * @property {string} [draft] While the lines of a log are explained: the mapping so far.

@@ -56,8 +56,7 @@ function questionOf(question) {
 
 function outcomeOf(outcome) {
   const box = element("div", "outcome");
-  // The rule comes last: it is what stays in mind.
-  for (const [role, text] of [["quiet", outcome.question], ["", outcome.verdict], ["", outcome.correction], ["", outcome.text]])
+  for (const [role, text] of [["quiet", outcome.question], ["", outcome.verdict], ["", outcome.text], ["", outcome.correction]])
     if (text.length) box.append(element("p", role, text));
   return box;
 }
@@ -88,7 +87,7 @@ function scrollToWhatMatters(section) {
   section.scrollTop = Math.max(0, wanted, choices, asked ? boxOf(asked).bottom - low : 0);
 }
 
-/** Brings an explanation into sight that ends below the edge, since its rule comes last. False if all are read. */
+/** Brings an explanation into sight that ends below the edge. False if all are read. */
 function readOn() {
   const section = find("lesson"), { top, low } = sightOf(section), before = section.scrollTop;
   const hidden = [...section.querySelectorAll(".outcome")].find(each => boxOf(each.lastElementChild).bottom > low + 10);
@@ -146,8 +145,8 @@ export function show() {
       ...(card.showAgain ? [way(card.showAgain, "", "showAgain")] : []),
       ...(card.waits ? [element("p", "quiet waits", [[card.waits, false]])] : []), ways);
     scrollToWhatMatters(section);
-    // A lesson is read from its beginning.
-    if (isFirst && card.at === 0) section.scrollTop = 0;
+    // A lesson is read from its beginning, unless that would hide its question.
+    if (isFirst && card.at === 0 && !card.question) section.scrollTop = 0;
     if (hadFocus) section.focus({ preventScroll: true });
   }
   const picked = now().picked ?? "";

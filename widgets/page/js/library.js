@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The lessons, scenarios and texts that the page carries, and the reader's language.
 
-import { unpacked } from "./program.js";
+import { peek, unpacked } from "./program.js";
 
 /** @type {any} As widgets/export/SiteFile.cpp writes it. */
 export let library;
@@ -25,3 +25,21 @@ export const say = (key, ...values) => {
   return (words[source] ?? source).replace(/%(\d)/g, (place, number) => values[number - 1] ?? place);
 };
 export const translated = text => words[text] ?? text;
+
+/** The translations with which the program has read the library. */
+let readWith = null;
+
+/** Entries of the library in the reader's language; widgets/page/PageLibrary.h says what can be asked.
+ * @param {{ find?: string, section?: string, id?: string, cited?: string }} wanted
+ * @returns {any[]} */
+export function lookUp(wanted) {
+  const files = readWith === words ? undefined : {
+    ...library.paper,
+    language: document.documentElement.lang,
+    translations: Object.entries(words).map(([source, text]) => ({ source, text })),
+    lessons: library.lessons.map(each => ({ name: each.file, text: each.markdown })),
+    scenarios: library.chapters.flatMap(chapter => chapter.names).map(name => ({ name, text: library.runs[name].run })),
+  };
+  readWith = words;
+  return peek("library", { ...wanted, files }).entries;
+}

@@ -4,6 +4,7 @@
 
 import { button, element, find } from "./elements.js";
 import { say } from "./library.js";
+import { links } from "./paper.js";
 import { ask, look, now, site } from "./player.js";
 import { peek } from "./program.js";
 import { closeSheet, sheet } from "./sheets.js";
@@ -23,8 +24,8 @@ export const table = rows => { const made = element("table", ""); made.append(..
 const paragraph = (text, kind = "") => element("p", kind, [[text, false]]);
 const logFormat = () => site.logNow() ? [button(say("meaning"), site.explainLog)] : [];
 const rule = each => {
-  const made = element("p", each.isLit ? "lit" : "", [[each.title, true], [" " + each.section, false]]);
-  made.append(element("br", ""), element("small", "", [[each.text, false]]));
+  const made = element("p", each.isLit ? "lit" : "", [[each.title, true], [" ", false]]);
+  made.append(...links(each.section), element("br", ""), element("small", "", [[each.text, false]]));
   return made;
 };
 
@@ -41,7 +42,7 @@ const pictures = {
       return made;
     })] : [],
   server: said => said ? [table(said.map(each => row([each.name, each.value, each.place], each.isLit ? "lit" : "")))] : [paragraph(say("chooseServer"))],
-  rules: said => said.flatMap(group => [element("h3", "", [[`${group.title} · ${group.section}`, false]]), ...group.rules.map(rule)]),
+  rules: said => said.flatMap(group => [element("h3", "", [[group.title, false]]), ...group.rules.map(rule)]),
   // What is broken comes first.
   safety: said => [...said].sort((a, b) => Number(b.holds === false) - Number(a.holds === false)).flatMap(each => {
     const sign = !each.title ? "" : each.holds === null ? "? " : each.holds ? "✓ " : "✗ ";

@@ -381,7 +381,7 @@ export function obeyAddress() {
   const theme = wanted.get("theme") ?? settings.theme;
   if (theme === "light" || theme === "dark") root.dataset.theme = theme;
   look();
-  if (/^(rows|ring)$/.test(wanted.get("layout") ?? "")) ask("layout", { name: wanted.get("layout") });
+  if (/^(rows|ring|roles)$/.test(wanted.get("layout") ?? "")) ask("layout", { name: wanted.get("layout") });
   if (wanted.has("branch")) ask("branch", { name: wanted.get("branch") });
   if (wanted.has("event")) ask("seek", { event: Number(wanted.get("event")) });
   if (wanted.has("play")) ask("play");

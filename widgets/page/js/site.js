@@ -10,6 +10,7 @@ import * as home from "./home.js";
 import * as store from "./keeping.js";
 import { library, loadLibrary, say, setLanguage, translated, words } from "./library.js";
 import * as panels from "./panels.js";
+import * as paper from "./paper.js";
 import { ask, listenToLine, now, obeyAddress, offer, openRun } from "./player.js";
 import * as practice from "./practice.js";
 import { peek } from "./program.js";
@@ -77,6 +78,7 @@ function leave() {
   closeSheet();
   practice.hide();
   drawLine(false);
+  paper.showBar(null);
   visit = log = null;
   isEdited = isTooLarge = false;
   find("meaning").hidden = true;
@@ -102,7 +104,7 @@ export function practise(wanted = {}, replaces = false) {
 }
 
 export function goHome(state = {}) {
-  remember(state, false, "#");
+  remember(state, false, state.subject === "paper" ? "#paper=" + state.place.split("-")[0] : "#");
   showHome(state);
 }
 
@@ -137,6 +139,7 @@ function show(next) {
     arrive();
     if (opened.isLog) log = { files, mapping: source.mapping ?? "", isExplained: opened.isExplained };
     panels.reset(opened.isLog === true, next.tab);
+    if (next.entry) paper.showBar(paper.entryOf(next.entry), next.search);
     if (next.place) peek("resume", { place: next.place });
     if (next.layout) peek("layout", { name: next.layout });
   });
@@ -191,6 +194,18 @@ export function begin(entry, step = undefined) {
   if (entry.number) find("lesson").focus({ preventScroll: true });
 }
 
+/** The run of an entry of the library. Upright, its description takes the room of the panel.
+ * @param {any} entry */
+const readingOf = entry => ({ title: entry.title, address: entry.run === entry.key ? "#scenario=" + entry.run : "#paper=" + entry.key,
+  source: { scenario: entry.run }, entry: entry.key, tab: entry.panel });
+
+/** Opens that run, and plays the stretch that the entry is about.
+ * @param {any} entry */
+export function read(entry, replaces = false) {
+  enter({ ...readingOf(entry), search: history.state?.search }, replaces);
+  if (entry.run !== entry.key) paper.play(entry);
+}
+
 function keptVisit(id) {
   const found = store.visitOf(id);
   if (!found) throw new Error(say("notHere"));
@@ -221,6 +236,10 @@ let navigations = 0;
 export async function go(address, state = undefined) {
   const name = new URLSearchParams(address.slice(1)).get("exercise");
   if (name !== null) return practise({ name, isMixed: state?.isMixed }, Boolean(state));
+  const place = new URLSearchParams(address.slice(1)).get("paper"), entry = place && paper.entryOf(place);
+  if (place && !entry) throw new Error(say("noPlace", place));
+  if (entry?.run) return read(entry, Boolean(state));
+  if (place !== null) return state ? showHome({ subject: "paper", place, ...state }) : paper.showPlace(place);
   const navigation = ++navigations, named = await namedBy(address);
   // Unpacking a link takes a moment, in which the reader can go elsewhere.
   if (navigation !== navigations) return;
@@ -311,6 +330,7 @@ export function noteCard(card) {
 export function refresh(moment, what) {
   questions.follow(moment);
   noteChange(moment, what);
+  if (visit?.entry) paper.count(moment.event);
   if (moment.event === undefined || !find("meaning").hidden) return;
   // Of a log, nobody knows more than its lines say.
   const isLog = moment.wrong !== null, isBroken = isLog ? moment.wrong > 0 : moment.broken > 0, safe = find("safe");
@@ -375,7 +395,7 @@ function languageButton(tag) {
   const made = button(library.languages[tag].name, () => {
     store.keep("language", language = tag);
     dress();
-    home.show();
+    home.show({ search: find("search").value });
     find("languages").firstChild.focus();
   });
   made.lang = tag;

@@ -40,6 +40,9 @@ public:
     bool seekNextBookmark();
     bool seekPreviousBookmark();
 
+    /// See Playback. The caller then starts to play.
+    void playCaptionsTo(raft::EventIndex events) { playback_.playCaptionsTo(events); }
+
     // ---- Switching.
     /// The branches to show.
     [[nodiscard]] virtual std::vector<raft::BranchInfo> branches() const { return timeline_.tree().branches(); }

@@ -40,6 +40,15 @@ struct Flash {
     double age = 0;
 };
 
+/// The arrows of Figure 4.
+enum class Transition : std::uint8_t { start, campaign, campaignAgain, win, giveUp, stepDown };
+
+struct RoleChange {
+    Transition transition = Transition::start;
+    /// 0 for all servers, at the start of the run.
+    raft::ServerId server = 0;
+};
+
 /// Values that the stage leaves out unless they are the subject.
 struct Details {
     bool nextIndex = false;
@@ -90,13 +99,13 @@ struct LessonView {
     friend bool operator==(const LessonView&, const LessonView&) = default;
 };
 
-/// The ring shows who talks to whom, the rows who holds what.
-enum class Layout : std::uint8_t { ring, rows };
+/// The ring shows who talks to whom, the rows who holds what, and the roles are Figure 4 of the paper.
+enum class Layout : std::uint8_t { ring, rows, roles };
 
 /// As files and the command line write them.
-inline constexpr std::array kLayoutNames{"ring", "rows"};
+inline constexpr std::array kLayoutNames{"ring", "rows", "roles"};
 
-constexpr Layout otherLayout(Layout layout) { return layout == Layout::ring ? Layout::rows : Layout::ring; }
+constexpr Layout otherLayout(Layout layout) { return layout == Layout::rows ? Layout::ring : Layout::rows; }
 
 struct ViewOptions {
     /// Scale factor for all text, from 1 to 3.
@@ -134,6 +143,7 @@ struct ViewOptions {
     /// An introduction has not explained logs yet, and stays in the ring.
     [[nodiscard]] bool hasRows() const { return layout == Layout::rows && !lesson.reveals; }
 
+    [[nodiscard]] bool hasRoles() const { return layout == Layout::roles && !lesson.reveals; }
     /// Whether a lesson points at this thing.
     [[nodiscard]] bool pointsAt(const Id& id) const {
         return std::find(lesson.pointedAt.begin(), lesson.pointedAt.end(), id) != lesson.pointedAt.end();
@@ -180,6 +190,8 @@ struct Frame {
     raft::Index columnsBack = 0;
     /// What the last caption speaks of.
     Details captioned{};
+    /// The latest one; only the layout of roles needs it.
+    std::optional<RoleChange> roleChange{};
 };
 
 } // namespace scene

@@ -90,4 +90,41 @@ void FrameMaker::addPast(Frame& frame, raft::BranchId branch, const raft::EventR
         frame.losses.push_back({*event.message, record.time, event.loss, age});
 }
 
+static std::optional<Transition> transitionIn(const raft::Event& event) {
+    const auto has = [&event](std::uint16_t mark) { return (event.record.marks & mark) != 0; };
+    const bool wasCandidate = std::any_of(event.changes.begin(), event.changes.end(), [](const raft::Change& each) {
+        return each.field == raft::Field::role && each.from == raft::FieldValue(raft::roleName(raft::Role::candidate));
+    });
+    const bool keepsRole = std::none_of(event.changes.begin(), event.changes.end(),
+                                        [](const raft::Change& each) { return each.field == raft::Field::role; });
+    if (has(raft::mark::kStop) || event.record.server == 0)
+        return std::nullopt;
+    if (has(raft::mark::kStart))
+        return Transition::start;
+    if (has(raft::mark::kLeader))
+        return Transition::win;
+    if (has(raft::mark::kElection))
+        return keepsRole ? Transition::campaignAgain : Transition::campaign;
+    if (has(raft::mark::kStepDown))
+        return Transition::stepDown;
+    return wasCandidate ? std::optional(Transition::giveUp) : std::nullopt;
+}
+
+void FrameMaker::addRoleChange(Frame& frame, raft::BranchId branch) const {
+    // Each event has to be explained for this, so the arrow goes dark after a while.
+    constexpr raft::EventIndex kFarthestRole = 60;
+    if (!frame.options.hasRoles())
+        return;
+    const raft::EventIndex events = frame.cluster.eventCount();
+    for (raft::EventIndex back = 1; back <= std::min(events, kFarthestRole); ++back) {
+        const raft::Event& event = book_.at(branch, events - back).event;
+        if (const auto transition = transitionIn(event)) {
+            frame.roleChange = {*transition, event.record.server};
+            return;
+        }
+    }
+    if (events <= kFarthestRole)
+        frame.roleChange = RoleChange();
+}
+
 } // namespace scene

@@ -26,6 +26,8 @@ public:
     [[nodiscard]] Frame frame() const;
     /// The same moment of another branch, which must exist, or its last known moment if it ends earlier.
     [[nodiscard]] Frame frameOf(raft::BranchId branch) const;
+    /// Adds what only the layout of roles needs, once the frame has its options.
+    void addRoleChange(Frame& frame, raft::BranchId branch) const;
 
 private:
     [[nodiscard]] Frame withPast(const raft::Cluster& cluster, raft::BranchId branch) const;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/scene/frame/Pace.h"
+#include "widgets/scene/picture/InterMeasure.h"
 
 #include <algorithm>
 #include <array>
@@ -50,6 +51,18 @@ raft::Time Pace::after(double seconds, const raft::Timeline& timeline) {
     const raft::Time target = timeline.present().now() + whole;
     // Stop at the end of an idle stretch, so that what comes next plays at the chosen speed.
     return pace > speed_ / slower_ ? std::min(target, timeline.nextTime()) : target;
+}
+
+double readingTime(const std::string& text) {
+    // Seconds per word, and per character that is a word or a syllable.
+    constexpr double kWord = 0.3;
+    constexpr double kCharacter = 0.17;
+    // Chinese, Japanese and Korean pack a word or a syllable into each character.
+    constexpr char32_t kFirstEastAsian = 0x2E80;
+    double seconds = kWord * static_cast<double>(std::count(text.begin(), text.end(), ' ') + 1);
+    for (std::size_t at = 0; at < text.size();)
+        seconds += nextCharacter(text, at) >= kFirstEastAsian ? kCharacter : 0;
+    return std::max(kShortestText, seconds);
 }
 
 } // namespace scene

@@ -21,6 +21,10 @@ double speedAt(int step);
 /// The step whose speed is closest to `speed`, by ratio.
 int stepOf(double speed);
 
+/// How long it takes to read a text, in seconds, and the least that any text gets.
+double readingTime(const std::string& text);
+inline constexpr double kShortestText = 1.5;
+
 /// The playback speed, and how playback skips idle time.
 class Pace {
 public:

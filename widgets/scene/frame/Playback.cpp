@@ -78,6 +78,33 @@ void Playback::playTo(raft::EventIndex events, double longest, double slower) {
     pace_.setSlower(slower);
 }
 
+std::vector<raft::EventIndex> captionMoments(const raft::Timeline& timeline, std::size_t from, std::size_t to) {
+    std::vector<raft::EventIndex> moments{0};
+    for (const raft::Bookmark* each : timeline.tree().captions()) {
+        if (to == 0 || moments.size() <= to)
+            moments.push_back(each->events);
+    }
+    moments.erase(moments.begin(), moments.begin() + static_cast<std::ptrdiff_t>(std::min(from, moments.size() - 1)));
+    moments.erase(std::unique(moments.begin(), moments.end()), moments.end());
+    return moments;
+}
+
+void Playback::playCaptionsTo(raft::EventIndex events) {
+    constexpr double kSecondsToCaption = 4;
+    const raft::EventIndex now = timeline_.moment().events;
+    raft::EventIndex next = events;
+    double wait = 0;
+    for (const raft::Bookmark* each : timeline_.tree().captions()) {
+        if (each->events == now)
+            wait = readingTime(each->caption);
+        else if (each->events > now)
+            next = std::min(next, each->events);
+    }
+    playTo(next, kSecondsToCaption, 1);
+    goal_->wait = wait;
+    goal_->last = events;
+}
+
 raft::Time Playback::least(double seconds) const {
     const raft::Time now = timeline_.moment().time;
     const auto after = [&](double pace) { return now + static_cast<raft::Time>(pace * seconds); };
@@ -97,9 +124,17 @@ void Playback::endGoal() {
 
 /// Advances towards the goal; nothing if there is no goal.
 std::optional<Progress> Playback::approachGoal(double seconds, const HasTime& hasTime) {
+    // The reader has skipped a caption.
+    if (const raft::EventIndex now = timeline_.moment().events;
+        goal_ && timeline_.version() == goal_->version && now > goal_->events && now < goal_->last)
+        playCaptionsTo(goal_->last);
     if (!goal_ || timeline_.version() != goal_->version || timeline_.moment().events > goal_->events) {
         endGoal();
         return std::nullopt;
+    }
+    if (goal_->wait > 0) {
+        goal_->wait -= seconds;
+        return Progress();
     }
     const raft::Time start = timeline_.moment().time;
     const raft::Time target = std::max(pace_.after(seconds, timeline_), least(seconds));
@@ -108,6 +143,10 @@ std::optional<Progress> Playback::approachGoal(double seconds, const HasTime& ha
         return Progress{Halt::none, {}, target - start};
     }
     timeline_.seek(goal_->events);
+    if (goal_->events < goal_->last) {
+        playCaptionsTo(goal_->last);
+        return Progress{Halt::none, {}, target - start};
+    }
     endGoal();
     return Progress{Halt::arrived, {}, target - start};
 }

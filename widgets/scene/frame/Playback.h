@@ -27,6 +27,10 @@ struct Progress {
     raft::Time wanted = 0;
 };
 
+/// The event counts of the current branch's captions `from` to `to`, which count from 1. 0 is the run's start for
+/// `from`, and the last caption for `to`.
+std::vector<raft::EventIndex> captionMoments(const raft::Timeline& timeline, std::size_t from, std::size_t to);
+
 /// The pace of a run, and where it is to stop. It has no clock and no screen: the caller says how much time has passed.
 class Playback {
 public:
@@ -50,6 +54,8 @@ public:
     /// that is, it takes at most `longest` seconds, mostly spent on busy periods, which play `slower` times slower than
     /// the chosen speed. Seeking elsewhere cancels it.
     void playTo(raft::EventIndex events, double longest, double slower);
+    /// The same from caption to caption, with time to read each.
+    void playCaptionsTo(raft::EventIndex events);
     [[nodiscard]] bool hasGoal() const { return goal_.has_value(); }
 
 private:
@@ -62,6 +68,9 @@ private:
         /// The minimum logical time per second, in microseconds: in busy periods, and elsewhere.
         double busyPace = 0;
         double idlePace = 0;
+        /// While captions are played: the seconds to wait before it moves, and the goal after all others.
+        double wait = 0;
+        raft::EventIndex last = 0;
     };
     /// The logical time to reach after this many seconds, in order to arrive at the goal in time.
     [[nodiscard]] raft::Time least(double seconds) const;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "raftcore/library/References.h"
 #include "widgets/scene/picture/Sketch.h"
 #include "widgets/scene/stage/Stage.h"
 
@@ -43,7 +44,7 @@ protected:
             column_ = columns_ == 2 && y_[1] < y_[0] ? 1 : 0;
     }
 
-    /// A heading, followed by a muted word if there is room.
+    /// A heading, followed by a muted word or a link to the paper if there is room.
     void heading(const std::string& text, const std::string& quiet) {
         y() += font_.size * 0.9;
         words_.show({});
@@ -52,7 +53,8 @@ protected:
         words_.text({left(), baseline}, elided(canvas_.measure, text, font, width_), font, canvas_.theme.ink);
         const double used = canvas_.measure.width(text, font) + 8;
         if (used + canvas_.measure.width(quiet, font_) < width_)
-            words_.text({left() + used, baseline}, quiet, font_, canvas_.theme.soft);
+            words_.text({left() + used, baseline}, quiet, font_,
+                        raft::referencesIn(quiet).empty() ? canvas_.theme.soft : canvas_.theme.accent);
         y() = baseline + font_.size * 0.55;
     }
 

@@ -252,13 +252,14 @@ private:
 
     void addOutcomes() {
         for (const raft::Explained& each : guide_.explained()) {
-            std::string verdict = (each.isRight ? "✓ **" : "**") + each.right + "**";
+            std::string verdict = each.isRight
+                                      ? "✓ **" + each.right + "**"
+                                      : words_.say({QT_TRANSLATE_NOOP("text", "**The answer: %1**"), {each.right}});
             std::string correction;
-            if (!each.correction.empty())
-                correction =
-                    words_.say({QT_TRANSLATE_NOOP("text", "**You said “%1”:** %2"), {each.given, each.correction}});
-            else if (!each.isRight && !each.given.empty())
-                verdict = words_.say({QT_TRANSLATE_NOOP("text", "%1 – you said: %2"), {verdict, each.given}});
+            if (!each.isRight && !each.given.empty())
+                correction = raft::sideBySide(
+                    words_.say({QT_TRANSLATE_NOOP("text", "**You said “%1”, which is wrong.**"), {each.given}}),
+                    each.correction);
             card_.outcomes.push_back({each.question->text, std::move(verdict), each.text, std::move(correction)});
         }
         if (!card_.outcomes.empty())

@@ -40,10 +40,10 @@ struct LessonQuestion {
 /// The answer to a question, and why it is right.
 struct LessonOutcome {
     std::string question{};
-    /// "✓ **2**"; after a wrong answer without a correction, "**2** – you said: 1".
+    /// "✓ **2**"; after any other answer, "**The answer: 2**".
     std::string verdict{};
     std::string text{};
-    /// "**You said 1:** …"
+    /// What was wrong with the learner's answer. It comes last.
     std::string correction{};
 };
 

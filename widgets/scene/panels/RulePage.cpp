@@ -133,7 +133,13 @@ private:
         const std::vector<std::string> lines = wrapped(
             canvas_.measure, canvas_.words.say(raft::ruleText(rule).sentence), font, width_ - indent - counts, 8);
         const double line = font_.size * 1.3;
-        const double height = line * static_cast<double>(lines.size()) + 7;
+        // The rules of Figure 2 end with their section, as they do there.
+        const std::string section =
+            number.empty() ? std::string() : canvas_.words.section(raft::ruleText(rule).section);
+        const double end = lines.empty() ? 0 : canvas_.measure.width(lines.back() + " ", font);
+        const bool isBelow = !section.empty() && end + canvas_.measure.width(section, font_) > width_ - indent - counts;
+        const auto rows = static_cast<double>(lines.size() + (isBelow ? 1 : 0));
+        const double height = line * rows + 7;
         const Rect place{left() - 6, y(), width_ + 12, height};
         if (isLit)
             highlight(place.grown(-0.5), true);
@@ -145,6 +151,8 @@ private:
                     isLit ? canvas_.theme.accent : canvas_.theme.soft);
         words_.text({left() + width_, baseline}, count == 0 ? "–" : std::to_string(count), font, ink, Anchor::right);
         words_.lines({left() + indent, baseline}, lines, font, ink, line, 0);
+        words_.text({left() + indent + (isBelow ? 0 : end), baseline + line * (rows - 1)}, section, font_,
+                    canvas_.theme.accent);
         hits_.push_back({hitArea(place), kPartRank, id});
         y() += height;
     }

@@ -118,6 +118,7 @@ Sheet SheetMaker::sheet(const SheetLook& wanted, const SheetWords& said, const S
         look.parts.erase(Part::logs);
     frame_ = frames_.frame();
     frame_->options = look.options;
+    frames_.addRoleChange(*frame_, timeline_.branch());
     frame_->selected = state.selected;
     frame_->isStepping = look.slide ? state.isStill || state.isSettled : !state.isPlaying && !state.isStill;
     frame_->hidesFuture = state.hidesFuture;

@@ -120,7 +120,7 @@ SlideLayout slideLayout(Size size, const SlideNeeds& needs, Layout layout, const
     const double column = std::round(kTextColumn * size.width);
     const StageRoom& room = needs.room;
     const bool isShort =
-        layout == Layout::ring ? room.servers <= kMostBesideText : rowsWidth(room) * unit <= size.width - column;
+        layout != Layout::rows ? room.servers <= kMostBesideText : rowsWidth(room) * unit <= size.width - column;
     const bool isBeside = room.servers > 0 && isShort;
     const double width = isBeside ? column : size.width;
     const double most = isBeside ? size.height : kMostTextBelow * unit;

@@ -23,10 +23,6 @@ namespace scene {
 
 namespace {
 
-/// The reading time in seconds per word, per character that is a word or a syllable, and the minimum per text.
-constexpr double kWord = 0.3;
-constexpr double kCharacter = 0.17;
-constexpr double kShortestText = 1.5;
 /// The minimum time that a text is shown over a still picture before the run continues under it.
 constexpr double kStill = 0.9;
 /// How long a period in which nothing new happens takes, in seconds.
@@ -579,15 +575,6 @@ private:
 };
 
 } // namespace
-
-double readingTime(const std::string& text) {
-    // Chinese, Japanese and Korean pack a word or a syllable into each character.
-    constexpr char32_t kFirstEastAsian = 0x2E80;
-    double seconds = kWord * static_cast<double>(std::count(text.begin(), text.end(), ' ') + 1);
-    for (std::size_t at = 0; at < text.size();)
-        seconds += nextCharacter(text, at) >= kFirstEastAsian ? kCharacter : 0;
-    return std::max(kShortestText, seconds);
-}
 
 Story storyOf(raft::Timeline& timeline, const StoryPlan& plan, const Words& words,
               const std::function<bool()>& goesOn) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "widgets/scene/frame/EventBook.h"
+#include "widgets/scene/frame/Pace.h"
 #include "widgets/scene/sheet/SheetMaker.h"
 #include "widgets/scene/sheet/Video.h"
 
@@ -13,9 +14,6 @@
 
 /// Videos that narrate a run by its captions: repetitive parts pass quickly, and every text stays long enough to read.
 namespace scene {
-
-/// How long it takes to read a text, in seconds.
-double readingTime(const std::string& text);
 
 struct StoryPlan {
     /// The event counts at its beginning and end, on the current branch.

@@ -9,6 +9,7 @@
 #include "widgets/scene/stage/LinkGlyph.h"
 #include "widgets/scene/stage/MajorityRings.h"
 #include "widgets/scene/stage/MessagePlaces.h"
+#include "widgets/scene/stage/Roles.h"
 #include "widgets/scene/stage/Rows.h"
 #include "widgets/scene/stage/ServerGlyph.h"
 #include "widgets/scene/stage/StageWords.h"
@@ -476,6 +477,8 @@ Picture stage(const StageFacts& facts, const Frame& frame, const Canvas& canvas)
 }
 
 Picture stage(const Frame& frame, const Canvas& canvas, const StageSurroundings& surroundings) {
+    if (frame.options.hasRoles())
+        return rolesPicture(factsOf(frame), frame, canvas);
     StageSurroundings named = surroundings;
     if (frame.options.lesson.reveals ||
         (frame.options.presentation && !frame.options.hasRows() && named.labels.empty()))
@@ -488,7 +491,13 @@ Picture stage(const StageFacts& facts, const ShownLogs& logs, const Frame& frame
 }
 
 StageLayout stageLayout(const Frame& frame, const Canvas& canvas, const StageSurroundings& surroundings) {
-    return layoutFor(factsOf(frame), logsOf(frame), frame, canvas, surroundings);
+    const StageFacts facts = factsOf(frame);
+    StageLayout layout = layoutFor(facts, logsOf(frame), frame, canvas, surroundings);
+    const std::vector<Disc> places =
+        frame.options.hasRoles() ? placesInRoles(facts, frame, canvas) : std::vector<Disc>();
+    for (std::size_t i = 0; i < places.size(); ++i)
+        layout.seats[i].center = places[i].center;
+    return layout;
 }
 
 } // namespace scene

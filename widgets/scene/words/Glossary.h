@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "raftcore/library/Glossary.h"
 #include "widgets/scene/picture/Picture.h"
 
 #include <cstdint>
@@ -8,23 +9,8 @@
 #include <string>
 #include <string_view>
 
-/// Words with a meaning in Raft.
+/// Finds the word under the pointer, to look it up in the glossary.
 namespace scene {
-
-struct GlossaryEntry {
-    /// The word in its basic form; a template for translation (context "text"), like the meaning.
-    const char* word;
-    /// Other forms of it, separated by spaces or, in Chinese, by "、"; a template.
-    const char* forms;
-    const char* meaning;
-    /// A shipped scenario that shows it: "figure-8-d".
-    const char* scenario;
-    /// The lesson of the course that teaches it.
-    std::uint32_t lesson;
-};
-
-/// All words, each once.
-std::span<const GlossaryEntry> glossary();
 
 /// A text, and a position in it, counted in bytes.
 struct PlaceInText {

@@ -33,7 +33,7 @@ static std::uint32_t lastLesson = 0;
 
 std::uint32_t lessonOfLastWord() { return lastLesson; }
 
-static QStringList formsOf(const scene::GlossaryEntry& entry) {
+static QStringList formsOf(const raft::GlossaryEntry& entry) {
     static const QRegularExpression between(QStringLiteral("[ 、]"));
     QStringList forms{translatedTemplate(entry.word)};
     if (*entry.forms != 0)
@@ -44,7 +44,7 @@ static QStringList formsOf(const scene::GlossaryEntry& entry) {
 QString meaningOf(const QString& word) {
     if (word.size() < 2)
         return {};
-    for (const scene::GlossaryEntry& entry : scene::glossary()) {
+    for (const raft::GlossaryEntry& entry : raft::glossary()) {
         const QStringList forms = formsOf(entry);
         // A capital letter may just start a sentence, but a lower-case one is significant: "stimmen" is not "Stimmen".
         if (!forms.contains(word) && !forms.contains(word[0].toLower() + word.mid(1)))
@@ -64,7 +64,7 @@ static QString wordAt(const scene::PlaceInText& place) {
     if (!raft::beginsWide(text.substr(place.position)))
         return QString::fromStdString(scene::wordAround(text, place.position));
     std::string longest;
-    for (const scene::GlossaryEntry& entry : scene::glossary()) {
+    for (const raft::GlossaryEntry& entry : raft::glossary()) {
         for (const QString& each : formsOf(entry)) {
             const std::string form = each.toStdString();
             const std::size_t begin = text.rfind(form, place.position);

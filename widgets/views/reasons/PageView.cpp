@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/views/reasons/PageView.h"
 
+#include "raftcore/library/References.h"
 #include "widgets/controls/Handlers.h"
 #include "widgets/controls/Setup.h"
 #include "widgets/scene/stage/Stage.h"
+#include "widgets/scene/words/Glossary.h"
 #include "widgets/text/Catalogue.h"
 #include "widgets/views/reasons/GlossaryTips.h"
 
@@ -57,8 +59,20 @@ void PageView::resizeEvent(QResizeEvent* event) {
         fit();
 }
 
+/// The text under the pointer, from the reference on that it points at; empty if it points at none.
+static QString citationAt(const scene::Picture& picture, QPointF place) {
+    const auto [text, position] = scene::characterAt(picture, pictureMeasure(), {place.x(), place.y()});
+    for (const raft::Reference& each : raft::referencesIn(text)) {
+        if (position >= each.begin && position < each.end)
+            return QString::fromStdString(text.substr(each.begin));
+    }
+    return {};
+}
+
 void PageView::mousePressEvent(QMouseEvent* event) {
-    if (const auto thing = picture_.hitTest(event->position().x(), event->position().y()))
+    if (const QString citation = citationAt(picture_, event->position()); !citation.isEmpty())
+        emit sectionWanted(citation);
+    else if (const auto thing = picture_.hitTest(event->position().x(), event->position().y()))
         choose(*thing);
 }
 
@@ -95,7 +109,11 @@ std::vector<AccessibleItem> PageView::findItems() const {
 }
 
 void PageView::mouseMoveEvent(QMouseEvent* event) {
-    picture_.hitTest(event->position().x(), event->position().y()) ? setCursor(Qt::PointingHandCursor) : unsetCursor();
+    if (picture_.hitTest(event->position().x(), event->position().y()) ||
+        !citationAt(picture_, event->position()).isEmpty())
+        setCursor(Qt::PointingHandCursor);
+    else
+        unsetCursor();
 }
 
 } // namespace raftarium

@@ -32,6 +32,10 @@ public:
     /// Does what a click on this line does.
     virtual void choose(const scene::Id& id) = 0;
 
+signals:
+    /// The user has clicked a place in the paper, such as "§6".
+    void sectionWanted(const QString& citation);
+
 protected:
     /// The picture at the width of the canvas.
     [[nodiscard]] virtual scene::Picture draw(const scene::Canvas& canvas) const = 0;

@@ -42,6 +42,8 @@ void RulePageView::contextMenuEvent(QContextMenuEvent* event) {
     menu->setAttribute(Qt::WA_DeleteOnClose);
     menu->addAction(tr("Next use"), this, [this, rule] { emit ruleWanted(rule); });
     menu->addAction(lessonName(lessonAbout(rule)), this, [this, rule] { emit lessonWanted(lessonAbout(rule)); });
+    const QString section = sectionWords(raft::ruleText(rule).section);
+    menu->addAction(section, this, [this, section] { emit sectionWanted(section); });
     menu->popup(event->globalPos());
 }
 

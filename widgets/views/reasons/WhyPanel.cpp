@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/views/reasons/WhyPanel.h"
 
+#include "raftcore/library/References.h"
 #include "widgets/controls/FlowLayout.h"
 #include "widgets/controls/Handlers.h"
 #include "widgets/controls/Setup.h"
@@ -211,18 +212,28 @@ void WhyPanel::showRules(const std::vector<scene::RuleContent>& rules) {
 
 void WhyPanel::addChip(const scene::RuleContent& rule, QWidget* row, QLabel* text) {
     const QString sentence = QString::fromStdString(rule.sentence);
-    auto* chip = new QPushButton(QString::fromStdString(rule.title + " · " + rule.section));
-    chip->setProperty("chip", true);
-    chip->setToolTip(sentence);
-    chip->setAccessibleDescription(sentence);
-    chip->setFocusPolicy(Qt::TabFocus);
-    connect(chip, &QPushButton::clicked, this, [this, sentence, text] {
+    const auto add = [row](const std::string& words, const QString& tip) {
+        auto* chip = styled("chip", new QPushButton(QString::fromStdString(words)));
+        chip->setToolTip(tip);
+        chip->setAccessibleDescription(tip);
+        chip->setFocusPolicy(Qt::TabFocus);
+        row->layout()->addWidget(chip);
+        chip->show();
+        return chip;
+    };
+    connect(add(rule.title, sentence), &QPushButton::clicked, this, [this, sentence, text] {
         text->setText(sentence);
         text->show();
         layOutNow();
     });
-    row->layout()->addWidget(chip);
-    chip->show();
+    const std::vector<raft::Reference> cited = raft::referencesIn(rule.section);
+    for (const raft::Reference& each : cited) {
+        // A single one keeps the word before it: "unlike D 4.1".
+        const std::string words =
+            cited.size() == 1 ? rule.section : rule.section.substr(each.begin, each.end - each.begin);
+        QPushButton* chip = named("sectionChip", add(words, tr("Open this section of the paper")));
+        connect(chip, &QPushButton::clicked, this, [this, chip] { emit sectionWanted(chip->text()); });
+    }
 }
 
 /// The changed values as a table. Each old value links to the event that wrote it.

@@ -48,6 +48,8 @@ signals:
     void originWanted(raft::EventIndex event, const raft::Variable& variable);
     /// The user wants the lesson about the event's rule.
     void lessonWanted(std::uint32_t number);
+    /// The user wants a place in the paper, such as "§5.3".
+    void sectionWanted(const QString& citation);
 
 private:
     void refresh();

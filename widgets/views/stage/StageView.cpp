@@ -82,6 +82,7 @@ scene::Frame StageView::frame() const {
     frame.selected = view_.selected();
     frame.hovered = card_->thing();
     frame.options = view_.options();
+    frames_.addRoleChange(frame, session_.branchFor(version_));
     frame.partingLine = line_;
     frame.differing = differing_;
     frame.isStepping = !player_.isPlaying();
@@ -203,7 +204,7 @@ void StageView::mouseMoveEvent(QMouseEvent* event) {
 }
 
 void StageView::drag(QPointF place) {
-    const bool movesServer = pressed_->subject == scene::Subject::server && !hasRows();
+    const bool movesServer = pressed_->subject == scene::Subject::server && !hasRows() && !view_.options().hasRoles();
     const bool movable = movesServer || hasRows() || viewport_.isZoomed();
     const bool far = (place - pressPlace_).manhattanLength() >= QApplication::startDragDistance();
     if (!movable || (!dragging_ && !far))

@@ -161,6 +161,42 @@ class InBothBrowsers(Phone):
         hint = self.text(".question .quiet")
         return self.tap("entry \\d+ of" if "Tap an entry" in hint else "S\\d, " if "Tap a server" in hint else "I don't know")
 
+    def is_in_view(self, selector):
+        box = self.js(f"document.querySelector({json.dumps(selector)}).getBoundingClientRect().toJSON()")
+        return box["height"] > 0 and box["top"] >= 0 and box["bottom"] <= self.js("innerHeight")
+
+    def search(self, words):
+        self.js(f"Object.assign(document.getElementById('search'), {{ value: {json.dumps(words)} }}).dispatchEvent(new Event('input'))")
+
+    def test_the_paper_leads_from_a_section_to_its_runs_and_back(self):
+        self.open(size=(390, 664))
+        self.tap("The paper")
+        self.tap("Committing entries")
+        self.tap("Figure 8 \\(d\\)")
+        self.until_shown("#reading")
+        self.assertTrue(self.is_in_view("#reading p") and self.is_in_view("#reading .next"))
+        self.assertEqual([len(server["log"]) for server in self.js("raftarium.state().servers")], [2] * 5)
+        self.assertEqual(self.js(UNFIT), [])
+        self.tap("Next ›")
+        self.assertIn("Figure 8 (e)", self.text("#reading p"))
+        self.tap("Back$")
+        self.until_shown("#entries h2")
+        self.open()
+        self.tap("The paper")
+        self.assertIn("Figure 8 (e)", self.text("#entries [aria-current=true]"))
+
+    def test_hits_and_the_first_question_of_a_lesson_are_in_view(self):
+        self.open(size=(390, 664))
+        self.search("what is stored in a snapshot")
+        self.assertIn("What goes into a snapshot?", self.text("#entries .card"))
+        self.assertTrue(self.is_in_view("#entries .card"))
+        self.search("xyzzy")
+        self.assertTrue(self.is_in_view("#entries [role=status]"))
+        for lesson in (5, 11):
+            self.open(f"#lesson={lesson}")
+            self.until_shown(".question")
+            self.assertTrue(self.is_in_view(".question > p"), lesson)
+
     def test_all_lessons_are_gone_through_by_touch_with_back_forward_and_reload(self):
         chance = random.Random(1)
         self.open()

@@ -140,10 +140,10 @@ class SiteTest(BrowserTest):
     def test_the_first_page_has_lessons_scenarios_search_and_languages(self):
         self.open(size=LAPTOP)
         entries = "[...document.querySelectorAll('#entries button')].map(each => each.textContent)"
-        self.assertEqual(len(self.js(entries)), 17)
+        self.assertEqual(len(self.js(entries)), 18)
         self.browser.find_element(By.ID, "search").send_keys("figure 8")
         found = self.js(entries)
-        self.assertTrue(len(found) < 16 and any("Figure 8, both ways" in each for each in found), found)
+        self.assertTrue(found[0].startswith("Figure 8 (a)") and any("Figure 8, both ways" in each for each in found), found)
         self.browser.find_element(By.ID, "search").clear()
         self.button("Challenges").click()
         self.assertEqual(len(self.js(entries)), 12)
