@@ -1031,53 +1031,6 @@ Szenario: %3
     </message>
 </context>
 <context>
-    <name>LessonEditor</name>
-    <message>
-        <source>Who leads?</source>
-        <translation>Wer ist Leader?</translation>
-    </message>
-    <message>
-        <source>How many servers believe they are the leader?</source>
-        <translation>Wie viele Server halten sich für den Leader?</translation>
-    </message>
-    <message>
-        <source>Which term is %1 in?</source>
-        <translation>In welchem Term ist %1?</translation>
-    </message>
-    <message>
-        <source>What is the commitIndex of %1?</source>
-        <translation>Wie hoch ist der commitIndex von %1?</translation>
-    </message>
-    <message>
-        <source>How many entries does %1 hold?</source>
-        <translation>Wie viele Einträge hat %1?</translation>
-    </message>
-    <message>
-        <source>Up to which index has %1 applied its log?</source>
-        <translation>Bis zu welchem Index hat %1 sein Log angewendet?</translation>
-    </message>
-    <message>
-        <source>How many leaders are elected?</source>
-        <translation>Wie viele Leader werden gewählt?</translation>
-    </message>
-    <message>
-        <source>when nothing is in flight</source>
-        <translation>wenn nichts mehr unterwegs ist</translation>
-    </message>
-    <message>
-        <source>after the next event</source>
-        <translation>nach dem nächsten Ereignis</translation>
-    </message>
-    <message>
-        <source>once there is a leader</source>
-        <translation>wenn jemand Leader ist</translation>
-    </message>
-    <message>
-        <source>a second later</source>
-        <translation>eine Sekunde später</translation>
-    </message>
-</context>
-<context>
     <name>OpeningProgress</name>
     <message>
         <source>Stop</source>
@@ -1163,6 +1116,65 @@ Szenario: %3
     <message>
         <source>Branches</source>
         <translation>Zweige</translation>
+    </message>
+</context>
+<context>
+    <name>QuestionForm</name>
+    <message>
+        <source>Who will lead?</source>
+        <translation>Wer wird Leader sein?</translation>
+    </message>
+    <message>
+        <source>How many servers will believe that they lead?</source>
+        <translation>Wie viele Server werden sich für den Leader halten?</translation>
+    </message>
+    <message>
+        <source>Which term will %1 be in?</source>
+        <translation>In welchem Term wird %1 sein?</translation>
+    </message>
+    <message>
+        <source>What will the commitIndex of %1 be?</source>
+        <translation>Welchen commitIndex wird %1 haben?</translation>
+    </message>
+    <message>
+        <source>How many entries will %1 hold?</source>
+        <translation>Wie viele Einträge wird %1 haben?</translation>
+    </message>
+    <message>
+        <source>Up to which index will %1 have applied its log?</source>
+        <translation>Bis zu welchem Index wird %1 sein Log angewendet haben?</translation>
+    </message>
+    <message>
+        <source>How many leaders will be elected?</source>
+        <translation>Wie viele Leader werden gewählt?</translation>
+    </message>
+    <message>
+        <source>Will %1 be a leader?</source>
+        <translation>Wird %1 Leader sein?</translation>
+    </message>
+    <message>
+        <source>Will %1 have committed its whole log?</source>
+        <translation>Wird %1 sein ganzes Log committet haben?</translation>
+    </message>
+    <message>
+        <source>when nothing is in flight</source>
+        <translation>wenn nichts mehr unterwegs ist</translation>
+    </message>
+    <message>
+        <source>after the next event</source>
+        <translation>nach dem nächsten Ereignis</translation>
+    </message>
+    <message>
+        <source>once there is a leader</source>
+        <translation>wenn jemand Leader ist</translation>
+    </message>
+    <message>
+        <source>a second later</source>
+        <translation>eine Sekunde später</translation>
+    </message>
+    <message>
+        <source>at this very moment</source>
+        <translation>in genau diesem Moment</translation>
     </message>
 </context>
 <context>
@@ -4025,20 +4037,12 @@ Szenario: %3
         <translation>Darunter beginnen die Probleme. Mit 6 bis 12 ms ist ein Timer zwischen zwei Heartbeats abgelaufen. Kein Kandidat wartet die 15 ms, die seine Stimmen brauchen.</translation>
     </message>
     <message>
-        <source>Why no leader lacks a committed entry</source>
-        <translation>Warum keinem Leader ein committeter Eintrag fehlt</translation>
-    </message>
-    <message>
         <source>After this you can follow the proof of Leader Completeness.</source>
         <translation>Danach kannst du dem Beweis der Leader Completeness folgen.</translation>
     </message>
     <message>
         <source>§5.4.3, Figure 9</source>
         <translation>§5.4.3, Abbildung 9</translation>
-    </message>
-    <message>
-        <source>S1, S2 and S3 hold index 2, so it is committed. The proof supposes that a later leader lacks such an entry. Try to make S5 that leader.</source>
-        <translation>S1, S2 und S3 haben Index 2, also ist er committet. Der Beweis nimmt an, dass einem späteren Leader ein solcher Eintrag fehlt. Versuche, S5 zu diesem Leader zu machen.</translation>
     </message>
     <message>
         <source>S5 needs three votes, and reaches S3 and S4. **You:** let S5 campaign: `{&quot;do&quot;:&quot;timeout&quot;,&quot;server&quot;:5}`</source>
@@ -4059,10 +4063,6 @@ Szenario: %3
     <message>
         <source>It would refuse, but the request does not reach it.</source>
         <translation>Er würde ablehnen, aber die Anfrage erreicht ihn nicht.</translation>
-    </message>
-    <message>
-        <source>S3 votes in only two cases. The first is a log with the same last term that is at least as long. Meanwhile S5 has got such a log. **You:** let S5 campaign: `{&quot;do&quot;:&quot;timeout&quot;,&quot;server&quot;:5}`</source>
-        <translation>S3 stimmt nur in zwei Fällen zu. Der erste ist ein Log mit demselben letzten Term, das mindestens so lang ist. Inzwischen hat S5 ein solches Log. **Du:** Lass S5 kandidieren: `{&quot;do&quot;:&quot;timeout&quot;,&quot;server&quot;:5}`</translation>
     </message>
     <message>
         <source>Will you get a leader without x=2?</source>
@@ -4135,6 +4135,914 @@ Szenario: %3
     <message>
         <source>If the shared server votes first, the entry is not committed. If it stores first, the winner has the entry. So every leader has all committed entries, and all servers execute the same ones.</source>
         <translation>Wählt der gemeinsame Server zuerst, wird der Eintrag nicht committet. Speichert er zuerst, hat der Gewinner den Eintrag. Also hat jeder Leader alle committeten Einträge, und alle Server führen dieselben aus.</translation>
+    </message>
+    <message>
+        <source>Majorities</source>
+        <translation>Mehrheiten</translation>
+    </message>
+    <message>
+        <source>S1 leads. If it had to wait for all five servers, one crash would stop everything. So it waits only for a **majority**: three.</source>
+        <translation>S1 ist Leader. Müsste er auf alle fünf Server warten, hielte ein Absturz alles an. Also wartet er nur auf eine **Mehrheit**: drei.</translation>
+    </message>
+    <message>
+        <source>The same five servers, now in a ring. Ask how many may fail: two.</source>
+        <translation>Dieselben fünf Server, jetzt im Ring. Frage, wie viele ausfallen dürfen: zwei.</translation>
+    </message>
+    <message>
+        <source>“Both” tempts, since each side may take the other for dead. What if: stop S2 now, and neither side can go on.</source>
+        <translation>„Beide“ verlockt, weil jede Seite die andere für tot halten kann. Was wäre, wenn: Stoppe jetzt S2, und keine Seite kommt weiter.</translation>
+    </message>
+    <message>
+        <source>Which side can go on?</source>
+        <translation>Welche Seite kann weitermachen?</translation>
+    </message>
+    <message>
+        <source>Both</source>
+        <translation>Beide</translation>
+    </message>
+    <message>
+        <source>Only the three</source>
+        <translation>Nur die drei</translation>
+    </message>
+    <message>
+        <source>Neither</source>
+        <translation>Keine</translation>
+    </message>
+    <message>
+        <source>S1 does not need all five.</source>
+        <translation>S1 braucht nicht alle fünf.</translation>
+    </message>
+    <message>
+        <source>If anybody could lead</source>
+        <translation>Wenn jeder Leader sein dürfte</translation>
+    </message>
+    <message>
+        <source>One rule of Raft is switched off in this run: servers vote without looking at logs.</source>
+        <translation>In diesem Lauf ist eine Regel von Raft abgeschaltet: Server geben ihre Stimme, ohne auf Logs zu sehen.</translation>
+    </message>
+    <message>
+        <source>Ask what a leader does to logs that differ from its own. The red heading names the property that is broken.</source>
+        <translation>Frage, was ein Leader mit Logs tut, die von seinem abweichen. Die rote Überschrift nennt die verletzte Eigenschaft.</translation>
+    </message>
+    <message>
+        <source>A client was told that x is 2, and no running server will ever say so again. Collect ideas for a rule.</source>
+        <translation>Einem Client wurde gesagt, x sei 2, und kein laufender Server wird das je wieder sagen. Sammle Ideen für eine Regel.</translation>
+    </message>
+    <message>
+        <source>Who may lead?</source>
+        <translation>Wer darf Leader sein?</translation>
+    </message>
+    <message>
+        <source>Some forget that a candidate votes for itself. Press Q, and the program says for each server whether it could win.</source>
+        <translation>Manche vergessen, dass ein Kandidat für sich selbst stimmt. Drücke Q, und das Programm sagt für jeden Server, ob er gewinnen könnte.</translation>
+    </message>
+    <message>
+        <source>Only S4 agrees. Every majority has a server that holds the committed entry, and that server refuses.</source>
+        <translation>Nur S4 stimmt zu. Jede Mehrheit enthält einen Server, der den committeten Eintrag hat, und der lehnt ab.</translation>
+    </message>
+    <message>
+        <source>This is Leader Completeness, and Figure 9 of the paper. It is why entries only ever flow from the leader.</source>
+        <translation>Das ist Leader Completeness und Abbildung 9 des Papers. Darum fließen Einträge immer nur vom Leader weg.</translation>
+    </message>
+    <message>
+        <source>What “behind” means</source>
+        <translation>Was „zurückliegen“ heißt</translation>
+    </message>
+    <message>
+        <source>Most say yes: longer looks newer. Ask what S1 would do to index 2 if it won.</source>
+        <translation>Die meisten sagen ja: Länger wirkt neuer. Frage, was S1 mit Index 2 täte, wenn er gewönne.</translation>
+    </message>
+    <message>
+        <source>It lacks a committed entry.</source>
+        <translation>Ihm fehlt ein committeter Eintrag.</translation>
+    </message>
+    <message>
+        <source>Is a majority enough? (Figure 8)</source>
+        <translation>Reicht eine Mehrheit? (Abbildung 8)</translation>
+    </message>
+    <message>
+        <source>Each step that follows is an ordinary crash or election. A cross marks a link on which entries get lost.</source>
+        <translation>Jeder folgende Schritt ist ein gewöhnlicher Absturz oder eine Wahl. Ein Kreuz zeigt eine Verbindung, auf der Einträge verloren gehen.</translation>
+    </message>
+    <message>
+        <source>Two copies, so nothing has been promised.</source>
+        <translation>Zwei Kopien, also wurde nichts zugesagt.</translation>
+    </message>
+    <message>
+        <source>Check the election with the class: S2 refused, but the logs of S3 and S4 were not ahead.</source>
+        <translation>Prüft die Wahl gemeinsam: S2 hat abgelehnt, aber die Logs von S3 und S4 waren nicht voraus.</translation>
+    </message>
+    <message>
+        <source>Let the class vote, discuss in pairs, and vote again. “Yes” follows from all that they have heard so far. As a hint, point at the last term of S5.</source>
+        <translation>Lass abstimmen, zu zweit diskutieren und noch einmal abstimmen. „Ja“ folgt aus allem bisher Gehörten. Zeige als Hinweis auf den letzten Term von S5.</translation>
+    </message>
+    <message>
+        <source>A majority holds x=2. Is it safe to commit it?</source>
+        <translation>Eine Mehrheit hat x=2. Darf man es committen?</translation>
+    </message>
+    <message>
+        <source>S5 can still win.</source>
+        <translation>S5 kann noch gewinnen.</translation>
+    </message>
+    <message>
+        <source>The other ending (Figure 8)</source>
+        <translation>Der andere Ausgang (Abbildung 8)</translation>
+    </message>
+    <message>
+        <source>The logs are exactly as they were at the question.</source>
+        <translation>Die Logs sind genau wie bei der Frage.</translation>
+    </message>
+    <message>
+        <source>S2 and S3 now end with term 4, and refuse S5. So x=4 is safe, and x=2 with it.</source>
+        <translation>S2 und S3 enden jetzt mit Term 4 und lehnen S5 ab. Also ist x=4 sicher, und x=2 mit ihm.</translation>
+    </message>
+    <message>
+        <source>Raft: why a majority is not enough</source>
+        <translation>Raft: warum eine Mehrheit nicht reicht</translation>
+    </message>
+    <message>
+        <source>Plan 3 minutes for majorities, 5 for who may lead, and 7 for Figure 8. Page Down plays to the next step.</source>
+        <translation>Plane 3 Minuten für Mehrheiten, 5 für die Frage, wer Leader sein darf, und 7 für Abbildung 8. Bild ab spielt bis zum nächsten Schritt.</translation>
+    </message>
+    <message>
+        <source>15 minutes, for those who have read §5 of the Raft paper.</source>
+        <translation>15 Minuten, für alle, die §5 des Raft-Papers gelesen haben.</translation>
+    </message>
+    <message>
+        <source>What you know from §5</source>
+        <translation>Was du aus §5 weißt</translation>
+    </message>
+    <message>
+        <source>Keep this short. Today is about the last line, which is not quite true.</source>
+        <translation>Halte das kurz. Heute geht es um die letzte Zeile, die nicht ganz stimmt.</translation>
+    </message>
+    <message>
+        <source>- The leader makes every log a copy of its own. An entry shows its term, and below that its command.</source>
+        <translation>- Der Leader macht jedes Log zu einer Kopie seines eigenen. Ein Eintrag zeigt seinen Term und darunter seinen Befehl.</translation>
+    </message>
+    <message>
+        <source>- An entry that a majority holds is committed. Or is it?</source>
+        <translation>- Ein Eintrag, den eine Mehrheit hat, ist committet. Oder doch nicht?</translation>
+    </message>
+    <message>
+        <source>Any two majorities share a server</source>
+        <translation>Zwei Mehrheiten haben immer einen Server gemeinsam</translation>
+    </message>
+    <message>
+        <source>Have two students each name three of the five servers. Every rule that follows rests on the one that they share.</source>
+        <translation>Lass zwei Studierende je drei der fünf Server nennen. Jede folgende Regel beruht auf dem, den sie gemeinsam haben.</translation>
+    </message>
+    <message>
+        <source>- Three and three are six, but there are only five servers.</source>
+        <translation>- Drei und drei sind sechs, aber es gibt nur fünf Server.</translation>
+    </message>
+    <message>
+        <source>- So two sides can never both decide.</source>
+        <translation>- Also können nie zwei Seiten zugleich entscheiden.</translation>
+    </message>
+    <message>
+        <source>Count copies only in your own term</source>
+        <translation>Zähle Kopien nur im eigenen Term</translation>
+    </message>
+    <message>
+        <source>No promise was broken in (d): S1 followed this rule, and never told a client that x=2 was done.</source>
+        <translation>In (d) wurde keine Zusage gebrochen: S1 hielt diese Regel ein und meldete x=2 nie einem Client als erledigt.</translation>
+    </message>
+    <message>
+        <source>- An entry of an older term can be lost, even if a majority holds it.</source>
+        <translation>- Ein Eintrag aus einem älteren Term kann verloren gehen, selbst wenn ihn eine Mehrheit hat.</translation>
+    </message>
+    <message>
+        <source>- So a leader commits an entry once a majority holds it **and** it is of the leader&apos;s own term.</source>
+        <translation>- Darum committet ein Leader einen Eintrag, wenn ihn eine Mehrheit hat **und** er aus dem eigenen Term stammt.</translation>
+    </message>
+    <message>
+        <source>- That commits all entries before it, too.</source>
+        <translation>- Das committet auch alle Einträge davor.</translation>
+    </message>
+    <message>
+        <source>Summary</source>
+        <translation>Zusammenfassung</translation>
+    </message>
+    <message>
+        <source>Ask for one sentence from each student: what surprised you? The proof is in §5.4.3.</source>
+        <translation>Bitte alle um einen Satz: Was hat dich überrascht? Der Beweis steht in §5.4.3.</translation>
+    </message>
+    <message>
+        <source>- Any two majorities share a server.</source>
+        <translation>- Zwei Mehrheiten haben immer einen Server gemeinsam.</translation>
+    </message>
+    <message>
+        <source>- That server refuses a log that is behind: last term first, then length.</source>
+        <translation>- Dieser Server lehnt ein zurückliegendes Log ab: zuerst der letzte Term, dann die Länge.</translation>
+    </message>
+    <message>
+        <source>- So a leader may count copies only of entries of its own term.</source>
+        <translation>- Darum darf ein Leader nur Kopien von Einträgen seines eigenen Terms zählen.</translation>
+    </message>
+    <message>
+        <source>Same log, same state</source>
+        <translation>Gleiches Log, gleicher Zustand</translation>
+    </message>
+    <message>
+        <source>One row is one server, and the crown marks the leader. How it was chosen comes later.</source>
+        <translation>Jede Zeile ist ein Server, und die Krone zeigt den Leader. Wie er bestimmt wurde, kommt später.</translation>
+    </message>
+    <message>
+        <source>Point at the value of x beside each server. The large number in an entry is its term; leave that for the elections.</source>
+        <translation>Zeige auf den Wert von x neben jedem Server. Die große Zahl im Eintrag ist sein Term; hebe das für die Wahlen auf.</translation>
+    </message>
+    <message>
+        <source>The usual wrong answer is “it depends”, since the network decides what arrives first. But the leader has already given each command its index.</source>
+        <translation>Die übliche falsche Antwort ist „kommt darauf an“, weil das Netz bestimmt, was zuerst ankommt. Aber der Leader hat jedem Befehl schon seinen Index gegeben.</translation>
+    </message>
+    <message>
+        <source>What will x be on S4 in the end?</source>
+        <translation>Welchen Wert hat x am Ende auf S4?</translation>
+    </message>
+    <message>
+        <source>Each server executes its log in the order of the indexes. Same log, same state.</source>
+        <translation>Jeder Server führt sein Log in der Reihenfolge der Indizes aus. Gleiches Log, gleicher Zustand.</translation>
+    </message>
+    <message>
+        <source>Electing a leader</source>
+        <translation>Einen Leader wählen</translation>
+    </message>
+    <message>
+        <source>The dark part of an arc is the time that is left.</source>
+        <translation>Der dunkle Teil eines Bogens ist die verbleibende Zeit.</translation>
+    </message>
+    <message>
+        <source>Page Up and Page Down show it again. Watch one arc fill up.</source>
+        <translation>Bild auf und Bild ab zeigen es noch einmal. Beobachte, wie sich ein Bogen füllt.</translation>
+    </message>
+    <message>
+        <source>S1 has crashed. The heartbeats stop, and the timers run down.</source>
+        <translation>S1 ist abgestürzt. Die Heartbeats bleiben aus, und die Timer laufen ab.</translation>
+    </message>
+    <message>
+        <source>Many expect the lowest number to go first. Nothing ranks the servers; let the class compare the arcs.</source>
+        <translation>Viele erwarten, dass die kleinste Nummer beginnt. Die Server haben keine Rangfolge; lass die Bögen vergleichen.</translation>
+    </message>
+    <message>
+        <source>Whose timer runs out first?</source>
+        <translation>Wessen Timer läuft zuerst ab?</translation>
+    </message>
+    <message>
+        <source>The colour is the term. It did not wait for the fourth vote. What if: stop this leader too, and three servers elect another.</source>
+        <translation>Die Farbe ist der Term. Auf die vierte Stimme hat er nicht gewartet. Was wäre, wenn: Stoppe auch diesen Leader, und drei Server wählen einen neuen.</translation>
+    </message>
+    <message>
+        <source>“The fastest message wins” tempts. But a candidate has voted for itself before any request arrives.</source>
+        <translation>„Die schnellste Nachricht gewinnt“ verlockt. Aber ein Kandidat hat seine Stimme sich selbst gegeben, bevor eine Anfrage ankommt.</translation>
+    </message>
+    <message>
+        <source>How many leaders will the first two elections give?</source>
+        <translation>Wie viele Leader bringen die ersten beiden Wahlen?</translation>
+    </message>
+    <message>
+        <source>All become candidates together, and each votes for itself. This **split vote** would repeat for ever.</source>
+        <translation>Alle werden zugleich Kandidaten, und jeder stimmt für sich. Dieses **Stimmenpatt** würde sich ewig wiederholen.</translation>
+    </message>
+    <message>
+        <source>Now the timers are random again. Soon one server asks before the others, and wins.</source>
+        <translation>Jetzt sind die Timer wieder zufällig. Bald fragt ein Server vor den anderen und gewinnt.</translation>
+    </message>
+    <message>
+        <source>Votes can still split, but rarely twice in a row. That costs time, never correctness.</source>
+        <translation>Ein Patt bleibt möglich, aber selten zweimal nacheinander. Das kostet Zeit, nie Korrektheit.</translation>
+    </message>
+    <message>
+        <source>An old leader</source>
+        <translation>Ein alter Leader</translation>
+    </message>
+    <message>
+        <source>Point at the bracket: it covers what is committed. “Committed” gets one more condition near the end.</source>
+        <translation>Zeige auf die Klammer: Sie umfasst, was committet ist. „Committet“ bekommt gegen Ende noch eine Bedingung.</translation>
+    </message>
+    <message>
+        <source>Two crowns, but in different terms. “Yes” tempts because S1 accepts the command and copies it.</source>
+        <translation>Zwei Kronen, aber in verschiedenen Terms. „Ja“ verlockt, weil S1 den Befehl annimmt und kopiert.</translation>
+    </message>
+    <message>
+        <source>Will that client get an answer?</source>
+        <translation>Bekommt dieser Client eine Antwort?</translation>
+    </message>
+    <message>
+        <source>Two copies are not a majority.</source>
+        <translation>Zwei Kopien sind keine Mehrheit.</translation>
+    </message>
+    <message>
+        <source>Only S1 and S2 hold index 2. It is not committed, so the client waits.</source>
+        <translation>Nur S1 und S2 haben Index 2. Er ist nicht committet, also wartet der Client.</translation>
+    </message>
+    <message>
+        <source>The logs now differ at index 2. Ask which side has to give way.</source>
+        <translation>Die Logs unterscheiden sich jetzt bei Index 2. Frage, welche Seite nachgeben muss.</translation>
+    </message>
+    <message>
+        <source>Every message carries its sender&apos;s term. No promise was broken: the first client never got an answer, and tries again.</source>
+        <translation>Jede Nachricht trägt den Term ihres Absenders. Keine Zusage wurde gebrochen: Der erste Client bekam nie eine Antwort und versucht es erneut.</translation>
+    </message>
+    <message>
+        <source>Copying the log</source>
+        <translation>Das Log kopieren</translation>
+    </message>
+    <message>
+        <source>**Acknowledge:** each follower stores the entry, and replies. The leader knows nothing until those replies arrive.</source>
+        <translation>**Bestätigen:** Jeder Follower speichert den Eintrag und antwortet. Der Leader weiß nichts, bis diese Antworten ankommen.</translation>
+    </message>
+    <message>
+        <source>Ask how many replies it needs: two, since it counts itself.</source>
+        <translation>Frage, wie viele Antworten er braucht: zwei, denn er zählt sich selbst mit.</translation>
+    </message>
+    <message>
+        <source>Only the leader&apos;s entry is filled: the followers do not know yet. What if: stop S1 now, and the entry survives.</source>
+        <translation>Nur der Eintrag des Leaders ist gefüllt: Die Follower wissen es noch nicht. Was wäre, wenn: Stoppe jetzt S1, und der Eintrag überlebt.</translation>
+    </message>
+    <message>
+        <source>Repairing a follower</source>
+        <translation>Einen Follower reparieren</translation>
+    </message>
+    <message>
+        <source>If S4 just appended what comes next, it would execute a different third command than all the others.</source>
+        <translation>Würde S4 das Nächste einfach anhängen, führte er einen anderen dritten Befehl aus als alle anderen.</translation>
+    </message>
+    <message>
+        <source>“Yes” tempts because the log of S4 has the right length. Press M to lay a message over its receiver&apos;s log.</source>
+        <translation>„Ja“ verlockt, weil das Log von S4 die richtige Länge hat. Drücke M, um eine Nachricht über das Log ihres Empfängers zu legen.</translation>
+    </message>
+    <message>
+        <source>Will S4 accept the new entry?</source>
+        <translation>Nimmt S4 den neuen Eintrag an?</translation>
+    </message>
+    <message>
+        <source>The term has to fit, too.</source>
+        <translation>Auch der Term muss passen.</translation>
+    </message>
+    <message>
+        <source>At index 3 S4 has term 2. The check fails, so it refuses.</source>
+        <translation>Bei Index 3 hat S4 Term 2. Die Prüfung scheitert, also lehnt er ab.</translation>
+    </message>
+    <message>
+        <source>That holds by induction, since each entry passed the same check. The paper calls it Log Matching. The leader never changes its own log.</source>
+        <translation>Das gilt per Induktion, denn jeder Eintrag hat dieselbe Prüfung bestanden. Das Paper nennt es Log Matching. Der Leader ändert sein eigenes Log nie.</translation>
+    </message>
+    <message>
+        <source>Raft: how five servers agree</source>
+        <translation>Raft: wie sich fünf Server einigen</translation>
+    </message>
+    <message>
+        <source>Be at “Electing a leader” after 7 minutes, at “Copying the log” after 19, and at Figure 8 after 33. Page Down plays to the next step.</source>
+        <translation>Sei nach 7 Minuten bei „Einen Leader wählen“, nach 19 bei „Das Log kopieren“ und nach 33 bei Abbildung 8. Bild ab spielt bis zum nächsten Schritt.</translation>
+    </message>
+    <message>
+        <source>45 minutes, for those who have not read the paper.</source>
+        <translation>45 Minuten, für alle, die das Paper nicht gelesen haben.</translation>
+    </message>
+    <message>
+        <source>Why copy a log?</source>
+        <translation>Wozu ein Log kopieren?</translation>
+    </message>
+    <message>
+        <source>Ask what goes wrong if two servers execute the same two commands in different orders. The next screens answer that.</source>
+        <translation>Frage, was schiefgeht, wenn zwei Server dieselben zwei Befehle in verschiedener Reihenfolge ausführen. Die nächsten Folien beantworten das.</translation>
+    </message>
+    <message>
+        <source>- So several servers each keep a copy.</source>
+        <translation>- Darum halten mehrere Server je eine Kopie.</translation>
+    </message>
+    <message>
+        <source>- The copies stay equal if all execute the same commands in the same order.</source>
+        <translation>- Die Kopien bleiben gleich, wenn alle dieselben Befehle in derselben Reihenfolge ausführen.</translation>
+    </message>
+    <message>
+        <source>- That list of commands is the **log**. Raft makes the servers agree on it.</source>
+        <translation>- Diese Liste von Befehlen ist das **Log**. Raft sorgt dafür, dass sich die Server darauf einigen.</translation>
+    </message>
+    <message>
+        <source>One vote per term</source>
+        <translation>Eine Stimme pro Term</translation>
+    </message>
+    <message>
+        <source>This is the shared server again. The paper calls the result Election Safety.</source>
+        <translation>Hier wirkt wieder der gemeinsame Server. Das Paper nennt das Ergebnis Election Safety.</translation>
+    </message>
+    <message>
+        <source>- Two leaders of one term could write different commands at the same index.</source>
+        <translation>- Zwei Leader eines Terms könnten verschiedene Befehle an denselben Index schreiben.</translation>
+    </message>
+    <message>
+        <source>- So a server votes once in a term, for the first to ask.</source>
+        <translation>- Darum gibt ein Server pro Term nur eine Stimme ab, für den, der zuerst fragt.</translation>
+    </message>
+    <message>
+        <source>- Two winners would need two majorities, and those share a server.</source>
+        <translation>- Zwei Sieger bräuchten zwei Mehrheiten, und die haben einen Server gemeinsam.</translation>
+    </message>
+    <message>
+        <source>- **A term has at most one leader.**</source>
+        <translation>- **Ein Term hat höchstens einen Leader.**</translation>
+    </message>
+    <message>
+        <source>Summary: five rules, five promises</source>
+        <translation>Zusammenfassung: fünf Regeln, fünf Zusagen</translation>
+    </message>
+    <message>
+        <source>For each line, ask what went wrong without the rule. The names are those of Figure 3 in the paper.</source>
+        <translation>Frage bei jeder Zeile, was ohne die Regel schiefging. Die Namen sind die aus Abbildung 3 des Papers.</translation>
+    </message>
+    <message>
+        <source>- One vote per term: no term has two leaders (**Election Safety**).</source>
+        <translation>- Eine Stimme pro Term: Kein Term hat zwei Leader (**Election Safety**).</translation>
+    </message>
+    <message>
+        <source>What to read next</source>
+        <translation>Was du als Nächstes lesen kannst</translation>
+    </message>
+    <message>
+        <source>As homework, let them bring about Figure 8 themselves: it is the last challenge on the program&apos;s first page.</source>
+        <translation>Als Hausaufgabe eignet sich, Abbildung 8 selbst nachzuspielen: Das ist die letzte Herausforderung auf der Startseite des Programms.</translation>
+    </message>
+    <message>
+        <source>- Ongaro and Ousterhout, “In Search of an Understandable Consensus Algorithm”: §5 has all of today.</source>
+        <translation>- Ongaro und Ousterhout, „In Search of an Understandable Consensus Algorithm“: §5 enthält alles von heute.</translation>
+    </message>
+    <message>
+        <source>- We left out what must be on disk (Figure 2), changing the servers (§6), snapshots (§7) and clients (§8).</source>
+        <translation>- Ausgelassen haben wir, was auf die Platte muss (Abbildung 2), das Ändern der Server (§6), Snapshots (§7) und Clients (§8).</translation>
+    </message>
+    <message>
+        <source>Logs of every kind (Figure 7)</source>
+        <translation>Logs aller Art (Abbildung 7)</translation>
+    </message>
+    <message>
+        <source>For once, seven servers. After many crashes, S1 leads term 8. It will step back through each follower&apos;s log until the check passes.</source>
+        <translation>Ausnahmsweise sieben Server. Nach vielen Abstürzen ist S1 Leader in Term 8. Er geht im Log jedes Followers zurück, bis die Prüfung gelingt.</translation>
+    </message>
+    <message>
+        <source>S2 to S7 are (a) to (f) in the paper. The usual slip is to keep as many entries as the leader has.</source>
+        <translation>S2 bis S7 sind im Paper (a) bis (f). Der übliche Fehler ist, so viele Einträge zu behalten, wie der Leader hat.</translation>
+    </message>
+    <message>
+        <source>How many of its own entries will S7 keep?</source>
+        <translation>Wie viele seiner eigenen Einträge behält S7?</translation>
+    </message>
+    <message>
+        <source>The logs agreed only up to there. A follower deletes from the first conflict on.</source>
+        <translation>Nur bis dahin stimmten die Logs überein. Ein Follower löscht ab dem ersten Konflikt.</translation>
+    </message>
+    <message>
+        <source>S4 and S5 kept their extra entries until a new one took index 11. Nothing that was deleted had been committed.</source>
+        <translation>S4 und S5 behielten ihre zusätzlichen Einträge, bis ein neuer Index 11 belegte. Nichts Gelöschtes war committet.</translation>
+    </message>
+    <message>
+        <source>Only a conflict deletes. If a shorter message could, a late one would destroy committed entries.</source>
+        <translation>Nur ein Konflikt löscht. Könnte es eine kürzere Nachricht, würde eine verspätete committete Einträge zerstören.</translation>
+    </message>
+    <message>
+        <source>A forgotten vote</source>
+        <translation>Eine vergessene Stimme</translation>
+    </message>
+    <message>
+        <source>Five servers again. S1 has won term 1 with the votes of S2 and S3. Suppose that servers keep their vote only in memory.</source>
+        <translation>Wieder fünf Server. S1 hat Term 1 mit den Stimmen von S2 und S3 gewonnen. Nimm an, Server halten ihre Stimme nur im Speicher.</translation>
+    </message>
+    <message>
+        <source>S4 and S5 have heard nothing, so their next election is also for term 1.</source>
+        <translation>S4 und S5 haben nichts gehört, also gilt auch ihre nächste Wahl Term 1.</translation>
+    </message>
+    <message>
+        <source>“One” tempts, because we proved it. Ask which assumption of that proof is gone.</source>
+        <translation>„Einer“ verlockt, weil wir es bewiesen haben. Frage, welche Annahme dieses Beweises fehlt.</translation>
+    </message>
+    <message>
+        <source>How many leaders will term 1 have?</source>
+        <translation>Wie viele Leader wird Term 1 haben?</translation>
+    </message>
+    <message>
+        <source>The shared server forgot its vote, and voted a second time.</source>
+        <translation>Der gemeinsame Server vergaß seine Stimme und stimmte ein zweites Mal ab.</translation>
+    </message>
+    <message>
+        <source>Three servers become five</source>
+        <translation>Aus drei Servern werden fünf</translation>
+    </message>
+    <message>
+        <source>The voters are S1, S2 and S3. The two learners get the log, but do not vote yet. Suppose that one entry makes all five voters.</source>
+        <translation>Stimmberechtigt sind S1, S2 und S3. Die beiden Learner bekommen das Log, haben aber noch keine Stimme. Nimm an, ein Eintrag macht alle fünf stimmberechtigt.</translation>
+    </message>
+    <message>
+        <source>The list of voters is the configuration. A server uses the latest one in its log. The entry at index 1 is the empty one with which a leader begins.</source>
+        <translation>Die Liste der Stimmberechtigten ist die Konfiguration. Ein Server verwendet die neueste in seinem Log. Der Eintrag bei Index 1 ist der leere, mit dem ein Leader beginnt.</translation>
+    </message>
+    <message>
+        <source>The network split before that entry reached S1 and S2. They count three voters, and the others count five. Next, S1 and S5 campaign.</source>
+        <translation>Das Netz zerfiel, bevor dieser Eintrag S1 und S2 erreichte. Sie zählen drei Stimmberechtigte, die anderen fünf. Als Nächstes kandidieren S1 und S5.</translation>
+    </message>
+    <message>
+        <source>This is Figure 10. “One” tempts: two servers never sufficed before.</source>
+        <translation>Das ist Abbildung 10. „Einer“ verlockt: Zwei Server haben bisher nie gereicht.</translation>
+    </message>
+    <message>
+        <source>How many of them will win?</source>
+        <translation>Wie viele von ihnen gewinnen?</translation>
+    </message>
+    <message>
+        <source>Two are a majority of the old three, and three of the new five. Those majorities share no server.</source>
+        <translation>Zwei sind eine Mehrheit der alten drei, und drei eine der neuen fünf. Diese Mehrheiten haben keinen Server gemeinsam.</translation>
+    </message>
+    <message>
+        <source>Joint consensus</source>
+        <translation>Joint Consensus</translation>
+    </message>
+    <message>
+        <source>The same moment, with the cure. The entry now says **old+new**: whoever holds it needs a majority of the old voters and one of the new.</source>
+        <translation>Derselbe Moment, mit der Abhilfe. Der Eintrag sagt jetzt **alt+neu**: Wer ihn hat, braucht eine Mehrheit der alten Stimmberechtigten und eine der neuen.</translation>
+    </message>
+    <message>
+        <source>Once old+new is committed, a second entry switches to the new voters alone. That is Figure 11.</source>
+        <translation>Ist alt+neu committet, schaltet ein zweiter Eintrag auf die neuen Stimmberechtigten allein um. Das ist Abbildung 11.</translation>
+    </message>
+    <message>
+        <source>S1 and S5 campaign again. Who will win?</source>
+        <translation>S1 und S5 kandidieren wieder. Wer gewinnt?</translation>
+    </message>
+    <message>
+        <source>Of the old three, S5 reaches only S3. So the two sides can never both decide.</source>
+        <translation>Von den alten drei erreicht S5 nur S3. Also können nie beide Seiten entscheiden.</translation>
+    </message>
+    <message>
+        <source>A log grows for ever, although only the result of its commands is needed. Here, S5 has stopped after the first entry.</source>
+        <translation>Ein Log wächst ewig, obwohl nur das Ergebnis seiner Befehle gebraucht wird. Hier hat S5 nach dem ersten Eintrag gestoppt.</translation>
+    </message>
+    <message>
+        <source>Ask which of these entries still matter: x was set three times.</source>
+        <translation>Frage, welche dieser Einträge noch zählen: x wurde dreimal gesetzt.</translation>
+    </message>
+    <message>
+        <source>So S1 has replaced its entries by a **snapshot**: the state, with the last index and term. Next, S5 comes back.</source>
+        <translation>Darum hat S1 seine Einträge durch einen **Snapshot** ersetzt: den Zustand, mit dem letzten Index und Term. Als Nächstes kommt S5 zurück.</translation>
+    </message>
+    <message>
+        <source>Index and term stay for the check of the next entry. “From another follower” tempts, but followers never send entries.</source>
+        <translation>Index und Term bleiben für die Prüfung des nächsten Eintrags. „Von einem anderen Follower“ verlockt, aber Follower senden nie Einträge.</translation>
+    </message>
+    <message>
+        <source>How will S5 catch up?</source>
+        <translation>Wie holt S5 auf?</translation>
+    </message>
+    <message>
+        <source>With entries from another follower</source>
+        <translation>Mit Einträgen von einem anderen Follower</translation>
+    </message>
+    <message>
+        <source>Only the leader sends entries.</source>
+        <translation>Nur der Leader sendet Einträge.</translation>
+    </message>
+    <message>
+        <source>With the leader&apos;s snapshot</source>
+        <translation>Mit dem Snapshot des Leaders</translation>
+    </message>
+    <message>
+        <source>The leader no longer has the entries, so it sends their result.</source>
+        <translation>Der Leader hat die Einträge nicht mehr, also sendet er ihr Ergebnis.</translation>
+    </message>
+    <message>
+        <source>Reading from an old leader</source>
+        <translation>Lesen bei einem alten Leader</translation>
+    </message>
+    <message>
+        <source>S1 is cut off, and S2 has committed x = 2. A read changes nothing, so suppose that a leader answers it at once.</source>
+        <translation>S1 ist abgetrennt, und S2 hat x = 2 committet. Lesen ändert nichts; nimm also an, ein Leader antwortet sofort.</translation>
+    </message>
+    <message>
+        <source>“Nothing” tempts, since the old leader could not answer a write. But nothing tells S1 that it was replaced.</source>
+        <translation>„Nichts“ verlockt, weil der alte Leader ein Schreiben nicht beantworten konnte. Aber nichts sagt S1, dass er abgelöst wurde.</translation>
+    </message>
+    <message>
+        <source>A client asks S1 for x. What does it get?</source>
+        <translation>Ein Client fragt S1 nach x. Was bekommt er?</translation>
+    </message>
+    <message>
+        <source>The old value</source>
+        <translation>Den alten Wert</translation>
+    </message>
+    <message>
+        <source>That is a stale read: another client was already told that the new value is stored.</source>
+        <translation>Das ist veraltet: Einem anderen Client wurde schon gesagt, dass der neue Wert gespeichert ist.</translation>
+    </message>
+    <message>
+        <source>The new value</source>
+        <translation>Den neuen Wert</translation>
+    </message>
+    <message>
+        <source>S1 has never heard of it.</source>
+        <translation>S1 hat nie davon gehört.</translation>
+    </message>
+    <message>
+        <source>S1 still believes that it leads.</source>
+        <translation>S1 hält sich noch für den Leader.</translation>
+    </message>
+    <message>
+        <source>Raft: from elections to a real system</source>
+        <translation>Raft: von der Wahl zum echten System</translation>
+    </message>
+    <message>
+        <source>The first half is the lecture of 45 minutes. Each of the five subjects after the break takes about 8. Page Down plays to the next step.</source>
+        <translation>Die erste Hälfte ist die Vorlesung von 45 Minuten. Jedes der fünf Themen nach der Pause dauert etwa 8. Bild ab spielt bis zum nächsten Schritt.</translation>
+    </message>
+    <message>
+        <source>90 minutes with a break, for those who have not read the paper.</source>
+        <translation>90 Minuten mit Pause, für alle, die das Paper nicht gelesen haben.</translation>
+    </message>
+    <message>
+        <source>Break</source>
+        <translation>Pause</translation>
+    </message>
+    <message>
+        <source>After the break, give out the logs of the next screen on paper, to be worked on in pairs.</source>
+        <translation>Teile nach der Pause die Logs der nächsten Folie auf Papier aus, zur Arbeit zu zweit.</translation>
+    </message>
+    <message>
+        <source>- Next: logs of every kind, disks, new servers, snapshots and clients.</source>
+        <translation>- Danach: Logs aller Art, Platten, neue Server, Snapshots und Clients.</translation>
+    </message>
+    <message>
+        <source>What must be on disk</source>
+        <translation>Was auf die Platte muss</translation>
+    </message>
+    <message>
+        <source>The commit index need not be: a restarted server learns it again from the leader.</source>
+        <translation>Der Commit-Index muss es nicht: Ein neu gestarteter Server erfährt ihn wieder vom Leader.</translation>
+    </message>
+    <message>
+        <source>- **The vote**, or a term could get two leaders.</source>
+        <translation>- **Die Stimme**, sonst könnte ein Term zwei Leader bekommen.</translation>
+    </message>
+    <message>
+        <source>- **The term**, or the server would obey an old leader.</source>
+        <translation>- **Der Term**, sonst gehorchte der Server einem alten Leader.</translation>
+    </message>
+    <message>
+        <source>- **The log**, or a majority that held an entry could shrink.</source>
+        <translation>- **Das Log**, sonst könnte die Mehrheit schrumpfen, die einen Eintrag hatte.</translation>
+    </message>
+    <message>
+        <source>- All three are written **before** the server replies.</source>
+        <translation>- Alle drei werden geschrieben, **bevor** der Server antwortet.</translation>
+    </message>
+    <message>
+        <source>Two rules for clients</source>
+        <translation>Zwei Regeln für Clients</translation>
+    </message>
+    <message>
+        <source>With both rules, the cluster behaves like one server that never fails. That is called linearizability.</source>
+        <translation>Mit beiden Regeln verhält sich der Cluster wie ein Server, der nie ausfällt. Das heißt Linearisierbarkeit.</translation>
+    </message>
+    <message>
+        <source>- Before it answers a read, a leader asks a majority whether it still leads.</source>
+        <translation>- Bevor ein Leader ein Lesen beantwortet, fragt er eine Mehrheit, ob er noch Leader ist.</translation>
+    </message>
+    <message>
+        <source>- A client that gets no answer sends its command again. It could then be executed twice.</source>
+        <translation>- Ein Client ohne Antwort sendet seinen Befehl erneut. Der könnte dann zweimal ausgeführt werden.</translation>
+    </message>
+    <message>
+        <source>- So clients number their commands, and servers skip a number that they have executed.</source>
+        <translation>- Darum nummerieren Clients ihre Befehle, und Server überspringen eine Nummer, die sie schon ausgeführt haben.</translation>
+    </message>
+    <message>
+        <source>Summary: what a real system adds</source>
+        <translation>Zusammenfassung: was ein echtes System ergänzt</translation>
+    </message>
+    <message>
+        <source>Replay open questions on the stage: go back to an example, and act. Ongaro&apos;s dissertation goes on from here.</source>
+        <translation>Spiele offene Fragen auf der Bühne durch: Geh zu einem Beispiel zurück und greife ein. Ongaros Dissertation macht hier weiter.</translation>
+    </message>
+    <message>
+        <source>- Term, vote and log are on disk before any reply (Figure 2 of the Raft paper).</source>
+        <translation>- Term, Stimme und Log sind vor jeder Antwort auf der Platte (Abbildung 2 des Raft-Papers).</translation>
+    </message>
+    <message>
+        <source>- A change of servers passes through both majorities (§6).</source>
+        <translation>- Eine Änderung der Server braucht zwischendurch beide Mehrheiten (§6).</translation>
+    </message>
+    <message>
+        <source>- Snapshots keep logs short (§7).</source>
+        <translation>- Snapshots halten Logs kurz (§7).</translation>
+    </message>
+    <message>
+        <source>- Reads ask a majority, and commands have numbers (§8).</source>
+        <translation>- Lesen fragt eine Mehrheit, und Befehle haben Nummern (§8).</translation>
+    </message>
+    <message>
+        <source>Servers compare **the last term first, and only then the length**. S1&apos;s log ends with term 1, S2&apos;s with term 2.</source>
+        <translation>Verglichen wird **zuerst der letzte Term, erst dann die Länge**. Das Log von S1 endet mit Term 1, das von S2 mit Term 2.</translation>
+    </message>
+    <message>
+        <source>The small side is not a majority.</source>
+        <translation>Die kleine Seite ist keine Mehrheit.</translation>
+    </message>
+    <message>
+        <source>S3 is back from a crash, and is now connected to S4 and S5. Next, S5 campaigns for the same term.</source>
+        <translation>S3 ist abgestürzt, neu gestartet und jetzt mit S4 und S5 verbunden. Als Nächstes kandidiert S5 für denselben Term.</translation>
+    </message>
+    <message>
+        <source>The network splits: S1, S2 and S3 cannot reach S4 and S5. Next, S1 gets a command. S5 tries to take over, for which it needs the votes of a majority.</source>
+        <translation>Das Netz zerfällt: S1, S2 und S3 erreichen S4 und S5 nicht. Als Nächstes bekommt S1 einen Befehl. S5 will übernehmen und braucht dafür die Stimmen einer Mehrheit.</translation>
+    </message>
+    <message>
+        <source>S1, S2 and S3 hold the command, so S1 commits it. S5 has only two votes.</source>
+        <translation>S1, S2 und S3 haben den Befehl, also committet S1 ihn. S5 hat nur zwei Stimmen.</translation>
+    </message>
+    <message>
+        <source>Back to the crash of S1, with a new rule: **a server refuses a candidate whose log is behind its own,** for example by an entry. S5 will ask first.</source>
+        <translation>Zurück zum Absturz von S1, mit einer neuen Regel: **Ein Server lehnt einen Kandidaten ab, dessen Log hinter seinem zurückliegt,** etwa um einen Eintrag. S5 wird zuerst fragen.</translation>
+    </message>
+    <message>
+        <source>S2 has won instead, and passed index 2 on. **Every new leader holds all committed entries.**</source>
+        <translation>Stattdessen hat S2 gewonnen und Index 2 weitergegeben. **Jeder neue Leader hat alle committeten Einträge.**</translation>
+    </message>
+    <message>
+        <source>(a) S1 leads term 2, and has written x=2 at index 2. That has reached only S2: the crosses block the other messages.</source>
+        <translation>(a) S1 ist Leader in Term 2 und hat x=2 an Index 2 geschrieben. Das hat nur S2 erreicht: Die Kreuze blockieren die anderen Nachrichten.</translation>
+    </message>
+    <message>
+        <source>(c) S5 has crashed. S1 is back, and leads term 4. It has copied x=2 to S3. Then its messages were blocked, so only S1 has x=4.</source>
+        <translation>(c) S5 ist abgestürzt. S1 ist zurück und Leader in Term 4. Er hat x=2 zu S3 kopiert. Dann wurden seine Nachrichten blockiert, also hat nur S1 x=4.</translation>
+    </message>
+    <message>
+        <source>Back to (c). This time the block will end before S1 crashes. So it will get to copy x=4, an entry of **its own term**.</source>
+        <translation>Zurück zu (c). Diesmal endet die Blockade, bevor S1 abstürzt. Also kann er noch x=4 kopieren, einen Eintrag aus **seinem eigenen Term**.</translation>
+    </message>
+    <message>
+        <source>After the last surprise, many expect four again. Have them compare the last terms.</source>
+        <translation>Nach der letzten Überraschung erwarten viele wieder vier. Lass die letzten Terms vergleichen.</translation>
+    </message>
+    <message>
+        <source>- A term has at most one leader, and a higher term deposes it.</source>
+        <translation>- Ein Term hat höchstens einen Leader, und ein höherer Term setzt ihn ab.</translation>
+    </message>
+    <message>
+        <source>- And every new majority has a member that holds what the last one stored.</source>
+        <translation>- Und jede neue Mehrheit hat ein Mitglied, das besitzt, was die letzte gespeichert hat.</translation>
+    </message>
+    <message>
+        <source>Five servers with empty logs. Clients send their commands to S1, the **leader**. The others are **followers**. On the right is each server&apos;s data; terms come later.</source>
+        <translation>Fünf Server mit leeren Logs. Clients senden ihre Befehle an S1, den **Leader**. Die anderen sind **Follower**. Rechts stehen die Daten jedes Servers; Terms kommen später.</translation>
+    </message>
+    <message>
+        <source>While it lives, the leader keeps sending **heartbeats**. Each one has restarted a follower&apos;s timer, with a new random length.</source>
+        <translation>Solange er lebt, sendet der Leader immer wieder **Heartbeats**. Jeder hat den Timer eines Followers neu gestartet, mit neuer zufälliger Länge.</translation>
+    </message>
+    <message>
+        <source>It had the least time left. It became a **candidate** and asked for votes, which are now on their way.</source>
+        <translation>Er hatte am wenigsten Zeit übrig. Er wurde **Kandidat** und bat um Stimmen, die jetzt unterwegs sind.</translation>
+    </message>
+    <message>
+        <source>Start again without a leader, and suppose that all five timers have the same length. A candidate that does not win tries again in the next term.</source>
+        <translation>Noch einmal ohne Leader, und nimm an, dass alle fünf Timer gleich lang sind. Ein Kandidat, der nicht gewinnt, versucht es im nächsten Term erneut.</translation>
+    </message>
+    <message>
+        <source>The network has cut off S1 and S2. The other three have elected S3 for term 2. S1 knows nothing of that, and will get a command.</source>
+        <translation>Das Netz hat S1 und S2 abgetrennt. Die anderen drei haben S3 für Term 2 gewählt. S1 weiß nichts davon und wird einen Befehl bekommen.</translation>
+    </message>
+    <message>
+        <source>The network is whole again. S1 has seen term 2, and stepped down. Its entry was replaced. **A higher term deposes a leader.**</source>
+        <translation>Das Netz ist wieder ganz. S1 hat Term 2 gesehen und ist zurückgetreten. Sein Eintrag wurde ersetzt. **Ein höherer Term setzt einen Leader ab.**</translation>
+    </message>
+    <message>
+        <source>The message is called AppendEntries. A heartbeat is the same message without entries.</source>
+        <translation>Die Nachricht heißt AppendEntries. Ein Heartbeat ist dieselbe Nachricht ohne Einträge.</translation>
+    </message>
+    <message>
+        <source>**Commit:** two replies are in, so S1 knows of three copies. It may execute the command, and answer. The pale entries are on servers that do not know that yet.</source>
+        <translation>**Committen:** Zwei Antworten sind da, also weiß S1 von drei Kopien. Er darf den Befehl ausführen und antworten. Die blassen Einträge liegen auf Servern, die das noch nicht wissen.</translation>
+    </message>
+    <message>
+        <source>**Apply:** the next heartbeat tells the followers what is committed. Only then do they execute it, which the dark bar shows.</source>
+        <translation>**Anwenden:** Der nächste Heartbeat sagt den Followern, was committet ist. Erst dann führen sie es aus; das zeigt der dunkle Balken.</translation>
+    </message>
+    <message>
+        <source>- Check the entry before: the same index and term mean the same past (**Log Matching**).</source>
+        <translation>- Prüfe den Eintrag davor: Gleicher Index und Term bedeuten dieselbe Vorgeschichte (**Log Matching**).</translation>
+    </message>
+    <message>
+        <source>- Refuse logs that are behind: new leaders hold all that is committed (**Leader Completeness**).</source>
+        <translation>- Lehne zurückliegende Logs ab: Neue Leader haben alles Committete (**Leader Completeness**).</translation>
+    </message>
+    <message>
+        <source>The proof that no leader lacks a committed entry</source>
+        <translation>Der Beweis, dass keinem Leader ein committeter Eintrag fehlt</translation>
+    </message>
+    <message>
+        <source>S1, S2 and S3 hold index 2, so it is committed. The proof supposes that a later leader lacks such an entry. In the next steps, you try to make S5 that leader.</source>
+        <translation>S1, S2 und S3 haben Index 2, also ist er committet. Der Beweis nimmt an, dass einem späteren Leader ein solcher Eintrag fehlt. In den nächsten Schritten versuchst du, S5 zu diesem Leader zu machen.</translation>
+    </message>
+    <message>
+        <source>S3 votes in only two cases. The first is a log with the same last term that is at least as long. Meanwhile S3 has won a term, and given S5 such a log. **You:** let S5 campaign: `{&quot;do&quot;:&quot;timeout&quot;,&quot;server&quot;:5}`</source>
+        <translation>S3 stimmt nur in zwei Fällen zu. Der erste ist ein Log mit demselben letzten Term, das mindestens so lang ist. Inzwischen hat S3 einen Term gewonnen und S5 ein solches Log gegeben. **Du:** Lass S5 kandidieren: `{&quot;do&quot;:&quot;timeout&quot;,&quot;server&quot;:5}`</translation>
+    </message>
+    <message>
+        <source>So far, a leader committed whatever a majority held. The Raft paper tests that in its Figure 8. All five logs begin alike; watch the entries that come next.</source>
+        <translation>Bisher hat ein Leader committet, was eine Mehrheit hatte. Das Raft-Paper prüft das in seiner Abbildung 8. Alle fünf Logs beginnen gleich; achte auf die nächsten Einträge.</translation>
+    </message>
+    <message>
+        <source>- A later term can beat an old entry, even on a majority.</source>
+        <translation>- Ein späterer Term kann einen alten Eintrag schlagen, selbst auf einer Mehrheit.</translation>
+    </message>
+    <message>
+        <source>S1 has crashed. S5 asked first, and leads term 2. The red marks point at the trouble: S1 has committed x=2, and S5 leads without it.</source>
+        <translation>S1 ist abgestürzt. S5 hat zuerst gefragt und ist Leader in Term 2. Die roten Marken zeigen das Problem: S1 hat x=2 committet, und S5 ist ohne diesen Eintrag Leader.</translation>
+    </message>
+    <message>
+        <source>S5 has written its own command at index 2, and repaired the others. S2 and S3 had already executed x=2. **A committed command was overwritten.**</source>
+        <translation>S5 hat an Index 2 seinen eigenen Befehl geschrieben und die anderen repariert. S2 und S3 hatten x=2 schon ausgeführt. **Ein committeter Befehl wurde überschrieben.**</translation>
+    </message>
+    <message>
+        <source>S1 collected the dashed entries as an old leader that was cut off. Meanwhile the others committed index 2 of term 2, which S1 lacks. Now S1 will campaign.</source>
+        <translation>S1 hat die gestrichelten Einträge als abgeschnittener alter Leader gesammelt. Inzwischen haben die anderen Index 2 aus Term 2 committet, der S1 fehlt. Jetzt kandidiert S1.</translation>
+    </message>
+    <message>
+        <source>S1 has the longest log. May it win?</source>
+        <translation>S1 hat das längste Log. Darf er gewinnen?</translation>
+    </message>
+    <message>
+        <source>(b) S1 has crashed; its log stays on its disk. S5 has won term 3 with the votes of S3 and S4. It has written x=3 at index 2, which has reached nobody.</source>
+        <translation>(b) S1 ist abgestürzt; sein Log bleibt auf seiner Platte. S5 hat Term 3 mit den Stimmen von S3 und S4 gewonnen. Er hat x=3 an Index 2 geschrieben, was niemanden erreicht hat.</translation>
+    </message>
+    <message>
+        <source>(e) S1, S2 and S3 hold x=4, and S1 has committed everything up to it. Is that safe? S1 will crash and S5 will campaign, just as before.</source>
+        <translation>(e) S1, S2 und S3 haben x=4, und S1 hat alles bis dorthin committet. Ist das sicher? S1 wird abstürzen und S5 kandidieren, genau wie vorhin.</translation>
+    </message>
+    <message>
+        <source>A client has sent x=3. It became an **entry** at index 1 of every log. It is final, or **committed**. Every server executes such entries, in the order of their indexes.</source>
+        <translation>Ein Client hat x=3 geschickt. Daraus wurde ein **Eintrag** an Index 1 jedes Logs. Er ist endgültig, also **committet**. Jeder Server führt solche Einträge in der Reihenfolge ihrer Indizes aus.</translation>
+    </message>
+    <message>
+        <source>Two more commands have reached S1. It sends them on, over a network that can delay and reorder messages. The large 1 in each entry is explained later.</source>
+        <translation>Zwei weitere Befehle haben S1 erreicht. Er schickt sie über ein Netz weiter, das Nachrichten verzögern und vertauschen kann. Die große 1 in jedem Eintrag wird später erklärt.</translation>
+    </message>
+    <message>
+        <source>A leader can crash, and the others must notice. So each follower has a **timer**. The arc around it is the time that is left.</source>
+        <translation>Ein Leader kann abstürzen, und die anderen müssen das merken. Darum hat jeder Follower einen **Timer**. Der Bogen um ihn ist die verbleibende Zeit.</translation>
+    </message>
+    <message>
+        <source>Three votes, its own included, make S3 the leader. Each election has a number, the **term**. A candidate adds 1 to it, and whoever sees a higher term adopts it.</source>
+        <translation>Drei Stimmen, die eigene eingeschlossen, machen S3 zum Leader. Jede Wahl hat eine Nummer, den **Term**. Ein Kandidat erhöht ihn um 1, und wer einen höheren Term sieht, übernimmt ihn.</translation>
+    </message>
+    <message>
+        <source>Why timers are random</source>
+        <translation>Warum Timer zufällig sind</translation>
+    </message>
+    <message>
+        <source>One command in slow motion. **Append:** the leader writes it into its log, and sends it to all. The entry&apos;s large number is the leader&apos;s term. It is dashed until it is committed.</source>
+        <translation>Ein Befehl in Zeitlupe. **Anhängen:** Der Leader schreibt ihn in sein Log und schickt ihn an alle. Die große Zahl des Eintrags ist der Term des Leaders. Bis zum Commit ist er gestrichelt.</translation>
+    </message>
+    <message>
+        <source>Ask why they may not execute earlier: an entry that is not committed can still be replaced, as the next example shows.</source>
+        <translation>Frage, warum sie nicht früher ausführen dürfen: Ein nicht committeter Eintrag kann noch ersetzt werden, wie das nächste Beispiel zeigt.</translation>
+    </message>
+    <message>
+        <source>S1 leads term 1, and one entry is committed. What if the others lose touch with a leader that is still running?</source>
+        <translation>S1 ist Leader in Term 1, und ein Eintrag ist committet. Was, wenn die anderen den Kontakt zu einem Leader verlieren, der noch läuft?</translation>
+    </message>
+    <message>
+        <source>S3 has got a different command for index 2. It reaches a majority, so x=3 is committed. The dashed x=2 is not.</source>
+        <translation>S3 hat für Index 2 einen anderen Befehl bekommen. Er erreicht eine Mehrheit, also ist x=3 committet. Das gestrichelte x=2 ist es nicht.</translation>
+    </message>
+    <message>
+        <source>Crashes leave logs that differ. S1 leads term 3, and has no replies for index 3 yet. There, S4 holds an entry of term 2, from an old leader.</source>
+        <translation>Abstürze hinterlassen verschiedene Logs. S1 ist Leader in Term 3 und hat für Index 3 noch keine Antworten. Dort hat S4 einen Eintrag aus Term 2, von einem alten Leader.</translation>
+    </message>
+    <message>
+        <source>So a new entry travels with a check of the one before: “Accept this only if your entry at index 3 has term 3.”</source>
+        <translation>Darum reist ein neuer Eintrag mit einer Prüfung des vorigen: „Nimm das nur an, wenn dein Eintrag an Index 3 den Term 3 hat.“</translation>
+    </message>
+    <message>
+        <source>S1 has tried again one entry earlier, and S4 has replaced the rest. A leader never overwrites its own log. **If two logs have the same term at an index, they match up to there.**</source>
+        <translation>S1 hat es einen Eintrag früher erneut versucht, und S4 hat den Rest ersetzt. Ein Leader überschreibt nie sein eigenes Log. **Haben zwei Logs an einem Index denselben Term, stimmen sie bis dort überein.**</translation>
+    </message>
+    <message>
+        <source>- A server can crash. Its disk survives, but nobody gets an answer until it restarts.</source>
+        <translation>- Ein Server kann abstürzen. Seine Platte bleibt erhalten, aber bis zum Neustart bekommt niemand eine Antwort.</translation>
+    </message>
+    <message>
+        <source>- Only followers are repaired: a leader never overwrites its log (**Leader Append-Only**).</source>
+        <translation>- Nur Follower werden repariert: Ein Leader überschreibt nie sein Log (**Leader Append-Only**).</translation>
+    </message>
+    <message>
+        <source>- Count copies only of your own term&apos;s entries: all execute the same commands (**State Machine Safety**).</source>
+        <translation>- Zähle nur Kopien von Einträgen des eigenen Terms: Alle führen dieselben Befehle aus (**State Machine Safety**).</translation>
+    </message>
+    <message>
+        <source>S1, S2 and S3 hold index 2, and it is committed. S4 and S5 have missed it. So far, servers vote without looking at logs, as the red text warns.</source>
+        <translation>S1, S2 und S3 haben Index 2, und er ist committet. S4 und S5 haben ihn verpasst. Bisher stimmen Server ab, ohne auf Logs zu achten, wie der rote Text warnt.</translation>
+    </message>
+    <message>
+        <source>(d) S1 crashed again. S5 came back. Its last entry, of term 3, was later than x=2, of term 2. So the others voted for it, and it replaced x=2.</source>
+        <translation>(d) S1 ist erneut abgestürzt. S5 kam zurück. Sein letzter Eintrag, aus Term 3, war neuer als x=2 aus Term 2. Also stimmten die anderen für ihn, und er ersetzte x=2.</translation>
     </message>
 </context>
 <context>
@@ -5186,6 +6094,26 @@ Szenario: %3
     <message>
         <source>A way for several servers to agree on one log of commands, so that they act as one even when some of them crash.</source>
         <translation>Ein Verfahren, mit dem sich mehrere Server auf ein Log von Befehlen einigen, sodass sie wie einer handeln, auch wenn manche abstürzen.</translation>
+    </message>
+    <message>
+        <source>What if all servers lose power at once?</source>
+        <translation>Was, wenn bei allen Servern zugleich der Strom ausfällt?</translation>
+    </message>
+    <message>
+        <source>Nothing committed is lost, since it is on disk. Once a majority has restarted, it elects a leader and goes on.</source>
+        <translation>Nichts Committetes geht verloren, denn es liegt auf der Platte. Sobald eine Mehrheit neu gestartet ist, wählt sie einen Leader und macht weiter.</translation>
+    </message>
+    <message>
+        <source>Can a follower have a longer log than the leader?</source>
+        <translation>Kann ein Follower ein längeres Log haben als der Leader?</translation>
+    </message>
+    <message>
+        <source>Yes, with entries from an earlier leader. They were never committed, and go when a new entry conflicts with them.</source>
+        <translation>Ja, mit Einträgen eines früheren Leaders. Sie wurden nie committet und verschwinden, wenn ein neuer Eintrag ihnen widerspricht.</translation>
+    </message>
+    <message>
+        <source>The paper finds that shorter timeouts bring a leader sooner, down to 12 to 24 ms. The run shows the trouble below that.</source>
+        <translation>Laut Paper bringen kürzere Timeouts früher einen Leader, bis hinab zu 12 bis 24 ms. Der Lauf zeigt die Probleme darunter.</translation>
     </message>
 </context>
 <context>
@@ -6295,10 +7223,6 @@ Szenario: %3
         <translation>⏎ an %1</translation>
     </message>
     <message>
-        <source>⏎ to the leader, once there is one</source>
-        <translation>⏎ an den Leader, sobald es einen gibt</translation>
-    </message>
-    <message>
         <source>⏎ to the leader</source>
         <translation>⏎ an den Leader</translation>
     </message>
@@ -6313,6 +7237,10 @@ Szenario: %3
     <message>
         <source>Send</source>
         <translation>Senden</translation>
+    </message>
+    <message>
+        <source>⏎ to the leader; there is none yet</source>
+        <translation>⏎ an den Leader; noch gibt es keinen</translation>
     </message>
 </context>
 <context>
@@ -6819,10 +7747,6 @@ Szenario: %3
         <translation>Zeit ohne Leader (ms)</translation>
     </message>
     <message>
-        <source>The paper says only that a round of messages took about 15 ms, so we begin with 7 to 8 ms each way. Then we wait longer than its authors did: votes split whenever a second timer runs out before the first request arrives. Try a latency of 2 ms.</source>
-        <translation>Das Paper sagt nur, dass eine Nachrichtenrunde etwa 15 ms dauerte, also beginnen wir mit 7 bis 8 ms je Richtung. Damit warten wir länger als die Autoren: Die Stimmen teilen sich, wenn ein zweiter Timer abläuft, bevor die erste Anfrage ankommt. Versuche eine Latenz von 2 ms.</translation>
-    </message>
-    <message>
         <source>Each curve has 1,000 trials with five servers. All logs differ in length, so only two followers can win. The leader sends a heartbeat, and crashes before the next one. Dots and dashed lines mark the paper&apos;s figures.</source>
         <translation>Jede Kurve hat 1.000 Versuche mit fünf Servern. Alle Logs sind verschieden lang, sodass nur zwei Follower gewinnen können. Der Leader sendet einen Heartbeat und stürzt vor dem nächsten ab. Punkte und gestrichelte Linien markieren die Zahlen des Papers.</translation>
     </message>
@@ -6857,6 +7781,10 @@ Szenario: %3
     <message>
         <source>Longest</source>
         <translation>Längste</translation>
+    </message>
+    <message>
+        <source>The paper says only that a round of messages took about 15 ms, so we begin with 7 to 8 ms each way. With that, we wait longer than its authors did: votes split whenever a second timer runs out before the first request arrives. Try a latency of 2 ms.</source>
+        <translation>Das Paper sagt nur, dass eine Nachrichtenrunde etwa 15 ms dauerte, also beginnen wir mit 7 bis 8 ms je Richtung. Damit warten wir länger als die Autoren: Die Stimmen teilen sich, wenn ein zweiter Timer abläuft, bevor die erste Anfrage ankommt. Versuche eine Latenz von 2 ms.</translation>
     </message>
 </context>
 <context>
@@ -6946,6 +7874,29 @@ Szenario: %3
     <message>
         <source>Line %1</source>
         <translation>Zeile %1</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::ExampleEditor</name>
+    <message>
+        <source>This is another ending of the example now. It is shown once it has a step.</source>
+        <translation>Das ist jetzt ein anderer Ausgang des Beispiels. Er wird gezeigt, sobald er einen Schritt hat.</translation>
+    </message>
+    <message>
+        <source>The example goes on from here. Add a step to show that.</source>
+        <translation>Das Beispiel geht von hier aus weiter. Füge einen Schritt hinzu, um das zu zeigen.</translation>
+    </message>
+    <message>
+        <source>A step cannot stand between a question and its answer.</source>
+        <translation>Zwischen einer Frage und ihrer Antwort kann kein Schritt stehen.</translation>
+    </message>
+    <message>
+        <source>That moment comes only after the next step. Choose an earlier one under “Revealed”.</source>
+        <translation>Dieser Moment kommt erst nach dem nächsten Schritt. Wähle unter „Aufgelöst“ einen früheren.</translation>
+    </message>
+    <message>
+        <source>Another ending</source>
+        <translation>Ein anderer Ausgang</translation>
     </message>
 </context>
 <context>
@@ -7424,10 +8375,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Öffnen…</translation>
     </message>
     <message>
-        <source>Lessons and scenarios</source>
-        <translation>Lektionen und Szenarien</translation>
-    </message>
-    <message>
         <source>Open recent</source>
         <translation>Zuletzt geöffnet</translation>
     </message>
@@ -7589,6 +8536,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Keep exporting</source>
         <translation>Weiter exportieren</translation>
+    </message>
+    <message>
+        <source>The paper, lessons and scenarios</source>
+        <translation>Das Paper, Lektionen und Szenarien</translation>
     </message>
 </context>
 <context>
@@ -7824,6 +8775,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>who can win</source>
         <translation>wer gewinnt</translation>
     </message>
+    <message>
+        <source>Page Down</source>
+        <translation>Bild ab</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::KeysDialog</name>
@@ -7937,6 +8892,18 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>%1 cannot be opened.</source>
         <translation>%1 lässt sich nicht öffnen.</translation>
     </message>
+    <message>
+        <source>A text slide</source>
+        <translation>Eine Textfolie</translation>
+    </message>
+    <message>
+        <source>Another program has changed %1. You have unsaved changes, so it is not read again.</source>
+        <translation>Ein anderes Programm hat %1 geändert. Du hast ungespeicherte Änderungen, darum wird die Datei nicht neu gelesen.</translation>
+    </message>
+    <message>
+        <source>Another program has changed %1, so it was read again.</source>
+        <translation>Ein anderes Programm hat %1 geändert, darum wurde die Datei neu gelesen.</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::LecturePanel</name>
@@ -7949,20 +8916,8 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Titel des Beispiels</translation>
     </message>
     <message>
-        <source>Your notes; the class does not see them</source>
-        <translation>Eigene Notizen; das Publikum sieht sie nicht</translation>
-    </message>
-    <message>
         <source>Examples</source>
         <translation>Beispiele</translation>
-    </message>
-    <message>
-        <source>Ctrl+D adds what the window shows. Drag to reorder, double-click to show.</source>
-        <translation>Strg+D fügt hinzu, was das Fenster zeigt. Ziehen ordnet um, ein Doppelklick zeigt an.</translation>
-    </message>
-    <message>
-        <source>Present from the start</source>
-        <translation>Von vorn präsentieren</translation>
     </message>
     <message>
         <source>Save</source>
@@ -7995,6 +8950,34 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>not saved</source>
         <translation>nicht gespeichert</translation>
+    </message>
+    <message>
+        <source>Add this run</source>
+        <translation>Diesen Lauf hinzufügen</translation>
+    </message>
+    <message>
+        <source>Add text slide</source>
+        <translation>Neue Textfolie</translation>
+    </message>
+    <message>
+        <source>Five new servers</source>
+        <translation>Fünf neue Server</translation>
+    </message>
+    <message>
+        <source>Logs from the board…</source>
+        <translation>Logs von der Tafel…</translation>
+    </message>
+    <message>
+        <source>A scenario…</source>
+        <translation>Ein Szenario…</translation>
+    </message>
+    <message>
+        <source>Add run…</source>
+        <translation>Neuer Lauf…</translation>
+    </message>
+    <message>
+        <source>Present</source>
+        <translation>Präsentieren</translation>
     </message>
 </context>
 <context>
@@ -8145,16 +9128,8 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Speichern unter…</translation>
     </message>
     <message>
-        <source>Why this is the right answer</source>
-        <translation>Der Gedanke hinter der richtigen Antwort</translation>
-    </message>
-    <message>
         <source>Add question here</source>
         <translation>Das hier fragen</translation>
-    </message>
-    <message>
-        <source>Question</source>
-        <translation>Frage</translation>
     </message>
     <message>
         <source>A lesson of my own</source>
@@ -8173,18 +9148,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Öffne den Lauf der Lektion im Fenster, um nach einem seiner Momente zu fragen.</translation>
     </message>
     <message>
-        <source>That moment is never reached.</source>
-        <translation>Dieser Moment kommt nicht.</translation>
-    </message>
-    <message>
-        <source>&lt;b&gt;%1&lt;/b&gt;, after event %2</source>
-        <translation>&lt;b&gt;%1&lt;/b&gt;, nach Ereignis %2</translation>
-    </message>
-    <message>
-        <source>This is what the run shows.</source>
-        <translation>Das zeigt der Lauf.</translation>
-    </message>
-    <message>
         <source>No question yet.</source>
         <translation>Noch keine Frage.</translation>
     </message>
@@ -8199,22 +9162,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Save</source>
         <translation>Speichern</translation>
-    </message>
-    <message>
-        <source>Ask about</source>
-        <translation>Frage nach</translation>
-    </message>
-    <message>
-        <source>Revealed</source>
-        <translation>Zu sehen</translation>
-    </message>
-    <message>
-        <source>Answer</source>
-        <translation>Antwort</translation>
-    </message>
-    <message>
-        <source>Why</source>
-        <translation>Warum</translation>
     </message>
     <message>
         <source>This question does not work here: %1</source>
@@ -8956,6 +9903,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>Roles, as in Figure 4</source>
         <translation>Rollen, wie in Abbildung 4</translation>
     </message>
+    <message>
+        <source>New lecture</source>
+        <translation>Neue Vorlesung</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::MainWindow</name>
@@ -9441,6 +10392,14 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>No more bookmarks</source>
         <translation>Keine weiteren Lesezeichen</translation>
     </message>
+    <message>
+        <source>Page Down: back to the lecture</source>
+        <translation>Bild ab: zurück zur Vorlesung</translation>
+    </message>
+    <message>
+        <source>%1 · next:</source>
+        <translation>%1 · als Nächstes:</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::PresentationWindow</name>
@@ -9451,6 +10410,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>%1 is broken</source>
         <translation>%1 ist verletzt</translation>
+    </message>
+    <message>
+        <source>What if? · %1</source>
+        <translation>Was wäre, wenn? · %1</translation>
     </message>
 </context>
 <context>
@@ -9580,6 +10543,73 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     </message>
 </context>
 <context>
+    <name>raftarium::QuestionForm</name>
+    <message>
+        <source>Ask about</source>
+        <translation>Frage nach</translation>
+    </message>
+    <message>
+        <source>Server</source>
+        <translation>Server</translation>
+    </message>
+    <message>
+        <source>Why this is the right answer</source>
+        <translation>Der Gedanke hinter der richtigen Antwort</translation>
+    </message>
+    <message>
+        <source>Question</source>
+        <translation>Frage</translation>
+    </message>
+    <message>
+        <source>Revealed</source>
+        <translation>Aufgelöst</translation>
+    </message>
+    <message>
+        <source>Answer</source>
+        <translation>Antwort</translation>
+    </message>
+    <message>
+        <source>Why</source>
+        <translation>Warum</translation>
+    </message>
+    <message>
+        <source>at the next step</source>
+        <translation>beim nächsten Schritt</translation>
+    </message>
+    <message>
+        <source>This is what the run shows.</source>
+        <translation>Das zeigt der Lauf.</translation>
+    </message>
+    <message>
+        <source>Yes</source>
+        <translation>Ja</translation>
+    </message>
+    <message>
+        <source>No</source>
+        <translation>Nein</translation>
+    </message>
+    <message>
+        <source>That moment is never reached.</source>
+        <translation>Dieser Moment kommt nicht.</translation>
+    </message>
+    <message>
+        <source>Nobody leads at that moment. Choose another one under “Revealed”.</source>
+        <translation>In diesem Moment gibt es keinen Leader. Wähle unter „Aufgelöst“ einen anderen.</translation>
+    </message>
+    <message>
+        <source>&lt;b&gt;%1&lt;/b&gt;, after event %2</source>
+        <translation>&lt;b&gt;%1&lt;/b&gt;, nach Ereignis %2</translation>
+    </message>
+    <message>
+        <source>As before: %1</source>
+        <translation>Wie bisher: %1</translation>
+    </message>
+    <message>
+        <source>after event %1</source>
+        <translation>nach Ereignis %1</translation>
+    </message>
+</context>
+<context>
     <name>raftarium::QuestionsPanel</name>
     <message>
         <source>each answer with a run or a rule as its proof</source>
@@ -9627,6 +10657,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Show the figure</source>
         <translation>Abbildung zeigen</translation>
+    </message>
+    <message>
+        <source>Go to step</source>
+        <translation>Gehe zu Schritt</translation>
     </message>
 </context>
 <context>
@@ -9817,6 +10851,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <source>These servers keep their own time; go to the end of the run to act.</source>
         <translation>Diese Server haben ihre eigene Zeit; geh ans Ende des Laufs, um einzugreifen.</translation>
     </message>
+    <message>
+        <source>A lesson or a presentation keeps its main branch.</source>
+        <translation>Eine Lektion oder eine Präsentation behält ihren Hauptzweig.</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::SpaceTimePanel</name>
@@ -9945,6 +10983,113 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Click the rows to cut off, or draw a line between them; Esc ends.</source>
         <translation>Klicke auf die Zeilen, die du abtrennen willst, oder ziehe eine Linie; Esc beendet das.</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::StepEditor</name>
+    <message>
+        <source>Steps</source>
+        <translation>Schritte</translation>
+    </message>
+    <message>
+        <source>Your notes; the class does not see them</source>
+        <translation>Eigene Notizen; das Publikum sieht sie nicht</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>Entfernen</translation>
+    </message>
+    <message>
+        <source>Add step</source>
+        <translation>Neuer Schritt</translation>
+    </message>
+    <message>
+        <source>Add question…</source>
+        <translation>Neue Frage…</translation>
+    </message>
+    <message>
+        <source>Edit question…</source>
+        <translation>Frage ändern…</translation>
+    </message>
+    <message>
+        <source>Keep as an ending</source>
+        <translation>Als Ausgang behalten</translation>
+    </message>
+    <message>
+        <source>Keep as an example</source>
+        <translation>Als Beispiel behalten</translation>
+    </message>
+    <message>
+        <source>Choose a picture…</source>
+        <translation>Bild wählen…</translation>
+    </message>
+    <message>
+        <source>Remove the picture</source>
+        <translation>Bild entfernen</translation>
+    </message>
+    <message>
+        <source>Answer: %1</source>
+        <translation>Antwort: %1</translation>
+    </message>
+    <message>
+        <source>Question: %1</source>
+        <translation>Frage: %1</translation>
+    </message>
+    <message>
+        <source>The start</source>
+        <translation>Der Anfang</translation>
+    </message>
+    <message>
+        <source>A step without a caption</source>
+        <translation>Ein Schritt ohne Text</translation>
+    </message>
+    <message>
+        <source>Other ending: %1</source>
+        <translation>Anderer Ausgang: %1</translation>
+    </message>
+    <message>
+        <source>What-if: %1</source>
+        <translation>Was wäre, wenn: %1</translation>
+    </message>
+    <message>
+        <source>The points of the slide, one on each line</source>
+        <translation>Die Punkte der Folie, einer pro Zeile</translation>
+    </message>
+    <message>
+        <source>The caption; the class reads it</source>
+        <translation>Der Text; das Publikum liest ihn</translation>
+    </message>
+    <message>
+        <source>Type a caption to make this moment a step</source>
+        <translation>Tippe einen Text, um diesen Moment zum Schritt zu machen</translation>
+    </message>
+    <message>
+        <source>The stage shows a run that is not in the lecture. Click an example to edit it.</source>
+        <translation>Die Bühne zeigt einen Lauf, der nicht in der Vorlesung ist. Klicke auf ein Beispiel, um es zu bearbeiten.</translation>
+    </message>
+    <message>
+        <source>This is a what-if: it is saved, but not presented or handed out.</source>
+        <translation>Das ist ein „Was wäre, wenn“: Es wird gespeichert, aber weder gezeigt noch verteilt.</translation>
+    </message>
+    <message>
+        <source>What can be seen at this moment</source>
+        <translation>Was in diesem Moment zu sehen ist</translation>
+    </message>
+    <message>
+        <source>A question for the class</source>
+        <translation>Eine Frage an das Publikum</translation>
+    </message>
+    <message>
+        <source>The class is asked at the moment on the stage. The run gives the answer.</source>
+        <translation>Gefragt wird in dem Moment, den die Bühne zeigt. Der Lauf gibt die Antwort.</translation>
+    </message>
+    <message>
+        <source>A picture for the slide</source>
+        <translation>Ein Bild für die Folie</translation>
+    </message>
+    <message>
+        <source>Pictures (%1)</source>
+        <translation>Bilder (%1)</translation>
     </message>
 </context>
 <context>
@@ -10616,6 +11761,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>‹ Previous</source>
         <translation>‹ Vorher</translation>
+    </message>
+    <message>
+        <source>New lecture</source>
+        <translation>Neue Vorlesung</translation>
     </message>
 </context>
 <context>
@@ -13603,10 +14752,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Fünf von sieben Einträgen sind committet</translation>
     </message>
     <message>
-        <source>The snapshot has index 5, term 3, x = 0 and y = 9</source>
-        <translation>Der Snapshot hat Index 5, Term 3, x = 0 und y = 9</translation>
-    </message>
-    <message>
         <source>Figure 4: every change of role</source>
         <translation>Abbildung 4: jeder Rollenwechsel</translation>
     </message>
@@ -13993,6 +15138,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>S1 leads and nothing is broken. With timeouts of 12 to 24 ms its followers lose patience before its messages arrive, and depose it. Unlike in the paper, heartbeats here arrive up to 20 ms apart (§5.6).</source>
         <translation>S1 führt, und nichts ist kaputt. Mit Timeouts von 12 bis 24 ms verlieren seine Follower die Geduld, bevor seine Nachrichten ankommen, und setzen ihn ab. Anders als im Paper liegen hier bis zu 20 ms zwischen zwei Heartbeats (§5.6).</translation>
+    </message>
+    <message>
+        <source>The snapshot has index 5, term 3, and the values 0 for x and 9 for y</source>
+        <translation>Der Snapshot hat Index 5, Term 3 und die Werte 0 für x und 9 für y</translation>
     </message>
 </context>
 <context>
@@ -26375,6 +27524,30 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>hears of a higher term</source>
         <translation>erfährt von einem höheren Term</translation>
+    </message>
+    <message>
+        <source>The picture %1 cannot be read.</source>
+        <translation>Das Bild %1 lässt sich nicht lesen.</translation>
+    </message>
+    <message>
+        <source>**Next:**</source>
+        <translation>**Als Nächstes:**</translation>
+    </message>
+    <message>
+        <source>changing a step</source>
+        <translation>Ändern eines Schritts</translation>
+    </message>
+    <message>
+        <source>removing a step</source>
+        <translation>Entfernen eines Schritts</translation>
+    </message>
+    <message>
+        <source>changing a question</source>
+        <translation>Ändern einer Frage</translation>
+    </message>
+    <message>
+        <source>keeping a what-if</source>
+        <translation>Behalten eines „Was wäre, wenn“</translation>
     </message>
 </context>
 </TS>

@@ -1026,53 +1026,6 @@ Scenario: %3
     </message>
 </context>
 <context>
-    <name>LessonEditor</name>
-    <message>
-        <source>Who leads?</source>
-        <translation>谁是领导者？</translation>
-    </message>
-    <message>
-        <source>How many servers believe they are the leader?</source>
-        <translation>有几台服务器认为自己是领导者？</translation>
-    </message>
-    <message>
-        <source>Which term is %1 in?</source>
-        <translation>%1 处于哪个任期？</translation>
-    </message>
-    <message>
-        <source>What is the commitIndex of %1?</source>
-        <translation>%1 的 commitIndex 是多少？</translation>
-    </message>
-    <message>
-        <source>How many entries does %1 hold?</source>
-        <translation>%1 有多少个条目？</translation>
-    </message>
-    <message>
-        <source>Up to which index has %1 applied its log?</source>
-        <translation>%1 的日志已应用到哪个索引？</translation>
-    </message>
-    <message>
-        <source>How many leaders are elected?</source>
-        <translation>选出了几个领导者？</translation>
-    </message>
-    <message>
-        <source>when nothing is in flight</source>
-        <translation>没有在途消息时</translation>
-    </message>
-    <message>
-        <source>after the next event</source>
-        <translation>下一个事件之后</translation>
-    </message>
-    <message>
-        <source>once there is a leader</source>
-        <translation>出现领导者时</translation>
-    </message>
-    <message>
-        <source>a second later</source>
-        <translation>一秒之后</translation>
-    </message>
-</context>
-<context>
     <name>OpeningProgress</name>
     <message numerus="yes">
         <source>The run is being computed: %Ln events so far.</source>
@@ -1156,6 +1109,65 @@ Scenario: %3
     <message>
         <source>Branches</source>
         <translation>分支</translation>
+    </message>
+</context>
+<context>
+    <name>QuestionForm</name>
+    <message>
+        <source>Who will lead?</source>
+        <translation>谁会是领导者？</translation>
+    </message>
+    <message>
+        <source>How many servers will believe that they lead?</source>
+        <translation>会有几台服务器认为自己是领导者？</translation>
+    </message>
+    <message>
+        <source>Which term will %1 be in?</source>
+        <translation>%1 会处于哪个任期？</translation>
+    </message>
+    <message>
+        <source>What will the commitIndex of %1 be?</source>
+        <translation>%1 的 commitIndex 会是多少？</translation>
+    </message>
+    <message>
+        <source>How many entries will %1 hold?</source>
+        <translation>%1 会有几个条目？</translation>
+    </message>
+    <message>
+        <source>Up to which index will %1 have applied its log?</source>
+        <translation>%1 会把日志应用到哪个索引？</translation>
+    </message>
+    <message>
+        <source>How many leaders will be elected?</source>
+        <translation>会选出几个领导者？</translation>
+    </message>
+    <message>
+        <source>Will %1 be a leader?</source>
+        <translation>%1 会是领导者吗？</translation>
+    </message>
+    <message>
+        <source>Will %1 have committed its whole log?</source>
+        <translation>%1 会提交整份日志吗？</translation>
+    </message>
+    <message>
+        <source>when nothing is in flight</source>
+        <translation>没有在途消息时</translation>
+    </message>
+    <message>
+        <source>after the next event</source>
+        <translation>下一个事件之后</translation>
+    </message>
+    <message>
+        <source>once there is a leader</source>
+        <translation>出现领导者时</translation>
+    </message>
+    <message>
+        <source>a second later</source>
+        <translation>一秒之后</translation>
+    </message>
+    <message>
+        <source>at this very moment</source>
+        <translation>就在此刻</translation>
     </message>
 </context>
 <context>
@@ -1491,7 +1503,7 @@ Scenario: %3
     </message>
     <message>
         <source>Nothing</source>
-        <translation>不回复</translation>
+        <translation>没有答复</translation>
     </message>
     <message>
         <source>Then S1 would stay leader until it hears from S2.</source>
@@ -2039,7 +2051,7 @@ Scenario: %3
     </message>
     <message>
         <source>How many votes will S5 get, its own included?</source>
-        <translation>算上自己的一票，S5 会得到几票？</translation>
+        <translation>连同自己的一票，S5 会得到几票？</translation>
     </message>
     <message>
         <source>The others adopt its term and still refuse. A server votes only for a log that is at least as up to date as its own.</source>
@@ -4018,20 +4030,12 @@ Scenario: %3
         <translation>再短就会出问题。取 6 到 12 ms 时，有个计时器在两次心跳之间走完了。没有候选人能等到选票所需的 15 ms。</translation>
     </message>
     <message>
-        <source>Why no leader lacks a committed entry</source>
-        <translation>为什么领导者不会缺少已提交的条目</translation>
-    </message>
-    <message>
         <source>After this you can follow the proof of Leader Completeness.</source>
         <translation>学完后，你能看懂领导者完整性的证明。</translation>
     </message>
     <message>
         <source>§5.4.3, Figure 9</source>
         <translation>§5.4.3、图 9</translation>
-    </message>
-    <message>
-        <source>S1, S2 and S3 hold index 2, so it is committed. The proof supposes that a later leader lacks such an entry. Try to make S5 that leader.</source>
-        <translation>S1、S2、S3 持有索引 2，所以它已提交。证明假设之后的某个领导者缺少这样的条目。试着让 S5 成为那个领导者。</translation>
     </message>
     <message>
         <source>S5 needs three votes, and reaches S3 and S4. **You:** let S5 campaign: `{&quot;do&quot;:&quot;timeout&quot;,&quot;server&quot;:5}`</source>
@@ -4052,10 +4056,6 @@ Scenario: %3
     <message>
         <source>It would refuse, but the request does not reach it.</source>
         <translation>它本会拒绝，但请求到不了它那里。</translation>
-    </message>
-    <message>
-        <source>S3 votes in only two cases. The first is a log with the same last term that is at least as long. Meanwhile S5 has got such a log. **You:** let S5 campaign: `{&quot;do&quot;:&quot;timeout&quot;,&quot;server&quot;:5}`</source>
-        <translation>S3 只在两种情况下投票。第一种是日志的最后任期相同，且至少一样长。现在 S5 有了这样的日志。**你来：**让 S5 参选：`{&quot;do&quot;:&quot;timeout&quot;,&quot;server&quot;:5}`</translation>
     </message>
     <message>
         <source>Will you get a leader without x=2?</source>
@@ -4128,6 +4128,914 @@ Scenario: %3
     <message>
         <source>If the shared server votes first, the entry is not committed. If it stores first, the winner has the entry. So every leader has all committed entries, and all servers execute the same ones.</source>
         <translation>共有的服务器若先投票，条目就不会提交；若先保存，获胜者就持有该条目。所以每个领导者都有全部已提交的条目，所有服务器执行的也都相同。</translation>
+    </message>
+    <message>
+        <source>Majorities</source>
+        <translation>多数派</translation>
+    </message>
+    <message>
+        <source>S1 leads. If it had to wait for all five servers, one crash would stop everything. So it waits only for a **majority**: three.</source>
+        <translation>S1 是领导者。如果它必须等待全部五台服务器，一次崩溃就会让一切停下。所以它只等待**多数派**：三台。</translation>
+    </message>
+    <message>
+        <source>The same five servers, now in a ring. Ask how many may fail: two.</source>
+        <translation>还是这五台服务器，现在排成环形。问一问最多可以坏几台：两台。</translation>
+    </message>
+    <message>
+        <source>“Both” tempts, since each side may take the other for dead. What if: stop S2 now, and neither side can go on.</source>
+        <translation>“两边都能”很诱人，因为每一边都可能以为对方已经死了。假设：现在停止 S2，两边就都无法继续。</translation>
+    </message>
+    <message>
+        <source>Which side can go on?</source>
+        <translation>哪一边能继续工作？</translation>
+    </message>
+    <message>
+        <source>Both</source>
+        <translation>两边都能</translation>
+    </message>
+    <message>
+        <source>Only the three</source>
+        <translation>只有三台的一边</translation>
+    </message>
+    <message>
+        <source>Neither</source>
+        <translation>都不能</translation>
+    </message>
+    <message>
+        <source>S1 does not need all five.</source>
+        <translation>S1 不需要全部五台。</translation>
+    </message>
+    <message>
+        <source>If anybody could lead</source>
+        <translation>如果谁都能当领导者</translation>
+    </message>
+    <message>
+        <source>One rule of Raft is switched off in this run: servers vote without looking at logs.</source>
+        <translation>这次运行关闭了 Raft 的一条规则：服务器投票时不看日志。</translation>
+    </message>
+    <message>
+        <source>Ask what a leader does to logs that differ from its own. The red heading names the property that is broken.</source>
+        <translation>问一问领导者会怎样处理与自己不同的日志。红色标题给出了被违反的性质。</translation>
+    </message>
+    <message>
+        <source>A client was told that x is 2, and no running server will ever say so again. Collect ideas for a rule.</source>
+        <translation>客户端已被告知 x 是 2，而运行中的服务器再也不会这么说了。请大家想一条规则。</translation>
+    </message>
+    <message>
+        <source>Who may lead?</source>
+        <translation>谁可以当领导者？</translation>
+    </message>
+    <message>
+        <source>Some forget that a candidate votes for itself. Press Q, and the program says for each server whether it could win.</source>
+        <translation>有人会忘记候选人给自己投票。按 Q，程序会说明每台服务器能否获胜。</translation>
+    </message>
+    <message>
+        <source>Only S4 agrees. Every majority has a server that holds the committed entry, and that server refuses.</source>
+        <translation>只有 S4 同意。每个多数派里都有持有已提交条目的服务器，而它会拒绝。</translation>
+    </message>
+    <message>
+        <source>This is Leader Completeness, and Figure 9 of the paper. It is why entries only ever flow from the leader.</source>
+        <translation>这就是领导者完整性，也是论文的图 9。正因如此，条目只从领导者流出。</translation>
+    </message>
+    <message>
+        <source>What “behind” means</source>
+        <translation>“落后”指什么</translation>
+    </message>
+    <message>
+        <source>Most say yes: longer looks newer. Ask what S1 would do to index 2 if it won.</source>
+        <translation>多数人会说是：更长显得更新。问一问 S1 如果获胜，会怎样对待索引 2。</translation>
+    </message>
+    <message>
+        <source>It lacks a committed entry.</source>
+        <translation>它缺少一个已提交的条目。</translation>
+    </message>
+    <message>
+        <source>Is a majority enough? (Figure 8)</source>
+        <translation>多数派就够了吗？（图 8）</translation>
+    </message>
+    <message>
+        <source>Each step that follows is an ordinary crash or election. A cross marks a link on which entries get lost.</source>
+        <translation>后面每一步都只是普通的崩溃或选举。叉号表示这条链路上的条目会丢失。</translation>
+    </message>
+    <message>
+        <source>Two copies, so nothing has been promised.</source>
+        <translation>只有两份副本，所以还没有任何承诺。</translation>
+    </message>
+    <message>
+        <source>Check the election with the class: S2 refused, but the logs of S3 and S4 were not ahead.</source>
+        <translation>和大家一起检查这次选举：S2 拒绝了，但 S3 和 S4 的日志并不领先。</translation>
+    </message>
+    <message>
+        <source>Let the class vote, discuss in pairs, and vote again. “Yes” follows from all that they have heard so far. As a hint, point at the last term of S5.</source>
+        <translation>让大家举手投票，两人一组讨论，再投一次。按目前所学，答案似乎是“是”。可以指出 S5 最后的任期作为提示。</translation>
+    </message>
+    <message>
+        <source>A majority holds x=2. Is it safe to commit it?</source>
+        <translation>多数派都有 x=2。现在提交它安全吗？</translation>
+    </message>
+    <message>
+        <source>S5 can still win.</source>
+        <translation>S5 仍然可以获胜。</translation>
+    </message>
+    <message>
+        <source>The other ending (Figure 8)</source>
+        <translation>另一种结局（图 8）</translation>
+    </message>
+    <message>
+        <source>The logs are exactly as they were at the question.</source>
+        <translation>各日志与刚才提问时完全一样。</translation>
+    </message>
+    <message>
+        <source>S2 and S3 now end with term 4, and refuse S5. So x=4 is safe, and x=2 with it.</source>
+        <translation>S2 和 S3 现在以任期 4 结尾，所以拒绝 S5。于是 x=4 是安全的，x=2 也随之安全。</translation>
+    </message>
+    <message>
+        <source>Raft: why a majority is not enough</source>
+        <translation>Raft：为什么多数派还不够</translation>
+    </message>
+    <message>
+        <source>Plan 3 minutes for majorities, 5 for who may lead, and 7 for Figure 8. Page Down plays to the next step.</source>
+        <translation>多数派 3 分钟，谁可以当领导者 5 分钟，图 8 用 7 分钟。Page Down 播放到下一步。</translation>
+    </message>
+    <message>
+        <source>15 minutes, for those who have read §5 of the Raft paper.</source>
+        <translation>15 分钟，面向读过 Raft 论文 §5 的听众。</translation>
+    </message>
+    <message>
+        <source>What you know from §5</source>
+        <translation>你从 §5 学到的</translation>
+    </message>
+    <message>
+        <source>Keep this short. Today is about the last line, which is not quite true.</source>
+        <translation>这里讲快一些。今天要讨论的是最后一行，它并不完全正确。</translation>
+    </message>
+    <message>
+        <source>- The leader makes every log a copy of its own. An entry shows its term, and below that its command.</source>
+        <translation>- 领导者让每份日志都与自己的一致。条目上方是它的任期，下方是它的命令。</translation>
+    </message>
+    <message>
+        <source>- An entry that a majority holds is committed. Or is it?</source>
+        <translation>- 多数派都有的条目就是已提交的。真是这样吗？</translation>
+    </message>
+    <message>
+        <source>Any two majorities share a server</source>
+        <translation>任意两个多数派都有共同的服务器</translation>
+    </message>
+    <message>
+        <source>Have two students each name three of the five servers. Every rule that follows rests on the one that they share.</source>
+        <translation>请两位学生各说出五台服务器中的三台。后面的每条规则都依靠他们共有的那一台。</translation>
+    </message>
+    <message>
+        <source>- Three and three are six, but there are only five servers.</source>
+        <translation>- 三加三等于六，而服务器只有五台。</translation>
+    </message>
+    <message>
+        <source>- So two sides can never both decide.</source>
+        <translation>- 所以两边绝不可能同时做决定。</translation>
+    </message>
+    <message>
+        <source>Count copies only in your own term</source>
+        <translation>只为自己任期的条目数副本</translation>
+    </message>
+    <message>
+        <source>No promise was broken in (d): S1 followed this rule, and never told a client that x=2 was done.</source>
+        <translation>在 (d) 中没有违背任何承诺：S1 遵守了这条规则，从未告诉客户端 x=2 已完成。</translation>
+    </message>
+    <message>
+        <source>- An entry of an older term can be lost, even if a majority holds it.</source>
+        <translation>- 较早任期的条目即使多数派都有，也可能丢失。</translation>
+    </message>
+    <message>
+        <source>- So a leader commits an entry once a majority holds it **and** it is of the leader&apos;s own term.</source>
+        <translation>- 所以，只有多数派都有某个条目，**并且**它属于领导者自己的任期，领导者才提交它。</translation>
+    </message>
+    <message>
+        <source>- That commits all entries before it, too.</source>
+        <translation>- 它之前的所有条目也随之提交。</translation>
+    </message>
+    <message>
+        <source>Summary</source>
+        <translation>小结</translation>
+    </message>
+    <message>
+        <source>Ask for one sentence from each student: what surprised you? The proof is in §5.4.3.</source>
+        <translation>请每位学生说一句：什么让你意外？证明见 §5.4.3。</translation>
+    </message>
+    <message>
+        <source>- Any two majorities share a server.</source>
+        <translation>- 任意两个多数派都有共同的服务器。</translation>
+    </message>
+    <message>
+        <source>- That server refuses a log that is behind: last term first, then length.</source>
+        <translation>- 那台服务器会拒绝落后的日志：先比最后的任期，再比长度。</translation>
+    </message>
+    <message>
+        <source>- So a leader may count copies only of entries of its own term.</source>
+        <translation>- 所以领导者只能为自己任期的条目数副本。</translation>
+    </message>
+    <message>
+        <source>Same log, same state</source>
+        <translation>日志相同，状态相同</translation>
+    </message>
+    <message>
+        <source>One row is one server, and the crown marks the leader. How it was chosen comes later.</source>
+        <translation>每一行是一台服务器，王冠表示领导者。它是怎样选出来的，稍后再讲。</translation>
+    </message>
+    <message>
+        <source>Point at the value of x beside each server. The large number in an entry is its term; leave that for the elections.</source>
+        <translation>指出每台服务器旁边 x 的值。条目中的大数字是它的任期，讲到选举时再解释。</translation>
+    </message>
+    <message>
+        <source>The usual wrong answer is “it depends”, since the network decides what arrives first. But the leader has already given each command its index.</source>
+        <translation>常见的错误答案是“不一定”，因为先到哪条由网络决定。但领导者已经给每条命令定好了索引。</translation>
+    </message>
+    <message>
+        <source>What will x be on S4 in the end?</source>
+        <translation>最后 S4 上的 x 是多少？</translation>
+    </message>
+    <message>
+        <source>Each server executes its log in the order of the indexes. Same log, same state.</source>
+        <translation>每台服务器都按索引顺序执行日志。日志相同，状态就相同。</translation>
+    </message>
+    <message>
+        <source>Electing a leader</source>
+        <translation>选举领导者</translation>
+    </message>
+    <message>
+        <source>The dark part of an arc is the time that is left.</source>
+        <translation>弧的深色部分是剩余的时间。</translation>
+    </message>
+    <message>
+        <source>Page Up and Page Down show it again. Watch one arc fill up.</source>
+        <translation>用 Page Up 和 Page Down 可以再看一遍。注意看一条弧怎样被填满。</translation>
+    </message>
+    <message>
+        <source>S1 has crashed. The heartbeats stop, and the timers run down.</source>
+        <translation>S1 崩溃了。心跳停止，计时器不断减少。</translation>
+    </message>
+    <message>
+        <source>Many expect the lowest number to go first. Nothing ranks the servers; let the class compare the arcs.</source>
+        <translation>很多人以为编号最小的先来。服务器之间没有排名；让大家比较各条弧。</translation>
+    </message>
+    <message>
+        <source>Whose timer runs out first?</source>
+        <translation>谁的计时器最先到期？</translation>
+    </message>
+    <message>
+        <source>The colour is the term. It did not wait for the fourth vote. What if: stop this leader too, and three servers elect another.</source>
+        <translation>颜色表示任期。它没有等第四票。假设：再停止这个领导者，剩下三台还能选出一个。</translation>
+    </message>
+    <message>
+        <source>“The fastest message wins” tempts. But a candidate has voted for itself before any request arrives.</source>
+        <translation>“最快的消息获胜”很诱人。但在任何请求到达之前，候选人已经把票投给了自己。</translation>
+    </message>
+    <message>
+        <source>How many leaders will the first two elections give?</source>
+        <translation>前两次选举会产生几个领导者？</translation>
+    </message>
+    <message>
+        <source>All become candidates together, and each votes for itself. This **split vote** would repeat for ever.</source>
+        <translation>所有服务器同时成为候选人，都把票投给自己。这种**选票瓜分**会永远重复下去。</translation>
+    </message>
+    <message>
+        <source>Now the timers are random again. Soon one server asks before the others, and wins.</source>
+        <translation>现在计时器又是随机的了。很快就有一台服务器抢先请求，并且获胜。</translation>
+    </message>
+    <message>
+        <source>Votes can still split, but rarely twice in a row. That costs time, never correctness.</source>
+        <translation>选票仍可能被瓜分，但很少连续两次。这只耗费时间，绝不影响正确性。</translation>
+    </message>
+    <message>
+        <source>An old leader</source>
+        <translation>旧的领导者</translation>
+    </message>
+    <message>
+        <source>Point at the bracket: it covers what is committed. “Committed” gets one more condition near the end.</source>
+        <translation>指出那个括号：它标出已提交的部分。临近结尾时，“提交”还会多一个条件。</translation>
+    </message>
+    <message>
+        <source>Two crowns, but in different terms. “Yes” tempts because S1 accepts the command and copies it.</source>
+        <translation>有两顶王冠，但任期不同。“是”很诱人，因为 S1 确实接受并复制了命令。</translation>
+    </message>
+    <message>
+        <source>Will that client get an answer?</source>
+        <translation>这个客户端会得到答复吗？</translation>
+    </message>
+    <message>
+        <source>Two copies are not a majority.</source>
+        <translation>两份副本不是多数派。</translation>
+    </message>
+    <message>
+        <source>Only S1 and S2 hold index 2. It is not committed, so the client waits.</source>
+        <translation>只有 S1 和 S2 有索引 2。它没有提交，所以客户端只能等待。</translation>
+    </message>
+    <message>
+        <source>The logs now differ at index 2. Ask which side has to give way.</source>
+        <translation>现在各日志在索引 2 处不同。问一问哪一边必须让步。</translation>
+    </message>
+    <message>
+        <source>Every message carries its sender&apos;s term. No promise was broken: the first client never got an answer, and tries again.</source>
+        <translation>每条消息都带着发送者的任期。没有违背任何承诺：第一个客户端从未得到答复，它会重试。</translation>
+    </message>
+    <message>
+        <source>Copying the log</source>
+        <translation>复制日志</translation>
+    </message>
+    <message>
+        <source>**Acknowledge:** each follower stores the entry, and replies. The leader knows nothing until those replies arrive.</source>
+        <translation>**确认**：每个跟随者保存条目并回复。回复到达之前，领导者什么也不知道。</translation>
+    </message>
+    <message>
+        <source>Ask how many replies it needs: two, since it counts itself.</source>
+        <translation>问一问它需要几个回复：两个，因为它把自己也算上。</translation>
+    </message>
+    <message>
+        <source>Only the leader&apos;s entry is filled: the followers do not know yet. What if: stop S1 now, and the entry survives.</source>
+        <translation>只有领导者的条目是实心的：跟随者还不知道。假设：现在停止 S1，这个条目仍会保留。</translation>
+    </message>
+    <message>
+        <source>Repairing a follower</source>
+        <translation>修复跟随者</translation>
+    </message>
+    <message>
+        <source>If S4 just appended what comes next, it would execute a different third command than all the others.</source>
+        <translation>如果 S4 直接追加后面的内容，它执行的第三条命令就会和别人不同。</translation>
+    </message>
+    <message>
+        <source>“Yes” tempts because the log of S4 has the right length. Press M to lay a message over its receiver&apos;s log.</source>
+        <translation>“是”很诱人，因为 S4 的日志长度正好。按 M 可以把消息叠在接收者的日志上。</translation>
+    </message>
+    <message>
+        <source>Will S4 accept the new entry?</source>
+        <translation>S4 会接受新条目吗？</translation>
+    </message>
+    <message>
+        <source>The term has to fit, too.</source>
+        <translation>任期也必须相符。</translation>
+    </message>
+    <message>
+        <source>At index 3 S4 has term 2. The check fails, so it refuses.</source>
+        <translation>S4 在索引 3 处是任期 2。检查不通过，所以它拒绝。</translation>
+    </message>
+    <message>
+        <source>That holds by induction, since each entry passed the same check. The paper calls it Log Matching. The leader never changes its own log.</source>
+        <translation>这可由归纳得出，因为每个条目都通过了同样的检查。论文称之为日志匹配。领导者从不改动自己的日志。</translation>
+    </message>
+    <message>
+        <source>Raft: how five servers agree</source>
+        <translation>Raft：五台服务器如何达成一致</translation>
+    </message>
+    <message>
+        <source>Be at “Electing a leader” after 7 minutes, at “Copying the log” after 19, and at Figure 8 after 33. Page Down plays to the next step.</source>
+        <translation>第 7 分钟讲到“选举领导者”，第 19 分钟讲到“复制日志”，第 33 分钟讲到图 8。Page Down 播放到下一步。</translation>
+    </message>
+    <message>
+        <source>45 minutes, for those who have not read the paper.</source>
+        <translation>45 分钟，面向没有读过论文的听众。</translation>
+    </message>
+    <message>
+        <source>Why copy a log?</source>
+        <translation>为什么要复制日志？</translation>
+    </message>
+    <message>
+        <source>Ask what goes wrong if two servers execute the same two commands in different orders. The next screens answer that.</source>
+        <translation>问一问：两台服务器以不同顺序执行同样的两条命令，会出什么问题？后面几屏会给出答案。</translation>
+    </message>
+    <message>
+        <source>- So several servers each keep a copy.</source>
+        <translation>- 所以让多台服务器各保存一份副本。</translation>
+    </message>
+    <message>
+        <source>- The copies stay equal if all execute the same commands in the same order.</source>
+        <translation>- 只要都以相同顺序执行相同命令，各副本就保持一致。</translation>
+    </message>
+    <message>
+        <source>- That list of commands is the **log**. Raft makes the servers agree on it.</source>
+        <translation>- 这份命令列表就是**日志**。Raft 让服务器对它达成一致。</translation>
+    </message>
+    <message>
+        <source>One vote per term</source>
+        <translation>每个任期只投一票</translation>
+    </message>
+    <message>
+        <source>This is the shared server again. The paper calls the result Election Safety.</source>
+        <translation>这里起作用的又是那台共有的服务器。论文把这个结果称为选举安全性。</translation>
+    </message>
+    <message>
+        <source>- Two leaders of one term could write different commands at the same index.</source>
+        <translation>- 同一任期的两个领导者可能在同一索引写入不同的命令。</translation>
+    </message>
+    <message>
+        <source>- So a server votes once in a term, for the first to ask.</source>
+        <translation>- 所以服务器在一个任期内只投一票，投给最先请求的。</translation>
+    </message>
+    <message>
+        <source>- Two winners would need two majorities, and those share a server.</source>
+        <translation>- 两个胜者需要两个多数派，而它们必有共同的服务器。</translation>
+    </message>
+    <message>
+        <source>- **A term has at most one leader.**</source>
+        <translation>- **一个任期最多只有一个领导者。**</translation>
+    </message>
+    <message>
+        <source>Summary: five rules, five promises</source>
+        <translation>小结：五条规则，五项承诺</translation>
+    </message>
+    <message>
+        <source>For each line, ask what went wrong without the rule. The names are those of Figure 3 in the paper.</source>
+        <translation>对每一行都问一问：没有这条规则时出了什么问题？这些名称来自论文的图 3。</translation>
+    </message>
+    <message>
+        <source>- One vote per term: no term has two leaders (**Election Safety**).</source>
+        <translation>- 每个任期只投一票：没有哪个任期有两个领导者（**选举安全性**）。</translation>
+    </message>
+    <message>
+        <source>What to read next</source>
+        <translation>接下来读什么</translation>
+    </message>
+    <message>
+        <source>As homework, let them bring about Figure 8 themselves: it is the last challenge on the program&apos;s first page.</source>
+        <translation>作业可以是亲手重现图 8：它是程序首页上的最后一个挑战。</translation>
+    </message>
+    <message>
+        <source>- Ongaro and Ousterhout, “In Search of an Understandable Consensus Algorithm”: §5 has all of today.</source>
+        <translation>- Ongaro 和 Ousterhout 的论文“In Search of an Understandable Consensus Algorithm”：今天的内容都在 §5。</translation>
+    </message>
+    <message>
+        <source>- We left out what must be on disk (Figure 2), changing the servers (§6), snapshots (§7) and clients (§8).</source>
+        <translation>- 我们略过了哪些内容必须写入磁盘（图 2）、更换服务器（§6）、快照（§7）和客户端（§8）。</translation>
+    </message>
+    <message>
+        <source>Logs of every kind (Figure 7)</source>
+        <translation>各种各样的日志（图 7）</translation>
+    </message>
+    <message>
+        <source>For once, seven servers. After many crashes, S1 leads term 8. It will step back through each follower&apos;s log until the check passes.</source>
+        <translation>这一次有七台服务器。多次崩溃之后，S1 是任期 8 的领导者。它会在每个跟随者的日志里逐步后退，直到检查通过。</translation>
+    </message>
+    <message>
+        <source>S2 to S7 are (a) to (f) in the paper. The usual slip is to keep as many entries as the leader has.</source>
+        <translation>S2 到 S7 就是论文中的 (a) 到 (f)。常见错误是保留与领导者一样多的条目。</translation>
+    </message>
+    <message>
+        <source>How many of its own entries will S7 keep?</source>
+        <translation>S7 自己的条目会保留几个？</translation>
+    </message>
+    <message>
+        <source>The logs agreed only up to there. A follower deletes from the first conflict on.</source>
+        <translation>日志只到那里为止是一致的。跟随者从第一个冲突处开始删除。</translation>
+    </message>
+    <message>
+        <source>S4 and S5 kept their extra entries until a new one took index 11. Nothing that was deleted had been committed.</source>
+        <translation>S4 和 S5 一直保留着多出的条目，直到新条目占用了索引 11。被删除的都不曾提交。</translation>
+    </message>
+    <message>
+        <source>Only a conflict deletes. If a shorter message could, a late one would destroy committed entries.</source>
+        <translation>只有冲突才会导致删除。如果较短的消息也能删除，迟到的消息就会毁掉已提交的条目。</translation>
+    </message>
+    <message>
+        <source>A forgotten vote</source>
+        <translation>被遗忘的选票</translation>
+    </message>
+    <message>
+        <source>Five servers again. S1 has won term 1 with the votes of S2 and S3. Suppose that servers keep their vote only in memory.</source>
+        <translation>又是五台服务器。S1 凭 S2 和 S3 的选票赢得任期 1。假设服务器只把选票记在内存里。</translation>
+    </message>
+    <message>
+        <source>S4 and S5 have heard nothing, so their next election is also for term 1.</source>
+        <translation>S4 和 S5 什么也没听到，所以它们的下一次选举也是任期 1。</translation>
+    </message>
+    <message>
+        <source>“One” tempts, because we proved it. Ask which assumption of that proof is gone.</source>
+        <translation>“一个”很诱人，因为我们证明过。问一问那个证明的哪条假设不成立了。</translation>
+    </message>
+    <message>
+        <source>How many leaders will term 1 have?</source>
+        <translation>任期 1 会有几个领导者？</translation>
+    </message>
+    <message>
+        <source>The shared server forgot its vote, and voted a second time.</source>
+        <translation>那台共有的服务器忘了自己的选票，又投了一次。</translation>
+    </message>
+    <message>
+        <source>Three servers become five</source>
+        <translation>三台服务器变成五台</translation>
+    </message>
+    <message>
+        <source>The voters are S1, S2 and S3. The two learners get the log, but do not vote yet. Suppose that one entry makes all five voters.</source>
+        <translation>投票成员是 S1、S2 和 S3。两个学习者接收日志，但还不投票。假设用一个条目就让五台都成为投票成员。</translation>
+    </message>
+    <message>
+        <source>The list of voters is the configuration. A server uses the latest one in its log. The entry at index 1 is the empty one with which a leader begins.</source>
+        <translation>投票成员的名单就是配置。服务器使用自己日志中最新的配置。索引 1 处是领导者上任时写入的空条目。</translation>
+    </message>
+    <message>
+        <source>The network split before that entry reached S1 and S2. They count three voters, and the others count five. Next, S1 and S5 campaign.</source>
+        <translation>这个条目到达 S1 和 S2 之前，网络断开了。它们认为有三个投票成员，其余的认为有五个。接下来 S1 和 S5 参选。</translation>
+    </message>
+    <message>
+        <source>This is Figure 10. “One” tempts: two servers never sufficed before.</source>
+        <translation>这就是图 10。“一个”很诱人：此前两台服务器从来都不够。</translation>
+    </message>
+    <message>
+        <source>How many of them will win?</source>
+        <translation>它们当中有几个会获胜？</translation>
+    </message>
+    <message>
+        <source>Two are a majority of the old three, and three of the new five. Those majorities share no server.</source>
+        <translation>两台是原来三台的多数派，三台是新的五台的多数派。这两个多数派没有共同的服务器。</translation>
+    </message>
+    <message>
+        <source>Joint consensus</source>
+        <translation>联合共识</translation>
+    </message>
+    <message>
+        <source>The same moment, with the cure. The entry now says **old+new**: whoever holds it needs a majority of the old voters and one of the new.</source>
+        <translation>同一时刻，这次用上了对策。条目现在是**旧+新**：持有它的服务器既需要旧投票成员的多数派，也需要新投票成员的多数派。</translation>
+    </message>
+    <message>
+        <source>Once old+new is committed, a second entry switches to the new voters alone. That is Figure 11.</source>
+        <translation>“旧+新”提交之后，第二个条目再切换到只有新的投票成员。这就是图 11。</translation>
+    </message>
+    <message>
+        <source>S1 and S5 campaign again. Who will win?</source>
+        <translation>S1 和 S5 再次参选。谁会获胜？</translation>
+    </message>
+    <message>
+        <source>Of the old three, S5 reaches only S3. So the two sides can never both decide.</source>
+        <translation>在原来的三台中，S5 只能联系到 S3。所以两边绝不会同时做决定。</translation>
+    </message>
+    <message>
+        <source>A log grows for ever, although only the result of its commands is needed. Here, S5 has stopped after the first entry.</source>
+        <translation>日志会无限增长，尽管需要的只是命令的结果。这里 S5 在第一个条目之后就停止了。</translation>
+    </message>
+    <message>
+        <source>Ask which of these entries still matter: x was set three times.</source>
+        <translation>问一问这些条目哪些还有用：x 被设置了三次。</translation>
+    </message>
+    <message>
+        <source>So S1 has replaced its entries by a **snapshot**: the state, with the last index and term. Next, S5 comes back.</source>
+        <translation>所以 S1 用**快照**替换了自己的条目：快照包含状态以及最后的索引和任期。接下来 S5 回来。</translation>
+    </message>
+    <message>
+        <source>Index and term stay for the check of the next entry. “From another follower” tempts, but followers never send entries.</source>
+        <translation>保留索引和任期是为了检查下一个条目。“从别的跟随者”很诱人，但跟随者从不发送条目。</translation>
+    </message>
+    <message>
+        <source>How will S5 catch up?</source>
+        <translation>S5 怎样追上来？</translation>
+    </message>
+    <message>
+        <source>With entries from another follower</source>
+        <translation>从别的跟随者获得条目</translation>
+    </message>
+    <message>
+        <source>Only the leader sends entries.</source>
+        <translation>只有领导者发送条目。</translation>
+    </message>
+    <message>
+        <source>With the leader&apos;s snapshot</source>
+        <translation>用领导者的快照</translation>
+    </message>
+    <message>
+        <source>The leader no longer has the entries, so it sends their result.</source>
+        <translation>领导者已经没有那些条目，所以发送它们的结果。</translation>
+    </message>
+    <message>
+        <source>Reading from an old leader</source>
+        <translation>从旧的领导者读取</translation>
+    </message>
+    <message>
+        <source>S1 is cut off, and S2 has committed x = 2. A read changes nothing, so suppose that a leader answers it at once.</source>
+        <translation>S1 被隔开，S2 已提交 x = 2。读取不改变任何东西，所以假设领导者立即答复。</translation>
+    </message>
+    <message>
+        <source>“Nothing” tempts, since the old leader could not answer a write. But nothing tells S1 that it was replaced.</source>
+        <translation>“没有答复”很诱人，因为旧的领导者无法答复写入。但没有什么能告诉 S1 它已被取代。</translation>
+    </message>
+    <message>
+        <source>A client asks S1 for x. What does it get?</source>
+        <translation>客户端向 S1 读取 x。它得到什么？</translation>
+    </message>
+    <message>
+        <source>The old value</source>
+        <translation>旧值</translation>
+    </message>
+    <message>
+        <source>That is a stale read: another client was already told that the new value is stored.</source>
+        <translation>这是过期的读取：另一个客户端已被告知新值已经保存。</translation>
+    </message>
+    <message>
+        <source>The new value</source>
+        <translation>新值</translation>
+    </message>
+    <message>
+        <source>S1 has never heard of it.</source>
+        <translation>S1 从未听说过它。</translation>
+    </message>
+    <message>
+        <source>S1 still believes that it leads.</source>
+        <translation>S1 仍然认为自己是领导者。</translation>
+    </message>
+    <message>
+        <source>Raft: from elections to a real system</source>
+        <translation>Raft：从选举到真实系统</translation>
+    </message>
+    <message>
+        <source>The first half is the lecture of 45 minutes. Each of the five subjects after the break takes about 8. Page Down plays to the next step.</source>
+        <translation>前半部分就是 45 分钟的讲义。休息后的五个主题各需约 8 分钟。Page Down 播放到下一步。</translation>
+    </message>
+    <message>
+        <source>90 minutes with a break, for those who have not read the paper.</source>
+        <translation>90 分钟，含休息，面向没有读过论文的听众。</translation>
+    </message>
+    <message>
+        <source>Break</source>
+        <translation>休息</translation>
+    </message>
+    <message>
+        <source>After the break, give out the logs of the next screen on paper, to be worked on in pairs.</source>
+        <translation>休息之后，把下一屏的日志印在纸上发下去，两人一组练习。</translation>
+    </message>
+    <message>
+        <source>- Next: logs of every kind, disks, new servers, snapshots and clients.</source>
+        <translation>- 接下来：各种各样的日志、磁盘、新服务器、快照和客户端。</translation>
+    </message>
+    <message>
+        <source>What must be on disk</source>
+        <translation>哪些必须写入磁盘</translation>
+    </message>
+    <message>
+        <source>The commit index need not be: a restarted server learns it again from the leader.</source>
+        <translation>提交索引不必写入：重启的服务器会从领导者那里重新得知。</translation>
+    </message>
+    <message>
+        <source>- **The vote**, or a term could get two leaders.</source>
+        <translation>- **选票**，否则一个任期可能有两个领导者。</translation>
+    </message>
+    <message>
+        <source>- **The term**, or the server would obey an old leader.</source>
+        <translation>- **任期**，否则服务器会听从旧的领导者。</translation>
+    </message>
+    <message>
+        <source>- **The log**, or a majority that held an entry could shrink.</source>
+        <translation>- **日志**，否则持有某个条目的多数派可能变少。</translation>
+    </message>
+    <message>
+        <source>- All three are written **before** the server replies.</source>
+        <translation>- 这三样都要在服务器回复**之前**写入。</translation>
+    </message>
+    <message>
+        <source>Two rules for clients</source>
+        <translation>面向客户端的两条规则</translation>
+    </message>
+    <message>
+        <source>With both rules, the cluster behaves like one server that never fails. That is called linearizability.</source>
+        <translation>有了这两条规则，集群就像一台永不出故障的服务器。这叫作线性一致性。</translation>
+    </message>
+    <message>
+        <source>- Before it answers a read, a leader asks a majority whether it still leads.</source>
+        <translation>- 答复读取之前，领导者先向多数派确认自己仍是领导者。</translation>
+    </message>
+    <message>
+        <source>- A client that gets no answer sends its command again. It could then be executed twice.</source>
+        <translation>- 客户端得不到答复就会重发命令，这样命令可能被执行两次。</translation>
+    </message>
+    <message>
+        <source>- So clients number their commands, and servers skip a number that they have executed.</source>
+        <translation>- 所以客户端给命令编号，服务器跳过已经执行过的编号。</translation>
+    </message>
+    <message>
+        <source>Summary: what a real system adds</source>
+        <translation>小结：真实系统还需要什么</translation>
+    </message>
+    <message>
+        <source>Replay open questions on the stage: go back to an example, and act. Ongaro&apos;s dissertation goes on from here.</source>
+        <translation>在舞台上演示遗留的问题：回到某个示例，直接操作。更多内容见 Ongaro 的博士论文。</translation>
+    </message>
+    <message>
+        <source>- Term, vote and log are on disk before any reply (Figure 2 of the Raft paper).</source>
+        <translation>- 任何回复之前，任期、选票和日志都已写入磁盘（Raft 论文的图 2）。</translation>
+    </message>
+    <message>
+        <source>- A change of servers passes through both majorities (§6).</source>
+        <translation>- 更换服务器时，中间阶段需要两个多数派（§6）。</translation>
+    </message>
+    <message>
+        <source>- Snapshots keep logs short (§7).</source>
+        <translation>- 快照让日志保持简短（§7）。</translation>
+    </message>
+    <message>
+        <source>- Reads ask a majority, and commands have numbers (§8).</source>
+        <translation>- 读取要询问多数派，命令要带编号（§8）。</translation>
+    </message>
+    <message>
+        <source>Servers compare **the last term first, and only then the length**. S1&apos;s log ends with term 1, S2&apos;s with term 2.</source>
+        <translation>投票时**先比较最后的任期，再比较长度**。S1 的日志以任期 1 结尾，S2 的以任期 2 结尾。</translation>
+    </message>
+    <message>
+        <source>The small side is not a majority.</source>
+        <translation>小的一边不是多数派。</translation>
+    </message>
+    <message>
+        <source>S3 is back from a crash, and is now connected to S4 and S5. Next, S5 campaigns for the same term.</source>
+        <translation>S3 崩溃后重启，现在与 S4、S5 相连。接下来 S5 参选同一个任期。</translation>
+    </message>
+    <message>
+        <source>The network splits: S1, S2 and S3 cannot reach S4 and S5. Next, S1 gets a command. S5 tries to take over, for which it needs the votes of a majority.</source>
+        <translation>网络断开：S1、S2、S3 无法联系 S4、S5。接下来 S1 收到一条命令。S5 试图接管，为此需要多数派的选票。</translation>
+    </message>
+    <message>
+        <source>S1, S2 and S3 hold the command, so S1 commits it. S5 has only two votes.</source>
+        <translation>S1、S2 和 S3 都有这条命令，所以 S1 提交了它。S5 只有两票。</translation>
+    </message>
+    <message>
+        <source>Back to the crash of S1, with a new rule: **a server refuses a candidate whose log is behind its own,** for example by an entry. S5 will ask first.</source>
+        <translation>回到 S1 崩溃的时刻，加一条新规则：**候选人的日志比自己的落后，服务器就拒绝它**，比如少一个条目。S5 会最先请求。</translation>
+    </message>
+    <message>
+        <source>S2 has won instead, and passed index 2 on. **Every new leader holds all committed entries.**</source>
+        <translation>获胜的是 S2，它把索引 2 传了下去。**每个新领导者都持有全部已提交的条目。**</translation>
+    </message>
+    <message>
+        <source>(a) S1 leads term 2, and has written x=2 at index 2. That has reached only S2: the crosses block the other messages.</source>
+        <translation>(a) S1 是任期 2 的领导者，在索引 2 写入了 x=2。它只传到了 S2：叉号拦下了其他消息。</translation>
+    </message>
+    <message>
+        <source>(c) S5 has crashed. S1 is back, and leads term 4. It has copied x=2 to S3. Then its messages were blocked, so only S1 has x=4.</source>
+        <translation>(c) S5 崩溃了。S1 回来，成为任期 4 的领导者。它把 x=2 复制给了 S3。随后它的消息被拦截，所以只有 S1 有 x=4。</translation>
+    </message>
+    <message>
+        <source>Back to (c). This time the block will end before S1 crashes. So it will get to copy x=4, an entry of **its own term**.</source>
+        <translation>回到 (c)。这次拦截会在 S1 崩溃之前解除，所以它来得及复制 x=4，也就是**它自己任期**的条目。</translation>
+    </message>
+    <message>
+        <source>After the last surprise, many expect four again. Have them compare the last terms.</source>
+        <translation>经过刚才的意外，很多人以为又是四票。让他们比较最后的任期。</translation>
+    </message>
+    <message>
+        <source>- A term has at most one leader, and a higher term deposes it.</source>
+        <translation>- 一个任期最多只有一个领导者，更高的任期会让它退位。</translation>
+    </message>
+    <message>
+        <source>- And every new majority has a member that holds what the last one stored.</source>
+        <translation>- 而且每个新的多数派里，都有成员持有上一个多数派保存的内容。</translation>
+    </message>
+    <message>
+        <source>Five servers with empty logs. Clients send their commands to S1, the **leader**. The others are **followers**. On the right is each server&apos;s data; terms come later.</source>
+        <translation>五台服务器的日志都是空的。客户端把命令发给**领导者** S1，其余的是**跟随者**。右边是各服务器的数据；任期稍后再讲。</translation>
+    </message>
+    <message>
+        <source>While it lives, the leader keeps sending **heartbeats**. Each one has restarted a follower&apos;s timer, with a new random length.</source>
+        <translation>领导者只要活着就不断发送**心跳**。每次心跳都让跟随者的计时器重新开始，时长重新随机选取。</translation>
+    </message>
+    <message>
+        <source>It had the least time left. It became a **candidate** and asked for votes, which are now on their way.</source>
+        <translation>它剩余的时间最少。它成为**候选人**并请求投票，选票正在路上。</translation>
+    </message>
+    <message>
+        <source>Start again without a leader, and suppose that all five timers have the same length. A candidate that does not win tries again in the next term.</source>
+        <translation>重新开始，没有领导者，并假设五个计时器时长相同。没有获胜的候选人会在下一个任期重试。</translation>
+    </message>
+    <message>
+        <source>The network has cut off S1 and S2. The other three have elected S3 for term 2. S1 knows nothing of that, and will get a command.</source>
+        <translation>网络把 S1 和 S2 隔开了。另外三台选出 S3 领导任期 2。S1 对此一无所知，并且即将收到一条命令。</translation>
+    </message>
+    <message>
+        <source>The network is whole again. S1 has seen term 2, and stepped down. Its entry was replaced. **A higher term deposes a leader.**</source>
+        <translation>网络恢复了。S1 看到任期 2，于是退位。它的条目被替换。**更高的任期会让领导者退位。**</translation>
+    </message>
+    <message>
+        <source>The message is called AppendEntries. A heartbeat is the same message without entries.</source>
+        <translation>这种消息叫 AppendEntries。心跳就是不带条目的同一种消息。</translation>
+    </message>
+    <message>
+        <source>**Commit:** two replies are in, so S1 knows of three copies. It may execute the command, and answer. The pale entries are on servers that do not know that yet.</source>
+        <translation>**提交**：两个回复已到，S1 知道已有三份副本。它可以执行命令并答复了。浅色的条目所在的服务器还不知道这一点。</translation>
+    </message>
+    <message>
+        <source>**Apply:** the next heartbeat tells the followers what is committed. Only then do they execute it, which the dark bar shows.</source>
+        <translation>**应用**：下一次心跳告诉跟随者哪些已提交。它们这时才执行，深色的横条表示已执行。</translation>
+    </message>
+    <message>
+        <source>- Check the entry before: the same index and term mean the same past (**Log Matching**).</source>
+        <translation>- 检查前一个条目：索引和任期相同，之前的也都相同（**日志匹配**）。</translation>
+    </message>
+    <message>
+        <source>- Refuse logs that are behind: new leaders hold all that is committed (**Leader Completeness**).</source>
+        <translation>- 拒绝落后的日志：新领导者持有全部已提交的内容（**领导者完整性**）。</translation>
+    </message>
+    <message>
+        <source>The proof that no leader lacks a committed entry</source>
+        <translation>证明：没有领导者会缺少已提交的条目</translation>
+    </message>
+    <message>
+        <source>S1, S2 and S3 hold index 2, so it is committed. The proof supposes that a later leader lacks such an entry. In the next steps, you try to make S5 that leader.</source>
+        <translation>S1、S2、S3 持有索引 2，所以它已提交。证明假设之后的某个领导者缺少这样的条目。接下来几步，你要试着让 S5 成为那个领导者。</translation>
+    </message>
+    <message>
+        <source>S3 votes in only two cases. The first is a log with the same last term that is at least as long. Meanwhile S3 has won a term, and given S5 such a log. **You:** let S5 campaign: `{&quot;do&quot;:&quot;timeout&quot;,&quot;server&quot;:5}`</source>
+        <translation>S3 只在两种情况下投票。第一种是日志的最后任期相同，且至少一样长。其间 S3 赢得了一个任期，并给了 S5 这样的日志。**你来：**让 S5 参选：`{&quot;do&quot;:&quot;timeout&quot;,&quot;server&quot;:5}`</translation>
+    </message>
+    <message>
+        <source>So far, a leader committed whatever a majority held. The Raft paper tests that in its Figure 8. All five logs begin alike; watch the entries that come next.</source>
+        <translation>到目前为止，多数派有什么，领导者就提交什么。Raft 论文用图 8 检验了这一点。五份日志开头相同；请留意接下来的条目。</translation>
+    </message>
+    <message>
+        <source>- A later term can beat an old entry, even on a majority.</source>
+        <translation>- 更晚的任期可以胜过旧条目，即使它已在多数派上。</translation>
+    </message>
+    <message>
+        <source>S1 has crashed. S5 asked first, and leads term 2. The red marks point at the trouble: S1 has committed x=2, and S5 leads without it.</source>
+        <translation>S1 崩溃了。S5 最先请求投票，成为任期 2 的领导者。红色标记指出了问题：S1 已提交 x=2，而 S5 没有它却当上了领导者。</translation>
+    </message>
+    <message>
+        <source>S5 has written its own command at index 2, and repaired the others. S2 and S3 had already executed x=2. **A committed command was overwritten.**</source>
+        <translation>S5 在索引 2 写入了自己的命令，并修复了其他服务器。S2 和 S3 早已执行了 x=2。**已提交的命令被覆盖了。**</translation>
+    </message>
+    <message>
+        <source>S1 collected the dashed entries as an old leader that was cut off. Meanwhile the others committed index 2 of term 2, which S1 lacks. Now S1 will campaign.</source>
+        <translation>S1 作为被隔离的旧领导者，积累了这些虚线条目。其间其他服务器提交了任期 2 的索引 2，而 S1 没有它。现在 S1 将参选。</translation>
+    </message>
+    <message>
+        <source>S1 has the longest log. May it win?</source>
+        <translation>S1 的日志最长。可以让它获胜吗？</translation>
+    </message>
+    <message>
+        <source>(b) S1 has crashed; its log stays on its disk. S5 has won term 3 with the votes of S3 and S4. It has written x=3 at index 2, which has reached nobody.</source>
+        <translation>(b) S1 崩溃了，日志仍在它的磁盘上。S5 靠 S3 和 S4 的选票赢得任期 3。它在索引 2 写入 x=3，但没有传给任何服务器。</translation>
+    </message>
+    <message>
+        <source>(e) S1, S2 and S3 hold x=4, and S1 has committed everything up to it. Is that safe? S1 will crash and S5 will campaign, just as before.</source>
+        <translation>(e) S1、S2、S3 持有 x=4，S1 已提交到它为止的全部条目。这安全吗？和刚才一样，S1 将崩溃，S5 将参选。</translation>
+    </message>
+    <message>
+        <source>A client has sent x=3. It became an **entry** at index 1 of every log. It is final, or **committed**. Every server executes such entries, in the order of their indexes.</source>
+        <translation>客户端发来了 x=3。它成为每份日志索引 1 处的**条目**。它已成定局，即**已提交**。每台服务器都按索引顺序执行这样的条目。</translation>
+    </message>
+    <message>
+        <source>Two more commands have reached S1. It sends them on, over a network that can delay and reorder messages. The large 1 in each entry is explained later.</source>
+        <translation>又有两条命令到达 S1。它把命令转发出去，而网络可能延迟消息、打乱顺序。每个条目里的大号 1 稍后解释。</translation>
+    </message>
+    <message>
+        <source>A leader can crash, and the others must notice. So each follower has a **timer**. The arc around it is the time that is left.</source>
+        <translation>领导者可能崩溃，其他服务器必须察觉。所以每个跟随者都有一个**计时器**。它周围的弧线是剩余时间。</translation>
+    </message>
+    <message>
+        <source>Three votes, its own included, make S3 the leader. Each election has a number, the **term**. A candidate adds 1 to it, and whoever sees a higher term adopts it.</source>
+        <translation>三票（包括自己的一票）让 S3 成为领导者。每次选举都有一个编号，即**任期**。候选人把它加 1；谁看到更高的任期，谁就采用它。</translation>
+    </message>
+    <message>
+        <source>Why timers are random</source>
+        <translation>计时器为什么要随机</translation>
+    </message>
+    <message>
+        <source>One command in slow motion. **Append:** the leader writes it into its log, and sends it to all. The entry&apos;s large number is the leader&apos;s term. It is dashed until it is committed.</source>
+        <translation>慢动作看一条命令。**追加：**领导者把它写入日志，并发给所有服务器。条目里的大号数字是领导者的任期。提交之前，条目是虚线的。</translation>
+    </message>
+    <message>
+        <source>Ask why they may not execute earlier: an entry that is not committed can still be replaced, as the next example shows.</source>
+        <translation>问问它们为什么不能更早执行：未提交的条目仍可能被替换，下一个例子会展示这一点。</translation>
+    </message>
+    <message>
+        <source>S1 leads term 1, and one entry is committed. What if the others lose touch with a leader that is still running?</source>
+        <translation>S1 是任期 1 的领导者，已有一个条目提交。如果其他服务器与仍在运行的领导者失去联系，会怎样？</translation>
+    </message>
+    <message>
+        <source>S3 has got a different command for index 2. It reaches a majority, so x=3 is committed. The dashed x=2 is not.</source>
+        <translation>S3 在索引 2 收到了另一条命令。它到达了多数派，所以 x=3 已提交。虚线的 x=2 则没有。</translation>
+    </message>
+    <message>
+        <source>Crashes leave logs that differ. S1 leads term 3, and has no replies for index 3 yet. There, S4 holds an entry of term 2, from an old leader.</source>
+        <translation>崩溃会留下不同的日志。S1 是任期 3 的领导者，还没收到索引 3 的回复。在那里，S4 持有旧领导者留下的任期 2 的条目。</translation>
+    </message>
+    <message>
+        <source>So a new entry travels with a check of the one before: “Accept this only if your entry at index 3 has term 3.”</source>
+        <translation>所以新条目会附带对前一个条目的检查：“只有你索引 3 的条目属于任期 3，才接受它。”</translation>
+    </message>
+    <message>
+        <source>S1 has tried again one entry earlier, and S4 has replaced the rest. A leader never overwrites its own log. **If two logs have the same term at an index, they match up to there.**</source>
+        <translation>S1 往前退一个条目重试，S4 替换了其余部分。领导者从不覆盖自己的日志。**两份日志若在某个索引处任期相同，则到那里为止都一致。**</translation>
+    </message>
+    <message>
+        <source>- A server can crash. Its disk survives, but nobody gets an answer until it restarts.</source>
+        <translation>- 服务器可能崩溃。磁盘上的内容还在，但重启之前谁也得不到回答。</translation>
+    </message>
+    <message>
+        <source>- Only followers are repaired: a leader never overwrites its log (**Leader Append-Only**).</source>
+        <translation>- 只修复跟随者：领导者从不覆盖自己的日志（**领导者只追加**）。</translation>
+    </message>
+    <message>
+        <source>- Count copies only of your own term&apos;s entries: all execute the same commands (**State Machine Safety**).</source>
+        <translation>- 只为自己任期的条目数副本：大家执行相同的命令（**状态机安全性**）。</translation>
+    </message>
+    <message>
+        <source>S1, S2 and S3 hold index 2, and it is committed. S4 and S5 have missed it. So far, servers vote without looking at logs, as the red text warns.</source>
+        <translation>S1、S2、S3 持有索引 2，它已提交。S4 和 S5 错过了它。正如红字所警告的，到目前为止服务器投票时不看日志。</translation>
+    </message>
+    <message>
+        <source>(d) S1 crashed again. S5 came back. Its last entry, of term 3, was later than x=2, of term 2. So the others voted for it, and it replaced x=2.</source>
+        <translation>(d) S1 再次崩溃。S5 回来了。它最后的条目属于任期 3，比任期 2 的 x=2 更新。所以其他服务器投票给它，它替换了 x=2。</translation>
     </message>
 </context>
 <context>
@@ -5179,6 +6087,26 @@ Scenario: %3
     <message>
         <source>A way for several servers to agree on one log of commands, so that they act as one even when some of them crash.</source>
         <translation>一种让多台服务器就同一份命令日志达成一致的方法，使它们即使有几台崩溃也能像一台那样工作。</translation>
+    </message>
+    <message>
+        <source>What if all servers lose power at once?</source>
+        <translation>所有服务器同时断电会怎样？</translation>
+    </message>
+    <message>
+        <source>Nothing committed is lost, since it is on disk. Once a majority has restarted, it elects a leader and goes on.</source>
+        <translation>已提交的内容都在磁盘上，不会丢失。多数派重启后，就会选出领导者并继续工作。</translation>
+    </message>
+    <message>
+        <source>Can a follower have a longer log than the leader?</source>
+        <translation>跟随者的日志会比领导者的更长吗？</translation>
+    </message>
+    <message>
+        <source>Yes, with entries from an earlier leader. They were never committed, and go when a new entry conflicts with them.</source>
+        <translation>会，多出的条目来自之前的领导者。它们从未提交，一旦与新条目冲突就会被删除。</translation>
+    </message>
+    <message>
+        <source>The paper finds that shorter timeouts bring a leader sooner, down to 12 to 24 ms. The run shows the trouble below that.</source>
+        <translation>论文发现，超时越短，领导者选出得越快，直到 12 到 24 ms 为止。这次运行展示了更短时的麻烦。</translation>
     </message>
 </context>
 <context>
@@ -6285,10 +7213,6 @@ Scenario: %3
         <translation>⏎ 发给 %1</translation>
     </message>
     <message>
-        <source>⏎ to the leader, once there is one</source>
-        <translation>⏎ 等有了领导者再发给它</translation>
-    </message>
-    <message>
         <source>⏎ to the leader</source>
         <translation>⏎ 发给领导者</translation>
     </message>
@@ -6303,6 +7227,10 @@ Scenario: %3
     <message>
         <source>Send</source>
         <translation>发送</translation>
+    </message>
+    <message>
+        <source>⏎ to the leader; there is none yet</source>
+        <translation>⏎ 发给领导者；目前还没有</translation>
     </message>
 </context>
 <context>
@@ -6805,10 +7733,6 @@ Scenario: %3
         <translation>没有领导者的时间（ms）</translation>
     </message>
     <message>
-        <source>The paper says only that a round of messages took about 15 ms, so we begin with 7 to 8 ms each way. Then we wait longer than its authors did: votes split whenever a second timer runs out before the first request arrives. Try a latency of 2 ms.</source>
-        <translation>论文只说一轮消息约 15 ms，所以我们先取单程 7 到 8 ms。这样我们等得比作者久：只要第一个请求到达前又有计时器走完，选票就会被瓜分。试试 2 ms 的延迟。</translation>
-    </message>
-    <message>
         <source>Each curve has 1,000 trials with five servers. All logs differ in length, so only two followers can win. The leader sends a heartbeat, and crashes before the next one. Dots and dashed lines mark the paper&apos;s figures.</source>
         <translation>每条曲线是五台服务器的 1000 次试验。各日志长度都不同，所以只有两个跟随者能获胜。领导者发出一次心跳，并在下一次之前崩溃。圆点和虚线标出论文中的数据。</translation>
     </message>
@@ -6843,6 +7767,10 @@ Scenario: %3
     <message>
         <source>Longest</source>
         <translation>最长</translation>
+    </message>
+    <message>
+        <source>The paper says only that a round of messages took about 15 ms, so we begin with 7 to 8 ms each way. With that, we wait longer than its authors did: votes split whenever a second timer runs out before the first request arrives. Try a latency of 2 ms.</source>
+        <translation>论文只说一轮消息约 15 ms，所以我们先取单程 7 到 8 ms。这样我们等得比作者久：只要第一个请求到达前又有计时器走完，选票就会被瓜分。试试 2 ms 的延迟。</translation>
     </message>
 </context>
 <context>
@@ -6932,6 +7860,29 @@ Scenario: %3
     <message>
         <source>Find…</source>
         <translation>查找…</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::ExampleEditor</name>
+    <message>
+        <source>This is another ending of the example now. It is shown once it has a step.</source>
+        <translation>这现在是示例的另一种结局。它有了步骤之后才会演示。</translation>
+    </message>
+    <message>
+        <source>The example goes on from here. Add a step to show that.</source>
+        <translation>示例从这里继续。添加一个步骤来展示它。</translation>
+    </message>
+    <message>
+        <source>A step cannot stand between a question and its answer.</source>
+        <translation>问题和答案之间不能插入步骤。</translation>
+    </message>
+    <message>
+        <source>That moment comes only after the next step. Choose an earlier one under “Revealed”.</source>
+        <translation>那个时刻在下一步之后。请在“揭晓”中选择更早的时刻。</translation>
+    </message>
+    <message>
+        <source>Another ending</source>
+        <translation>另一种结局</translation>
     </message>
 </context>
 <context>
@@ -7413,10 +8364,6 @@ Click to go to the event that wrote it.</source>
         <translation>与另一份日志比较…</translation>
     </message>
     <message>
-        <source>Lessons and scenarios</source>
-        <translation>课程与场景</translation>
-    </message>
-    <message>
         <source>Open recent</source>
         <translation>最近打开</translation>
     </message>
@@ -7573,6 +8520,10 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Keep exporting</source>
         <translation>继续导出</translation>
+    </message>
+    <message>
+        <source>The paper, lessons and scenarios</source>
+        <translation>论文、课程和场景</translation>
     </message>
 </context>
 <context>
@@ -7808,6 +8759,10 @@ Click to go to the event that wrote it.</source>
         <source>who can win</source>
         <translation>谁能当选</translation>
     </message>
+    <message>
+        <source>Page Down</source>
+        <translation>Page Down</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::KeysDialog</name>
@@ -7921,6 +8876,18 @@ Click to go to the event that wrote it.</source>
         <source>%1 cannot be opened.</source>
         <translation>无法打开“%1”。</translation>
     </message>
+    <message>
+        <source>A text slide</source>
+        <translation>文字幻灯片</translation>
+    </message>
+    <message>
+        <source>Another program has changed %1. You have unsaved changes, so it is not read again.</source>
+        <translation>另一个程序修改了 %1。你有未保存的修改，所以没有重新读取。</translation>
+    </message>
+    <message>
+        <source>Another program has changed %1, so it was read again.</source>
+        <translation>另一个程序修改了 %1，已重新读取。</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::LecturePanel</name>
@@ -7933,20 +8900,8 @@ Click to go to the event that wrote it.</source>
         <translation>示例标题</translation>
     </message>
     <message>
-        <source>Your notes; the class does not see them</source>
-        <translation>你的备注；听众看不到</translation>
-    </message>
-    <message>
         <source>Examples</source>
         <translation>示例</translation>
-    </message>
-    <message>
-        <source>Ctrl+D adds what the window shows. Drag to reorder, double-click to show.</source>
-        <translation>Ctrl+D 添加窗口当前显示的内容。拖动可排序，双击可显示。</translation>
-    </message>
-    <message>
-        <source>Present from the start</source>
-        <translation>从头演示</translation>
     </message>
     <message>
         <source>Save</source>
@@ -7979,6 +8934,34 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>not saved</source>
         <translation>未保存</translation>
+    </message>
+    <message>
+        <source>Add this run</source>
+        <translation>添加这次运行</translation>
+    </message>
+    <message>
+        <source>Add text slide</source>
+        <translation>添加文字幻灯片</translation>
+    </message>
+    <message>
+        <source>Five new servers</source>
+        <translation>五台新服务器</translation>
+    </message>
+    <message>
+        <source>Logs from the board…</source>
+        <translation>来自白板的日志…</translation>
+    </message>
+    <message>
+        <source>A scenario…</source>
+        <translation>一个场景…</translation>
+    </message>
+    <message>
+        <source>Add run…</source>
+        <translation>添加运行…</translation>
+    </message>
+    <message>
+        <source>Present</source>
+        <translation>演示</translation>
     </message>
 </context>
 <context>
@@ -8133,32 +9116,8 @@ Click to go to the event that wrote it.</source>
         <translation>另存为…</translation>
     </message>
     <message>
-        <source>Why this is the right answer</source>
-        <translation>为什么这是正确答案</translation>
-    </message>
-    <message>
         <source>Add question here</source>
         <translation>在此添加问题</translation>
-    </message>
-    <message>
-        <source>Ask about</source>
-        <translation>提问内容</translation>
-    </message>
-    <message>
-        <source>Question</source>
-        <translation>问题</translation>
-    </message>
-    <message>
-        <source>Revealed</source>
-        <translation>揭晓时机</translation>
-    </message>
-    <message>
-        <source>Answer</source>
-        <translation>答案</translation>
-    </message>
-    <message>
-        <source>Why</source>
-        <translation>原因</translation>
     </message>
     <message>
         <source>A lesson of my own</source>
@@ -8173,24 +9132,12 @@ Click to go to the event that wrote it.</source>
         <translation>请在窗口中打开本课的运行，才能就其中的某个时刻提问。</translation>
     </message>
     <message>
-        <source>That moment is never reached.</source>
-        <translation>永远不会到达那个时刻。</translation>
-    </message>
-    <message>
-        <source>&lt;b&gt;%1&lt;/b&gt;, after event %2</source>
-        <translation>&lt;b&gt;%1&lt;/b&gt;，在事件 %2 之后</translation>
-    </message>
-    <message>
         <source>What can be seen at this moment.</source>
         <translation>此刻能看到什么。</translation>
     </message>
     <message>
         <source>First fix the errors listed below the lesson.</source>
         <translation>请先改正课程下方列出的错误。</translation>
-    </message>
-    <message>
-        <source>This is what the run shows.</source>
-        <translation>这就是运行所展示的结果。</translation>
     </message>
     <message>
         <source>This question does not work here: %1</source>
@@ -8939,6 +9886,10 @@ Click to go to the event that wrote it.</source>
         <source>Roles, as in Figure 4</source>
         <translation>角色（如图 4）</translation>
     </message>
+    <message>
+        <source>New lecture</source>
+        <translation>新建讲义</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::MainWindow</name>
@@ -9421,6 +10372,14 @@ Click to go to the event that wrote it.</source>
         <source>No more bookmarks</source>
         <translation>没有更多书签</translation>
     </message>
+    <message>
+        <source>Page Down: back to the lecture</source>
+        <translation>Page Down：回到讲义</translation>
+    </message>
+    <message>
+        <source>%1 · next:</source>
+        <translation>%1 · 下一屏：</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::PresentationWindow</name>
@@ -9431,6 +10390,10 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>%1 is broken</source>
         <translation>违反了 %1</translation>
+    </message>
+    <message>
+        <source>What if? · %1</source>
+        <translation>假设 · %1</translation>
     </message>
 </context>
 <context>
@@ -9560,6 +10523,73 @@ Click to go to the event that wrote it.</source>
     </message>
 </context>
 <context>
+    <name>raftarium::QuestionForm</name>
+    <message>
+        <source>Ask about</source>
+        <translation>提问内容</translation>
+    </message>
+    <message>
+        <source>Server</source>
+        <translation>服务器</translation>
+    </message>
+    <message>
+        <source>Why this is the right answer</source>
+        <translation>为什么这是正确答案</translation>
+    </message>
+    <message>
+        <source>Question</source>
+        <translation>问题</translation>
+    </message>
+    <message>
+        <source>Revealed</source>
+        <translation>揭晓</translation>
+    </message>
+    <message>
+        <source>Answer</source>
+        <translation>答案</translation>
+    </message>
+    <message>
+        <source>Why</source>
+        <translation>原因</translation>
+    </message>
+    <message>
+        <source>at the next step</source>
+        <translation>在下一步</translation>
+    </message>
+    <message>
+        <source>This is what the run shows.</source>
+        <translation>这就是运行所展示的结果。</translation>
+    </message>
+    <message>
+        <source>Yes</source>
+        <translation>是</translation>
+    </message>
+    <message>
+        <source>No</source>
+        <translation>否</translation>
+    </message>
+    <message>
+        <source>That moment is never reached.</source>
+        <translation>永远不会到达那个时刻。</translation>
+    </message>
+    <message>
+        <source>Nobody leads at that moment. Choose another one under “Revealed”.</source>
+        <translation>那个时刻没有领导者。请在“揭晓”中另选一个时刻。</translation>
+    </message>
+    <message>
+        <source>&lt;b&gt;%1&lt;/b&gt;, after event %2</source>
+        <translation>&lt;b&gt;%1&lt;/b&gt;，在事件 %2 之后</translation>
+    </message>
+    <message>
+        <source>As before: %1</source>
+        <translation>同之前：%1</translation>
+    </message>
+    <message>
+        <source>after event %1</source>
+        <translation>事件 %1 之后</translation>
+    </message>
+</context>
+<context>
     <name>raftarium::QuestionsPanel</name>
     <message>
         <source>each answer with a run or a rule as its proof</source>
@@ -9607,6 +10637,10 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Show the figure</source>
         <translation>显示该图</translation>
+    </message>
+    <message>
+        <source>Go to step</source>
+        <translation>跳到步骤</translation>
     </message>
 </context>
 <context>
@@ -9795,6 +10829,10 @@ Click to go to the event that wrote it.</source>
         <source>This is the main branch now; the previous one is kept in “%1”.</source>
         <translation>现在这是主分支；原来的主分支保留在“%1”中。</translation>
     </message>
+    <message>
+        <source>A lesson or a presentation keeps its main branch.</source>
+        <translation>课程或演示的主分支不能更换。</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::SpaceTimePanel</name>
@@ -9923,6 +10961,113 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Click the rows to cut off, or draw a line between them; Esc ends.</source>
         <translation>点击要隔开的行，或在行之间画一条线；按 Esc 结束。</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::StepEditor</name>
+    <message>
+        <source>Steps</source>
+        <translation>步骤</translation>
+    </message>
+    <message>
+        <source>Your notes; the class does not see them</source>
+        <translation>你的备注；听众看不到</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>删除</translation>
+    </message>
+    <message>
+        <source>Add step</source>
+        <translation>添加步骤</translation>
+    </message>
+    <message>
+        <source>Add question…</source>
+        <translation>添加问题…</translation>
+    </message>
+    <message>
+        <source>Edit question…</source>
+        <translation>编辑问题…</translation>
+    </message>
+    <message>
+        <source>Keep as an ending</source>
+        <translation>保留为结局</translation>
+    </message>
+    <message>
+        <source>Keep as an example</source>
+        <translation>保留为示例</translation>
+    </message>
+    <message>
+        <source>Choose a picture…</source>
+        <translation>选择图片…</translation>
+    </message>
+    <message>
+        <source>Remove the picture</source>
+        <translation>移除图片</translation>
+    </message>
+    <message>
+        <source>Answer: %1</source>
+        <translation>答案：%1</translation>
+    </message>
+    <message>
+        <source>Question: %1</source>
+        <translation>问题：%1</translation>
+    </message>
+    <message>
+        <source>The start</source>
+        <translation>开头</translation>
+    </message>
+    <message>
+        <source>A step without a caption</source>
+        <translation>没有字幕的步骤</translation>
+    </message>
+    <message>
+        <source>Other ending: %1</source>
+        <translation>另一结局：%1</translation>
+    </message>
+    <message>
+        <source>What-if: %1</source>
+        <translation>假设：%1</translation>
+    </message>
+    <message>
+        <source>The points of the slide, one on each line</source>
+        <translation>幻灯片的要点，每行一个</translation>
+    </message>
+    <message>
+        <source>The caption; the class reads it</source>
+        <translation>字幕；学生会看到</translation>
+    </message>
+    <message>
+        <source>Type a caption to make this moment a step</source>
+        <translation>输入字幕，把此刻设为一个步骤</translation>
+    </message>
+    <message>
+        <source>The stage shows a run that is not in the lecture. Click an example to edit it.</source>
+        <translation>舞台上的运行不在讲义中。点击一个示例即可编辑。</translation>
+    </message>
+    <message>
+        <source>This is a what-if: it is saved, but not presented or handed out.</source>
+        <translation>这是一个假设：它会被保存，但不会演示或分发。</translation>
+    </message>
+    <message>
+        <source>What can be seen at this moment</source>
+        <translation>此刻能看到什么</translation>
+    </message>
+    <message>
+        <source>A question for the class</source>
+        <translation>向学生提问</translation>
+    </message>
+    <message>
+        <source>The class is asked at the moment on the stage. The run gives the answer.</source>
+        <translation>在舞台显示的这一刻向学生提问。答案由运行给出。</translation>
+    </message>
+    <message>
+        <source>A picture for the slide</source>
+        <translation>幻灯片的图片</translation>
+    </message>
+    <message>
+        <source>Pictures (%1)</source>
+        <translation>图片 (%1)</translation>
     </message>
 </context>
 <context>
@@ -10586,6 +11731,10 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>‹ Previous</source>
         <translation>‹ 上一个</translation>
+    </message>
+    <message>
+        <source>New lecture</source>
+        <translation>新建讲义</translation>
     </message>
 </context>
 <context>
@@ -12730,7 +13879,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>Same log, same state</source>
-        <translation>日志相同，状态就相同</translation>
+        <translation>日志相同，状态相同</translation>
     </message>
     <message>
         <source>Three key-value stores execute the same log and hold the same values. S3 is cut off meanwhile, and executes everything later, in the same order (§2).</source>
@@ -13573,10 +14722,6 @@ Click to go to the event that wrote it.</source>
         <translation>七个条目中有五个已提交</translation>
     </message>
     <message>
-        <source>The snapshot has index 5, term 3, x = 0 and y = 9</source>
-        <translation>快照包含索引 5、任期 3、x = 0 和 y = 9</translation>
-    </message>
-    <message>
         <source>Figure 4: every change of role</source>
         <translation>图 4：角色的每一种变化</translation>
     </message>
@@ -13963,6 +15108,10 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>S1 leads and nothing is broken. With timeouts of 12 to 24 ms its followers lose patience before its messages arrive, and depose it. Unlike in the paper, heartbeats here arrive up to 20 ms apart (§5.6).</source>
         <translation>S1 是领导者，没有任何故障。超时为 12 到 24 ms 时，跟随者等不到它的消息就把它赶走。与论文不同，这里心跳到达的间隔可达 20 ms（§5.6）。</translation>
+    </message>
+    <message>
+        <source>The snapshot has index 5, term 3, and the values 0 for x and 9 for y</source>
+        <translation>快照包含索引 5、任期 3，以及 x 的值 0 和 y 的值 9</translation>
     </message>
 </context>
 <context>
@@ -20564,7 +21713,7 @@ Click to go to the event that wrote it.</source>
     </message>
     <message>
         <source>One vote per term</source>
-        <translation>每个任期一票</translation>
+        <translation>每个任期只投一票</translation>
     </message>
     <message>
         <source>A server votes for at most one candidate in a term, the first that asks.</source>
@@ -26345,6 +27494,30 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>hears of a higher term</source>
         <translation>得知更高的任期</translation>
+    </message>
+    <message>
+        <source>The picture %1 cannot be read.</source>
+        <translation>无法读取图片 %1。</translation>
+    </message>
+    <message>
+        <source>**Next:**</source>
+        <translation>**接下来：**</translation>
+    </message>
+    <message>
+        <source>changing a step</source>
+        <translation>修改步骤</translation>
+    </message>
+    <message>
+        <source>removing a step</source>
+        <translation>移除步骤</translation>
+    </message>
+    <message>
+        <source>changing a question</source>
+        <translation>修改问题</translation>
+    </message>
+    <message>
+        <source>keeping a what-if</source>
+        <translation>保留假设</translation>
     </message>
 </context>
 </TS>

@@ -14,11 +14,11 @@
 namespace raftarium {
 
 LessonsInFile playLessons(const QString& file, const std::string& text) {
-    auto lessons = raft::readLessons(text);
-    if (!lessons)
-        return {{}, lessons.error(), false};
+    auto read = raft::readLessonFile(text);
+    if (!read)
+        return {{}, read.error(), false};
     LessonsInFile found;
-    for (raft::Lesson& lesson : *lessons) {
+    for (raft::Lesson& lesson : read->lessons) {
         translate(lesson);
         found.lessons.push_back(
             raft::play(std::move(lesson), scenariosFrom(QFileInfo(file).absolutePath()), found.problems));

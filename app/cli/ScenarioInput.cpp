@@ -7,6 +7,7 @@
 #include "raftcore/files/PlainText.h"
 #include "raftcore/files/lessons/LectureFile.h"
 #include "raftcore/files/lessons/LessonFile.h"
+#include "widgets/paint/TextSlidePainter.h"
 #include "widgets/shipped/Shipped.h"
 #include "widgets/text/FileNames.h"
 
@@ -74,8 +75,12 @@ tl::expected<FileContent, Problems> loadContent(const QString& file) {
     if (!read.problems.empty())
         return tl::unexpected(std::move(read.problems));
     FileContent content{{}, std::move(read.lessons)};
-    if (raft::isLecture(found->text))
+    if (const QString name = shippedInPlaceOf(file); shippedLectureNames().contains(name)) {
+        content.lecture = shippedLecture(name);
+    } else if (raft::isLecture(found->text)) {
         content.lecture = raft::lectureOf(found->text, content.lessons);
+        content.lecture->folder = QFileInfo(file).absolutePath().toStdString();
+    }
     return content;
 }
 
@@ -93,6 +98,11 @@ static bool warnOfStarts(const QString& file, const FileContent& content) {
     for (const raft::PlayedLesson& lesson : content.lessons) {
         for (const raft::PlayedPart& part : lesson.parts)
             warnings.insert(raft::warningAboutStart(part.scenario->cluster).english());
+    }
+    for (const raft::Example& example : content.lecture ? content.lecture->examples : std::vector<raft::Example>()) {
+        if (example.slide)
+            warnings.insert(
+                TextSlidePainter({}, *example.slide, content.lecture->folder, false).problem().toStdString());
     }
     warnings.erase("");
     for (const std::string& warning : warnings)

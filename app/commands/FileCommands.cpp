@@ -90,7 +90,7 @@ void FileCommands::fill(QMenu& menu) {
     add(menu, tr("New cluster…"), {QKeySequence::New}, &FileCommands::askNew);
     add(menu, tr("Start from logs…"), {Qt::CTRL | Qt::Key_T}, &FileCommands::logsWanted);
     add(menu, tr("Open…"), {QKeySequence::Open}, &FileCommands::askOpen);
-    add(menu, tr("Lessons and scenarios"), {Qt::CTRL | Qt::Key_G}, &FileCommands::welcomeWanted);
+    add(menu, tr("The paper, lessons and scenarios"), {Qt::CTRL | Qt::Key_G}, &FileCommands::welcomeWanted);
     QMenu* recent = menu.addMenu(tr("Open recent"));
     connect(recent, &QMenu::aboutToShow, this, [this, recent] { fillRecent(*recent); });
     menu.addSeparator();

@@ -4,11 +4,15 @@
 #include "app/commands/KeptLesson.h"
 #include "app/storage/Settings.h"
 #include "raftcore/history/scenario/Recording.h"
+#include "raftcore/lesson/LectureEdits.h"
+#include "widgets/controls/Handlers.h"
 #include "widgets/controls/SaveDialog.h"
 #include "widgets/export/Export.h"
 #include "widgets/export/VideoPlanning.h"
 
+#include <QJsonDocument>
 #include <QMenu>
+#include <QRandomGenerator>
 
 namespace raftarium {
 
@@ -32,6 +36,38 @@ LectureCommands::LectureCommands(Workspace& work, FileCommands& files, Commands&
             player_.show(0);
         emit listWanted();
     });
+    connect(&player_, &LecturePlayer::screenChanged, this, &LectureCommands::remember);
+    new EventHandler(*this, *window, QEvent::WindowActivate, [this](QEvent& /*event*/) {
+        followFile();
+        return false;
+    });
+}
+
+/// Whoever has edited the file in another program expects to see that on coming back.
+void LectureCommands::followFile() {
+    if (!player_.shown() || player_.isPresenting() || lessons_.guide() || !lecture_.isFileReplaced())
+        return;
+    const QString name = QFileInfo(lecture_.path()).fileName();
+    if (lecture_.isChanged())
+        return commands_.say(
+            tr("Another program has changed %1. You have unsaved changes, so it is not read again.").arg(name));
+    const int position = player_.position();
+    const raft::LessonPosition place{player_.at()};
+    if (const QStringList problems = lecture_.open(lecture_.origin()); !problems.isEmpty())
+        return commands_.say(tr("%1 cannot be opened.").arg(name) + u' ' + problems.constFirst());
+    if (lecture_.count() > 0)
+        player_.show(std::min(position, lecture_.count() - 1), place);
+    commands_.say(tr("Another program has changed %1, so it was read again.").arg(name));
+}
+
+/// A file is among the recent ones, but the place in a shipped lecture would be lost.
+void LectureCommands::remember() {
+    const QJsonObject origin = lecture_.origin();
+    const bool isKept = player_.shown() && !origin.isEmpty() && !origin.contains(u"file") && !lecture_.isChanged();
+    const QJsonObject place{{QStringLiteral("lecture"), origin},
+                            {QStringLiteral("example"), player_.position()},
+                            {QStringLiteral("screen"), static_cast<int>(player_.at())}};
+    Settings().lecturePlace.set(isKept ? QJsonDocument(place).toJson(QJsonDocument::Compact) : QByteArray());
 }
 
 void LectureCommands::fill(QMenu& menu) {
@@ -81,30 +117,51 @@ static void keepCaptions(const raft::Timeline& timeline, raft::Scenario& run) {
     std::ranges::sort(run.bookmarks, {}, &raft::ScenarioBookmark::event);
 }
 
+/// The branch on the stage as an example by itself, with the steps or captions that led there.
+static raft::Example exampleOfBranch(raft::Example example, const raft::Timeline& timeline) {
+    example.whatIfs.clear();
+    example.endings.clear();
+    example.origin.reset();
+    example.run.branches = raft::presentBranchOf(timeline).branches;
+    example.run.description.clear();
+    example.run.bookmarks.clear();
+    example.run.outcome.clear();
+    example.run.waypoints.clear();
+    keepCaptions(timeline, example.run);
+    if (example.hasSteps())
+        raft::followChangedRun(example.lesson.parts.front(),
+                               timeline.history().sharedWith(timeline.history(raft::kMainBranch)),
+                               raft::timelineOf(example.run));
+    return example;
+}
+
 void LectureCommands::addShown() {
-    if (lessons_.guide() != nullptr && session_.timeline().branch() == raft::kMainBranch)
+    const raft::Timeline& timeline = session_.timeline();
+    const bool isOnMain = timeline.branch() == raft::kMainBranch;
+    if (lessons_.guide() != nullptr && isOnMain)
         return add(raft::examplesOf({lessons_.guide()->stop()}).front());
     player_.storeShownRun();
-    const QString title = document_.title().isEmpty() ? tr("A run of my own") : document_.title();
-    raft::Example example{title.toStdString(), document_.recording()};
-    if (const raft::Example* original = player_.shown())
-        std::tie(example.title, example.notes, example.whatIfs) =
-            std::tie(original->title, original->notes, original->whatIfs);
-    const raft::Timeline& timeline = session_.timeline();
-    // A what-if becomes an example by itself, so its run is not kept whole.
-    if (session_.isExcursion() || example.whatIfs.contains(timeline.tree().nameOf(timeline.branch()))) {
-        example.whatIfs.clear();
-        example.run.branches = raft::presentBranchOf(timeline).branches;
-        example.run.description.clear();
-        example.run.bookmarks.clear();
-        example.run.outcome.clear();
-        example.run.waypoints.clear();
-        keepCaptions(timeline, example.run);
-    } else if (document_.path().isEmpty()) {
-        document_.markDiscarded();
+    const raft::Example* original = player_.shown();
+    if (original && isOnMain) {
+        raft::Example copy = *original;
+        copy.origin.reset();
+        return add(std::move(copy));
     }
+    const QString title = document_.title().isEmpty() ? tr("A run of my own") : document_.title();
+    raft::Example example = original && !original->slide ? *original : raft::Example{title.toStdString()};
+    example.run = document_.recording();
+    if (original || session_.isExcursion())
+        example = exampleOfBranch(std::move(example), timeline);
+    else if (document_.path().isEmpty())
+        document_.markDiscarded();
     addKeyMoments(example.run, timeline.history().actions().empty() ? session_.events() : timeline.history().known());
+    const raft::EventIndex events = session_.events();
     add(std::move(example));
+    // From here on, captions and actions belong to the example.
+    if (document_.isWorthSaving() || session_.live() || lessons_.guide())
+        return;
+    player_.show(lecture_.count() - 1);
+    session_.seek(events);
 }
 
 void LectureCommands::add(raft::Example example) {
@@ -115,13 +172,43 @@ void LectureCommands::add(raft::Example example) {
     emit listWanted();
 }
 
+void LectureCommands::begin() {
+    files_.confirmUnsaved([this] {
+        dialogs().confirmUnsaved([this] {
+            lecture_.open({});
+            lecture_.setTitle(tr("A lecture on Raft"));
+            document_.markDiscarded();
+            addTextSlide(0);
+        });
+    });
+}
+
+void LectureCommands::addTextSlide(int after) {
+    insertAndShow(after + 1, {.title = tr("A text slide").toStdString(), .slide = raft::TextSlide()});
+}
+
+void LectureCommands::addCluster(int after) {
+    const raft::Timeline start(raft::ClusterConfiguration::ofSize(5, QRandomGenerator::global()->bounded(1000U)));
+    insertAndShow(after + 1, {tr("A run of my own").toStdString(), raft::recordingOf(start)});
+}
+
+void LectureCommands::insertAndShow(int position, raft::Example example) {
+    files_.confirmUnsaved([this, position, example = std::move(example)] {
+        const int place = std::min(position, lecture_.count());
+        lecture_.insert(place, example);
+        player_.show(place);
+        emit listWanted();
+        emit titleWanted();
+    });
+}
+
 void LectureCommands::open(const QJsonObject& origin) {
     files_.confirmUnsaved([this, origin] {
         dialogs().confirmUnsaved([this, origin] {
             if (const QStringList problems = lecture_.open(origin); !problems.isEmpty())
                 return files_.complain(tr("%1 cannot be opened.").arg(QFileInfo(origin[u"file"].toString()).fileName()),
                                        problems);
-            show(0);
+            show(0, [this] { emit listWanted(); });
         });
     });
 }
@@ -136,6 +223,15 @@ void LectureCommands::show(int position, const std::function<void()>& then) {
     });
 }
 
+void LectureCommands::showTitle(const std::function<void()>& then) {
+    files_.confirmUnsaved([this, then] {
+        if (lecture_.count() == 0)
+            return;
+        player_.showTitle();
+        then();
+    });
+}
+
 void LectureCommands::comeBack() {
     if (document_.isWorthSaving())
         add({document_.title().toStdString(), document_.recording()});
@@ -143,11 +239,16 @@ void LectureCommands::comeBack() {
 }
 
 bool LectureCommands::resume() {
-    const auto [key, position] = readKept(Settings().openLesson());
-    const int example = key[u"example"].toInt(-1);
-    if (example < 0 || !lecture_.open(key[u"lecture"].toObject()).isEmpty() || example >= lecture_.count())
+    auto [key, position] = readKept(Settings().openLesson());
+    if (key.isEmpty()) {
+        key = QJsonDocument::fromJson(Settings().lecturePlace()).object();
+        position.at = static_cast<std::size_t>(std::max(0, key.value(u"screen").toInt()));
+    }
+    const int example = key.value(u"example").toInt(-1);
+    if (example < 0 || !lecture_.open(key.value(u"lecture").toObject()).isEmpty() || example >= lecture_.count())
         return false;
     player_.show(example, position);
+    emit listWanted();
     return true;
 }
 

@@ -2,8 +2,10 @@
 #include "app/commands/PresentationCommands.h"
 
 #include "app/storage/Settings.h"
+#include "raftcore/lesson/LectureEdits.h"
 #include "widgets/actions/CaptionDialog.h"
 #include "widgets/controls/Setup.h"
+#include "widgets/export/SlidesFile.h"
 
 #include <QGuiApplication>
 #include <QLocale>
@@ -31,6 +33,33 @@ PresentationCommands::PresentationCommands(Workspace& work, Commands& commands, 
 }
 
 PresentationCommands::~PresentationCommands() { delete presentation_.data(); }
+
+void PresentationCommands::followScreen() {
+    if (presentation_) {
+        presentation_->setScreens(lecture_.screens());
+        presentation_->setScreen(lecture_.text(), lecture_.slide());
+    }
+    const auto next = hasOwnScreen() && lecture_.shown() ? lecture_.following() : std::nullopt;
+    if (std::exchange(nextPlace_, next) != next) {
+        constexpr QSize kPreview(960, 540);
+        next_ = next
+                    ? screenImage(work_.lecture.at(next->first), next->second, work_.lecture.lecture().folder, kPreview)
+                    : QImage();
+    }
+    refreshPrompter();
+}
+
+bool PresentationCommands::hasOwnScreen() const {
+    return presentation_ && presentation_->isVisible() && !presentation_->coversControls();
+}
+
+QString PresentationCommands::timeWords() const {
+    constexpr qint64 kMinute = 60'000;
+    //: The time of day, and for how many minutes the presentation has run
+    return tr("%1, %2 min")
+        .arg(QLocale().toString(QTime::currentTime(), QLocale::ShortFormat))
+        .arg(presented_.elapsed() / kMinute);
+}
 
 void PresentationCommands::fillTime(QMenu& menu) {
     QMenu* bookmarks = menu.addMenu(tr("Bookmarks"));
@@ -75,22 +104,36 @@ void PresentationCommands::fill(QMenu& menu) {
     connect(&session_, &Session::momentChanged, this, &PresentationCommands::refreshPrompter);
     connect(&lessons_, &LessonPlayer::changed, this, &PresentationCommands::refreshPrompter);
     connect(&work_.document, &Document::stateChanged, this, &PresentationCommands::refreshPrompter);
-    connect(&lecture_, &LecturePlayer::changed, this, &PresentationCommands::refreshPrompter);
+    connect(&lecture_, &LecturePlayer::changed, this, &PresentationCommands::followScreen);
+    connect(&lecture_, &LecturePlayer::screenChanged, this, &PresentationCommands::followScreen);
 }
 
 void PresentationCommands::askCaption() {
     player_.pause();
     const raft::Bookmark* last = session_.timeline().tree().bookmarkAt(session_.timeline().moment());
-    const raft::Bookmark here = last && last->events == session_.events() ? *last : raft::Bookmark();
+    raft::Bookmark here = last && last->events == session_.events() ? *last : raft::Bookmark();
+    if (const raft::Screen* screen = lecture_.screen(); screen && screen->hasStep()) {
+        here.caption = raft::captionOf(lecture_.screens().stepOf(*screen));
+        here.notes = screen->notes;
+    }
     auto* dialog = new CaptionDialog(QString::fromStdString(here.caption), QString::fromStdString(here.notes), window_);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(dialog, &CaptionDialog::accepted, this,
-            [this, dialog] { session_.setBookmark(dialog->caption(), dialog->notes()); });
+    connect(dialog, &CaptionDialog::accepted, this, [this, dialog] {
+        const std::string caption = dialog->caption().toStdString();
+        if (!lecture_.editor() || lessons_.guide())
+            session_.setBookmark(dialog->caption(), dialog->notes());
+        else if (lecture_.screen())
+            lecture_.editor()->setStep(*lecture_.screen(), caption, dialog->notes().toStdString());
+        else
+            lecture_.editor()->setStep(caption, dialog->notes().toStdString());
+    });
     dialog->open();
 }
 
 void PresentationCommands::removeBookmark() {
-    if (!session_.removeBookmark())
+    if (const raft::Screen* screen = lecture_.screen(); screen && screen->hasStep())
+        lecture_.editor()->remove(raft::Screen(*screen));
+    else if (!session_.removeBookmark())
         commands_.say(tr("There is no bookmark at this moment."));
 }
 
@@ -99,6 +142,11 @@ void PresentationCommands::toNextBookmark() {
         return lecture_.next();
     if (lessons_.guide() != nullptr)
         return lessons_.next();
+    // A second press skips to the end.
+    const bool isComing = player_.isPlaying() && session_.playback().hasGoal();
+    const bool plays = presentation_ && !isComing && !session_.isExcursion() && !work_.view.options().reducedMotion;
+    if (const raft::Bookmark* next = session_.nextBookmark(); next && plays)
+        return player_.playTo(next->events, raft::kPresented.longest);
     player_.pause();
     // During an excursion, the first press returns to the point where the main branch was left.
     if (session_.isExcursion() ? session_.returnToMainBranch()
@@ -141,16 +189,22 @@ void PresentationCommands::present(QScreen* screen) {
         clock_.start();
         connect(presentation_, &PresentationWindow::ended, this, [this] {
             clock_.stop();
+            lecture_.setPresenting(false);
+            nextPlace_.reset();
+            next_ = {};
+            emit nextScreenChanged({}, {});
             emit promptChanged({});
             showsNotes_->setChecked(false);
             window_->activateWindow();
         });
+        connect(presentation_, &PresentationWindow::nextWanted, this, &PresentationCommands::toNextBookmark);
         emit opened(*presentation_);
+        lecture_.setPresenting(true);
     }
     presentation_->showOn(screen);
     // The audience sees the notes only if the presenter asks for them.
     showsNotes_->setChecked(!presentation_->coversControls());
-    refreshPrompter();
+    followScreen();
 }
 
 void PresentationCommands::setPresentsLogs(bool presents) {
@@ -164,24 +218,25 @@ void PresentationCommands::setPresentsLogs(bool presents) {
 QString PresentationCommands::nextWords() const {
     if (lessons_.guide() != nullptr)
         return {};
+    if (lecture_.shown())
+        return lecture_.isWhatIf() ? tr("Page Down: back to the lecture") : QString();
     if (session_.isExcursion())
         return tr("Page Down: back to the main branch");
     // The presenter's screen can be visible to the class too.
     if (session_.hidesFuture())
         return {};
-    if (lecture_.shown())
-        return lecture_.nextWords().isEmpty() ? tr("No more bookmarks")
-                                              : tr("Next (Page Down): %1").arg(lecture_.nextWords());
     const raft::Bookmark* next = session_.nextBookmark();
     return next ? tr("Next (Page Down): %1").arg(QString::fromStdString(next->caption)) : tr("No more bookmarks");
 }
 
-/// The notes of the caption at this moment, or of the last one before it; else those of the lecture's example.
+/// The notes of the step or the caption at this moment, or of the last one before it.
 QString PresentationCommands::notes() const {
+    if (const raft::Guide* guide = lessons_.guide(); guide && !guide->step().notes.empty())
+        return QString::fromStdString(guide->step().notes);
+    if (lecture_.shown())
+        return QString::fromStdString(lecture_.notes());
     const raft::Bookmark* last = session_.timeline().tree().bookmarkAt(session_.timeline().moment());
-    if (last && !lessons_.guide() && !last->notes.empty())
-        return QString::fromStdString(last->notes);
-    return lecture_.shown() ? QString::fromStdString(lecture_.shown()->notes) : QString();
+    return last && !lessons_.guide() ? QString::fromStdString(last->notes) : QString();
 }
 
 void PresentationCommands::refreshNotes() {
@@ -203,18 +258,16 @@ void PresentationCommands::refreshPrompter() {
         lessons_.guide() ? QString::fromStdString(lessons_.guide()->lesson().title) : work_.document.title();
     if (lecture_.shown())
         title = QString::fromStdString(lecture_.shown()->title);
-    presentation_->setHeading(title);
+    presentation_->setHeading(title, lecture_.isWhatIf());
+    const QString next = nextPlace_ ? tr("%1 · next:").arg(timeWords()) : timeWords();
+    emit nextScreenChanged(hasOwnScreen() && lecture_.shown() ? next : QString(), next_);
     // Most important first: the audience sees nothing, or less than this screen shows.
     QStringList parts;
     if (presentation_->isBlack())
         parts += tr("Black screen (.)");
     if (session_.hidesFuture())
         parts += tr("Future hidden (K)");
-    constexpr qint64 kMinute = 60'000;
-    //: The time of day, and for how many minutes the presentation has run
-    parts += tr("%1, %2 min")
-                 .arg(QLocale().toString(QTime::currentTime(), QLocale::ShortFormat))
-                 .arg(presented_.elapsed() / kMinute);
+    parts += timeWords();
     parts += nextWords();
     parts.removeAll(QString());
     emit promptChanged(parts.join(QStringLiteral(" · ")));

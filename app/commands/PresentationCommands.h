@@ -42,6 +42,8 @@ signals:
     void promptChanged(const QString& prompt);
     /// The presenter's notes for the present moment, if they are to be seen in the main window; else nothing.
     void notesChanged(const QString& notes);
+    /// For a presenter with a screen of their own: the time, and what comes next. Otherwise both are empty.
+    void nextScreenChanged(const QString& heading, const QImage& picture);
 
 private:
     void askCaption();
@@ -56,6 +58,9 @@ private:
     [[nodiscard]] QString nextWords() const;
     [[nodiscard]] QString notes() const;
     void refreshNotes();
+    void followScreen();
+    [[nodiscard]] QString timeWords() const;
+    [[nodiscard]] bool hasOwnScreen() const;
     void fillScreens(QMenu& menu);
     [[nodiscard]] QScreen* usualScreen() const;
 
@@ -69,6 +74,9 @@ private:
     QPointer<PresentationWindow> presentation_;
     bool presentsLogs_ = false;
     QAction* showsNotes_ = nullptr;
+    /// The lecture's next screen, and its place.
+    QImage next_;
+    std::optional<std::pair<int, std::size_t>> nextPlace_;
     /// Updates the time in the presenter's note.
     QTimer clock_;
     /// The time since the presentation began.

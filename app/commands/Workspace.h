@@ -34,7 +34,7 @@ struct Workspace {
                              document.openLesson(scenario, events);
                          }};
     LectureDocument lecture;
-    LecturePlayer lecturePlayer{lecture, document, session, player, lessons};
+    LecturePlayer lecturePlayer{lecture, document, session, player, view, lessons};
     LessonDraft draft;
     TestRun test;
     /// The parent of each ExportJob that has no dialog of its own.

@@ -24,17 +24,21 @@ public:
     [[nodiscard]] const raft::Example& at(int position) const {
         return lecture_.examples.at(static_cast<std::size_t>(position));
     }
-    /// Where it comes from: {"file": path}, {"plan": position}, or nothing for a new one.
+    /// Where it comes from: {"file": path}, {"shipped": name}, {"plan": position}, or nothing for a new one.
     [[nodiscard]] QJsonObject origin() const;
+    /// True for a plan, and for a file of lessons without a title of its own: learners answer those questions
+    /// themselves.
+    [[nodiscard]] bool isCourse() const;
 
     /// Returns the problems, one per line. If there are any, the present lecture stays.
     QStringList open(const QJsonObject& origin);
-    /// Takes the texts of an unchanged plan in the present language.
+    /// Takes the texts of an unchanged shipped lecture or plan in the present language.
     void translate();
 
     void setTitle(const QString& title);
     void insert(int position, raft::Example example);
-    void replace(int position, raft::Example example);
+    /// A what-if in a lecture that came with the program is not worth a question on closing.
+    void replace(int position, raft::Example example, bool isWhatIf = false);
     /// As for any run, the view is saved, but a change of it alone is not worth a question.
     void setView(int position, const std::string& view) {
         lecture_.examples.at(static_cast<std::size_t>(position)).run.view = view;
@@ -45,6 +49,8 @@ public:
 signals:
     /// Another lecture is open.
     void opened();
+    /// Its texts are in another language now.
+    void translated();
     /// An example has a new position. -1 stands for none: it was added, or removed.
     void moved(int from, int to);
 
@@ -54,10 +60,8 @@ protected:
 
 private:
     raft::Lecture lecture_;
-    /// The plan that it began as; -1 for none.
-    int plan_ = -1;
-    /// Where the scenarios were found that its file names.
-    QString folder_;
+    /// Its origin if it came with the program; otherwise empty.
+    QJsonObject shipped_;
 };
 
 } // namespace raftarium

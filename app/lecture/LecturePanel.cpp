@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/lecture/LecturePanel.h"
 
+#include "app/lecture/StepEditor.h"
 #include "widgets/controls/ElidedLabel.h"
 #include "widgets/controls/FlowLayout.h"
 #include "widgets/controls/Keyboard.h"
@@ -10,14 +11,12 @@
 #include <QLineEdit>
 #include <QListWidget>
 #include <QMenu>
-#include <QPlainTextEdit>
 #include <QPushButton>
 
 namespace raftarium {
 
-template <typename Field>
-static Field* makeLectureField(const char* name, const QString& purpose) {
-    auto* field = named(name, new Field);
+static QLineEdit* makeLectureField(const char* name, const QString& purpose) {
+    auto* field = named(name, new QLineEdit);
     field->setPlaceholderText(purpose);
     field->setAccessibleName(purpose);
     return field;
@@ -26,37 +25,35 @@ static Field* makeLectureField(const char* name, const QString& purpose) {
 LecturePanel::LecturePanel(LecturePlayer& player)
     : player_(player)
     , lecture_(player.document())
-    , title_(makeLectureField<QLineEdit>("lectureTitle", tr("Title of the lecture")))
+    , title_(makeLectureField("lectureTitle", tr("Title of the lecture")))
     , file_(styled("quiet", named("lectureFile", new ElidedLabel)))
     , list_(named("examples", new QListWidget))
-    , exampleTitle_(makeLectureField<QLineEdit>("exampleTitle", tr("Title of the example")))
-    , notes_(makeLectureField<QPlainTextEdit>("exampleNotes", tr("Your notes; the class does not see them")))
+    , exampleTitle_(makeLectureField("exampleTitle", tr("Title of the example")))
     , more_(new QMenu(this)) {
     list_->setAccessibleName(tr("Examples"));
     list_->setDragDropMode(QAbstractItemView::InternalMove);
     list_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    notes_->setTabChangesFocus(true);
-    notes_->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
-    auto* column = makeColumn(this, {12, 8, 12, 4}, 6);
+    list_->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
+    list_->setMinimumHeight(title_->sizeHint().height());
+    auto* steps = new StepEditor(player);
+    auto* column = makeColumn(this, {12, 6, 12, 4}, 4);
     column->addWidget(title_);
-    column->addWidget(file_);
-    column->addWidget(list_, 3);
-    column->addWidget(styled(
-        "quiet",
-        makeParagraph("lectureHint", tr("Ctrl+D adds what the window shows. Drag to reorder, double-click to show."))));
+    column->addLayout(makeFileRow());
+    column->addWidget(list_, 2);
+    column->addLayout(makeAddingRow());
+    column->addSpacing(6);
     column->addWidget(exampleTitle_);
-    column->addWidget(notes_, 1);
-    column->addLayout(makeButtons());
+    column->addWidget(steps, 5);
     makeListActions();
 
+    connect(steps, &StepEditor::whatIfWanted, this, &LecturePanel::shownWanted);
     connect(title_, &QLineEdit::textEdited, &lecture_, &LectureDocument::setTitle);
-    connect(exampleTitle_, &QLineEdit::textEdited, this, &LecturePanel::takeTexts);
-    connect(notes_, &QPlainTextEdit::textChanged, this, &LecturePanel::takeTexts);
-    connect(list_, &QListWidget::currentRowChanged, this, [this](int row) {
-        chosen_ = std::max(0, row);
-        showChosen();
+    connect(exampleTitle_, &QLineEdit::textEdited, this, &LecturePanel::takeTitle);
+    connect(list_, &QListWidget::currentRowChanged, this, [this](int row) { chosen_ = std::max(0, row); });
+    connect(list_, &QListWidget::itemClicked, this, [this] {
+        if (!player_.shown() || player_.isAtTitle() || player_.position() != chosen_)
+            emit exampleWanted(chosen_);
     });
-    connect(list_, &QListWidget::itemDoubleClicked, this, [this] { emit exampleWanted(chosen_); });
     connect(list_->model(), &QAbstractItemModel::rowsMoved, this,
             [this](const QModelIndex&, int from, int, const QModelIndex&, int before) {
                 lecture_.move(from, before > from ? before - 1 : before);
@@ -71,20 +68,39 @@ LecturePanel::LecturePanel(LecturePlayer& player)
     refresh();
 }
 
-QLayout* LecturePanel::makeButtons() {
-    auto* row = new FlowLayout(6);
-    const auto add = [row](const char* name, const QString& text) {
-        auto* button = named(name, new QPushButton(text));
-        button->setFocusPolicy(Qt::TabFocus);
-        row->addWidget(button);
-        return button;
-    };
-    connect(styled("primary", add("giveLecture", tr("Present from the start"))), &QPushButton::clicked, this,
+static QPushButton* addLectureButton(QLayout& row, const char* name, const QString& text) {
+    auto* button = named(name, new QPushButton(text));
+    button->setFocusPolicy(Qt::TabFocus);
+    row.addWidget(button);
+    return button;
+}
+
+static void attachMenu(QPushButton* button, QMenu* menu) {
+    QObject::connect(button, &QPushButton::clicked, menu,
+                     [button, menu] { menu->popup(button->mapToGlobal(button->rect().bottomLeft())); });
+}
+
+QLayout* LecturePanel::makeFileRow() {
+    auto* row = makeRow(nullptr, {}, 4);
+    connect(styled("primary", addLectureButton(*row, "giveLecture", tr("Present"))), &QPushButton::clicked, this,
             &LecturePanel::presentWanted);
-    connect(add("saveLecture", tr("Save")), &QPushButton::clicked, this, &LecturePanel::saveWanted);
-    QPushButton* more = add("moreForLecture", tr("More…"));
-    connect(more, &QPushButton::clicked, this,
-            [this, more] { more_->popup(more->mapToGlobal(more->rect().bottomLeft())); });
+    connect(addLectureButton(*row, "saveLecture", tr("Save")), &QPushButton::clicked, this, &LecturePanel::saveWanted);
+    attachMenu(addLectureButton(*row, "moreForLecture", tr("More…")), more_);
+    row->addWidget(file_, 1);
+    return row;
+}
+
+QLayout* LecturePanel::makeAddingRow() {
+    auto* row = new FlowLayout(4);
+    addShown_ = addLectureButton(*row, "addShownRun", tr("Add this run"));
+    connect(addShown_, &QPushButton::clicked, this, &LecturePanel::shownWanted);
+    connect(addLectureButton(*row, "addTextSlide", tr("Add text slide")), &QPushButton::clicked, this,
+            [this] { emit textSlideWanted(chosen_); });
+    auto* runs = new QMenu(this);
+    runs->addAction(tr("Five new servers"), this, [this] { emit clusterWanted(chosen_); });
+    runs->addAction(tr("Logs from the board…"), this, &LecturePanel::boardWanted);
+    runs->addAction(tr("A scenario…"), this, &LecturePanel::scenarioWanted);
+    attachMenu(addLectureButton(*row, "addRun", tr("Add run…")), runs);
     return row;
 }
 
@@ -104,7 +120,10 @@ void LecturePanel::makeListActions() {
     add(tr("Remove this example"), Qt::Key_Delete, [this] {
         player_.storeShownRun();
         removed_.emplace_back(chosen_, lecture_.at(chosen_));
+        const bool isShown = player_.shown() && player_.position() == chosen_;
         lecture_.remove(chosen_);
+        if (isShown && lecture_.count() > 0)
+            emit exampleWanted(chosen_);
     });
     restore_ = list_->addAction(tr("Bring back the removed example"), this, [this] {
         auto [position, example] = std::move(removed_.back());
@@ -125,7 +144,7 @@ void LecturePanel::refresh() {
         QListWidgetItem* item = row < list_->count() ? list_->item(row) : new QListWidgetItem(list_);
         item->setText(QString::number(row + 1) + QStringLiteral("  ") + QString::fromStdString(lecture_.at(row).title));
         QFont font;
-        font.setBold(player_.shown() && row == player_.position());
+        font.setBold(player_.shown() && !player_.isAtTitle() && row == player_.position());
         item->setFont(font);
     }
     chosen_ = std::max(0, std::min(chosen_, lecture_.count() - 1));
@@ -133,33 +152,33 @@ void LecturePanel::refresh() {
     if (const QString title = QString::fromStdString(lecture_.lecture().title); title != title_->text())
         title_->setText(title);
     restore_->setEnabled(!removed_.empty());
-    QStringList state{QFileInfo(lecture_.path()).fileName(), lecture_.isWorthSaving() ? tr("not saved") : QString()};
+    QStringList state{lecture_.isWorthSaving() ? tr("not saved") : QString(), QFileInfo(lecture_.path()).fileName()};
     state.removeAll(QString());
     file_->setText(state.join(QStringLiteral(" · ")));
+    addShown_->setVisible(!player_.shown());
     showChosen();
 }
 
 void LecturePanel::showChosen() {
-    const bool isThere = chosen_ < lecture_.count();
-    const QString title = isThere ? QString::fromStdString(lecture_.at(chosen_).title) : QString();
-    const QString notes = isThere ? QString::fromStdString(lecture_.at(chosen_).notes) : QString();
-    const QSignalBlocker quiet(notes_);
+    const bool isThere = player_.shown() && !player_.isAtTitle();
+    const QString title = isThere ? QString::fromStdString(player_.shown()->title) : QString();
     // Setting the same text would move the cursor of whoever is typing it.
     if (title != exampleTitle_->text()) {
         exampleTitle_->setText(title);
         exampleTitle_->setCursorPosition(0);
     }
-    if (notes != notes_->toPlainText())
-        notes_->setPlainText(notes);
     exampleTitle_->setEnabled(isThere);
-    notes_->setEnabled(isThere);
 }
 
-void LecturePanel::takeTexts() {
-    raft::Example example = lecture_.at(chosen_);
+void LecturePanel::editTitle() {
+    exampleTitle_->setFocus();
+    exampleTitle_->selectAll();
+}
+
+void LecturePanel::takeTitle() {
+    raft::Example example = *player_.shown();
     example.title = exampleTitle_->text().toStdString();
-    example.notes = notes_->toPlainText().toStdString();
-    lecture_.replace(chosen_, std::move(example));
+    lecture_.replace(player_.position(), std::move(example));
 }
 
 } // namespace raftarium

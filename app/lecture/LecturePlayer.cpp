@@ -1,50 +1,71 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/lecture/LecturePlayer.h"
 
-#include <QJsonDocument>
+#include "raftcore/simulation/actions/SettingActions.h"
+#include "widgets/page/RunView.h"
+#include "widgets/scene/frame/Pointing.h"
+#include "widgets/text/Catalogue.h"
+
+#include <QScopedValueRollback>
+
+#include <algorithm>
 
 namespace raftarium {
 
+static constexpr std::size_t kLastScreen = std::numeric_limits<std::size_t>::max();
+
 LecturePlayer::LecturePlayer(LectureDocument& lecture, Document& document, Session& session, Player& player,
-                             LessonPlayer& lessons)
+                             ViewState& view, LessonPlayer& lessons)
     : lecture_(lecture)
     , document_(document)
     , session_(session)
     , player_(player)
+    , view_(view)
     , lessons_(lessons) {
-    keepTimer_.setSingleShot(true);
-    keepTimer_.setInterval(Document::kCopyDelay);
-    connect(&keepTimer_, &QTimer::timeout, this, &LecturePlayer::storeShownRun);
     connect(&lecture, &LectureDocument::changesWanted, this, &LecturePlayer::storeShownRun);
-    connect(&session, &Session::structureChanged, this, [this] {
-        if (!keepTimer_.isActive())
-            keepTimer_.start();
-    });
-    connect(&session, &Session::momentChanged, this, [this] {
-        if (shown() && !isWhatIf())
-            left_ = session_.timeline().moment();
-    });
+    connect(&session, &Session::momentChanged, this, &LecturePlayer::followMoment);
+    connect(&session, &Session::forked, this, &LecturePlayer::startWhatIf);
     connect(&document, &Document::closing, this, [this] {
         storeShownRun();
         release();
     });
     connect(&lecture, &LectureDocument::opened, this, [this] { followMove(position_, -1); });
     connect(&lecture, &LectureDocument::moved, this, &LecturePlayer::followMove);
+    connect(&lecture, &LectureDocument::stateChanged, this, &LecturePlayer::followTexts);
+    connect(&lecture, &LectureDocument::translated, this, [this] {
+        if (shown() && !lessons_.guide())
+            comeBack();
+    });
     // Queued, because the next example replaces the lesson that sends this.
     connect(&lessons, &LessonPlayer::changed, this, &LecturePlayer::followLesson, Qt::QueuedConnection);
+    player.addPlayTaker([this] {
+        const bool isTaken = isPresenting_ && screen() != nullptr && at_ + 1 < screens_.all.size();
+        if (isTaken)
+            next();
+        return isTaken;
+    });
 }
 
 const raft::Example* LecturePlayer::shown() const {
-    return document_.isExample() && position_ >= 0 ? &lecture_.at(position_) : nullptr;
+    if (!document_.isExample() || position_ < 0)
+        return nullptr;
+    return title_ ? &*title_ : &lecture_.at(position_);
 }
 
 void LecturePlayer::release() {
+    editor_.reset();
     if (!document_.isExample())
         return;
     document_.setExample(false);
     document_.markDiscarded();
     session_.setKeepsMain(lessons_.guide() != nullptr);
+    screens_ = {};
+    if (!lessons_.guide()) {
+        view_.setLesson({});
+        view_.setCaptionsUntil({});
+    }
     emit changed();
+    emit screenChanged();
 }
 
 void LecturePlayer::followMove(int from, int to) {
@@ -56,10 +77,18 @@ void LecturePlayer::followMove(int from, int to) {
     }
     if (position_ < 0)
         release();
+    else if (editor_)
+        editor_->setPosition(position_);
 }
 
 void LecturePlayer::followLesson() {
     const raft::Guide* guide = lessons_.guide();
+    // Whoever leaves the lesson has the example to edit.
+    if (!guide && shown() && screens_.all.empty()) {
+        if (editor_)
+            editor_->setLocked(isPresenting_);
+        findScreens();
+    }
     if (!guide || position_ < 0 || !lessons_.source().key.contains(u"example"))
         return;
     // A lesson opens its run again to show a solution.
@@ -70,130 +99,276 @@ void LecturePlayer::followLesson() {
         show(position_ + 1);
 }
 
-/// With its layout, even if that is the usual one.
-QJsonObject LecturePlayer::presentView() const {
-    return QJsonDocument::fromJson(document_.view(R"({"layout": ""})")).object();
-}
-
 void LecturePlayer::storeShownRun() {
-    if (!shown())
-        return;
-    storeActions();
-    // Only what the user has changed of the view goes into the file.
-    const QJsonObject now = presentView();
-    QJsonObject view = QJsonDocument::fromJson(original_.run.view.c_str()).object();
-    for (const QString& key : now.keys() + originalView_.keys()) {
-        if (now.value(key) != originalView_.value(key))
-            view.insert(key, now.value(key));
-    }
-    lecture_.setView(position_, now == originalView_
-                                    ? original_.run.view
-                                    : QJsonDocument(view).toJson(QJsonDocument::Compact).toStdString());
+    if (editor_)
+        editor_->storeView();
 }
 
-void LecturePlayer::storeActions() {
-    const raft::Timeline& timeline = session_.timeline();
-    if (std::exchange(kept_, timeline.undoStack().revision()) == timeline.undoStack().revision())
+void LecturePlayer::setPresenting(bool isPresenting) {
+    if (std::exchange(isPresenting_, isPresenting) == isPresenting || !shown())
         return;
-    raft::Example example = *shown();
-    example.run = document_.recording();
-    example.whatIfs.clear();
-    for (const raft::BranchInfo& branch : timeline.tree().branches()) {
-        if (!presented_.contains(branch.id))
-            example.whatIfs.insert(branch.name);
+    if (lessons_.guide() && isPresenting) {
+        const std::size_t step = lessons_.guide()->at();
+        show(position_);
+        const auto isSame = [step](const raft::Screen& each) { return each.hasStep() && each.step == step; };
+        return goTo(static_cast<std::size_t>(std::ranges::find_if(screens_.all, isSame) - screens_.all.begin()));
     }
-    if (kept_ == originalRevision_)
-        std::tie(example.run, example.whatIfs) = std::tie(original_.run, original_.whatIfs);
-    lecture_.replace(position_, std::move(example));
+    if (editor_ && !lessons_.guide())
+        editor_->setLocked(isPresenting);
+    announced_ = {kLastScreen, false, false, 0};
+    followMoment();
 }
 
 void LecturePlayer::show(int position, const raft::LessonPosition& from) {
-    player_.pause();
     storeShownRun();
     release();
     position_ = position;
-    const raft::Example example = lecture_.at(position);
-    if (example.hasSteps()) {
+    title_.reset();
+    open(raft::Example(lecture_.at(position)), from);
+}
+
+void LecturePlayer::showTitle() {
+    storeShownRun();
+    release();
+    position_ = 0;
+    title_ = raft::titleOf(lecture_.lecture());
+    open(*title_, {});
+}
+
+bool LecturePlayer::opensAsLesson(const raft::Example& example) const {
+    const auto isTask = [](const raft::LessonStep& each) { return each.action || each.goal; };
+    return !isPresenting_ && example.hasSteps() &&
+           (lecture_.isCourse() || std::ranges::any_of(example.lesson.parts.front().steps, isTask));
+}
+
+void LecturePlayer::open(const raft::Example& example, const raft::LessonPosition& from) {
+    player_.pause();
+    const bool isLesson = opensAsLesson(example);
+    if (isLesson) {
         const auto stops = [this, example] { return raft::stopsOf(raft::playedOf(shown() ? *shown() : example)); };
         lessons_.begin(
-            {stops, 0, 0, {{QStringLiteral("lecture"), lecture_.origin()}, {QStringLiteral("example"), position}}},
+            {stops, 0, 0, {{QStringLiteral("lecture"), lecture_.origin()}, {QStringLiteral("example"), position_}}},
             from);
-    } else if (const QStringList problems = document_.openMade(example.run); problems.isEmpty()) {
-        session_.go({});
-    } else {
+    } else if (const QStringList problems = document_.openMade(example.slide ? raft::spareRun() : example.run);
+               !problems.isEmpty()) {
         emit session_.refused(problems.constFirst());
         return;
+    } else if (example.hasSteps()) {
+        view_.setLayout(scene::layoutOf(example.lesson.parts.front(), example.run.view));
     }
-    presented_ = {raft::kMainBranch};
-    for (const raft::Bookmark& bookmark : session_.timeline().tree().bookmarks()) {
-        if (!example.whatIfs.contains(session_.timeline().tree().nameOf(bookmark.branch)))
-            presented_.insert(bookmark.branch);
+    if (example.slide) {
+        session_.setKeepsMain(true);
+    } else {
+        editor_ = std::make_unique<ExampleEditor>(lecture_, position_, document_, session_);
+        editor_->setLocked(isPresenting_ || isLesson);
+        connect(editor_.get(), &ExampleEditor::edited, this, &LecturePlayer::findScreens);
     }
-    left_ = {};
-    kept_ = originalRevision_ = session_.timeline().undoStack().revision();
-    original_ = example;
-    originalView_ = presentView();
-    session_.setKeptBranches({presented_.begin(), presented_.end()});
     document_.setExample(true);
+    at_ = 0;
+    leaving_.reset();
+    slide_.reset();
+    if (!isLesson) {
+        findScreens();
+        goTo(from.at);
+    }
     emit changed();
 }
 
 void LecturePlayer::comeBack() {
-    const raft::Moment left = left_;
-    show(position_, leftStep_);
-    if (shown() && !lessons_.guide() && presented_.contains(left.branch))
-        session_.go({left.branch, std::min(left.events, session_.timeline().history(left.branch).known()), 0});
+    const raft::LessonPosition left = opensAsLesson(lecture_.at(position_)) ? leftStep_ : raft::LessonPosition{at_};
+    if (title_)
+        showTitle();
+    else
+        show(position_, left);
 }
 
-std::optional<raft::Moment> LecturePlayer::neighbour(int step) const {
+void LecturePlayer::findScreens() {
+    if (lessons_.guide())
+        return;
+    screens_ = raft::screensOf(*shown(), session_.timeline());
+    at_ = std::min(at_, screens_.all.size() - 1);
+    leaving_.reset();
+    const raft::Screen& first = screens_.all.front();
+    if (first.kind != raft::Screen::Kind::text)
+        slide_.reset();
+    else if (!slide_ || slide_->title() != first.caption || slide_->slide() != first.slide)
+        slide_ = std::make_shared<const TextSlidePainter>(first.caption, first.slide, lecture_.lecture().folder,
+                                                          isAtTitle());
+    // A recording ends with its last action, and an answer can come later.
+    if (const raft::EventIndex end = screens_.endOf(raft::kMainBranch);
+        end > session_.timeline().history(raft::kMainBranch).known()) {
+        const QScopedValueRollback<bool> moving(isMoving_, true);
+        const raft::Moment now = session_.timeline().moment();
+        session_.go({});
+        session_.seek(end);
+        session_.go(now);
+    }
+    announced_ = {kLastScreen, false, false, 0};
+    followMoment();
+}
+
+/// Titles and text slides are changed in the lecture itself.
+void LecturePlayer::followTexts() {
+    if (!shown() || !slide_ || screens_.all.empty())
+        return;
+    if (title_)
+        title_ = raft::titleOf(lecture_.lecture());
+    if (shown()->title != slide_->title() || (shown()->slide && *shown()->slide != slide_->slide()))
+        findScreens();
+}
+
+bool LecturePlayer::isAt(const raft::Screen& screen) const {
+    return session_.timeline().branch() == screen.moment.branch && session_.events() == screen.moment.events;
+}
+
+bool LecturePlayer::isComing() const {
+    return leaving_ && session_.timeline().branch() == screens_.all[at_].moment.branch &&
+           session_.events() < screens_.all[at_].moment.events;
+}
+
+bool LecturePlayer::isWhatIf() const {
+    const raft::BranchId branch = session_.timeline().branch();
+    return shown() && branch != raft::kMainBranch && !(editor_ && editor_->presents(branch));
+}
+
+const raft::Screen* LecturePlayer::screen() const {
+    return !screens_.all.empty() && isAt(screens_.all[at_]) ? &screens_.all[at_] : nullptr;
+}
+
+void LecturePlayer::followMoment() {
+    if (screens_.all.empty() || isMoving_)
+        return;
+    if (!isComing())
+        leaving_.reset();
+    // Whoever steps or drags through the run goes on from there.
+    if (!leaving_ && !screen() && !isWhatIf()) {
+        for (std::size_t i = 0; i < screens_.all.size(); ++i) {
+            const raft::Moment& moment = screens_.all[i].moment;
+            const bool isPassed = moment.events <= session_.events() && session_.timeline().tree().has(moment.branch) &&
+                                  session_.timeline().tree().includes(moment.branch, moment.events);
+            if (i == 0 || (isPassed && (!screen() || screen()->kind == raft::Screen::Kind::text)))
+                at_ = i;
+        }
+    }
+    const std::tuple now(at_, screen() != nullptr, leaving_.has_value(), session_.timeline().branch());
+    if (std::exchange(announced_, now) == now)
+        return;
+    scene::LessonView look = scene::screenView(screens_, screens_.all[at_], session_.cluster());
+    look.isAsking = look.isAsking && screen() && isPresenting_;
+    if (!screen())
+        look.pointedAt.clear();
+    view_.setLesson(isWhatIf() ? scene::LessonView{.showsValues = look.showsValues} : look);
+    const bool hidesCaptions = isWhatIf() || shown()->hasSteps();
+    view_.setCaptionsUntil(hidesCaptions ? std::optional<raft::EventIndex>(0) : std::nullopt);
+    emit screenChanged();
+}
+
+/// Many examples have timers that wait to be triggered, but a class wants to see what would happen.
+void LecturePlayer::startWhatIf() {
+    if (!shown() || !isPresenting_)
+        return;
+    const raft::Timing& timing = session_.cluster().timing();
+    if (timing.electionTimers == raft::TimerMode::manual || timing.heartbeats == raft::TimerMode::manual) {
+        raft::action::SetTiming running;
+        running.electionTimers = running.heartbeats = raft::TimerMode::automatic;
+        session_.continueEdit([&running](raft::Timeline& run) { static_cast<void>(run.act(running)); });
+    }
+    player_.play();
+}
+
+scene::SlideText LecturePlayer::text() const {
+    if (screen())
+        return scene::screenText(screens_, *screen(), pictureWords());
+    if (!leaving_)
+        return {};
+    // The class still knows what to look for, but sees that the text is no longer about the stage.
+    scene::SlideText text = scene::screenText(screens_, screens_.all[*leaving_], pictureWords());
+    for (scene::SlideParagraph& paragraph : text) {
+        if (screens_.all[at_].kind != raft::Screen::Kind::answer)
+            paragraph.style = scene::SlideParagraph::Style::quiet;
+    }
+    return text;
+}
+
+std::shared_ptr<const TextSlidePainter> LecturePlayer::slide() const {
+    return screen() && screen()->kind == raft::Screen::Kind::text ? slide_ : nullptr;
+}
+
+std::string LecturePlayer::notes() const {
+    if (!shown())
+        return {};
+    const std::string own = screens_.all.empty() ? std::string() : screens_.all[at_].notes;
+    if (own.empty() || shown()->notes.empty())
+        return own + shown()->notes;
+    return at_ == 0 ? shown()->notes + "\n" + own : own;
+}
+
+std::optional<std::pair<int, std::size_t>> LecturePlayer::following() const {
+    if (title_ && !isWhatIf())
+        return std::pair(position_, std::size_t{0});
+    const std::size_t screen = leaving_ || isWhatIf() ? at_ : at_ + 1;
+    if (screen < screens_.all.size())
+        return std::pair(position_, screen);
+    return position_ + 1 < lecture_.count() ? std::optional(std::pair(position_ + 1, std::size_t{0})) : std::nullopt;
+}
+
+void LecturePlayer::goTo(std::size_t screen) {
+    player_.pause();
+    leaving_.reset();
+    at_ = std::min(screen, screens_.all.size() - 1);
+    view_.select({});
+    session_.go(screens_.all[at_].moment);
+    followMoment();
+}
+
+void LecturePlayer::goToEndOf(raft::BranchId branch) {
+    player_.pause();
+    session_.go({branch, session_.timeline().history(branch).known(), 0});
+}
+
+void LecturePlayer::playTo(std::size_t screen) {
+    const raft::Moment goal = screens_.all[screen].moment;
     const raft::Timeline& timeline = session_.timeline();
-    if (isWhatIf()) {
-        const bool isThere =
-            timeline.tree().has(left_.branch) && left_.events <= timeline.history(left_.branch).known();
-        return isThere ? left_ : raft::Moment();
-    }
-    const std::pair now(timeline.branch(), session_.events());
-    std::optional<raft::Moment> before;
-    for (const raft::Moment& moment : raft::momentsOf(timeline, presented_)) {
-        const std::pair place(moment.branch, moment.events);
-        if (step > 0 && place > now)
-            return moment;
-        if (step < 0 && place < now)
-            before = moment;
-    }
-    return before;
-}
-
-QString LecturePlayer::nextWords() const {
-    if (const auto moment = neighbour(1)) {
-        const raft::Bookmark* bookmark = session_.timeline().tree().bookmarkAt(*moment);
-        return QString::fromStdString(bookmark ? bookmark->caption : shown()->title);
-    }
-    return position_ + 1 < lecture_.count() ? QString::fromStdString(lecture_.at(position_ + 1).title) : QString();
+    // Another ending begins where it parts from this one.
+    const raft::EventIndex from =
+        goal.branch == timeline.branch()
+            ? session_.events()
+            : std::min(session_.events(), timeline.history().sharedWith(timeline.history(goal.branch)));
+    if (!isPresenting_ || view_.options().reducedMotion || from >= goal.events)
+        return goTo(screen);
+    leaving_ = std::exchange(at_, screen);
+    view_.select({});
+    if (goal.branch != timeline.branch())
+        session_.go({goal.branch, from, 0});
+    followMoment();
+    player_.playTo(goal.events, raft::kPresented.longest);
 }
 
 void LecturePlayer::showNeighbour(int step) {
-    player_.pause();
-    const int other = position_ + step;
-    if (const auto moment = shown()->hasSteps() ? std::nullopt : neighbour(step))
-        return session_.go(*moment);
-    if (other < 0 || other >= lecture_.count()) {
-        emit session_.refused(step > 0 ? tr("This is the end of the lecture.")
-                                       : tr("This is the beginning of the lecture."));
-        return;
-    }
-    show(other, {step > 0 ? 0 : std::numeric_limits<std::size_t>::max()});
-    if (step < 0 && shown() && !shown()->hasSteps())
-        session_.go(raft::momentsOf(session_.timeline(), presented_).back());
+    const int other = position_ + (title_ && step > 0 ? 0 : step);
+    if (other < 0 && !title_ && isPresenting_)
+        return showTitle();
+    if (other >= 0 && other < lecture_.count())
+        return show(other, {step > 0 ? 0 : kLastScreen});
+    emit session_.refused(step > 0 ? tr("This is the end of the lecture.")
+                                   : tr("This is the beginning of the lecture."));
 }
 
 void LecturePlayer::next() {
-    const raft::Guide* guide = lessons_.guide();
-    if (!guide || guide->isOver())
-        return showNeighbour(1);
-    if (lessons_.enterKey() == raft::EnterKey::comesBack && isWhatIf())
-        return lessons_.comeBack();
-    lessons_.next();
+    if (const raft::Guide* guide = lessons_.guide()) {
+        if (guide->isOver())
+            return showNeighbour(1);
+        return lessons_.enterKey() == raft::EnterKey::comesBack && isWhatIf() ? lessons_.comeBack() : lessons_.next();
+    }
+    if (screens_.all.empty())
+        return comeBack();
+    const raft::Moment& left = screens_.all[at_].moment;
+    const bool isPast = session_.timeline().branch() == left.branch && session_.events() >= left.events;
+    if (!isPast)
+        return goTo(at_);
+    if (at_ + 1 < screens_.all.size())
+        return playTo(at_ + 1);
+    showNeighbour(1);
 }
 
 void LecturePlayer::back() {
@@ -205,6 +380,8 @@ void LecturePlayer::back() {
         return lessons_.back();
     if (guide && guide->at() > 0)
         return show(position_, {guide->at() - 1});
+    if (!screens_.all.empty() && (at_ > 0 || !screen()))
+        return goTo(screen() || leaving_ ? at_ - 1 : at_);
     showNeighbour(-1);
 }
 

@@ -3,69 +3,107 @@
 
 /// Goes through a lecture.
 
-#include "app/lecture/LectureDocument.h"
+#include "app/lecture/ExampleEditor.h"
 #include "widgets/lessons/LessonPlayer.h"
+#include "widgets/paint/TextSlidePainter.h"
+#include "widgets/scene/panels/SlideText.h"
 
 namespace raftarium {
 
-/// Shows one example at a time as the window's run, and writes what is done to that run back into the lecture.
+/// Shows one example at a time as the window's run, and leads through its screens. Outside a presentation, an example
+/// that has tasks for a learner is shown as a lesson instead.
 class LecturePlayer : public QObject {
     Q_OBJECT
 
 public:
     /// The arguments must outlive this object.
-    LecturePlayer(LectureDocument& lecture, Document& document, Session& session, Player& player,
+    LecturePlayer(LectureDocument& lecture, Document& document, Session& session, Player& player, ViewState& view,
                   LessonPlayer& lessons);
 
     [[nodiscard]] LectureDocument& document() const { return lecture_; }
+    [[nodiscard]] const Session& session() const { return session_; }
     /// The example that is shown, or was last; -1 for none.
     [[nodiscard]] int position() const { return position_; }
-    /// Null while the window shows any other run.
+    /// Null while the window shows any other run. The lecture's title is a text slide before the first example.
     [[nodiscard]] const raft::Example* shown() const;
-    /// The caption or title that `next` leads to; empty if there is none.
-    [[nodiscard]] QString nextWords() const;
+    [[nodiscard]] bool isAtTitle() const { return title_.has_value(); }
+    [[nodiscard]] bool isPresenting() const { return isPresenting_; }
+    /// Null unless the shown example has a run.
+    [[nodiscard]] ExampleEditor* editor() const { return editor_.get(); }
 
-    /// Replaces the window's run by an example, at its start or at a position in its steps.
+    // ---- The screens of the shown example.
+    [[nodiscard]] const raft::Screens& screens() const { return screens_; }
+    /// The screen that is shown, is coming, or was left.
+    [[nodiscard]] std::size_t at() const { return at_; }
+    /// Null while the stage shows any other moment.
+    [[nodiscard]] const raft::Screen* screen() const;
+    [[nodiscard]] bool isWhatIf() const;
+    /// What the class reads beside the stage; empty if the run's own sentence is to be shown.
+    [[nodiscard]] scene::SlideText text() const;
+    /// Null unless a text slide is shown.
+    [[nodiscard]] std::shared_ptr<const TextSlidePainter> slide() const;
+    /// The presenter's notes for the screen, or else for the example.
+    [[nodiscard]] std::string notes() const;
+    /// The positions of the example and the screen that `next` leads to; nothing at the end.
+    [[nodiscard]] std::optional<std::pair<int, std::size_t>> following() const;
+
+    /// While presenting, `next` plays, and acting makes a what-if.
+    void setPresenting(bool isPresenting);
+    /// Replaces the window's run by an example, at its start or at a position in its screens or its lesson.
     void show(int position, const raft::LessonPosition& from = {});
+    void showTitle();
     /// Shows the last example again, where it was left. There must be one.
     void comeBack();
-    /// Both need an example that is shown. From a what-if, they first return to where it began.
+    /// These need an example that is shown. From a what-if, `next` and `back` first return to where it began.
+    void goTo(std::size_t screen);
+    void goToEndOf(raft::BranchId branch);
     void next();
     void back();
-    /// Writes the changes of the shown run into the lecture. That also happens by itself, soon after each.
+    /// Writes the layout of the shown run into the lecture.
     void storeShownRun();
 
 signals:
     /// Another example is shown, or none.
     void changed();
+    /// The screens have changed, or the stage has reached or left one.
+    void screenChanged();
 
 private:
+    void open(const raft::Example& example, const raft::LessonPosition& from);
+    void release();
+    void findScreens();
     void followMove(int from, int to);
     void followLesson();
-    void release();
-    void storeActions();
-    [[nodiscard]] QJsonObject presentView() const;
+    void followMoment();
+    void followTexts();
+    void startWhatIf();
+    void playTo(std::size_t screen);
     void showNeighbour(int step);
-    [[nodiscard]] std::optional<raft::Moment> neighbour(int step) const;
-    [[nodiscard]] bool isWhatIf() const { return !presented_.contains(session_.timeline().branch()); }
+    [[nodiscard]] bool isAt(const raft::Screen& screen) const;
+    [[nodiscard]] bool isComing() const;
+    [[nodiscard]] bool opensAsLesson(const raft::Example& example) const;
 
     LectureDocument& lecture_;
     Document& document_;
     Session& session_;
     Player& player_;
+    ViewState& view_;
     LessonPlayer& lessons_;
     int position_ = -1;
-    /// The branches that `next` goes through, and the last place in one of them.
-    std::set<raft::BranchId> presented_;
-    raft::Moment left_;
+    std::optional<raft::Example> title_;
+    std::unique_ptr<ExampleEditor> editor_;
+    raft::Screens screens_;
+    std::size_t at_ = 0;
+    /// The screen from which the run plays to `at_`.
+    std::optional<std::size_t> leaving_;
+    /// The text slide among the screens, if there is one.
+    std::shared_ptr<const TextSlidePainter> slide_;
     raft::LessonPosition leftStep_;
-    /// The revision of the run's undo stack that the lecture has.
-    std::uint64_t kept_ = 0;
-    /// The example as it was shown, with the revision and the view at that time.
-    raft::Example original_;
-    std::uint64_t originalRevision_ = 0;
-    QJsonObject originalView_;
-    QTimer keepTimer_;
+    bool isPresenting_ = false;
+    /// True while this object itself moves the run.
+    bool isMoving_ = false;
+    /// What `screenChanged` was last sent for.
+    std::tuple<std::size_t, bool, bool, raft::BranchId> announced_;
 };
 
 } // namespace raftarium

@@ -31,6 +31,8 @@ static constexpr double kSentenceSmall = 39;
 static constexpr double kNotesLetters = 23;
 /// However long they are, notes take at most this share of the stage's height.
 static constexpr double kMostNotes = 0.3;
+/// With the next screen beside them, they always take this share.
+static constexpr double kPresenterShare = 0.48;
 
 PanelArea::PanelArea(QWidget* stage, QWidget* sentence, QWidget* foot, const ViewState& view, QWidget* parent)
     : QWidget(parent)
@@ -397,12 +399,14 @@ void PanelArea::rearrange() {
     needs.above = !above_->panels().isEmpty();
     needs.column = columnWidth_;
     needs.upperShare = upperShare_;
-    notes_->setVisible(!notes_->notes().isEmpty() && !replacement_);
+    notes_->setVisible((!notes_->notes().isEmpty() || notes_->hasAside()) && !replacement_);
     if (notes_->isVisibleTo(this)) {
         notes_->setLetters(static_cast<int>(std::lround(kNotesLetters * scale)));
         const QRect stage = arrange(size(), needs).big.adjusted(3, 0, -3, 0);
         // One extra pixel for the line above the notes.
         needs.notes = std::min(notes_->heightFor(stage.width()) + 1, static_cast<int>(kMostNotes * stage.height()));
+        if (notes_->hasAside())
+            needs.notes = static_cast<int>(kPresenterShare * stage.height());
     }
     place(arrange(size(), needs));
     if (isInPanel && typing && !typing->hasFocus() && typing->isVisible())
@@ -419,6 +423,13 @@ void PanelArea::setNotes(const QString& notes) {
         return;
     notes_->setNotes(notes);
     rearrange();
+}
+
+void PanelArea::setNextScreen(const QString& heading, const QImage& picture) {
+    const bool hadAside = notes_->hasAside();
+    notes_->setAside(heading, picture);
+    if (hadAside != notes_->hasAside())
+        rearrange();
 }
 
 void PanelArea::place(const Arrangement& places) {

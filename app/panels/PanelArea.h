@@ -72,6 +72,8 @@ public:
 
     /// Shows the presenter's notes between the stage and the sentence; empty ones take no room.
     void setNotes(const QString& notes);
+    /// Shows a heading and the next screen beside the notes; nothing if the heading is empty.
+    void setNextScreen(const QString& heading, const QImage& picture);
 
     /// Shows `widget` instead of the stage and the column; null shows those again. The caller still owns the widget.
     void setReplacement(QWidget* widget);

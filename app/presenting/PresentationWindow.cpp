@@ -77,9 +77,8 @@ std::vector<scene::KeyHint> KeyHints::keys() const {
                  tr("start again").toStdString()},
                 {".", tr("black").toStdString()},
                 close};
-    return {{tr("Space").toStdString(), tr("play").toStdString()},
-            {"→", tr("next").toStdString()},
-
+    return {{tr("Page Down").toStdString(), tr("next").toStdString()},
+            {tr("Space").toStdString(), tr("play").toStdString()},
             {"S", tr("stop").toStdString()},
             {"P", tr("partition").toStdString()},
             {":", tr("command").toStdString()},
@@ -120,11 +119,14 @@ PresentationWindow::PresentationWindow(Session& session, Player& player, ViewSta
     , hints_(new KeyHints(own_, lessons))
     , sign_(new FutureSign(session, own_, bar_))
     , black_(new QWidget(this))
-    , heading_(makeParagraph("presentedHeading")) {
+    , heading_(makeParagraph("presentedHeading"))
+    , slidePlace_(new QWidget)
+    , textSlide_(new TextSlideView(own_, slidePlace_)) {
     setObjectName(QStringLiteral("presentation"));
     setWindowTitle(tr("Raftarium: presentation"));
     own_.setPresentation(true);
-    for (QWidget* part : std::initializer_list<QWidget*>{heading_, stage_, logs_, question_, sentence_, notes_, bar_})
+    for (QWidget* part :
+         std::initializer_list<QWidget*>{heading_, stage_, logs_, question_, sentence_, slidePlace_, notes_, bar_})
         part->setParent(this);
     new EventHandler(*this, *heading_, QEvent::Paint, [this](QEvent& /*event*/) { return paintHeading(); });
     auto* row = new QHBoxLayout(bar_);
@@ -147,6 +149,7 @@ PresentationWindow::PresentationWindow(Session& session, Player& player, ViewSta
     connect(stage_, &StageView::statusMessage, sentence_, &SentenceView::setNews);
     connect(&session, &Session::refused, sentence_, &SentenceView::setNews);
     connect(&lessons, &LessonPlayer::kept, sentence_, &SentenceView::setNews);
+    connect(sentence_, &SentenceView::newsChanged, question_, &QuestionBoard::setNews);
     logs_->setFocusPolicy(Qt::NoFocus);
     black_->setAutoFillBackground(true);
     black_->setPalette(Qt::black);
@@ -184,6 +187,9 @@ void PresentationWindow::connectMenus() {
     connect(logs_, &LogsView::detailsWanted, menus_, &ActionMenus::detailsWanted);
     connect(menus_, &ActionMenus::asked, this, [this](const QString& answer) {
         setPanel(nullptr);
+        // A lecture's text has the place of the sentence.
+        if (question_->isInUse())
+            return setPanel(makeParagraph("presentedAnswer", answer), Place::below);
         answer_ = answer;
         sentence_->setNews(answer);
     });
@@ -233,6 +239,28 @@ void PresentationWindow::setNotes(const QString& notes) {
     placeParts();
 }
 
+void PresentationWindow::setScreens(const raft::Screens& screens) {
+    const auto isSame = [](const raft::Screen& one, const raft::Screen& other) {
+        return one.moment == other.moment && one.kind == other.kind && one.caption == other.caption;
+    };
+    // A what-if plays the steps anew, and must not move anything.
+    const bool hasSameSteps = screens.played && screens_.played ? screens.played->lesson == screens_.played->lesson
+                                                                : screens.played == screens_.played;
+    if (hasSameSteps && std::ranges::equal(screens.all, screens_.all, isSame))
+        return;
+    screens_ = screens;
+    surveyed_ = {};
+    followExample();
+}
+
+void PresentationWindow::setScreen(const scene::SlideText& text, std::shared_ptr<const TextSlidePainter> slide) {
+    // A message was about the screen before.
+    question_->setNews({});
+    question_->setLectureText(text);
+    textSlide_->setSlide(std::move(slide));
+    placeParts();
+}
+
 /// Looks at all that the example will show. Acting in it does not change its layout.
 void PresentationWindow::followExample() {
     const raft::Timeline& timeline = session_.timeline();
@@ -244,8 +272,12 @@ void PresentationWindow::followExample() {
     scene::SlideSurvey survey(timeline, pictureMeasure(), pictureWords());
     if (guide)
         survey.addSteps(*part, guide->stop().lesson->parts[guide->stop().part]);
-    else
+    else if (screens_.all.empty())
         survey.addBookmarks();
+    else if (std::ranges::all_of(screens_.all, [&timeline](const raft::Screen& each) {
+                 return timeline.tree().has(each.moment.branch);
+             }))
+        survey.addScreens(screens_);
     needs_ = survey.needs();
     own_.setRoom(needs_.room);
     fitSizes();
@@ -261,13 +293,17 @@ void PresentationWindow::placeParts() {
     if (!notes_->notes().isEmpty())
         notes_->setGeometry(
             takeBelow(whole, std::min(notes_->heightFor(width()), static_cast<int>(height() * kNotesHeight))));
+    slidePlace_->setGeometry(whole);
+    // What the presenter opens is about the cluster behind the slide.
+    slidePlace_->setVisible(!textSlide_->isHidden() && !panel_);
     QRect title = toQRect(slide_.title).toRect();
     QRect stage = toQRect(slide_.stage).toRect() & whole;
     QRect text = toQRect(slide_.text).toRect();
     if (text.x() == 0)
         text.moveBottom(whole.bottom());
     text &= whole;
-    const bool hasQuestion = !question_->text().isEmpty();
+    const bool hasQuestion =
+        !question_->text().isEmpty() && (!panel_ || lessons_.guide() || own_.options().lesson.isAsking);
     const bool hasText = hasQuestion || !panel_ || place_ == Place::beside;
     if (panel_) {
         const int foot = static_cast<int>(height() * kFootHeight);
@@ -300,8 +336,8 @@ void PresentationWindow::placeParts() {
     question_->setGeometry(text);
     sentence_->setGeometry(text);
     // In a lesson the event's sentence could give the answer away.
-    question_->setVisible(hasQuestion);
-    sentence_->setVisible(hasText && !hasQuestion);
+    question_->setVisible(hasText && question_->isInUse());
+    sentence_->setVisible(hasText && !question_->isInUse());
 }
 
 bool PresentationWindow::paintHeading() {
@@ -313,12 +349,12 @@ bool PresentationWindow::paintHeading() {
     return true;
 }
 
-void PresentationWindow::setHeading(const QString& title) {
+void PresentationWindow::setHeading(const QString& title, bool isWhatIf) {
     const std::vector<raft::Violation> broken = session_.violations();
     const QString text =
         broken.empty() ? title
                        : tr("%1 is broken").arg(translatedTemplate(raft::propertyText(broken.front().property).title));
-    heading_->setText(text);
+    heading_->setText(isWhatIf ? tr("What if? · %1").arg(text) : text);
 }
 
 void PresentationWindow::enlarge(QWidget& widget) const {
@@ -393,6 +429,13 @@ void PresentationWindow::escape() {
         close();
 }
 
+bool PresentationWindow::takeEnter() {
+    const bool isLecture = !lessons_.guide() && question_->isInUse() && !own_.selected();
+    if (isLecture)
+        emit nextWanted();
+    return isLecture || lessons_.takeEnter();
+}
+
 /// A dialog of the main window would open behind this window, where nobody sees it.
 void PresentationWindow::raiseAbove(QWidget& dialog) {
     if (isVisible() && coversControls() && dialog.windowHandle())
@@ -415,7 +458,7 @@ void PresentationWindow::closeEvent(QCloseEvent* event) {
 void PresentationWindow::keyPressEvent(QKeyEvent* event) {
     if (event->key() == Qt::Key_Escape)
         escape();
-    else if (!isEnterPress(*event) || !lessons_.takeEnter())
+    else if (!isEnterPress(*event) || !takeEnter())
         QWidget::keyPressEvent(event);
 }
 
@@ -439,7 +482,7 @@ bool PresentationWindow::eventFilter(QObject* watched, QEvent* event) {
         escape();
         return true;
     }
-    if (isEnterPress(*event) && !lessons_.leavesEnter() && lessons_.takeEnter())
+    if (isEnterPress(*event) && !lessons_.leavesEnter() && takeEnter())
         return true;
     return QWidget::eventFilter(watched, event);
 }

@@ -6,6 +6,7 @@
 #include "widgets/actions/CommandField.h"
 #include "widgets/controls/NotesCard.h"
 #include "widgets/lessons/QuestionBoard.h"
+#include "widgets/lessons/TextSlideView.h"
 #include "widgets/playback/ViewState.h"
 #include "widgets/scene/frame/FrameMaker.h"
 #include "widgets/scene/panels/Legend.h"
@@ -68,7 +69,11 @@ public:
     /// Shows the presenter's notes below the stage; empty ones take no room.
     void setNotes(const QString& notes);
     /// Shows a title above the stage. A broken promise takes its place.
-    void setHeading(const QString& title);
+    void setHeading(const QString& title, bool isWhatIf);
+    /// Lays the window out for the screens of a lecture's example; for none, it goes by the lesson or the bookmarks.
+    void setScreens(const raft::Screens& screens);
+    /// Shows the text of such a screen, or a text slide in place of everything.
+    void setScreen(const scene::SlideText& text, std::shared_ptr<const TextSlidePainter> slide);
 
     enum class Place { beside, instead, below };
     /// Shows a panel at a place relative to the stage, and deletes the one before it; null for none.
@@ -93,6 +98,8 @@ public:
 
 signals:
     void ended();
+    /// Enter was pressed on a lecture's screen.
+    void nextWanted();
     void panelClosing(const QWidget* panel);
 
 protected:
@@ -111,6 +118,7 @@ private:
     void placeParts();
     bool paintHeading();
     void escape();
+    bool takeEnter();
     void raiseAbove(QWidget& dialog);
 
     const Session& session_;
@@ -132,6 +140,10 @@ private:
     FutureSign* sign_;
     QWidget* black_;
     QLabel* heading_;
+    /// Has the text slide, and leaves room for the notes.
+    QWidget* slidePlace_;
+    TextSlideView* textSlide_;
+    raft::Screens screens_;
     QWidget* panel_ = nullptr;
     Place place_ = Place::beside;
     /// What the present example needs, and its layout.

@@ -72,6 +72,9 @@ public:
     [[nodiscard]] std::vector<std::uint32_t> missedQuestions() const;
     void setMissedQuestions(const std::vector<std::uint32_t>& questions);
 
+    /// Where a shipped lecture was left, as JSON; empty if none is open.
+    Setting<QByteArray> lecturePlace{store_, "lecture/place"};
+
     /// The id of the place in the paper that was open last, and whether the first page was left on the paper.
     Setting<QString> paperPlace{store_, "paper/place"};
     Setting<bool> readsPaper{store_, "paper/open"};

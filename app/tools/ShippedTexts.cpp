@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/files/ScenarioFile.h"
+#include "raftcore/files/lessons/LectureFile.h"
 #include "raftcore/files/lessons/LessonFile.h"
 #include "raftcore/history/scenario/ScenarioTexts.h"
 #include "raftcore/lesson/Plan.h"
@@ -10,7 +11,7 @@
 #include <iterator>
 
 // Build tool that prints the texts of the shipped scenarios and lessons as C++, for lupdate:
-//   shipped_texts FILE…   scenarios end in .raft, lessons and plans in .md, the guide to the paper in .json
+//   shipped_texts FILE…   scenarios end in .raft, lessons, lectures and plans in .md, the guide to the paper in .json
 
 static void print(const char* context, const std::string& text) {
     if (!text.empty())
@@ -43,6 +44,18 @@ static bool printTexts(const std::string& path, const std::string& content) {
     auto lessons = raft::readLessons(content);
     for (std::size_t i = 0; lessons && i < lessons->size(); ++i)
         raft::forEachText((*lessons)[i], [](const std::string& text) { print("lessons", text); });
+    if (lessons && raft::isLecture(content)) {
+        // Its title and its text slides, and the notes for whole examples.
+        std::vector<raft::Error> problems;
+        std::vector<raft::PlayedLesson> played;
+        for (const raft::Lesson& lesson : *lessons)
+            played.push_back(raft::play(
+                lesson, [](const raft::LessonPart& part) { return raft::readScenario(part.run); }, problems));
+        if (!problems.empty())
+            return false;
+        raft::Lecture lecture = raft::lectureOf(content, played);
+        raft::forEachText(lecture, [](const std::string& text) { print("lessons", text); });
+    }
     return lessons.has_value();
 }
 

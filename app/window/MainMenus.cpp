@@ -106,6 +106,7 @@ void MainMenus::makeFileMenu() {
     exports->addAction(commands_.command(group, tr("Save chart data as CSV…"), {},
                                          [this] { window_.part<ChartsView>().page().save(); }));
     menu->addSeparator();
+    menu->addAction(commands_.command(tr("Present"), tr("New lecture"), {}, [this] { window_.lecturing().begin(); }));
     menu->addAction(commands_.command(tr("Present"), tr("Add to lecture"), {Qt::CTRL | Qt::Key_D},
                                       [this] { window_.pages().addToLecture(); }));
     QMenu* lesson = menu->addMenu(tr("Lesson"));

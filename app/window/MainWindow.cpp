@@ -92,7 +92,10 @@ void MainWindow::connectWork() {
     connect(&presenting_, &PresentationCommands::opened, this,
             [this](PresentationWindow& presentation) { new ProjectorPanels(*this, presentation); });
     connect(&presenting_, &PresentationCommands::promptChanged, sentence_, &SentenceView::setNote);
+    connect(&work_.lecturePlayer, &LecturePlayer::screenChanged, sentence_,
+            [this] { sentence_->setSilent(work_.lecturePlayer.slide() != nullptr); });
     connect(&presenting_, &PresentationCommands::notesChanged, panels_, &PanelArea::setNotes);
+    connect(&presenting_, &PresentationCommands::nextScreenChanged, panels_, &PanelArea::setNextScreen);
     connect(&presenting_, &PresentationCommands::lectureWanted, &lecturing_, &LectureCommands::comeBack);
     connect(&work_.session, &Session::structureChanged, this, &MainWindow::showTitle);
     connect(&work_.lessons, &LessonPlayer::opened, this, &MainWindow::showTitle);

@@ -8,6 +8,7 @@
 #include "widgets/exercises/PracticePage.h"
 #include "widgets/explore/BoardPage.h"
 #include "widgets/lessons/IntroductionPage.h"
+#include "widgets/shipped/Shipped.h"
 #include "widgets/shipped/ShippedLibrary.h"
 
 #include <QPushButton>
@@ -29,7 +30,7 @@ Pages::Pages(MainWindow& window) : WindowPart(window), reading_(new ReadingBar(w
     connect(welcome_, &WelcomePage::closed, this, [this] {
         window_.stage().setFocus();
         // The program started with this page, and the cluster has waited for it to close.
-        if (session_.events() == 0 && work_.document.title().isEmpty())
+        if (session_.events() == 0 && work_.document.title().isEmpty() && !work_.lecturePlayer.shown())
             player_.play();
     });
     // This page appears by itself whenever a lesson for beginners is open.
@@ -61,9 +62,8 @@ WelcomePage* Pages::makeWelcome(QWidget& place) {
     connect(page, &WelcomePage::fileWanted, &files_, &FileCommands::open);
     connect(page, &WelcomePage::entryWanted, this, &Pages::openShipped);
     connect(page, &WelcomePage::lessonWanted, &window_.learning(), &LessonCommands::open);
-    connect(page, &WelcomePage::planWanted, this, [this](std::size_t position) {
-        window_.lecturing().open({{QStringLiteral("plan"), static_cast<int>(position)}});
-    });
+    connect(page, &WelcomePage::lectureWanted, &window_.lecturing(), &LectureCommands::open);
+    connect(page, &WelcomePage::newLectureWanted, &window_.lecturing(), &LectureCommands::begin);
     connect(page, &WelcomePage::introductionWanted, &window_.learning(), &LessonCommands::openIntroduction);
     return page;
 }
@@ -82,7 +82,9 @@ WelcomePage& Pages::welcomeInUse() {
 
 void Pages::openShipped(const QString& id) {
     const raft::LibraryEntry* entry = shippedLibrary().withId(id.toStdString());
-    if (!entry)
+    if (shippedLectureNames().contains(id))
+        window_.lecturing().open({{QStringLiteral("shipped"), id}});
+    else if (!entry)
         files_.openShipped(id, id);
     else if (entry->opensRun())
         reading_->open(*entry);
@@ -135,8 +137,14 @@ BoardPage& Pages::boardOn(PresentationWindow* presentation) {
     }
     connect(&session_, &Session::runReplaced, board, &QWidget::hide);
     connect(board, &BoardPage::closed, this, &Pages::showWhatWasCovered);
-    connect(board, &BoardPage::runWanted, this,
-            [this](const raft::Scenario& run) { window_.searches().openRun(run, 0, scene::Layout::rows); });
+    connect(board, &BoardPage::runWanted, this, [this](const raft::Scenario& run) {
+        // Logs that were just added to the lecture are played there.
+        const int last = work_.lecture.count() - 1;
+        if (last >= 0 && work_.lecture.at(last).run == run)
+            window_.lecturing().show(last);
+        else
+            window_.searches().openRun(run, 0, scene::Layout::rows);
+    });
     connect(board, &BoardPage::exampleWanted, this, [this](const raft::Scenario& run) {
         window_.lecturing().add({run.title, run});
     });

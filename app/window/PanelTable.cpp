@@ -9,6 +9,7 @@
 #include "raftcore/simulation/actions/GuestActions.h"
 #include "widgets/charts/ChartsView.h"
 #include "widgets/controls/Setup.h"
+#include "widgets/explore/BoardPage.h"
 #include "widgets/explore/ChallengeHint.h"
 #include "widgets/explore/QuestionsPanel.h"
 #include "widgets/inspector/Inspector.h"
@@ -177,11 +178,26 @@ QWidget* makeLecture(const PanelHost& host) {
     QObject::connect(list, &LecturePanel::exampleWanted, [&lecturing](int position) { lecturing.show(position); });
     QObject::connect(list, &LecturePanel::saveWanted, [&lecturing] { lecturing.dialogs().save(); });
     QObject::connect(list, &LecturePanel::presentWanted, [&lecturing, &presenting = host.window.presenting()] {
-        lecturing.show(0, [&presenting] {
+        lecturing.showTitle([&presenting] {
             if (!presenting.presentation())
                 presenting.togglePresentation();
         });
     });
+    QObject::connect(list, &LecturePanel::textSlideWanted, &lecturing, &LectureCommands::addTextSlide);
+    QObject::connect(list, &LecturePanel::clusterWanted, &lecturing, &LectureCommands::addCluster);
+    QObject::connect(list, &LecturePanel::shownWanted, &lecturing, &LectureCommands::addShown);
+    QObject::connect(list, &LecturePanel::boardWanted, [host, list] {
+        const BoardPage& board = host.window.pages().openBoard();
+        // Whoever came from the lecture goes back there with the new example.
+        auto* visit = new QObject(list);
+        QObject::connect(&board, &BoardPage::closed, visit, &QObject::deleteLater);
+        QObject::connect(&host.work.session, &Session::runReplaced, visit, &QObject::deleteLater);
+        QObject::connect(&board, &BoardPage::exampleWanted, visit, [host, list] {
+            host.window.lecturing().show(host.work.lecture.count() - 1, [list] { list->editTitle(); });
+        });
+    });
+    QObject::connect(list, &LecturePanel::scenarioWanted, [host] { host.window.welcome().openScenarios(); });
+    QObject::connect(&lecturing, &LectureCommands::titleWanted, list, &LecturePanel::editTitle);
     return list;
 }
 

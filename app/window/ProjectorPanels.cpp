@@ -36,17 +36,11 @@ ProjectorPanels::ProjectorPanels(MainWindow& window, PresentationWindow& present
         presentation_.setPanel(nullptr);
         toggle(panelId::kInspector, false);
     });
-    connect(menus, &ActionMenus::searchWanted, this, [this](const raft::explore::FutureQuestion& question) {
-        if (mayAnswer())
-            openAnswers().ask(question);
-    });
-    connect(menus, &ActionMenus::entriesSearchWanted, this, [this] {
-        if (mayAnswer())
-            openAnswers().askAboutEntries();
-    });
+    connect(menus, &ActionMenus::searchWanted, this,
+            [this](const raft::explore::FutureQuestion& question) { openAnswers().ask(question); });
+    connect(menus, &ActionMenus::entriesSearchWanted, this, [this] { openAnswers().askAboutEntries(); });
     connect(menus, &ActionMenus::likelihoodWanted, this, [this](raft::ServerId server, raft::Index index) {
-        if (!mayAnswer())
-            return;
+        work_.player.pause();
         auto* view = new LikelihoodView(work_.session, &presentation_);
         presentation_.setPanel(view, ProjectorPlace::instead);
         view->ask(server, index);
@@ -78,15 +72,9 @@ void ProjectorPanels::toggle(const QString& name, bool isBig) {
         events->find().open();
 }
 
-bool ProjectorPanels::mayAnswer() {
-    work_.player.pause();
-    const QString why = window_.searches().whyWithheld();
-    if (!why.isEmpty())
-        presentation_.setPanel(new QLabel(why), ProjectorPlace::below);
-    return why.isEmpty();
-}
-
+/// The presenter gets an answer even while a question is open.
 MomentQuestions& ProjectorPanels::openAnswers() {
+    work_.player.pause();
     auto* answers = new MomentQuestions(work_.session, work_.player, work_.view);
     answers->showOnlyAnswer();
     presentation_.setPanel(answers, ProjectorPlace::below);

@@ -24,7 +24,6 @@ public:
     void toggle(const QString& name, bool isBig);
 
 private:
-    [[nodiscard]] bool mayAnswer();
     MomentQuestions& openAnswers();
     void followComparison();
 

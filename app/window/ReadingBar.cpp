@@ -17,7 +17,7 @@ ReadingBar::ReadingBar(MainWindow& window)
     QToolButton* closing = makeQuietButton("closeReading", QStringLiteral("×"));
     closing->setAccessibleName(tr("Close"));
     connect(closing, &QToolButton::clicked, this, &ReadingBar::close);
-    makeRow(steps_, {}, 0);
+    makeRow(steps_, {}, 0)->addWidget(styled("quiet", new QLabel(tr("Go to step"))));
     // The buttons come first, so that they stay in place while the texts change.
     auto* head = makeRow(nullptr, {}, 4);
     head->addLayout(makeButtons(), 1);
@@ -81,8 +81,7 @@ void ReadingBar::show(const raft::LibraryEntry& entry) {
     for (const raft::Bookmark* caption : session_.timeline().tree().captions()) {
         if (moments_.size() == 1 || !std::ranges::binary_search(moments_, caption->events))
             continue;
-        auto* step =
-            styled("panelName", makeQuietButton("readingStep", QString::number(steps_->layout()->count() + 1)));
+        auto* step = styled("panelName", makeQuietButton("readingStep", QString::number(steps_->layout()->count())));
         step->setCheckable(true);
         step->setToolTip(QString::fromStdString(caption->caption));
         step->setProperty("events", static_cast<qulonglong>(caption->events));
@@ -119,7 +118,7 @@ void ReadingBar::play() {
 
 void ReadingBar::showExperiment(bool isShown) {
     experiment_->setVisible(!isShown && entry_ && !entry_->experiment.empty());
-    steps_->setVisible(!isShown);
+    steps_->setVisible(!isShown && steps_->layout()->count() > 1);
     if (!isShown && downtime_ && !downtime_->isHidden()) {
         downtime_->hide();
         window_.stage().setFocus();

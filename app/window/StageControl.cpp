@@ -4,6 +4,7 @@
 #include "raftcore/trace/Trace.h"
 #include "widgets/controls/Keyboard.h"
 #include "widgets/export/PictureFile.h"
+#include "widgets/lessons/TextSlideView.h"
 #include "widgets/paint/SheetPainter.h"
 #include "widgets/views/stage/LegendView.h"
 
@@ -15,6 +16,10 @@ namespace raftarium {
 
 StageControl::StageControl(MainWindow& window, StageView& stage) : WindowPart(window), stage_(stage) {
     connectStage(stage);
+    auto* slide = new TextSlideView(view_, &stage);
+    const auto showSlide = [this, slide] { slide->setSlide(work_.lecturePlayer.slide()); };
+    connect(&work_.lecturePlayer, &LecturePlayer::screenChanged, slide, showSlide);
+    showSlide();
     connect(&menus_, &ActionMenus::partitionWanted, this, [this] { this->stage().startPartition(); });
     connect(&files_, &FileCommands::comparisonWanted, this, &StageControl::toggleComparison);
     for (const auto signal : {&Session::refused, &Session::statusMessage})

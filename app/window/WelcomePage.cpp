@@ -40,6 +40,7 @@ namespace raftarium {
 
 /// The keys of the entries on the left. A chapter's key is its position, a recent file's its path.
 static const QString kNew = QStringLiteral("new");
+static const QString kNewLecture = QStringLiteral("newLecture");
 static const QString kBoard = QStringLiteral("board");
 static const QString kPractice = QStringLiteral("practice");
 static const QString kOpen = QStringLiteral("open");
@@ -57,7 +58,7 @@ static QString beginningOf(const QString& text) {
     const bool isChinese = text.contains(u'。');
     const qsizetype place = isChinese ? text.indexOf(u'。', std::min(kLeast / 3, text.size()))
                                       : text.indexOf(QStringLiteral(". "), std::min(kLeast, text.size()));
-    return place < 0 ? text : text.left(place + 1);
+    return place < 0 || place + 1 == text.size() ? text : text.left(place + 1) + QStringLiteral(" …");
 }
 
 /// The end of the stretch that an entry plays.
@@ -266,9 +267,27 @@ void WelcomePage::readLibrary() {
     }
 }
 
-void WelcomePage::readPlans() {
+void WelcomePage::readLectures() {
+    for (const QString& name : shippedLectureNames()) {
+        const raft::Lecture lecture = outlineOfLecture(name);
+        const QString about = QString::fromStdString(raft::withoutMarkup(lecture.about.front()));
+        QStringList lines;
+        for (const raft::Example& each : lecture.examples)
+            lines += QString::fromStdString(each.title);
+        constexpr qsizetype kMostLines = 12;
+        entries_.push_back({nullptr,
+                            kPlans,
+                            0,
+                            QString::fromStdString(lecture.title),
+                            about,
+                            about,
+                            {},
+                            lines.mid(0, kMostLines),
+                            {{QStringLiteral("shipped"), name}}});
+    }
+    // These lectures have taken the place of the first plans.
     const std::vector<raft::Plan> plans = shippedPlans();
-    for (std::uint32_t i = 0; i < plans.size(); ++i) {
+    for (auto i = static_cast<std::size_t>(shippedLectureNames().size()); i < plans.size(); ++i) {
         QStringList lines;
         static const QRegularExpression minutes(QStringLiteral(" ?[(（]([0-9]+)[)）]$"));
         QStringList subjects;
@@ -280,12 +299,13 @@ void WelcomePage::readPlans() {
         entries_.push_back(
             {nullptr,
              kPlans,
-             i,
+             0,
              QString::fromStdString(plans[i].title),
              subjects.join(QStringLiteral(" · ")),
              tr("The plan's questions, one after another. F5 shows them on the projector, Enter shows the answers."),
              {},
-             lines});
+             lines,
+             {{QStringLiteral("plan"), static_cast<int>(i)}}});
     }
 }
 
@@ -334,6 +354,7 @@ void WelcomePage::fillSide() {
             addSide(tr("Continue: %1").arg(entry.title), kContinue);
     }
     addSide(tr("New cluster…"), kNew);
+    addSide(tr("New lecture"), kNewLecture);
     addSide(tr("Open…"), kOpen);
     addSide(tr("Start from logs…"), kBoard);
     addSide(tr("Learn"), {});
@@ -355,6 +376,8 @@ void WelcomePage::openSide(const QListWidgetItem* item) {
     const QString key = item != nullptr ? item->data(NotedRow::kKey).toString() : QString();
     if (key == kNew)
         emit newWanted();
+    else if (key == kNewLecture)
+        emit newLectureWanted();
     else if (key == kBoard)
         emit boardWanted();
     else if (key == kPractice)
@@ -535,7 +558,7 @@ void WelcomePage::openEntry() {
     if (chosen->source)
         emit entryWanted(QString::fromStdString(chosen->source->id));
     else
-        emit planWanted(chosen->number);
+        emit lectureWanted(chosen->lecture);
 }
 
 void WelcomePage::openLesson() {
@@ -546,7 +569,7 @@ void WelcomePage::openLesson() {
 void WelcomePage::open() {
     if (entries_.empty()) {
         readLibrary();
-        readPlans();
+        readLectures();
     }
     if (key_.isEmpty() && Settings().readsPaper()) {
         key_ = kPaper;
@@ -565,6 +588,12 @@ void WelcomePage::open() {
 
 void WelcomePage::openLessons() {
     key_ = kLessons;
+    search_->clear();
+    open();
+}
+
+void WelcomePage::openScenarios() {
+    key_ = kAll;
     search_->clear();
     open();
 }

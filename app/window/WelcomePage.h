@@ -6,6 +6,8 @@
 #include "widgets/controls/CoveringPage.h"
 #include "widgets/playback/ViewState.h"
 
+#include <QJsonObject>
+
 #include <optional>
 #include <vector>
 
@@ -20,13 +22,13 @@ class QToolButton;
 /// The page that the program starts with.
 namespace raftarium {
 
-/// Something that can be opened: an entry of the library, or a lecturer's plan.
+/// Something that can be opened: an entry of the library, or a lecture.
 struct WelcomeEntry {
-    /// Null for a plan.
+    /// Null for a lecture.
     const raft::LibraryEntry* source = nullptr;
     /// The key of the category that lists it; empty for what only the paper and the search list.
     QString category;
-    /// The lesson's number, or the plan's position.
+    /// The lesson's number.
     std::uint32_t number = 0;
     QString title;
     /// One sentence for the list, and the full text for the right column.
@@ -34,8 +36,9 @@ struct WelcomeEntry {
     QString text;
     /// The section of the paper; can be empty.
     QString note;
-    /// A scenario's captions, a lesson's duration, or the parts of a plan.
+    /// A scenario's captions, a lesson's duration, or the parts of a lecture.
     QStringList lines;
+    QJsonObject lecture{};
 
     [[nodiscard]] bool isLesson() const { return source && source->kind == raft::LibraryEntry::Kind::lesson; }
     [[nodiscard]] bool isScenario() const { return source && source->kind == raft::LibraryEntry::Kind::scenario; }
@@ -53,6 +56,7 @@ public:
     /// Shows the page as it was left, brought up to date.
     void open();
     void openLessons();
+    void openScenarios();
     /// Shows the entry's section of the paper.
     void openPaperAt(const raft::LibraryEntry& place);
     /// Notes which entry of the library is open, so that the list comes back there.
@@ -70,8 +74,9 @@ signals:
     void fileDialogWanted();
     void fileWanted(const QString& path);
     void lessonWanted(std::uint32_t number);
-    /// The plan's position in `shippedPlans()`.
-    void planWanted(std::size_t position);
+    /// As `LectureDocument::origin` names it.
+    void lectureWanted(const QJsonObject& origin);
+    void newLectureWanted();
     /// By its id in the library.
     void entryWanted(const QString& id);
     void closed();
@@ -89,7 +94,7 @@ private:
     void addSide(const QString& text, const QString& key, const QString& note = {});
     void fillSide();
     void readLibrary();
-    void readPlans();
+    void readLectures();
     void openSide(const QListWidgetItem* item);
     void chooseCategory(QListWidgetItem* item);
     QWidget* makePaperBar();
@@ -107,7 +112,7 @@ private:
     [[nodiscard]] QModelIndex sideWith(const QString& key) const;
 
     const ViewState& view_;
-    /// Those of the library in its order, and then the plans.
+    /// Those of the library in its order, and then the lectures.
     std::vector<WelcomeEntry> entries_;
     /// Which entry's picture is shown, and the moment in it.
     const WelcomeEntry* shown_ = nullptr;

@@ -24,6 +24,7 @@ WindowPanels::WindowPanels(MainWindow& window) : WindowPart(window) {
         offerLecture();
         panels_.bringUp(lessons_.guide() && !lessons_.isIntroduction() ? panelId::kLesson : panelId::kLecture);
     });
+    connect(&work_.lecturePlayer, &LecturePlayer::changed, this, &WindowPanels::arrangeLesson);
     connect(&window.live(), &LiveCommands::toolsChanged, this, &WindowPanels::offerGuestPanels);
     connect(&menus_, &ActionMenus::detailsWanted, this, [this](const scene::Id& id) {
         view_.select(id);
@@ -130,8 +131,8 @@ void WindowPanels::connectLesson() {
     connect(&lessons_, &LessonPlayer::opened, this, &WindowPanels::arrangeLesson);
 }
 
-/// The lesson keeps the column. The panel that a step names, or the logs that the ring does not show, go below the
-/// stage.
+/// The lesson or the lecture keeps the column. The panel that a step names, or the logs that the ring does not show, go
+/// below the stage.
 void WindowPanels::arrangeLesson() {
     const raft::Guide* guide = lessons_.isIntroduction() ? nullptr : lessons_.guide();
     QString below = guide && raft::looksAtLogs(guide->lesson().parts[guide->stop().part]) ? panelId::kLogs : QString();
@@ -142,7 +143,8 @@ void WindowPanels::arrangeLesson() {
         if (panels_.panel(name))
             below = name;
     }
-    panels_.setLesson(guide ? panels_.panel(panelId::kLesson) : nullptr);
+    Panel* lecture = work_.lecturePlayer.shown() ? panels_.panel(panelId::kLecture) : nullptr;
+    panels_.setLesson(guide ? panels_.panel(panelId::kLesson) : lecture);
     panels_.setBelowStage(below);
     if (guide && below != panelId::kLogs && !below.isEmpty())
         panels_.showStage();

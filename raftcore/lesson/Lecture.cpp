@@ -4,6 +4,8 @@
 #include "raftcore/history/scenario/Recording.h"
 #include "raftcore/history/scenario/ScenarioRun.h"
 
+#include <algorithm>
+
 namespace raft {
 
 /// A condition is searched for from the step before it, which an example may lack; so its steps name their events.
@@ -60,9 +62,10 @@ Scenario handoutOf(const Example& example) {
     const std::vector<BranchInfo> branches = timeline.tree().branches();
     // The latest first: a branch that stays inherits bookmarks from the one that it was forked from.
     for (auto branch = branches.rbegin(); branch != branches.rend(); ++branch) {
-        const std::vector<Moment> moments = momentsOf(timeline, {branch->id});
-        if (branch->id != kMainBranch &&
-            (example.hasSteps() || example.whatIfs.contains(branch->name) || moments.size() == 1))
+        const std::vector<Bookmark>& all = timeline.tree().bookmarks();
+        const bool hasBookmark =
+            std::any_of(all.begin(), all.end(), [&branch](const Bookmark& each) { return each.branch == branch->id; });
+        if (branch->id != kMainBranch && (!example.presents(*branch) || !hasBookmark))
             static_cast<void>(timeline.editor().remove(branch->id));
     }
     Scenario handout = recordingOf(timeline);
@@ -74,23 +77,63 @@ Scenario handoutOf(const Example& example) {
     return handout;
 }
 
-std::vector<Moment> momentsOf(const Timeline& timeline, const std::set<BranchId>& branches) {
-    std::vector<Moment> moments{{kMainBranch, 0, 0}};
-    for (const Bookmark& bookmark : timeline.tree().bookmarks()) {
-        const Moment moment{bookmark.branch, bookmark.events, 0};
-        if (branches.contains(bookmark.branch) && moment != moments.back())
-            moments.push_back(moment);
+std::vector<Example> withEndingsApart(const Example& example) {
+    std::vector<Example> parts;
+    const Scenario whole = handoutOf(example);
+    Timeline timeline = timelineOf(whole);
+    for (const BranchInfo& branch : timeline.tree().branches()) {
+        const bool isMain = branch.id == kMainBranch;
+        timeline.go({branch.id, 0, 0});
+        Example part{isMain ? example.title : example.title + " · " + branch.name, presentBranchOf(timeline),
+                     isMain ? example.lesson : Lesson()};
+        std::tie(part.run.view, part.run.author, part.run.license) = std::tie(whole.view, whole.author, whole.license);
+        if (!part.hasSteps())
+            part.lesson.parts = {{"run",
+                                  part.run.cluster.seed,
+                                  {},
+                                  captionSteps(timeline, branch.fork, isMain ? whole.description : "")}};
+        parts.push_back(std::move(part));
     }
-    return moments;
+    return parts;
 }
 
-std::vector<LessonStep> captionSteps(const Timeline& timeline, EventIndex from, const std::string& opening) {
+Example titleOf(const Lecture& lecture) {
+    return {.title = lecture.title, .notes = lecture.notes, .slide = TextSlide{lecture.about}};
+}
+
+Scenario spareRun() {
+    constexpr std::size_t kServers = 5;
+    constexpr std::uint64_t kSeed = 7;
+    ClusterConfiguration start = ClusterConfiguration::ofSize(kServers, kSeed);
+    for (StartingServer& server : start.servers)
+        server.log = {Entry{1}};
+    start.leader = 1;
+    return recordingOf(Timeline(std::move(start)));
+}
+
+void forEachText(Lecture& lecture, const std::function<void(std::string&)>& change) {
+    change(lecture.title);
+    change(lecture.notes);
+    std::for_each(lecture.about.begin(), lecture.about.end(), change);
+    for (Example& example : lecture.examples) {
+        change(example.title);
+        change(example.notes);
+        forEachText(example.lesson, change);
+        if (example.slide)
+            std::for_each(example.slide->paragraphs.begin(), example.slide->paragraphs.end(), change);
+    }
+}
+
+std::vector<LessonStep> captionSteps(const Timeline& timeline, EventIndex from, const std::string& opening,
+                                     bool withNotes) {
     std::vector<LessonStep> steps{{placement::AtEvent{from, {}}, {}, {}, literalLine(opening)}};
     for (const Bookmark* bookmark : timeline.tree().captions()) {
         if (bookmark->events > from)
             steps.push_back({placement::AtEvent{bookmark->events, {}}});
-        if (bookmark->events >= from)
-            steps.back().text = literalLine(bookmark->caption);
+        if (bookmark->events < from)
+            continue;
+        steps.back().text = literalLine(bookmark->caption);
+        steps.back().notes = withNotes ? bookmark->notes : std::string();
     }
     return steps;
 }

@@ -12,7 +12,7 @@
 
 namespace raft {
 
-/// One run, shown from its start through its bookmarks, or through steps of a lesson.
+/// One run, shown from its start through its bookmarks or through steps of a lesson; or a text slide.
 struct Example {
     std::string title{};
     Scenario run{};
@@ -20,14 +20,23 @@ struct Example {
     Lesson lesson{};
     /// Only the presenter sees them.
     std::string notes{};
-    /// The branches that were made while the example was shown. They are kept, but neither presented nor handed out.
+    /// The branches that were made while the example was presented. They are kept, but neither presented nor handed
+    /// out.
     std::set<std::string> whatIfs{};
     /// Its position among the examples of `Lecture::source`; none if it was added since.
     std::optional<std::size_t> origin{};
+    /// With steps: the branches whose bookmarks are presented after them. Without steps, all but the what-ifs are.
+    std::set<std::string> endings{};
+    /// If this is set, there is no run.
+    std::optional<TextSlide> slide{};
 
     bool operator==(const Example&) const = default;
 
     [[nodiscard]] bool hasSteps() const { return !lesson.parts.empty(); }
+    [[nodiscard]] bool presents(const BranchInfo& branch) const {
+        return branch.id == kMainBranch ||
+               (hasSteps() ? endings.contains(branch.name) : !whatIfs.contains(branch.name));
+    }
 };
 
 struct LectureSource;
@@ -39,9 +48,22 @@ struct Lecture {
     std::vector<std::string> about{};
     /// The file that it was read from, so that saving can keep what was not changed; null for a new lecture.
     std::shared_ptr<const LectureSource> source{};
+    /// The presenter's notes for the title.
+    std::string notes{};
+    /// Where the paths of its pictures begin.
+    std::string folder{};
 
     bool operator==(const Lecture&) const = default;
 };
+
+/// The lecture's title, with its paragraphs and notes, as a text slide.
+Example titleOf(const Lecture& lecture);
+
+/// Five servers with a leader. A text slide has this run behind it, for a presenter who is asked “what if?”.
+Scenario spareRun();
+
+/// Calls `change` for every text in a human language, apart from those of the runs.
+void forEachText(Lecture& lecture, const std::function<void(std::string&)>& change);
 
 /// One example for each run that these stops follow, with only their steps and questions.
 std::vector<Example> examplesOf(const std::vector<Stop>& stops);
@@ -52,11 +74,13 @@ std::shared_ptr<const PlayedLesson> playedOf(const Example& example);
 /// The run for the class: without what-ifs, and with the example's title.
 Scenario handoutOf(const Example& example);
 
-/// The moments that a presenter goes through: the start, and the bookmarks of one branch after another.
-std::vector<Moment> momentsOf(const Timeline& timeline, const std::set<BranchId>& branches);
+/// The example as several that have steps and one branch each: its main branch, and then each other ending.
+std::vector<Example> withEndingsApart(const Example& example);
 
 /// A step for each caption of the shown branch from `from` events on, and one with `opening` there if it has none.
-std::vector<LessonStep> captionSteps(const Timeline& timeline, EventIndex from, const std::string& opening);
+/// They have the notes of their bookmarks if `withNotes`.
+std::vector<LessonStep> captionSteps(const Timeline& timeline, EventIndex from, const std::string& opening,
+                                     bool withNotes = false);
 
 /// The whole run, at its start.
 Timeline timelineOf(const Scenario& scenario);

@@ -65,6 +65,11 @@ bool isIntroduction(const Lesson& lesson) {
     });
 }
 
+std::size_t markerLength(std::string_view line) {
+    const std::size_t digits = std::min(line.find_first_not_of("0123456789"), line.size());
+    return line.substr(digits).starts_with(digits > 0 ? ". " : "- ") ? digits + 2 : 0;
+}
+
 void forEachText(Lesson& lesson, const std::function<void(std::string&)>& change) {
     change(lesson.title);
     change(lesson.aim);
@@ -79,6 +84,8 @@ void forEachText(Lesson& lesson, const std::function<void(std::string&)>& change
                 change(step.hint);
             if (!step.inWindow.empty())
                 change(step.inWindow);
+            if (!step.notes.empty())
+                change(step.notes);
             for (Detour& detour : step.detours)
                 change(detour.text);
             for (Question& question : step.questions) {

@@ -124,6 +124,8 @@ struct LessonStep {
     std::vector<Question> questions{};
     /// Follows the text in the window. Pages leave it out, since it names panels and menus that they lack.
     std::string inWindow{};
+    /// The presenter's private notes, as plain text.
+    std::string notes{};
     std::size_t line = 0;
     bool operator==(const LessonStep&) const = default;
 };
@@ -157,12 +159,24 @@ struct Lesson {
     std::uint32_t minutes = 0;
     /// What to read before, as in "§5.1".
     std::string section{};
-    /// Paragraphs for the learner, before the first step. A presenter's private notes are never in a lesson.
+    /// Paragraphs for the learner, before the first step.
     std::vector<std::string> notes{};
     std::vector<LessonPart> parts{};
     std::size_t line = 0;
     bool operator==(const Lesson&) const = default;
 };
+
+/// What a section of a lecture without a run shows.
+struct TextSlide {
+    /// With the markup of a step's text. A point begins with "- " or with its number.
+    std::vector<std::string> paragraphs{};
+    /// The path of a picture, as the file has it; can be empty.
+    std::string picture{};
+    bool operator==(const TextSlide&) const = default;
+};
+
+/// The length of the "- " or "12. " that a line begins with; 0 if there is none.
+std::size_t markerLength(std::string_view line);
 
 /// Whether the lesson is a challenge: a goal is all that it asks for.
 bool isChallenge(const Lesson& lesson);

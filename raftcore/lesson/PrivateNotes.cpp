@@ -15,9 +15,16 @@ Scenario withoutNotes(Scenario run) {
     return run;
 }
 
-PlayedLesson withoutNotes(PlayedLesson lesson) {
-    for (LessonPart& part : lesson.lesson.parts)
+static void removeNotes(Lesson& lesson) {
+    for (LessonPart& part : lesson.parts) {
         part.run.clear();
+        for (LessonStep& step : part.steps)
+            step.notes.clear();
+    }
+}
+
+PlayedLesson withoutNotes(PlayedLesson lesson) {
+    removeNotes(lesson.lesson);
     for (PlayedPart& part : lesson.parts) {
         for (std::shared_ptr<const Scenario>* run : {&part.scenario, &part.shown}) {
             if (*run)
@@ -29,7 +36,9 @@ PlayedLesson withoutNotes(PlayedLesson lesson) {
 
 Lecture withoutNotes(Lecture lecture) {
     lecture.source = nullptr;
+    lecture.notes.clear();
     for (Example& example : lecture.examples) {
+        removeNotes(example.lesson);
         example.notes.clear();
         example.run = withoutNotes(std::move(example.run));
     }

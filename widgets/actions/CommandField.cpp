@@ -78,7 +78,7 @@ QString CommandField::destination() const {
         return width() - send_->sizeHint().width() - fontMetrics().horizontalAdvance(text) > kRoomForText;
     };
     if (leader == 0)
-        return fits(tr("⏎ to the leader, once there is one")) ? tr("⏎ to the leader, once there is one")
+        return fits(tr("⏎ to the leader; there is none yet")) ? tr("⏎ to the leader; there is none yet")
                                                               : tr("⏎ to the leader");
     const QString whole = tr("⏎ to the leader, %1").arg(name(leader));
     const bool isOther = chosen != 0 && chosen != leader && session_.cluster().findHost(chosen);

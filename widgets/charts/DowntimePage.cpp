@@ -49,7 +49,8 @@ DowntimePage::DowntimePage(const ViewState& view, QWidget* covered)
     column->addWidget(table_);
     column->addWidget(makeParagraph(
         "downtimeDifference",
-        tr("The paper says only that a round of messages took about 15 ms, so we begin with 7 to 8 ms each way. Then "
+        tr("The paper says only that a round of messages took about 15 ms, so we begin with 7 to 8 ms each way. With "
+           "that, "
            "we wait longer than its authors did: "
            "votes split whenever a second timer runs out before the first request arrives. Try a latency of 2 ms.")));
     column->addWidget(
@@ -66,10 +67,6 @@ DowntimePage::DowntimePage(const ViewState& view, QWidget* covered)
 
 QLayout* DowntimePage::makeFields() {
     constexpr double kLongestField = 500;
-    const raft::explore::DowntimeSetup usual;
-    leastLatency_->setTime(usual.latency.low);
-    mostLatency_->setTime(usual.latency.high);
-    disk_->setTime(usual.diskWrite.low);
     auto* fields = new FlowLayout(12);
     for (const auto& [words, field] :
          {std::pair<QString, QWidget*>(tr("Latency, one way"), makeRange(leastLatency_, mostLatency_)),
@@ -88,6 +85,10 @@ QLayout* DowntimePage::makeFields() {
 
 void DowntimePage::open(const std::string& graph) {
     curves_ = raft::explore::downtimeCurves(graph);
+    const raft::explore::DowntimeSetup usual;
+    leastLatency_->setTime(usual.latency.low);
+    mostLatency_->setTime(usual.latency.high);
+    disk_->setTime(usual.diskWrite.low);
     cover();
     runTrials();
 }

@@ -221,11 +221,11 @@ raft::Expected<QStringList> exportRun(const raft::Scenario& scenario, const Expo
         .and_then([&] { return staged.deliver(); });
 }
 
-raft::Expected<QStringList> exportLesson(const raft::PlayedLesson& lesson, const ExportSettings& settings,
-                                         const QString& path, const ExportProgress& progress) {
+/// As a page or as slides.
+static raft::Expected<QStringList> writeHandout(const raft::PlayedLesson& lesson, const ExportSettings& settings,
+                                                const QString& path, const ExportProgress& progress,
+                                                const std::map<std::size_t, TextSlidePainter>& slides = {}) {
     const ExportFormat* format = formatOf(path);
-    if (format != nullptr && format->kind == ExportKind::video)
-        return exportLecture(raft::lectureOf({}, {lesson}), settings, path, progress);
     const bool isSlides = settings.handout == Handout::slides;
     if (format == nullptr || (format->kind != ExportKind::page && !isSlides))
         return raft::failure(
@@ -240,10 +240,36 @@ raft::Expected<QStringList> exportLesson(const raft::PlayedLesson& lesson, const
     StagedFiles staged(path, settings.source);
     return staged.check()
         .and_then([&] {
-            return isSlides ? slidesFile(titled, settings, progress) : lessonPageFile(titled, settings, progress);
+            return isSlides ? slidesFile(titled, settings, progress)
+                            : lessonPageFile(titled, settings, progress, slides);
         })
         .and_then([&](const QByteArray& page) { return staged.write(path, page); })
         .and_then([&] { return staged.deliver(); });
+}
+
+raft::Expected<QStringList> exportLesson(const raft::PlayedLesson& lesson, const ExportSettings& settings,
+                                         const QString& path, const ExportProgress& progress) {
+    const ExportFormat* format = formatOf(path);
+    if (format != nullptr && format->kind == ExportKind::video)
+        return exportLecture(raft::lectureOf({}, {lesson}), settings, path, progress);
+    return writeHandout(lesson, settings, path, progress);
+}
+
+/// The text slides by their steps in the lecture's handout; an error if a picture is missing.
+static raft::Expected<std::map<std::size_t, TextSlidePainter>> textSlidesOf(const raft::Lecture& lecture) {
+    std::map<std::size_t, TextSlidePainter> slides;
+    std::size_t step = 0;
+    for (const raft::Example& example : lecture.examples) {
+        if (!example.slide) {
+            for (const raft::Example& ending : raft::withEndingsApart(example))
+                step += ending.lesson.parts.front().steps.size();
+            continue;
+        }
+        const auto added = slides.try_emplace(step++, example.title, *example.slide, lecture.folder, false).first;
+        if (const QString problem = added->second.problem(); !problem.isEmpty())
+            return raft::failure(example.title, {QT_TRANSLATE_NOOP("text", "%1"), {problem.toStdString()}});
+    }
+    return slides;
 }
 
 static raft::Expected<void> checkWholeLecture(const ExportSettings& settings, const ExportFormat& /*format*/) {
@@ -264,10 +290,13 @@ raft::Expected<QStringList> exportLecture(raft::Lecture lecture, const ExportSet
     lecture = raft::withoutNotes(std::move(lecture));
     if (lecture.examples.empty())
         return raft::failure({}, QT_TRANSLATE_NOOP("text", "no lesson found"));
+    const auto slides = textSlidesOf(lecture);
+    if (!slides)
+        return tl::unexpected(slides.error());
     const ExportFormat* format = formatOf(path);
     if (format == nullptr || (format->kind != ExportKind::video && settings.handout != Handout::slides))
         return raft::handoutOf(lecture).and_then(
-            [&](const raft::PlayedLesson& lesson) { return exportLesson(lesson, settings, path, progress); });
+            [&](const raft::PlayedLesson& lesson) { return writeHandout(lesson, settings, path, progress, *slides); });
     for (const auto& check : {checkSize, checkRate, checkContent, checkHandout, checkWholeLecture}) {
         if (auto checked = check(settings, *format); !checked)
             return tl::unexpected(checked.error());

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/export/LectureVideo.h"
 
+#include "raftcore/lesson/LectureEdits.h"
 #include "widgets/page/RunView.h"
 #include "widgets/scene/frame/Pointing.h"
 
@@ -106,34 +107,52 @@ private:
 raft::Expected<void> LectureVideo::plan(const raft::Lecture& lecture, const ExportSettings& settings,
                                         const ExportFormat& format, const ExportProgress& progress) {
     clips_ = {lecture.title};
-    const int rate = settings.rate.value_or(format.rate);
+    std::vector<raft::Example> examples;
+    if (lecture.title != lecture.examples.front().title)
+        examples.push_back(raft::titleOf(lecture));
     for (const raft::Example& example : lecture.examples) {
-        Run& run = runs_.emplace_back(Run{raft::handoutOf(example), settingsForExample(settings)});
-        const auto played = example.hasSteps() ? raft::playedOf(example) : nullptr;
-        if (played)
-            run.settings.layout =
-                settings.layout.value_or(scene::layoutOf(example.lesson.parts.front(), example.run.view));
-        run.settings.ownTitle = example.title;
-        auto source = ExportSource::make(run.scenario, run.settings, progress);
-        if (!source)
-            return tl::unexpected(source.error());
-        run.source = std::move(*source);
-        StepStory steps(*run.source, rate, played ? played->parts.front().steps.front().at : 0);
-        if (clips_.all.empty() && lecture.title != example.title)
-            steps.show({lecture.title});
-        const bool isBoard = run.source->to() == 0 && run.source->bookmarked().empty();
-        if (played || isBoard)
-            steps.show({example.title}, played ? 0 : kTimeToThink);
-        if (played)
-            steps.add(example.lesson.parts.front(), played->parts.front());
-        clips_.all.push_back({run.source.get(), steps.story()});
-        if (played || isBoard)
-            continue;
-        auto story = videoOf(*run.source, run.settings, format, progress);
-        if (!story)
-            return tl::unexpected(story.error());
-        clips_.all.push_back({run.source.get(), std::move(*story)});
+        const bool hasEndings = example.hasSteps() && !example.endings.empty();
+        for (raft::Example& each : hasEndings ? raft::withEndingsApart(example) : std::vector{example})
+            examples.push_back(std::move(each));
     }
+    for (const raft::Example& example : examples) {
+        if (auto added = addExample(example, lecture, settings, format, progress); !added)
+            return added;
+    }
+    return {};
+}
+
+raft::Expected<void> LectureVideo::addExample(const raft::Example& example, const raft::Lecture& lecture,
+                                              const ExportSettings& settings, const ExportFormat& format,
+                                              const ExportProgress& progress) {
+    Run& run = runs_.emplace_back(
+        Run{example.slide ? raft::spareRun() : raft::handoutOf(example), settingsForExample(settings)});
+    const auto played = example.hasSteps() ? raft::playedOf(example) : nullptr;
+    if (played)
+        run.settings.layout = settings.layout.value_or(scene::layoutOf(example.lesson.parts.front(), example.run.view));
+    run.settings.ownTitle = example.title;
+    auto source = ExportSource::make(run.scenario, run.settings, progress);
+    if (!source)
+        return tl::unexpected(source.error());
+    run.source = std::move(*source);
+    StepStory steps(*run.source, settings.rate.value_or(format.rate),
+                    played ? played->parts.front().steps.front().at : 0);
+    if (example.slide) {
+        steps.show({example.title, raft::linesOf(*example.slide)});
+        const bool isTitle = clips_.all.empty() && example.title == lecture.title;
+        clips_.all.push_back({run.source.get(), steps.story(),
+                              TextSlidePainter(example.title, *example.slide, lecture.folder, isTitle)});
+        return {};
+    }
+    const bool isBoard = run.source->to() == 0 && run.source->bookmarked().empty();
+    if (!played && !isBoard)
+        return videoOf(*run.source, run.settings, format, progress).map([&](scene::Story&& story) {
+            clips_.all.push_back({run.source.get(), std::move(story)});
+        });
+    steps.show({example.title}, played ? 0 : kTimeToThink);
+    if (played)
+        steps.add(example.lesson.parts.front(), played->parts.front());
+    clips_.all.push_back({run.source.get(), steps.story()});
     return {};
 }
 

@@ -24,6 +24,10 @@ private:
         std::unique_ptr<ExportSource> source{};
     };
 
+    raft::Expected<void> addExample(const raft::Example& example, const raft::Lecture& lecture,
+                                    const ExportSettings& settings, const ExportFormat& format,
+                                    const ExportProgress& progress);
+
     /// A list, since each source refers to the scenario and the settings beside it.
     std::list<Run> runs_;
     Clips clips_;

@@ -15,6 +15,7 @@
 #include "widgets/scene/sheet/Svg.h"
 #include "widgets/text/Languages.h"
 
+#include <QBuffer>
 #include <QCoreApplication>
 #include <QCryptographicHash>
 #include <QFile>
@@ -177,6 +178,8 @@ struct PageContent {
     QByteArray library{};
     bool isLesson = false;
     bool isInstallable = false;
+    /// The text slides of a lecture, as templates.
+    QByteArray slides{};
 };
 
 /// What a reader sees in place of the cluster. The page with the whole program says it in each of its languages.
@@ -206,6 +209,8 @@ static QByteArray needsOf(bool isSite) {
 static QByteArray allowedBy(const PageContent& content) {
     if (content.isInstallable)
         return "; worker-src 'self' blob:; manifest-src 'self'; img-src 'self'";
+    if (!content.slides.isEmpty())
+        return "; img-src data:";
     return content.library.isEmpty() ? "" : "; worker-src blob:";
 }
 
@@ -253,7 +258,7 @@ static QByteArray assembled(const BrowserProgram& program, const PageContent& co
         {"words", asData(words.toJson(QJsonDocument::Compact).toStdString())},
         {"home", isSite ? pageResource("site.html") : QByteArray()},
         {"tools", isSite ? asMarkup(pageResource("tools.html")) : QByteArray()},
-        {"panels", isSite ? pageResource("panels.html") : QByteArray()},
+        {"panels", isSite ? pageResource("panels.html") : asMarkup(content.slides)},
         {"library", content.library},
         {"run", content.run},
         {"program", program.code.toBase64()},
@@ -338,8 +343,30 @@ static raft::Expected<QByteArray> lessonBoard(const raft::PlayedLesson& played, 
     return html;
 }
 
+/// The page's script shows a template in place of the stage at the step with its number.
+static QByteArray slideTemplates(const std::map<std::size_t, TextSlidePainter>& slides) {
+    QByteArray html;
+    for (const auto& [step, slide] : slides) {
+        html += "<template id=\"slide-" + QByteArray::number(step) + "\"><h2>" + htmlText(slide.title()) + "</h2><div>";
+        for (const std::string& paragraph : slide.slide().paragraphs) {
+            const bool isPoint = paragraph.starts_with("- ");
+            html += isPoint ? "<p class=\"point\">" : "<p>";
+            for (const raft::TextRun& run : raft::runsOf(paragraph.substr(isPoint ? 2 : 0)))
+                html += run.isBold ? "<b>" + htmlText(run.text) + "</b>" : htmlText(run.text);
+            html += "</p>";
+        }
+        html += "</div>";
+        if (QBuffer png; !slide.picture().isNull() && slide.picture().save(&png, "PNG"))
+            html += "<img alt=\"" + htmlText(slide.title()) + "\" src=\"data:image/png;base64," +
+                    png.data().toBase64() + "\">";
+        html += "</template>";
+    }
+    return html;
+}
+
 raft::Expected<QByteArray> lessonPageFile(const raft::PlayedLesson& played, const ExportSettings& settings,
-                                          const ExportProgress& progress) {
+                                          const ExportProgress& progress,
+                                          const std::map<std::size_t, TextSlidePainter>& slides) {
     const auto program = browserProgram("lesson", progress);
     if (!program)
         return tl::unexpected(program.error());
@@ -351,10 +378,17 @@ raft::Expected<QByteArray> lessonPageFile(const raft::PlayedLesson& played, cons
         settings.layout
             ? ",\"layout\":" + raft::jsonText(scene::kLayoutNames[static_cast<std::size_t>(*settings.layout)])
             : "";
-    return assembled(
-        *program,
-        {played.lesson.title, played.lesson.aim, *board, asData(text), "{\"lesson\":true" + layout + "}", {}, true},
-        settings.theme);
+    return assembled(*program,
+                     {played.lesson.title,
+                      played.lesson.aim,
+                      *board,
+                      asData(text),
+                      "{\"lesson\":true" + layout + "}",
+                      {},
+                      true,
+                      false,
+                      slideTemplates(slides)},
+                     settings.theme);
 }
 
 } // namespace raftarium

@@ -5,6 +5,7 @@
 #include "widgets/export/BrowserProgram.h"
 #include "widgets/export/ExportSource.h"
 #include "widgets/page/Page.h"
+#include "widgets/paint/TextSlidePainter.h"
 
 #include <QByteArray>
 
@@ -23,8 +24,10 @@ scene::PageSettings pageSettings(const ExportSource& source, const ExportSetting
 
 /// Like `pageFile`, for a lesson: the page leads its reader through all steps. Browsers without scripting show the
 /// lesson as text and pictures.
+/// `slides` take the place of the stage at some steps, which count from 0.
 raft::Expected<QByteArray> lessonPageFile(const raft::PlayedLesson& played, const ExportSettings& settings,
-                                          const ExportProgress& progress);
+                                          const ExportProgress& progress,
+                                          const std::map<std::size_t, TextSlidePainter>& slides = {});
 
 /// Where the page with the whole program lies. On a web server, the files that let it be installed are beside it.
 enum class SiteHome : std::uint8_t { anywhere, server };

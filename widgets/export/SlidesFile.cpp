@@ -7,8 +7,8 @@
 #include "widgets/page/RunView.h"
 #include "widgets/paint/PictureFont.h"
 #include "widgets/paint/SheetPainter.h"
+#include "widgets/paint/TextSlidePainter.h"
 #include "widgets/scene/frame/Pointing.h"
-#include "widgets/scene/picture/Sketch.h"
 #include "widgets/text/Catalogue.h"
 
 #include <QPainter>
@@ -20,62 +20,34 @@ namespace {
 
 /// In points.
 constexpr scene::Size kSlidePage{960, 540};
-constexpr double kSlideMargin = 22;
 constexpr std::size_t kMostSlides = 2'000;
-
-struct TitleText {
-    std::string text;
-    scene::Font font{19, scene::Weight::regular};
-};
 
 struct Slide {
     scene::Sheet sheet;
     /// For the outline.
     std::string title;
+    /// In place of the sheet.
+    std::optional<TextSlidePainter> text{};
 };
 
-/// Paragraphs that are never cut: their letters shrink until all fit.
-scene::PlacedPicture titleTexts(const std::vector<TitleText>& texts, const scene::Rect& place,
-                                const scene::Theme& theme) {
-    for (double scale = 1;; scale *= 0.93) {
-        scene::Sketch sketch(theme, pictureMeasure());
-        double y = kSlideMargin;
-        for (const TitleText& each : texts) {
-            const scene::Font font{each.font.size * scale, each.font.weight};
-            if (!each.text.empty())
-                y = sketch.lines({kSlideMargin, y},
-                                 scene::wrapped(pictureMeasure(), each.text, font, place.width - 2 * kSlideMargin,
-                                                each.text.size()),
-                                 font, theme.ink, 1.25 * font.size, 0.9 * font.size) +
-                    font.size / 2;
-        }
-        if (y <= place.height || scale < 0.05)
-            return {scene::Part::sentence,
-                    place,
-                    {{place.width, place.height},
-                     theme.stage,
-                     {std::move(sketch).layer(scene::LayerKind::words, true)},
-                     {}}};
-    }
+Slide textSlideOf(const std::string& title, const raft::TextSlide& slide, const std::string& folder, bool isTitle) {
+    return {{}, title, TextSlidePainter(title, slide, folder, isTitle)};
 }
 
 /// `paragraphs` are texts of a lesson; the other texts are plain.
 Slide titleSlide(const std::string& title, const std::string& about, const std::string& author,
-                 const ExportSettings& settings, const std::vector<std::string>& paragraphs = {}) {
-    const scene::Theme theme = lookOf(settings, kSlide, {}).theme;
-    std::vector<TitleText> texts{{title, {40, scene::Weight::bold}}, {about}};
-    for (const std::string& paragraph : paragraphs)
-        texts.push_back({raft::withoutMarkup(paragraph)});
-    texts.push_back({author, {19, scene::Weight::semiBold}});
-    return {{kSlidePage,
-             theme.stage,
-             {titleTexts(texts, {60, 120, kSlidePage.width - 120, kSlidePage.height - 140}, theme)}},
-            title};
+                 std::vector<std::string> paragraphs = {}) {
+    paragraphs.insert(paragraphs.begin(), raft::literalText(about));
+    paragraphs.push_back(raft::literalText(author));
+    std::erase(paragraphs, "");
+    return textSlideOf(title, {std::move(paragraphs)}, {}, true);
 }
 
 raft::Expected<QByteArray> deckOf(const std::vector<Slide>& slides, const ExportSettings& settings,
                                   const ExportProgress& progress) {
     QStringList titles;
+    const scene::Theme theme = scene::presented(lookOf(settings, kSlide, {}).theme);
+    const TextForm form = settings.text.value_or(TextForm::letters);
     const QPageSize page(QSizeF(kSlidePage.width, kSlidePage.height), QPageSize::Point, {}, QPageSize::ExactMatch);
     QByteArray pdf = searchablePdf(page, slides.front().title, [&](QPdfWriter& writer) {
         QPainter painter(&writer);
@@ -84,7 +56,10 @@ raft::Expected<QByteArray> deckOf(const std::vector<Slide>& slides, const Export
                 return;
             if (!titles.empty())
                 writer.newPage();
-            paintSheet(painter, slide.sheet, settings.text.value_or(TextForm::letters));
+            if (slide.text)
+                slide.text->paint(painter, {kSlidePage, theme, pictureMeasure(), pictureWords()}, form);
+            else
+                paintSheet(painter, slide.sheet, form);
             titles += QString::fromStdString(slide.title);
         }
     });
@@ -150,8 +125,7 @@ raft::Expected<QByteArray> slidesFile(ExportSource& source, const ExportSettings
         return raft::failure(
             "--from", {QT_TRANSLATE_NOOP("text", "these would be %1 pictures"), {std::to_string(moments->size())}},
             {QT_TRANSLATE_NOOP("text", "allowed: at most %1; show a shorter stretch"), {std::to_string(kMostSlides)}});
-    std::vector<Slide> slides{
-        titleSlide(source.title(), source.scenario().description, source.scenario().author, settings)};
+    std::vector<Slide> slides{titleSlide(source.title(), source.scenario().description, source.scenario().author)};
     addMomentSlides(source, *moments, slides);
     return deckOf(slides, settings, progress);
 }
@@ -176,38 +150,71 @@ static raft::Expected<void> addLessonSlides(const raft::PlayedLesson& played, co
 raft::Expected<QByteArray> slidesFile(const raft::PlayedLesson& played, const ExportSettings& settings,
                                       const ExportProgress& progress) {
     std::vector<Slide> slides{
-        titleSlide(played.lesson.title, played.lesson.aim, played.lesson.section, settings, played.lesson.notes)};
+        titleSlide(played.lesson.title, played.lesson.aim, played.lesson.section, played.lesson.notes)};
     return addLessonSlides(played, settings, progress, slides).and_then([&] {
         return deckOf(slides, settings, progress);
     });
 }
 
-static raft::Expected<void> addRunSlides(const raft::Scenario& run, const ExportSettings& settings,
-                                         const ExportProgress& progress, std::vector<Slide>& slides) {
+/// A slide for each screen of the example, or only for one.
+static raft::Expected<void> addScreenSlides(raft::Example example, const std::string& folder,
+                                            const ExportSettings& settings, const ExportProgress& progress,
+                                            std::vector<Slide>& slides, std::optional<std::size_t> only = {}) {
+    if (example.slide) {
+        slides.push_back(textSlideOf(example.title, *example.slide, folder, false));
+        return {};
+    }
+    example.run = raft::handoutOf(example);
     const ExportSettings own = settingsForExample(settings);
-    return ExportSource::make(run, own, progress).map([&](const auto& source) {
-        std::vector<KeyMoment> moments{{{}, run.title}};
-        for (const raft::Moment& moment : source->bookmarked())
-            moments.push_back({moment, source->captionAt(moment)});
-        addMomentSlides(*source, moments, slides);
+    return ExportSource::make(example.run, own, progress).map([&](const auto& source) {
+        const raft::Screens screens = raft::screensOf(example, source->timeline());
+        // Going to a moment makes it known.
+        for (const raft::Screen& each : screens.all)
+            source->go(each.moment);
+        scene::SlideSurvey survey = source->survey();
+        survey.addScreens(screens);
+        scene::SheetLook look = source->look(kSlide, {});
+        if (example.hasSteps())
+            look.options.layout =
+                settings.layout.value_or(scene::layoutOf(example.lesson.parts.front(), example.run.view));
+        look = scene::asSlide(look, survey.needs(), pictureMeasure());
+        for (std::size_t i = 0; i < screens.all.size(); ++i) {
+            const raft::Screen& screen = screens.all[i];
+            if (only && i != std::min(*only, screens.all.size() - 1))
+                continue;
+            if (screen.kind == raft::Screen::Kind::text) {
+                slides.push_back(textSlideOf(screen.caption, screen.slide, folder, false));
+                continue;
+            }
+            source->go(screen.moment);
+            look.options.lesson = scene::screenView(screens, screen, source->timeline().present());
+            slides.push_back(
+                {source->slide(screen.moment, look, example.title, scene::screenText(screens, screen, pictureWords())),
+                 i == 0 ? example.title : screen.caption});
+        }
     });
 }
 
 raft::Expected<QByteArray> slidesFile(const raft::Lecture& lecture, const ExportSettings& settings,
                                       const ExportProgress& progress) {
-    std::vector<Slide> slides{titleSlide(lecture.title, {}, {}, settings, lecture.about)};
-    std::string title = lecture.title;
+    std::vector<Slide> slides{titleSlide(lecture.title, {}, {}, lecture.about)};
     for (const raft::Example& example : lecture.examples) {
-        const bool isNewSubject = std::exchange(title, example.title) != example.title;
-        if (!example.lesson.notes.empty() || (isNewSubject && (example.hasSteps() || !example.lesson.aim.empty())))
-            slides.push_back(
-                titleSlide(title, example.lesson.aim, example.lesson.section, settings, example.lesson.notes));
-        const auto added = example.hasSteps() ? addLessonSlides(*raft::playedOf(example), settings, progress, slides)
-                                              : addRunSlides(raft::handoutOf(example), settings, progress, slides);
-        if (!added)
+        if (const auto added = addScreenSlides(example, lecture.folder, settings, progress, slides); !added)
             return tl::unexpected(added.error());
     }
     return deckOf(slides, settings, progress);
+}
+
+QImage screenImage(const raft::Example& example, std::size_t position, const std::string& folder, const QSize& size) {
+    const ExportSettings settings;
+    std::vector<Slide> slides;
+    if (!addScreenSlides(
+            example, folder, settings, [](double /*share*/) { return true; }, slides, position))
+        return {};
+    const scene::Size room{static_cast<double>(size.width()), static_cast<double>(size.height())};
+    const scene::Theme theme = scene::presented(lookOf(settings, kSlide, {}).theme);
+    const Slide& slide = slides.front();
+    return slide.text ? slide.text->image({room, theme, pictureMeasure(), pictureWords()}) : toImage(slide.sheet, size);
 }
 
 } // namespace raftarium

@@ -7,6 +7,7 @@
 #include "widgets/export/VideoPlanning.h"
 
 #include <QByteArray>
+#include <QImage>
 
 /// Exports slides: one PDF in 16:9, with an outline.
 namespace raftarium {
@@ -26,5 +27,8 @@ raft::Expected<QByteArray> slidesFile(const raft::PlayedLesson& played, const Ex
 /// A title, and the slides of each example, with all its endings.
 raft::Expected<QByteArray> slidesFile(const raft::Lecture& lecture, const ExportSettings& settings,
                                       const ExportProgress& progress);
+
+/// One screen of an example as a picture of this size. A position beyond its screens means the last.
+QImage screenImage(const raft::Example& example, std::size_t position, const std::string& folder, const QSize& size);
 
 } // namespace raftarium

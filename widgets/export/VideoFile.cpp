@@ -6,8 +6,10 @@
 #include "widgets/export/StagedFiles.h"
 #include "widgets/export/Subtitles.h"
 #include "widgets/export/VideoPlanning.h"
+#include "widgets/paint/PictureFont.h"
 #include "widgets/paint/SheetPainter.h"
 #include "widgets/paint/VideoPlanes.h"
+#include "widgets/text/Catalogue.h"
 
 #include <QCoreApplication>
 #include <QFile>
@@ -208,10 +210,10 @@ private:
         // A GIF has a palette of its own; all other formats store colours in planes.
         const bool isGif = QLatin1String(format_.ending) == QLatin1String("gif");
         Encoder encoder(isGif ? QStringLiteral("bgr0") : QStringLiteral("yuv420p"), size, rate_, options, path);
-        SheetSurface surface(size);
         VideoPlanes planes(size);
         QByteArray bytes;
-        for (const auto& [source, story] : video.all) {
+        for (const auto& [source, story, slide] : video.all) {
+            SheetSurface surface(size);
             const std::vector<scene::VideoFrame>& frames = story.frames;
             const scene::SheetLook look = source->videoLook(story, size, format_.parts);
             for (std::size_t i = 0; i < frames.size(); ++i) {
@@ -220,9 +222,11 @@ private:
                     return cancelled();
                 // While the picture doesn't change, send the same frame again.
                 if (i == 0 || frames[i] != frames[i - 1]) {
-                    const QImage& image = surface.draw(source->frame(story, i, look));
+                    const scene::Size room{static_cast<double>(size.width()), static_cast<double>(size.height())};
+                    const QImage& image = slide ? slide->image({room, look.theme, pictureMeasure(), pictureWords()})
+                                                : surface.draw(source->frame(story, i, look));
                     if (!isGif)
-                        planes.take(image, surface.changed());
+                        planes.take(image, slide ? QRegion(image.rect()) : surface.changed());
                     bytes = isGif ? QByteArray(reinterpret_cast<const char*>(image.constBits()), image.sizeInBytes())
                                   : planes.bytes();
                 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "widgets/export/ExportSource.h"
+#include "widgets/paint/TextSlidePainter.h"
 #include "widgets/scene/sheet/Story.h"
 
 /// Plans videos: which moment each frame shows.
@@ -25,6 +26,8 @@ raft::Expected<std::vector<KeyMoment>> keyMomentsOf(ExportSource& source, const 
 struct Clip {
     ExportSource* source = nullptr;
     scene::Story story;
+    /// If this is set, the frames show it instead of the run.
+    std::optional<TextSlidePainter> slide{};
 };
 
 /// What a video file shows.

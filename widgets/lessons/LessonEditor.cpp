@@ -9,13 +9,9 @@
 #include "widgets/documents/DocumentDialogs.h"
 #include "widgets/text/Catalogue.h"
 
-#include <QComboBox>
-#include <QCoreApplication>
 #include <QFileInfo>
-#include <QFormLayout>
 #include <QHBoxLayout>
 #include <QLabel>
-#include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QTextBlock>
@@ -31,38 +27,15 @@ namespace raftarium {
 /// How long the author must pause before the lesson is played, in milliseconds.
 static constexpr int kRest = 350;
 
-/// A choice in the form: its text, and the expression or moment that it stands for. %1 is a server.
-struct FormChoice {
-    const char* words;
-    const char* expression;
-};
-static constexpr std::array kSubjects{
-    FormChoice{QT_TRANSLATE_NOOP("LessonEditor", "Who leads?"), "leader"},
-    FormChoice{QT_TRANSLATE_NOOP("LessonEditor", "How many servers believe they are the leader?"), "leaders"},
-    FormChoice{QT_TRANSLATE_NOOP("LessonEditor", "Which term is %1 in?"), "%1.term"},
-    FormChoice{QT_TRANSLATE_NOOP("LessonEditor", "What is the commitIndex of %1?"), "%1.commitIndex"},
-    FormChoice{QT_TRANSLATE_NOOP("LessonEditor", "How many entries does %1 hold?"), "%1.entries"},
-    FormChoice{QT_TRANSLATE_NOOP("LessonEditor", "Up to which index has %1 applied its log?"), "%1.lastApplied"},
-    FormChoice{QT_TRANSLATE_NOOP("LessonEditor", "How many leaders are elected?"), "elected"},
-};
-
-/// The moments at which the answer can be seen.
-static constexpr std::array kMoments{
-    FormChoice{QT_TRANSLATE_NOOP("LessonEditor", "when nothing is in flight"), "{\"quiet\":true}"},
-    FormChoice{QT_TRANSLATE_NOOP("LessonEditor", "after the next event"), "{\"events\":1}"},
-    FormChoice{QT_TRANSLATE_NOOP("LessonEditor", "once there is a leader"), "{\"role\":\"leader\"}"},
-    FormChoice{QT_TRANSLATE_NOOP("LessonEditor", "a second later"), "{\"elapsed\":1000}"},
-};
-
-static QString say(const char* text) { return QCoreApplication::translate("LessonEditor", text); }
-
 LessonEditor::LessonEditor(Session& session, LessonDraft& draft, QWidget* window)
     : QDialog(window)
     , session_(session)
     , draft_(draft)
     , lesson_(named("lessonSource", new QPlainTextEdit))
     , findings_(makeParagraph("lessonFindings"))
-    , news_(styled("quiet", named("lessonNews", new QLabel))) {
+    , news_(styled("quiet", named("lessonNews", new QLabel)))
+    , form_(new QuestionForm(true))
+    , add_(named("addQuestion", new QPushButton(tr("Add question here")))) {
     setObjectName(QStringLiteral("lessonEditor"));
     setWindowTitle(tr("Lesson"));
     setAttribute(Qt::WA_DeleteOnClose);
@@ -91,11 +64,14 @@ LessonEditor::LessonEditor(Session& session, LessonDraft& draft, QWidget* window
     }
     row->addWidget(news_, 1);
     auto* column = new QVBoxLayout(this);
-    column->addWidget(makeForm());
+    column->addWidget(form_);
+    column->addWidget(add_, 0, Qt::AlignRight);
     column->addWidget(lesson_, 1);
     column->addWidget(findings_);
     column->addLayout(row);
     add_->setDefault(true);
+    connect(add_, &QPushButton::clicked, this, &LessonEditor::addQuestion);
+    connect(form_, &QuestionForm::changed, this, &LessonEditor::refreshAnswer);
     resize(QSize(760, 680).boundedTo(window->size()));
     checkTimer_.setSingleShot(true);
     checkTimer_.setInterval(kRest);
@@ -119,53 +95,6 @@ LessonEditor::LessonEditor(Session& session, LessonDraft& draft, QWidget* window
     connect(&session, &Session::runReplaced, this, &LessonEditor::adoptRun);
 }
 
-QWidget* LessonEditor::makeForm() {
-    auto* place = new QWidget;
-    auto* form = new QFormLayout(place);
-    form->setContentsMargins(0, 0, 0, 6);
-    form->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
-    question_ = named("newQuestion", new QLineEdit);
-    about_ = named("newSubject", new QComboBox);
-    about_->setEditable(true);
-    shown_ = named("newShown", new QComboBox);
-    for (const FormChoice& each : kMoments)
-        shown_->addItem(say(each.words), QString::fromLatin1(each.expression));
-    why_ = named("newWhy", new QLineEdit);
-    why_->setPlaceholderText(tr("Why this is the right answer"));
-    answer_ = withMarkup(makeParagraph("newAnswer"));
-    add_ = named("addQuestion", new QPushButton(tr("Add question here")));
-    add_->setAutoDefault(false);
-    connect(add_, &QPushButton::clicked, this, &LessonEditor::addQuestion);
-    connect(about_, &QComboBox::currentIndexChanged, this, [this](int position) {
-        // Keep what the author has typed.
-        if (position >= 0 && !question_->isModified())
-            question_->setText(about_->itemText(position));
-    });
-    connect(about_, &QComboBox::currentTextChanged, this, &LessonEditor::refreshAnswer);
-    connect(shown_, &QComboBox::currentIndexChanged, this, &LessonEditor::refreshAnswer);
-    auto* last = new QHBoxLayout;
-    last->addWidget(answer_, 1);
-    last->addWidget(add_);
-    form->addRow(tr("Ask about"), about_);
-    form->addRow(tr("Question"), question_);
-    form->addRow(tr("Revealed"), shown_);
-    form->addRow(tr("Answer"), last);
-    form->addRow(tr("Why"), why_);
-    return place;
-}
-
-/// Offers the subjects for the server that matters most: the leader, or the first server if nobody leads.
-void LessonEditor::refreshForm() {
-    const raft::ServerId leader = session_.cluster().leader();
-    const QString server = QStringLiteral("S%1").arg(leader == 0 ? session_.cluster().hosts().front().id() : leader);
-    const QSignalBlocker quiet(about_);
-    about_->clear();
-    for (const FormChoice& each : kSubjects)
-        about_->addItem(say(each.words).replace(QLatin1String("%1"), server),
-                        QString::fromLatin1(each.expression).replace(QLatin1String("%1"), server));
-    question_->setText(about_->itemText(0));
-}
-
 void LessonEditor::begin(const QString& title) {
     draft_.begin();
     runName_ = "run";
@@ -184,7 +113,7 @@ void LessonEditor::begin(const QString& title) {
     if (lesson.parts.front().steps.empty())
         lesson.parts.front().steps.push_back(stepHere());
     lesson_->setPlainText(QString::fromStdString(raft::writeLesson(lesson)));
-    refreshForm();
+    form_->setServers(session_.cluster());
     refreshAnswer();
     check();
 }
@@ -204,7 +133,7 @@ void LessonEditor::showDraft() {
     const QSignalBlocker quiet(lesson_);
     lesson_->setPlainText(draft_.text());
     news_->setText(QFileInfo(draft_.path()).fileName());
-    refreshForm();
+    form_->setServers(session_.cluster());
     adoptRun();
     check();
 }
@@ -261,18 +190,6 @@ void LessonEditor::playRun(const raft::Scenario& run) {
     run_->seek(session_.timeline().history().known(), Session::kLookAhead);
 }
 
-/// The question as entered in the form.
-raft::Question LessonEditor::question() const {
-    raft::Question question;
-    const int position = about_->findText(about_->currentText());
-    question.text = question_->text().toStdString();
-    question.value = (position < 0 ? about_->currentText() : about_->itemData(position).toString()).toStdString();
-    question.kind = question.value == "leader" ? raft::QuestionKind::server : raft::QuestionKind::number;
-    question.shown = raft::readMoment(shown_->currentData().toString().toStdString()).value_or(raft::LessonMoment());
-    question.choices.push_back({{}, {}, {}, why_->text().toStdString()});
-    return question;
-}
-
 /// Whether the window shows a moment of the lesson's run. That ends as soon as the user takes an action that is not in
 /// the lesson.
 bool LessonEditor::isAtMomentOfRun() {
@@ -293,25 +210,10 @@ void LessonEditor::followMoment() {
 /// Shows the answer to the question in the form, while the author is still writing it.
 void LessonEditor::refreshAnswer() {
     answeredAt_ = session_.events();
-    QString text = tr("Open the lesson's run in the window to ask about one of its moments.");
-    bool isValid = false;
-    if (isAtMomentOfRun()) {
-        const raft::Question asked = question();
-        const raft::EventIndex now = session_.events();
-        const auto shown = raft::findMoment(*run_, asked.shown, now, 0);
-        const auto played = shown ? raft::answer(asked, *run_, now, *shown) : raft::Expected<raft::PlayedQuestion>();
-        isValid = shown && played;
-        if (!shown)
-            text = tr("That moment is never reached.");
-        else if (!played)
-            text = errorText({{}, played.error().problem, played.error().allowed}).toHtmlEscaped();
-        else
-            text = tr("<b>%1</b>, after event %2")
-                       .arg(QString::fromStdString(raft::answerText(asked, *played)).toHtmlEscaped())
-                       .arg(*shown);
-    }
-    answer_->setText(text);
-    add_->setEnabled(isValid);
+    const bool isThere = isAtMomentOfRun();
+    if (!isThere)
+        form_->setProblem(tr("Open the lesson's run in the window to ask about one of its moments."));
+    add_->setEnabled(isThere && form_->ask(*run_, session_.events()));
 }
 
 /// A step for the present moment of the window's run.
@@ -338,12 +240,13 @@ static std::uint32_t lastNumber(const raft::Lesson& lesson) {
 void LessonEditor::addQuestion() {
     const auto played = check();
     if (!played) {
-        answer_->setText(tr("First fix the errors listed below the lesson."));
+        form_->setProblem(tr("First fix the errors listed below the lesson."));
         return;
     }
-    raft::Question asked = question();
-    if (asked.choices.front().text.empty())
-        asked.choices.front().text = tr("This is what the run shows.").toStdString();
+    const auto found = isAtMomentOfRun() ? form_->ask(*run_, session_.events()) : std::nullopt;
+    if (!found)
+        return;
+    raft::Question asked = *found;
     raft::Lesson lesson = played->lesson;
     asked.number = lastNumber(lesson) + 1;
     const auto part = std::find_if(lesson.parts.begin(), lesson.parts.end(),
@@ -362,8 +265,8 @@ void LessonEditor::addQuestion() {
     raft::play(lesson, draft_.finder(), problems);
     // For instance, the answer may come only after the next step.
     if (!problems.empty()) {
-        answer_->setText(tr("This question does not work here: %1")
-                             .arg(errorText({{}, problems.front().problem, problems.front().allowed})));
+        form_->setProblem(tr("This question does not work here: %1")
+                              .arg(errorText({{}, problems.front().problem, problems.front().allowed})));
         return;
     }
     raft::EditedLines lines(draft_.text().toStdString());
@@ -376,8 +279,7 @@ void LessonEditor::addQuestion() {
     cursor.insertText(QString::fromStdString(lines.text()));
     lesson_->moveCursor(QTextCursor::Start);
     lesson_->find(QStringLiteral("**Q%1 ").arg(asked.number));
-    why_->clear();
-    question_->setModified(false);
+    form_->clear();
     check();
 }
 
@@ -416,12 +318,13 @@ std::optional<raft::PlayedLesson> LessonEditor::check() {
     checkTimer_.stop();
     std::optional<raft::PlayedLesson> played;
     std::vector<raft::Error> problems;
-    if (const auto file = raft::readLessonFile(draft_.text().toStdString())) {
+    const std::string text = draft_.text().toStdString();
+    if (const auto file = raft::readLessonFile(text); file && !file->lessons.empty()) {
         played = raft::play(file->lessons.front(), draft_.finder(), problems);
         const auto isRead = [](const raft::PlayedPart& part) { return part.scenario != nullptr; };
         foldRuns(std::ranges::all_of(played->parts, isRead) ? *file : raft::LessonFile());
     } else {
-        problems = file.error();
+        problems = raft::readLessons(text).error();
     }
     findings_->setProperty("trouble", !problems.empty());
     if (problems.empty()) {

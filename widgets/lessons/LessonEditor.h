@@ -2,6 +2,7 @@
 #pragma once
 
 #include "widgets/lessons/LessonDraft.h"
+#include "widgets/lessons/QuestionForm.h"
 #include "widgets/playback/Session.h"
 
 #include <QDialog>
@@ -10,9 +11,7 @@
 #include <optional>
 #include <string>
 
-class QComboBox;
 class QLabel;
-class QLineEdit;
 class QPlainTextEdit;
 class QPushButton;
 
@@ -49,11 +48,9 @@ signals:
     void tryWanted(const std::string& text);
 
 private:
-    QWidget* makeForm();
     void followRun();
     void adoptRun();
     void playRun(const raft::Scenario& run);
-    void refreshForm();
     bool isAtMomentOfRun();
     void followMoment();
     void refreshAnswer();
@@ -61,7 +58,6 @@ private:
     void addQuestion();
     [[nodiscard]] raft::LessonStep stepHere() const;
     [[nodiscard]] std::string nameOfRun() const;
-    [[nodiscard]] raft::Question question() const;
     void foldRuns(const raft::LessonFile& file);
 
     Session& session_;
@@ -74,12 +70,8 @@ private:
     QPlainTextEdit* lesson_;
     QLabel* findings_;
     QLabel* news_;
-    QLineEdit* question_ = nullptr;
-    QComboBox* about_ = nullptr;
-    QComboBox* shown_ = nullptr;
-    QLineEdit* why_ = nullptr;
-    QLabel* answer_ = nullptr;
-    QPushButton* add_ = nullptr;
+    QuestionForm* form_;
+    QPushButton* add_;
     QTimer checkTimer_;
     /// Active while the present moment keeps changing.
     QTimer movingTimer_;

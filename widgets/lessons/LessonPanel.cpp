@@ -123,7 +123,7 @@ void LessonPanel::keyPressEvent(QKeyEvent* event) {
 void LessonPanel::refresh() {
     if (const QString state = lessons_.cardKey(); state != shownState_) {
         shownState_ = state;
-        const auto card = lessons_.card();
+        const auto card = lessons_.card(view_.options().presentation);
         fill(card ? &*card : nullptr);
     }
     showPicked();

@@ -37,7 +37,7 @@ LessonPlayer::LessonPlayer(Session& session, Player& player, ViewState& view, Op
         arrivedAt_ = now_();
         callLesson(&raft::GuidedRun::arrive);
     });
-    player.setPlayTaker([this] {
+    player.addPlayTaker([this] {
         if (isUnseen())
             return true;
         bool isTaken = false;
@@ -52,10 +52,11 @@ LessonPlayer::LessonPlayer(Session& session, Player& player, ViewState& view, Op
     });
 }
 
-std::optional<scene::LessonCard> LessonPlayer::card() const {
+std::optional<scene::LessonCard> LessonPlayer::card(bool isPresented) const {
     if (!lesson_)
         return std::nullopt;
-    return scene::lessonCard(*lesson_, session_.cluster(), pictureWords(), scene::Medium::window);
+    return scene::lessonCard(*lesson_, session_.cluster(), pictureWords(),
+                             isPresented ? scene::Medium::projector : scene::Medium::window);
 }
 
 QString LessonPlayer::cardKey() const {

@@ -44,7 +44,7 @@ public:
     /// True at a task whose goal is reached.
     [[nodiscard]] bool isSolved() const { return lesson_ && guide()->isDone() && guide()->step().goal; }
     /// What the lesson shows now; nothing while there is no lesson.
-    [[nodiscard]] std::optional<scene::LessonCard> card() const;
+    [[nodiscard]] std::optional<scene::LessonCard> card(bool isPresented = false) const;
     /// Changes whenever the card does, apart from the answer that is picked; never empty.
     [[nodiscard]] QString cardKey() const;
 

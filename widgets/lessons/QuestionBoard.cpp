@@ -25,10 +25,24 @@ void QuestionBoard::setLetters(double pixels) {
     update();
 }
 
+void QuestionBoard::setLectureText(const scene::SlideText& text) {
+    lectureText_ = text;
+    refresh();
+}
+
+void QuestionBoard::setNews(const QString& news) {
+    news_ = raft::literalLine(news.toStdString());
+    refresh();
+}
+
 scene::SlideText QuestionBoard::paragraphs() const {
     using Style = scene::SlideParagraph::Style;
-    const auto card = lessons_.card();
-    if (!card || (!card->question && !lessons_.isThere()))
+    const auto card = lessons_.card(true);
+    if (!card && !lectureText_.empty() && !news_.empty())
+        return lectureText_ + scene::SlideText{{news_, Style::accent}};
+    if (!card)
+        return lectureText_;
+    if (!card->question && !lessons_.isThere())
         return {};
     const raft::Guide& guide = *lessons_.guide();
     scene::SlideText text;

@@ -10,7 +10,7 @@
 namespace raftarium {
 
 /// Shows a lesson's story and its open question in large type, without hints, and afterwards the actual answer with its
-/// reason. It has no text while there is no lesson, or the run is at a different moment. For screen readers it is a
+/// reason. It has no text while the run is at a different moment. For screen readers it is a
 /// label.
 class QuestionBoard : public QLabel {
 public:
@@ -19,6 +19,12 @@ public:
 
     /// Sets the font size, in pixels.
     void setLetters(double pixels);
+    /// What it shows while there is no lesson.
+    void setLectureText(const scene::SlideText& text);
+    /// A message to the presenter, which stands below a lecture's text.
+    void setNews(const QString& news);
+    /// True if it has something to show, if only an empty caption.
+    [[nodiscard]] bool isInUse() const { return !shown_.empty(); }
     [[nodiscard]] scene::Picture picture() const;
 
 protected:
@@ -30,6 +36,8 @@ private:
 
     const LessonPlayer& lessons_;
     const ViewState& view_;
+    scene::SlideText lectureText_;
+    std::string news_;
     scene::SlideText shown_;
     double letters_ = scene::kSmallestText;
 };

@@ -140,7 +140,7 @@ void Player::pause() {
 void Player::togglePlaying() {
     if (playing_)
         pause();
-    else if (!takesPlay_ || !takesPlay_())
+    else if (std::ranges::none_of(playTakers_, [](const auto& takes) { return takes(); }))
         play();
 }
 

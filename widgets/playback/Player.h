@@ -40,9 +40,9 @@ public:
     /// Advances by `seconds` of wall time, capped at scene::Pace::kLongestTick.
     void advance(double seconds);
 
-    /// Sets a hook that is called when the user starts playback. If it returns true, it has handled the request
+    /// Adds a hook that is called when the user starts playback. If it returns true, it has handled the request
     /// instead.
-    void setPlayTaker(std::function<bool()> taker) { takesPlay_ = std::move(taker); }
+    void addPlayTaker(std::function<bool()> taker) { playTakers_.push_back(std::move(taker)); }
 
     /// Reports why a step or jump was impossible.
     void explain(const QString& reason) { emit stuck(reason); }
@@ -99,7 +99,7 @@ private:
     bool playing_ = false;
     /// The time at which playback was requested but nothing was due.
     std::optional<raft::Time> waitsAt_;
-    std::function<bool()> takesPlay_;
+    std::vector<std::function<bool()>> playTakers_;
     double reached_ = 0;
     /// Wall time and logical time since the reached speed was last computed, and the logical time that was wanted, in
     /// seconds.

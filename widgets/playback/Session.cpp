@@ -68,6 +68,8 @@ bool Session::take(const raft::Action& action) {
                 ? tr("You are on “%1” now; Page Down goes back to the main branch.").arg(now)
                 : tr("You are on “%2” now; the old future is kept in “%1”.").arg(branchWords(timeline_, before), now));
     }
+    if (timeline_.branch() != before)
+        emit forked(before);
     changeStructure();
     return true;
 }
@@ -104,11 +106,22 @@ bool Session::undo() {
     const raft::Edit* last = undoable();
     if (!last)
         return false;
-    const QString what = editWords(*last, timeline_);
-    timeline_.editor().undo();
+    QString what;
+    do {
+        what = editWords(*last, timeline_);
+        timeline_.editor().undo();
+        last = timeline_.undoStack().undoable();
+    } while (last && continued_.contains(timeline_.undoStack().revision()));
     emit statusMessage(tr("Undone: %1.").arg(what));
     changeStructure();
     return true;
+}
+
+void Session::continueEdit(const std::function<void(raft::Timeline&)>& edit) {
+    const std::uint64_t before = timeline_.undoStack().revision();
+    edit(timeline_);
+    if (timeline_.undoStack().revision() != before)
+        continued_.insert(before);
 }
 
 bool Session::redo() {
@@ -116,7 +129,8 @@ bool Session::redo() {
     if (!next)
         return false;
     const QString what = editWords(*next, timeline_);
-    timeline_.editor().redo();
+    while (timeline_.editor().redo() && continued_.contains(timeline_.undoStack().revision())) {
+    }
     emit statusMessage(tr("Redone: %1.").arg(what));
     changeStructure();
     return true;
@@ -147,6 +161,7 @@ void Session::replace(raft::Timeline timeline, std::shared_ptr<raft::LiveRun> li
     lookAhead_ = live_ ? kLiveLookAhead : kLookAhead;
     timeline_ = std::move(timeline);
     timeline_.conclude();
+    continued_.clear();
     compared_.reset();
     emit runReplaced();
     changeStructure();
@@ -450,9 +465,12 @@ bool Session::returnToMainBranch() {
 }
 
 void Session::makeMain(raft::BranchId branch) {
-    // A lesson needs its run unchanged.
-    if (!timeline_.tree().has(branch) || branch == raft::kMainBranch || isKept(raft::kMainBranch))
+    if (!timeline_.tree().has(branch) || branch == raft::kMainBranch)
         return;
+    if (isKept(raft::kMainBranch)) {
+        emit refused(tr("A lesson or a presentation keeps its main branch."));
+        return;
+    }
     timeline_.editor().makeMain(branch);
     emit statusMessage(
         tr("This is the main branch now; the previous one is kept in “%1”.").arg(branchWords(timeline_, branch)));

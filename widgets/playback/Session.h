@@ -17,6 +17,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 
 namespace raft {
@@ -70,6 +71,8 @@ public:
     bool redo();
     /// Records an edit that is undone elsewhere, such as moving a server on the stage.
     void note(raft::edit::Elsewhere edit);
+    /// Makes one more edit that belongs to the last: undo and redo take both at once.
+    void continueEdit(const std::function<void(raft::Timeline&)>& edit);
     /// Returns to the beginning of the run, with no actions. The old actions stay in their branch.
     void startAgain();
     /// Replaces this run with a new one. The configuration must be valid.
@@ -197,6 +200,8 @@ signals:
     /// Actions, branches or the whole run changed: anything cached about events and requests is stale.
     void structureChanged();
     void runReplaced();
+    /// An action has started a new branch. This comes just before `structureChanged`.
+    void forked(raft::BranchId from);
     /// An action is impossible, and why.
     void refused(const QString& reason);
     /// What undo, redo or acting in the past did to the branches, in words.
@@ -210,6 +215,8 @@ private:
     std::optional<raft::EventIndex> leaderChange(raft::TimelineCursor& cursor, raft::EventIndex from,
                                                  raft::EventIndex to, bool first) const;
 
+    /// The revisions that `continueEdit` went on from.
+    std::set<std::uint64_t> continued_;
     bool hidesFuture_ = false;
     std::optional<raft::BranchId> compared_;
     /// The branch that was shown before the last change.

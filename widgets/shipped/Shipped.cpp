@@ -2,6 +2,7 @@
 #include "widgets/shipped/Shipped.h"
 
 #include "raftcore/files/ScenarioFile.h"
+#include "raftcore/files/lessons/LectureFile.h"
 #include "raftcore/files/lessons/LessonFile.h"
 #include "raftcore/history/scenario/ScenarioRun.h"
 #include "raftcore/history/scenario/ScenarioTexts.h"
@@ -89,7 +90,40 @@ QStringList shippedLessonNames() {
     return names;
 }
 
-std::string shippedLessonText(const QString& name) { return contentOf(QStringLiteral(":/lessons/%1.md").arg(name)); }
+std::string shippedLessonText(const QString& name) {
+    return contentOf(QStringLiteral(":/lessons/%1.md").arg(name)) +
+           contentOf(QStringLiteral(":/lectures/%1.md").arg(name));
+}
+
+QStringList shippedLectureNames() {
+    QStringList names;
+    for (const QFileInfo& file : QDir(QStringLiteral(":/lectures")).entryInfoList())
+        names += file.completeBaseName();
+    return names;
+}
+
+raft::Lecture shippedLecture(const QString& name) {
+    if (!shippedLectureNames().contains(name))
+        return {};
+    const std::string text = shippedLessonText(name);
+    auto lessons = raft::readLessons(text);
+    RAFT_ASSERT(lessons);
+    std::vector<raft::Error> problems;
+    std::vector<raft::PlayedLesson> played;
+    for (raft::Lesson& lesson : *lessons)
+        played.push_back(raft::play(std::move(lesson), scenariosFrom({}), problems));
+    RAFT_ASSERT(problems.empty());
+    raft::Lecture lecture = raft::lectureOf(text, played);
+    lecture.source = nullptr;
+    raft::forEachText(lecture, [](std::string& each) { translate("lessons", each); });
+    return lecture;
+}
+
+raft::Lecture outlineOfLecture(const QString& name) {
+    raft::Lecture lecture = raft::lectureOf(shippedLessonText(name), {});
+    raft::forEachText(lecture, [](std::string& each) { translate("lessons", each); });
+    return lecture;
+}
 
 std::string paperFile(const char* name) { return contentOf(QStringLiteral(":/paper/") + QLatin1String(name)); }
 
@@ -98,6 +132,10 @@ QString shippedInPlaceOf(const QString& path) {
         return {};
     for (const QString& name : shippedScenarios()) {
         if (path == name || path == name + QLatin1String(".raft"))
+            return name;
+    }
+    for (const QString& name : shippedLectureNames()) {
+        if (path == name || path == name + QLatin1String(".md"))
             return name;
     }
     for (const QString& name : shippedLessonNames()) {

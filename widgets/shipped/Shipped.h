@@ -35,15 +35,22 @@ void translate(raft::Lesson& lesson);
 /// Translates the user-visible texts of a scenario, if it is a shipped one.
 void translate(raft::Scenario& scenario);
 
-/// The name of the scenario or lesson that a path on the command line stands for; empty if there is such a file, or no
-/// such name. The extension and a lesson's number can be left out.
+/// The name of the scenario, lesson or lecture that a path on the command line stands for; empty if there is such a
+/// file, or no such name. The extension and a lesson's number can be left out.
 QString shippedInPlaceOf(const QString& path);
 /// The content of a file in resources/paper/.
 std::string paperFile(const char* name);
 
+/// The names of the lectures that come with the program, the shortest first.
+QStringList shippedLectureNames();
+/// In the present language, and without its file. Empty if there is no such lecture.
+raft::Lecture shippedLecture(const QString& name);
+/// The same with only its text slides, which is much faster.
+raft::Lecture outlineOfLecture(const QString& name);
+
 /// The file names of the course without their extension, in order.
 QStringList shippedLessonNames();
-/// Empty if there is no such lesson.
+/// Of a lesson or a lecture; empty if there is none.
 std::string shippedLessonText(const QString& name);
 /// The files of the course, in order and in English.
 std::vector<std::string> shippedLessonTexts();

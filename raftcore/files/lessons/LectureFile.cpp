@@ -12,6 +12,8 @@
 
 #include <nlohmann/json.hpp>
 
+#include <algorithm>
+
 namespace raft {
 namespace {
 
@@ -36,6 +38,7 @@ bool hasOnlyCaptions(const Example& example) {
     const auto repeats = [](LessonStep step, const LessonStep& caption) {
         const std::string words = comparable(std::exchange(step.text, caption.text));
         step.line = caption.line;
+        step.notes = caption.notes;
         return step == caption && (words == comparable(caption.text) || words == comparable(asOlderStep(caption.text)));
     };
     const std::vector<LessonStep>& steps = example.lesson.parts.front().steps;
@@ -43,16 +46,32 @@ bool hasOnlyCaptions(const Example& example) {
     return std::equal(steps.begin(), steps.end(), captions.begin(), captions.end(), repeats);
 }
 
-void takeWhatIfs(Example& example) {
-    Json view = Json::parse(example.run.view, nullptr, false);
+/// Takes a list of branches out of a run's `view`.
+std::set<std::string> takeBranches(Scenario& run, const char* field) {
+    std::set<std::string> names;
+    Json view = Json::parse(run.view, nullptr, false);
     if (!view.is_object())
-        return;
-    for (const Json& name : view.value(kWhatIfs, Json())) {
+        return names;
+    for (const Json& name : view.value(field, Json())) {
         if (name.is_string())
-            example.whatIfs.insert(name.get<std::string>());
+            names.insert(name.get<std::string>());
     }
-    if (view.erase(kWhatIfs) > 0)
-        example.run.view = view.dump();
+    if (view.erase(field) > 0)
+        run.view = view.empty() ? "" : view.dump();
+    return names;
+}
+
+/// Steps that only repeat the captions leave the lead to the bookmarks. If they have notes, they stay for those.
+void leaveToBookmarks(Example& example) {
+    const std::vector<LessonStep>& steps = example.lesson.parts.front().steps;
+    if (std::all_of(steps.begin(), steps.end(), [](const LessonStep& each) { return each.notes.empty(); })) {
+        example.endings.clear();
+        return example.lesson.parts.clear();
+    }
+    for (std::size_t i = 1; i < example.run.branches.size(); ++i) {
+        if (!example.whatIfs.contains(example.run.branches[i].name))
+            example.endings.insert(example.run.branches[i].name);
+    }
 }
 
 /// One example for each part.
@@ -67,20 +86,41 @@ std::vector<Example> examplesOfLesson(PlayedLesson played) {
     }
     std::vector<Example> examples = examplesOf(stopsOf(std::make_shared<const PlayedLesson>(std::move(played))));
     for (Example& example : examples) {
-        takeWhatIfs(example);
+        example.whatIfs = takeBranches(example.run, kWhatIfs);
+        example.endings = takeBranches(example.run, kEndings);
         if (hasOnlyCaptions(example))
-            example.lesson.parts.clear();
+            leaveToBookmarks(example);
     }
     return examples;
 }
 
-std::string notesAt(const EditedLines& lines, const PartLines& place) {
-    std::string notes;
-    for (const LineRange& range : place.notes) {
-        for (std::size_t number = range.first; number <= range.last; ++number)
-            notes.append(unquoted(lines.line(number))).append("\n");
+/// Puts the file's text slides between its examples.
+void addTextSlides(LectureSource& source, const EditedLines& lines) {
+    const LessonFile& file = source.file;
+    for (std::size_t i = 0; i < file.sections.size(); ++i) {
+        const TextSection& each = file.sections[i];
+        source.examples.push_back(
+            {{.title = each.title, .notes = notesIn(lines, each.lines.parts.front().notes), .slide = each.slide},
+             i,
+             0});
     }
-    return notes.substr(0, notes.size() - 1);
+    const auto lineOf = [&file](const LectureSource::Original& each) {
+        return (each.example.slide ? file.sections[each.lesson].lines : file.lines[each.lesson])
+            .parts[each.part]
+            .all.first;
+    };
+    std::sort(source.examples.begin(), source.examples.end(),
+              [&lineOf](const auto& one, const auto& other) { return lineOf(one) < lineOf(other); });
+}
+
+LessonPart handoutOfSlide(const std::string& title, const TextSlide& slide) {
+    std::string text = "**" + literalLine(title.empty() ? "Raft" : title) + "**";
+    for (const std::string& paragraph : slide.paragraphs) {
+        // Code that holds JSON would be taken for a task.
+        text = sideBySide(text, literalLine(withoutMarkup(paragraph)));
+    }
+    const Scenario run = spareRun();
+    return {"run", run.cluster.seed, writeScenario(run), {{placement::AtEvent{0, {}}, {}, {}, text}}};
 }
 
 } // namespace
@@ -89,15 +129,10 @@ std::vector<LessonStep> stepsFromCaptions(const Scenario& run) {
     return captionSteps(timelineOf(run), 0, run.description);
 }
 
-std::string_view unquoted(std::string_view line) {
-    skipLeading(line, " \t");
-    return line.substr(line.starts_with("> ") ? 2 : line.starts_with('>') ? 1 : 0);
-}
-
-void numberQuestions(LessonPart& part, std::set<std::uint32_t>& taken) {
+void numberQuestions(LessonPart& part, std::set<std::uint32_t>& taken, bool onlyNew) {
     for (LessonStep& step : part.steps) {
         for (Question& question : step.questions) {
-            while (!taken.insert(question.number).second)
+            while (!taken.insert(question.number).second && (!onlyNew || question.line == 0))
                 ++question.number;
         }
     }
@@ -105,35 +140,40 @@ void numberQuestions(LessonPart& part, std::set<std::uint32_t>& taken) {
 
 bool isLecture(std::string_view text) {
     const auto file = readLessonFile(text);
-    if (!file)
-        return false;
+    if (!file || file->lessons.empty())
+        return file.has_value();
     const std::vector<LessonPart>& parts = file->lessons.front().parts;
     const LessonLines& place = file->lines.front();
     // A lesson would pass over a run without steps.
     const bool hasBareRun =
         std::any_of(parts.begin(), parts.end(), [](const LessonPart& part) { return part.steps.empty(); });
     const bool isBelowTitle = file->heading.first != 0 || (!file->title.empty() && place.level == 2);
-    return file->lessons.size() > 1 || hasBareRun ||
-           (isBelowTitle && (!parts.front().run.empty() || !place.parts.front().notes.empty()));
+    const bool hasNotes = !place.parts.front().notes.empty() || !place.parts.front().stepNotes.empty();
+    return file->lessons.size() > 1 || hasBareRun || (isBelowTitle && (!parts.front().run.empty() || hasNotes));
 }
 
 Lecture lectureOf(std::string_view text, const std::vector<PlayedLesson>& lessons) {
     LectureSource source{std::string(text), readLessonFile(text).value_or(LessonFile())};
     const LessonFile& file = source.file;
     const EditedLines lines(inUtf8(text));
-    Lecture lecture{file.title.empty() ? lessons.front().lesson.title : file.title, {}, file.about};
+    Lecture lecture{file.title.empty() && !lessons.empty() ? lessons.front().lesson.title : file.title, {}, file.about};
+    lecture.notes = notesIn(lines, file.notes);
     for (std::size_t i = 0; i < lessons.size(); ++i) {
         std::size_t part = 0;
         for (Example& example : examplesOfLesson(lessons[i])) {
             if (!file.title.empty() && lessons[i].lesson.number != 0)
                 example.title.insert(0, number(lessons[i].lesson.number) + ". ");
-            if (!text.empty()) {
-                example.notes = notesAt(lines, file.lines[i].parts[part]);
-                example.origin = source.examples.size();
-                source.examples.push_back({example, i, part++});
-            }
-            lecture.examples.push_back(std::move(example));
+            if (!text.empty())
+                example.notes = notesIn(lines, file.lines[i].parts[part].notes);
+            source.examples.push_back({std::move(example), i, part++});
         }
+    }
+    if (!text.empty())
+        addTextSlides(source, lines);
+    for (LectureSource::Original& each : source.examples) {
+        if (!text.empty())
+            each.example.origin = lecture.examples.size();
+        lecture.examples.push_back(each.example);
     }
     if (!text.empty())
         lecture.source = std::make_shared<const LectureSource>(std::move(source));
@@ -145,19 +185,15 @@ Expected<PlayedLesson> handoutOf(const Lecture& lecture) {
     lesson.notes = lecture.about;
     std::set<std::uint32_t> numbers;
     for (const Example& example : lecture.examples) {
-        const Scenario whole = handoutOf(example);
-        Timeline timeline = timelineOf(whole);
-        for (const BranchInfo& branch : timeline.tree().branches()) {
-            const bool isMain = branch.id == kMainBranch;
-            timeline.go({branch.id, 0, 0});
-            Scenario run = presentBranchOf(timeline);
-            std::tie(run.view, run.author, run.license) = std::tie(whole.view, whole.author, whole.license);
-            LessonPart part{"run", run.cluster.seed, writeScenario(run)};
-            part.steps = example.hasSteps() ? example.lesson.parts.front().steps
-                                            : captionSteps(timeline, branch.fork, isMain ? whole.description : "");
-            const std::string title = isMain ? example.title : example.title + " · " + branch.name;
-            std::string opening = "**" + literalLine(title) + "**";
-            for (const std::string& paragraph : isMain ? example.lesson.notes : std::vector<std::string>())
+        if (example.slide) {
+            lesson.parts.push_back(handoutOfSlide(example.title, *example.slide));
+            continue;
+        }
+        for (const Example& ending : withEndingsApart(example)) {
+            LessonPart part{"run", ending.run.cluster.seed, writeScenario(ending.run),
+                            ending.lesson.parts.front().steps};
+            std::string opening = "**" + literalLine(ending.title) + "**";
+            for (const std::string& paragraph : ending.lesson.notes)
                 opening = sideBySide(opening, paragraph);
             part.steps.front().text.insert(0, opening + " ");
             numberQuestions(part, numbers);

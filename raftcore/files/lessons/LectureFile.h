@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-// A lecture as a file of lessons: its title is a heading without a scenario, and each example is a lesson. The
-// quotations in an example are the presenter's notes.
+// A lecture as a file of lessons: its title is a heading without a scenario, and each example is a lesson. Any other
+// section is a text slide. Quotations are the presenter's notes.
 
 #include "raftcore/lesson/Lecture.h"
 
@@ -21,7 +21,8 @@ using IsRunFound = std::function<bool(const LessonPart&)>;
 /// file. An error if the result could not be read again.
 Expected<std::string> writeLecture(const Lecture& lecture, const IsRunFound& isFound = {});
 
-/// The lecture as one lesson for the class, with a part for each example and for each other ending.
+/// The lecture as one lesson for the class, with a part for each example and for each other ending. A text slide is a
+/// part of one step on the spare run.
 Expected<PlayedLesson> handoutOf(const Lecture& lecture);
 
 } // namespace raft

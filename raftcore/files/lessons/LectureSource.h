@@ -8,13 +8,14 @@
 
 namespace raft {
 
-/// The field of a run's `view` that lists `Example::whatIfs`.
+/// The fields of a run's `view` that list `Example::whatIfs` and `Example::endings`.
 inline constexpr const char* kWhatIfs = "whatIfs";
+inline constexpr const char* kEndings = "endings";
 
 struct LectureSource {
     struct Original {
         Example example;
-        /// Its positions in `file`.
+        /// Its positions in `file`. For a text slide, `lesson` counts the sections.
         std::size_t lesson = 0;
         std::size_t part = 0;
     };
@@ -25,9 +26,7 @@ struct LectureSource {
 
 /// The steps that a file has for an example without any of its own.
 std::vector<LessonStep> stepsFromCaptions(const Scenario& run);
-/// A line of a quotation without its sign.
-std::string_view unquoted(std::string_view line);
-/// A question keeps its number unless it is taken.
-void numberQuestions(LessonPart& part, std::set<std::uint32_t>& taken);
+/// A question keeps its number unless it is taken. With `onlyNew`, one that was read from a file keeps it anyway.
+void numberQuestions(LessonPart& part, std::set<std::uint32_t>& taken, bool onlyNew = false);
 
 } // namespace raft

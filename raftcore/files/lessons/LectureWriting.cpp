@@ -8,6 +8,8 @@
 
 #include <nlohmann/json.hpp>
 
+#include <algorithm>
+
 // A lecture's file is its author's. So saving edits the lines of that file, and moves examples as whole ranges of
 // lines.
 
@@ -20,27 +22,57 @@ std::string headingLine(unsigned level, const std::string& title) {
     return std::string(level, '#') + " " + literalLine(headingOf(title)) + "\n";
 }
 
-std::string quotationOf(const std::string& notes) {
-    std::string quotation = "> ";
-    for (const char sign : notes)
-        quotation += sign == '\n' || sign == '\r' ? std::string("\n> ") : std::string(1, sign);
-    return notes.empty() ? "" : quotation + "\n";
+std::string writtenParagraphs(const std::vector<std::string>& paragraphs) {
+    std::string text;
+    bool followsPoint = false;
+    for (const std::string& each : paragraphs) {
+        const bool isPoint = each.starts_with("- ");
+        if (std::exchange(followsPoint, isPoint) && isPoint)
+            text.pop_back();
+        const std::size_t marker = markerLength(each);
+        text += each.substr(0, marker) + asParagraph(each.substr(marker)) + "\n\n";
+    }
+    return text;
 }
 
-/// The run's `view` with the example's what-ifs; empty if there is neither.
-std::string viewWithWhatIfs(const Example& example) {
-    if (example.whatIfs.empty())
+std::string writtenPicture(std::string path) {
+    for (const char* sign : {"\\", "<", ">"})
+        replaceAll(path, sign, std::string("\\") + sign);
+    return path.empty() ? "" : "![](<" + path + ">)";
+}
+
+std::string writtenSlide(const std::string& title, const TextSlide& slide, const std::string& notes) {
+    std::string text = headingLine(2, title) + "\n" + writtenParagraphs(slide.paragraphs);
+    text += slide.picture.empty() ? "" : writtenPicture(slide.picture) + "\n\n";
+    return notes.empty() ? text.substr(0, text.size() - 1) : text + quotationOf(notes);
+}
+
+std::vector<const Example*> runsIn(const std::vector<Example>& examples) {
+    std::vector<const Example*> runs;
+    for (const Example& each : examples) {
+        if (!each.slide)
+            runs.push_back(&each);
+    }
+    return runs;
+}
+
+/// The run's `view` with the example's what-ifs and endings; empty if there is none of them.
+std::string viewInFile(const Example& example) {
+    if (example.whatIfs.empty() && example.endings.empty())
         return example.run.view;
     Json view = Json::parse(example.run.view, nullptr, false);
     if (!view.is_object())
         view = Json::object();
-    view[kWhatIfs] = example.whatIfs;
+    if (!example.whatIfs.empty())
+        view[kWhatIfs] = example.whatIfs;
+    if (!example.endings.empty())
+        view[kEndings] = example.endings;
     return view.dump();
 }
 
 Expected<std::string> runTextOf(const Example& example) {
     Scenario run = example.run;
-    run.view = viewWithWhatIfs(example);
+    run.view = viewInFile(example);
     const Expected<std::string> text = run.isRecorded() ? writeRecording(run) : writeScenario(run);
     return text ? text : failure(example.title, text.error().problem, text.error().allowed);
 }
@@ -65,15 +97,28 @@ std::string withViewReplaced(std::string run, const std::string& view) {
     return run.insert(run.find_last_not_of(" \t\n", run.rfind('}') - 1) + 1, ", \"view\": " + view);
 }
 
-/// Whether the steps as the author wrote them, with conditions, still find the example's moments in its run.
-bool stillFit(const LessonPart& written, const Example& example) {
+/// The example's steps with the conditions that their author wrote, as long as those still find the same moments.
+std::vector<LessonStep> stepsToWrite(const LessonPart& written, const Example& example) {
+    const LessonPart& part = example.lesson.parts.front();
     Lesson lesson;
-    lesson.parts = {written};
+    lesson.parts = {part};
+    for (LessonStep& step : lesson.parts.front().steps) {
+        const auto same = std::find_if(written.steps.begin(), written.steps.end(),
+                                       [&step](const LessonStep& each) { return each.line == step.line; });
+        if (same == written.steps.end())
+            continue;
+        step.moment = same->moment;
+        step.reveals = same->reveals;
+        for (Question& question : step.questions) {
+            for (const Question& each : same->questions)
+                question.shown = each.line == question.line ? each.shown : question.shown;
+        }
+    }
     std::vector<Error> problems;
     const auto played = std::make_shared<const PlayedLesson>(play(
         lesson, [&example](const LessonPart&) { return example.run; }, problems));
-    return problems.empty() && !written.steps.empty() &&
-           examplesOf(stopsOf(played)).front().lesson.parts == example.lesson.parts;
+    const bool fits = problems.empty() && examplesOf(stopsOf(played)).front().lesson.parts.front().steps == part.steps;
+    return fits ? lesson.parts.front().steps : part.steps;
 }
 
 class LectureWriter {
@@ -85,26 +130,25 @@ public:
         , lines_(inUtf8(source.bytes)) {}
 
     Expected<std::string> write() {
-        std::set<std::size_t> slots;
-        for (const Example& example : lecture_.examples) {
-            if (!isInFile(example))
+        for (const Example* example : runsIn(lecture_.examples)) {
+            if (!isInFile(*example))
                 continue;
-            slots.insert(*example.origin);
-            LessonPart part = writtenPart(*example.origin);
+            LessonPart part = writtenPart(*example->origin);
             numberQuestions(part, numbers_);
         }
         addHead();
-        // The author's own sections stay where they are, and the examples change places between them.
-        auto slot = slots.begin();
         std::set<std::size_t> done;
         for (const Example& example : lecture_.examples) {
             const bool isKept = isInFile(example) && done.insert(*example.origin).second;
-            if (isKept)
-                addSectionsBefore(*slot++);
             if (const auto added = isKept ? addKept(example) : addNew(example); !added)
                 return tl::unexpected(added.error());
         }
-        addSectionsBefore(source_.examples.size());
+        for (std::size_t origin = 0; origin < source_.examples.size(); ++origin) {
+            if (!done.contains(origin))
+                addLinkDefinitions(placeOf(origin).all);
+        }
+        if (runsIn(lecture_.examples).empty() && text_.find(kLectureMark) == std::string::npos)
+            addText(std::string(kLectureMark) + "\n");
         return encodedLike(source_.bytes, text_);
     }
 
@@ -112,8 +156,16 @@ private:
     [[nodiscard]] bool isInFile(const Example& example) const {
         return example.origin && *example.origin < source_.examples.size();
     }
+    [[nodiscard]] const LessonLines& sectionOf(std::size_t origin) const {
+        const LectureSource::Original& original = source_.examples[origin];
+        return original.example.slide ? source_.file.sections[original.lesson].lines
+                                      : source_.file.lines[original.lesson];
+    }
     [[nodiscard]] const PartLines& placeOf(std::size_t origin) const {
-        return source_.file.lines[source_.examples[origin].lesson].parts[source_.examples[origin].part];
+        return sectionOf(origin).parts[source_.examples[origin].part];
+    }
+    [[nodiscard]] bool isUnderlined(LineRange heading) const {
+        return !trimmed(lines_.line(heading.first)).starts_with('#');
     }
     [[nodiscard]] const LessonPart& writtenPart(std::size_t origin) const {
         return source_.file.lessons[source_.examples[origin].lesson].parts[source_.examples[origin].part];
@@ -138,54 +190,66 @@ private:
         text_ += lines_.text(range);
     }
 
-    void addSectionsBefore(std::size_t origin) {
-        for (; sectionsDone_ < origin; ++sectionsDone_) {
-            const bool isLast = sectionsDone_ + 1 == source_.examples.size();
-            addLines({placeOf(sectionsDone_).all.last + 1,
-                      isLast ? lines_.count() : placeOf(sectionsDone_ + 1).all.first - 1});
+    /// A line such as "[paper]: https://…" serves the whole file, so it outlives its section.
+    void addLinkDefinitions(LineRange removed) {
+        for (std::size_t number = removed.first; number <= removed.last; ++number) {
+            const std::string_view line = lines_.line(number);
+            if (line.starts_with('[') && line.substr(std::min(line.find(']'), line.size())).starts_with("]: "))
+                addLines({number, number});
         }
     }
 
     void retitle(LineRange heading, unsigned level, const std::string& title) {
         const std::string words = literalLine(headingOf(title));
-        const bool isUnderlined = !trimmed(lines_.line(heading.first)).starts_with('#');
         // Above a line, "1. Elections" would be a list.
-        if (isUnderlined && (isAsciiLetter(words[0]) || isBeyondAscii(words[0])))
+        if (isUnderlined(heading) && (isAsciiLetter(words[0]) || isBeyondAscii(words[0])))
             lines_.replace(heading, words + "\n");
         else
-            lines_.replace({heading.first, heading.last + (isUnderlined ? 1 : 0)}, headingLine(level, title));
+            lines_.replace({heading.first, heading.last + (isUnderlined(heading) ? 1 : 0)}, headingLine(level, title));
     }
 
     void addHead() {
         if (source_.examples.empty()) {
             Lesson head{0, headingOf(lecture_.title)};
             head.notes = lecture_.about;
-            return addText(writeLesson(head));
+            return addText(writeLesson(head, quotationOf(lecture_.notes)));
         }
         const LessonFile& file = source_.file;
-        const bool takesFirstTitle = file.title.empty() && !lecture_.examples.empty();
-        const bool isRenamed = lecture_.title != (takesFirstTitle ? lecture_.examples.front().title : file.title);
+        const std::vector<const Example*> runs = runsIn(lecture_.examples);
+        const bool isRenamed =
+            lecture_.title != (file.title.empty() && !runs.empty() ? runs.front()->title : file.title);
+        // The first heading of a file can be taken for its title.
+        const bool hasNewOpening =
+            !lecture_.examples.empty() && lecture_.examples.front().slide && lecture_.examples.front().origin != 0U;
         addLines({1, file.frontMatter.last});
         if (file.heading.first != 0 && isRenamed)
             retitle(file.heading, 1, lecture_.title);
-        else if (file.heading.first == 0 && (isRenamed || isLastOneLeft()))
+        else if (file.heading.first == 0 && (isRenamed || hasNewOpening || isLastOneLeft()))
             addText(headingLine(1, lecture_.title));
         addLines({file.frontMatter.last + 1, placeOf(0).all.first - 1});
     }
 
     /// To be read as a lecture again, a single lesson needs a title above it, and its run inside.
     [[nodiscard]] bool isLastOneLeft() const {
-        const auto isInFirstLesson = [this](const Example& each) {
-            const Example& first = lecture_.examples.front();
-            return each.hasSteps() && each.title == first.title && each.notes.empty();
+        const std::vector<const Example*> runs = runsIn(lecture_.examples);
+        const auto isRun = [](const LectureSource::Original& each) { return !each.example.slide; };
+        const auto first = std::find_if(source_.examples.begin(), source_.examples.end(), isRun);
+        if (runs.empty() || first == source_.examples.end())
+            return false;
+        const auto isInFirstLesson = [&runs](const Example* each) {
+            return each->hasSteps() && each->title == runs.front()->title && each->notes.empty();
         };
-        const std::vector<Example>& examples = lecture_.examples;
-        const bool isChanged = examples.size() != source_.examples.size() ||
-                               examples.front().notes != source_.examples.front().example.notes;
-        return isChanged && (examples.size() == 1 || std::all_of(examples.begin(), examples.end(), isInFirstLesson));
+        const bool isChanged = std::ssize(runs) != std::count_if(first, source_.examples.end(), isRun) ||
+                               runs.front()->notes != first->example.notes ||
+                               runs.front()->lesson != first->example.lesson;
+        return isChanged && (runs.size() == 1 || std::all_of(runs.begin(), runs.end(), isInFirstLesson));
     }
 
     Expected<void> addNew(const Example& example) {
+        if (example.slide) {
+            addText(writtenSlide(example.title, *example.slide, example.notes));
+            return {};
+        }
         return runTextOf(example).map([&](const std::string& run) {
             Lesson lesson = example.lesson;
             lesson.title = headingOf(example.title);
@@ -199,7 +263,7 @@ private:
 
     Expected<void> addKept(const Example& example) {
         const LectureSource::Original& original = source_.examples[*example.origin];
-        const LessonLines& lesson = source_.file.lines[original.lesson];
+        const LessonLines& lesson = sectionOf(*example.origin);
         const PartLines& place = placeOf(*example.origin);
         const bool hasHeading = original.part == 0 && lesson.level > 0;
         if (hasHeading && example.title != original.example.title)
@@ -208,7 +272,13 @@ private:
         if (!hasHeading && (nextLine_ != place.all.first || example.title != lastTitle_))
             addText(headingLine(2, example.title));
         lastTitle_ = example.title;
-        return editRun(example, original.example).map([&] {
+        if (example.slide) {
+            const TextSection& section = source_.file.sections[original.lesson];
+            editParagraphs(section, example.slide->paragraphs);
+            if (example.slide->picture != section.slide.picture)
+                editPicture(section, example.slide->picture);
+        }
+        return (example.slide ? Expected<void>() : editRun(example, original.example)).map([&] {
             if (example.notes != original.example.notes)
                 editNotes(place, example.notes);
             addLines(place.all);
@@ -221,10 +291,12 @@ private:
         Scenario apartFromView = example.run;
         apartFromView.view = original.run.view;
         const bool isSameRun = apartFromView == original.run;
-        const bool isSameView = viewWithWhatIfs(example) == viewWithWhatIfs(original);
+        // Steps that only repeat the captions have their endings without naming them.
+        const bool mustNameEndings = !example.endings.empty() && example.lesson != original.lesson;
+        const bool isSameView = viewInFile(example) == viewInFile(original) && !mustNameEndings;
         const bool mayBeNamed = (!isFound_ || isFound_(before)) && !(isLastOneLeft() && !before.steps.empty());
-        if (isSameRun && !isSameView && !before.run.empty() && !example.run.view.empty()) {
-            after.run = withViewReplaced(before.run, viewWithWhatIfs(example));
+        if (isSameRun && !isSameView && !before.run.empty() && !viewInFile(example).empty()) {
+            after.run = withViewReplaced(before.run, viewInFile(example));
         } else if (!isSameRun || !isSameView || (before.run.empty() && !mayBeNamed)) {
             const auto run = runTextOf(example);
             if (!run)
@@ -234,49 +306,56 @@ private:
         if (!example.hasSteps() && !isSameRun && !before.steps.empty()) {
             before.steps = original.hasSteps() ? before.steps : stepsFromCaptions(original.run);
             after.steps = stepsFromCaptions(example.run);
-        } else if (example.hasSteps() && (!isSameRun || example.lesson != original.lesson) &&
-                   !stillFit(before, example)) {
-            after.steps = example.lesson.parts.front().steps;
+        } else if (example.hasSteps() && (!isSameRun || example.lesson != original.lesson)) {
+            after.steps = stepsToWrite(before, example);
+            numberQuestions(after, numbers_, true);
         }
         editPart(lines_, placeOf(*example.origin), before, after);
         return {};
     }
 
-    /// The notes can be several quotations. The lines before and after the change stay in theirs.
     void editNotes(const PartLines& place, const std::string& notes) {
-        std::vector<std::size_t> old;
-        for (const LineRange& range : place.notes) {
-            for (std::size_t number = range.first; number <= range.last; ++number)
-                old.push_back(number);
-        }
-        if (old.empty() && place.all.first < place.scenario.first)
-            return lines_.insertAfter(place.scenario.first - 1, quotationOf(notes) + "\n");
-        if (old.empty())
-            return lines_.insertAfter(place.all.last, "\n" + quotationOf(notes) + "\n");
-        const EditedLines wanted(quotationOf(notes));
-        // A line without ">" is private only because of the line above it, so it cannot stay after a change.
-        const auto stays = [&](std::size_t position, std::size_t number, bool needsSign) {
-            const std::string_view line = lines_.line(old[position]);
-            return unquoted(line) == unquoted(wanted.line(number)) && (!needsSign || trimmed(line).starts_with('>'));
-        };
-        std::size_t begin = 0;
-        std::size_t end = old.size();
-        std::size_t last = wanted.count();
-        while (begin < std::min(end, last) && stays(begin, begin + 1, false))
-            ++begin;
-        for (; begin < std::min(end, last) && stays(end - 1, last, true); --end)
-            --last;
-        const std::size_t anchor = old[begin == end && begin > 0 ? begin - 1 : begin];
-        const std::string indent(lines_.line(anchor).substr(0, lines_.line(anchor).find_first_not_of(" \t")));
-        std::string added;
-        for (std::size_t number = begin + 1; number <= last; ++number)
-            added += indent + wanted.text({number, number});
-        for (std::size_t position = begin; position < end; ++position)
-            lines_.replace({old[position], old[position]}, {});
-        if (end == 0)
-            lines_.insertBefore(anchor, added);
+        if (!place.notes.empty())
+            editQuotations(lines_, place.notes, notes);
+        else if (place.all.first < place.scenario.first)
+            lines_.insertAfter(place.scenario.first - 1, quotationOf(notes) + "\n");
         else
-            lines_.insertAfter(anchor, added);
+            lines_.insertAfter(place.all.last, "\n" + quotationOf(notes) + "\n");
+    }
+
+    /// The paragraphs before and after the change keep their lines.
+    void editParagraphs(const TextSection& section, const std::vector<std::string>& after) {
+        const std::vector<std::string>& before = section.slide.paragraphs;
+        if (before.size() == after.size()) {
+            for (std::size_t i = 0; i < before.size(); ++i) {
+                const bool staysPoint = markerLength(before[i]) > 0 && before[i][0] == after[i][0];
+                if (before[i] != after[i])
+                    lines_.replace(section.paragraphs[i],
+                                   staysPoint ? after[i] + "\n" : "\n" + writtenParagraphs({after[i]}));
+            }
+            return;
+        }
+        const auto [old, added] = std::mismatch(before.begin(), before.end(), after.begin(), after.end());
+        const auto [oldEnd, addedEnd] =
+            std::mismatch(before.rbegin(), std::reverse_iterator(old), after.rbegin(), std::reverse_iterator(added));
+        const auto first = static_cast<std::size_t>(old - before.begin());
+        for (std::size_t i = first; i < static_cast<std::size_t>(before.rend() - oldEnd); ++i)
+            lines_.replace(section.paragraphs[i], {});
+        if (added == addedEnd.base())
+            return;
+        const LineRange heading = section.lines.heading;
+        lines_.insertAfter(first > 0 ? section.paragraphs[first - 1].last
+                                     : heading.last + (isUnderlined(heading) ? 1 : 0),
+                           "\n" + writtenParagraphs({added, addedEnd.base()}));
+    }
+
+    void editPicture(const TextSection& section, const std::string& picture) {
+        if (section.pictureLine == 0)
+            return lines_.insertAfter(section.lines.parts.front().all.last, "\n" + writtenPicture(picture) + "\n\n");
+        std::string line(lines_.line(section.pictureLine));
+        const std::size_t begin = line.find("![");
+        line.replace(begin, line.find_last_of(")]") + 1 - begin, writtenPicture(picture));
+        lines_.replace({section.pictureLine, section.pictureLine}, line + "\n");
     }
 
     const Lecture& lecture_;
@@ -286,8 +365,6 @@ private:
     std::string text_;
     /// The line of the old file that follows what was added last; 0 after new text.
     std::size_t nextLine_ = 1;
-    /// For how many of the old file's examples the sections after them were added.
-    std::size_t sectionsDone_ = 0;
     std::string lastTitle_ = source_.file.title;
     std::set<std::uint32_t> numbers_;
 };
@@ -297,7 +374,7 @@ private:
 Expected<std::string> writeLecture(const Lecture& lecture, const IsRunFound& isFound) {
     const LectureSource none;
     auto text = LectureWriter(lecture, lecture.source ? *lecture.source : none, isFound).write();
-    if (const auto read = readLessons(text.value_or("")); text && !read)
+    if (const auto read = readLessonFile(text.value_or("")); text && !read)
         return tl::unexpected(read.error().front());
     return text;
 }

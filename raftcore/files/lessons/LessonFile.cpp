@@ -51,7 +51,8 @@ public:
             read(block);
         }
         endSection(source_.count());
-        if (file_.lessons.empty() && steps_.problems().empty())
+        const bool isTextLecture = !file_.sections.empty() && source_.text().find(kLectureMark) != std::string::npos;
+        if (file_.lessons.empty() && !isTextLecture && steps_.problems().empty())
             steps_.add(1, QT_TRANSLATE_NOOP("text", "no lesson found"), kScenarioBelowHeading);
         if (!steps_.problems().empty())
             return tl::unexpected(steps_.problems());
@@ -63,7 +64,12 @@ private:
         if (block.kind == Kind::code)
             return readCode(block);
         if (block.kind == Kind::quotation)
-            return (place_.parts.empty() ? earlyNotes_ : place_.parts.back().notes).push_back(block.lines);
+            return readNotes(block.lines);
+        if (block.kind == Kind::picture) {
+            if (section_.pictureLine == 0)
+                std::tie(section_.slide.picture, section_.pictureLine) = std::tie(block.text, block.lines.first);
+            return;
+        }
         if (block.kind == Kind::unclosed)
             return steps_.add(
                 block.lines.first,
@@ -83,6 +89,15 @@ private:
         }
     }
 
+    void readNotes(LineRange quotation) {
+        if (!steps_.isInStep() || source_.line(quotation.first).starts_with('>'))
+            return (place_.parts.empty() ? earlyNotes_ : place_.parts.back().notes).push_back(quotation);
+        std::vector<LessonStep>& steps = lesson_.parts.back().steps;
+        std::vector<LineRange>& all = place_.parts.back().stepNotes[steps.size() - 1];
+        all.push_back(quotation);
+        steps.back().notes = notesIn(source_, all);
+    }
+
     /// "# Title" or "## 3. Title"
     void beginSection(const MarkdownBlock& heading, std::string text) {
         endSection(heading.lines.first - 1);
@@ -97,25 +112,32 @@ private:
         place_ = {heading.lines, heading.level};
     }
 
-    /// A section without a scenario is not a lesson. The first one can be the title of a lecture.
+    /// A section without a scenario is a text slide. The first one can be the title of a lecture.
     void endSection(std::size_t lastLine) {
         steps_.endStep();
         if (lesson_.parts.empty())
             reportQuotedScenario();
+        const std::string title = (lesson_.number == 0 ? "" : number(lesson_.number) + ". ") + lesson_.title;
         if (!lesson_.parts.empty()) {
             place_.parts.back().all.last = lastLine;
             file_.lessons.push_back(std::move(lesson_));
             file_.lines.push_back(std::move(place_));
-        } else if (file_.lessons.empty() && file_.heading.first == 0 && place_.level <= 1) {
+        } else if (file_.lessons.empty() && file_.sections.empty() && file_.heading.first == 0 && place_.level <= 1) {
             if (place_.level == 1)
-                file_.title = (lesson_.number == 0 ? "" : number(lesson_.number) + ". ") + lesson_.title;
+                file_.title = title;
             file_.heading = place_.heading;
-            file_.about.insert(file_.about.end(), opening_.begin(), opening_.end());
+            file_.about.insert(file_.about.end(), section_.slide.paragraphs.begin(), section_.slide.paragraphs.end());
+            file_.notes.insert(file_.notes.end(), earlyNotes_.begin(), earlyNotes_.end());
+        } else {
+            place_.parts = {{{place_.heading.first, lastLine}, {}, earlyNotes_}};
+            section_.title = title;
+            section_.lines = std::move(place_);
+            file_.sections.push_back(std::move(section_));
         }
         lesson_ = {};
         place_ = {};
         earlyNotes_.clear();
-        opening_.clear();
+        section_ = {};
         isScenarioMissed_ = expectsSteps_ = false;
     }
 
@@ -219,7 +241,8 @@ private:
                 (block.kind == Kind::bullet ? "- "
                                             : number(leadingNumber(trimmed(source_.line(block.lines.first)))) + ". ") +
                 text;
-        opening_.push_back(paragraph);
+        section_.slide.paragraphs.push_back(paragraph);
+        section_.paragraphs.push_back(block.lines);
         if (block.kind == Kind::paragraph && block.emphasized > 0 && lesson_.aim.empty() && lesson_.parts.empty())
             paragraph = readAim(block);
         if (!paragraph.empty())
@@ -249,7 +272,7 @@ private:
     Lesson lesson_;
     LessonLines place_;
     /// Its paragraphs and quotations, from before it is known to be a lesson.
-    std::vector<std::string> opening_;
+    TextSection section_;
     std::vector<LineRange> earlyNotes_;
     /// Whether a numbered item must be a step: no prose stands between it and the scenario or the last step.
     bool expectsSteps_ = false;
@@ -272,6 +295,8 @@ bool isLessonText(std::string_view text) {
     for (std::string_view rest = whole; !rest.empty();) {
         const std::string_view line = takeUntil(rest, '\n');
         hasHeading = hasHeading || line.starts_with("# ") || line.starts_with("## ");
+        if (line.starts_with(kLectureMark))
+            return true;
         // A test's log can name a scenario and a seed too, but has neither code nor headings.
         if (line.find('`') == std::string_view::npos && !(hasHeading && line.starts_with("Scenario")))
             continue;
@@ -296,7 +321,11 @@ tl::expected<LessonFile, std::vector<Error>> readLessonFile(std::string_view tex
 }
 
 tl::expected<std::vector<Lesson>, std::vector<Error>> readLessons(std::string_view text) {
-    return readLessonFile(text).map([](LessonFile&& file) { return std::move(file.lessons); });
+    auto file = readLessonFile(text);
+    if (file && file->lessons.empty())
+        return tl::unexpected(
+            std::vector<Error>{{"line 1", QT_TRANSLATE_NOOP("text", "no lesson found"), kScenarioBelowHeading}});
+    return std::move(file).map([](LessonFile&& read) { return std::move(read.lessons); });
 }
 
 } // namespace raft

@@ -4,6 +4,7 @@
 #include "raftcore/files/lessons/MarkdownBlocks.h"
 #include "raftcore/lesson/Lesson.h"
 
+#include <map>
 #include <string>
 #include <string_view>
 #include <tl/expected.hpp>
@@ -45,11 +46,13 @@ struct PartLines {
     /// The first part begins at the lesson's heading.
     LineRange all{};
     LineRange scenario{};
-    /// Its quotations, which are the presenter's notes.
+    /// Its quotations, which are the presenter's notes, apart from those that are indented below a step.
     std::vector<LineRange> notes{};
     LineRange run{};
     /// For each step, its own lines and those of the items below it.
     std::vector<std::vector<LineRange>> steps{};
+    /// Those quotations, by the position of their step.
+    std::map<std::size_t, std::vector<LineRange>> stepNotes{};
 };
 
 struct LessonLines {
@@ -59,8 +62,22 @@ struct LessonLines {
     std::vector<PartLines> parts{};
 };
 
+/// A section without a scenario.
+struct TextSection {
+    std::string title{};
+    TextSlide slide{};
+    /// With one part, of which only `all` and `notes` are set.
+    LessonLines lines{};
+    std::vector<LineRange> paragraphs{};
+    /// 0 if it has no picture.
+    std::size_t pictureLine = 0;
+};
+
+/// A lecture of text slides alone has this line, since nothing else tells it from any other Markdown.
+inline constexpr std::string_view kLectureMark = "<!-- Raftarium lecture -->";
+
 struct LessonFile {
-    /// At least one, and where each of them stands.
+    /// At least one unless the file has `kLectureMark`, and where each of them stands.
     std::vector<Lesson> lessons{};
     std::vector<LessonLines> lines{};
     /// The title above the first lesson, or else that of the front matter, and the paragraphs below it.
@@ -70,6 +87,9 @@ struct LessonFile {
     LineRange frontMatter{};
     /// The lines of prose between and after steps, which no lesson shows.
     std::vector<std::size_t> unshown{};
+    /// The quotations below the title.
+    std::vector<LineRange> notes{};
+    std::vector<TextSection> sections{};
 };
 
 inline Text unshownText(std::size_t line) {
@@ -78,13 +98,23 @@ inline Text unshownText(std::size_t line) {
 
 using BlockFinder = std::vector<MarkdownBlock> (*)(std::string_view);
 
-/// Reads a file, passing over sections without a scenario; or returns all problems, each with its line.
+/// Reads a file, or returns all problems, each with its line.
 tl::expected<LessonFile, std::vector<Error>> readLessonFile(std::string_view text,
                                                             BlockFinder blocksOf = markdownBlocks);
+/// Only its lessons; there is at least one.
 tl::expected<std::vector<Lesson>, std::vector<Error>> readLessons(std::string_view text);
 
 /// The text for a file with one lesson. Reading it gives the same lesson. `quotation` goes above its first scenario.
 std::string writeLesson(const Lesson& lesson, const std::string& quotation = {});
+/// Keeps a text from beginning a heading, a quotation, a list or code.
+std::string asParagraph(std::string text);
+/// Notes as a quotation, and the opposite.
+std::string quotationOf(const std::string& notes, const std::string& indent = {});
+std::string notesIn(const EditedLines& lines, const std::vector<LineRange>& quotations);
+/// A line of a quotation without its sign.
+std::string_view unquoted(std::string_view line);
+/// Changes the lines of these quotations that differ; there is at least one.
+void editQuotations(EditedLines& lines, const std::vector<LineRange>& quotations, const std::string& notes);
 /// What follows a scenario's line if the lesson holds its run.
 std::string runBlock(const std::string& run);
 /// Changes the run and the steps of a part in its file, and only the lines that differ.

@@ -28,16 +28,6 @@ std::string joinedValues(const std::vector<std::string>& values) {
     return text;
 }
 
-/// Keeps a text from beginning a heading, a quotation, a list or code.
-std::string asParagraph(std::string text) {
-    if (const std::size_t sign = text.find_first_not_of("0123456789"); sign != std::string::npos) {
-        const std::string_view rest = std::string_view(text).substr(sign);
-        if (sign > 0 ? rest.starts_with(". ") || rest.starts_with(") ") : rest.find_first_of("#>+-~[") == 0)
-            text.insert(sign, "\\");
-    }
-    return text;
-}
-
 void writeQuestion(const Question& question, std::string& text) {
     text += "   - **Q" + number(question.number) + " " + questionKindName(question.kind) + ".** " + question.text +
             " `" + momentText(question.shown) + "`";
@@ -54,8 +44,8 @@ void writeQuestion(const Question& question, std::string& text) {
     }
 }
 
-/// A step without its number.
-std::string writtenStep(const LessonStep& step) {
+/// A step without its number, its questions and its notes.
+std::string writtenHead(const LessonStep& step) {
     std::string marks;
     for (const Highlight& each : step.highlights)
         marks += (marks.empty() ? "" : " ") + highlightText(each);
@@ -68,16 +58,30 @@ std::string writtenStep(const LessonStep& step) {
         text += "   - " + std::string(kHintLabel) + " " + step.hint + "\n";
     for (const Detour& each : step.detours)
         text += "   - " + std::string(kDetourLabel) + " `" + each.condition + "`: " + each.text + "\n";
-    for (const Question& question : step.questions)
-        writeQuestion(question, text);
     return text;
 }
 
-std::string numberedStep(std::size_t position, const LessonStep& step) {
-    const std::string marker = number(position + 1) + ". ";
-    std::string text = writtenStep(step);
-    replaceAll(text, "\n   ", "\n" + std::string(marker.size(), ' '));
-    return marker + text;
+/// Pandoc sees a quotation only after an empty line.
+std::string writtenNotes(const LessonStep& step) {
+    return step.notes.empty() ? "" : "\n" + quotationOf(step.notes, "   ") + "\n";
+}
+
+std::string writtenStep(const LessonStep& step) {
+    std::string text = writtenHead(step);
+    for (const Question& question : step.questions)
+        writeQuestion(question, text);
+    return text + writtenNotes(step);
+}
+
+/// Indents the items of a step as far as its number needs.
+std::string belowNumber(std::size_t position, std::string text) {
+    text.insert(0, "\n");
+    replaceAll(text, "\n   ", "\n" + std::string(number(position + 1).size() + 2, ' '));
+    return text.substr(1);
+}
+
+std::string numberedStep(std::size_t position, const std::string& text) {
+    return number(position + 1) + ". " + belowNumber(position, text);
 }
 
 std::string scenarioLine(const LessonPart& part) {
@@ -87,7 +91,7 @@ std::string scenarioLine(const LessonPart& part) {
 std::string writtenSteps(const std::vector<LessonStep>& steps) {
     std::string text = steps.empty() ? "" : "\n";
     for (std::size_t i = 0; i < steps.size(); ++i)
-        text += numberedStep(i, steps[i]);
+        text += numberedStep(i, writtenStep(steps[i]));
     return text;
 }
 
@@ -101,41 +105,107 @@ bool sharesLines(const PartLines& place) {
     return false;
 }
 
-void removeStep(EditedLines& lines, const std::vector<LineRange>& step) {
-    for (const LineRange& range : step)
-        lines.replace(range, {});
-}
+/// The lines of one step in a file.
+class StepLines {
+public:
+    StepLines(EditedLines& lines, const PartLines& place, std::size_t position)
+        : lines_(lines)
+        , blocks_(place.steps[position]) {
+        if (const auto found = place.stepNotes.find(position); found != place.stepNotes.end())
+            notes_ = found->second;
+    }
 
-/// Steps that stay, or only get more questions, keep their lines.
+    [[nodiscard]] std::size_t first() const { return blocks_.front().first; }
+    [[nodiscard]] std::size_t last() const {
+        return std::max(blocks_.back().last, notes_.empty() ? 0 : notes_.back().last);
+    }
+
+    void remove() {
+        replace(0, last() + 1, {});
+        for (const LineRange& range : notes_)
+            lines_.replace(range, {});
+    }
+
+    /// Its text, each of its questions and its notes keep their lines unless they differ.
+    void edit(const LessonStep& before, std::size_t from, const LessonStep& after, std::size_t to) {
+        const auto beginOf = [&](std::size_t i) {
+            return i < before.questions.size() ? before.questions[i].line : last() + 1;
+        };
+        const std::string line(lines_.line(first()));
+        if (writtenHead(before) != writtenHead(after))
+            replace(0, beginOf(0), numberedStep(to, writtenHead(after)));
+        else if (from != to && leadingNumber(line) == from + 1)
+            lines_.replace({first(), first()}, number(to + 1) + line.substr(number(from + 1).size()) + "\n");
+        for (std::size_t i = 0; i < std::max(before.questions.size(), after.questions.size()); ++i) {
+            if (i >= before.questions.size())
+                lines_.insertAfter(blocks_.back().last, belowNumber(to, questionOf(after, i)));
+            else if (questionOf(before, i) != questionOf(after, i))
+                replace(beginOf(i), beginOf(i + 1), belowNumber(to, questionOf(after, i)));
+        }
+        if (before.notes != after.notes && notes_.empty())
+            lines_.insertAfter(blocks_.back().last, belowNumber(to, writtenNotes(after)));
+        else if (before.notes != after.notes)
+            editQuotations(lines_, notes_, after.notes);
+    }
+
+private:
+    static std::string questionOf(const LessonStep& step, std::size_t position) {
+        std::string text;
+        if (position < step.questions.size())
+            writeQuestion(step.questions[position], text);
+        return text;
+    }
+
+    /// Replaces the blocks that begin on these lines; `end` is not one of them.
+    void replace(std::size_t begin, std::size_t end, std::string text) {
+        for (const LineRange& range : blocks_) {
+            if (range.first >= begin && range.first < end)
+                lines_.replace(range, std::exchange(text, {}));
+        }
+    }
+
+    EditedLines& lines_;
+    const std::vector<LineRange>& blocks_;
+    std::vector<LineRange> notes_;
+};
+
+/// A step that was read from the file is known by its line, and any other by its text.
 void editSteps(EditedLines& lines, const PartLines& place, const std::vector<LessonStep>& before,
                const std::vector<LessonStep>& after) {
-    std::vector<std::string> written(before.size());
-    std::transform(before.begin(), before.end(), written.begin(), writtenStep);
+    const auto isSame = [](const LessonStep& one, const LessonStep& other) {
+        return one.line == other.line && (one.line != 0 || writtenHead(one) == writtenHead(other));
+    };
     std::size_t next = 0;
     for (std::size_t i = 0; i < after.size(); ++i) {
-        const std::string text = writtenStep(after[i]);
         std::size_t same = next;
-        while (same < before.size() && !text.starts_with(written[same]))
+        while (same < before.size() && !isSame(before[same], after[i]))
             ++same;
         if (same == before.size()) {
+            const std::string text = numberedStep(i, writtenStep(after[i]));
             if (next < before.size())
-                lines.insertBefore(place.steps[next].front().first, numberedStep(i, after[i]));
+                lines.insertBefore(StepLines(lines, place, next).first(), text);
             else
-                lines.insertAfter(place.steps.back().back().last, numberedStep(i, after[i]));
+                lines.insertAfter(StepLines(lines, place, next - 1).last(), text);
             continue;
         }
         for (; next < same; ++next)
-            removeStep(lines, place.steps[next]);
-        const std::size_t first = place.steps[same].front().first;
-        if (const std::string line(lines.line(first)); i != same && leadingNumber(line) == same + 1)
-            lines.replace({first, first}, number(i + 1) + line.substr(number(same + 1).size()) + "\n");
-        lines.insertAfter(place.steps[next++].back().last, text.substr(written[same].size()));
+            StepLines(lines, place, next).remove();
+        StepLines(lines, place, next++).edit(before[same], same, after[i], i);
     }
     for (; next < before.size(); ++next)
-        removeStep(lines, place.steps[next]);
+        StepLines(lines, place, next).remove();
 }
 
 } // namespace
+
+std::string asParagraph(std::string text) {
+    if (const std::size_t sign = text.find_first_not_of("0123456789"); sign != std::string::npos) {
+        const std::string_view rest = std::string_view(text).substr(sign);
+        if (sign > 0 ? rest.starts_with(". ") || rest.starts_with(") ") : rest.find_first_of("#>+-~[") == 0)
+            text.insert(sign, "\\");
+    }
+    return text;
+}
 
 std::string runBlock(const std::string& run) {
     return run.empty() ? "" : "\n```json\n" + run + (run.ends_with('\n') ? "" : "\n") + "```\n";
@@ -174,8 +244,8 @@ void editPart(EditedLines& lines, const PartLines& place, const LessonPart& befo
         lines.replace(place.run, run);
     }
     if (sharesLines(place)) {
-        for (const std::vector<LineRange>& step : place.steps)
-            removeStep(lines, step);
+        for (std::size_t i = 0; i < place.steps.size(); ++i)
+            StepLines(lines, place, i).remove();
         lines.replace(place.scenario, scenarioLine(after));
     }
     if (isRunNew)

@@ -88,11 +88,6 @@ void addPieces(const MarkdownBlock& block, std::vector<MarkdownBlock>& pieces) {
 
 } // namespace
 
-std::size_t markerLength(std::string_view line) {
-    const std::size_t digits = std::min(line.find_first_not_of("0123456789"), line.size());
-    return line.substr(digits).starts_with(digits > 0 ? ". " : "- ") ? digits + 2 : 0;
-}
-
 bool looksLikeScenario(std::string_view line) {
     line = trimmed(line).substr(0, kLongestOpening);
     if (line.starts_with("Scenario **`"))

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "raftcore/files/lessons/EditedLines.h"
+#include "raftcore/lesson/Lesson.h"
 
 #include <cstdint>
 
@@ -18,6 +19,7 @@ struct MarkdownBlock {
         bullet,   ///< the same in any other list
         quotation,
         code,
+        picture,  ///< its text is the path
         unclosed, ///< code or a comment that lacks its end, and so hides steps or scenarios
     };
     Kind kind = Kind::paragraph;
@@ -31,7 +33,7 @@ struct MarkdownBlock {
     std::size_t emphasized = 0;
 };
 
-/// The blocks of a text as `respelled` gives it, without comments, rules, tables and pictures. md4c finds them. No
+/// The blocks of a text as `respelled` gives it, without comments, rules and tables. md4c finds them. No
 /// system packages that library for WebAssembly, so the browser's program defines this as `plainBlocks`.
 std::vector<MarkdownBlock> markdownBlocks(std::string_view text);
 
@@ -44,9 +46,6 @@ bool looksLikeScenario(std::string_view line);
 bool looksLikeStep(std::string_view line);
 /// Whether a line is one of the two, or a question.
 bool looksLikeLessonLine(std::string_view line);
-
-/// The length of the "- " or "12. " that a line begins with; 0 if there is none.
-std::size_t markerLength(std::string_view line);
 
 /// Splits paragraphs in which steps have run together. In Markdown, only "1." can interrupt a paragraph, and for Pandoc
 /// no list can. So a step right below a scenario's line can be a part of that line, and formatters then join the two.

@@ -94,7 +94,9 @@ public:
             static_cast<BlockCollector*>(self)->leave(type);
             return 0;
         };
-        parser.enter_span = [](MD_SPANTYPE type, void* /*detail*/, void* self) {
+        parser.enter_span = [](MD_SPANTYPE type, void* detail, void* self) {
+            if (type == MD_SPAN_IMG)
+                static_cast<BlockCollector*>(self)->addPicture(static_cast<const MD_SPAN_IMG_DETAIL*>(detail)->src);
             static_cast<BlockCollector*>(self)->words_.enter(type);
             return 0;
         };
@@ -156,6 +158,14 @@ private:
             block_.text += text;
         else if (skipped_ == 0)
             words_.add(type, text);
+    }
+
+    /// A picture need not have any text by which to find its line.
+    void addPicture(const MD_ATTRIBUTE& path) {
+        for (std::size_t number = done_ + 1; skipped_ == 0 && path.size > 0 && number <= range_.last; ++number) {
+            if (line(number).find("![") != std::string_view::npos)
+                return blocks_.push_back({Kind::picture, std::string(path.text, path.size), {number, number}});
+        }
     }
 
     void finish(MD_BLOCKTYPE type) {

@@ -137,15 +137,15 @@ INSTANTIATE_TEST_SUITE_P(OfTheCourse, EveryPath, testing::Range(1, 17, kLessonSt
 class EveryPlan : public LessonPath, public testing::WithParamInterface<int> {};
 
 TEST_P(EveryPlan, CanBeCompletedWithEnterOnTheProjector) {
-    emit window().welcome().planWanted(static_cast<std::size_t>(GetParam()));
+    emit window().welcome().lectureWanted({{"plan", GetParam()}});
     window().view().setReducedMotion(true);
     key(Qt::Key_F5);
     ASSERT_TRUE(QTest::qWaitForWindowActive(window().presenting().presentation(), tests::kPatience));
-    goOnByEnter([this](int press) {
-        // The class does not always answer.
-        if (press % 3 != 0)
-            answer(false);
-    });
+    const LecturePlayer& talk = window().workspace().lecturePlayer;
+    while (const auto next = talk.following()) {
+        key(Qt::Key_Return);
+        ASSERT_EQ(std::pair(talk.position(), talk.at()), *next);
+    }
 }
 
 INSTANTIATE_TEST_SUITE_P(OfTheLecturer, EveryPlan, testing::Range(0, tests::isFullSize() ? 4 : 1));
@@ -334,7 +334,7 @@ TEST_F(LessonPath, EnterAtTheEndOpensTheNextLesson) {
 }
 
 TEST_F(LessonPath, ARestartKeepsAPlanAndTheRepeatedQuestions) {
-    emit window().welcome().planWanted(1);
+    emit window().welcome().lectureWanted({{"plan", 1}});
     window().view().setReducedMotion(true);
     goToQuestion(11);
     const std::size_t at = guide().at();

@@ -35,8 +35,11 @@ protected:
     }
 
     void present() {
+        window().view().setReducedMotion(true);
         find<QPushButton>("giveLecture")->click();
         ASSERT_TRUE(QTest::qWaitForWindowActive(window().presenting().presentation(), tests::kPatience));
+        ASSERT_TRUE(talk().isAtTitle());
+        key(Qt::Key_PageDown);
     }
 
     void saveAndReopen() {
@@ -55,13 +58,16 @@ protected:
 
     void makeOneWithSecrets() {
         addScenario("figure-8");
+        talk().goTo(0);
         QTest::keyClicks(find<QPlainTextEdit>("exampleNotes"), "xyzzy");
         activate();
         addQuestion();
         talk().show(0);
         session().setBookmark("The start", "xyzzy");
+        talk().setPresenting(true);
         session().act(raft::action::Stop{3});
         session().setBookmark("xyzzy");
+        talk().setPresenting(false);
         talk().storeShownRun();
     }
 
@@ -111,13 +117,8 @@ TEST_F(Lectures, WhatIfsAreKeptWithoutAQuestionAndNotPresentedAgain) {
     addQuestion();
     addScenario("figure-8");
     present();
-    window().view().setReducedMotion(true);
-    // On this clock, no press comes too soon after playback.
-    window().lessons().setClock(
-        [now = std::chrono::steady_clock::now()]() mutable { return now += std::chrono::seconds(1); });
     const auto shown = [this] {
-        return std::tuple(talk().position(), session().timeline().branch(), session().events(),
-                          window().lessons().cardKey().toStdString());
+        return std::tuple(talk().position(), session().timeline().branch(), session().events(), talk().at());
     };
     for (const int example : {0, 1}) {
         session().act(raft::action::Stop{3});
@@ -131,6 +132,8 @@ TEST_F(Lectures, WhatIfsAreKeptWithoutAQuestionAndNotPresentedAgain) {
         ASSERT_EQ(talk().position(), example + 1);
     }
     EXPECT_EQ(window().findChild<QMessageBox*>(), nullptr);
+    key(Qt::Key_F5);
+    activate();
     saveAndReopen();
 
     EXPECT_EQ(session().branches().size(), 2U);
@@ -138,7 +141,7 @@ TEST_F(Lectures, WhatIfsAreKeptWithoutAQuestionAndNotPresentedAgain) {
         key(Qt::Key_PageDown);
     ASSERT_EQ(talk().position(), 1);
     EXPECT_EQ(session().timeline().tree().branches().size(), 2U);
-    EXPECT_NE(window().lessons().guide()->question(), nullptr);
+    EXPECT_EQ(lecture().at(1).whatIfs.size(), 1U);
 }
 
 TEST_F(Lectures, AfterANewBoardPageDownReturnsToTheLecture) {
@@ -266,6 +269,7 @@ TEST_F(Lectures, AWhatIfBecomesAnExampleWithItsCaptionsAndNotes) {
     addScenario("figure-8");
     talk().show(0);
     key(Qt::Key_PageDown);
+    talk().setPresenting(true);
     session().act(raft::action::Stop{3});
     session().setBookmark("Mine", "My note");
     addShown();
@@ -279,8 +283,8 @@ TEST_F(Lectures, AWhatIfBecomesAnExampleWithItsCaptionsAndNotes) {
 TEST_F(Lectures, NoTabIsClippedInAnyExampleOrLayout) {
     window().resize(1366, 700);
     window().files().open(QString(tests::dataFolder()) + "/lectures/by-hand.md");
-    ASSERT_EQ(lecture().count(), 4);
-    for (int turn = 0; turn < 8; ++turn) {
+    ASSERT_EQ(lecture().count(), 6);
+    for (int turn = 0; turn < 12; ++turn) {
         if (turn % 2 == 0)
             talk().show(turn / 2);
         else

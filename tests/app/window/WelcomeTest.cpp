@@ -256,19 +256,14 @@ TEST_F(WelcomeTest, LeadsFromAScenarioToItsLesson) {
     EXPECT_EQ(window().lessons().guide()->lesson().number, 5U);
 }
 
-TEST_F(WelcomeTest, OpensALecturersPlan) {
+TEST_F(WelcomeTest, OpensALecture) {
     chooseSide("For a class");
     ASSERT_EQ(list().count(), 4);
     key(Qt::Key_Return);
 
-    const raft::Guide* guide = window().lessons().guide();
-    ASSERT_NE(guide, nullptr);
-    EXPECT_EQ(guide->question()->number, 9U);
-    EXPECT_EQ(window().workspace().lecture.at(0).notes, "what a majority is (4)");
-    std::size_t steps = 0;
-    for (const raft::Example& each : window().workspace().lecture.lecture().examples)
-        steps += each.lesson.parts.front().steps.size();
-    EXPECT_EQ(steps, 6U);
+    EXPECT_EQ(window().workspace().lecture.title(), "Raft: why a majority is not enough");
+    EXPECT_TRUE(find<QWidget>("examples")->isVisible());
+    EXPECT_TRUE(find<QLabel>("textSlide")->text().startsWith("What you know"));
 }
 
 TEST_F(WelcomeTest, KeepsItsKeysFromTheClusterBelow) {

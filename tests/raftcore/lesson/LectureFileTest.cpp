@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/files/lessons/LectureFile.h"
 #include "raftcore/files/PlainText.h"
+#include "raftcore/lesson/LectureEdits.h"
 #include "raftcore/values/Generator.h"
 #include "raftcore/values/Letters.h"
 #include "tests/Sizes.h"
@@ -18,7 +19,7 @@ std::string lectureText(const char* name) { return textOfFile(std::string(tests:
 Lecture lectureIn(const std::string& text) {
     std::vector<Error> problems;
     std::vector<PlayedLesson> played;
-    const std::vector<Lesson> lessons = readLessons(text).value();
+    const std::vector<Lesson> lessons = readLessonFile(text).value().lessons;
     played.reserve(lessons.size());
     for (const Lesson& lesson : lessons)
         played.push_back(play(lesson, shippedScenario, problems));
@@ -35,7 +36,9 @@ std::string shownOfLecture(const Lecture& lecture) {
     std::string shown = lecture.title + "\n" + listOf(lecture.about);
     for (Example example : lecture.examples) {
         example.lesson.title = example.title;
-        shown += writeLesson(example.lesson, example.notes) + writeScenario(example.run) + listOf(example.whatIfs);
+        shown += writeLesson(example.lesson, example.notes) + listOf(example.whatIfs) + listOf(example.endings);
+        shown +=
+            example.slide ? listOf(example.slide->paragraphs) + example.slide->picture : writeScenario(example.run);
     }
     return shown;
 }
@@ -44,9 +47,13 @@ TEST(LectureFiles, AHandwrittenOneIsReadWhole) {
     const Lecture lecture = lectureIn(lectureText("by-hand.md"));
     EXPECT_EQ(lecture.title, "Week three");
     EXPECT_EQ(lecture.about, std::vector<std::string>{"For the second half, see the paper."});
-    ASSERT_EQ(lecture.examples.size(), 4U);
-    EXPECT_EQ(lecture.examples[1].notes, "PRIVATE below a step\nPRIVATE after the steps");
-    EXPECT_FALSE(lecture.examples[3].hasSteps()) << "its sentence must not hide an ending";
+    ASSERT_EQ(lecture.examples.size(), 6U);
+    EXPECT_EQ(lecture.notes, "PRIVATE below the title");
+    EXPECT_EQ(lecture.examples[1].slide, TextSlide{{"Ten minutes."}});
+    EXPECT_EQ(lecture.examples[2].notes, "PRIVATE after the steps");
+    EXPECT_EQ(lecture.examples[2].lesson.parts[0].steps[1].notes, "PRIVATE below a step");
+    EXPECT_FALSE(lecture.examples[4].hasSteps()) << "its sentence must not hide an ending";
+    EXPECT_EQ(linesOf(*lecture.examples[5].slide), "1. Read section 6.\n2. Hand in lab 3A.");
 }
 
 TEST(LectureFiles, AChangeTouchesOnlyItsOwnBytes) {
@@ -55,11 +62,12 @@ TEST(LectureFiles, AChangeTouchesOnlyItsOwnBytes) {
     lecture.title = "Week four";
     lecture.examples[0].title = "An election";
     lecture.examples[0].run.view = R"({"layout":"rows"})";
-    lecture.examples[1].notes = "PRIVATE below a step\nmore\nPRIVATE after the steps";
+    lecture.examples[2].lesson.parts[0].steps[1].notes += "\nmore";
+    setLines(*lecture.examples[5].slide, "1. Read section 7.\n2. Hand in lab 3A.");
     std::string wanted = withChange(withChange(text, "three\n=", "four\n="), "First election", "An election");
     wanted = withChange(withChange(wanted, "a step\n", "a step\n   > more\n"), "}]}\n",
                         "}], \"view\": {\"layout\":\"rows\"}}\n");
-    EXPECT_EQ(writeLecture(lecture).value(), wanted);
+    EXPECT_EQ(writeLecture(lecture).value(), withChange(wanted, "section 6", "section 7"));
 }
 
 TEST(LectureFiles, CaptionsOfAnOlderVersionAreStillCaptions) {
@@ -67,6 +75,36 @@ TEST(LectureFiles, CaptionsOfAnOlderVersionAreStillCaptions) {
     text = withChange(text, "[] S3 times out", "[] ˋS3ˋ _times_ ∗out∗");
     EXPECT_FALSE(lectureIn(text).examples.front().hasSteps());
     EXPECT_TRUE(lectureIn(withChange(text, "[] x=1", "[] x=2")).examples.front().hasSteps());
+}
+
+/// Changes a text slide, or a step of an example.
+void editWords(Example& example, Generator& random, const std::string& text) {
+    if (example.slide && random.below(3) == 0) {
+        example.slide->picture = random.below(2) == 0 ? "" : "my <" + number(random.below(9)) + ">.png";
+    } else if (example.slide) {
+        const std::string lines = linesOf(*example.slide);
+        const std::array edited{lines + "\n" + text, text + "\n" + lines, lines.substr(lines.find('\n') + 1), text,
+                                std::string()};
+        setLines(*example.slide, edited[random.below(edited.size())]);
+    } else if (example.hasSteps()) {
+        std::vector<LessonStep>& steps = example.lesson.parts.front().steps;
+        LessonStep& step = steps[random.below(steps.size())];
+        switch (random.below(5)) {
+        case 0:
+            return setCaption(step, text);
+        case 1:
+            step.notes = random.below(3) == 0 ? "" : text + "\n" + text;
+            return;
+        case 2:
+            return setCaption(stepAt(example.lesson.parts.front(), random.below(3)), text);
+        case 3:
+            for (Question& question : step.questions)
+                question.text = literalLine(text);
+            return;
+        default:
+            step.questions.clear();
+        }
+    }
 }
 
 /// Changes the lecture at random, and returns the position in its file of the example that was touched, if any.
@@ -77,7 +115,7 @@ std::optional<std::size_t> editAtRandom(Lecture& lecture, Generator& random) {
     const auto anyExample = [&] { return all.begin() + static_cast<std::ptrdiff_t>(random.below(all.size())); };
     const auto example = anyExample();
     const std::optional<std::size_t> origin = example->origin;
-    switch (random.below(8)) {
+    switch (random.below(12)) {
     case 0:
         lecture.title = anyText();
         return {};
@@ -100,9 +138,16 @@ std::optional<std::size_t> editAtRandom(Lecture& lecture, Generator& random) {
     case 6:
         example->run.bookmarks.push_back({"main", 0, anyText()});
         break;
-    default:
+    case 7:
         if (all.size() > 1)
             all.erase(example);
+        break;
+    case 8:
+        all.insert(example,
+                   {.title = anyText(), .notes = anyText(), .slide = TextSlide{{"- " + literalLine(anyText())}}});
+        return {};
+    default:
+        editWords(*example, random, anyText());
     }
     return origin;
 }
@@ -112,16 +157,19 @@ std::vector<std::string> untouchedOf(const std::string& text, const std::set<std
     const LessonFile file = readLessonFile(text).value();
     const EditedLines lines(text);
     std::vector<std::string> ranges{lines.text({1, file.heading.first - 1})};
-    std::size_t next = file.heading.last + 2;
-    std::size_t origin = 0;
+    std::map<std::size_t, LineRange> examples;
     for (const LessonLines& lesson : file.lines) {
-        for (const PartLines& part : lesson.parts) {
-            ranges.push_back(lines.text({std::exchange(next, part.all.last + 1), part.all.first - 1}));
-            if (!touched.contains(origin++))
-                ranges.push_back(lines.text(part.all));
-        }
+        for (const PartLines& part : lesson.parts)
+            examples[part.all.first] = part.all;
     }
-    ranges.push_back(lines.text({next, lines.count()}));
+    for (const TextSection& section : file.sections)
+        examples[section.lines.heading.first] = section.lines.parts.front().all;
+    ranges.push_back(lines.text({file.heading.last + 2, examples.begin()->first - 1}));
+    std::size_t origin = 0;
+    for (const auto& [first, range] : examples) {
+        if (!touched.contains(origin++))
+            ranges.push_back(lines.text(range));
+    }
     return ranges;
 }
 
@@ -147,8 +195,9 @@ TEST(LectureFiles, SavingKeepsEveryByteThatWasNotChanged) {
         ASSERT_TRUE(saved->starts_with(mark) && isLecture(*saved));
         ASSERT_EQ(shownOfLecture(lectureIn(*saved)), shownOfLecture(lecture));
         // The last example that is left takes its run in, or the file would be a lesson.
+        const auto runs = std::ranges::count_if(lecture.examples, [](const Example& each) { return !each.slide; });
         for (const std::string& range : untouchedOf(text, touched))
-            ASSERT_TRUE(lecture.examples.size() == 1 || inUtf8(*saved).find(range) != std::string::npos) << range;
+            ASSERT_TRUE(runs == 1 || inUtf8(*saved).find(range) != std::string::npos) << range;
     }
 }
 

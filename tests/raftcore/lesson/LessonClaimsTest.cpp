@@ -18,12 +18,14 @@ namespace {
 using tests::LessonStatements;
 using tests::PlacedStatement;
 
-/// The files of all lessons, including those without a number.
+/// The files of all lessons and lectures, including those without a number.
 std::vector<std::filesystem::path> allLessons() {
     std::vector<std::filesystem::path> files;
-    for (const auto& entry : std::filesystem::directory_iterator(std::string(tests::resourcesFolder()) + "/lessons")) {
-        if (entry.path().extension() == ".md" && entry.path().stem() != "plans")
-            files.push_back(entry.path());
+    for (const char* folder : {"/lessons", "/lectures"}) {
+        for (const auto& entry : std::filesystem::directory_iterator(std::string(tests::resourcesFolder()) + folder)) {
+            if (entry.path().extension() == ".md" && entry.path().stem() != "plans")
+                files.push_back(entry.path());
+        }
     }
     std::sort(files.begin(), files.end());
     return files;
@@ -35,8 +37,12 @@ LessonStatements statementsOf(const std::string& content) {
         ADD_FAILURE() << lessons.error().front().message() << "\n" << content;
         return {};
     }
+    // The examples of a lecture are read as the parts of one lesson.
+    Lesson whole = lessons->front();
+    for (std::size_t i = 1; i < lessons->size(); ++i)
+        whole.parts.insert(whole.parts.end(), (*lessons)[i].parts.begin(), (*lessons)[i].parts.end());
     std::vector<Error> problems;
-    const PlayedLesson played = play(lessons->front(), shippedScenario, problems);
+    const PlayedLesson played = play(whole, shippedScenario, problems);
     for (const Error& problem : problems)
         ADD_FAILURE() << problem.message() << "\n" << content;
     return problems.empty() ? tests::readLesson(played) : LessonStatements();

@@ -131,12 +131,13 @@ protected:
         return small == largest.end() ? "" : "a small term: " + nameOf(small->first);
     }
 
-    /// The ends of logs in the ring, and logs that are too long to be whole, have to move.
+    /// The ends of logs in the ring, logs that are too long to be whole, and servers that change their
+    /// box in the diagram of roles have to move.
     static std::string whatJumps(const scene::Picture& stage, scene::Layout layout, const scene::StageRoom& room,
                                  std::map<scene::Id, scene::Point>& places) {
         for (const scene::HitShape& hit : stage.hits) {
             const bool isFixed =
-                hit.id.subject == scene::Subject::server ||
+                (hit.id.subject == scene::Subject::server && layout != scene::Layout::roles) ||
                 (hit.id.subject == scene::Subject::entry && layout == scene::Layout::rows && room.entries <= 20);
             const scene::Point place = scene::bounds(hit).center();
             if (isFixed && scene::distance(places.emplace(hit.id, place).first->second, place) > 0.01)

@@ -95,6 +95,18 @@ function readOn() {
   return section.scrollTop > before;
 }
 
+/** Covers the stage if this step of a lecture is a text slide, and returns whether it is.
+ * @param {any} card */
+function showSlide(card) {
+  find("slide")?.remove();
+  const slide = find(`slide-${card.at}`);
+  if (!slide) return false;
+  const cover = Object.assign(element("section", ""), { id: "slide" });
+  cover.append(slide.content.cloneNode(true));
+  find("scene").append(cover);
+  return true;
+}
+
 /** Shows the lesson's card anew when it says something else. */
 export function show() {
   introduction.follow(now().target);
@@ -140,13 +152,17 @@ export function show() {
     const head = element("header", "");
     head.append(element("h1", "", [[card.title, false]]), element("div", "place", [[card.place, false]]), bars);
     section.replaceChildren(head,
-      ...card.lines.map(line => element("p", line.role, line.text)),
+      ...(showSlide(card) ? [] : card.lines).map(line => element("p", line.role, line.text)),
       ...(card.question ? [questionOf(card.question)] : []), ...card.outcomes.map(outcomeOf),
       ...(card.showAgain ? [way(card.showAgain, "", "showAgain")] : []),
       ...(card.waits ? [element("p", "quiet waits", [[card.waits, false]])] : []), ways);
     scrollToWhatMatters(section);
-    // A lesson is read from its beginning, unless that would hide its question.
-    if (isFirst && card.at === 0 && !card.question) section.scrollTop = 0;
+    // A lesson is read from its beginning, as far as that leaves its question in sight.
+    if (isFirst && card.at === 0) {
+      section.scrollTop = 0;
+      const asked = section.querySelector(".question p");
+      if (asked) section.scrollTop = Math.max(0, boxOf(asked).bottom - sightOf(section).low);
+    }
     if (hadFocus) section.focus({ preventScroll: true });
   }
   const picked = now().picked ?? "";

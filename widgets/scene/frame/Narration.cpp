@@ -69,6 +69,8 @@ raft::EventIndex narratedEvent(const raft::Timeline& timeline, raft::BranchId br
 Narration narrationOf(const raft::Timeline& timeline, raft::BranchId branch, raft::EventIndex events, bool isPlaying,
                       EventBook& book, const Words& words) {
     Narration texts;
+    if (events == 0 && isPlaying)
+        return texts;
     if (events == 0) {
         texts.sentence = words.say(QT_TRANSLATE_NOOP("text", "Nothing has happened yet. Press Space to play, or the "
                                                              "right arrow key for the first event."));

@@ -75,6 +75,13 @@ LessonView stepView(const raft::LessonPart& part, const raft::PlayedPart& played
     return view;
 }
 
+LessonView screenView(const raft::Screens& screens, const raft::Screen& screen, const raft::Cluster& cluster) {
+    if (!screen.hasStep())
+        return {};
+    return stepView(screens.played->lesson.parts.front(), screens.played->parts.front(), screen.step,
+                    screen.kind == raft::Screen::Kind::question, cluster);
+}
+
 LessonView lessonView(const raft::GuidedRun& lesson, const raft::Cluster& cluster) {
     const raft::Guide& guide = lesson.guide();
     const raft::Stop& stop = guide.stop();

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "raftcore/lesson/GuidedRun.h"
+#include "raftcore/lesson/Screens.h"
 #include "widgets/scene/frame/Frame.h"
 
 /// Finds the parts of a picture that a lesson points at.
@@ -16,6 +17,9 @@ Details detailsOf(const raft::LessonStep& step);
 /// How a step changes the stage, at a moment with this cluster.
 LessonView stepView(const raft::LessonPart& part, const raft::PlayedPart& played, std::size_t step, bool isAsking,
                     const raft::Cluster& cluster);
+
+/// The same for a screen of a lecture.
+LessonView screenView(const raft::Screens& screens, const raft::Screen& screen, const raft::Cluster& cluster);
 
 /// How the lesson changes the stage at this moment.
 LessonView lessonView(const raft::GuidedRun& lesson, const raft::Cluster& cluster);

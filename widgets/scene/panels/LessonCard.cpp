@@ -34,7 +34,7 @@ raft::Action asOffered(const raft::Action& action, const raft::Cluster& cluster)
 /// Explains where to find an action, for a learner who uses it for the first time.
 raft::Text howToAct(const raft::Action& action, const raft::Cluster& cluster, const Words& words, Medium medium) {
     using namespace raft::action;
-    const bool isWindow = medium == Medium::window;
+    const bool isWindow = medium != Medium::page;
     if (const auto* cut = action.as<Cut>())
         return {isWindow ? QT_TRANSLATE_NOOP("text", "Double-click the link between %1 and %2.")
                          : QT_TRANSLATE_NOOP("text", "Click the link between %1 and %2, and choose “%3”."),
@@ -116,7 +116,7 @@ public:
                 addSaid(Role::text, guide_.stop().after.empty() ? raft::literalText(lesson.aim) : guide_.stop().after);
             if (!guide_.isDone())
                 addSaid(Role::text, learnedFrom(guide_.step()));
-            if (const raft::Score score = guide_.score(); score.answered > 0)
+            if (const raft::Score score = guide_.score(); score.answered > 0 && medium_ != Medium::projector)
                 add(Role::text, {QT_TRANSLATE_NOOP("text", "You answered %1 of %2 questions right."),
                                  {number(std::uint64_t{score.right}), number(std::uint64_t{score.answered})}});
             addGoalReached();
@@ -163,7 +163,7 @@ private:
             return {QT_TRANSLATE_NOOP("text", "Now let it play: %1 s are left."),
                     {raft::asFigure(raft::decimalText(tenthsToGoal(run_), 10))}};
         if (guide_.step().goal)
-            return medium_ == Medium::window
+            return medium_ != Medium::page
                        ? QT_TRANSLATE_NOOP("text",
                                            "The lesson waits until you have reached the goal. Page Down skips it.")
                        : QT_TRANSLATE_NOOP("text", "The lesson waits until you have reached the goal.");
@@ -189,7 +189,7 @@ private:
         addHelp();
         if (!guide_.step().goal)
             addSaid(Role::text, text.after);
-        if (medium_ == Medium::window)
+        if (medium_ != Medium::page)
             addSaid(Role::text, guide_.step().inWindow);
         if (guide_.isDone() && guide_.phase() == Guide::Phase::asks)
             add(Role::quiet, QT_TRANSLATE_NOOP("text", "Answer first, then see what happens."));
@@ -206,7 +206,7 @@ private:
             add(Role::quiet, howToAct(asOffered(*guide_.step().action, cluster_), cluster_, words_, medium_));
         else if (isPending())
             add(Role::quiet,
-                medium_ == Medium::window
+                medium_ != Medium::page
                     ? QT_TRANSLATE_NOOP("text", "Click a server: T lets its election timer run out, S stops "
                                                 "it, and a right click offers more. Space plays on.")
                     : QT_TRANSLATE_NOOP("text", "Click a server or a link to act on it, then let the cluster play."));
@@ -286,7 +286,7 @@ private:
         }
         if (guide_.question() != nullptr && !run_.isComing())
             return;
-        const bool isToAct = guide_.phase() == Guide::Phase::acts && !run_.isComing();
+        const bool isToAct = guide_.phase() == Guide::Phase::acts && !run_.isComing() && medium_ != Medium::projector;
         card_.isNextUsual = !isToAct;
         card_.next = words_.say(isToAct && guide_.step().action ? QT_TRANSLATE_NOOP("text", "Do it for me")
                                 : isToAct                       ? QT_TRANSLATE_NOOP("text", "Skip it")

@@ -103,7 +103,8 @@ std::string storyOf(const raft::LessonStep& step);
 std::string learnedFrom(const raft::LessonStep& step);
 
 /// Where the card is shown. This determines how to act on objects: in a page, a single click opens an object's menu.
-enum class Medium : std::uint8_t { window, page };
+/// The projector is a window whose card nobody in the room answers for themselves.
+enum class Medium : std::uint8_t { window, page, projector };
 
 LessonCard lessonCard(const raft::GuidedRun& run, const raft::Cluster& cluster, const Words& words, Medium medium);
 /// The card for complete beginners: one idea in one or two sentences, and one thing to do.

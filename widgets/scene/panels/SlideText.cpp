@@ -1,7 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/scene/panels/SlideText.h"
 
+#include "raftcore/values/Letters.h"
+#include "raftcore/values/Typesetting.h"
 #include "widgets/scene/picture/Sketch.h"
+
+#include <cmath>
 
 namespace scene {
 
@@ -57,13 +61,13 @@ SlideText flowed(const SlideText& text, double width, double size) {
 }
 
 /// Returns where the next paragraph begins.
-double drawParagraph(Sketch& sketch, const SetParagraph& set, double y, double size, Color color) {
+double drawParagraph(Sketch& sketch, const SetParagraph& set, double y, double size, Color color, double indent = 0) {
     std::size_t offset = 0;
     for (const std::string& line : set.lines) {
         if (const std::size_t found = set.text.find(line, offset); found != std::string::npos)
             offset = found;
         const auto isBold = [&](std::size_t at) { return set.isBold[std::min(offset + at, set.isBold.size() - 1)]; };
-        Point at{kTextSide * size, y + kTextLine * size / 2};
+        Point at{kTextSide * size + indent, y + kTextLine * size / 2};
         for (std::size_t begin = 0, end = 0; begin < line.size(); begin = end) {
             while (end < line.size() && (isBold(end) == isBold(begin) || (line[end] & 0xC0) == 0x80))
                 ++end;
@@ -109,6 +113,20 @@ SlideText answerText(const raft::Question& question, const raft::PlayedQuestion&
     return {{question.text, SlideStyle::quiet}, {raft::literalText(answer), SlideStyle::strong, true}, {right.text}};
 }
 
+SlideText screenText(const raft::Screens& screens, const raft::Screen& screen, const Words& words) {
+    if (!screen.hasStep())
+        return captionText(screen.caption);
+    if (screen.kind == raft::Screen::Kind::answer)
+        return scene::answerText(screens.questionOf(screen), screens.answerOf(screen));
+    const raft::LessonStep& step = screens.stepOf(screen);
+    SlideText text = stepText(step);
+    std::string& request = text[1].text;
+    if (const std::size_t label = request.find("**", 2); step.action && label != std::string::npos)
+        request = raft::sideBySide(words.say(QT_TRANSLATE_NOOP("text", "**Next:**")),
+                                   std::string(raft::trimmed(std::string_view(request).substr(label + 2))));
+    return screen.hasQuestion() ? text + questionText(screens.questionOf(screen)) : text;
+}
+
 SlideText operator+(SlideText first, const SlideText& second) {
     first.insert(first.end(), second.begin(), second.end());
     return first;
@@ -136,6 +154,54 @@ Picture slideText(const SlideText& text, double fontSize, const Canvas& canvas) 
         y = drawParagraph(sketch, typeset(paragraph, canvas.size.width, fontSize, canvas.measure), y, fontSize,
                           colors[static_cast<std::size_t>(paragraph.style)]);
     return {canvas.size, theme.window, {std::move(sketch).layer(LayerKind::words, true)}, {}};
+}
+
+/// Paragraphs and points in a column. Returns where they end.
+static double drawPoints(Sketch& sketch, const std::vector<std::string>& paragraphs, const Rect& column, double size,
+                         const Theme& theme) {
+    constexpr double kPointIndent = 1.3;
+    double y = column.y;
+    for (const std::string& each : paragraphs) {
+        const std::size_t marker = raft::markerLength(each);
+        const double indent = marker > 0 ? kPointIndent * size : 0;
+        if (marker > 0)
+            sketch.centeredText({column.x, y + kTextLine * size / 2}, each[0] == '-' ? "•" : each.substr(0, marker - 1),
+                                {size, Weight::bold}, theme.accent, Anchor::left);
+        const SetParagraph set =
+            typeset({each.substr(marker)}, column.width - indent + 2 * kTextSide * size, size, sketch.measure());
+        y = drawParagraph(sketch, set, y, size, theme.ink, column.x + indent - kTextSide * size) +
+            kParagraphGap * size / 2;
+    }
+    return y;
+}
+
+TextSlidePicture textSlide(const std::string& title, const raft::TextSlide& slide, bool isTitle, const Canvas& canvas) {
+    // In heights of a slide in 16:9.
+    constexpr double kAroundTextSlide = 0.09;
+    constexpr double kPointLetters = 0.047;
+    constexpr double kHeadingLetters = 0.068;
+    constexpr double kLectureTitleLetters = 0.095;
+    constexpr double kAboveTitle = 0.2;
+    constexpr double kWordsBesidePicture = 0.5;
+    const double unit = std::min(canvas.size.height, canvas.size.width * 9 / 16);
+    const Rect page = Rect{0, 0, canvas.size.width, canvas.size.height}.grown(-kAroundTextSlide * unit);
+    const bool standsAlone = isTitle || (slide.paragraphs.empty() && slide.picture.empty());
+    const double width = slide.picture.empty() ? page.width : kWordsBesidePicture * page.width;
+    // A long text shrinks until all of it fits.
+    for (double scale = 1;; scale *= 0.93) {
+        Sketch sketch(canvas.theme, canvas.measure);
+        const double heading = (standsAlone ? kLectureTitleLetters : kHeadingLetters) * unit * std::sqrt(scale);
+        const double top = drawPoints(sketch, {"**" + raft::literalText(title) + "**"},
+                                      {page.x, page.y + (standsAlone ? kAboveTitle * unit * scale : 0), page.width, 0},
+                                      heading, canvas.theme);
+        const double end =
+            drawPoints(sketch, slide.paragraphs, {page.x, top, width, 0}, kPointLetters * unit * scale, canvas.theme);
+        if (end > canvas.size.height && kPointLetters * unit * scale > 1)
+            continue;
+        const double left = slide.paragraphs.empty() ? page.x : page.x + width + kAroundTextSlide * unit / 2;
+        return {{canvas.size, canvas.theme.stage, {std::move(sketch).layer(LayerKind::words, true)}, {}},
+                {left, top, page.right() - left, page.bottom() - top}};
+    }
 }
 
 Picture slideTitle(const std::string& title, Color ink, const Canvas& canvas) {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "raftcore/lesson/PlayedLesson.h"
+#include "raftcore/lesson/Screens.h"
 #include "widgets/scene/frame/Narration.h"
 #include "widgets/scene/picture/Canvas.h"
 #include "widgets/scene/picture/Picture.h"
@@ -32,6 +32,9 @@ SlideText questionText(const raft::Question& question, std::size_t picked = 0);
 /// A question with its answer, and the reason.
 SlideText answerText(const raft::Question& question, const raft::PlayedQuestion& played);
 
+/// The text beside the stage on a lecture's screen. What a lesson asks of its learner is announced as coming next.
+SlideText screenText(const raft::Screens& screens, const raft::Screen& screen, const Words& words);
+
 SlideText operator+(SlideText first, const SlideText& second);
 
 /// The height of a text with its margins, at this width and font size.
@@ -39,6 +42,15 @@ double heightOf(const SlideText& text, double width, double fontSize, const Text
 
 /// A text is never cut. If it is longer than was foreseen, its letters shrink.
 Picture slideText(const SlideText& text, double fontSize, const Canvas& canvas);
+
+struct TextSlidePicture {
+    Picture words;
+    /// The room that they leave for the slide's picture.
+    Rect picture;
+};
+
+/// A whole slide without a stage. With `isTitle`, it opens a lecture.
+TextSlidePicture textSlide(const std::string& title, const raft::TextSlide& slide, bool isTitle, const Canvas& canvas);
 
 /// One line, whose letters shrink before it is cut. Its height sets their size.
 Picture slideTitle(const std::string& title, Color ink, const Canvas& canvas);

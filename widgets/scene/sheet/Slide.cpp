@@ -109,6 +109,20 @@ void SlideSurvey::addSteps(const raft::LessonPart& part, const raft::PlayedPart&
     }
 }
 
+void SlideSurvey::addScreens(const raft::Screens& screens) {
+    showsValues_ = screens.played && raft::asksAboutValues(screens.played->lesson.parts.front());
+    raft::Moment last = screens.all.front().moment;
+    for (const raft::Screen& each : screens.all) {
+        if (each.kind == raft::Screen::Kind::text)
+            continue;
+        needs_.texts.push_back(screenText(screens, each, words_));
+        const Details details = each.hasStep() ? detailsOf(screens.stepOf(each)) : detailsIn(each.caption);
+        needs_.room.indexes = std::max(needs_.room.indexes, details.indexes());
+        addStretch(each.moment.branch, last.branch == each.moment.branch ? last.events : 0, each.moment.events);
+        last = each.moment;
+    }
+}
+
 SlideLayout slideLayout(Size size, const SlideNeeds& needs, Layout layout, const TextMeasure& measure) {
     const double unit = std::min(size.height / kSlideHeight, size.width / kNarrowestSlide);
     const auto tallest = [&](double width, double font) {

@@ -31,6 +31,8 @@ public:
     void addBookmarks();
     /// The steps of a lesson about the main branch.
     void addSteps(const raft::LessonPart& part, const raft::PlayedPart& played);
+    /// The screens of a lecture's example.
+    void addScreens(const raft::Screens& screens);
 
     [[nodiscard]] const SlideNeeds& needs() const { return needs_; }
 

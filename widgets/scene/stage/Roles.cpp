@@ -61,7 +61,8 @@ public:
     /// Each server has the same place in every box.
     [[nodiscard]] std::vector<Disc> places() const {
         const auto count = static_cast<double>(facts_.servers.size());
-        const Size room{box(0).width, std::max(letters_, box(0).height - kTitleLines * letters_)};
+        Size room{box(0).width, std::max(letters_, box(0).height - kTitleLines * letters_)};
+        const double top = box(0).bottom() - room.height;
         const auto cellWith = [&](double columns) {
             return std::min(room.width / columns, room.height / std::ceil(count / columns));
         };
@@ -70,14 +71,17 @@ public:
             if (cellWith(static_cast<double>(each)) >= cellWith(columns))
                 columns = static_cast<double>(each);
         }
+        // One row leaves a line below it for the terms.
+        const double line = kTermLines * letters_;
+        if (columns == count && room.height >= cellWith(columns) + line)
+            room.height -= line;
         std::vector<Disc> discs;
         for (const ServerFact& fact : facts_.servers) {
             const Rect place = box(roleColumn(fact));
             const auto at = static_cast<double>(discs.size());
-            discs.push_back(
-                {{place.x + room.width * (std::fmod(at, columns) + 0.5) / columns,
-                  place.bottom() - room.height * (1 - (std::floor(at / columns) + 0.5) / std::ceil(count / columns))},
-                 kDiscShare * cellWith(columns) / 2});
+            discs.push_back({{place.x + room.width * (std::fmod(at, columns) + 0.5) / columns,
+                              top + room.height * (std::floor(at / columns) + 0.5) / std::ceil(count / columns)},
+                             kDiscShare * cellWith(columns) / 2});
         }
         return discs;
     }
@@ -94,8 +98,11 @@ public:
             drawArrow(sketch, arrow);
         Picture picture{canvas_.size, canvas_.theme.stage, {}, {}};
         const std::vector<Disc> discs = places();
+        const bool hasLineForTerms =
+            !discs.empty() && discs.front().center.y == discs.back().center.y &&
+            box(0).bottom() - discs.back().center.y - discs.back().radius >= kTermLines * letters_;
         for (std::size_t i = 0; i < discs.size(); ++i) {
-            drawServer(sketch, facts_.servers[i], discs[i]);
+            drawServer(sketch, facts_.servers[i], discs[i], hasLineForTerms);
             picture.hits.push_back({Disc{discs[i].center, std::max(kSmallestHit / 2, discs[i].radius)}, kServerRank,
                                     serverId(facts_.servers[i].id)});
         }
@@ -105,6 +112,7 @@ public:
 
 private:
     static constexpr double kTitleLines = 1.7;
+    static constexpr double kTermLines = 1.5;
     static constexpr double kDiscShare = 0.88;
     /// As shares of the diagram.
     static constexpr Size kBox{0.315, 0.34};
@@ -148,7 +156,7 @@ private:
     }
 
     /// Its name and its term, as far as they fit.
-    void drawServer(Sketch& sketch, const ServerFact& fact, const Disc& disc) const {
+    void drawServer(Sketch& sketch, const ServerFact& fact, const Disc& disc, bool hasLineForTerm) const {
         const TermColors& colors = canvas_.theme.term(fact.term);
         const bool isDown = fact.health == Health::stopped;
         sketch.show(serverId(fact.id));
@@ -162,7 +170,13 @@ private:
         const Font small{frame_.options.presentation ? letters_ : std::max(kSmallestText, 0.8 * letters_),
                          Weight::medium};
         const std::string term = canvas_.words.say({QT_TRANSLATE_NOOP("text", "term %1"), {raft::number(fact.term)}});
-        const bool hasTerm = fact.isTermKnown && canvas_.measure.width(term, small) <= room;
+        const Font large{letters_ > kSmallestText ? 1.15 * letters_ : letters_, Weight::medium};
+        const bool isBelow =
+            fact.isTermKnown && hasLineForTerm && canvas_.measure.width(term, large) <= 2 * disc.radius / kDiscShare;
+        if (isBelow)
+            sketch.centeredText(disc.center + Point{0, disc.radius + kTermLines * letters_ / 2}, term, large,
+                                canvas_.theme.ink);
+        const bool hasTerm = fact.isTermKnown && !isBelow && canvas_.measure.width(term, small) <= room;
         const Point shift{0, hasTerm ? 0.55 * letters_ : 0};
         if (canvas_.measure.width(fact.name.substr(0, 2), name) <= room)
             sketch.centeredText(disc.center - shift, elided(canvas_.measure, fact.name, name, room), name, ink);

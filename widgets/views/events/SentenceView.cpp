@@ -55,10 +55,16 @@ void SentenceView::setBrief(bool isBrief) {
         updater_->ask();
 }
 
+void SentenceView::setSilent(bool isSilent) {
+    if (std::exchange(isSilent_, isSilent) != isSilent)
+        updater_->ask();
+}
+
 void SentenceView::setNews(const QString& news) {
     news_ = news;
     news.isEmpty() ? newsTimer_.stop() : newsTimer_.start();
     refresh();
+    emit newsChanged(news);
 }
 
 void SentenceView::setNote(const QString& note) {
@@ -76,7 +82,7 @@ void SentenceView::refresh() {
     scene::Narration texts = scene::narrationOf(session_.timeline(), branch, session_.clusterOf(branch).eventCount(),
                                                 player_.isPlaying(), book_, pictureWords());
     // The audience presses no keys.
-    if (view_.options().presentation && texts.events == 0)
+    if (isSilent_ || (view_.options().presentation && texts.events == 0))
         texts = {};
     if (!showsRule_ || isBrief_)
         texts.rule.clear();

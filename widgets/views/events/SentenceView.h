@@ -34,6 +34,8 @@ public:
     void setShowsRule(bool shows);
     /// Whether to say only what happened, not why: the reason can give away the answer to a question.
     void setBrief(bool isBrief);
+    /// Whether to show only messages, because something covers the stage.
+    void setSilent(bool isSilent);
     /// Makes this the text of a slide, with letters of this size.
     void setLetters(double pixels);
     /// Shows a message for some seconds or until the next one; an empty text removes it.
@@ -49,6 +51,7 @@ public:
 
 signals:
     void ruleWanted();
+    void newsChanged(const QString& news);
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -66,6 +69,7 @@ private:
     std::optional<raft::BranchVersion> version_;
     bool showsRule_ = false;
     bool isBrief_ = false;
+    bool isSilent_ = false;
     double letters_ = 0;
     QString news_;
     QString note_;

@@ -27,7 +27,7 @@ LegendView::LegendView(std::vector<scene::KeyHint> keys, const ViewState& view, 
     setFocusPolicy(Qt::StrongFocus);
     viewport()->setAttribute(Qt::WA_OpaquePaintEvent);
     // The keys that scroll must do nothing else, such as going to the next caption.
-    claimKeys(*this, [this](const QKeyEvent& key) { return scrollsBy(key.key()); });
+    claimKeys(*this, [this](const QKeyEvent& key) { return scrollsBy(key.key()) || key.key() == Qt::Key_Question; });
     resizeWithParent(*this);
     setGeometry(parent->rect());
     connect(&view, &ViewState::themeChanged, this, &LegendView::refresh);

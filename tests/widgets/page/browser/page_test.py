@@ -103,7 +103,7 @@ class PageTest(BrowserTest):
             number, _, _, _, answer = line.split()
             answers[int(number[1:])] = answer
         files = sorted((pathlib.Path(SCENARIOS).parent / "lessons").glob("[0-9]*.md"))
-        self.assertEqual(len(files), 29)
+        self.assertEqual(len(files), 30)
         for file in some_of(files, 9):
             numbers = [int(n) for n in re.findall(r"\*\*Q(\d+) ", file.read_text(encoding="utf-8"))]
             self.open_lesson(file)
@@ -168,6 +168,20 @@ class PageTest(BrowserTest):
               }, 50);
             }).observe(lesson, { childList: true });""")
         self.assertEqual(skipped, [False, True])
+
+    def test_a_lecture_has_text_slides_and_plays_from_step_to_step(self):
+        self.open_lesson(pathlib.Path(SCENARIOS).parent / "lectures" / "lecture-45.md")
+        self.browser.execute_cdp_cmd("Emulation.setEmulatedMedia", {"features": []})
+        self.browser.refresh()
+        self.until("document.querySelector('#slide h2')?.textContent === 'Why copy a log?'")
+        self.press(Keys.PAGE_DOWN)
+        self.assertIsNone(self.js("document.querySelector('#slide')"))
+        self.assertEqual(self.js("raftarium.event"), 17)
+        self.press(Keys.PAGE_DOWN)
+        self.until("raftarium.event > 17")
+        self.until("raftarium.event === 40 && document.getElementById('lesson').textContent.includes('A client has sent')")
+        self.press(Keys.PAGE_UP)
+        self.assertEqual(self.js("raftarium.event"), 17)
 
     def test_a_lesson_is_read_in_german(self):
         lessons = pathlib.Path(SCENARIOS).parent / "lessons"

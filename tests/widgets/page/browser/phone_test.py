@@ -407,7 +407,7 @@ class InChromium(InBothBrowsers):
         self.assertEqual((self.has("#lesson"), self.text("#runTitle")), (False, "Busy"))
         before = self.js("(raftarium.seek(30), raftarium.hash())")
         for bad, words in (('{"format": "raftarium", "version": "1.0", "cluster": {"servers": "many"}}', "/cluster/servers"),
-                           (link[:-40], "incomplete"), ("#lesson=99", "allowed: 1 to 29")):
+                           (link[:-40], "incomplete"), ("#lesson=99", "allowed: 1 to 30")):
             self.assertIn(words, self.js(f"raftarium.open({json.dumps(bad)}).catch(error => error.message)"))
             self.assertEqual((self.has("#canvas"), self.js("raftarium.hash()")), (True, before), "what was open stays")
         self.js(f"raftarium.open({json.dumps(link)})")

@@ -1,0 +1,234 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/lecture/ExampleEditor.h"
+
+#include "raftcore/lesson/LectureEdits.h"
+#include "widgets/text/Catalogue.h"
+
+#include <QJsonDocument>
+
+#include <algorithm>
+
+// An example without steps has all its texts in the bookmarks of its run. Its first question gives it steps.
+
+namespace raftarium {
+
+ExampleEditor::ExampleEditor(LectureDocument& lecture, int position, Document& document, Session& session)
+    : lecture_(lecture)
+    , position_(position)
+    , document_(document)
+    , session_(session)
+    , stored_(session.timeline().undoStack().revision())
+    , original_(lecture.at(position))
+    , originalRevision_(stored_)
+    , originalView_(presentView()) {
+    steps_->lesson = original_.lesson;
+    steps_->actions = session.timeline().history(raft::kMainBranch).actions();
+    for (const raft::BranchInfo& branch : session.timeline().tree().branches()) {
+        if (original_.presents(branch))
+            presented_.insert(branch.id);
+    }
+    connect(&session, &Session::forked, this, &ExampleEditor::followFork);
+    connect(&session, &Session::structureChanged, this, &ExampleEditor::store);
+}
+
+void ExampleEditor::setLocked(bool isLocked) {
+    isLocked_ = isLocked;
+    session_.setKeptBranches(isLocked ? std::vector(presented_.begin(), presented_.end())
+                                      : std::vector<raft::BranchId>());
+}
+
+/// With its layout, even if that is the usual one.
+QJsonObject ExampleEditor::presentView() const {
+    return QJsonDocument::fromJson(document_.view(R"({"layout": ""})")).object();
+}
+
+void ExampleEditor::storeView() {
+    // Only what the user has changed of the view goes into the file.
+    const QJsonObject now = presentView();
+    QJsonObject view = QJsonDocument::fromJson(original_.run.view.c_str()).object();
+    for (const QString& key : now.keys() + originalView_.keys()) {
+        if (now.value(key) != originalView_.value(key))
+            view.insert(key, now.value(key));
+    }
+    lecture_.setView(position_, now == originalView_
+                                    ? original_.run.view
+                                    : QJsonDocument(view).toJson(QJsonDocument::Compact).toStdString());
+}
+
+/// The steps as far as they fit the main branch, which can have been continued or replaced.
+raft::Lesson ExampleEditor::lesson() const {
+    raft::Lesson lesson = steps_->lesson;
+    const auto& before = steps_->actions;
+    const auto& now = session_.timeline().history(raft::kMainBranch).actions();
+    const auto isSame = [](const raft::PlacedAction& one, const raft::PlacedAction& other) {
+        return one.event == other.event && one.time == other.time && one.action == other.action;
+    };
+    const auto [old, added] = std::mismatch(before.begin(), before.end(), now.begin(), now.end(), isSame);
+    const raft::EventIndex shared =
+        std::min(old == before.end() ? raft::kNoEvent : old->event, added == now.end() ? raft::kNoEvent : added->event);
+    if (!lesson.parts.empty() && shared != raft::kNoEvent)
+        raft::followChangedRun(lesson.parts.front(), shared, session_.timeline());
+    return lesson;
+}
+
+void ExampleEditor::store() {
+    const raft::Timeline& timeline = session_.timeline();
+    if (std::exchange(stored_, timeline.undoStack().revision()) == timeline.undoStack().revision())
+        return;
+    raft::Example changed = example();
+    const bool isOriginal = stored_ == originalRevision_;
+    changed.run = isOriginal ? original_.run : document_.recording();
+    changed.run.view = example().run.view;
+    changed.lesson = lesson();
+    changed.whatIfs.clear();
+    changed.endings.clear();
+    for (const raft::BranchInfo& branch : timeline.tree().branches()) {
+        if (!presents(branch.id))
+            changed.whatIfs.insert(branch.name);
+        else if (changed.hasSteps() && branch.id != raft::kMainBranch)
+            changed.endings.insert(branch.name);
+    }
+    if (isOriginal)
+        std::tie(changed.whatIfs, changed.endings) = std::tie(original_.whatIfs, original_.endings);
+    lecture_.replace(position_, std::move(changed), isLocked_);
+    emit edited();
+}
+
+/// What follows from an action is a part of it, for undo too.
+void ExampleEditor::followFork(raft::BranchId from) {
+    const raft::Timeline& timeline = session_.timeline();
+    const raft::BranchId made = timeline.branch();
+    presented_.erase(made);
+    if (isLocked_ || !presents(from))
+        return;
+    const raft::EventIndex end = raft::screensOf(example(), timeline).endOf(from);
+    if (from != raft::kMainBranch || session_.events() <= end) {
+        presented_.insert(made);
+        if (session_.events() <= end)
+            emit session_.statusMessage(
+                tr("This is another ending of the example now. It is shown once it has a step."));
+        else
+            emit session_.statusMessage(tr("The example goes on from here. Add a step to show that."));
+        return;
+    }
+    const auto& actions = timeline.history(from).actions();
+    const bool hasLaterActions = !actions.empty() && actions.back().event + 1 >= session_.events();
+    session_.continueEdit([made](raft::Timeline& run) { run.editor().makeMain(made); });
+    // The old future stays as a what-if, unless it was only time passing.
+    if (!hasLaterActions)
+        session_.continueEdit([made](raft::Timeline& run) { static_cast<void>(run.editor().remove(made)); });
+    emit session_.statusMessage(tr("The example goes on from here. Add a step to show that."));
+}
+
+void ExampleEditor::change(raft::Lesson lesson, const raft::Text& what) {
+    Steps after{std::move(lesson), session_.timeline().history(raft::kMainBranch).actions(), presented_};
+    const auto restore = [steps = steps_](Steps state) {
+        return [steps, state = std::move(state)] { *steps = state; };
+    };
+    raft::edit::Elsewhere edit{what, restore(*steps_), restore(std::move(after))};
+    edit.redo();
+    session_.note(std::move(edit));
+    store();
+}
+
+/// The letters of one text are one edit.
+void ExampleEditor::type(const std::function<void()>& edit) {
+    const auto now = [this] {
+        return std::pair(session_.timeline().undoStack().revision(), session_.timeline().moment());
+    };
+    if (typed_.first != 0 && typed_ == now())
+        session_.continueEdit([&edit](raft::Timeline& /*run*/) { edit(); });
+    else
+        edit();
+    typed_ = now();
+}
+
+void ExampleEditor::setStep(const std::string& caption, const std::string& notes) {
+    type([&] {
+        if (!example().hasSteps() || session_.timeline().branch() != raft::kMainBranch)
+            return session_.setBookmark(QString::fromStdString(caption), QString::fromStdString(notes));
+        raft::Lesson changed = lesson();
+        raft::LessonPart& part = changed.parts.front();
+        raft::LessonStep& step = raft::stepAt(part, session_.events());
+        raft::setCaption(step, caption);
+        step.notes = notes;
+        // No answer may come after the next step.
+        for (raft::LessonStep* earlier = part.steps.data(); earlier != &step; ++earlier) {
+            for (const raft::Question& question : earlier->questions) {
+                if (std::get<raft::placement::AtEvent>(question.shown).event > session_.events()) {
+                    emit session_.refused(tr("A step cannot stand between a question and its answer."));
+                    return;
+                }
+            }
+        }
+        change(std::move(changed), QT_TRANSLATE_NOOP("text", "changing a step"));
+    });
+}
+
+void ExampleEditor::setStep(const raft::Screen& screen, const std::string& caption, const std::string& notes) {
+    if (!screen.hasStep())
+        return setStep(caption, notes);
+    type([&, position = screen.step] {
+        raft::Lesson changed = lesson();
+        raft::LessonStep& step = changed.parts.front().steps[position];
+        raft::setCaption(step, caption);
+        step.notes = notes;
+        change(std::move(changed), QT_TRANSLATE_NOOP("text", "changing a step"));
+    });
+}
+
+void ExampleEditor::remove(const raft::Screen& screen) {
+    if (!screen.hasStep())
+        return static_cast<void>(session_.removeBookmark());
+    raft::Lesson changed = lesson();
+    std::vector<raft::LessonStep>& steps = changed.parts.front().steps;
+    const auto step = steps.begin() + static_cast<std::ptrdiff_t>(screen.step);
+    if (screen.hasQuestion())
+        step->questions.erase(step->questions.begin() + static_cast<std::ptrdiff_t>(screen.question));
+    else if (steps.size() > 1)
+        steps.erase(step);
+    else
+        *step = {step->moment};
+    change(std::move(changed), QT_TRANSLATE_NOOP("text", "removing a step"));
+}
+
+QString ExampleEditor::putQuestion(raft::Question question, const raft::Screen* replaced, bool isTrial) {
+    raft::Example changed = example();
+    if (!changed.hasSteps())
+        changed.lesson.parts = {
+            {"run", changed.run.cluster.seed, {}, raft::captionSteps(session_.timeline(), 0, {}, true)}};
+    raft::LessonPart& part = changed.lesson.parts.front();
+    raft::LessonStep& step = replaced ? part.steps[replaced->step] : raft::stepAt(part, session_.events());
+    const std::size_t place = replaced ? replaced->question : step.questions.size();
+    step.questions.resize(std::max(step.questions.size(), place + 1));
+    question.number = std::max(question.number, 1U);
+    step.questions[place] = std::move(question);
+    std::vector<raft::Error> problems;
+    const raft::PlayedLesson played = raft::play(
+        changed.lesson, [&changed](const raft::LessonPart&) { return changed.run; }, problems);
+    const auto position = static_cast<std::size_t>(&step - part.steps.data());
+    const raft::EventIndex shown = played.parts.front().steps[position].questions[place].shown;
+    if (position + 1 < part.steps.size() &&
+        shown > std::get<raft::placement::AtEvent>(part.steps[position + 1].moment).event)
+        return tr("That moment comes only after the next step. Choose an earlier one under “Revealed”.");
+    if (!problems.empty())
+        return errorText({{}, problems.front().problem, problems.front().allowed});
+    step.questions[place].shown = raft::placement::AtEvent{shown, {}};
+    if (!isTrial)
+        change(std::move(changed.lesson), QT_TRANSLATE_NOOP("text", "changing a question"));
+    return {};
+}
+
+void ExampleEditor::keepAsEnding() {
+    const raft::BranchId branch = session_.timeline().branch();
+    const auto present = [steps = steps_, branch] { steps->presented.insert(branch); };
+    present();
+    session_.note({QT_TRANSLATE_NOOP("text", "keeping a what-if"),
+                   [steps = steps_, branch] { steps->presented.erase(branch); }, present});
+    if (session_.isExcursion())
+        session_.continueEdit([this](raft::Timeline& /*run*/) { session_.setBookmark(tr("Another ending")); });
+    setLocked(isLocked_);
+    store();
+}
+
+} // namespace raftarium

@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+/// The example on the stage, as it is edited.
+
+#include "app/lecture/LectureDocument.h"
+#include "raftcore/lesson/Screens.h"
+
+namespace raftarium {
+
+/// Keeps an example in step with the window's run, and changes its captions, notes and questions. All of that can be
+/// undone with the run's own undo. It lasts for as long as the run is the example's.
+class ExampleEditor : public QObject {
+    Q_OBJECT
+
+public:
+    /// The session has just opened the example's run. The arguments must outlive this object.
+    ExampleEditor(LectureDocument& lecture, int position, Document& document, Session& session);
+
+    void setPosition(int position) { position_ = position; }
+    /// While this is set, the presented branches stay as they are, and acting makes a what-if.
+    void setLocked(bool isLocked);
+    [[nodiscard]] bool presents(raft::BranchId branch) const { return presented_.contains(branch); }
+    /// Writes the changes of the layout into the lecture. Other changes get there by themselves.
+    void storeView();
+
+    /// Changes the step at the present moment, or adds one. In a what-if, it sets a bookmark.
+    void setStep(const std::string& caption, const std::string& notes);
+    /// The same for the screen that is shown. An answer has the caption and the notes of its question.
+    void setStep(const raft::Screen& screen, const std::string& caption, const std::string& notes);
+    /// Removes a step, or only the question of this screen.
+    void remove(const raft::Screen& screen);
+    /// Adds a question at the present moment, or replaces that of a screen. Returns why it does not work; empty if it
+    /// does. With `isTrial`, nothing changes.
+    QString putQuestion(raft::Question question, const raft::Screen* replaced, bool isTrial);
+    /// Lets the what-if on the stage be presented as another ending.
+    void keepAsEnding();
+
+signals:
+    /// The example has changed.
+    void edited();
+
+private:
+    /// What undo restores beside the run.
+    struct Steps {
+        raft::Lesson lesson;
+        /// The actions of the main branch that the lesson was made for.
+        raft::PersistentVector<raft::PlacedAction> actions;
+        std::set<raft::BranchId> presented;
+    };
+
+    [[nodiscard]] const raft::Example& example() const { return lecture_.at(position_); }
+    [[nodiscard]] raft::Lesson lesson() const;
+    [[nodiscard]] QJsonObject presentView() const;
+    void followFork(raft::BranchId from);
+    void store();
+    void change(raft::Lesson lesson, const raft::Text& what);
+    void type(const std::function<void()>& edit);
+
+    LectureDocument& lecture_;
+    int position_;
+    Document& document_;
+    Session& session_;
+    bool isLocked_ = false;
+    /// Shared with the undo stack, which can outlive this object.
+    std::shared_ptr<Steps> steps_ = std::make_shared<Steps>();
+    std::set<raft::BranchId>& presented_ = steps_->presented;
+    /// The revision of the run's undo stack that the lecture has.
+    std::uint64_t stored_;
+    /// The revision and the moment after the last letter that was typed.
+    std::pair<std::uint64_t, raft::Moment> typed_;
+    /// The example as it was shown, with the revision and the view at that time.
+    raft::Example original_;
+    std::uint64_t originalRevision_;
+    QJsonObject originalView_;
+};
+
+} // namespace raftarium

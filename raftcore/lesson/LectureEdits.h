@@ -1,0 +1,26 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "raftcore/lesson/Lecture.h"
+
+// What a teacher changes in the steps and slides of a lecture. All texts that go in and out here are plain.
+
+namespace raft {
+
+/// The step after this many events. If there is none, an empty one is added.
+LessonStep& stepAt(LessonPart& part, EventIndex events);
+
+/// What a step says before it asks for an action or sets a goal.
+std::string captionOf(const LessonStep& step);
+void setCaption(LessonStep& step, const std::string& caption);
+
+/// Lets steps follow a run that differs from theirs after `shared` events. Later steps and answers go, and the
+/// bookmarks of the new main branch take their place.
+void followChangedRun(LessonPart& part, EventIndex shared, const Timeline& timeline);
+
+/// A line for each paragraph, without the dashes of points.
+std::string linesOf(const TextSlide& slide);
+/// The opposite. A line that has not changed keeps its markup, and a new one is a point.
+void setLines(TextSlide& slide, std::string_view lines);
+
+} // namespace raft

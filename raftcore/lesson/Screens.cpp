@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "raftcore/lesson/Screens.h"
+
+#include <algorithm>
+#include <map>
+
+namespace raft {
+
+EventIndex Screens::endOf(BranchId branch) const {
+    EventIndex end = 0;
+    for (const Screen& each : all) {
+        if (each.moment.branch == branch)
+            end = std::max(end, each.moment.events + (each.hasStep() && stepOf(each).action ? 1 : 0));
+    }
+    return end;
+}
+
+/// A step asks all its questions before the run goes on, so that no answer gives another away.
+static void addStepScreens(Screens& screens, std::size_t position) {
+    const LessonStep& step = screens.played->lesson.parts.front().steps[position];
+    const PlayedStep& played = screens.played->parts.front().steps[position];
+    const auto add = [&](Screen::Kind kind, EventIndex events, std::size_t question) {
+        screens.all.push_back({kind, {kMainBranch, events, 0}, {}, step.notes, {}, position, question});
+    };
+    if (step.questions.empty())
+        add(Screen::Kind::step, played.at, 0);
+    std::multimap<EventIndex, std::size_t> answers;
+    for (std::size_t i = 0; i < step.questions.size(); ++i) {
+        add(Screen::Kind::question, played.at, i);
+        answers.emplace(played.questions[i].shown, i);
+    }
+    for (const auto& [shown, question] : answers)
+        add(Screen::Kind::answer, shown, question);
+}
+
+static void addBookmarkScreens(Screens& screens, const Timeline& timeline, BranchId branch) {
+    for (const Bookmark& bookmark : timeline.tree().bookmarks()) {
+        if (bookmark.branch != branch)
+            continue;
+        const Moment moment{branch, bookmark.events, 0};
+        if (screens.all.back().moment != moment)
+            screens.all.push_back({Screen::Kind::caption, moment});
+        screens.all.back().caption = bookmark.caption;
+        screens.all.back().notes = bookmark.notes;
+    }
+}
+
+Screens screensOf(const Example& example, const Timeline& timeline) {
+    if (example.slide)
+        return {{{Screen::Kind::text, {}, example.title, {}, *example.slide}}};
+    Screens screens;
+    if (example.hasSteps()) {
+        screens.played = playedOf(example);
+        for (std::size_t i = 0; i < screens.played->parts.front().steps.size(); ++i)
+            addStepScreens(screens, i);
+    }
+    if (screens.all.empty())
+        screens.all.emplace_back();
+    for (const BranchInfo& branch : timeline.tree().branches()) {
+        if (example.presents(branch) && (branch.id != kMainBranch || !example.hasSteps()))
+            addBookmarkScreens(screens, timeline, branch.id);
+    }
+    TextSlide opening{example.lesson.notes};
+    if (!example.lesson.aim.empty())
+        opening.paragraphs.insert(opening.paragraphs.begin(), literalLine(example.lesson.aim));
+    if (!opening.paragraphs.empty())
+        screens.all.insert(screens.all.begin(),
+                           Screen{Screen::Kind::text, screens.all.front().moment, example.title, {}, opening});
+    return screens;
+}
+
+} // namespace raft

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "raftcore/lesson/Lecture.h"
+
+// What a class sees of an example, press by press: the same on the projector, on slides and in the list of steps.
+
+namespace raft {
+
+struct Screen {
+    enum class Kind : std::uint8_t { text, caption, step, question, answer };
+    Kind kind = Kind::caption;
+    Moment moment{};
+    /// The title of a text slide, or the caption of a bookmark.
+    std::string caption{};
+    /// Its own, without those of the example.
+    std::string notes{};
+    TextSlide slide{};
+    /// Its positions in the example's lesson, for the last three kinds.
+    std::size_t step = 0;
+    std::size_t question = 0;
+
+    [[nodiscard]] bool hasStep() const { return kind >= Kind::step; }
+    [[nodiscard]] bool hasQuestion() const { return kind >= Kind::question; }
+};
+
+struct Screens {
+    /// At least one.
+    std::vector<Screen> all{};
+    /// Null if the example has no steps.
+    std::shared_ptr<const PlayedLesson> played{};
+
+    [[nodiscard]] const LessonStep& stepOf(const Screen& screen) const {
+        return played->lesson.parts.front().steps[screen.step];
+    }
+    [[nodiscard]] const Question& questionOf(const Screen& screen) const {
+        return stepOf(screen).questions[screen.question];
+    }
+    [[nodiscard]] const PlayedQuestion& answerOf(const Screen& screen) const {
+        return played->parts.front().steps[screen.step].questions[screen.question];
+    }
+    /// How many events of a branch its screens need.
+    [[nodiscard]] EventIndex endOf(BranchId branch) const;
+};
+
+/// The main branch, and then each other ending. `timeline` has the example's run.
+Screens screensOf(const Example& example, const Timeline& timeline);
+
+} // namespace raft

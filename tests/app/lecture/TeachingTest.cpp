@@ -1,0 +1,377 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/theme/Translations.h"
+#include "raftcore/simulation/actions/ServerActions.h"
+#include "tests/support/window/WindowFixture.h"
+#include "widgets/explore/MomentQuestions.h"
+#include "widgets/export/Export.h"
+#include "widgets/shipped/Shipped.h"
+#include "widgets/text/Languages.h"
+
+// Preparing a lecture in its panel, and giving it with Page Down.
+
+namespace raftarium {
+
+class Teaching : public WindowTest {
+protected:
+    void SetUp() override {
+        QSettings().clear();
+        WindowTest::SetUp();
+        window().resize(1366, 768);
+    }
+    void TearDown() override {
+        WindowTest::TearDown();
+        QSettings().clear();
+    }
+    LectureDocument& lecture() { return window().workspace().lecture; }
+    LecturePlayer& talk() { return window().workspace().lecturePlayer; }
+    PresentationWindow& projector() { return *window().presenting().presentation(); }
+    QString projected(const char* name) { return projector().findChild<QLabel*>(name)->text(); }
+
+    void press(const char* name) {
+        QCoreApplication::processEvents();
+        auto* button = find<QPushButton>(name);
+        ASSERT_FALSE(button->visibleRegion().isEmpty()) << name;
+        QTest::mouseClick(button, Qt::LeftButton);
+    }
+    void typeInto(const char* name, const QString& text) {
+        auto* field = find<QWidget>(name);
+        field->setFocus();
+        QTest::keyClick(field, Qt::Key_A, Qt::ControlModifier);
+        for (const QChar letter : text) {
+            if (letter == u'\n')
+                QTest::keyClick(field, Qt::Key_Return);
+            else
+                QTest::keyClicks(field, letter);
+        }
+    }
+    std::string steps() {
+        QStringList rows;
+        for (const QListWidgetItem* row : find<QListWidget>("steps")->findItems({}, Qt::MatchContains))
+            rows += row->text().left(22).trimmed();
+        return rows.join('|').toStdString();
+    }
+    void addFigure8() {
+        window().files().openShipped("figure-8", {});
+        key(Qt::Key_D, Qt::ControlModifier);
+    }
+    void present() {
+        key(Qt::Key_F5);
+        ASSERT_TRUE(QTest::qWaitForWindowActive(&projector(), tests::kPatience));
+    }
+    /// Returns how many seconds it took.
+    double playOut(int mostTicks = 600) {
+        int ticks = 0;
+        for (; ticks < mostTicks && window().player().isPlaying(); ++ticks)
+            window().player().advance(0.05);
+        return ticks * 0.05;
+    }
+    void ask(int subject, const QString& why) {
+        auto* dialog = find<QDialog>("questionDialog");
+        ASSERT_NE(dialog, nullptr);
+        dialog->findChild<QComboBox*>("newSubject")->setCurrentIndex(subject);
+        typeInto("newWhy", why);
+        QTest::mouseClick(dialog->findChild<QDialogButtonBox*>()->button(QDialogButtonBox::Ok), Qt::LeftButton);
+        QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+        activate();
+    }
+    void saveAndReopen() {
+        ASSERT_EQ(lecture().save(path), QString());
+        lecture().open({});
+        window().files().open(path);
+        ASSERT_GT(lecture().count(), 0);
+    }
+
+    QTemporaryDir folder;
+    QString path = folder.filePath("week 3.md");
+};
+
+// ---- Giving it.
+
+TEST_F(Teaching, PageDownPlaysToTheNextStepAndStops) {
+    addFigure8();
+    talk().goTo(3);
+    present();
+    const raft::EventIndex before = session().events();
+
+    key(Qt::Key_PageDown);
+
+    EXPECT_TRUE(window().player().isPlaying());
+    EXPECT_EQ(session().events(), before);
+    const double seconds = playOut();
+    EXPECT_GT(seconds, 1);
+    EXPECT_LT(seconds, 8);
+    EXPECT_TRUE(projected("questionBoard").startsWith("(d)"));
+}
+
+TEST_F(Teaching, ASecondPressSkipsAndPageUpGoesBackAtOnce) {
+    addFigure8();
+    present();
+    key(Qt::Key_PageDown);
+    key(Qt::Key_PageDown);
+    EXPECT_TRUE(projected("questionBoard").startsWith("(a)"));
+    key(Qt::Key_PageDown);
+    playOut(5);
+
+    key(Qt::Key_PageUp);
+
+    EXPECT_FALSE(window().player().isPlaying());
+    EXPECT_TRUE(session().caption().startsWith("(a)"));
+}
+
+TEST_F(Teaching, ARunOutsideALecturePlaysToItsBookmarksToo) {
+    window().files().openShipped("figure-8", {});
+    present();
+    key(Qt::Key_PageDown);
+    EXPECT_GT(playOut(), 1);
+    EXPECT_TRUE(session().caption().startsWith("(a)"));
+}
+
+TEST_F(Teaching, StoppingTheLeaderBringsAnElectionOnEveryScreen) {
+    window().lecturing().open({{"shipped", "lecture-15"}});
+    window().view().setReducedMotion(true);
+    present();
+    int tried = 0;
+    for (; talk().following(); key(Qt::Key_PageDown)) {
+        const auto place = std::tuple(talk().position(), talk().at(), projected("questionBoard"));
+        const raft::ServerId leader = cluster().leader();
+        if (leader == 0)
+            continue;
+        const raft::Term term = cluster().server(leader).persistent.currentTerm;
+        session().act(raft::action::Stop{leader});
+        EXPECT_TRUE(window().player().isPlaying());
+        EXPECT_TRUE(projected("presentedHeading").startsWith("What if?"));
+        EXPECT_EQ(projected("questionBoard"), "");
+        pass(400'000);
+        EXPECT_TRUE(std::any_of(cluster().hosts().begin(), cluster().hosts().end(), [term](const raft::Host& each) {
+            return each.server.state().persistent.currentTerm > term;
+        }));
+        key(Qt::Key_PageDown);
+        ASSERT_EQ(std::tuple(talk().position(), talk().at(), projected("questionBoard")), place);
+        ++tried;
+    }
+    EXPECT_GT(tried, 15);
+    EXPECT_FALSE(lecture().isChanged());
+}
+
+TEST_F(Teaching, ARefusalIsSeenBelowTheText) {
+    window().lecturing().open({{"shipped", "lecture-15"}});
+    window().view().setReducedMotion(true);
+    talk().show(1, {1});
+    present();
+    const QString text = projected("questionBoard");
+    ASSERT_NE(text, "");
+
+    emit session().refused("Not *now*.");
+    EXPECT_EQ(projected("questionBoard"), text + "\nNot *now*.");
+
+    key(Qt::Key_PageDown);
+    EXPECT_FALSE(projected("questionBoard").contains("Not *now*."));
+}
+
+TEST_F(Teaching, ThePresenterMayAskWhileAQuestionIsOpen) {
+    window().learning().open(5);
+    key(Qt::Key_D, Qt::ControlModifier);
+    present();
+    key(Qt::Key_Q);
+    EXPECT_NE(qobject_cast<MomentQuestions*>(projector().panel()), nullptr);
+}
+
+TEST_F(Teaching, TheProjectorShowsNoScoreAndNoButtonForLearners) {
+    window().view().setReducedMotion(true);
+    window().lessons().setClock(
+        [now = std::chrono::steady_clock::now()]() mutable { return now += std::chrono::seconds(1); });
+    window().learning().open(2);
+    present();
+    key(Qt::Key_6, Qt::ControlModifier);
+    QString seen;
+    for (int press = 0; press < 60; ++press) {
+        key(Qt::Key_PageDown);
+        QCoreApplication::processEvents();
+        seen += projected("questionBoard") + QString::fromStdString(window().lessons().card(true)->next);
+    }
+    EXPECT_TRUE(seen.contains("The end of the lesson"));
+    EXPECT_FALSE(seen.contains("You answered") || seen.contains("Do it for me"));
+}
+
+TEST_F(Teaching, ThePresentersScreenHasNotesTheNextScreenAndTheTime) {
+    window().lecturing().open({{"shipped", "lecture-45"}});
+    press("giveLecture");
+    ASSERT_TRUE(QTest::qWaitForWindowActive(&projector(), tests::kPatience));
+    ASSERT_FALSE(projector().coversControls());
+    EXPECT_TRUE(projected("textSlide").startsWith("Raft"));
+    const QImage next = find<QLabel>("nextScreen")->pixmap().toImage();
+
+    key(Qt::Key_PageDown);
+
+    EXPECT_FALSE(next.isNull());
+    EXPECT_NE(find<QLabel>("nextScreen")->pixmap().toImage(), next);
+    EXPECT_TRUE(find<QLabel>("presenterTime")->text().contains("0 min"));
+    EXPECT_EQ(find<QLabel>("presenterNotes")->text().toStdString(), lecture().at(0).notes);
+    EXPECT_EQ(projected("presenterNotes"), "");
+}
+
+TEST_F(Teaching, ShippedLecturesHaveNotesForEachScreenInEveryLanguage) {
+    for (const QString& name : shippedLectureNames()) {
+        const raft::Lecture english = shippedLecture(name);
+        EXPECT_FALSE(english.notes.empty());
+        for (const raft::Example& example : english.examples) {
+            const raft::Timeline run = raft::timelineOf(example.slide ? raft::spareRun() : example.run);
+            EXPECT_EQ(run.present().servers().size(), example.title.find("Figure 7") == std::string::npos ? 5U : 7U)
+                << example.title;
+            for (const raft::Screen& screen : raft::screensOf(example, run).all)
+                EXPECT_FALSE((example.slide ? example.notes : screen.notes).empty())
+                    << example.title << " " << screen.step;
+        }
+    }
+    setLanguage("de");
+    const raft::Lecture german = shippedLecture("lecture-90");
+    setLanguage({});
+    EXPECT_NE(german.examples.back().notes, shippedLecture("lecture-90").examples.back().notes);
+    EXPECT_EQ(shippedLectureNames().size(), 3);
+}
+
+// ---- Preparing it.
+
+TEST_F(Teaching, ActingAfterTheLastStepContinuesTheExample) {
+    addFigure8();
+    talk().goTo(4);
+    session().act(raft::action::Restart{1});
+    pass(50'000);
+    typeInto("stepCaption", "S1 is back");
+    saveAndReopen();
+
+    EXPECT_EQ(steps(), "The start|(a) S1 leads term 2; i|(b) S1 crashed; S5 lea|(c) Index 2 of term 2|(d) S5 wins "
+                       "term 5 and|S1 is back|Other ending: (e) The|What-if: branch 1");
+}
+
+TEST_F(Teaching, UndoTakesBackACaptionAndThenTheAction) {
+    addFigure8();
+    talk().goTo(4);
+    const raft::Example before = lecture().at(0);
+    const std::string rows = steps();
+    session().act(raft::action::Restart{1});
+    typeInto("stepCaption", "S1 is back");
+    stage().setFocus();
+
+    key(Qt::Key_Z, Qt::ControlModifier);
+    key(Qt::Key_Z, Qt::ControlModifier);
+
+    EXPECT_EQ(lecture().at(0), before);
+    EXPECT_EQ(steps(), rows);
+    session().redo();
+    session().redo();
+    EXPECT_NE(steps().find("S1 is back"), std::string::npos);
+}
+
+TEST_F(Teaching, AWhatIfCanBeKeptAsAnEnding) {
+    addFigure8();
+    talk().goTo(1);
+    present();
+    session().act(raft::action::Stop{2});
+    pass(300'000);
+    key(Qt::Key_F5);
+    activate();
+    window().player().pause();
+    typeInto("stepCaption", "Without S2");
+    typeInto("exampleNotes", "Mine");
+    EXPECT_EQ(steps().find("Without S2"), std::string::npos);
+
+    press("keepEnding");
+    saveAndReopen();
+
+    EXPECT_EQ(talk().screens().all.back().caption, "Without S2");
+    EXPECT_EQ(talk().screens().all.back().notes, "Mine");
+}
+
+TEST_F(Teaching, AFileThatWasEditedElsewhereIsReadAgainUnlessThatLosesWork) {
+    addFigure8();
+    typeInto("exampleTitle", "First");
+    saveAndReopen();
+    talk().goTo(2);
+    const auto editElsewhere = [this](const char* before, const char* after) {
+        QFile file(path);
+        ASSERT_TRUE(file.open(QIODevice::ReadWrite));
+        const QByteArray text = file.readAll().replace(before, after);
+        file.resize(0);
+        file.write(text);
+        file.close();
+        QEvent back(QEvent::WindowActivate);
+        QCoreApplication::sendEvent(&window(), &back);
+    };
+
+    editElsewhere("First", "Second");
+    EXPECT_EQ(talk().shown()->title, "Second");
+    EXPECT_EQ(talk().at(), 2U);
+
+    typeInto("exampleTitle", "Mine");
+    editElsewhere("Second", "Third");
+    EXPECT_EQ(talk().shown()->title, "Mine");
+    EXPECT_TRUE(window().sentence().news().contains("unsaved changes"));
+}
+
+TEST_F(Teaching, AQuestionIsAddedAndCorrectedInThePanel) {
+    addFigure8();
+    talk().goTo(3);
+    press("addLectureQuestion");
+    ask(0, "Its last term is *later*.");
+    saveAndReopen();
+    ASSERT_NE(steps().find("Question: Who will lea|Answer: S5|(d)"), std::string::npos) << steps();
+    EXPECT_NE(steps().find("Other ending: (e)"), std::string::npos);
+
+    talk().goTo(4);
+    press("editQuestion");
+    typeInto("newQuestion", "Who wins?");
+    ask(0, "Term 3 beats *term 2*.");
+    typeInto("exampleNotes", "xyzzy");
+    saveAndReopen();
+
+    talk().goTo(4);
+    EXPECT_EQ(raft::withoutMarkup(talk().text().back().text), "Term 3 beats *term 2*.");
+    EXPECT_EQ(talk().screens().questionOf(*talk().screen()).text, "Who wins?");
+    EXPECT_EQ(talk().notes(), "xyzzy");
+    ASSERT_TRUE(exportLecture(lecture().lecture(), {}, folder.filePath("a.html"), [](double) { return true; }));
+    const std::string page = raft::loadFile(folder.filePath("a.html").toStdString()).value();
+    EXPECT_TRUE(page.find("Who wins?") != std::string::npos && page.find("xyzzy") == std::string::npos);
+}
+
+TEST_F(Teaching, AnExampleWithAQuestionCanBeContinued) {
+    window().lecturing().open({{"shipped", "lecture-15"}});
+    talk().show(1, {1000});
+    const std::size_t before = talk().screens().all.size();
+    session().act(raft::action::Stop{2});
+    press("addStep");
+    typeInto("stepCaption", "S2 stops");
+    saveAndReopen();
+
+    talk().show(1, {1000});
+    EXPECT_EQ(talk().screens().all.size(), before + 1);
+    EXPECT_TRUE(host(2).stopped);
+}
+
+TEST_F(Teaching, ATextSlideHasATitlePointsAndAPicture) {
+    QImage red(40, 30, QImage::Format_RGB32);
+    red.fill(Qt::red);
+    ASSERT_TRUE(red.save(folder.filePath("my board.png")));
+    chooseFromBar("File", {"New lecture"});
+    activate();
+    typeInto("exampleTitle", "Today");
+    typeInto("stepCaption", "# Elections\n2. Logs *and* <terms>");
+    press("choosePicture");
+    fillIn(folder.filePath("my board.png"));
+    saveAndReopen();
+
+    EXPECT_EQ(lecture().at(0).slide->picture, "my board.png");
+    auto* slide = find<QLabel>("textSlide");
+    EXPECT_EQ(slide->text(), "Today\n# Elections\n2. Logs *and* <terms>");
+    EXPECT_EQ(slide->grab().toImage().pixelColor(slide->width() * 3 / 4, slide->height() / 2), Qt::red);
+    const auto always = [](double) { return true; };
+    ASSERT_TRUE(exportLecture(lecture().lecture(), {}, folder.filePath("a.html"), always));
+    EXPECT_NE(raft::loadFile(folder.filePath("a.html").toStdString())->find("<h2>Today</h2>"), std::string::npos);
+    QFile::remove(folder.filePath("my board.png"));
+    const auto missing =
+        exportLecture(lecture().lecture(), {.handout = Handout::slides}, folder.filePath("a.pdf"), always);
+    ASSERT_FALSE(missing);
+    EXPECT_NE(missing.error().message().find("my board.png"), std::string::npos);
+}
+
+} // namespace raftarium

@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "raftcore/lesson/PlayedLesson.h"
+
+#include <QWidget>
+
+class QComboBox;
+class QLabel;
+class QLineEdit;
+
+/// Asks about one moment of a run, which then gives the answer.
+namespace raftarium {
+
+class QuestionForm : public QWidget {
+    Q_OBJECT
+
+public:
+    /// With `takesExpressions`, the author can type any subject.
+    explicit QuestionForm(bool takesExpressions);
+
+    /// Offers the cluster's servers, beginning with the one that matters most: the leader, or else the first.
+    void setServers(const raft::Cluster& cluster);
+    /// Offers the moment after this many events as the first choice for the answer.
+    void offerNextStep(raft::EventIndex events);
+    /// Shows a question that exists. Its subject and its moment stay unless the author chooses others.
+    void edit(const raft::Question& question, const raft::PlayedQuestion& played);
+    /// Makes room for the next question.
+    void clear();
+
+    /// Finds the answer in a run and shows it. Gives the question, or nothing if it has no answer.
+    std::optional<raft::Question> ask(raft::Timeline& run, raft::EventIndex now);
+    /// Shows a plain text in place of the answer.
+    void setProblem(const QString& problem);
+
+signals:
+    /// The answer may be different now.
+    void changed();
+
+private:
+    void fillSubjects();
+    [[nodiscard]] raft::Question question(raft::EventIndex now) const;
+
+    QComboBox* about_;
+    QComboBox* server_;
+    QLineEdit* question_;
+    QComboBox* shown_;
+    QLabel* answer_;
+    QLineEdit* why_;
+    std::optional<raft::Question> original_;
+    /// Its text and its reason as the fields had them. While those stay, so does their markup.
+    std::pair<QString, QString> originalWords_;
+};
+
+} // namespace raftarium
