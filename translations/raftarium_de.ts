@@ -5041,8 +5041,8 @@ Szenario: %3
         <translation>S1, S2 und S3 haben Index 2, und er ist committet. S4 und S5 haben ihn verpasst. Bisher stimmen Server ab, ohne auf Logs zu achten, wie der rote Text warnt.</translation>
     </message>
     <message>
-        <source>(d) S1 crashed again. S5 came back. Its last entry, of term 3, was later than x=2, of term 2. So the others voted for it, and it replaced x=2.</source>
-        <translation>(d) S1 ist erneut abgestürzt. S5 kam zurück. Sein letzter Eintrag, aus Term 3, war neuer als x=2 aus Term 2. Also stimmten die anderen für ihn, und er ersetzte x=2.</translation>
+        <source>(d) S1 crashed again. S5 came back. Its last entry, of term 3, was later than x=2, of term 2. So it won the vote, and replaced x=2.</source>
+        <translation>(d) S1 ist erneut abgestürzt. S5 kam zurück. Sein letzter Eintrag, aus Term 3, war neuer als x=2 aus Term 2. Also gewann er die Wahl und ersetzte x=2.</translation>
     </message>
 </context>
 <context>
@@ -8720,10 +8720,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>zurück</translation>
     </message>
     <message>
-        <source>stop</source>
-        <translation>anhalten</translation>
-    </message>
-    <message>
         <source>partition</source>
         <translation>Partition</translation>
     </message>
@@ -8778,6 +8774,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Page Down</source>
         <translation>Bild ab</translation>
+    </message>
+    <message>
+        <source>stop leader</source>
+        <translation>Leader stoppen</translation>
     </message>
 </context>
 <context>
@@ -9209,6 +9209,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Review what you missed earlier (%1)</source>
         <translation>Frühere Fehler wiederholen (%1)</translation>
+    </message>
+    <message>
+        <source>Review (%1)</source>
+        <translation>Wiederholen (%1)</translation>
     </message>
 </context>
 <context>
@@ -10044,6 +10048,34 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>In a given term</source>
         <translation>In einem bestimmten Term</translation>
+    </message>
+    <message>
+        <source>Entries are safe up to index %1.</source>
+        <translation>Einträge sind bis Index %1 sicher.</translation>
+    </message>
+    <message>
+        <source>No entry is known to be safe.</source>
+        <translation>Von keinem Eintrag ist bekannt, dass er sicher ist.</translation>
+    </message>
+    <message>
+        <source>index %1 of term %2</source>
+        <translation>Index %1 aus Term %2</translation>
+    </message>
+    <message>
+        <source>Can never be committed</source>
+        <translation>Kann nie committet werden</translation>
+    </message>
+    <message>
+        <source>Can be committed</source>
+        <translation>Kann committet werden</translation>
+    </message>
+    <message>
+        <source>Not decided</source>
+        <translation>Nicht entschieden</translation>
+    </message>
+    <message>
+        <source>Can still be lost</source>
+        <translation>Kann noch verloren gehen</translation>
     </message>
 </context>
 <context>

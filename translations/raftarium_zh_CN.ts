@@ -5034,8 +5034,8 @@ Scenario: %3
         <translation>S1、S2、S3 持有索引 2，它已提交。S4 和 S5 错过了它。正如红字所警告的，到目前为止服务器投票时不看日志。</translation>
     </message>
     <message>
-        <source>(d) S1 crashed again. S5 came back. Its last entry, of term 3, was later than x=2, of term 2. So the others voted for it, and it replaced x=2.</source>
-        <translation>(d) S1 再次崩溃。S5 回来了。它最后的条目属于任期 3，比任期 2 的 x=2 更新。所以其他服务器投票给它，它替换了 x=2。</translation>
+        <source>(d) S1 crashed again. S5 came back. Its last entry, of term 3, was later than x=2, of term 2. So it won the vote, and replaced x=2.</source>
+        <translation>(d) S1 再次崩溃。S5 回来了。它最后的条目属于任期 3，比任期 2 的 x=2 更新。所以它赢得了投票，并替换了 x=2。</translation>
     </message>
 </context>
 <context>
@@ -8736,10 +8736,6 @@ Click to go to the event that wrote it.</source>
         <translation>前进</translation>
     </message>
     <message>
-        <source>stop</source>
-        <translation>停止</translation>
-    </message>
-    <message>
         <source>partition</source>
         <translation>分区</translation>
     </message>
@@ -8762,6 +8758,10 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Page Down</source>
         <translation>Page Down</translation>
+    </message>
+    <message>
+        <source>stop leader</source>
+        <translation>停止领导者</translation>
     </message>
 </context>
 <context>
@@ -9193,6 +9193,10 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Review what you missed earlier (%1)</source>
         <translation>复习之前答错的题（%1）</translation>
+    </message>
+    <message>
+        <source>Review (%1)</source>
+        <translation>复习（%1）</translation>
     </message>
 </context>
 <context>
@@ -10026,6 +10030,34 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>In a given term</source>
         <translation>在指定任期</translation>
+    </message>
+    <message>
+        <source>Entries are safe up to index %1.</source>
+        <translation>到索引 %1 为止的条目是安全的。</translation>
+    </message>
+    <message>
+        <source>No entry is known to be safe.</source>
+        <translation>还不能确定任何条目是安全的。</translation>
+    </message>
+    <message>
+        <source>index %1 of term %2</source>
+        <translation>任期 %2 的索引 %1</translation>
+    </message>
+    <message>
+        <source>Can never be committed</source>
+        <translation>永远无法提交</translation>
+    </message>
+    <message>
+        <source>Can be committed</source>
+        <translation>可以提交</translation>
+    </message>
+    <message>
+        <source>Not decided</source>
+        <translation>尚未确定</translation>
+    </message>
+    <message>
+        <source>Can still be lost</source>
+        <translation>仍可能丢失</translation>
     </message>
 </context>
 <context>

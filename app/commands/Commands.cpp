@@ -121,11 +121,12 @@ std::optional<raft::Action> Commands::stopLeader() const {
 
 void Commands::stopOrRestartChosen() {
     const raft::Host* host = session_.cluster().findHost(view_.selectedServer());
-    if (!host) {
+    if (host)
+        session_.act(scene::stopOrRestart(*host));
+    else if (const auto stop = stopLeader(); stop && isPresenting_)
+        session_.act(*stop);
+    else
         emit statusMessage(tr("Select a server first: click it, or press its number."));
-        return;
-    }
-    session_.act(scene::stopOrRestart(*host));
 }
 
 void Commands::timeOutChosen() {

@@ -58,6 +58,8 @@ public:
 
 public slots:
     void stopOrRestartChosen();
+    /// In front of a class, the key that stops a server means the leader if none is selected.
+    void setPresenting(bool isPresenting) { isPresenting_ = isPresenting; }
     void timeOutChosen();
     void selectServer(int number);
 
@@ -73,6 +75,7 @@ private:
     Session& session_;
     Player& player_;
     ViewState& view_;
+    bool isPresenting_ = false;
     QWidget* window_;
     TransportActions transport_;
     /// Commands with keys that need neither Ctrl nor Alt.

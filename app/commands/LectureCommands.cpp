@@ -198,7 +198,9 @@ void LectureCommands::insertAndShow(int position, raft::Example example) {
         lecture_.insert(place, example);
         player_.show(place);
         emit listWanted();
-        emit titleWanted();
+        // In a run, the next key is likely to be Space, which must not replace the title.
+        if (example.slide)
+            emit titleWanted();
     });
 }
 

@@ -39,7 +39,7 @@ public:
 signals:
     /// The list of examples should come into view.
     void listWanted();
-    /// A new example needs its title.
+    /// A new text slide needs its title.
     void titleWanted();
 
 private:

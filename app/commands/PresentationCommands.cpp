@@ -190,6 +190,7 @@ void PresentationCommands::present(QScreen* screen) {
         connect(presentation_, &PresentationWindow::ended, this, [this] {
             clock_.stop();
             lecture_.setPresenting(false);
+            commands_.setPresenting(false);
             nextPlace_.reset();
             next_ = {};
             emit nextScreenChanged({}, {});
@@ -200,6 +201,7 @@ void PresentationCommands::present(QScreen* screen) {
         connect(presentation_, &PresentationWindow::nextWanted, this, &PresentationCommands::toNextBookmark);
         emit opened(*presentation_);
         lecture_.setPresenting(true);
+        commands_.setPresenting(true);
     }
     presentation_->showOn(screen);
     // The audience sees the notes only if the presenter asks for them.

@@ -54,6 +54,7 @@ const raft::Example* LecturePlayer::shown() const {
 
 void LecturePlayer::release() {
     editor_.reset();
+    isInterrupted_ = false;
     if (!document_.isExample())
         return;
     document_.setExample(false);
@@ -107,6 +108,7 @@ void LecturePlayer::storeShownRun() {
 void LecturePlayer::setPresenting(bool isPresenting) {
     if (std::exchange(isPresenting_, isPresenting) == isPresenting || !shown())
         return;
+    isInterrupted_ = !isPresenting && following().has_value();
     if (lessons_.guide() && isPresenting) {
         const std::size_t step = lessons_.guide()->at();
         show(position_);

@@ -28,6 +28,8 @@ public:
     [[nodiscard]] const raft::Example* shown() const;
     [[nodiscard]] bool isAtTitle() const { return title_.has_value(); }
     [[nodiscard]] bool isPresenting() const { return isPresenting_; }
+    /// True if the stage still shows the example in which a presentation was ended before the lecture's end.
+    [[nodiscard]] bool isInterrupted() const { return isInterrupted_; }
     /// Null unless the shown example has a run.
     [[nodiscard]] ExampleEditor* editor() const { return editor_.get(); }
 
@@ -100,6 +102,7 @@ private:
     std::shared_ptr<const TextSlidePainter> slide_;
     raft::LessonPosition leftStep_;
     bool isPresenting_ = false;
+    bool isInterrupted_ = false;
     /// True while this object itself moves the run.
     bool isMoving_ = false;
     /// What `screenChanged` was last sent for.

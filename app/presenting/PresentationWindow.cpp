@@ -79,7 +79,7 @@ std::vector<scene::KeyHint> KeyHints::keys() const {
                 close};
     return {{tr("Page Down").toStdString(), tr("next").toStdString()},
             {tr("Space").toStdString(), tr("play").toStdString()},
-            {"S", tr("stop").toStdString()},
+            {"S", tr("stop leader").toStdString()},
             {"P", tr("partition").toStdString()},
             {":", tr("command").toStdString()},
             {"Q", tr("who can win").toStdString()},

@@ -177,11 +177,15 @@ QWidget* makeLecture(const PanelHost& host) {
     lecturing.fill(list->more());
     QObject::connect(list, &LecturePanel::exampleWanted, [&lecturing](int position) { lecturing.show(position); });
     QObject::connect(list, &LecturePanel::saveWanted, [&lecturing] { lecturing.dialogs().save(); });
-    QObject::connect(list, &LecturePanel::presentWanted, [&lecturing, &presenting = host.window.presenting()] {
-        lecturing.showTitle([&presenting] {
+    QObject::connect(list, &LecturePanel::presentWanted, [host] {
+        const auto present = [&presenting = host.window.presenting()] {
             if (!presenting.presentation())
                 presenting.togglePresentation();
-        });
+        };
+        if (host.work.lecturePlayer.isInterrupted())
+            present();
+        else
+            host.window.lecturing().showTitle(present);
     });
     QObject::connect(list, &LecturePanel::textSlideWanted, &lecturing, &LectureCommands::addTextSlide);
     QObject::connect(list, &LecturePanel::clusterWanted, &lecturing, &LectureCommands::addCluster);
@@ -192,9 +196,8 @@ QWidget* makeLecture(const PanelHost& host) {
         auto* visit = new QObject(list);
         QObject::connect(&board, &BoardPage::closed, visit, &QObject::deleteLater);
         QObject::connect(&host.work.session, &Session::runReplaced, visit, &QObject::deleteLater);
-        QObject::connect(&board, &BoardPage::exampleWanted, visit, [host, list] {
-            host.window.lecturing().show(host.work.lecture.count() - 1, [list] { list->editTitle(); });
-        });
+        QObject::connect(&board, &BoardPage::exampleWanted, visit,
+                         [host] { host.window.lecturing().show(host.work.lecture.count() - 1); });
     });
     QObject::connect(list, &LecturePanel::scenarioWanted, [host] { host.window.welcome().openScenarios(); });
     QObject::connect(&lecturing, &LectureCommands::titleWanted, list, &LecturePanel::editTitle);

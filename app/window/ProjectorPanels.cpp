@@ -78,6 +78,9 @@ MomentQuestions& ProjectorPanels::openAnswers() {
     auto* answers = new MomentQuestions(work_.session, work_.player, work_.view);
     answers->showOnlyAnswer();
     presentation_.setPanel(answers, ProjectorPlace::below);
+    // It is one sentence, so it can be larger than the text of a panel.
+    constexpr int kLinesOnScreen = 28;
+    answers->setStyleSheet(QStringLiteral("* { font-size: %1px }").arg(presentation_.height() / kLinesOnScreen));
     return *answers;
 }
 

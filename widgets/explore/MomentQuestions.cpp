@@ -17,6 +17,8 @@
 #include <QScrollBar>
 
 #include <algorithm>
+#include <map>
+#include <set>
 
 // Decides what is asked; an AnswerList answers it.
 
@@ -68,10 +70,10 @@ MomentQuestions::MomentQuestions(Session& session, Player& player, ViewState& vi
     column->addWidget(area_, 1);
     connect(other_, &QPushButton::clicked, this, &MomentQuestions::offerQuestions);
     connect(list_, &AnswerList::played, this, &MomentQuestions::played);
+    connect(&list_->inquirer(), &Inquirer::changed, this, &MomentQuestions::writeOnStage);
     connect(&list_->inquirer(), &Inquirer::changed, this, &MomentQuestions::showState);
     connect(&player, &Player::stateChanged, this, &MomentQuestions::showState);
     connect(&session, &Session::runReplaced, this, [this] { asked_.clear(); });
-    connect(&list_->inquirer(), &Inquirer::changed, this, &MomentQuestions::writeOnStage);
     connect(&view, &ViewState::optionsChanged, this, [this, entries] {
         if (entries->isHidden() == view_.options().hasRows())
             return;
@@ -142,6 +144,7 @@ void MomentQuestions::ask(const raft::explore::FutureQuestion& question) {
 }
 
 void MomentQuestions::askAboutEntries() {
+    isAboutEntries_ = true;
     player_.pause();
     view_.setLayout(scene::Layout::rows);
     list_->inquirer().refresh();
@@ -187,12 +190,41 @@ void MomentQuestions::showOnlyAnswer() {
     state_->setProperty("quiet", false);
 }
 
+/// What the marks on the entries say, for a class that cannot point at them.
+QString MomentQuestions::fatesInWords() const {
+    using scene::EntryFate;
+    const raft::Cluster& cluster = session_.cluster();
+    std::map<EntryFate, std::set<std::pair<raft::Index, raft::Term>>> entries;
+    for (const raft::Host& host : cluster.hosts()) {
+        const raft::Log& log = host.server.state().persistent.log;
+        for (raft::Index index = log.baseIndex() + 1; index <= log.lastIndex(); ++index)
+            entries[scene::fateOf(view_.options().answers, cluster, host.id(), index)].emplace(index,
+                                                                                               log.termAt(index));
+    }
+    const auto safe = entries.extract(EntryFate::safe);
+    QStringList parts{safe ? tr("Entries are safe up to index %1.").arg(safe.mapped().rbegin()->first)
+                           : tr("No entry is known to be safe.")};
+    for (const auto& [fate, places] : entries) {
+        QStringList names;
+        for (const auto& [index, term] : places)
+            names += tr("index %1 of term %2").arg(index).arg(term);
+        const QString label = fate == EntryFate::doomed        ? tr("Can never be committed")
+                              : fate == EntryFate::committable ? tr("Can be committed")
+                              : fate == EntryFate::unknown     ? tr("Not decided")
+                                                               : tr("Can still be lost");
+        parts += withFullStop(labelled(label, enumeration(names)));
+    }
+    return sentences(parts);
+}
+
 void MomentQuestions::showState() {
     const QString time = timeWords(session_.cluster().now());
     QString state = player_.isPlaying()               ? tr("Pause to see what can happen from there.")
                     : list_->inquirer().isSearching() ? tr("Searching what can happen after %1…").arg(time)
                                                       : tr("What can happen after %1").arg(time);
     const std::vector<Inquirer::Answer>& answers = list_->inquirer().answers();
+    if (area_->isHidden() && isAboutEntries_ && !list_->inquirer().isSearching())
+        state = fatesInWords();
     if (area_->isHidden() && !asked_.empty() && !answers.empty() && answers.front().isOver) {
         const raft::explore::Reply& reply = answers.front().reply;
         state = sayText(reply.question);

@@ -51,6 +51,7 @@ private:
     [[nodiscard]] std::optional<Asked> resolve(const raft::explore::FutureQuestion& question) const;
     [[nodiscard]] std::vector<raft::explore::FutureQuestion> questions() const;
     void showState();
+    [[nodiscard]] QString fatesInWords() const;
     void writeOnStage();
     void prove(const scene::Id& mark);
     void offerQuestions();
@@ -60,6 +61,7 @@ private:
     Player& player_;
     ViewState& view_;
     std::vector<Asked> asked_;
+    bool isAboutEntries_ = false;
     QLabel* state_;
     QPushButton* other_;
     QScrollArea* area_;

@@ -279,12 +279,6 @@ void LessonPanel::fillOutcome(const scene::LessonOutcome& outcome) {
 
 /// The back and next buttons, and the one that returns to the lesson from wherever the learner has gone.
 void LessonPanel::fillNavigation(const scene::LessonCard& card) {
-    if (card.at == 0 && card.outcomes.empty() && countReview_() > 0) {
-        auto* review =
-            named("reviewMissed", new WrappingButton(tr("Review what you missed earlier (%1)").arg(countReview_())));
-        connect(review, &QPushButton::clicked, this, &LessonPanel::reviewWanted, Qt::QueuedConnection);
-        content_->layout()->addWidget(styled("quietChoice", review));
-    }
     if (!card.save.empty()) {
         auto* keep = named("saveResult", new WrappingButton(QString::fromStdString(card.save)));
         connect(keep, &QPushButton::clicked, this, &LessonPanel::resultWanted, Qt::QueuedConnection);
@@ -317,8 +311,15 @@ void LessonPanel::addNavigation(const scene::LessonCard& card, FlowLayout& row) 
         return button;
     };
     add(card.comeBack, "comeBack", &LessonPlayer::comeBack, card.isComeBackUsual);
-    if (QPushButton* back = add(card.back, "lessonBack", &LessonPlayer::back, false))
+    // At the start there is no way back, so the offer of a review has that place.
+    if (card.at == 0 && !card.canGoBack && countReview_() > 0) {
+        auto* review = named("reviewMissed", new WrappingButton(tr("Review (%1)").arg(countReview_())));
+        review->setToolTip(tr("Review what you missed earlier (%1)").arg(countReview_()));
+        connect(review, &QPushButton::clicked, this, &LessonPanel::reviewWanted, Qt::QueuedConnection);
+        row.addWidget(review);
+    } else if (QPushButton* back = add(card.back, "lessonBack", &LessonPlayer::back, false)) {
         back->setEnabled(card.canGoBack);
+    }
     add(tr("Leave").toStdString(), "leaveLesson", &LessonPlayer::leave, false)->setProperty("quietChoice", true);
     if (card.question) {
         add(card.question->skip, "dontKnow", &LessonPlayer::dontKnow, false)->setProperty("quietChoice", true);

@@ -58,6 +58,7 @@ QuestionForm::QuestionForm(bool takesExpressions)
         shown_->addItem(formWords(each.words), QString::fromLatin1(each.expression));
     why_->setPlaceholderText(tr("Why this is the right answer"));
     connect(about_, &QComboBox::currentIndexChanged, this, [this](int position) {
+        server_->setEnabled(position < 0 || about_->itemData(position).toString().startsWith(u'S'));
         // Keep what the author has typed.
         if (position >= 0 && !question_->isModified())
             question_->setText(original_ && position == 0 ? originalWords_.first : about_->itemText(position));

@@ -149,11 +149,11 @@ TEST(CommandLine, RefusesBadArgumentsOnOneLineThatNamesThemAndWhatIsAllowed) {
          "--option, --defect, --load, --clients, --think-time, --reads, --compares, --read-mode, --keys, --help, "
          "--version\n"},
         {"a.raft b.raft", "raftarium: \"a.raft\": there is no such file; allowed: simulate, check, lesson, export, "
-                          "site, test, explore, exercises, or a file\n"},
+                          "site, test, explore, exercises, find, or a file\n"},
         {"a.raft --load 5",
          "raftarium: --load: the file already sets this; allowed: a file, or a new cluster with this option\n"},
         {"simulat", "raftarium: \"simulat\": there is no such file; allowed: simulate, check, lesson, export, site, "
-                    "test, explore, exercises, or a file\n"},
+                    "test, explore, exercises, find, or a file\n"},
         {"a.raft --seed 3", "raftarium: --seed: the file already sets this; allowed: a file, or -n, --seed, --preset, "
                             "--weather, --option, --defect\n"},
         {"a.raft --option preVote", "raftarium: --option: the file already sets this; allowed: a file, or -n, --seed, "

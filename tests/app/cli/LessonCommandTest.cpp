@@ -87,7 +87,7 @@ TEST_F(LessonCommand, FindsTheWholeCourseValid) {
     QStringList files{QStringLiteral("check")};
     for (const QFileInfo& file : course().entryInfoList({QStringLiteral("[0-9]*.md")}))
         files += file.filePath();
-    ASSERT_EQ(files.size(), 30);
+    ASSERT_EQ(files.size(), 31);
 
     const ProcessResult ran = run(files);
 

@@ -326,7 +326,8 @@ TEST_F(LessonPath, EnterAtTheEndOpensTheNextLesson) {
     };
     EXPECT_EQ(finish(1), 2U);
     EXPECT_EQ(finish(16), 29U);
-    EXPECT_EQ(finish(29), 17U);
+    EXPECT_EQ(finish(29), 30U);
+    EXPECT_EQ(finish(30), 17U);
 
     EXPECT_EQ(finish(28), 28U);
     EXPECT_TRUE(guide().isOver());
@@ -412,7 +413,7 @@ TEST_F(LessonPath, TheWindowAddsWhatIsForItAlone) {
     QString said;
     for (const QLabel* label : panel().findChildren<QLabel*>())
         said += label->text();
-    EXPECT_TRUE(said.contains("Charts shows each election")) << said.toStdString();
+    EXPECT_TRUE(said.contains("open Figure 16")) << said.toStdString();
 }
 
 TEST_F(LessonPath, LeavingItRevealsNoComingCaption) {

@@ -253,7 +253,6 @@ TEST_F(LessonTest, TheAnswerIsShownHappeningAndExplained) {
     EXPECT_TRUE(window().player().isPlaying());
     ASSERT_TRUE(tests::eventually([this] { return guide().phase() == raft::Guide::Phase::explains; }));
     EXPECT_EQ(session().events(), 12U);
-    EXPECT_EQ(textOf("explainedAnswer"), "<b>2</b>");
     EXPECT_EQ(textOf("explanation"), "A candidate always starts a new term: its own plus one.");
     EXPECT_EQ(textOf("explainedAnswer"), "<b>The answer: 2</b>");
     EXPECT_EQ(textOf("correction"),
@@ -483,7 +482,7 @@ TEST_F(LessonTest, ALessonIsMadeFromARunAndItsAnswersAreComputed) {
     QTest::mouseClick(editor->findChild<QPushButton*>("tryLesson"), Qt::LeftButton);
     pressButton(find<QMessageBox>("unsavedQuestion"), "Discard");
     ASSERT_NE(lessons().guide(), nullptr);
-    EXPECT_EQ(guide().question()->text, "Who leads?");
+    EXPECT_EQ(guide().question()->text, "Who will lead?");
     EXPECT_FALSE(editor->isVisible()) << "the lesson needs its place";
     lessons().leave();
     EXPECT_TRUE(editor->isVisible());
@@ -491,7 +490,7 @@ TEST_F(LessonTest, ALessonIsMadeFromARunAndItsAnswersAreComputed) {
     // The file alone is enough for a partner.
     window().files().open(path);
     ASSERT_NE(lessons().guide(), nullptr);
-    EXPECT_EQ(guide().question()->text, "Who leads?");
+    EXPECT_EQ(guide().question()->text, "Who will lead?");
     QFile::remove(path);
 }
 

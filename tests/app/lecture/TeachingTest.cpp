@@ -137,7 +137,8 @@ TEST_F(Teaching, StoppingTheLeaderBringsAnElectionOnEveryScreen) {
         if (leader == 0)
             continue;
         const raft::Term term = cluster().server(leader).persistent.currentTerm;
-        session().act(raft::action::Stop{leader});
+        key(Qt::Key_S);
+        EXPECT_FALSE(cluster().findHost(leader)->isActive());
         EXPECT_TRUE(window().player().isPlaying());
         EXPECT_TRUE(projected("presentedHeading").startsWith("What if?"));
         EXPECT_EQ(projected("questionBoard"), "");
@@ -166,6 +167,49 @@ TEST_F(Teaching, ARefusalIsSeenBelowTheText) {
 
     key(Qt::Key_PageDown);
     EXPECT_FALSE(projected("questionBoard").contains("Not *now*."));
+}
+
+TEST_F(Teaching, TheClassReadsWhichEntriesAreSafe) {
+    window().files().openShipped("figure-8", {});
+    key(Qt::Key_D, Qt::ControlModifier);
+    talk().goTo(3);
+    present();
+
+    emit projector().menus().entriesSearchWanted();
+
+    EXPECT_TRUE(tests::eventually([this] {
+        return projected("askedMoment").section("Can still be lost", 1).contains("index 2 of term 2");
+    })) << projected("askedMoment").toStdString();
+}
+
+TEST_F(Teaching, PresentGoesOnWhereThePresentationWasLeft) {
+    window().lecturing().open({{"shipped", "lecture-15"}});
+    talk().show(3, {1});
+    present();
+    key(Qt::Key_Escape);
+    ASSERT_TRUE(tests::eventually([this] { return window().presenting().presentation() == nullptr; }));
+    activate();
+
+    press("giveLecture");
+
+    EXPECT_NE(window().presenting().presentation(), nullptr);
+    EXPECT_EQ(std::pair(talk().position(), talk().at()), std::pair(3, std::size_t{1}));
+}
+
+TEST_F(Teaching, LogsFromTheBoardComeBackAsTheShownExample) {
+    addFigure8();
+    press("addRun");
+    QAction* entry = qobject_cast<QMenu*>(QApplication::activePopupWidget())->actions().at(1);
+    QApplication::activePopupWidget()->close();
+    entry->trigger();
+
+    find<QPushButton>("logsFigure7")->click();
+    ASSERT_TRUE(tests::eventually([this] { return find<QPushButton>("logsToLecture")->isEnabled(); }));
+    press("logsToLecture");
+
+    ASSERT_TRUE(tests::eventually([this] { return lecture().count() == 2; }));
+    EXPECT_EQ(talk().position(), 1);
+    EXPECT_TRUE(find<QPushButton>("logsToLecture")->visibleRegion().isEmpty());
 }
 
 TEST_F(Teaching, ThePresenterMayAskWhileAQuestionIsOpen) {

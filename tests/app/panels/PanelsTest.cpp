@@ -392,7 +392,7 @@ TEST_F(PanelsTest, WhySaysWhatHappenedWithItsRule) {
     EXPECT_TRUE(find<QLabel>("whyChanges")->isVisible());
     const auto chips = find<QWidget>("why")->findChildren<QPushButton*>();
     ASSERT_FALSE(chips.isEmpty());
-    EXPECT_TRUE(chips.constFirst()->text().contains("§5.2")) << chips.constFirst()->text().toStdString();
+    EXPECT_EQ(find<QPushButton>("sectionChip")->text(), "§5.2");
     QTest::mouseClick(chips.constFirst(), Qt::LeftButton);
 
     EXPECT_TRUE(find<QLabel>("whyRule")->isVisible());

@@ -354,6 +354,11 @@ TEST_F(AllDialogsTest, HaveTheFocusInTheirFirstFieldConfirmByEnterAndKeepTheirSi
     window().document().markDiscarded();
     window().files().open(QString(tests::sourceFolder()) + "/tests/data/labs/2021");
     lookAround("opening a lab");
+    window().document().markDiscarded();
+    window().workspace().lecture.open({{"shipped", "lecture-15"}});
+    window().workspace().lecturePlayer.show(1);
+    find<QPushButton>("addLectureQuestion")->click();
+    lookAround("a question in a lecture");
 
     QStringList seen;
     for (const QString& each : seen_)

@@ -216,6 +216,8 @@ TEST_F(WindowTest, ThePresenterSeesTheNextCaptionAndLogsAreShownOnRequest) {
     window().sentence().repaint();
     EXPECT_TRUE(prompt().contains("there is a leader")) << prompt().toStdString();
     EXPECT_FALSE(presentation->showsLogs());
+    // The first press plays there, and the second skips to the end.
+    QTest::keyClick(&presentation->stage(), Qt::Key_PageDown);
     QTest::keyClick(&presentation->stage(), Qt::Key_PageDown);
     EXPECT_EQ(session().caption(), "there is a leader");
     window().sentence().repaint();

@@ -135,26 +135,25 @@ TEST_F(WelcomeTest, ListsTheBestMatchFirst) {
     const auto expectFirst = [&](const char* words, const char* title) {
         EXPECT_EQ(titles(words, 1).join('|').toStdString(), title) << words;
     };
-    expectFirst("figure 8", "7. Figure 8, both ways");
-    for (const QString& title : titles("figure 8", 4))
-        EXPECT_TRUE(title.contains("Figure 8")) << title.toStdString();
-    expectFirst("figure 7", "Figure 7: logs of every kind");
-    expectFirst("log compaction", "Snapshots keep logs short");
+    expectFirst("figure 8", "Figure 8 (a) to (c): an old entry reaches a majority");
+    EXPECT_TRUE(titles("figure 8", 6).contains("7. Figure 8, both ways"));
+    expectFirst("figure 7", "Figure 7: what a new leader finds");
+    expectFirst("log compaction", "Log compaction");
     expectFirst("split vote", "A split vote");
     expectFirst("the first election", "The first election");
     expectFirst("snapshots", "11. Snapshots");
     expectFirst("CRASHES", "8. Crashes");
     expectFirst("28", "28. Figure 8, hands on");
-    EXPECT_TRUE(titles("nothing of this kind", 1).isEmpty());
+    EXPECT_TRUE(titles("xyzzy plugh", 1).isEmpty());
 
     const MainWindow* before = &window();
     setLanguage(QStringLiteral("de"));
     ASSERT_TRUE(tests::eventually([&] { return &window() != before && window().isActiveWindow(); }));
     window().welcome().open();
-    expectFirst("abbildung 8", "7. Abbildung 8, beide Ausgänge");
-    expectFirst("abbildung 7", "5. Abbildung 7 reparieren");
+    expectFirst("abbildung 8", "Abbildung 8 (a) bis (c): Ein alter Eintrag erreicht eine Mehrheit");
+    expectFirst("abbildung 7", "Abbildung 7: was ein neuer Leader vorfindet");
     expectFirst("split vote", "Stimmenpatt (Split Vote)");
-    expectFirst("log compaction", "Snapshots halten Logs kurz");
+    expectFirst("log compaction", "Log-Kompaktierung");
     setLanguage({});
 }
 
