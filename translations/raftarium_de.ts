@@ -4405,10 +4405,6 @@ Szenario: %3
         <translation>Alle werden zugleich Kandidaten, und jeder stimmt für sich. Dieses **Stimmenpatt** würde sich ewig wiederholen.</translation>
     </message>
     <message>
-        <source>Now the timers are random again. Soon one server asks before the others, and wins.</source>
-        <translation>Jetzt sind die Timer wieder zufällig. Bald fragt ein Server vor den anderen und gewinnt.</translation>
-    </message>
-    <message>
         <source>Votes can still split, but rarely twice in a row. That costs time, never correctness.</source>
         <translation>Ein Patt bleibt möglich, aber selten zweimal nacheinander. Das kostet Zeit, nie Korrektheit.</translation>
     </message>
@@ -4837,10 +4833,6 @@ Szenario: %3
         <translation>- Lesen fragt eine Mehrheit, und Befehle haben Nummern (§8).</translation>
     </message>
     <message>
-        <source>Servers compare **the last term first, and only then the length**. S1&apos;s log ends with term 1, S2&apos;s with term 2.</source>
-        <translation>Verglichen wird **zuerst der letzte Term, erst dann die Länge**. Das Log von S1 endet mit Term 1, das von S2 mit Term 2.</translation>
-    </message>
-    <message>
         <source>The small side is not a majority.</source>
         <translation>Die kleine Seite ist keine Mehrheit.</translation>
     </message>
@@ -4871,10 +4863,6 @@ Szenario: %3
     <message>
         <source>(c) S5 has crashed. S1 is back, and leads term 4. It has copied x=2 to S3. Then its messages were blocked, so only S1 has x=4.</source>
         <translation>(c) S5 ist abgestürzt. S1 ist zurück und Leader in Term 4. Er hat x=2 zu S3 kopiert. Dann wurden seine Nachrichten blockiert, also hat nur S1 x=4.</translation>
-    </message>
-    <message>
-        <source>Back to (c). This time the block will end before S1 crashes. So it will get to copy x=4, an entry of **its own term**.</source>
-        <translation>Zurück zu (c). Diesmal endet die Blockade, bevor S1 abstürzt. Also kann er noch x=4 kopieren, einen Eintrag aus **seinem eigenen Term**.</translation>
     </message>
     <message>
         <source>After the last surprise, many expect four again. Have them compare the last terms.</source>
@@ -5021,10 +5009,6 @@ Szenario: %3
         <translation>Darum reist ein neuer Eintrag mit einer Prüfung des vorigen: „Nimm das nur an, wenn dein Eintrag an Index 3 den Term 3 hat.“</translation>
     </message>
     <message>
-        <source>S1 has tried again one entry earlier, and S4 has replaced the rest. A leader never overwrites its own log. **If two logs have the same term at an index, they match up to there.**</source>
-        <translation>S1 hat es einen Eintrag früher erneut versucht, und S4 hat den Rest ersetzt. Ein Leader überschreibt nie sein eigenes Log. **Haben zwei Logs an einem Index denselben Term, stimmen sie bis dort überein.**</translation>
-    </message>
-    <message>
         <source>- A server can crash. Its disk survives, but nobody gets an answer until it restarts.</source>
         <translation>- Ein Server kann abstürzen. Seine Platte bleibt erhalten, aber bis zum Neustart bekommt niemand eine Antwort.</translation>
     </message>
@@ -5043,6 +5027,22 @@ Szenario: %3
     <message>
         <source>(d) S1 crashed again. S5 came back. Its last entry, of term 3, was later than x=2, of term 2. So it won the vote, and replaced x=2.</source>
         <translation>(d) S1 ist erneut abgestürzt. S5 kam zurück. Sein letzter Eintrag, aus Term 3, war neuer als x=2 aus Term 2. Also gewann er die Wahl und ersetzte x=2.</translation>
+    </message>
+    <message>
+        <source>Servers compare **the terms of their last entries, and only then the length**. S1&apos;s log ends with term 1, S2&apos;s with term 2.</source>
+        <translation>Server vergleichen **die Terms ihrer letzten Einträge und erst dann die Länge**. Das Log von S1 endet mit Term 1, das von S2 mit Term 2.</translation>
+    </message>
+    <message>
+        <source>Back to (c). This time, S2 and S3 will become reachable before S1 crashes. So it will get to copy x=4, an entry of **its own term**.</source>
+        <translation>Zurück zu (c). Diesmal werden S2 und S3 erreichbar, bevor S1 abstürzt. Er kann also x=4 kopieren, einen Eintrag aus **seinem eigenen Term**.</translation>
+    </message>
+    <message>
+        <source>Now the timers are random again. One more term passes, and then one server asks before the others, and wins.</source>
+        <translation>Jetzt sind die Timer wieder zufällig. Ein weiterer Term vergeht, dann fragt ein Server vor den anderen und gewinnt.</translation>
+    </message>
+    <message>
+        <source>S1 has stepped back to index 2, which matches, and S4 has taken the rest. A leader never overwrites its own log. Every entry passed this check, so **where two logs match, all entries before match too.**</source>
+        <translation>S1 ist zu Index 2 zurückgegangen, der passt, und S4 hat den Rest übernommen. Ein Leader überschreibt nie sein eigenes Log. Jeder Eintrag hat diese Prüfung bestanden: **Wo zwei Logs übereinstimmen, stimmen auch alle Einträge davor überein.**</translation>
     </message>
 </context>
 <context>

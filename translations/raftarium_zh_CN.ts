@@ -4398,10 +4398,6 @@ Scenario: %3
         <translation>所有服务器同时成为候选人，都把票投给自己。这种**选票瓜分**会永远重复下去。</translation>
     </message>
     <message>
-        <source>Now the timers are random again. Soon one server asks before the others, and wins.</source>
-        <translation>现在计时器又是随机的了。很快就有一台服务器抢先请求，并且获胜。</translation>
-    </message>
-    <message>
         <source>Votes can still split, but rarely twice in a row. That costs time, never correctness.</source>
         <translation>选票仍可能被瓜分，但很少连续两次。这只耗费时间，绝不影响正确性。</translation>
     </message>
@@ -4830,10 +4826,6 @@ Scenario: %3
         <translation>- 读取要询问多数派，命令要带编号（§8）。</translation>
     </message>
     <message>
-        <source>Servers compare **the last term first, and only then the length**. S1&apos;s log ends with term 1, S2&apos;s with term 2.</source>
-        <translation>投票时**先比较最后的任期，再比较长度**。S1 的日志以任期 1 结尾，S2 的以任期 2 结尾。</translation>
-    </message>
-    <message>
         <source>The small side is not a majority.</source>
         <translation>小的一边不是多数派。</translation>
     </message>
@@ -4864,10 +4856,6 @@ Scenario: %3
     <message>
         <source>(c) S5 has crashed. S1 is back, and leads term 4. It has copied x=2 to S3. Then its messages were blocked, so only S1 has x=4.</source>
         <translation>(c) S5 崩溃了。S1 回来，成为任期 4 的领导者。它把 x=2 复制给了 S3。随后它的消息被拦截，所以只有 S1 有 x=4。</translation>
-    </message>
-    <message>
-        <source>Back to (c). This time the block will end before S1 crashes. So it will get to copy x=4, an entry of **its own term**.</source>
-        <translation>回到 (c)。这次拦截会在 S1 崩溃之前解除，所以它来得及复制 x=4，也就是**它自己任期**的条目。</translation>
     </message>
     <message>
         <source>After the last surprise, many expect four again. Have them compare the last terms.</source>
@@ -5014,10 +5002,6 @@ Scenario: %3
         <translation>所以新条目会附带对前一个条目的检查：“只有你索引 3 的条目属于任期 3，才接受它。”</translation>
     </message>
     <message>
-        <source>S1 has tried again one entry earlier, and S4 has replaced the rest. A leader never overwrites its own log. **If two logs have the same term at an index, they match up to there.**</source>
-        <translation>S1 往前退一个条目重试，S4 替换了其余部分。领导者从不覆盖自己的日志。**两份日志若在某个索引处任期相同，则到那里为止都一致。**</translation>
-    </message>
-    <message>
         <source>- A server can crash. Its disk survives, but nobody gets an answer until it restarts.</source>
         <translation>- 服务器可能崩溃。磁盘上的内容还在，但重启之前谁也得不到回答。</translation>
     </message>
@@ -5036,6 +5020,22 @@ Scenario: %3
     <message>
         <source>(d) S1 crashed again. S5 came back. Its last entry, of term 3, was later than x=2, of term 2. So it won the vote, and replaced x=2.</source>
         <translation>(d) S1 再次崩溃。S5 回来了。它最后的条目属于任期 3，比任期 2 的 x=2 更新。所以它赢得了投票，并替换了 x=2。</translation>
+    </message>
+    <message>
+        <source>Servers compare **the terms of their last entries, and only then the length**. S1&apos;s log ends with term 1, S2&apos;s with term 2.</source>
+        <translation>服务器**先比较最后一个条目的任期，再比较长度**。S1 的日志以任期 1 结尾，S2 的以任期 2 结尾。</translation>
+    </message>
+    <message>
+        <source>Back to (c). This time, S2 and S3 will become reachable before S1 crashes. So it will get to copy x=4, an entry of **its own term**.</source>
+        <translation>回到 (c)。这一次，在 S1 崩溃之前 S2 和 S3 会恢复可达。于是它能复制 x=4，这是**它自己任期**的条目。</translation>
+    </message>
+    <message>
+        <source>Now the timers are random again. One more term passes, and then one server asks before the others, and wins.</source>
+        <translation>现在计时器恢复随机。又过了一个任期，然后有一台服务器抢先请求投票并获胜。</translation>
+    </message>
+    <message>
+        <source>S1 has stepped back to index 2, which matches, and S4 has taken the rest. A leader never overwrites its own log. Every entry passed this check, so **where two logs match, all entries before match too.**</source>
+        <translation>S1 退回到相符的索引 2，S4 接收了其余部分。领导者从不覆盖自己的日志。每个条目都通过了这项检查，所以**两份日志在哪里一致，之前的所有条目也一致。**</translation>
     </message>
 </context>
 <context>

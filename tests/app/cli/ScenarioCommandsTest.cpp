@@ -51,8 +51,10 @@ QByteArray manual(const QByteArray& actions, const QByteArray& more = {}) {
 QByteArray breaks(const QString& scenario) {
     if (scenario == QLatin1String("stale-read.raft"))
         return "Linearizability";
-    // The logs of broken Rafts.
-    if (scenario.startsWith(QLatin1String("a-log-")))
+    if (scenario == QLatin1String("lying-leader.raft"))
+        return "Log Matching";
+    // The logs of broken Rafts, and a change of servers without a joint configuration.
+    if (scenario.startsWith(QLatin1String("a-log-")) || scenario == QLatin1String("figure-10.raft"))
         return "Election Safety";
     for (std::size_t i = 0; i < raft::kMistakes; ++i) {
         const raft::Mistake& mistake = raft::mistakeAt(i);
