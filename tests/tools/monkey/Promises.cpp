@@ -259,9 +259,10 @@ void Promises::checkShown() const {
     if (!program_.isOpen() || QApplication::activeModalWidget() || QApplication::activePopupWidget())
         return;
     raftarium::MainWindow& window = program_.window();
-    // A lesson, a comparison and a presentation are not saved.
+    // A lesson, a lecture's own texts, a comparison and a presentation are not saved with the run.
     const bool isPlain = !window.welcome().isVisible() && !window.lessons().guide() && !window.comparison() &&
-                         !window.presenting().presentation();
+                         !window.presenting().presentation() && !window.view().captionsUntil() &&
+                         !window.workspace().lecturePlayer.slide();
     if (!isPlain || raft::eventsOf(window.document().recording()) > kLongRun)
         return;
     window.player().pause();
