@@ -223,7 +223,7 @@ Library::Entries Library::citedBy(const Reference& reference) const {
 }
 
 const LibraryEntry* Library::placeCitedIn(std::string_view text) const {
-    for (Reference reference : referencesIn(text)) {
+    for (const Reference& reference : referencesIn(text)) {
         Entries cited = citedBy(reference);
         if (cited.empty())
             cited = citedBy({Reference::Kind::section, number(leadingNumber(reference.number)), reference.publication});

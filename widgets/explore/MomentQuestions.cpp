@@ -10,6 +10,7 @@
 #include "widgets/scene/words/Answering.h"
 #include "widgets/text/ActionWords.h"
 #include "widgets/text/Catalogue.h"
+#include "widgets/text/JoinedText.h"
 #include "widgets/text/TimeWords.h"
 
 #include <QMenu>

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "raftcore/explore/likelihood/Downtime.h"
 
+#include "raftcore/simulation/Host.h"
+
 #include <gtest/gtest.h>
 
 #include <algorithm>

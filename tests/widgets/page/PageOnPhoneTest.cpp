@@ -201,13 +201,13 @@ TEST_F(PageOnPhone, InLessonThreeTheFirstTimerIsClearlyTheShortest) {
 
 TEST_F(PageOnPhone, WhatIsForTheWindowStaysOutOfAPage) {
     const raft::Lesson lesson = lessonIn("09-time-and-a-chart-of-your-own.md");
-    ASSERT_NE(lesson.parts[0].steps[1].inWindow.find("Figure 16"), std::string::npos);
+    ASSERT_NE(lesson.parts[0].steps[1].inWindow.find("1,000 crashes"), std::string::npos);
     EXPECT_EQ(raft::readLessons(raft::writeLesson(lesson))->front().parts[0].steps[1].inWindow,
               lesson.parts[0].steps[1].inWindow);
 
     openLesson("09-time-and-a-chart-of-your-own.md", 2);
 
-    EXPECT_EQ(shown().dump().find("Figure 16"), std::string::npos);
+    EXPECT_EQ(shown().dump().find("1,000 crashes"), std::string::npos);
     EXPECT_NE(page().sheet().find(Part::strip), nullptr) << "its red lines are there";
 }
 
