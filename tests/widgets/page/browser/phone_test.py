@@ -474,8 +474,10 @@ class InChromium(InBothBrowsers):
 
     def test_a_lesson_opens_at_its_first_sentence(self):
         self.open("#lesson=5")
-        self.assertEqual(self.js("(each => [each.scrollTop, each.scrollHeight > each.clientHeight])(document.getElementById('lesson'))"),
-                         [0, True])
+        self.assertTrue(self.js("(each => each.scrollHeight > each.clientHeight)(document.getElementById('lesson'))"), "not all of it fits")
+        # The heading may give way to the question, but no word of the text.
+        top = "document.querySelector('{}').getBoundingClientRect().top"
+        self.assertGreaterEqual(self.js(top.format("#lesson > p")), self.js(top.format("#lesson")))
 
     def test_back_keeps_its_place_in_the_introduction(self):
         self.open()
