@@ -353,6 +353,19 @@ TEST_F(Teaching, AFileThatWasEditedElsewhereIsReadAgainUnlessThatLosesWork) {
     EXPECT_TRUE(window().sentence().news().contains("unsaved changes"));
 }
 
+TEST_F(Teaching, ATypedCaptionIsUndoneAndRedoneAsAWhole) {
+    addFigure8();
+    talk().goTo(1);
+    const QString before = session().caption();
+    typeInto("stepCaption", "Mine");
+
+    session().undo();
+    EXPECT_EQ(session().caption(), before);
+
+    session().redo();
+    EXPECT_EQ(session().caption(), "Mine");
+}
+
 TEST_F(Teaching, AQuestionIsAddedAndCorrectedInThePanel) {
     addFigure8();
     talk().goTo(3);

@@ -144,7 +144,7 @@ void Promises::compare() {
             fail(QStringLiteral("what was done in the branch “%1” is gone").arg(QString::fromStdString(branch.name)));
         for (const raft::Bookmark& bookmark : branch.bookmarks) {
             if (!canComeBack(bookmark))
-                fail(QStringLiteral("add the caption “%1” is gone").arg(QString::fromStdString(bookmark.caption)));
+                fail(QStringLiteral("the caption “%1” is gone").arg(QString::fromStdString(bookmark.caption)));
         }
         // Random faults that occur while a run is watched are not the user's work; a different past has its own.
         if (const auto same = now.find(id); isOnlyWatched && same != now.end()) {
@@ -188,6 +188,10 @@ bool Promises::canComeBack(const raft::Bookmark& bookmark) const {
     const auto isTranslated = [&bookmark](const raft::Bookmark& each) {
         return each.events == bookmark.events && isOfGallery(each.caption);
     };
+    // The letters that were typed into a lecture's step are undone together, and only the first is next to be redone.
+    const auto* firstLetter = std::get_if<raft::edit::Mark>(timeline.undoStack().redoable());
+    if (document_->isExample() && firstLetter && firstLetter->after && firstLetter->after->events == bookmark.events)
+        return true;
     const auto& all = timeline.tree().bookmarks();
     return std::any_of(all.begin(), all.end(), isIt) || isIn(timeline.undoStack().undoable()) ||
            isIn(timeline.undoStack().redoable()) || std::any_of(all.begin(), all.end(), isTranslated);
