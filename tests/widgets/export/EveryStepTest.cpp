@@ -9,8 +9,8 @@
 
 #include <gtest/gtest.h>
 
-// Every step of every shipped lesson and every bookmark, in three sizes. To look at them, set RAFTARIUM_GALLERY to a
-// folder.
+// Every step of every shipped lesson and lecture, and every bookmark, in three sizes. To look at them, set
+// RAFTARIUM_GALLERY to a folder.
 
 namespace raftarium {
 
@@ -193,6 +193,18 @@ TEST_F(EveryStep, OfEveryScenarioIsLegibleAndStandsStill) {
         scene::SlideSurvey survey = source->survey();
         survey.addBookmarks();
         check(*source, steps, survey.needs(), source->layout(), name.toStdString());
+    }
+}
+
+TEST_F(EveryStep, OfEveryLectureIsLegibleAndStandsStill) {
+    for (const QString& name : shippedLectureNames()) {
+        const raft::Lecture lecture = shippedLecture(name);
+        for (std::size_t i = 0; i < lecture.examples.size(); ++i) {
+            const raft::Example& example = lecture.examples[i];
+            if (!example.slide)
+                checkPart(example.lesson.parts.at(0), raft::playedOf(example)->parts.at(0),
+                          name.toStdString() + "." + std::to_string(i + 1));
+        }
     }
 }
 

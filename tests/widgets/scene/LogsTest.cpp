@@ -183,8 +183,8 @@ TEST_F(LogsTest, ALostEntryStaysInItsColumn) {
 
     const HitShape* lost = picture.hitShape({Subject::lostEntry, 1, 0, 1});
     ASSERT_NE(lost, nullptr);
-    EXPECT_NEAR(bounds(*lost).right(), geometryAt({}).cellAt(1, 0).right(), 0.5);
-    EXPECT_NE(allTexts(picture).find("|was 1|"), std::string::npos) << allTexts(picture);
+    EXPECT_NEAR(bounds(*lost).center().x, geometryAt({}).cellAt(1, 0).center().x, 0.5);
+    EXPECT_NE(allTexts(picture).find("|was term 1|"), std::string::npos) << allTexts(picture);
 }
 
 TEST_F(LogsTest, CellsNarrowBeforeTheFirstEntryScrollsAway) {

@@ -131,7 +131,7 @@ TEST_F(Rows, EachReplacedEntryHasATagInItsColumn) {
 
     for (const raft::Index index : {2U, 3U})
         EXPECT_NEAR(placeOf({Subject::lostEntry, 2, 0, index}).right(), columns().cellAt(index, 0).right(), 0.5);
-    EXPECT_TRUE(says("was 2|was 4"));
+    EXPECT_TRUE(says("was term 2|was term 4"));
     EXPECT_EQ(allTexts(draw()).find("lost"), std::string::npos);
 }
 
@@ -221,15 +221,16 @@ TEST_F(Rows, TheWordCommittedStandsAboveNoOtherEntry) {
 
 TEST_F(Rows, AnAudienceSeesValuesOnlyWhenTheyAreTheSubject) {
     elect(1);
-    EXPECT_TRUE(says("▲ nextIndex 1|] matchIndex 0"));
+    EXPECT_TRUE(says("nextIndex 1|matchIndex 0"));
+    EXPECT_EQ(shown(draw(), LayerKind::words, {Subject::nextIndex, 2, 1, 1}).size(), 1U) << "words, and no mark";
     frame.options.presentation = true;
     EXPECT_EQ(allTexts(draw()).find("Index"), std::string::npos);
 
     frame.captioned = detailsIn("What is its commitIndex?");
-    EXPECT_TRUE(says("commitIndex 0") && !says("▲ nextIndex 1"));
+    EXPECT_TRUE(says("commitIndex 0") && !says("nextIndex 1"));
     const Rect before = placeOf(serverId(2));
     frame.selected = serverId(2);
-    EXPECT_TRUE(says("▲ nextIndex 1") && says("voted for S1"));
+    EXPECT_TRUE(says("nextIndex 1") && says("voted for S1"));
     EXPECT_EQ(placeOf(serverId(2)), before);
 }
 

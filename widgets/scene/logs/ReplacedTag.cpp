@@ -23,17 +23,28 @@ std::vector<ReplacedTag> replacedTags(const std::vector<ReplacedCell>& cells, do
                                       const TextMeasure& measure, const Words& words) {
     const double height = 1.15 * fontSize;
     const double overlap = 0.27 * fontSize;
+    // In widths of its cell.
+    constexpr double kWidestTag = 1.7;
+    const auto widthOf = [&](const std::string& text) {
+        return measure.width(text, {fontSize, Weight::semiBold}) + fontSize / 2;
+    };
     std::vector<ReplacedTag> tags;
     for (std::size_t i = 0; i < cells.size(); ++i) {
         const auto& [cell, entry] = cells[i];
         //: At a log entry that has replaced one of this term
         std::string text = words.say({QT_TRANSLATE_NOOP("text", "was %1"), {raft::number(entry.term)}});
-        double width = measure.width(text, {fontSize, Weight::semiBold}) + fontSize / 2;
+        double width = widthOf(text);
         Rect span = cell;
         while (width > cell.width && i + 1 < cells.size() && cells[i + 1].second.term == entry.term)
             span = span.united(cells[++i].first);
         // A tag may be wider than its cell if it has no neighbour.
         const bool isAlone = tags.empty() && i + 1 == cells.size();
+        // A bare number can be taken for a value, so the word "term" comes wherever it has room.
+        const std::string whole = words.say({QT_TRANSLATE_NOOP("text", "was term %1"), {raft::number(entry.term)}});
+        if (widthOf(whole) <= (isAlone ? kWidestTag : 1) * span.width) {
+            text = whole;
+            width = widthOf(whole);
+        }
         if (width > span.width + 1 && !isAlone)
             text.clear();
         if (text.empty() || (span != cell && width < span.width))

@@ -483,8 +483,12 @@ LegendMarks marksIn(const Picture& picture, const raft::Cluster& cluster) {
     const StageFacts facts = factsOf(Frame{cluster, cluster.now()});
     std::set<Id> things;
     for (const Layer& layer : picture.layers) {
-        for (const Primitive& each : layer.primitives)
-            things.insert(each.id);
+        for (const Primitive& each : layer.primitives) {
+            // In rows, these two are mostly words, which need no legend.
+            const bool isProgress = each.id.subject == Subject::nextIndex || each.id.subject == Subject::matchIndex;
+            if (!isProgress || !std::holds_alternative<Text>(each.shape))
+                things.insert(each.id);
+        }
     }
     const auto isAlike = []<class One, class Other>(const One& one, const Other& other) {
         if constexpr (!std::is_same_v<One, Other>)

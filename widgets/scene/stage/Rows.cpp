@@ -28,7 +28,8 @@ public:
         , layout_(layout)
         , rows_(*layout.rows)
         , theme_(canvas.theme) {
-        details_ = wantedDetails(frame);
+        // Where the values stand in words, marks in the logs would only have to be guessed.
+        details_ = rows_.indexes.width > 0 ? Details() : wanted_;
     }
 
     Picture picture() {
@@ -116,7 +117,7 @@ private:
         const MessageKey key(facts_, plain_.size, canvas_);
         const Rect& area = layout_.area;
         const Size size = key.size();
-        const bool hasValues = rows_.indexes.width > 0 && details_.indexes() > 0;
+        const bool hasValues = rows_.indexes.width > 0 && wanted_.indexes() > 0;
         const bool hasNotes = std::any_of(facts_.servers.begin(), facts_.servers.end(), [this](const ServerFact& each) {
             return !badgesOf(each, canvas_.words).empty();
         });
@@ -217,22 +218,22 @@ private:
                                   {std::to_string(granted), std::to_string(fact.votes.size())}});
     }
 
-    /// Names what the leader keeps about a log, after the sign that marks it there, and the server's commitIndex.
+    /// Names what the leader keeps about a log, and the server's commitIndex.
     void drawValues(const raft::ServerState& server, double y) {
         const raft::Host& host = *frame_.cluster.findHost(server.id);
         const raft::ServerState* leader = logs_.leader;
         const raft::Progress* progress = leader && leader != &server ? leader->progressOf(server.id) : nullptr;
         const int lines = indexLines(geometry_);
         const Size size = indexSize(geometry_);
-        const bool isAll = details_.indexes() <= lines * std::lround(rows_.indexes.width / size.width);
-        const Details shown = isAll ? details_ : neededDetails(frame_);
+        const bool isAll = wanted_.indexes() <= lines * std::lround(rows_.indexes.width / size.width);
+        const Details shown = isAll ? wanted_ : neededDetails(frame_);
         std::vector<std::pair<Id, std::string>> values;
         if (progress && shown.nextIndex)
             values.emplace_back(Id{Subject::nextIndex, server.id, leader->id, progress->nextIndex},
-                                "▲ nextIndex " + std::to_string(progress->nextIndex));
+                                "nextIndex " + std::to_string(progress->nextIndex));
         if (progress && shown.matchIndex)
             values.emplace_back(Id{Subject::matchIndex, server.id, leader->id, progress->matchIndex},
-                                "] matchIndex " + std::to_string(progress->matchIndex));
+                                "matchIndex " + std::to_string(progress->matchIndex));
         if (shown.commitIndex && !host.stopped && host.knows(raft::part::kCommitIndex))
             values.emplace_back(Id{Subject::commit, server.id}, "commitIndex " + std::to_string(server.commitIndex));
         const double top =
@@ -241,9 +242,12 @@ private:
             const int column = position / lines;
             const int line = position++ % lines;
             words_.show(id);
-            if (fits(text, plain_, size.width))
-                words_.centeredText({rows_.indexes.x + column * size.width, top + line * size.height}, text, plain_,
-                                    theme_.ink, Anchor::left);
+            if (!fits(text, plain_, size.width))
+                continue;
+            const Point left{rows_.indexes.x + column * size.width, top + line * size.height};
+            words_.centeredText(left, text, plain_, theme_.ink, Anchor::left);
+            if (id.subject == Subject::nextIndex)
+                hits_.push_back({hitArea({left.x, left.y - size.height / 2, size.width, size.height}), kPartRank, id});
         }
     }
 
@@ -342,7 +346,7 @@ private:
         const bool isClearOfLabels =
             (geometry_.cell.height >= labels || !hasTwoLines(geometry_)) &&
             (!hasVoteLine() || std::none_of(facts_.servers.begin(), facts_.servers.end(), hasVote));
-        const double values = std::min(details_.indexes(), indexLines(geometry_)) * indexSize(geometry_).height;
+        const double values = std::min(wanted_.indexes(), indexLines(geometry_)) * indexSize(geometry_).height;
         const bool isClearOfNotes =
             answers_.servers.empty() && (rows_.indexes.width <= 0 || values <= geometry_.cell.height + 6);
         const double left = (isClearOfLabels ? rows_.labels.x : geometry_.cells.x) - 4;
@@ -409,7 +413,7 @@ private:
             add({Subject::condition, 0, 0, 0}, links, Weight::medium, theme_.danger);
         if (frame_.hint.empty())
             add({Subject::hint, 0, 0, 0}, shownHint(facts_, frame_, words), Weight::medium, theme_.ink);
-        if (rows_.indexes.width > 0 || !(details_.nextIndex || details_.matchIndex))
+        if (!details_.nextIndex && !details_.matchIndex)
             return;
         words_.show({});
         if (const std::string note = progressNote(frame_, words); fits(note, plain_, rows_.foot.right() - at.x))
@@ -420,6 +424,7 @@ private:
     const StageLayout& layout_;
     const RowsPlaces& rows_;
     const Theme& theme_;
+    const Details wanted_ = wantedDetails(frame_);
     const StageAnswers& answers_ = frame_.options.answers;
     Font bold_{labelFont(geometry_, Weight::regular).size, Weight::bold};
     /// Where the words above the logs begin.

@@ -29,7 +29,7 @@ inline Font labelFont(const LogGeometry& logs, Weight weight) {
 /// Whether they have room for two lines.
 inline bool hasTwoLines(const LogGeometry& logs) { return logs.rowStep >= 2.4 * logs.texts.least; }
 
-/// The size of one value beside a log, such as "▲ nextIndex 11", and how many of them stand above each other.
+/// The size of one value beside a log, such as "nextIndex 11", and how many of them stand above each other.
 inline Size indexSize(const LogGeometry& logs) { return {8.6 * logs.texts.least, 1.15 * logs.texts.least}; }
 inline int indexLines(const LogGeometry& logs) {
     return std::max(1, static_cast<int>((logs.rowStep - 0.4 * logs.texts.least) / indexSize(logs).height));

@@ -6,6 +6,7 @@
 #include "widgets/scene/logs/EntryCell.h"
 #include "widgets/scene/picture/Joining.h"
 #include "widgets/scene/picture/Sketch.h"
+#include "widgets/scene/stage/DiscWords.h"
 #include "widgets/scene/stage/MajorityRings.h"
 #include "widgets/scene/stage/MessageCard.h"
 #include "widgets/scene/stage/MessageKey.h"
@@ -55,6 +56,8 @@ public:
                 taken_.push_back(place);
             for (const ReplacedTag& tag : glyph.tags(facts_.lost, canvas_.measure))
                 taken_.push_back(tag.place);
+            if (!glyph.fact.votes.empty())
+                taken_.push_back(glyph.countPlace(voteCount(glyph.fact, canvas_.words), canvas_.measure));
         }
         for (std::size_t i = 0; layout_.sizes.pips && i < facts_.servers.size(); ++i) {
             const std::size_t votes = facts_.servers[i].votes.size();
