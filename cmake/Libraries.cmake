@@ -13,6 +13,8 @@ find_library(RAFTARIUM_MD4C md4c REQUIRED)
 find_library(RAFTARIUM_MD4C_HTML md4c-html REQUIRED)
 
 if(RAFTARIUM_GUI)
+  find_path(RAFTARIUM_MINIZIP_HEADERS minizip/zip.h REQUIRED)
+  find_library(RAFTARIUM_MINIZIP minizip REQUIRED)
   set(raftarium_qt_parts Widgets Charts Svg Concurrent)
   if(raftarium_system STREQUAL Linux)
     list(APPEND raftarium_qt_parts DBus)

@@ -4001,8 +4001,8 @@ Szenario: %3
         <translation>eine halbe Partition (8)</translation>
     </message>
     <message>
-        <source>Now b hears from S1, too. Its log ends at index 4. S1 does not know that, and begins with the same message as for a. The triangle below a log marks its nextIndex, and the bracket its matchIndex.</source>
-        <translation>Jetzt hört auch b von S1. Das Log von b endet an Index 4. S1 weiß das nicht und beginnt mit derselben Nachricht wie bei a. Das Dreieck unter einem Log zeigt seinen nextIndex und die Klammer seinen matchIndex.</translation>
+        <source>Now b hears from S1, too. Its log ends at index 4. S1 does not know that, and begins with the same message as for a. Watch S1&apos;s nextIndex and matchIndex for b.</source>
+        <translation>Jetzt hört auch b von S1. Das Log von b endet an Index 4. S1 weiß das nicht und beginnt mit derselben Nachricht wie bei a. Achte auf nextIndex und matchIndex, die S1 für b führt.</translation>
     </message>
     <message>
         <source>The first three red lines are the longest. In the paper, 150 to 155 ms does much better. That takes requests which arrive within those 5 ms, and ours need 5 to 15 ms.</source>
@@ -7902,10 +7902,6 @@ Szenario: %3
 <context>
     <name>raftarium::ExportChoices</name>
     <message>
-        <source>Slides: MP4</source>
-        <translation>Folien: MP4</translation>
-    </message>
-    <message>
         <source>Large screen: MP4</source>
         <translation>Großer Bildschirm: MP4</translation>
     </message>
@@ -8196,16 +8192,56 @@ Szenario: %3
         <translation>Alle Lesezeichen in einer Abbildung</translation>
     </message>
     <message>
-        <source>Each bookmark, as slides in 16:9</source>
-        <translation>Jedes Lesezeichen, als Folien in 16:9</translation>
-    </message>
-    <message>
         <source>Legend</source>
         <translation>Legende</translation>
     </message>
     <message>
         <source>Show all branches</source>
         <translation>Alle Zweige zeigen</translation>
+    </message>
+    <message>
+        <source>Projector: MP4</source>
+        <translation>Projektor: MP4</translation>
+    </message>
+    <message>
+        <source>PowerPoint, Keynote, Impress: PPTX</source>
+        <translation>PowerPoint, Keynote oder Impress: PPTX</translation>
+    </message>
+    <message>
+        <source>Beamer, or any viewer: PDF</source>
+        <translation>LaTeX Beamer oder PDF-Betrachter: PDF</translation>
+    </message>
+    <message>
+        <source>Google Slides: a GIF for each step</source>
+        <translation>Google Slides: ein GIF pro Schritt</translation>
+    </message>
+    <message>
+        <source>reveal.js: an MP4 for each step</source>
+        <translation>reveal.js: ein MP4 pro Schritt</translation>
+    </message>
+    <message>
+        <source>Any other: a PNG for each step</source>
+        <translation>Alle anderen: ein PNG pro Schritt</translation>
+    </message>
+    <message>
+        <source>Play each step as a clip</source>
+        <translation>Jeden Schritt als Clip abspielen</translation>
+    </message>
+    <message>
+        <source>Include the speaker&apos;s notes</source>
+        <translation>Mit den Vortragsnotizen</translation>
+    </message>
+    <message>
+        <source>Each key moment</source>
+        <translation>Jeder wichtige Moment</translation>
+    </message>
+    <message>
+        <source>All key moments in one figure</source>
+        <translation>Alle wichtigen Momente in einem Bild</translation>
+    </message>
+    <message>
+        <source>As in each example</source>
+        <translation>Wie im jeweiligen Beispiel</translation>
     </message>
 </context>
 <context>
@@ -8221,46 +8257,6 @@ Szenario: %3
     <message>
         <source>What to export</source>
         <translation>Was exportiert wird</translation>
-    </message>
-    <message>
-        <source>Web page</source>
-        <translation>Webseite</translation>
-    </message>
-    <message>
-        <source>one file, runs in any current browser</source>
-        <translation>eine Datei, läuft in jedem aktuellen Browser</translation>
-    </message>
-    <message>
-        <source>Video</source>
-        <translation>Video</translation>
-    </message>
-    <message>
-        <source>MP4, WebM or GIF, up to 4K</source>
-        <translation>MP4, WebM oder GIF, bis 4K</translation>
-    </message>
-    <message>
-        <source>Picture</source>
-        <translation>Bild</translation>
-    </message>
-    <message>
-        <source>SVG, PDF or PNG</source>
-        <translation>SVG, PDF oder PNG</translation>
-    </message>
-    <message>
-        <source>Storyboard</source>
-        <translation>Storyboard</translation>
-    </message>
-    <message>
-        <source>Data</source>
-        <translation>Daten</translation>
-    </message>
-    <message>
-        <source>events, clients, final state</source>
-        <translation>Ereignisse, Clients, Endzustand</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1: %2</translation>
     </message>
     <message>
         <source>File</source>
@@ -8302,16 +8298,29 @@ Szenario: %3
         </translation>
     </message>
     <message>
-        <source>Moment of the video</source>
-        <translation>Moment des Videos</translation>
-    </message>
-    <message>
-        <source>PDF, to print or as slides</source>
-        <translation>PDF, zum Drucken oder als Folien</translation>
-    </message>
-    <message>
         <source>Title</source>
         <translation>Titel</translation>
+    </message>
+    <message>
+        <source>Position of the preview</source>
+        <translation>Position der Vorschau</translation>
+    </message>
+    <message>
+        <source>What is it for?</source>
+        <translation>Wofür ist es?</translation>
+    </message>
+    <message>
+        <source>Continue in the background</source>
+        <translation>Im Hintergrund fortsetzen</translation>
+    </message>
+    <message>
+        <source>Slide %1 of %2</source>
+        <translation>Folie %1 von %2</translation>
+    </message>
+    <message>
+        <source>%1 of %2 s</source>
+        <extracomment>Seconds of a video</extracomment>
+        <translation>%1 von %2 s</translation>
     </message>
 </context>
 <context>
@@ -8330,6 +8339,69 @@ Szenario: %3
     <message>
         <source>Preview</source>
         <translation>Vorschau</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::ExportPurposes</name>
+    <message>
+        <source>A web page</source>
+        <translation>Eine Webseite</translation>
+    </message>
+    <message>
+        <source>one file, runs in any current browser</source>
+        <translation>eine Datei, läuft in jedem aktuellen Browser</translation>
+    </message>
+    <message>
+        <source>My slides</source>
+        <translation>Meine Folien</translation>
+    </message>
+    <message>
+        <source>PowerPoint, Keynote, Beamer and more</source>
+        <translation>PowerPoint, Keynote, Beamer und mehr</translation>
+    </message>
+    <message>
+        <source>A README</source>
+        <translation>Ein README</translation>
+    </message>
+    <message>
+        <source>a small GIF that plays by itself</source>
+        <translation>ein kleines GIF, das von selbst läuft</translation>
+    </message>
+    <message>
+        <source>A video</source>
+        <translation>Ein Video</translation>
+    </message>
+    <message>
+        <source>MP4, WebM or GIF, up to 4K</source>
+        <translation>MP4, WebM oder GIF, bis 4K</translation>
+    </message>
+    <message>
+        <source>A paper or a blog</source>
+        <translation>Ein Paper oder Blog</translation>
+    </message>
+    <message>
+        <source>a picture as PDF, SVG or PNG</source>
+        <translation>ein Bild als PDF, SVG oder PNG</translation>
+    </message>
+    <message>
+        <source>A handout</source>
+        <translation>Ein Handout</translation>
+    </message>
+    <message>
+        <source>all steps in one PDF, to print</source>
+        <translation>alle Schritte in einem PDF, zum Drucken</translation>
+    </message>
+    <message>
+        <source>Another program</source>
+        <translation>Ein anderes Programm</translation>
+    </message>
+    <message>
+        <source>data: events, clients, final state</source>
+        <translation>Daten: Ereignisse, Clients, Endzustand</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
     </message>
 </context>
 <context>
@@ -8421,13 +8493,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Exported “%1” to %2.</source>
         <translation>„%1“ liegt in %2.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Exported %Ln pictures to %1.</source>
-        <translation>
-            <numerusform>%Ln Bild liegt in %1.</numerusform>
-            <numerusform>%Ln Bilder liegen in %1.</numerusform>
-        </translation>
     </message>
     <message>
         <source>This run cannot be copied.</source>
@@ -8540,6 +8605,29 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>The paper, lessons and scenarios</source>
         <translation>Das Paper, Lektionen und Szenarien</translation>
+    </message>
+    <message>
+        <source>The whole lecture</source>
+        <translation>Die ganze Vorlesung</translation>
+    </message>
+    <message>
+        <source>The whole lesson</source>
+        <translation>Die ganze Lektion</translation>
+    </message>
+    <message>
+        <source>Only this example</source>
+        <translation>Nur dieses Beispiel</translation>
+    </message>
+    <message>
+        <source>The run on the stage</source>
+        <translation>Der gezeigte Lauf</translation>
+    </message>
+    <message numerus="yes">
+        <source>Exported %Ln files to %1.</source>
+        <translation>
+            <numerusform>%Ln Datei liegt in %1.</numerusform>
+            <numerusform>%Ln Dateien liegen in %1.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -8841,34 +8929,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
 <context>
     <name>raftarium::LectureCommands</name>
     <message>
-        <source>Export the lecture</source>
-        <translation>Vorlesung exportieren</translation>
-    </message>
-    <message>
-        <source>Export as slides…</source>
-        <translation>Als Folien exportieren…</translation>
-    </message>
-    <message>
-        <source>Slides (*.pdf)</source>
-        <translation>Folien (*.pdf)</translation>
-    </message>
-    <message>
-        <source>Export as a video…</source>
-        <translation>Als Video exportieren…</translation>
-    </message>
-    <message>
-        <source>Videos and subtitles (*.mp4 *.webm *.vtt)</source>
-        <translation>Videos und Untertitel (*.mp4 *.webm *.vtt)</translation>
-    </message>
-    <message>
-        <source>Export as a page…</source>
-        <translation>Als Seite exportieren…</translation>
-    </message>
-    <message>
-        <source>Pages (*.html)</source>
-        <translation>Seiten (*.html)</translation>
-    </message>
-    <message>
         <source>Save the lecture as…</source>
         <translation>Vorlesung speichern unter…</translation>
     </message>
@@ -8903,6 +8963,10 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Another program has changed %1, so it was read again.</source>
         <translation>Ein anderes Programm hat %1 geändert, darum wurde die Datei neu gelesen.</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>Exportieren…</translation>
     </message>
 </context>
 <context>
@@ -9049,18 +9113,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Lektion bearbeiten…</translation>
     </message>
     <message>
-        <source>Export the lesson…</source>
-        <translation>Lektion exportieren…</translation>
-    </message>
-    <message>
-        <source>Export the lesson</source>
-        <translation>Lektion exportieren</translation>
-    </message>
-    <message>
-        <source>Pages (*.html)</source>
-        <translation>Seiten (*.html)</translation>
-    </message>
-    <message>
         <source>Save the result</source>
         <translation>Ergebnis speichern</translation>
     </message>
@@ -9099,14 +9151,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>Start again</source>
         <translation>Von vorn beginnen</translation>
-    </message>
-    <message>
-        <source>Export the lesson as slides…</source>
-        <translation>Lektion als Folien exportieren…</translation>
-    </message>
-    <message>
-        <source>Slides (*.pdf)</source>
-        <translation>Folien (*.pdf)</translation>
     </message>
 </context>
 <context>
@@ -25669,14 +25713,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
         <translation>Einträge 1 bis %2 von %1; blättere zurück, um sie zu sehen</translation>
     </message>
     <message>
-        <source>slides are one PDF</source>
-        <translation>Folien sind ein einziges PDF</translation>
-    </message>
-    <message>
-        <source>slides have one size</source>
-        <translation>Folien haben eine feste Größe</translation>
-    </message>
-    <message>
         <source>a figure is a picture</source>
         <translation>eine Abbildung ist ein Bild</translation>
     </message>
@@ -25711,10 +25747,6 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>a lesson is exported as a page, as slides or as a video</source>
         <translation>eine Lektion wird als Seite, als Folien oder als Video exportiert</translation>
-    </message>
-    <message>
-        <source>allowed ending: .html, .mp4, .webm, .gif, .vtt, or .pdf with --content slides</source>
-        <translation>erlaubte Endung: .html, .mp4, .webm, .gif, .vtt, oder .pdf mit --content slides</translation>
     </message>
     <message>
         <source>this is for a single run; lessons and lectures are exported whole</source>
@@ -27580,6 +27612,34 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>keeping a what-if</source>
         <translation>Behalten eines „Was wäre, wenn“</translation>
+    </message>
+    <message>
+        <source>this file cannot hold several slides</source>
+        <translation>diese Datei kann nicht mehrere Folien enthalten</translation>
+    </message>
+    <message>
+        <source>slides cannot have this size</source>
+        <translation>Folien können diese Größe nicht haben</translation>
+    </message>
+    <message>
+        <source>allowed: pixels in 16:9, such as 1280x720; a series can have other proportions</source>
+        <translation>erlaubt: Pixel im Verhältnis 16:9, etwa 1280x720; eine Serie kann andere Proportionen haben</translation>
+    </message>
+    <message>
+        <source>this has no effect here: each step is shown as on the projector</source>
+        <translation>das hat hier keine Wirkung: Jeder Schritt wird wie auf dem Projektor gezeigt</translation>
+    </message>
+    <message>
+        <source>export the deck without clips (--stills), or install an ffmpeg with libx264</source>
+        <translation>exportiere die Folien ohne Clips (--stills) oder installiere ein ffmpeg mit libx264</translation>
+    </message>
+    <message>
+        <source>The slides have still pictures instead of clips. %1</source>
+        <translation>Die Folien haben Standbilder statt Clips. %1</translation>
+    </message>
+    <message>
+        <source>was term %1</source>
+        <translation>war Term %1</translation>
     </message>
 </context>
 </TS>

@@ -130,10 +130,10 @@
 <context>
     <name>raftarium::FileCommands</name>
     <message numerus="yes">
-        <source>Exported %Ln pictures to %1.</source>
+        <source>Exported %Ln files to %1.</source>
         <translation>
-            <numerusform>%Ln picture is in %1.</numerusform>
-            <numerusform>%Ln pictures are in %1.</numerusform>
+            <numerusform>Exported %Ln file to %1.</numerusform>
+            <numerusform>Exported %Ln files to %1.</numerusform>
         </translation>
     </message>
 </context>

@@ -3994,8 +3994,8 @@ Scenario: %3
         <translation>半个分区（8）</translation>
     </message>
     <message>
-        <source>Now b hears from S1, too. Its log ends at index 4. S1 does not know that, and begins with the same message as for a. The triangle below a log marks its nextIndex, and the bracket its matchIndex.</source>
-        <translation>现在 b 也能收到 S1 的消息了。它的日志止于索引 4。S1 并不知道这一点，起初发送的消息与发给 a 的相同。日志下方的三角形标出它的 nextIndex，括号标出它的 matchIndex。</translation>
+        <source>Now b hears from S1, too. Its log ends at index 4. S1 does not know that, and begins with the same message as for a. Watch S1&apos;s nextIndex and matchIndex for b.</source>
+        <translation>现在 b 也能收到 S1 的消息了。它的日志止于索引 4。S1 并不知道这一点，起初发送的消息与发给 a 的相同。注意 S1 为 b 记录的 nextIndex 和 matchIndex。</translation>
     </message>
     <message>
         <source>The first three red lines are the longest. In the paper, 150 to 155 ms does much better. That takes requests which arrive within those 5 ms, and ours need 5 to 15 ms.</source>
@@ -7888,10 +7888,6 @@ Scenario: %3
 <context>
     <name>raftarium::ExportChoices</name>
     <message>
-        <source>Slides: MP4</source>
-        <translation>幻灯片：MP4</translation>
-    </message>
-    <message>
         <source>Large screen: MP4</source>
         <translation>大屏幕：MP4</translation>
     </message>
@@ -8182,16 +8178,56 @@ Scenario: %3
         <translation>所有书签合成一张图</translation>
     </message>
     <message>
-        <source>Each bookmark, as slides in 16:9</source>
-        <translation>每个书签，作为 16:9 幻灯片</translation>
-    </message>
-    <message>
         <source>Legend</source>
         <translation>图例</translation>
     </message>
     <message>
         <source>Show all branches</source>
         <translation>显示所有分支</translation>
+    </message>
+    <message>
+        <source>Projector: MP4</source>
+        <translation>投影仪：MP4</translation>
+    </message>
+    <message>
+        <source>PowerPoint, Keynote, Impress: PPTX</source>
+        <translation>PowerPoint、Keynote 或 Impress：PPTX</translation>
+    </message>
+    <message>
+        <source>Beamer, or any viewer: PDF</source>
+        <translation>Beamer 或任意阅读器：PDF</translation>
+    </message>
+    <message>
+        <source>Google Slides: a GIF for each step</source>
+        <translation>Google 幻灯片：每步一个 GIF</translation>
+    </message>
+    <message>
+        <source>reveal.js: an MP4 for each step</source>
+        <translation>reveal.js：每步一个 MP4</translation>
+    </message>
+    <message>
+        <source>Any other: a PNG for each step</source>
+        <translation>其他程序：每步一张 PNG</translation>
+    </message>
+    <message>
+        <source>Play each step as a clip</source>
+        <translation>每一步以短片播放</translation>
+    </message>
+    <message>
+        <source>Include the speaker&apos;s notes</source>
+        <translation>包含演讲者备注</translation>
+    </message>
+    <message>
+        <source>Each key moment</source>
+        <translation>每个关键时刻</translation>
+    </message>
+    <message>
+        <source>All key moments in one figure</source>
+        <translation>所有关键时刻合为一图</translation>
+    </message>
+    <message>
+        <source>As in each example</source>
+        <translation>与各示例相同</translation>
     </message>
 </context>
 <context>
@@ -8207,50 +8243,6 @@ Scenario: %3
     <message>
         <source>What to export</source>
         <translation>导出内容</translation>
-    </message>
-    <message>
-        <source>Web page</source>
-        <translation>网页</translation>
-    </message>
-    <message>
-        <source>one file, runs in any current browser</source>
-        <translation>单个文件，可在任何现代浏览器中运行</translation>
-    </message>
-    <message>
-        <source>Video</source>
-        <translation>视频</translation>
-    </message>
-    <message>
-        <source>MP4, WebM or GIF, up to 4K</source>
-        <translation>MP4、WebM 或 GIF，最高 4K</translation>
-    </message>
-    <message>
-        <source>Picture</source>
-        <translation>图片</translation>
-    </message>
-    <message>
-        <source>SVG, PDF or PNG</source>
-        <translation>SVG、PDF 或 PNG</translation>
-    </message>
-    <message>
-        <source>Storyboard</source>
-        <translation>分镜</translation>
-    </message>
-    <message>
-        <source>Data</source>
-        <translation>数据</translation>
-    </message>
-    <message>
-        <source>events, clients, final state</source>
-        <translation>事件、客户端、最终状态</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1：%2</translation>
-    </message>
-    <message>
-        <source>Moment of the video</source>
-        <translation>视频中的时刻</translation>
     </message>
     <message>
         <source>File</source>
@@ -8291,12 +8283,29 @@ Scenario: %3
         </translation>
     </message>
     <message>
-        <source>PDF, to print or as slides</source>
-        <translation>PDF，用于打印或作为幻灯片</translation>
-    </message>
-    <message>
         <source>Title</source>
         <translation>标题</translation>
+    </message>
+    <message>
+        <source>Position of the preview</source>
+        <translation>预览位置</translation>
+    </message>
+    <message>
+        <source>What is it for?</source>
+        <translation>用在哪里？</translation>
+    </message>
+    <message>
+        <source>Continue in the background</source>
+        <translation>在后台继续</translation>
+    </message>
+    <message>
+        <source>Slide %1 of %2</source>
+        <translation>第 %1 张，共 %2 张</translation>
+    </message>
+    <message>
+        <source>%1 of %2 s</source>
+        <extracomment>Seconds of a video</extracomment>
+        <translation>第 %1 秒，共 %2 秒</translation>
     </message>
 </context>
 <context>
@@ -8315,6 +8324,69 @@ Scenario: %3
     <message>
         <source>Preview</source>
         <translation>预览</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::ExportPurposes</name>
+    <message>
+        <source>A web page</source>
+        <translation>网页</translation>
+    </message>
+    <message>
+        <source>one file, runs in any current browser</source>
+        <translation>单个文件，可在任何现代浏览器中运行</translation>
+    </message>
+    <message>
+        <source>My slides</source>
+        <translation>我的幻灯片</translation>
+    </message>
+    <message>
+        <source>PowerPoint, Keynote, Beamer and more</source>
+        <translation>PowerPoint、Keynote、Beamer 等</translation>
+    </message>
+    <message>
+        <source>A README</source>
+        <translation>README 文件</translation>
+    </message>
+    <message>
+        <source>a small GIF that plays by itself</source>
+        <translation>自动播放的小 GIF</translation>
+    </message>
+    <message>
+        <source>A video</source>
+        <translation>视频</translation>
+    </message>
+    <message>
+        <source>MP4, WebM or GIF, up to 4K</source>
+        <translation>MP4、WebM 或 GIF，最高 4K</translation>
+    </message>
+    <message>
+        <source>A paper or a blog</source>
+        <translation>论文或博客</translation>
+    </message>
+    <message>
+        <source>a picture as PDF, SVG or PNG</source>
+        <translation>PDF、SVG 或 PNG 图片</translation>
+    </message>
+    <message>
+        <source>A handout</source>
+        <translation>纸质材料</translation>
+    </message>
+    <message>
+        <source>all steps in one PDF, to print</source>
+        <translation>所有步骤合为一个 PDF，供打印</translation>
+    </message>
+    <message>
+        <source>Another program</source>
+        <translation>其他程序</translation>
+    </message>
+    <message>
+        <source>data: events, clients, final state</source>
+        <translation>数据：事件、客户端、最终状态</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1：%2</translation>
     </message>
 </context>
 <context>
@@ -8451,12 +8523,6 @@ Click to go to the event that wrote it.</source>
         <source>Exported “%1” to %2.</source>
         <translation>已将“%1”导出到 %2。</translation>
     </message>
-    <message numerus="yes">
-        <source>Exported %Ln pictures to %1.</source>
-        <translation>
-            <numerusform>已将 %Ln 张图片导出到 %1。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Folder for the web page</source>
         <translation>存放网页的文件夹</translation>
@@ -8524,6 +8590,28 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>The paper, lessons and scenarios</source>
         <translation>论文、课程和场景</translation>
+    </message>
+    <message>
+        <source>The whole lecture</source>
+        <translation>整份讲义</translation>
+    </message>
+    <message>
+        <source>The whole lesson</source>
+        <translation>整节课</translation>
+    </message>
+    <message>
+        <source>Only this example</source>
+        <translation>仅此示例</translation>
+    </message>
+    <message>
+        <source>The run on the stage</source>
+        <translation>舞台上的运行</translation>
+    </message>
+    <message numerus="yes">
+        <source>Exported %Ln files to %1.</source>
+        <translation>
+            <numerusform>已将 %Ln 个文件导出到 %1。</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -8825,34 +8913,6 @@ Click to go to the event that wrote it.</source>
 <context>
     <name>raftarium::LectureCommands</name>
     <message>
-        <source>Export the lecture</source>
-        <translation>导出讲义</translation>
-    </message>
-    <message>
-        <source>Export as slides…</source>
-        <translation>导出为幻灯片…</translation>
-    </message>
-    <message>
-        <source>Slides (*.pdf)</source>
-        <translation>幻灯片 (*.pdf)</translation>
-    </message>
-    <message>
-        <source>Export as a video…</source>
-        <translation>导出为视频…</translation>
-    </message>
-    <message>
-        <source>Videos and subtitles (*.mp4 *.webm *.vtt)</source>
-        <translation>视频和字幕 (*.mp4 *.webm *.vtt)</translation>
-    </message>
-    <message>
-        <source>Export as a page…</source>
-        <translation>导出为网页…</translation>
-    </message>
-    <message>
-        <source>Pages (*.html)</source>
-        <translation>网页 (*.html)</translation>
-    </message>
-    <message>
         <source>Save the lecture as…</source>
         <translation>将讲义另存为…</translation>
     </message>
@@ -8887,6 +8947,10 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Another program has changed %1, so it was read again.</source>
         <translation>另一个程序修改了 %1，已重新读取。</translation>
+    </message>
+    <message>
+        <source>Export…</source>
+        <translation>导出…</translation>
     </message>
 </context>
 <context>
@@ -8997,18 +9061,6 @@ Click to go to the event that wrote it.</source>
         <translation>编辑课程…</translation>
     </message>
     <message>
-        <source>Export the lesson…</source>
-        <translation>导出课程…</translation>
-    </message>
-    <message>
-        <source>Export the lesson</source>
-        <translation>导出课程</translation>
-    </message>
-    <message>
-        <source>Pages (*.html)</source>
-        <translation>网页 (*.html)</translation>
-    </message>
-    <message>
         <source>Save the result</source>
         <translation>保存结果</translation>
     </message>
@@ -9083,14 +9135,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>Start again</source>
         <translation>重新开始</translation>
-    </message>
-    <message>
-        <source>Export the lesson as slides…</source>
-        <translation>将课程导出为幻灯片…</translation>
-    </message>
-    <message>
-        <source>Slides (*.pdf)</source>
-        <translation>幻灯片 (*.pdf)</translation>
     </message>
 </context>
 <context>
@@ -25639,14 +25683,6 @@ Click to go to the event that wrote it.</source>
         <translation>%1 的条目 1 到 %2；往回滚动即可查看</translation>
     </message>
     <message>
-        <source>slides are one PDF</source>
-        <translation>幻灯片是一个 PDF 文件</translation>
-    </message>
-    <message>
-        <source>slides have one size</source>
-        <translation>幻灯片只有一种尺寸</translation>
-    </message>
-    <message>
         <source>a figure is a picture</source>
         <translation>插图是一张图片</translation>
     </message>
@@ -25681,10 +25717,6 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>a lesson is exported as a page, as slides or as a video</source>
         <translation>课程只能导出为网页、幻灯片或视频</translation>
-    </message>
-    <message>
-        <source>allowed ending: .html, .mp4, .webm, .gif, .vtt, or .pdf with --content slides</source>
-        <translation>允许的扩展名：.html、.mp4、.webm、.gif、.vtt，或配合 --content slides 的 .pdf</translation>
     </message>
     <message>
         <source>this is for a single run; lessons and lectures are exported whole</source>
@@ -27550,6 +27582,34 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>keeping a what-if</source>
         <translation>保留假设</translation>
+    </message>
+    <message>
+        <source>this file cannot hold several slides</source>
+        <translation>这种文件无法容纳多张幻灯片</translation>
+    </message>
+    <message>
+        <source>slides cannot have this size</source>
+        <translation>幻灯片不能使用这个尺寸</translation>
+    </message>
+    <message>
+        <source>allowed: pixels in 16:9, such as 1280x720; a series can have other proportions</source>
+        <translation>允许：16:9 的像素尺寸，例如 1280x720；系列文件可以使用其他比例</translation>
+    </message>
+    <message>
+        <source>this has no effect here: each step is shown as on the projector</source>
+        <translation>此选项在这里无效：每一步都按投影时的样子显示</translation>
+    </message>
+    <message>
+        <source>export the deck without clips (--stills), or install an ffmpeg with libx264</source>
+        <translation>请导出不含短片的幻灯片（--stills），或安装带有 libx264 的 ffmpeg</translation>
+    </message>
+    <message>
+        <source>The slides have still pictures instead of clips. %1</source>
+        <translation>幻灯片中是静态图片，而不是短片。%1</translation>
+    </message>
+    <message>
+        <source>was term %1</source>
+        <translation>原为任期 %1</translation>
     </message>
 </context>
 </TS>

@@ -106,7 +106,7 @@ jobs:
           update: true
           pacboy: >-
             gcc:p cmake:p ninja:p qt6-base:p qt6-charts:p qt6-svg:p qt6-tools:p qt6-translations:p
-            nlohmann-json:p tl-expected:p zlib:p pcre2:p md4c:p gtest:p
+            nlohmann-json:p tl-expected:p zlib:p pcre2:p md4c:p minizip:p gtest:p
       - uses: actions/download-artifact@v8
         with:
           name: web

@@ -11,6 +11,7 @@
 #include "widgets/export/BrowserProgram.h"
 #include "widgets/export/Export.h"
 #include "widgets/export/SiteFile.h"
+#include "widgets/export/VideoFile.h"
 #include "widgets/paint/PictureFont.h"
 #include "widgets/shipped/Shipped.h"
 #include "widgets/text/Languages.h"
@@ -132,7 +133,8 @@ constexpr unsigned bitOf(ExportKind kind) { return 1U << static_cast<unsigned>(k
 constexpr unsigned kForPages = bitOf(ExportKind::page);
 constexpr unsigned kForVideos = bitOf(ExportKind::video);
 constexpr unsigned kForStills = bitOf(ExportKind::picture) | bitOf(ExportKind::storyboard);
-constexpr unsigned kForAllDrawn = kForPages | kForVideos | kForStills;
+constexpr unsigned kForDecks = bitOf(ExportKind::deck);
+constexpr unsigned kForAllDrawn = kForPages | kForVideos | kForStills | kForDecks;
 
 } // namespace
 
@@ -161,8 +163,8 @@ static std::vector<Option> lookOptions(ExportArguments& to) {
          "in pixels; a picture for paper in millimetres, as in 160x90mm; column is 85mm, page 170mm and "
          "slide 1920x1080; without H, a picture is as high as its content",
          parsedBy("such as 1920x1080, 160x90mm or 85mm; column, page, slide", takeSize, settings),
-         kForVideos | kForStills},
-        {kExport, "fps", "F", "frames per second", rate, kForVideos},
+         kForVideos | kForStills | kForDecks},
+        {kExport, "fps", "F", "frames per second", rate, kForVideos | kForDecks},
         {kExport, "below", "MB", "a video is made smaller until it has at most MB megabytes", most, kForVideos},
         {kExport, "theme", "T",
          "the colours; paper has a grey or a pattern for each term; a page otherwise follows its reader's system",
@@ -177,7 +179,7 @@ static std::vector<Option> lookOptions(ExportArguments& to) {
                [&settings](auto position) { settings.layout = static_cast<scene::Layout>(position); }),
          kForAllDrawn},
         {kExport, "panels", "P,...", "what is shown; charts are exported on their own", partsInto(settings),
-         kForAllDrawn},
+         kForAllDrawn & ~kForDecks},
         {kExport, "every", "E",
          "whether a series or a storyboard has a picture per bookmark or per event; a storyboard leaves out events "
          "that change little",
@@ -185,7 +187,7 @@ static std::vector<Option> lookOptions(ExportArguments& to) {
         {kExport, "content", "C",
          "what a video tells: a story of at most 40 seconds, or everything, as with --speed, --event-time, --pause or "
          "--length; what a .csv or .jsonl file holds: states, which check --trace reads, and etcd, the trace of etcd's "
-         "raft, are .jsonl only; slides in one .pdf; a figure with a panel for each bookmark",
+         "raft, are .jsonl only; slides, in one .pdf or as a series; a figure with a panel for each bookmark",
          contentInto(settings), kForVideos | bitOf(ExportKind::data)},
         {kExport, "language", "L", "the language of the texts", languageInto(to.language)},
         {kExport, "watch-only", "", "the reader of a page cannot act", chosen(settings.watchOnly, true), kForPages},
@@ -198,8 +200,8 @@ std::vector<Option> exportOptions(ExportArguments& to) {
     ExportSettings& settings = to.settings;
     static const char* const kPlaces = "'#K' for after K events, or a time such as 1.5s";
     std::vector<Option> options{
-        {kExport, "o", "OUT", "the file to write; with %d in the name of a picture, one for each bookmark",
-         someText(to.path, ".html .mp4 .webm .gif .vtt .png .svg .pdf .csv .jsonl .json")},
+        {kExport, "o", "OUT", "the file to write; with %d in the name of a picture or a video, one for each step",
+         someText(to.path, ".html .pptx .mp4 .webm .gif .vtt .png .svg .pdf .csv .jsonl .json")},
         {kExport, "branch", "B", "the branch of the file to show, instead of the first; all for one after another",
          branchName(settings.branch)},
         {kExport,
@@ -214,6 +216,9 @@ std::vector<Option> exportOptions(ExportArguments& to) {
          kForAllDrawn},
         {kExport, "legend", "", "a picture explains the marks that it uses", chosen(settings.hasLegend, true),
          kForStills},
+        {kExport, "notes", "", "a .pptx has the speaker's notes", chosen(settings.hasNotes, true), kForDecks},
+        {kExport, "stills", "", "a .pptx has still pictures instead of clips", chosen(settings.hasClips, false),
+         kForDecks},
         {kExport, "from", "T", "where the export starts", parsedBy(kPlaces, takePlace, settings.from)},
         {kExport, "to", "T",
          "where it ends, and the moment that a single picture shows; if both are the same, a .pdf is one picture",
@@ -222,7 +227,7 @@ std::vector<Option> exportOptions(ExportArguments& to) {
          "the moment with which a video opens, and that a page shows before it plays; otherwise the most telling one",
          parsedBy(kPlaces, takePlace, settings.preview), kForPages | kForVideos},
         {kExport, "speed", "S", "seconds of the run per second of video; idle time passes faster",
-         parsedBy("1/500 to 100, as in 1/50 or 0.02", takeSpeed, settings.speed), kForPages | kForVideos},
+         parsedBy("1/500 to 100, as in 1/50 or 0.02", takeSpeed, settings.speed), kForPages | kForVideos | kForDecks},
         {kExport, "event-time", "S", "every event takes S seconds of video, whatever the speed",
          decimal(settings.eventTakes, 0.02, 60, "0.02 to 60"), kForVideos},
         {kExport, "pause", "S", "a video pauses for S seconds at a caption",
@@ -295,6 +300,14 @@ int exportSite(const QString& folder, int& argc, char** argv) {
     return reportWritten(writeSite(folder, [](double /*share*/) { return !isInterrupted(); }));
 }
 
+static ExportSubject subjectIn(FileContent content) {
+    if (content.run)
+        return std::move(*content.run);
+    if (content.lecture)
+        return std::move(*content.lecture);
+    return std::move(content.lessons.front());
+}
+
 int exportFile(const ExportArguments& arguments, int& argc, char** argv) {
     // Lessons are read in the language of the export.
     const auto application = applicationFor(arguments.language, argc, argv);
@@ -315,10 +328,9 @@ int exportFile(const ExportArguments& arguments, int& argc, char** argv) {
     // The texts of shipped scenarios are translated into all languages.
     if (content->run && !arguments.language.isEmpty())
         translate(*content->run);
-    const auto written = content->run ? exportRun(*content->run, arguments.settings, arguments.path, goesOn)
-                         : content->lecture
-                             ? exportLecture(*content->lecture, arguments.settings, arguments.path, goesOn)
-                             : exportLesson(content->lessons.front(), arguments.settings, arguments.path, goesOn);
+    const auto written = exportTo(subjectIn(std::move(*content)), arguments.settings, arguments.path, goesOn);
+    if (written && format && format->kind == ExportKind::deck && arguments.settings.hasClips && !canEncode())
+        std::fprintf(stderr, "raftarium: %s\n", qUtf8Printable(whyNoClips()));
     if (!written && written.error().where.find("/actions") != std::string::npos)
         return printErrors(file, {written.error()});
     return reportWritten(written);

@@ -52,9 +52,6 @@ static raft::Expected<std::string> fileIn(const QString& text) {
     return raft::fromRunText(plain);
 }
 
-/// The name under which an export remembers the file of its run.
-static const QString kSource = QStringLiteral("source");
-
 FileCommands::FileCommands(Workspace& work, Commands& commands, QWidget* window)
     : QObject(window)
     , work_(work)
@@ -344,32 +341,63 @@ void FileCommands::begin(const raft::ClusterConfiguration& configuration) {
 ExportDialog* FileCommands::openExport() {
     // Pause, so that the preview still shows the present moment when it is exported.
     work_.player.pause();
-    auto* dialog = new ExportDialog(
-        session_, work_.view, [this] { return document_.recording(); }, document_.title(), document_.path(), window_);
-    connect(dialog, &ExportDialog::exported, this, [this, dialog](const QStringList& files) {
-        QVariantMap chosen = dialog->chosen();
-        chosen[kSource] = document_.path();
-        Settings().lastExport.set(chosen);
+    work_.lecturePlayer.storeShownRun();
+    std::vector<ExportDialog::Offer> offers;
+    const LectureDocument& lecture = work_.lecture;
+    if (lecture.count() > 0)
+        offers.push_back({tr("The whole lecture"), QString::fromStdString(lecture.lecture().title), lecture.path(),
+                          [&lecture] { return ExportSubject(lecture.lecture()); }});
+    // What is on the stage is proposed.
+    const raft::Example* example = work_.lecturePlayer.shown();
+    const int proposed = example ? 0 : static_cast<int>(offers.size());
+    if (const raft::Guide* guide = work_.lessons.guide())
+        offers.push_back({tr("The whole lesson"), QString::fromStdString(guide->lesson().title),
+                          work_.lessons.source().key[u"file"].toString(),
+                          [lesson = guide->stop().lesson] { return ExportSubject(*lesson); }});
+    else if (example && lecture.count() > 1)
+        offers.push_back({tr("Only this example"), QString::fromStdString(example->title), lecture.path(),
+                          [one = raft::Lecture{.title = example->title,
+                                               .examples = {*example},
+                                               .folder = lecture.lecture().folder}] { return ExportSubject(one); }});
+    offers.push_back({tr("The run on the stage"), document_.title(), document_.path(),
+                      [this] { return ExportSubject(document_.recording()); }});
+    auto* dialog = new ExportDialog(session_, work_.view, std::move(offers), window_);
+    dialog->chooseOffer(proposed);
+    connect(dialog, &QDialog::accepted, this, [this, dialog] {
+        Settings().lastExport.set(dialog->chosen());
         exported_ = session_.timeline().version(raft::kMainBranch);
-        const QFileInfo first(files.constFirst());
-        commands_.say(files.size() == 1 ? tr("Exported “%1” to %2.").arg(first.fileName(), first.absolutePath())
-                                        : tr("Exported %Ln pictures to %1.", nullptr, static_cast<int>(files.size()))
-                                              .arg(first.absolutePath()));
     });
+    connect(dialog, &ExportDialog::exported, this, &FileCommands::sayExported);
+    connect(dialog, &ExportDialog::detached, this, &FileCommands::adopt);
     dialog->open();
     return dialog;
 }
 
-void FileCommands::askExport() { openExport()->choose(Settings().lastExport()); }
-
-void FileCommands::exportAgain() {
-    const QVariantMap last = Settings().lastExport();
-    // Do not overwrite the export of a different run.
-    const bool isSameFile = !document_.path().isEmpty() && last.value(kSource) == document_.path();
-    if (last.isEmpty() || !(isSameFile || session_.timeline().has(exported_)))
-        return askExport();
-    openExport()->repeat(last);
+void FileCommands::sayExported(const QStringList& files) {
+    const QFileInfo first(files.constFirst());
+    if (files.size() == 1)
+        commands_.say(tr("Exported “%1” to %2.").arg(first.fileName(), first.absolutePath()));
+    else
+        commands_.say(
+            tr("Exported %Ln files to %1.", nullptr, static_cast<int>(files.size())).arg(first.absolutePath()));
 }
+
+/// Notes are private, so each deck has to ask for them anew.
+static QVariantMap choicesToOffer() {
+    QVariantMap last = Settings().lastExport();
+    last.remove(QStringLiteral("notes"));
+    return last;
+}
+
+void FileCommands::askExport() { openExport()->choose(choicesToOffer()); }
+
+void FileCommands::askExportOfLecture() {
+    ExportDialog* dialog = openExport();
+    dialog->choose(choicesToOffer());
+    dialog->chooseOffer(0);
+}
+
+void FileCommands::exportAgain() { openExport()->repeat(Settings().lastExport(), session_.timeline().has(exported_)); }
 
 void FileCommands::askExportAll() {
     auto* dialog = new QFileDialog(window_, tr("Folder for the web page"), QFileInfo(document_.path()).path());
@@ -380,15 +408,16 @@ void FileCommands::askExportAll() {
 }
 
 void FileCommands::exportAllTo(const QString& folder) {
-    startExport(folder, [folder](const ExportProgress& progress) { return writeSite(folder, progress); });
+    if (isBrowserProgramBeingBuilt())
+        commands_.say(sayText(kBrowserProgramIsBeingBuilt));
+    auto* job = new ExportJob(folder, this);
+    job->start([folder](const ExportProgress& progress) { return writeSite(folder, progress); });
+    adopt(job);
 }
 
-void FileCommands::startExport(const QString& path, const ExportJob::Writer& write) {
-    if (isBrowserProgramBeingBuilt() && (QFileInfo(path).isDir() || path.endsWith(u".html")))
-        commands_.say(sayText(kBrowserProgramIsBeingBuilt));
-    auto* job = new ExportJob(path, &work_.exports);
+void FileCommands::adopt(ExportJob* job) {
+    job->setParent(&work_.exports);
     connect(job, &ExportJob::ended, job, &QObject::deleteLater);
-    job->start(write);
     follow(job);
 }
 
@@ -398,11 +427,11 @@ void FileCommands::follow(ExportJob* job) {
     connect(job, &ExportJob::ended, this, [this, path = job->path()](const QStringList& files, const QString& problem) {
         if (!problem.isEmpty())
             complain(tr("%1 could not be saved.").arg(path), {problem});
-        else if (files.size() > 1)
+        else if (!files.isEmpty() && QFileInfo(path).isDir())
             commands_.say(
                 tr("raftarium.html is in %1. It opens in any browser, with all lessons and scenarios.").arg(path));
         else if (!files.isEmpty())
-            commands_.say(tr("Saved: %1").arg(path));
+            sayExported(files);
     });
 }
 

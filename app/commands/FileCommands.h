@@ -69,8 +69,10 @@ public:
     void take(const QMimeData& data);
     /// Shows an error dialog with one problem per line.
     void complain(const QString& what, const QStringList& problems) { showProblems(window_, what, problems); }
-    /// Writes a file or a folder in the background, and says how that went.
-    void startExport(const QString& path, const ExportJob::Writer& write);
+    /// Keeps a running export in the workspace, shows its progress, and says how it went.
+    void adopt(ExportJob* job);
+    /// Opens the dialog of Ctrl+E with the whole lecture chosen.
+    void askExportOfLecture();
 
 signals:
     /// The user wants a new cluster to start from logs.
@@ -99,8 +101,9 @@ private:
     void follow(ExportJob* job);
     ExportDialog* openExport();
     [[nodiscard]] const ExportJob* runningExport() const;
+    void sayExported(const QStringList& files);
     void askExport();
-    /// Repeats the last export of this run in one step; without one, opens the dialog.
+    /// Repeats the last export of what is open in one step; without one, opens the dialog.
     void exportAgain();
     void askExportAll();
     void copyRun();

@@ -6,8 +6,6 @@
 #include "raftcore/history/scenario/Recording.h"
 #include "raftcore/lesson/LectureEdits.h"
 #include "widgets/controls/Handlers.h"
-#include "widgets/controls/SaveDialog.h"
-#include "widgets/export/Export.h"
 #include "widgets/export/VideoPlanning.h"
 
 #include <QJsonDocument>
@@ -71,18 +69,7 @@ void LectureCommands::remember() {
 }
 
 void LectureCommands::fill(QMenu& menu) {
-    const auto addExport = [&](const QString& text, const QString& filter, const QString& ending) {
-        menu.addAction(text, this, [=, this] {
-            auto* dialog =
-                makeSaveDialog(window_, tr("Export the lecture"), dialogs().proposedPath(ending), filter, ending);
-            connect(dialog, &QFileDialog::fileSelected, this, &LectureCommands::exportTo);
-            dialog->open();
-        });
-    };
-    addExport(tr("Export as slides…"), tr("Slides (*.pdf)"), QStringLiteral("pdf"));
-    addExport(tr("Export as a video…"), tr("Videos and subtitles (*.mp4 *.webm *.vtt)"), QStringLiteral("mp4"));
-    addExport(tr("Export as a page…"), tr("Pages (*.html)"), QStringLiteral("html"));
-    menu.addSeparator();
+    menu.addAction(tr("Export…"), &files_, &FileCommands::askExportOfLecture);
     menu.addAction(tr("Save the lecture as…"), this, [this] { dialogs().saveAs(); });
     menu.addAction(tr("Close the lecture"), this, [this] { dialogs().confirmUnsaved([this] { lecture_.open({}); }); });
 }
@@ -252,17 +239,6 @@ bool LectureCommands::resume() {
     player_.show(example, position);
     emit listWanted();
     return true;
-}
-
-void LectureCommands::exportTo(const QString& path) {
-    player_.storeShownRun();
-    ExportSettings settings;
-    settings.source = lecture_.path();
-    if (path.endsWith(QLatin1String(".pdf"), Qt::CaseInsensitive))
-        settings.handout = Handout::slides;
-    files_.startExport(path, [lecture = lecture_.lecture(), settings, path](const ExportProgress& progress) {
-        return exportLecture(lecture, settings, path, progress);
-    });
 }
 
 } // namespace raftarium

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-/// Makes, opens, saves and exports lectures.
+/// Makes, opens and saves lectures.
 
 #include "app/commands/FileCommands.h"
 #include "app/lecture/LecturePlayer.h"
@@ -43,7 +43,6 @@ signals:
     void titleWanted();
 
 private:
-    void exportTo(const QString& path);
     void insertAndShow(int position, raft::Example example);
     void remember();
     void followFile();

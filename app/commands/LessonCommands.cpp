@@ -83,10 +83,6 @@ void LessonCommands::fillWriting(QMenu& menu) {
     const QString group = tr("Lesson");
     menu.addAction(commands_.command(group, tr("New lesson from this run…"), {}, [this] { write(true); }));
     addWhileOpen(menu, commands_.command(group, tr("Edit the lesson…"), {}, [this] { write(false); }));
-    addWhileOpen(menu, commands_.command(group, tr("Export the lesson…"), {}, [this] { askExport(); }));
-    addWhileOpen(menu, commands_.command(group, tr("Export the lesson as slides…"), {}, [this] {
-        askWhere(tr("Export the lesson"), tr("Slides (*.pdf)"), QStringLiteral("pdf"), &LessonCommands::exportTo);
-    }));
 }
 
 void LessonCommands::write(bool isNew) {
@@ -127,36 +123,13 @@ void LessonCommands::tryOut(const std::string& text) {
     });
 }
 
-/// Asks for the name of a new file, then calls `take` with it.
-void LessonCommands::askWhere(const QString& title, const QString& filter, const QString& ending,
-                              void (LessonCommands::*take)(const QString&)) {
+void LessonCommands::saveResult() {
     const raft::Guide* guide = lessons_.guide();
     const QString name = guide != nullptr ? QString::fromStdString(guide->lesson().title) : QString();
-    auto* dialog = makeSaveDialog(window_, title, fileNameFor(name) + QLatin1Char('.') + ending, filter, ending);
-    connect(dialog, &QFileDialog::fileSelected, this, take);
+    auto* dialog = makeSaveDialog(window_, tr("Save the result"), fileNameFor(name) + QStringLiteral(".raft"),
+                                  tr("Raftarium runs (*.raft)"), QStringLiteral("raft"));
+    connect(dialog, &QFileDialog::fileSelected, this, &LessonCommands::saveResultTo);
     dialog->open();
-}
-
-void LessonCommands::askExport() {
-    askWhere(tr("Export the lesson"), tr("Pages (*.html)"), QStringLiteral("html"), &LessonCommands::exportTo);
-}
-
-void LessonCommands::exportTo(const QString& path) {
-    if (lessons_.guide() == nullptr)
-        return;
-    ExportSettings settings;
-    if (path.endsWith(QLatin1String(".pdf"), Qt::CaseInsensitive))
-        settings.handout = Handout::slides;
-    settings.source = lessons_.source().key[u"file"].toString();
-    files_.startExport(path,
-                       [path, settings, lesson = lessons_.guide()->stop().lesson](const ExportProgress& progress) {
-                           return exportLesson(*lesson, settings, path, progress);
-                       });
-}
-
-void LessonCommands::saveResult() {
-    askWhere(tr("Save the result"), tr("Raftarium runs (*.raft)"), QStringLiteral("raft"),
-             &LessonCommands::saveResultTo);
 }
 
 void LessonCommands::saveResultTo(const QString& path) {
@@ -171,7 +144,7 @@ void LessonCommands::saveResultTo(const QString& path) {
     const auto saved = text ? raft::saveFile(systemName(path), *text) : tl::unexpected(text.error());
     ExportSettings settings;
     settings.to = ExportPlace{session_.events(), 0};
-    const auto drawn = saved ? exportRun(run, settings, picture, [](double /*share*/) { return true; })
+    const auto drawn = saved ? exportTo(run, settings, picture, [](double /*share*/) { return true; })
                              : raft::Expected<QStringList>(tl::unexpected(saved.error()));
     if (drawn)
         commands_.say(tr("Saved: %1 and %2").arg(file.fileName(), QFileInfo(picture).fileName()));

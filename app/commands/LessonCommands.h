@@ -63,10 +63,6 @@ private:
     LessonEditor& newEditor();
     void write(bool isNew);
     void tryOut(const std::string& text);
-    void askWhere(const QString& title, const QString& filter, const QString& ending,
-                  void (LessonCommands::*take)(const QString&));
-    void askExport();
-    void exportTo(const QString& path);
     void saveResultTo(const QString& path);
     void addWhileOpen(QMenu& menu, QAction* entry);
 

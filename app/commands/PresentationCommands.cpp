@@ -5,7 +5,7 @@
 #include "raftcore/lesson/LectureEdits.h"
 #include "widgets/actions/CaptionDialog.h"
 #include "widgets/controls/Setup.h"
-#include "widgets/export/SlidesFile.h"
+#include "widgets/export/Slideshow.h"
 
 #include <QGuiApplication>
 #include <QLocale>

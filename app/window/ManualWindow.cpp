@@ -19,10 +19,10 @@
 namespace raftarium {
 
 /// The pages for users, in reading order. The others are reached by links.
-static constexpr std::array kManualPages{"window",        "paper",      "lessons",  "lectures",   "exercises",
-                                         "search",        "disasters",  "exports",  "files",      "command-line",
-                                         "your-own-raft", "your-log",   "mappings", "installing", "systems",
-                                         "compatibility", "performance"};
+static constexpr std::array kManualPages{"window",       "paper",         "lessons",    "lectures", "exercises",
+                                         "search",       "disasters",     "exports",    "pages",    "files",
+                                         "command-line", "your-own-raft", "your-log",   "mappings", "installing",
+                                         "systems",      "compatibility", "performance"};
 
 static QString manualText(const QUrl& page) {
     QFile file(u':' + page.path());

@@ -27,7 +27,7 @@ install(FILES ${made}/qt.conf DESTINATION .)
 
 cmake_path(GET CMAKE_CXX_COMPILER PARENT_PATH dll_folders)
 list(APPEND dll_folders ${QT6_INSTALL_PREFIX}/${QT6_INSTALL_BINS} ${CMAKE_CXX_IMPLICIT_LINK_DIRECTORIES})
-foreach(library IN ITEMS ${RAFTARIUM_PCRE2} ${RAFTARIUM_MD4C} ${ZLIB_LIBRARIES})
+foreach(library IN ITEMS ${RAFTARIUM_PCRE2} ${RAFTARIUM_MD4C} ${RAFTARIUM_MINIZIP} ${ZLIB_LIBRARIES})
   cmake_path(GET library PARENT_PATH folder)
   list(APPEND dll_folders ${folder} ${folder}/../bin)
 endforeach()

@@ -9,14 +9,14 @@ if [[ -n ${MSYSTEM-} ]]; then
 elif command -v pacman >/dev/null; then
     installer="sudo pacman -S --needed"
     needed=(gcc clang lld cmake ninja ccache qt6-base qt6-charts qt6-svg qt6-tools qt6-translations nlohmann-json tl-expected zlib pcre2 md4c
-        noto-fonts-cjk)
+        minizip noto-fonts-cjk)
     for_tests=(gtest python)
     for_pages=(esbuild wasi-libc wasi-libc++ wasi-libc++abi wasi-compiler-rt)
     is_installed() { pacman -T "$1"; }
 elif command -v dnf >/dev/null; then
     installer="sudo dnf install"
     needed=(gcc-c++ clang lld cmake ninja-build ccache qt6-qtbase-devel qt6-qtcharts-devel qt6-qtsvg-devel qt6-linguist
-        qt6-qttranslations json-devel expected-devel zlib-devel pcre2-devel md4c-devel google-noto-sans-cjk-fonts)
+        qt6-qttranslations json-devel expected-devel zlib-devel pcre2-devel md4c-devel minizip-ng-compat-devel google-noto-sans-cjk-fonts)
     # GoogleTest's files for CMake name the libraries of GoogleMock too.
     for_tests=(gtest-devel gmock-devel python3)
     for_pages=(golang-github-evanw-esbuild)

@@ -39,6 +39,7 @@ ALLOWED = {
     "raftcore/loading/": (("raftcore/",), (*JSON, "zlib.h")),
     "widgets/scene/": (("raftcore/", "widgets/scene/"), ()),
     "widgets/page/": (("raftcore/", "widgets/scene/", "widgets/page/"), JSON),
+    "widgets/export/files/": (("raftcore/", "widgets/"), ("minizip/zip.h",)),
     "widgets/": (("raftcore/", "widgets/"), ()),
     "app/": (("raftcore/", "widgets/", "app/"), ()),
 }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/exercises/WorksheetFiles.h"
-#include "widgets/export/SearchablePdf.h"
+#include "widgets/export/files/SearchablePdf.h"
 #include "widgets/paint/PictureFont.h"
 #include "widgets/text/Catalogue.h"
 

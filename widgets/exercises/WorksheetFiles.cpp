@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/exercises/WorksheetFiles.h"
 
-#include "widgets/export/StagedFiles.h"
+#include "widgets/export/files/StagedFiles.h"
 #include "widgets/text/Catalogue.h"
 #include "widgets/text/Languages.h"
 

@@ -7,7 +7,7 @@
 #include "raftcore/logs/writers/EtcdTrace.h"
 #include "raftcore/logs/writers/LogWriter.h"
 #include "raftcore/trace/Trace.h"
-#include "widgets/export/StagedFiles.h"
+#include "widgets/export/files/StagedFiles.h"
 #include "widgets/text/Catalogue.h"
 
 #include <functional>

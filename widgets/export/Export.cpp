@@ -4,13 +4,14 @@
 #include "raftcore/files/lessons/LectureFile.h"
 #include "raftcore/lesson/PrivateNotes.h"
 #include "widgets/export/DataFile.h"
+#include "widgets/export/DeckFile.h"
 #include "widgets/export/LectureVideo.h"
 #include "widgets/export/PageFile.h"
 #include "widgets/export/PictureFile.h"
 #include "widgets/export/SlidesFile.h"
-#include "widgets/export/StagedFiles.h"
 #include "widgets/export/StoryboardFile.h"
 #include "widgets/export/VideoFile.h"
+#include "widgets/export/files/StagedFiles.h"
 
 #include <algorithm>
 
@@ -20,7 +21,6 @@ namespace raftarium {
 
 namespace {
 
-const QString kNumber = QStringLiteral("%d");
 constexpr std::size_t kMostPictures = 20'000;
 /// The smallest width of a picture or video, in pixels.
 constexpr int kSmallestWidth = 160;
@@ -82,17 +82,14 @@ raft::Expected<void> checkContent(const ExportSettings& settings, const ExportFo
 
 raft::Expected<void> checkHandout(const ExportSettings& settings, const ExportFormat& format) {
     const bool isPdf = format.kind == ExportKind::storyboard;
-    if (settings.handout == Handout::slides && !isPdf)
-        return raft::failure("--content", QT_TRANSLATE_NOOP("text", "slides are one PDF"),
-                             {QT_TRANSLATE_NOOP("text", "allowed endings: %1"), {".pdf"}});
-    if (settings.handout == Handout::slides && (settings.paper || settings.size.value_or(kSlide) != kSlide))
-        return raft::failure("--size", QT_TRANSLATE_NOOP("text", "slides have one size"),
-                             {QT_TRANSLATE_NOOP("text", "allowed: %1"), {"slide"}});
     if (settings.handout == Handout::figure && !isPdf && format.kind != ExportKind::picture)
         return raft::failure("--content", QT_TRANSLATE_NOOP("text", "a figure is a picture"),
                              QT_TRANSLATE_NOOP("text", "allowed endings: .png, .svg, .pdf"));
     if (settings.handout && settings.showsCharts)
         return raft::failure("--panels", QT_TRANSLATE_NOOP("text", "charts are exported on their own"));
+    if (settings.showsCharts && format.kind != ExportKind::picture && !isPdf)
+        return raft::failure("--panels", QT_TRANSLATE_NOOP("text", "charts are exported on their own"),
+                             QT_TRANSLATE_NOOP("text", "allowed endings: .png, .svg, .pdf"));
     if (settings.handout && settings.each == ExportEach::event)
         return raft::failure("--every", QT_TRANSLATE_NOOP("text", "slides and panels show the key moments"),
                              {QT_TRANSLATE_NOOP("text", "allowed: %1"), {"bookmark"}});
@@ -105,7 +102,7 @@ raft::Expected<void> checkSize(const ExportSettings& settings, const ExportForma
     if (!settings.size)
         return {};
     const QSize& size = *settings.size;
-    const bool isVideo = format.kind == ExportKind::video;
+    const bool isVideo = format.kind == ExportKind::video || format.kind == ExportKind::deck;
     const int widest = isVideo ? kLargestVideo.width() : kLargestSide;
     const bool fits = size.width() >= kSmallestWidth && size.width() <= widest && size.height() <= widest &&
                       (!isVideo || (size.height() >= 90 && size.width() % 2 == 0 && size.height() % 2 == 0));
@@ -120,9 +117,78 @@ raft::Expected<void> checkSize(const ExportSettings& settings, const ExportForma
                           {std::to_string(kSmallestWidth), std::to_string(kLargestSide)}});
 }
 
+/// Refuses the first of these options that is set.
+raft::Expected<void> refuseAny(std::initializer_list<std::pair<const char*, bool>> options, const char* reason) {
+    for (const auto& [option, isSet] : options) {
+        if (isSet)
+            return raft::failure(option, reason);
+    }
+    return {};
+}
+
+bool isSeriesOfSlides(const QString& path) {
+    const ExportFormat& format = *formatOf(path);
+    const bool isClip = format.kind == ExportKind::video && std::string_view(format.ending) != "vtt";
+    return namesSeries(path) && (isClip || format.kind == ExportKind::picture || format.kind == ExportKind::storyboard);
+}
+
+raft::Expected<void> checkSlides(const ExportSettings& settings, const QString& path) {
+    const ExportKind kind = formatOf(path)->kind;
+    const bool isSeries = isSeriesOfSlides(path);
+    const QSize pixels = slidePixels(settings, *formatOf(path));
+    if (!isSeries && kind != ExportKind::storyboard && kind != ExportKind::deck)
+        return raft::failure("--content", QT_TRANSLATE_NOOP("text", "this file cannot hold several slides"),
+                             {QT_TRANSLATE_NOOP("text", "allowed: %1"), {".pptx, .pdf, step-%d.png, step-%d.mp4"}});
+    if (settings.paper || (!isSeries && pixels.width() * kSlide.height() != pixels.height() * kSlide.width()))
+        return raft::failure(
+            "--size", QT_TRANSLATE_NOOP("text", "slides cannot have this size"),
+            QT_TRANSLATE_NOOP("text",
+                              "allowed: pixels in 16:9, such as 1280x720; a series can have other proportions"));
+    if (settings.hasLegend)
+        return raft::failure("--legend", QT_TRANSLATE_NOOP("text", "only a picture has a legend"));
+    return refuseAny({{"--panels", isSeries && (settings.parts || settings.showsCharts)},
+                      {"--every", settings.each == ExportEach::event},
+                      {"--content", settings.videoContent || settings.handout == Handout::figure},
+                      {"--preview", settings.preview.has_value()},
+                      {"--length", settings.length.has_value()},
+                      {"--event-time", settings.eventTakes > 0},
+                      {"--pause", settings.captionPause.has_value()}},
+                     QT_TRANSLATE_NOOP("text", "this has no effect here: each step is shown as on the projector"));
+}
+
+raft::Expected<void> checkLessons(const ExportSubject& subject, const ExportSettings& settings, const QString& path) {
+    const auto* lecture = std::get_if<raft::Lecture>(&subject);
+    if (lecture && lecture->examples.empty())
+        return raft::failure({}, QT_TRANSLATE_NOOP("text", "no lesson found"));
+    for (std::size_t i = 0; lecture && i < lecture->examples.size(); ++i) {
+        const raft::Example& example = lecture->examples[i];
+        const TextSlidePainter slide({}, example.slide.value_or(raft::TextSlide()), lecture->folder, false);
+        if (const QString problem = slide.problem(); !problem.isEmpty())
+            return raft::failure(example.title, {QT_TRANSLATE_NOOP("text", "%1"), {problem.toStdString()}});
+    }
+    const ExportKind kind = formatOf(path)->kind;
+    if (kind == ExportKind::page)
+        return {};
+    if (kind != ExportKind::video && !showsSlides(subject, settings, path))
+        return raft::failure(path.toStdString(),
+                             QT_TRANSLATE_NOOP("text", "a lesson is exported as a page, as slides or as a video"),
+                             {QT_TRANSLATE_NOOP("text", "allowed: %1"),
+                              {".html, .pptx, .pdf, .mp4, .webm, .gif, .vtt, step-%d.png, step-%d.svg"}});
+    return refuseAny({{"--from", settings.from.has_value()},
+                      {"--to", settings.to.has_value()},
+                      {"--preview", settings.preview.has_value()},
+                      {"--length", settings.length.has_value()},
+                      {"--branch", !settings.branch.empty() && settings.branch != kAllBranches}},
+                     QT_TRANSLATE_NOOP("text", "this is for a single run; lessons and lectures are exported whole"));
+}
+
 /// Writes one picture for each wanted moment.
 raft::Expected<void> writeSeries(ExportSource& source, const ExportSettings& settings, const ExportFormat& format,
                                  const QString& path, StagedFiles& staged, const ExportProgress& progress) {
+    if (settings.each == ExportEach::bookmark) {
+        if (auto marked = bookmarkKeyMoments(source, settings, progress); !marked)
+            return marked;
+    }
     std::vector<raft::Moment> moments = source.bookmarked();
     if (settings.each == ExportEach::event) {
         moments.clear();
@@ -138,15 +204,13 @@ raft::Expected<void> writeSeries(ExportSource& source, const ExportSettings& set
             {QT_TRANSLATE_NOOP("text", "these would be %1 pictures"), {raft::number(std::uint64_t{moments.size()})}},
             {QT_TRANSLATE_NOOP("text", "allowed: at most %1"), {raft::number(std::uint64_t{kMostPictures})}});
     const PictureLayout layout = layoutOf(source, settings, format, moments, true);
-    const auto digits = static_cast<int>(std::to_string(moments.size()).size());
     for (std::size_t i = 0; i < moments.size(); ++i) {
         if (!progress(static_cast<double>(i) / static_cast<double>(moments.size())))
             return cancelled();
         const auto picture = pictureOf(source, settings, layout, moments[i], progress);
         if (!picture)
             return tl::unexpected(picture.error());
-        const QString number = QStringLiteral("%1").arg(i + 1, digits, 10, QLatin1Char('0'));
-        if (auto written = staged.write(QString(path).replace(kNumber, number), *picture); !written)
+        if (auto written = staged.write(pathInSeries(path, i, moments.size()), *picture); !written)
             return written;
     }
     return {};
@@ -158,7 +222,7 @@ raft::Expected<void> writeAll(ExportSource& source, const ExportSettings& settin
         return content ? staged.write(path, *content) : tl::unexpected(content.error());
     };
     const bool isPicture = format.kind == ExportKind::picture || format.kind == ExportKind::storyboard;
-    if (isPicture && path.contains(kNumber) && !settings.handout)
+    if (isPicture && namesSeries(path) && !settings.handout)
         return writeSeries(source, settings, format, path, staged, progress);
     const bool isOneMoment = settings.from && settings.to && source.from() == source.to();
     // A space-time diagram shows the whole time span in one picture.
@@ -169,10 +233,8 @@ raft::Expected<void> writeAll(ExportSource& source, const ExportSettings& settin
     if (source.showsAllBranches() && !holdsBranches)
         return raft::failure("--branch", QT_TRANSLATE_NOOP("text", "this export shows one branch"),
                              QT_TRANSLATE_NOOP("text", "allowed: the name of one branch"));
-    if (settings.hasLegend && (isStoryboard || settings.handout == Handout::slides))
+    if (settings.hasLegend && isStoryboard)
         return raft::failure("--legend", QT_TRANSLATE_NOOP("text", "only a picture has a legend"));
-    if (settings.handout == Handout::slides)
-        return keep(slidesFile(source, settings, progress));
     switch (format.kind) {
     case ExportKind::page:
         return keep(pageFile(source, settings, progress));
@@ -191,16 +253,60 @@ raft::Expected<void> writeAll(ExportSource& source, const ExportSettings& settin
                                  QT_TRANSLATE_NOOP("text", "allowed with --from and --to at the same moment"));
         return keep(storyboardFile(source, settings, progress));
     case ExportKind::picture:
+    case ExportKind::deck:
         break;
     }
     const raft::Moment moment = source.moment(settings.from && !settings.to ? source.from() : source.to());
     return keep(pictureOf(source, settings, layoutOf(source, settings, format, {moment}, false), moment, progress));
 }
 
+raft::Expected<void> writeSubject(const ExportSubject& subject, const ExportSettings& settings, const QString& path,
+                                  StagedFiles& staged, const ExportProgress& progress) {
+    const ExportFormat& format = *formatOf(path);
+    const auto keep = [&](const QByteArray& content) { return staged.write(path, content); };
+    if (showsSlides(subject, settings, path)) {
+        Slideshow show(settings, slidePixels(settings, format));
+        if (auto added = show.add(subject, isSeriesOfSlides(path), progress); !added)
+            return added;
+        if (isSeriesOfSlides(path))
+            return writeEachSlide(show, path, staged, progress);
+        if (format.kind == ExportKind::deck)
+            return writeDeck(show, staged.place(path), path, progress);
+        return slidesFile(show, progress).and_then(keep);
+    }
+    if (const auto* run = std::get_if<raft::Scenario>(&subject))
+        return ExportSource::make(*run, settings, progress).and_then([&](const auto& source) {
+            return writeAll(*source, settings, format, path, staged, progress);
+        });
+    if (format.kind == ExportKind::video) {
+        LectureVideo video;
+        return video.plan(asLecture(subject), settings, format, progress).and_then([&] {
+            return writeVideo(video.clips(), settings, format, staged.place(path), path, progress);
+        });
+    }
+    if (const auto* lesson = std::get_if<raft::PlayedLesson>(&subject))
+        return lessonPageFile(*lesson, settings, progress).and_then(keep);
+    return lecturePageFile(std::get<raft::Lecture>(subject), settings, progress).and_then(keep);
+}
+
 } // namespace
 
-raft::Expected<QStringList> exportRun(const raft::Scenario& scenario, const ExportSettings& settings,
-                                      const QString& path, const ExportProgress& progress) {
+raft::Lecture asLecture(const ExportSubject& subject) {
+    const auto* lesson = std::get_if<raft::PlayedLesson>(&subject);
+    return lesson ? raft::lectureOf({}, {*lesson}) : std::get<raft::Lecture>(subject);
+}
+
+bool showsSlides(const ExportSubject& subject, const ExportSettings& settings, const QString& path) {
+    const ExportKind kind = formatOf(path)->kind;
+    if (kind == ExportKind::deck || settings.handout == Handout::slides)
+        return true;
+    // Only a run has other pictures than its slides.
+    if (std::holds_alternative<raft::Scenario>(subject))
+        return kind == ExportKind::video && isSeriesOfSlides(path);
+    return kind == ExportKind::storyboard || isSeriesOfSlides(path);
+}
+
+raft::Expected<void> prepareExport(ExportSubject& subject, const ExportSettings& settings, const QString& path) {
     const ExportFormat* format = formatOf(path);
     if (format == nullptr)
         return raft::failure(path.toStdString(),
@@ -208,113 +314,30 @@ raft::Expected<QStringList> exportRun(const raft::Scenario& scenario, const Expo
                              {QT_TRANSLATE_NOOP("text", "allowed endings: %1"), {endings()}});
     for (const auto& check : {checkSize, checkRate, checkTheme, checkContent, checkHandout}) {
         if (auto checked = check(settings, *format); !checked)
-            return tl::unexpected(checked.error());
+            return checked;
     }
-    if (settings.showsCharts && format->kind != ExportKind::picture && format->kind != ExportKind::storyboard)
-        return raft::failure("--panels", QT_TRANSLATE_NOOP("text", "charts are exported on their own"),
-                             QT_TRANSLATE_NOOP("text", "allowed endings: .png, .svg, .pdf"));
-    const raft::Scenario run = raft::withoutNotes(scenario);
-    StagedFiles staged(path, settings.source);
-    return staged.check()
-        .and_then([&] { return ExportSource::make(run, settings, progress); })
-        .and_then([&](const auto& source) { return writeAll(*source, settings, *format, path, staged, progress); })
-        .and_then([&] { return staged.deliver(); });
-}
-
-/// As a page or as slides.
-static raft::Expected<QStringList> writeHandout(const raft::PlayedLesson& lesson, const ExportSettings& settings,
-                                                const QString& path, const ExportProgress& progress,
-                                                const std::map<std::size_t, TextSlidePainter>& slides = {}) {
-    const ExportFormat* format = formatOf(path);
-    const bool isSlides = settings.handout == Handout::slides;
-    if (format == nullptr || (format->kind != ExportKind::page && !isSlides))
-        return raft::failure(
-            path.toStdString(), QT_TRANSLATE_NOOP("text", "a lesson is exported as a page, as slides or as a video"),
-            QT_TRANSLATE_NOOP("text", "allowed ending: .html, .mp4, .webm, .gif, .vtt, or .pdf with --content slides"));
-    if (auto checked = checkTheme(settings, *format).and_then([&] { return checkHandout(settings, *format); });
-        !checked)
-        return tl::unexpected(checked.error());
-    raft::PlayedLesson titled = raft::withoutNotes(lesson);
+    if (showsSlides(subject, settings, path)) {
+        if (auto checked = checkSlides(settings, path); !checked)
+            return checked;
+    }
+    if (!settings.hasNotes || format->kind != ExportKind::deck)
+        std::visit([](auto& each) { each = raft::withoutNotes(std::move(each)); }, subject);
+    if (std::holds_alternative<raft::Scenario>(subject))
+        return {};
+    auto* lesson = std::get_if<raft::PlayedLesson>(&subject);
+    std::string& title = lesson ? lesson->lesson.title : std::get<raft::Lecture>(subject).title;
     if (!settings.ownTitle.empty())
-        titled.lesson.title = QString::fromStdString(settings.ownTitle).simplified().toStdString();
+        title = settings.ownTitle;
+    return checkLessons(subject, settings, path);
+}
+
+raft::Expected<QStringList> exportTo(ExportSubject subject, const ExportSettings& settings, const QString& path,
+                                     const ExportProgress& progress) {
     StagedFiles staged(path, settings.source);
-    return staged.check()
-        .and_then([&] {
-            return isSlides ? slidesFile(titled, settings, progress)
-                            : lessonPageFile(titled, settings, progress, slides);
-        })
-        .and_then([&](const QByteArray& page) { return staged.write(path, page); })
+    return prepareExport(subject, settings, path)
+        .and_then([&] { return staged.check(); })
+        .and_then([&] { return writeSubject(subject, settings, path, staged, progress); })
         .and_then([&] { return staged.deliver(); });
-}
-
-raft::Expected<QStringList> exportLesson(const raft::PlayedLesson& lesson, const ExportSettings& settings,
-                                         const QString& path, const ExportProgress& progress) {
-    const ExportFormat* format = formatOf(path);
-    if (format != nullptr && format->kind == ExportKind::video)
-        return exportLecture(raft::lectureOf({}, {lesson}), settings, path, progress);
-    return writeHandout(lesson, settings, path, progress);
-}
-
-/// The text slides by their steps in the lecture's handout; an error if a picture is missing.
-static raft::Expected<std::map<std::size_t, TextSlidePainter>> textSlidesOf(const raft::Lecture& lecture) {
-    std::map<std::size_t, TextSlidePainter> slides;
-    std::size_t step = 0;
-    for (const raft::Example& example : lecture.examples) {
-        if (!example.slide) {
-            for (const raft::Example& ending : raft::withEndingsApart(example))
-                step += ending.lesson.parts.front().steps.size();
-            continue;
-        }
-        const auto added = slides.try_emplace(step++, example.title, *example.slide, lecture.folder, false).first;
-        if (const QString problem = added->second.problem(); !problem.isEmpty())
-            return raft::failure(example.title, {QT_TRANSLATE_NOOP("text", "%1"), {problem.toStdString()}});
-    }
-    return slides;
-}
-
-static raft::Expected<void> checkWholeLecture(const ExportSettings& settings, const ExportFormat& /*format*/) {
-    for (const auto& [option, isSet] : {std::pair("--from", settings.from.has_value()),
-                                        {"--to", settings.to.has_value()},
-                                        {"--preview", settings.preview.has_value()},
-                                        {"--length", settings.length.has_value()},
-                                        {"--branch", !settings.branch.empty() && settings.branch != kAllBranches}}) {
-        if (isSet)
-            return raft::failure(
-                option, QT_TRANSLATE_NOOP("text", "this is for a single run; lessons and lectures are exported whole"));
-    }
-    return {};
-}
-
-raft::Expected<QStringList> exportLecture(raft::Lecture lecture, const ExportSettings& settings, const QString& path,
-                                          const ExportProgress& progress) {
-    lecture = raft::withoutNotes(std::move(lecture));
-    if (lecture.examples.empty())
-        return raft::failure({}, QT_TRANSLATE_NOOP("text", "no lesson found"));
-    const auto slides = textSlidesOf(lecture);
-    if (!slides)
-        return tl::unexpected(slides.error());
-    const ExportFormat* format = formatOf(path);
-    if (format == nullptr || (format->kind != ExportKind::video && settings.handout != Handout::slides))
-        return raft::handoutOf(lecture).and_then(
-            [&](const raft::PlayedLesson& lesson) { return writeHandout(lesson, settings, path, progress, *slides); });
-    for (const auto& check : {checkSize, checkRate, checkContent, checkHandout, checkWholeLecture}) {
-        if (auto checked = check(settings, *format); !checked)
-            return tl::unexpected(checked.error());
-    }
-    if (!settings.ownTitle.empty())
-        lecture.title = settings.ownTitle;
-    StagedFiles staged(path, settings.source);
-    const auto write = [&] {
-        if (settings.handout)
-            return slidesFile(lecture, settings, progress).and_then([&](const QByteArray& deck) {
-                return staged.write(path, deck);
-            });
-        LectureVideo video;
-        return video.plan(lecture, settings, *format, progress).and_then([&] {
-            return writeVideo(video.clips(), settings, *format, staged.place(path), path, progress);
-        });
-    };
-    return staged.check().and_then(write).and_then([&] { return staged.deliver(); });
 }
 
 } // namespace raftarium

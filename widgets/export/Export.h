@@ -1,27 +1,27 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "raftcore/lesson/Lecture.h"
-#include "raftcore/lesson/PlayedLesson.h"
-#include "widgets/export/ExportSource.h"
+#include "widgets/export/Slideshow.h"
 
 #include <QStringList>
 
-/// Exports a run as any kind of file. No export has the presenter's notes.
+/// Exports a run, a lesson or a lecture as any kind of file.
 namespace raftarium {
 
-/// Writes the run to `path`, whose extension decides the format; "%d" in the name of a picture stands for its number in
-/// a series. Returns the paths of the written files. If the export fails or is cancelled, it leaves nothing behind, and
-/// existing files stay.
-raft::Expected<QStringList> exportRun(const raft::Scenario& scenario, const ExportSettings& settings,
-                                      const QString& path, const ExportProgress& progress);
+/// Writes to `path`, whose extension decides the format; "%d" in the name of a picture or a video stands for its number
+/// in a series. Returns the paths of the written files. If the export fails or is cancelled, it leaves nothing behind,
+/// and existing files stay.
+raft::Expected<QStringList> exportTo(ExportSubject subject, const ExportSettings& settings, const QString& path,
+                                     const ExportProgress& progress);
 
-/// The same for a lesson, which becomes a page, slides or a video.
-raft::Expected<QStringList> exportLesson(const raft::PlayedLesson& lesson, const ExportSettings& settings,
-                                         const QString& path, const ExportProgress& progress);
+/// The first step of that, which a preview takes too: checks the settings, gives the subject their title, and removes
+/// the presenter's notes unless a deck is to have them.
+raft::Expected<void> prepareExport(ExportSubject& subject, const ExportSettings& settings, const QString& path);
 
-/// The same for a lecture, without its what-ifs.
-raft::Expected<QStringList> exportLecture(raft::Lecture lecture, const ExportSettings& settings, const QString& path,
-                                          const ExportProgress& progress);
+/// Whether the files show a `Slideshow`. The path must have a format.
+bool showsSlides(const ExportSubject& subject, const ExportSettings& settings, const QString& path);
+
+/// The subject must not be a run.
+raft::Lecture asLecture(const ExportSubject& subject);
 
 } // namespace raftarium

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/export/ExportSettings.h"
 
+#include <QFileInfo>
+
 #include <algorithm>
 
 namespace raftarium {
@@ -21,6 +23,7 @@ const std::vector<ExportFormat>& exportFormats() {
         {"png", ExportKind::picture, {1920, 1080}, 0, stage},
         {"svg", ExportKind::picture, {960, 540}, 0, stage},
         {"pdf", ExportKind::storyboard, {960, 540}, 0, {Part::stage, Part::sentence}},
+        {"pptx", ExportKind::deck, kSlide, 30},
         {"csv", ExportKind::data},
         {"jsonl", ExportKind::data},
         {"json", ExportKind::data},
@@ -37,6 +40,16 @@ const ExportFormat* formatOf(const QString& path) {
         return ending.compare(QLatin1String(format.ending), Qt::CaseInsensitive) == 0;
     });
     return found == formats.end() ? nullptr : &*found;
+}
+
+bool namesSeries(const QString& path) { return QFileInfo(path).fileName().contains(QLatin1String("%d")); }
+
+QString pathInSeries(const QString& path, std::size_t position, std::size_t count) {
+    const auto digits = static_cast<int>(QString::number(count).size());
+    QString name = QFileInfo(path).fileName();
+    const QString folder = path.chopped(name.size());
+    return folder +
+           name.replace(QLatin1String("%d"), QStringLiteral("%1").arg(position + 1, digits, 10, QLatin1Char('0')));
 }
 
 int fastestRate(const ExportFormat& format) {

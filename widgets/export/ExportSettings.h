@@ -18,7 +18,7 @@
 namespace raftarium {
 
 /// What a file is for.
-enum class ExportKind : std::uint8_t { page, video, picture, storyboard, data };
+enum class ExportKind : std::uint8_t { page, video, picture, storyboard, data, deck };
 
 /// A file format that can be written. The extension of the file decides which.
 struct ExportFormat {
@@ -35,6 +35,11 @@ struct ExportFormat {
 const std::vector<ExportFormat>& exportFormats();
 /// The format for a file of this name; null if there is none.
 const ExportFormat* formatOf(const QString& path);
+
+/// Whether a path names several files: "%d" in it stands for their numbers.
+bool namesSeries(const QString& path);
+/// The path of one of `count` such files, counted from 0. All numbers have the same length, so that the names sort.
+QString pathInSeries(const QString& path, std::size_t position, std::size_t count);
 
 /// The maximum frame rate of a video, in frames per second.
 inline constexpr int kFastestVideo = 120;
@@ -119,6 +124,10 @@ struct ExportSettings {
     bool wholeRun = true;
     /// The maximum file size of a video, in bytes: its frames shrink until it fits. 0 means no limit.
     qint64 mostBytes = 0;
+    /// Whether a deck has the speaker's notes. No other format ever has them.
+    bool hasNotes = false;
+    /// Whether the slides of a deck play clips, if ffmpeg is there.
+    bool hasClips = true;
 };
 
 /// The widths of a picture in a column and across a page, in millimetres, and the size of a slide in pixels.

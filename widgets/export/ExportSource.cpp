@@ -16,6 +16,12 @@ namespace raftarium {
 
 static constexpr const char* kCancelled = QT_TRANSLATE_NOOP("text", "the export was cancelled");
 
+ExportProgress progressOfPart(const ExportProgress& whole, std::size_t position, std::size_t count) {
+    return [=, &whole](double share) {
+        return whole((static_cast<double>(position) + share) / static_cast<double>(count));
+    };
+}
+
 tl::unexpected<raft::Error> cancelled() { return raft::failure("", kCancelled); }
 
 bool isCancelled(const raft::Error& error) { return error.problem.source == kCancelled; }
@@ -88,6 +94,7 @@ raft::Expected<void> ExportSource::open(const ExportProgress& progress) {
     const bool wantsTable = settings_.parts && settings_.parts->contains(scene::Part::logs);
     layout_ = settings_.layout.value_or(wantsTable ? scene::Layout::ring : view.layout);
     pace_.setSpeed(settings_.speed.value_or(view.speed.value_or(scene::kOpeningSpeed)));
+    speed_ = pace_.speed();
     return {};
 }
 
@@ -213,7 +220,24 @@ scene::Sheet ExportSource::slide(const raft::Moment& moment, const scene::SheetL
     return maker_.sheet(look, words, stillState());
 }
 
+scene::Sheet ExportSource::movingSlide(raft::BranchId branch, const scene::VideoFrame& frame,
+                                       const scene::SheetLook& look, const std::string& title, scene::SlideText text) {
+    goToFrame(branch, frame);
+    scene::SheetWords words{title, {}, {}, {}};
+    words.slide = std::move(text);
+    return maker_.sheet(look, words, {true});
+}
+
+void ExportSource::goToFrame(raft::BranchId branch, const scene::VideoFrame& frame) {
+    if (branch != timeline_.branch())
+        timeline_.go({branch, 0, 0});
+    timeline_.seek(frame.events);
+    timeline_.advanceTo(std::max(frame.time, timeline_.moment().time));
+    pace_.setSpeed(frame.speed);
+}
+
 void ExportSource::go(const raft::Moment& moment) {
+    pace_.setSpeed(speed_);
     if (timeline_.branch() != moment.branch)
         timeline_.go({moment.branch, 0, 0});
     // A lesson can ask about moments that its run has not reached yet.
@@ -318,11 +342,7 @@ scene::Stretch ExportSource::stretch(raft::EventIndex from, raft::EventIndex to)
 
 scene::Sheet ExportSource::frame(const scene::Story& video, std::size_t number, const scene::SheetLook& look) {
     const scene::VideoFrame& shown = video.frames[number];
-    if (const raft::BranchId branch = momentOf(video, number).branch; branch != timeline_.branch())
-        timeline_.go({branch, 0, 0});
-    timeline_.seek(shown.events);
-    timeline_.advanceTo(std::max(shown.time, timeline_.moment().time));
-    pace_.setSpeed(shown.speed);
+    goToFrame(momentOf(video, number).branch, shown);
     scene::SheetWords words{title(), {}, {}, {}};
     if (shown.text > 0)
         words.text = shown.isSilent ? scene::SheetText() : video.texts[shown.text - 1];

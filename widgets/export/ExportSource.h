@@ -15,6 +15,9 @@ namespace raftarium {
 /// Receives the progress, from 0 to 1; returns false to cancel. Called on the export thread.
 using ExportProgress = std::function<bool(double share)>;
 
+/// The progress within one of `count` equal parts of the work. `whole` must outlive the result.
+ExportProgress progressOfPart(const ExportProgress& whole, std::size_t position, std::size_t count);
+
 tl::unexpected<raft::Error> cancelled();
 bool isCancelled(const raft::Error& error);
 
@@ -34,7 +37,7 @@ public:
     [[nodiscard]] raft::EventIndex from() const { return from_; }
     [[nodiscard]] raft::EventIndex to() const { return to_; }
     [[nodiscard]] scene::Stretch shown() const { return stretch(from_, to_); }
-    [[nodiscard]] double speed() const { return pace_.speed(); }
+    [[nodiscard]] double speed() const { return speed_; }
     [[nodiscard]] scene::Layout layout() const { return layout_; }
     /// The event count at the moment used as the run's preview.
     [[nodiscard]] raft::EventIndex preview() const;
@@ -62,6 +65,10 @@ public:
     /// A slide of a moment; the look is that of a slide.
     [[nodiscard]] scene::Sheet slide(const raft::Moment& moment, const scene::SheetLook& look, const std::string& title,
                                      scene::SlideText text);
+    /// The same for a frame on the way to a slide.
+    [[nodiscard]] scene::Sheet movingSlide(raft::BranchId branch, const scene::VideoFrame& frame,
+                                           const scene::SheetLook& look, const std::string& title,
+                                           scene::SlideText text);
     /// The sheet after this many events, for a still picture.
     [[nodiscard]] scene::Sheet sheet(raft::EventIndex events, const scene::SheetLook& look) {
         return sheet(moment(events), look);
@@ -80,6 +87,7 @@ public:
     [[nodiscard]] raft::Moment momentOf(const scene::Story& video, std::size_t number) const;
 
 private:
+    void goToFrame(raft::BranchId branch, const scene::VideoFrame& frame);
     void goToLongestPartition();
     ExportSource(const raft::Scenario& scenario, const ExportSettings& settings);
     raft::Expected<void> open(const ExportProgress& progress);
@@ -91,6 +99,8 @@ private:
     const raft::Scenario& scenario_;
     const ExportSettings& settings_;
     raft::Timeline timeline_;
+    /// That of the settings or the file. `pace_` has that of the last sheet.
+    double speed_ = scene::kOpeningSpeed;
     scene::Pace pace_;
     scene::SheetMaker maker_;
     std::map<raft::ServerId, scene::Point> places_;

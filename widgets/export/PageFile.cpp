@@ -2,6 +2,7 @@
 #include "widgets/export/PageFile.h"
 
 #include "raftcore/files/ScenarioFile.h"
+#include "raftcore/files/lessons/LectureFile.h"
 #include "raftcore/files/lessons/LessonFile.h"
 #include "raftcore/history/scenario/Recording.h"
 #include "raftcore/loading/Unpacking.h"
@@ -12,10 +13,10 @@
 #include "widgets/export/PictureFile.h"
 #include "widgets/page/Requests.h"
 #include "widgets/page/RunView.h"
+#include "widgets/paint/TextSlidePainter.h"
 #include "widgets/scene/sheet/Svg.h"
 #include "widgets/text/Languages.h"
 
-#include <QBuffer>
 #include <QCoreApplication>
 #include <QCryptographicHash>
 #include <QFile>
@@ -307,9 +308,10 @@ static raft::Lesson wholeLesson(const raft::PlayedLesson& played) {
     return lesson;
 }
 
-/// The lesson as a storyboard: each step with its picture, and its questions without the answers.
-static raft::Expected<QByteArray> lessonBoard(const raft::PlayedLesson& played, const ExportSettings& settings,
-                                              const ExportProgress& progress) {
+/// The lesson as a storyboard: each step with its picture, and its questions without the answers. With `hasHeadings`,
+/// each part begins with its title in bold.
+static raft::Expected<QByteArray> lessonBoard(const raft::PlayedLesson& played, bool hasHeadings,
+                                              const ExportSettings& settings, const ExportProgress& progress) {
     const auto paragraph = [](const std::string& text) { return "<p>" + htmlText(text) + "</p>\n"; };
     const raft::Lesson& lesson = played.lesson;
     QByteArray html = "<h1>" + htmlText(lesson.title) + "</h1>\n" + paragraph(lesson.aim);
@@ -329,9 +331,13 @@ static raft::Expected<QByteArray> lessonBoard(const raft::PlayedLesson& played, 
             const raft::StepText text = raft::partsOf(steps[i]);
             // The text after a goal is only for learners who have reached the goal.
             const std::string after = steps[i].goal ? std::string() : raft::withoutMarkup(text.after);
-            const std::string before =
-                raft::sideBySide(raft::withoutMarkup(text.before), raft::withoutMarkup(text.request));
-            QByteArray words = paragraph(raft::sideBySide(before, after));
+            std::string before = raft::sideBySide(raft::withoutMarkup(text.before), raft::withoutMarkup(text.request));
+            QByteArray words;
+            if (const auto runs = raft::runsOf(text.before); hasHeadings && i == 0 && !runs.empty() && runs[0].isBold) {
+                words = "<h2>" + htmlText(runs[0].text) + "</h2>\n";
+                before.erase(0, runs[0].text.size());
+            }
+            words += paragraph(raft::sideBySide(before, after));
             for (const raft::Question& question : steps[i].questions) {
                 words += paragraph(raft::withoutMarkup(question.text));
                 for (const raft::Choice& choice : question.choices)
@@ -343,34 +349,49 @@ static raft::Expected<QByteArray> lessonBoard(const raft::PlayedLesson& played, 
     return html;
 }
 
-/// The page's script shows a template in place of the stage at the step with its number.
-static QByteArray slideTemplates(const std::map<std::size_t, TextSlidePainter>& slides) {
+static QByteArray slideMarkup(const TextSlidePainter& slide) {
+    QByteArray html = "<h2>" + htmlText(slide.title()) + "</h2><div>";
+    for (const std::string& paragraph : slide.slide().paragraphs) {
+        const bool isPoint = paragraph.starts_with("- ");
+        html += isPoint ? "<p class=\"point\">" : "<p>";
+        for (const raft::TextRun& run : raft::runsOf(paragraph.substr(isPoint ? 2 : 0)))
+            html += run.isBold ? "<b>" + htmlText(run.text) + "</b>" : htmlText(run.text);
+        html += "</p>";
+    }
+    html += "</div>";
+    if (!slide.picture().isNull())
+        html += "<img alt=\"" + htmlText(slide.title()) + "\" src=\"data:image/png;base64," +
+                pngFile(slide.picture()).toBase64() + "\">";
+    return html;
+}
+
+/// Tells the page's script, by the numbers of the handout's steps, where a text slide covers the stage, and where an
+/// example begins.
+static QByteArray lectureTemplates(const raft::Lecture& lecture) {
     QByteArray html;
-    for (const auto& [step, slide] : slides) {
-        html += "<template id=\"slide-" + QByteArray::number(step) + "\"><h2>" + htmlText(slide.title()) + "</h2><div>";
-        for (const std::string& paragraph : slide.slide().paragraphs) {
-            const bool isPoint = paragraph.starts_with("- ");
-            html += isPoint ? "<p class=\"point\">" : "<p>";
-            for (const raft::TextRun& run : raft::runsOf(paragraph.substr(isPoint ? 2 : 0)))
-                html += run.isBold ? "<b>" + htmlText(run.text) + "</b>" : htmlText(run.text);
-            html += "</p>";
+    std::size_t step = 0;
+    const auto add = [&](const QByteArray& kind, const QByteArray& content, std::size_t steps) {
+        html += "<template id=\"" + kind + "-" + QByteArray::number(step) + "\">" + content + "</template>";
+        step += steps;
+    };
+    for (const raft::Example& example : lecture.examples) {
+        if (example.slide) {
+            add("slide", slideMarkup({example.title, *example.slide, lecture.folder, false}), 1);
+            continue;
         }
-        html += "</div>";
-        if (QBuffer png; !slide.picture().isNull() && slide.picture().save(&png, "PNG"))
-            html += "<img alt=\"" + htmlText(slide.title()) + "\" src=\"data:image/png;base64," +
-                    png.data().toBase64() + "\">";
-        html += "</template>";
+        for (const raft::Example& ending : raft::withEndingsApart(example))
+            add("example", {}, ending.lesson.parts.front().steps.size());
     }
     return html;
 }
 
-raft::Expected<QByteArray> lessonPageFile(const raft::PlayedLesson& played, const ExportSettings& settings,
-                                          const ExportProgress& progress,
-                                          const std::map<std::size_t, TextSlidePainter>& slides) {
+/// Only a lecture has `templates`.
+static raft::Expected<QByteArray> pageOfSteps(const raft::PlayedLesson& played, const QByteArray& templates,
+                                              const ExportSettings& settings, const ExportProgress& progress) {
     const auto program = browserProgram("lesson", progress);
     if (!program)
         return tl::unexpected(program.error());
-    const auto board = lessonBoard(played, settings, progress);
+    const auto board = lessonBoard(played, !templates.isEmpty(), settings, progress);
     if (!board)
         return tl::unexpected(board.error());
     const std::string text = raft::jsonText(raft::writeLesson(wholeLesson(played)));
@@ -387,8 +408,20 @@ raft::Expected<QByteArray> lessonPageFile(const raft::PlayedLesson& played, cons
                       {},
                       true,
                       false,
-                      slideTemplates(slides)},
+                      templates},
                      settings.theme);
+}
+
+raft::Expected<QByteArray> lessonPageFile(const raft::PlayedLesson& played, const ExportSettings& settings,
+                                          const ExportProgress& progress) {
+    return pageOfSteps(played, {}, settings, progress);
+}
+
+raft::Expected<QByteArray> lecturePageFile(const raft::Lecture& lecture, const ExportSettings& settings,
+                                           const ExportProgress& progress) {
+    return raft::handoutOf(lecture).and_then([&](const raft::PlayedLesson& played) {
+        return pageOfSteps(played, lectureTemplates(lecture), settings, progress);
+    });
 }
 
 } // namespace raftarium

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "raftcore/lesson/Lecture.h"
 #include "raftcore/lesson/PlayedLesson.h"
 #include "widgets/export/BrowserProgram.h"
 #include "widgets/export/ExportSource.h"
 #include "widgets/page/Page.h"
-#include "widgets/paint/TextSlidePainter.h"
 
 #include <QByteArray>
 
@@ -24,10 +24,11 @@ scene::PageSettings pageSettings(const ExportSource& source, const ExportSetting
 
 /// Like `pageFile`, for a lesson: the page leads its reader through all steps. Browsers without scripting show the
 /// lesson as text and pictures.
-/// `slides` take the place of the stage at some steps, which count from 0.
 raft::Expected<QByteArray> lessonPageFile(const raft::PlayedLesson& played, const ExportSettings& settings,
-                                          const ExportProgress& progress,
-                                          const std::map<std::size_t, TextSlidePainter>& slides = {});
+                                          const ExportProgress& progress);
+/// The same for a lecture, without its what-ifs.
+raft::Expected<QByteArray> lecturePageFile(const raft::Lecture& lecture, const ExportSettings& settings,
+                                           const ExportProgress& progress);
 
 /// Where the page with the whole program lies. On a web server, the files that let it be installed are beside it.
 enum class SiteHome : std::uint8_t { anywhere, server };

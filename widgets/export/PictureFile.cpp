@@ -3,7 +3,7 @@
 
 #include "widgets/charts/ChartsView.h"
 #include "widgets/export/FigureSheet.h"
-#include "widgets/export/SearchablePdf.h"
+#include "widgets/export/files/SearchablePdf.h"
 #include "widgets/paint/SheetPainter.h"
 #include "widgets/scene/sheet/Figure.h"
 #include "widgets/scene/sheet/Svg.h"
@@ -46,7 +46,7 @@ static QByteArray pdfPage(const QSizeF& size, const std::optional<QSizeF>& paper
                          });
 }
 
-static QByteArray png(QImage image, const std::optional<QSizeF>& paper) {
+QByteArray pngFile(QImage image, const std::optional<QSizeF>& paper) {
     if (paper) {
         constexpr double kInchesInAMetre = 1'000 / 25.4;
         image.setDotsPerMeterX(qRound(kPrinted * kInchesInAMetre));
@@ -58,8 +58,27 @@ static QByteArray png(QImage image, const std::optional<QSizeF>& paper) {
     return !image.isNull() && image.save(&buffer, "PNG") ? content : QByteArray();
 }
 
+tl::unexpected<raft::Error> tooManyPixels() {
+    return raft::failure("--size", QT_TRANSLATE_NOOP("text", "there is not enough memory for that many pixels"),
+                         QT_TRANSLATE_NOOP("text", "allowed: a smaller picture, or .svg"));
+}
+
+static QByteArray svgImage(const Illustration& illustration) {
+    if (illustration.image.isNull())
+        return {};
+    const QRectF& place = illustration.place;
+    return QStringLiteral(R"(<image x="%1" y="%2" width="%3" height="%4" )")
+               .arg(place.x())
+               .arg(place.y())
+               .arg(place.width())
+               .arg(place.height())
+               .toUtf8() +
+           R"(xmlns:xlink="http://www.w3.org/1999/xlink" xlink:href="data:image/png;base64,)" +
+           pngFile(illustration.image).toBase64() + "\"/>";
+}
+
 QByteArray pictureFile(const scene::Sheet& sheet, const PictureForm& form, const std::string& title,
-                       scene::SheetMaker* maker) {
+                       scene::SheetMaker* maker, const Illustration& illustration) {
     const bool hasOutlines = form.text == TextForm::outlines;
     if (form.ending == QLatin1String("svg")) {
         scene::SvgWords words;
@@ -73,13 +92,14 @@ QByteArray pictureFile(const scene::Sheet& sheet, const PictureForm& form, const
         if (hasOutlines)
             words.outline = [&outline](const scene::Text& text) { return outline.stepsOf(text); };
         const QSizeF shown = form.paper.value_or(QSizeF(form.pixels));
-        return QByteArray::fromStdString(
+        QByteArray svg = QByteArray::fromStdString(
             scene::svg(sheet, words, scene::Size{shown.width(), shown.height()}, form.paper ? "mm" : ""));
+        return svg.insert(svg.lastIndexOf("</svg>"), svgImage(illustration));
     }
     if (form.ending == QLatin1String("pdf"))
         return pdfPage(QSizeF(sheet.size.width, sheet.size.height), form.paper, title,
-                       [&](QPainter& painter) { paintSheet(painter, sheet, form.text); });
-    return png(toImage(sheet, form.pixels), form.paper);
+                       [&](QPainter& painter) { paintSheet(painter, sheet, form.text, illustration); });
+    return pngFile(toImage(sheet, form.pixels, illustration), form.paper);
 }
 
 void paintCharts(QPainter& painter, Session& session, const scene::Theme& theme,
@@ -146,7 +166,7 @@ static QByteArray chartsFile(ExportSource& source, const PictureForm& form, raft
                   static_cast<double>(pixels.height()) / size.height());
     paint(painter);
     painter.end();
-    return png(image, form.paper);
+    return pngFile(image, form.paper);
 }
 
 /// Whether the settings give a height; otherwise it follows from the picture's content.
@@ -156,14 +176,18 @@ static bool hasOwnHeight(const ExportSettings& settings) {
     return settings.size && settings.size->height() > 0;
 }
 
+PictureForm formOf(const ExportSettings& settings, const ExportFormat& format) {
+    const bool isSvg = std::string_view(format.ending) == "svg";
+    return {QLatin1String(format.ending), settings.size.value_or(format.size), settings.paper,
+            settings.text.value_or(isSvg ? TextForm::outlines : TextForm::letters)};
+}
+
 PictureLayout layoutOf(ExportSource& source, const ExportSettings& settings, const ExportFormat& format,
                        const std::vector<raft::Moment>& moments, bool isSeries) {
     using scene::Part;
     PictureLayout layout;
     layout.isSeries = isSeries;
-    const bool isSvg = std::string_view(format.ending) == "svg";
-    layout.form = {QLatin1String(format.ending), settings.size.value_or(format.size), settings.paper,
-                   settings.text.value_or(isSvg ? TextForm::outlines : TextForm::letters)};
+    layout.form = formOf(settings, format);
     const bool isFitted = !hasOwnHeight(settings) && !settings.showsCharts;
     if (!hasOwnHeight(settings) && settings.paper)
         layout.form.paper->setHeight(settings.paper->width() * 9 / 16);
@@ -215,8 +239,7 @@ raft::Expected<QByteArray> pictureOf(ExportSource& source, const ExportSettings&
         QMetaObject::invokeMethod(qApp, draw, Qt::BlockingQueuedConnection);
     }
     if (content.isEmpty())
-        return raft::failure("--size", QT_TRANSLATE_NOOP("text", "there is not enough memory for that many pixels"),
-                             QT_TRANSLATE_NOOP("text", "allowed: a smaller picture, or .svg"));
+        return tooManyPixels();
     return content;
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "widgets/export/ExportSource.h"
+#include "widgets/paint/SheetPainter.h"
 #include "widgets/playback/Session.h"
 
 #include <QByteArray>
@@ -24,9 +25,17 @@ struct PictureForm {
     TextForm text = TextForm::outlines;
 };
 
+PictureForm formOf(const ExportSettings& settings, const ExportFormat& format);
+
 /// The sheet as a file. In an SVG, objects get their names from `maker`.
 QByteArray pictureFile(const scene::Sheet& sheet, const PictureForm& form, const std::string& title,
-                       scene::SheetMaker* maker = nullptr);
+                       scene::SheetMaker* maker = nullptr, const Illustration& illustration = {});
+
+/// Empty for a null image. With `paper`, the file names the resolution for print.
+QByteArray pngFile(QImage image, const std::optional<QSizeF>& paper = {});
+
+/// The error for a picture that came out empty.
+tl::unexpected<raft::Error> tooManyPixels();
 
 /// Draws the charts of a run up to its current moment, or of one time span, in an area of this size. Call it only on
 /// the GUI thread.

@@ -1,34 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "raftcore/lesson/Lecture.h"
-#include "raftcore/lesson/PlayedLesson.h"
-#include "widgets/export/ExportSource.h"
-#include "widgets/export/VideoPlanning.h"
+#include "widgets/export/Slideshow.h"
+#include "widgets/export/files/StagedFiles.h"
 
 #include <QByteArray>
-#include <QImage>
 
-/// Exports slides: one PDF in 16:9, with an outline.
+/// Exports slides as they are drawn. DeckFile.h exports them with text that can be edited.
 namespace raftarium {
 
-/// The look that the slides of these moments share.
-scene::SheetLook slideLook(const ExportSource& source, const std::vector<KeyMoment>& moments);
-scene::Sheet slideOf(ExportSource& source, const scene::SheetLook& look, const KeyMoment& shown);
+/// One PDF, with an outline.
+raft::Expected<QByteArray> slidesFile(const Slideshow& show, const ExportProgress& progress);
 
-/// A title, and a slide for each key moment.
-raft::Expected<QByteArray> slidesFile(ExportSource& source, const ExportSettings& settings,
-                                      const ExportProgress& progress);
-
-/// A title, and a slide for each step. Each question has one, and its answer the next.
-raft::Expected<QByteArray> slidesFile(const raft::PlayedLesson& played, const ExportSettings& settings,
-                                      const ExportProgress& progress);
-
-/// A title, and the slides of each example, with all its endings.
-raft::Expected<QByteArray> slidesFile(const raft::Lecture& lecture, const ExportSettings& settings,
-                                      const ExportProgress& progress);
-
-/// One screen of an example as a picture of this size. A position beyond its screens means the last.
-QImage screenImage(const raft::Example& example, std::size_t position, const std::string& folder, const QSize& size);
+/// A picture or a clip for each slide; `path` names a series.
+raft::Expected<void> writeEachSlide(const Slideshow& show, const QString& path, StagedFiles& staged,
+                                    const ExportProgress& progress);
 
 } // namespace raftarium

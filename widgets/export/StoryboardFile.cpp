@@ -2,8 +2,8 @@
 #include "widgets/export/StoryboardFile.h"
 
 #include "widgets/export/PageFile.h"
-#include "widgets/export/SearchablePdf.h"
 #include "widgets/export/VideoPlanning.h"
+#include "widgets/export/files/SearchablePdf.h"
 #include "widgets/paint/PictureFont.h"
 #include "widgets/paint/SheetPainter.h"
 #include "widgets/scene/panels/Sentence.h"

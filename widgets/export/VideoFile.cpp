@@ -3,13 +3,11 @@
 
 #include "raftcore/system/Files.h"
 #include "raftcore/system/System.h"
-#include "widgets/export/StagedFiles.h"
 #include "widgets/export/Subtitles.h"
 #include "widgets/export/VideoPlanning.h"
-#include "widgets/paint/PictureFont.h"
+#include "widgets/export/files/StagedFiles.h"
 #include "widgets/paint/SheetPainter.h"
 #include "widgets/paint/VideoPlanes.h"
-#include "widgets/text/Catalogue.h"
 
 #include <QCoreApplication>
 #include <QFile>
@@ -34,7 +32,7 @@ constexpr qint64 kWaiting = 3;
 /// How long to wait for the encoder between checks for cancellation, in milliseconds.
 constexpr int kPatience = 100;
 /// How many frames to sample for the palette of a GIF.
-constexpr std::size_t kSampled = 24;
+constexpr std::size_t kSampled = 48;
 /// The minimum height of a video with readable text, in pixels.
 constexpr int kLeastHeight = 270;
 /// How many times to try to make a video that is small enough.
@@ -131,6 +129,18 @@ public:
             if (auto written = writeText(chapters_, chaptersOf(video, rate_)); !written)
                 return written;
         }
+        return write(filmOf(video, settings_, format_), path);
+    }
+
+    raft::Expected<void> writeClip(const Film& video, const QString& path) {
+        loops_ = false;
+        return write(video, path);
+    }
+
+private:
+    raft::Expected<void> write(const Film& video, const QString& path) {
+        if (!canEncode())
+            return raft::failure("ffmpeg", {QT_TRANSLATE_NOOP("text", "%1"), {howToEncode().toStdString()}});
         QSize size = settings_.size.value_or(format_.size);
         for (int tries = 1;; ++tries) {
             if (auto made = encode(video, size, path); !made)
@@ -149,7 +159,6 @@ public:
         }
     }
 
-private:
     [[nodiscard]] bool goesOn() const { return progress_(share_); }
 
     [[nodiscard]] raft::Expected<void> writeText(const QString& path, const QByteArray& text) const {
@@ -166,7 +175,8 @@ private:
             "-vf setparams=colorspace=bt709:color_primaries=bt709:color_trc=bt709:range=tv";
         if (ending == QLatin1String("gif"))
             return optionsIn("-f png_pipe -i") + QStringList(palette) +
-                   optionsIn("-lavfi paletteuse=dither=none:diff_mode=rectangle -loop 0 -f gif");
+                   optionsIn("-lavfi paletteuse=dither=none:diff_mode=rectangle -f gif") +
+                   optionsIn(loops_ ? "-loop 0" : "-loop -1");
         if (ending == QLatin1String("webm"))
             return optionsIn(kColors) +
                    optionsIn("-c:v libvpx-vp9 -crf 30 -b:v 0 -deadline realtime -cpu-used 6 -row-mt 1 -f webm");
@@ -176,16 +186,17 @@ private:
                optionsIn(kH264Encoders.at(h264Encoder_)) + optionsIn("-movflags +faststart -f mp4");
     }
 
-    raft::Expected<void> encode(const Clips& video, const QSize& size, const QString& path) {
+    raft::Expected<void> encode(const Film& video, const QSize& size, const QString& path) {
         const bool isGif = QLatin1String(format_.ending) == QLatin1String("gif");
         // It is written and read as a stream: as a picture, a "%" in its path would be a pattern for numbers.
         const QString palette = path + QStringLiteral(".png");
         if (isGif) {
-            Clips some = video;
-            for (Clip& clip : some.all) {
-                const std::vector<scene::VideoFrame> frames = std::exchange(clip.story.frames, {});
-                for (std::size_t i = 0; i < frames.size(); i += std::max<std::size_t>(1, frames.size() / kSampled))
-                    clip.story.frames.push_back(frames[i]);
+            // Pictures that stay are seen best, so all of them count.
+            Film some;
+            const std::size_t stride = video.size() / kSampled + 1;
+            for (std::size_t i = 0; i < video.size(); ++i) {
+                if (i % stride == 0 || video[i].frames > 1)
+                    some.push_back({video[i].picture});
             }
             if (auto chosen =
                     paint(some, size, optionsIn("-vf palettegen -frames:v 1 -c:v png -f image2pipe"), palette);
@@ -198,38 +209,34 @@ private:
             return made;
         if (++h264Encoder_ < kH264Encoders.size())
             return encode(video, size, path);
-        return raft::failure(shown_.toStdString(), QT_TRANSLATE_NOOP("text", "this ffmpeg has no encoder for H.264"),
-                             QT_TRANSLATE_NOOP("text", "export a .webm instead, or install an ffmpeg with libx264"));
+        const bool isInDeck = formatOf(shown_)->kind == ExportKind::deck;
+        return raft::failure(
+            shown_.toStdString(), QT_TRANSLATE_NOOP("text", "this ffmpeg has no encoder for H.264"),
+            isInDeck ? QT_TRANSLATE_NOOP("text",
+                                         "export the deck without clips (--stills), or install an ffmpeg with libx264")
+                     : QT_TRANSLATE_NOOP("text", "export a .webm instead, or install an ffmpeg with libx264"));
     }
 
-    raft::Expected<void> paint(const Clips& video, const QSize& size, const QStringList& options, const QString& path) {
-        std::size_t count = 0;
-        for (const Clip& clip : video.all)
-            count += clip.story.frames.size();
+    raft::Expected<void> paint(const Film& video, const QSize& size, const QStringList& options, const QString& path) {
+        const std::size_t count = lengthOf(video);
         std::size_t done = 0;
         // A GIF has a palette of its own; all other formats store colours in planes.
         const bool isGif = QLatin1String(format_.ending) == QLatin1String("gif");
         Encoder encoder(isGif ? QStringLiteral("bgr0") : QStringLiteral("yuv420p"), size, rate_, options, path);
         VideoPlanes planes(size);
-        QByteArray bytes;
-        for (const auto& [source, story, slide] : video.all) {
-            SheetSurface surface(size);
-            const std::vector<scene::VideoFrame>& frames = story.frames;
-            const scene::SheetLook look = source->videoLook(story, size, format_.parts);
-            for (std::size_t i = 0; i < frames.size(); ++i) {
+        SheetSurface surface(size);
+        for (const Shot& shot : video) {
+            const IllustratedSheet picture = shot.picture();
+            const QImage& image = surface.draw(picture.sheet, picture.illustration);
+            if (!isGif)
+                planes.take(image, surface.changed());
+            const QByteArray bytes =
+                isGif ? QByteArray(reinterpret_cast<const char*>(image.constBits()), image.sizeInBytes())
+                      : planes.bytes();
+            for (std::size_t i = 0; i < shot.frames; ++i) {
                 share_ = static_cast<double>(done++) / static_cast<double>(count);
                 if (!goesOn())
                     return cancelled();
-                // While the picture doesn't change, send the same frame again.
-                if (i == 0 || frames[i] != frames[i - 1]) {
-                    const scene::Size room{static_cast<double>(size.width()), static_cast<double>(size.height())};
-                    const QImage& image = slide ? slide->image({room, look.theme, pictureMeasure(), pictureWords()})
-                                                : surface.draw(source->frame(story, i, look));
-                    if (!isGif)
-                        planes.take(image, slide ? QRegion(image.rect()) : surface.changed());
-                    bytes = isGif ? QByteArray(reinterpret_cast<const char*>(image.constBits()), image.sizeInBytes())
-                                  : planes.bytes();
-                }
                 if (!encoder.put(bytes, [this] { return goesOn(); }))
                     return goesOn() ? failed(encoder, path) : cancelled();
             }
@@ -263,6 +270,7 @@ private:
     /// An index into kH264Encoders.
     std::size_t h264Encoder_ = 0;
     bool lacksEncoder_ = false;
+    bool loops_ = true;
 };
 
 } // namespace
@@ -281,11 +289,19 @@ QString howToEncode() {
                                                "and Ubuntu: sudo apt install ffmpeg");
 }
 
+QString whyNoClips() {
+    return QCoreApplication::translate("text", "The slides have still pictures instead of clips. %1")
+        .arg(howToEncode());
+}
+
 raft::Expected<void> writeVideo(const Clips& clips, const ExportSettings& settings, const ExportFormat& format,
                                 const QString& path, const QString& shown, const ExportProgress& progress) {
-    if (QLatin1String(format.ending) != QLatin1String("vtt") && !canEncode())
-        return raft::failure("ffmpeg", {QT_TRANSLATE_NOOP("text", "%1"), {howToEncode().toStdString()}});
     return VideoMaker(settings, format, shown, progress).write(clips, path);
+}
+
+raft::Expected<void> writeClip(const Film& film, const ExportSettings& settings, const ExportFormat& format,
+                               const QString& path, const QString& shown, const ExportProgress& progress) {
+    return VideoMaker(settings, format, shown, progress).writeClip(film, path);
 }
 
 } // namespace raftarium

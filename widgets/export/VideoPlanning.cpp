@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/export/VideoPlanning.h"
 
+#include "widgets/paint/PictureFont.h"
 #include "widgets/scene/picture/Joining.h"
 #include "widgets/text/Catalogue.h"
 
@@ -189,14 +190,53 @@ raft::Expected<std::vector<KeyMoment>> keyMomentsOf(ExportSource& source, const 
         const bool isTitle = frame.ending != video->frames[i - 1].ending;
         if (isTitle || frame.text == video->frames[i - 1].text || captioned.contains(moment.branch))
             continue;
-        const std::string& text = video->texts[frame.text - 1].main;
+        const auto& [text, reason] = video->texts[frame.text - 1];
         if (moments.empty() || moments.back().moment != moment)
-            moments.push_back({moment, text});
+            moments.push_back({moment, text, reason});
         else if (moments.back().text != text)
             moments.back().text = scene::beforeSentence(moments.back().text, text, pictureWords());
     }
     std::ranges::stable_sort(moments, {}, [](const KeyMoment& each) { return each.moment.branch; });
     return moments;
+}
+
+raft::Expected<void> bookmarkKeyMoments(ExportSource& source, const ExportSettings& settings,
+                                        const ExportProgress& progress) {
+    if (!source.bookmarked().empty())
+        return {};
+    return keyMomentsOf(source, settings, progress).map([&source](const std::vector<KeyMoment>& moments) {
+        for (const KeyMoment& each : moments)
+            source.timeline().editor().setBookmark({each.moment.branch, each.moment.events, each.text});
+        source.maker().changeBookmarks();
+    });
+}
+
+std::size_t lengthOf(const Film& film) {
+    std::size_t frames = 0;
+    for (const Shot& shot : film)
+        frames += shot.frames;
+    return frames;
+}
+
+Film filmOf(const Clips& clips, const ExportSettings& settings, const ExportFormat& format) {
+    Film film;
+    for (const Clip& clip : clips.all) {
+        const auto look = std::make_shared<const scene::SheetLook>(
+            clip.source->videoLook(clip.story, settings.size.value_or(format.size), format.parts));
+        const std::vector<scene::VideoFrame>& frames = clip.story.frames;
+        for (std::size_t i = 0; i < frames.size(); ++i) {
+            if (i > 0 && frames[i] == frames[i - 1]) {
+                ++film.back().frames;
+                continue;
+            }
+            film.push_back({[&clip, look, i] {
+                if (clip.slide)
+                    return clip.slide->sheet({look->size, look->theme, pictureMeasure(), pictureWords()});
+                return IllustratedSheet{clip.source->frame(clip.story, i, *look)};
+            }});
+        }
+    }
+    return film;
 }
 
 } // namespace raftarium

@@ -16,11 +16,17 @@ raft::Expected<scene::Story> videoOf(ExportSource& source, const ExportSettings&
 struct KeyMoment {
     raft::Moment moment;
     std::string text;
+    /// Why that happened, if the story says so.
+    std::string reason{};
 };
 
 /// The bookmarks; of a branch without any, the moments that its story names.
 raft::Expected<std::vector<KeyMoment>> keyMomentsOf(ExportSource& source, const ExportSettings& settings,
                                                     const ExportProgress& progress);
+
+/// Gives a run without bookmarks one for each key moment.
+raft::Expected<void> bookmarkKeyMoments(ExportSource& source, const ExportSettings& settings,
+                                        const ExportProgress& progress);
 
 /// The frames of a video that show one run. Its source must outlive it.
 struct Clip {
@@ -35,5 +41,17 @@ struct Clips {
     std::string title;
     std::vector<Clip> all{};
 };
+
+/// A picture of a video, which is made only when it is needed, and for how many frames it stays.
+struct Shot {
+    std::function<IllustratedSheet()> picture;
+    std::size_t frames = 1;
+};
+using Film = std::vector<Shot>;
+
+std::size_t lengthOf(const Film& film);
+
+/// The clips must outlive the result.
+Film filmOf(const Clips& clips, const ExportSettings& settings, const ExportFormat& format);
 
 } // namespace raftarium

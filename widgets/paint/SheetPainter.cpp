@@ -9,7 +9,7 @@
 
 namespace raftarium {
 
-void paintSheet(QPainter& painter, const scene::Sheet& sheet, TextForm form) {
+void paintSheet(QPainter& painter, const scene::Sheet& sheet, TextForm form, const Illustration& illustration) {
     PicturePainter pictures(form);
     painter.fillRect(QRectF(0, 0, sheet.size.width, sheet.size.height), toQColor(sheet.ground));
     for (const scene::PlacedPicture& placed : sheet.parts) {
@@ -18,42 +18,49 @@ void paintSheet(QPainter& painter, const scene::Sheet& sheet, TextForm form) {
         pictures.paint(painter, placed.picture);
         painter.restore();
     }
+    if (illustration.image.isNull())
+        return;
+    painter.setRenderHint(QPainter::SmoothPixmapTransform);
+    painter.drawImage(illustration.place, illustration.image);
 }
 
-QImage toImage(const scene::Sheet& sheet, const QSize& pixels) {
+QImage toImage(const scene::Sheet& sheet, const QSize& pixels, const Illustration& illustration) {
     QImage image(pixels, QImage::Format_RGB32);
     if (image.isNull())
         return image;
     image.fill(toQColor(sheet.ground));
     QPainter painter(&image);
     painter.scale(pixels.width() / sheet.size.width, pixels.height() / sheet.size.height);
-    paintSheet(painter, sheet);
+    paintSheet(painter, sheet, TextForm::letters, illustration);
     return image;
 }
 
 SheetSurface::SheetSurface(const QSize& pixels) : image_(pixels, QImage::Format_RGB32) {}
 
-const QImage& SheetSurface::draw(const scene::Sheet& sheet) {
+const QImage& SheetSurface::draw(const scene::Sheet& sheet, const Illustration& illustration) {
     const double ratio = image_.width() / sheet.size.width;
-    if (ratio < 1) {
-        // Qt does not support a device pixel ratio below 1.
-        image_ = toImage(sheet, image_.size());
+    // Qt does not support a device pixel ratio below 1.
+    if (ratio < 1 || !illustration.image.isNull()) {
+        image_ = toImage(sheet, image_.size(), illustration);
         changed_ = image_.rect();
+        places_.clear();
         return image_;
     }
-    image_.setDevicePixelRatio(ratio);
-    QPainter painter(&image_);
     const auto hasMoved = [this](const scene::PlacedPicture& placed) {
         const auto before = places_.find(placed.part);
         return before == places_.end() || before->second.rect != placed.place;
     };
     // A part that was away, or elsewhere, has been painted over since.
-    const bool isNew = places_.size() != sheet.parts.size() || std::ranges::any_of(sheet.parts, hasMoved);
-    if (isNew)
-        places_.clear();
+    const bool isNew = places_.size() != sheet.parts.size() || std::ranges::any_of(sheet.parts, hasMoved) ||
+                       ratio != image_.devicePixelRatio() || sheet.ground != ground_;
     changed_ = isNew ? QRegion(image_.rect()) : QRegion();
-    if (isNew)
-        painter.fillRect(QRectF(0, 0, sheet.size.width, sheet.size.height), toQColor(sheet.ground));
+    if (isNew) {
+        places_.clear();
+        ground_ = sheet.ground;
+        image_.fill(toQColor(ground_));
+        image_.setDevicePixelRatio(ratio);
+    }
+    QPainter painter(&image_);
     for (const scene::PlacedPicture& placed : sheet.parts) {
         Place& place = places_[placed.part];
         QRegion changed = place.surface.show(placed.picture, ratio);

@@ -9,11 +9,25 @@
 /// Draws sheets on a QPainter: images, pages, frames of a video.
 namespace raftarium {
 
+/// A picture from a file, which lies on a sheet.
+struct Illustration {
+    /// Null for none.
+    QImage image{};
+    QRectF place{};
+};
+
+/// All that a slide or a frame of a video shows.
+struct IllustratedSheet {
+    scene::Sheet sheet{};
+    Illustration illustration{};
+};
+
 /// Draws the whole sheet with its upper left corner at the painter's origin.
-void paintSheet(QPainter& painter, const scene::Sheet& sheet, TextForm form = TextForm::letters);
+void paintSheet(QPainter& painter, const scene::Sheet& sheet, TextForm form = TextForm::letters,
+                const Illustration& illustration = {});
 
 /// Renders the sheet to an image of this size in pixels; a null image if there is not enough memory.
-QImage toImage(const scene::Sheet& sheet, const QSize& pixels);
+QImage toImage(const scene::Sheet& sheet, const QSize& pixels, const Illustration& illustration = {});
 
 /// Draws successive sheets into the same image, and redraws only what changed. Not thread-safe, but each thread can
 /// have its own.
@@ -22,8 +36,8 @@ public:
     /// An image of this size in pixels.
     explicit SheetSurface(const QSize& pixels);
 
-    /// Draws the next sheet; all must have the same size. The image is valid until the next call.
-    const QImage& draw(const scene::Sheet& sheet);
+    /// Draws the next sheet. The image is valid until the next call.
+    const QImage& draw(const scene::Sheet& sheet, const Illustration& illustration = {});
     /// What the last call changed, in pixels.
     [[nodiscard]] const QRegion& changed() const { return changed_; }
 
@@ -34,6 +48,7 @@ private:
     };
 
     QImage image_;
+    scene::Color ground_;
     QRegion changed_;
     std::map<scene::Part, Place> places_;
 };

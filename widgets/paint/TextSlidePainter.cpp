@@ -28,7 +28,14 @@ static QImage pictureForSlide(const QString& path) {
     const QSize size = reader.size();
     if (size.isValid() && (reader.format().startsWith("svg") || size.boundedTo(kLargest) != size))
         reader.setScaledSize(size.scaled(kLargest, Qt::KeepAspectRatio));
-    return reader.read();
+    QImage picture = reader.read();
+    if (!picture.hasAlphaChannel())
+        return picture;
+    // Dark lines on a clear ground would vanish in a dark theme.
+    QImage opaque(picture.size(), QImage::Format_RGB32);
+    opaque.fill(Qt::white);
+    QPainter(&opaque).drawImage(opaque.rect(), picture);
+    return opaque;
 }
 
 TextSlidePainter::TextSlidePainter(std::string title, raft::TextSlide slide, const std::string& folder, bool isTitle)
@@ -46,31 +53,23 @@ QString TextSlidePainter::problem() const {
         .arg(QString::fromStdString(slide_.picture));
 }
 
-void TextSlidePainter::paint(QPainter& painter, const scene::Canvas& canvas, TextForm form) const {
+IllustratedSheet TextSlidePainter::sheet(const scene::Canvas& canvas) const {
     raft::TextSlide shown = slide_;
     if (!problem().isEmpty()) {
         shown.paragraphs.push_back(raft::literalLine(problem().toStdString()));
         shown.picture.clear();
     }
     const scene::TextSlidePicture made = scene::textSlide(title_, shown, isTitle_, canvas);
-    PicturePainter(form).paint(painter, made.words);
-    if (picture_.isNull())
-        return;
     const QRectF room = toQRect(made.picture);
     QRectF place({}, QSizeF(picture_.size()).scaled(room.size(), Qt::KeepAspectRatio));
     place.moveCenter(room.center());
-    painter.setRenderHint(QPainter::SmoothPixmapTransform);
-    // Dark lines on a clear ground would vanish in a dark theme.
-    painter.fillRect(place, Qt::white);
-    painter.drawImage(place, picture_);
+    const scene::PlacedPicture words{scene::Part::sentence, {0, 0, canvas.size.width, canvas.size.height}, made.words};
+    return {{canvas.size, canvas.theme.stage, {words}}, {picture_, place}};
 }
 
-QImage TextSlidePainter::image(const scene::Canvas& canvas) const {
-    QImage image(qRound(canvas.size.width), qRound(canvas.size.height), QImage::Format_RGB32);
-    image.fill(toQColor(canvas.theme.stage));
-    QPainter painter(&image);
-    paint(painter, canvas);
-    return image;
+void TextSlidePainter::paint(QPainter& painter, const scene::Canvas& canvas) const {
+    const IllustratedSheet made = sheet(canvas);
+    paintSheet(painter, made.sheet, TextForm::letters, made.illustration);
 }
 
 } // namespace raftarium

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "raftcore/lesson/Lesson.h"
-#include "widgets/paint/TextOutline.h"
+#include "widgets/paint/SheetPainter.h"
 #include "widgets/scene/picture/Canvas.h"
 
 #include <QImage>
@@ -22,14 +22,15 @@ public:
 
     [[nodiscard]] const std::string& title() const { return title_; }
     [[nodiscard]] const raft::TextSlide& slide() const { return slide_; }
+    [[nodiscard]] bool isTitle() const { return isTitle_; }
     /// Null if the slide has none, or if it cannot be read.
     [[nodiscard]] const QImage& picture() const { return picture_; }
     /// Says that the picture cannot be read; empty if all is well.
     [[nodiscard]] QString problem() const;
 
     /// A problem stands in place of the picture.
-    void paint(QPainter& painter, const scene::Canvas& canvas, TextForm form = TextForm::letters) const;
-    [[nodiscard]] QImage image(const scene::Canvas& canvas) const;
+    [[nodiscard]] IllustratedSheet sheet(const scene::Canvas& canvas) const;
+    void paint(QPainter& painter, const scene::Canvas& canvas) const;
 
 private:
     std::string title_;

@@ -9,3 +9,6 @@ set_tests_properties(cli_tests.0 PROPERTIES COST 2000)
 raftarium_test(examples ci COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/examples_test.py $<TARGET_FILE:raftarium>
   ${PROJECT_SOURCE_DIR}/docs/live ${without_leaks})
 set_tests_properties(examples PROPERTIES COST 1000)
+
+raftarium_test(office full COMMAND xvfb-run -a -s "-screen 0 960x540x24" ${CMAKE_CURRENT_SOURCE_DIR}/office_test.py
+  $<TARGET_FILE:raftarium> ${PROJECT_SOURCE_DIR}/docs/exports.md)

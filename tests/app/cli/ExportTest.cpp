@@ -7,6 +7,8 @@
 #include <QImage>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QPainter>
+#include <QSvgRenderer>
 #include <QTemporaryDir>
 #include <csignal>
 #include <gtest/gtest.h>
@@ -247,6 +249,26 @@ TEST_F(ExportTest, AnSvgLooksTheSameInProgramsThatLackTheFont) {
     EXPECT_FALSE(charts.readAll().contains("<text"));
 }
 
+TEST_F(ExportTest, AnSvgOfSeveralPartsLooksTheSameInQtAndLibrsvg) {
+    SKIP_WITHOUT("rsvg-convert");
+    file = scenario("figure-8");
+    for (const char* options :
+         {"--size 960 --content figure --branch all --legend", "--size 960x540 --panels stage,logs,spaceTime"}) {
+        expectWritten("a.png", options);
+        expectWritten("a.svg", options);
+        const QImage expected(path("a.png"));
+        QImage inQt(expected.size(), QImage::Format_RGB32);
+        inQt.fill(Qt::white);
+        QPainter painter(&inQt);
+        QSvgRenderer(path("a.svg")).render(&painter);
+        outputOf("rsvg-convert", {path("a.svg"), "-o", path("svg.png")});
+
+        EXPECT_EQ(outputOf("grep", {"-o", "<svg", path("a.svg")}), "<svg\n");
+        EXPECT_LT(difference(inQt, QImage(path("svg.png"))), 1.5) << options;
+        EXPECT_LT(difference(expected, inQt), 4) << options;
+    }
+}
+
 TEST_F(ExportTest, APictureForPaperIsGreyAndMeasuredInMillimetres) {
     SKIP_WITHOUT("pdffonts", "pdfinfo", "pdftotext");
     const char* options = "--size 160x90mm --theme paper --panels stage,sentence,logs --from #60 --to #60";
@@ -329,7 +351,10 @@ TEST_F(ExportTest, BadArgumentsAreReportedAndNoFileIsLeftBehind) {
         {"a.png", "--from #9 --to #3", "--to: this is before the start"},
         {"a.png", "--branch other", "--branch: there is no branch \"other\"; allowed: main"},
         {"a.png", "--branch all", "--branch: this export shows one branch; allowed: the name of one"},
-        {"a.png", "--content slides", "--content: slides are one PDF; allowed endings: .pdf"},
+        {"a.png", "--content slides", "--content: this file cannot hold several slides; allowed: .pptx, .pdf"},
+        {"a.pptx", "--size 800x600", "--size: slides cannot have this size; allowed: pixels in 16:9"},
+        {"a.pdf", "--notes", "--notes: this has no effect for"},
+        {"a-%d.mp4", "--length 20", "--length: this has no effect here"},
         {"a.mp4", "--content figure", "--content: a figure is a picture; allowed endings: .png"},
         {"a.pdf", "--legend", "--legend: only a picture has a legend"},
         {"a.png", "--panels stage,moon", "--panels: \"stage,moon\"; allowed: charts, or some of title, stage"},

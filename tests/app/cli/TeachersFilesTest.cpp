@@ -23,6 +23,8 @@ protected:
     /// The bytes of an export, the run inside it, and the words on its pages.
     [[nodiscard]] QByteArray everythingIn(const char* name) const {
         const QByteArray bytes = bytesAt(path(name));
+        if (bytes.startsWith("PK"))
+            return outputOf("unzip", {"-p", path(name)});
         return bytes + QByteArray::fromStdString(raft::runInFile(bytes.toStdString()).value_or("")) +
                (bytes.startsWith("%PDF") ? outputOf("pdftotext", {"-raw", path(name), "-"}).simplified()
                                          : QByteArray());
@@ -35,7 +37,7 @@ protected:
 };
 
 TEST_F(TeachersFiles, NoKindOfNoteIsInAnyFormat) {
-    SKIP_WITHOUT("pdftotext", "ffmpeg", kPages);
+    SKIP_WITHOUT("pdftotext", "ffmpeg", "unzip", kPages);
     const QByteArray alone = between("{\"format\"", "```\n\n![");
     for (const QByteArray& content :
          QByteArrayList{byHand, "# Week\n" + between("## Two", "## Figure"), between("# Two", "## Figure"),
@@ -44,9 +46,9 @@ TEST_F(TeachersFiles, NoKindOfNoteIsInAnyFormat) {
         for (const raftarium::ExportFormat& format : raftarium::exportFormats()) {
             const QByteArray name = QByteArray("a.") + format.ending;
             // The words in a video's pictures are those of its subtitles.
-            if (content != alone && name != "a.html" && name != "a.vtt")
+            if (content != alone && name != "a.html" && name != "a.vtt" && name != "a.pptx")
                 continue;
-            const bool isVideo = format.kind == raftarium::ExportKind::video;
+            const bool isVideo = format.kind == raftarium::ExportKind::video || name == "a.pptx";
             expectWritten(name, isVideo ? "--fps 1 --size 320x180" : name == "a.svg" ? "--text letters" : "");
             EXPECT_FALSE(everythingIn(name).contains("PRIVATE")) << name.data() << " of " << content.left(20).data();
         }

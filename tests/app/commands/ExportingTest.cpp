@@ -8,6 +8,7 @@
 #include "widgets/export/dialog/ExportDialog.h"
 #include "widgets/export/dialog/ExportJob.h"
 #include "widgets/export/dialog/ExportPreview.h"
+#include "widgets/export/dialog/ExportPurposes.h"
 #include "widgets/paint/SheetPainter.h"
 
 // File → Export: the file matches the user's choices in the dialog.
@@ -31,13 +32,17 @@ protected:
         fill(dialog->findChild<QLineEdit*>(QStringLiteral("path")), path(file));
         return dialog;
     }
-    /// Chooses the kind in this row of the list with the arrow keys.
-    static void chooseKind(QDialog& dialog, int row) {
-        auto* kinds = dialog.findChild<QListWidget*>(QStringLiteral("kinds"));
-        kinds->setFocus();
-        QTest::keyClick(kinds, Qt::Key_Home);
-        for (int i = 0; i < row; ++i)
-            QTest::keyClick(kinds, Qt::Key_Down);
+    /// With the arrow keys.
+    static void choosePurpose(QDialog& dialog, ExportPurpose purpose) {
+        auto* purposes = dialog.findChild<ExportPurposes*>();
+        purposes->setFocus();
+        QTest::keyClick(purposes, Qt::Key_Home);
+        for (int i = 0; i < static_cast<int>(purpose); ++i)
+            QTest::keyClick(purposes, Qt::Key_Down);
+    }
+    static void choosePng(QDialog& dialog) {
+        choosePurpose(dialog, ExportPurpose::paper);
+        QTest::keyClick(dialog.findChild<QComboBox*>("format"), Qt::Key_Home);
     }
     static void pressExport(const QDialog& dialog) {
         QTest::mouseClick(dialog.findChild<QPushButton*>(QStringLiteral("export")), Qt::LeftButton);
@@ -90,7 +95,7 @@ TEST_F(ExportingTest, WithoutTheBrowsersProgramTheDialogSaysWhatToInstall) {
     const auto* news = dialog->findChild<QLabel*>("news");
     EXPECT_TRUE(news->isVisible() && news->text().startsWith("To export pages, install")) << news->text().toStdString();
     EXPECT_FALSE(dialog->findChild<QPushButton*>("export")->isEnabled());
-    chooseKind(*dialog, 2);
+    choosePng(*dialog);
     EXPECT_TRUE(dialog->findChild<QPushButton*>("export")->isEnabled());
 }
 
@@ -140,14 +145,60 @@ TEST_F(ExportingTest, ALessonIsExportedThoughItIsLeftMeanwhile) {
     tests::WebFolder web;
     web.beginBuild();
     window().learning().open(1);
-    chooseFromBar(QStringLiteral("File"), {"Lesson", "Export the lesson…"});
-    fillIn(path("lesson.html"));
+    const QPointer<QDialog> dialog = openDialog("lesson.html");
+    EXPECT_EQ(dialog->findChild<QComboBox*>("subject")->currentText(), "The whole lesson");
+    pressExport(*dialog);
+    QTest::mouseClick(dialog->findChild<QPushButton*>("detach"), Qt::LeftButton);
+    ASSERT_TRUE(tests::eventually([&dialog] { return !dialog; }));
     window().workspace().lessons.leave();
 
     web.endBuild();
 
-    ASSERT_TRUE(tests::eventually([this] { return status().startsWith("Saved: "); }));
+    ASSERT_TRUE(tests::eventually([this] { return status().startsWith("Exported “lesson.html”"); }));
     EXPECT_TRUE(tests::WebFolder::hasNewProgram(path("lesson.html")));
+}
+
+TEST_F(ExportingTest, ALectureHasTheSameDialogAndItsNotesAreAskedForAnew) {
+    window().files().open(QString(tests::dataFolder()) + "/lectures/by-hand.md");
+    QPointer<QDialog> dialog = openDialog("a.html");
+    choosePurpose(*dialog, ExportPurpose::slides);
+    auto* subject = dialog->findChild<QComboBox*>("subject");
+    const auto* preview = dialog->findChild<ExportPreview*>();
+    const auto slides = [&] {
+        EXPECT_TRUE(tests::eventually([preview] { return preview->isExact(); }));
+        return dialog->findChild<QSlider*>("moment")->maximum() + 1;
+    };
+    EXPECT_EQ(subject->currentText(), "The whole lecture");
+    EXPECT_FALSE(dialog->findChild<QComboBox*>("from")->isVisible());
+    const int all = slides();
+    EXPECT_NE(preview->sheet().find(scene::Part::stage), nullptr);
+    QTest::keyClick(subject, Qt::Key_Down);
+    EXPECT_LT(slides(), all) << "only one example";
+    QTest::keyClick(subject, Qt::Key_Up);
+    for (const char* name : {"clips", "notes"})
+        QTest::keyClick(dialog->findChild<QCheckBox*>(name), Qt::Key_Space);
+    pressExport(*dialog);
+    ASSERT_TRUE(tests::eventually([&dialog] { return !dialog; }));
+
+    const QByteArray deck = content("a.pptx");
+    EXPECT_TRUE(deck.contains("slides/slide" + QByteArray::number(all) + ".xml") && deck.contains("notesSlide"));
+    EXPECT_FALSE(deck.contains("slides/slide" + QByteArray::number(all + 1) + ".xml"));
+    QFile::remove(path("a.pptx"));
+    activate();
+    key(Qt::Key_E, Qt::ControlModifier | Qt::ShiftModifier);
+    ASSERT_TRUE(tests::eventually([this] { return find<QDialog>("exportDialog") == nullptr; }));
+    EXPECT_TRUE(content("a.pptx") == deck) << "Export again";
+    dialog = openDialog("b.pptx");
+    EXPECT_FALSE(dialog->findChild<QCheckBox*>("notes")->isChecked());
+}
+
+TEST_F(ExportingTest, SlidesThatVersion1RemembersAreStillAPdf) {
+    Settings().lastExport.set({{"kind", 3}, {"boards", 2}});
+    key(Qt::Key_E, Qt::ControlModifier);
+
+    const auto* dialog = find<ExportDialog>("exportDialog");
+    EXPECT_TRUE(dialog->path().endsWith(".pdf"));
+    EXPECT_EQ(dialog->settings().handout, Handout::slides);
 }
 
 TEST_F(ExportingTest, TheDialogAndTheCommandLineWriteTheSameFiles) {
@@ -158,13 +209,16 @@ TEST_F(ExportingTest, TheDialogAndTheCommandLineWriteTheSameFiles) {
     key(Qt::Key_S, Qt::ControlModifier);
     fillIn(path("run.raft"));
     const QByteArray last = QByteArray::number(static_cast<qulonglong>(session().events()));
-    const std::tuple<int, const char*, QStringList> rows[] = {
-        {0, "page.html", {}},
-        {2, "picture.png", {"--from", "#" + last, "--panels", "stage", "--size", "slide"}},
-        {4, "events.csv", {}}};
+    const std::tuple<ExportPurpose, const char*, QStringList> rows[] = {
+        {ExportPurpose::page, "page.html", {}},
+        {ExportPurpose::paper, "picture.png", {"--from", "#" + last, "--panels", "stage", "--size", "slide"}},
+        {ExportPurpose::slides, "deck.pptx", {"--stills"}},
+        {ExportPurpose::data, "events.csv", {}}};
     for (const auto& [kind, name, options] : rows) {
         const QPointer<QDialog> dialog = openDialog("page.html");
-        chooseKind(*dialog, kind);
+        choosePng(*dialog);
+        choosePurpose(*dialog, kind);
+        dialog->findChild<QCheckBox*>("clips")->setChecked(false);
         fill(dialog->findChild<QLineEdit*>(QStringLiteral("path")), path(name));
         pressExport(*dialog);
         ASSERT_TRUE(tests::eventually([&dialog] { return !dialog; })) << name;
@@ -176,7 +230,7 @@ TEST_F(ExportingTest, TheDialogAndTheCommandLineWriteTheSameFiles) {
         const auto& said = std::get<ExportArguments>(*command);
         const auto scenario = loadScenario(said.settings.source);
         ASSERT_TRUE(scenario.has_value());
-        ASSERT_TRUE(exportRun(*scenario, said.settings, said.path, [](double) { return true; }).has_value());
+        ASSERT_TRUE(exportTo(*scenario, said.settings, said.path, [](double) { return true; }).has_value());
         EXPECT_TRUE(content(name) == content((std::string("other") + name).c_str())) << name;
     }
 }
@@ -185,7 +239,7 @@ TEST_F(ExportingTest, ThePreviewOfEachKindOfDataIsHowItsFileBegins) {
     electLeader();
     for (int row = 0; row < 7; ++row) {
         const QPointer<QDialog> dialog = openDialog("a.csv");
-        chooseKind(*dialog, 4);
+        choosePurpose(*dialog, ExportPurpose::data);
         dialog->findChild<QComboBox*>("data")->setCurrentIndex(row);
         const QString name = QString("%1.%2").arg(row).arg(QFileInfo(fileOf(*dialog)).suffix());
         fill(dialog->findChild<QLineEdit*>("path"), folder_.filePath(name));
@@ -202,7 +256,7 @@ TEST_F(ExportingTest, ThePreviewOfEachKindOfDataIsHowItsFileBegins) {
 TEST_F(ExportingTest, ThePreviewIsWhatTheFileWillShow) {
     electLeader();
     const QPointer<QDialog> dialog = openDialog("a.png");
-    chooseKind(*dialog, 2);
+    choosePng(*dialog);
     const auto* preview = dialog->findChild<ExportPreview*>();
     ASSERT_TRUE(tests::eventually([preview] { return preview->isExact(); }));
     const scene::Sheet sheet = preview->sheet();
@@ -213,12 +267,16 @@ TEST_F(ExportingTest, ThePreviewIsWhatTheFileWillShow) {
 
 TEST_F(ExportingTest, TheNameFollowsWhatIsChosen) {
     const QPointer<QDialog> dialog = openDialog("lecture.html");
-    for (const auto& [row, name] :
-         {std::pair{1, "lecture.mp4"}, {2, "lecture.png"}, {3, "lecture.pdf"}, {4, "lecture.csv"}}) {
-        chooseKind(*dialog, row);
+    for (const auto& [row, name] : {std::pair{ExportPurpose::slides, "lecture.pptx"},
+                                    {ExportPurpose::readme, "lecture.gif"},
+                                    {ExportPurpose::video, "lecture.mp4"},
+                                    {ExportPurpose::paper, "lecture.pdf"},
+                                    {ExportPurpose::handout, "lecture.pdf"},
+                                    {ExportPurpose::data, "lecture.csv"}}) {
+        choosePurpose(*dialog, row);
         EXPECT_EQ(fileOf(*dialog), path(name));
     }
-    chooseKind(*dialog, 2);
+    choosePng(*dialog);
     auto* each = dialog->findChild<QComboBox*>(QStringLiteral("each"));
     each->setFocus();
     QTest::keyClick(each, Qt::Key_Down);
@@ -232,7 +290,7 @@ TEST_F(ExportingTest, TheNameFollowsWhatIsChosen) {
 
 TEST_F(ExportingTest, AVideoHasATargetPresetThatCanBeChanged) {
     const QPointer<QDialog> dialog = openDialog("a.html");
-    chooseKind(*dialog, 1);
+    choosePurpose(*dialog, ExportPurpose::video);
     const auto press = [&dialog](const char* name, Qt::Key key) {
         auto* box = dialog->findChild<QWidget*>(QLatin1String(name));
         box->setFocus();
@@ -259,7 +317,7 @@ TEST_F(ExportingTest, TheDialogShowsAVideosDurationAndAcceptsAnother) {
     SKIP_WITHOUT("ffmpeg");
     electLeader();
     const QPointer<QDialog> dialog = openDialog("a.html");
-    chooseKind(*dialog, 1);
+    choosePurpose(*dialog, ExportPurpose::video);
     auto* length = dialog->findChild<QDoubleSpinBox*>(QStringLiteral("length"));
     ASSERT_NE(length, nullptr);
     auto* content = dialog->findChild<QComboBox*>("telling");
@@ -289,7 +347,7 @@ TEST_F(ExportingTest, VectorsUseMillimetresAndPrintPicturesMatchTheCommandLine) 
     key(Qt::Key_S, Qt::ControlModifier);
     fillIn(path("run.raft"));
     const QPointer<QDialog> dialog = openDialog("a.html");
-    chooseKind(*dialog, 2);
+    choosePng(*dialog);
     const auto press = [&dialog](const char* name, Qt::Key key) {
         auto* box = dialog->findChild<QWidget*>(QLatin1String(name));
         box->setFocus();
@@ -310,7 +368,7 @@ TEST_F(ExportingTest, VectorsUseMillimetresAndPrintPicturesMatchTheCommandLine) 
                                            last, "--size", "column", "--theme", "paper"});
     ASSERT_TRUE(command.has_value()) << command.error().message();
     const auto& said = std::get<ExportArguments>(*command);
-    ASSERT_TRUE(exportRun(*loadScenario(said.settings.source), said.settings, said.path, [](double) {
+    ASSERT_TRUE(exportTo(*loadScenario(said.settings.source), said.settings, said.path, [](double) {
                     return true;
                 }).has_value());
     EXPECT_TRUE(content("a.svg") == content("b.svg"));
@@ -319,8 +377,8 @@ TEST_F(ExportingTest, VectorsUseMillimetresAndPrintPicturesMatchTheCommandLine) 
 TEST_F(ExportingTest, NoListIsCutThroughItsLastLine) {
     electLeader();
     const QPointer<QDialog> dialog = openDialog("a.html");
-    for (int kind = 0; kind < 5; ++kind) {
-        chooseKind(*dialog, kind);
+    for (int kind = 0; kind <= static_cast<int>(ExportPurpose::data); ++kind) {
+        choosePurpose(*dialog, static_cast<ExportPurpose>(kind));
         for (QComboBox* box : dialog->findChildren<QComboBox*>()) {
             if (!box->isVisible() || box->count() > box->maxVisibleItems())
                 continue;
@@ -346,8 +404,8 @@ TEST_F(ExportingTest, EverythingFitsInASmallWindowWithLargeText) {
     window().resize(1024, 640);
     window().view().setTextScale(1.5);
     const QPointer<QDialog> dialog = openDialog("a.html");
-    for (int kind = 0; kind < 5; ++kind) {
-        chooseKind(*dialog, kind);
+    for (int kind = 0; kind <= static_cast<int>(ExportPurpose::data); ++kind) {
+        choosePurpose(*dialog, static_cast<ExportPurpose>(kind));
         QCoreApplication::processEvents();
         QList<QWidget*> shown;
         for (QWidget* each : dialog->findChildren<QWidget*>()) {
@@ -371,7 +429,7 @@ TEST_F(ExportingTest, AnExportCanBeCancelledAndLeavesNothing) {
     SKIP_WITHOUT("ffmpeg");
     electLeader();
     const QPointer<QDialog> dialog = openDialog("video.html");
-    chooseKind(*dialog, 1);
+    choosePurpose(*dialog, ExportPurpose::video);
     auto* video = dialog->findChild<QComboBox*>(QStringLiteral("video"));
     video->setFocus();
     QTest::keyClick(video, Qt::Key_Down);
@@ -396,7 +454,7 @@ TEST_F(ExportingTest, TheDialogTakesATitleAndRemembersOnlyChanges) {
     SKIP_WITHOUT("ffmpeg");
     electLeader();
     const QPointer<QDialog> dialog = openDialog("raft.html");
-    chooseKind(*dialog, 1);
+    choosePurpose(*dialog, ExportPurpose::video);
     QTest::keyClick(dialog->findChild<QComboBox*>("video"), Qt::Key_End);
     QTest::keyClicks(dialog->findChild<QLineEdit*>("exportTitle"), "Week 3");
     pressExport(*dialog);
@@ -449,7 +507,7 @@ TEST_F(ExportingTest, ADoubleClickOnReplaceExportsOnce) {
 TEST_F(ExportingTest, TheNextExportOffersWhatTheLastOneChose) {
     electLeader();
     QPointer<QDialog> dialog = openDialog("a.html");
-    chooseKind(*dialog, 2);
+    choosePng(*dialog);
     const auto press = [&dialog](const char* name, Qt::Key key) {
         auto* box = dialog->findChild<QWidget*>(QLatin1String(name));
         box->setFocus();
@@ -466,7 +524,7 @@ TEST_F(ExportingTest, TheNextExportOffersWhatTheLastOneChose) {
     const auto chosen = [&dialog](const char* name) {
         return dialog->findChild<QComboBox*>(QLatin1String(name))->currentText();
     };
-    EXPECT_EQ(dialog->findChild<QListWidget*>(QStringLiteral("kinds"))->currentRow(), 2);
+    EXPECT_EQ(dialog->findChild<ExportPurposes*>()->purpose(), ExportPurpose::paper);
     EXPECT_EQ(chosen("format"), "SVG");
     EXPECT_EQ(chosen("size"), "Page, 170 mm");
     EXPECT_EQ(chosen("looks"), "Grey, for paper");
@@ -475,7 +533,7 @@ TEST_F(ExportingTest, TheNextExportOffersWhatTheLastOneChose) {
 TEST_F(ExportingTest, ExportAgainRepeatsTheLastExportInOneStep) {
     electLeader();
     QPointer<QDialog> dialog = openDialog("a.csv");
-    chooseKind(*dialog, 4);
+    choosePurpose(*dialog, ExportPurpose::data);
     pressExport(*dialog);
     ASSERT_TRUE(tests::eventually([&dialog] { return !dialog; }));
     const QByteArray before = content("a.csv");
@@ -502,7 +560,7 @@ TEST_F(ExportingTest, ThePreviewOfAVideoCanBeDraggedThrough) {
     SKIP_WITHOUT("ffmpeg");
     electLeader();
     const QPointer<QDialog> dialog = openDialog("a.html");
-    chooseKind(*dialog, 1);
+    choosePurpose(*dialog, ExportPurpose::video);
     auto* moment = dialog->findChild<QSlider*>(QStringLiteral("moment"));
     ASSERT_TRUE(tests::eventually([moment] { return moment->isEnabled(); }));
     const auto* preview = dialog->findChild<ExportPreview*>();
@@ -525,11 +583,11 @@ TEST_F(ExportingTest, ErrorsAreShownInTheDialog) {
     EXPECT_TRUE(news->text().contains("there is no such folder")) << news->text().toStdString();
     const QByteArray before = qgetenv("PATH");
     qputenv("PATH", folder_.path().toLocal8Bit());
-    chooseKind(*dialog, 1);
+    choosePurpose(*dialog, ExportPurpose::video);
     qputenv("PATH", before);
     EXPECT_TRUE(news->text().contains("apt install ffmpeg")) << news->text().toStdString();
     EXPECT_FALSE(dialog->findChild<QPushButton*>(QStringLiteral("export"))->isEnabled());
-    chooseKind(*dialog, 0);
+    choosePurpose(*dialog, ExportPurpose::page);
     EXPECT_TRUE(dialog->findChild<QPushButton*>(QStringLiteral("export"))->isEnabled()) << "everything else works";
 }
 

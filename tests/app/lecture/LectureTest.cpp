@@ -50,7 +50,7 @@ protected:
 
     QString exported(const char* name, const ExportSettings& settings = {}) {
         const auto written =
-            exportLecture(lecture().lecture(), settings, folder.filePath(name), [](double) { return true; });
+            exportTo(lecture().lecture(), settings, folder.filePath(name), [](double) { return true; });
         QFile file(folder.filePath(name));
         EXPECT_TRUE(written && file.open(QIODevice::ReadOnly));
         return file.readAll();

@@ -386,7 +386,7 @@ TEST_F(Teaching, AQuestionIsAddedAndCorrectedInThePanel) {
     EXPECT_EQ(raft::withoutMarkup(talk().text().back().text), "Term 3 beats *term 2*.");
     EXPECT_EQ(talk().screens().questionOf(*talk().screen()).text, "Who wins?");
     EXPECT_EQ(talk().notes(), "xyzzy");
-    ASSERT_TRUE(exportLecture(lecture().lecture(), {}, folder.filePath("a.html"), [](double) { return true; }));
+    ASSERT_TRUE(exportTo(lecture().lecture(), {}, folder.filePath("a.html"), [](double) { return true; }));
     const std::string page = raft::loadFile(folder.filePath("a.html").toStdString()).value();
     EXPECT_TRUE(page.find("Who wins?") != std::string::npos && page.find("xyzzy") == std::string::npos);
 }
@@ -422,11 +422,10 @@ TEST_F(Teaching, ATextSlideHasATitlePointsAndAPicture) {
     EXPECT_EQ(slide->text(), "Today\n# Elections\n2. Logs *and* <terms>");
     EXPECT_EQ(slide->grab().toImage().pixelColor(slide->width() * 3 / 4, slide->height() / 2), Qt::red);
     const auto always = [](double) { return true; };
-    ASSERT_TRUE(exportLecture(lecture().lecture(), {}, folder.filePath("a.html"), always));
+    ASSERT_TRUE(exportTo(lecture().lecture(), {}, folder.filePath("a.html"), always));
     EXPECT_NE(raft::loadFile(folder.filePath("a.html").toStdString())->find("<h2>Today</h2>"), std::string::npos);
     QFile::remove(folder.filePath("my board.png"));
-    const auto missing =
-        exportLecture(lecture().lecture(), {.handout = Handout::slides}, folder.filePath("a.pdf"), always);
+    const auto missing = exportTo(lecture().lecture(), {.handout = Handout::slides}, folder.filePath("a.pdf"), always);
     ASSERT_FALSE(missing);
     EXPECT_NE(missing.error().message().find("my board.png"), std::string::npos);
 }

@@ -3,7 +3,7 @@
 #include "tests/support/window/WindowFixture.h"
 
 #include "widgets/actions/CommandField.h"
-#include "widgets/export/SlidesFile.h"
+#include "widgets/export/Slideshow.h"
 #include "widgets/shipped/Shipped.h"
 #include "widgets/views/stage/LegendView.h"
 
@@ -409,15 +409,15 @@ TEST_F(PresentationTest, EachStepHasTheLayoutOfItsSlide) {
     shown().resize(960, 540);
     window().files().openShipped("figure-8", {});
     const raft::Scenario run = shippedScenario("figure-8").value();
-    const ExportSettings settings;
-    const auto source = ExportSource::make(run, settings, [](double) { return true; }).value();
-    const scene::SheetLook look = slideLook(*source, {});
-    EXPECT_EQ(source->videoLook({}, kSlide, formatOf("a.mp4")->parts), look);
+    Slideshow show({}, kSlide);
+    ASSERT_TRUE(show.add(run, true, [](double) { return true; }));
+    const SlideRun& played = *show.slides().at(0).run;
+    EXPECT_EQ(played.source->videoLook({}, kSlide, formatOf("a.mp4")->parts), played.look);
 
-    for (const raft::Moment& moment : source->bookmarked()) {
-        session().go(moment);
+    for (std::size_t i = 0; i < show.slides().size(); ++i) {
+        session().go(show.slides()[i].moment);
         waitForRefresh();
-        const scene::Sheet slide = slideOf(*source, look, {moment, {}});
+        const scene::Sheet slide = show.still(i).sheet;
         const scene::PlacedPicture& drawn = *slide.find(scene::Part::stage);
         EXPECT_EQ(shown().stage().geometry(), toQRect(drawn.place).toRect());
         EXPECT_EQ(*shown().stage().picture().hitShape(scene::entryId(5, 1)),

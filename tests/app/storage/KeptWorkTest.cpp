@@ -68,11 +68,13 @@ TEST_F(KeptWork, ATableFromNewClusterOutlivesAChangeOfLanguage) {
 
 TEST_F(KeptWork, AnExportOutlivesAChangeOfLanguageAndQuittingAsks) {
     const auto mayEnd = std::make_shared<QSemaphore>();
-    window().files().startExport("long.mp4", [mayEnd](const auto& progress) {
+    auto* job = new ExportJob("long.mp4", &window());
+    job->start([mayEnd](const auto& progress) {
         while (progress(0.5) && !mayEnd->tryAcquire(1, 5)) {
         }
         return progress(1) ? QStringList("long.mp4") : QStringList();
     });
+    window().files().adopt(job);
     EXPECT_FALSE(window().close());
     pressButton(find<QMessageBox>("exportQuestion"), "Keep exporting");
     switchToGerman();
@@ -80,7 +82,7 @@ TEST_F(KeptWork, AnExportOutlivesAChangeOfLanguageAndQuittingAsks) {
 
     mayEnd->release();
 
-    EXPECT_TRUE(tests::eventually([this] { return status() == "Gespeichert: long.mp4"; }));
+    EXPECT_TRUE(tests::eventually([this] { return status().contains("„long.mp4“"); }));
     EXPECT_TRUE(window().close());
 }
 

@@ -263,7 +263,7 @@ TEST_F(StoryTest, NotesForACaptionAreForThePresenterAlone) {
     EXPECT_TRUE(window().document().text()->contains("seen this before")) << "the file keeps them";
     const raft::Scenario run = window().document().recording();
     const QTemporaryDir folder;
-    ASSERT_TRUE(exportRun(run, {}, folder.filePath("a.pdf"), [](double /*share*/) { return true; }));
+    ASSERT_TRUE(exportTo(run, {}, folder.filePath("a.pdf"), [](double /*share*/) { return true; }));
     const auto inside = raft::loadFile(folder.filePath("a.pdf").toStdString()).and_then(raft::runInFile);
     EXPECT_EQ(inside.value().find("seen this before"), std::string::npos) << "what is given away does not";
     session().setHidesFuture(true);

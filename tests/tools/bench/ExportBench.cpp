@@ -4,12 +4,15 @@
 #include "raftcore/history/scenario/ScenarioRun.h"
 #include "raftcore/system/Files.h"
 #include "widgets/export/Export.h"
+#include "widgets/shipped/Shipped.h"
 
+#include <QFileInfo>
 #include <QTemporaryDir>
 
 #include <benchmark/benchmark.h>
+#include <sys/resource.h>
 
-// Exports: a video compared with real time, and a page of a long run.
+// Exports: a video compared with real time, a page of a long run, and the deck of a lecture.
 
 namespace {
 
@@ -23,15 +26,16 @@ raft::Scenario runOf(raft::EventIndex events) {
     return raft::recordingOf(timeline);
 }
 
-void write(benchmark::State& state, const raft::Scenario& run, const raftarium::ExportSettings& settings,
+void write(benchmark::State& state, const raftarium::ExportSubject& run, const raftarium::ExportSettings& settings,
            const char* name) {
     const QTemporaryDir folder;
     for (auto _ : state) {
         const auto written =
-            raftarium::exportRun(run, settings, folder.filePath(QLatin1String(name)), [](double) { return true; });
+            raftarium::exportTo(run, settings, folder.filePath(QLatin1String(name)), [](double) { return true; });
         if (!written)
             state.SkipWithError(written.error().message().c_str());
     }
+    state.counters["fileMB"] = static_cast<double>(QFileInfo(folder.filePath(QLatin1String(name))).size()) / 1e6;
 }
 
 /// Ten seconds of the stage at 1080p and 60 frames per second; `realTime` is the seconds of video produced per second.
@@ -53,5 +57,21 @@ void page(benchmark::State& state) {
     write(state, runOf(static_cast<raft::EventIndex>(state.range(0))), {}, "page.html");
 }
 BENCHMARK(page)->Arg(10'000)->Arg(1'000'000)->Unit(benchmark::kMillisecond)->UseRealTime();
+
+/// The lecture of 45 minutes, this many times over. The memory is the most since the program began, so run it by
+/// itself.
+void deck(benchmark::State& state) {
+    raft::Lecture lecture = raftarium::shippedLecture(QStringLiteral("lecture-45"));
+    const std::vector<raft::Example> once = lecture.examples;
+    for (int i = 1; i < state.range(0); ++i)
+        lecture.examples.insert(lecture.examples.end(), once.begin(), once.end());
+    write(state, lecture, {}, "deck.pptx");
+    for (const auto& [name, who] : {std::pair("ownMB", RUSAGE_SELF), {"ffmpegMB", RUSAGE_CHILDREN}}) {
+        rusage usage{};
+        getrusage(who, &usage);
+        state.counters[name] = static_cast<double>(usage.ru_maxrss) / 1e3;
+    }
+}
+BENCHMARK(deck)->Arg(1)->Arg(10)->Iterations(1)->Unit(benchmark::kSecond)->UseRealTime();
 
 } // namespace

@@ -34,7 +34,7 @@ struct VideoPreset {
 };
 constexpr qint64 kForReadme = 10'000'000;
 const std::array kVideos{
-    VideoPreset{QT_TRANSLATE_NOOP("raftarium::ExportChoices", "Slides: MP4"), "mp4", {1920, 1080}, 30, 0},
+    VideoPreset{QT_TRANSLATE_NOOP("raftarium::ExportChoices", "Projector: MP4"), "mp4", {1920, 1080}, 30, 0},
     VideoPreset{QT_TRANSLATE_NOOP("raftarium::ExportChoices", "Large screen: MP4"), "mp4", {3840, 2160}, 30, 0},
     VideoPreset{QT_TRANSLATE_NOOP("raftarium::ExportChoices", "Web site: WebM"), "webm", {1280, 720}, 30, 0},
     VideoPreset{
@@ -43,6 +43,23 @@ const std::array kVideos{
         QT_TRANSLATE_NOOP("raftarium::ExportChoices", "README: MP4 below 10 MB"), "mp4", {1280, 720}, 30, kForReadme},
     VideoPreset{QT_TRANSLATE_NOOP("raftarium::ExportChoices", "Subtitles: VTT"), "vtt", {1920, 1080}, 30, 0},
 };
+constexpr int kReadmeGif = 3;
+
+/// What a program for slides takes best.
+struct SlideProgram {
+    const char* words;
+    const char* ending;
+    bool isSeries;
+};
+constexpr std::array kPrograms{
+    SlideProgram{QT_TRANSLATE_NOOP("raftarium::ExportChoices", "PowerPoint, Keynote, Impress: PPTX"), "pptx", false},
+    SlideProgram{QT_TRANSLATE_NOOP("raftarium::ExportChoices", "Beamer, or any viewer: PDF"), "pdf", false},
+    SlideProgram{QT_TRANSLATE_NOOP("raftarium::ExportChoices", "Google Slides: a GIF for each step"), "gif", true},
+    SlideProgram{QT_TRANSLATE_NOOP("raftarium::ExportChoices", "reveal.js: an MP4 for each step"), "mp4", true},
+    SlideProgram{QT_TRANSLATE_NOOP("raftarium::ExportChoices", "Any other: a PNG for each step"), "png", true},
+};
+constexpr int kPdfSlides = 1;
+
 /// The sizes of a video, in pixels: landscape, square and portrait.
 constexpr std::array kFrames{QSize(1920, 1080), QSize(3840, 2160), QSize(1280, 720),
                              QSize(960, 540),   QSize(1080, 1080), QSize(1080, 1920)};
@@ -64,9 +81,10 @@ constexpr int kKey = Qt::UserRole + 1;
 constexpr int kSpaceTime = 3;
 /// The row in the list of moments that takes all branches.
 constexpr int kAllBookmarks = 3;
-/// The rows for one figure with panels, and for slides instead of a storyboard.
+/// The row for one figure with panels.
 constexpr int kAsPanels = 4;
-constexpr int kAsSlides = 2;
+/// Settings of version 1.0 have slides as this row among the storyboards.
+constexpr int kOldSlidesRow = 2;
 /// The row in the list of themes that is for paper.
 constexpr int kOnPaper = 3;
 
@@ -113,7 +131,7 @@ ExportChoices::ExportChoices(const Session& session, const ViewState& view, QWid
         connect(box, &QComboBox::currentIndexChanged, this, &ExportChoices::applyChoices);
     for (const QCheckBox* box : findChildren<QCheckBox*>())
         connect(box, &QCheckBox::toggled, this, &ExportChoices::applyChoices);
-    setKind(kind_);
+    setPurpose(ExportPurpose::page, true);
     usual_ = chosen();
 }
 
@@ -160,6 +178,13 @@ void ExportChoices::addFields() {
     QStringList rates;
     for (const int rate : kRates)
         rates += QString::number(rate);
+    QStringList programs;
+    for (const SlideProgram& program : kPrograms)
+        programs += tr(program.words);
+    const std::vector drawn{Kind::page, Kind::video, Kind::picture, Kind::storyboard, Kind::deck};
+    std::vector all = drawn;
+    all.push_back(Kind::data);
+    program_ = addChoice("program", tr("For"), programs, {Kind::deck});
     video_ = addChoice("video", tr("For"), videos, {Kind::video});
     frame_ = addChoice("frame", tr("Pixels"), frames, {Kind::video});
     rate_ = addChoice("rate", tr("Frames per second"), rates, {Kind::video});
@@ -173,17 +198,16 @@ void ExportChoices::addFields() {
                        tr("All bookmarks in one figure")},
                       {Kind::picture});
     size_ = addChoice("size", tr("Size"), {}, {Kind::picture});
-    boards_ = addChoice("boards", tr("A picture for"),
-                        {tr("Each bookmark"), tr("Each notable event"), tr("Each bookmark, as slides in 16:9")},
-                        {Kind::storyboard});
+    boards_ =
+        addChoice("boards", tr("A picture for"), {tr("Each bookmark"), tr("Each notable event")}, {Kind::storyboard});
     data_ = addChoice("data", tr("Content"),
                       {tr("Events, as a table"), tr("Events, as JSON Lines"), tr("Client operations, as a table"),
                        tr("The final state"), tr("Servers' states, as JSON Lines"), tr("A log for ShiViz"),
                        tr("A trace in etcd's format")},
                       {Kind::data});
     videoContent_ = addChoice("telling", tr("Content"), {tr("Story"), tr("Everything")}, {Kind::video});
-    from_ = addChoice("from", tr("From"), {}, {Kind::page, Kind::video, Kind::picture, Kind::storyboard, Kind::data});
-    to_ = addChoice("to", tr("To"), {}, {Kind::page, Kind::video, Kind::picture, Kind::storyboard, Kind::data});
+    from_ = addChoice("from", tr("From"), {}, all);
+    to_ = addChoice("to", tr("To"), {}, all);
     preview_ = addChoice("opening", tr("Opens with"), {tr("Most telling moment")}, {Kind::page, Kind::video});
     pace_ = addChoice("pace", tr("Speed"),
                       {tr("As in this window"), tr("0.5 s per event"), tr("1 s per event"), tr("To fit the length")},
@@ -196,13 +220,13 @@ void ExportChoices::addFields() {
     length_->setSpecialValueText(QStringLiteral("…"));
     length_->setKeyboardTracking(false);
     addField("length", tr("Length"), length_, {Kind::video});
-    layout_ = addChoice("layout", tr("Layout"), {tr("As in this window"), tr("Ring"), tr("Rows")},
-                        {Kind::page, Kind::video, Kind::picture, Kind::storyboard});
-    looks_ = addChoice("looks", tr("Theme"), {QString(), tr("Light"), tr("Dark"), tr("Grey, for paper")},
-                       {Kind::page, Kind::video, Kind::picture, Kind::storyboard});
+    layout_ = addChoice("layout", tr("Layout"), {tr("As in this window"), tr("Ring"), tr("Rows")}, drawn);
+    looks_ = addChoice("looks", tr("Theme"), {QString(), tr("Light"), tr("Dark"), tr("Grey, for paper")}, drawn);
 }
 
 void ExportChoices::addChecks() {
+    clips_ = addCheck("clips", tr("Play each step as a clip"), true, {Kind::deck});
+    notes_ = addCheck("notes", tr("Include the speaker's notes"), false, {Kind::deck});
     logs_ = addCheck("logs", tr("Logs"), false, {Kind::video});
     strip_ = addCheck("strip", tr("Timeline"), false, {Kind::video});
     spaceTime_ = addCheck("spaceTime", tr("Space-time diagram"), false, {Kind::video});
@@ -239,7 +263,10 @@ void ExportChoices::fillMoments() {
             addMoment(caption, bookmark->events, QStringLiteral("caption ") + caption);
     }
     if (from_->count() == 1) {
-        rowOf(*each_, 1).setEnabled(false);
+        // The program chooses the moments instead.
+        each_->setItemText(1, tr("Each key moment"));
+        each_->setItemText(kAsPanels, tr("All key moments in one figure"));
+        boards_->setItemText(0, tr("Each key moment"));
         rowOf(*each_, kAllBookmarks).setEnabled(false);
         pauses_->setEnabled(false);
         pauses_->setToolTip(tr("There are no captions"));
@@ -269,7 +296,27 @@ QVariantMap ExportChoices::chosen() const {
         if (all.value(each.key()) == each.value() && !kept.contains(each.key()))
             all.remove(each.key());
     }
+    all[QStringLiteral("kind")] = static_cast<int>(kind_);
     return all;
+}
+
+ExportPurpose ExportChoices::purposeIn(const QVariantMap& before) {
+    const auto rowIn = [&before](const char* field) { return before.value(QLatin1String(field)).toInt(); };
+    switch (static_cast<Kind>(rowIn("kind"))) {
+    case Kind::page:
+        break;
+    case Kind::video:
+        return rowIn("video") == kReadmeGif ? ExportPurpose::readme : ExportPurpose::video;
+    case Kind::picture:
+        return ExportPurpose::paper;
+    case Kind::storyboard:
+        return rowIn("boards") == kOldSlidesRow ? ExportPurpose::slides : ExportPurpose::handout;
+    case Kind::data:
+        return ExportPurpose::data;
+    case Kind::deck:
+        return ExportPurpose::slides;
+    }
+    return ExportPurpose::page;
 }
 
 void ExportChoices::choose(const QVariantMap& before) {
@@ -284,6 +331,11 @@ void ExportChoices::choose(const QVariantMap& before) {
         if (row >= 0 && row < box->count() && rowOf(*box, row).isEnabled())
             box->setCurrentIndex(row);
     };
+    if (before.value(boards_->objectName()) == kOldSlidesRow)
+        program_->setCurrentIndex(kPdfSlides);
+    // A picture whose format was not stored was a PNG.
+    hasPictureFormat_ = kind_ == Kind::picture || before.contains(picture_->objectName());
+    picture_->setCurrentIndex(0);
     // Restoring these two changes other fields.
     choose(video_);
     choose(picture_);
@@ -338,8 +390,9 @@ void ExportChoices::showLength(double seconds) {
 }
 
 bool ExportChoices::offersBranches() const {
-    return session_.branches().size() > 1 &&
-           (kind_ == Kind::video || (kind_ == Kind::storyboard && boards_->currentIndex() != 1) ||
+    return isRun_ && session_.branches().size() > 1 &&
+           (kind_ == Kind::deck || kind_ == Kind::video ||
+            (kind_ == Kind::storyboard && boards_->currentIndex() != 1) ||
             (kind_ == Kind::picture && each_->currentIndex() == kAsPanels));
 }
 
@@ -347,8 +400,8 @@ void ExportChoices::applyChoices() {
     branches_->setVisible(offersBranches());
     for (QComboBox* moments : {from_, to_, preview_})
         moments->setEnabled(!offersBranches() || !branches_->isChecked());
-    if (kind_ == Kind::storyboard)
-        whole_->setVisible(boards_->currentIndex() != kAsSlides);
+    for (QCheckBox* check : {clips_, notes_})
+        check->setVisible(format().kind == Kind::deck);
     if (kind_ == Kind::picture) {
         outlines_->setVisible(picture_->currentIndex() > 0);
         for (const QComboBox* moments : {from_, to_})
@@ -364,11 +417,24 @@ void ExportChoices::applyChoices() {
     // Only the two lists of events offer a start moment.
     if (kind_ == Kind::data)
         from_->parentWidget()->setVisible(data_->currentIndex() < 2);
+    if (!isRun_) {
+        for (QWidget* field : std::initializer_list<QWidget*>{from_, to_, preview_, length_, boards_})
+            field->parentWidget()->hide();
+        acts_->hide();
+        whole_->hide();
+    }
     emit changed();
 }
 
-void ExportChoices::setKind(ExportKind kind) {
-    kind_ = kind;
+void ExportChoices::setPurpose(ExportPurpose purpose, bool isRun) {
+    const Kind kind = kind_ = kindFor(purpose);
+    isRun_ = isRun;
+    const bool isForReadme = purpose == ExportPurpose::readme;
+    if (kind == Kind::video && isForReadme != (video_->currentIndex() == kReadmeGif))
+        video_->setCurrentIndex(isForReadme ? kReadmeGif : 0);
+    if (kind == Kind::picture && !std::exchange(hasPictureFormat_, true))
+        picture_->setCurrentText(tr("PDF"));
+    layout_->setItemText(0, isRun ? tr("As in this window") : tr("As in each example"));
     for (const Field& field : fields_)
         field.box->setVisible(std::find(field.kinds.begin(), field.kinds.end(), kind) != field.kinds.end());
     looks_->setItemText(0, kind == Kind::page         ? tr("Follow the reader's system")
@@ -389,6 +455,8 @@ QString ExportChoices::ending() const {
         return QLatin1String(entryOf(*video_, kVideos).ending);
     case Kind::picture:
         return QLatin1String(entryOf(*picture_, kPictures));
+    case Kind::deck:
+        return QLatin1String(entryOf(*program_, kPrograms).ending);
     case Kind::storyboard:
         return QStringLiteral("pdf");
     case Kind::data:
@@ -401,46 +469,58 @@ scene::Layout ExportChoices::chosenLayout() const {
     return entryOf(*layout_, std::array{view_.options().layout, scene::Layout::ring, scene::Layout::rows});
 }
 
+const ExportFormat& ExportChoices::format() const { return *formatOf(QStringLiteral("a.") + ending()); }
+
 bool ExportChoices::isSeries() const {
+    if (kind_ == Kind::deck)
+        return entryOf(*program_, kPrograms).isSeries;
     return kind_ == Kind::picture && each_->currentIndex() > 0 && each_->currentIndex() != kAsPanels;
 }
 
-ExportSettings ExportChoices::settings() const {
-    ExportSettings settings;
+void ExportChoices::fillStretch(ExportSettings& settings) const {
     const raft::Timeline& timeline = session_.timeline();
     settings.branch = timeline.tree().nameOf(timeline.branch());
     // A story that starts at the beginning of the run may skip the first election.
     if (from_->currentIndex() > 0)
         settings.from = place(*from_);
     settings.to = place(*to_);
-    if (preview_->currentIndex() > 0)
+    if (preview_->currentIndex() > 0 && kind_ != Kind::deck)
         settings.preview = place(*preview_);
+}
+
+ExportSettings ExportChoices::settings() const {
+    ExportSettings settings;
+    if (isRun_)
+        fillStretch(settings);
     if (looks_->currentIndex() > 0)
         settings.theme = std::array{scene::ThemeKind::light, scene::ThemeKind::dark,
                                     scene::ThemeKind::paper}[static_cast<std::size_t>(looks_->currentIndex() - 1)];
-    else if (kind_ == Kind::video || kind_ == Kind::picture)
+    else if (kind_ == Kind::video || kind_ == Kind::picture || kind_ == Kind::deck)
         settings.theme = view_.theme().kind;
-    settings.layout = chosenLayout();
+    if (isRun_ || layout_->currentIndex() > 0)
+        settings.layout = chosenLayout();
+    settings.hasClips = clips_->isChecked();
+    settings.hasNotes = notes_->isChecked();
     settings.watchOnly = !acts_->isChecked();
     settings.wholeRun = whole_->isChecked();
     if (kind_ == Kind::video)
         fillVideo(settings);
     else if (kind_ == Kind::picture)
         fillPicture(settings);
-    else if (kind_ == Kind::storyboard)
+    else if (kind_ == Kind::storyboard && isRun_)
         settings.each = boards_->currentIndex() == 1 ? ExportEach::event : ExportEach::bookmark;
     else if (kind_ == Kind::data)
         settings.content =
             entryOf(*data_, std::array{ExportContent::events, ExportContent::events, ExportContent::clients,
                                        ExportContent::events, ExportContent::states, ExportContent::events,
                                        ExportContent::etcd});
-    if (kind_ == Kind::storyboard && boards_->currentIndex() == kAsSlides)
+    if (kind_ == Kind::deck)
         settings.handout = Handout::slides;
     // The moments are those of the shown branch.
     if (offersBranches() && branches_->isChecked()) {
         settings.branch = kAllBranches;
         settings.from = settings.preview = std::nullopt;
-        settings.to = ExportPlace{timeline.history(raft::kMainBranch).known(), 0};
+        settings.to = ExportPlace{session_.timeline().history(raft::kMainBranch).known(), 0};
     }
     return settings;
 }
@@ -451,7 +531,7 @@ void ExportChoices::fillVideo(ExportSettings& settings) const {
     settings.rate = entryOf(*rate_, kRates);
     settings.mostBytes = entryOf(*video_, kVideos).mostBytes;
     settings.videoContent = videoContent_->currentIndex() == 0 ? VideoContent::story : VideoContent::everything;
-    if (pace_->currentIndex() == kByLength && length_->value() > 0)
+    if (pace_->currentIndex() == kByLength && length_->value() > 0 && isRun_)
         settings.length = length_->value();
     else if (settings.videoContent == VideoContent::everything && pace_->currentIndex() < kByLength)
         settings.eventTakes = 0.5 * pace_->currentIndex();

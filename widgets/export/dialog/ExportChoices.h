@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "widgets/export/ExportSettings.h"
+#include "widgets/export/dialog/ExportPurposes.h"
 #include "widgets/playback/Session.h"
 #include "widgets/playback/ViewState.h"
 
@@ -25,10 +25,13 @@ public:
     /// The session and the view must outlive this object.
     ExportChoices(const Session& session, const ViewState& view, QWidget* parent = nullptr);
 
-    void setKind(ExportKind kind);
+    /// A lesson or a lecture is exported whole, so it has fewer choices than a run.
+    void setPurpose(ExportPurpose purpose, bool isRun);
+    /// Which fields are shown. Slides are a deck in this sense, whatever their format.
     [[nodiscard]] ExportKind kind() const { return kind_; }
     /// The file's extension, without the dot.
     [[nodiscard]] QString ending() const;
+    [[nodiscard]] const ExportFormat& format() const;
     /// Whether the export writes one file for each of several moments.
     [[nodiscard]] bool isSeries() const;
     /// The chosen settings, without title and source.
@@ -36,6 +39,7 @@ public:
     /// The choices that differ from the usual ones, by field name. Moments are stored by their meaning, so "the end" is
     /// still the end after the run has grown.
     [[nodiscard]] QVariantMap chosen() const;
+    [[nodiscard]] static ExportPurpose purposeIn(const QVariantMap& before);
     /// Restores these choices, where they still exist.
     void choose(const QVariantMap& before);
     /// Shows how many seconds the chosen video takes, unless the user has entered a length.
@@ -65,14 +69,19 @@ private:
     void applyPreset();
     void applyChoices();
     [[nodiscard]] scene::Layout chosenLayout() const;
+    void fillStretch(ExportSettings& settings) const;
     void fillVideo(ExportSettings& settings) const;
     void fillPicture(ExportSettings& settings) const;
 
     const Session& session_;
     const ViewState& view_;
     ExportKind kind_ = ExportKind::page;
+    bool isRun_ = true;
+    /// Whether the format of a picture has had its first value.
+    bool hasPictureFormat_ = false;
     QLayout* row_ = nullptr;
     std::vector<Field> fields_;
+    QComboBox* program_ = nullptr;
     QComboBox* video_ = nullptr;
     QComboBox* frame_ = nullptr;
     QComboBox* rate_ = nullptr;
@@ -90,6 +99,8 @@ private:
     QDoubleSpinBox* length_ = nullptr;
     QComboBox* layout_ = nullptr;
     QComboBox* looks_ = nullptr;
+    QCheckBox* clips_ = nullptr;
+    QCheckBox* notes_ = nullptr;
     QCheckBox* logs_ = nullptr;
     QCheckBox* strip_ = nullptr;
     QCheckBox* spaceTime_ = nullptr;

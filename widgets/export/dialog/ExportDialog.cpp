@@ -14,57 +14,24 @@
 #include "widgets/text/Catalogue.h"
 #include "widgets/text/FileNames.h"
 
-#include <QApplication>
 #include <QDir>
 #include <QFileInfo>
 #include <QGridLayout>
 #include <QLineEdit>
-#include <QListWidget>
-#include <QPainter>
 #include <QProgressBar>
 #include <QSlider>
 #include <QStandardPaths>
-#include <QStyledItemDelegate>
 
+#include <QComboBox>
 #include <QCoreApplication>
+#include <QRegularExpression>
 #include <algorithm>
-#include <array>
 
-// The kinds are on the left, the preview beside them, and the choices for the selected kind below the preview.
+// The purposes are on the left, the preview beside them, and the choices for the selected purpose below the preview.
 
 namespace raftarium {
 
 namespace {
-
-/// Draws a kind of export: its name, and a few words below it.
-class KindDelegate : public QStyledItemDelegate {
-public:
-    using QStyledItemDelegate::QStyledItemDelegate;
-
-    [[nodiscard]] QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& /*index*/) const override {
-        return {0, option.fontMetrics.height() * 2 + 22};
-    }
-    void paint(QPainter* painter, const QStyleOptionViewItem& option, const QModelIndex& index) const override {
-        const QStyle* style = option.widget ? option.widget->style() : QApplication::style();
-        style->drawPrimitive(QStyle::PE_PanelItemViewItem, &option, painter, option.widget);
-        const QRect place = option.rect.adjusted(14, 9, -8, -9);
-        const QString words = index.data(Qt::UserRole).toString();
-        // A narrow list shows only the name.
-        const bool hasRoom = option.fontMetrics.horizontalAdvance(words) <= place.width();
-        painter->save();
-        QFont font = option.font;
-        font.setWeight(QFont::DemiBold);
-        painter->setFont(font);
-        painter->setPen(option.palette.color(QPalette::Text));
-        painter->drawText(place, Qt::AlignLeft | (hasRoom ? Qt::AlignTop : Qt::AlignVCenter), index.data().toString());
-        if (hasRoom) {
-            painter->setFont(option.font);
-            painter->setPen(option.palette.color(QPalette::PlaceholderText));
-            painter->drawText(place, Qt::AlignLeft | Qt::AlignBottom, words);
-        }
-        painter->restore();
-    }
-};
 
 QDir folderFor(const QString& file) {
     for (const QString& folder :
@@ -78,56 +45,42 @@ QDir folderFor(const QString& file) {
 
 } // namespace
 
-ExportDialog::ExportDialog(Session& session, const ViewState& view, RunMaker run, const QString& title,
-                           const QString& file, QWidget* parent)
+ExportDialog::ExportDialog(Session& session, const ViewState& view, std::vector<Offer> offers, QWidget* parent)
     : QDialog(parent)
-    , maker_(std::move(run))
-    , title_(title)
-    , file_(file)
-    , kinds_(named("kinds", new QListWidget))
-    , preview_(new ExportPreview(session, view, title))
+    , offers_(std::move(offers))
+    , purposes_(new ExportPurposes)
+    , subjects_(named("subject", new QComboBox))
+    , preview_(new ExportPreview(session, view, offers_.back().title))
     , choices_(new ExportChoices(session, view))
-    , planner_(new ExportPlanner(maker_, this))
+    , planner_(new ExportPlanner([this] { return offer().make(); }, this))
     , frame_(named("moment", new QSlider(Qt::Horizontal)))
-    , path_(named("path", new QLineEdit(folderFor(file).filePath(fileNameFor(title) + QStringLiteral(".html")))))
+    , position_(named("position", new QLabel))
+    , proposedName_(fileNameFor(offers_.front().title))
+    , path_(named("path",
+                  new QLineEdit(folderFor(offers_.front().file).filePath(proposedName_ + QStringLiteral(".html")))))
     , news_(makeParagraph("news"))
     , progress_(named("progress", new QProgressBar)) {
     setObjectName(QStringLiteral("exportDialog"));
     setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(title.isEmpty() ? tr("Export") : tr("Export “%1”").arg(title));
-    kinds_->setAccessibleName(tr("What to export"));
-    kinds_->setItemDelegate(new KindDelegate(kinds_));
-    kinds_->setSpacing(3);
-    const std::array<std::pair<QString, QString>, 5> all{{{tr("Web page"), tr("one file, runs in any current browser")},
-                                                          {tr("Video"), tr("MP4, WebM or GIF, up to 4K")},
-                                                          {tr("Picture"), tr("SVG, PDF or PNG")},
-                                                          {tr("Storyboard"), tr("PDF, to print or as slides")},
-                                                          {tr("Data"), tr("events, clients, final state")}}};
-    for (const auto& [name, words] : all) {
-        auto* item = new QListWidgetItem(name, kinds_);
-        item->setData(Qt::UserRole, words);
-        item->setData(Qt::AccessibleTextRole, tr("%1: %2").arg(name, words));
-    }
     auto* grid = new QGridLayout(this);
     grid->setContentsMargins(18, 18, 18, 14);
     grid->setSpacing(14);
-    frame_->setAccessibleName(tr("Moment of the video"));
-    grid->addLayout(makeTitle(), 0, 0, 3, 1);
+    frame_->setAccessibleName(tr("Position of the preview"));
+    auto* slider = new QHBoxLayout;
+    addWidgets(*slider, {frame_, position_});
+    grid->addLayout(makeSide(), 0, 0, 3, 1);
     grid->addWidget(preview_, 0, 1);
-    grid->addWidget(frame_, 1, 1);
+    grid->addLayout(slider, 1, 1);
     grid->addWidget(choices_, 2, 1);
     grid->addLayout(makeFoot(), 3, 0, 1, 2);
     grid->setRowStretch(0, 1);
     grid->setColumnStretch(1, 1);
     connect(choices_, &ExportChoices::changed, this, &ExportDialog::renew);
     connect(planner_, &ExportPlanner::planned, this, &ExportDialog::showPlan);
-    connect(frame_, &QSlider::valueChanged, this, [this](int frame) {
-        if (plan_)
-            preview_->show(plan_, static_cast<std::size_t>(frame));
-    });
-    connect(kinds_, &QListWidget::currentRowChanged, this,
-            [this](int row) { choices_->setKind(static_cast<ExportKind>(row)); });
-    kinds_->setCurrentRow(0);
+    connect(frame_, &QSlider::valueChanged, this, &ExportDialog::showFrame);
+    connect(purposes_, &QListWidget::currentRowChanged, this, &ExportDialog::followPurpose);
+    connect(subjects_, &QComboBox::activated, this, &ExportDialog::chooseOffer);
+    purposes_->setPurpose(ExportPurpose::page);
     setBusy(false);
     // Large text needs a larger dialog.
     constexpr double kUsualText = 17;
@@ -135,38 +88,65 @@ ExportDialog::ExportDialog(Session& session, const ViewState& view, RunMaker run
     resize(parent ? usual.boundedTo(parent->size()) : usual);
 }
 
-/// Widens the list of kinds for its descriptions, if that leaves enough room for the preview and the choices.
 void ExportDialog::resizeEvent(QResizeEvent* event) {
-    int names = 0;
-    int words = 0;
-    for (int row = 0; row < kinds_->count(); ++row) {
-        const QListWidgetItem& item = *kinds_->item(row);
-        names = std::max(names, kinds_->fontMetrics().horizontalAdvance(item.text()));
-        words = std::max(words, kinds_->fontMetrics().horizontalAdvance(item.data(Qt::UserRole).toString()));
-    }
-    constexpr int kMargins = 50;
-    kinds_->setFixedWidth(kMargins + (3 * (words + kMargins) <= width() ? words : names));
+    purposes_->fitInto(width() / 3);
     QDialog::resizeEvent(event);
 }
 
-/// The title stands below the kinds, where it takes no room from the preview.
-QLayout* ExportDialog::makeTitle() {
-    ownTitle_ = named("exportTitle", new QLineEdit(title_));
-    ownTitle_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+/// The subject and the title stand below the purposes, where they take no room from the preview.
+QLayout* ExportDialog::makeSide() {
+    ownTitle_ = named("exportTitle", new QLineEdit);
     ownTitle_->setMaxLength(200);
-    ownTitle_->setCursorPosition(0);
-    auto* label = new QLabel(tr("Title"));
-    label->setBuddy(ownTitle_);
-    // The file is named after the title until the user names it otherwise.
-    connect(ownTitle_, &QLineEdit::textEdited, this, [this, name = fileNameFor(title_)](const QString& title) mutable {
-        const QFileInfo file(path());
-        if (file.completeBaseName().remove(QStringLiteral("-%d")) == std::exchange(name, fileNameFor(title)))
-            path_->setText(file.dir().filePath(name + u'.' + file.suffix()));
-        renew();
-    });
+    connect(ownTitle_, &QLineEdit::textEdited, this, &ExportDialog::renew);
+    for (const Offer& each : offers_)
+        subjects_->addItem(each.name);
     QVBoxLayout* column = makeColumn(nullptr, {}, 4);
-    addWidgets(*column, {kinds_, label, ownTitle_});
+    const auto add = [column](const QString& words, QWidget* field) {
+        auto* label = new QLabel(words);
+        label->setBuddy(field);
+        field->setAccessibleName(words);
+        field->setSizePolicy(QSizePolicy::Ignored, field->sizePolicy().verticalPolicy());
+        addWidgets(*column, {label, field});
+        return label;
+    };
+    add(tr("What is it for?"), purposes_);
+    purposes_->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Expanding);
+    QLabel* subject = add(tr("What to export"), subjects_);
+    if (offers_.size() == 1) {
+        subject->hide();
+        subjects_->hide();
+    }
+    add(tr("Title"), ownTitle_);
     return column;
+}
+
+const ExportDialog::Offer& ExportDialog::offer() const { return offers_.at(subjects_->currentIndex()); }
+
+bool ExportDialog::isRun() const { return &offer() == &offers_.back(); }
+
+/// Whether a lesson or a lecture is too much for this purpose.
+static bool needsRun(ExportPurpose purpose) {
+    return purpose == ExportPurpose::readme || purpose == ExportPurpose::paper || purpose == ExportPurpose::data;
+}
+
+void ExportDialog::followPurpose() {
+    const ExportPurpose purpose = purposes_->purpose();
+    subjects_->setEnabled(!needsRun(purpose));
+    subjects_->setCurrentIndex(needsRun(purpose) ? subjects_->count() - 1 : wantedOffer_);
+    const QString& title = offer().title;
+    setWindowTitle(title.isEmpty() ? tr("Export") : tr("Export “%1”").arg(title));
+    if (!ownTitle_->isModified()) {
+        ownTitle_->setText(title);
+        ownTitle_->setCursorPosition(0);
+    }
+    choices_->setPurpose(purpose, isRun());
+}
+
+void ExportDialog::chooseOffer(int position) {
+    wantedOffer_ = position;
+    if (position + 1 < subjects_->count() && needsRun(purposes_->purpose()))
+        purposes_->setPurpose(ExportPurpose::slides);
+    followPurpose();
 }
 
 QLayout* ExportDialog::makeFoot() {
@@ -183,6 +163,10 @@ QLayout* ExportDialog::makeFoot() {
     foot->addWidget(browse);
     foot->addWidget(progress_, 2);
     foot->addWidget(news_, 3);
+    detach_ = named("detach", new QPushButton(tr("Continue in the background")));
+    detach_->setAutoDefault(false);
+    connect(detach_, &QPushButton::clicked, this, &ExportDialog::detach);
+    foot->addWidget(detach_);
     foot->addWidget(cancel_);
     foot->addWidget(export_);
     connect(browse, &QPushButton::clicked, this, &ExportDialog::choosePath);
@@ -193,10 +177,10 @@ QLayout* ExportDialog::makeFoot() {
 
 ExportSettings ExportDialog::settings() const {
     ExportSettings settings = choices_->settings();
-    settings.title = title_.toStdString();
+    settings.title = offer().title.toStdString();
     if (ownTitle_->isModified())
         settings.ownTitle = ownTitle_->text().simplified().toStdString();
-    settings.source = file_;
+    settings.source = offer().file;
     return settings;
 }
 
@@ -209,6 +193,9 @@ void ExportDialog::renameFile() {
     const QString number = QStringLiteral("-%d");
     if (name.endsWith(number))
         name.chop(number.size());
+    // The file is named after the title until the user names it otherwise.
+    if (name == std::exchange(proposedName_, fileNameFor(ownTitle_->text())))
+        name = proposedName_;
     if (choices_->isSeries())
         name += number;
     path_->setText(file.dir().filePath(name + QLatin1Char('.') + choices_->ending()));
@@ -228,47 +215,81 @@ static QString whatIsMissingFor(ExportKind kind) {
 /// Updates the file name and the preview.
 void ExportDialog::renew() {
     renameFile();
-    const ExportFormat& format = *formatOf(QStringLiteral("a.") + choices_->ending());
-    preview_->show(format, settings());
-    const ExportKind kind = choices_->kind();
-    const QString missing = whatIsMissingFor(kind);
-    const bool hasPlan = settings().handout == Handout::slides || kind == ExportKind::video ||
-                         kind == ExportKind::page || (kind == ExportKind::picture && !settings().showsCharts);
+    const ExportFormat& format = choices_->format();
+    const ExportSettings wanted = settings();
+    const bool hasSteps = !isRun() || wanted.handout == Handout::slides;
+    if (hasSteps)
+        preview_->clear();
+    else
+        preview_->show(format, wanted);
+    const bool hasFrames = hasSteps || format.kind == ExportKind::video;
     plan_.reset();
-    frame_->setVisible(kind == ExportKind::video);
+    frame_->setVisible(hasFrames);
     frame_->setEnabled(false);
-    if (hasPlan)
-        planner_->ask({format, settings(), choices_->isSeries(), preview_->theme()});
+    position_->setVisible(hasFrames);
+    position_->clear();
+    if (hasFrames || format.kind == ExportKind::page ||
+        (choices_->kind() == ExportKind::picture && !wanted.showsCharts))
+        planner_->ask({format, wanted, choices_->isSeries(), preview_->theme()});
     else
         planner_->forget();
-    export_->setEnabled(missing.isEmpty());
-    news_->setText(missing);
-    news_->setVisible(!missing.isEmpty());
+    showProblem({});
+}
+
+/// What is missing on this machine comes first.
+void ExportDialog::showProblem(const QString& problem) {
+    const ExportKind kind = choices_->format().kind;
+    QString text = whatIsMissingFor(kind);
+    if (text.isEmpty())
+        text = problem;
+    export_->setEnabled(text.isEmpty());
+    if (text.isEmpty() && kind == ExportKind::deck && settings().hasClips && !canEncode())
+        text = whyNoClips();
+    news_->setText(text);
+    news_->setVisible(!text.isEmpty());
 }
 
 /// Shows the exact preview and a video's length, or why the export is impossible.
 void ExportDialog::showPlan(const std::shared_ptr<PlannedExport>& plan, const QString& problem) {
-    const bool isVideo = plan->format.kind == ExportKind::video;
-    if (!whatIsMissingFor(plan->format.kind).isEmpty())
+    showProblem(problem);
+    if (!problem.isEmpty())
         return;
-    if (problem.isEmpty()) {
-        plan_ = plan;
-        frame_->setRange(0, std::max(0, static_cast<int>(plan->video.frames.size()) - 1));
-        frame_->setPageStep(qRound(static_cast<double>(plan->video.frames.size()) / std::max(1.0, plan->seconds())));
-        frame_->setEnabled(true);
-        frame_->setValue(0);
-        preview_->show(plan);
-        if (isVideo)
-            choices_->showLength(plan->seconds());
-    }
-    export_->setEnabled(problem.isEmpty());
-    news_->setText(problem);
-    news_->setVisible(!problem.isEmpty());
+    const auto frames = static_cast<int>(lengthOf(plan->film));
+    frame_->setRange(0, std::max(0, frames - 1));
+    frame_->setPageStep(plan->rate());
+    frame_->setEnabled(true);
+    // The choices make no difference to a title, so slides open on the first one with a stage.
+    int first = 0;
+    while (plan->slides && first + 1 < frames && plan->slides->slides()[first].text)
+        ++first;
+    frame_->setValue(first);
+    plan_ = plan;
+    showFrame(first);
+    if (choices_->kind() == ExportKind::video)
+        choices_->showLength(static_cast<double>(frames) / plan->rate());
+}
+
+void ExportDialog::showFrame(int frame) {
+    if (!plan_)
+        return;
+    preview_->show(plan_, static_cast<std::size_t>(frame));
+    const int frames = frame_->maximum() + 1;
+    const auto textAt = [&](int at) {
+        if (plan_->slides)
+            return tr("Slide %1 of %2").arg(at + 1).arg(frames);
+        //: Seconds of a video
+        return tr("%1 of %2 s").arg((at + 1) / plan_->rate()).arg(frames / plan_->rate());
+    };
+    // The slider must not move under the mouse.
+    position_->setMinimumWidth(position_->fontMetrics().horizontalAdvance(textAt(frames - 1) + u' '));
+    position_->setText(textAt(frame));
 }
 
 QVariantMap ExportDialog::chosen() const {
     QVariantMap all = choices_->chosen();
-    all[QStringLiteral("kind")] = kinds_->currentRow();
+    all[QStringLiteral("source")] = offer().file;
+    if (!isRun())
+        all[QStringLiteral("lessons")] = offer().title;
     all[QStringLiteral("file")] = path();
     if (ownTitle_->isModified())
         all[QStringLiteral("title")] = ownTitle_->text();
@@ -278,13 +299,24 @@ QVariantMap ExportDialog::chosen() const {
 void ExportDialog::choose(const QVariantMap& before) {
     if (before.isEmpty())
         return;
-    kinds_->setCurrentRow(std::clamp(before.value(QStringLiteral("kind")).toInt(), 0, kinds_->count() - 1));
+    purposes_->setPurpose(ExportChoices::purposeIn(before));
     choices_->choose(before);
 }
 
-void ExportDialog::repeat(const QVariantMap& before) {
+void ExportDialog::repeat(const QVariantMap& before, bool isSameRun) {
     choose(before);
-    ownTitle_->setText(before.value(QStringLiteral("title"), title_).toString());
+    // The export of something else must not be overwritten.
+    const auto same = std::ranges::find_if(offers_, [&](const Offer& each) {
+        const bool hasSameFile = before.value(QStringLiteral("source")) == each.file;
+        if (&each != &offers_.back())
+            return hasSameFile && (isSameRun || !each.file.isEmpty()) &&
+                   before.value(QStringLiteral("lessons")) == each.title;
+        return !before.contains(QStringLiteral("lessons")) && (isSameRun || (hasSameFile && !each.file.isEmpty()));
+    });
+    if (before.isEmpty() || same == offers_.end())
+        return;
+    chooseOffer(static_cast<int>(same - offers_.begin()));
+    ownTitle_->setText(before.value(QStringLiteral("title"), offer().title).toString());
     ownTitle_->setModified(before.contains(QStringLiteral("title")));
     path_->setText(before.value(QStringLiteral("file")).toString());
     run();
@@ -302,7 +334,12 @@ void ExportDialog::choosePath() {
 /// The names of the files that the export would overwrite.
 QStringList ExportDialog::existing() const {
     const QFileInfo file(path());
-    return file.dir().entryList({file.fileName().replace(QStringLiteral("%d"), QStringLiteral("*"))}, QDir::Files);
+    const QString pattern =
+        QRegularExpression::escape(file.fileName()).replace(QLatin1String("\\%d"), QLatin1String("(\\d+|%d)"));
+    return file.dir()
+        .entryList(QDir::Files | QDir::Hidden)
+        .filter(QRegularExpression(QRegularExpression::anchoredPattern(pattern),
+                                   QRegularExpression::CaseInsensitiveOption));
 }
 
 void ExportDialog::begin() {
@@ -331,12 +368,12 @@ void ExportDialog::run() {
     });
     connect(job_, &ExportJob::ended, this, &ExportDialog::end);
     setBusy(true);
-    if (choices_->kind() == ExportKind::page && isBrowserProgramBeingBuilt()) {
+    if (choices_->format().kind == ExportKind::page && isBrowserProgramBeingBuilt()) {
         news_->setText(QCoreApplication::translate("text", kBrowserProgramIsBeingBuilt));
         news_->show();
     }
-    job_->start([run = maker_(), chosen = settings(), file = path()](const ExportProgress& progress) {
-        return exportRun(run, chosen, file, progress);
+    job_->start([subject = offer().make(), chosen = settings(), file = path()](const ExportProgress& progress) {
+        return exportTo(subject, chosen, file, progress);
     });
 }
 
@@ -353,12 +390,22 @@ void ExportDialog::end(const QStringList& files, const QString& problem) {
     news_->setVisible(!problem.isEmpty());
 }
 
-/// During an export, only Cancel is enabled.
+void ExportDialog::detach() {
+    if (!job_)
+        return;
+    job_->disconnect(this);
+    emit detached(std::exchange(job_, nullptr));
+    accept();
+}
+
+/// During an export, nothing can be chosen.
 void ExportDialog::setBusy(bool isBusy) {
     auto* browse = findChild<QWidget*>(QStringLiteral("browse"));
-    for (QWidget* each : std::initializer_list<QWidget*>{kinds_, ownTitle_, choices_, path_, browse})
+    for (QWidget* each : std::initializer_list<QWidget*>{purposes_, ownTitle_, choices_, path_, browse})
         each->setEnabled(!isBusy);
-    export_->setEnabled(!isBusy && whatIsMissingFor(choices_->kind()).isEmpty());
+    subjects_->setEnabled(!isBusy && !needsRun(purposes_->purpose()));
+    detach_->setVisible(isBusy);
+    export_->setEnabled(!isBusy && whatIsMissingFor(choices_->format().kind).isEmpty());
     // Make room for the remaining time.
     for (QWidget* each : std::initializer_list<QWidget*>{path_, browse, export_})
         each->setVisible(!isBusy);

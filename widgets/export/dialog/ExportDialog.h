@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "raftcore/history/scenario/Scenario.h"
-#include "widgets/export/ExportSettings.h"
+#include "widgets/export/Slideshow.h"
+#include "widgets/export/dialog/ExportJob.h"
 #include "widgets/playback/Session.h"
 #include "widgets/playback/ViewState.h"
 
@@ -12,9 +12,9 @@
 #include <functional>
 #include <memory>
 
+class QComboBox;
 class QLabel;
 class QLineEdit;
-class QListWidget;
 class QProgressBar;
 class QPushButton;
 class QSlider;
@@ -23,24 +23,31 @@ class QSlider;
 namespace raftarium {
 
 class ExportChoices;
-class ExportJob;
+class ExportPurposes;
 class ExportPreview;
 class ExportPlanner;
 struct PlannedExport;
 
-/// Asks what to export, how it should look, and where it goes. The export runs while the dialog is open and can be
-/// cancelled there.
+/// Asks what the export is for, how it should look, and where it goes. The export runs while the dialog is open and can
+/// be cancelled there.
 class ExportDialog : public QDialog {
     Q_OBJECT
 
 public:
-    /// Supplies the run on demand, in the form in which files store it.
-    using RunMaker = std::function<raft::Scenario()>;
+    /// Something that can be exported.
+    struct Offer {
+        /// Such as "The whole lecture".
+        QString name;
+        QString title;
+        /// Its file, if any. Exports are proposed beside it.
+        QString file;
+        std::function<ExportSubject()> make;
+    };
 
-    /// `title` names the run, and `file` is its file, if any; exports are saved beside that file. Session and view must
-    /// outlive the dialog.
-    ExportDialog(Session& session, const ViewState& view, RunMaker run, const QString& title, const QString& file,
-                 QWidget* parent = nullptr);
+    /// The last offer is the session's run, and the first is chosen. Session and view must outlive the dialog.
+    ExportDialog(Session& session, const ViewState& view, std::vector<Offer> offers, QWidget* parent = nullptr);
+
+    void chooseOffer(int position);
 
     [[nodiscard]] ExportSettings settings() const;
     [[nodiscard]] QString path() const;
@@ -49,44 +56,58 @@ public:
     [[nodiscard]] QVariantMap chosen() const;
     /// Restores earlier choices, but keeps the file name.
     void choose(const QVariantMap& before);
-    /// Exports immediately with earlier choices, overwriting the same file.
-    void repeat(const QVariantMap& before);
+    /// Exports immediately with earlier choices, overwriting the same file, if what was exported then is on offer. Only
+    /// the caller knows that of a run without a file.
+    void repeat(const QVariantMap& before, bool isSameRun);
 
 signals:
     void exported(const QStringList& files);
+    /// The user does not want to wait. The receiver must give the running job a new parent.
+    void detached(raftarium::ExportJob* job);
 
 protected:
     void reject() override;
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    QLayout* makeTitle();
+    QLayout* makeSide();
     QLayout* makeFoot();
+    [[nodiscard]] const Offer& offer() const;
+    [[nodiscard]] bool isRun() const;
+    void followPurpose();
     void renew();
     void renameFile();
     void showPlan(const std::shared_ptr<PlannedExport>& plan, const QString& problem);
+    void showProblem(const QString& problem);
+    void showFrame(int frame);
     void choosePath();
     [[nodiscard]] QStringList existing() const;
     void begin();
     void run();
     void end(const QStringList& files, const QString& problem);
+    void detach();
     void setBusy(bool isBusy);
 
-    RunMaker maker_;
-    QString title_;
-    QString file_;
-    QListWidget* kinds_;
+    std::vector<Offer> offers_;
+    /// It stays while a purpose allows only the run.
+    int wantedOffer_ = 0;
+    ExportPurposes* purposes_;
+    QComboBox* subjects_;
     ExportPreview* preview_;
     ExportChoices* choices_;
     ExportPlanner* planner_;
-    /// The frame of a video that the preview shows.
+    /// The slide, or the frame of a video, that the preview shows.
     QSlider* frame_;
+    QLabel* position_;
     /// The plan that the exact preview shows, once there is one.
     std::shared_ptr<PlannedExport> plan_;
     QLineEdit* ownTitle_ = nullptr;
+    /// The name that the title gives the file.
+    QString proposedName_;
     QLineEdit* path_;
     QLabel* news_;
     QProgressBar* progress_;
+    QPushButton* detach_ = nullptr;
     QPushButton* cancel_ = nullptr;
     QPushButton* export_ = nullptr;
     /// Null unless an export is running.

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/export/dialog/ExportPlanner.h"
 
+#include "widgets/export/Export.h"
 #include "widgets/export/FigureSheet.h"
 #include "widgets/export/PageFile.h"
 #include "widgets/export/PictureFile.h"
-#include "widgets/export/SlidesFile.h"
 #include "widgets/export/VideoPlanning.h"
 #include "widgets/export/dialog/ExportJob.h"
 #include "widgets/text/Catalogue.h"
@@ -21,10 +21,10 @@ constexpr int kSettling = 120;
 
 raft::Expected<scene::Sheet> pictureIn(PlannedExport& plan, const ExportProgress& goesOn) {
     ExportSource& source = *plan.source;
-    if (plan.settings.handout == Handout::slides)
-        return keyMomentsOf(source, plan.settings, goesOn).map([&source](const std::vector<KeyMoment>& all) {
-            return all.empty() ? scene::Sheet() : slideOf(source, slideLook(source, all), all.front());
-        });
+    if (plan.isSeries && plan.settings.each == ExportEach::bookmark) {
+        if (auto marked = bookmarkKeyMoments(source, plan.settings, goesOn); !marked)
+            return tl::unexpected(marked.error());
+    }
     const std::vector<raft::Moment> captions = source.bookmarked();
     const bool hasCaptions = plan.isSeries && plan.settings.each == ExportEach::bookmark && !captions.empty();
     const std::vector<raft::Moment> moments = hasCaptions ? captions : std::vector{source.moment(source.to())};
@@ -46,39 +46,54 @@ scene::Sheet pageIn(const PlannedExport& plan) {
                                pictureWords(), page.speed);
 }
 
-/// Computes the plan; returns the error, if any.
-QString complete(PlannedExport& plan, const ExportProgress& goesOn) {
-    auto source = ExportSource::make(plan.run, plan.settings, goesOn);
+raft::Expected<void> planRun(PlannedExport& plan, const ExportProgress& goesOn) {
+    auto source = ExportSource::make(std::get<raft::Scenario>(plan.subject), plan.settings, goesOn);
     if (!source)
-        return exportErrorText(source.error());
+        return tl::unexpected(source.error());
     plan.source = std::move(*source);
-    if (plan.format.kind == ExportKind::page) {
-        plan.sheet = pageIn(plan);
-    } else if (plan.format.kind == ExportKind::video) {
-        auto video = videoOf(*plan.source, plan.settings, plan.format, goesOn);
-        if (!video)
-            return exportErrorText(video.error());
-        plan.video = std::move(*video);
-        plan.videoLook =
-            plan.source->videoLook(plan.video, plan.settings.size.value_or(plan.format.size), plan.format.parts);
-    } else {
-        auto sheet = pictureIn(plan, goesOn);
-        if (!sheet)
-            return exportErrorText(sheet.error());
-        plan.sheet = std::move(*sheet);
-    }
-    return {};
+    if (plan.format.kind == ExportKind::video)
+        return videoOf(*plan.source, plan.settings, plan.format, goesOn).map([&plan](scene::Story&& story) {
+            plan.clips.all.push_back({plan.source.get(), std::move(story)});
+            plan.film = filmOf(plan.clips, plan.settings, plan.format);
+        });
+    const raft::Expected<scene::Sheet> first =
+        plan.format.kind == ExportKind::page ? pageIn(plan) : pictureIn(plan, goesOn);
+    return first.map(
+        [&plan](const scene::Sheet& sheet) { plan.film.push_back({[sheet] { return IllustratedSheet{sheet}; }}); });
+}
+
+raft::Expected<void> planSlides(PlannedExport& plan, const ExportProgress& goesOn) {
+    plan.slides = std::make_unique<Slideshow>(plan.settings, kSlide);
+    return plan.slides->add(plan.subject, plan.isSeries, goesOn).map([&plan] {
+        for (std::size_t i = 0; i < plan.slides->slides().size(); ++i)
+            plan.film.push_back({[&plan, i] { return plan.slides->still(i); }});
+    });
+}
+
+raft::Expected<void> complete(PlannedExport& plan, const ExportProgress& goesOn) {
+    const QString name = QLatin1String(plan.isSeries ? "%d." : "a.") + QLatin1String(plan.format.ending);
+    if (auto prepared = prepareExport(plan.subject, plan.settings, name); !prepared)
+        return prepared;
+    if (showsSlides(plan.subject, plan.settings, name))
+        return planSlides(plan, goesOn);
+    if (std::holds_alternative<raft::Scenario>(plan.subject))
+        return planRun(plan, goesOn);
+    // A browser lays out the page of a lesson, so the preview can only show its steps.
+    if (plan.format.kind == ExportKind::page)
+        return planSlides(plan, goesOn);
+    plan.lecture = std::make_unique<LectureVideo>();
+    return plan.lecture->plan(asLecture(plan.subject), plan.settings, plan.format, goesOn).map([&plan] {
+        plan.film = filmOf(plan.lecture->clips(), plan.settings, plan.format);
+    });
 }
 
 } // namespace
 
-double PlannedExport::seconds() const {
-    return static_cast<double>(video.frames.size()) / settings.rate.value_or(std::max(1, format.rate));
-}
+int PlannedExport::rate() const { return slides ? 1 : settings.rate.value_or(std::max(1, format.rate)); }
 
-ExportPlanner::ExportPlanner(std::function<raft::Scenario()> run, QObject* parent)
+ExportPlanner::ExportPlanner(std::function<ExportSubject()> subject, QObject* parent)
     : QObject(parent)
-    , run_(std::move(run)) {
+    , subject_(std::move(subject)) {
     soon_.setSingleShot(true);
     soon_.setInterval(kSettling);
     connect(&soon_, &QTimer::timeout, this, &ExportPlanner::begin);
@@ -96,9 +111,10 @@ void ExportPlanner::forget() {
 }
 
 void ExportPlanner::begin() {
-    wish_->run = run_();
+    wish_->subject = subject_();
     job_.start([this, plan = wish_](const BackgroundJob::Control& control) {
-        const QString problem = complete(*plan, [&control](double /*share*/) { return control.keepRunning(); });
+        const auto done = complete(*plan, [&control](double /*share*/) { return control.keepRunning(); });
+        const QString problem = done ? QString() : exportErrorText(done.error());
         return [this, plan, problem] { emit planned(plan, problem); };
     });
 }

@@ -2,7 +2,8 @@
 #pragma once
 
 #include "raftcore/history/scenario/Scenario.h"
-#include "widgets/export/ExportSource.h"
+#include "widgets/export/LectureVideo.h"
+#include "widgets/export/Slideshow.h"
 #include "widgets/jobs/BackgroundJob.h"
 
 #include <QObject>
@@ -22,14 +23,18 @@ struct PlannedExport {
     bool isSeries = false;
     /// The theme of a page that follows its reader's system.
     scene::ThemeKind usualTheme = scene::ThemeKind::light;
-    raft::Scenario run{};
-    std::unique_ptr<ExportSource> source{};
-    /// What a picture or a page shows first; empty for other kinds.
-    scene::Sheet sheet{};
-    scene::Story video{};
-    scene::SheetLook videoLook{};
+    ExportSubject subject{};
+    /// The frames of a video, a frame for each slide, or the one picture that other files show first.
+    Film film{};
 
-    [[nodiscard]] double seconds() const;
+    // What the film is drawn from.
+    std::unique_ptr<ExportSource> source{};
+    Clips clips{};
+    std::unique_ptr<LectureVideo> lecture{};
+    std::unique_ptr<Slideshow> slides{};
+
+    /// In frames per second; 1 for slides.
+    [[nodiscard]] int rate() const;
 };
 
 /// Plans an export on a thread of its own, while its settings are still being chosen.
@@ -39,8 +44,8 @@ class ExportPlanner : public QObject {
 public:
     using Plan = std::shared_ptr<PlannedExport>;
 
-    /// `run` supplies the run in the form in which files store it.
-    explicit ExportPlanner(std::function<raft::Scenario()> run, QObject* parent = nullptr);
+    /// `subject` supplies what is exported.
+    explicit ExportPlanner(std::function<ExportSubject()> subject, QObject* parent = nullptr);
 
     /// Plans the export after a short delay. Earlier requests are dropped.
     void ask(PlannedExport wish);
@@ -54,7 +59,7 @@ signals:
 private:
     void begin();
 
-    std::function<raft::Scenario()> run_;
+    std::function<ExportSubject()> subject_;
     QTimer soon_;
     std::shared_ptr<PlannedExport> wish_;
     BackgroundJob job_;

@@ -48,30 +48,38 @@ scene::SheetLook ExportPreview::look(const ExportFormat& format, const ExportSet
     return look;
 }
 
+void ExportPreview::clear() {
+    lines_.clear();
+    plan_.reset();
+    shown_ = {};
+    charts_ = {};
+    update();
+}
+
 void ExportPreview::show(const ExportFormat& format, const ExportSettings& settings) {
     if (settings.from && settings.to && settings.from->events && settings.to->events)
         maker_.keepRoom(*settings.from->events, *settings.to->events);
-    lines_.clear();
-    plan_.reset();
-    sheet_ = {};
-    charts_ = {};
+    clear();
     if (format.kind == ExportKind::data)
         showData(format, settings);
     else if (settings.showsCharts)
         showCharts(look(format, settings));
     else
-        sheet_ = maker_.sheet(look(format, settings), format.kind == ExportKind::page
-                                                          ? scene::pageWords(title_, settings.watchOnly, pictureWords())
-                                                          : scene::SheetWords{title_, {}, {}, {}});
+        shown_.sheet =
+            maker_.sheet(look(format, settings), format.kind == ExportKind::page
+                                                     ? scene::pageWords(title_, settings.watchOnly, pictureWords())
+                                                     : scene::SheetWords{title_, {}, {}, {}});
     update();
 }
 
 void ExportPreview::show(const ExportPlanner::Plan& plan, std::size_t frame) {
     plan_ = plan;
-    if (plan->format.kind != ExportKind::video) {
-        sheet_ = plan->sheet;
-    } else if (frame < plan->video.frames.size()) {
-        sheet_ = plan->source->frame(plan->video, frame, plan->videoLook);
+    for (const Shot& shot : plan->film) {
+        if (frame < shot.frames) {
+            shown_ = shot.picture();
+            break;
+        }
+        frame -= shot.frames;
     }
     update();
 }
@@ -126,15 +134,18 @@ void ExportPreview::paintEvent(QPaintEvent* /*event*/) {
         painter.fillRect(whole, toQColor(view_.theme().stage));
         painter.setPen(toQColor(view_.theme().ink));
         paintLines(painter, whole.adjusted(12, 10, -12, -10), lines_);
-    } else {
-        const QSizeF drawn = charts_.isNull() ? QSizeF(sheet_.size.width, sheet_.size.height) : charts_.size();
+    } else if (!charts_.isNull() || !sheet().parts.empty()) {
+        const QSizeF drawn = charts_.isNull() ? QSizeF(sheet().size.width, sheet().size.height) : charts_.size();
         const QSizeF size = drawn.scaled(whole.size(), Qt::KeepAspectRatio);
         const QPointF corner((width() - size.width()) / 2, (height() - size.height()) / 2);
         painter.save();
         painter.translate(corner);
         painter.scale(size.width() / drawn.width(), size.height() / drawn.height());
         painter.setRenderHint(QPainter::SmoothPixmapTransform);
-        charts_.isNull() ? paintSheet(painter, sheet_) : painter.drawImage(0, 0, charts_);
+        if (charts_.isNull())
+            paintSheet(painter, sheet(), TextForm::letters, shown_.illustration);
+        else
+            painter.drawImage(0, 0, charts_);
         painter.restore();
         painter.setPen(QPen(toQColor(view_.theme().line), 1));
         painter.setBrush(Qt::NoBrush);

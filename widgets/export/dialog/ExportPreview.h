@@ -20,16 +20,17 @@ public:
     /// The session and the view must outlive this object.
     ExportPreview(Session& session, const ViewState& view, QString title, QWidget* parent = nullptr);
 
+    void clear();
     /// Shows a quick approximation of a file of this format with these settings.
     void show(const ExportFormat& format, const ExportSettings& settings);
-    /// Shows exactly what was planned: a picture or page, or this frame of a video.
+    /// Shows exactly what was planned: this frame of its film.
     void show(const ExportPlanner::Plan& plan, std::size_t frame = 0);
     /// The theme of the window.
     [[nodiscard]] scene::ThemeKind theme() const { return view_.theme().kind; }
     /// Whether the preview is exact rather than an approximation.
     [[nodiscard]] bool isExact() const { return plan_ != nullptr; }
     /// The sheet that is shown; empty for data.
-    [[nodiscard]] const scene::Sheet& sheet() const { return sheet_; }
+    [[nodiscard]] const scene::Sheet& sheet() const { return shown_.sheet; }
     /// The first lines of a data file, or why it cannot be written.
     [[nodiscard]] const QString& lines() const { return lines_; }
 
@@ -49,8 +50,8 @@ private:
     std::string title_;
     scene::Pace pace_;
     scene::SheetMaker maker_;
-    scene::Sheet sheet_;
-    /// The plan that `sheet_` comes from, if the preview is exact.
+    IllustratedSheet shown_;
+    /// The plan that `shown_` comes from, if the preview is exact.
     ExportPlanner::Plan plan_;
     QString lines_;
     QImage charts_;

@@ -73,7 +73,7 @@ function sightOf(section) {
  * the beginning of that in any case. */
 function scrollToWhatMatters(section) {
   const replies = [...section.querySelectorAll(".outcome, .reply, .heading, .heading ~ .text, .waits")];
-  const parts = replies.length ? replies : [...section.querySelectorAll("p.text, .request, .request ~ p, .question")];
+  const parts = replies.length ? replies : [...section.querySelectorAll(".example, p.text, .request, .request ~ p, .question")];
   if (!section.lastElementChild) return;
   section.scrollTop = 0;
   if (!parts.length) return;
@@ -105,6 +105,18 @@ function showSlide(card) {
   cover.append(slide.content.cloneNode(true));
   find("scene").append(cover);
   return true;
+}
+
+/** The first step of a lecture's example begins with its title in bold, which becomes a heading.
+ * @param {any} card
+ * @returns {HTMLElement[]} */
+function paragraphsOf(card) {
+  const opening = find(`example-${card.at}`) && card.lines.find(line => line.role === "text");
+  return card.lines.flatMap(line => {
+    const [first, ...rest] = line.text;
+    if (line !== opening || !first?.[1]) return [element("p", line.role, line.text)];
+    return [element("h2", "example", [first]), element("p", line.role, rest)];
+  });
 }
 
 /** Shows the lesson's card anew when it says something else. */
@@ -152,7 +164,7 @@ export function show() {
     const head = element("header", "");
     head.append(element("h1", "", [[card.title, false]]), element("div", "place", [[card.place, false]]), bars);
     section.replaceChildren(head,
-      ...(showSlide(card) ? [] : card.lines).map(line => element("p", line.role, line.text)),
+      ...(showSlide(card) ? [] : paragraphsOf(card)),
       ...(card.question ? [questionOf(card.question)] : []), ...card.outcomes.map(outcomeOf),
       ...(card.showAgain ? [way(card.showAgain, "", "showAgain")] : []),
       ...(card.waits ? [element("p", "quiet waits", [[card.waits, false]])] : []), ways);

@@ -13,11 +13,8 @@ namespace {
 
 using SlideStyle = SlideParagraph::Style;
 
-// Relative to the font size.
-constexpr double kTextSide = 0.95;
-constexpr double kTextAbove = 0.6;
-constexpr double kTextLine = 1.28;
-constexpr double kParagraphGap = 0.45;
+/// A text that does not fit is tried again at this share of its size.
+constexpr double kTextShrinks = 0.93;
 
 /// A paragraph without its markup.
 struct SetParagraph {
@@ -141,16 +138,22 @@ double heightOf(const SlideText& text, double width, double fontSize, const Text
     return height * fontSize;
 }
 
+FittedText fittedText(const SlideText& text, double fontSize, Size room, const TextMeasure& measure) {
+    while (fontSize > 1 && heightOf(text, room.width, fontSize, measure) > room.height + 1)
+        fontSize *= kTextShrinks;
+    return {flowed(text, room.width, fontSize), fontSize};
+}
+
 Picture slideText(const SlideText& text, double fontSize, const Canvas& canvas) {
     const Theme& theme = canvas.theme;
-    while (fontSize > 1 && heightOf(text, canvas.size.width, fontSize, canvas.measure) > canvas.size.height + 1)
-        fontSize *= 0.93;
+    const FittedText fitted = fittedText(text, fontSize, canvas.size, canvas.measure);
+    fontSize = fitted.fontSize;
     Sketch sketch(theme, canvas.measure);
     sketch.show({Subject::sentence, 0, 0, 0});
     // In the order of the styles.
     const std::array colors{theme.ink, theme.ink, theme.soft, theme.accent};
     double y = kTextAbove * fontSize;
-    for (const SlideParagraph& paragraph : flowed(text, canvas.size.width, fontSize))
+    for (const SlideParagraph& paragraph : fitted.paragraphs)
         y = drawParagraph(sketch, typeset(paragraph, canvas.size.width, fontSize, canvas.measure), y, fontSize,
                           colors[static_cast<std::size_t>(paragraph.style)]);
     return {canvas.size, theme.window, {std::move(sketch).layer(LayerKind::words, true)}, {}};
@@ -159,7 +162,6 @@ Picture slideText(const SlideText& text, double fontSize, const Canvas& canvas) 
 /// Paragraphs and points in a column. Returns where they end.
 static double drawPoints(Sketch& sketch, const std::vector<std::string>& paragraphs, const Rect& column, double size,
                          const Theme& theme) {
-    constexpr double kPointIndent = 1.3;
     double y = column.y;
     for (const std::string& each : paragraphs) {
         const std::size_t marker = raft::markerLength(each);
@@ -188,11 +190,11 @@ TextSlidePicture textSlide(const std::string& title, const raft::TextSlide& slid
     const bool standsAlone = isTitle || (slide.paragraphs.empty() && slide.picture.empty());
     const double width = slide.picture.empty() ? page.width : kWordsBesidePicture * page.width;
     // A long text shrinks until all of it fits.
-    for (double scale = 1;; scale *= 0.93) {
+    for (double scale = 1;; scale *= kTextShrinks) {
         Sketch sketch(canvas.theme, canvas.measure);
         const double heading = (standsAlone ? kLectureTitleLetters : kHeadingLetters) * unit * std::sqrt(scale);
-        const double top = drawPoints(sketch, {"**" + raft::literalText(title) + "**"},
-                                      {page.x, page.y + (standsAlone ? kAboveTitle * unit * scale : 0), page.width, 0},
+        const double above = page.y + (standsAlone ? kAboveTitle * unit * scale : 0);
+        const double top = drawPoints(sketch, {"**" + raft::literalText(title) + "**"}, {page.x, above, page.width, 0},
                                       heading, canvas.theme);
         const double end =
             drawPoints(sketch, slide.paragraphs, {page.x, top, width, 0}, kPointLetters * unit * scale, canvas.theme);
@@ -200,18 +202,30 @@ TextSlidePicture textSlide(const std::string& title, const raft::TextSlide& slid
             continue;
         const double left = slide.paragraphs.empty() ? page.x : page.x + width + kAroundTextSlide * unit / 2;
         return {{canvas.size, canvas.theme.stage, {std::move(sketch).layer(LayerKind::words, true)}, {}},
-                {left, top, page.right() - left, page.bottom() - top}};
+                {left, top, page.right() - left, page.bottom() - top},
+                {{page.x, above, page.width, top - above}, heading},
+                {{page.x, top, width, std::max(end, page.bottom()) - top}, kPointLetters * unit * scale}};
     }
 }
 
+TextPlace slideTitlePlace(const std::string& title, Size size, const TextMeasure& measure) {
+    // Relative to the height.
+    constexpr double kTitleLetters = 0.55;
+    constexpr double kBesideTitle = 0.44;
+    constexpr double kOverTitle = 0.2;
+    constexpr double kLeastShare = 0.65;
+    const double large = kTitleLetters * size.height;
+    const double side = kBesideTitle * size.height;
+    const Rect box{side, kOverTitle * size.height, size.width - 2 * side, (1 - kOverTitle) * size.height};
+    const double share = box.width / (measure.width(title, {large, Weight::bold}) + 1);
+    return {box, large * std::clamp(share, kLeastShare, 1.0)};
+}
+
 Picture slideTitle(const std::string& title, Color ink, const Canvas& canvas) {
-    const double large = 0.55 * canvas.size.height;
-    const double side = 0.8 * large;
-    const double room = canvas.size.width - 2 * side;
-    const double share = room / (canvas.measure.width(title, {large, Weight::bold}) + 1);
-    const Font font{large * std::clamp(share, 0.65, 1.0), Weight::bold};
+    const auto [box, size] = slideTitlePlace(title, canvas.size, canvas.measure);
+    const Font font{size, Weight::bold};
     Sketch sketch(canvas.theme, canvas.measure);
-    sketch.centeredText({side, 0.6 * canvas.size.height}, elided(canvas.measure, title, font, room), font, ink,
+    sketch.centeredText({box.x, box.center().y}, elided(canvas.measure, title, font, box.width), font, ink,
                         Anchor::left);
     return {canvas.size, canvas.theme.stage, {std::move(sketch).layer(LayerKind::words, true)}, {}};
 }

@@ -9,6 +9,13 @@
 /// What an audience reads beside the stage: on the projector, on slides and in videos.
 namespace scene {
 
+// The margins and spacing of a text, relative to its font size.
+inline constexpr double kTextSide = 0.95;
+inline constexpr double kTextAbove = 0.6;
+inline constexpr double kTextLine = 1.28;
+inline constexpr double kParagraphGap = 0.45;
+inline constexpr double kPointIndent = 1.3;
+
 struct SlideParagraph {
     enum class Style : std::uint8_t { plain, strong, quiet, accent };
     /// It can have **bold** words, as in a lesson.
@@ -40,19 +47,35 @@ SlideText operator+(SlideText first, const SlideText& second);
 /// The height of a text with its margins, at this width and font size.
 double heightOf(const SlideText& text, double width, double fontSize, const TextMeasure& measure);
 
+/// Where a text stands, without its margins, for a program that sets the text itself.
+struct TextPlace {
+    Rect box{};
+    double fontSize = 0;
+};
+
+struct FittedText {
+    /// Those that share a line are joined.
+    SlideText paragraphs;
+    double fontSize = 0;
+};
+
 /// A text is never cut. If it is longer than was foreseen, its letters shrink.
+FittedText fittedText(const SlideText& text, double fontSize, Size room, const TextMeasure& measure);
 Picture slideText(const SlideText& text, double fontSize, const Canvas& canvas);
 
 struct TextSlidePicture {
     Picture words;
     /// The room that they leave for the slide's picture.
     Rect picture;
+    TextPlace heading;
+    TextPlace body;
 };
 
 /// A whole slide without a stage. With `isTitle`, it opens a lecture.
 TextSlidePicture textSlide(const std::string& title, const raft::TextSlide& slide, bool isTitle, const Canvas& canvas);
 
 /// One line, whose letters shrink before it is cut. Its height sets their size.
+TextPlace slideTitlePlace(const std::string& title, Size size, const TextMeasure& measure);
 Picture slideTitle(const std::string& title, Color ink, const Canvas& canvas);
 
 } // namespace scene

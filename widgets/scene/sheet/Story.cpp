@@ -47,10 +47,14 @@ constexpr std::array<std::pair<std::uint16_t, int>, 6> kTurns{{{raft::mark::kLea
 /// The same for runs without captions.
 constexpr std::array<std::pair<std::uint16_t, int>, 2> kMoreTurns{
     {{raft::mark::kDeleted, 5}, {raft::mark::kCommit, 2}}};
+/// The same for runs whose elections are explained.
+constexpr std::array<std::pair<std::uint16_t, int>, 1> kExplainedTurns{{{raft::mark::kElection, 5}}};
 /// With at most this many changes before the next caption, that caption is enough.
 constexpr std::size_t kSoon = 3;
 /// More actions and leaders than this would take over five minutes to name.
 constexpr std::size_t kMostTold = 100;
+/// With more of them than this, elections are not the subject, and their reasons would only repeat themselves.
+constexpr std::size_t kMostExplained = 4;
 constexpr int kSnapshotWeight = 5;
 constexpr std::size_t kFewTexts = 12;
 
@@ -240,22 +244,26 @@ private:
     /// Narrates the run's turning points wherever no caption applies.
     void addTurns() {
         std::vector<Beat> turns;
+        const auto keys = static_cast<std::size_t>(
+            std::count_if(news_.begin(), news_.end(), [](const News& each) { return each.isKey; }));
+        explains_ = captions_.empty() && plan_.namesAll && keys <= kMostExplained;
         Captions shown;
-        const bool namesKeys = std::count_if(news_.begin(), news_.end(), [](const News& each) { return each.isKey; }) <=
-                               static_cast<std::ptrdiff_t>(kMostTold);
-        bool hasCommitted = false;
+        const bool namesKeys = keys <= kMostTold;
+        // One commit shows that the cluster works again, and one election that it tries to.
+        const int toldOnce = raft::mark::kCommit | (explains_ ? raft::mark::kElection : 0);
+        int told = 0;
         for (auto news = news_.begin(); news != news_.end(); ++news) {
             const raft::EventRecord record = history_.record(news->event);
             const int weight = news->isSnapshot ? kSnapshotWeight : weightOf(record);
             const raft::EventIndex events = news->event + 1;
             if (news->isKey && namesKeys) {
                 addKey(events);
-                hasCommitted = false;
+                told = 0;
                 continue;
             }
-            // One commit shows that the cluster works again.
-            if (plan_.namesAll && (record.marks & raft::mark::kCommit) != 0 && std::exchange(hasCommitted, true))
+            if (plan_.namesAll && (record.marks & told) != 0)
                 continue;
+            told |= record.marks & toldOnce;
             if (weight == 0 || isCaptionedSoon(news))
                 continue;
             timeline_.seek(events);
@@ -269,18 +277,18 @@ private:
         }
         dropHopeless(turns);
         for (Beat& each : turns)
-            each.text.main = textOf(book_.at(each.events - 1));
+            each.text = textOf(book_.at(each.events - 1));
         beats_.insert(beats_.end(), turns.begin(), turns.end());
         std::stable_sort(beats_.begin(), beats_.end(),
                          [](const Beat& a, const Beat& b) { return a.events < b.events; });
     }
     /// Names an event, unless a caption begins with it.
     void addKey(raft::EventIndex events) {
-        const std::string text = textOf(book_.at(events - 1));
+        const SheetText text = textOf(book_.at(events - 1));
         const auto same =
             std::find_if(beats_.begin(), beats_.end(), [events](const Beat& each) { return each.events == events; });
         if (same == beats_.end())
-            beats_.push_back({events, {text, {}}});
+            beats_.push_back({events, text});
     }
 
     /// A caption ends as it does in the window; any other text at the next turning point.
@@ -320,13 +328,23 @@ private:
         const raft::Bookmark* bookmark = shown.shown(timeline_);
         return bookmark == nullptr ? std::string() : bookmark->caption;
     }
-    /// An event in a few words; for an event of the whole cluster, the beginning of its sentence.
-    [[nodiscard]] std::string textOf(const ExplainedEvent& explained) const {
-        if (explained.event.record.server != 0)
-            return words_.headline(explained.headline);
+    /// An event in a few words; for an event of the whole cluster, the beginning of its sentence. An election and its
+    /// winner can also get their reason, which is the rest of the sentence.
+    [[nodiscard]] SheetText textOf(const ExplainedEvent& explained) const {
+        const raft::EventRecord& record = explained.event.record;
         const std::string sentence = words_.say(explained.explanation.sentence);
-        return sentence.substr(
-            0, std::min({sentence.find(": "), sentence.find("："), raft::withoutFullStop(sentence).size()}));
+        const std::string_view colon = sentence.find("：") < sentence.find(": ") ? "：" : ": ";
+        const std::size_t end = sentence.find(colon);
+        if (record.server == 0)
+            return {sentence.substr(0, std::min(end, raft::withoutFullStop(sentence).size()))};
+        SheetText text{words_.headline(explained.headline)};
+        const bool isElection = (record.marks & (raft::mark::kElection | raft::mark::kLeader)) != 0;
+        if (explains_ && isElection && end != std::string::npos) {
+            text.below = sentence.substr(end + colon.size());
+            if (char& first = text.below[0]; first >= 'a' && first <= 'z')
+                first = static_cast<char>(first - 'a' + 'A');
+        }
+        return text;
     }
     [[nodiscard]] int weightOf(const raft::EventRecord& record) const {
         // Blocked messages only serve to set up what the captions describe.
@@ -341,6 +359,8 @@ private:
         weigh(kTurns);
         if (captions_.empty())
             weigh(kMoreTurns);
+        if (explains_)
+            weigh(kExplainedTurns);
         return weight;
     }
     /// Whether a caption follows so soon that it covers this event too.
@@ -354,10 +374,25 @@ private:
                announces((*next)->caption, history_.record(news->event), timeline_.present());
     }
 
+    [[nodiscard]] bool endsWithWinner() const {
+        const auto& hosts = timeline_.present().hosts();
+        const auto leads = [](const raft::Host& host) {
+            return !host.stopped && host.server.state().role == raft::Role::leader;
+        };
+        return !beats_.empty() && beats_.back().events > begin_ &&
+               std::count_if(hosts.begin(), hosts.end(), leads) == 1 &&
+               (history_.record(beats_.back().events - 1).marks & raft::mark::kLeader) != 0;
+    }
+
     /// Ends with the outcome, under the last caption if that still holds.
     void addEnd() {
         timeline_.seek(end_);
         const std::string outcome = outcomeOf(timeline_, begin_, book_, words_);
+        if (explains_ && endsWithWinner() && raft::withoutFullStop(outcome) == leadersOf(timeline_.present(), words_)) {
+            // The outcome would only name that leader once more.
+            end_ = beats_.back().events;
+            return;
+        }
         Captions shown;
         const std::string last = captionNow(shown);
         const bool isLast = !beats_.empty() && beats_.back().events == end_ && beats_.back().text == SheetText{last};
@@ -564,6 +599,8 @@ private:
     /// Messages since the last action that changed nothing: how they ended, their senders and their receivers.
     std::set<std::tuple<raft::EventKind, raft::ServerId, raft::ServerId>> seen_;
     std::vector<Beat> beats_;
+    /// Whether elections are told with their reasons.
+    bool explains_ = false;
     /// What happens after each text.
     std::vector<std::vector<Piece>> pieces_;
     /// How long the title is shown, and the speed of messages.

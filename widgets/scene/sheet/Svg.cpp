@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/scene/sheet/Svg.h"
 
+#include <algorithm>
 #include <array>
 #include <cmath>
 #include <map>
@@ -135,7 +136,10 @@ private:
         text += color("stroke", stroke.color) + attribute("stroke-width", stroke.width);
         if (stroke.dash[1] <= 0)
             return text;
-        text += " stroke-dasharray=\"" + number(stroke.dash[0]) + " " + number(stroke.dash[1]) + "\"";
+        // Qt draws no dot for a dash without length.
+        constexpr double kDotLength = 0.01;
+        text +=
+            " stroke-dasharray=\"" + number(std::max(kDotLength, stroke.dash[0])) + " " + number(stroke.dash[1]) + "\"";
         return stroke.dash[0] > 0 ? text + " stroke-linecap=\"butt\"" : text;
     }
 
@@ -165,13 +169,31 @@ private:
     std::map<std::string, int> used_;
 };
 
-/// Writes a part as an `<svg>` of its own, which clips what sticks out.
+std::string rectOf(Size size) { return "<rect" + attribute("width", size.width) + attribute("height", size.height); }
+
+bool sticksOut(const Picture& picture) {
+    const Rect whole = Rect{0, 0, picture.size.width, picture.size.height}.grown(1);
+    return std::any_of(picture.layers.begin(), picture.layers.end(), [&whole](const Layer& layer) {
+        return std::any_of(layer.primitives.begin(), layer.primitives.end(),
+                           [&whole](const Primitive& each) { return !whole.contains(bounds(each)); });
+    });
+}
+
+/// Writes a part as a group. Qt and office programs misplace a nested `<svg>`, or leave it out.
 void writePart(const PlacedPicture& placed, const SvgWords& words, Ids& ids, std::string& text) {
     const Picture& picture = placed.picture;
-    text += "\n<svg" + ids.attributeOf({placed.part, {}}) + attribute("x", placed.place.x) +
-            attribute("y", placed.place.y) + attribute("width", placed.place.width) +
-            attribute("height", placed.place.height) + ">";
-    text += "<rect width=\"100%\" height=\"100%\"" + color("fill", picture.ground) + "/>";
+    const Size size{placed.place.width, placed.place.height};
+    std::string clip;
+    if (sticksOut(picture)) {
+        // Several pictures can share a page, so one name must always mean the same rectangle.
+        const std::string name = "clip-" + raft::number(static_cast<int>(placed.part)) + "-" + number(size.width) +
+                                 "x" + number(size.height);
+        text += "\n<defs><clipPath id=\"" + name + "\">" + rectOf(size) + "/></clipPath></defs>";
+        clip = " clip-path=\"url(#" + name + ")\"";
+    }
+    text += "\n<g" + ids.attributeOf({placed.part, {}}) + " transform=\"translate(" +
+            pair({placed.place.x, placed.place.y}) + ")\"" + clip + ">";
+    text += rectOf(size) + color("fill", picture.ground) + "/>";
     Writer writer(text, words);
     for (const Layer& layer : picture.layers) {
         for (std::size_t at = 0; at < layer.primitives.size();) {
@@ -188,7 +210,7 @@ void writePart(const PlacedPicture& placed, const SvgWords& words, Ids& ids, std
                 text += "</g>";
         }
     }
-    text += "</svg>";
+    text += "</g>";
 }
 
 } // namespace
@@ -205,7 +227,7 @@ std::string svg(const Sheet& sheet, const SvgWords& words, const std::optional<S
         text += "<title>" + escaped(words.title) + "</title>";
     if (!words.style.empty())
         text += "<style>" + words.style + "</style>";
-    text += "<rect width=\"100%\" height=\"100%\"" + color("fill", sheet.ground) + "/>";
+    text += rectOf(sheet.size) + color("fill", sheet.ground) + "/>";
     Ids ids(words);
     for (const PlacedPicture& placed : sheet.parts)
         writePart(placed, words, ids, text);

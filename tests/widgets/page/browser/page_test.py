@@ -176,6 +176,8 @@ class PageTest(BrowserTest):
         self.until("document.querySelector('#slide h2')?.textContent === 'Why copy a log?'")
         self.press(Keys.PAGE_DOWN)
         self.assertIsNone(self.js("document.querySelector('#slide')"))
+        self.assertEqual(self.js("document.querySelector('#lesson h2').innerText"), "Same log, same state")
+        self.assertRegex(self.js("document.querySelector('#lesson h2 + p').innerText"), "^Five servers with empty logs")
         self.assertEqual(self.js("raftarium.event"), 17)
         self.press(Keys.PAGE_DOWN)
         self.until("raftarium.event > 17")

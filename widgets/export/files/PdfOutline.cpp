@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "widgets/export/PdfOutline.h"
+#include "widgets/export/files/PdfOutline.h"
 
 #include <QRegularExpression>
 #include <QStringEncoder>

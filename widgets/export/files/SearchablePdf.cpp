@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "widgets/export/SearchablePdf.h"
+#include "widgets/export/files/SearchablePdf.h"
 
 #include "widgets/paint/PictureFont.h"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "widgets/export/StagedFiles.h"
+#include "widgets/export/files/StagedFiles.h"
 
 #include "raftcore/system/Files.h"
 #include "raftcore/system/FolderLock.h"

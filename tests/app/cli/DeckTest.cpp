@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "raftcore/system/Files.h"
+#include "tests/app/cli/ExportFixture.h"
+
+#include <QRegularExpression>
+#include <QXmlStreamReader>
+
+// Decks for PowerPoint, and a clip or a picture for each step. office_test.py gives them to other people's programs.
+
+namespace tests {
+
+class Decks : public ExportTest {
+protected:
+    void SetUp() override {
+        SKIP_WITHOUT("unzip", "ffmpeg");
+        file = scenario("figure-8");
+    }
+
+    void use(const std::string& content, const char* name) {
+        file = path(name);
+        ASSERT_TRUE(raft::saveFile(file.toStdString(), content));
+    }
+    [[nodiscard]] QStringList members(const char* pattern) const {
+        return QString(outputOf("unzip", {"-Z1", path("a.pptx")})).split('\n').filter(QRegularExpression(pattern));
+    }
+    [[nodiscard]] QByteArray member(const QString& name) const {
+        return outputOf("unzip", {"-p", path("a.pptx"), "ppt/" + name});
+    }
+
+    /// The text in each placeholder of a part.
+    [[nodiscard]] QStringList placeholdersOf(const QString& name) const {
+        QStringList texts;
+        QXmlStreamReader xml(member(name));
+        while (!xml.atEnd()) {
+            if (xml.readNext() != QXmlStreamReader::StartElement)
+                continue;
+            if (xml.name() == u"ph")
+                texts += QString();
+            else if (xml.name() == u"t" && !texts.empty())
+                texts.last() += xml.readElementText();
+        }
+        EXPECT_FALSE(xml.hasError()) << name.toStdString();
+        return texts;
+    }
+
+    /// The first frame of a video, and its last.
+    [[nodiscard]] static std::pair<QImage, QImage> endsOf(const QString& video, const QSize& size) {
+        const QByteArray frames =
+            outputOf("ffmpeg", {"-v", "error", "-i", video, "-f", "rawvideo", "-pix_fmt", "bgra", "-"});
+        const qsizetype bytes = qsizetype{4} * size.width() * size.height();
+        if (frames.size() < bytes)
+            return {};
+        const auto frameAt = [&](qsizetype offset) {
+            return QImage(reinterpret_cast<const uchar*>(frames.constData() + offset), size.width(), size.height(),
+                          QImage::Format_RGB32)
+                .copy();
+        };
+        return {frameAt(0), frameAt(frames.size() - bytes)};
+    }
+};
+
+TEST_F(Decks, EachStepPlaysByItselfAndRestsOnItsStill) {
+    expectWritten("a.pptx", "--branch all --size 640x360 --fps 4");
+    outputOf("unzip", {"-qj", path("a.pptx"), "ppt/media/*", "-d", path("media")});
+
+    EXPECT_EQ(members(R"(slides/slide\d+.xml$)").size(), 6);
+    EXPECT_EQ(members("mp4$").size(), 5);
+    EXPECT_TRUE(placeholdersOf("slides/slide6.xml").value(1).startsWith("(e) The entry of term"));
+    const QByteArray slide = member("slides/slide5.xml");
+    EXPECT_TRUE(slide.contains("playFrom(0.0)") && slide.contains(R"(evt="onBegin")"));
+    EXPECT_TRUE(slide.contains(R"(descr="S1, )")) << slide.constData();
+    const QImage still(path("media/image5.png"));
+    const auto [first, last] = endsOf(path("media/media5.mp4"), still.size());
+    EXPECT_LT(difference(first, QImage(path("media/image4.png"))), 3);
+    EXPECT_LT(difference(last, still), 3);
+    EXPECT_GT(difference(first, still), 5);
+}
+
+TEST_F(Decks, UsersTextStaysTextAndNotesComeOnlyOnRequest) {
+    const QString odd = "</a:t> & {{timing}} %1 _x0041_ 日志";
+    use(R"({"format": "raftarium", "version": "1.3", "cluster": {"servers": 3}, "title": "<b>\u0001\"", "actions": [
+           {"at": 1, "do": "bookmark", "caption": ")" +
+            odd.toStdString() + R"(", "notes": "<i>Ask\nthem"}]})",
+        "in.raft");
+    expectWritten("a.pptx", "--stills --notes");
+
+    EXPECT_EQ(placeholdersOf("slides/slide2.xml"), QStringList({"<b> \"", odd}));
+    EXPECT_FALSE(member("slides/slide2.xml").contains("_x0041_")) << "PowerPoint would show an A";
+    EXPECT_EQ(placeholdersOf("notesSlides/notesSlide2.xml").value(1), "<i>Askthem");
+    expectWritten("a.pptx", "--stills");
+    EXPECT_EQ(members("notes"), QStringList());
+}
+
+TEST_F(Decks, WithoutFfmpegThereAreStillsAndThatIsSaid) {
+    const QByteArray before = qgetenv("PATH");
+    qputenv("PATH", folder.path().toLocal8Bit());
+    const ProcessResult ran = write("a.pptx");
+    qputenv("PATH", before);
+
+    EXPECT_EQ(ran.status, 0);
+    EXPECT_TRUE(ran.errors.contains("still pictures instead of clips") && ran.errors.contains("ffmpeg"))
+        << ran.errors.constData();
+    EXPECT_EQ(members("png$").size(), 4);
+    EXPECT_EQ(members("mp4$").size(), 0);
+    EXPECT_EQ(left(), QStringList("a.pptx"));
+}
+
+TEST_F(Decks, EachClipBeginsWhereTheLastOneEnded) {
+    for (const QByteArray ending : {"mp4", "webm", "gif"}) {
+        const ProcessResult ran = write(QByteArray("step-%d." + ending), "--to #50 --size 480x270 --fps 4");
+        ASSERT_EQ(ran.lines().size(), 2) << ran.errors.constData();
+        const auto one = endsOf(ran.lines()[0], {480, 270});
+        const auto two = endsOf(ran.lines()[1], {480, 270});
+
+        EXPECT_LT(difference(one.second, two.first), 2) << ending.constData();
+        EXPECT_GT(difference(two.first, two.second), 4) << ending.constData();
+    }
+    EXPECT_EQ(raft::loadFile(path("step-1.gif").toStdString())->find("NETSCAPE"), std::string::npos)
+        << "it must not loop";
+}
+
+TEST_F(Decks, ALectureHasAPictureForEachSlideAndKeepsItsOwn) {
+    SKIP_WITHOUT("rsvg-convert");
+    QImage red(40, 30, QImage::Format_RGB32);
+    red.fill(Qt::red);
+    ASSERT_TRUE(red.save(path("red.png")));
+    use("# Week\n\n## Look\n\n![](red.png)\n\n## Run\n\nScenario **`figure-8`** (seed 7)\n", "in.md");
+    expectWritten("a.pptx", "--stills --size 320x180");
+
+    EXPECT_EQ(write("p-%d.png", "--size 320").lines().size(), members(R"(slides/slide\d+.xml$)").size());
+    EXPECT_EQ(QImage(path("p-2.png")).pixelColor(160, 100), Qt::red);
+    EXPECT_EQ(write("p-%d.svg", "--size 320").status, 0);
+    EXPECT_EQ(QImage::fromData(outputOf("rsvg-convert", {path("p-2.svg")})).pixelColor(160, 100), Qt::red);
+    EXPECT_EQ(QImage::fromData(member("media/image2.png")), red);
+    expectWritten("a.pdf");
+}
+
+TEST_F(Decks, ARunWithoutCaptionsIsToldByItsKeyMoments) {
+    use(R"({"format": "raftarium", "version": "1.0", "cluster": {"servers": 3, "seed": 1}, "actions": []})", "in.raft");
+    expectWritten("a.pptx", "--stills --size 320x180 --to 1s");
+    const qsizetype slides = members(R"(slides/slide\d+.xml$)").size();
+    QString told;
+    for (qsizetype i = 2; i <= slides; ++i)
+        told += placeholdersOf(QString("slides/slide%1.xml").arg(i)).value(1) + "|";
+
+    EXPECT_TRUE(told.contains(QRegularExpression("election.*Its election timer ran out.*\\|.*leader.*a majority.\\|$")))
+        << told.toStdString();
+    EXPECT_EQ(write("p-%d.png", "--size 320x180 --to 1s").lines().size(), slides - 1);
+}
+
+} // namespace tests

@@ -1,0 +1,255 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "widgets/export/Slideshow.h"
+
+#include "raftcore/files/lessons/LectureFile.h"
+#include "widgets/page/RunView.h"
+#include "widgets/paint/PictureFont.h"
+#include "widgets/scene/frame/Playback.h"
+#include "widgets/scene/frame/Pointing.h"
+#include "widgets/text/Catalogue.h"
+
+namespace raftarium {
+
+namespace {
+
+constexpr std::size_t kMostSlides = 2'000;
+// In seconds. Some players stop a few frames before the end of a clip.
+constexpr double kRestAtStart = 0.2;
+constexpr double kRestAtFork = 1;
+constexpr double kRestAtEnd = 0.4;
+
+/// The lesson's aim and paragraphs go below the title, instead of getting a slide of their own.
+raft::Lecture lectureForSlides(const raft::PlayedLesson& played) {
+    raft::Lecture lecture = raft::lectureOf({}, {played});
+    lecture.about = played.lesson.notes;
+    lecture.about.insert(lecture.about.begin(), raft::literalText(played.lesson.aim));
+    lecture.about.push_back(raft::literalText(played.lesson.section));
+    for (raft::Example& example : lecture.examples) {
+        example.lesson.aim.clear();
+        example.lesson.notes.clear();
+    }
+    return lecture;
+}
+
+std::string outlineNameOf(const raft::Screens& screens, const raft::Screen& screen) {
+    if (screen.kind == raft::Screen::Kind::question)
+        return raft::withoutMarkup(screens.questionOf(screen).text);
+    if (screen.kind != raft::Screen::Kind::step)
+        return screen.caption;
+    const std::string text = raft::withoutMarkup(raft::partsOf(screens.stepOf(screen)).before);
+    return text.substr(0, text.find(". "));
+}
+
+/// The frames before the one of the slide itself.
+std::vector<scene::VideoFrame> framesOnWayTo(const Slide& slide, int rate) {
+    ExportSource& source = *slide.run->source;
+    source.go({slide.moment.branch, slide.from, 0});
+    scene::Playback playback(source.timeline());
+    playback.pace().setSpeed(source.speed());
+    playback.playTo(slide.moment.events, raft::kPresented.longest, 1);
+    // A tick has a greatest length, so a low rate takes several for a frame.
+    const auto ticks = static_cast<int>(std::ceil(1 / (rate * scene::Pace::kLongestTick)));
+    std::vector<scene::VideoFrame> frames;
+    for (int tick = 0; playback.hasGoal(); ++tick) {
+        if (const raft::Moment now = source.timeline().moment(); tick % ticks == 0)
+            frames.push_back({now.events, now.time, source.speed()});
+        playback.advance(1.0 / (rate * ticks), [] { return true; });
+    }
+    return frames;
+}
+
+} // namespace
+
+QSize slidePixels(const ExportSettings& settings, const ExportFormat& format) {
+    const QSize size = settings.size.value_or(format.size);
+    return size.height() > 0 ? size : QSize(size.width(), size.width() * kSlide.height() / kSlide.width());
+}
+
+Slideshow::Slideshow(ExportSettings settings, const QSize& pixels)
+    : settings_(std::move(settings))
+    , pixels_(pixels)
+    , theme_(scene::presented(lookOf(settings_, pixels, {}).theme)) {}
+
+scene::Canvas Slideshow::canvas() const { return {sheetSize(pixels_), theme_, pictureMeasure(), pictureWords()}; }
+
+raft::Expected<void> Slideshow::add(const ExportSubject& subject, bool isSeries, const ExportProgress& progress) {
+    if (const auto* run = std::get_if<raft::Scenario>(&subject))
+        return addRun(*run, isSeries, progress);
+    if (const auto* lecture = std::get_if<raft::Lecture>(&subject))
+        return addLecture(*lecture, progress);
+    return addLecture(lectureForSlides(std::get<raft::PlayedLesson>(subject)), progress);
+}
+
+raft::Expected<SlideRun*> Slideshow::open(raft::Scenario scenario, ExportSettings settings,
+                                          const ExportProgress& progress) {
+    SlideRun& run = runs_.emplace_back(SlideRun{std::move(scenario), std::move(settings)});
+    auto source = ExportSource::make(run.scenario, run.settings, progress);
+    if (!source)
+        return tl::unexpected(source.error());
+    run.source = std::move(*source);
+    run.look = run.source->look(pixels_, {});
+    return &run;
+}
+
+void Slideshow::addTitle(const std::string& title, std::vector<std::string> paragraphs, const std::string& notes) {
+    std::erase(paragraphs, "");
+    slides_.push_back({title, title, notes, TextSlidePainter(title, {std::move(paragraphs)}, {}, true)});
+}
+
+/// After a slide of the same run, the run plays on from there. Another ending begins where it parts from that one.
+void Slideshow::addStage(Slide slide) {
+    if (!slides_.empty() && slides_.back().run == slide.run) {
+        const raft::Moment& last = slides_.back().moment;
+        const raft::Timeline& timeline = slide.run->source->timeline();
+        slide.from = last.events;
+        if (last.branch != slide.moment.branch)
+            slide.from =
+                std::min(last.events, timeline.history(last.branch).sharedWith(timeline.history(slide.moment.branch)));
+    }
+    slides_.push_back(std::move(slide));
+}
+
+raft::Expected<void> Slideshow::addRun(const raft::Scenario& scenario, bool isSeries, const ExportProgress& progress) {
+    const auto run = open(scenario, settings_, progress);
+    if (!run)
+        return tl::unexpected(run.error());
+    ExportSource& source = *(*run)->source;
+    const auto moments = keyMomentsOf(source, settings_, progress);
+    if (!moments)
+        return tl::unexpected(moments.error());
+    if (moments->size() > kMostSlides)
+        return raft::failure(
+            "--from", {QT_TRANSLATE_NOOP("text", "these would be %1 pictures"), {std::to_string(moments->size())}},
+            {QT_TRANSLATE_NOOP("text", "allowed: at most %1; show a shorter stretch"), {std::to_string(kMostSlides)}});
+    if (!isSeries || moments->empty())
+        addTitle(source.title(), {raft::literalText(scenario.description), raft::literalText(scenario.author)}, {});
+    scene::SlideSurvey survey = source.survey();
+    survey.addBookmarks();
+    for (const auto& [moment, text, reason] : *moments) {
+        const raft::Bookmark* bookmark = source.timeline().tree().bookmarkAt(moment);
+        addStage({.title = source.title(),
+                  .name = text,
+                  .notes = bookmark && bookmark->events == moment.events ? bookmark->notes : std::string(),
+                  .run = *run,
+                  .moment = moment,
+                  .from = source.from(),
+                  .caption = scene::captionText(text == source.title() ? "" : text, reason)});
+        survey.addStretch(moment.branch, slides_.back().from, moment.events);
+        survey.addCaption(text, reason);
+    }
+    (*run)->look = scene::asSlide((*run)->look, survey.needs(), pictureMeasure());
+    return {};
+}
+
+raft::Expected<void> Slideshow::addLecture(const raft::Lecture& lecture, const ExportProgress& progress) {
+    addTitle(lecture.title, lecture.about, lecture.notes);
+    for (const raft::Example& example : lecture.examples) {
+        if (auto added = addExample(example, lecture.folder, progress); !added)
+            return added;
+    }
+    return {};
+}
+
+raft::Expected<void> Slideshow::addExample(raft::Example example, const std::string& folder,
+                                           const ExportProgress& progress) {
+    const std::string& title = example.title;
+    if (example.slide) {
+        slides_.push_back({title, title, example.notes, TextSlidePainter(title, *example.slide, folder, false)});
+        return {};
+    }
+    example.run = raft::handoutOf(example);
+    ExportSettings own = settingsForExample(settings_);
+    if (example.hasSteps() && !own.layout)
+        own.layout = scene::layoutOf(example.lesson.parts.front(), example.run.view);
+    const auto run = open(example.run, own, progress);
+    if (!run)
+        return tl::unexpected(run.error());
+    ExportSource& source = *(*run)->source;
+    const raft::Screens screens = raft::screensOf(example, source.timeline());
+    const std::size_t first = slides_.size();
+    for (const raft::Screen& screen : screens.all) {
+        if (screen.kind == raft::Screen::Kind::text) {
+            slides_.push_back({title, title, {}, TextSlidePainter(title, screen.slide, folder, false)});
+            continue;
+        }
+        source.go(screen.moment);
+        addStage({.title = title,
+                  .name = outlineNameOf(screens, screen),
+                  .notes = screen.notes,
+                  .run = *run,
+                  .moment = screen.moment,
+                  .from = screen.moment.events,
+                  .caption = scene::screenText(screens, screen, pictureWords()),
+                  .view = scene::screenView(screens, screen, source.timeline().present()),
+                  .isAnswer = screen.kind == raft::Screen::Kind::answer});
+    }
+    Slide& opening = slides_[first];
+    if (first == 0 || slides_[first - 1].title != title)
+        opening.name = title;
+    opening.notes.insert(0, example.notes + (example.notes.empty() || opening.notes.empty() ? "" : "\n"));
+    scene::SlideSurvey survey = source.survey();
+    survey.addScreens(screens);
+    (*run)->look = scene::asSlide((*run)->look, survey.needs(), pictureMeasure());
+    return {};
+}
+
+IllustratedSheet Slideshow::still(std::size_t position) const {
+    const Slide& slide = slides_[position];
+    if (slide.text)
+        return slide.text->sheet(canvas());
+    scene::SheetLook look = slide.run->look;
+    look.options.lesson = slide.view;
+    return {slide.run->source->slide(slide.moment, look, slide.title, slide.caption)};
+}
+
+std::string Slideshow::description(std::size_t position) const {
+    constexpr std::size_t kMostDescribed = 9;
+    // The maker describes the last sheet that it has made.
+    static_cast<void>(still(position));
+    ExportSource& source = *slides_[position].run->source;
+    std::vector<std::string> sentences;
+    for (const raft::Host& host : source.timeline().present().hosts()) {
+        if (sentences.size() < kMostDescribed || host.id() == source.timeline().present().leader())
+            sentences.push_back(source.maker().describe({scene::Part::stage, scene::serverId(host.id())}, {}));
+    }
+    return raft::listOf(sentences, "\n");
+}
+
+Film Slideshow::clip(std::size_t position, int rate) const {
+    const auto framesOf = [rate](double seconds) { return static_cast<std::size_t>(std::ceil(seconds * rate)); };
+    const Slide& slide = slides_[position];
+    Film film;
+    if (position > 0)
+        film.push_back({[this, position] { return still(position - 1); }, framesOf(kRestAtStart)});
+    if (slide.moves()) {
+        const Slide* last = position > 0 && slides_[position - 1].run == slide.run ? &slides_[position - 1] : nullptr;
+        const bool goesBack = last && last->moment.events != slide.from;
+        // As on the projector, a question stays while its answer plays, and any other text fades.
+        scene::SlideText text = last && !goesBack ? last->caption : scene::captionText({});
+        for (scene::SlideParagraph& paragraph : text)
+            paragraph.style = slide.isAnswer ? paragraph.style : scene::SlideParagraph::Style::quiet;
+        const auto look = std::make_shared<scene::SheetLook>(slide.run->look);
+        look->options.lesson = slide.view;
+        look->options.lesson.pointedAt.clear();
+        for (const scene::VideoFrame& frame : framesOnWayTo(slide, rate)) {
+            film.push_back({[&slide, look, text, frame] {
+                return IllustratedSheet{
+                    slide.run->source->movingSlide(slide.moment.branch, frame, *look, slide.title, text)};
+            }});
+        }
+        if (goesBack)
+            film[1].frames = framesOf(kRestAtFork);
+    }
+    film.push_back({[this, position] { return still(position); }, framesOf(kRestAtEnd)});
+    return film;
+}
+
+QImage screenImage(const raft::Example& example, std::size_t position, const std::string& folder, const QSize& size) {
+    Slideshow show({}, kSlide);
+    if (!show.addExample(example, folder, [](double /*share*/) { return true; }))
+        return {};
+    const IllustratedSheet screen = show.still(std::min(position, show.slides().size() - 1));
+    return toImage(screen.sheet, size, screen.illustration);
+}
+
+} // namespace raftarium

@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <QColor>
+#include <QMarginsF>
+#include <QRectF>
+#include <QString>
+
+#include <optional>
+#include <vector>
+
+/// The content of a PowerPoint file. All lengths are points, on slides of 960 × 540.
+namespace raftarium::pptx {
+
+/// Slides name colours by their role, so they follow the theme of a deck into which they are pasted.
+enum class Ink : std::uint8_t { plain, quiet, accent };
+
+struct Run {
+    QString text;
+    bool isBold = false;
+};
+
+struct Paragraph {
+    std::vector<Run> runs{};
+    Ink ink = Ink::plain;
+    /// For a point of a list: its number, or 0 for a bullet.
+    std::optional<int> point{};
+};
+
+struct TextBox {
+    QRectF place{};
+    double fontSize = 0;
+    std::vector<Paragraph> paragraphs{};
+    QMarginsF margins{};
+    /// Whether it has the colour of a panel behind it.
+    bool isShaded = false;
+};
+
+struct Picture {
+    QRectF place{};
+    QString description{};
+    QByteArray png{};
+    /// If there is one, it plays in place of the picture when the slide appears.
+    QByteArray mp4{};
+    int milliseconds = 0;
+};
+
+struct Page {
+    bool isTitle = false;
+    TextBox title{};
+    TextBox body{};
+    std::optional<Picture> picture{};
+    QString notes{};
+};
+
+/// What all slides share.
+struct Properties {
+    QString title;
+    /// Such as "zh-CN".
+    QString language;
+    QColor ground;
+    QColor panel;
+    QColor ink;
+    QColor quiet;
+    QColor accent;
+};
+
+} // namespace raftarium::pptx
