@@ -126,12 +126,14 @@ class OfficeTest(unittest.TestCase):
         self.assertLess(max(float(y) for _, y in words), 538)
 
     def test_impress_plays_a_clip_without_a_click_and_rests(self):
-        self.need("soffice", "xdotool", "ffmpeg", "DISPLAY")
+        self.need("soffice", "xdotool", "openbox", "ffmpeg", "DISPLAY")
         self.export("leader-crash -o a.pptx --size 960x540 --fps 10")
         deck = self.enterContext(zipfile.ZipFile(self.folder / "a.pptx"))
         still = Image.open(io.BytesIO(deck.read("ppt/media/image2.png")))
         (self.folder / "office/user").mkdir(parents=True)
         (self.folder / "office/user/registrymodifications.xcu").write_text(NO_TIP)
+        # Only a window manager can give a window the whole screen.
+        self.addCleanup(self.enterContext(subprocess.Popen("openbox")).terminate)
         impress = self.enterContext(subprocess.Popen([*self.office, "--show", "a.pptx"], cwd=self.folder, start_new_session=True,
                                                      env=os.environ | {"SAL_USE_VCLPLUGIN": "gtk3"}))
         self.addCleanup(os.killpg, impress.pid, signal.SIGKILL)
@@ -148,7 +150,9 @@ class OfficeTest(unittest.TestCase):
         watch_until(lambda stage: stage.getpixel((5, 5)) == (255, 255, 255))
         seen.clear()
         self.call("xdotool", "windowfocus", "--sync", window.split()[0], "key", "Next")
-        watch_until(lambda stage: difference(stage, still) < 3)
+        # Impress moves the picture by a pixel or two, and its white is not quite white.
+        watch_until(lambda stage: ImageChops.difference(*(each.convert("L").reduce(60).crop((0, 0, 10, 8))
+                                                          for each in (stage, still))).getextrema()[1] < 10)
         self.assertGreater(len({each.tobytes() for each in seen}), 5)
 
     def test_an_svg_looks_alike_in_chromium_librsvg_and_libreoffice(self):
