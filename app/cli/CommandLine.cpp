@@ -3,6 +3,7 @@
 
 #include "app/cli/ExploreGoal.h"
 #include "app/cli/Manual.h"
+#include "app/cli/NearestName.h"
 #include "app/cli/OptionTable.h"
 #include "app/cli/Printing.h"
 #include "raftcore/explore/logtable/WrittenLogs.h"
@@ -17,6 +18,7 @@
 #include <QCommandLineParser>
 #include <QDir>
 #include <QFileInfo>
+#include <QRegularExpression>
 
 // Parses the command line with the tables of commands and options.
 
@@ -35,11 +37,49 @@ tl::unexpected<raft::Error> refuse(const std::string& argument, const std::strin
     return failure(argument, raft::Text("%1", {problem}), raft::Text("allowed: %1", {allowed}));
 }
 
+/// What follows a problem; empty if there is no guess.
+std::string didYouMean(const std::string& guess) { return guess.empty() ? guess : " (did you mean " + guess + "?)"; }
+
+/// The files beside one that does not exist, and the shipped names that can stand for a file.
+std::vector<std::string> namesBeside(const QString& missing) {
+    const QFileInfo file(missing);
+    QStringList names = file.dir().entryList(QDir::AllEntries | QDir::NoDotAndDotDot);
+    if (file.fileName() == missing) {
+        for (const QString& name : shippedScenarios())
+            names << name << name + QStringLiteral(".raft");
+        for (const QString& name : shippedLessonNames())
+            names << name << name.section(u'-', 1);
+        names << shippedLectureNames();
+    }
+    return systemNames(names);
+}
+
+/// Refuses the value of an option.
+tl::unexpected<raft::Error> refuseValue(const Option& option, const QString& text) {
+    constexpr std::size_t kMostListed = 20;
+    const Value& value = option.value;
+    std::string guess;
+    for (const QString& word : value.isList ? text.split(u',') : QStringList(text)) {
+        if (guess.empty() && std::ranges::count(value.choices, word.toStdString()) == 0)
+            guess = nearestName(word.toStdString(), value.choices);
+    }
+    const bool isTooLong = !guess.empty() && value.choices.size() > kMostListed;
+    return refuse(dashed(option.name), quoted(text) + value.problem + didYouMean(guess),
+                  isTooLong ? "the names that raftarium help simulate lists" : value.kind + value.allowed);
+}
+
 /// Sets the features that `--option` names, and checks that they fit together.
 Expected<void> setFeatures(raft::Options& options, const Given& given) {
     for (const std::string& text : given.features) {
-        if (auto set = raft::setOption(options, text); !set)
-            return failure("--option " + text, set.error().problem, set.error().allowed);
+        const auto set = raft::setOption(options, text);
+        if (set)
+            continue;
+        const std::string name = text.substr(0, text.find('='));
+        const std::string guess =
+            nearestName(name, systemNames(QString::fromStdString(raft::optionNames()).split(QStringLiteral(", "))));
+        return failure("--option " + text,
+                       raft::Text("%1", {set.error().problem.english() + didYouMean(guess == name ? "" : guess)}),
+                       set.error().allowed);
     }
     if (auto sound = raft::validate(options); !sound)
         return failure("--option " + sound.error().where, sound.error().problem, sound.error().allowed);
@@ -95,8 +135,11 @@ Expected<void> checkReport(const QString& report, const QStringList& inputs) {
 /// Parses the arguments of one command.
 class Reader {
 public:
-    explicit Reader(Mode mode) : mode_(mode), options_(optionsInto(given_)) {
-        std::erase_if(options_, [mode](const Option& each) { return !accepts(mode, each); });
+    explicit Reader(const CommandForm& command)
+        : command_(command)
+        , mode_(command.mode)
+        , options_(optionsInto(given_)) {
+        std::erase_if(options_, [this](const Option& each) { return !accepts(mode_, each); });
         for (const Option& option : options_)
             parser_.addOption({QLatin1String(option.name), {}, QLatin1String(option.placeholder)});
         parser_.addOption(QCommandLineOption(QStringLiteral("h")));
@@ -105,9 +148,9 @@ public:
     /// Parses the arguments; the first one is taken as the program's name.
     Expected<Command> read(const QStringList& arguments) {
         if (!parser_.parse(arguments))
-            return parseError();
+            return parseError(arguments);
         if (has("help") || has("h"))
-            return ShowText{helpText()};
+            return ShowText{mode_ == Mode::window ? helpText() : helpText(command_)};
         if (has("version"))
             return ShowText{"raftarium " RAFTARIUM_VERSION "\n"};
         if (mode_ == Mode::window && has("man"))
@@ -139,7 +182,9 @@ public:
             return tl::unexpected(taken.error());
         for (const QString& file : files) {
             if (!QFileInfo::exists(file) && (files.size() > 1 || shippedInPlaceOf(file).isEmpty()))
-                return refuse(quoted(file), "there is no such file",
+                return refuse(quoted(file),
+                              "there is no such file" +
+                                  didYouMean(nearestName(systemName(QFileInfo(file).fileName()), namesBeside(file))),
                               mode_ == Mode::window
                                   ? "simulate, check, lesson, export, site, test, explore, exercises, find, or a file"
                                   : "the path of a file, or a name that raftarium find prints");
@@ -299,8 +344,24 @@ private:
         return names;
     }
 
+    [[nodiscard]] tl::unexpected<raft::Error> unknownOption(QString name, const QStringList& arguments) const {
+        std::string typed = dashed(name.toStdString());
+        // Qt takes "-seed" for four options of one letter.
+        if (const QStringList whole =
+                arguments.filter(QRegularExpression(QStringLiteral("^-") + QRegularExpression::escape(name)));
+            !whole.empty()) {
+            name = whole[0].section(u'=', 0, 0).mid(1);
+            typed = "-" + name.toStdString();
+        }
+        std::vector<std::string> known(options_.size());
+        std::ranges::transform(options_, known.begin(), &Option::name);
+        const std::string guess = nearestName(name.toStdString(), known);
+        return refuse(typed, "there is no such option" + didYouMean(guess.empty() ? guess : dashed(guess)),
+                      names(kCluster, kProgram));
+    }
+
     /// Why parsing failed. For a missing or unexpected value, Qt names the option only inside its error text.
-    [[nodiscard]] tl::unexpected<raft::Error> parseError() const {
+    [[nodiscard]] tl::unexpected<raft::Error> parseError(const QStringList& arguments) const {
         for (const Option& option : options_) {
             const std::string name = dashed(option.name);
             if (parser_.errorText().contains(QString::fromStdString("'" + name + "'")))
@@ -308,7 +369,7 @@ private:
                                            : refuse(name, "this takes no value", name);
         }
         if (const QStringList unknown = parser_.unknownOptionNames(); !unknown.empty())
-            return refuse(dashed(unknown[0].toStdString()), "there is no such option", names(kCluster, kProgram));
+            return unknownOption(unknown[0], arguments);
         return refuse("-h", "this takes no value", "-h");
     }
 
@@ -337,26 +398,49 @@ private:
                 *option.placeholder ? parser_.values(QLatin1String(option.name)) : QStringList(QString());
             for (const QString& value : values) {
                 if (!option.value.take(value.toStdString()))
-                    return refuse(name, quoted(value) + option.value.problem, option.value.kind + option.value.allowed);
+                    return refuseValue(option, value);
             }
         }
         return {};
     }
 
+    const CommandForm& command_;
     Mode mode_;
     Given given_;
     std::vector<Option> options_;
     QCommandLineParser parser_;
 };
 
+Expected<Command> helpOn(const QString& name) {
+    if (name.isEmpty() || name == u"help" || name == u"--help")
+        return ShowText{helpText()};
+    const std::vector<std::string> names = commandNames();
+    const auto found = std::ranges::find(names, name.toStdString());
+    if (found == names.end())
+        return refuse(quoted(name), "there is no such command" + didYouMean(nearestName(name.toStdString(), names)),
+                      raft::listOf(names));
+    return ShowText{helpText(commandForms()[static_cast<std::size_t>(found - names.begin())])};
+}
+
 } // namespace
 
 Expected<Command> parseCommandLine(const QStringList& arguments) {
     for (const CommandForm& command : commandForms().subspan(1)) {
         if (arguments.value(0) == QLatin1String(command.name))
-            return Reader(command.mode).read(arguments);
+            return Reader(command).read(arguments);
     }
-    return Reader(Mode::window).read(QStringList(QStringLiteral("raftarium")) + arguments);
+    const QString first = arguments.value(0);
+    if (first == u"help")
+        return helpOn(arguments.value(1));
+    if (!first.startsWith(u'-') && !QFileInfo::exists(first) && shippedInPlaceOf(first).isEmpty()) {
+        // The window has no command, and "help" is not in the table.
+        std::vector<std::string> names = commandNames();
+        names.front() = "help";
+        if (const std::string guess = nearestName(first.toStdString(), names); !guess.empty() && !first.contains(u'.'))
+            return refuse(quoted(first), "there is no such command" + didYouMean(guess),
+                          raft::listOf(names) + ", or a file");
+    }
+    return Reader(commandForms().front()).read(QStringList(QStringLiteral("raftarium")) + arguments);
 }
 
 int runCommandLine(int& argc, char** argv) {

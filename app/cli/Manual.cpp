@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/cli/Manual.h"
 
-#include "app/cli/OptionTable.h"
-
 #include <algorithm>
 #include <map>
 #include <sstream>
@@ -18,10 +16,12 @@ static constexpr const char* kExitStatus =
     "bad file, 3 a condition was not reached in time, a search or a test gave up, or memory ran out.";
 
 /// How a command is typed: "raftarium check FILE...".
-static std::string synopsis(const CommandForm& command) {
+static std::string typed(const CommandForm& command, const char* arguments) {
     const std::string name = *command.name == '\0' ? "" : std::string(command.name) + " ";
-    return "raftarium " + name + command.arguments;
+    return "raftarium " + name + arguments;
 }
+
+static std::string synopsis(const CommandForm& command) { return typed(command, command.arguments); }
 
 /// The meaning of an option with its allowed values and default.
 static std::string explained(const Option& option) {
@@ -50,17 +50,42 @@ static std::string wrapped(std::string begin, std::size_t column, const std::str
 }
 
 std::string helpText() {
-    std::string text = std::string("Raftarium: ") + kSummary + ".\n\nUsage:\n";
-    for (const CommandForm& command : commandForms())
-        text += "  " + synopsis(command) + "\n" + wrapped("", 5, command.meaning);
+    constexpr std::size_t kBriefColumn = 12;
+    std::string text = std::string("Raftarium: ") + kSummary +
+                       ".\n\nUsage:\n"
+                       "  raftarium [FILE]           opens the window\n"
+                       "  raftarium -n 5             opens it with five new servers\n"
+                       "  raftarium COMMAND ...      works without a window\n\nCommands:\n";
+    for (const CommandForm& command : commandForms().subspan(1))
+        text += wrapped(std::string("  ") + command.name, kBriefColumn, command.brief);
+    return text + "\nMore:\n"
+                  "  raftarium help COMMAND     its options and two examples\n"
+                  "  raftarium help window      the same for the window\n"
+                  "  raftarium --version\n";
+}
+
+std::string helpText(const CommandForm& command) {
+    constexpr std::size_t kMeaningColumn = 18;
+    std::string text = wrapped("Usage:", 6, synopsis(command)) + wrapped("", 1, command.meaning);
     Given unused;
-    int headings = 0;
+    std::string heading;
     for (const Option& option : optionsInto(unused)) {
-        if (option.group == headings)
-            text += "\n" + std::string(headingOf(static_cast<Group>(headings++))) + "\n";
-        text += wrapped("  " + dashed(option.name) + " " + option.placeholder, 18, explained(option));
+        if (!accepts(command.mode, option) || option.group == kProgram)
+            continue;
+        // The other headings only say which commands take an option.
+        const bool hasOwn = option.group == kCluster || option.group == kLoad || option.group == kWritten ||
+                            (command.mode == Mode::simulate && option.group != kRun);
+        if (const char* now = hasOwn ? headingOf(option.group) : "Options:"; std::exchange(heading, now) != now)
+            text += "\n" + heading + "\n";
+        const bool isPlainJson = option.group == kOutput && command.mode != Mode::simulate;
+        text += wrapped("  " + dashed(option.name) + " " + option.placeholder, kMeaningColumn,
+                        isPlainJson ? "prints the result as JSON" : explained(option));
     }
-    return text + "\n" + wrapped("Exit status:", 12, kExitStatus);
+    // They come last, where they are still on the screen after a long list.
+    text += "\nExamples:\n";
+    for (const char* example : command.examples)
+        text += "  " + typed(command, example) + "\n";
+    return text;
 }
 
 /// Escapes text for man(7), where some characters are commands and others would be printed as typographic variants.
@@ -176,7 +201,7 @@ std::string bashCompletion() {
         names.emplace_back(command.name);
         script += "    " + names.back() + ")\n" + commandBranch(command, options);
     }
-    return script + "    *)\n        ((COMP_CWORD > 1)) || names='" + raft::listOf(names, " ") + "'\n" +
+    return script + "    *)\n        ((COMP_CWORD > 1)) || names='help " + raft::listOf(names, " ") + "'\n" +
            commandBranch(commandForms().front(), options) + kCompletionEnd;
 }
 

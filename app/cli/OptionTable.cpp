@@ -12,49 +12,96 @@
 namespace raftarium {
 
 static constexpr std::array<CommandForm, 10> kCommands{{
-    {Mode::window, "", "[FILE | OPTION...] [FOLDER | -- COMMAND...]",
+    {Mode::window,
+     "",
+     "[FILE | OPTION...] [FOLDER | -- COMMAND...]",
      "opens the window on the scenario or recording in a file, or on a new cluster; with the folder of a lab, or with "
-     "a "
-     "command, your own Raft runs as its servers.",
-     "'*.raft' '*.md' '*.html' '*.pdf'"},
-    {Mode::simulate, "simulate", "[FILE] [OPTION...]",
+     "a command, your own Raft runs as its servers.",
+     "'*.raft' '*.md' '*.html' '*.pdf'",
+     "",
+     {"-n 5", "figure-8"}},
+    {Mode::simulate,
+     "simulate",
+     "[FILE] [OPTION...]",
      "runs the scenario or recording in a file, or a new cluster, without a window or a screen and prints its events, "
      "one per line, and a summary.",
-     "'*.raft' '*.html' '*.pdf'"},
-    {Mode::check, "check", "FILE... [--trace]",
+     "'*.raft' '*.html' '*.pdf'",
+     "runs a cluster and prints its events",
+     {"-n 5 --seed 7 --until 1s", "--weather storm --load 20 --until 60s --quiet --check"}},
+    {Mode::check,
+     "check",
+     "FILE... [--trace]",
      "checks that files and lessons are valid, and prints each problem on a line; with --trace, checks the log of your "
      "own Raft for steps that no correct Raft could take.",
-     ""},
-    {Mode::lesson, "lesson", "FILE [--json]",
+     "",
+     "checks files, or the log of your own Raft",
+     {"lesson.md", "--trace out.log"}},
+    {Mode::lesson,
+     "lesson",
+     "FILE [--json]",
      "plays a lesson without a window and prints, for each question, after how many events it is asked and answered, "
      "and the right answer.",
-     "'*.md' '*.html'"},
-    {Mode::exporting, "export", "FILE -o OUT [OPTION...]",
-     "writes the run of a file as a page, a video, a picture, a storyboard or data, without a window or a screen; the "
-     "file extension of OUT decides the format.",
-     "'*.raft' '*.md' '*.html' '*.pdf'"},
-    {Mode::site, "site", "FOLDER",
+     "'*.md' '*.html'",
+     "prints a lesson's questions and answers",
+     {"the-proof", "lesson.md --json"}},
+    {Mode::exporting,
+     "export",
+     "FILE -o OUT [OPTION...]",
+     "writes a run, a lesson or a lecture as slides, a video with subtitles, pictures, a page or data. It needs no "
+     "screen. The ending of OUT chooses the format.",
+     "'*.raft' '*.md' '*.html' '*.pdf'",
+     "writes slides, a video, a picture, a web page or data",
+     {"leader-crash -o election.pptx", "lecture-15 -o lecture.pdf"}},
+    {Mode::site,
+     "site",
+     "FOLDER",
      "writes the whole program as a web page for every device, raftarium.html, and the folder raftarium-site for a web "
      "server.",
-     ""},
-    {Mode::test, "test", "[OPTION...] FOLDER | -- COMMAND...",
+     "",
+     "writes the whole program as a web page",
+     {".", "public"}},
+    {Mode::test,
+     "test",
+     "[OPTION...] FOLDER | -- COMMAND...",
      "plays the situations of the paper with your own Raft, and names the rules that it breaks; exit status 1 if there "
      "is one, 2 if it cannot be built or started, 3 if a situation was given up.",
-     ""},
-    {Mode::explore, "explore", "[FILE] [--defect NAME] [--until CONDITION] [OPTION...]",
+     "",
+     "tests your own Raft",
+     {"~/6.5840/src --part A", "-- python3 raft.py"}},
+    {Mode::explore,
+     "explore",
+     "[FILE] [--defect NAME] [--until CONDITION] [OPTION...]",
      "searches all runs within limits for the shortest that breaks a promise or reaches a condition, from a moment of "
      "a file or from a new cluster that suits the defects; exit status 1 if it finds one, 0 if there is none, 3 if it "
      "is stopped before it knows.",
-     "'*.raft' '*.html' '*.pdf'"},
-    {Mode::exercises, "exercises", "[--kind K] [-o OUT] [--key OUT] [OPTION...]",
-     "makes exercises with proved answers: a sheet and its key, a quiz for Moodle, or JSON.", ""},
-    {Mode::find, "find", "WORDS... [--json] [--language L]",
+     "'*.raft' '*.html' '*.pdf'",
+     "searches for a run in which something happens",
+     {"--defect forgetVote -o found.raft", "figure-7 --ask winners"}},
+    {Mode::exercises,
+     "exercises",
+     "[--kind K] [-o OUT] [--key OUT] [OPTION...]",
+     "makes exercises with proved answers: a sheet and its key, a quiz for Moodle, or JSON.",
+     "",
+     "makes exam sheets and quizzes",
+     {"--edition 2 --seed 471108153 -o sheet.pdf --key key.pdf", "--edition 2 --kind winners -o quiz.xml"}},
+    {Mode::find,
+     "find",
+     "WORDS... [--json] [--language L]",
      "looks up a question, a section, a figure or a sentence of the paper; the names that it prints can stand for FILE "
      "in the other commands.",
-     ""},
+     "",
+     "looks something up in the guide to the paper",
+     {"why must the vote be on disk", "figure 8"}},
 }};
 
 std::span<const CommandForm> commandForms() { return kCommands; }
+
+std::vector<std::string> commandNames() {
+    std::vector<std::string> names{"window"};
+    for (const CommandForm& command : commandForms().subspan(1))
+        names.emplace_back(command.name);
+    return names;
+}
 
 static constexpr const char* kHeadings[] = {
     "A new cluster, if no file is given:",
@@ -212,7 +259,7 @@ static std::vector<Option> checkOptions(Given& to) {
 
 std::vector<Option> optionsInto(Given& to) {
     const std::vector<Option> always{
-        {kProgram, "help", "", "this text; -h too"},
+        {kProgram, "help", "", "the help for a command; -h too"},
         {kProgram, "version", "", "the version"},
         {kWritten, "man", "", "the manual page"},
         {kWritten, "completion", "",

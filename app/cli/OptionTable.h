@@ -8,6 +8,7 @@
 #include "app/cli/TraceCommand.h"
 
 #include "app/cli/ExercisesCommand.h"
+#include <array>
 #include <span>
 
 /// The tables of commands and options. Parsing, errors, the help text, the manual page and the completion are all based
@@ -27,10 +28,17 @@ struct CommandForm {
     const char* meaning;
     /// Name patterns of the files that it accepts, quoted for the shell.
     const char* files;
+    /// For its line in the list of commands.
+    const char* brief;
+    /// What follows the name.
+    std::array<const char*, 2> examples;
 };
 
 /// All commands; the window comes first.
 std::span<const CommandForm> commandForms();
+
+/// The names that `raftarium help` takes, in the same order.
+std::vector<std::string> commandNames();
 
 /// The parsed values of the options, before they are combined.
 struct Given {

@@ -152,14 +152,15 @@ TEST(CommandLine, RefusesBadArgumentsOnOneLineThatNamesThemAndWhatIsAllowed) {
                           "site, test, explore, exercises, find, or a file\n"},
         {"a.raft --load 5",
          "raftarium: --load: the file already sets this; allowed: a file, or a new cluster with this option\n"},
-        {"simulat", "raftarium: \"simulat\": there is no such file; allowed: simulate, check, lesson, export, site, "
-                    "test, explore, exercises, find, or a file\n"},
+        {"simulat", "raftarium: \"simulat\": there is no such command (did you mean simulate?); allowed: help, "
+                    "simulate, check, lesson, export, site, test, explore, exercises, find, or a file\n"},
         {"a.raft --seed 3", "raftarium: --seed: the file already sets this; allowed: a file, or -n, --seed, --preset, "
                             "--weather, --option, --defect\n"},
         {"a.raft --option preVote", "raftarium: --option: the file already sets this; allowed: a file, or -n, --seed, "
                                     "--preset, --weather, --option, --defect\n"},
         {"simulate --option prevote",
-         "raftarium: --option prevote: there is no option \"prevote\"; allowed: entriesPerMessage, noOp, "
+         "raftarium: --option prevote: there is no option \"prevote\" (did you mean preVote?); allowed: "
+         "entriesPerMessage, noOp, "
          "acceleratedBackoff, leaderStickiness, preVote, checkQuorum, leadershipTransfer, readIndex, leaseReads, "
          "sessions, jointConsensus, singleServerChanges, applyTimeConfiguration, electionPriority, asyncWrites, "
          "stepDownWhenFull, pipelining, batching, bytesPerMessage, inFlightBytes, uncommittedEntries, snapshots\n"},
@@ -225,15 +226,32 @@ TEST(CommandLine, RefusesEmptyArguments) {
     EXPECT_EQ(run(QStringList{""}).status, 2);
 }
 
+TEST(CommandLine, AMistypedWordGetsTheNearestRightOne) {
+    const std::pair<const char*, QByteArray> rows[] = {{"exprot a.raft -o a.mp4", "export"},
+                                                       {"help exercise", "exercises"},
+                                                       {"simulate --sede 3", "--seed"},
+                                                       {"simulate -seed 3", "--seed"},
+                                                       {"explore --defect forgetvote", "forgetVote"},
+                                                       {"simulate --preset prod", "production"},
+                                                       {"simulate figure8", "figure-8"},
+                                                       {"export lecture45 -o a.pdf", "lecture-45"},
+                                                       {"export figure-8 -o a.png --panels stage,log", "logs"}};
+    for (const auto& [arguments, guess] : rows) {
+        const ProcessResult ran = run(arguments);
+        EXPECT_EQ(ran.status, 2) << arguments;
+        EXPECT_TRUE(ran.errors.contains("(did you mean " + guess + "?)")) << ran.errors.constData();
+    }
+    EXPECT_FALSE(run("simulate --defect banana").errors.contains("did you mean"));
+}
+
 TEST(CommandLine, PrintsHelpAndVersion) {
-    const ProcessResult help = run("--help");
+    const ProcessResult help = run("help simulate");
     EXPECT_EQ(help.status, 0);
     EXPECT_TRUE(help.errors.isEmpty());
     for (const char* option :
-         {"-n N",          "--seed S",        "--preset P", "--weather W",  "--option NAME", "--load R",
-          "--clients N",   "--think-time MS", "--reads P",  "--compares P", "--read-mode M", "--keys N",
-          "--until TIME",  "--until-event K", "--json",     "--state",      "--quiet",       "--branch B",
-          "check FILE...", "--help",          "--version"})
+         {"-n N", "--seed S", "--preset P", "--weather W", "--option NAME", "--load R", "--clients N",
+          "--think-time MS", "--reads P", "--compares P", "--read-mode M", "--keys N", "--until TIME",
+          "--until-event K", "--json", "--state", "--quiet", "--branch B"})
         EXPECT_TRUE(help.results.contains(option)) << option;
     for (const QByteArray& line : help.lines())
         EXPECT_LE(line.size(), 80) << line.constData();

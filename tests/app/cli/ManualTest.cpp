@@ -52,6 +52,30 @@ TEST(Manual, ThePageNamesEveryCommandAndOption) {
     }
 }
 
+TEST(Manual, TheHelpFitsOnAScreen) {
+    const tests::ProcessResult help = run("--help");
+
+    EXPECT_LT(help.lines().size(), 24);
+    EXPECT_EQ(run("help").results, help.results);
+    for (const std::string& name : raftarium::commandNames())
+        EXPECT_TRUE(help.results.contains(name.c_str())) << name;
+}
+
+TEST(Manual, TheHelpOfACommandHasItsOwnOptionsAndTwoExamples) {
+    raftarium::Given given;
+    for (std::size_t i = 0; const CommandForm& command : raftarium::commandForms()) {
+        const tests::ProcessResult help = run(QStringList{"help", raftarium::commandNames()[i++].c_str()});
+        const auto options = std::ranges::count_if(raftarium::optionsInto(given), [&command](const Option& each) {
+            return raftarium::accepts(command.mode, each) && each.group != raftarium::kProgram;
+        });
+
+        EXPECT_EQ(help.results.count("\n  -"), options) << command.name;
+        EXPECT_EQ(help.results.mid(help.results.indexOf("Examples:")).count("\n  raftarium "), 2) << command.name;
+        for (const QByteArray& line : help.lines())
+            EXPECT_LE(QString(line).size(), 80) << line.constData();
+    }
+}
+
 TEST(Completion, OffersEveryOptionWhereItMeansSomething) {
     raftarium::Given given;
     const std::vector<Option> options = raftarium::optionsInto(given);
