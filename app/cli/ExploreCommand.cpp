@@ -318,7 +318,10 @@ int searchOnlyStall(const ExploreArguments& arguments, Job& job) {
     if (!stall)
         return failWith("raftarium: " + stall.error().message());
     job.allowed.clear();
-    arguments.asJson ? printJson(resultForScripts(job, stall->outcome)) : printStall(*stall);
+    if (arguments.asJson)
+        printJson(resultForScripts(job, stall->outcome));
+    else
+        printStall(*stall);
     const raft::explore::Finding& finding = stall->outcome.finding;
     return statusAfterStall(arguments, job, *stall,
                             finding.witness                                      ? kFound

@@ -306,8 +306,10 @@ void FileCommands::explainLines(const QStringList& paths) {
 
 void FileCommands::saveMapping(const QString& path, const raft::LogMapping& mapping) {
     const auto saved = raft::saveFile(systemName(path), raft::writeMapping(mapping));
-    saved ? commands_.say(tr("Saved: %1").arg(path))
-          : complain(tr("%1 could not be saved.").arg(path), {errorText(saved.error())});
+    if (saved)
+        commands_.say(tr("Saved: %1").arg(path));
+    else
+        complain(tr("%1 could not be saved.").arg(path), {errorText(saved.error())});
 }
 
 /// Shows what is wrong with the file, or where the run differs from what the file expects.

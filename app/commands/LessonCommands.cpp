@@ -161,7 +161,10 @@ void LessonCommands::fill(QMenu& menu) {
     add(tr("Show the answer again, slowly"), {Qt::Key_G}, &LessonPlayer::showAgain);
     add(tr("Leave the lesson"), {}, &LessonPlayer::leave);
     menu.addAction(commands_.command(group, tr("Lesson on the last explained term"), {Qt::Key_F2}, [this] {
-        lessonOfLastWord() != 0 ? open(lessonOfLastWord()) : commands_.say(tr("Point at a Raft term first."));
+        if (lessonOfLastWord() != 0)
+            open(lessonOfLastWord());
+        else
+            commands_.say(tr("Point at a Raft term first."));
     }));
     commands_.listKey(group, tr("Page Down  Page Up"), tr("Next, back"));
     commands_.listKey(group, tr("0 … 9"), tr("Answer: a choice, a server or a number"));

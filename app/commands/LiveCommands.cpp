@@ -82,7 +82,10 @@ void LiveCommands::showRun() {
     }
     if (!live || live->program() != test_.program())
         test_.clear();
-    live && live->traits().isRealTime ? realTime_.start() : realTime_.stop();
+    if (live && live->traits().isRealTime)
+        realTime_.start();
+    else
+        realTime_.stop();
     difference_ = {};
     failed_ = nullptr;
     shown_ = session_.events();
@@ -319,8 +322,10 @@ void LiveCommands::saveReport() {
                                   tr("JUnit reports (*.xml)"), QStringLiteral("xml"));
     connect(dialog, &QFileDialog::fileSelected, this, [this](const QString& path) {
         const auto saved = raft::saveFile(systemName(path), test_.results().junit().toStdString());
-        saved ? commands_.say(tr("Saved: %1").arg(path))
-              : files_.complain(tr("%1 could not be saved.").arg(path), {errorText(saved.error())});
+        if (saved)
+            commands_.say(tr("Saved: %1").arg(path));
+        else
+            files_.complain(tr("%1 could not be saved.").arg(path), {errorText(saved.error())});
     });
     dialog->open();
 }

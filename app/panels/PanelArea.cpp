@@ -192,7 +192,10 @@ void PanelArea::openWindow(Panel* panel) {
 
 void PanelArea::setOpen(Panel* panel, bool open) {
     if (panel->info().home == PanelHome::window) {
-        open ? openWindow(panel) : static_cast<void>(panel->close());
+        if (open)
+            openWindow(panel);
+        else
+            panel->close();
         emit changed();
         return;
     }
@@ -545,9 +548,12 @@ void PanelArea::mousePressEvent(QMouseEvent* event) {
 void PanelArea::mouseMoveEvent(QMouseEvent* event) {
     const QPoint place = event->position().toPoint();
     const Border border = dragged_ == Border::none ? borderAt(place) : dragged_;
-    border == Border::column  ? setCursor(Qt::SplitHCursor)
-    : border == Border::cards ? setCursor(Qt::SplitVCursor)
-                              : unsetCursor();
+    if (border == Border::column)
+        setCursor(Qt::SplitHCursor);
+    else if (border == Border::cards)
+        setCursor(Qt::SplitVCursor);
+    else
+        unsetCursor();
     if (dragged_ == Border::column)
         columnWidth_ = std::max(1, width() - kCardGap - place.x() - kCardGap / 2);
     else if (dragged_ == Border::cards)

@@ -39,7 +39,10 @@ public:
         page_ = page;
         // Otherwise Qt lays out a whole table again for each word that it reads into it.
         document()->setLayoutEnabled(false);
-        page.path().endsWith(QStringLiteral(".md")) ? setMarkdown(manualText(page)) : setPlainText(manualText(page));
+        if (page.path().endsWith(QStringLiteral(".md")))
+            setMarkdown(manualText(page));
+        else
+            setPlainText(manualText(page));
         document()->setDocumentMargin(16);
         for (QTextFrame* frame : document()->rootFrame()->childFrames()) {
             if (auto* table = qobject_cast<QTextTable*>(frame)) {

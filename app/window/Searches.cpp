@@ -78,8 +78,12 @@ void Searches::connectMistakes() {
 void Searches::connectQuestions() {
     connect(questions_, &QuestionsPanel::played, this, &Searches::showStage);
     connect(questions_, &QuestionsPanel::roomWanted, this, [this](bool isMuch) {
-        if (questionsPanel_->isVisible() && !questionsPanel_->isWindow())
-            isMuch ? enlarge(questionsPanel_) : openQuestions();
+        if (questionsPanel_->isVisible() && !questionsPanel_->isWindow()) {
+            if (isMuch)
+                enlarge(questionsPanel_);
+            else
+                openQuestions();
+        }
     });
     connect(&lessons_, &LessonPlayer::changed, this, &Searches::followLesson);
     connect(&lessons_, &LessonPlayer::opened, this, &Searches::followLesson);
@@ -210,7 +214,10 @@ void Searches::openRun(const raft::Scenario& scenario, raft::EventIndex at, scen
         if (at > 0)
             return enlarge(breakPanel_);
         showStage();
-        isOnlyAStart ? player_.play() : playCaptions(session_, player_);
+        if (isOnlyAStart)
+            player_.play();
+        else
+            playCaptions(session_, player_);
         if (then)
             then();
     });

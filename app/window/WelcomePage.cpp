@@ -604,8 +604,10 @@ void WelcomePage::close() {
 }
 
 void WelcomePage::keyPressEvent(QKeyEvent* event) {
-    if (event->key() == Qt::Key_Escape)
-        search_->text().isEmpty() ? close() : search_->clear();
+    if (event->key() == Qt::Key_Escape && search_->text().isEmpty())
+        close();
+    else if (event->key() == Qt::Key_Escape)
+        search_->clear();
     else if (event->matches(QKeySequence::Find))
         search_->setFocus(Qt::ShortcutFocusReason);
     else if (auto* button = qobject_cast<QPushButton*>(focusWidget()); isEnterPress(*event) && button != nullptr)
@@ -621,7 +623,10 @@ bool WelcomePage::eventFilter(QObject* watched, QEvent* event) {
     if (isEnterPress(*event) && (watched == list_ || watched == side_)) {
         const QListWidgetItem* row = watched == side_ ? side_->currentItem() : nullptr;
         const bool isCategory = row == nullptr || row->data(NotedRow::kKey).toString() == key_;
-        isCategory ? openEntry() : openSide(row);
+        if (isCategory)
+            openEntry();
+        else
+            openSide(row);
         return true;
     }
     if (watched == search_ && event->type() == QEvent::KeyPress) {

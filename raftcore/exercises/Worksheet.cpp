@@ -46,7 +46,7 @@ Worksheet worksheetOf(const WorksheetOrder& order) {
                 exercise = exerciseOf(model.twinIn(block + tried));
             sheet[variant].push_back(std::move(exercise));
         }
-        // The same pattern has the same yes or no.
+        // Exercises of one pattern have the same answer, so neighbours must not get them in the same order.
         if (sharesPatterns && variant > 0)
             shuffleWith(random, sheet[variant]);
     }

@@ -17,9 +17,12 @@ std::vector<Entry> entriesFrom(const Log& log, Index first) {
 void Server::handle(const Message& message, const AppendEntries& request, Effects& effects) {
     if (!comesFromLeader(message, Reason::appendRefusedOldTerm, effects))
         return reply(message, AppendEntriesReply{.prevLogIndex = request.prevLogIndex}, effects);
+    // This comes before the check of the log. Otherwise a follower that is being repaired would time out, and depose
+    // its leader.
     recognizeLeader(message, effects);
     if (request.entries.empty())
         repeatReadsAtOnce(effects);
+    // A heartbeat is checked too. The leader takes a success to mean that the logs agree up to prevLogIndex.
     if (!matchesAtPrev(request, effects)) {
         if (hasDefects())
             keepTimerRunning(effects);
@@ -45,6 +48,8 @@ void Server::handle(const Message& message, const AppendEntries& request, Effect
     effects.reasons.add(Reason::logsAgree, {upTo, state_.persistent.snapshotIndex()});
     storeEntries(request, known, effects);
     followCommit(request, upTo, effects);
+    // The reply says how far it reaches. The leader's log may have grown since it sent the request, and this log may go
+    // on with entries of an old leader.
     reply(message,
           AppendEntriesReply{.success = true,
                              .prevLogIndex = request.prevLogIndex,
@@ -81,6 +86,7 @@ void Server::recognizeLeader(const Message& message, Effects& effects) {
         state_.leader = message.from;
         effects.changed |= change::kLeader;
     }
+    // The vote stays. If it were cleared here, a late RequestVote of this term would get a second one.
     if (hasDefects())
         clearVote(effects);
     state_.leaderHeardAt = now_;

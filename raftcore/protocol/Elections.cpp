@@ -116,6 +116,8 @@ void Server::handle(const Message& message, const RequestVote& request, Effects&
         own.votedFor = message.from;
         mustWrite(change::kVotedFor, effects);
     }
+    // Only a granted vote restarts the timer. Otherwise a candidate that cannot win would keep the others from
+    // campaigning.
     effects.electionTimer = TimerOrder::restart;
     reply(message, RequestVoteReply{true}, effects);
 }
@@ -166,6 +168,7 @@ void Server::noteHeldOff(const Message& message, Reason byLeader, Effects& effec
 /// §5.4.1: the candidate's log is at least as up to date as this server's.
 bool Server::isUpToDate(Index lastLogIndex, Term lastLogTerm, Effects& effects) const {
     const Log& log = state_.persistent.log;
+    // The term comes first: a leader that was cut off can have the longest log, and still lack committed entries.
     const bool verdict = lastLogTerm != log.lastTerm() ? lastLogTerm > log.lastTerm() : lastLogIndex >= log.lastIndex();
     if (hasDefects() && misjudgesLog(lastLogIndex, lastLogTerm, verdict, effects))
         return !verdict;

@@ -108,7 +108,8 @@ void Server::receive(const Message& message, Effects& effects) {
     const Term before = state_.persistent.currentTerm;
     if (message.term > state_.persistent.currentTerm && message.provesTerm())
         adoptTerm(message.term, effects);
-    // Replies of older terms are obsolete, except that a voter that is behind can refuse a PreVote.
+    // A reply of an older term must not count: that vote was for another election, and those entries may have been
+    // replaced since. Only a PreVote can be refused by a voter that is behind.
     const bool lagging = message.isReply() && message.term < state_.persistent.currentTerm;
     if (lagging && message.kind() != MessageKind::preVoteReply) {
         effects.reasons.add(Reason::replyLate, {message.term, state_.persistent.currentTerm});
@@ -163,6 +164,7 @@ void Server::becomeFollower(Effects& effects) {
     state_.votesGranted = {};
     state_.votesDenied = {};
     state_.repeatedVotes = 0;
+    // Other leaders may change the followers' logs before this server leads again, so matchIndex must not survive.
     if (!hasDefects() || !keepMatchIndex())
         state_.peers.clear();
     state_.pendingChange.reset();

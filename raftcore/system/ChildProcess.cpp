@@ -59,7 +59,10 @@ std::optional<std::string> ChildProcess::readLine(Clock::time_point deadline) {
             return std::nullopt;
         unread_.erase(0, std::exchange(lineBegin_, 0));
         searched = unread_.size();
-        outputClosed_ ? awaitExit(deadline) : pump(deadline);
+        if (outputClosed_)
+            awaitExit(deadline);
+        else
+            pump(deadline);
     }
 }
 

@@ -72,7 +72,10 @@ QMenu* ActionMenus::menuFor(const scene::Id& id) {
         break;
     default:
         // The timer, the votes and anything else drawn at a server use that server's menu.
-        host ? fillServer(*menu, id.server) : fillCluster(*menu);
+        if (host)
+            fillServer(*menu, id.server);
+        else
+            fillCluster(*menu);
     }
     return menu;
 }

@@ -345,7 +345,10 @@ void ChartsPage::wheelEvent(QWheelEvent* event) {
     const double factor = std::pow(1.25, -event->angleDelta().y() / 120.0);
     const scene::Stretch wanted =
         scene::zoomed(stretch(), axis().timeAt(event->position().x()), factor, {kClosest, whole().to});
-    wanted == whole() ? view_.setZoom({}) : view_.setZoom(wanted);
+    if (wanted == whole())
+        view_.setZoom({});
+    else
+        view_.setZoom(wanted);
     event->accept();
 }
 

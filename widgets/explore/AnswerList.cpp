@@ -176,8 +176,12 @@ AnswerList::AnswerList(Session& session, Player& player, QWidget& place, Inquire
     stop_->setParent(this);
     if (extent == Extent::brief)
         column_->addWidget(stop_, 0, Qt::AlignLeading);
-    connect(stop_, &QPushButton::clicked, this,
-            [this] { inquirer_->isSearching() ? inquirer_->stop() : inquirer_->searchNow(); });
+    connect(stop_, &QPushButton::clicked, this, [this] {
+        if (inquirer_->isSearching())
+            inquirer_->stop();
+        else
+            inquirer_->searchNow();
+    });
     connect(inquirer_, &Inquirer::changed, this, &AnswerList::refresh);
     stop_->hide();
     hide();

@@ -176,7 +176,10 @@ void BoardPage::keyPressEvent(QKeyEvent* event) {
         isPlayWanted_ = isSearching();
         startWithLogs();
     } else if (isEnterPress(*event)) {
-        button ? button->click() : board_->setFocus();
+        if (button)
+            button->click();
+        else
+            board_->setFocus();
     }
 }
 

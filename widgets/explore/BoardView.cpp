@@ -171,9 +171,12 @@ void BoardView::mousePressEvent(QMouseEvent* event) {
         return;
     if (thing.subject == Subject::committed)
         toggleCommitted(thing.number);
-    else if (thing.subject == Subject::server)
-        board_.table.notes.leader == thing.server || board_.stopped.contains(thing.server) ? toggleStopped()
-                                                                                           : toggleLeader();
+    else if (thing.subject == Subject::server) {
+        if (board_.table.notes.leader == thing.server || board_.stopped.contains(thing.server))
+            toggleStopped();
+        else
+            toggleLeader();
+    }
 }
 
 void BoardView::contextMenuEvent(QContextMenuEvent* event) {
@@ -249,7 +252,10 @@ bool BoardView::takeKey(int key) {
             moveTo(row(), column() - 1);
         write(0);
     } else if (key == Qt::Key_L || key == Qt::Key_S) {
-        key == Qt::Key_L ? toggleLeader() : toggleStopped();
+        if (key == Qt::Key_L)
+            toggleLeader();
+        else
+            toggleStopped();
     } else if (key == Qt::Key_Question && column() >= 0) {
         write(raft::explore::kOpenCell);
     } else if (key == Qt::Key_Asterisk) {

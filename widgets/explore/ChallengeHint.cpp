@@ -68,7 +68,10 @@ void ChallengeHint::follow() {
         hint_ = {};
         wantsNext_ = false;
         task_.cancel();
-        searches ? delay_.start(Inquirer::kDelay) : delay_.stop();
+        if (searches)
+            delay_.start(Inquirer::kDelay);
+        else
+            delay_.stop();
     }
     showHint();
 }

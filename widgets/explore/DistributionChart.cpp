@@ -133,7 +133,10 @@ void DistributionChart::paintEvent(QPaintEvent* /*event*/) {
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     const QRectF area = plotArea();
-    distribution_.isHistogram ? drawAxes(painter, area) : drawRowLabels(painter, area);
+    if (distribution_.isHistogram)
+        drawAxes(painter, area);
+    else
+        drawRowLabels(painter, area);
     scene_.render(&painter, rect(), rect());
     drawPercentiles(painter, area);
 }

@@ -113,7 +113,12 @@ void LikelihoodView::layOut() {
 }
 
 void LikelihoodView::connectControls() {
-    connect(run_, &QPushButton::clicked, this, [this] { isRunning() ? background_.stop() : askAgain(); });
+    connect(run_, &QPushButton::clicked, this, [this] {
+        if (isRunning())
+            background_.stop();
+        else
+            askAgain();
+    });
     // The charts must never stand beside assumptions that are not theirs.
     const auto follow = [this] {
         if (moment_)

@@ -58,7 +58,10 @@ void PulsingRing::follow(const std::optional<scene::Id>& thing) {
     hide();
     beat_.stop();
     beats_ = 0;
-    thing ? patience_.start() : patience_.stop();
+    if (thing)
+        patience_.start();
+    else
+        patience_.stop();
 }
 
 void PulsingRing::paintEvent(QPaintEvent* /*event*/) {

@@ -182,7 +182,10 @@ void LessonPanel::fill(const scene::LessonCard* card) {
     const bool isAgain = lessons_.guide()->stop().isAgain && card->question;
     const bool isFromTop = std::exchange(isNew_, false) || isAgain;
     QTimer::singleShot(kLayoutDelay, content_, [this, isFromTop] {
-        isFromTop ? area_->verticalScrollBar()->setValue(0) : scrollToWhatMatters();
+        if (isFromTop)
+            area_->verticalScrollBar()->setValue(0);
+        else
+            scrollToWhatMatters();
     });
     // The widget that had the focus is gone.
     if (hadFocus)

@@ -55,8 +55,12 @@ void LineKindsView::setTable(raft::LineTable table) {
     table_ = std::move(table);
     const QSignalBlocker quiet(this);
     const int rows = static_cast<int>(table_.rows.size()) + (table_.more.empty() ? 0 : 1);
-    while (count() != rows)
-        count() < rows ? addItem(QString()) : delete takeItem(count() - 1);
+    while (count() != rows) {
+        if (count() < rows)
+            addItem(QString());
+        else
+            delete takeItem(count() - 1);
+    }
     for (int i = 0; i < static_cast<int>(table_.rows.size()); ++i) {
         const raft::LineRow& row = table_.rows[static_cast<std::size_t>(i)];
         QString example;

@@ -143,7 +143,10 @@ MappingDialog::MappingDialog(std::vector<raft::LogFile> files, const raft::LogRe
     });
     connect(&kinds_->answers(), &LineAnswers::expressionTyped, this, [this](const QString& expression) {
         const auto taken = log_.setExpression(expression.toStdString());
-        taken ? refresh() : kinds_->answers().setProblem(errorText(taken.error()));
+        if (taken)
+            refresh();
+        else
+            kinds_->answers().setProblem(errorText(taken.error()));
     });
     resize((QSize(1300, 810) * view.options().textScale).boundedTo(parent->size() - QSize(24, 24)));
     refresh();

@@ -304,7 +304,10 @@ void Page::goTo(raft::EventIndex events) {
     pause();
     const bool switches = timeline_.branch() != raft::kMainBranch;
     timeline_.go({raft::kMainBranch, events, 0});
-    switches ? changeStructure() : touch();
+    if (switches)
+        changeStructure();
+    else
+        touch();
 }
 
 void Page::playTo(raft::EventIndex events, double longest, double slower) {

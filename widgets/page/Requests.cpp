@@ -466,7 +466,10 @@ struct Answering {
     /// The reader's run as a file.
     void run() const {
         const auto text = raft::writeRecording(raft::presentBranchOf(page().timeline()));
-        text ? static_cast<void>(answer["run"] = *text) : refuse(text.error().message());
+        if (text)
+            answer["run"] = *text;
+        else
+            refuse(text.error().message());
     }
     void hash() const { answer["hash"] = raft::hexadecimal(page().timeline().present().hash()); }
 

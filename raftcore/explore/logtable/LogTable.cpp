@@ -198,7 +198,10 @@ std::string textOf(const LogTable& logs, const TableNotes& notes) {
 void Table::setRow(ServerId server, std::vector<Term> terms, bool isOpen) {
     std::replace(terms.begin(), terms.end(), Term{0}, kOpenCell);
     logs[server - 1] = std::move(terms);
-    isOpen ? notes.premises.open.insert(server) : notes.premises.open.erase(server);
+    if (isOpen)
+        notes.premises.open.insert(server);
+    else
+        notes.premises.open.erase(server);
 }
 
 Expected<Table> tableFrom(std::string_view text) {

@@ -18,7 +18,10 @@ constexpr std::uint64_t kMostStates = 0xffff'ffff;
 constexpr std::size_t kMostMoves = 0xffff;
 
 void listMovesOf(Model& model, const State& state, std::optional<Order> order, std::vector<Move>& moves) {
-    order ? listOrderlyMoves(model, state, *order, moves) : model.listMoves(state, moves);
+    if (order)
+        listOrderlyMoves(model, state, *order, moves);
+    else
+        model.listMoves(state, moves);
     RAFT_ASSERT(moves.size() <= kMostMoves);
 }
 

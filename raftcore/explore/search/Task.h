@@ -15,7 +15,12 @@ struct Workers {
     /// Calls `job` with each number below `count`, all at once, and returns when all are done. Empty for one thread.
     std::function<void(const std::function<void(std::size_t)>& job)> runAll{};
 
-    void run(const std::function<void(std::size_t)>& job) const { count > 1 ? runAll(job) : job(0); }
+    void run(const std::function<void(std::size_t)>& job) const {
+        if (count > 1)
+            runAll(job);
+        else
+            job(0);
+    }
 };
 
 /// Its result depends neither on the size of the pieces nor on the number of threads.

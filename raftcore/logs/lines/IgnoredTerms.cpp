@@ -24,6 +24,13 @@ struct LedTerm {
     /// The first line after it in which the server still leads.
     LogLine* goesOn = nullptr;
     bool isCertain = false;
+
+    enum class State : std::uint8_t { notLeading, leading, shouldStepDown };
+    [[nodiscard]] State state() const {
+        if (term == 0)
+            return State::notLeading;
+        return received ? State::shouldStepDown : State::leading;
+    }
 };
 
 /// 0 for none. A leader may ignore a request for votes (§6).
@@ -84,17 +91,19 @@ void findIgnoredTerms(LogLines& lines) {
         const std::optional<Term> term = sends ? line.message->message.term : line.state.currentTerm;
         const bool leads = sends || line.state.role == Role::leader || (line.clue && line.clue->sendsEntries);
         const Term received = termReceivedIn(line);
-        if (line.kind == LineKind::start || line.kind == LineKind::stop || (line.state.role && !leads) ||
-            term > led.term)
+        const bool hasLeftTerm = line.kind == LineKind::start || line.kind == LineKind::stop ||
+                                 (line.state.role && !leads) || term > led.term;
+        if (hasLeftTerm)
             reportIgnoredTerm(std::exchange(led, {}), &line);
-        if (led.term == 0) {
+        const bool leadsSameTerm = leads && term.value_or(led.term) == led.term;
+        if (led.state() == LedTerm::State::notLeading) {
             led.term = leads ? term.value_or(0) : 0;
-        } else if (led.received && leads && term.value_or(led.term) == led.term &&
+        } else if (led.state() == LedTerm::State::shouldStepDown && leadsSameTerm &&
                    (received <= led.term || isMuchLater(*led.received, line))) {
             led.goesOn = led.goesOn ? led.goesOn : &line;
             led.isCertain = led.isCertain || (term && line.time && led.replies > 1 && isMuchLater(*led.received, line));
         }
-        if (led.term != 0 && received > led.term) {
+        if (led.state() != LedTerm::State::notLeading && received > led.term) {
             led.received = led.received ? led.received : &line;
             // In text, a number that no server has reached may not be a term.
             led.replies +=

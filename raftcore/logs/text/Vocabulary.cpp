@@ -221,7 +221,10 @@ private:
                    !(isCapital(text[end]) && (!isCapital(text[end - 1]) ||
                                               (end + 2 < text.size() && text[end + 1] >= 'a' && text[end + 2] >= 'a'))))
                 ++end;
-            at < noise_ ? push("noise", text.substr(at, end - at)) : takeWord(text.substr(at, end - at));
+            if (at < noise_)
+                push("noise", text.substr(at, end - at));
+            else
+                takeWord(text.substr(at, end - at));
         } else if (isBeyondAscii(c)) {
             end = takeOtherScript(text, at);
         } else if (at >= noise_ && (at == 0 || text[at - 1] != c || text.substr(at, 2) == "=>")) {

@@ -195,8 +195,12 @@ raft::Expected<QStringList> StagedFiles::deliver() {
         }
         const int reason = errno;
         for (const Piece& each : pieces_) {
-            if (done.contains(each.path))
-                QFileInfo::exists(oldOf(each)) ? rename(oldOf(each), each.real) : QFile::remove(each.real);
+            if (done.contains(each.path)) {
+                if (QFileInfo::exists(oldOf(each)))
+                    rename(oldOf(each), each.real);
+                else
+                    QFile::remove(each.real);
+            }
         }
         return raft::failure(piece.path.toStdString(), raft::systemReason(reason));
     }

@@ -103,7 +103,10 @@ raft::Expected<void> PagePractice::answer(const Json& said, const Words& words, 
                                                               : std::nullopt,
                           std::clamp<std::size_t>(count(said, "level").value_or(1), 1, exercises::kLevelTitles.size()));
     } else if (step == "check" || step == "next") {
-        step == "check" ? practice_->check() : practice_->next();
+        if (step == "check")
+            practice_->check();
+        else
+            practice_->next();
     } else if (const auto pick = pickIn(said, practice_->exercise())) {
         practice_->toggle(*pick);
     }

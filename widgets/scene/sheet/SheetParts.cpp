@@ -138,7 +138,10 @@ public:
 
     void draw(Control control, const ControlState& state) {
         if (control == Control::layout) {
-            state.layout == Layout::rows ? servers() : rows();
+            if (state.layout == Layout::rows)
+                servers();
+            else
+                rows();
         } else if (control == Control::back) {
             triangle(2, 9.5);
             bar(11.3, 2.2);

@@ -25,7 +25,10 @@ public:
         timeline_.seek(plan_.from);
         const bool beginsWithCaption = std::binary_search(plan_.captions.begin(), plan_.captions.end(), plan_.from);
         stay(beginsWithCaption ? plan_.captionPause : 0);
-        plan_.eventTakes > 0 ? playByEvent() : playByTime();
+        if (plan_.eventTakes > 0)
+            playByEvent();
+        else
+            playByTime();
         stay(plan_.captionPause);
         return std::move(frames_);
     }

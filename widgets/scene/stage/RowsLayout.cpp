@@ -25,59 +25,112 @@ constexpr double kAtEase = 0.7;
 constexpr double kClientRow = 1.6;
 
 void divideHeight(RowsPlaces& rows, std::size_t clients, const Rect& area) {
+    // In sizes of the text.
+    constexpr double kHeadHeight = 2.7;
+    constexpr double kFootHeight = 1.4;
+    constexpr double kRowWithFoot = 2.3;
+    constexpr double kHighRow = 4;
+    constexpr double kHighestRow = 8;
+    constexpr double kTermLetters = 1.2;
+    constexpr double kGapForTag = 0.9;
+    constexpr double kGapForMessage = 2.1;
+    constexpr double kAroundTerm = 0.75;
+    // In rows.
+    constexpr double kBelowLastRow = 0.17;
+    constexpr double kCellInLowRow = 0.72;
+    constexpr double kCellInHighRow = 0.68;
+    constexpr double kMostRowsCounted = 8.0;
+    // A large stage has at least this many rows in its height, rows in its width, and cells in its width.
+    constexpr double kRowsDown = 6;
+    constexpr double kRowsAcross = 9;
+    constexpr double kCellsAcross = 11;
     LogGeometry& logs = rows.logs;
     const double text = logs.texts.least;
     const auto count = static_cast<double>(rows.seatsKept);
     // The bracket and the indexes stand above the rows. A low stage does without hints.
-    const bool isHigh = area.height > 4 * text * (count + 2);
-    const double head = (2.7 + (clients > 0 && isHigh ? kClientRow : 0)) * text;
-    const double foot = area.height > head + 2.3 * text * std::min(count + 1, 8.0) ? 1.4 * text : 0;
+    const bool isHigh = area.height > kHighRow * text * (count + 2);
+    const double head = (kHeadHeight + (clients > 0 && isHigh ? kClientRow : 0)) * text;
+    const double foot =
+        area.height > head + kRowWithFoot * text * std::min(count + 1, kMostRowsCounted) ? kFootHeight * text : 0;
     rows.foot = {area.x, area.bottom() - foot, area.width, foot};
     const double room = std::max(1.0, area.height - head - foot);
-    logs.rowStep = std::min(room / (count + 0.17), std::max(8 * text, std::min(area.height / 6, area.width / 9)));
+    logs.rowStep = std::min(room / (count + kBelowLastRow),
+                            std::max(kHighestRow * text, std::min(area.height / kRowsDown, area.width / kRowsAcross)));
     // A command below the term matters more than the gap for an open message, but less than that for a tag.
-    const double stacked = std::ceil(CellFonts{std::max(logs.texts.leastName, 1.2 * text), text}.twoLines());
-    const double least = logs.rowStep >= stacked + 0.9 * text
+    const double stacked = std::ceil(CellFonts{std::max(logs.texts.leastName, kTermLetters * text), text}.twoLines());
+    const double least = logs.rowStep >= stacked + kGapForTag * text
                              ? stacked
-                             : std::min(logs.rowStep * 0.72, logs.texts.leastName + 0.75 * text);
-    logs.cell.height = std::max(least, std::min({logs.rowStep - 2.1 * text, logs.rowStep * 0.68, area.width / 11}));
+                             : std::min(logs.rowStep * kCellInLowRow, logs.texts.leastName + kAroundTerm * text);
+    logs.cell.height = std::max(least, std::min({logs.rowStep - kGapForMessage * text, logs.rowStep * kCellInHighRow,
+                                                 area.width / kCellsAcross}));
     logs.committedY = area.y + head;
     logs.cells.y = logs.committedY + logs.rowGap();
     logs.cells.height = count * logs.rowStep - logs.rowGap() + 1;
 }
 
 StageSizes sizesInRows(const LogGeometry& logs, const Rect& area, bool isNarrow) {
+    // In rows.
+    constexpr double kLargestEdge = 0.45;
+    constexpr double kUsualEdge = 0.37;
+    constexpr double kMessageInRow = 0.3;
+    // Relative to a disc.
+    constexpr double kTimerWidth = 0.12;
+    constexpr double kRimWidth = 0.1;
+    constexpr double kNameInDisc = 0.7;
+    // In sizes of the text.
+    constexpr double kEdgeForName = 1.25;
+    constexpr double kRadiusForName = 0.9;
+    // In pixels.
+    constexpr double kNarrowEdge = 21;
+    constexpr double kEdgeForTimer = 6;
+    constexpr double kThinnestLine = 2.0;
+    constexpr double kSelectionGap = 6;
+    constexpr double kMessageWithoutText = 18;
+    // Limits for a large stage.
+    constexpr double kEdgesAcross = 21;
+    constexpr double kMessageGrowth = 1.2;
     StageSizes sizes;
     sizes.texts = logs.texts;
-    sizes.edge = std::min({logs.rowStep * 0.45, std::max(logs.rowStep * 0.37, 1.25 * logs.texts.least),
-                           isNarrow ? 21 * logs.texts.unit : area.width / 21});
-    sizes.ring = sizes.edge < 6 ? 0 : std::max(2.0, sizes.edge * 0.12);
-    sizes.rim = std::min(sizes.edge / 2, std::max(2.0, sizes.edge * 0.1));
+    sizes.edge =
+        std::min({logs.rowStep * kLargestEdge, std::max(logs.rowStep * kUsualEdge, kEdgeForName * logs.texts.least),
+                  isNarrow ? kNarrowEdge * logs.texts.unit : area.width / kEdgesAcross});
+    sizes.ring = sizes.edge < kEdgeForTimer ? 0 : std::max(kThinnestLine, sizes.edge * kTimerWidth);
+    sizes.rim = std::min(sizes.edge / 2, std::max(kThinnestLine, sizes.edge * kRimWidth));
     sizes.radius = sizes.edge - sizes.ring - sizes.rim / 2;
-    sizes.detail = sizes.radius >= 0.9 * logs.texts.least ? Detail::name : Detail::dot;
-    sizes.texts.leastName = std::max(logs.texts.least, std::floor(sizes.radius * 0.7));
-    sizes.outer = sizes.selection = sizes.edge + 6;
+    sizes.detail = sizes.radius >= kRadiusForName * logs.texts.least ? Detail::name : Detail::dot;
+    sizes.texts.leastName = std::max(logs.texts.least, std::floor(sizes.radius * kNameInDisc));
+    sizes.outer = sizes.selection = sizes.edge + kSelectionGap;
     // The smallest message that has room for a term, unless the rows are too thin for any text.
     const double legible = logs.texts.least * kGlyphHeight / kGlyphText;
-    sizes.glyph = logs.rowStep < logs.texts.least ? 18 : std::clamp(logs.rowStep * 0.3, legible, 1.2 * legible);
+    sizes.glyph = logs.rowStep < logs.texts.least
+                      ? kMessageWithoutText
+                      : std::clamp(logs.rowStep * kMessageInRow, legible, kMessageGrowth * legible);
     return sizes;
 }
 
 double notesWidth(const StageFacts& facts, const Frame& frame, const LogGeometry& logs, const Canvas& canvas) {
+    // In sizes of the text.
+    constexpr double kAnswerWidth = 19;
+    constexpr double kBadgeRadius = 0.7;
+    // Shares of the stage's width.
+    constexpr double kAnswersIfNarrow = 0.28;
+    constexpr double kAnswersIfWide = 0.34;
     const double text = logs.texts.least;
     if (logs.rowStep < text)
         return 0;
     // Not by their texts, which change while the search goes on.
     if (!frame.options.answers.servers.empty())
-        return std::min(19 * text, canvas.size.width * (canvas.size.width < kRoomForLabels ? 0.28 : 0.34));
+        return std::min(kAnswerWidth * text,
+                        canvas.size.width * (canvas.size.width < kRoomForLabels ? kAnswersIfNarrow : kAnswersIfWide));
     double widest = frame.options.room.badges * text;
     for (const ServerFact& fact : facts.servers) {
         const auto badges = badgesOf(fact, canvas.words);
         if (badges.empty())
             continue;
-        const double whole = badgesSize(badges, 0.7 * text, text, canvas.measure).width;
-        widest = std::max(
-            widest, whole <= canvas.size.width / 4 ? whole : badgesSize(badges, 0.7 * text, 0, canvas.measure).width);
+        const double whole = badgesSize(badges, kBadgeRadius * text, text, canvas.measure).width;
+        widest = std::max(widest, whole <= canvas.size.width / 4
+                                      ? whole
+                                      : badgesSize(badges, kBadgeRadius * text, 0, canvas.measure).width);
     }
     return std::min(widest, canvas.size.width / 4);
 }
@@ -95,6 +148,13 @@ void placeClientRows(const StageFacts& facts, StageLayout& layout) {
 
 /// For role, term and vote, and for names that do not fit into the discs.
 double labelsWidth(const StageFacts& facts, StageLayout& layout, bool isNarrow, const Canvas& canvas) {
+    // In sizes of their fonts.
+    constexpr double kTermAlone = 1.5;
+    constexpr double kVoteWidth = 7.6;
+    constexpr double kRoleWidth = 6.9;
+    constexpr double kTermAndRole = 11;
+    // In radii of a disc.
+    constexpr double kWidestName = 1.5;
     RowsPlaces& rows = *layout.rows;
     const StageSizes& sizes = layout.sizes;
     const Font bold = labelFont(rows.logs, Weight::bold);
@@ -102,14 +162,15 @@ double labelsWidth(const StageFacts& facts, StageLayout& layout, bool isNarrow, 
     double names = 0;
     for (const ServerFact& fact : facts.servers)
         names = std::max(names, canvas.measure.width(fact.name, bold));
-    rows.areNamesInDiscs =
-        sizes.detail != Detail::dot && (isNarrow || names / bold.size * sizes.texts.leastName <= 1.5 * sizes.radius);
+    rows.areNamesInDiscs = sizes.detail != Detail::dot &&
+                           (isNarrow || names / bold.size * sizes.texts.leastName <= kWidestName * sizes.radius);
     if (rows.logs.rowStep < plain.size || (isNarrow && rows.areNamesInDiscs))
         return 0;
     names = rows.areNamesInDiscs ? 0 : std::min(names, layout.area.width / 6) + bold.size / 2;
     if (isNarrow)
-        return names + 1.5 * bold.size;
-    return names + (hasTwoLines(rows.logs) ? std::max(7.6 * sizes.texts.least, 6.9 * plain.size) : 11 * plain.size);
+        return names + kTermAlone * bold.size;
+    return names + (hasTwoLines(rows.logs) ? std::max(kVoteWidth * sizes.texts.least, kRoleWidth * plain.size)
+                                           : kTermAndRole * plain.size);
 }
 
 double indexesWidth(const LogGeometry& logs, int count) {
@@ -118,24 +179,36 @@ double indexesWidth(const LogGeometry& logs, int count) {
 
 /// Lanes take what the logs leave of `room`, and give it up before a log is folded.
 double lanesWidth(double room, LogWidths logs, std::size_t lanes, const StageLayout& layout) {
+    // The distance between two lanes, in sizes of a message.
+    constexpr double kTightLane = 0.9;
+    constexpr double kAmpleLane = 1.25;
+    // Shares of the room.
+    constexpr double kBesideFolded = 0.22;
+    constexpr double kLeastFair = 0.3;
+    constexpr double kMostFair = 0.52;
+    constexpr double kMostForLanes = 0.6;
     const double glyph = layout.sizes.glyph;
     const double least = kLeastLanes * glyph;
     const auto widthAt = [&](double step, double share) {
         return std::max(least, std::min((static_cast<double>(lanes) * step + 1) * glyph, share * room));
     };
-    const double fair = std::clamp(room - kAtEase * logs.ample, widthAt(0.9, 0.3), widthAt(0.9, 0.52));
-    const double wanted = std::clamp(room - logs.ample, fair, widthAt(1.25, 0.6));
+    const double fair =
+        std::clamp(room - kAtEase * logs.ample, widthAt(kTightLane, kLeastFair), widthAt(kTightLane, kMostFair));
+    const double wanted = std::clamp(room - logs.ample, fair, widthAt(kAmpleLane, kMostForLanes));
     // Logs that are folded anyway gain little from narrow lanes.
     const bool canBeWhole = room - logs.least >= least;
-    return canBeWhole ? std::min(wanted, room - logs.least) : widthAt(0.9, 0.22);
+    return canBeWhole ? std::min(wanted, room - logs.least) : widthAt(kTightLane, kBesideFolded);
 }
 
 void divideWidth(const StageFacts& facts, const ShownLogs& logs, const Frame& frame, const Canvas& canvas,
                  StageLayout& layout) {
+    // In pixels, and in sizes of the text.
+    constexpr double kAroundDisc = 9;
+    constexpr double kAfterLog = 1.5;
     RowsPlaces& rows = *layout.rows;
     const Rect& area = layout.area;
     const StageRoom& kept = frame.options.room;
-    const double disc = 2 * layout.sizes.edge + 9;
+    const double disc = 2 * layout.sizes.edge + kAroundDisc;
     const double notes = notesWidth(facts, frame, rows.logs, canvas);
     const double room = area.right() - disc - rows.labels.width - notes;
     const LogWidths widths = logWidths(rows.logs, logs, frame, canvas.measure);
@@ -162,7 +235,8 @@ void divideWidth(const StageFacts& facts, const ShownLogs& logs, const Frame& fr
     rows.logs.cells.width = std::max(1.0, room - lanes - indexes);
     fitColumns(rows.logs, logs, frame, canvas.measure);
     // What is said about a log stands next to it.
-    const double end = rows.logs.indexToX(std::max(rows.logs.columns, kept.entries) + 1) + 1.5 * rows.logs.texts.least;
+    const double end =
+        rows.logs.indexToX(std::max(rows.logs.columns, kept.entries) + 1) + kAfterLog * rows.logs.texts.least;
     rows.indexes = {std::min(end, rows.logs.cells.right()), area.y, indexes, area.height};
     rows.notes = {
         std::min(rows.logs.columns > 0 || kept.entries > 1 ? rows.indexes.right() : area.right(), area.right() - notes),
@@ -172,8 +246,12 @@ void divideWidth(const StageFacts& facts, const ShownLogs& logs, const Frame& fr
 } // namespace
 
 StageLayout rowsLayout(const StageFacts& facts, const ShownLogs& logs, const Frame& frame, const Canvas& canvas) {
+    constexpr double kSmallestStage = 64;
+    constexpr Point kUpAndRight{0.7, -0.7};
     StageLayout layout;
-    layout.area = Rect{0, 0, std::max(canvas.size.width, 64.0), std::max(canvas.size.height, 64.0)}.grown(-kRowsMargin);
+    layout.area =
+        Rect{0, 0, std::max(canvas.size.width, kSmallestStage), std::max(canvas.size.height, kSmallestStage)}.grown(
+            -kRowsMargin);
     RowsPlaces& rows = layout.rows.emplace();
     rows.logs.texts = textSizes(frame.options, canvas.size.height);
     rows.logs.rows = facts.servers.size();
@@ -185,7 +263,7 @@ StageLayout rowsLayout(const StageFacts& facts, const ShownLogs& logs, const Fra
     divideWidth(facts, logs, frame, canvas, layout);
     for (std::size_t row = 0; row < facts.servers.size(); ++row) {
         const Point center{rows.lanes.right() + 1 + sizes.edge, rows.logs.rowToY(row) + rows.logs.cell.height / 2};
-        layout.seats.push_back({facts.servers[row].id, center, sizes.radius, {0.7, -0.7}, {}});
+        layout.seats.push_back({facts.servers[row].id, center, sizes.radius, kUpAndRight, {}});
     }
     placeClientRows(facts, layout);
     return layout;

@@ -38,10 +38,16 @@ public:
     void anyServer(const char* name, raft::ServerId id) { server(name, id); }
     void optionalServer(const char* name, raft::ServerId id) { end(name, id); }
     void serverOrLeader(const char* /*name*/, raft::ServerId id) {
-        id == 0 ? say(QT_TRANSLATE_NOOP("text", "the leader")) : add(cluster_.nameOf(id));
+        if (id == 0)
+            say(QT_TRANSLATE_NOOP("text", "the leader"));
+        else
+            add(cluster_.nameOf(id));
     }
     void end(const char* /*name*/, raft::ServerId id) {
-        id == 0 ? say(QT_TRANSLATE_NOOP("text", "any server")) : add(cluster_.nameOf(id));
+        if (id == 0)
+            say(QT_TRANSLATE_NOOP("text", "any server"));
+        else
+            add(cluster_.nameOf(id));
     }
     void servers(const char* /*name*/, const std::vector<raft::ServerId>& ids) { add(namesOf(ids, cluster_)); }
     void optionalServers(const char* name, const std::vector<raft::ServerId>& ids) { servers(name, ids); }
@@ -52,7 +58,10 @@ public:
         say(value ? QT_TRANSLATE_NOOP("text", "yes") : QT_TRANSLATE_NOOP("text", "no"));
     }
     void flag(const char* /*name*/, bool value) {
-        value ? say(QT_TRANSLATE_NOOP("text", ", one way")) : add(std::string());
+        if (value)
+            say(QT_TRANSLATE_NOOP("text", ", one way"));
+        else
+            add(std::string());
     }
     template <typename Enum>
     void name(const char* /*name*/, const std::vector<const char*>& names, Enum value) {
@@ -84,8 +93,10 @@ public:
     void entries(const char* /*name*/, const std::vector<raft::Entry>& /*entries*/) {}
     void optionalRange(const char* /*name*/, const std::optional<raft::TimeRange>& /*range*/) {}
     void optionalNumber(const char* /*name*/, std::uint64_t id) {
-        id == 0 ? say(QT_TRANSLATE_NOOP("text", "a message"))
-                : say({QT_TRANSLATE_NOOP("text", "message %1"), {raft::number(id)}});
+        if (id == 0)
+            say(QT_TRANSLATE_NOOP("text", "a message"));
+        else
+            say({QT_TRANSLATE_NOOP("text", "message %1"), {raft::number(id)}});
     }
     void time(const char* /*name*/, raft::Time time) {
         say({QT_TRANSLATE_NOOP("text", "%1 ms"), {raft::milliseconds(time)}});
@@ -98,7 +109,10 @@ public:
     void options(const raft::action::SetOptions& /*set*/) {}
     void weather(const char* /*name*/, const raft::Weather& weather) {
         const auto position = positionOf(weather);
-        position ? add(weatherWords(*position, words_)) : say(QT_TRANSLATE_NOOP("text", "custom rates"));
+        if (position)
+            add(weatherWords(*position, words_));
+        else
+            say(QT_TRANSLATE_NOOP("text", "custom rates"));
     }
     void load(const raft::Load& load) { add(loadWords(load, words_)); }
     void defects(const char* /*name*/, const raft::Defects& defects) {
@@ -107,7 +121,10 @@ public:
             if (defects.has(static_cast<raft::Defect>(i)))
                 rules.push_back(words_.translated(raft::mistakeOf(static_cast<raft::Defect>(i)).mistake));
         }
-        rules.empty() ? say(QT_TRANSLATE_NOOP("text", "no rule")) : add(enumeration(rules, words_));
+        if (rules.empty())
+            say(QT_TRANSLATE_NOOP("text", "no rule"));
+        else
+            add(enumeration(rules, words_));
     }
 
 private:

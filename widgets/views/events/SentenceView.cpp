@@ -62,7 +62,10 @@ void SentenceView::setSilent(bool isSilent) {
 
 void SentenceView::setNews(const QString& news) {
     news_ = news;
-    news.isEmpty() ? newsTimer_.stop() : newsTimer_.start();
+    if (news.isEmpty())
+        newsTimer_.stop();
+    else
+        newsTimer_.start();
     refresh();
     emit newsChanged(news);
 }
@@ -138,7 +141,10 @@ void SentenceView::mousePressEvent(QMouseEvent* event) {
 }
 
 void SentenceView::mouseMoveEvent(QMouseEvent* event) {
-    picture_.hitTest(event->position().x(), event->position().y()) ? setCursor(Qt::PointingHandCursor) : unsetCursor();
+    if (picture_.hitTest(event->position().x(), event->position().y()))
+        setCursor(Qt::PointingHandCursor);
+    else
+        unsetCursor();
 }
 
 } // namespace raftarium

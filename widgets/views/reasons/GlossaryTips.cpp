@@ -86,7 +86,10 @@ static QString wordIn(const QLabel& label, QPoint place) {
     QTextDocument document;
     document.setDefaultFont(label.font());
     document.setDocumentMargin(0);
-    label.textFormat() == Qt::RichText ? document.setHtml(label.text()) : document.setPlainText(label.text());
+    if (label.textFormat() == Qt::RichText)
+        document.setHtml(label.text());
+    else
+        document.setPlainText(label.text());
     const QRect inside =
         label.contentsRect().adjusted(label.margin(), label.margin(), -label.margin(), -label.margin());
     document.setTextWidth(label.wordWrap() ? inside.width() : -1);

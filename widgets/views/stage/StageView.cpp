@@ -295,7 +295,10 @@ void StageView::keyPressEvent(QKeyEvent* event) {
     case Qt::Key_Up:
     case Qt::Key_Down: {
         const int step = event->key() == Qt::Key_Up ? -1 : 1;
-        subject == scene::Subject::entry&& hasRows() ? chooseEntry(step, 0) : chooseNext(subject, step);
+        if (subject == scene::Subject::entry && hasRows())
+            chooseEntry(step, 0);
+        else
+            chooseNext(subject, step);
         break;
     }
     case Qt::Key_Comma:
@@ -374,7 +377,10 @@ void StageView::cancel() {
 void StageView::setTool(bool active) {
     partitionTool_ = active;
     // Without the tool, use the window's cursor, which a presentation hides.
-    active ? setCursor(Qt::CrossCursor) : unsetCursor();
+    if (active)
+        setCursor(Qt::CrossCursor);
+    else
+        unsetCursor();
     refresh();
     emit partitioningChanged(isPartitioning());
 }
@@ -382,7 +388,10 @@ void StageView::setTool(bool active) {
 void StageView::setLine(std::vector<scene::Point> line) {
     line_ = std::move(line);
     // Hold playback, so that messages do not move while the line is drawn.
-    line_.empty() ? player_.release(this) : player_.hold(this);
+    if (line_.empty())
+        player_.release(this);
+    else
+        player_.hold(this);
     refresh();
 }
 

@@ -119,8 +119,10 @@ void OverTimeView::mousePressEvent(QMouseEvent* event) {
 
 void OverTimeView::mouseMoveEvent(QMouseEvent* event) {
     if (!pressed_) {
-        picture_.hitTest(event->position().x(), event->position().y()) ? setCursor(Qt::PointingHandCursor)
-                                                                       : unsetCursor();
+        if (picture_.hitTest(event->position().x(), event->position().y()))
+            setCursor(Qt::PointingHandCursor);
+        else
+            unsetCursor();
         return;
     }
     const double distance = event->position().x() - pressed_->x();
