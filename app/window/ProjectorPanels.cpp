@@ -30,6 +30,8 @@ ProjectorPanels::ProjectorPanels(MainWindow& window, PresentationWindow& present
     connect(&presentation, &PresentationWindow::panelClosing, this, [this](const QWidget* panel) {
         if (const auto* likelihood = qobject_cast<const LikelihoodView*>(panel))
             window_.part<QuestionsPanel>().likelihoodPage().takeFrom(*likelihood);
+        if (const auto layout = std::exchange(layoutBeforeAnswers_, std::nullopt))
+            work_.view.setLayout(*layout);
     });
     connect(menus, &ActionMenus::detailsWanted, this, [this](const scene::Id& id) {
         work_.view.select(id);
@@ -47,6 +49,7 @@ ProjectorPanels::ProjectorPanels(MainWindow& window, PresentationWindow& present
     });
     connect(&work_.session, &Session::runReplaced, this, [this] {
         // What it has found is about the old run.
+        layoutBeforeAnswers_.reset();
         const QSignalBlocker quiet(presentation_);
         presentation_.setPanel(nullptr);
     });
@@ -78,6 +81,7 @@ MomentQuestions& ProjectorPanels::openAnswers() {
     auto* answers = new MomentQuestions(work_.session, work_.player, work_.view);
     answers->showOnlyAnswer();
     presentation_.setPanel(answers, ProjectorPlace::below);
+    layoutBeforeAnswers_ = work_.view.options().layout;
     // It is one sentence, so it can be larger than the text of a panel.
     constexpr int kLinesOnScreen = 28;
     answers->setStyleSheet(QStringLiteral("* { font-size: %1px }").arg(presentation_.height() / kLinesOnScreen));

@@ -30,6 +30,8 @@ private:
     MainWindow& window_;
     Workspace& work_;
     PresentationWindow& presentation_;
+    /// Answers stand in rows, and the stage goes back to this when they are closed.
+    std::optional<scene::Layout> layoutBeforeAnswers_;
 };
 
 } // namespace raftarium

@@ -191,6 +191,9 @@ Needs needsOf(const Cluster& cluster, const Goal& goal, const Shared<Witness>& w
     if (run.hasOlderTermCommit())
         needs.claim.rule = Rule::ownTermCommit;
     needs.claim.brief = briefOfRun(goal, needs.first, witness->steps);
+    // A server that only has to come back is in a different position from one that needs a different log.
+    if (needs.first == Precondition::repairs && run.hasCaughtUp())
+        needs.claim.brief = QT_TRANSLATE_NOOP("text", "Yes, after repairs and catching up");
     return needs;
 }
 

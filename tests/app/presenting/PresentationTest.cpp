@@ -425,4 +425,14 @@ TEST_F(PresentationTest, EachStepHasTheLayoutOfItsSlide) {
     }
 }
 
+TEST_F(PresentationTest, TheRingComesBackAfterWhoCouldWin) {
+    window().view().setLayout(scene::Layout::ring);
+    key(Qt::Key_Q);
+    ASSERT_TRUE(window().view().options().hasRows());
+
+    key(Qt::Key_Escape);
+
+    EXPECT_EQ(window().view().options().layout, scene::Layout::ring);
+}
+
 } // namespace raftarium

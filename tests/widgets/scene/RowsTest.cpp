@@ -125,6 +125,21 @@ TEST_F(Rows, ABracketComesWithTheFirstCommit) {
     EXPECT_TRUE(says("committed"));
 }
 
+TEST_F(Rows, APartitionHasALineAndItsLosersAreNotCalledCommitted) {
+    elect(1);
+    act(raft::action::Partition{{{1}}});
+    submit("set x 1");
+    elect(2);
+    submit("set x 2");
+    settle();
+
+    EXPECT_TRUE(says("committed, unless dashed", {1280, 480})) << allTexts(draw());
+    const auto lines = shown(draw(), LayerKind::ground, {Subject::partition});
+    ASSERT_FALSE(lines.empty());
+    EXPECT_GT(bounds(lines[0]).y, placeOf(entryId(1, 1)).bottom());
+    EXPECT_LT(bounds(lines[0]).y, placeOf(entryId(2, 1)).top());
+}
+
 TEST_F(Rows, EachReplacedEntryHasATagInItsColumn) {
     beginWith({{1, 3}, {1, 3}, {1, 3}}, 5);
     frame.lost = {{2, 2, raft::Entry{2}, 0}, {2, 3, raft::Entry{4}, 0}};

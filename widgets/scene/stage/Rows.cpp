@@ -3,12 +3,14 @@
 
 #include "raftcore/check/Mistakes.h"
 #include "widgets/scene/frame/Details.h"
+#include "widgets/scene/logs/EntryCell.h"
 #include "widgets/scene/logs/EntryFates.h"
 #include "widgets/scene/logs/LogPainter.h"
 #include "widgets/scene/logs/MessageBanner.h"
 #include "widgets/scene/picture/Joining.h"
 #include "widgets/scene/stage/Badges.h"
 #include "widgets/scene/stage/DiscWords.h"
+#include "widgets/scene/stage/Division.h"
 #include "widgets/scene/stage/MajorityRings.h"
 #include "widgets/scene/stage/MessageKey.h"
 #include "widgets/scene/stage/StageWords.h"
@@ -38,6 +40,8 @@ public:
             const ServerFact& fact = facts_.servers[row];
             const double y = geometry_.rowToY(row);
             drawGround(fact, y);
+            if (row > 0 && facts_.sideOf(fact.id) != facts_.sideOf(facts_.servers[row - 1].id))
+                drawParting(y - geometry_.rowGap() / 2);
             drawLabels(fact, layout_.seats[row].center);
             if (logs_.isBoard())
                 drawEmptyCells(*logs_.servers[row], y);
@@ -134,15 +138,31 @@ private:
         key.draw(words_, {area.x, 2, right - area.x, bottom - 2});
     }
 
+    /// Whether a log has an entry below the bracket that is not the committed one. If any is, its last one there is
+    /// too.
+    [[nodiscard]] bool hasLoserUpTo(raft::Index committed) const {
+        return std::any_of(logs_.servers.begin(), logs_.servers.end(), [&](const auto& server) {
+            const raft::Log& log = server->persistent.log;
+            const raft::Index last = std::min(committed, log.lastIndex());
+            return log.has(last) && entryState(*server, *logs_.committed, last) == EntryState::uncommitted;
+        });
+    }
+
     void drawBracket(raft::Index committed) {
         const Font font{plain_.size, Weight::semiBold};
-        const std::string text =
+        std::string text =
             canvas_.words.say({committed < geometry_.folded ? QT_TRANSLATE_NOOP("text", "committed up to %1")
                                                             : QT_TRANSLATE_NOOP("text", "committed"),
                                {std::to_string(committed)}});
-        const double width = canvas_.measure.width(text, font);
         const double left = geometry_.cells.x + 1;
         const double right = std::min(geometry_.cellAt(committed, 0).right(), geometry_.cells.right()) - 1;
+        if (committed >= geometry_.folded && layout_.clients.empty() && hasLoserUpTo(committed)) {
+            //: Above log entries, some of which have a dashed outline
+            const std::string exact = canvas_.words.say(QT_TRANSLATE_NOOP("text", "committed, unless dashed"));
+            if (fits(exact, font, right - rows_.labels.x))
+                text = exact;
+        }
+        const double width = canvas_.measure.width(text, font);
         const double y = geometry_.committedY - 1.4 * font.size;
         const double low = y + 0.45 * font.size;
         words_.show({Subject::committed, 0, 0, 0});
@@ -153,6 +173,14 @@ private:
         if (place.x >= 0 && std::none_of(layout_.clients.begin(), layout_.clients.end(), isInTheWay))
             words_.centeredText(place.center(), text, font, theme_.ink);
         headLeft_ = std::min(headLeft_, place.x - 4);
+    }
+
+    /// The same line as in the ring. It leaves out the discs and labels, whose crowns and votes reach into the gap.
+    void drawParting(double y) {
+        const Stroke stroke = partingStroke(theme_, layout_.sizes);
+        ground_.show({Subject::partition, 0, 0, 0});
+        ground_.line({layout_.area.x, y}, {rows_.lanes.right(), y}, stroke);
+        ground_.line({geometry_.cells.x, y}, {layout_.area.right(), y}, stroke);
     }
 
     void drawGround(const ServerFact& fact, double y) {
@@ -363,7 +391,7 @@ private:
         const auto nameOf = [this](raft::ServerId id) {
             return id == 0 ? canvas_.words.say(QT_TRANSLATE_NOOP("text", "all")) : frame_.cluster.nameOf(id);
         };
-        std::map<std::string, std::vector<std::string>> receivers;
+        std::map<std::string, std::set<std::string>> receivers;
         const std::vector<raft::Blockade>& all = frame_.cluster.network().blockades();
         for (const raft::Blockade& each : all) {
             if (std::any_of(all.begin(), all.end(),
@@ -371,7 +399,7 @@ private:
                 continue;
             const std::string kind = each.message ? raft::messageKindName(*each.message) + std::string(" ") : "";
             if ((each.from != 0 || each.to != 0) && !isStopped(each.from) && !isStopped(each.to))
-                receivers[kind + nameOf(each.from)].push_back(nameOf(each.to));
+                receivers[kind + nameOf(each.from)].insert(nameOf(each.to));
         }
         std::string text;
         for (const auto& [sent, names] : receivers)

@@ -115,10 +115,13 @@ double notesWidth(const StageFacts& facts, const Frame& frame, const LogGeometry
     // Shares of the stage's width.
     constexpr double kAnswersIfNarrow = 0.28;
     constexpr double kAnswersIfWide = 0.34;
+    constexpr double kAnswersOnProjector = 0.38;
     const double text = logs.texts.least;
     if (logs.rowStep < text)
         return 0;
     // Not by their texts, which change while the search goes on.
+    if (!frame.options.answers.servers.empty() && frame.options.presentation)
+        return kAnswersOnProjector * canvas.size.width;
     if (!frame.options.answers.servers.empty())
         return std::min(kAnswerWidth * text,
                         canvas.size.width * (canvas.size.width < kRoomForLabels ? kAnswersIfNarrow : kAnswersIfWide));
