@@ -4937,10 +4937,6 @@ Szenario: %3
         <translation>Bisher hat ein Leader committet, was eine Mehrheit hatte. Das Raft-Paper prüft das in seiner Abbildung 8. Alle fünf Logs beginnen gleich; achte auf die nächsten Einträge.</translation>
     </message>
     <message>
-        <source>- A later term can beat an old entry, even on a majority.</source>
-        <translation>- Ein späterer Term kann einen alten Eintrag schlagen, selbst auf einer Mehrheit.</translation>
-    </message>
-    <message>
         <source>S1 has crashed. S5 asked first, and leads term 2. The red marks point at the trouble: S1 has committed x=2, and S5 leads without it.</source>
         <translation>S1 ist abgestürzt. S5 hat zuerst gefragt und ist Leader in Term 2. Die roten Marken zeigen das Problem: S1 hat x=2 committet, und S5 ist ohne diesen Eintrag Leader.</translation>
     </message>
@@ -27640,6 +27636,23 @@ Ein Klick springt zum Ereignis, das den Wert geschrieben hat.</translation>
     <message>
         <source>was term %1</source>
         <translation>war Term %1</translation>
+    </message>
+    <message>
+        <source>Yes, after repairs and catching up</source>
+        <translation>Ja, nach Reparaturen und Aufholen</translation>
+    </message>
+    <message>
+        <source>Several candidates in term %1: %2</source>
+        <translation>Mehrere Kandidaten in Term %1: %2</translation>
+    </message>
+    <message>
+        <source>The votes can split between them.</source>
+        <translation>Die Stimmen können sich auf sie verteilen.</translation>
+    </message>
+    <message>
+        <source>committed, unless dashed</source>
+        <extracomment>Above log entries, some of which have a dashed outline</extracomment>
+        <translation>committet, außer gestrichelt</translation>
     </message>
 </context>
 </TS>

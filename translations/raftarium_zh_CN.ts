@@ -4930,10 +4930,6 @@ Scenario: %3
         <translation>到目前为止，多数派有什么，领导者就提交什么。Raft 论文用图 8 检验了这一点。五份日志开头相同；请留意接下来的条目。</translation>
     </message>
     <message>
-        <source>- A later term can beat an old entry, even on a majority.</source>
-        <translation>- 更晚的任期可以胜过旧条目，即使它已在多数派上。</translation>
-    </message>
-    <message>
         <source>S1 has crashed. S5 asked first, and leads term 2. The red marks point at the trouble: S1 has committed x=2, and S5 leads without it.</source>
         <translation>S1 崩溃了。S5 最先请求投票，成为任期 2 的领导者。红色标记指出了问题：S1 已提交 x=2，而 S5 没有它却当上了领导者。</translation>
     </message>
@@ -27610,6 +27606,23 @@ Click to go to the event that wrote it.</source>
     <message>
         <source>was term %1</source>
         <translation>原为任期 %1</translation>
+    </message>
+    <message>
+        <source>Yes, after repairs and catching up</source>
+        <translation>可能，在修复故障并追上日志之后</translation>
+    </message>
+    <message>
+        <source>Several candidates in term %1: %2</source>
+        <translation>任期 %1 有多个候选人：%2</translation>
+    </message>
+    <message>
+        <source>The votes can split between them.</source>
+        <translation>选票可能被它们瓜分。</translation>
+    </message>
+    <message>
+        <source>committed, unless dashed</source>
+        <extracomment>Above log entries, some of which have a dashed outline</extracomment>
+        <translation>已提交（虚线除外）</translation>
     </message>
 </context>
 </TS>

@@ -53,11 +53,8 @@ pptx::TextBox deckCaption(const scene::SlideText& text, const scene::SlideLayout
                           const scene::TextMeasure& measure) {
     const auto [paragraphs, size] =
         scene::fittedText(text, layout.fontSize, {layout.text.width, layout.text.height}, measure);
-    pptx::TextBox box{toQRect(layout.text),
-                      size,
-                      {},
-                      QMarginsF(scene::kTextSide, scene::kTextAbove, scene::kTextSide, 0) * size,
-                      true};
+    pptx::TextBox box{
+        toQRect(layout.text), size, {}, QMarginsF(scene::kTextSide, scene::kTextAbove, scene::kTextSide, 0) * size};
     for (const scene::SlideParagraph& each : paragraphs) {
         if (!each.text.empty())
             box.paragraphs.push_back(deckParagraph(each));

@@ -38,11 +38,41 @@ scene::Sheet figureOf(ExportSource& source, const ExportSettings& settings, cons
     return withLegend(std::move(sheet), marks, layout.look.theme);
 }
 
+/// Gives the look the size of one panel, and returns the number of columns. On paper, panels shrink until all fit on a
+/// page.
+static std::size_t divideIntoPanels(scene::SheetLook& look, const ExportSettings& settings, std::size_t panels,
+                                    std::size_t servers, raft::Index longestLog) {
+    constexpr raft::Index kShortLog = 4;
+    constexpr double kPageMillimetres = 225;
+    // In pixels of the sheet.
+    constexpr double kUsualPanel = 400;
+    constexpr double kPanelForShortLogs = 255;
+    constexpr double kSmallestPanel = 235;
+    constexpr double kLowestRing = 330;
+    constexpr double kAboveRows = 70;
+    constexpr double kPanelRow = 44;
+    constexpr double kPanelCaption = 55;
+    const double width = look.size.width;
+    const double usual = look.options.hasRows() && longestLog <= kShortLog ? kPanelForShortLogs : kUsualPanel;
+    for (auto columns = std::max<std::size_t>(1, std::min(panels, static_cast<std::size_t>(width / usual)));;
+         ++columns) {
+        look.size.width = width / static_cast<double>(columns);
+        const double lines = std::ceil(static_cast<double>(panels) / static_cast<double>(columns));
+        const double room =
+            settings.paper ? kPageMillimetres / settings.paper->width() * width / lines - kPanelCaption : kUsualPanel;
+        look.size.height = look.options.hasRows()
+                               ? kAboveRows + kPanelRow * static_cast<double>(servers)
+                               : std::min(std::clamp(room, kLowestRing, kUsualPanel), look.size.width);
+        const bool fits = !settings.paper || look.size.height <= room;
+        if (fits || columns >= panels || width / static_cast<double>(columns + 1) < kSmallestPanel)
+            return columns;
+    }
+}
+
 raft::Expected<scene::Sheet> panelsOf(ExportSource& source, const ExportSettings& settings, const PictureLayout& layout,
                                       const ExportProgress& progress) {
     constexpr std::size_t kLetters = 26;
     constexpr double kPanelGap = 10;
-    constexpr raft::Index kShortLog = 4;
     const auto moments = keyMomentsOf(source, settings, progress);
     if (!moments)
         return tl::unexpected(moments.error());
@@ -59,11 +89,7 @@ raft::Expected<scene::Sheet> panelsOf(ExportSource& source, const ExportSettings
             longest = std::max(longest, host.server.state().persistent.log.lastIndex());
     }
     scene::SheetLook look = layout.look;
-    const double least = look.options.hasRows() && longest <= kShortLog ? 255 : 400;
-    const std::size_t columns =
-        std::max<std::size_t>(1, std::min(moments->size(), static_cast<std::size_t>(look.size.width / least)));
-    look.size.width /= static_cast<double>(columns);
-    look.size.height = look.options.hasRows() ? 70 + 44 * static_cast<double>(servers) : 400;
+    const std::size_t columns = divideIntoPanels(look, settings, moments->size(), servers, longest);
 
     const scene::Font font{14, scene::Weight::semiBold};
     const bool isLettered = std::ranges::all_of(

@@ -17,6 +17,9 @@ constexpr std::size_t kMostSlides = 2'000;
 constexpr double kRestAtStart = 0.2;
 constexpr double kRestAtFork = 1;
 constexpr double kRestAtEnd = 0.4;
+constexpr double kUntilTimeout = 4;
+/// A factor.
+constexpr double kVotesSlower = 2.5;
 
 /// The lesson's aim and paragraphs go below the title, instead of getting a slide of their own.
 raft::Lecture lectureForSlides(const raft::PlayedLesson& played) {
@@ -46,7 +49,12 @@ std::vector<scene::VideoFrame> framesOnWayTo(const Slide& slide, int rate) {
     source.go({slide.moment.branch, slide.from, 0});
     scene::Playback playback(source.timeline());
     playback.pace().setSpeed(source.speed());
-    playback.playTo(slide.moment.events, raft::kPresented.longest, 1);
+    // If a step ends with a timeout, the waiting is what there is to see. If it ends with a new leader, the votes are.
+    const std::uint16_t marks = source.timeline().history().record(slide.moment.events - 1).marks;
+    const bool isTimeout = (marks & raft::mark::kElection) != 0;
+    playback.pace().setSkipsIdle(!isTimeout);
+    playback.playTo(slide.moment.events, isTimeout ? kUntilTimeout : raft::kPresented.longest,
+                    (marks & raft::mark::kLeader) != 0 ? kVotesSlower : 1);
     // A tick has a greatest length, so a low rate takes several for a frame.
     const auto ticks = static_cast<int>(std::ceil(1 / (rate * scene::Pace::kLongestTick)));
     std::vector<scene::VideoFrame> frames;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "widgets/export/VideoPlanning.h"
 
+#include "raftcore/values/Typesetting.h"
 #include "widgets/paint/PictureFont.h"
 #include "widgets/scene/picture/Joining.h"
 #include "widgets/text/Catalogue.h"
@@ -78,6 +79,7 @@ raft::Expected<scene::Story> story(ExportSource& source, const ExportSettings& s
     plan.to = source.to();
     plan.beginsThere = settings.from.has_value();
     plan.preview = source.preview();
+    plan.opensThere = settings.preview.has_value();
     plan.title = source.title();
     plan.rate = rate;
     plan.speed = settings.speed;
@@ -193,6 +195,8 @@ raft::Expected<std::vector<KeyMoment>> keyMomentsOf(ExportSource& source, const 
         const auto& [text, reason] = video->texts[frame.text - 1];
         if (moments.empty() || moments.back().moment != moment)
             moments.push_back({moment, text, reason});
+        else if (!moments.back().reason.empty())
+            moments.back().reason = raft::sideBySide(moments.back().reason, text);
         else if (moments.back().text != text)
             moments.back().text = scene::beforeSentence(moments.back().text, text, pictureWords());
     }

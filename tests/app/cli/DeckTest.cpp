@@ -148,4 +148,17 @@ TEST_F(Decks, ARunWithoutCaptionsIsToldByItsKeyMoments) {
     EXPECT_EQ(write("p-%d.png", "--size 320x180 --to 1s").lines().size(), slides - 1);
 }
 
+TEST_F(Decks, RivalsAreToldAndTheirFigureFitsOnAPage) {
+    use(R"({"format": "raftarium", "version": "1.0", "cluster": {"servers": 5, "seed": 1}, "actions": [
+           {"at": 500, "do": "stop", "server": 4}]})",
+        "in.raft");
+    expectWritten("a.vtt", "--to 1200ms");
+    expectWritten("a.png", "--to 1200ms --content figure --size column");
+
+    EXPECT_NE(raft::loadFile(path("a.vtt").toStdString())->find("Several candidates in term 2: S1, S5"),
+              std::string::npos);
+    const QImage figure(path("a.png"));
+    EXPECT_LT(85 * figure.height() / figure.width(), 230) << "millimetres";
+}
+
 } // namespace tests

@@ -154,6 +154,7 @@ class OfficeTest(unittest.TestCase):
         watch_until(lambda stage: ImageChops.difference(*(each.convert("L").reduce(60).crop((0, 0, 10, 8))
                                                           for each in (stage, still))).getextrema()[1] < 10)
         self.assertGreater(len({each.tobytes() for each in seen}), 5)
+        watch_until(lambda _: ImageGrab.grab().resize((960, 540)).crop((still.width + 9, 9, 950, 99)).convert("L").getextrema()[0] < 99)
 
     def test_an_svg_looks_alike_in_chromium_librsvg_and_libreoffice(self):
         self.need("soffice", "rsvg-convert")

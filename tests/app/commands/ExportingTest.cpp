@@ -192,6 +192,20 @@ TEST_F(ExportingTest, ALectureHasTheSameDialogAndItsNotesAreAskedForAnew) {
     EXPECT_FALSE(dialog->findChild<QCheckBox*>("notes")->isChecked());
 }
 
+TEST_F(ExportingTest, WithoutCaptionsAStretchIsChosenByItsEvents) {
+    electLeader();
+    chooseFromStage(scene::serverId(2), {"Stop S2"});
+    const QPointer<QDialog> dialog = openDialog("a.html");
+    for (const char* name : {"from", "to"}) {
+        auto* moments = dialog->findChild<QComboBox*>(name);
+        moments->setCurrentIndex(moments->findText("S2 stops", Qt::MatchStartsWith));
+    }
+
+    const ExportSettings settings = dynamic_cast<ExportDialog&>(*dialog).settings();
+    EXPECT_EQ(settings.from.value().events, session().events() - 1);
+    EXPECT_EQ(settings.to.value().events, session().events());
+}
+
 TEST_F(ExportingTest, SlidesThatVersion1RemembersAreStillAPdf) {
     Settings().lastExport.set({{"kind", 3}, {"boards", 2}});
     key(Qt::Key_E, Qt::ControlModifier);

@@ -3,6 +3,8 @@
 
 #include "widgets/controls/FlowLayout.h"
 #include "widgets/controls/Setup.h"
+#include "widgets/scene/frame/EventBook.h"
+#include "widgets/text/Catalogue.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -77,7 +79,7 @@ constexpr std::array kPapers{QSizeF(kColumn, 0), QSizeF(kPage, 0), QSizeF(160, 9
 constexpr int kByLength = 3;
 /// The item role for a moment's key, stored in addition to its event count.
 constexpr int kKey = Qt::UserRole + 1;
-/// The row of the space-time diagram in the list of contents; only that picture has a beginning and an end.
+/// The row of the space-time diagram in the list of contents; even as one picture, it has a beginning and an end.
 constexpr int kSpaceTime = 3;
 /// The row in the list of moments that takes all branches.
 constexpr int kAllBookmarks = 3;
@@ -126,6 +128,11 @@ ExportChoices::ExportChoices(const Session& session, const ViewState& view, QWid
     applyFormat();
     connect(video_, &QComboBox::currentIndexChanged, this, &ExportChoices::applyPreset);
     connect(picture_, &QComboBox::currentIndexChanged, this, &ExportChoices::applyFormat);
+    connect(each_, &QComboBox::activated, this, [this](int row) {
+        // Several panels are cramped in one column.
+        if (row == kAsPanels && size_->currentData() == QSizeF(kColumn, 0))
+            size_->setCurrentIndex(size_->findData(QSizeF(kPage, 0)));
+    });
     connect(length_, &QDoubleSpinBox::valueChanged, this, &ExportChoices::followLength);
     for (QComboBox* box : findChildren<QComboBox*>())
         connect(box, &QComboBox::currentIndexChanged, this, &ExportChoices::applyChoices);
@@ -254,6 +261,24 @@ void ExportChoices::addMoment(const QString& words, raft::EventIndex events, con
     }
 }
 
+/// The latest actions, elections and leaders. A stretch includes both the event that it begins with and the one that it
+/// ends with.
+void ExportChoices::addKeyEvents() {
+    constexpr int kMostListed = 40;
+    const raft::BranchHistory& history = session_.timeline().history();
+    const raft::EventFilter filter{raft::mark::kAction | raft::mark::kElection | raft::mark::kLeader};
+    std::vector<raft::EventIndex> events;
+    for (auto event = history.previous(session_.shown(), filter); event && events.size() < kMostListed;
+         event = history.previous(*event, filter))
+        events.insert(events.begin(), *event);
+    scene::EventBook book(session_.timeline());
+    for (const raft::EventIndex event : events) {
+        const QString words = QString::fromStdString(pictureWords().headline(book.at(event).headline));
+        addMoment(words, event + 1, QStringLiteral("event %1 %2").arg(QString::number(event), words));
+        from_->setItemData(from_->count() - 1, static_cast<qulonglong>(event));
+    }
+}
+
 /// Lists the beginning, each bookmark, the present moment and the end.
 void ExportChoices::fillMoments() {
     addMoment(tr("Beginning"), 0, QStringLiteral("beginning"));
@@ -270,6 +295,7 @@ void ExportChoices::fillMoments() {
         rowOf(*each_, kAllBookmarks).setEnabled(false);
         pauses_->setEnabled(false);
         pauses_->setToolTip(tr("There are no captions"));
+        addKeyEvents();
     }
     addMoment(tr("This moment"), session_.events(), QStringLiteral("present"));
     addMoment(tr("End"), session_.shown(), QStringLiteral("end"));
@@ -405,7 +431,7 @@ void ExportChoices::applyChoices() {
     if (kind_ == Kind::picture) {
         outlines_->setVisible(picture_->currentIndex() > 0);
         for (const QComboBox* moments : {from_, to_})
-            moments->parentWidget()->setVisible(content_->currentIndex() == kSpaceTime);
+            moments->parentWidget()->setVisible(content_->currentIndex() == kSpaceTime || each_->currentIndex() > 0);
     }
     if (kind_ == Kind::video) {
         // A story gives each event its own time, and each caption as long as it takes to read.
@@ -570,11 +596,8 @@ void ExportChoices::fillPicture(ExportSettings& settings) const {
     settings.hasLegend = legend_->isChecked();
     if (each_->currentIndex() == kAsPanels)
         settings.handout = Handout::figure;
-    if (content_->currentIndex() == kSpaceTime && !isSeries())
-        return;
-    const ExportPlace present{session_.events(), session_.cluster().now()};
-    settings.from = each_->currentIndex() > 0 ? ExportPlace{0, 0} : present;
-    settings.to = each_->currentIndex() > 0 ? ExportPlace{session_.shown(), 0} : present;
+    if (content_->currentIndex() != kSpaceTime && each_->currentIndex() == 0)
+        settings.from = settings.to = ExportPlace{session_.events(), session_.cluster().now()};
 }
 
 } // namespace raftarium

@@ -63,6 +63,7 @@ private:
     void addChecks();
     [[nodiscard]] bool offersBranches() const;
     void fillMoments();
+    void addKeyEvents();
     void addMoment(const QString& words, raft::EventIndex events, const QString& key);
     void applyFormat();
     void followLength();

@@ -32,15 +32,14 @@ struct TextBox {
     double fontSize = 0;
     std::vector<Paragraph> paragraphs{};
     QMarginsF margins{};
-    /// Whether it has the colour of a panel behind it.
-    bool isShaded = false;
 };
 
 struct Picture {
     QRectF place{};
     QString description{};
     QByteArray png{};
-    /// If there is one, it plays in place of the picture when the slide appears.
+    /// If there is one, it plays in place of the picture when the slide appears, and the slide's text waits for its
+    /// end.
     QByteArray mp4{};
     int milliseconds = 0;
 };

@@ -77,10 +77,18 @@ QString textBoxXml(const TextBox& box, int id, const char* name, const char* pla
     return filled("text-box", {{"id", QString::number(id)},
                                {"name", QLatin1String(name)},
                                {"placeholder", QLatin1String(placeholder)},
-                               {"frame", frameXml(box.place) + (box.isShaded ? fillXml("bg2") : QString())},
+                               {"frame", frameXml(box.place)},
                                {"side", emu(box.margins.left())},
                                {"above", emu(box.margins.top())},
                                {"paragraphs", paragraphs.isEmpty() ? QStringLiteral("<a:p/>") : paragraphs}});
+}
+
+QString timingXml(int milliseconds, bool hasText) {
+    const QString length = QString::number(milliseconds);
+    return filled("timing",
+                  {{"milliseconds", length},
+                   {"text", hasText ? filled("text-appears", {{"milliseconds", length}}) : QString()},
+                   {"builds", QLatin1String(hasText ? R"(<p:bldLst><p:bldP spid="3" grpId="0"/></p:bldLst>)" : "")}});
 }
 
 } // namespace
@@ -107,7 +115,7 @@ QString filled(const char* file, const std::map<std::string, QString>& values) {
 }
 
 QString slideXml(const Page& page, const QString& language) {
-    // The templates give the slide's own group the id 1, and its picture 4.
+    // The templates give the slide's own group the id 1, its text 3, and its picture 4.
     QString shapes =
         textBoxXml(page.title, 2, "Title", page.isTitle ? R"(type="ctrTitle")" : R"(type="title")", language);
     if (!page.body.paragraphs.empty())
@@ -118,7 +126,7 @@ QString slideXml(const Page& page, const QString& language) {
         shapes += filled(picture->mp4.isEmpty() ? "picture" : "clip",
                          {{"description", xmlText(picture->description)}, {"frame", frameXml(picture->place)}});
         if (!picture->mp4.isEmpty())
-            timing = filled("timing", {{"milliseconds", QString::number(picture->milliseconds)}});
+            timing = timingXml(picture->milliseconds, !page.body.paragraphs.empty());
     }
     return filled("slide", {{"shapes", shapes}, {"timing", timing}});
 }

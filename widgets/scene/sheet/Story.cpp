@@ -10,6 +10,7 @@
 #include "widgets/scene/frame/Highlights.h"
 #include "widgets/scene/frame/Narration.h"
 #include "widgets/scene/picture/InterMeasure.h"
+#include "widgets/scene/picture/Joining.h"
 
 #include <algorithm>
 #include <array>
@@ -27,6 +28,8 @@ namespace {
 constexpr double kStill = 0.9;
 /// How long a period in which nothing new happens takes, in seconds.
 constexpr double kSkipped = 0.25;
+/// The same before an election that is explained, so that the timers can be watched.
+constexpr double kTimersRunDown = 2.5;
 /// The slowest and fastest speed for messages, in logical seconds per second.
 constexpr double kSlowMessages = 1.0 / 130;
 constexpr double kFastMessages = 1.0 / 20;
@@ -47,14 +50,13 @@ constexpr std::array<std::pair<std::uint16_t, int>, 6> kTurns{{{raft::mark::kLea
 /// The same for runs without captions.
 constexpr std::array<std::pair<std::uint16_t, int>, 2> kMoreTurns{
     {{raft::mark::kDeleted, 5}, {raft::mark::kCommit, 2}}};
-/// The same for runs whose elections are explained.
-constexpr std::array<std::pair<std::uint16_t, int>, 1> kExplainedTurns{{{raft::mark::kElection, 5}}};
 /// With at most this many changes before the next caption, that caption is enough.
 constexpr std::size_t kSoon = 3;
 /// More actions and leaders than this would take over five minutes to name.
 constexpr std::size_t kMostTold = 100;
 /// With more of them than this, elections are not the subject, and their reasons would only repeat themselves.
-constexpr std::size_t kMostExplained = 4;
+constexpr std::size_t kMostExplained = 6;
+constexpr std::ptrdiff_t kMostElections = 8;
 constexpr int kSnapshotWeight = 5;
 constexpr std::size_t kFewTexts = 12;
 
@@ -99,6 +101,8 @@ struct Piece {
     raft::Time from = 0;
     raft::Time to = 0;
     bool isNews = false;
+    /// The most seconds that it takes, unless it is news.
+    double longest = kSkipped;
 };
 
 double readingTimeOf(const SheetText& text) {
@@ -126,6 +130,7 @@ public:
         end_ = std::max(
             {begin_, news_.empty() ? 0 : news_.back().event + 1, captions_.empty() ? 0 : captions_.back()->events});
         addCaptions();
+        addElections();
         addTurns();
         addEnd();
         findEnds();
@@ -241,29 +246,62 @@ private:
         }
     }
 
+    [[nodiscard]] std::size_t countKeys() const {
+        return static_cast<std::size_t>(
+            std::count_if(news_.begin(), news_.end(), [](const News& each) { return each.isKey; }));
+    }
+    [[nodiscard]] bool isElection(raft::EventIndex event) const {
+        return (history_.record(event).marks & raft::mark::kElection) != 0;
+    }
+
+    /// In a short run without captions, elections are the subject. Each term gets a text for its first candidate, and
+    /// one for all rivals.
+    void addElections() {
+        const auto elections =
+            std::count_if(news_.begin(), news_.end(), [this](const News& each) { return isElection(each.event); });
+        explains_ = captions_.empty() && plan_.namesAll && countKeys() <= kMostExplained && elections > 0 &&
+                    elections <= kMostElections;
+        raft::Term rivalsTerm = 0;
+        for (const News& each : news_) {
+            if (!explains_ || each.isKey || !isElection(each.event))
+                continue;
+            const raft::Cluster cluster = history_.stateAfter(each.event + 1);
+            const raft::Term term = cluster.server(history_.record(each.event).server).persistent.currentTerm;
+            std::vector<std::string> rivals;
+            for (const raft::Host& host : cluster.hosts()) {
+                const raft::ServerState& state = host.server.state();
+                if (!host.stopped && state.role == raft::Role::candidate && state.persistent.currentTerm == term)
+                    rivals.push_back(cluster.nameOf(host.id()));
+            }
+            SheetText text = textOf(book_.at(each.event));
+            if (rivals.size() > 1)
+                text = {words_.say({QT_TRANSLATE_NOOP("text", "Several candidates in term %1: %2"),
+                                    {raft::number(term), enumeration(rivals, words_)}}),
+                        words_.say(QT_TRANSLATE_NOOP("text", "The votes can split between them."))};
+            if (std::exchange(rivalsTerm, rivals.size() > 1 ? term : 0) == term && rivals.size() > 1)
+                beats_.pop_back();
+            beats_.push_back({each.event + 1, std::move(text)});
+        }
+    }
+
     /// Narrates the run's turning points wherever no caption applies.
     void addTurns() {
         std::vector<Beat> turns;
-        const auto keys = static_cast<std::size_t>(
-            std::count_if(news_.begin(), news_.end(), [](const News& each) { return each.isKey; }));
-        explains_ = captions_.empty() && plan_.namesAll && keys <= kMostExplained;
         Captions shown;
-        const bool namesKeys = keys <= kMostTold;
-        // One commit shows that the cluster works again, and one election that it tries to.
-        const int toldOnce = raft::mark::kCommit | (explains_ ? raft::mark::kElection : 0);
-        int told = 0;
+        const bool namesKeys = countKeys() <= kMostTold;
+        bool hasCommitted = false;
         for (auto news = news_.begin(); news != news_.end(); ++news) {
             const raft::EventRecord record = history_.record(news->event);
             const int weight = news->isSnapshot ? kSnapshotWeight : weightOf(record);
             const raft::EventIndex events = news->event + 1;
             if (news->isKey && namesKeys) {
                 addKey(events);
-                told = 0;
+                hasCommitted = false;
                 continue;
             }
-            if (plan_.namesAll && (record.marks & told) != 0)
+            // One commit shows that the cluster works again.
+            if (plan_.namesAll && (record.marks & raft::mark::kCommit) != 0 && std::exchange(hasCommitted, true))
                 continue;
-            told |= record.marks & toldOnce;
             if (weight == 0 || isCaptionedSoon(news))
                 continue;
             timeline_.seek(events);
@@ -338,8 +376,8 @@ private:
         if (record.server == 0)
             return {sentence.substr(0, std::min(end, raft::withoutFullStop(sentence).size()))};
         SheetText text{words_.headline(explained.headline)};
-        const bool isElection = (record.marks & (raft::mark::kElection | raft::mark::kLeader)) != 0;
-        if (explains_ && isElection && end != std::string::npos) {
+        const bool hasReason = (record.marks & (raft::mark::kElection | raft::mark::kLeader)) != 0;
+        if (explains_ && hasReason && end != std::string::npos) {
             text.below = sentence.substr(end + colon.size());
             if (char& first = text.below[0]; first >= 'a' && first <= 'z')
                 first = static_cast<char>(first - 'a' + 'A');
@@ -359,8 +397,6 @@ private:
         weigh(kTurns);
         if (captions_.empty())
             weigh(kMoreTurns);
-        if (explains_)
-            weigh(kExplainedTurns);
         return weight;
     }
     /// Whether a caption follows so soon that it covers this event too.
@@ -388,8 +424,8 @@ private:
     void addEnd() {
         timeline_.seek(end_);
         const std::string outcome = outcomeOf(timeline_, begin_, book_, words_);
-        if (explains_ && endsWithWinner() && raft::withoutFullStop(outcome) == leadersOf(timeline_.present(), words_)) {
-            // The outcome would only name that leader once more.
+        if (explains_ && endsWithWinner() && outcome.starts_with(leadersOf(timeline_.present(), words_))) {
+            // Nothing is broken, and the outcome would begin by naming that leader once more.
             end_ = beats_.back().events;
             return;
         }
@@ -431,12 +467,14 @@ private:
         }
         if (done < end)
             pieces.push_back({done, end, false});
+        if (explains_ && !pieces.empty() && isElection(to - 1))
+            pieces.back().longest = kTimersRunDown;
         return pieces;
     }
     /// The seconds that a piece takes at a speed.
     static double secondsOf(const Piece& piece, double speed) {
         const double seconds = static_cast<double>(piece.to - piece.from) / 1e6 / speed;
-        return piece.isNews ? seconds : std::min(seconds, kSkipped);
+        return piece.isNews ? seconds : std::min(seconds, piece.longest);
     }
     [[nodiscard]] double movesAfter(std::size_t beat, double speed) const {
         double seconds = 0;
@@ -468,12 +506,13 @@ private:
             beat.still = times * std::max(std::min(reading, kStill), reading - (endsEarly ? 0 : share) * beat.moves);
         }
     }
+    [[nodiscard]] double usualSpeed() const { return explains_ ? kSlowMessages : kOpeningSpeed; }
     void prepare() {
         pieces_.clear();
         for (std::size_t i = 0; i < beats_.size(); ++i)
             pieces_.push_back(i + 1 < beats_.size() ? piecesOf(beats_[i].events, beats_[i + 1].events)
                                                     : std::vector<Piece>());
-        setMoves(plan_.speed.value_or(kOpeningSpeed));
+        setMoves(plan_.speed.value_or(usualSpeed()));
         setStills(0);
     }
     /// Finds the value between `low` and `high` at which the story takes this many seconds, assuming that larger values
@@ -494,27 +533,27 @@ private:
         prepare();
         if (plan_.speed)
             return;
-        // Half as long as the texts take is left for the messages between them.
+        // Half as long as the texts take is left for the messages between them; in an election, just as long.
         double texts = opening_;
         for (const Beat& beat : beats_)
             texts += beat.weight == 0 ? beat.still : 0;
-        const double longest = std::max(plan_.longest, plan_.namesAll ? 1.5 * texts : 0);
+        const double longest = std::max(plan_.longest, plan_.namesAll ? (explains_ ? 2 : 1.5) * texts : 0);
         // Texts that are not the author's are dropped first.
         for (auto least = lightest(); length() > longest && least != beats_.end(); least = lightest()) {
             // The move of a busy run can be shortened instead.
-            if (plan_.namesAll && least->weight >= kSnapshotWeight && beats_.size() < kFewTexts)
+            if (plan_.namesAll && (explains_ || least->weight >= kSnapshotWeight) && beats_.size() < kFewTexts)
                 break;
             beats_.erase(least);
             prepare();
         }
         if (length() > longest) {
-            reach(longest, -kFastMessages, -kOpeningSpeed, [this](double speed) { setMoves(-speed); });
+            reach(longest, -kFastMessages, -usualSpeed(), [this](double speed) { setMoves(-speed); });
             if (length() > longest)
                 reach(longest, kShortestMove, kLongestMove, [this](double most) { setMoves(speed_, most); });
             if (length() > longest)
                 reach(longest, -1, 0, [this](double share) { setStills(-share); });
         } else if (length() < plan_.shortest) {
-            reach(plan_.shortest, -kOpeningSpeed, -kSlowMessages, [this](double speed) { setMoves(-speed); });
+            reach(plan_.shortest, -usualSpeed(), -kSlowMessages, [this](double speed) { setMoves(-speed); });
             if (const double missing = plan_.shortest - length(); missing > 0)
                 reach(plan_.shortest, 1, 1 + missing, [this](double times) { setStills(0, times); });
         }
@@ -542,7 +581,8 @@ private:
             addFrame(static_cast<double>(story_.frames.size()) >= settled);
     }
     void play() {
-        timeline_.seek(plan_.preview);
+        // A glimpse of the election before it begins would be taken for a part of the story.
+        timeline_.seek(explains_ && !plan_.opensThere ? begin_ : plan_.preview);
         story_.texts.push_back({plan_.title, {}});
         stay(opening_, 0);
         for (std::size_t i = 0; i < beats_.size(); ++i) {

@@ -23,6 +23,8 @@ struct StoryPlan {
     bool beginsThere = false;
     /// The moment shown behind the opening title.
     raft::EventIndex preview = 0;
+    /// Whether the user has chosen that moment. Otherwise the story of an election opens with its beginning.
+    bool opensThere = false;
     std::string title;
     /// Frames per second.
     int rate = 30;
