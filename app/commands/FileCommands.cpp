@@ -391,7 +391,12 @@ static QVariantMap choicesToOffer() {
     return last;
 }
 
-void FileCommands::askExport() { openExport()->choose(choicesToOffer()); }
+void FileCommands::askExport() {
+    // Nobody wants a picture of the spare run behind a text slide.
+    if (work_.lecturePlayer.slide())
+        return askExportOfLecture();
+    openExport()->choose(choicesToOffer());
+}
 
 void FileCommands::askExportOfLecture() {
     ExportDialog* dialog = openExport();

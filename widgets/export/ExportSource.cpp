@@ -277,12 +277,14 @@ std::string ExportSource::captionAt(const raft::Moment& moment) const {
     return bookmark && bookmark->events == moment.events ? bookmark->caption : title();
 }
 
-scene::Sheet ExportSource::picture(const raft::Moment& moment, const scene::SheetLook& look, bool isSeries) {
+scene::Sheet ExportSource::picture(const raft::Moment& moment, const scene::SheetLook& look, bool isSeries,
+                                   const std::set<scene::MessageWay>& hidden) {
     go(moment);
     scene::SheetWords words{isSeries ? captionAt(moment) : title(), {}, {}, {}};
     if (isSeries && settings_.each == ExportEach::bookmark)
         words.text = {words.title};
     scene::SheetState state = stillState();
+    state.hidden = &hidden;
     const auto timeOf = [this](raft::EventIndex at) {
         const auto exact = exact_.find(at);
         return exact == exact_.end() ? timeline_.history().timeAfter(at) : exact->second;

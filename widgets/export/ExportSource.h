@@ -76,7 +76,8 @@ public:
     scene::Sheet sheet(const raft::Moment& moment, const scene::SheetLook& look);
     /// The same for a standalone picture. In a series, its own caption is its title and text; otherwise a space-time
     /// diagram shows the whole span.
-    [[nodiscard]] scene::Sheet picture(const raft::Moment& moment, const scene::SheetLook& look, bool isSeries);
+    [[nodiscard]] scene::Sheet picture(const raft::Moment& moment, const scene::SheetLook& look, bool isSeries,
+                                       const std::set<scene::MessageWay>& hidden = {});
     /// The caption that begins at a moment; the run's title if there is none.
     [[nodiscard]] std::string captionAt(const raft::Moment& moment) const;
     /// The sheet of the present moment, while the run plays.

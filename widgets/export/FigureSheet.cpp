@@ -38,12 +38,27 @@ scene::Sheet figureOf(ExportSource& source, const ExportSettings& settings, cons
     return withLegend(std::move(sheet), marks, layout.look.theme);
 }
 
+/// The program's own captions speak of no reply but a vote that still counts, and other ticks would be taken for votes.
+static std::set<scene::MessageWay> distractionsAt(ExportSource& source, const raft::Moment& moment) {
+    if (!source.bookmarked().empty())
+        return {};
+    source.go(moment);
+    const raft::Cluster& cluster = source.timeline().present();
+    std::set<scene::MessageWay> hidden;
+    for (const raft::InFlight& each : cluster.inFlight()) {
+        const raft::Host* receiver = cluster.findHost(each.message->to);
+        if (each.message->isReply() && receiver && receiver->server.state().role != raft::Role::candidate)
+            hidden.emplace(each.cause, receiver->id());
+    }
+    return hidden;
+}
+
 /// Gives the look the size of one panel, and returns the number of columns. On paper, panels shrink until all fit on a
 /// page.
 static std::size_t divideIntoPanels(scene::SheetLook& look, const ExportSettings& settings, std::size_t panels,
                                     std::size_t servers, raft::Index longestLog) {
     constexpr raft::Index kShortLog = 4;
-    constexpr double kPageMillimetres = 225;
+    constexpr double kPageMillimetres = 210;
     // In pixels of the sheet.
     constexpr double kUsualPanel = 400;
     constexpr double kPanelForShortLogs = 255;
@@ -101,7 +116,7 @@ raft::Expected<scene::Sheet> panelsOf(ExportSource& source, const ExportSettings
     for (std::size_t i = 0; i < moments->size(); ++i) {
         const KeyMoment& each = (*moments)[i];
         corner = i % columns == 0 ? scene::Point{0, bottom} : corner + scene::Point{look.size.width, 0};
-        const scene::Sheet panel = source.picture(each.moment, look, true);
+        const scene::Sheet panel = source.picture(each.moment, look, true, distractionsAt(source, each.moment));
         if (settings.hasLegend)
             addMarksOf(panel, source.timeline().present(), marks);
         for (const scene::PlacedPicture& part : panel.parts)

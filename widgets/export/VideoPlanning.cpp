@@ -197,7 +197,9 @@ raft::Expected<std::vector<KeyMoment>> keyMomentsOf(ExportSource& source, const 
             moments.push_back({moment, text, reason});
         else if (!moments.back().reason.empty())
             moments.back().reason = raft::sideBySide(moments.back().reason, text);
-        else if (moments.back().text != text)
+        else if (text.starts_with(moments.back().text))
+            moments.back().text = text;
+        else
             moments.back().text = scene::beforeSentence(moments.back().text, text, pictureWords());
     }
     std::ranges::stable_sort(moments, {}, [](const KeyMoment& each) { return each.moment.branch; });

@@ -128,11 +128,7 @@ ExportChoices::ExportChoices(const Session& session, const ViewState& view, QWid
     applyFormat();
     connect(video_, &QComboBox::currentIndexChanged, this, &ExportChoices::applyPreset);
     connect(picture_, &QComboBox::currentIndexChanged, this, &ExportChoices::applyFormat);
-    connect(each_, &QComboBox::activated, this, [this](int row) {
-        // Several panels are cramped in one column.
-        if (row == kAsPanels && size_->currentData() == QSizeF(kColumn, 0))
-            size_->setCurrentIndex(size_->findData(QSizeF(kPage, 0)));
-    });
+    connect(each_, &QComboBox::activated, this, &ExportChoices::applyFigure);
     connect(length_, &QDoubleSpinBox::valueChanged, this, &ExportChoices::followLength);
     for (QComboBox* box : findChildren<QComboBox*>())
         connect(box, &QComboBox::currentIndexChanged, this, &ExportChoices::applyChoices);
@@ -401,6 +397,15 @@ void ExportChoices::applyFormat() {
     outlines_->setChecked(entryOf(*picture_, kPictures) == std::string_view("svg"));
 }
 
+/// Proposes what suits small panels: the page's width, and a legend.
+void ExportChoices::applyFigure() {
+    if (each_->currentIndex() != kAsPanels)
+        return;
+    if (size_->currentData() == QSizeF(kColumn, 0))
+        size_->setCurrentIndex(size_->findData(QSizeF(kPage, 0)));
+    legend_->setChecked(true);
+}
+
 /// Makes the speed follow the length that the user entered.
 void ExportChoices::followLength() {
     const QSignalBlocker silence(pace_);
@@ -418,11 +423,14 @@ void ExportChoices::showLength(double seconds) {
 bool ExportChoices::offersBranches() const {
     return isRun_ && session_.branches().size() > 1 &&
            (kind_ == Kind::deck || kind_ == Kind::video ||
-            (kind_ == Kind::storyboard && boards_->currentIndex() != 1) ||
-            (kind_ == Kind::picture && each_->currentIndex() == kAsPanels));
+            (kind_ == Kind::storyboard && boards_->currentIndex() != 1) || isFigure());
 }
 
+bool ExportChoices::isFigure() const { return kind_ == Kind::picture && each_->currentIndex() == kAsPanels; }
+
 void ExportChoices::applyChoices() {
+    const QString usualLayout = isRun_ ? tr("As in this window") : tr("As in each example");
+    layout_->setItemText(0, isFigure() ? tr("Best for small panels") : usualLayout);
     branches_->setVisible(offersBranches());
     for (QComboBox* moments : {from_, to_, preview_})
         moments->setEnabled(!offersBranches() || !branches_->isChecked());
@@ -460,7 +468,6 @@ void ExportChoices::setPurpose(ExportPurpose purpose, bool isRun) {
         video_->setCurrentIndex(isForReadme ? kReadmeGif : 0);
     if (kind == Kind::picture && !std::exchange(hasPictureFormat_, true))
         picture_->setCurrentText(tr("PDF"));
-    layout_->setItemText(0, isRun ? tr("As in this window") : tr("As in each example"));
     for (const Field& field : fields_)
         field.box->setVisible(std::find(field.kinds.begin(), field.kinds.end(), kind) != field.kinds.end());
     looks_->setItemText(0, kind == Kind::page         ? tr("Follow the reader's system")
@@ -492,7 +499,9 @@ QString ExportChoices::ending() const {
 }
 
 scene::Layout ExportChoices::chosenLayout() const {
-    return entryOf(*layout_, std::array{view_.options().layout, scene::Layout::ring, scene::Layout::rows});
+    // In small panels, only rows keep messages apart.
+    return entryOf(*layout_, std::array{isFigure() ? scene::Layout::rows : view_.options().layout, scene::Layout::ring,
+                                        scene::Layout::rows});
 }
 
 const ExportFormat& ExportChoices::format() const { return *formatOf(QStringLiteral("a.") + ending()); }

@@ -66,6 +66,8 @@ private:
     void addKeyEvents();
     void addMoment(const QString& words, raft::EventIndex events, const QString& key);
     void applyFormat();
+    void applyFigure();
+    [[nodiscard]] bool isFigure() const;
     void followLength();
     void applyPreset();
     void applyChoices();

@@ -63,6 +63,7 @@ public:
         server(place, fact);
     }
 
+    void vote(const Rect& place) const { show(place, MessageShape::granted, true); }
     void lostMessage(const Rect& place) const {
         sketch_.cross(place.center(), 8 * unit_, {sketch_.theme().danger, 3.4 * unit_, {}});
     }
@@ -151,10 +152,11 @@ private:
         glyph.drawPips(sketch_);
     }
     void show(const Rect& place, Draw function) const { (this->*function)(place); }
-    void show(const Rect& place, MessageShape shape) const {
+    void show(const Rect& place, MessageShape shape, bool isVote = false) const {
         MessageFact fact;
         fact.shape = shape;
-        fact.term = shape == MessageShape::requestVote ? 3 : 2;
+        fact.term = 2;
+        fact.isVote = isVote;
         if (shape == MessageShape::appendEntries)
             fact.entries = {1, 2};
         drawMessage(sketch_, fact, {place.center(), 0, 30 * unit_, kSmallestText * unit_});
@@ -229,12 +231,13 @@ const std::vector<Group> kSamples{
       {&Samples::chosen, QT_TRANSLATE_NOOP("text", "Selected"), QT_TRANSLATE_NOOP("text", "a double ring"), 122}}},
     {QT_TRANSLATE_NOOP("text", "Messages"),
      {{MessageShape::requestVote, QT_TRANSLATE_NOOP("text", "Vote for me?"), "RequestVote"},
+      {&Samples::vote, QT_TRANSLATE_NOOP("text", "Vote granted"),
+       QT_TRANSLATE_NOOP("text", "the reply to RequestVote")},
       {MessageShape::heartbeat, QT_TRANSLATE_NOOP("text", "Heartbeat"),
        QT_TRANSLATE_NOOP("text", "AppendEntries without entries")},
       {MessageShape::appendEntries, QT_TRANSLATE_NOOP("text", "New entries"),
        QT_TRANSLATE_NOOP("text", "each with its term")},
-      {MessageShape::granted, QT_TRANSLATE_NOOP("text", "Yes"),
-       QT_TRANSLATE_NOOP("text", "entries accepted; a vote has corners")},
+      {MessageShape::granted, QT_TRANSLATE_NOOP("text", "Yes"), QT_TRANSLATE_NOOP("text", "entries accepted")},
       {MessageShape::denied, QT_TRANSLATE_NOOP("text", "No"), QT_TRANSLATE_NOOP("text", "a refusal")},
       {MessageShape::installSnapshot, QT_TRANSLATE_NOOP("text", "Snapshot"),
        QT_TRANSLATE_NOOP("text", "for a server that is too far behind")},
@@ -463,8 +466,10 @@ static std::vector<Samples::Sample> samplesFor(const Id& id, const raft::Cluster
     addIf(id.subject == Subject::nextIndex || id.subject == Subject::matchIndex, &Samples::progress);
     addIf(id.subject == Subject::loss, &Samples::lostMessage);
     addIf(id.subject == Subject::side, &Samples::partition);
-    for (const MessageFact& message : facts.messages)
-        addIf(id == messageId(message.id), message.shape);
+    for (const MessageFact& message : facts.messages) {
+        const bool isVote = message.isVote && message.shape == MessageShape::granted;
+        addIf(id == messageId(message.id), isVote ? Samples::Sample(&Samples::vote) : message.shape);
+    }
     const ServerFact* server = facts.find(id.server);
     if (!server)
         return samples;

@@ -57,18 +57,19 @@ constexpr std::size_t kMostTold = 100;
 /// With more of them than this, elections are not the subject, and their reasons would only repeat themselves.
 constexpr std::size_t kMostExplained = 6;
 constexpr std::ptrdiff_t kMostElections = 8;
+constexpr std::size_t kMostVotersNamed = 8;
 constexpr int kSnapshotWeight = 5;
 constexpr std::size_t kFewTexts = 12;
 
-/// What a viewer can see of a server.
-auto looksOf(const raft::Host& host) {
+/// What a viewer can see of a server. `withLeader` adds whom it follows, so that a new leader's first heartbeats count.
+auto looksOf(const raft::Host& host, bool withLeader) {
     const raft::ServerState& state = host.server.state();
     raft::Index next = 0;
     for (const raft::Progress& peer : state.peers)
         next += peer.nextIndex;
     return std::tuple(state.role, host.stopped, host.paused, state.persistent.currentTerm, state.persistent.votedFor,
                       state.persistent.log.hash(), state.commitIndex, state.votesGranted.size(),
-                      state.votesDenied.size(), next);
+                      state.votesDenied.size(), next, withLeader ? state.leader : raft::ServerId{0});
 }
 
 /// An event that changes something, and when its cause started.
@@ -181,7 +182,8 @@ private:
             const raft::EventRecord record = history_.record(event);
             const auto looks = [&] {
                 const raft::Host* host = record.server == 0 ? nullptr : cursor.cluster().findHost(record.server);
-                return host == nullptr ? std::nullopt : std::optional(looksOf(*host));
+                return host == nullptr ? std::nullopt
+                                       : std::optional(looksOf(*host, captions_.empty() && plan_.namesAll));
             };
             const auto before = looks();
             const bool isKey =
@@ -254,6 +256,33 @@ private:
         return (history_.record(event).marks & raft::mark::kElection) != 0;
     }
 
+    /// Names the voters at the last vote that is given before this event makes a leader.
+    void addVotes(raft::EventIndex win) {
+        const raft::ServerId winner = history_.record(win).server;
+        const raft::Term term = history_.stateAfter(win).server(winner).persistent.currentTerm;
+        const auto votersAfter = [&](raft::EventIndex events) {
+            const raft::Cluster cluster = history_.stateAfter(events);
+            std::vector<std::string> names;
+            for (const raft::Host& host : cluster.hosts()) {
+                const raft::PersistentState& state = host.server.state().persistent;
+                if (host.id() != winner && state.currentTerm == term && state.votedFor == winner)
+                    names.push_back(cluster.nameOf(host.id()));
+            }
+            return names;
+        };
+        const std::vector<std::string> voters = votersAfter(win);
+        const raft::EventIndex earliest = (beats_.empty() ? begin_ : beats_.back().events) + 1;
+        if (voters.empty() || voters.size() > kMostVotersNamed || win < earliest)
+            return;
+        raft::EventIndex events = win;
+        while (events > earliest && votersAfter(events - 1) == voters)
+            --events;
+        beats_.push_back({events,
+                          {words_.say({QT_TRANSLATE_NOOP("text", "%1 gets votes from %2"),
+                                       {timeline_.present().nameOf(winner), enumeration(voters, words_)}}),
+                           words_.say(QT_TRANSLATE_NOOP("text", "Each counts once its reply arrives."))}});
+    }
+
     /// In a short run without captions, elections are the subject. Each term gets a text for its first candidate, and
     /// one for all rivals.
     void addElections() {
@@ -263,6 +292,8 @@ private:
                     elections <= kMostElections;
         raft::Term rivalsTerm = 0;
         for (const News& each : news_) {
+            if (explains_ && (history_.record(each.event).marks & raft::mark::kLeader) != 0)
+                addVotes(each.event);
             if (!explains_ || each.isKey || !isElection(each.event))
                 continue;
             const raft::Cluster cluster = history_.stateAfter(each.event + 1);
@@ -426,6 +457,15 @@ private:
         const std::string outcome = outcomeOf(timeline_, begin_, book_, words_);
         if (explains_ && endsWithWinner() && outcome.starts_with(leadersOf(timeline_.present(), words_))) {
             // Nothing is broken, and the outcome would begin by naming that leader once more.
+            const raft::Cluster& cluster = timeline_.present();
+            const auto follows = [&cluster](const raft::Host& host) {
+                return host.stopped || host.server.state().leader == cluster.leader();
+            };
+            if (end_ > beats_.back().events && std::all_of(cluster.hosts().begin(), cluster.hosts().end(), follows))
+                beats_.push_back({end_,
+                                  {words_.say({QT_TRANSLATE_NOOP("text", "All running servers follow %1"),
+                                               {cluster.nameOf(cluster.leader())}}),
+                                   words_.say(QT_TRANSLATE_NOOP("text", "Its heartbeats restart their timers."))}});
             end_ = beats_.back().events;
             return;
         }
@@ -507,13 +547,15 @@ private:
         }
     }
     [[nodiscard]] double usualSpeed() const { return explains_ ? kSlowMessages : kOpeningSpeed; }
+    /// Slow messages leave time to read on.
+    [[nodiscard]] double usualOverlap() const { return explains_ ? 0.5 : 0; }
     void prepare() {
         pieces_.clear();
         for (std::size_t i = 0; i < beats_.size(); ++i)
             pieces_.push_back(i + 1 < beats_.size() ? piecesOf(beats_[i].events, beats_[i + 1].events)
                                                     : std::vector<Piece>());
         setMoves(plan_.speed.value_or(usualSpeed()));
-        setStills(0);
+        setStills(usualOverlap());
     }
     /// Finds the value between `low` and `high` at which the story takes this many seconds, assuming that larger values
     /// make it longer through `apply`.
@@ -536,7 +578,7 @@ private:
         // Half as long as the texts take is left for the messages between them; in an election, just as long.
         double texts = opening_;
         for (const Beat& beat : beats_)
-            texts += beat.weight == 0 ? beat.still : 0;
+            texts += beat.weight == 0 ? readingTimeOf(beat.text) : 0;
         const double longest = std::max(plan_.longest, plan_.namesAll ? (explains_ ? 2 : 1.5) * texts : 0);
         // Texts that are not the author's are dropped first.
         for (auto least = lightest(); length() > longest && least != beats_.end(); least = lightest()) {
@@ -551,11 +593,11 @@ private:
             if (length() > longest)
                 reach(longest, kShortestMove, kLongestMove, [this](double most) { setMoves(speed_, most); });
             if (length() > longest)
-                reach(longest, -1, 0, [this](double share) { setStills(-share); });
+                reach(longest, -1, -usualOverlap(), [this](double share) { setStills(-share); });
         } else if (length() < plan_.shortest) {
             reach(plan_.shortest, -usualSpeed(), -kSlowMessages, [this](double speed) { setMoves(-speed); });
             if (const double missing = plan_.shortest - length(); missing > 0)
-                reach(plan_.shortest, 1, 1 + missing, [this](double times) { setStills(0, times); });
+                reach(plan_.shortest, 1, 1 + missing, [this](double times) { setStills(usualOverlap(), times); });
         }
     }
     std::vector<Beat>::iterator lightest() {

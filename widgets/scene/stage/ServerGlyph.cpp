@@ -239,9 +239,11 @@ Rect ServerGlyph::countPlace(std::string_view text, const TextMeasure& measure) 
 
 Rect ServerGlyph::placeBeside(Size size) const {
     const StageSizes& sizes = layout.sizes;
-    const double reach = std::abs(seat.outward.x) * size.width / 2 + std::abs(seat.outward.y) * size.height / 2;
-    for (const double side : {1.0, -1.0}) {
-        const Point center = seat.center + seat.outward * (side * (sizes.selection + 2 + reach));
+    // Messages travel inside the ring, so that side comes last.
+    for (const Point side : {seat.outward, Point{0, seat.outward.y < 0 ? -1.0 : 1.0},
+                             Point{seat.outward.x < 0 ? -1.0 : 1.0, 0}, seat.outward * -1}) {
+        const double reach = std::abs(side.x) * size.width / 2 + std::abs(side.y) * size.height / 2;
+        const Point center = seat.center + side * (sizes.selection + 2 + reach);
         const Rect place = around(center, size.width, size.height);
         const bool isFree = layout.area.grown(8).contains(place) &&
                             std::none_of(layout.seats.begin(), layout.seats.end(), [&](const Seat& other) {
