@@ -89,24 +89,49 @@ std::vector<std::string> reportOn(const Judged& judged, const std::vector<std::s
         lines.push_back(placeOf(run.places[verdict.silence->step], files) + verdict.silence->text.english());
     for (const raft::TestVerdict& test : verdict.tests)
         lines.push_back(name + "the test program says: " + test.text);
-    std::vector<const char*> checked;
-    const auto firstLimit = static_cast<std::ptrdiff_t>(lines.size());
-    for (const raft::LogCheck& check : checksOf(run, verdict)) {
-        if (check.extent == raft::LogCheck::Extent::whole)
-            checked.push_back(check.title);
-        else
-            lines.push_back(name +
-                            (check.extent == raft::LogCheck::Extent::none ? "cannot check " : "partly checked ") +
-                            check.title + ": " + check.limit.english());
+    return lines;
+}
+
+/// What was checked and what was not, once for all runs. Checks that fared alike share a line.
+std::vector<std::string> reportOnChecks(const std::vector<Judged>& all, const std::vector<std::string>& files) {
+    using Extent = raft::LogCheck::Extent;
+    struct Tally {
+        std::size_t runs = 0;
+        std::string firstLimit;
+    };
+    std::map<std::pair<Extent, std::string>, Tally> tallies;
+    std::optional<raft::Text> advice;
+    for (const auto& [run, verdict] : all) {
+        advice = advice ? advice : lineToPrint(run, verdict);
+        for (const raft::LogCheck& check : checksOf(run, verdict))
+            ++tallies.try_emplace({check.extent, check.title}, Tally{0, check.limit.english()}).first->second.runs;
     }
-    if (!checked.empty())
-        lines.insert(lines.begin() + firstLimit, name + "checked " + raft::listOf(checked));
+    std::vector<std::string> lines;
+    for (const auto& [extent, verb] :
+         {std::pair(Extent::whole, ": checked "), std::pair(Extent::partly, ": partly checked "),
+          std::pair(Extent::none, ": cannot check ")}) {
+        std::map<std::string, std::vector<std::string>> titlesByEnding;
+        for (const auto& [check, tally] : tallies) {
+            const std::string where = tally.runs == all.size() ? ""
+                                                               : " in " + raft::number(tally.runs) + " of " +
+                                                                     raft::number(all.size()) + " runs";
+            if (check.first == extent)
+                titlesByEnding[where + (extent == Extent::whole ? "" : ": " + tally.firstLimit)].push_back(
+                    check.second);
+        }
+        for (const auto& [ending, titles] : titlesByEnding)
+            lines.push_back(files.front() + verb + raft::listOf(titles) + ending);
+    }
+    if (advice)
+        lines.push_back(advice->english());
     return lines;
 }
 
 /// How much of the whole log was understood.
 std::vector<std::string> reportOn(const raft::LogContent& content, const std::vector<std::string>& files) {
     std::vector<std::string> lines{whatIsUnderstood(content).english()};
+    if (content.runs.front().isWrapped)
+        return lines;
     for (const raft::KindsOfLines::Unread& kind : content.kinds.unread)
         lines.push_back(placeOf(kind.place, files) + "not understood (" + raft::number(kind.lines) +
                         " of this kind): " + kind.example);
@@ -123,6 +148,8 @@ void printInWords(const std::vector<Judged>& all, const raft::LogContent& conten
         for (const std::string& line : reportOn(judged, files))
             printLine(line);
     }
+    for (const std::string& line : reportOnChecks(all, files))
+        printLine(line);
     for (const std::string& line : reportOn(content, files))
         printLine(line);
 }
@@ -255,6 +282,7 @@ QByteArray asJunit(const std::vector<Judged>& all, const raft::LogContent& conte
             remarks += QString::fromStdString(raft::printable(line)) + QLatin1Char('\n');
     };
     remark(reportOn(content, files));
+    remark(reportOnChecks(all, files));
     for (const Judged& judged : all) {
         remark(reportOn(judged, files));
         JunitCase& test = cases.emplace_back();

@@ -10,6 +10,7 @@
 #include "raftcore/logs/lines/LineReader.h"
 #include "raftcore/logs/lines/LineShape.h"
 #include "raftcore/logs/text/LineTemplates.h"
+#include "raftcore/logs/text/WrappedColumns.h"
 #include "raftcore/trace/LineText.h"
 
 #include <algorithm>
@@ -123,6 +124,8 @@ KindsOfLines kindsIn(const std::vector<LogFile>& files, const LogBook& book) {
     return kinds;
 }
 
+constexpr const char* kAsksForRawLog = QT_TRANSLATE_NOOP(
+    "text", "The lines of this log were wrapped to fit columns. Open the raw log, as your program printed it.");
 constexpr const char* kSaysNothing = QT_TRANSLATE_NOOP("text", "no line gives the state of a server");
 
 } // namespace
@@ -229,6 +232,19 @@ static tl::expected<LogContent, std::vector<Error>> withRuns(LogContent content,
     return content;
 }
 
+static tl::expected<LogContent, std::vector<Error>>
+askingForRawLog(tl::expected<LogContent, std::vector<Error>> content) {
+    if (!content) {
+        if (Error& error = content.error().front(); saysNothing(error))
+            error = {{}, kAsksForRawLog, {}};
+        return content;
+    }
+    content->remarks.emplace_back(kAsksForRawLog);
+    for (LogRun& run : content->runs)
+        run.isWrapped = true;
+    return content;
+}
+
 tl::expected<LogContent, std::vector<Error>> readLog(std::vector<LogFile> files, const LogReading& how) {
     if (std::any_of(files.begin(), files.end(), [](const LogFile& file) { return isTesterPage(file.text); }))
         return readWithTesterPages(std::move(files), how);
@@ -264,8 +280,11 @@ tl::expected<LogContent, std::vector<Error>> readLog(std::vector<LogFile> files,
     countLines(files, book, content);
     if (how.countsKinds)
         content.kinds = kindsIn(files, book);
+    const bool isWrapped = book.isText && std::any_of(files.begin(), files.end(),
+                                                      [](const LogFile& file) { return hasWrappedColumns(file.text); });
     files.clear();
-    return withRuns(std::move(content), std::move(book), how);
+    auto whole = withRuns(std::move(content), std::move(book), how);
+    return isWrapped ? askingForRawLog(std::move(whole)) : std::move(whole);
 }
 
 } // namespace raft

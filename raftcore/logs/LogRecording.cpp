@@ -105,6 +105,8 @@ LogSummary summaryOf(const ShownRun& shown, const Text::Wording& say) {
     remarks.insert(remarks.end(), content.remarks.begin(), content.remarks.end());
     for (Text& each : whatIsChecked(shown, say))
         lines.push_back(std::move(each));
+    if (auto advice = lineToPrint(shown.log(), verdict))
+        lines.push_back(std::move(*advice));
     for (std::size_t i = 0; i < std::min(verdict.unsure.size(), kMostUnsure); ++i)
         lines.push_back(atLine(shown, verdict.unsure[i].step, verdict.unsure[i].text.in(say)));
     if (!content.kinds.unread.empty())

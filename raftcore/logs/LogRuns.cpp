@@ -344,6 +344,10 @@ private:
             run.isEndAlone.resize(last);
             run.isEndAlone.push_back(true);
         }
+        if (line.clue && line.clue->guessed != 0) {
+            run.guessed.resize(last);
+            run.guessed.push_back(line.clue->guessed);
+        }
         if (line.clue && line.clue->doubt)
             run.doubts[last] = *line.clue->doubt;
         if (line.clue && line.clue->cut)

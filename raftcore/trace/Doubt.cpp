@@ -27,7 +27,9 @@ Text Doubt::textOf(const std::string& server, const std::string& line) const {
         QT_TRANSLATE_NOOP("text", "One of the two is known only from messages, which can be late or have a term that "
                                   "their sender did not win. To settle it, print role and term at each change."),
         QT_TRANSLATE_NOOP("text", "The message may have been dropped, or handled later. To settle it, print role and "
-                                  "term after each message.")};
+                                  "term after each message."),
+        QT_TRANSLATE_NOOP("text", "The meaning of one of the two lines is a guess. Does it give the server's own role "
+                                  "or vote? To settle it, explain the line with “Log format…”.")};
     if (!excuse)
         return {QT_TRANSLATE_NOOP("text", "%1 goes on leading: it got the higher term %2 at line %3."),
                 {server, number(term), line}};

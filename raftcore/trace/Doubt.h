@@ -27,13 +27,14 @@ struct LogPlace {
 struct Doubt {
     enum class Step : std::uint8_t { secondLeader, secondVote, olderTerm, ignoredTerm };
     enum class Excuse : std::uint8_t {
-        anotherRun,  ///< another run may have begun between the two lines
-        sameName,    ///< two servers may share a name
-        guessedTerm, ///< a line does not say in which term it happened
-        guessedWho,  ///< a line does not name its server
-        lateLine,    ///< a line may have been printed before or after what it reports
-        hearsay,     ///< a leader is known only from messages
-        unhandled,   ///< a message may have been printed, and then dropped
+        anotherRun,     ///< another run may have begun between the two lines
+        sameName,       ///< two servers may share a name
+        guessedTerm,    ///< a line does not say in which term it happened
+        guessedWho,     ///< a line does not name its server
+        lateLine,       ///< a line may have been printed before or after what it reports
+        hearsay,        ///< a leader is known only from messages
+        unhandled,      ///< a message may have been printed, and then dropped
+        guessedMeaning, ///< a value may be that of a message, or of something else
     };
     Step step{};
     /// Absent only for an ignored term that is certain, which no two states show: the judge calls it wrong.

@@ -124,6 +124,11 @@ std::vector<LogCheck> checksOf(const LogRun& run, const LogVerdict& verdict) {
         checks.push_back({ruleText(Rule::requestVoteReceiver2).id, QT_TRANSLATE_NOOP("text", "one vote per term"),
                           extent, std::move(limit)});
     }
+    for (auto check = checks.begin(); run.isWrapped && check != checks.end(); ++check) {
+        check->extent =
+            std::min(check->extent, verdict.wrong.empty() ? LogCheck::Extent::none : LogCheck::Extent::partly);
+        check->limit = QT_TRANSLATE_NOOP("text", "the lines are wrapped");
+    }
     if (verdict.hasUncheckedAnswers)
         add(Property::linearizability, LogCheck::Extent::partly,
             QT_TRANSLATE_NOOP("text", "not all answers could be compared"));
@@ -132,6 +137,15 @@ std::vector<LogCheck> checksOf(const LogRun& run, const LogVerdict& verdict) {
     else if (verdict.hasClients)
         add(Property::linearizability, LogCheck::Extent::whole, {});
     return checks;
+}
+
+std::optional<Text> lineToPrint(const LogRun& run, const LogVerdict& verdict) {
+    if (run.names.empty() || run.isWrapped ||
+        (missingFor(Property::leaderCompleteness, verdict) == 0 && (verdict.said & part::kVotedFor) != 0))
+        return std::nullopt;
+    return Text{
+        QT_TRANSLATE_NOOP("text", "To have everything checked, print this line at the end of every handler: %1"),
+        {R"({"server": 1, "role": "leader", "currentTerm": 3, "votedFor": 1, "log": [1, 1, 3], "commitIndex": 2})"}};
 }
 
 bool isNothingChecked(const LogRun& run, const LogVerdict& verdict) {

@@ -21,6 +21,9 @@ struct LogCheck {
 /// only the last.
 std::vector<LogCheck> checksOf(const LogRun& run, const LogVerdict& verdict);
 
+/// The one line that allows all checks; nothing if the log has all of it, or if printing more would not help.
+std::optional<Text> lineToPrint(const LogRun& run, const LogVerdict& verdict);
+
 /// True if no step is wrong or in doubt merely because the lines allow no check.
 bool isNothingChecked(const LogRun& run, const LogVerdict& verdict);
 

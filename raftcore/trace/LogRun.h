@@ -54,6 +54,10 @@ struct LogRun {
     bool countsFromZero = false;
     /// For each step: it reports how a log ends, but not that the earlier entries are unchanged.
     std::vector<bool> isEndAlone{};
+    /// For each step, up to the last such one: the parts of its state whose meaning is a guess, as bits of `part`.
+    std::vector<std::uint8_t> guessed{};
+    /// The lines were broken to fit columns, so most of what they said is lost.
+    bool isWrapped = false;
     /// What the log's clock shows at time 0 of the trace, in microseconds.
     Time origin = 0;
 };

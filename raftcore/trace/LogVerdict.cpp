@@ -3,6 +3,7 @@
 
 #include "raftcore/simulation/actions/GuestActions.h"
 #include "raftcore/simulation/actions/ServerActions.h"
+#include "raftcore/trace/GuessedSteps.h"
 #include "raftcore/trace/LogProperties.h"
 #include "raftcore/trace/TesterLines.h"
 
@@ -77,6 +78,7 @@ public:
         findLostAppend();
         hearTests();
         addDoubts();
+        questionGuesses(run_, files_, verdict_);
         std::stable_sort(verdict_.wrong.begin(), verdict_.wrong.end(),
                          [](const WrongStep& one, const WrongStep& other) { return one.step < other.step; });
         verdict_.wrong.resize(std::min(verdict_.wrong.size(), kMaximumWrongSteps));
@@ -356,7 +358,8 @@ private:
             kept_.insert({id_, *server.term}).second)
             wrong(Rule::appendEntriesReceiver3,
                   {QT_TRANSLATE_NOOP("text", "%1 keeps entry %2 of term %3: its leader %4 has one of term %5 there."),
-                   {names_[id_], number(index), number(own), names_[leader], number(wanted)}});
+                   {names_[id_], number(index), number(own), names_[leader], number(wanted)}},
+                  servers_[leader].logStep);
     }
 
     void lookAtVote(const KnownState& said, SaidServer& server, bool isBack, bool isSameLog) {

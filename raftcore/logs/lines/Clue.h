@@ -57,6 +57,8 @@ struct Clue {
     /// has outlived its run (`sameName`), other lines allow a different term (`guessedTerm`), or its vote may never
     /// have left the server (`lateLine`).
     Excuses excuses{};
+    /// The parts of the state whose values may mean something else: bits of `part`. They prove no wrong step.
+    std::uint8_t guessed = 0;
     /// A server that the line takes for a leader or a candidate, and the term of its message.
     std::string other{};
     bool doesOtherLead = false;

@@ -51,6 +51,8 @@ std::vector<LogLine*> outOfOrder(const std::vector<LogLine*>& lines) {
     return others;
 }
 
+bool isGuessed(const LogLine& line, std::uint8_t parts) { return (line.clue->guessed & parts) != 0; }
+
 class FalseAlarmFilter {
 public:
     explicit FalseAlarmFilter(RunOfText& run) : run_(run) {}
@@ -80,6 +82,7 @@ private:
         /// The terms in which other servers have seen it, or it has voted or led.
         std::set<Term> witnessed;
         std::map<Term, LogLine*> votes;
+        std::set<Term> doubtedVotes;
         const LogLine* termLine = nullptr;
         LogLine* stop = nullptr;
         std::optional<Role> role;
@@ -339,6 +342,9 @@ private:
 
     /// Why a line alone may not prove that its server leads; nothing if it does.
     [[nodiscard]] std::optional<Excuse> excuseForLeader(const LogLine& line) const {
+        if (isGuessed(line, part::kRole) && !confirmed_.contains(line.state.currentTerm.value_or(0)) &&
+            !isProvedByFollowers(line))
+            return Excuse::guessedMeaning;
         if (line.clue->claim >= Claim::holds || isProvedByFollowers(line))
             return std::nullopt;
         return line.clue->claim == Claim::heard || line.clue->sendsEntries ? Excuse::hearsay : Excuse::lateLine;
@@ -419,16 +425,23 @@ private:
         }
     }
 
+    [[nodiscard]] bool isCampaigning(const std::string& name, Term term) const {
+        const auto leader = leaders_.find(term);
+        return servers_.contains(name) && servers_.at(name).campaigns.contains(term) &&
+               (leader == leaders_.end() || leader->second->server != name);
+    }
+
     void lookAtVote(LogLine& line, Server& server) {
         const std::optional<Term> term = line.state.currentTerm;
         const bool isHeld = line.clue->isVoteHeld;
         const auto earlier = term ? server.votes.find(*term) : server.votes.end();
-        // A server can print its new term before it forgets its old vote, and some note their leader as their vote.
+        // A server can print its new term before it forgets its old vote.
         const auto before = term ? server.votes.lower_bound(*term) : server.votes.begin();
         const bool isStale =
             isHeld && before != server.votes.begin() && std::prev(before)->second->votedFor == line.votedFor;
-        const auto leader = term ? leaders_.find(*term) : leaders_.end();
-        const bool isLeader = isHeld && leader != leaders_.end() && leader->second->server == line.votedFor;
+        // Some programs note their leader in votedFor, so only an open campaign confirms that it is a vote.
+        if (isHeld && term && !isCampaigning(*line.votedFor, *term))
+            line.clue->guessed |= part::kVotedFor;
         if (line.votedFor->empty()) {
             if (!line.clue->isMapped && (line.kind != LineKind::start || hasNamesakes_))
                 line.votedFor.reset();
@@ -443,10 +456,9 @@ private:
                 servers_[*line.votedFor].witnessed.insert(*term);
         } else if (earlier->second->votedFor != line.votedFor) {
             std::optional<Excuse> excuse = excuseFor(*earlier->second, line, *term);
-            const bool isAlone = !servers_[*earlier->second->votedFor].campaigns.contains(*term);
-            if (!excuse && (isLeader || (earlier->second->clue->isVoteHeld && isAlone)))
-                excuse = Excuse::lateLine;
-            if (excuse && !isHeld && !line.clue->doubt)
+            if (!excuse && (isGuessed(line, part::kVotedFor) || isGuessed(*earlier->second, part::kVotedFor)))
+                excuse = Excuse::guessedMeaning;
+            if (excuse && !line.clue->doubt && (!isHeld || server.doubtedVotes.insert(*term).second))
                 line.clue->doubt = Doubt{Doubt::Step::secondVote, *excuse, *term, earlier->second->place};
             if (excuse)
                 line.votedFor.reset();

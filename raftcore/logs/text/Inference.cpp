@@ -155,6 +155,41 @@ void dropContradictors(LogLines& lines) {
     }
 }
 
+/// A commitIndex begins at 0, and grows with the log. If the guessed ones of a template mostly fall, or leap further
+/// than all lines could account for, they are something else, such as commands.
+void dropContradictedCommits(LogLines& lines) {
+    Index longestLeap = 100;
+    for (const LogLine& line : lines)
+        longestLeap = std::max<Index>(longestLeap, line.place.line);
+    Tally fits;
+    std::map<std::string, Index> stated;
+    std::map<std::pair<std::string, std::uint32_t>, Index> guessed;
+    bool isFromStart = false;
+    for (const LogLine& line : lines) {
+        if (line.beginsRun || line.kind == LineKind::start)
+            guessed.clear();
+        isFromStart = isFromStart || (line.state.currentTerm == 1U && line.clue && line.clue->claim == Claim::becomes);
+        if (!line.clue || line.state.commitIndex.value_or(kBeforeFirst) == kBeforeFirst)
+            continue;
+        const Index value = *line.state.commitIndex;
+        const bool isKnown = isFromStart || stated.contains(line.server);
+        if ((line.clue->guessed & part::kCommitIndex) == 0) {
+            stated[line.server] = value;
+            continue;
+        }
+        const bool isFirst = !fits.contains(line.clue->kind);
+        const Index before = std::exchange(guessed[{line.server, line.clue->kind}], value);
+        if (isFirst && isKnown && value > stated[line.server] + longestLeap)
+            fits[line.clue->kind] = -std::ssize(lines);
+        else
+            fits[line.clue->kind] += value < before ? -2 : value > before ? 1 : 0;
+    }
+    for (LogLine& line : lines) {
+        if (line.clue && (line.clue->guessed & part::kCommitIndex) != 0 && fits[line.clue->kind] < 0)
+            line.state.commitIndex.reset();
+    }
+}
+
 /// Fills in the terms of campaigns, victories and votes from other lines, and adds the leaders that other servers have
 /// heard.
 class TermFinder {
@@ -404,6 +439,7 @@ void inferFromClues(LogBook& book) {
     raiseCampaigns(book.lines);
     dropMisreadings(book.lines);
     dropContradictors(book.lines);
+    dropContradictedCommits(book.lines);
     for (RunOfText& run : splitIntoRuns(std::exchange(book.lines, {}), book)) {
         TermFinder(run.lines).infer();
         excuseConflicts(run);

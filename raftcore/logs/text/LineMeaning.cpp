@@ -2,6 +2,7 @@
 #include "raftcore/logs/text/LineMeaning.h"
 
 #include "raftcore/logs/lines/LineReader.h"
+#include "raftcore/simulation/actions/Observation.h"
 #include "raftcore/values/Letters.h"
 
 #include <algorithm>
@@ -58,6 +59,7 @@ public:
         }
         readTerms(isPre);
         readLog();
+        markGuesses();
         return std::move(meaning_);
     }
 
@@ -296,9 +298,9 @@ private:
                                            Pattern::grantsVote, Pattern::grantsRequestOf, Pattern::arrowThenGrant,
                                            Pattern::candidateThenGrant, Pattern::grantedBeforeSpeaker}));
             // A handler can log that it is done, whatever its answer was.
-            meaning_.isVoteVague =
-                (hasWord("accept") && has(Pattern::grantsRequest)) ||
-                ((hasWord("finish") || hasWord("done") || hasWord("complete")) && !has(Pattern::saysGranted));
+            if ((hasWord("accept") && has(Pattern::grantsRequest)) ||
+                ((hasWord("finish") || hasWord("done") || hasWord("complete")) && !has(Pattern::saysGranted)))
+                meaning_.guessed |= part::kVotedFor;
         }
         if (!meaning_.vote) {
             meaning_.vote = firstOf(Use::vote);
@@ -425,6 +427,41 @@ private:
             meaning_.log = firstOf(Use::log) ? firstOf(Use::log) : firstOf(Use::entries);
             meaning_.isLogVague = true;
         }
+    }
+
+    /// A verb says whose role or vote it is. A bare value can be anybody's, unless it stands with the name of its
+    /// server, before all that can begin a message.
+    void markGuesses() {
+        const auto speaker = tokens_.begin() + static_cast<std::ptrdiff_t>(meaning_.speaker ? speaker_ : 0);
+        const auto end = std::find_if(speaker, tokens_.end(), [this](const UsedToken& each) {
+            return !meaning_.speaker || each.text == "{" || (each.use == Use::server && each.isObject) ||
+                   (each.use == Use::word && each.isAmong(" get send args reply request "));
+        });
+        const auto isApart = [&](const Spot& spot) {
+            return std::none_of(tokens_.begin(), end, [&spot](const UsedToken& each) { return spotOf(each) == spot; });
+        };
+        const bool isRoleApart = std::none_of(tokens_.begin(), end, [this](const UsedToken& each) {
+            return each.use == Use::role || (each.isRole() && roleNamedIn(each.sense) == meaning_.role);
+        });
+        if (meaning_.claim == Claim::holds && meaning_.kind != LineKind::start && isRoleApart)
+            meaning_.guessed |= part::kRole;
+        if (meaning_.vote && meaning_.isVoteHeld && isApart(meaning_.vote))
+            meaning_.guessed |= part::kVotedFor;
+        // `readLog` has skipped the messages that it knows, but brackets can quote any other.
+        for (const UsedToken& each : tokens_) {
+            const bool isQuoted = each.depth > speaker->depth && isApart(spotOf(each));
+            if (meaning_.commit && spotOf(each) == meaning_.commit && (isQuoted || !followsWordIndex(each)))
+                meaning_.guessed |= part::kCommitIndex;
+            if (meaning_.log && spotOf(each) == meaning_.log && isQuoted)
+                meaning_.guessed |= part::kLog;
+        }
+    }
+
+    /// Without that word, "committed 7" can be a command, or a count.
+    [[nodiscard]] bool followsWordIndex(const UsedToken& value) const {
+        const std::string before = lowerCase(std::string(tokens_.front().text.data(), value.text.data()));
+        const std::size_t label = before.rfind("commit");
+        return before.find("index", label) != std::string::npos || before.find("idx", label) != std::string::npos;
     }
 
     const std::vector<UsedToken>& tokens_;

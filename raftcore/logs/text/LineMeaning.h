@@ -48,7 +48,6 @@ struct LineMeaning {
     std::vector<std::size_t> terms{};
     Spot vote{};
     bool isVoteHeld = false;
-    bool isVoteVague = false;
     /// As in `Clue`.
     Spot other{};
     bool doesOtherLead = false;
@@ -63,6 +62,8 @@ struct LineMeaning {
     Spot log{};
     /// The words leave open whether the list is the whole log.
     bool isLogVague = false;
+    /// As in `Clue`.
+    std::uint8_t guessed = 0;
     /// The first index that the server deletes from its log.
     Spot cut{};
     Spot group{};

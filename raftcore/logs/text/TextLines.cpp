@@ -210,6 +210,7 @@ private:
                          .isVoteHeld = meaning.isVoteHeld,
 
                          .isStartVague = meaning.isStartVague,
+                         .guessed = meaning.guessed,
                          .other = nameAt(meaning.other, shape_),
                          .doesOtherLead = meaning.doesOtherLead,
                          .otherTerm = termAt(meaning.otherTerm.slot),
@@ -218,7 +219,6 @@ private:
                          .receivedTerm = termAt(meaning.receivedTerm.slot),
                          .isReply = meaning.isReply};
         line.clue->excuses.set(Excuse::guessedWho, !meaning.speaker && source.isOwnerGuessed);
-        line.clue->excuses.set(Excuse::lateLine, meaning.isVoteVague);
         Clue& clue = *line.clue;
         line.state.role = study_->roleIn(meaning, shape_);
         clue.claim = line.state.role ? clue.claim : Claim::none;

@@ -59,7 +59,7 @@ TEST_F(TraceCommand, WordsAndJsonHaveTheGroundAndAllRemarks) {
                          "ate 3 crumbs\n10:00:05 ate 4 crumbs\npanic: no cheese\n");
     const QByteArray words = tests::run({"check", "--trace", log}).results;
     for (const char* part :
-         {": checked Election Safety\n", ": cannot check Log Matching: print log",
+         {": checked Election Safety\n", ": cannot check Leader Append-Only, Log Matching: print log",
           "5 of 7 lines were understood. Kinds of lines: 3 of 4.", ":5: not understood (2 of this kind): ate 3 crumbs",
           "“Log format…”", "No leader for 4 s", "no cheese"})
         EXPECT_TRUE(words.contains(part)) << part << " in " << words.constData();
@@ -73,6 +73,26 @@ TEST_F(TraceCommand, WordsAndJsonHaveTheGroundAndAllRemarks) {
     EXPECT_TRUE(json["remarks"][0]["text"].toString().startsWith("No leader for 4 s"));
     EXPECT_EQ(json["remarks"][1]["line"].toInt(), 7);
     EXPECT_EQ(json["names"]["1"].toString(), "S1");
+}
+
+TEST_F(TraceCommand, WhatIsUncheckedIsSaidOnceWithTheLineToPrint) {
+    const std::string test =
+        "Test (3A): one ...\nS0 becomes leader in term 1\nS1 becomes leader in term 2\n  ... Passed\n";
+    const QByteArray words =
+        tests::run(
+            {"check", "--trace", write("out.log", test + test + "Test (3A): two ...\nS0 becomes leader in term 1\n")})
+            .results;
+    for (const char* once : {"Log Matching", "print this line", "checked Election Safety in 2 of 3 runs",
+                             "cannot check Election Safety in 1 of 3 runs"})
+        EXPECT_EQ(words.count(once), 1) << once << " in " << words.constData();
+
+    QByteArray line = words.mid(words.indexOf('{'), words.indexOf('}') - words.indexOf('{') + 2);
+    const std::string first = line.toStdString();
+    const std::string second =
+        line.replace("\"server\": 1", "\"server\": 2").replace("leader", "follower").toStdString();
+    const QByteArray then = tests::run({"check", "--trace", write("new.log", first + second)}).results;
+    EXPECT_TRUE(then.contains("no wrong step") && !then.contains("cannot check") && !then.contains("print this"))
+        << then.constData();
 }
 
 TEST_F(TraceCommand, ReadsInnerFoldersOnlyIfTheOuterHasNoLog) {

@@ -27,6 +27,9 @@ TEST(LogSummaries, NameLinesKindsChecksAndWhatWasNotUnderstood) {
         "Checked: Election Safety, one vote per term.\n"
         "Not checked: Leader Append-Only, Log Matching (print log on each line).\n"
         "Not checked: Leader Completeness, State Machine Safety (print log, commitIndex on each line).\n"
+        "To have everything checked, print this line at the end of every handler: "
+        R"({"server": 1, "role": "leader", "currentTerm": 3, "votedFor": 1, "log": [1, 1, 3], "commitIndex": 2})"
+        "\n"
         "Most often not understood; explain such lines with “Log format…”:\n"
         "2 × like line 7: S1 eats 3 crumbs\n"
         "1 × like line 6: cheese is ready");
